@@ -133,6 +133,14 @@ const beginsBetween =
     return `the next message to S2 has prevLogIndex ${prevLogIndex}; expected ${least === most ? least : `${least} to ${most}`}`;
   };
 
+/** Of the messages that the last calls made, the refusal's first, one begins there. The heartbeat after it may go on from what is under way: thesis §10.2.2. */
+const triesBetween =
+  (least: Index, most: Index, calls = 2): Judge =>
+  (outcomes) => {
+    const tries = outcomes.slice(-calls).flatMap(messagesOf);
+    return tries.some(({ prevLogIndex }) => prevLogIndex >= least && prevLogIndex <= most) ? undefined : beginsBetween(least, most)(outcomes);
+  };
+
 const sendsEntry =
   (index: Index): Judge =>
   (outcomes) => {
@@ -322,7 +330,7 @@ test('names the entry before the ones it sends', () =>
         log: logOf(1),
         term: 2,
         calls: [heartbeat, answer(sent(2, logOf(1), 1), false), heartbeat],
-        judges: [wellFormed, beginsBetween(0, 0)],
+        judges: [wellFormed, triesBetween(0, 0)],
         because: 'The next attempt starts at entry 1, so there is no entry before it: index 0, term 0.',
       }),
       row({
@@ -330,7 +338,7 @@ test('names the entry before the ones it sends', () =>
         log: logOf(1, 1, 2),
         term: 3,
         calls: [heartbeat, answer(sent(3, logOf(1, 1, 2), 3), false), client('x'), heartbeat],
-        judges: [wellFormed, beginsBetween(0, 2)],
+        judges: [wellFormed, triesBetween(0, 2, 3)],
         because: 'After a refusal the next message names an earlier entry; the same one would only be refused again.',
       }),
     ],
@@ -355,7 +363,7 @@ function figure7Row(letter: keyof typeof figure7AgreesTo): Row {
     log: figure7.leader,
     term: 8,
     calls: refusing ? refusals(agreesTo) : [heartbeat, answer(sent(8, figure7.leader, 10), true), heartbeat],
-    judges: refusing ? [beginsBetween(0, agreesTo)] : [beginsBetween(10, 10), matchIs(10)],
+    judges: refusing ? [triesBetween(0, agreesTo)] : [beginsBetween(10, 10), matchIs(10)],
     because: refusing
       ? `The log of (${letter}) agrees with the leader’s up to entry ${agreesTo}. Each refusal must bring the next attempt closer to that place.`
       : `(${letter}) holds all ten entries, and more; what lies beyond entry 10 does not concern the leader until it has an entry 11.`,
@@ -381,7 +389,7 @@ test('looks further back after a refusal', () =>
           log: figure7.leader,
           term: 8,
           calls: [heartbeat, answer(sent(8, figure7.leader, 10), false, hint), heartbeat],
-          judges: [beginsBetween(0, 9)],
+          judges: [triesBetween(0, 9)],
           because: 'Whether the leader uses the hint or not: entry 10 was refused, so the next attempt lies before it.',
         }),
       ),
@@ -483,7 +491,7 @@ test('lets no late reply undo progress', () =>
         log: logOf(1),
         term: 2,
         calls: [heartbeat, heartbeat, heartbeat, heartbeat, ...Array<Call>(4).fill(answer(sent(2, logOf(1), 1), false)), heartbeat],
-        judges: [nextIsAboveMatch, beginsBetween(0, 0)],
+        judges: [nextIsAboveMatch, triesBetween(0, 0, 5)],
         because: 'Four refusals of the same prevLogIndex count as one. And nothing comes before the beginning of the log.',
       }),
     ],
