@@ -14,13 +14,28 @@ export type RegisterTest = SuiteBinding['register'];
 
 /** Who watches from outside needs no more signs of life than that. */
 const SIGN_EVERY_MS = 250;
-let signAtMs = 0;
+/** Nobody can read faster how far a test has come, and each line wakes the process that listens. */
+const PROGRESS_EVERY_MS = 50;
+
+/** Taken before the guard is put in place. */
+const nowMs = performance.now.bind(performance);
+
+/** Says yes at most once in so many milliseconds. */
+function every(ms: number): () => boolean {
+  let lastMs = -Infinity;
+  return () => {
+    const now = nowMs();
+    if (now - lastMs < ms) return false;
+    lastMs = now;
+    return true;
+  };
+}
+
+const isSignDue = every(SIGN_EVERY_MS);
+const isProgressDue = every(PROGRESS_EVERY_MS);
 
 function giveSign(): void {
-  const now = performance.now();
-  if (now - signAtMs < SIGN_EVERY_MS) return;
-  signAtMs = now;
-  writeLine({ kind: 'sign' });
+  if (isSignDue()) writeLine({ kind: 'sign' });
 }
 
 /** The submissions that have failed a test, where one failure says enough. */
@@ -44,6 +59,7 @@ export function bindUnit(job: Job, unitIndex: number, suiteName: string, registe
       if (suite.tests.includes(test)) register(test, async () => (settled.has(unitIndex) ? undefined : body().catch(() => undefined)), practise);
     },
     emit: (line) => {
+      if (line.kind === 'alive' && !isProgressDue()) return;
       if (line.kind === 'start') for (const one of Object.values(holders ?? {})) one.begin();
       if (job.options.untilFailure && line.kind === 'end' && line.verdict !== 'pass') settled.add(unitIndex);
       writeLine({ kind: 'test', unit: unitIndex, suite: suiteName, line });
