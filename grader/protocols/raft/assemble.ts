@@ -25,9 +25,9 @@ export function programOf(parts: RaftParts): NodeProgram<object> {
 
 /** One server from its parts. Who is called when is written here and nowhere else. */
 export function assemble(given: RaftParts): NodeProgram<RaftState> {
-  const { parts, contextOf } = complete(given);
+  const { parts, fresh, contextOf } = complete(given);
   return {
-    fresh: () => freshStateOf(parts),
+    fresh,
     durable: raftDurableFields,
     digest: digestOf(parts.machine),
     step: (state, event, context) => handle(state, event, contextOf(state, context), parts),
@@ -36,20 +36,28 @@ export function assemble(given: RaftParts): NodeProgram<RaftState> {
 }
 
 /** State of a server that has never run. */
-export function freshStateOf({ machine, store }: RaftParts): RaftState {
+function freshStateOf({ machine, store }: RaftParts): RaftState {
   return { ...freshRaftState(), machine: machine.newMachine(), ...(store && { requests: new Map() }) };
 }
 
-/** Parts with stand-ins where there are none, and what makes a node's context one for them: with the log and the machine. */
-export function complete(given: RaftParts): { readonly parts: WholeParts; readonly contextOf: (state: RaftState, context: Context) => RaftContext } {
+interface Completed {
+  /** With stand-ins where there are none. */
+  readonly parts: WholeParts;
+  readonly fresh: () => RaftState;
+  /** Makes a node's context one for the parts: with the log and the machine. */
+  readonly contextOf: (state: RaftState, context: Context) => RaftContext;
+}
+
+export function complete(given: RaftParts): Completed {
   const leader = given.live ? quietened(given.leader) : given.leader;
   const parts: WholeParts = { ...given, leader, live: given.live ?? eventDriven, channel: given.channel ?? applyAtOnce };
-  if (!given.snapshots) return { parts, contextOf: contextMaker(given, parts, wholeLog) };
+  if (!given.snapshots) return { parts, fresh: () => freshStateOf(parts), contextOf: contextMaker(given, parts, wholeLog) };
   const views = new PartViews(given.snapshots.log);
   const seeing = views.of(parts);
   const contextOf = contextMaker(given, seeing, views.log);
   return {
     parts: seeing,
+    fresh: () => views.knownLike(freshStateOf(seeing)),
     contextOf: (state, context) => {
       views.know(state);
       return contextOf(state, context);

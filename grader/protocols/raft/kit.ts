@@ -1,7 +1,7 @@
 import { raftView } from './view.ts';
 import type { ProtocolView } from '../../harness/cluster/scenario.ts';
 import type { raftCheckers } from './checkers/index.ts';
-import { complete, freshStateOf, programOf } from './assemble.ts';
+import { complete, programOf } from './assemble.ts';
 import { raftLies } from './lies.ts';
 import { put } from './script.ts';
 import type { KvOperation } from '../../harness/node/kv.ts';
@@ -34,9 +34,9 @@ export const raftKit: ProtocolKit = {
   partsWith: (part) => order.slice(0, Math.max(CORE, order.indexOf(part as keyof RaftParts) + 1)),
   programOf: (parts) => programOf(asTold(parts as unknown as RaftParts)),
   benchOf: (module, given) => {
-    const { parts, contextOf } = complete(given as unknown as RaftParts);
+    const { parts, fresh, contextOf } = complete(given as unknown as RaftParts);
     return benchProgram<RaftState>(module, parts, {
-      fresh: () => freshStateOf(parts),
+      fresh,
       durable: raftDurableFields,
       contextOf,
       // One of Raft's does nothing on a bench.

@@ -19,7 +19,19 @@ export class PartViews {
 
   /** To be called in each step before any part is: a state may be another object than in the step before. */
   know(state: RaftState): void {
-    if (!Shared.in(state)) new Shared(state, new SharedState(state, this.#given));
+    if (Shared.in(state)) return;
+    new Shared(state, new SharedState(state, state.log, this.#given));
+    Object.defineProperty(state, 'log', logAsItIs);
+  }
+
+  /** An equal state that is known from its beginning. V8 makes a slow dictionary of one whose field becomes an accessor later. */
+  knownLike(fresh: RaftState): RaftState {
+    const state = {} as RaftState;
+    for (const [field, value] of Object.entries(fresh)) {
+      Object.defineProperty(state, field, field === 'log' ? logAsItIs : { value, writable: true, enumerable: true, configurable: true });
+    }
+    new Shared(state, new SharedState(state, fresh.log, this.#given));
+    return state;
   }
 
   /** The parts, each of which gets its own view in the place of a state or of another part's view. */
@@ -79,17 +91,18 @@ class SharedState {
   #from: Index = 0;
   #alike: readonly LogEntry[] = [];
 
-  constructor(state: RaftState, access: LogAccess) {
+  constructor(state: RaftState, log: LogEntry[], access: LogAccess) {
     this.state = state;
     this.#access = access;
-    this.#log = state.log;
-    Object.defineProperty(state, 'log', logAsItIs);
+    this.#log = log;
   }
 
   viewOf(name: PartName): RaftState {
     let view = this.#views.get(name);
     if (!view) {
-      view = Object.create(anyField, shapeFor(name, this.state)) as RaftState;
+      const { prototype, accessors } = shapeFor(name, this.state);
+      view = Object.create(prototype) as RaftState;
+      for (const [field, one] of accessors) Object.defineProperty(view, field, one);
       new Shared(view, this);
       this.#views.set(name, view);
     }
@@ -175,28 +188,35 @@ function memoryOf(name: PartName): Accessor {
   return accessor(({ state }) => ((state.memories ??= {})[name] ??= {}), ({ state }, own) => ((state.memories ??= {})[name] = own));
 }
 
-const shapes = new Map<string, PropertyDescriptorMap>();
+interface Shape {
+  /** Its own: V8 makes slow dictionaries of objects that have one prototype and different accessors of the same name. */
+  readonly prototype: object;
+  readonly accessors: readonly (readonly [string, Accessor])[];
+}
+
+const shapes = new Map<string, Shape>();
 
 /** What a part's view of such a state is made of. */
-function shapeFor(name: PartName, state: RaftState): PropertyDescriptorMap {
+function shapeFor(name: PartName, state: RaftState): Shape {
   const fields = Object.keys(state);
   const key = `${name} ${fields.join(' ')}`;
   let shape = shapes.get(key);
   if (!shape) {
-    shape = {
+    const accessors = {
       ...Object.fromEntries(fields.map((field) => [field, pass(field)])),
       ...(name !== 'channel' && { own: memoryOf(name) }),
       ...(name !== 'snapshots' && uncut),
     };
+    shape = { prototype: new Proxy(Object.prototype, anyField), accessors: Object.entries(accessors) };
     shapes.set(key, shape);
   }
   return shape;
 }
 
 /** A field that a part adds to its view is the state's: this may be copied, and then only the copy lives on. */
-const anyField = new Proxy(Object.prototype, {
+const anyField: ProxyHandler<object> = {
   set(_target, field, value, view: object) {
     Object.defineProperty(view, field, pass(String(field)));
     return Reflect.set(view, field, value);
   },
-});
+};
