@@ -63,7 +63,7 @@ function nodesIn({ servers, clients = [] }: FleetOptions): readonly NodeId[] {
 }
 
 export function firstLife(options: FleetOptions, node: NodeId): HeldNode | Promise<HeldNode> {
-  return options.open({ ...parentage(options, node), life: 0, contents: options.start[node] ?? {} });
+  return options.open({ life: 0, contents: options.start[node] ?? {}, ...parentage(options, node) });
 }
 
 /** What is the same for every life of a node. */

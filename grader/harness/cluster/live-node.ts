@@ -2,6 +2,7 @@ import { frozenCopy, isEqual, thawedCopy } from '../kernel/plain.ts';
 import { randomFor, type Random } from '../kernel/random.ts';
 import { RpcTimeout, type Milliseconds, type NodeEvent, type NodeId, type NodeProgram, type RequestId } from '../node/node.ts';
 import type { StateCopy } from '../trace/events.ts';
+import { changedFields } from '../trace/trace.ts';
 import { beginStep } from './calls.ts';
 import { Diary } from './diary.ts';
 import { faultOf, type Fault } from './fault.ts';
@@ -307,6 +308,8 @@ export class LiveNode implements HeldNode {
 
 /** A field that changed and changed back is the field that it was. */
 function withEqualFieldsOf(before: StateCopy, after: StateCopy): StateCopy {
+  const changed = changedFields(before, after);
+  if (changed.length > 0 && !changed.some((field) => isEqual(after[field], before[field]))) return after;
   const fields = Object.entries(after).map(([field, value]) => [field, isEqual(value, before[field]) ? before[field] : value] as const);
   return frozenCopy(Object.fromEntries(fields), before);
 }

@@ -49,6 +49,9 @@ export class Cells {
   readonly #rest: number[] = [];
   readonly noInbox = this.#inboxes.idOf('', () => []);
   readonly noQueue = this.#queues.idOf('', () => []);
+  /** By local state, which many cells share. */
+  readonly #ownChances: (readonly Chance[] | undefined)[] = [];
+  readonly #crashes: (readonly (readonly Count[])[] | undefined)[] = [];
 
   constructor(model: Model, locals: Locals, ledger: Ledger, kinds: Kinds | null) {
     this.#kinds = kinds;
@@ -186,7 +189,11 @@ export class Cells {
   }
 
   /** What may happen in a local state besides messages arriving. */
-  ownChances(local: number): Chance[] {
+  ownChances(local: number): readonly Chance[] {
+    return (this.#ownChances[local] ??= this.#findOwnChances(local));
+  }
+
+  #findOwnChances(local: number): Chance[] {
     const named = this.#model.may.flatMap((possibility) => {
       const counts = this.#countsIfPossible(local, possibility);
       const happening = this.#happeningAt(local, possibility);
@@ -250,10 +257,10 @@ export class Cells {
   }
 
   /** The counts that a crash here adds to, one list for each way in which it is allowed. */
-  crashesIn(local: number): (readonly Count[])[] {
-    return this.#model.may.flatMap((one) => {
+  crashesIn(local: number): readonly (readonly Count[])[] {
+    return (this.#crashes[local] ??= this.#model.may.flatMap((one) => {
       const counts = one.do === 'crash' ? this.#countsIfPossible(local, one) : undefined;
       return counts ? [counts] : [];
-    });
+    }));
   }
 }

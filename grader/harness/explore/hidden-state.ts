@@ -128,6 +128,6 @@ const DRAWS = 20;
 
 /** Where a move leads, and what left the node on the way. What it printed is nobody's business. */
 function outcomeOf({ to, parcels, events, fault }: Move): readonly unknown[] {
-  const departures = events.flatMap((event) => (event.kind === 'leave' ? [event.departure] : []));
+  const departures = events.filter((event) => event.kind === 'leave').map(({ departure }) => departure);
   return [to, parcels, departures, fault?.summary];
 }

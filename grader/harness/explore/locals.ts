@@ -164,7 +164,7 @@ export class Locals {
   /** A node as it was when its code last waited for nothing. */
   open(local: number, happening: number, open: OpenNode, seed: number): HeldNode | Promise<HeldNode> {
     const { place, life } = this.states.item(local);
-    return open({ ...this.#parentage(place), life, seed, contents: this.#contentsOf(local, happening) });
+    return open({ life, seed, contents: this.#contentsOf(local, happening), ...this.#parentage(place) });
   }
 
   /** What is the same for every life of a node. */
@@ -243,7 +243,7 @@ export class Locals {
     if (run.isEndless) return { ...made, to: local, parcels: [], isEndless: true };
     const parcels = run.sent.flatMap((sent) => this.#sentBy(this.states.item(local), sent));
     const after = this.#after(local, happening, run);
-    return { ...made, to: likely !== undefined && isEqual(after, this.states.item(likely)) ? likely : this.#idOf(after), parcels };
+    return { to: likely !== undefined && isEqual(after, this.states.item(likely)) ? likely : this.#idOf(after), parcels, ...made };
   }
 
   #after(local: number, happening: number, run: NodeRun): LocalState {
@@ -281,7 +281,7 @@ export class Locals {
     if (sent.kind === 'request') return [this.#parcelOf({ kind: 'request', from, to: sent.to, message: sent.message, life, rpc: sent.rpc })];
     const asked = this.parcels.item(sent.request);
     if (asked.kind !== 'request' || asked.life < 0) return [];
-    return [this.#parcelOf({ ...asked, kind: 'reply', from, to: asked.from, reply: sent.reply })];
+    return [this.#parcelOf({ kind: 'reply', from, to: asked.from, message: asked.message, life: asked.life, rpc: asked.rpc, reply: sent.reply })];
   }
 
   #parcelOf(parcel: Parcel): number {
@@ -290,9 +290,9 @@ export class Locals {
   }
 
   #idOf(local: LocalState): number {
-    const { waiting, state, ...rest } = local;
+    const { waiting, state } = local;
     // Two servers that heard different things may hold equal fields and yet be about to do different things.
-    const text = canonicalText({ ...rest, state: this.#telling(state), waiting: waiting && [waiting.contents, waiting.happenings] });
+    const text = canonicalText({ ...local, state: this.#telling(state), waiting: waiting && [waiting.contents, waiting.happenings] });
     return this.states.idOf(text, () => local);
   }
 

@@ -104,6 +104,7 @@ class Fold {
     const start = this.#memories.item(id);
     let memory = start;
     for (const [at, event] of events.entries()) {
+      if (this.#checker.hears?.includes(event.kind) === false) continue;
       const next = this.#step(memory, event);
       if (next === undefined) return { at, broken: undefined };
       if (next.memory instanceof Broken) {

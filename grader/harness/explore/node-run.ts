@@ -119,7 +119,7 @@ export class NodeRun {
   }
 
   async #step(told: Omit<StepInput, 'now' | 'disk'>): Promise<void> {
-    const input: StepInput = { ...told, now: this.#before.now, disk: this.disk };
+    const input: StepInput = { now: this.#before.now, disk: this.disk, ...told };
     this.told.push(input);
     const { settle, event } = input;
     // Whoever slept is awake; timers that the model names may fire again, as if they had been set once more.

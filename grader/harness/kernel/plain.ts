@@ -316,7 +316,7 @@ function thaw(value: unknown): unknown {
   if (value instanceof Map) return new Map([...value].map(([key, item]) => [thaw(key), thaw(item)]));
   if (value instanceof Set) return new Set([...value].map(thaw));
   const copy = emptyLike(value);
-  for (const [key, item] of Object.entries(value)) define(copy, key, thaw(item));
+  for (const key of Object.keys(value)) define(copy, key, thaw((value as Record<string, unknown>)[key]));
   return copy;
 }
 
@@ -336,7 +336,7 @@ function define(target: Record<string, unknown>, key: string, value: unknown): v
 
 /** One line of text for a value, the same for equal values: keys sorted, special numbers kept apart. */
 export function canonicalText(value: unknown): string {
-  if (typeof value === 'string') return JSON.stringify(value);
+  if (typeof value === 'string') return quoted(value);
   if (typeof value === 'bigint') return `${value}n`;
   if (Object.is(value, -0)) return '-0';
   if (typeof value !== 'object' || value === null) return String(value);
@@ -371,15 +371,18 @@ function sortedKeys(record: object): readonly string[] {
 
 const FEW = 16;
 
-const quotedKeys = new Map<string, string>();
+const quotedNames = new Map<string, string>();
 
-/** Few names are written again and again; those that code makes up are not all remembered. */
-function quoted(key: string): string {
-  const known = quotedKeys.get(key);
+/** A few short names are written again and again. Which they are changes from test to test, so a full memory begins anew. */
+function quoted(name: string): string {
+  if (name.length > LONGEST_NAME) return JSON.stringify(name);
+  const known = quotedNames.get(name);
   if (known !== undefined) return known;
-  const text = JSON.stringify(key);
-  if (quotedKeys.size < QUOTED_MAX) quotedKeys.set(key, text);
+  if (quotedNames.size >= QUOTED_MAX) quotedNames.clear();
+  const text = JSON.stringify(name);
+  quotedNames.set(name, text);
   return text;
 }
 
+const LONGEST_NAME = 32;
 const QUOTED_MAX = 1000;

@@ -60,7 +60,10 @@ export function told<T>(by: (telling: Telling) => T | undefined): T | undefined 
 }
 
 export function allTold<T>(by: (telling: Telling) => readonly T[] | undefined): T[] {
-  return tellings.flatMap((telling) => by(telling) ?? []);
+  const all: T[] = [];
+  // Asked of every message that leaves: `flatMap` takes many times as long.
+  for (const telling of tellings) all.push(...(by(telling) ?? []));
+  return all;
 }
 
 function oneOf<T>(found: T | undefined): T {

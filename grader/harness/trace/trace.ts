@@ -46,7 +46,7 @@ export function digestOf(text: string): string {
 function contentOf(event: TraceEvent): object {
   if (event.kind !== 'step') return event;
   const { before, after, changed, ...rest } = event;
-  return { ...rest, changes: changed.map((field) => [field, changeOf(before[field], after[field])]) };
+  return { changes: changed.map((field) => [field, changeOf(before[field], after[field])]), ...rest };
 }
 
 /** An array that grew or was cut is told by the place where it starts to differ. */

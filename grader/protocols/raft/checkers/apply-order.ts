@@ -85,8 +85,10 @@ function onStep(lives: Lives, event: Extract<TraceEvent, { kind: 'step' }>): Liv
       nodes: [node],
     });
   }
+  const commitIndex = after.commitIndex ?? Infinity;
+  if (after.lastApplied === before.lastApplied && commitIndex === life.commitIndex) return lives;
   const restored = restoredIn(step, event).filter((index) => index > life.applied && !life.restored.includes(index));
-  return withLife(lives, node, { commitIndex: after.commitIndex ?? Infinity, restored: restored.length === 0 ? life.restored : [...life.restored, ...restored] });
+  return withLife(lives, node, { commitIndex, restored: restored.length === 0 ? life.restored : [...life.restored, ...restored] });
 }
 
 /** Snapshots that lastApplied passed, or came to, in this step; whether one was restored then can't be told from one taken. */
