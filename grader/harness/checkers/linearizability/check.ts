@@ -75,16 +75,20 @@ export function momentsOf(operations: readonly Operation[]): readonly Moment[] {
 }
 
 function checkKey(key: string, history: readonly Operation[], effects: Effects, { configurationsMax = CONFIGURATIONS_MAX }: CheckOptions): Verdict {
+  const { frontier, failing } = search(history, effects, configurationsMax);
+  if (!failing) return { verdict: 'linearizable' };
+  if (frontier.isCut) return { verdict: 'undecided', key };
+  const moments = momentsOf(history);
+  const operation = firstWrong(moments, failing, effects, configurationsMax);
+  const possible = possibleResults(historyUntil(moments, operation), operation, effects, configurationsMax);
+  return { verdict: 'violated', key, operation, possible };
+}
+
+/** Narrowly at first, and widely only where that tells nothing. */
+function search(history: readonly Operation[], effects: Effects, configurationsMax: number): Followed {
   const moments = momentsOf(relevantOf(history, effects));
-  for (const width of [Math.min(NARROW, configurationsMax), configurationsMax]) {
-    const { frontier, failing } = follow(moments, effects, width);
-    if (!failing) return { verdict: 'linearizable' };
-    if (frontier.isCut) continue;
-    const operation = firstWrong(history, failing, effects, configurationsMax);
-    const possible = possibleResults(historyUntil(momentsOf(history), operation), operation, effects, configurationsMax);
-    return { verdict: 'violated', key, operation, possible };
-  }
-  return { verdict: 'undecided', key };
+  const narrow = follow(moments, effects, Math.min(NARROW, configurationsMax));
+  return narrow.failing && narrow.frontier.isCut ? follow(moments, effects, configurationsMax) : narrow;
 }
 
 /**
@@ -92,22 +96,23 @@ function checkKey(key: string, history: readonly Operation[], effects: Effects, 
  * have been that isn't blind. In an order, what follows such a one is blind, so the order does without it as well.
  */
 function relevantOf(history: readonly Operation[], effects: Effects): readonly Operation[] {
-  const witnesses = history
-    .map(({ call, returnedAt = Infinity, result }) => ({ kind: returnedAt === Infinity ? effects.kindOf(call) : effects.kindOf(call, { result }), returnedAt }))
-    .filter(({ kind, returnedAt }) => !kind.isBlind && !(kind.isRead && returnedAt === Infinity));
   const lastWitnesses = new Map<Kind, number>();
-  for (const { kind, returnedAt } of witnesses) lastWitnesses.set(kind, Math.max(returnedAt, lastWitnesses.get(kind) ?? 0));
+  for (const operation of history) {
+    const kind = effects.kindOfOperation(operation);
+    const { returnedAt = Infinity } = operation;
+    if (!kind.isBlind && !(kind.isRead && returnedAt === Infinity)) lastWitnesses.set(kind, Math.max(returnedAt, lastWitnesses.get(kind) ?? 0));
+  }
   const lastUses = new Map<number, number>();
-  return history.filter(({ call, returnedAt, invokedAt }) => {
-    const kind = effects.kindOf(call);
-    if (returnedAt !== undefined || !kind.isBlind) return true;
+  return history.filter((operation) => {
+    const kind = effects.kindOfOperation(operation);
+    if (operation.returnedAt !== undefined || !kind.isBlind) return true;
     const state = effects.blindState(kind);
     let last = lastUses.get(state);
     if (last === undefined) {
       last = Math.max(-Infinity, ...[...lastWitnesses].filter(([witness]) => effects.next(witness, state) >= 0).map(([, at]) => at));
       lastUses.set(state, last);
     }
-    return last >= invokedAt;
+    return last >= operation.invokedAt;
   });
 }
 
@@ -115,12 +120,11 @@ function relevantOf(history: readonly Operation[], effects: Effects): readonly O
  * The search knows results before they are returned, and so it finds out too early. The first wrong return is
  * the first until which nothing explains what had been returned by then.
  */
-function firstWrong(history: readonly Operation[], found: Operation, effects: Effects, configurationsMax: number): Operation {
-  const moments = momentsOf(history);
+function firstWrong(moments: readonly Moment[], found: Operation, effects: Effects, configurationsMax: number): Operation {
   const returns = moments.filter(({ isReturn }) => isReturn).map(({ operation }) => operation);
   const suspects = returns.slice(Math.max(0, returns.indexOf(found)));
   const isWrong = (operation: Operation): boolean => {
-    const { frontier, failing } = follow(momentsOf(relevantOf(historyUntil(moments, operation), effects)), effects, configurationsMax);
+    const { frontier, failing } = search(historyUntil(moments, operation), effects, configurationsMax);
     return failing !== undefined && !frontier.isCut;
   };
   return suspects.find(isWrong) ?? (suspects.at(-1) as Operation);
@@ -151,13 +155,13 @@ function follow(moments: readonly Moment[], effects: Effects, configurationsMax:
   const frontier = new Frontier(effects, new ResultSets(), configurationsMax);
   const slots = new Map<Operation, number>();
   for (const { isReturn, operation } of moments) {
-    const { call, returnedAt, result } = operation;
+    const { call, returnedAt } = operation;
     if (isReturn) {
       if (operation === open) break;
       frontier.complete(slots.get(operation) as number);
-    } else if (returnedAt === undefined) frontier.invokeIndefinite(effects.kindOf(call));
+    } else if (returnedAt === undefined) frontier.invokeIndefinite(effects.kindOfOperation(operation));
     else if (operation === open) slots.set(operation, frontier.invoke({ kind: effects.kindOf(call) }));
-    else slots.set(operation, frontier.invoke({ kind: effects.kindOf(call, { result }), returnsAt: returnedAt }));
+    else slots.set(operation, frontier.invoke({ kind: effects.kindOfOperation(operation), returnsAt: returnedAt }));
     if (frontier.configurations.length === 0) return { frontier, slots, failing: operation };
   }
   return { frontier, slots };

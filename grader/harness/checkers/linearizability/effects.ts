@@ -1,6 +1,6 @@
 import { canonicalText, isEqual } from '../../kernel/plain.ts';
 import type { Plain } from '../../node/plain.ts';
-import type { Specification } from './specification.ts';
+import type { Operation, Specification } from './specification.ts';
 
 /** A call together with what is known of its result: operations of one kind can stand for each other. */
 export interface Kind {
@@ -30,6 +30,7 @@ export class Effects {
   readonly states: Plain[] = [];
   readonly #stateIds = new Map<string, number>();
   readonly #kinds = new Map<string, Kind>();
+  readonly #operations = new WeakMap<Operation, Kind>();
   readonly #results: Plain[] = [undefined];
   readonly #resultIds = new Map<string, number>();
 
@@ -76,6 +77,17 @@ export class Effects {
         results: [],
       };
       this.#kinds.set(text, kind);
+    }
+    return kind;
+  }
+
+  /** With its result, if it has returned. A history is followed several times, and a call's text costs more than its step. */
+  kindOfOperation(operation: Operation): Kind {
+    let kind = this.#operations.get(operation);
+    if (!kind) {
+      const { call, returnedAt, result } = operation;
+      kind = this.kindOf(call, returnedAt === undefined ? undefined : { result });
+      this.#operations.set(operation, kind);
     }
     return kind;
   }

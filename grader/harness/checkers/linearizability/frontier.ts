@@ -49,7 +49,7 @@ export class Frontier {
   /** Kinds of the indefinite operations that may still take effect. */
   readonly spare: Kind[] = [];
   configurations: readonly Configuration[] = [{ state: INITIAL, statuses: [], spare: [] }];
-  #updates: readonly { readonly place: number; readonly earlier: readonly number[] }[] = [];
+  #updates: { readonly place: number; readonly earlier: readonly number[] }[] = [];
   /** Some configurations were left out because they were too many. Any that remains is still possible. */
   isCut = false;
 
@@ -136,7 +136,7 @@ export class Frontier {
       // What never changes anything has all that it could have, and what is done is done.
       if ((status & DONE) === 0 && !(isOut(status) && kind.isRead)) todo.push(one);
     }
-    this.#linearise(todo, slot, out);
+    if (todo.length > 0) this.#linearise(todo, slot, out);
     this.configurations = out.items();
     this.slots[slot] = undefined;
     this.#forgetSpent();
@@ -221,12 +221,16 @@ export class Frontier {
 
   /** The open operations that may have an effect, each with those of its kind that return before it. */
   #findUpdates(): void {
-    this.#updates = this.slots.flatMap((slot, place) => {
-      if (!slot || slot.kind.isRead || (slot.kind.isBlind && this.#effects.blindState(slot.kind) < 0)) return [];
+    const { slots } = this;
+    this.#updates = [];
+    for (let place = 0; place < slots.length; place++) {
+      const slot = slots[place];
+      if (!slot || slot.kind.isRead || (slot.kind.isBlind && this.#effects.blindState(slot.kind) < 0)) continue;
       const { kind, returnsAt = NaN } = slot;
-      const earlier = this.slots.flatMap((other, i) => (other?.kind === kind && (other.returnsAt ?? NaN) < returnsAt ? [i] : []));
-      return [{ place, earlier }];
-    });
+      const earlier: number[] = [];
+      for (let i = 0; i < slots.length; i++) if (slots[i]?.kind === kind && (slots[i]?.returnsAt ?? NaN) < returnsAt) earlier.push(i);
+      this.#updates.push({ place, earlier });
+    }
   }
 
   /** The order with this operation as the next in it, which must be possible. */
