@@ -93,8 +93,8 @@ describe('what a node does wrong is said, and ends the run', () => {
     ['it answers what no schema allows', script(`say({ type: body.type + '_ok', value: 1, leader: 'n1' })`), /^n\d answered .*, which Maelstrom does not allow: a `\w+_ok` has no field/],
     ['it floods its output with lines', script(`const one = JSON.stringify({ src: dest, dest: dest, body }) + '\\n'; process.stdout.write(one.repeat(60000))`), /more than 20000 lines in a second/],
     ['it writes a line without an end', script(`process.stdout.write('x'.repeat(40_000_000))`), /a line of more than 33554432 characters, and was ended/],
-  ] as const)('%s', async (_what, command, message) => {
-    const { failure, history } = await shortRun(command, { initMsMax: command.args[0] === '--eval' ? 500 : 20_000 });
+  ] as const)('%s', async (what, command, message) => {
+    const { failure, history } = await shortRun(command, { initMsMax: what === 'it never answers init' ? 500 : 20_000 });
     expect(failure?.message).toMatch(message);
     expect(history.verdict).toBe('linearizable');
   });
