@@ -2,6 +2,8 @@ import { spawn } from 'node:child_process';
 import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, realpathSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
+import { plant } from '../authoring/mutant.ts';
+import { readMutants } from '../authoring/variants.ts';
 import { residentMb } from '../isolate/process-facts.ts';
 import { discover } from '../pipeline/discover.ts';
 import { referenceIn } from '../pipeline/reference-in.ts';
@@ -28,12 +30,31 @@ async function solvedWorkbook(): Promise<string> {
   return root;
 }
 
+/** The same with the first of a task's common mistakes in it. */
+async function workbookWithMistake(id: string): Promise<string> {
+  const task = (await discover(repository)).tasks.find((one) => one.id === id);
+  const mutant = (await readMutants(repository, id))?.find(({ design }) => design === undefined);
+  const planted = mutant && plant(readFileSync(referenceIn(repository, id) ?? '', 'utf8'), mutant);
+  if (!task || !planted || 'problem' in planted) throw new Error(`No mistake can be planted in the reference of ${id}.`);
+  const root = await solvedWorkbook();
+  writeFileSync(join(root, 'tasks', id, task.manifest.file), planted.code);
+  return root;
+}
+
 interface Cost {
   readonly ms: number;
   readonly mb: number;
 }
 
-function costOf(cwd: string, file: string, args: readonly string[]): Promise<Cost> {
+interface Command {
+  readonly cwd: string;
+  readonly file: string;
+  readonly args: readonly string[];
+  /** 0 unless given. */
+  readonly exitCode?: number;
+}
+
+function costOf({ cwd, file, args, exitCode = 0 }: Command): Promise<Cost> {
   return new Promise((resolve, reject) => {
     const beganAt = performance.now();
     const child = spawn(process.execPath, [file, ...args], { cwd, stdio: 'ignore' });
@@ -42,7 +63,7 @@ function costOf(cwd: string, file: string, args: readonly string[]): Promise<Cos
     child.once('error', reject);
     child.once('exit', (code) => {
       clearInterval(poll);
-      if (code === 0) resolve({ ms: performance.now() - beganAt, mb });
+      if (code === exitCode) resolve({ ms: performance.now() - beganAt, mb });
       else reject(new Error(`${basename(file)} ${args.join(' ')} ended with ${code}.`));
     });
   });
@@ -58,28 +79,34 @@ function familyMb(pid: number): number {
   }
 }
 
-const root = await solvedWorkbook();
+function gradeIn(cwd: string, ...args: readonly string[]): Command {
+  return { cwd, file: join(cwd, 'grader/bin/grade.js'), args };
+}
+
+const mistaken = await workbookWithMistake('task-03-commitment');
+const solved = await solvedWorkbook();
 try {
-  const grade = join(root, 'grader/bin/grade.js');
-  const rows: readonly (readonly [string, string, string, readonly string[]])[] = [
-    ['vitest run, one empty test', join(root, 'bare'), join(repository, 'node_modules/vitest/vitest.mjs'), ['run', '--root', '.']],
-    ['grade', root, grade, []],
-    ['grade task-01', root, grade, ['task-01']],
-    ['grade task-03', root, grade, ['task-03']],
-    ['grade task-03 --isolated', root, grade, ['task-03', '--isolated', '--unsafe']],
-    ['grade task-10', root, grade, ['task-10']],
-    ['grade all', root, grade, ['all']],
-  ];
+  const rows: Readonly<Record<string, Command>> = {
+    'vitest run, one empty test': { cwd: join(solved, 'bare'), file: join(repository, 'node_modules/vitest/vitest.mjs'), args: ['run', '--root', '.'] },
+    grade: gradeIn(solved),
+    'grade task-01': gradeIn(solved, 'task-01'),
+    'grade task-03': gradeIn(solved, 'task-03'),
+    'grade task-03, a mistake': { ...gradeIn(mistaken, 'task-03'), exitCode: 1 },
+    'grade task-03 --isolated': gradeIn(solved, 'task-03', '--isolated', '--unsafe'),
+    'grade task-10': gradeIn(solved, 'task-10'),
+    'grade 1 2 ... 10': gradeIn(solved, ...Array.from({ length: 10 }, (_, i) => String(i + 1))),
+    'grade all': gradeIn(solved, 'all'),
+  };
   // The first start compiles the grader.
-  await costOf(root, grade, []);
+  for (const root of [solved, mistaken]) await costOf(gradeIn(root));
   let bareMs = NaN;
-  for (const [name, cwd, file, args] of rows) {
+  for (const [name, command] of Object.entries(rows)) {
     const costs: Cost[] = [];
-    for (let round = 0; round < ROUNDS; round++) costs.push(await costOf(cwd, file, args));
+    for (let round = 0; round < ROUNDS; round++) costs.push(await costOf(command));
     const ms = Math.min(...costs.map((cost) => cost.ms));
     if (Number.isNaN(bareMs)) bareMs = ms;
     console.log(`${name.padEnd(28)} ${(ms / 1000).toFixed(2).padStart(7)} s   ratio ${(ms / bareMs).toFixed(2).padStart(6)}   ${Math.max(...costs.map(({ mb }) => mb)).toFixed(0).padStart(5)} MB`);
   }
 } finally {
-  rmSync(root, { recursive: true, force: true });
+  for (const root of [solved, mistaken]) rmSync(root, { recursive: true, force: true });
 }
