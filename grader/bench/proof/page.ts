@@ -194,11 +194,11 @@ function designsSection(tasks: readonly Measured<'designs'>[]): readonly string[
 function scriptsSection(seedsOf: ScriptsRecord): readonly string[] {
   const tasksWith = (seeds: number): readonly string[] => Object.keys(seedsOf).filter((task) => seedsOf[task] === seeds);
   return [
-    `Many scenarios follow a script: who is cut off, who crashes, and when. It must not take an order of events for granted that correct code needn’t keep. So the reference plays every script from ${number(WANTED_SEEDS)} seeds, and the other accepted designs share as many more. That takes hours, and goes on where it stopped last, also on another machine and in a later version.`,
+    `Many scenarios follow a script: who is cut off, who crashes, and when. It must not take an order of events for granted that correct code needn’t keep. So the reference is to play every script from ${number(WANTED_SEEDS)} seeds, and the other accepted designs share as many runs from other seeds. That takes hours, and goes on where it stopped last, also on another machine and in a later version: a script or design that was added meanwhile has had the later seeds only. To begin a task anew, take its line out of \`grader/bench/proof/scripts.json\`.`,
     '',
     '    npm run proof -- scripts',
     '',
-    ...table(['seeds without a false fail', 'tasks'], [...new Set(Object.values(seedsOf))].map((seeds) => [number(seeds), tasksWith(seeds).map(shortId).join(', ')])),
+    ...table(['seeds without a false fail', 'tasks'], [...new Set(Object.values(seedsOf))].sort((a, b) => b - a).map((seeds) => [number(seeds), tasksWith(seeds).map(shortId).join(', ')])),
     '',
   ];
 }
