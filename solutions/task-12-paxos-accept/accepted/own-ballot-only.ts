@@ -2,7 +2,8 @@ import type { Accept, Accepted, AcceptorState, Ballot, Nack, NodeId, PaxosContex
 
 /**
  * Another correct design: a proposer counts acceptances of its ballot under way and of no other, by value
- * of nothing but the acceptors' names; acceptors answer when their write is done.
+ * of nothing but the acceptors' names; acceptors answer when their write is done. The count relies on what
+ * `startAccept` has noted in `own`.
  */
 export const chooseValue = (state: ProposerState, promises: readonly Promised[], ctx: PaxosContext): Plain => {
   const told = promises.flatMap(({ acceptedN: n, acceptedV: v }) => (n === null ? [] : [{ n, v }]));
@@ -14,6 +15,7 @@ export function startAccept(state: ProposerState, promises: readonly Promised[],
   const n = state.ballot as Ballot;
   const message: Accept = { type: 'accept', n, v: chooseValue(state, promises, ctx) };
   state.votes = {};
+  state.own['asked'] = ctx.peers.length;
   for (const acceptor of ctx.peers) ctx.send(acceptor, message);
 }
 
@@ -30,7 +32,7 @@ export function onAccept(state: AcceptorState, message: Accept, ctx: PaxosContex
 export function onAccepted(state: ProposerState, { from, n, v }: { readonly from: NodeId; readonly n: Ballot; readonly v: Plain }, ctx: PaxosContext): void {
   if (state.ballot === null || ctx.compare(state.ballot, n) !== 0 || state.chosen) return;
   state.votes[from] = true;
-  if (Object.keys(state.votes).length > ctx.peers.length / 2) {
+  if (Object.keys(state.votes).length > (state.own['asked'] as number) / 2) {
     ctx.decide(v);
     state.chosen = { v };
   }

@@ -10,6 +10,7 @@ type AcceptorRow = Row<AcceptorState>;
 const ballot = (round: number, id: NodeId = 'C1'): Ballot => ({ round, id });
 
 const three: readonly NodeId[] = ['S1', 'S2', 'S3'];
+const five: readonly NodeId[] = [...three, 'S4', 'S5'];
 const atC1 = { self: 'C1', servers: three };
 
 // What a ballot may propose.
@@ -25,6 +26,8 @@ const promised = (told: readonly Told[]): readonly Promised[] => told.map(({ fro
 function choiceRow(name: string, told: readonly Told[], value: Plain, because: string, own: Plain = 'own'): ProposerRow {
   return {
     ...atC1,
+    // Of three acceptors, two with one ballot would have chosen its value.
+    servers: told.length > 2 ? five : three,
     name,
     state: { proposal: { v: own }, ballot: ballot(20) },
     calls: [{ call: 'chooseValue', with: promised(told) }],
@@ -246,14 +249,24 @@ interface Count {
   readonly because: string;
 }
 
+/** Code may set up its count in `startAccept`, so each ballot is proposed first. That of the last vote comes last, and is the current one. */
+function proposalsOf(votes: readonly Vote[], servers: readonly NodeId[]): readonly Call[] {
+  const lastOfEach = votes.filter(([, n], i) => !votes.slice(i + 1).some(([, later]) => canonicalText(later) === canonicalText(n)));
+  return lastOfEach.map(([, n, v], i) => ({
+    call: 'startAccept',
+    sets: { ballot: n, lastBallot: n },
+    with: promised(servers.map((from) => (from === 'S1' ? { n: ballot(0, `C${i + 2}`), v } : {}))),
+    mayWait: true,
+  }));
+}
+
 function votesRow({ name, servers = three, votes, chosen, because }: Count): ProposerRow {
-  const last = votes.at(-1);
   return {
     name,
     self: 'C1',
     servers,
-    state: { proposal: { v: 'own' }, votes: {}, ...(last && { ballot: last[1], lastBallot: last[1] }) },
-    calls: votes.map(([from, n, v]) => ({ call: 'onAccepted', with: { from, n, v }, mayWait: true })),
+    state: { proposal: { v: 'own' } },
+    calls: [...proposalsOf(votes, servers), ...votes.map(([from, n, v]): Call => ({ call: 'onAccepted', with: { from, n, v }, mayWait: true }))],
     leaves: { chosen },
     judge: (outcomes) => {
       const decided = outcomes.flatMap(({ effects }) => effects.flatMap((effect) => (effect.kind === 'decide' ? [effect.value] : [])));
@@ -267,7 +280,6 @@ function votesRow({ name, servers = three, votes, chosen, because }: Count): Pro
 }
 
 test('learns what a majority has accepted under one ballot', () => {
-  const five = [...three, 'S4', 'S5'];
   const rows: ProposerRow[] = [
     votesRow({ name: 'one of three', votes: [['S1', one, 'v']], chosen: null, because: 'One is not a majority of three.' }),
     votesRow({ name: 'two of three', votes: [['S1', one, 'v'], ['S3', one, 'v']], chosen: { v: 'v' }, because: 'Two are a majority of three.' }),
