@@ -43,6 +43,7 @@ function mayAnswer(state: ReplicaState, n: Ballot, ctx: MultiPaxosContext): bool
 }
 
 export function onPromise(state: ReplicaState, { from, request, reply }: From<PrepareSlots, PromiseSlots>, ctx: MultiPaxosContext): Promise<void> | undefined {
+  for (const vote of reply.accepted) onBallot(state, vote.n, ctx);
   if (state.role !== 'candidate' || !isCurrent(state, request.n, ctx)) return undefined;
   state.promises[from] = reply.accepted;
   const quorum = Object.values(state.promises) as (readonly SlotVote[])[];
@@ -88,7 +89,7 @@ export function onAccepted(state: ReplicaState, { from, request }: From<AcceptSl
 
 function count(state: ReplicaState, from: NodeId, { n, slot, v }: Omit<AcceptSlot, 'type'>, ctx: MultiPaxosContext): void {
   if (state.role !== 'leader' || !isCurrent(state, n, ctx) || slot in state.chosen) return;
-  const voters = (state.votes[slot] ??= {}) as Record<NodeId, true>;
+  const voters = state.votes[slot] as Record<NodeId, true>;
   voters[from] = true;
   if (2 * Object.keys(voters).length <= ctx.peers.length + 1) return;
   for (const peer of ctx.peers) ctx.send(peer, { type: 'decide', n, slot, v });

@@ -226,6 +226,9 @@ test('promises for all slots, and tells of each', () =>
 
 // What a new leader proposes.
 
+/** A promise tells only of ballots below its own, so the new leader has to begin above all that the rows tell of. */
+const late: Partial<ReplicaState> = { promised: roundOf(11, 'S3') };
+
 interface Merge {
   readonly name: string;
   readonly begun: Begun;
@@ -263,12 +266,12 @@ function mergeRow({ name, begun, votes, values, because }: Merge): ReplicaRow {
 }
 
 test('proposes the highest ballot’s value in each slot, under its own', async () => {
-  const fresh = await beginning();
-  const ofFive = await beginning({}, five);
-  const holding = await beginning({ promised: two, accepted: { 1: vote(two, b) } });
-  const behind = await beginning(voted([1, 2, 3]), three, learned(1, 2, 3));
+  const fresh = await beginning(late);
+  const ofFive = await beginning(late, five);
+  const holding = await beginning({ ...late, accepted: { 1: vote(two, b) } });
+  const behind = await beginning({ ...voted([1, 2, 3]), ...late }, three, learned(1, 2, 3));
   const eight = [1, 2, 3, 4, 5, 6, 7, 8];
-  const farBehind = await beginning(voted(eight), three, learned(...eight));
+  const farBehind = await beginning({ ...voted(eight), ...late }, three, learned(...eight));
   const [low, mid, top] = [roundOf(1, 'S4'), roundOf(2, 'S5'), roundOf(10, 'S5')];
   await table<ReplicaState>({
     rule: multiPaxosRules.slotChoice,
@@ -295,9 +298,9 @@ test('proposes the highest ballot’s value in each slot, under its own', async 
 });
 
 test('fills holes with no-ops', async () => {
-  const fresh = await beginning();
-  const ofFive = await beginning({}, five);
-  const holding = await beginning({ promised: two, accepted: { 3: vote(two, b) } });
+  const fresh = await beginning(late);
+  const ofFive = await beginning(late, five);
+  const holding = await beginning({ ...late, accepted: { 3: vote(two, b) } });
   await table<ReplicaState>({
     rule: multiPaxosRules.holes,
     rows: [
@@ -359,8 +362,8 @@ async function skipRow({ name, begun, votes = {}, open = [], commands, because }
 }
 
 test('goes through phase 1 once', async () => {
-  const fresh = await beginning();
-  const behind = await beginning(voted([1, 2, 3]), three, learned(1, 2, 3));
+  const fresh = await beginning(late);
+  const behind = await beginning({ ...voted([1, 2, 3]), ...late }, three, learned(1, 2, 3));
   await table<ReplicaState>({
     rule: multiPaxosRules.phase1Once,
     rows: await Promise.all([
@@ -611,6 +614,9 @@ test('takes nothing for chosen that was accepted under another ballot', async ()
   // It has led before, when S2 accepted "a" in slot 1, and leads again.
   const again = await beginning({}, five, [...leading(ofFive), proposes(a), accepted('S2', ofFive.n, 1, a), hearsOf(high)]);
   const leadsAgain = leading(again, { S2: [told(1, ofFive.n, a)] });
+  // Nobody accepts what wasn't proposed, and a leader may wait with slot 2 until slot 1 is chosen.
+  const twoCommands = [...leading(ofFive), proposes(a), proposes(b)];
+  const opensBoth = acceptsOf(await results<ReplicaState>({ ...as(ofFive), calls: twoCommands, rule: multiPaxosRules.phase1Once })).some(({ message }) => message.slot === 2);
   const counts = (name: string, votes: readonly Call[], isChosen: boolean, because: string, before: readonly Call[] = [...leading(ofFive), proposes(a)]): ReplicaRow => ({
     ...as(ofFive),
     name,
@@ -660,7 +666,7 @@ test('takes nothing for chosen that was accepted under another ballot', async ()
       counts('one of the four others accepts, twice', [accepted('S2', ofFive.n, 1, a), accepted('S2', ofFive.n, 1, a)], false, 'That is one server.'),
       counts('one of the four others accepts, and one says so of an older ballot', [accepted('S2', ofFive.n, 1, a), accepted('S3', roundOf(0, 'S1'), 1, a)], false, 'Acceptances count by ballot.'),
       counts('one of the four others has accepted it under an older ballot, and then one accepts', [accepted('S3', roundOf(0, 'S1'), 1, a), accepted('S2', ofFive.n, 1, a)], false, 'Acceptances count by ballot, in whatever order they come.'),
-      counts('one of the four others accepts, and one in another slot', [accepted('S2', ofFive.n, 1, a), accepted('S3', ofFive.n, 2, a)], false, 'Acceptances count by slot.'),
+      ...(opensBoth ? [counts('one of the four others accepts, and one in another slot', [accepted('S2', ofFive.n, 1, a), accepted('S3', ofFive.n, 2, b)], false, 'Acceptances count by slot.', twoCommands)] : []),
       counts('one of the four others accepts, and another one did when this server led by an earlier ballot', [accepted('S3', again.n, 1, a)], false, 'Acceptances count by ballot, and this server’s earlier ballot is another one.', leadsAgain),
       counts('two of the four others accept, when this server leads for the second time', [accepted('S3', again.n, 1, a), accepted('S4', again.n, 1, a)], true, 'With its own that is a majority of five.', leadsAgain),
       {
