@@ -175,4 +175,8 @@ export const mutants = [
     about: 'what is replayed goes back to the one from whom it came, too',
     edits: [{ find: 'peers.filter((peer) => peer !== from).map((to) => ({ to, message }))', replace: 'peers.map((to) => ({ to, message }))' }],
   },
+  {
+    about: 'a slow replica counts as one of the f faulty ones',
+    edits: [{ find: 'n >= 3 * behaviours.length + 1', replace: 'n >= 3 * Object.keys(faulty).length + 1' }],
+  },
 ];

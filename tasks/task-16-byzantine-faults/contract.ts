@@ -11,8 +11,8 @@
  *
  * **Made for.** Raft and Paxos are made for n ≥ 2f + 1 servers of which f crash or omit; PBFT and Tendermint for n ≥ 3f + 1
  * of which f do anything. `silent` and `selective` servers omit messages. A `bit-flip` server sends wrong data; but if
- * receivers check checksums they drop these messages, so then it only omits them. A `delay` server is merely slow. All
- * other behaviours are lies.
+ * receivers check checksums they drop these messages, so then it only omits them. A `delay` server is merely slow, and
+ * doesn't count towards f. All other behaviours are lies.
  */
 import type { FaultsPart } from '#harness';
 

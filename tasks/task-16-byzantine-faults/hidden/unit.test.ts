@@ -106,6 +106,8 @@ test('says what a protocol is made for', () =>
       boundRow('Paxos with checksums, three servers, two flip bits', { protocol: 'paxos', n: 3, checksum: true }, { S2: flips, S3: flips }, false, 'Two of three omit messages, and one is left.'),
       boundRow('Raft with checksums, three servers, one equivocates', raft(3, true), { S3: { do: 'equivocate', to: ['S2'] } }, false, 'Its lies have matching checksums.'),
       boundRow('Raft, three servers, one slow', raft(3), { S3: { do: 'delay', byMs: 500 } }, true, 'Slow is not faulty.'),
+      boundRow('Raft, three servers, one slow and one silent', raft(3), { S2: { do: 'delay', byMs: 500 }, S3: silent }, true, 'Slow is not faulty: S1 and S2 are a majority.'),
+      boundRow('PBFT, four replicas, one slow and one liar', pbft(4), { S3: { do: 'delay', byMs: 500 }, S4: liar }, true, 'Slow is not faulty: only the liar counts.'),
       boundRow('PBFT, four replicas, one liar', pbft(4), { S1: liar }, true, '4 ≥ 3 · 1 + 1.'),
       boundRow('PBFT, four replicas, two liars', pbft(4), { S1: liar, S4: { do: 'equivocate', to: ['S2'] } }, false, 'Two liars take seven replicas: 4 < 3 · 2 + 1.'),
       boundRow('PBFT, three replicas, one liar', pbft(3), { S3: liar }, false, 'Three generals can’t agree if one is a traitor.'),
