@@ -130,4 +130,8 @@ export const mutants = [
     second: true,
     edits: [{ find: 'return isSynchronous ? !isSigned : true;', replace: 'return isSynchronous || !isSigned;' }],
   },
+  {
+    about: 'only one of the faulty backups sends prepares',
+    edits: [{ find: '...backups.map(', replace: '...backups.slice(0, 1).map(' }],
+  },
 ];
