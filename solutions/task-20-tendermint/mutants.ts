@@ -461,4 +461,8 @@ export const mutants = [
     design: 'awaited-writes',
     edits: [{ find: "  if (state.height === height && state.round === 0 && state.step === 'propose') await begin(", replace: '  if (state.height === height) await begin(' }],
   },
+  {
+    about: 'a restart resets the valid value',
+    edits: [{ find: "  if (state.step === 'propose') startRound(state, state.round, ctx);", replace: "  Object.assign(state, { validValue: null, validRound: -1 });\n  if (state.step === 'propose') startRound(state, state.round, ctx);" }],
+  },
 ];

@@ -378,19 +378,30 @@ const locksLostAtOnce = byHand('S4 crashes as soon as it has precommitted, and t
   ...say('S2', ['S1', 'S3', 'S4'], fresh.proposal('S2')),
 ]);
 
-/** The others decide what it had precommitted, which S2 can only know from its own proposal. */
-const validLost = alone('S2', {
-  name: 'S2 has precommitted a value, crashes, and proposes in the next round',
+/**
+ * Line 36 sets the valid value after the precommit, so only the next vote is sure to take it to disk: S3 crashes after that one.
+ * The others then decide A, which S3 can only know from its own proposal.
+ */
+const validLost = alone('S3', {
+  name: 'S3 has locked a value in round 0, prevotes in round 1, crashes, and proposes in round 2',
+  manualTimers: timersOf(6),
   script: [
-    ...hears('S2', one.proposal('S1'), one.prevote('S1'), one.prevote('S3')),
-    isLocked('S2', 0),
+    ...hears('S3', one.proposal('S1'), one.prevote('S1'), one.prevote('S2')),
+    isLocked('S3', 0),
+    ...hears('S3', ...['S1', 'S2', 'S4'].map(nil(0).precommit)),
     calm,
-    ...backAgain('S2'),
-    ...hears('S2', ...['S1', 'S3', 'S4'].map(nil(0).precommit)),
-    untilTimeIsUp([{ node: 'S2', field: 'round', is: 1 }], 'S2 waits for ever in round 0', tendermintRules.timeouts),
+    ...timeUp(['S3'], 'precommit', 0),
     calm,
-    ...hears('S2', ...['S1', 'S3', 'S4'].map(votesOn('A', 1).precommit)),
-    until([{ node: 'S2', field: 'decisions.1', is: 'A' }], 'S2 precommitted "A" before its crash, and proposes something else in round 1', tendermintRules.keeping),
+    ...timeUp(['S3'], 'propose', 1),
+    calm,
+    ...backAgain('S3'),
+    ...hears('S3', ...['S1', 'S2', 'S4'].map(nil(1).precommit)),
+    calm,
+    ...timeUp(['S3'], 'precommit', 1),
+    until([{ node: 'S3', field: 'round', is: 2 }], 'S3 never begins round 2', tendermintRules.timeouts),
+    calm,
+    ...hears('S3', ...['S1', 'S2', 'S4'].map(votesOn('A', 2).precommit)),
+    until([{ node: 'S3', field: 'decisions.1', is: 'A' }], '"A" was the valid value of S3 before its crash, but S3 doesn’t propose and decide it in round 2', tendermintRules.keeping),
   ],
 });
 
