@@ -5,7 +5,8 @@ const STEP = 100;
 
 /**
  * Another correct design: a ballot is one whole number. When a majority has promised, the proposer waits
- * a moment for those who haven't, and phase 2 gets all that are there by then.
+ * a moment for those who haven't, and phase 2 gets all that are there by then. `startPrepare` notes in `own`
+ * how many promises it takes.
  */
 export const compareBallots = (a: Ballot, b: Ballot): number => Number(a) - Number(b);
 
@@ -18,6 +19,7 @@ export function nextBallot(highest: Ballot | null, id: string): Ballot {
 }
 
 export function startPrepare(state: ProposerState, ctx: PaxosContext): void {
+  state.own['majority'] = (ctx.peers.length >> 1) + 1;
   const n = nextBallot(state.lastBallot, ctx.id);
   state.lastBallot = state.ballot = n;
   state.promises = {};
@@ -41,7 +43,7 @@ export function onPrepare(state: AcceptorState, { n }: Prepare, ctx: PaxosContex
 export async function onPromise(state: ProposerState, { from, request, reply }: From<Prepare, PromiseReply>, ctx: PaxosContext): Promise<readonly Promised[] | undefined> {
   if (request.n !== state.ballot || state.promises[from] !== undefined) return undefined;
   state.promises[from] = { from, acceptedN: reply.acceptedN, acceptedV: reply.acceptedV };
-  const majority = (ctx.peers.length >> 1) + 1;
+  const majority = state.own['majority'] as number;
   if (Object.keys(state.promises).length !== majority) return undefined;
   await ctx.after(3);
   return request.n === state.ballot ? Object.values(state.promises) : undefined;

@@ -123,8 +123,27 @@ const three: readonly NodeId[] = ['S1', 'S2', 'S3'];
 const proposal = { v: 'x' };
 const atC1 = { self: 'C1', servers: three };
 
+async function startAfter(...calls: readonly Call[]): Promise<Asked> {
+  const outcomes = await results<ProposerState>({ rule: paxosRules.ballots, ...atC1, state: { proposal }, calls: [...calls, start] });
+  return askedBy(outcomes.at(-1) as Outcome);
+}
+
+const ballotAfter = async (...calls: readonly Call[]): Promise<Ballot> => (await startAfter(...calls)).n ?? made(null, 'C1');
+
+/**
+ * A call that gets the next ballot of C1 under way, and that ballot. The code begins it itself, since it may note things in `own`.
+ * Only if an attempt waits for the RPCs of the one before, which never end on a bench, is the ballot put into the state instead.
+ */
+async function attemptAfter(...calls: readonly Call[]): Promise<readonly [Call, Ballot]> {
+  const n = await ballotAfter(...calls);
+  const waits = (await startAfter(start)).n === undefined;
+  return [waits ? { ...next(n, 'C1'), sets: { lastBallot: n, ballot: n } } : start, n];
+}
+
 test('begins with a new ballot, and asks the acceptors', async () => {
-  const [b1, b2, b3] = await rising('C1', 'C2', 'C2');
+  const [first, b1] = await attemptAfter();
+  const b2 = await made(b1, 'C2');
+  const b3 = await made(b2, 'C2');
   const rows: ProposerRow[] = [
     {
       ...atC1,
@@ -153,25 +172,25 @@ test('begins with a new ballot, and asks the acceptors', async () => {
     {
       ...atC1,
       name: 'a proposer that knows of a higher ballot of another',
-      state: { proposal, lastBallot: b3 as Ballot },
+      state: { proposal, lastBallot: b3 },
       calls: [start],
-      judge: (outcomes) => notAbove(outcomes, b3 as Ballot),
+      judge: (outcomes) => notAbove(outcomes, b3),
       because: 'Acceptors that have promised that ballot would refuse a lower one.',
     },
     {
       ...atC1,
       name: 'a proposer whose ballot got nowhere',
-      state: { proposal, lastBallot: b1, ballot: b1 },
-      calls: [start],
+      state: { proposal },
+      calls: [first, start],
       judge: (outcomes) => notAbove(outcomes, b1),
       because: 'Each attempt has a ballot of its own.',
     },
     {
       ...atC1,
       name: 'a proposer that knows of a higher ballot than the one under way',
-      state: { proposal, lastBallot: b2 as Ballot, ballot: b1 },
-      calls: [start],
-      judge: (outcomes) => notAbove(outcomes, b2 as Ballot),
+      state: { proposal },
+      calls: [first, { ...start, sets: { lastBallot: b2 } }],
+      judge: (outcomes) => notAbove(outcomes, b2),
       because: 'The new ballot is above all that it knows of.',
     },
   ];
@@ -334,19 +353,21 @@ const begunBy = ({ result }: Outcome): readonly Promised[] | undefined => (Array
 interface Count {
   readonly name: string;
   readonly servers?: readonly NodeId[];
-  readonly state: Partial<ProposerState>;
+  /** The state of a proposer that has just restarted. Without it, a ballot is under way. */
+  readonly restarted?: Partial<ProposerState>;
   readonly calls: readonly Call[];
   /** Acceptors whose promises begin phase 2 at the last call; undefined if it may not begin there. */
   readonly behind?: readonly NodeId[];
   readonly because: string;
 }
 
-function countRow({ behind, servers = three, state, ...example }: Count): ProposerRow {
+function countRowAfter(before: readonly Call[], { behind, servers = three, restarted, calls, ...example }: Count): ProposerRow {
   return {
     ...example,
     self: 'C1',
     servers,
-    state: { proposal, promises: {}, ...state },
+    state: { proposal, ...restarted },
+    calls: restarted ? calls : [...before, ...calls],
     judge: (outcomes) => {
       const begun = begunBy(outcomes.at(-1) as Outcome);
       const froms = begun?.map(({ from }) => from) ?? [];
@@ -359,16 +380,17 @@ function countRow({ behind, servers = three, state, ...example }: Count): Propos
 }
 
 test('counts acceptors, and for one ballot', async () => {
-  const [b1, b2, b3] = await rising('C1', 'C1', 'C2');
-  const second = b2 as Ballot;
-  const underWay = { lastBallot: second, ballot: second };
+  const [first, b1] = await attemptAfter();
+  const [again, second] = await attemptAfter(first);
+  const countRow = (count: Count): ProposerRow => countRowAfter([first, again], count);
+  const b3 = await made(second, 'C2');
   const [four, five] = [[...three, 'S4'], [...three, 'S4', 'S5']];
   const told = values.slice(3).map(
     (value): ProposerRow => ({
       ...atC1,
       name: `a promise tells of ${canonicalText(value)}`,
-      state: { proposal, promises: {}, ...underWay },
-      calls: [promise('S1', second), promise('S3', second, accepted(b1, value))],
+      state: { proposal },
+      calls: [first, again, promise('S1', second), promise('S3', second, accepted(b1, value))],
       judge: (outcomes) => {
         const found = begunBy(outcomes.at(-1) as Outcome)?.find(({ from }) => from === 'S3');
         return canonicalText([found?.acceptedN, found?.acceptedV]) === canonicalText([b1, value]) ? undefined : `what is handed on of the promise of S3 is ${canonicalText(found)}`;
@@ -376,66 +398,59 @@ test('counts acceptors, and for one ballot', async () => {
       because: 'Phase 2 gets what the promise tells, unchanged.',
     }),
   );
-  const heard = { from: 'S1', acceptedN: null, acceptedV: null };
-  const begun = await results<ProposerState>({ rule: paxosRules.ballots, ...atC1, state: { proposal, ...underWay }, calls: [start] });
-  const third = askedBy(begun[0] as Outcome).n;
+  const third = await ballotAfter(first, again, promise('S1', second));
+  const afterMajority = await ballotAfter(first, again, promise('S1', second), promise('S2', second));
   const rows: ProposerRow[] = [
     countRow({
       name: 'one, and one from before the ballot began',
-      state: { ...underWay, promises: { S1: heard } },
-      calls: [start, promise('S2', third)],
+      calls: [promise('S1', second), start, promise('S2', third)],
       because: 'S1 has promised the previous ballot, but not the current one.',
     }),
     countRow({
       name: 'one, and again that of whoever promised the ballot before',
-      state: { ...underWay, promises: { S1: heard } },
-      calls: [start, promise('S2', third), promise('S1', third)],
+      calls: [promise('S1', second), start, promise('S2', third), promise('S1', third)],
       behind: ['S1', 'S2'],
       because: 'S1 has promised this ballot now, and S2 too.',
     }),
     countRow({
       name: 'two, and again the same two for the next ballot',
-      state: underWay,
-      calls: [promise('S1', second), promise('S2', second), start, promise('S1', third), promise('S2', third)],
+      calls: [promise('S1', second), promise('S2', second), start, promise('S1', afterMajority), promise('S2', afterMajority)],
       behind: ['S1', 'S2'],
       because: 'Each ballot needs its own promises, even from acceptors that have promised the one before.',
     }),
-    countRow({ name: 'one of three', state: underWay, calls: [promise('S1', second)], because: 'One is not a majority of three.' }),
-    countRow({ name: 'two of three', state: underWay, calls: [promise('S1', second), promise('S3', second)], behind: ['S1', 'S3'], because: 'Two are a majority of three.' }),
-    countRow({ name: 'one of three, twice', state: underWay, calls: [promise('S1', second), promise('S1', second)], because: 'The network brought it twice: one acceptor has promised.' }),
+    countRow({ name: 'one of three', calls: [promise('S1', second)], because: 'One is not a majority of three.' }),
+    countRow({ name: 'two of three', calls: [promise('S1', second), promise('S3', second)], behind: ['S1', 'S3'], because: 'Two are a majority of three.' }),
+    countRow({ name: 'one of three, twice', calls: [promise('S1', second), promise('S1', second)], because: 'The network brought it twice: one acceptor has promised.' }),
     countRow({
       name: 'one of three twice, and then another',
-      state: underWay,
       calls: [promise('S1', second), promise('S1', second), promise('S2', second)],
       behind: ['S1', 'S2'],
       because: 'Now two acceptors have promised.',
     }),
-    countRow({ name: 'two of four', servers: four, state: underWay, calls: [promise('S1', second), promise('S2', second)], because: 'Two of four is half of them, and the other half may have promised another ballot.' }),
-    countRow({ name: 'two of five', servers: five, state: underWay, calls: [promise('S4', second), promise('S5', second)], because: 'Two are not a majority of five.' }),
-    countRow({ name: 'three of five', servers: five, state: underWay, calls: ['S4', 'S1', 'S5'].map((from) => promise(from, second)), behind: ['S1', 'S4', 'S5'], because: 'Three are a majority of five.' }),
-    countRow({ name: 'two of five, one of them twice', servers: five, state: underWay, calls: ['S4', 'S1', 'S4'].map((from) => promise(from, second)), because: 'It takes three acceptors.' }),
+    countRow({ name: 'two of four', servers: four, calls: [promise('S1', second), promise('S2', second)], because: 'Two of four is half of them, and the other half may have promised another ballot.' }),
+    countRow({ name: 'two of five', servers: five, calls: [promise('S4', second), promise('S5', second)], because: 'Two are not a majority of five.' }),
+    countRow({ name: 'three of five', servers: five, calls: ['S4', 'S1', 'S5'].map((from) => promise(from, second)), behind: ['S1', 'S4', 'S5'], because: 'Three are a majority of five.' }),
+    countRow({ name: 'two of five, one of them twice', servers: five, calls: ['S4', 'S1', 'S4'].map((from) => promise(from, second)), because: 'It takes three acceptors.' }),
     ...[9, 19].flatMap((count) => {
       const servers = Array.from({ length: count }, (_, i) => `S${i + 1}`);
       const majority = servers.slice(0, Math.ceil(count / 2));
       const calls = servers.map((from) => promise(from, second));
       return [
-        countRow({ name: `${majority.length} of ${count}`, servers, state: underWay, calls: calls.slice(0, majority.length), behind: majority, because: `More than half of ${count} have promised.` }),
-        countRow({ name: `one more of ${count}, when phase 2 has begun`, servers, state: underWay, calls: calls.slice(0, majority.length + 1), because: 'It begins once under each ballot.' }),
+        countRow({ name: `${majority.length} of ${count}`, servers, calls: calls.slice(0, majority.length), behind: majority, because: `More than half of ${count} have promised.` }),
+        countRow({ name: `one more of ${count}, when phase 2 has begun`, servers, calls: calls.slice(0, majority.length + 1), because: 'It begins once under each ballot.' }),
       ];
     }),
-    countRow({ name: 'one, and a late one for the ballot before', state: underWay, calls: [promise('S1', second), promise('S2', b1)], because: 'S2 has promised the earlier ballot. It may have promised a higher one since, or accepted something.' }),
-    countRow({ name: 'a late one for the ballot before, and then one', state: underWay, calls: [promise('S2', b1), promise('S1', second)], because: 'S2 has promised the earlier ballot, and S1 alone this one.' }),
-    countRow({ name: 'two late ones for the ballot before', state: underWay, calls: [promise('S1', b1), promise('S2', b1)], because: 'Nobody has promised the current ballot.' }),
-    countRow({ name: 'two when no ballot is under way', state: { lastBallot: second, ballot: null }, calls: [promise('S1', second), promise('S2', second)], because: 'It has given that ballot up.' }),
+    countRow({ name: 'one, and a late one for the ballot before', calls: [promise('S1', second), promise('S2', b1)], because: 'S2 has promised the earlier ballot. It may have promised a higher one since, or accepted something.' }),
+    countRow({ name: 'a late one for the ballot before, and then one', calls: [promise('S2', b1), promise('S1', second)], because: 'S2 has promised the earlier ballot, and S1 alone this one.' }),
+    countRow({ name: 'two late ones for the ballot before', calls: [promise('S1', b1), promise('S2', b1)], because: 'Nobody has promised the current ballot.' }),
+    countRow({ name: 'two when no ballot is under way', restarted: { lastBallot: second, ballot: null }, calls: [promise('S1', second), promise('S2', second)], because: 'It has given that ballot up.' }),
     countRow({
       name: 'a third one, when phase 2 has begun',
-      state: underWay,
       calls: ['S1', 'S2', 'S3'].map((from) => promise(from, second)),
       because: 'Phase 2 of this ballot has begun, with one value. The third promise may tell of another one, and then one ballot would have two values.',
     }),
     countRow({
       name: 'two again, when phase 2 has begun and one has refused',
-      state: underWay,
       calls: [promise('S1', second), promise('S2', second), nack('accept', second, b3), promise('S1', second), promise('S3', second)],
       because: 'Phase 2 of this ballot has begun, with one value, even if an acceptor has refused it. These promises may tell of another one.',
     }),
@@ -447,23 +462,25 @@ test('counts acceptors, and for one ballot', async () => {
 // And tries again.
 
 test('tries again above the ballot that refused it', async () => {
-  const [b1, b2, , b4] = await rising('C1', 'C2', 'C2', 'C2');
-  const row = (name: string, state: Partial<ProposerState>, calls: readonly Call[], above: Ballot | undefined, because: string): ProposerRow => ({
+  const [first, b1] = await attemptAfter();
+  const b2 = await made(b1, 'C2');
+  const b4 = await made(await made(b2, 'C2'), 'C2');
+  const [again, b5] = await attemptAfter(first, nack('prepare', b1, b4));
+  const row = (name: string, calls: readonly Call[], above: Ballot, because: string): ProposerRow => ({
     ...atC1,
     name,
-    state: { proposal, promises: {}, ...state },
-    calls: [...calls, start],
-    judge: (outcomes) => notAbove(outcomes, above as Ballot),
+    state: { proposal },
+    calls: [first, ...calls, start],
+    judge: (outcomes) => notAbove(outcomes, above),
     because,
   });
-  const underWay = { lastBallot: b1, ballot: b1 };
   await table({
     rule: paxosRules.higherBallot,
     rows: [
-      row('a prepare was refused', underWay, [nack('prepare', b1, b4)], b4, 'The refusal names the ballot that it has to be above.'),
-      row('an accept was refused', underWay, [nack('accept', b1, b4)], b4, 'The refusal names the ballot that it has to be above.'),
-      row('two refusals, the higher one first', underWay, [nack('prepare', b1, b4), nack('prepare', b1, b2)], b4, 'It has to be above both.'),
-      row('a late refusal, when a higher ballot is under way', { lastBallot: b4 as Ballot, ballot: b4 as Ballot }, [nack('prepare', b1, b2)], b4, 'It has used higher ballots than that itself, and uses none twice.'),
+      row('a prepare was refused', [nack('prepare', b1, b4)], b4, 'The refusal names the ballot that it has to be above.'),
+      row('an accept was refused', [promise('S1', b1), promise('S2', b1), nack('accept', b1, b4)], b4, 'The refusal names the ballot that it has to be above.'),
+      row('two refusals, the higher one first', [nack('prepare', b1, b4), nack('prepare', b1, b2)], b4, 'It has to be above both.'),
+      row('a late refusal, when a higher ballot is under way', [nack('prepare', b1, b4), again, nack('prepare', b1, b2)], b5, 'It has used higher ballots than that itself, and uses none twice.'),
     ],
   });
 });
