@@ -1,7 +1,8 @@
 import type { NodeId, PbftClientState, PbftCommit, PbftContext, PbftPrepare, PbftReply, PbftRequest, PbftState, Plain, PrePrepare, Signed } from '#harness';
 
 // Own votes are not stored: they follow from what was accepted and prepared. Votes are counted by signer, whatever replica they
-// name, and of a replica's votes at one place the first one alone. Requests that find no number wait for one; the last result is sent again to whoever asks again.
+// name, and of a replica's votes at one place the first one alone. The primary has one request under way at a time,
+// and the others wait for a number (§4.2); the last result is sent again to whoever asks again.
 
 /** By digest, and by kind of vote, who has signed one: all of it belongs to one view and number. */
 interface Place {
@@ -55,7 +56,7 @@ function assign(state: PbftState, request: Signed<PbftRequest>, ctx: PbftContext
   const digest = ctx.digest(request);
   const given = (state.own['given'] ??= {}) as Record<string, number>;
   if (given[digest] !== undefined) return;
-  if (state.seq >= state.high) {
+  if (state.seq >= state.high || state.seq > state.lastExecuted) {
     (state.own['queue'] as Signed<PbftRequest>[] | undefined ?? (state.own['queue'] = [] as Signed<PbftRequest>[])).push(request);
     return;
   }
@@ -88,6 +89,7 @@ function goOn(state: PbftState, place: Place, ctx: PbftContext): void {
     if (!next?.prePrepare || !isCommitted(state, next)) return;
     state.lastExecuted += 1;
     execute(state, next.prePrepare, ctx);
+    for (const request of (state.own['queue'] as Signed<PbftRequest>[] | undefined)?.splice(0) ?? []) assign(state, request, ctx);
   }
 }
 

@@ -57,6 +57,9 @@ function replicaRow({ self = 'S2', servers = four, state = {}, ...row }: Example
 const twoOfUs = [requestA, requestB] as const;
 const [nine, ten] = [requestOf('C1', 9), requestOf('C1', 10)];
 
+/** What commits number 1 at the primary. Until then it may hold further requests back (§4.2). */
+const backed = (request: Signed<PbftRequest>): readonly Call[] => ['S2', 'S3'].flatMap((id) => [prepared(ballots(request).prepare(id)), committed(ballots(request).commit(id))]);
+
 /** Whether just these numbers were given to these requests, each told to every backup. */
 function numbersRow(example: Example, given: readonly { readonly view?: number; readonly seq: number; readonly request: Signed<PbftRequest> }[]): ReplicaRow {
   return replicaRow({ self: 'S1', ...example }, (outcomes) => {
@@ -88,7 +91,7 @@ test('gives each request that its client has signed a number', () =>
     rule: pbftRules.requests,
     rows: [
       numbersRow({ name: 'one request', calls: [requested(requestA)], because: 'The primary gives it number 1, and tells all backups.' }, [{ seq: 1, request: requestA }]),
-      numbersRow({ name: 'two requests', calls: twoOfUs.map(requested), because: 'The second one gets the next number.' }, [{ seq: 1, request: requestA }, { seq: 2, request: requestB }]),
+      numbersRow({ name: 'two requests', calls: [...twoOfUs.map(requested), ...backed(requestA)], because: 'The second one gets the next number.' }, [{ seq: 1, request: requestA }, { seq: 2, request: requestB }]),
       numbersRow({ name: 'S2 leads view 1', self: 'S2', state: { view: 1 }, calls: [requested(requestA)], because: 'The pre-prepare belongs to the view that S2 leads.' }, [{ view: 1, seq: 1, request: requestA }]),
       numbersRow({ name: 'a request that another client has signed', calls: [requested({ ...signedBy('C2', requestA) })], because: 'C1 has not asked for this.' }, []),
       numbersRow({ name: 'a request that was changed on its way', calls: [requested({ ...requestA, op: putOp('x', 'other') })], because: 'The client has not signed this operation.' }, []),
@@ -98,13 +101,13 @@ test('gives each request that its client has signed a number', () =>
       ),
       replicaRow({ name: 'a client asks twice, and then another one', self: 'S1', calls: [requestA, requestA, requestB].map(requested), because: 'Each number that the primary uses needs a pre-prepare: nothing above a gap is ever executed.' }, withoutGaps),
       numbersRow(
-        { name: 'request 10 of a client whose request 9 is executed', calls: [requested(nine), ...['S2', 'S3'].flatMap((id) => [prepared(ballots(nine).prepare(id)), committed(ballots(nine).commit(id))]), requested(ten)], because: 'Ten comes after nine, so this is a new request.' },
+        { name: 'request 10 of a client whose request 9 is executed', calls: [requested(nine), ...backed(nine), requested(ten)], because: 'Ten comes after nine, so this is a new request.' },
         [{ seq: 1, request: nine }, { seq: 2, request: ten }],
       ),
       numbersRow({ name: 'a backup is asked', self: 'S3', calls: [requested(requestA)], because: 'Only the primary gives numbers.' }, []),
       numbersRow(
-        { name: 'the numbers are used up', state: { high: 2 }, calls: [...twoOfUs, requestOf('C1', 2)].map(requested), because: 'No backup would accept a number above the high watermark.' },
-        [{ seq: 1, request: requestA }, { seq: 2, request: requestB }],
+        { name: 'the numbers are used up', state: { high: 1 }, calls: twoOfUs.map(requested), because: 'No backup would accept a number above the high watermark.' },
+        [{ seq: 1, request: requestA }],
       ),
     ],
   }));
