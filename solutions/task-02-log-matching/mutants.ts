@@ -809,4 +809,9 @@ function follow(state: RaftState, message: AppendEntries, ctx: RaftContext): App
     design: 'rebuilt-array',
     edits: [{ find: '(entry, i) => log[prevLogIndex + i]?.term === entry.term', replace: '(entry, i) => log[prevLogIndex + i]?.term === entry.term || JSON.stringify(log[prevLogIndex + i]?.command) === JSON.stringify(entry.command)' }],
   },
+  {
+    about: 'waits for the write of a later term, and does not compare the terms again',
+    design: 'async-persist',
+    edits: [{ find: "  state.role = 'follower';", replace: "  state.role = 'follower';\n  if (isLater) await ctx.persist();" }],
+  },
 ];

@@ -176,12 +176,50 @@ const olderLeaderInTheQueue: Scenario = {
   ],
 };
 
+/** Code that waits for the write of term 2 before it looks at the entries goes on in term 3. */
+const twoTermsAtOnce: Scenario = {
+  ...allHoldEntry1(['S1', 'S2', 'S3', 'S4', 'S5']),
+  name: 'S2 hears of terms 2 and 3 in the same moment, each with an entry 2',
+  script: [
+    connect(['S1', 'S3', 'S4', 'S5']),
+    ...elect('S1', 2),
+    wait(20),
+    note('S1 sends entry 2 of term 2 to S2 alone, and it is held back'),
+    connect(['S3', 'S4', 'S5']),
+    { do: 'ask', node: 'S1', message: put('x') },
+    wait(20),
+    { do: 'hold', from: 'S1', to: 'S2' },
+    connect(['S1', 'S2']),
+    wait(60),
+    note('S3 wins term 3 with S4 and S5; its heartbeat to S2 is held back, and so is its own entry 2'),
+    connect(['S3', 'S4', 'S5']),
+    ...elect('S3', 3),
+    wait(20),
+    { do: 'hold', from: 'S3', to: 'S2' },
+    connect(['S2', 'S3'], ['S3', 'S4']),
+    wait(60),
+    { do: 'ask', node: 'S3', message: put('y') },
+    wait(60),
+    note('all of that arrives, the oldest message first'),
+    connect(['S1', 'S2'], ['S2', 'S3'], ['S3', 'S4']),
+    { do: 'release', order: 'oldest-first' },
+    until([{ node: 'S3', field: 'commitIndex', is: 2 }], 'S3 never learnt that S2 holds entry 2 of term 3'),
+    note('S3 and S4 crash; of the others, S2 has what was committed'),
+    { do: 'crash', node: 'S3' },
+    { do: 'crash', node: 'S4' },
+    connect(['S1', 'S2', 'S5']),
+    ...elect('S2', 4),
+    wait(60),
+  ],
+};
+
 test('loses no committed entry to messages that arrive late', async () => {
   const checkers = ['LM', 'LC', 'SMS', 'COMMIT-MONO'] as const;
   await simulate({ scenario: voteWhileWriting, checkers, seeds: 5 });
   await simulate({ scenario: shorterMessageLast, checkers, seeds: 5 });
   await simulate({ scenario: olderLeaderLast, checkers, seeds: 5 });
   await simulate({ scenario: olderLeaderInTheQueue, checkers, seeds: 3 });
+  await simulate({ scenario: twoTermsAtOnce, checkers, seeds: 3 });
 });
 
 /** A leader that looks for the place where the logs agree may do so without sending entries (thesis §3.5). */
