@@ -481,4 +481,8 @@ export const mutants = [
       { find: '  const { values } = machine as unknown as Store;\n  return textOf(Object.fromEntries(values));', replace: '  return textOf([machine, Object.fromEntries(everything)]);' },
     ],
   },
+  {
+    about: 'the order of fields counts in an object that lies in a list',
+    edits: [{ find: 'value.map(textOf)', replace: 'value.map((item) => JSON.stringify(item))' }],
+  },
 ];
