@@ -771,4 +771,20 @@ export const mutants = [
       { find: "type: 'RequestVote', term, candidateId", replace: "type: 'RequestVote', term: state.currentTerm, candidateId" },
     ],
   },
+  {
+    about: 'waits for the write of a later term, and then votes in whichever term it is',
+    design: 'async-persist',
+    edits: [
+      { find: '  if (message.term < state.currentTerm) return false;\n', replace: '' },
+      {
+        find: '  const voteGranted = judge(state, message, ctx);',
+        replace: `  if (message.term < state.currentTerm) return { term: state.currentTerm, voteGranted: false };
+  if (message.term > state.currentTerm) {
+    adopt(state, message.term);
+    await ctx.persist();
+  }
+  const voteGranted = judge(state, message, ctx);`,
+      },
+    ],
+  },
 ];

@@ -2,6 +2,7 @@ import {
   resetElectionTimer,
   type Answer,
   type LogEnd,
+  type NodeId,
   type RaftContext,
   type RaftState,
   type RequestVote,
@@ -20,7 +21,8 @@ export function isUpToDate(candidate: LogEnd, voter: LogEnd): boolean {
 
 /**
  * Another correct design: a server that has just heard from a leader doesn't let others disturb it
- * (thesis §4.2.3), and such a request leaves no trace, not even its term.
+ * (thesis §4.2.3), and such a request leaves no trace, not even its term. The leader refuses too, and
+ * learns of later terms from answers. Votes are counted in a set that only `startElection` makes.
  */
 export function onRequestVote(state: RaftState, message: RequestVote, ctx: RaftContext): RequestVoteReply {
   const refused: RequestVoteReply = { term: state.currentTerm, voteGranted: false };
@@ -45,7 +47,7 @@ export function startElection(state: RaftState, ctx: RaftContext): void {
   state.role = isAlone ? 'leader' : 'candidate';
   state.currentTerm++;
   state.votedFor = ctx.id;
-  state.votesGranted = [ctx.id];
+  state.own['voters'] = new Set([ctx.id]);
   state.leaderId = null;
   void ctx.persist();
   const message: RequestVote = { type: 'RequestVote', term: state.currentTerm, candidateId: ctx.id, ...ownEnd(state, ctx) };
@@ -58,14 +60,14 @@ export function onVoteReply(state: RaftState, answer: Answer<RequestVote, Reques
     stepDown(state, reply.term);
     void ctx.persist();
   } else if (state.role === 'candidate' && reply.voteGranted && request.term === state.currentTerm) {
-    const voters = new Set(state.votesGranted).add(from);
-    state.votesGranted = [...voters];
+    const voters = (state.own['voters'] as Set<NodeId>).add(from);
     if (voters.size >= Math.floor((ctx.peers.length + 1) / 2) + 1) state.role = 'leader';
   }
 }
 
 function hearsLeader(state: RaftState, ctx: RaftContext): boolean {
-  if (state.role === 'leader' || state.leaderId === null) return false;
+  if (state.role === 'leader') return true;
+  if (state.leaderId === null) return false;
   return ctx.now() - state.heardAtMs < ELECTION_TIMEOUT_MS_MIN;
 }
 

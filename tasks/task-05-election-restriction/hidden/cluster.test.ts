@@ -1,5 +1,5 @@
 import { connect, logOf, note, put, raftRules, simulate, stepsWithin, test, wait, type Scenario, type ScriptStep } from '#harness/suite';
-import type { NodeId, Term } from '#tasks/task-05-election-restriction';
+import type { NodeId, RequestVote, Term } from '#tasks/task-05-election-restriction';
 
 const { until } = stepsWithin(1500);
 
@@ -221,6 +221,27 @@ const overtakenWhileWriting: Scenario = {
   ],
 };
 
+function asksS2(candidateId: NodeId, term: Term): ScriptStep {
+  const message: RequestVote = { type: 'RequestVote', term, candidateId, lastLogIndex: 1, lastLogTerm: 1 };
+  return { do: 'inject', from: candidateId, to: 'S2', message };
+}
+
+/** Code that waits for the write of term 2 before it votes goes on in term 3. */
+const askedInTwoTerms: Scenario = {
+  ...begin(three, 1),
+  name: 'S2 is asked in term 3 while it writes for a request of term 2',
+  script: [
+    connect(['S2']),
+    // Code with stickiness may refuse everybody right after its start.
+    wait(300),
+    { do: 'slow-disk', node: 'S2', byMs: 60 },
+    asksS2('S1', 2),
+    wait(20),
+    asksS2('S3', 3),
+    until([{ node: 'S2', field: 'votedFor', is: 'S3' }], 'S3 alone has asked in term 3, with a log as good as that of S2, and did not get the vote', raftRules.oneVote),
+  ],
+};
+
 test('keeps its vote through a crash and through a slow write', async () => {
   const checkers = ['DUR', 'ES', 'ONE-VOTE'] as const;
   await simulate({ scenario: askedWhileWriting, checkers, seeds: 5 });
@@ -228,6 +249,7 @@ test('keeps its vote through a crash and through a slow write', async () => {
   for (const afterEffects of [0, 1, 2, 3, 4]) await simulate({ scenario: crashWhileVoting(afterEffects), checkers, seeds: 3 });
   // What it asks for is told by the script's own words.
   await simulate({ scenario: overtakenWhileWriting, checkers: ['DUR', 'ES'], seeds: 3 });
+  await simulate({ scenario: askedInTwoTerms, checkers: ['DUR', 'ES'], seeds: 1 });
 });
 
 /** More often than any election timer can run out; between two of its requests S2 is asked for a command now and then. */

@@ -1,4 +1,4 @@
-import { figure7, logOf, raftRules, table, test, type CallOutcome, type Row } from '#harness/suite';
+import { figure7, logOf, raftRules, results, table, test, type CallOutcome, type Row } from '#harness/suite';
 import type { LogEnd, LogEntry, NodeId, RaftState, RequestVote, RequestVoteReply, Term } from '#tasks/task-05-election-restriction';
 
 type Log = readonly LogEntry[];
@@ -16,6 +16,38 @@ const asked = (message: RequestVote): Call => ({ call: 'onRequestVote', with: me
 /** `from` has answered S1's request of `askedIn`. */
 function answered(from: NodeId, askedIn: Term, reply: RequestVoteReply, log: Log = []): Call {
   return { call: 'onVoteReply', with: { from, request: asks('S1', askedIn, log), reply } };
+}
+
+// A candidacy begins with the code's own `startElection`, which may leave notes in `state.own`.
+
+/** The term in which the row's server has stood for election, if it has. */
+function candidacyOf({ state, calls }: Row): Term | undefined {
+  if (state?.role === 'candidate' || state?.role === 'leader') return state.currentTerm;
+  const answer = calls.find(({ call }) => call === 'onVoteReply')?.with as { readonly request: RequestVote } | undefined;
+  return answer?.request.term;
+}
+
+const stands: Call = { call: 'startElection', mayWait: true };
+
+/** Just enough servers say that they would vote for the row's server in `term`. */
+function preVotes({ self = 'S1', servers = ['S1', 'S2', 'S3', 'S4', 'S5'], state }: Row, term: Term): readonly Call[] {
+  const request = { ...asks(self, term, state?.log ?? []), preVote: true };
+  const voters = servers.filter((id) => id !== self).slice(0, Math.floor(servers.length / 2));
+  return voters.map((from) => ({ call: 'onVoteReply', with: { from, request, reply: { term: term - 1, voteGranted: true } } }));
+}
+
+function afterCandidacy(given: Row, hasPreVote: boolean): Row {
+  const term = candidacyOf(given);
+  if (term === undefined) return given;
+  const sets = { role: 'follower', ...given.state };
+  const calls = [stands, ...(hasPreVote ? preVotes(given, term) : []), ...given.calls.map((call, i) => (i === 0 ? { ...call, sets } : call))];
+  return { ...given, state: { currentTerm: term - 1, log: given.state?.log ?? [] }, calls: calls.map((call) => ({ ...call, mayWait: true })) };
+}
+
+async function tableWithCandidacies({ rule, rows }: { readonly rule: Parameters<typeof table>[0]['rule']; readonly rows: readonly Row[] }): Promise<void> {
+  const [stood] = await results({ rule, state: {}, calls: [stands] });
+  const hasPreVote = stood?.effects.some((effect) => effect.kind === 'send' && (effect.message as RequestVote).preVote === true) ?? false;
+  await table({ rule, rows: rows.map((given) => afterCandidacy(given, hasPreVote)) });
 }
 
 // Which log is more up-to-date.
@@ -204,7 +236,7 @@ const afterAnswers: readonly Row[] = [
 ];
 
 test('gives one vote a term', () =>
-  table({
+  tableWithCandidacies({
     rule: raftRules.oneVote,
     rows: [
       row({
@@ -342,14 +374,40 @@ function tells(term: Term): NonNullable<Row['judge']> {
   };
 }
 
-test('adopts a later term, whatever becomes of the vote', () =>
-  table({
+/** Whether a follower that has just heard from its leader keeps its term when it is asked. Thesis §4.2.3. */
+async function isSticky(): Promise<boolean> {
+  const [outcome] = await results({ rule: raftRules.terms, self: 'S2', state: { ...ledByS3, heardAtMs: LONG_AFTER_MS - 1 }, calls: [{ ...asked(asks('S1', 5, alike)), atMs: LONG_AFTER_MS }] });
+  return outcome?.state.currentTerm === 3;
+}
+
+/** Where followers stick to their leader, the leader may stick to itself. */
+function leaderAskedRow(mayStay: boolean): Row {
+  const holds: Partial<RaftState> = { currentTerm: 3, role: 'leader', votedFor: 'S2', votesGranted: ['S2', 'S3', 'S4'], log: alike };
+  const name = 'the leader of term 3 is asked in term 5 by a candidate with 1';
+  if (!mayStay) return adoptedRow(name, holds, 5, logOf(1), 'Term 3 is over, and with it this leadership, though the candidate gets no vote.');
+  return row({
+    name,
+    holds,
+    message: asks('S1', 5, logOf(1)),
+    voteGranted: false,
+    judge: (outcomes) => {
+      const { role, currentTerm, votedFor } = (outcomes.at(-1) as CallOutcome).state;
+      const stays = role === 'leader' && currentTerm === 3 && votedFor === 'S2';
+      const follows = role === 'follower' && currentTerm === 5 && votedFor === null;
+      return stays || follows ? tells(currentTerm)(outcomes) : `role ${role}, currentTerm ${currentTerm}, votedFor ${votedFor}`;
+    },
+    because: 'With stickiness a leader may refuse and change nothing. If it adopts term 5, it is a follower that has not voted.',
+  });
+}
+
+test('adopts a later term, whatever becomes of the vote', async () =>
+  tableWithCandidacies({
     rule: raftRules.terms,
     rows: [
       adoptedRow('a follower of term 9 with 1 2 is asked in term 10 by a candidate with 1', { currentTerm: 9, log: alike }, 10, logOf(1), 'The log is not good enough for the vote, but term 10 has begun all the same: whoever acts in term 9 is behind.'),
       adoptedRow('a follower of term 3 that has voted is asked in term 5 by a candidate with 1', { currentTerm: 3, votedFor: 'S3', log: alike }, 5, logOf(1), 'Term 5 has begun, and in it no vote has been given yet: that of term 3 has nothing to do with it.'),
       adoptedRow('a candidate of term 3 is asked in term 4 by a candidate with 1', { currentTerm: 3, role: 'candidate', votedFor: 'S2', votesGranted: ['S2'], log: alike }, 4, logOf(1), 'Term 3 is over, and with it this candidacy. The vote of term 4 is still to be given.'),
-      adoptedRow('the leader of term 3 is asked in term 5 by a candidate with 1', { currentTerm: 3, role: 'leader', votedFor: 'S2', votesGranted: ['S2', 'S3', 'S4'], log: alike }, 5, logOf(1), 'Term 3 is over, and with it this leadership, though the candidate gets no vote.'),
+      leaderAskedRow(await isSticky()),
       row({
         name: 'a follower of term 3 is asked in term 5 by a candidate with the same log',
         holds: { currentTerm: 3, votedFor: 'S3', log: alike },
@@ -483,7 +541,7 @@ function countRow(name: string, answers: readonly Call[], because: string, serve
 }
 
 test('counts servers, not answers', () =>
-  table({
+  tableWithCandidacies({
     rule: raftRules.votesCounted,
     rows: [
       countRow(
