@@ -878,4 +878,8 @@ export function onReplicated(): void {`,
     about: 'nobody waits until the answer has been taken in',
     edits: [{ find: '  await takeReply(state, answer, ctx, parts);', replace: '  void takeReply(state, answer, ctx, parts);' }],
   },
+  {
+    mistake: 'L6-STALE-AWAIT',
+    edits: [{ find: '  replicate(state, ctx, parts);\n  await isAppended;', replace: '  await ctx.after(2);\n  replicate(state, ctx, parts);\n  await isAppended;' }],
+  },
 ];

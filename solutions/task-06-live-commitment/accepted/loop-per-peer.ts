@@ -80,5 +80,8 @@ export function onApplied(state: RaftState, { index, entry, result }: Applied, c
 }
 
 export function onSteppedDown(state: RaftState, ctx: RaftContext): void {
+  // `replicate` made this note when the leadership began.
+  const loops = state.own['loops'] as Record<NodeId, Term>;
+  for (const peer of ctx.peers) loops[peer] = 0;
   for (const { request } of state.waiting.splice(0)) ctx.reply({ ok: false, error: 'unknown' }, request);
 }

@@ -295,13 +295,44 @@ const deposedWhileWriting: Scenario = {
   mustAnswer: true,
 };
 
+/** Code that waits a moment, to send several commands in one message, wakes up as a follower. */
+const deposedAtOnce: Scenario = {
+  ...threeServers,
+  name: 'S1 gets a command, and hears in the same moment that S2 leads term 3',
+  script: [
+    ...elect('S1', 2),
+    wait(70),
+    note('what S2 and S3 send to S1 is held back; S2 wins term 3, and commits an entry 2 with S3'),
+    { do: 'hold', from: 'S2', to: 'S1' },
+    { do: 'hold', from: 'S3', to: 'S1' },
+    wait(70),
+    { do: 'cut', links: [['S1', 'S2'], ['S1', 'S3']] },
+    ...elect('S2', 3),
+    connect(['S2', 'S3']),
+    ask('S2', 'y'),
+    until(committed('S2', 2), 'S2 and S3 hold entry 2 of term 3, but S2 never commits it'),
+    connect(['S1', 'S2', 'S3']),
+    ask('S1', 'x'),
+    { do: 'release', order: 'oldest-first' },
+    wait(1),
+    connect(['S1', 'S3'], ['S2', 'S3']),
+    wait(200),
+  ],
+  settleWithinMs: 3000,
+  mustAnswer: true,
+};
+
 /** As in Fig. 8 (d): S2 to S4 had entry 3 of S1, and S5 could lead all the same. */
 const writesAsFollower: Row = {
   name: 'S1 led term 4, S5 has replaced its entries since, and S1 has written the new ones',
   self: 'S1',
   servers: [...allFive],
   state: { role: 'leader', currentTerm: 4, votedFor: 'S1', log: logOf(1, 2, 2), commitIndex: 1, nextIndex: { S2: 4, S3: 4, S4: 4, S5: 2 }, matchIndex: { S2: 3, S3: 3, S4: 3, S5: 0 } },
-  calls: [{ call: 'onSteppedDown', sets: { role: 'follower', currentTerm: 5, votedFor: null, leaderId: 'S5', log: logOf(1, 3, 5) } }, { call: 'onDurable' }],
+  calls: [
+    { call: 'replicate', mayWait: true },
+    { call: 'onSteppedDown', mayWait: true, sets: { role: 'follower', currentTerm: 5, votedFor: null, leaderId: 'S5', log: logOf(1, 3, 5) } },
+    { call: 'onDurable', mayWait: true },
+  ],
   leaves: { commitIndex: 1 },
   because: 'S2 to S4 held entry 3 of term 2. Of term 5 only S1 and S5 hold one, and whether that is committed S5 will say.',
 };
@@ -311,6 +342,7 @@ test('uses no answer of an earlier leadership', async () => {
   await table({ rule: raftRules.commitment, rows: [writesAsFollower] });
   await simulate({ scenario: answerOfTerm2, checkers, seeds: 5 });
   await simulate({ scenario: deposedWhileWriting, checkers, seeds: 3 });
+  await simulate({ scenario: deposedAtOnce, checkers, seeds: 3 });
 });
 
 /** S1 has clients waiting for entries 2 and 3 when S3 replaces both, and S1 is elected again. */

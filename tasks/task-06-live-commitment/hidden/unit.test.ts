@@ -191,15 +191,26 @@ test('tells no client the result of another entry', () =>
 interface Deposed {
   readonly name: string;
   readonly state: Partial<RaftState>;
+  readonly afterwards?: Row['calls'];
   readonly judge: Judge;
   readonly because: string;
 }
 
-const deposedRow = ({ name, state, judge, because }: Deposed): Row => ({
+const ofEachPeer = (index: number): Record<string, number> => ({ S2: index, S3: index, S4: index, S5: index });
+
+/** What the row's first call returns, however late, goes to no client. */
+const withoutFirstResult = (outcome: CallOutcome): CallOutcome => ({ ...outcome, effects: outcome.effects.filter((effect) => effect.kind !== 'answer' || effect.id !== 1) });
+
+/** A leadership begins with `replicate`, which may leave notes in `state.own`. */
+const deposedRow = ({ name, state, afterwards = [], judge, because }: Deposed): Row => ({
   name,
-  state: { log: logOf(1, 2, 2, 2), currentTerm: 3, role: 'follower', ...state },
-  calls: [{ call: 'onSteppedDown' }],
-  judge,
+  state: { log: logOf(1), currentTerm: 2, role: 'leader', nextIndex: ofEachPeer(2), matchIndex: ofEachPeer(0) },
+  calls: [
+    { call: 'replicate', mayWait: true },
+    { call: 'onSteppedDown', mayWait: true, sets: { log: logOf(1, 2, 2, 2), currentTerm: 3, role: 'follower', ...state } },
+    ...afterwards,
+  ],
+  judge: (outcomes) => judge(outcomes.map(withoutFirstResult)),
   because,
 });
 
@@ -232,15 +243,14 @@ test('tells waiting clients the truth when it steps down', () =>
         judge: hears([]),
         because: 'No client is waiting.',
       }),
-      {
+      deposedRow({
         name: 'an entry is applied after its client was told that the outcome is unknown',
-        state: { log: logOf(1, 2, 2), currentTerm: 3, role: 'follower', commitIndex: 3, lastApplied: 3, waiting: [waiter(3, 2, 8)] },
-        calls: [
-          { call: 'onSteppedDown' },
-          { call: 'onApplied', with: { index: 3, entry: { term: 2, command: { op: 'noop' } }, result: ok() } satisfies Applied },
+        state: { log: logOf(1, 2, 2), commitIndex: 3, lastApplied: 3, waiting: [waiter(3, 2, 8)] },
+        afterwards: [
+          { call: 'onApplied', mayWait: true, with: { index: 3, entry: { term: 2, command: { op: 'noop' } }, result: ok() } satisfies Applied },
         ],
         judge: hears([[8, unknown]]),
         because: 'The new leader has committed it after all. But this request has been answered already, and each request is answered once.',
-      },
+      }),
     ],
   }));
