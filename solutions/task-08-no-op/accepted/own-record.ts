@@ -20,8 +20,9 @@ export function onElected(state: RaftState, ctx: RaftContext): void {
 
 /** Only when the no-op itself is committed. */
 export function canServeRead(state: RaftState): boolean {
-  const record = recordOf(state);
-  if (state.role !== 'leader' || record?.term !== state.currentTerm) return false;
+  if (state.role !== 'leader') return false;
+  // `onElected` made it in the step that won this term.
+  const record = recordOf(state) as Record;
   return state.commitIndex >= record.index;
 }
 

@@ -182,6 +182,11 @@ function readAfterWin(name: string, state: Partial<RaftState>, sets: Partial<Raf
   return { name, state, calls: [won, { call: 'canServeRead', sets }], returns, because };
 }
 
+/** `onElected` is called in the step that wins, and may leave notes; code that waits there has appended nothing yet. */
+function readAtOnce(name: string, state: Partial<RaftState>, because: string): Row {
+  return { name, state, calls: [{ ...won, mayWait: true, timers: 0 }, { call: 'canServeRead' }], returns: false, because };
+}
+
 /** So many entries of earlier terms. */
 const long = (length: number): Log => logOf(...Array<Term>(length).fill(2));
 
@@ -191,13 +196,13 @@ test('serves no read before it has committed an entry of its own term', () =>
   table({
     rule: raftRules.readAfterCommit,
     rows: [
-      readRow('it has just won term 3, and knows of one committed entry', elected(3, logOf(1, 2, 2), { commitIndex: 1, lastApplied: 1 }), false, untold),
+      readAtOnce('it has just won term 3, and knows of one committed entry', elected(3, logOf(1, 2, 2), { commitIndex: 1, lastApplied: 1 }), untold),
       readAfterWin('the no-op is in the log, and not committed', elected(3, logOf(1, 2, 2), { commitIndex: 1, lastApplied: 1 }), {}, false, untold),
       readAfterWin('all entries of earlier terms are known to be committed', elected(3, logOf(1, 2, 2), { commitIndex: 3, lastApplied: 3 }), {}, false, 'Here the leader does know of everything that was ever committed. But the rule only asks whether it has committed an entry of its own term, and that is safe in every case.'),
       readAfterWin('nine of ten entries of earlier terms are known to be committed', elected(3, long(10), { commitIndex: 9, lastApplied: 9 }), {}, false, untold),
       readAfterWin('nothing is committed in an empty log', elected(1, []), {}, false, 'Nothing of term 1 is committed yet.'),
       readAfterWin('a follower has confirmed the no-op, and one of five is no majority', elected(3, logOf(1, 2)), { matchIndex: { S2: 3, S3: 0, S4: 0, S5: 0 }, commitIndex: 1, lastApplied: 1 }, false, untold),
-      readRow('a leader of term 5; its commitIndex is the no-op of term 4', elected(5, [...logOf(1, 2), noopOf(4)], { commitIndex: 3, lastApplied: 3 }), false, 'It takes a committed entry of term 5. The no-op of term 4 was another leader’s.'),
+      readAtOnce('a leader of term 5; its commitIndex is the no-op of term 4', elected(5, [...logOf(1, 2), noopOf(4)], { commitIndex: 3, lastApplied: 3 }), 'It takes a committed entry of term 5. The no-op of term 4 was another leader’s.'),
       readRow('a follower of term 3, with an entry of term 3 committed', { role: 'follower', leaderId: 'S2', currentTerm: 3, log: logOf(1, 2, 3), commitIndex: 3, lastApplied: 3 }, false, 'Only the leader knows where the log ends; a follower may be behind.'),
       readRow('a candidate of term 4, with an entry of term 3 committed', { role: 'candidate', currentTerm: 4, votedFor: 'S1', log: logOf(1, 2, 3), commitIndex: 3, lastApplied: 3 }, false, 'A candidate doesn’t lead.'),
       readRow('a server that has never run', {}, false, 'A follower with an empty log knows nothing.'),
