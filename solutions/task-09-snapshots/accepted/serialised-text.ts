@@ -20,7 +20,10 @@ import type {
 function write(value: unknown): string {
   return JSON.stringify(value, (_key, item: unknown) => {
     if (item instanceof Map) return { $map: [...item] };
-    return item instanceof Set ? { $set: [...item] } : item;
+    if (item instanceof Set) return { $set: [...item] };
+    if (typeof item !== 'object' || item === null || Array.isArray(item)) return item;
+    // Equal objects give equal texts, in whichever order their fields were written.
+    return Object.fromEntries(Object.entries(item).sort(([a], [b]) => (a < b ? -1 : 1)));
   });
 }
 
@@ -64,8 +67,8 @@ export function takeSnapshot(state: RaftState): Snapshot {
   return { lastIncludedIndex: state.lastApplied, lastIncludedTerm, data: write({ machine: state.machine, sessions: state.sessions }) };
 }
 
-/** S1 after 6 entries, S2 after 7, and so on. */
-const paceOf = (id: NodeId): number => 5 + Number(id.slice(1));
+/** S1 after 6 entries, S2 after each one, S3 after 2, and so on. */
+const paceOf = (id: NodeId): number => (id === 'S1' ? 6 : Math.max(1, Number(id.slice(1)) - 1));
 
 export function compact(state: RaftState, ctx: RaftContext): void {
   if (state.lastApplied < state.lastDiscardedIndex + paceOf(ctx.id)) return;
@@ -118,6 +121,7 @@ export function onInstallSnapshotReply(state: RaftState, answer: Answer<InstallS
     void ctx.persist();
   }
   if (state.role !== 'leader' || request.term !== reply.term || request.term !== state.currentTerm) return;
+  if (!state.snapshot || typeof request.data !== 'string') throw new Error('a reply to a snapshot that this server never made');
   const held = Math.max(state.matchIndex[from] ?? 0, request.lastIncludedIndex);
   state.matchIndex = { ...state.matchIndex, [from]: held };
   state.nextIndex = { ...state.nextIndex, [from]: Math.max(state.nextIndex[from] ?? 0, held + 1) };

@@ -36,6 +36,9 @@ const hasCut = (node: string, index: Index): ScriptStep => ({
   rule: raftRules.compaction,
 });
 
+/** The length of its log would not tell: a server may cut off whatever it has applied. */
+const s3HasTwoEntries = until([{ node: 'S1', field: 'matchIndex.S3', is: 2 }], 'S3 has not confirmed two entries');
+
 const restartAll: readonly ScriptStep[] = [
   ...servers.map((node): ScriptStep => ({ do: 'crash', node })),
   ...servers.map((node): ScriptStep => ({ do: 'restart', node })),
@@ -74,7 +77,7 @@ const absences: readonly Absence[] = [
 /** S3 misses so much that only a snapshot can help. */
 const withoutS3 = (leaves: readonly ScriptStep[] = [connect(['S1', 'S2'])]): readonly ScriptStep[] => [
   ...elect('S1', 2),
-  until([{ node: 'S3', field: 'log.length', is: 2 }], 'S3 does not have two entries'),
+  s3HasTwoEntries,
   ...leaves,
   ...many('S1', MANY, 8),
   hasCut('S1', 3),
@@ -133,7 +136,8 @@ const snapshotOfTheFirst: Scenario = {
     connect(['S1', 'S2']),
     { do: 'hold', from: 'S2', to: 'S1' },
     ...many('S1', 2 * MANY, 1),
-    until([{ node: 'S2', field: 'log.length', is: 2 + 2 * MANY }], 'S2 did not get all entries'),
+    // A heartbeat brings them all.
+    wait(70),
     note('S3 gets them too, and S1 commits them. Its machine is slow: it applies a few, and takes a snapshot'),
     connect(['S1', 'S3']),
     { do: 'slow-machine', node: 'S1', byMs: 5 },
@@ -265,7 +269,7 @@ const retryAcrossSnapshot: Scenario = {
   name: 'a client repeats its last request at S3, which has got everything by a snapshot',
   script: [
     ...elect('S1', 2),
-    until([{ node: 'S3', field: 'log.length', is: 2 }], 'S3 does not have two entries'),
+    s3HasTwoEntries,
     connect(['S1', 'S2']),
     ask('S1', start),
     ...Array.from({ length: MANY }, (_, i) => [wait(8), ask('S1', asClient(i + 1))]).flat(),

@@ -1,5 +1,5 @@
-import { logOf, raftRules, table, test, type CallOutcome, type Row } from '#harness/suite';
-import type { AppendEntries, Index, InstallSnapshot, LogEntry, Machine, RaftState, Term } from '#tasks/task-09-snapshots';
+import { canonicalText, logOf, raftRules, table, test, type CallOutcome, type Row } from '#harness/suite';
+import type { AppendEntries, Index, InstallSnapshot, InstallSnapshotReply, LogEntry, Machine, RaftState, Term } from '#tasks/task-09-snapshots';
 
 type Judge = NonNullable<Row['judge']>;
 
@@ -39,6 +39,9 @@ function applied(lastApplied: Index, more: Partial<RaftState> & { readonly lengt
 const text = (value: unknown): string =>
   JSON.stringify(value, (_key, item: unknown) => (item instanceof Map ? { map: [...item].sort(([a], [b]) => (String(a) < String(b) ? -1 : 1)) } : item));
 
+/** A snapshot may give the fields of an object back in another order. */
+const isSame = (one: unknown, other: unknown): boolean => canonicalText(one) === canonicalText(other);
+
 const last = (outcomes: readonly CallOutcome[]): CallOutcome => outcomes.at(-1) as CallOutcome;
 
 const listTerms = (log: readonly LogEntry[]): string => `[${log.map(({ term }) => term).join(' ')}]`;
@@ -66,8 +69,8 @@ const standsAt =
   (outcomes) => {
     const { lastApplied, machine, sessions } = last(outcomes).state;
     if (!indices.includes(lastApplied)) return `lastApplied ${lastApplied}`;
-    if (text(machine) !== text(machineAt(lastApplied))) return `lastApplied ${lastApplied}, and the machine is ${text(machine)}`;
-    return text(sessions) === text(sessionsAt(lastApplied)) ? undefined : `lastApplied ${lastApplied}, and the sessions are ${text(sessions)}`;
+    if (!isSame(machine, machineAt(lastApplied))) return `lastApplied ${lastApplied}, and the machine is ${text(machine)}`;
+    return isSame(sessions, sessionsAt(lastApplied)) ? undefined : `lastApplied ${lastApplied}, and the sessions are ${text(sessions)}`;
   };
 
 const commitIs =
@@ -219,7 +222,7 @@ const standsAsAfter =
   (outcomes) => {
     const { lastApplied, machine } = last(outcomes).state;
     if (lastApplied !== index) return `lastApplied ${lastApplied}`;
-    return text(machine) === text(outcomes[place]?.state.machine) ? undefined : `lastApplied ${lastApplied}, and the machine is ${text(machine)}`;
+    return isSame(machine, outcomes[place]?.state.machine) ? undefined : `lastApplied ${lastApplied}, and the machine is ${text(machine)}`;
   };
 
 test('takes a snapshot of what is applied, and of nothing else', () =>
@@ -631,26 +634,33 @@ test('loses nothing that goes beyond the snapshot', () =>
 
 // What the leader hears.
 
-const request: InstallSnapshot = { type: 'InstallSnapshot', term: 3, leaderId: 'S1', lastIncludedIndex: 24, lastIncludedTerm: 3, offset: 0, data: null, done: true };
-const leadsWith = (more: Partial<RaftState> = {}): Partial<RaftState> => applied(26, { role: 'leader', leaderId: 'S1', votedFor: 'S1', nextIndex: { S2: 1, S3: 27 }, matchIndex: { S2: 0, S3: 26 }, ...more });
+const leadsWith = (more: Partial<RaftState> = {}): Partial<RaftState> => applied(26, { ...leads, votedFor: 'S1', nextIndex: { S2: 1, S3: 27 }, matchIndex: { S2: 0, S3: 26 }, ...more });
 
-const replyRow = (name: string, state: Partial<RaftState>, answer: object, leaves: Partial<RaftState>, because: string): Row => ({
+/**
+ * S1 makes a message of its snapshot up to entry 24, gets it as S2 would, and hears that answer, or `reply`, in the state
+ * of `leader`. Request and snapshots are the code's own, since it may read their data.
+ */
+const hearsReply = (leader: Partial<RaftState>, reply?: InstallSnapshotReply): Pick<Row, 'state' | 'calls'> => ({
+  state: applied(24, leads),
+  calls: [
+    ...makesMessage,
+    { call: 'onInstallSnapshot', resultOf: 2, sets: { ...applied(0), role: 'follower' } },
+    { call: 'compact', sets: leader },
+    { call: 'compact' },
+    { call: 'onInstallSnapshotReply', with: { from: 'S2', ...(reply && { reply }) }, resultOf: reply ? { request: 2 } : { request: 2, reply: 3 } },
+  ],
+});
+
+const replyRow = (name: string, leader: Partial<RaftState>, { reply }: { readonly reply?: InstallSnapshotReply }, leaves: Partial<RaftState>, because: string): Row => ({
   name,
-  state,
-  calls: [{ call: 'onInstallSnapshotReply', with: { from: 'S2', request, reply: { term: 3 }, ...answer } }],
+  ...hearsReply(leader, reply),
   leaves,
   because,
 });
 
-/** S1 makes a message of its snapshot up to entry 24, gets it as S2 would, and hears that answer as a leader in this state. */
 const takenRow = (name: string, leader: Partial<RaftState>, because: string): Row => ({
   name,
-  state: leadsWith(),
-  calls: [
-    ...applied24AsLeader(),
-    { call: 'onInstallSnapshot', resultOf: 2, sets: { ...applied(0), role: 'follower' } },
-    { call: 'onInstallSnapshotReply', with: { from: 'S2' }, resultOf: { request: 2, reply: 3 }, sets: leader },
-  ],
+  ...hearsReply(leader),
   judge: (outcomes) => {
     const { matchIndex, nextIndex } = last(outcomes).state;
     const { done } = outcomes[2]?.result as InstallSnapshot;
@@ -664,10 +674,10 @@ test('knows what a peer holds by the snapshot that it has taken', () =>
   table({
     rule: raftRules.installSnapshot,
     rows: [
-      takenRow('the peer has taken the snapshot', leadsWith({ log: entries(25, 26), lastDiscardedIndex: 24 }), 'It holds everything up to entry 24, and needs entry 25 next. (The reply to the first of several chunks doesn’t say that yet.)'),
+      takenRow('the peer has taken the snapshot', applied(24, { ...leads, length: 26 }), 'It holds everything up to entry 24, and needs entry 25 next. (The reply to the first of several chunks doesn’t say that yet.)'),
       takenRow(
         'the peer has taken the snapshot, and the leader has a later one since',
-        applied(44, { ...leads, log: entries(41, 44), lastDiscardedIndex: 40, snapshot: { lastIncludedIndex: 40, lastIncludedTerm: 3, data: null } }),
+        applied(48, leads),
         'The snapshot that was sent goes up to entry 24. The peer has confirmed nothing after that.',
       ),
       replyRow('the reply comes late, and the peer holds more', leadsWith({ nextIndex: { S2: 27, S3: 27 }, matchIndex: { S2: 26, S3: 26 } }), {}, { matchIndex: { S2: 26, S3: 26 }, nextIndex: { S2: 27, S3: 27 } }, 'It is known to hold entries 25 and 26 too; matchIndex never goes back.'),
@@ -675,8 +685,7 @@ test('knows what a peer holds by the snapshot that it has taken', () =>
       replyRow('the peer is in term 10, this server in term 9', leadsWith({ currentTerm: 9 }), { reply: { term: 10 } }, { role: 'follower', currentTerm: 10, votedFor: null }, 'Term 10 is later than term 9, whichever message tells of it.'),
       {
         name: 'the later term is on disk',
-        state: leadsWith(),
-        calls: [{ call: 'onInstallSnapshotReply', with: { from: 'S2', request, reply: { term: 5 } } }],
+        ...hearsReply(leadsWith(), { term: 5 }),
         judge: (outcomes) => (last(outcomes).effects.some(({ kind }) => kind === 'persist') ? undefined : 'the later term was not written to disk'),
         because: 'currentTerm is persistent: after a crash this server would take part in term 3 again.',
       },
@@ -684,7 +693,3 @@ test('knows what a peer holds by the snapshot that it has taken', () =>
       replyRow('it leads no longer', leadsWith({ currentTerm: 3, role: 'follower' }), {}, { role: 'follower', currentTerm: 3, matchIndex: { S2: 0, S3: 26 } }, 'Only a leader keeps matchIndex.'),
     ],
   }));
-
-function applied24AsLeader(): Row['calls'] {
-  return [{ call: 'compact', sets: applied(24, leads) }, { call: 'compact' }, { call: 'makeInstallSnapshot', with: 'S2' }];
-}
