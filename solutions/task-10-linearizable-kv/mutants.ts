@@ -274,4 +274,9 @@ export const mutants = [
     design: 'lease-reads',
     edits: [{ find: '  while (state.lastApplied < index) await ctx.after(2);\n', replace: '' }, { find: '  const index = state.commitIndex;\n', replace: '' }],
   },
+  {
+    about: 'a deposed leader holds the next round of its reads, and sends its entries in another leader’s term',
+    design: 'read-index',
+    edits: [{ find: "  if (state.role !== 'leader') return Promise.resolve(false);\n", replace: '' }],
+  },
 ];

@@ -79,6 +79,8 @@ async function answer(state: RaftState, { request, caller, index }: WaitingRead,
 
 /** Whether a majority, this server included, answers messages that are sent now as those of its leader. */
 function isFollowed(state: RaftState, ctx: StoreContext, parts: WholeParts): Promise<boolean> {
+  // It may have been deposed during the round before, and must not send entries in another leader's term.
+  if (state.role !== 'leader') return Promise.resolve(false);
   const term = state.currentTerm;
   const majority = Math.floor((ctx.peers.length + 1) / 2) + 1;
   let followers = 1;

@@ -182,9 +182,33 @@ const allRestart: Scenario = {
   ],
 };
 
+/** Where reads share rounds, the second read's round is due when S1 follows, with an entry that the others have replaced. */
+const deposedBetweenReads: Scenario = {
+  ...threeServers,
+  clients: 3,
+  network: even,
+  name: 'the leader hears of a later term while two reads wait for it',
+  script: [
+    ...bothBegun,
+    ...readBy('C3'),
+    wait(OPERATION_MS),
+    note('S1 is cut off with all clients, and appends a write; S2 takes over'),
+    parted([['S1'], ['S2', 'S3']], { C1: ['S1'], C2: ['S1'], C3: ['S1'] }),
+    does('C1', write('x', 1)),
+    ...takesOver('S2'),
+    ...readBy('C2', 'C3'),
+    wait(5),
+    note('S1 reaches S3 again, and not S2'),
+    parted([['S1', 'S3'], ['S2', 'S3']]),
+    wait(DETOUR_MS),
+    ...inTheEnd,
+  ],
+};
+
 test('confirms its leadership after a read has come, not before', async () => {
   await simulate({ scenario: lateConfirmation, checkers, seeds: 3 });
   await simulate({ scenario: allRestart, checkers, seeds: 3 });
+  await simulate({ scenario: deposedBetweenReads, checkers, seeds: 1 });
 });
 
 // Clocks: no two of these run further apart than any two may.

@@ -276,6 +276,7 @@ test('specifies the register, one operation at a time', () =>
       refuses('a cas that finds an array and wants an object', ['a'], cas('x', { 0: 'a' }, 1)),
       holds('a cas that finds an equal object', { a: 1, b: [2, { c: 3 }] }, cas('x', { a: 1, b: [2, { c: 3 }] }, 'new'), 'new', 'cas_ok'),
       holds('a cas whose object has its fields in another order', { a: 1, b: { c: 2, d: 3 } }, cas('x', { b: { d: 3, c: 2 }, a: 1 }, 'new'), 'new', 'cas_ok'),
+      holds('a cas whose array holds an object with its fields in another order', [{ a: 1, b: 2 }], cas('x', [{ b: 2, a: 1 }], 'new'), 'new', 'cas_ok'),
       refuses('a cas that finds 0 and wants an empty object', 0, cas('x', {}, 1)),
       refuses('a cas that finds an empty object and wants 0', {}, cas('x', 0, 1)),
       refuses('a cas that finds null in a field and wants an empty object there', { a: null }, cas('x', { a: {} }, 1)),
