@@ -41,7 +41,8 @@ export const mistake: Mistake = {
       says: 'canServeRead does not look at commitIndex and a term together',
       find: (code) => {
         const rule = code.in('canServeRead');
-        return rule.reads('commitIndex', 'lastApplied') && rule.reads('currentTerm') ? undefined : rule;
+        // A note of where this term's no-op lies does as well as the term.
+        return rule.reads('commitIndex', 'lastApplied') && rule.reads('currentTerm', 'own') ? undefined : rule;
       },
       examples: {
         wrong: [
@@ -50,6 +51,7 @@ export const mistake: Mistake = {
           'export function canServeRead({ role, currentTerm }, ctx) { return role === "leader" && ctx.log.termAt(s, ctx.log.lastIndex(s)) === currentTerm; }',
         ],
         right: [
+          'export function canServeRead(s) { return s.role === "leader" && s.commitIndex >= s.own.noopIndex; }',
           'export function canServeRead(s, ctx) { return s.role === "leader" && ctx.log.termAt(s, s.commitIndex) === s.currentTerm; }',
           'export function canServeRead({ role, log, commitIndex: n, currentTerm }) { return role === "leader" && log.slice(0, n).some((e) => e.term === currentTerm); }',
         ],
