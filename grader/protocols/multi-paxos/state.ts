@@ -57,7 +57,7 @@ export interface ReplicaState {
   waiting: WaitingClient[];
   /** The server that is thought to lead. Kept by what is supplied. */
   leaderId: NodeId | null;
-  /** Anything else. */
+  /** Anything else, as plain data: no promises, no functions. */
   own: Record<string, unknown>;
 }
 

@@ -18,7 +18,7 @@ export interface AcceptorState {
   acceptedN: Ballot | null;
   acceptedV: Plain;
 
-  /** Anything else. Volatile. */
+  /** Anything else, as plain data: no promises, no functions. Volatile. */
   own: Record<string, unknown>;
 }
 
@@ -52,7 +52,7 @@ export interface ProposerState {
   chosen: { readonly v: Plain } | null;
   /** The request that waits for it. */
   request: RequestId | null;
-  /** Anything else. */
+  /** Anything else, as plain data: no promises, no functions. */
   own: Record<string, unknown>;
 }
 

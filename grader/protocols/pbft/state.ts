@@ -31,7 +31,7 @@ export interface PbftState {
   sessions: Record<NodeId, unknown>;
   /** The state machine's data; `ctx.execute` changes it. */
   machine: Record<string, Plain>;
-  /** Anything else. */
+  /** Anything else, as plain data: no promises, no functions. */
   own: Record<string, unknown>;
 }
 
@@ -46,7 +46,7 @@ export interface PbftClientState {
   replies: Record<string, unknown>;
   /** Who waits for the result. */
   waiting: RequestId | null;
-  /** Anything else. */
+  /** Anything else, as plain data: no promises, no functions. */
   own: Record<string, unknown>;
 }
 

@@ -239,7 +239,7 @@ export interface ClientState {
   seq: number;
   /** The server that it believes to lead. */
   leaderId: NodeId | null;
-  /** Anything else. */
+  /** Anything else, as plain data: no promises, no functions. */
   own: Record<string, unknown>;
 }
 

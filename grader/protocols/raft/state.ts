@@ -101,7 +101,7 @@ export interface RaftState {
   /** From task 10 on: the clients' requests that commands were proposed for, until they are answered. */
   requests?: Map<RequestId, KvRequest>;
 
-  /** Anything else that a part wants to keep. Volatile. */
+  /** Anything else that a part wants to keep, as plain data: no promises, no functions. Volatile. */
   own: Record<string, unknown>;
 }
 

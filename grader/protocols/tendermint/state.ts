@@ -41,7 +41,7 @@ export interface ValidatorState {
 
   /** The messages of this height, in any plain shape. */
   log: Record<string, unknown>;
-  /** Anything else. */
+  /** Anything else, as plain data: no promises, no functions. */
   own: Record<string, unknown>;
   /** Messages by their signatures, to give to others; kept where there is gossip. */
   heard: Record<string, Signed<TendermintMessage>>;
