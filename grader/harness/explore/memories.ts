@@ -1,5 +1,5 @@
 import { canonicalText } from '../kernel/plain.ts';
-import { Broken, type Checker, type Rule, type Violation } from '../trace/checker.ts';
+import { Broken, isDeafTo, type Checker, type Rule, type Violation } from '../trace/checker.ts';
 import type { TraceEvent } from '../trace/events.ts';
 import { Interner } from './interner.ts';
 import type { Move } from './local-state.ts';
@@ -104,7 +104,7 @@ class Fold {
     const start = this.#memories.item(id);
     let memory = start;
     for (const [at, event] of events.entries()) {
-      if (this.#checker.hears?.includes(event.kind) === false) continue;
+      if (isDeafTo(this.#checker, event.kind)) continue;
       const next = this.#step(memory, event);
       if (next === undefined) return { at, broken: undefined };
       if (next.memory instanceof Broken) {

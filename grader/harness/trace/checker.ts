@@ -41,6 +41,10 @@ export interface Checker<Memory = unknown> extends Rule {
   step(memory: Memory, event: TraceEvent): Memory | Broken;
 }
 
+export function isDeafTo({ hears }: Checker, kind: TraceEvent['kind']): boolean {
+  return hears?.includes(kind) === false;
+}
+
 /** The rule as a report names it. */
 export interface Rule {
   /** Short name used throughout the workbook, such as `LC`. */
@@ -68,7 +72,7 @@ export class CheckerSet {
   #placesFor(kind: TraceEvent['kind']): readonly number[] {
     const known = this.#hearing.get(kind);
     if (known) return known;
-    const places = this.#checkers.flatMap(({ hears }, place) => (hears?.includes(kind) === false ? [] : [place]));
+    const places = this.#checkers.flatMap((checker, place) => (isDeafTo(checker, kind) ? [] : [place]));
     this.#hearing.set(kind, places);
     return places;
   }
