@@ -179,6 +179,25 @@ test('but it is the caller where the other does no wrong, and only has a languag
   expect(await causeInRow(compiled({ quorumMatch, nextCommitIndex }), holdsFour)).toMatchObject({ function: 'nextCommitIndex', did: 'returns 5', should: 'returns 4' });
 });
 
+test('who spoils a row in another way, and only for want of a note that the reference doesn’t write, isn’t blamed', async () => {
+  const noting = {
+    ...election,
+    startElection: (state: RaftState, ctx: RaftContext) => {
+      state.own['standsIn'] = state.currentTerm + 1;
+      const begun = election.startElection(state, ctx);
+      state.commitIndex = 7;
+      return begun;
+    },
+    onVoteReply: (state: RaftState) => {
+      if (state.own['standsIn'] === state.currentTerm) state.role = 'leader';
+    },
+  };
+  const vote = { from: 'S2', request: { type: 'RequestVote', term: 3, candidateId: 'S1', lastLogIndex: 0, lastLogTerm: 0 }, reply: { term: 3, voteGranted: true } };
+  const calls = [{ call: 'startElection' }, { call: 'onVoteReply', with: vote }];
+  const row: Row = { name: 'a win', servers: ['S1', 'S2', 'S3'], state: { currentTerm: 2 }, calls, leaves: { commitIndex: 0, role: 'leader' }, because: 'An election commits nothing.' };
+  expect(await causeInRow(noting, row, electionBinding)).toMatchObject({ function: 'startElection', isAlone: true });
+});
+
 test('of a call that waits, the order is told', async () => {
   const late = {
     ...election,

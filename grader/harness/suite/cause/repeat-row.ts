@@ -15,11 +15,13 @@ export function repeatRow(row: Row, run: (holder: Holder, calls: CallOutcome[]) 
       return { deeds: deedsOf(row, calls) };
     } catch (thrown) {
       if (!(thrown instanceof TestFailure)) throw thrown;
-      // Code that can't go on may say so in many ways; what counts is at which call.
-      const failure = `${thrown.verdict} at call ${calls.length}`;
+      // Code that can't go on may say so in many ways; what counts is at which call. But a wrong outcome has to be the very same: a function
+      // that does no wrong may spoil the row in another way, where it reads a note that the reference beside it doesn't write.
+      const isError = thrown.verdict === 'learner-error';
+      const failure = `${thrown.verdict} at call ${calls.length}: ${isError ? '' : (thrown.failure.got ?? '')}`;
       const call = row.calls[calls.length];
       const last: readonly Deed[] = call ? [{ ...aboutCall(row, call), before: {}, after: {}, departures: [], threw: thrown.failure.summary }] : [];
-      return { deeds: [...deedsOf(row, calls), ...last], failure, isError: thrown.verdict === 'learner-error' };
+      return { deeds: [...deedsOf(row, calls), ...last], failure, isError };
     }
   };
 }
