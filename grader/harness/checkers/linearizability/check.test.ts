@@ -4,7 +4,7 @@ import { traceOf } from '../../../bench/testing/history-trace.ts';
 import { isExplainable } from '../../../bench/testing/wing-gong.ts';
 import type { Plain } from '../../node/plain.ts';
 import { CheckerSet, type Checker } from '../../trace/checker.ts';
-import { checkLinearizable } from './check.ts';
+import { checkLinearizable, isViolated } from './check.ts';
 import { linearizability } from './fold.ts';
 import { registerSpecification, type Operation, type Specification } from './specification.ts';
 
@@ -19,6 +19,7 @@ function expectAgreement(history: readonly Operation[], specification: Specifica
   const isRight = isExplainable(history, specification);
   const verdict = checkLinearizable(history, specification);
   expect(verdict.verdict, name).toBe(isRight ? 'linearizable' : 'violated');
+  expect(isViolated(history, specification), name).toBe(!isRight);
   expect(brokenAt(history, specification), name).toBe(verdict.verdict === 'violated' ? verdict.operation.returnedAt : undefined);
   return isRight;
 }

@@ -46,6 +46,12 @@ export function checkLinearizable(operations: readonly Operation[], specificatio
   return first ?? undecided ?? { verdict: 'linearizable' };
 }
 
+/** Whether that verdict is `violated`. To say where, and what was possible there, takes two more searches. */
+export function isViolated(operations: readonly Operation[], specification: Specification, { configurationsMax = CONFIGURATIONS_MAX }: CheckOptions = {}): boolean {
+  const effects = new Effects(specification);
+  return [...byKey(operations, specification).values()].some((history) => isRefuted(history, effects, configurationsMax));
+}
+
 export function byKey(operations: readonly Operation[], { keyOf }: Specification): ReadonlyMap<string, readonly Operation[]> {
   const keys = new Map<string, Operation[]>();
   for (const operation of operations) {
@@ -82,6 +88,11 @@ function checkKey(key: string, history: readonly Operation[], effects: Effects, 
   const operation = firstWrong(moments, failing, effects, configurationsMax);
   const possible = possibleResults(historyUntil(moments, operation), operation, effects, configurationsMax);
   return { verdict: 'violated', key, operation, possible };
+}
+
+function isRefuted(history: readonly Operation[], effects: Effects, configurationsMax: number): boolean {
+  const { frontier, failing } = search(history, effects, configurationsMax);
+  return failing !== undefined && !frontier.isCut;
 }
 
 /** Narrowly at first, and widely only where that tells nothing. */
@@ -123,10 +134,7 @@ function relevantOf(history: readonly Operation[], effects: Effects): readonly O
 function firstWrong(moments: readonly Moment[], found: Operation, effects: Effects, configurationsMax: number): Operation {
   const returns = moments.filter(({ isReturn }) => isReturn).map(({ operation }) => operation);
   const suspects = returns.slice(Math.max(0, returns.indexOf(found)));
-  const isWrong = (operation: Operation): boolean => {
-    const { frontier, failing } = search(historyUntil(moments, operation), effects, configurationsMax);
-    return failing !== undefined && !frontier.isCut;
-  };
+  const isWrong = (operation: Operation): boolean => isRefuted(historyUntil(moments, operation), effects, configurationsMax);
   return suspects.find(isWrong) ?? (suspects.at(-1) as Operation);
 }
 

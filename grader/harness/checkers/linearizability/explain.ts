@@ -1,6 +1,6 @@
 import type { Plain } from '../../node/plain.ts';
 import { shrinkList } from '../../trace/shrink.ts';
-import { byKey, checkLinearizable, historyUntil, indefinite, momentsOf, type Verdict } from './check.ts';
+import { byKey, checkLinearizable, historyUntil, indefinite, isViolated, momentsOf, type Verdict } from './check.ts';
 import type { FailedOperation, TimedOperation } from './history.ts';
 import { alternatives, callNoun, callText, resultText, resultTexts } from './say.ts';
 import { registerSpecification as specification, type Operation } from './specification.ts';
@@ -78,10 +78,10 @@ async function contradicting(history: readonly Operation[], { operation: wrong, 
   return shrinkList<Operation, Tried>(byWorth, {
     attempt: (kept) => {
       tries++;
-      const { verdict } = checkLinearizable(weakened(history, new Set([...kept, wrong])), specification, { configurationsMax: TRIED_MAX });
-      return Promise.resolve({ kept, isViolated: verdict === 'violated' });
+      const tried = weakened(history, new Set([...kept, wrong]));
+      return Promise.resolve({ kept, isViolated: isViolated(tried, specification, { configurationsMax: TRIED_MAX }) });
     },
-    judge: ({ kept, isViolated }) => (isViolated ? kept : null),
+    judge: (tried) => (tried.isViolated ? tried.kept : null),
     isSpent: () => tries >= TRIES_MAX,
     width: 1,
   });
