@@ -25,7 +25,7 @@ const keys: Readonly<Record<string, (step: number, last: number, wrong: number) 
 /** One run that somebody steps through: what happened at the step, the picture, and every node's state after it, all on one screen. */
 export class Viewer {
   readonly element = html('div', { class: 'viewer', role: 'group', 'aria-label': 'The run, step by step' });
-  readonly #run: Run;
+  readonly #diagram: Diagram;
   readonly #slider: HTMLInputElement;
   readonly #count = html('span', { class: 'count' });
   readonly #toWrong: HTMLButtonElement;
@@ -37,14 +37,15 @@ export class Viewer {
   readonly #screen: HTMLElement;
   readonly #row: number;
   readonly #wrong: number;
+  #workedOut: Run | undefined;
   #layout: Layout | undefined;
   #picture: Picture | undefined;
   #step: number;
   #isOpen = false;
 
   constructor(diagram: Diagram) {
-    this.#run = new Run(diagram);
-    const { last } = this.#run;
+    this.#diagram = diagram;
+    const last = diagram.moments.length - 1;
     this.#wrong = diagram.fault?.moment ?? last;
     this.#step = this.#wrong;
     this.#row = last > ROWS.manySteps ? ROWS.long : ROWS.short;
@@ -68,6 +69,10 @@ export class Viewer {
 
   get step(): number {
     return this.#step;
+  }
+
+  get #run(): Run {
+    return (this.#workedOut ??= new Run(this.#diagram));
   }
 
   #open(opening: IntersectionObserver): void {
@@ -120,8 +125,8 @@ export class Viewer {
 
   /** Fits everything to the room that there is. */
   #arrange(): void {
-    const room = this.#frame.clientWidth;
-    if (!this.#isOpen || room === 0) return;
+    const room = this.#isOpen ? this.#frame.clientWidth : 0;
+    if (room === 0) return;
     const layout = layoutIn(room, this.#run.diagram.nodes.length, this.#row);
     if (layout.width === this.#layout?.width) return this.#keepInSight();
     this.#layout = layout;
