@@ -156,7 +156,8 @@ function killGroup(child: ChildProcess): void {
 /** The same everywhere: neither the machine's language nor its time zone may change a verdict. */
 function childEnvironment(): NodeJS.ProcessEnv {
   const kept = Object.entries(process.env).filter(
-    ([name]) => name !== 'NODE_OPTIONS' && !name.startsWith('VITEST'),
+    // Node reads certificates before anything else, which triples its start; the child talks to nobody.
+    ([name]) => name !== 'NODE_OPTIONS' && name !== 'NODE_EXTRA_CA_CERTS' && !name.startsWith('VITEST'),
   );
   return { ...Object.fromEntries(kept), TZ: 'UTC', LC_ALL: 'C', NODE_ENV: 'test' };
 }
