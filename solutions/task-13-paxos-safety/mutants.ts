@@ -349,4 +349,22 @@ export const mutants = [
     design: 'depth-first',
     edits: [{ find: '.size * 2 > acceptors.length', replace: '.size * 2 >= acceptors.length' }],
   },
+  {
+    about: 'a second choice is seen only under a higher ballot than the first',
+    design: 'depth-first',
+    edits: [{ find: 'if (Object.is(v, event.v)) continue;', replace: 'if (event.n <= n || Object.is(v, event.v)) continue;' }],
+  },
+  {
+    about: 'a value has to be the highest of all promises, not of some majority',
+    edits: [{ find: 'one.acceptedN !== null && one.acceptedV === v)', replace: 'one.acceptedN !== null && one.acceptedV === v && promises.every((other) => (other.acceptedN ?? 0) <= (one.acceptedN ?? 0)))' }],
+  },
+  {
+    about: 'only the first event of a step gets into the history',
+    edits: [{ find: 'withNew(visit.past, happened)', replace: 'withNew(visit.past, happened.slice(0, 1))' }],
+  },
+  {
+    about: 'explanations are sorted by ballot',
+    design: 'safe-votes',
+    edits: [{ find: 'return explanations;', replace: 'return explanations.sort((a, b) => a.n - b.n);' }],
+  },
 ];

@@ -3,7 +3,8 @@ import type { Explanation, ModelEvent, ModelState, NodeId, PaxosEvent, PaxosMode
 
 /**
  * Another correct design: layer after layer, all states that are so many events from the start; ways are kept as a parent for each
- * key. What has happened lies in a set of texts beside the state, with the checks reading it back.
+ * key. What has happened lies in a set of texts beside the state, with the checks reading it back. It keeps the first
+ * counterexample, and goes on to count all states.
  */
 export function explore(model: PaxosModel, { ballots }: Scope): SearchResult {
   interface Place {
@@ -13,6 +14,7 @@ export function explore(model: PaxosModel, { ballots }: Scope): SearchResult {
   }
   const parents = new Map<string, { readonly from: string; readonly by: ModelEvent } | null>();
   let choices = 0;
+  let counterexample: SearchResult['counterexample'] = null;
   const placeOf = (state: ModelState, facts: readonly PaxosEvent[]): Place => ({ state, facts, key: keyOf({ state, facts }) });
   const enter = (place: Place, parent: { readonly from: string; readonly by: ModelEvent } | null): boolean => {
     if (parents.has(place.key)) return false;
@@ -35,7 +37,8 @@ export function explore(model: PaxosModel, { ballots }: Scope): SearchResult {
         const before = { acceptors: model.acceptors, events: place.facts };
         for (const event of happened) {
           const violated = whatBreaks(before, event);
-          if (violated) return { states: parents.size, statesWithChoice: choices, counterexample: { violated, events: [...wayTo(place.key), by] } };
+          if (violated) counterexample ??= { violated, events: [...wayTo(place.key), by] };
+          before.events = [...before.events, event];
         }
         // Sorted by text, so that the order in which things happened leaves no mark.
         const facts = [...new Map([...place.facts, ...happened].map((event) => [keyOf(event), event])).entries()].sort(([a], [b]) => (a < b ? -1 : 1)).map(([, event]) => event);
@@ -45,7 +48,7 @@ export function explore(model: PaxosModel, { ballots }: Scope): SearchResult {
     }
     layer = next;
   }
-  return { states: parents.size, statesWithChoice: choices, counterexample: null };
+  return { states: parents.size, statesWithChoice: choices, counterexample };
 }
 
 type Rule = 'PROMISE-MONO' | 'ONE-VALUE' | 'P2C' | 'AGREE';

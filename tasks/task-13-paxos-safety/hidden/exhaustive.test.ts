@@ -34,15 +34,22 @@ test('finds what two ballots can break', () =>
         { name: 'one acceptor may crash right after a promise: its answer is lost, and the promise forgotten', habits: ['loses-promise'], at: 3, asks: inTurn, because: 'It promises ballot 2, and accepts ballot 1 afterwards. Whether it had promised before it crashed can’t be seen in the state.' },
         { name: 'proposers propose their own value, whatever they are told', habits: ['own-value'], asks: inTurn, because: 'Ballot 2 is told of a value that may be chosen, and proposes another.' },
         { name: 'one promise is enough for proposers', habits: ['one-promise'], asks: inTurn, because: 'The others may choose another value meanwhile.' },
-        { name: 'a proposer may propose a second value under its ballot', habits: ['two-values'], asks: inTurn, because: 'One ballot proposes one value.' },
         { name: 'one of five acceptors doesn’t tell what it has accepted', acceptors: 5, habits: ['tells-nothing'], at: 3, asks: [[1, 2, 3], [3, 4, 5]], because: 'It is the only acceptor in both majorities.' },
       ] satisfies readonly Example[]
     ).map((one) => row('broken', one.acceptors === undefined ? two : twoOfMany, one)),
+    // A search may go on after its first counterexample, and with a second ballot that would take 63,000 steps here.
+    row('broken', { ...two, ballots: 1 }, { name: 'a proposer may propose a second value under its ballot', habits: ['two-values'], asks: inTurn, because: 'One ballot proposes one value.' }),
     singleRunRow({
       name: 'a single run: the last of ten events is a vote of S2 below its promise',
       events: [...ballot1, promise('S3', 1), vote('S1', 1), promise('S1', 2, 'a'), promise('S2', 2), { type: 'accept', n: 2, v: 'a' }, vote('S1', 2), vote('S2', 1)],
       breaks: 'PROMISE-MONO',
       because: 'S2 has promised ballot 2, and accepts ballot 1. Each event of a run may break a rule, however long the run is.',
+    }),
+    singleRunRow({
+      name: 'a single run: all three vote in one step, S2 below its promise',
+      events: [...ballot1, promise('S2', 2), [vote('S1', 1), vote('S2', 1), vote('S3', 1)]],
+      breaks: 'PROMISE-MONO',
+      because: 'One step may add several events to the history, and any of them may break a rule.',
     }),
   ]));
 
@@ -63,8 +70,8 @@ interface SingleRun {
   readonly name: string;
   /** 3 unless given. */
   readonly acceptors?: number;
-  /** What happens, one event a step. */
-  readonly events: readonly PaxosEvent[];
+  /** What happens, step by step: one event, or several at once. */
+  readonly events: readonly (PaxosEvent | readonly PaxosEvent[])[];
   /** In how many states something is chosen, where nothing is broken. */
   readonly withChoice?: number;
   /** The rule that the last event breaks. */
@@ -73,12 +80,13 @@ interface SingleRun {
 }
 
 function singleRunRow({ name, acceptors = 3, events, withChoice, breaks, because }: SingleRun): Row {
+  const steps = events.map((step) => [step].flat());
   // A state says how far the run has got. It is a list, since a lookup takes that for the number in it.
   const model = {
     acceptors: Array.from({ length: acceptors }, (_, i) => `S${i + 1}`),
     start: [0],
-    events: lookup([...events.map((event) => [event]), []]),
-    step: lookup(events.map((event, i) => ({ state: [i + 1], happened: [event] }))),
+    events: lookup([...steps.map((happened) => happened.slice(0, 1)), []]),
+    step: lookup(steps.map((happened, i) => ({ state: [i + 1], happened }))),
   };
   return {
     name,
@@ -93,7 +101,7 @@ function singleRunRow({ name, acceptors = 3, events, withChoice, breaks, because
       return statesWithChoice === withChoice ? undefined : `it counts ${canonicalText(statesWithChoice)} states with a choice; there are ${withChoice}`;
     },
     because,
-    shown: ['explore(a protocol in which only this can happen, one event a step)', ...events.map((event) => canonicalText(event))],
+    shown: ['explore(a protocol in which only this can happen, one line a step)', ...events.map((event) => canonicalText(event))],
   };
 }
 

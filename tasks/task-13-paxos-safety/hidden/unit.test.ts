@@ -114,6 +114,11 @@ test('sees a second choice, whatever has been overwritten', () => {
         events: [...opens(1, 'a', 'S1', 'S2', 'S3'), ...votes(1, 'a', 'S1', 'S2', 'S3'), ...opens(2, 'b', 'S3', 'S4', 'S5'), ...votes(2, 'b', 'S5', 'S4', 'S3')],
         because: 'S3 has voted for both.',
       }),
+      twoChoices({
+        name: '"b" is chosen under ballot 2, and only then "a" under ballot 1',
+        events: [...opens(1, 'a', 'S1', 'S2'), vote('S2', 1, 'a'), ...opens(2, 'b', 'S2', 'S3'), ...votes(2, 'b', 'S2', 'S3'), vote('S1', 1, 'a')],
+        because: 'S1 breaks no promise, but its late vote completes a majority for "a". The second choice may have the lower ballot.',
+      }),
       twoChoices({ name: 'null is chosen, and then 0', events: [...opens(1, null, 'S1', 'S2'), ...votes(1, null, 'S1', 'S2'), ...opens(2, 0, 'S2', 'S3'), ...votes(2, 0, 'S2', 'S3')], because: 'These are two values.' }),
       twoChoices({ name: '"a" under ballot 9, and then "b" under ballot 10', events: [...opens(9, 'a', 'S1', 'S2'), ...votes(9, 'a', 'S1', 'S2'), ...opens(10, 'b', 'S2', 'S3'), ...votes(10, 'b', 'S2', 'S3')], because: 'S2 has voted for both.' }),
       sound({ name: '"b" is chosen under ballot 2, and again under ballot 3', events: [...untilBIsChosen, ...ballot3Asks, accept(3, 'b'), ...votes(3, 'b', 'S1', 'S2')], because: 'The same value is chosen twice: that is what ballot 3 is for.' }),
@@ -149,7 +154,7 @@ test('counts the votes of a ballot, not of a value', () => {
         because: 'Only "w" has a majority under one ballot.',
       }),
       sound({
-        name: 'S1 votes for "v" under three ballots, and "w" is chosen',
+        name: 'S1 votes for "v" under two ballots, and "w" is chosen',
         events: [
           ...opens(1, 'v', 'S1', 'S2'),
           vote('S1', 1, 'v'),
@@ -160,17 +165,17 @@ test('counts the votes of a ballot, not of a value', () => {
           ...opens(3, 'w', 'S2', 'S3'),
           ...votes(3, 'w', 'S2', 'S3'),
         ],
-        because: 'Three votes of one acceptor count as one acceptor.',
+        because: 'Two votes of one acceptor count as one acceptor.',
       }),
       sound({ name: 'the vote of S1 is told twice, and "b" is chosen', events: [...opens(1, 'a', 'S1', 'S2'), vote('S1', 1, 'a'), vote('S1', 1, 'a'), ...opens(2, 'b', 'S2', 'S3'), ...votes(2, 'b', 'S2', 'S3')], because: 'It is one acceptor’s vote.' }),
       sound({
-        name: 'two of four vote for "a", and three for "b" later',
+        name: 'two of four vote for "a", and the other two do so later',
         acceptors: four,
         events: [...opens(1, 'a', 'S1', 'S2', 'S3'), ...votes(1, 'a', 'S1', 'S4'), promise('S2', 2), promise('S3', 2), promise('S4', 2, [1, 'a']), accept(2, 'a'), ...votes(2, 'a', 'S2', 'S3')],
         because: 'Half is not a majority, and there is one value anyway.',
       }),
       sound({
-        name: 'two of four vote for "a" under ballot 1, three of four for "b" under ballot 2',
+        name: 'one of four votes for "a" under ballot 1, three of four for "b" under ballot 2',
         acceptors: four,
         events: [...opens(1, 'a', 'S1', 'S2', 'S3'), vote('S1', 1, 'a'), ...opens(2, 'b', 'S2', 'S3', 'S4'), ...votes(2, 'b', 'S2', 'S3', 'S4')],
         because: 'One of four had voted for "a".',
@@ -210,6 +215,11 @@ test('asks for nothing that the rules don’t ask for', () =>
         name: 'a promise beyond the majority tells of a value that ballot 2 doesn’t take',
         events: [...opens(1, 'a', 'S1', 'S2'), vote('S1', 1, 'a'), promise('S2', 2), promise('S3', 2), promise('S1', 2, [1, 'a']), accept(2, 'b'), vote('S2', 2, 'b')],
         because: 'S2 and S3 are a majority that tells of nothing: "a" can’t be chosen any more.',
+      }),
+      sound({
+        name: 'all three promise ballot 3, and it takes the older of two values',
+        events: [...opens(1, 'a', 'S1', 'S2'), vote('S1', 1, 'a'), ...opens(2, 'b', 'S2', 'S3'), vote('S2', 2, 'b'), ...ballot3Asks, promise('S3', 3), accept(3, 'a')],
+        because: 'Any majority will do. S1 and S3 are one, and the highest ballot that they tell of has "a".',
       }),
       sound({ name: 'such a promise comes after the proposal', events: [...opens(1, 'a', 'S1', 'S2'), vote('S1', 1, 'a'), ...opens(2, 'b', 'S2', 'S3'), promise('S1', 2, [1, 'a']), vote('S2', 2, 'b')], because: 'When "b" was proposed, a majority had told of nothing.' }),
       sound({ name: 'ballot 1 begins after ballot 2', events: [...opens(2, 'b', 'S1', 'S2'), vote('S1', 2, 'b'), promise('S3', 1)], because: 'Ballots may begin in any order.' }),
@@ -258,6 +268,12 @@ test('tells which acceptors forced a value', () =>
     rule: paxosRules.overlap,
     rows: [
       explainRow('a single ballot', { acceptors: three, events: opens(1, 'a', 'S1', 'S2') }, [{ n: 1, by: [] }], 'Nothing was accepted: any value would have done.'),
+      explainRow(
+        'ballot 2 proposes before ballot 1 does',
+        { acceptors: three, events: [promise('S3', 2), promise('S1', 1), promise('S2', 1), promise('S2', 2), accept(2, 'b'), accept(1, 'a')] },
+        [{ n: 2, by: [] }, { n: 1, by: [] }],
+        'The proposals are explained in the order of the history.',
+      ),
       explainRow('nothing is proposed', { acceptors: three, events: [promise('S1', 1)] }, [], 'There is no proposal to explain.'),
       explainRow(
         '"b" is chosen under ballot 2, and ballot 3 asks S1 and S2',
