@@ -54,10 +54,10 @@ function messagesIn(events: readonly LabEvent[], log: ReplicatedLog): readonly M
 }
 
 /** When each entry was asked for, and when its client heard that it is committed. */
-function entriesOf(events: readonly LabEvent[]): ReadonlyMap<number, { readonly commands: number; readonly askedAt: number; okAt?: number }> {
-  const entries = new Map<number, { commands: number; askedAt: number; okAt?: number }>();
+function entriesOf(events: readonly LabEvent[]): ReadonlyMap<number, { readonly askedAt: number; okAt?: number }> {
+  const entries = new Map<number, { askedAt: number; okAt?: number }>();
   for (const event of events) {
-    if (event.kind === 'asked') entries.set(event.entry, { commands: event.commands, askedAt: event.at });
+    if (event.kind === 'asked') entries.set(event.entry, { askedAt: event.at });
     const entry = event.kind === 'answered' && event.ok ? entries.get(event.entry) : undefined;
     if (entry) entry.okAt = event.at;
   }
@@ -75,11 +75,13 @@ export function measure({ events, spec, roundTripMs }: RunTrace): Measures {
 
   const steady = messagesIn(events.slice(place('asked'), place('deafened')), log);
   const done = [...entriesOf(events.slice(0, place('deafened'))).values()].flatMap(({ okAt, ...entry }) => (okAt === undefined ? [] : [{ ...entry, ms: okAt - entry.askedAt }]));
-  const commands = total(done.map((entry) => entry.commands));
+  const commands = done.length * spec.tuning.batch;
   const brought = steady.filter(({ of }) => of === 'replication');
 
   const old = entriesOf(events.slice(0, crash));
-  const end = events.findIndex((event) => event.kind === 'answered' && event.ok && !old.has(event.entry));
+  // Entries are numbered from 1, in the order of asking.
+  const askedPlaces = events.flatMap(({ kind }, i) => (kind === 'asked' ? [i] : []));
+  const end = events.findIndex((event) => event.kind === 'answered' && event.ok && (askedPlaces[event.entry - 1] ?? 0) > crash);
   const change = messagesIn(events.slice(crash, end), log).filter(({ of }) => of !== 'heartbeat');
   return {
     steady: {

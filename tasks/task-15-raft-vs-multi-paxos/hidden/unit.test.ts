@@ -128,7 +128,15 @@ function traceOf(stack: Stack, events: readonly LabEvent[], batch = 1): RunTrace
 const toBoth = (make: (to: string) => Sent, reply: Fields): readonly Sent[] => ['S2', 'S3'].flatMap((to) => [make(to), answer(make(to), reply)]);
 
 const raftBegins = at(1, vote(1), answer(vote(1), { term: 1, voteGranted: true }), elected('S1'), ...toBoth((to) => append(1, 0, [{ term: 1, command: noop }], to), success));
-const raftEnds = [...at(900, deafened), ...at(950, crashed), client(9, 1000), ...at(1000, append(2, 9, [entry(2, 9)])), hears(9, 1016)];
+/** Code may rely on what every real trace has: entries are numbered without gaps, and each has `batch` commands. */
+const raftEnds = (next: number, batch = 1): readonly LabEvent[] => [
+  ...at(900, deafened),
+  ...at(950, crashed),
+  ...at(990, elected('S2')),
+  client(next, 1000, batch),
+  ...at(1000, append(2, next, [entry(2, next)])),
+  hears(next, 1016),
+];
 
 const costs: readonly MetricName[] = ['steady.messagesPerCommand', 'steady.bytesPerCommand', 'steady.heartbeatsPerCommand', 'steady.roundTripsToCommit'];
 
@@ -139,15 +147,15 @@ test('measures what entries cost while one leader leads', () =>
   table({
     rule: comparisonRules.steady,
     rows: [
-      measureRow({ name: 'one entry', trace: traceOf('raft', [...raftBegins, ...oneEntry, ...raftEnds]), metrics: costs, because: 'Two requests, two replies, one round trip; what was before the first request and after deafened doesn’t count.' }),
-      measureRow({ name: 'one entry, and heartbeats', trace: traceOf('raft', [...raftBegins, ...oneEntry, ...quiet, ...quiet, ...raftEnds]), metrics: costs, because: 'Heartbeats are counted apart, and their replies with them.' }),
-      measureRow({ name: 'an entry that is sent again', trace: traceOf('raft', [...raftBegins, ...oneEntry, ...at(150, append(1, 1, [entry(1, 1)], 'S3'), answer(append(1, 1, [entry(1, 1)], 'S3'), success)), ...raftEnds]), metrics: costs, because: 'Each message counts as often as it is sent.' }),
-      measureRow({ name: 'four commands an entry', trace: traceOf('raft', [...raftBegins, client(1, 100, 4), ...at(101, ...toBoth((to) => append(1, 1, [entry(1, 1)], to), success)), hears(1, 120), ...raftEnds], 4), metrics: costs, because: 'An entry of four commands costs each of them a quarter of it.' }),
-      measureRow({ name: 'entries of one command and of three', trace: traceOf('raft', [...raftBegins, ...oneEntry, client(2, 200, 3), ...at(200, ...toBoth((to) => append(1, 2, [entry(1, 2)], to), success)), hears(2, 248), ...raftEnds], 3), metrics: costs, because: 'Round trips are those of an entry, however many commands it has.' }),
-      measureRow({ name: 'one entry, and an election in vain', trace: traceOf('raft', [...raftBegins, ...oneEntry, ...at(150, vote(2, { preVote: true }), answer(vote(2, { preVote: true }), { term: 1, voteGranted: false })), ...raftEnds]), metrics: costs, because: 'A request for a vote is neither replication nor a heartbeat, and neither is its reply.' }),
-      measureRow({ name: 'an entry that is refused', trace: traceOf('raft', [...raftBegins, ...oneEntry, client(2, 200), hears(2, 201, false), ...raftEnds]), metrics: costs, because: 'Only committed commands count when you divide the messages by the commands.' }),
-      measureRow({ name: 'an entry that nobody answers', trace: traceOf('raft', [...raftBegins, client(1, 90), ...at(90, append(1, 1, [entry(1, 1)])), client(2, 100), ...at(100, ...toBoth((to) => append(1, 2, [entry(1, 2)], to), success)), hears(2, 132), ...raftEnds]), metrics: costs, because: 'Its messages count, but it isn’t a command.' }),
-      measureRow({ name: 'messages before the first request', trace: traceOf('raft', [...raftBegins, ...quiet, ...oneEntry, ...raftEnds]), metrics: costs, because: 'The stretch begins with the first request.' }),
+      measureRow({ name: 'one entry', trace: traceOf('raft', [...raftBegins, ...oneEntry, ...raftEnds(2)]), metrics: costs, because: 'Two requests, two replies, one round trip; what was before the first request and after deafened doesn’t count.' }),
+      measureRow({ name: 'one entry, and heartbeats', trace: traceOf('raft', [...raftBegins, ...oneEntry, ...quiet, ...quiet, ...raftEnds(2)]), metrics: costs, because: 'Heartbeats are counted apart, and their replies with them.' }),
+      measureRow({ name: 'an entry that is sent again', trace: traceOf('raft', [...raftBegins, ...oneEntry, ...at(150, append(1, 1, [entry(1, 1)], 'S3'), answer(append(1, 1, [entry(1, 1)], 'S3'), success)), ...raftEnds(2)]), metrics: costs, because: 'Each message counts as often as it is sent.' }),
+      measureRow({ name: 'four commands an entry', trace: traceOf('raft', [...raftBegins, client(1, 100, 4), ...at(101, ...toBoth((to) => append(1, 1, [entry(1, 1)], to), success)), hears(1, 120), ...raftEnds(2, 4)], 4), metrics: costs, because: 'An entry of four commands costs each of them a quarter of it.' }),
+      measureRow({ name: 'two entries of three commands', trace: traceOf('raft', [...raftBegins, client(1, 100, 3), ...oneEntry.slice(1), client(2, 200, 3), ...at(200, ...toBoth((to) => append(1, 2, [entry(1, 2)], to), success)), hears(2, 248), ...raftEnds(3, 3)], 3), metrics: costs, because: 'Round trips are those of an entry, however many commands it has.' }),
+      measureRow({ name: 'one entry, and an election in vain', trace: traceOf('raft', [...raftBegins, ...oneEntry, ...at(150, vote(2, { preVote: true }), answer(vote(2, { preVote: true }), { term: 1, voteGranted: false })), ...raftEnds(2)]), metrics: costs, because: 'A request for a vote is neither replication nor a heartbeat, and neither is its reply.' }),
+      measureRow({ name: 'an entry that is refused', trace: traceOf('raft', [...raftBegins, ...oneEntry, client(2, 200), hears(2, 201, false), ...raftEnds(3)]), metrics: costs, because: 'Only committed commands count when you divide the messages by the commands.' }),
+      measureRow({ name: 'an entry that nobody answers', trace: traceOf('raft', [...raftBegins, client(1, 90), ...at(90, append(1, 1, [entry(1, 1)])), client(2, 100), ...at(100, ...toBoth((to) => append(1, 2, [entry(1, 2)], to), success)), hears(2, 132), ...raftEnds(3)]), metrics: costs, because: 'Its messages count, but it isn’t a command.' }),
+      measureRow({ name: 'messages before the first request', trace: traceOf('raft', [...raftBegins, ...quiet, ...oneEntry, ...raftEnds(2)]), metrics: costs, because: 'The stretch begins with the first request.' }),
       measureRow({
         name: 'Multi-Paxos, with a decision, a watermark and a heartbeat',
         trace: traceOf('multi-paxos', [
@@ -158,6 +166,7 @@ test('measures what entries cost while one leader leads', () =>
           ...at(130, decide(n1, { slot: 1, v: command(1) }, 'S2', 'S1'), decide(n1, { chosenUpTo: 1 }, 'S3', 'S1'), beat(n1, 'S2', 'S1'), beat(n1, 'S3', 'S1')),
           ...at(140, deafened),
           ...at(150, crashed),
+          ...at(155, elected('S2')),
           client(2, 160),
           hears(2, 170),
         ]),
@@ -200,7 +209,7 @@ test('measures a change of leaders up to its first new commit', () =>
     rows: [
       measureRow({ name: 'Raft, an election and a new entry', trace: raftChange(votes, brought, newEntry, later), metrics: changes, because: 'It lasts from the crash to the answer to entry 4, and what comes later is not part of it.' }),
       measureRow({ name: 'Raft, with heartbeats in between', trace: raftChange(votes, at(455, append(2, 5, [], 'S3'), answer(append(2, 5, [], 'S3'), success)), brought, newEntry, later), metrics: changes, because: 'Heartbeats don’t count as messages of a change, in either stack.' }),
-      measureRow({ name: 'Raft, two elections in vain', trace: raftChange(at(440, vote(2), asked('S3', 'S2', { type: 'RequestVote', term: 2, candidateId: 'S3', lastLogIndex: 3, lastLogTerm: 1 }), vote(3)), at(600, vote(4), vote(4), elected('S2')), brought, newEntry), metrics: changes, because: 'Each server and term is one attempt, however many messages it has.' }),
+      measureRow({ name: 'Raft, two elections in vain', trace: raftChange(at(440, vote(2), asked('S3', 'S2', { type: 'RequestVote', term: 2, candidateId: 'S3', lastLogIndex: 3, lastLogTerm: 1 }), vote(3)), at(450, vote(4), vote(4), elected('S2')), brought, newEntry), metrics: changes, because: 'Each server and term is one attempt, however many messages it has.' }),
       measureRow({ name: 'Raft, an old entry that is answered by the new leader', trace: raftChange(votes, brought, at(470, hears(2, 470)), newEntry), metrics: changes, because: 'The first new commit is that of an entry that was asked for after the crash.' }),
       measureRow({ name: 'Raft, a new entry that is refused first', trace: raftChange(at(440, client(4, 440), hears(4, 440, false)), votes, brought, [client(5, 480), ...at(480, append(2, 5, [entry(2, 5)], 'S3')), hears(5, 500)]), metrics: changes, because: 'A refusal isn’t a commit.' }),
       measureRow({ name: 'Raft, an entry that is refused before the crash', trace: traceOf('raft', [...raftBegins, ...oneEntry, ...leftOpen.slice(0, -1), hears(2, 250, false), ...leftOpen.slice(-1), ...votes, ...brought, ...newEntry]), metrics: changes, because: 'A refusal isn’t an ok: entry 2 is as open as entry 3.' }),
@@ -212,6 +221,6 @@ test('measures a change of leaders up to its first new commit', () =>
       measureRow({ name: 'Multi-Paxos, chosen values that are asked for', trace: paxosChange(paxosVotes, at(470, catchUp, answer(catchUp, { type: 'known', n: n2, values: [{ slot: 1, v: command(1) }] })), paxosNew), metrics: changes, because: 'They are carried, and keep whatever ballot they have.' }),
       measureRow({ name: 'Multi-Paxos, a value that was carried without a ballot before', trace: traceOf('multi-paxos', [...paxosOpen.slice(0, -1), ...at(250, catchUp, answer(catchUp, { type: 'known', n: n1, values: [{ slot: 7, v: command(7) }] })), ...at(300, crashed), ...paxosVotes, ...at(460, accept(n2, 7, command(7))), ...paxosNew]), metrics: changes, because: 'A value without a stamp can’t get a different one.' }),
       measureRow({ name: 'Multi-Paxos, prepares of several servers', trace: paxosChange(at(430, prepare(n2), asked('S3', 'S2', { type: 'prepare', n: ballot(2, 'S3'), fromSlot: 2 }), prepare(n2, 'S1', { fromSlot: 9 })), paxosVotes, proposedAgain, paxosNew), metrics: changes, because: 'A server’s ballot is one attempt, in however many prepares.' }),
-      measureRow({ name: 'nothing is left open', trace: traceOf('raft', [...raftBegins, ...oneEntry, ...at(200, deafened), ...at(300, crashed), ...votes, ...newEntry]), metrics: changes, because: 'A change costs something even if no entry was under way.' }),
+      measureRow({ name: 'nothing is left open', trace: traceOf('raft', [...raftBegins, ...oneEntry, ...at(200, deafened), ...at(300, crashed), ...votes, client(2, 480), ...at(480, append(2, 2, [entry(2, 2)], 'S3')), hears(2, 500)]), metrics: changes, because: 'A change costs something even if no entry was under way.' }),
     ],
   }));
