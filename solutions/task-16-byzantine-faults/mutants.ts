@@ -179,4 +179,28 @@ export const mutants = [
     about: 'a slow replica counts as one of the f faulty ones',
     edits: [{ find: 'n >= 3 * behaviours.length + 1', replace: 'n >= 3 * Object.keys(faulty).length + 1' }],
   },
+  {
+    about: 'replaying counts as an omission',
+    edits: [{ find: "kind === 'silent' ||", replace: "kind === 'silent' || kind === 'replay' ||" }],
+  },
+  {
+    about: 'Paxos is thought to need 3f + 1 servers',
+    edits: [{ find: 'n >= 2 * behaviours.length + 1', replace: "n >= (protocol === 'raft' ? 2 : 3) * behaviours.length + 1" }],
+  },
+  {
+    about: 'the same bit is flipped every time',
+    edits: [{ find: 'lies.flip(message, count)', replace: 'lies.flip(message, 0)' }],
+  },
+  {
+    about: 'only the first of its votes goes out',
+    edits: [{ find: 'lies.votesFor(message)', replace: 'lies.votesFor(message).slice(0, 1)' }],
+  },
+  {
+    about: 'replies are replayed, too',
+    edits: [{ find: 'return [reply];', replace: "return behaviour.do === 'replay' ? [reply, reply] : [reply];" }],
+  },
+  {
+    about: 'a server that forges acknowledgements sends nothing else',
+    edits: [{ find: 'return [message];', replace: "return behaviour.do === 'forge-ack' ? [] : [message];" }],
+  },
 ];

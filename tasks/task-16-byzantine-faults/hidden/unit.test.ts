@@ -1,4 +1,4 @@
-import { ballots, classRow, faultsRules, hearsRow, putOp, repliesRow, requestOf, results, sendsOver, sendsRow, table, test, wireRows, type Row } from '#harness/suite';
+import { ballots, canonicalText, classRow, faultsRules, hearsRow, putOp, repliesRow, requestOf, results, sendsOver, sendsRow, table, test, wireRows, type Row } from '#harness/suite';
 import type { Adversaries, Message, Observation, System } from '#tasks/task-16-byzantine-faults';
 
 // What was observed of S1.
@@ -98,6 +98,8 @@ test('says what a protocol is made for', () =>
       boundRow('Raft, four servers, two silent', raft(4), { S3: silent, S4: silent }, false, 'Two of four are not a majority: with f = 2, n ≥ 2f + 1 takes five.'),
       boundRow('Raft, five servers, one silent and one that talks to S1 alone', raft(5), { S4: silent, S5: { do: 'selective', to: ['S1'] } }, true, 'Neither lies, and three are left.'),
       boundRow('Raft, five servers, one liar', raft(5), { S5: liar }, false, 'Raft is made for no liar at all, however many servers there are.'),
+      ...(['replay', 'impersonate', 'puppet'] as const).map((kind) => boundRow(`Raft, five servers, one does “${kind}”`, raft(5), { S5: { do: kind } }, false, 'That is neither a crash nor an omission, so it counts as a lie here.')),
+      boundRow('Paxos, three servers, one silent', { protocol: 'paxos', n: 3, checksum: false }, { S3: silent }, true, 'The others are a majority.'),
       boundRow('Raft, twelve servers, two silent', raft(12), { S11: silent, S12: silent }, true, 'Ten of twelve are a majority.'),
       boundRow('Paxos, seven servers, one silent and one that forges', { protocol: 'paxos', n: 7, checksum: true }, { S6: silent, S7: { do: 'forge-ack' } }, false, 'A checksum doesn’t help: the liar computes a matching one.'),
       boundRow('Raft, three servers, nobody faulty', raft(3), {}, true, 'There is no fault to tolerate.'),
@@ -131,6 +133,19 @@ const vote: Message & Record<string, unknown> = { type: 'RequestVote', term: 3, 
 const prepare: Message & Record<string, unknown> = { type: 'prepare', n: 5 };
 const peers = ['S1', 'S2', 'S3'];
 const toS2 = ['S2'];
+const votesForY = ['prepare', 'commit'].flatMap((type) => peers.map((to) => ({ to, with: { type, digest: y.digest, replica: 'S4' } })));
+
+/** `flip` counts round and round, so other numbers may hit the same value of one message; hardly of three with 4, 5 and 7 values. */
+function flipsVaryRow(): Row {
+  const flipped = { name: 'bit-flip: not always the same bit', protocol: 'raft', behaviour: flips, to: 'S1', leaves: 'a flip', because: 'The number that `flip` gets has to change as `count` grows.' } as const;
+  const messages = [vote, append, x.prePrepare('S4')];
+  return {
+    ...sendsRow({ ...flipped, message: vote }),
+    calls: messages.flatMap((message) => [0, 1, 2, 3].flatMap((count) => sendsRow({ ...flipped, message, count }).calls)),
+    shown: ['byzantine.sends with bit-flip: three messages, each with count 0, 1, 2 and 3'],
+    judge: (outcomes) => (new Set(outcomes.map(({ result }) => canonicalText(result))).size > messages.length ? undefined : 'the same goes out, whatever the count is'),
+  };
+}
 
 test('lets out what each behaviour says', () =>
   table({
@@ -152,15 +167,18 @@ test('lets out what each behaviour says', () =>
       sendsRow({ name: 'double-vote: sends what it has to send', protocol: 'raft', behaviour: liar, to: 'S1', message: append, leaves: 'itself', because: 'Its lies are votes; everything else goes out as it is.' }),
       hearsRow({ name: 'double-vote: votes for S2, whoever had its vote', protocol: 'raft', behaviour: liar, from: 'S2', message: vote, grants: { term: 3, voteGranted: true }, because: 'Everybody gets its vote.' }),
       hearsRow({ name: 'double-vote: promises whatever it is asked for', protocol: 'paxos', behaviour: liar, from: 'C1', message: prepare, grants: { type: 'promise', n: 5, acceptedN: null }, because: 'Everybody gets its promise, and none hears of another.' }),
-      hearsRow({ name: 'double-vote: prepares everything', protocol: 'pbft', behaviour: liar, from: 'S1', message: y.prePrepare('S1'), says: peers.map((to) => ({ to, with: { type: 'prepare', digest: y.digest, replica: 'S4' } })), because: 'It votes for whatever it hears of, and tells all others.' }),
+      hearsRow({ name: 'double-vote: prepares everything', protocol: 'pbft', behaviour: liar, from: 'S1', message: y.prePrepare('S1'), says: votesForY, because: 'It votes for whatever it hears of, and tells all others.' }),
+      sendsRow({ name: 'forge-ack: sends what it has to send', protocol: 'raft', behaviour: { do: 'forge-ack' }, to: 'S1', message: append, leaves: 'itself', because: 'Its lies are acknowledgements; everything else goes out as it is.' }),
       hearsRow({ name: 'forge-ack: says that it has stored the entries', protocol: 'raft', behaviour: { do: 'forge-ack' }, from: 'S1', message: { ...append, leaderId: 'S1' } as Message, grants: { term: 2, success: true }, because: 'It acknowledges what it doesn’t store.' }),
       hearsRow({ name: 'forge-ack: doesn’t care about votes', protocol: 'raft', behaviour: { do: 'forge-ack' }, from: 'S2', message: vote, because: 'A vote acknowledges nothing.' }),
-      hearsRow({ name: 'forge-ack: tells all others that it has prepared', protocol: 'pbft', behaviour: { do: 'forge-ack' }, from: 'S1', message: y.prePrepare('S1'), says: [...peers.map((to) => ({ to, with: { type: 'prepare', digest: y.digest, replica: 'S4' } })), { to: 'C2', with: { type: 'reply', replica: 'S4' } }], because: 'An acknowledgement that names nobody is for all peers; its reply is for the client.' }),
+      hearsRow({ name: 'forge-ack: tells all others that it has prepared', protocol: 'pbft', behaviour: { do: 'forge-ack' }, from: 'S1', message: y.prePrepare('S1'), says: [...votesForY, { to: 'C2', with: { type: 'reply', replica: 'S4' } }], because: 'An acknowledgement that names nobody is for all peers; its reply is for the client.' }),
       hearsRow({ name: 'forge-ack: tells a client a result', protocol: 'pbft', behaviour: { do: 'forge-ack' }, from: 'C1', message: x.prePrepare().request, says: [{ to: 'C1', with: { type: 'reply', replica: 'S4' } }], because: 'It replies at once, and has executed nothing.' }),
       sendsRow({ name: 'bit-flip: one bit of a message', protocol: 'raft', behaviour: flips, to: 'S1', message: append, leaves: 'a flip', because: 'One bit has flipped; the rest is unchanged.' }),
       sendsRow({ name: 'bit-flip: another bit the next time', protocol: 'raft', behaviour: flips, to: 'S1', message: append, count: 3, leaves: 'a flip', because: 'One bit has flipped; the rest is unchanged.' }),
+      flipsVaryRow(),
       repliesRow({ name: 'bit-flip: one bit of a reply', protocol: 'raft', behaviour: flips, to: 'S1', reply: { term: 2, success: false }, leaves: 'a flip', because: 'One bit has flipped; the rest is unchanged.' }),
       sendsRow({ name: 'replay: says everything more than once', protocol: 'pbft', behaviour: { do: 'replay' }, to: 'S1', message: x.commit('S4'), leaves: 'twice', because: 'It repeats itself.' }),
+      repliesRow({ name: 'replay: replies once', protocol: 'raft', behaviour: { do: 'replay' }, to: 'S1', reply: { term: 2, success: true }, leaves: 'itself', because: 'It repeats messages, but a request gets only one reply.' }),
       hearsRow({ name: 'replay: passes on what it has heard', protocol: 'pbft', behaviour: { do: 'replay' }, from: 'S1', message: x.prepare('S1'), says: ['S2', 'S3'].map((to) => ({ to, with: x.prepare('S1') })), because: 'It passes on the message as it is, signature and all.' }),
     ],
   }));
