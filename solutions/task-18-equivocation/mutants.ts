@@ -284,4 +284,27 @@ export const mutants = [
     second: true,
     edits: [{ find: 'function logOf(state: EvidenceState): Log {\n  return state.evidence as Log;', replace: 'const everything: Log = {};\n\nfunction logOf(state: EvidenceState): Log {\n  return state.seq < 0 ? (state.evidence as Log) : everything;' }],
   },
+
+  // Known by no name.
+  {
+    about: 'the timer for gossip is set only once',
+    design: 'gossip',
+    edits: [{ find: "if (before === 0 && news.length > 0) ctx.setTimer('pass on', passOnAfterMs);", replace: "if (!state.evidence['isSet'] && news.length > before) {\n    state.evidence['isSet'] = true;\n    ctx.setTimer('pass on', 250);\n  }" }],
+  },
+  {
+    about: 'only the first pre-prepare is embedded',
+    edits: [{ find: "ballot.type === 'prepare' ?", replace: "ballot.type === 'prepare' && ballot.seq === 1 ?" }],
+  },
+  {
+    about: 'only the evidence against the first culprit is passed on',
+    edits: [{ find: 'for (const peer of ctx.peers)', replace: 'if (Object.keys(found).length === 1) for (const peer of ctx.peers)' }],
+  },
+  {
+    about: 'evidence from others is believed without a look at its kinds and views',
+    edits: [{ find: '  for (const ballot of ballotsIn(message)) {', replace: "  if (message.type === 'evidence') {\n    const { first, second } = message.evidence;\n    if (ctx.verify(first) && ctx.verify(second) && first.signer === second.signer && first.seq === second.seq && first.digest !== second.digest) accuse(state, message.evidence, ctx);\n  }\n  for (const ballot of ballotsIn(message)) {" }],
+  },
+  {
+    about: 'a liar gets away by putting another name into its second vote',
+    edits: [{ find: '&& ctx.verify(second);', replace: "&& ctx.verify(second) && (second.type === 'pre-prepare' || second.replica === second.signer);" }],
+  },
 ];

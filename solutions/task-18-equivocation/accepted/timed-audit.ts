@@ -23,10 +23,10 @@ export function verifyEvidence({ first, second }: Evidence, ctx: EvidenceContext
   return keyFor(first) === keyFor(second) && first.digest !== second.digest && ctx.verify(first) && ctx.verify(second);
 }
 
-/** Only keeps what arrives. An audit looks at all of it 30 ms later. */
+/** Only keeps what arrives. An audit looks at all of it five seconds later. */
 export function onMessage(state: EvidenceState, message: Signed<PbftMessage> | Gossip | EvidenceNotice, ctx: EvidenceContext): void {
   const inbox = (state.evidence['inbox'] ??= []) as Signed<PbftBallot>[];
-  if (inbox.length === 0) ctx.setTimer('audit', 30);
+  if (inbox.length === 0) ctx.setTimer('audit', 5000);
   inbox.push(...ballotsIn(message));
 }
 

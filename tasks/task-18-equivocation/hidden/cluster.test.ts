@@ -1,7 +1,9 @@
 import { ballots, hold, invoke, invokes, pbftRules, putOp, release, requestOf, say, signedBy, simulateAll, stepsWithin, test, wait, type Scenario, type ScriptStep, type Simulated } from '#harness/suite';
 import type { NodeId, PbftBallot, Signed } from '#tasks/task-18-equivocation';
 
-const { until } = stepsWithin(4000);
+/** The statement allows a timer of up to five seconds. Evidence may have to wait for it at one replica after the other. */
+const AUDIT_MS_MAX = 5000;
+const { until } = stepsWithin(8 * AUDIT_MS_MAX);
 
 const checkers = ['NO-EQUIV', 'ACCURACY', 'PREP-AGREE', 'BFT-AGREE', 'EXECUTION', 'BFT-RESULT'] as const satisfies Simulated['checkers'];
 
@@ -29,6 +31,7 @@ const haveEvidence = (nodes: readonly NodeId[], culprit: NodeId): ScriptStep =>
 const [opX, opY] = [putOp('x', 'a'), putOp('x', 'b')];
 const [requestX, requestY] = [requestOf('C1', 1, opX), requestOf('C2', 1, opY)];
 const [x, y] = [ballots(requestX), ballots(requestY)];
+const [x2, y2] = [ballots(requestX, { seq: 2 }), ballots(requestY, { seq: 2 })];
 const asked = [invokes('C1', opX), invokes('C2', opY), wait(20)] as const;
 
 /** One replica does just what the script says. Nobody need ask for what the primary proposes: its clients have signed it once. */
@@ -65,6 +68,13 @@ test('brings both halves together when the primary tells two stories', () =>
       stories('the primary tells S2 one thing and S3 another, and nothing to S4', { x: ['S2'], y: ['S3'] }),
       stories('the primary tells two stories, and S4 hears of the others late', { x: ['S2', 'S3'], y: ['S4'] }, hold(['S2', 'S3'], ['S4']), [wait(300), release]),
       stories('the primary tells two stories, and nobody hears of S4 for a while', { x: ['S2', 'S3'], y: ['S4'] }, hold(['S4'], ['S2', 'S3']), [wait(300), release]),
+      puppet('S1', 'the primary is honest about number 1, and later tells two stories about number 2', [
+        ...say('S1', ['S2', 'S3', 'S4'], x.prePrepare()),
+        wait(1000),
+        ...say('S1', ['S2', 'S3'], y2.prePrepare()),
+        ...say('S1', ['S4'], ballots(requestOf('C1', 2), { seq: 2 }).prePrepare()),
+        haveEvidence(['S2', 'S3', 'S4'], 'S1'),
+      ]),
     ],
     2,
   ));
@@ -80,6 +90,22 @@ const secondHand = puppet('S4', 'S4 prepares two requests, and S2 hears of both;
   release,
 ]);
 
+const five: readonly NodeId[] = ['S1', 'S2', 'S3', 'S4', 'S5'];
+
+/** Both lie in prepares, so a second piece of evidence can be asked for whatever the order of a report is. */
+const secondCulprit: Scenario = {
+  name: 'seven replicas; S6 contradicts itself before S2, and later S7 does',
+  servers: 7,
+  clients: 2,
+  adversaries: { S6: { do: 'puppet' }, S7: { do: 'puppet' } },
+  script: [
+    ...say('S6', ['S2'], x.prepare('S6'), y.prepare('S6')),
+    haveEvidence(five, 'S6'),
+    ...say('S7', ['S2'], x.prepare('S7'), y.prepare('S7')),
+    until(five.map((node) => ({ node, field: 'reported.1.first.type', is: 'prepare' })), 'Not all of S1 to S5 have evidence against both S6 and S7 in the end', pbftRules.detection),
+  ],
+};
+
 test('tells everybody what one replica has found out', () =>
   playAll(
     [
@@ -87,6 +113,7 @@ test('tells everybody what one replica has found out', () =>
       learns('S4', 'S4 commits to two requests, and S3 hears of both', ['S3'], x.commit('S4'), x.prepare('S4'), y.commit('S4')),
       learns('S1', 'the primary proposes both requests to S3, and none to the others', ['S3'], x.prePrepare(), y.prePrepare()),
       secondHand,
+      secondCulprit,
     ],
     2,
   ));
@@ -94,7 +121,6 @@ test('tells everybody what one replica has found out', () =>
 // Framing.
 
 /** What S4 can make of its own key, of what others have said, and of thin air. */
-const [x2, y2] = [ballots(requestX, { seq: 2 }), ballots(requestY, { seq: 2 })];
 const forged = { ...y.prepare('S2'), signature: x.prepare('S2').signature };
 const inName = signedBy('S4', { ...y.prepare('S2') });
 const renamed = { ...y.prepare('S4'), signer: 'S2', replica: 'S2' };
@@ -111,6 +137,9 @@ const notices = [
   [x.prePrepare(), rewritten],
   [x.prePrepare(), { ...y.prePrepare(), signature: x.prePrepare().signature }],
   [x.prepare('S2'), y.prepare('S4')],
+  // After the forgeries, so that code which believes everything is told that it believes a forgery.
+  [x.commit('S4'), y.prepare('S4')],
+  [x.commit('S4'), ballots(requestY, { view: 1 }).commit('S4')],
 ].map(([first, second]) => ({ type: 'evidence', evidence: { first, second } }));
 
 const hearsay: readonly { readonly type: string }[] = [
@@ -121,7 +150,7 @@ const hearsay: readonly { readonly type: string }[] = [
 
 /** The primary is correct: it gives number 1 to the first request, and number 2 to the second. */
 const framing = (name: string, ...messages: readonly { readonly type: string }[]): Scenario =>
-  puppet('S4', name, [], { script: [invokes('C1', opX), wait(50), invokes('C2', opY), wait(50), ...say('S4', ['S1', 'S2', 'S3'], ...messages), wait(50)] });
+  puppet('S4', name, [], { script: [invokes('C1', opX), wait(50), invokes('C2', opY), wait(50), ...say('S4', ['S1', 'S2', 'S3'], ...messages), wait(1000)] });
 
 test('accuses no correct replica, whatever a liar makes up', () =>
   playAll(

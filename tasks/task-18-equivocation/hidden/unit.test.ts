@@ -142,6 +142,7 @@ test('judges evidence by itself', () =>
       judged('two prepares', pair(a.prepare('S4'), b.prepare('S4')), true, 'S4 has signed both.'),
       judged('two pre-prepares, written otherwise', pair(reordered(a.prePrepare()), b.prePrepare()), true, 'S1 has signed both, in whatever order their fields stand.'),
       judged('two commits', pair(b.commit('S2'), a.commit('S2')), true, 'This replica has signed both, and that is evidence against it, too.'),
+      judged('one signer under two names', pair(a.prepare('S4'), signedBy('S4', { ...b.prepare('S3') })), true, 'S4 has signed both, whatever name it has put in them.'),
       judged('one ballot twice', pair(a.prepare('S4'), reordered(a.prepare('S4'))), false, 'Both are for one digest.'),
       judged('one digest, and something else besides', pair(a.prepare('S4'), signedBy('S4', { ...a.prepare('S4'), embeds: [a.prePrepare()] })), false, 'Both are for one digest.'),
       judged('two numbers', pair(a.prepare('S4'), elsewhere({ seq: 2 }).prepare('S4')), false, 'Each number has a request of its own.'),
