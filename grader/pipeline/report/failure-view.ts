@@ -150,6 +150,11 @@ function momentsOf(lines: readonly string[]): readonly Moment[] {
   return moments;
 }
 
+/** Whether a cluster has run. A table's row may have times too, those of a trace that it hands to the code. */
+export function isRun({ isTimed, circumstances }: FailureView): boolean {
+  return isTimed && circumstances !== '';
+}
+
 /** The schedule as plain lines, in one column of times and one of events. */
 export function scheduleLines({ schedule, isTimed }: FailureView): readonly string[] {
   const column = (at: string): string => (isTimed ? `${at.padStart(TIME_WIDTH)}  ` : '');

@@ -41,6 +41,12 @@ test('a row has what came and what should have come', () => {
   expect(linesOf(taskOf(failing('row', { summary: 'Too many.', during: 'of four', got: '2', expected: '1' }))).join('\n')).toMatch(/Too many\.\n +During: of four\n +Got: 2\n +Expected: 1\n/);
 });
 
+test('also a row that hands a trace to the code; and there is nothing to replay', () => {
+  const text = linesOf(taskOf(failing('row', { summary: 'Too many.', got: '2', schedule }))).join('\n');
+  expect(text).toMatch(/Got: 2\n[^]* Events, the last \d+:\n/);
+  expect(text).not.toContain('replay');
+});
+
 test('where nothing has failed, it says what to write next, and no test is listed', () => {
   const unwritten = (name: string, line: number): TestResult => failing(`of ${name}`, { summary: `${name} is not written yet`, finding: 'NOT-WRITTEN', location: { file: '/book/commitment.ts', line, column: 3 } });
   const tests = [unwritten('nextCommitIndex', 30), unwritten('quorumMatch', 12)];

@@ -1,6 +1,6 @@
 import { causeLines } from './cause-lines.ts';
 import { atItsEvent, type CauseView } from './cause-view.ts';
-import type { FailureView, Moment } from './failure-view.ts';
+import { isRun, type FailureView, type Moment } from './failure-view.ts';
 import type { ReportOptions } from './paint.ts';
 import { labelOf, linesOf, nextLines, slipLines, titleLine } from './task-lines.ts';
 import type { NextView } from './next-view.ts';
@@ -65,20 +65,21 @@ export interface Shown {
 /** The failure that is told: the shortest run, or else the first. */
 export function toldAmong(failing: readonly TestView[]): Shown | undefined {
   const told = failing.flatMap((test) => (test.failure ? [{ test, failure: test.failure }] : []));
-  const runs = told.filter(({ failure }) => failure.isTimed).sort((a, b) => a.failure.schedule.length - b.failure.schedule.length);
+  const runs = told.filter(({ failure }) => isRun(failure)).sort((a, b) => a.failure.schedule.length - b.failure.schedule.length);
   return runs[0] ?? told[0];
 }
 
 /** A run tells by itself what came about instead of what; a table's row doesn't. */
-function factsOf({ facts, isTimed }: FailureView): readonly string[] {
-  return facts.filter(({ label }) => !isTimed || !['During', 'Got', 'Expected', 'At'].includes(label)).map(({ label, text }) => `${label}: ${text}`);
+function factsOf(failure: FailureView): readonly string[] {
+  return failure.facts.filter(({ label }) => !isRun(failure) || !['During', 'Got', 'Expected', 'At'].includes(label)).map(({ label, text }) => `${label}: ${text}`);
 }
 
 /** The last events, and how many came before them. */
 function eventLines({ schedule, isTimed, circumstances }: FailureView, width: number, room: number): readonly string[] {
   if (schedule.length === 0) return circumstances === '' ? [] : [circumstances];
   const shown = schedule.slice(1 - room);
-  const head = shown.length < schedule.length ? `${circumstances}, the last ${shown.length}:` : `${circumstances}:`;
+  const what = circumstances === '' ? 'Events' : circumstances;
+  const head = shown.length < schedule.length ? `${what}, the last ${shown.length}:` : `${what}:`;
   return [...(isTimed ? [head] : []), ...momentLines(shown, isTimed ? 10 : 2, width, room - 1)];
 }
 

@@ -5,7 +5,7 @@ import type { Diagnosis, Results, StandIn, TaskResult, TestResult, Verdict } fro
 import { shortId } from '../task-id.ts';
 import { causeView, type CauseView } from './cause-view.ts';
 import { escapeText } from './escape.ts';
-import { failureView, type FailureView } from './failure-view.ts';
+import { failureView, isRun, type FailureView } from './failure-view.ts';
 import { nextView, type NextView } from './next-view.ts';
 import { plural } from './plural.ts';
 import { totalPoints, type Points } from './total-points.ts';
@@ -190,7 +190,7 @@ function resultsOf({ task, tests }: TaskResult, root: string): readonly TestView
     if (earlier) return { ...view, sameAs: { name: earlier.name, anchor: earlier.anchor } };
     told.set(key, view);
     const failure = failureView(test.failure, root);
-    return { ...view, failure, replay: failure.isTimed ? replayOf(task, test, tests) : '' };
+    return { ...view, failure, replay: isRun(failure) ? replayOf(task, test, tests) : '' };
   });
 }
 
