@@ -1,4 +1,4 @@
-import { canonicalText, isRecord } from '../../harness/kernel/plain.ts';
+import { canonicalText, isEqual, isRecord } from '../../harness/kernel/plain.ts';
 import { explanation, isClose, metricOf, shown } from './lab/judge-report.ts';
 import { readTrace } from './lab/reading.ts';
 import { describeMessage, describeReply } from '../../harness/telling/describe.ts';
@@ -38,7 +38,7 @@ export function measureRow({ name, because, trace, metrics }: Named & { readonly
   };
 }
 
-/** A row in which the entries of a message are found. More may be told of each. */
+/** A row in which the entries of a message are found, in any order. More may be told of each. */
 export function entriesRow({ name, because, call, sent, entries }: Named & { readonly call: string; readonly sent: Sent; readonly entries: readonly Carried[] }): Row {
   return {
     name,
@@ -47,9 +47,13 @@ export function entriesRow({ name, because, call, sent, entries }: Named & { rea
     judge: (outcomes) => {
       const result = outcomes.at(-1)?.result;
       const found = Array.isArray(result) ? (result as readonly unknown[]).map((entry) => (isRecord(entry) ? { at: entry['at'], stamp: entry['stamp'], command: entry['command'] } : entry)) : result;
-      return canonicalText(found) === canonicalText(entries) ? undefined : `it finds ${canonicalText(found)}, where there is ${canonicalText(entries)}`;
+      return Array.isArray(found) && isEqual(sortedTexts(found), sortedTexts(entries)) ? undefined : `it finds ${canonicalText(found)}, where there is ${canonicalText(entries)}`;
     },
   };
+}
+
+function sortedTexts(items: readonly unknown[]): readonly string[] {
+  return items.map(canonicalText).sort();
 }
 
 /** Such as `S1 ──AppendEntries(…)──▶ S2, 150 bytes`. */

@@ -20,7 +20,8 @@ function logWith(kinds: Readonly<Record<string, MessageKind | ((request: Data) =
       const kind = kinds[asked['type'] as string] ?? 'replication';
       return typeof kind === 'string' ? kind : kind(asked) ? 'replication' : 'heartbeat';
     },
-    entriesIn,
+    // The newest first: no order is asked for.
+    entriesIn: (sent) => entriesIn(sent).toReversed(),
     attemptIn: ({ message, request }: Sent) => (request ? undefined : attemptIn(data(message))),
   };
 }
