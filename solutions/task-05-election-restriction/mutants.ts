@@ -787,4 +787,16 @@ export const mutants = [
       },
     ],
   },
+  ...[
+    { about: 'counts a vote of an earlier term', find: ' && request.term === state.currentTerm', replace: '' },
+    { about: 'overlooks a later term in an answer', find: 'reply.term > state.currentTerm', replace: 'reply.voteGranted && reply.term > state.currentTerm' },
+  ].map(({ about, ...edit }) => ({
+    about: `takes its answers from RPCs alone, and ${about}`,
+    design: 'asked-by-rpc',
+    edits: [
+      { find: '(reply) => onVoteReply(', replace: '(reply) => hear(' },
+      { find: 'export function onVoteReply(', replace: 'export function onVoteReply(): void {}\n\nfunction hear(' },
+      edit,
+    ],
+  })),
 ];

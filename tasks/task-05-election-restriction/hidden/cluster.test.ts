@@ -118,10 +118,40 @@ const winnerIsAsked: Scenario = {
   ],
 };
 
+/** With PreVote, somebody has to answer before the term begins. */
+const s1StandsIn = (term: Term): readonly ScriptStep[] => [timeout('S1'), until([{ node: 'S1', field: 'currentTerm', is: term }], `S1 did not stand for election in term ${term}`)];
+
+/** Tables try the same, but can't answer code that awaits `ctx.rpc`. */
+const answersOfOtherTerms: Scenario = {
+  ...begin(three, 1),
+  name: 'a candidate gets a vote of an earlier term, and then a refusal of a later one',
+  script: [
+    connect(['S1', 'S3']),
+    ...s1StandsIn(2),
+    note('the vote of S3 in term 2 is held back'),
+    { do: 'hold', from: 'S3', to: 'S1' },
+    wait(30),
+    connect(['S1', 'S2']),
+    ...s1StandsIn(3),
+    note('nobody hears S1 in term 3, and the vote of term 2 arrives'),
+    { do: 'cut', links: [['S1', 'S2'], ['S1', 'S3'], ['S2', 'S1']] },
+    { do: 'release', order: 'oldest-first' },
+    wait(30),
+    { do: 'expect', all: [{ node: 'S1', field: 'leaderId', is: null }], otherwise: 'S1 leads term 3 with a vote of term 2', rule: raftRules.votesCounted },
+    // Code with stickiness may refuse everybody right after its start.
+    wait(300),
+    connect(['S1', 'S2']),
+    ...s1StandsIn(4),
+    asksS2('S3', 7),
+    until([{ node: 'S1', field: 'currentTerm', is: 7 }], 'S2 has answered in term 7, and S1 did not adopt that term', raftRules.terms),
+  ],
+};
+
 test('never elects a second leader in a term', async () => {
   for (const scenario of [doubledVotes, halfAndHalf, votesOfAnEarlierTerm, loserIsAsked, winnerIsAsked]) {
     await simulate({ scenario, checkers: ['ES', 'ONE-VOTE'], seeds: 5 });
   }
+  await simulate({ scenario: answersOfOtherTerms, checkers: ['ES'], seeds: 2 });
 });
 
 /** S2 crashes when `afterEffects` more effects have left it, and is then asked by another candidate. */
