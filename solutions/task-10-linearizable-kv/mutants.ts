@@ -279,4 +279,9 @@ export const mutants = [
     design: 'read-index',
     edits: [{ find: "  if (state.role !== 'leader') return Promise.resolve(false);\n", replace: '' }],
   },
+  {
+    about: 'rounds are compared as texts, so the ninth confirms a read that needs the tenth',
+    design: 'read-index',
+    edits: [{ find: '(read) => read.round <= round', replace: '(read) => String(read.round) <= String(round)' }],
+  },
 ];

@@ -108,15 +108,14 @@ test('reads nothing stale from a server that is cut off', async () => {
 const even = { delayMsMin: 1, delayMsMax: 1 } as const;
 
 /** S2 answers S1 while S1 leads, and S1 hears of it when S2 has a later leader's write. */
-const lateConfirmation: Scenario = {
+const lateConfirmation = (readsBefore: number): Scenario => ({
   ...threeServers,
   clients: 3,
   network: even,
-  name: 'answers that confirm a leader arrive when there is another one',
+  name: `answers that confirm a leader for read ${readsBefore + 1} arrive when there is another one`,
   script: [
     ...begun,
-    does('C3', read('x')),
-    wait(OPERATION_MS),
+    ...Array.from({ length: readsBefore }, () => [does('C3', read('x')), wait(OPERATION_MS)]).flat(),
     note('from here on the answers of S2 and S3 to S1 are held back'),
     { do: 'hold', from: 'S2', to: 'S1' },
     { do: 'hold', from: 'S3', to: 'S1' },
@@ -143,7 +142,7 @@ const lateConfirmation: Scenario = {
     wait(OPERATION_MS),
     ...inTheEnd,
   ],
-};
+});
 
 const readers: readonly NodeId[] = ['C2', 'C3', 'C4', 'C5'];
 
@@ -206,7 +205,9 @@ const deposedBetweenReads: Scenario = {
 };
 
 test('confirms its leadership after a read has come, not before', async () => {
-  await simulate({ scenario: lateConfirmation, checkers, seeds: 3 });
+  await simulate({ scenario: lateConfirmation(1), checkers, seeds: 3 });
+  // Where rounds are counted, the tenth read must not take the ninth round for a later one.
+  await simulate({ scenario: lateConfirmation(8), checkers, seeds: 1 });
   await simulate({ scenario: allRestart, checkers, seeds: 3 });
   await simulate({ scenario: deposedBetweenReads, checkers, seeds: 1 });
 });
