@@ -90,8 +90,9 @@ function goOn(state: ReplicaState, ctx: MultiPaxosContext): void {
   send(first, n, ctx);
 }
 
-function send({ slot, v }: Proposal, n: Ballot, ctx: MultiPaxosContext): void {
-  for (const peer of ctx.peers) ctx.send(peer, { type: 'accept', n, slot, v });
+/** At first to just enough servers for a majority, always the same ones. A heartbeat asks all. */
+function send({ slot, v }: Proposal, n: Ballot, ctx: MultiPaxosContext, count = Math.ceil(ctx.peers.length / 2)): void {
+  for (const peer of ctx.peers.slice(0, count)) ctx.send(peer, { type: 'accept', n, slot, v });
 }
 
 export function onAccept(state: ReplicaState, { n, slot, v }: AcceptSlot, ctx: MultiPaxosContext): AcceptedSlot | Nack {
@@ -162,7 +163,7 @@ export function onHeartbeat(state: ReplicaState, ctx: MultiPaxosContext): void {
   const n = state.ballot;
   if (n === null) return;
   const [first] = todo(state);
-  if (first) send(first, n, ctx);
+  if (first) send(first, n, ctx, ctx.peers.length);
   const chosenUpTo = (first?.slot ?? state.nextSlot) - 1;
   for (const peer of ctx.peers) ctx.send(peer, { type: 'decide', n, chosenUpTo });
 }
