@@ -465,4 +465,15 @@ export const mutants = [
     about: 'a restart resets the valid value',
     edits: [{ find: "  if (state.step === 'propose') startRound(state, state.round, ctx);", replace: "  Object.assign(state, { validValue: null, validRound: -1 });\n  if (state.step === 'propose') startRound(state, state.round, ctx);" }],
   },
+  {
+    about: 'a message waits for its turn, and then counts at whichever height the validator is',
+    design: 'awaited-writes',
+    edits: [
+      { find: '  if (message.height !== state.height) return;\n', replace: '' },
+      ...['Proposal', 'Prevote', 'Precommit'].map((type) => ({
+        find: `Signed<${type}>, ctx: TendermintContext): Promise<void> {\n  count(state, message, ctx);\n  await proceed(state, ctx);`,
+        replace: `Signed<${type}>, ctx: TendermintContext): Promise<void> {\n  await ctx.runExclusive(() => {\n    count(state, message, ctx);\n    return proceed(state, ctx);\n  });`,
+      })),
+    ],
+  },
 ];

@@ -2,6 +2,7 @@ import type { Plain, Precommit, Prevote, Proposal, Signed, Step, TendermintConte
 
 // The paper's rule with tallies of power, kept as votes come. Each write is awaited before what it covers is sent, so handlers overlap;
 // a later round is entered with more than two thirds there, and own votes take the way of everybody else's.
+// It heeds only those timeouts of votes that it remembers having started.
 
 /** Power by what was voted for, and who has been counted. */
 interface Tally {
@@ -42,6 +43,7 @@ export async function onPrecommit(state: ValidatorState, message: Signed<Precomm
 
 export async function onTimeout(state: ValidatorState, timeout: Timeout, ctx: TendermintContext): Promise<void> {
   if (timeout.height !== state.height || timeout.round !== state.round) return;
+  if (timeout.step !== 'propose' && state.own[`${timeout.round} ${timeout.step}`] !== true) return;
   if (timeout.step === 'precommit') return begin(state, timeout.round + 1, ctx);
   if (timeout.step === state.step) await vote(state, timeout.step === 'propose' ? 'prevote' : 'precommit', null, ctx);
 }
@@ -69,6 +71,7 @@ async function proceed(state: ValidatorState, ctx: TendermintContext): Promise<v
   const here = bookOf(state, state.round);
   if (state.step === 'propose') {
     const proposal = here.proposals.find((one) => isShown(state, one, ctx));
+    if (!proposal) patience(state, ctx);
     return proposal && vote(state, 'prevote', mayPrevote(state, proposal, ctx) ? ctx.idOf(proposal.value) : null, ctx);
   }
   const shown = here.proposals.find(({ value }) => ctx.isValid(value) && isMost(here.prevote.power[ctx.idOf(value)], ctx));

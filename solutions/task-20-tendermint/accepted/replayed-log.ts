@@ -36,6 +36,8 @@ export function onPrecommit(state: ValidatorState, message: Signed<Precommit>, c
 
 export function onTimeout(state: ValidatorState, timeout: Timeout, ctx: TendermintContext): void {
   if (timeout.height === state.height && timeout.round === state.round) record(state, { kind: 'timeout', timeout }, ctx);
+  // Any timeout is an occasion to save what was heard since the last write.
+  void ctx.persist();
 }
 
 function record(state: ValidatorState, happening: Happening, ctx: TendermintContext): void {

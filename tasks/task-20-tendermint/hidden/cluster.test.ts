@@ -259,7 +259,11 @@ const slowDisks: readonly Scenario[] = [
   alone('S4', {
     name: 'S4 still writes what it has decided while it votes at the next height',
     lastHeight: 2,
-    script: whileWriting('S4', hears('S4', ...decided), nilAtHeight2, hears('S4', next.prevote('S2'))),
+    script: [
+      // Twice: where handlers wait for each other, the copies have their turn when height 1 is over.
+      ...whileWriting('S4', hears('S4', ...decided, ...decided), nilAtHeight2, hears('S4', next.prevote('S2'))),
+      { do: 'expect', all: [{ node: 'S4', field: 'height', atMost: 2 }], otherwise: 'S4 has decided height 2, but the others have only precommitted at height 1', rule: tendermintRules.deciding },
+    ],
   }),
   alone('S4', {
     name: 'S4 still writes what it has decided while it comes to round 1 of the next height',
@@ -422,6 +426,8 @@ const decidesTooSoon = byHand('S4’s own precommit is the last one needed to de
   { do: 'restart', node: 'S4' },
   calm,
   release,
+  // S4 has lost this one in the crash, and needs three prevotes to start its timeout.
+  ...say('S2', ['S4'], nil(0).prevote('S3')),
   ...say('S2', ['S3', 'S4'], nil(0).prevote('S2'), nil(0).precommit('S2')),
   calm,
   ...timeUp(['S3', 'S4'], 'prevote', 0),

@@ -30,6 +30,8 @@ const lockedAlone: readonly Setup[] = [
   ...say('S2', ['S1', 'S3'], on(null, 0).prevote('S2')),
   ...fire(['S1', 'S3'], 'prevote', 0),
   { do: 'deliver', among: correct },
+  // The precommit of S4 was lost, and it takes three to start the timeout.
+  ...say('S2', ['S1', 'S3'], on(null, 0).precommit('S2')),
   ...fire(correct, 'precommit', 0),
   { do: 'deliver', among: ['S4'] },
 ];

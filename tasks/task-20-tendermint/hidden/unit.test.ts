@@ -38,8 +38,8 @@ const [a, b, c] = ['A', 'B', 'C'].map((value) => votesOn(value, 0).id) as [strin
 
 /** The round ends without a decision. */
 const over = (round: number): readonly Call[] => [...precommits(null, round, 'S1', 'S2', 'S3'), timedOut('precommit', round)];
-/** S4 has not prevoted anything in time, and has precommitted nil. */
-const missed = (round: number): readonly Call[] => [timedOut('propose', round), ...prevotes(null, round, 'S2'), timedOut('prevote', round)];
+/** S4 has not prevoted anything in time, and has precommitted nil. It takes three prevotes to start that timeout. */
+const missed = (round: number): readonly Call[] => [timedOut('propose', round), ...prevotes(null, round, 'S2'), ...prevotes('C', round, 'S3'), timedOut('prevote', round)];
 /** S4 locks this value in this round. */
 const locks = (value: Plain, round: number): readonly Call[] => [proposal(value, round), ...prevotes(value, round, 'S1', 'S2')];
 const lockedOnA: readonly Call[] = [...locks('A', 0), ...over(0)];
@@ -249,7 +249,7 @@ test('locks and precommits what more than two thirds have prevoted', () =>
       precommitsIn(0, 'none')({ name: 'three of four for a value that is not valid', calls: [proposal('invalid', 0), prevotes('invalid', 0, 'S1', 'S2', 'S3')], because: 'Nobody may decide an invalid value, whoever has prevoted it.' }),
       precommitsIn(0, 'nil')({ name: 'three of four for nil', calls: [timedOut('propose', 0), prevotes(null, 0, 'S1', 'S2')], because: 'Nothing can be precommitted in this round any more.' }),
       precommitsIn(0, 'nil')({ name: 'time is up', calls: [proposal('A', 0), prevotes(null, 0, 'S1', 'S2'), timedOut('prevote', 0)], because: 'It stops waiting.' }),
-      precommitsIn(0, 'nil')({ name: 'the third prevote comes too late', calls: [missed(0), proposal('A', 0), prevotes('A', 0, 'S1', 'S2', 'S3')], because: 'It has precommitted in this round.' }),
+      precommitsIn(0, 'nil')({ name: 'the third prevote comes too late', calls: [timedOut('propose', 0), proposal('A', 0), prevotes('A', 0, 'S1', 'S2'), timedOut('prevote', 0), prevotes('A', 0, 'S3')], because: 'It has precommitted in this round.' }),
       precommitsIn(1, 'B', 'none')({ name: 'prevotes of round 0 and of round 1', calls: [missed(0), prevotes('A', 0, 'S1', 'S2'), over(0), proposal('A', 1), prevotes('A', 1, 'S1')], because: 'No round has three.' }),
     ],
   }));
@@ -371,8 +371,9 @@ test('ignores a timeout of another place', () =>
       inRound(1, { name: 'round 0’s precommit, in round 1', calls: [missed(0), over(0), timedOut('precommit', 0)], because: 'It is about round 0, and must not end round 1.' }),
       inRound(0, { name: 'height 1’s precommit, at height 2', state: { config: { powers: { S1: 1, S2: 1, S3: 1, S4: 1 }, lastHeight: 2, gossip: false } }, calls: [locks('A', 0), precommits('A', 0, 'S1', 'S2'), timedOut('precommit', 0)], because: 'It is about height 1.' }),
       validatorRow({ name: 'height 1’s propose, at height 2', state: { config: { powers: { S1: 1, S2: 1, S3: 1, S4: 1 }, lastHeight: 2, gossip: false } }, calls: [locks('A', 0), precommits('A', 0, 'S1', 'S2'), timedOut('propose', 0)], because: 'It is about height 1.' }, (outcomes) => {
-        const late = (outcomes.at(-1) as Outcome).effects.length;
-        return late === 0 ? undefined : 'it acts upon it';
+        const { height, round, step } = (outcomes.at(-1) as Outcome).state;
+        const hasPrevoted = sentBy(outcomes.slice(-1), 'S4', 'prevote', 0).length > 0;
+        return height === 2 && round === 0 && step === 'propose' && !hasPrevoted ? undefined : 'it acts upon it';
       }),
     ],
   }));
