@@ -51,7 +51,7 @@ async function tableWithCandidacies({ rule, rows }: { readonly rule: Parameters<
   const hasPreVote = stood?.effects.some((effect) => effect.kind === 'send' && (effect.message as RequestVote).preVote === true) ?? false;
   const votes = ['S2', 'S3', 'S4', 'S5'].map((from) => answered(from, 1, { term: 1, voteGranted: true }));
   const calls = [stands, ...(hasPreVote ? preVotes({}, 1) : []), ...votes].map((call): Call => ({ ...call, mayWait: true }));
-  const wins = (await results({ rule, state: {}, calls })).some(({ state }) => state.role === 'leader');
+  const wins = (await results<RaftState>({ rule, state: {}, calls })).some(({ state }) => state.role === 'leader');
   // Code that awaits its answers from `ctx.rpc` gets none in a table. What it does with them shows in the clusters.
   const possible = wins ? rows : rows.filter((given) => !hasAnswers(given));
   await table({ rule, rows: possible.map((given) => afterCandidacy(given, hasPreVote && wins)) });
