@@ -27,6 +27,8 @@ export const mistake: Mistake = {
       says: 'the reply’s term is not compared with currentTerm',
       find: (code) => {
         const handler = code.in('onVoteReply');
+        // One that elects nobody is unused: the answers are awaited from RPCs.
+        if (handler.writes('role').length === 0) return undefined;
         return handler.reads('reply.term') || handler.writes('currentTerm').length > 0 ? undefined : handler;
       },
       examples: {
