@@ -1,7 +1,7 @@
 import type { TaskResult } from '../model.ts';
 import { causeLines } from './cause-lines.ts';
 import { failureLines } from './failure-lines.ts';
-import { scheduleLines } from './failure-view.ts';
+import { isRun, scheduleLines } from './failure-view.ts';
 import type { Paint, ReportOptions } from './paint.ts';
 import type { NextView } from './next-view.ts';
 import { plural } from './plural.ts';
@@ -69,7 +69,7 @@ function resultLines(results: readonly TestView[], options: ReportOptions): read
 /** Tests whose runs are not told here: the shortest run always is, and often shows the same mistake. */
 function withoutRoom(results: readonly TestView[]): ReadonlySet<TestView> {
   const runs = results
-    .flatMap((test) => (test.failure?.isTimed ? [{ test, lines: scheduleLines(test.failure).length }] : []))
+    .flatMap((test) => (test.failure && isRun(test.failure) ? [{ test, lines: scheduleLines(test.failure).length }] : []))
     .sort((a, b) => a.lines - b.lines);
   let told = 0;
   return new Set(runs.filter(({ lines }, i) => (told += lines) > SCHEDULE_LINES_MAX && i > 0).map(({ test }) => test));
