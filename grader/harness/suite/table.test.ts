@@ -26,6 +26,25 @@ const withAdd = (add: (input: { a: number; b: number }) => unknown): (() => Load
 const withHandler = (onEvent: (state: RaftState, message: unknown, ctx: RaftContext) => unknown): (() => LoadedModule) => () => ({ onEvent });
 const onState = (more: Partial<Row>): Row => ({ name: 'a step', state: { currentTerm: 2 }, calls: [{ call: 'onEvent', with: { type: 'Test' } }], because: 'It must.', ...more });
 
+describe('an answer that a row hands over', () => {
+  const request = { type: 'Ask', n: 1 };
+  const answer = (more: object = {}): Call => ({ call: 'onAnswer', with: { from: 'S2', request, reply: 5, ...more } });
+  const add = (state: RaftState, { reply }: { reply: unknown }): void => void (state.commitIndex += reply as number);
+  const onEvent = (state: RaftState, _message: unknown, ctx: RaftContext): void => void ctx.rpc('S2', { ...request, isPoll: false } as never).then((reply) => add(state, { reply }));
+  const ignore = (): void => undefined;
+
+  test.each([
+    ['ends the RPC that waits for it', ignore, [answer()], 5],
+    ['does so after others have changed the state', ignore, [{ ...answer(), sets: { commitIndex: 1 } }], 6],
+    ['does so once', ignore, [answer(), answer()], 5],
+    ['ends none to another server, or with another request', ignore, [answer({ from: 'S3' }), answer({ request: { ...request, n: 2 } })], 0],
+    ['is not heard again where the handler has taken it', add, [answer(), answer({ reply: 0 })], 5],
+  ])('%s', async (_, onAnswer, answers, commitIndex) => {
+    const row = onState({ calls: [{ call: 'onEvent', with: {} }, ...answers], leaves: { commitIndex } });
+    expect(await runTable(() => ({ onEvent, onAnswer }), [row], 'onEvent')).toMatchObject({ verdict: 'pass' });
+  });
+});
+
 describe('rows of pure functions', () => {
   test('pass when the result is as the row says', async () => {
     const ended = await runTable(withAdd(({ a, b }) => a + b), [sum]);

@@ -22,7 +22,7 @@ export function startPrepare(state: ProposerState, ctx: PaxosContext): Promise<r
       const reply = (await ctx.rpc(from, request, 200).catch(() => undefined)) as PromiseReply | Nack | undefined;
       if (reply?.type === 'nack') onNack(state, { from, request, reply }, ctx);
       if (reply?.type !== 'promise') return;
-      const promises = onPromise(state, { from, request, reply }, ctx);
+      const promises = takePromise(state, { from, request, reply }, ctx);
       if (promises) resolve(promises);
     });
     // Whoever never gets a majority has waited long enough when every branch has ended.
@@ -30,7 +30,11 @@ export function startPrepare(state: ProposerState, ctx: PaxosContext): Promise<r
   });
 }
 
-export function onPromise(state: ProposerState, { from, request, reply }: From<Prepare, PromiseReply>, ctx: PaxosContext): readonly Promised[] | undefined {
+export function onPromise(): undefined {
+  // Nobody calls it: each promise comes to the RPC that has asked for it.
+}
+
+function takePromise(state: ProposerState, { from, request, reply }: From<Prepare, PromiseReply>, ctx: PaxosContext): readonly Promised[] | undefined {
   // After the wait: is this still the ballot that was asked about?
   if (state.ballot === null || compareBallots(state.ballot, request.n) !== 0) return undefined;
   const others = Object.values(state.promises).filter((one) => one.from !== from);

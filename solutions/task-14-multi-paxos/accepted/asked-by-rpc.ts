@@ -17,7 +17,7 @@ export async function startPrepare(state: ReplicaState, ctx: MultiPaxosContext):
     ctx.peers.map(async (from) => {
       if (!rules(state, n, ctx)) return;
       const reply = await answerTo<PromiseSlots>(from, request, ctx);
-      if (reply?.type === 'promise') onPromise(state, { from, request, reply }, ctx);
+      if (reply?.type === 'promise') takePromise(state, { from, request, reply }, ctx);
       if (reply?.type === 'nack') onBallot(state, reply.promised, ctx);
     }),
   );
@@ -53,7 +53,7 @@ function isBehind(state: ReplicaState, n: Ballot, ctx: MultiPaxosContext): boole
   return false;
 }
 
-export function onPromise(state: ReplicaState, { from, request, reply }: From<PrepareSlots, PromiseSlots>, ctx: MultiPaxosContext): void {
+function takePromise(state: ReplicaState, { from, request, reply }: From<PrepareSlots, PromiseSlots>, ctx: MultiPaxosContext): void {
   if (state.role !== 'candidate' || !rules(state, request.n, ctx)) return;
   state.promises = { ...state.promises, [from]: reply.accepted };
   const all = Object.values(state.promises) as (readonly SlotVote[])[];
@@ -87,7 +87,7 @@ function put(state: ReplicaState, v: Command, ctx: MultiPaxosContext): void {
 async function ask(state: ReplicaState, from: NodeId, request: AcceptSlot, ctx: MultiPaxosContext): Promise<void> {
   while (rules(state, request.n, ctx) && !hasAnswered(state, request.slot, from)) {
     const reply = await answerTo<AcceptedSlot>(from, request, ctx);
-    if (reply?.type === 'accepted') onAccepted(state, { from, request, reply }, ctx);
+    if (reply?.type === 'accepted') takeVote(state, { from, request, reply }, ctx);
     if (reply?.type === 'nack') onBallot(state, reply.promised, ctx);
   }
 }
@@ -101,7 +101,7 @@ export async function onAccept(state: ReplicaState, { n, slot, v }: AcceptSlot, 
   return { type: 'accepted', n, slot };
 }
 
-export function onAccepted(state: ReplicaState, { from, request: { n, slot, v } }: From<AcceptSlot, AcceptedSlot>, ctx: MultiPaxosContext): void {
+function takeVote(state: ReplicaState, { from, request: { n, slot, v } }: From<AcceptSlot, AcceptedSlot>, ctx: MultiPaxosContext): void {
   if (state.role !== 'leader' || !rules(state, n, ctx) || !(slot in state.votes) || hasAnswered(state, slot, from)) return;
   const voters = [...(state.votes[slot] as readonly NodeId[]), from];
   state.votes[slot] = voters;
@@ -154,4 +154,12 @@ export function onBallot(state: ReplicaState, n: Ballot, ctx: MultiPaxosContext)
 
 export function onHeartbeat(state: ReplicaState, ctx: MultiPaxosContext): void {
   tell(state, ctx);
+}
+
+export function onPromise(): void {
+  // Nobody calls it: each promise comes to the RPC that has asked for it.
+}
+
+export function onAccepted(): void {
+  // The same holds for votes.
 }

@@ -121,7 +121,7 @@ const winnerIsAsked: Scenario = {
 /** With PreVote, somebody has to answer before the term begins. */
 const s1StandsIn = (term: Term): readonly ScriptStep[] => [timeout('S1'), until([{ node: 'S1', field: 'currentTerm', is: term }], `S1 did not stand for election in term ${term}`)];
 
-/** Tables try the same, but can't answer code that awaits `ctx.rpc`. */
+/** Tables try the same, but there no RPC of an earlier term is open. */
 const answersOfOtherTerms: Scenario = {
   ...begin(three, 1),
   name: 'a candidate gets a vote of an earlier term, and then a refusal of a later one',

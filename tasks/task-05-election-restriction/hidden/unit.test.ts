@@ -30,7 +30,7 @@ function candidacyOf({ state, calls }: Row): Term | undefined {
 const stands: Call = { call: 'startElection', mayWait: true };
 
 /** Just enough servers say that they would vote for the row's server in `term`. */
-function preVotes({ self = 'S1', servers = ['S1', 'S2', 'S3', 'S4', 'S5'], state }: Partial<Row>, term: Term): readonly Call[] {
+function preVotes({ self = 'S1', servers = ['S1', 'S2', 'S3', 'S4', 'S5'], state }: Row, term: Term): readonly Call[] {
   const request = { ...asks(self, term, state?.log ?? []), preVote: true };
   const voters = servers.filter((id) => id !== self).slice(0, Math.floor(servers.length / 2));
   return voters.map((from) => ({ call: 'onVoteReply', with: { from, request, reply: { term: term - 1, voteGranted: true } } }));
@@ -44,17 +44,10 @@ function afterCandidacy(given: Row, hasPreVote: boolean): Row {
   return { ...given, state: { currentTerm: term - 1, log: given.state?.log ?? [] }, calls: calls.map((call) => ({ ...call, mayWait: true })) };
 }
 
-const hasAnswers = ({ calls }: Row): boolean => calls.some(({ call }) => call === 'onVoteReply');
-
 async function tableWithCandidacies({ rule, rows }: { readonly rule: Parameters<typeof table>[0]['rule']; readonly rows: readonly Row[] }): Promise<void> {
   const [stood] = await results({ rule, state: {}, calls: [stands] });
   const hasPreVote = stood?.effects.some((effect) => effect.kind === 'send' && (effect.message as RequestVote).preVote === true) ?? false;
-  const votes = ['S2', 'S3', 'S4', 'S5'].map((from) => answered(from, 1, { term: 1, voteGranted: true }));
-  const calls = [stands, ...(hasPreVote ? preVotes({}, 1) : []), ...votes].map((call): Call => ({ ...call, mayWait: true }));
-  const wins = (await results<RaftState>({ rule, state: {}, calls })).some(({ state }) => state.role === 'leader');
-  // Code that awaits its answers from `ctx.rpc` gets none in a table. What it does with them shows in the clusters.
-  const possible = wins ? rows : rows.filter((given) => !hasAnswers(given));
-  await table({ rule, rows: possible.map((given) => afterCandidacy(given, hasPreVote && wins)) });
+  await table({ rule, rows: rows.map((given) => afterCandidacy(given, hasPreVote)) });
 }
 
 // Which log is more up-to-date.
