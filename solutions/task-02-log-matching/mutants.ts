@@ -814,4 +814,18 @@ function follow(state: RaftState, message: AppendEntries, ctx: RaftContext): App
     design: 'async-persist',
     edits: [{ find: "  state.role = 'follower';", replace: "  state.role = 'follower';\n  if (isLater) await ctx.persist();" }],
   },
+  {
+    about: 'waits for the write of a later term, and leads on meanwhile',
+    design: 'async-persist',
+    edits: [
+      {
+        find: "  state.role = 'follower';",
+        replace: "  if (isLater) await ctx.persist();\n  if (message.term < state.currentTerm) return { term: state.currentTerm, success: false };\n  state.role = 'follower';",
+      },
+    ],
+  },
+  {
+    about: 'writes a later term before it has cleared its vote',
+    edits: [{ find: '    state.votedFor = null;\n    mustPersist = true;', replace: '    void ctx.persist();\n    state.votedFor = null;' }],
+  },
 ];

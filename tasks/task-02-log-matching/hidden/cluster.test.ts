@@ -266,6 +266,27 @@ test('never commits a tail that the leader has not verified', () =>
     seeds: 5,
   }));
 
+/** Term, vote and role change together. A table sees neither the role during the write nor what is written. */
+const deposedByHeartbeat: Scenario = {
+  ...threeServers,
+  name: 'a heartbeat of term 3 reaches the leader of term 2, which then crashes',
+  script: [
+    ...elect('S1', 2),
+    wait(20),
+    connect(['S2', 'S3']),
+    ...elect('S2', 3),
+    wait(20),
+    note('S1 hears the others again, but they do not hear it'),
+    { do: 'cut', links: [['S1', 'S2'], ['S1', 'S3']] },
+    until([{ node: 'S1', field: 'currentTerm', is: 3 }], 'S1 does not adopt the term of the new leader', raftRules.terms),
+    expect([{ node: 'S1', field: 'role', is: 'follower' }], 'S1 has adopted term 3 and still leads, though S2 has won that term', raftRules.terms),
+    wait(100),
+    { do: 'crash', node: 'S1' },
+    { do: 'restart', node: 'S1' },
+    expect([{ node: 'S1', field: 'votedFor', is: null }], 'S1 has voted for nobody in term 3, but its disk still holds the vote of term 2', raftRules.beforeResponding),
+  ],
+};
+
 /** S2 crashes when `afterEffects` more effects have left it; what S1 then commits must survive S1. */
 function crashWhileConfirming(afterEffects: number): Scenario {
   return {
@@ -330,6 +351,7 @@ test('has on disk what it has confirmed', async () => {
   await simulate({ scenario: crashAfterHeartbeat, checkers, seeds: 3 });
   await simulate({ scenario: laterTermWhileWriting, checkers, seeds: 3 });
   for (const afterEffects of [0, 1, 2, 3]) await simulate({ scenario: crashWhileConfirming(afterEffects), checkers, seeds: 3 });
+  await simulate({ scenario: deposedByHeartbeat, checkers, seeds: 2 });
 });
 
 test('keeps the logs matching through crashes and partitions', () =>
