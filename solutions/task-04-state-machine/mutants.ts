@@ -485,4 +485,9 @@ export const mutants = [
     about: 'the order of fields counts in an object that lies in a list',
     edits: [{ find: 'value.map(textOf)', replace: 'value.map((item) => JSON.stringify(item))' }],
   },
+  {
+    about: 'deleting a key that is not there deletes the last one',
+    design: 'copy-on-write',
+    edits: [{ find: 'table.filter((row) => row !== current)', replace: 'table.filter((row) => row !== (current ?? table.at(-1)))' }],
+  },
 ];

@@ -98,8 +98,10 @@ test('gives every operation its result', () =>
           [set('b', 2), done],
           [remove('a'), done],
           [get('b'), found(2)],
+          [remove('a'), done],
+          [get('b'), found(2)],
         ],
-        because: 'Deleting a leaves b as it was.',
+        because: 'Deleting a leaves b as it was, also when a is gone already.',
       }),
       commandsRow({
         name: 'cas with the value that is there',
