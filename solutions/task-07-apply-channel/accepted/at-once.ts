@@ -17,7 +17,8 @@ export function onCommitAdvanced(state: RaftState, ctx: RaftContext, parts: Whol
     const result = results[i] as ApplyResult;
     ctx.apply(index, entry, result);
     for (const waiter of state.waiting) {
-      if (waiter.index === index) ctx.reply(waiter.term === entry.term ? result : { ok: false, error: 'unknown' }, waiter.request);
+      // Within its term, nobody replaces a leader's entries.
+      if (waiter.index === index) ctx.reply(waiter.term === state.currentTerm ? result : { ok: false, error: 'unknown' }, waiter.request);
     }
   }
   state.waiting = state.waiting.filter(({ index }) => index > state.lastApplied);

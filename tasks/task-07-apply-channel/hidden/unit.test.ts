@@ -329,6 +329,9 @@ const hasSessions: Judge = (outcomes) => {
 const deposed: Call = { call: 'onSteppedDown', sets: { role: 'follower', currentTerm: 3, leaderId: null } };
 const elected: Call['sets'] = { role: 'leader', currentTerm: 4, leaderId: 'S1' };
 
+/** A retry that reaches the leader of term 4 becomes an entry of that term. */
+const retriedInTerm4 = [...logOf(again.separately.log.slice(0, 2)), ...logOf(again.separately.log.slice(2), 4)];
+
 test('keeps the sessions with the replicated state', () =>
   table({
     rule: raftRules.sessions,
@@ -356,9 +359,9 @@ test('keeps the sessions with the replicated state', () =>
       },
       {
         name: 'executed as a follower, and the retry comes when this server leads',
-        state: { currentTerm: 2, role: 'follower', log: logOf(again.separately.log) },
-        calls: [committed(1), { ...committed(4), sets: { ...elected, commitIndex: 4, waiting: [waiter(3, 2, 103)] } }],
-        judge: all(applies(logOf(again.separately.log), again.separately.results), hears([[103, done]])),
+        state: { currentTerm: 2, role: 'follower', log: retriedInTerm4.slice(0, 2) },
+        calls: [committed(1), { ...committed(4), sets: { ...elected, log: retriedInTerm4, commitIndex: 4, waiting: [waiter(3, 4, 103)] } }],
+        judge: all(applies(retriedInTerm4, again.separately.results), hears([[103, done]])),
         because: 'The client asked another leader first. This server has executed that request too, and must know it.',
       },
     ],
