@@ -692,4 +692,22 @@ export const mutants = [
       },
     ],
   },
+  {
+    about: 'waits for the write of the later term in a reply, and leads on meanwhile',
+    edits: [
+      {
+        find: '    adoptTerm(state, reply.term);\n    void ctx.persist();',
+        replace: "    state.currentTerm = reply.term;\n    state.votedFor = null;\n    void ctx.persist().then(() => { state.role = 'follower'; });",
+      },
+    ],
+  },
+  {
+    about: 'finds a snapshot new before it waits for the write of a later term, and installs it afterwards',
+    edits: [
+      { find: 'export function onInstallSnapshot(', replace: 'export async function onInstallSnapshot(' },
+      { find: '): InstallSnapshotReply {', replace: '): Promise<InstallSnapshotReply> {\n  const isNew = message.lastIncludedIndex > state.commitIndex;' },
+      { find: '    adoptTerm(state, message.term);\n    void ctx.persist();', replace: '    adoptTerm(state, message.term);\n    await ctx.persist();' },
+      { find: 'if (lastIncludedIndex > state.commitIndex) {', replace: 'if (isNew && message.term === state.currentTerm) {' },
+    ],
+  },
 ];

@@ -116,6 +116,8 @@ const refusedInALaterTerm: Scenario = {
     { do: 'timeout', node: 'S3', timer: 'election' },
     wait(60),
     connect(['S1', 'S3']),
+    until([{ node: 'S1', field: 'currentTerm', is: 3 }], 'S1 does not adopt the later term in an answer', raftRules.terms),
+    { do: 'expect', all: [{ node: 'S1', field: 'role', is: 'follower' }], otherwise: 'S1 has adopted term 3 and still leads, though it has not won that term', rule: raftRules.terms },
     ...keepsTermOfAnswer('S1', 3),
   ],
 };
@@ -169,9 +171,35 @@ const snapshotAgain: Scenario = {
   ],
 };
 
+/** Code that waits for the write of the new term goes on with the first snapshot when a later one is installed. */
+const snapshotsAtOnce: Scenario = {
+  ...threeServers,
+  name: 'the leader of term 2 hears of term 3 by several snapshots in the same moment',
+  script: [
+    ...elect('S3', 2),
+    allApply(servers, 2),
+    connect(['S1', 'S2']),
+    ...elect('S1', 3),
+    ...many('S1', MANY, 8),
+    hasCut('S1', 3),
+    wait(20),
+    note('nobody hears S3, and the snapshots that S1 sends to it are held back'),
+    { do: 'hold', from: 'S1', to: 'S3' },
+    { do: 'cut', links: [['S3', 'S1'], ['S3', 'S2']] },
+    ...many('S1', MANY, 8, MANY + 1),
+    wait(60),
+    note('they arrive, the oldest first'),
+    connect(servers),
+    { do: 'release', order: 'oldest-first' },
+    wait(60),
+    allApply(servers, 3 + 2 * MANY),
+  ],
+};
+
 test('keeps what was confirmed when a snapshot comes late', async () => {
   await simulate({ scenario: snapshotOfTheFirst, checkers: everyRule, seeds: 5 });
   await simulate({ scenario: snapshotAgain, checkers: everyRule, seeds: 10 });
+  await simulate({ scenario: snapshotsAtOnce, checkers: [...everyRule, 'ES'], seeds: 2 });
 });
 
 /** Each goes for a new term; in the end one leads that has the longest log. */
