@@ -360,4 +360,12 @@ export const mutants = [
       { find: '  const v = chooseValue(state, promises, ctx);\n', replace: '  const v = chooseValue(state, promises, ctx);\n  await ctx.persist();\n' },
     ],
   },
+  {
+    about: 'compares the ballots, then waits for its turn, and accepts whatever it has promised since',
+    edits: [
+      { find: '): Accepted | Nack | undefined {', replace: '): Promise<Accepted> | Nack {' },
+      { find: '  state.promised = n;', replace: '  return ctx.runExclusive(async () => {\n  state.promised = n;' },
+      { find: "  void ctx.persist();\n  return { type: 'accepted', n, v };", replace: "  await ctx.persist();\n  return { type: 'accepted', n, v };\n  });" },
+    ],
+  },
 ];

@@ -258,7 +258,32 @@ const promisedByAccepting = scripted(
   },
 );
 
-test('has on disk what it has accepted', () => playAll([promisedByAccepting, ...[0, 1, 2, 3, 4, 5].map(crashWhileAccepting), ...[20, 130, 160].map(promiseWhileWriting)]));
+/** Code that waits before it accepts, for its turn or for the write of its promise, has promised a higher ballot by then. */
+const promiseWhileWaiting = scripted(
+  'S1 is asked to accept two ballots that it had not promised, and then to promise a third; its disk is slow',
+  [
+    { do: 'slow-disk', node: 'S1', byMs: 100 },
+    { do: 'inject', from: 'C1', to: 'S1', message: { type: 'accept', n: ballot(1, 'C1'), v: 'a' } as { type: 'accept' } },
+    wait(15),
+    { do: 'inject', from: 'C2', to: 'S1', message: { type: 'accept', n: ballot(1, 'C2'), v: 'b' } as { type: 'accept' } },
+    wait(15),
+    note('S1 is still writing; C3 hears S1 and S2'),
+    hears({ C3: ['S1', 'S2'] }),
+    asks('C3', 'c'),
+    wait(1000),
+  ],
+  {
+    ...byHand,
+    start: {
+      S2: { promised: ballot(1, 'C2') },
+      S3: { promised: ballot(1, 'C2'), acceptedN: ballot(1, 'C2'), acceptedV: 'b' },
+      C3: { lastBallot: ballot(1, 'C2') },
+    },
+  },
+);
+
+test('has on disk what it has accepted', () =>
+  playAll([promisedByAccepting, promiseWhileWaiting, ...[0, 1, 2, 3, 4, 5].map(crashWhileAccepting), ...[20, 130, 160].map(promiseWhileWriting)]));
 
 // Progress.
 
