@@ -760,4 +760,32 @@ export function makeAppendEntries(`,
       },
     ],
   },
+  {
+    about: 'it goes on leading until the later term is on disk',
+    edits: [
+      {
+        find: "    state.role = 'follower';\n    void ctx.persist();",
+        replace: "    void ctx.persist().then(() => (state.role = 'follower'));",
+      },
+    ],
+  },
+  {
+    about: 'a command that comes during a write is never written',
+    edits: [
+      {
+        find: 'ctx));\n  void ctx.persist();',
+        replace: "ctx));\n  if (state.own['writing']) return;\n  state.own['writing'] = true;\n  void ctx.persist().then(() => (state.own['writing'] = false));",
+      },
+    ],
+  },
+  {
+    about: 'deposed during its write, it sends a heartbeat in the term of the next leader',
+    design: 'sent-ahead',
+    edits: [
+      {
+        find: '  for (const peer of ctx.peers) ctx.send(peer, makeAppendEntries(state, peer, ctx));\n  void ctx.persist();',
+        replace: '  void ctx.persist().then(() => ctx.peers.forEach((peer) => ctx.send(peer, makeAppendEntries(state, peer, ctx))));',
+      },
+    ],
+  },
 ];

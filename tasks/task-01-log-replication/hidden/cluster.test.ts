@@ -179,11 +179,12 @@ test('counts no success of an earlier leadership', () =>
 const heartbeatOfTerm3: AppendEntries = { type: 'AppendEntries', term: 3, leaderId: 'S3', prevLogIndex: 1, prevLogTerm: 1, entries: [], leaderCommit: 1 };
 
 /** S1's write of its own entry is still under way when another server leads. */
-const deposedWhileWriting: Scenario = {
+const deposedWhileWriting = (then: string, ending: readonly ScriptStep[]): Scenario => ({
   ...allHoldEntry1(['S1', 'S2', 'S3']),
-  name: 'S1 loses its office while it writes the entry of a command',
+  name: `S1 loses its office while it writes the entry of a command; ${then}`,
   script: [
     ...elect('S1', 2),
+    until([{ node: 'S1', field: 'matchIndex.S2', is: 1 }], 'S1 never learnt that S2 holds entry 1', raftRules.replication),
     wait(25),
     note("S1's disk is slow, and nobody hears of its entry 2"),
     connect(['S2', 'S3']),
@@ -196,14 +197,20 @@ const deposedWhileWriting: Scenario = {
     note('S1 hears of term 3'),
     { do: 'inject', from: 'S3', to: 'S1', message: heartbeatOfTerm3 },
     wait(10),
-    note('S1 and S2 hear each other when the write is done; then S2 starts an election in term 4'),
+    note('S1 and S2 hear each other when the write is done'),
     { do: 'crash', node: 'S3' },
     connect(['S1', 'S2']),
     wait(1500),
-    ...elect('S2', 4),
-    wait(60),
+    ...ending,
   ],
-};
+});
+
+const s2LeadsNext = deposedWhileWriting('S2 leads term 4', [...elect('S2', 4), wait(60)]);
+
+/** S2 may refuse what S1 sends after the write, and then no log shows it. */
+const s2FollowsOn = deposedWhileWriting('term 3 goes on', [
+  { do: 'expect', all: [{ node: 'S2', field: 'leaderId', is: 'S3' }], otherwise: 'S1 sent AppendEntries in term 3, which it does not lead', rule: raftRules.terms },
+]);
 
 /** What S1 learnt from an answer is on its disk, too. */
 const deposedByAnAnswer: Scenario = {
@@ -218,6 +225,8 @@ const deposedByAnAnswer: Scenario = {
     wait(60),
     note('it answers the next heartbeat of S1 with its term'),
     connect(['S1', 'S2']),
+    until([{ node: 'S1', field: 'currentTerm', is: 3 }], 'S1 does not adopt the later term in an answer', raftRules.terms),
+    { do: 'expect', all: [{ node: 'S1', field: 'role', is: 'follower' }], otherwise: 'S1 has adopted term 3, which it never won, and is not a follower yet', rule: raftRules.terms },
     ...keepsTermOfAnswer('S1', 3),
   ],
 };
@@ -235,6 +244,10 @@ const lostOnTheWay: Scenario = {
     ask('S1', 'y'),
     ask('S1', 'z'),
     wait(100),
+    note('S2 is back first, so a majority needs the copy on the disk of S1'),
+    connect(['S1', 'S2']),
+    until([{ node: 'S1', field: 'matchIndex.S2', is: 12 }], 'what got lost was never sent again', raftRules.replication),
+    until([{ node: 'S1', field: 'commitIndex', is: 12 }], 'S2 holds entries 10 to 12, but S1 never writes all of them to its own disk', raftRules.replication),
     connect(['S1', 'S2', 'S3']),
     until(['S1', 'S2', 'S3'].map((node) => ({ node, field: 'commitIndex', is: 12 })), 'what got lost was never sent again', raftRules.replication),
   ],
@@ -262,7 +275,7 @@ const fiveWithPartitions: Scenario = {
 
 test('replicates through loss, duplication, delay and pauses', async () => {
   const checkers = ['MATCH-SOUND', 'LAO', 'LM', 'LC', 'SMS'] as const;
-  await simulateAll({ scenarios: [deposedWhileWriting, deposedByAnAnswer, lostOnTheWay], checkers, seeds: 5 });
+  await simulateAll({ scenarios: [s2LeadsNext, s2FollowsOn, deposedByAnAnswer, lostOnTheWay], checkers, seeds: 5 });
   await simulate({ scenario: threeWithPauses, checkers, seeds: 10 });
   await simulate({ scenario: fiveWithPartitions, checkers, seeds: 15 });
 });
