@@ -882,4 +882,27 @@ export function onReplicated(): void {`,
     mistake: 'L6-STALE-AWAIT',
     edits: [{ find: '  replicate(state, ctx, parts);\n  await isAppended;', replace: '  await ctx.after(2);\n  replicate(state, ctx, parts);\n  await isAppended;' }],
   },
+  {
+    about: 'the index is read before the wait for the mutex',
+    design: 'short-lock',
+    edits: [
+      {
+        find: '  const refusal = await ctx.runExclusive(() => {',
+        replace: '  const index = ctx.log.lastIndex(state) + 1;\n  const refusal = await ctx.runExclusive(async () => {',
+      },
+      {
+        find: 'index: ctx.log.lastIndex(state), term, request: ctx.request });',
+        replace: 'index, term, request: ctx.request });\n    await ctx.persist();',
+      },
+    ],
+  },
+  {
+    about: 'index and term are read in time, but the client enters the list after the write',
+    edits: [
+      {
+        find: '  if (ctx.request !== undefined) {\n    state.waiting.push({ index: ctx.log.lastIndex(state), term: state.currentTerm, request: ctx.request });',
+        replace: '  if (ctx.request !== undefined) {\n    const waiter = { index: ctx.log.lastIndex(state), term: state.currentTerm, request: ctx.request };\n    void Promise.resolve(isAppended).then(() => state.waiting.push(waiter));',
+      },
+    ],
+  },
 ];

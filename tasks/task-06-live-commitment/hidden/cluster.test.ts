@@ -283,7 +283,8 @@ const deposedWhileWriting: Scenario = {
     note('S1 writes slowly, and reaches nobody for a moment'),
     { do: 'slow-disk', node: 'S1', byMs: 80 },
     { do: 'cut', links: [['S1', 'S2'], ['S1', 'S3']] },
-    ask('S1', 'x'),
+    // More than S2 will append, so that no later entry at the same index reminds S1 of a client that it forgot.
+    ...['u', 'v', 'w', 'x'].map((key) => ask('S1', key)),
     wait(5),
     note('S2 wins term 3 with the vote of S3'),
     ...elect('S2', 3),
@@ -363,9 +364,11 @@ const sameIndexAgain: Scenario = {
     connect(['S1', 'S2', 'S3']),
     until([{ node: 'S1', field: 'log.1.term', is: 3 }], 'S1 never got entry 2 of term 3'),
     ...elect('S1', 4),
+    // Three at once: where commands queue for a mutex, the log grows while the third one waits. It reads, so its result differs.
     ask('S1', 'v'),
     ask('S1', 'w'),
-    until(committed('S1', 4), 'all servers are up, but S1 never commits its entries of term 4'),
+    { do: 'ask', node: 'S1', message: { command: { op: 'get', key: 'v' } } },
+    until(committed('S1', 5), 'all servers are up, but S1 never commits its entries of term 4'),
   ],
   settleWithinMs: 3000,
   mustAnswer: true,
