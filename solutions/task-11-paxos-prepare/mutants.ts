@@ -457,4 +457,22 @@ export const mutants = [
       },
     ],
   },
+  {
+    about: 'a refusal is compared before a write and noted after it, so lastBallot goes down',
+    edits: [
+      {
+        find: '  state.lastBallot = reply.promised;',
+        replace: '  void ctx.persist().then(() => (state.lastBallot = reply.promised));',
+      },
+    ],
+  },
+  {
+    about: 'a promise reports what was accepted before the wait for the mutex',
+    edits: [
+      {
+        find: 'export function onPrepare(',
+        replace: "export function onPrepare(state: AcceptorState, message: Prepare, ctx: PaxosContext): Promise<unknown> {\n  const { acceptedN, acceptedV } = state;\n  return ctx.runExclusive(async () => {\n    const reply = answer(state, message, ctx);\n    if (reply?.type !== 'promise') return reply;\n    await ctx.persist();\n    return { ...reply, acceptedN, acceptedV };\n  });\n}\n\nfunction answer(",
+      },
+    ],
+  },
 ];

@@ -66,9 +66,35 @@ const refusedThenCrashed = scripted(
   byHand,
 );
 
+/** What a handler of the refusal has compared before a write is out of date after it. */
+const refusedWhileWriting = scripted(
+  'C1 is refused, tries again and again while its disk is slow, crashes, and is asked again',
+  [
+    hears({ C1: ['S1'], C2: ['S1'] }),
+    asks('C2', 'b'),
+    wait(30),
+    ...hold(['S1'], ['C1']),
+    asks('C1', 'a'),
+    wait(30),
+    { do: 'slow-disk', node: 'C1', byMs: 50 },
+    release,
+    wait(5),
+    retry('C1'),
+    retry('C1'),
+    wait(200),
+    retry('C1'),
+    wait(100),
+    { do: 'crash', node: 'C1' },
+    { do: 'restart', node: 'C1' },
+    asks('C1', 'c'),
+    wait(100),
+  ],
+  byHand,
+);
+
 const together = scripted('C1 and C2 begin at the same moment', [asks('C1', 'a'), asks('C2', 'b'), wait(100)]);
 
-test('uses no ballot twice, crash or not', () => playAll([together, ...[0, 1, 2, 3, 4, 5].map(crashWhileAsking), manyBallots, refusedThenCrashed]));
+test('uses no ballot twice, crash or not', () => playAll([together, ...[0, 1, 2, 3, 4, 5].map(crashWhileAsking), manyBallots, refusedThenCrashed, refusedWhileWriting]));
 
 /** S2 crashes when so many of its effects have left it since C2 began; then C1 asks by a lower ballot. */
 function crashWhilePromising(afterEffects: number): Scenario {
@@ -114,8 +140,25 @@ function slowDisk(first: NodeId, second: NodeId, apartMs: number): Scenario {
   );
 }
 
+/** Where a prepare waits its turn, an accept may overtake it. The promise then has to report that value. */
+const acceptWhileWriting = scripted(
+  'S2 is still writing its promise to C1 when the prepare of C2 comes, and then the accept of C1',
+  [
+    { do: 'slow-disk', node: 'S2', byMs: 100 },
+    hears({ C1: three, C2: ['S2', 'S3'] }),
+    ...hold(['S1'], ['C1']),
+    asks('C1', 'a'),
+    wait(30),
+    asks('C2', 'b'),
+    wait(30),
+    release,
+    wait(1000),
+  ],
+  byHand,
+);
+
 test('keeps its promise through a crash and through a slow write', () =>
-  playAll([...[0, 1, 2, 3, 4].map(crashWhilePromising), slowDisk('C1', 'C2', 20), slowDisk('C2', 'C1', 20), slowDisk('C2', 'C1', 0)]));
+  playAll([...[0, 1, 2, 3, 4].map(crashWhilePromising), slowDisk('C1', 'C2', 20), slowDisk('C2', 'C1', 20), slowDisk('C2', 'C1', 0), acceptWhileWriting]));
 
 const doubled: Partial<Scenario> = { ...byHand, network: { duplication: 1, lateMsMax: 10 } };
 
