@@ -218,4 +218,14 @@ export const mutants = [
       { find: '  const command = {', replace: '  records.set(ctx.id, { term, index });\n  const command = {' },
     ],
   },
+  {
+    about: 'after the write it notes a no-op for whatever term it is in by then',
+    design: 'own-record',
+    edits: [
+      {
+        find: '  void ctx.persist();',
+        replace: "  void ctx.persist().then(() => (state.own['noop'] = { term: state.currentTerm, index }));",
+      },
+    ],
+  },
 ];

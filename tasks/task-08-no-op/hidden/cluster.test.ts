@@ -230,18 +230,22 @@ test('gives no read index that misses what was committed', () =>
     seeds: 10,
   }));
 
+const overtakenWhileWriting: readonly ScriptStep[] = [
+  connect(['S1', 'S2']),
+  ...votesFor('S1', 2, ['S2']),
+  note("S1's disk is slow from now on"),
+  { do: 'slow-disk', node: 'S1', byMs: 300 },
+  leads('S1', 2),
+  connect(['S1', 'S2', 'S3']),
+  ...elect('S2', 3),
+];
+
 /** Whoever waited for something at the moment of winning goes on in another term. */
 const deposedWhileWriting: Scenario = {
   ...allHoldEntry1(['S1', 'S2', 'S3']),
   name: 'S1 wins term 2, and S2 term 3 while S1 is still writing',
   script: [
-    connect(['S1', 'S2']),
-    ...votesFor('S1', 2, ['S2']),
-    note("S1's disk is slow from now on"),
-    { do: 'slow-disk', node: 'S1', byMs: 300 },
-    leads('S1', 2),
-    connect(['S1', 'S2', 'S3']),
-    ...elect('S2', 3),
+    ...overtakenWhileWriting,
     wait(800),
     { do: 'slow-disk', node: 'S1', byMs: 0 },
     wait(400),
@@ -251,6 +255,19 @@ const deposedWhileWriting: Scenario = {
       'the entries committed after entry 1 are not just the no-op of term 3 and one command',
       raftRules.firstEntry,
     ),
+  ],
+};
+
+/** A note that is made after the write would be taken for one of term 4. */
+const candidateWhileWriting: Scenario = {
+  ...allHoldEntry1(['S1', 'S2', 'S3']),
+  name: 'S1 is still writing its no-op of term 2 when it starts an election in term 4',
+  script: [
+    ...overtakenWhileWriting,
+    until([{ node: 'S1', field: 'log.1.term', is: 3 }], 'S2 leads term 3, and no entry of it reaches S1', raftRules.firstEntry),
+    { do: 'slow-disk', node: 'S1', byMs: 0 },
+    ...elect('S1', 4),
+    committed(['S1', 'S2', 'S3'], 3, 4),
   ],
 };
 
@@ -271,7 +288,7 @@ const deposedAtOnce: Scenario = {
 };
 
 test('adds one no-op a term when votes come late and twice', async () => {
-  for (const scenario of [deposedWhileWriting, deposedAtOnce]) await simulate({ scenario, checkers: safety, seeds: 5 });
+  for (const scenario of [deposedWhileWriting, candidateWhileWriting, deposedAtOnce]) await simulate({ scenario, checkers: safety, seeds: 5 });
   await simulate({
     scenario: {
       ...allHoldEntry1(five),

@@ -2,8 +2,8 @@ import type { Evidence, Mistake } from '#mistake';
 
 const once = 'adds it once a term, however many votes come';
 
-/** An entry is added where the log should stay as it is. */
-const isAnother = (cause: Evidence['cause']): boolean => /^log becomes/.test(cause?.did ?? '') && /^log stays/.test(cause?.should ?? '');
+/** A second entry of the same term is added where the log should stay as it is. */
+const isAnother = (cause: Evidence['cause']): boolean => /^log becomes \[[^\]]*\b(\d+) \1\]/.test(cause?.did ?? '') && /^log stays/.test(cause?.should ?? '');
 
 export const mistake: Mistake = {
   id: 'L8-REPEATED',
