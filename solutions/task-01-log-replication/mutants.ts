@@ -788,4 +788,18 @@ export function makeAppendEntries(`,
       },
     ],
   },
+  {
+    about: 'compares the term of an answer before a write, and adopts it afterwards',
+    edits: [
+      { find: 'export function onAppendEntriesReply(', replace: 'export async function onAppendEntriesReply(' },
+      { find: 'state.currentTerm = reply.term;', replace: 'await ctx.persist();\n    state.currentTerm = reply.term;' },
+    ],
+  },
+  {
+    about: 'reads matchIndex before a write, and raises it from there afterwards',
+    edits: [
+      { find: 'export function onAppendEntriesReply(', replace: 'export async function onAppendEntriesReply(' },
+      { find: 'state.matchIndex[from] = Math.max(', replace: 'await ctx.persist();\n    state.matchIndex[from] = Math.max(' },
+    ],
+  },
 ];

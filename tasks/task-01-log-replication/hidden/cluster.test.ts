@@ -231,6 +231,49 @@ const deposedByAnAnswer: Scenario = {
   ],
 };
 
+const heartbeatOfTerm4: AppendEntries = { ...heartbeatOfTerm3, term: 4, leaderId: 'S2' };
+
+/** Code that waits before it adopts the term of an answer may have a later one by then. */
+const twoLaterTerms: Scenario = {
+  ...allHoldEntry1(['S1', 'S2', 'S3']),
+  name: 'S1 hears of term 3 by an answer, and of term 4 right after; its disk is slow',
+  script: [
+    ...elect('S1', 2),
+    wait(25),
+    connect(['S1', 'S3']),
+    { do: 'timeout', node: 'S2', timer: 'election' },
+    wait(60),
+    note('S2 has begun term 3, and its answers to S1 are held back'),
+    { do: 'hold', from: 'S2', to: 'S1' },
+    connect(['S1', 'S2']),
+    wait(120),
+    connect(['S2', 'S3']),
+    ...elect('S2', 4),
+    { do: 'slow-disk', node: 'S1', byMs: 100 },
+    open(['S1', 'S2', 'S3'], ['S2', 'S1']),
+    { do: 'release', order: 'oldest-first' },
+    wait(15),
+    connect(['S2', 'S3']),
+    { do: 'inject', from: 'S2', to: 'S1', message: heartbeatOfTerm4 },
+    wait(500),
+    { do: 'expect', all: [{ node: 'S1', field: 'currentTerm', is: 4 }], otherwise: 'S1 went back from term 4 to an earlier one', rule: raftRules.terms },
+  ],
+};
+
+/** What was read of matchIndex before a wait is too low after it. */
+const successesAtOnce: Scenario = {
+  ...allHoldEntry1(['S1', 'S2', 'S3']),
+  name: 'several successes of S2 arrive in the same moment, the newest first',
+  script: [
+    ...elect('S1', 2),
+    until([{ node: 'S1', field: 'matchIndex.S2', is: 1 }], 'S1 never learnt that S2 holds entry 1', raftRules.replication),
+    { do: 'hold', from: 'S2', to: 'S1' },
+    ...['x', 'y'].flatMap((key) => [ask('S1', key), wait(60)]),
+    { do: 'release', order: 'newest-first' },
+    wait(100),
+  ],
+};
+
 const lostOnTheWay: Scenario = {
   servers: 3,
   manualTimers: ['election'],
@@ -276,6 +319,7 @@ const fiveWithPartitions: Scenario = {
 test('replicates through loss, duplication, delay and pauses', async () => {
   const checkers = ['MATCH-SOUND', 'LAO', 'LM', 'LC', 'SMS'] as const;
   await simulateAll({ scenarios: [s2LeadsNext, s2FollowsOn, deposedByAnAnswer, lostOnTheWay], checkers, seeds: 5 });
+  await simulateAll({ scenarios: [twoLaterTerms, successesAtOnce], checkers: [...checkers, 'PROGRESS'], seeds: 2 });
   await simulate({ scenario: threeWithPauses, checkers, seeds: 10 });
   await simulate({ scenario: fiveWithPartitions, checkers, seeds: 15 });
 });
