@@ -33,11 +33,13 @@ export const mistake: Mistake = {
       says: 'a new leader proposes no no-op',
       find: (code) => {
         const leading = code.in('onPromise');
+        // One that makes no leader is unused: the promises are awaited from RPCs.
+        if (leading.writes('role').length === 0) return undefined;
         return leading.fields('op').length === 0 ? leading : undefined;
       },
       examples: {
-        wrong: ["export function onPromise(s, { reply }, ctx) { for (const { slot, v } of reply.accepted) ctx.send('S2', { type: 'accept', n: s.ballot, slot, v }); }"],
-        right: ["export function onPromise(s, { reply }, ctx) { for (let slot = s.fromSlot; slot < 9; slot++) ctx.send('S2', { type: 'accept', n: s.ballot, slot, v: reply.accepted[slot]?.v ?? { op: 'noop' } }); }"],
+        wrong: ["export function onPromise(s, { reply }, ctx) { s.role = 'leader'; for (const { slot, v } of reply.accepted) ctx.send('S2', { type: 'accept', n: s.ballot, slot, v }); }"],
+        right: ["export function onPromise(s, { reply }, ctx) { s.role = 'leader'; for (let slot = s.fromSlot; slot < 9; slot++) ctx.send('S2', { type: 'accept', n: s.ballot, slot, v: reply.accepted[slot]?.v ?? { op: 'noop' } }); }"],
       },
     },
   ],

@@ -50,6 +50,8 @@ export const mistake: Mistake = {
       says: 'the code counts promises for any ballot',
       find: (code) => {
         const counting = code.in('onPromise');
+        // One that makes no leader is unused: the promises are awaited from RPCs.
+        if (counting.writes('role').length === 0) return undefined;
         return counting.calls('compare').some(({ args }) => args.some((arg) => arg.reads('ballot'))) ? undefined : counting;
       },
       examples: {
