@@ -77,7 +77,7 @@ function suitesSection(tasks: readonly Measured<'suites'>[]): readonly string[] 
 
 function slipsSection(tasks: readonly Measured<'slips'>[]): readonly string[] {
   return [
-    'People go wrong in other ways than machines. So slips are planted in the reference and in every other correct design: two lines in the wrong order, a value that is read before a wait or a loop and used after it, a forgotten `await`, numbers sorted or compared as text. Many leave the program correct: often it doesn’t matter which of two lines comes first.',
+    'People go wrong in other ways than machines. So slips are planted in the reference and in every other correct design: two lines in the wrong order, a value that is read before a wait or a loop and used after it, a forgotten `await` or one too many, numbers sorted or compared as text. Many leave the program correct: often it doesn’t matter which of two lines comes first.',
     '',
     '    npm run proof -- slips',
     '',

@@ -17,14 +17,14 @@ interface Slip {
 
 /**
  * Slips that people make and mutation testing doesn't know: two lines in the wrong order, a value that is read before a wait or a
- * loop and used after it, an `await` forgotten, numbers sorted or compared as text.
+ * loop and used after it, an `await` forgotten or one too many, numbers sorted or compared as text.
  */
 export function slipsOf(program: string): readonly Change[] {
   const file = ts.createSourceFile('program.ts', program, ts.ScriptTarget.Latest, true);
   const slips: Slip[] = [];
   const visit = (node: ts.Node): void => {
     if (ts.isTypeNode(node) || ts.isInterfaceDeclaration(node)) return;
-    if (ts.isBlock(node)) slips.push(...swaps(node), ...staleReads(node));
+    if (ts.isBlock(node)) slips.push(...swaps(node), ...staleReads(node), ...extraWaits(node));
     slips.push(...forgottenAwait(node), ...sortedAsText(node), ...comparedAsText(node));
     ts.forEachChild(node, visit);
   };
@@ -137,6 +137,29 @@ function isWritten(field: ts.Node): boolean {
   if (ts.isPropertyAccessExpression(parent) || ts.isElementAccessExpression(parent)) return parent.expression === field && isWritten(parent);
   if (ts.isBinaryExpression(parent)) return parent.left === field && parent.operatorToken.kind >= ts.SyntaxKind.FirstAssignment && parent.operatorToken.kind <= ts.SyntaxKind.LastAssignment;
   return ts.isDeleteExpression(parent) || ts.isPostfixUnaryExpression(parent) || (ts.isPrefixUnaryExpression(parent) && parent.operator !== ts.SyntaxKind.ExclamationToken && parent.operator !== ts.SyntaxKind.MinusToken);
+}
+
+// A wait too many.
+
+/** Before a change of the state, so that what was checked may be over by then. A handler that never waits has no other slips about waiting. */
+function extraWaits(block: ts.Block): readonly Slip[] {
+  const handler = ts.findAncestor(block, ts.isFunctionLike);
+  if (!handler || !ts.isFunctionDeclaration(handler) || !handler.parameters.some(({ name }) => name.getText() === 'ctx')) return [];
+  const [exported, async] = [ts.SyntaxKind.ExportKeyword, ts.SyntaxKind.AsyncKeyword].map((kind) => handler.modifiers?.find((one) => one.kind === kind));
+  // Nobody would wait for a helper that has become async.
+  if (!exported) return [];
+  return block.statements.filter(changesState).map((statement) => ({
+    at: statement,
+    edits: [...(async ? [] : [replaced(exported, 'export async')]), replaced(statement, `await ctx.persist(); ${statement.getText()}`)],
+    says: 'only after a write',
+  }));
+}
+
+/** By itself, or by a helper such as `stepDown(state, term)`. */
+function changesState(statement: ts.Statement): boolean {
+  if (!ts.isExpressionStatement(statement)) return false;
+  if (ts.isCallExpression(statement.expression) && statement.expression.arguments[0]?.getText() === 'state') return true;
+  return contains(statement, (one) => ts.isPropertyAccessExpression(one) && one.expression.getText() === 'state' && isWritten(one));
 }
 
 // Smaller ones.
