@@ -25,7 +25,7 @@ export type { Explored } from '../harness/suite/explore.ts';
 export type { Simulated } from '../harness/suite/simulate.ts';
 export type { Scenario, ScriptStep } from '../harness/cluster/scenario.ts';
 export { figure7, logOf, staleFields } from '../protocols/raft/data.ts';
-export { allHoldEntry1, figure7Peers, figure7Start, put, stepsWithin } from '../protocols/raft/script.ts';
+export { allHoldEntry1, figure7Peers, figure7Start, overtakenByTerm, put, stepsWithin } from '../protocols/raft/script.ts';
 export { raftRules } from '../protocols/raft/rules.ts';
 export { ballotText, orderOf } from '../protocols/paxos/reading.ts';
 export { entriesRow, measureRow } from '../protocols/comparison/rows.ts';

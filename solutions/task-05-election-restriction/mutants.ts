@@ -799,4 +799,18 @@ export const mutants = [
       edit,
     ],
   })),
+  {
+    about: 'compares the term of an answer before a write, and adopts it afterwards',
+    edits: [
+      { find: 'export function onVoteReply(', replace: 'export async function onVoteReply(' },
+      { find: 'adoptTerm(state, reply.term);', replace: 'await ctx.persist(); adoptTerm(state, reply.term);' },
+    ],
+  },
+  {
+    about: 'counts the votes after a write, in whatever term it is by then',
+    edits: [
+      { find: 'export function onVoteReply(', replace: 'export async function onVoteReply(' },
+      { find: '[...state.votesGranted, from];', replace: '[...state.votesGranted, from]; await ctx.persist();' },
+    ],
+  },
 ];

@@ -710,4 +710,18 @@ export const mutants = [
       { find: 'if (lastIncludedIndex > state.commitIndex) {', replace: 'if (isNew && message.term === state.currentTerm) {' },
     ],
   },
+  {
+    about: 'compares the term of an answer before a write, and adopts it afterwards',
+    edits: [
+      { find: 'export function onInstallSnapshotReply(', replace: 'export async function onInstallSnapshotReply(' },
+      { find: 'adoptTerm(state, reply.term);', replace: 'await ctx.persist(); adoptTerm(state, reply.term);' },
+    ],
+  },
+  {
+    about: 'compares the term of a snapshot before a write, and adopts it afterwards',
+    edits: [
+      { find: 'export function onInstallSnapshot(', replace: 'export async function onInstallSnapshot(' },
+      { find: 'adoptTerm(state, message.term);', replace: 'await ctx.persist(); adoptTerm(state, message.term);' },
+    ],
+  },
 ];

@@ -1,7 +1,8 @@
 import type { Scenario, ScriptStep } from '../../harness/cluster/scenario.ts';
 import { figure7, logOf } from './data.ts';
+import type { AppendEntries } from './messages.ts';
 import { raftRules } from './rules.ts';
-import { connect, crash, restart, wait } from '../../harness/suite/script.ts';
+import { connect, crash, note, release, restart, wait } from '../../harness/suite/script.ts';
 
 type Until = Extract<ScriptStep, { do: 'until' }>;
 
@@ -47,6 +48,26 @@ export function stepsWithin(withinMs: number) {
   ];
 
   return { until, elect, keepsTermOfAnswer };
+}
+
+/**
+ * What was held back reaches `node`, whose disk is slow, and then a heartbeat of `term` does, which is later than all of that. A handler that
+ * waits for a write finds itself in that term, and must not act on what it has checked before.
+ */
+export function overtakenByTerm(node: string, leaderId: string, term: number): readonly ScriptStep[] {
+  const message: AppendEntries = { type: 'AppendEntries', term, leaderId, prevLogIndex: 0, prevLogTerm: 0, entries: [], leaderCommit: 0 };
+  const expect = (field: string, is: unknown, otherwise: string): ScriptStep => ({ do: 'expect', all: [{ node, field, is }], otherwise, rule: raftRules.terms });
+  return [
+    note(`the disk of ${node} is slow; what was held back arrives, and right after it a heartbeat of term ${term}`),
+    { do: 'slow-disk', node, byMs: 100 },
+    release,
+    wait(15),
+    connect([node]),
+    { do: 'inject', from: leaderId, to: node, message },
+    wait(500),
+    expect('currentTerm', term, `${node} has heard of term ${term}, and did not stay in it`),
+    expect('role', 'follower', `${node} is no follower in term ${term}, which ${leaderId} leads`),
+  ];
 }
 
 /** So many servers hold entry 1 of term 1; elections happen when the script says so. */

@@ -5,6 +5,7 @@ import {
   figure7Start,
   logOf,
   note,
+  overtakenByTerm,
   put,
   raftRules,
   simulate,
@@ -231,8 +232,6 @@ const deposedByAnAnswer: Scenario = {
   ],
 };
 
-const heartbeatOfTerm4: AppendEntries = { ...heartbeatOfTerm3, term: 4, leaderId: 'S2' };
-
 /** Code that waits before it adopts the term of an answer may have a later one by then. */
 const twoLaterTerms: Scenario = {
   ...allHoldEntry1(['S1', 'S2', 'S3']),
@@ -247,16 +246,7 @@ const twoLaterTerms: Scenario = {
     { do: 'hold', from: 'S2', to: 'S1' },
     connect(['S1', 'S2']),
     wait(120),
-    connect(['S2', 'S3']),
-    ...elect('S2', 4),
-    { do: 'slow-disk', node: 'S1', byMs: 100 },
-    open(['S1', 'S2', 'S3'], ['S2', 'S1']),
-    { do: 'release', order: 'oldest-first' },
-    wait(15),
-    connect(['S2', 'S3']),
-    { do: 'inject', from: 'S2', to: 'S1', message: heartbeatOfTerm4 },
-    wait(500),
-    { do: 'expect', all: [{ node: 'S1', field: 'currentTerm', is: 4 }], otherwise: 'S1 went back from term 4 to an earlier one', rule: raftRules.terms },
+    ...overtakenByTerm('S1', 'S2', 4),
   ],
 };
 

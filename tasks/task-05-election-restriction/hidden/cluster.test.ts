@@ -1,4 +1,4 @@
-import { connect, logOf, note, put, raftRules, simulate, stepsWithin, test, wait, type Scenario, type ScriptStep } from '#harness/suite';
+import { connect, logOf, note, overtakenByTerm, put, raftRules, simulate, stepsWithin, test, wait, type Scenario, type ScriptStep } from '#harness/suite';
 import type { NodeId, RequestVote, Term } from '#tasks/task-05-election-restriction';
 
 const { until } = stepsWithin(1500);
@@ -147,11 +147,27 @@ const answersOfOtherTerms: Scenario = {
   ],
 };
 
+const answerThenLeader = (answer: string, before: readonly ScriptStep[]): Scenario => ({
+  ...begin(three, 1),
+  name: `a candidate gets ${answer}, and hears of a later leader right after; its disk is slow`,
+  script: [
+    connect(['S1', 'S2']),
+    wait(300),
+    ...s1StandsIn(2),
+    { do: 'hold', from: 'S2', to: 'S1' },
+    ...before,
+    wait(30),
+    ...overtakenByTerm('S1', 'S3', 4),
+  ],
+});
+
 test('never elects a second leader in a term', async () => {
   for (const scenario of [doubledVotes, halfAndHalf, votesOfAnEarlierTerm, loserIsAsked, winnerIsAsked]) {
     await simulate({ scenario, checkers: ['ES', 'ONE-VOTE'], seeds: 5 });
   }
-  await simulate({ scenario: answersOfOtherTerms, checkers: ['ES'], seeds: 2 });
+  for (const scenario of [answersOfOtherTerms, answerThenLeader('a vote', []), answerThenLeader('a refusal of term 3', [asksS2('S3', 3)])]) {
+    await simulate({ scenario, checkers: ['ES'], seeds: 2 });
+  }
 });
 
 /** S2 crashes when `afterEffects` more effects have left it, and is then asked by another candidate. */

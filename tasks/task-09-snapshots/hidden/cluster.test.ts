@@ -1,4 +1,4 @@
-import { allHoldEntry1, connect, note, put, raftRules, simulate, stepsWithin, test, wait, type Scenario, type ScriptStep } from '#harness/suite';
+import { allHoldEntry1, connect, note, overtakenByTerm, put, raftRules, simulate, stepsWithin, test, wait, type Scenario, type ScriptStep } from '#harness/suite';
 import type { Index } from '#tasks/task-09-snapshots';
 
 const { until, elect, keepsTermOfAnswer } = stepsWithin(5000);
@@ -122,9 +122,40 @@ const refusedInALaterTerm: Scenario = {
   ],
 };
 
+const refusalThenLeader: Scenario = {
+  ...threeServers,
+  name: 'S1 hears of term 3 by the answer to a snapshot, and of term 4 right after; its disk is slow',
+  script: [
+    ...withoutS3(),
+    { do: 'timeout', node: 'S3', timer: 'election' },
+    wait(60),
+    { do: 'hold', from: 'S3', to: 'S1' },
+    connect(['S1', 'S3']),
+    wait(120),
+    ...overtakenByTerm('S1', 'S2', 4),
+  ],
+};
+
+const snapshotThenLeader: Scenario = {
+  ...threeServers,
+  name: 'S3 hears of term 2 by a snapshot, and of term 3 right after; its disk is slow',
+  script: [
+    connect(['S1', 'S2']),
+    ...elect('S1', 2),
+    ...many('S1', MANY, 8),
+    hasCut('S1', 3),
+    wait(20),
+    { do: 'hold', from: 'S1', to: 'S3' },
+    connect(['S1', 'S3']),
+    wait(120),
+    ...overtakenByTerm('S3', 'S2', 3),
+  ],
+};
+
 test('brings back a server that has missed what was cut off', async () => {
   for (const absence of absences) await simulate({ scenario: laggard(absence), checkers: everyRule, seeds: 3 });
   await simulate({ scenario: refusedInALaterTerm, checkers: everyRule, seeds: 3 });
+  for (const scenario of [refusalThenLeader, snapshotThenLeader]) await simulate({ scenario, checkers: everyRule, seeds: 1 });
 });
 
 /** S2 has confirmed all entries, and knows of none that it is committed, when a snapshot of the first few reaches it. */
