@@ -8,6 +8,7 @@ import { leaderAppendOnly } from './leader-append-only.ts';
 import { leaderCompleteness } from './leader-completeness.ts';
 import { logMatching } from './log-matching.ts';
 import { majority } from './majority.ts';
+import { matchMonotonic } from './match-monotonic.ts';
 import { matchSoundness } from './match-soundness.ts';
 import { ownEntry } from './own-entry.ts';
 import { oneVote } from './one-vote.ts';
@@ -16,6 +17,7 @@ import { readIndex } from './read-index.ts';
 import { replicas } from './replicas.ts';
 import { result } from './result.ts';
 import { rightReplies } from './right-replies.ts';
+import { roles } from './roles.ts';
 import { linearizability } from '../../../harness/checkers/linearizability/fold.ts';
 import { snapshot } from './snapshot.ts';
 import { stateMachineSafety } from './state-machine-safety.ts';
@@ -27,7 +29,9 @@ import type { TraceEvent } from '../../../harness/trace/events.ts';
  * several: the finer rule, which names the cause, comes before the one that it leads to.
  */
 const invariants = {
+  ROLES: roles,
   'MATCH-SOUND': matchSoundness,
+  'MATCH-MONO': matchMonotonic,
   PROGRESS: progressKept,
   DUR: durability,
   'COMMIT-MONO': commitMonotonic,

@@ -1,4 +1,5 @@
 import { Broken, type Checker } from '../../../harness/trace/checker.ts';
+import { matchMonotonic } from './match-monotonic.ts';
 import { raftStep } from './raft-events.ts';
 
 /**
@@ -14,15 +15,12 @@ export const progressKept: Checker<null> = {
   step(memory, event) {
     const step = raftStep(event);
     if (step?.after.role !== 'leader') return memory;
-    const { node, before, after, changed } = step;
+    const { node, after, changed } = step;
     if (!changed.includes('matchIndex') && !changed.includes('nextIndex')) return memory;
-    const isSameTerm = before.role === 'leader' && before.currentTerm === after.currentTerm;
+    const lowered = matchMonotonic.step(memory, event);
+    if (lowered) return lowered;
     for (const [peer, matchIndex] of Object.entries(after.matchIndex)) {
-      const known = isSameTerm ? (before.matchIndex[peer] ?? 0) : 0;
       const nextIndex = after.nextIndex[peer];
-      if (matchIndex < known) {
-        return broken(`${node} lowered matchIndex[${peer}]`, `matchIndex[${peer}] ${known} → ${matchIndex}`, `${known} or more while it leads term ${after.currentTerm}`, [node, peer]);
-      }
       if (nextIndex !== undefined && nextIndex < 1) {
         return broken(`${node} lowered nextIndex[${peer}] below 1, but the log's first entry is entry 1`, `nextIndex[${peer}] = ${nextIndex}`, `nextIndex[${peer}] ≥ ${matchIndex + 1}`, [node, peer]);
       }

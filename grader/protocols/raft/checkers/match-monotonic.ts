@@ -1,0 +1,29 @@
+import { Broken, type Checker } from '../../../harness/trace/checker.ts';
+import { raftStep } from './raft-events.ts';
+
+/** Within a leadership matchIndex only rises. */
+export const matchMonotonic: Checker<null> = {
+  id: 'MATCH-MONO',
+  name: 'matchIndex increases monotonically',
+  source: 'Raft Fig. 2 (matchIndex[])',
+  hears: ['step'],
+  start: null,
+  step(memory, event) {
+    const step = raftStep(event);
+    if (step?.after.role !== 'leader' || !step.changed.includes('matchIndex')) return memory;
+    const { node, before, after } = step;
+    const isSameTerm = before.role === 'leader' && before.currentTerm === after.currentTerm;
+    for (const [peer, matchIndex] of Object.entries(after.matchIndex)) {
+      const known = isSameTerm ? (before.matchIndex[peer] ?? 0) : 0;
+      if (matchIndex < known) {
+        return new Broken({
+          summary: `${node} lowered matchIndex[${peer}]`,
+          got: `matchIndex[${peer}] ${known} → ${matchIndex}`,
+          expected: `${known} or more while it leads term ${after.currentTerm}`,
+          nodes: [node, peer],
+        });
+      }
+    }
+    return memory;
+  },
+};
