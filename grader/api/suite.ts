@@ -35,6 +35,7 @@ export { multiPaxosRules } from '../protocols/multi-paxos/rules.ts';
 export { asksFor, noop, read, replicasWithin, roundOf, swap, write } from '../protocols/multi-paxos/script.ts';
 export { asks, bothPropose, canLearn, learns, onlyHears, propose, retry } from '../protocols/paxos/script.ts';
 export { connect, crash, heal, hold, note, release, restart, say, wait } from '../harness/suite/script.ts';
+export { writesOvertaken } from '../harness/suite/writes-overtaken.ts';
 export { startWith, tendermintLies, timersOf, timeUp, votesOn } from '../protocols/tendermint/script.ts';
 export { tendermintRules } from '../protocols/tendermint/rules.ts';
 export { paxosHistory } from '../protocols/paxos/history.ts';

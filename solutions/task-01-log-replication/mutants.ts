@@ -802,4 +802,19 @@ export function makeAppendEntries(`,
       { find: 'state.matchIndex[from] = Math.max(', replace: 'await ctx.persist();\n    state.matchIndex[from] = Math.max(' },
     ],
   },
+  {
+    about: 'tries again after a write, in whatever term it is by then',
+    edits: [
+      { find: 'export function onAppendEntriesReply(', replace: 'export async function onAppendEntriesReply(' },
+      { find: 'state.nextIndex[from] = nextIndex - 1;', replace: 'await ctx.persist(); state.nextIndex[from] = nextIndex - 1;' },
+    ],
+  },
+  {
+    about: 'clears its vote after a write, and may have voted anew by then',
+    design: 'conflict-hints',
+    edits: [
+      { find: 'export function onAppendEntriesReply(', replace: 'export async function onAppendEntriesReply(' },
+      { find: 'state.votedFor = null;', replace: 'await ctx.persist(); state.votedFor = null;' },
+    ],
+  },
 ];

@@ -828,4 +828,12 @@ function follow(state: RaftState, message: AppendEntries, ctx: RaftContext): App
     about: 'writes a later term before it has cleared its vote',
     edits: [{ find: '    state.votedFor = null;\n    mustPersist = true;', replace: '    void ctx.persist();\n    state.votedFor = null;' }],
   },
+  {
+    about: 'checks the entry before the new ones, waits, and then appends',
+    design: 'rebuilt-array',
+    edits: [
+      { find: 'export function onAppendEntries(', replace: 'export async function onAppendEntries(' },
+      { find: 'state.log = success ? merged(state.log, message) : state.log.slice(0, wrongFrom(state.log, message));', replace: 'await ctx.persist(); state.log = success ? merged(state.log, message) : state.log.slice(0, wrongFrom(state.log, message));' },
+    ],
+  },
 ];

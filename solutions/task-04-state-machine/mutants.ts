@@ -490,4 +490,11 @@ export const mutants = [
     design: 'copy-on-write',
     edits: [{ find: 'table.filter((row) => row !== current)', replace: 'table.filter((row) => row !== (current ?? table.at(-1)))' }],
   },
+  {
+    about: 'still counts as busy during a write after its last entry',
+    design: 'single-drain',
+    edits: [
+      { find: "state.own['isDraining'] = false;", replace: "await ctx.persist(); state.own['isDraining'] = false;" },
+    ],
+  },
 ];

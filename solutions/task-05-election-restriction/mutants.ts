@@ -813,4 +813,20 @@ export const mutants = [
       { find: '[...state.votesGranted, from];', replace: '[...state.votesGranted, from]; await ctx.persist();' },
     ],
   },
+  {
+    about: 'compares the logs before a write, and adopts the term afterwards',
+    design: 'awaited-polls',
+    edits: [
+      { find: 'export function onRequestVote(', replace: 'export async function onRequestVote(' },
+      { find: 'hearOf(state, message.term, ctx);', replace: 'await ctx.persist(); hearOf(state, message.term, ctx);' },
+    ],
+  },
+  {
+    about: 'is a candidate during a write, and raises its term afterwards',
+    design: 'sticky',
+    edits: [
+      { find: 'export function startElection(', replace: 'export async function startElection(' },
+      { find: 'state.currentTerm++;', replace: 'await ctx.persist(); state.currentTerm++;' },
+    ],
+  },
 ];

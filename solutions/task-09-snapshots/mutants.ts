@@ -724,4 +724,11 @@ export const mutants = [
       { find: 'adoptTerm(state, message.term);', replace: 'await ctx.persist(); adoptTerm(state, message.term);' },
     ],
   },
+  {
+    about: 'sets matchIndex to what it has worked out before a write',
+    design: 'cut-later',
+    edits: [
+      { find: 'state.matchIndex[from] = match;', replace: 'await ctx.persist(); state.matchIndex[from] = match;' },
+    ],
+  },
 ];

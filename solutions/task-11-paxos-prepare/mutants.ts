@@ -475,4 +475,11 @@ export const mutants = [
       },
     ],
   },
+  {
+    about: 'counts a promise after a write, for whatever ballot is under way by then',
+    design: 'whole-numbers',
+    edits: [
+      { find: 'state.promises[from] = { from, acceptedN: reply.acceptedN, acceptedV: reply.acceptedV };', replace: 'await ctx.persist(); state.promises[from] = { from, acceptedN: reply.acceptedN, acceptedV: reply.acceptedV };' },
+    ],
+  },
 ];

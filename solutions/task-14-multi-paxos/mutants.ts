@@ -353,4 +353,11 @@ export const mutants = [
       { find: '  state.promises = { [ctx.id]: votesFrom(state, state.fromSlot) };\n  void ctx.persist();\n', replace: '  state.promises = { [ctx.id]: votesFrom(state, state.fromSlot) };\n' },
     ],
   },
+  {
+    about: 'counts a promise after a write, for whatever ballot is under way by then',
+    design: 'slot-by-slot',
+    edits: [
+      { find: 'state.promises[from] = reply.accepted;', replace: 'await ctx.persist(); state.promises[from] = reply.accepted;' },
+    ],
+  },
 ];

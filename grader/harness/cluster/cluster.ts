@@ -176,6 +176,8 @@ export class Cluster implements Surroundings {
       case 'resume':
         for (const waiting of this.fleet.resume(action.node)) this.at(this.#now, waiting);
         return;
+      case 'timeout':
+        return host.timers.has(action.timer) && !host.isPaused ? this.fleet.fire(action.node, action.timer) : undefined;
       case 'slow-disk':
         return host.disk.pace.slowDown(action.byMs);
       case 'slow-machine':

@@ -14,7 +14,6 @@ export type ScriptStep =
   | FaultAction
   /** Servers of the same group hear each other; every other link is cut. */
   | { readonly do: 'connect'; readonly groups: readonly (readonly NodeId[])[] }
-  | { readonly do: 'timeout'; readonly node: NodeId; readonly timer: string }
   | { readonly do: 'ask'; readonly node: NodeId; readonly message: unknown }
   /** Delivers a message as if `from` had sent it long ago. */
   | { readonly do: 'inject'; readonly from: NodeId; readonly to: NodeId; readonly message: Message }

@@ -16,6 +16,8 @@ export type FaultAction =
   /** Cuts one server off, whoever `node` is when it strikes; one way only leaves what it sends or what it hears. */
   | { readonly do: 'isolate'; readonly node: Target; readonly way: 'both' | 'in' | 'out' }
   | { readonly do: 'heal' }
+  /** A timer fires before its time. A drawn fault spares one that isn't set; a script fires any. */
+  | { readonly do: 'timeout'; readonly node: Target; readonly timer: string }
   | { readonly do: 'slow-disk' | 'slow-machine'; readonly node: Target; readonly byMs: number };
 
 /** Faults are data: generated, printed, shrunk and replayed. */
@@ -24,7 +26,8 @@ export interface TimedFault {
   readonly action: FaultAction;
 }
 
-export type FaultKind = 'crash' | 'client-crash' | 'pause' | 'split' | 'isolate' | 'one-way' | 'bridge' | 'flapping' | 'slow-disk' | 'slow-machine';
+/** `election` and `retry` fire the timer of that name early, at a server and at a client. */
+export type FaultKind = 'crash' | 'client-crash' | 'pause' | 'split' | 'isolate' | 'one-way' | 'bridge' | 'flapping' | 'slow-disk' | 'slow-machine' | 'election' | 'retry';
 
 /** What may go wrong in a random run, and how often. */
 export interface FaultProfile {
@@ -88,6 +91,10 @@ function drawEpisode(
       return [{ atMs: startMs, action: { do: 'isolate', node, way: random.chance(0.5) ? 'in' : 'out' } }, heal];
     case 'bridge':
       return [{ atMs: startMs, action: { do: 'cut', links: bridge(servers, random) } }, heal];
+    case 'election':
+      return [{ atMs: startMs, action: { do: 'timeout', node: anyone, timer: kind } }];
+    case 'retry':
+      return [{ atMs: startMs, action: { do: 'timeout', node: random.pick(clients), timer: kind } }];
     case 'flapping':
       return flapping(servers, startMs, endMs, random);
     case 'slow-disk':

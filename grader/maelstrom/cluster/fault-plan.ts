@@ -36,6 +36,8 @@ export function describeFault(action: FaultAction): string {
       return `${named(action.node)} is cut off${{ both: '', in: ', and hears nothing', out: ', and is not heard' }[action.way]}`;
     case 'heal':
       return 'all links are up';
+    case 'timeout':
+      return `${named(action.node)} times out`;
     case 'slow-disk':
     case 'slow-machine':
       return `${named(action.node)} is slow`;

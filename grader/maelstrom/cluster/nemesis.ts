@@ -74,6 +74,7 @@ export class Nemesis {
       }
       case 'heal':
         return this.#cut([], null);
+      case 'timeout':
       case 'slow-disk':
       case 'slow-machine':
         throw new Error(`A real process can't be told ${action.do}.`);

@@ -1,6 +1,6 @@
 import type { Scenario, ScriptStep } from '../../harness/cluster/scenario.ts';
 import { figure7, logOf } from './data.ts';
-import type { AppendEntries } from './messages.ts';
+import type { AppendEntries, RequestVote } from './messages.ts';
 import { raftRules } from './rules.ts';
 import { connect, crash, note, release, restart, wait } from '../../harness/suite/script.ts';
 
@@ -51,22 +51,30 @@ export function stepsWithin(withinMs: number) {
 }
 
 /**
- * What was held back reaches `node`, whose disk is slow, and then a heartbeat of `term` does, which is later than all of that. A handler that
- * waits for a write finds itself in that term, and must not act on what it has checked before.
+ * What was held back reaches `node`, one of three, whose disk is slow. Then it is asked for its vote in `term`, which is later than all of that, and hears
+ * that term's leader. A handler that waits for a write finds itself in that term, and must not act on what it has checked before. In the end the third
+ * server asks for the same vote, which is for `ONE-VOTE` to watch.
  */
 export function overtakenByTerm(node: string, leaderId: string, term: number): readonly ScriptStep[] {
   const message: AppendEntries = { type: 'AppendEntries', term, leaderId, prevLogIndex: 0, prevLogTerm: 0, entries: [], leaderCommit: 0 };
+  const asks = (candidateId: string): ScriptStep => {
+    const request: RequestVote = { type: 'RequestVote', term, candidateId, lastLogIndex: 100, lastLogTerm: term - 1 };
+    return { do: 'inject', from: candidateId, to: node, message: request };
+  };
   const expect = (field: string, is: unknown, otherwise: string): ScriptStep => ({ do: 'expect', all: [{ node, field, is }], otherwise, rule: raftRules.terms });
   return [
-    note(`the disk of ${node} is slow; what was held back arrives, and right after it a heartbeat of term ${term}`),
+    note(`the disk of ${node} is slow; what was held back arrives, and right after it ${leaderId} wins term ${term}`),
     { do: 'slow-disk', node, byMs: 100 },
     release,
     wait(15),
     connect([node]),
+    asks(leaderId),
     { do: 'inject', from: leaderId, to: node, message },
     wait(500),
     expect('currentTerm', term, `${node} has heard of term ${term}, and did not stay in it`),
     expect('role', 'follower', `${node} is no follower in term ${term}, which ${leaderId} leads`),
+    ...['S1', 'S2', 'S3'].filter((id) => id !== node && id !== leaderId).map(asks),
+    wait(500),
   ];
 }
 

@@ -13,6 +13,7 @@ import {
   stepsWithin,
   test,
   wait,
+  writesOvertaken,
   type Scenario,
   type ScriptStep,
 } from '#harness/suite';
@@ -309,7 +310,8 @@ const fiveWithPartitions: Scenario = {
 test('replicates through loss, duplication, delay and pauses', async () => {
   const checkers = ['MATCH-SOUND', 'LAO', 'LM', 'LC', 'SMS'] as const;
   await simulateAll({ scenarios: [s2LeadsNext, s2FollowsOn, deposedByAnAnswer, lostOnTheWay], checkers, seeds: 5 });
-  await simulateAll({ scenarios: [twoLaterTerms, successesAtOnce], checkers: [...checkers, 'PROGRESS'], seeds: 2 });
+  await simulateAll({ scenarios: [twoLaterTerms, successesAtOnce], checkers: [...checkers, 'PROGRESS', 'ONE-VOTE'], seeds: 2 });
   await simulate({ scenario: threeWithPauses, checkers, seeds: 10 });
   await simulate({ scenario: fiveWithPartitions, checkers, seeds: 15 });
+  await simulateAll({ scenarios: writesOvertaken('election', (count) => put(`key ${count}`)), checkers: ['ROLES', 'MATCH-MONO', ...checkers], seeds: 10 });
 });

@@ -8,9 +8,11 @@ import {
   put,
   raftRules,
   simulate,
+  simulateAll,
   stepsWithin,
   test,
   wait,
+  writesOvertaken,
   type Scenario,
   type ScriptStep,
 } from '#harness/suite';
@@ -213,6 +215,27 @@ const twoTermsAtOnce: Scenario = {
   ],
 };
 
+function lastEntryOf(leaderId: string, term: number, prevLogIndex: number, prevLogTerm: number): ScriptStep {
+  const entries = logOf(...Array<number>(prevLogIndex + 1).fill(term)).slice(-1);
+  const message: AppendEntries = { type: 'AppendEntries', term, leaderId, prevLogIndex, prevLogTerm, entries, leaderCommit: 0 };
+  return { do: 'inject', from: leaderId, to: 'S2', message };
+}
+
+/** Code that waits between its consistency check and the append has checked an entry that is replaced by then. */
+const checkedEntryReplaced: Scenario = {
+  name: 'the leader of term 3 replaces entry 2 on S2, and in the same moment the leader of term 4 builds on the old one',
+  servers: 5,
+  manualTimers: ['election'],
+  start: {
+    S1: { currentTerm: 4, log: logOf(1, 2, 4) },
+    S2: { currentTerm: 2, log: logOf(1, 2) },
+    S3: { currentTerm: 3, log: logOf(1, 3) },
+    S4: { currentTerm: 4, log: logOf(1) },
+    S5: { currentTerm: 4, log: logOf(1) },
+  },
+  script: [lastEntryOf('S3', 3, 1, 1), lastEntryOf('S1', 4, 2, 2), wait(100)],
+};
+
 test('loses no committed entry to messages that arrive late', async () => {
   const checkers = ['LM', 'LC', 'SMS', 'COMMIT-MONO'] as const;
   await simulate({ scenario: voteWhileWriting, checkers, seeds: 5 });
@@ -220,6 +243,7 @@ test('loses no committed entry to messages that arrive late', async () => {
   await simulate({ scenario: olderLeaderLast, checkers, seeds: 5 });
   await simulate({ scenario: olderLeaderInTheQueue, checkers, seeds: 3 });
   await simulate({ scenario: twoTermsAtOnce, checkers, seeds: 3 });
+  await simulate({ scenario: checkedEntryReplaced, checkers, seeds: 1 });
 });
 
 /** A leader that looks for the place where the logs agree may do so without sending entries (thesis §3.5). */
@@ -354,8 +378,8 @@ test('has on disk what it has confirmed', async () => {
   await simulate({ scenario: deposedByHeartbeat, checkers, seeds: 2 });
 });
 
-test('keeps the logs matching through crashes and partitions', () =>
-  simulate({
+test('keeps the logs matching through crashes and partitions', async () => {
+  await simulate({
     scenario: {
       name: 'five servers; messages lost, doubled and late; crashes and partitions',
       servers: 5,
@@ -366,4 +390,6 @@ test('keeps the logs matching through crashes and partitions', () =>
     },
     checkers: ['DUR', 'COMMIT-MONO', 'LM', 'LC', 'SMS'],
     seeds: 20,
-  }));
+  });
+  await simulateAll({ scenarios: writesOvertaken('election', (count) => put(`key ${count}`)), checkers: ['ROLES', 'DUR', 'COMMIT-MONO', 'LM', 'ONE-VOTE', 'LC', 'SMS'], seeds: 10 });
+});

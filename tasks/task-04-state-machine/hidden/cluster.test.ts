@@ -157,12 +157,27 @@ const thenSilence: Scenario = {
   ],
 };
 
+const silenceDuringAWrite: Scenario = {
+  ...allHoldEntry1(three),
+  name: 'S2, whose disk is slow, hears that two entries are committed, one after the other, and then from nobody',
+  script: [
+    ...elect('S1', 2),
+    wait(20),
+    { do: 'slow-disk', node: 'S2', byMs: 100 },
+    ...[2, 3].flatMap((index) => [ask('S1', set('k', index)), until([{ node: 'S2', field: 'commitIndex', is: index }], `S2 never hears that entry ${index} is committed`)]),
+    connect(['S1', 'S3']),
+    { do: 'slow-disk', node: 'S2', byMs: 0 },
+    haveApplied(['S2'], 3),
+  ],
+};
+
 test('applies each entry once, however slow the machine is', async () => {
   const slowMachine = slow('a machine that takes 60 ms for a command, and commands that come faster', (node) => ({ do: 'slow-machine', node, byMs: 60 }));
   await simulate({ scenario: slowMachine, checkers, seeds: 5 });
   const slowDisk = slow('disks that take 60 ms for a write, and commands that come faster', (node) => ({ do: 'slow-disk', node, byMs: 60 }));
   await simulate({ scenario: slowDisk, checkers, seeds: 5 });
   await simulate({ scenario: thenSilence, checkers, seeds: 3 });
+  await simulate({ scenario: silenceDuringAWrite, checkers, seeds: 2 });
 });
 
 test('leaves the answers to those who were asked', () =>

@@ -1,4 +1,4 @@
-import { connect, logOf, note, overtakenByTerm, put, raftRules, simulate, stepsWithin, test, wait, type Scenario, type ScriptStep } from '#harness/suite';
+import { connect, logOf, note, overtakenByTerm, put, raftRules, simulate, simulateAll, stepsWithin, test, wait, writesOvertaken, type Scenario, type ScriptStep } from '#harness/suite';
 import type { NodeId, RequestVote, Term } from '#tasks/task-05-election-restriction';
 
 const { until } = stepsWithin(1500);
@@ -166,7 +166,7 @@ test('never elects a second leader in a term', async () => {
     await simulate({ scenario, checkers: ['ES', 'ONE-VOTE'], seeds: 5 });
   }
   for (const scenario of [answersOfOtherTerms, answerThenLeader('a vote', []), answerThenLeader('a refusal of term 3', [asksS2('S3', 3)])]) {
-    await simulate({ scenario, checkers: ['ES'], seeds: 2 });
+    await simulate({ scenario, checkers: ['ES', 'ONE-VOTE'], seeds: 2 });
   }
 });
 
@@ -288,6 +288,26 @@ const askedInTwoTerms: Scenario = {
   ],
 };
 
+/** Code that compares the logs, waits, and only then adopts the term has confirmed an entry in between. */
+const entryWhileAsked: Scenario = {
+  ...begin(three, 1),
+  network: { delayMsMax: 2 },
+  name: 'S2, whose disk is slow, is asked for its vote, and gets an entry right after',
+  script: [
+    timeout('S1'),
+    leads('S1'),
+    wait(100),
+    connect(['S2', 'S3']),
+    wait(200),
+    { do: 'slow-disk', node: 'S2', byMs: 20 },
+    timeout('S3'),
+    wait(12),
+    connect(['S1', 'S2'], ['S2', 'S3']),
+    { do: 'ask', node: 'S1', message: put('x') },
+    wait(300),
+  ],
+};
+
 test('keeps its vote through a crash and through a slow write', async () => {
   const checkers = ['DUR', 'ES', 'ONE-VOTE'] as const;
   await simulate({ scenario: askedWhileWriting, checkers, seeds: 5 });
@@ -296,6 +316,7 @@ test('keeps its vote through a crash and through a slow write', async () => {
   // What it asks for is told by the script's own words.
   await simulate({ scenario: overtakenWhileWriting, checkers: ['DUR', 'ES'], seeds: 3 });
   await simulate({ scenario: askedInTwoTerms, checkers: ['DUR', 'ES'], seeds: 1 });
+  await simulate({ scenario: entryWhileAsked, checkers: ['LC'], seeds: 3 });
 });
 
 /** More often than any election timer can run out; between two of its requests S2 is asked for a command now and then. */
@@ -355,8 +376,8 @@ test('puts its own election off when it has given its vote', () =>
     seeds: 8,
   }));
 
-test('recovers from crashes and flapping partitions with nothing lost', () =>
-  simulate({
+test('recovers from crashes and flapping partitions with nothing lost', async () => {
+  await simulate({
     scenario: {
       name: 'five servers; messages lost, doubled and late; crashes and flapping partitions',
       servers: 5,
@@ -367,4 +388,6 @@ test('recovers from crashes and flapping partitions with nothing lost', () =>
     },
     checkers: ['DUR', 'ONE-VOTE', 'ES', 'LC', 'SMS'],
     seeds: 20,
-  }));
+  });
+  await simulateAll({ scenarios: writesOvertaken('election', (count) => put(`key ${count}`)), checkers: ['ROLES', 'DUR', 'ONE-VOTE', 'ES', 'LC', 'SMS'], seeds: 15 });
+});

@@ -1,4 +1,4 @@
-import { allHoldEntry1, connect, logOf, note, put, raftRules, simulate, stepsWithin, table, test, wait, type Row, type Scenario, type ScriptStep } from '#harness/suite';
+import { allHoldEntry1, connect, logOf, note, put, raftRules, simulate, simulateAll, stepsWithin, table, test, wait, type Row, writesOvertaken, type Scenario, type ScriptStep } from '#harness/suite';
 
 const { until, elect } = stepsWithin(1500);
 
@@ -402,8 +402,8 @@ test('answers every client, whoever leads in the end', async () => {
   for (const scenario of [sameIndexAgain, restarted]) await simulate({ scenario, checkers: safety, seeds: 4 });
 });
 
-test('goes on through partitions, crashes, pauses and slow disks', () =>
-  simulate({
+test('goes on through partitions, crashes, pauses and slow disks', async () => {
+  await simulate({
     scenario: {
       name: 'five servers; messages doubled and late; crashes, pauses, slow disks and partitions',
       servers: 5,
@@ -416,4 +416,6 @@ test('goes on through partitions, crashes, pauses and slow disks', () =>
     },
     checkers: safety,
     seeds: 12,
-  }));
+  });
+  await simulateAll({ scenarios: writesOvertaken('election', (count) => put(`key ${count}`)), checkers: ['ROLES', ...safety], seeds: 5 });
+});

@@ -1,4 +1,4 @@
-import { allHoldEntry1, connect, logOf, note, put, raftRules, simulate, stepsWithin, test, wait, type Scenario, type ScriptStep } from '#harness/suite';
+import { allHoldEntry1, connect, logOf, note, put, raftRules, simulate, simulateAll, stepsWithin, test, wait, writesOvertaken, type Scenario, type ScriptStep } from '#harness/suite';
 
 const { until, elect } = stepsWithin(1500);
 
@@ -315,8 +315,8 @@ test('adds one no-op a term when votes come late and twice', async () => {
   });
 });
 
-test('keeps every rule through crashes and partitions', () =>
-  simulate({
+test('keeps every rule through crashes and partitions', async () => {
+  await simulate({
     scenario: {
       name: 'five servers; messages lost, doubled and late; crashes and partitions; commands and reads',
       servers: 5,
@@ -328,4 +328,6 @@ test('keeps every rule through crashes and partitions', () =>
     },
     checkers: [...safety, 'ES', 'READ-INDEX', 'ANSWER'],
     seeds: 15,
-  }));
+  });
+  await simulateAll({ scenarios: writesOvertaken('election', (count) => put(`key ${count}`)), checkers: ['ROLES', ...safety], seeds: 5 });
+});

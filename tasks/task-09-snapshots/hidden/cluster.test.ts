@@ -1,4 +1,4 @@
-import { allHoldEntry1, connect, note, overtakenByTerm, put, raftRules, simulate, stepsWithin, test, wait, type Scenario, type ScriptStep } from '#harness/suite';
+import { allHoldEntry1, connect, note, overtakenByTerm, put, raftRules, simulate, simulateAll, stepsWithin, test, wait, writesOvertaken, type Scenario, type ScriptStep } from '#harness/suite';
 import type { Index } from '#tasks/task-09-snapshots';
 
 const { until, elect, keepsTermOfAnswer } = stepsWithin(5000);
@@ -155,7 +155,7 @@ const snapshotThenLeader: Scenario = {
 test('brings back a server that has missed what was cut off', async () => {
   for (const absence of absences) await simulate({ scenario: laggard(absence), checkers: everyRule, seeds: 3 });
   await simulate({ scenario: refusedInALaterTerm, checkers: everyRule, seeds: 3 });
-  for (const scenario of [refusalThenLeader, snapshotThenLeader]) await simulate({ scenario, checkers: everyRule, seeds: 1 });
+  for (const scenario of [refusalThenLeader, snapshotThenLeader]) await simulate({ scenario, checkers: [...everyRule, 'ONE-VOTE'], seeds: 1 });
 });
 
 /** S2 has confirmed all entries, and knows of none that it is committed, when a snapshot of the first few reaches it. */
@@ -378,4 +378,5 @@ const roughWeather: Scenario = {
 test('executes no request again that a snapshot has seen', async () => {
   await simulate({ scenario: retryAcrossSnapshot, checkers: [...everyRule, 'ANSWER'], seeds: 5 });
   await simulate({ scenario: roughWeather, checkers: [...everyRule, 'ANSWER'], seeds: 12 });
+  await simulateAll({ scenarios: writesOvertaken('election', (count) => put(`key ${count}`)), checkers: ['ROLES', 'MATCH-MONO', 'ONE-VOTE', ...everyRule], seeds: 10 });
 });

@@ -1,4 +1,4 @@
-import { asks, heal, hold, learns, note, onlyHears, propose, release, retry, simulate, simulateAll, test, wait, type Scenario, type ScriptStep, type Simulated } from '#harness/suite';
+import { asks, heal, hold, learns, note, onlyHears, propose, release, retry, simulate, simulateAll, test, wait, writesOvertaken, type Scenario, type ScriptStep, type Simulated } from '#harness/suite';
 import type { NodeId } from '#tasks/task-11-paxos-prepare';
 
 const checkers = ['BALLOT-UNIQUE', 'PAXOS-DUR', 'PROMISE-MONO', 'ONE-VALUE', 'P2C', 'AGREE'] as const satisfies Simulated['checkers'];
@@ -300,4 +300,5 @@ test('agrees through crashes, lost messages and rivals', async () => {
   };
   await simulate({ scenario: { ...weather, servers: 3, name: 'three acceptors, two proposers, any faults' }, checkers, seeds: 25 });
   await simulate({ scenario: { ...weather, servers: 5, clients: 3, name: 'five acceptors, three proposers, any faults' }, checkers, seeds: 15 });
+  await simulateAll({ scenarios: writesOvertaken('retry', propose), checkers, seeds: 20 });
 });

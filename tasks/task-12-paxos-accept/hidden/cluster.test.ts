@@ -1,4 +1,4 @@
-import { asks, heal, hold, learns, note, onlyHears, paxosRules, propose, release, retry, simulate, simulateAll, stepsWithin, test, wait, type Scenario, type ScriptStep, type Simulated } from '#harness/suite';
+import { asks, heal, hold, learns, note, onlyHears, paxosRules, propose, release, retry, simulate, simulateAll, stepsWithin, test, wait, writesOvertaken, type Scenario, type ScriptStep, type Simulated } from '#harness/suite';
 import type { Ballot, NodeId, Plain } from '#tasks/task-12-paxos-accept';
 
 const { until } = stepsWithin(5000);
@@ -324,4 +324,5 @@ test('agrees through crashes, lost messages and rivals', async () => {
   };
   await simulate({ scenario: { ...weather, servers: 3, name: 'three acceptors, two proposers, any faults' }, checkers, seeds: 25 });
   await simulate({ scenario: { ...weather, servers: 5, clients: 3, name: 'five acceptors, three proposers, any faults' }, checkers, seeds: 15 });
+  await simulateAll({ scenarios: writesOvertaken('retry', propose), checkers, seeds: 20 });
 });

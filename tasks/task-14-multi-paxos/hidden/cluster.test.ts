@@ -1,4 +1,4 @@
-import { asksFor, connect, crash, heal, hold, multiPaxosRules, noop, note, read, release, replicasWithin, restart, roundOf, simulate, simulateAll, stepsWithin, swap, test, wait, write, type Scenario, type ScriptStep, type Simulated } from '#harness/suite';
+import { asksFor, connect, crash, heal, hold, multiPaxosRules, noop, note, read, release, replicasWithin, restart, roundOf, simulate, simulateAll, stepsWithin, swap, test, wait, write, writesOvertaken, type Scenario, type ScriptStep, type Simulated } from '#harness/suite';
 import type { Ballot, Command, NodeId, ReplicaState, Slot } from '#tasks/task-14-multi-paxos';
 
 const { elect, executed, accepted } = replicasWithin(3000);
@@ -358,4 +358,5 @@ test('agrees through crashes, lost messages and rivals', async () => {
   };
   await simulate({ scenario: { ...weather, servers: 3, name: 'three replicas, any faults' }, checkers, seeds: 12 });
   await simulate({ scenario: { ...weather, servers: 5, name: 'five replicas, any faults' }, checkers, seeds: 6 });
+  await simulateAll({ scenarios: writesOvertaken('election', (count) => ({ command: repeated(count) })), checkers, seeds: 8 });
 });

@@ -1,0 +1,29 @@
+import type { Scenario, Workload } from '../cluster/scenario.ts';
+
+/**
+ * Writes take longer than messages, and rivals come more often than any timer would bring them: whatever a handler has checked before it
+ * waits is soon over. No design needs to get anywhere like that, so these runs are for rules of safety alone.
+ */
+export function writesOvertaken(timer: 'election' | 'retry', command: Workload['command']): readonly Scenario[] {
+  const rivals = timer === 'election' ? 'one election after the other' : 'one ballot after the other';
+  const common = { servers: 3, ...(timer === 'retry' && { clients: 2 }) };
+  const network = { delayMsMax: 3, loss: 0.1, duplication: 0.2, late: 0.2 };
+  return [
+    {
+      ...common,
+      name: `slow disks, and ${rivals}`,
+      disk: { writeMsMax: 50 },
+      network: { ...network, lateMsMax: 200 },
+      faults: { kinds: [timer], episodes: 14, forMs: 800 },
+      workload: { everyMs: 30, command },
+    },
+    {
+      ...common,
+      name: `slow disks, pauses, partitions, and ${rivals}`,
+      disk: { writeMsMax: 15 },
+      network: { ...network, lateMsMax: 40 },
+      faults: { kinds: [timer, timer, 'pause', 'isolate', 'slow-disk'], episodes: 16, forMs: 800 },
+      workload: { everyMs: 20, command },
+    },
+  ];
+}
