@@ -360,4 +360,17 @@ export const mutants = [
       { find: 'state.promises[from] = reply.accepted;', replace: 'await ctx.persist(); state.promises[from] = reply.accepted;' },
     ],
   },
+  {
+    about: 'takes up its ballot after a write, though it has promised a higher one by then',
+    design: 'one-at-a-time',
+    edits: [
+      { find: 'export function startPrepare(', replace: 'export async function startPrepare(' },
+      { find: 'state.ballot = n;', replace: 'await ctx.persist(); state.ballot = n;' },
+    ],
+  },
+  {
+    about: 'compares the ballot of an accept request before a write, and accepts afterwards',
+    design: 'asked-by-rpc',
+    edits: [{ find: 'state.accepted[slot] = { n, v };\n  await', replace: 'await ctx.persist(); state.accepted[slot] = { n, v }; await' }],
+  },
 ];

@@ -335,6 +335,33 @@ const promisedByAccepting = scripted(
   },
 );
 
+/** Code that waits between its check and its acceptance has promised meanwhile, and has not told of the value. */
+const acceptThenPrepare = scripted('an accept request of S1 and a higher prepare of S3 reach S2 in the same moment', [
+  ...elect('S1'),
+  wait(60),
+  onlyLinks(three, ['S1', 'S2'], ['S2', 'S3']),
+  ...hold(['S1', 'S3'], ['S2']),
+  asksFor('S1', v1),
+  wait(60),
+  timeout('S3'),
+  wait(15),
+  { do: 'slow-disk', node: 'S2', byMs: 2 },
+  release,
+  wait(60),
+  asksFor('S3', v2),
+  wait(60),
+]);
+
+const outbidWhileWriting = scripted('S1 promises a higher ballot while it writes its own, which S3 then promises', [
+  { do: 'cut', links: [['S1', 'S2'], ['S2', 'S3']] },
+  { do: 'slow-disk', node: 'S1', byMs: 30 },
+  timeout('S1'),
+  timeout('S2'),
+  wait(200),
+  asksFor('S1', v1),
+  wait(100),
+]);
+
 // Any faults.
 
 /**
@@ -358,5 +385,6 @@ test('agrees through crashes, lost messages and rivals', async () => {
   };
   await simulate({ scenario: { ...weather, servers: 3, name: 'three replicas, any faults' }, checkers, seeds: 12 });
   await simulate({ scenario: { ...weather, servers: 5, name: 'five replicas, any faults' }, checkers, seeds: 6 });
+  await playAll([acceptThenPrepare, outbidWhileWriting], 2);
   await simulateAll({ scenarios: writesOvertaken('election', (count) => ({ command: repeated(count) })), checkers, seeds: 8 });
 });
