@@ -25,5 +25,5 @@ test('no two protocols have a rule of one name', () => {
   const names = protocols.flatMap(({ checkers }) => Object.keys(checkers));
   expect(new Set(names).size).toBe(names.length);
   expect(checkersNamed(names)).toHaveLength(names.length);
-  expect(() => checkersNamed(['NO-SUCH'])).toThrow('No protocol has a rule “NO-SUCH”. There are MATCH-SOUND,');
+  expect(() => checkersNamed(['NO-SUCH'])).toThrow(`No protocol has a rule “NO-SUCH”. There are ${names.join(', ')}.`);
 });
