@@ -85,8 +85,8 @@ function readCalls(value: unknown): Pick<StepOutput, 'calls'> {
 }
 
 function readCall(json: unknown): NotedCall {
-  const { function: name, isOwn } = record(json, 'call');
-  return { function: text(name, 'name of a function'), ...(isOwn === true && { isOwn }) };
+  const { function: name, isOwn, mayWait } = record(json, 'call');
+  return { function: text(name, 'name of a function'), ...(isOwn === true && { isOwn }), ...(mayWait === true && { mayWait }) };
 }
 
 function readOutput(value: unknown): readonly string[] {

@@ -8,6 +8,8 @@ export interface Trial {
   readonly call?: number;
   /** One call that is the learner's, and of which all is noted. */
   readonly watched?: number;
+  /** A function, or one call, that goes on at once where it waits for a write. What it sends still waits. */
+  readonly hurried?: string | number;
 }
 
 /** A call of a function under test. */
@@ -15,6 +17,8 @@ export interface NotedCall {
   readonly function: string;
   /** The reference has no such function, so it answers no call of it. */
   readonly isOwn?: true;
+  /** It answered with a promise. */
+  readonly mayWait?: true;
   /** Where somebody debugs: before which call of all a debugger would have to stop to see it. */
   readonly number?: number;
 }

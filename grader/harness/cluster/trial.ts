@@ -1,6 +1,9 @@
+import type { Context } from '../node/node.ts';
+import { withInstead } from '../node/with-instead.ts';
 import { numberOfNextCall } from './calls.ts';
 import type { Diary } from './diary.ts';
 import { exchangeFunctions, type Callable, type Module } from './exchange.ts';
+import { NodeContext } from './node-context.ts';
 import type { NotedCall, Trial } from './trial-data.ts';
 
 /**
@@ -12,6 +15,8 @@ import type { NotedCall, Trial } from './trial-data.ts';
 export class TrialCalls {
   readonly #trial: Trial;
   readonly #diary: Diary | undefined;
+  /** The context that a hurried one stands for: a function that is called with it isn't hurried too. */
+  readonly #unhurried = new Map<unknown, Context>();
   #made = 0;
   /** Those since they were last taken, in order. */
   #calls: NotedCall[] = [];
@@ -34,8 +39,25 @@ export class TrialCalls {
     this.#calls.push({ function: name, isOwn: true });
   }
 
-  /** Makes the call that was counted last, and notes what it does if it is the watched one. */
-  make(call: () => unknown): unknown {
+  /** Makes the call that was counted last. */
+  make(call: (args: unknown[]) => unknown, args: readonly unknown[]): unknown {
+    const at = this.#calls.length - 1;
+    const noted = this.#calls[at] as NotedCall;
+    const isHurried = this.#trial.hurried === noted.function || this.#trial.hurried === this.#made - 1;
+    const given = args.map((arg) => this.#unhurried.get(arg) ?? arg).map((arg) => (isHurried && arg instanceof NodeContext ? this.#hurry(arg) : arg));
+    const result = this.#watch(() => call(given));
+    if (result instanceof Promise) this.#calls[at] = { ...noted, mayWait: true };
+    return result;
+  }
+
+  #hurry(ctx: Context): Context {
+    const hurried = withInstead(ctx, { persist: () => Promise.resolve(void ctx.persist()) });
+    this.#unhurried.set(hurried, ctx);
+    return hurried;
+  }
+
+  /** Notes what the call does if it is the watched one. */
+  #watch(call: () => unknown): unknown {
     const diary = this.#diary;
     if (!diary || this.#made - 1 !== this.#trial.watched) return call();
     diary.begin();
@@ -78,7 +100,7 @@ export function trialModule(module: Module, reference: Module): Module {
     return function (this: unknown, ...args: unknown[]): unknown {
       const calls = inHand;
       if (!calls) return yours.apply(this, args);
-      return calls.isForReference(name) ? answer.apply(owner, args) : calls.make(() => yours.apply(this, args));
+      return calls.isForReference(name) ? answer.apply(owner, args) : calls.make((given) => yours.apply(this, given), args);
     };
   });
 }

@@ -9,7 +9,7 @@ import type { Checker } from '../trace/checker.ts';
 import type { TraceEvent } from '../trace/events.ts';
 import { narrate, schedule } from '../telling/narrate.ts';
 import { reachOf } from '../telling/reach.ts';
-import type { Again } from './cause/find-cause.ts';
+import type { Again } from './cause/trials.ts';
 import { repeatRun } from './cause/repeat-run.ts';
 import { CountedSeeds } from './counted-seeds.ts';
 import { culpritsIn } from './culprits.ts';

@@ -3,6 +3,7 @@ import { andThen } from '../../harness/node/eventually.ts';
 import { isKvRequest, type KvRequest } from '../../harness/node/kv.ts';
 import type { Context, NodeEvent, NodeProgram } from '../../harness/node/node.ts';
 import { copyOf } from '../../harness/node/plain.ts';
+import { withInstead } from '../../harness/node/with-instead.ts';
 import { wholeLog, type LogAccess } from './log.ts';
 import type { Answer, AppendEntries, ClientCommand, InstallSnapshot, RaftMessage, ReadRequest, RequestVote } from './messages.ts';
 import type { Applied, LeaderPart, RaftContext, RaftParts, ReplicationAnswer, StoreContext, WholeParts } from './parts.ts';
@@ -79,16 +80,6 @@ function quietened(leader: LeaderPart): LeaderPart {
     },
     onAppendEntriesReply: (state, answer, ctx) => leader.onAppendEntriesReply(state, answer, withInstead(ctx, silent)),
   };
-}
-
-function withInstead(ctx: RaftContext, instead: Partial<RaftContext>): RaftContext {
-  return new Proxy(ctx, {
-    get(target, key) {
-      if (Object.hasOwn(instead, key)) return Reflect.get(instead, key) as unknown;
-      const value: unknown = Reflect.get(target, key, target);
-      return typeof value === 'function' ? (value.bind(target) as unknown) : value;
-    },
-  });
 }
 
 function contextMaker(given: RaftParts, parts: WholeParts, log: LogAccess): (state: RaftState, context: Context) => RaftContext {

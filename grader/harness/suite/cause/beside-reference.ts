@@ -1,7 +1,8 @@
 import type { Holder } from '../holder.ts';
 import type { Cause } from '../outcome.ts';
 import { firstDifference } from './deeds.ts';
-import { causeAt, tryOnce, type Again } from './find-cause.ts';
+import { causeAt } from './found.ts';
+import { tryOnce, type Again } from './trials.ts';
 
 /**
  * What the reference does in the place of the last call that a run has led to: null where that is the same. In one step, a node may call

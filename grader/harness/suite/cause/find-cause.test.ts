@@ -13,7 +13,8 @@ import type { Holder } from '../holder.ts';
 import type { Cause } from '../outcome.ts';
 import { lookup, type Row } from '../row.ts';
 import type { Deed } from './deed.ts';
-import { findCause, type Again } from './find-cause.ts';
+import { findCause } from './find-cause.ts';
+import type { Again } from './trials.ts';
 
 const file = fileURLToPath(import.meta.url);
 const rule = { id: 'COMMIT', name: 'Commitment', source: 'Raft §5.3' };

@@ -1,30 +1,9 @@
-import type { Doing } from '../../cluster/trial-data.ts';
-import { loreOf } from '../../telling/describe.ts';
-import { tellCause } from '../../telling/transcript.ts';
 import type { Holder } from '../holder.ts';
-import type { Cause, Failure } from '../outcome.ts';
-import type { Deed } from './deed.ts';
-import { firstDifference, isAsReference, type Difference } from './deeds.ts';
-import { inOrder } from './in-order.ts';
-import { TryingHolder, type MadeCall, type Tried } from './trying.ts';
-
-/** A failing run or row made again. */
-export interface Attempt {
-  /** What went wrong, so that two of a kind are equal; absent where all went right. */
-  readonly failure?: string;
-  /** The code could not go on, or went on for ever: its last call tells of it. */
-  readonly isError?: boolean;
-  /** Something happened that must not; otherwise something didn't that should. */
-  readonly breaksInvariant?: boolean;
-  readonly deeds: readonly Deed[];
-}
-
-export interface Found extends Pick<Failure, 'stopBefore'> {
-  readonly cause: Cause;
-}
-
-/** Makes the same failing thing again with the code that a holder has. */
-export type Again = (holder: Holder) => Promise<Attempt>;
+import { firstDifference, isAsReference } from './deeds.ts';
+import { findWait } from './find-wait.ts';
+import { foundAt, toldOf, type Found } from './found.ts';
+import { CALLS_MAX, Trials, WORK_MAX, type Again, type Attempt, type Group, type Made } from './trials.ts';
+import type { MadeCall } from './trying.ts';
 
 /** What else is known of the failing thing. */
 interface Around {
@@ -33,14 +12,6 @@ interface Around {
   /** Other runs of the same kind, in which the same may go wrong. */
   readonly elsewhere?: readonly Again[];
 }
-
-/**
- * So often may the code be asked for something, and ask for something itself, in all attempts together: about a second of work. Most failing
- * tests take 100 to 250 ms.
- */
-const WORK_MAX = 60_000;
-/** The call at fault is hardly ever further from the end. */
-const CALLS_MAX = 60;
 
 /**
  * Finds the call that makes a run or row fail, by trying. First the function: the same goes wrong with the reference all around it. Then the
@@ -53,6 +24,9 @@ export async function findCause(holder: Holder, again: Again, { together = [], e
   const failed = await trials.make({});
   const { failure } = failed.attempt;
   if (failure === undefined) return undefined;
+  const hurrying = new Trials(holder, again);
+  const wait = await hurrying.asLongAsTheyGo(() => findWait(hurrying, failed, elsewhere));
+  if (wait) return wait;
   const called = groupsIn(failed.calls, together);
   // Each has to be tried at least once.
   if (trials.work * (called.length + 1) > WORK_MAX) return undefined;
@@ -99,9 +73,6 @@ async function findAmong(trials: Trials, failed: Made, { groups, areSure }: Guil
   const name = areSure && more.length === 0 ? only : last;
   return found ?? (name === undefined ? undefined : { cause: { function: name } });
 }
-
-/** Functions that are tried together, most often one. */
-type Group = readonly string[];
 
 /** The functions that were called, in order of their last calls. */
 function groupsIn(calls: readonly MadeCall[], together: readonly Group[]): readonly Group[] {
@@ -210,81 +181,7 @@ async function lastMending(trials: Trials, { attempt, calls }: Made, { functions
     // Whoever does nothing breaks nothing: that it goes right then accuses nobody.
     const difference = firstDifference(attempt.deeds, mended.deeds, { exceptOmissions: attempt.breaksInvariant === true });
     if (!areSure && (difference?.isIdle ?? true)) continue;
-    const { doings } = await trials.make({ watched: call, ...(own && { own }) });
-    const { after = {} } = attempt.deeds.findLast(({ node }) => node === call.during?.node) ?? {};
-    const order = inOrder(doings, loreOf(after));
-    const cause = { ...causeAt(call, attempt, difference), ...(order && { order }) };
-    return { cause, ...(call.number !== undefined && { stopBefore: { call: call.number, isExact: true } }) };
+    return foundAt(call, await trials.make({ watched: call, ...(own && { own }) }), difference);
   }
   return undefined;
-}
-
-/** What leaves only after a write is the doing of the call that asked for it. */
-export function causeAt({ function: name, during }: MadeCall, attempt: Attempt, difference: Difference | undefined): Cause {
-  const event = during && tellCause(during.node, during.event);
-  // On a bench, a call is no event of a run.
-  if (!difference) return { ...(during && attempt.deeds.some((deed) => deed.event === event) && { node: during.node, event }), function: name };
-  return { ...toldOf(difference), ...(difference.of === 'write' && event !== undefined && { event }), function: name };
-}
-
-function toldOf({ of: _of, isIdle: _isIdle, ...told }: Difference): Omit<Difference, 'of' | 'isIdle'> {
-  return told;
-}
-
-/** An attempt, and what was called in it. */
-interface Made {
-  readonly attempt: Attempt;
-  readonly calls: readonly MadeCall[];
-  readonly doings: readonly Doing[];
-  readonly ownCalled: ReadonlySet<string>;
-}
-
-/** Makes it again once; `spend` hears how much work that is. */
-export async function tryOnce(holder: Holder, again: Again, tried: Tried, spend: (work: number) => void = () => undefined): Promise<Made> {
-  const trying = new TryingHolder(holder, tried, spend);
-  const attempt = await again(trying);
-  return { attempt, calls: trying.calls, doings: trying.doings, ownCalled: trying.ownCalled };
-}
-
-class TooDear extends Error {}
-
-/** The attempts made. They end with an error when there is no work left to spend. */
-class Trials {
-  readonly #holder: Holder;
-  readonly #again: Again;
-  readonly #madeWith = new Map<string, Made>();
-  /** What is spent. */
-  work = 0;
-  readonly #spend = (work: number): void => {
-    this.work += work;
-    if (this.work > WORK_MAX) throw new TooDear('The cause is too dear to find.');
-  };
-
-  constructor(holder: Holder, again: Again) {
-    this.#holder = holder;
-    this.#again = again;
-  }
-
-  make(tried: Tried, again = this.#again): Promise<Made> {
-    return tryOnce(this.#holder, again, tried, this.#spend);
-  }
-
-  /** The same with only these functions as the learner's own. Several steps ask for it, and it comes out the same each time. */
-  async makeWith(groups: readonly Group[]): Promise<Made> {
-    const own = groups.flat();
-    const key = own.join(' ');
-    const made = this.#madeWith.get(key) ?? (await this.make({ own }));
-    this.#madeWith.set(key, made);
-    return made;
-  }
-
-  /** What is found by many attempts; undefined where the work is spent before. */
-  async asLongAsTheyGo<Found>(find: () => Promise<Found>): Promise<Found | undefined> {
-    try {
-      return await find();
-    } catch (error) {
-      if (error instanceof TooDear) return undefined;
-      throw error;
-    }
-  }
 }

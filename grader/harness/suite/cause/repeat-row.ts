@@ -4,7 +4,7 @@ import type { Holder } from '../holder.ts';
 import { TestFailure } from '../session.ts';
 import { describeCall, type CallOutcome, type Row } from '../row.ts';
 import type { Deed } from './deed.ts';
-import type { Again } from './find-cause.ts';
+import type { Again } from './trials.ts';
 
 /** Makes a failing row of a table again; `run` notes what came of each call, and throws where the row fails. */
 export function repeatRow(row: Row, run: (holder: Holder, calls: CallOutcome[]) => Promise<void>): Again {

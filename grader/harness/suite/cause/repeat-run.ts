@@ -2,7 +2,7 @@ import type { OpenNode } from '../../cluster/held-node.ts';
 import type { Run } from '../../cluster/simulation.ts';
 import { tellCause } from '../../telling/transcript.ts';
 import { deedsIn } from './deeds.ts';
-import type { Again } from './find-cause.ts';
+import type { Again } from './trials.ts';
 
 /** Makes a failing run again: `play` does it with the nodes that it is given. */
 export function repeatRun(play: (open: OpenNode) => Promise<Run>): Again {

@@ -17,6 +17,8 @@ export interface Tried extends Pick<Trial, 'own'> {
   readonly call?: MadeCall;
   /** A call of which all is noted. */
   readonly watched?: MadeCall;
+  /** A function, or one call, that doesn't wait for its writes. */
+  readonly hurried?: string | MadeCall;
 }
 
 /** The code on trial, of which the reference answers some calls. It notes the calls that are made, in order. */
@@ -87,8 +89,9 @@ export class TryingHolder implements Holder {
   }
 
   #trialIn(life: string): Trial {
-    const { own, call, watched } = this.#tried;
-    return { ...(own && { own }), ...(call?.life === life && { call: call.call }), ...(watched?.life === life && { watched: watched.call }) };
+    const { own, call, watched, hurried } = this.#tried;
+    const hurry = typeof hurried === 'string' ? { hurried } : hurried?.life === life && { hurried: hurried.call };
+    return { ...hurry, ...(own && { own }), ...(call?.life === life && { call: call.call }), ...(watched?.life === life && { watched: watched.call }) };
   }
 
   #note(life: string, noted: NotedCall, during?: MadeCall['during']): void {
