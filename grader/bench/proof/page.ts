@@ -2,7 +2,7 @@ import { shortId } from '../../pipeline/task-id.ts';
 import type { Traced } from './causes.ts';
 import { CROWD, FRESH_SEED, type DesignsFigures } from './designs.ts';
 import type { HintsFigures } from './hints.ts';
-import type { JudgedSurvivors } from './judged.ts';
+import type { JudgedChanges } from './judged.ts';
 import { WANTED_SEEDS, type ScriptsRecord } from './scripts.ts';
 import type { Bench } from './speed.ts';
 import type { SuitesFigures } from './suites.ts';
@@ -14,7 +14,7 @@ export interface Figures {
   readonly speed: readonly (Bench & { readonly printed?: string | undefined })[];
 }
 
-export type ChangesFigures = SuitesFigures & JudgedSurvivors;
+export type ChangesFigures = SuitesFigures & JudgedChanges;
 
 export interface TaskFigures {
   readonly id: string;
@@ -86,39 +86,30 @@ function slipsSection(tasks: readonly Measured<'slips'>[]): readonly string[] {
 }
 
 function changesTable<T extends TaskFigures>(tasks: readonly T[], figuresOf: (task: T) => ChangesFigures): readonly string[] {
-  const known = tasks.map(figuresOf);
-  const all = sumOf(known, ({ changes }) => changes);
-  const correct = sumOf(known, (one) => one.correct.length);
-  const gaps = sumOf(known, (one) => one.gaps.length);
-  const missed = tasks.filter((task) => foundShare(figuresOf(task)) < AIMS.found);
+  const rowOf = (name: string, figures: readonly ChangesFigures[]): readonly (string | number)[] => {
+    const count = (kind: keyof ChangesFigures): number => sumOf(figures, (one) => one[kind].length);
+    return [name, count('found') + count('survivors'), count('correct'), count('found'), count('gaps'), percent(foundShare(figures))];
+  };
+  const listOf = (kind: 'gaps' | 'disputed', heading: string): readonly string[] => {
+    const lines = tasks.flatMap((task) => figuresOf(task)[kind].map(({ design, in: name, change }) => `- ${shortId(task.id)}, in \`${name}\` of ${design}: \`\` ${change} \`\``));
+    return lines.length === 0 ? [] : [heading, '', ...lines, ''];
+  };
+  const missed = tasks.filter((task) => foundShare([figuresOf(task)]) < AIMS.found);
   return [
     ...table(['task', 'changes', 'still correct', 'found', 'not found', 'share found'], [
-      ...tasks.map((task) => {
-        const figures = figuresOf(task);
-        return [
-          `${shortId(task.id)} ${task.title}`,
-          figures.changes,
-          figures.correct.length,
-          figures.changes - figures.survivors.length,
-          figures.gaps.length,
-          percent(foundShare(figures)),
-        ];
-      }),
-      ['**all**', all, correct, all - correct - gaps, gaps, percent(share(all - correct - gaps, all - correct))],
+      ...tasks.map((task) => rowOf(`${shortId(task.id)} ${task.title}`, [figuresOf(task)])),
+      rowOf('**all**', tasks.map(figuresOf)),
     ]),
     '',
     `The aim is ${percent(AIMS.found)} in each task. ${missed.length === 0 ? 'Every task reaches it.' : `Not there yet: ${missed.map(({ id }) => shortId(id)).join(', ')}.`}`,
     '',
-    ...(gaps === 0 ? [] : ['What is not found is a gap of the suites, or a change that nobody has looked at yet:', '', ...tasks.flatMap((task) => gapLines(task.id, figuresOf(task))), '']),
+    ...listOf('gaps', 'What is not found is a gap of the suites, or a change that nobody has looked at yet:'),
+    ...listOf('disputed', 'These count as found, though a reason calls them correct. Either the test is wrong, or the reason:'),
   ];
 }
 
-function gapLines(task: string, { gaps }: ChangesFigures): readonly string[] {
-  return gaps.map(({ design, in: name, change }) => `- ${shortId(task)}, in \`${name}\` of ${design}: \`\` ${change} \`\``);
-}
-
-function foundShare({ changes, correct, survivors }: ChangesFigures): number {
-  return share(changes - survivors.length, changes - correct.length);
+function foundShare(figures: readonly ChangesFigures[]): number {
+  return share(sumOf(figures, ({ found }) => found.length), sumOf(figures, ({ found, gaps }) => found.length + gaps.length));
 }
 
 function hintsSection(tasks: readonly Measured<'hints'>[]): readonly string[] {

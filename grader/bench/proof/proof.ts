@@ -6,7 +6,7 @@ import { cacheIn, type Remember } from './cache.ts';
 import { measureCauses } from './causes.ts';
 import { measureDesigns } from './designs.ts';
 import { measureHints } from './hints.ts';
-import { judgeSurvivors, staleReasons } from './judged.ts';
+import { judgeChanges, staleReasons } from './judged.ts';
 import { pageOf, type ChangesFigures, type TaskFigures } from './page.ts';
 import { playScripts, readScriptsRecord } from './scripts.ts';
 import { benches, measureSpeed } from './speed.ts';
@@ -50,7 +50,7 @@ async function main(root: string, words: readonly string[]): Promise<void> {
   for (const task of tasks) if (isWanted('scripts', task.id)) await playScripts(root, task, (text) => console.error(text));
   const speed = [];
   for (const bench of benches) speed.push({ ...bench, printed: await measureSpeed(root, bench, isWanted('speed') ? measured : known) });
-  const judged = (task: string, found: SuitesFigures | undefined): ChangesFigures | undefined => found && { ...found, ...judgeSurvivors(root, task, found.survivors) };
+  const judged = (task: string, changes: SuitesFigures | undefined): ChangesFigures | undefined => changes && { ...changes, ...judgeChanges(root, task, changes) };
   const figures = tasks.map(({ id, manifest: { title } }, i): TaskFigures => ({ id, title, suites: judged(id, suites[i]), slips: judged(id, slips[i]), hints: hints[i], causes: causes[i], designs: designs[i] }));
   for (const one of figures) if (chosen.some((word) => isMeant(word, one.id))) tellSurvivors(root, one);
   const page = join(root, PAGE);
@@ -66,6 +66,9 @@ function isMeant(word: string, task: string): boolean {
 function tellSurvivors(root: string, { id, suites, slips }: TaskFigures): void {
   for (const { design, line, at, change } of [...(suites?.gaps ?? []), ...(slips?.gaps ?? [])]) {
     console.log(`${shortId(id)}, ${design}, line ${line}: ${at}\n    ${JSON.stringify({ at, change, why: '' })}`);
+  }
+  for (const { design, line, change, why } of [...(suites?.disputed ?? []), ...(slips?.disputed ?? [])]) {
+    console.log(`${shortId(id)}, ${design}, line ${line}: ${change}\n    fails, though survivors.json says “${why}” Mend the test, or narrow the reason.`);
   }
   // A reason may be about either kind.
   if (!suites || !slips) return;

@@ -6,14 +6,16 @@ import { judgedBy, type Remember } from './cache.ts';
 import { changesOf, type Change } from './changes.ts';
 import { slipsOf } from './slips.ts';
 
-/** A change of a design under which all hidden tests pass. */
-export interface Survivor extends Omit<Change, 'code'> {
+/** A change of a design, without the program that it makes. */
+export interface DesignChange extends Omit<Change, 'code'> {
   readonly design: string;
 }
 
 export interface SuitesFigures {
-  readonly changes: number;
-  readonly survivors: readonly Survivor[];
+  /** Some hidden test fails. */
+  readonly found: readonly DesignChange[];
+  /** All hidden tests pass. */
+  readonly survivors: readonly DesignChange[];
 }
 
 /** So much is lost at most when somebody stops the measurement. */
@@ -42,7 +44,7 @@ export function readDesigns(root: string, task: string): readonly Design[] {
   return [...(designsIn(root, task) ?? [])].map(([name, file]) => ({ name, file, program: readFileSync(file, 'utf8') }));
 }
 
-export async function changesOfAll(designs: readonly Design[], changesIn: ChangesIn): Promise<readonly (Change & Pick<Survivor, 'design'>)[]> {
+export async function changesOfAll(designs: readonly Design[], changesIn: ChangesIn): Promise<readonly (Change & Pick<DesignChange, 'design'>)[]> {
   const changes = designs.map(async (design) => (await changesIn(design)).map((change) => ({ ...change, design: design.name })));
   return (await Promise.all(changes)).flat();
 }
@@ -54,15 +56,16 @@ function measurementOf(changesIn: ChangesIn) {
     if (!reference) throw new Error(`solutions/${task} has no reference.`);
     const changes = await changesOfAll(designs, changesIn);
     const about = await judgedBy(root, task);
-    const survivors: Survivor[] = [];
+    const found: DesignChange[] = [];
+    const survivors: DesignChange[] = [];
     for (let from = 0; from < changes.length; from += AT_A_TIME) {
       const some = changes.slice(from, from + AT_A_TIME);
       const isFound = await remember(`${task}-suites`, [about, ...some.map(({ code }) => code)].join('\n'), () => findChanges(root, task, reference.program, some));
       if (!isFound) return undefined;
-      survivors.push(...some.filter((_, i) => !isFound[i]).map(({ code: _code, ...survivor }) => survivor));
+      for (const [i, { code: _code, ...change }] of some.entries()) (isFound[i] ? found : survivors).push(change);
       note(`${task}: ${from + some.length} of ${changes.length} changes, ${survivors.length} survive`);
     }
-    return { changes: changes.length, survivors };
+    return { found, survivors };
   };
 }
 
