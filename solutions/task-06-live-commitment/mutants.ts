@@ -905,4 +905,18 @@ export function onReplicated(): void {`,
       },
     ],
   },
+  {
+    about: 'drops every answer of another term, a later one too',
+    design: 'self-handling-branches',
+    edits: [{ find: "if (state.currentTerm !== term || state.role !== 'leader') return;", replace: "if (reply.term !== state.currentTerm || state.role !== 'leader') return;" }],
+  },
+  {
+    about: 'hands on no refusal of its own term',
+    edits: [
+      {
+        find: '  const { from } = answer;',
+        replace: "  const { from, reply } = answer;\n  if ('success' in reply && !reply.success && reply.term <= state.currentTerm) return;",
+      },
+    ],
+  },
 ];

@@ -93,8 +93,21 @@ const lastAnswer: Scenario = {
   ],
 };
 
+/** The only follower that is there refuses at first. */
+const followerBehind: Scenario = {
+  ...threeServers,
+  name: 'S3 is down, and S2 lacks entry 1',
+  start: { ...threeServers.start, S2: { currentTerm: 1 } },
+  script: [
+    { do: 'crash', node: 'S3' },
+    ...elect('S1', 2),
+    ask('S1', 'x'),
+    until(committed('S1', 2), 'S2 answers, but S1 never brings it the entries that it lacks', raftRules.replication),
+  ],
+};
+
 test('commits when a majority holds the entry, and not before', async () => {
-  for (const scenario of [oneServer, oneCopyAfterTheOther, lastAnswer, fourServers]) await simulate({ scenario, checkers: safety, seeds: 3 });
+  for (const scenario of [oneServer, oneCopyAfterTheOther, lastAnswer, fourServers, followerBehind]) await simulate({ scenario, checkers: safety, seeds: 3 });
 });
 
 /**
@@ -398,8 +411,27 @@ const restarted: Scenario = {
   mustAnswer: true,
 };
 
+/** The new leader doesn't reach S1: only answers tell it of term 3. */
+const deposedByAnAnswer: Scenario = {
+  ...threeServers,
+  name: 'S2 leads term 3, and S1 hears of it only in the answers of S3',
+  script: [
+    ...elect('S1', 2),
+    wait(70),
+    note('S1 and S2 don’t hear each other; what S3 answers to S1 is held back'),
+    connect(['S1', 'S3'], ['S2', 'S3']),
+    { do: 'hold', from: 'S3', to: 'S1' },
+    ...elect('S2', 3),
+    ask('S1', 'x'),
+    { do: 'release', order: 'oldest-first' },
+    until([{ node: 'S1', field: 'currentTerm', is: 3 }], 'S3 answers in term 3, but S1 goes on leading term 2, and its client keeps waiting', raftRules.terms),
+  ],
+  settleWithinMs: 3000,
+  mustAnswer: true,
+};
+
 test('answers every client, whoever leads in the end', async () => {
-  for (const scenario of [sameIndexAgain, restarted]) await simulate({ scenario, checkers: safety, seeds: 4 });
+  for (const scenario of [sameIndexAgain, restarted, deposedByAnAnswer]) await simulate({ scenario, checkers: safety, seeds: 4 });
 });
 
 test('goes on through partitions, crashes, pauses and slow disks', async () => {
