@@ -817,4 +817,16 @@ export function makeAppendEntries(`,
       { find: 'state.votedFor = null;', replace: 'await ctx.persist(); state.votedFor = null;' },
     ],
   },
+  {
+    about: 'takes the size of a batch for the index at which it ends',
+    edits: [{ find: 'ctx.log.entriesFrom(state, nextIndex)', replace: 'state.log.slice(prevLogIndex, 100)' }],
+  },
+  {
+    about: 'sends the newest entries where they are too many for one message',
+    edits: [{ find: 'ctx.log.entriesFrom(state, nextIndex)', replace: 'ctx.log.entriesFrom(state, nextIndex).slice(-64)' }],
+  },
+  {
+    about: 'steps down when an old request is refused in the term that it leads',
+    edits: [{ find: 'if (reply.term > state.currentTerm) {', replace: 'if (reply.term > request.term && reply.term >= state.currentTerm) {' }],
+  },
 ];

@@ -280,6 +280,48 @@ const nine = logOf(1, 1, 1, 1, 1, 1, 1, 1, 1);
 /** S1 leads term 2 with one entry of term 1, and S2 has confirmed that it holds it. */
 const confirmed1: readonly Call[] = [heartbeat, answer(sent(2, logOf(1), 1), true)];
 
+/** More entries than a leader that sends them in batches is likely to put into one message. */
+const long = logOf(...Array<Term>(1100).fill(1));
+const backlog = long.slice(0, 130);
+
+/** The last one first: by whichever steps a leader goes back, it ends at the same place. */
+const heartbeatsAreWellFormed: Judge = (outcomes) => wellFormed(outcomes.map((outcome) => ({ ...outcome, effects: [] })).reverse());
+
+const confirmedLong = answer(sent(2, long, long.length), true);
+/** Long enough for whoever waits a while before it sends again. */
+const heartbeatsFor2s = Array.from({ length: 40 }, (_, i) => [heartbeat, confirmedLong].map((call) => ({ ...call, atMs: 50 * (i + 1) }))).flat();
+
+/** One of these messages carries the new entry, or names it, so that S2 can refuse. */
+const makesUpForIt: Judge = (outcomes) => {
+  const messages = outcomes.slice(-heartbeatsFor2s.length).flatMap(messagesOf);
+  return messages.some(({ prevLogIndex, entries }) => prevLogIndex + entries.length > long.length) ? undefined : `no heartbeat carries entry ${long.length + 1}`;
+};
+
+const backlogRows: readonly Row[] = [
+  {
+    ...row({
+      name: 'entry 1101 gets lost on its way',
+      log: long,
+      term: 2,
+      calls: [heartbeat, confirmedLong, client('x'), ...heartbeatsFor2s],
+      judges: [wellFormed, makesUpForIt],
+      because: 'S2 lacks just one entry. However long the log is by now, a heartbeat has to make up for it.',
+    }),
+    shown: ['S1 leads term 2, and S2 has confirmed its 1100 entries', 'onClientCommand', 'makeAppendEntries("S2"), for two seconds; S2 confirms nothing beyond entry 1100'],
+  },
+  {
+    ...row({
+      name: 'S2 lacks 130 entries',
+      log: backlog,
+      term: 2,
+      calls: [heartbeat, ...backlog.flatMap((_, i) => [answer(sent(2, backlog, backlog.length - i, backlog.slice(backlog.length - i)), false), heartbeat])],
+      judges: [heartbeatsAreWellFormed],
+      because: 'A message need not carry all that S2 lacks, but its entries begin right after prevLogIndex.',
+    }),
+    shown: ['S1 leads term 2 with 130 entries; the log of S2 is empty', 'makeAppendEntries("S2") and a refusal, again and again'],
+  },
+];
+
 test('names the entry before the ones it sends', () =>
   table({
     rule: raftRules.previousEntry,
@@ -341,6 +383,7 @@ test('names the entry before the ones it sends', () =>
         judges: [wellFormed, triesBetween(0, 2, 3)],
         because: 'After a refusal the next message names an earlier entry; the same one would only be refused again.',
       }),
+      ...backlogRows,
     ],
   }));
 
@@ -539,6 +582,16 @@ test('heeds the terms of requests and replies', () =>
         leaves: { currentTerm: 3, role: 'leader', votedFor: 'S1' },
         because: 'A refusal in this server’s own term is about the log. This server stays the leader.',
       }),
+      ...[3, 4].map((term) =>
+        row({
+          name: `a request of term 2 was refused in term ${term}, and the answer comes in term 4`,
+          log: logOf(1, 2),
+          term: 4,
+          calls: [heartbeat, answer(sent(2, logOf(1, 2), 2), false, { term })],
+          leaves: { currentTerm: 4, role: 'leader', votedFor: 'S1' },
+          because: `Term ${term} is later than the request’s, but not later than currentTerm. This server stays the leader, and keeps its vote.`,
+        }),
+      ),
       row({
         name: 'a success from term 2 comes in term 4; the entry has been overwritten here',
         log: logOf(1, 3),
