@@ -497,4 +497,17 @@ export const mutants = [
       { find: "state.own['isDraining'] = false;", replace: "await ctx.persist(); state.own['isDraining'] = false;" },
     ],
   },
+  {
+    about: 'the digest joins keys and values by signs that a key may hold too',
+    edits: [
+      {
+        find: 'return textOf(Object.fromEntries(values));',
+        replace: "return [...values.keys()].sort().map((key) => key + '=' + textOf(values.get(key))).join(';');",
+      },
+    ],
+  },
+  {
+    about: 'the digest writes the names of fields as they are',
+    edits: [{ find: '${JSON.stringify(key)}:', replace: '${key}:' }],
+  },
 ];

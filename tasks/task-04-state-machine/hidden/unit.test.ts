@@ -1,4 +1,4 @@
-import { canonicalText, raftRules, table, test, type Call, type CallOutcome, type Row } from '#harness/suite';
+import { canonicalText, raftRules, results, table, test, type Call, type CallOutcome, type Row } from '#harness/suite';
 import type { ApplyResult, Command, Index, LogEntry, Plain, RaftState } from '#tasks/task-04-state-machine';
 
 type Judge = NonNullable<Row['judge']>;
@@ -392,7 +392,32 @@ const different: readonly (readonly [Plain, Plain])[] = [
   [{ a: 1 }, '{"a":1}'],
 ];
 
-test('has one digest for the same contents, and another for others', () =>
+/** What the code's own digest of these puts says from one word to another, both included. A hash has no such part. */
+async function writtenBetween(puts: readonly Command[]): Promise<(from: string, to: string) => string | undefined> {
+  const calls: Call[] = [...puts.map((command, i) => apply(i + 1, command)), { call: 'digest', on: 'machine' }];
+  const text = String((await results({ rule: raftRules.determinism, state: {}, calls })).at(-1)?.result);
+  return (from, to) => {
+    const [start, end] = [text.indexOf(from), text.indexOf(to)];
+    return start >= 0 && end > start ? text.slice(start, end + to.length) : undefined;
+  };
+}
+
+/** One name, or one text, that holds whatever the digest puts between two of them. */
+async function lookAlikeRows(what: string, putsOf: (fields: Readonly<Record<string, string>>) => readonly Command[]): Promise<readonly Row[]> {
+  const two = putsOf({ apple: 'red', pear: 'green' });
+  const between = await writtenBetween(two);
+  const removals = two.flatMap((command) => ('key' in command ? [remove(command.key)] : []));
+  const [name, text] = [between('apple', 'pear'), between('red', 'green')];
+  return [...(name === undefined ? [] : [{ [name]: 'green' }]), ...(text === undefined ? [] : [{ apple: text }])].map((one) =>
+    digestRow(
+      `two ${what}, or just one: ${canonicalText(one)}`,
+      [...two, '=', ...removals, ...putsOf(one), '≠'],
+      'A name or a text may hold the very signs that your digest puts between them. JSON.stringify of each keeps them apart.',
+    ),
+  );
+}
+
+test('has one digest for the same contents, and another for others', async () =>
   table({
     rule: raftRules.determinism,
     rows: [
@@ -416,6 +441,8 @@ test('has one digest for the same contents, and another for others', () =>
       digestRow('null and no key', [set('k', null), '=', remove('k'), '≠'], 'A key with null is there.'),
       digestRow('one key more', [set('a', 1), '=', set('b', 1), '≠', remove('a'), '≠'], 'Keys are contents too.'),
       digestRow('names and values that run together', [set('a', 'b'), set('c', 'd'), '=', remove('c'), set('a', 'b,c,d'), '≠', remove('a'), set('a,b,c', 'd'), '≠'], 'Different contents, though they may look alike when they are joined.'),
+      ...(await lookAlikeRows('keys', (fields) => Object.entries(fields).map(([key, value]) => set(key, value)))),
+      ...(await lookAlikeRows('fields', (fields) => [set('k', fields)])),
       ...different.map(([one, other]) =>
         digestRow(`${canonicalText(one)} or ${canonicalText(other)} under one key`, [set('k', one), '=', set('k', other), '≠', set('k', one), '='], 'The contents differ, so the digests must differ too. Otherwise nobody notices that two servers hold different values.'),
       ),
