@@ -414,6 +414,20 @@ export const mutants = [
     second: true,
     edits: [{ find: '  if (!state.votesGranted.includes(from)) state.votesGranted.push(from);', replace: '  state.votesGranted.push(from);' }],
   },
+  {
+    mistake: 'L5-COUNT-REPLIES',
+    design: 'async-persist',
+    edits: [
+      { find: 'votesGranted: [ctx.id] });', replace: 'votesGranted: [...new Set([...state.votesGranted, ctx.id])] });' },
+      // This wait does no harm, and must not be blamed.
+      { find: '  const voteGranted = judge(', replace: '  if (message.term > state.currentTerm) {\n    adopt(state, message.term);\n    await ctx.persist();\n  }\n  const voteGranted = judge(' },
+    ],
+  },
+  {
+    mistake: 'L5-COUNT-REPLIES',
+    design: 'pre-vote',
+    edits: [{ find: 'if (request.preVote === true) countPreVote(', replace: 'if (request.preVote === true && request.term > state.currentTerm) countPreVote(' }],
+  },
 
   // L5-VOTE-FORGOTTEN
   {
@@ -828,5 +842,15 @@ export const mutants = [
       { find: 'export function startElection(', replace: 'export async function startElection(' },
       { find: 'state.currentTerm++;', replace: 'await ctx.persist(); state.currentTerm++;' },
     ],
+  },
+  {
+    about: 'stands in the term of its pre-votes, though it has voted in that term since',
+    design: 'pre-vote',
+    edits: [{ find: 'term !== state.currentTerm + 1', replace: 'term < state.currentTerm' }],
+  },
+  {
+    about: 'stands in the term of its pre-votes, though it has adopted a later one since',
+    design: 'pre-vote',
+    edits: [{ find: 'term !== state.currentTerm + 1', replace: 'term === state.currentTerm' }],
   },
 ];

@@ -31,23 +31,44 @@ const stands: Call = { call: 'startElection', mayWait: true };
 
 /** Just enough servers say that they would vote for the row's server in `term`. */
 function preVotes({ self = 'S1', servers = ['S1', 'S2', 'S3', 'S4', 'S5'], state }: Row, term: Term): readonly Call[] {
-  const request = { ...asks(self, term, state?.log ?? []), preVote: true };
   const voters = servers.filter((id) => id !== self).slice(0, Math.floor(servers.length / 2));
-  return voters.map((from) => ({ call: 'onVoteReply', with: { from, request, reply: { term: term - 1, voteGranted: true } } }));
+  return voters.map((from) => polled(from, asks(self, term, state?.log ?? [])));
+}
+
+/** `from` has answered whether it would vote like this; yes, unless another reply is given. */
+function polled(from: NodeId, request: RequestVote, reply: RequestVoteReply = { term: request.term - 1, voteGranted: true }): Call {
+  return { call: 'onVoteReply', with: { from, request: { ...request, preVote: true }, reply }, mayWait: true };
 }
 
 function afterCandidacy(given: Row, hasPreVote: boolean): Row {
   const term = candidacyOf(given);
   if (term === undefined) return given;
   const sets = { role: 'follower', ...given.state };
-  const calls = [stands, ...(hasPreVote ? preVotes(given, term) : []), ...given.calls.map((call, i) => (i === 0 ? { ...call, sets } : call))];
+  const standsIn = (next: Term): readonly Call[] => [stands, ...(hasPreVote ? preVotes(given, next) : [])];
+  const later = given.calls.flatMap((call) => (call === stands ? standsIn(term + 1) : [call]));
+  const calls = [...standsIn(term), ...later.map((call, i) => (i === 0 ? { ...call, sets } : call))];
   return { ...given, state: { currentTerm: term - 1, log: given.state?.log ?? [] }, calls: calls.map((call) => ({ ...call, mayWait: true })) };
 }
 
-async function tableWithCandidacies({ rule, rows }: { readonly rule: Parameters<typeof table>[0]['rule']; readonly rows: readonly Row[] }): Promise<void> {
+const asksForPreVotes = ({ effects }: CallOutcome): boolean => effects.some((effect) => effect.kind === 'send' && (effect.message as RequestVote).preVote === true);
+
+/** The reference asks for none. Without this, it would seem to mend `startElection` in the search for the function at fault. */
+const afterPoll = (given: Row): Row => ({
+  ...given,
+  judge: (outcomes) => (outcomes.some(asksForPreVotes) ? given.judge?.(outcomes) : 'this time it asks for no pre-votes'),
+});
+
+interface Candidacies {
+  readonly rule: Parameters<typeof table>[0]['rule'];
+  readonly rows: readonly Row[];
+  /** For code that asks for pre-votes only. These rows call `startElection` themselves. */
+  readonly preVoteRows?: readonly Row[];
+}
+
+async function tableWithCandidacies({ rule, rows, preVoteRows = [] }: Candidacies): Promise<void> {
   const [stood] = await results({ rule, state: {}, calls: [stands] });
-  const hasPreVote = stood?.effects.some((effect) => effect.kind === 'send' && (effect.message as RequestVote).preVote === true) ?? false;
-  await table({ rule, rows: rows.map((given) => afterCandidacy(given, hasPreVote)) });
+  const hasPreVote = stood !== undefined && asksForPreVotes(stood);
+  await table({ rule, rows: [...rows.map((given) => afterCandidacy(given, hasPreVote)), ...(hasPreVote ? preVoteRows.map(afterPoll) : [])] });
 }
 
 // Which log is more up-to-date.
@@ -235,6 +256,23 @@ const afterAnswers: readonly Row[] = [
   spentRow('a server that lost in term 5 hears a late refusal, and is asked', { role: 'follower' }, [answered('S2', 5, refusal5, alike)]),
 ];
 
+const wouldVoteIn5 = (...voters: readonly NodeId[]): readonly Call[] => voters.map((from) => polled(from, asks('S1', 5, alike)));
+
+/** Code with stickiness may refuse everybody right after its start. */
+const LONG_AFTER_MS = 1000;
+
+const votedWhilePolling: Row = {
+  name: 'S1 asks for pre-votes for term 5, is asked by S4 in term 5, and then gets its pre-votes',
+  state: { currentTerm: 4, log: alike },
+  calls: [stands, asked(asks('S4', 5, alike)), ...wouldVoteIn5('S2', 'S3')].map((call) => ({ ...call, atMs: LONG_AFTER_MS, mayWait: true })),
+  judge: (outcomes) => {
+    const { currentTerm, votedFor } = (outcomes.at(-1) as CallOutcome).state;
+    const hasVoted = outcomes[1]?.state.votedFor === 'S4';
+    return hasVoted && currentTerm === 5 && votedFor !== 'S4' ? `it voted for S4 in term 5, and now votedFor is ${votedFor}` : undefined;
+  },
+  because: 'The vote of term 5 was spent while the pre-votes were under way. They come too late for that term.',
+};
+
 test('gives one vote a term', () =>
   tableWithCandidacies({
     rule: raftRules.oneVote,
@@ -339,6 +377,7 @@ test('gives one vote a term', () =>
       },
       ...afterAnswers,
     ],
+    preVoteRows: [votedWhilePolling],
   }));
 
 
@@ -359,7 +398,6 @@ function adoptedRow(name: string, holds: Partial<RaftState>, term: Term, log: Lo
 
 /** S3 led term 3. It was heard so long ago that nobody may rely on it any more. */
 const ledByS3: Partial<RaftState> = { currentTerm: 3, votedFor: 'S3', leaderId: 'S3', log: alike };
-const LONG_AFTER_MS = 1000;
 
 function stillFollowsS3(outcomes: readonly CallOutcome[]): string | undefined {
   const state = outcomes.at(-1)?.state;
@@ -367,6 +405,12 @@ function stillFollowsS3(outcomes: readonly CallOutcome[]): string | undefined {
 }
 
 /** The last call's answer must carry this term. */
+function termNeverFalls(outcomes: readonly CallOutcome[]): string | undefined {
+  const terms = outcomes.map(({ state }) => state.currentTerm);
+  const [highest, last = 0] = [Math.max(...terms), terms.at(-1)];
+  return last < highest ? `currentTerm went back from ${highest} to ${last}` : undefined;
+}
+
 function tells(term: Term): NonNullable<Row['judge']> {
   return (outcomes) => {
     const reply = outcomes.at(-1)?.result as RequestVoteReply | undefined;
@@ -479,6 +523,15 @@ test('adopts a later term, whatever becomes of the vote', async () =>
         because: 'A candidacy begins a new term, and that has no leader yet.',
       },
     ],
+    preVoteRows: [
+      {
+        name: 'S1 asks for pre-votes for term 5; S4 refuses in term 7, and then two others say yes',
+        state: { currentTerm: 4, log: alike },
+        calls: [stands, polled('S4', asks('S1', 5, alike), { term: 7, voteGranted: false }), ...wouldVoteIn5('S2', 'S3')],
+        judge: termNeverFalls,
+        because: 'Whoever has adopted term 7 can’t go back to term 5, whatever the others said about it.',
+      },
+    ],
   }));
 
 // The disk.
@@ -570,6 +623,11 @@ test('counts servers, not answers', () =>
         'With its own vote that makes two in term 5.',
       ),
       countRow(
+        'of five servers, S2 votes in term 5, and after the next timeout S3 votes in term 6',
+        [answered('S2', 5, vote5, alike), stands, answered('S3', 6, { term: 6, voteGranted: true }, alike)],
+        'Each election is counted anew. With its own vote that makes two in term 6; S2 may give that term’s vote to somebody else.',
+      ),
+      countRow(
         'of four servers, S2 grants its vote',
         [answered('S2', 5, vote5, alike)],
         'Two of four are half of the servers, not a majority: the other two could do the same.',
@@ -595,6 +653,15 @@ test('counts servers, not answers', () =>
         calls: [{ call: 'startElection' }],
         leaves: { currentTerm: 5, role: 'leader' },
         because: 'Its own vote is one of one: more than half of all servers. Nobody is there to answer, so nothing else will make it the leader.',
+      },
+    ],
+    preVoteRows: [
+      {
+        name: 'of five servers, all grant their pre-votes, and nobody has voted yet',
+        state: { currentTerm: 4, log: alike },
+        calls: [stands, ...wouldVoteIn5('S2', 'S3', 'S4', 'S5')],
+        judge: doesNotLead,
+        because: 'A pre-vote promises nothing, even if it arrives when the election has begun. Its sender may still vote for somebody else.',
       },
     ],
   }));
