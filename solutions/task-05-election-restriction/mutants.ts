@@ -423,11 +423,6 @@ export const mutants = [
       { find: '  const voteGranted = judge(', replace: '  if (message.term > state.currentTerm) {\n    adopt(state, message.term);\n    await ctx.persist();\n  }\n  const voteGranted = judge(' },
     ],
   },
-  {
-    mistake: 'L5-COUNT-REPLIES',
-    design: 'pre-vote',
-    edits: [{ find: 'if (request.preVote === true) countPreVote(', replace: 'if (request.preVote === true && request.term > state.currentTerm) countPreVote(' }],
-  },
 
   // L5-VOTE-FORGOTTEN
   {
@@ -852,5 +847,10 @@ export const mutants = [
     about: 'stands in the term of its pre-votes, though it has adopted a later one since',
     design: 'pre-vote',
     edits: [{ find: 'term !== state.currentTerm + 1', replace: 'term === state.currentTerm' }],
+  },
+  {
+    about: 'counts a pre-vote as a vote when the election has begun',
+    design: 'pre-vote',
+    edits: [{ find: 'if (request.preVote === true) countPreVote(', replace: 'if (request.preVote === true && request.term > state.currentTerm) countPreVote(' }],
   },
 ];

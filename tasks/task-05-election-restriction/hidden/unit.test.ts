@@ -50,7 +50,8 @@ function afterCandidacy(given: Row, hasPreVote: boolean): Row {
   return { ...given, state: { currentTerm: term - 1, log: given.state?.log ?? [] }, calls: calls.map((call) => ({ ...call, mayWait: true })) };
 }
 
-const asksForPreVotes = ({ effects }: CallOutcome): boolean => effects.some((effect) => effect.kind === 'send' && (effect.message as RequestVote).preVote === true);
+const asksForPreVotes = ({ effects }: Pick<CallOutcome, 'effects'>): boolean =>
+  effects.some((effect) => effect.kind === 'send' && (effect.message as RequestVote).preVote === true);
 
 /** The reference asks for none. Without this, it would seem to mend `startElection` in the search for the function at fault. */
 const afterPoll = (given: Row): Row => ({
