@@ -405,13 +405,13 @@ function stillFollowsS3(outcomes: readonly CallOutcome[]): string | undefined {
   return state?.currentTerm !== 3 && state?.leaderId === 'S3' ? `in term ${state.currentTerm} it takes S3 for the leader` : undefined;
 }
 
-/** The last call's answer must carry this term. */
 function termNeverFalls(outcomes: readonly CallOutcome[]): string | undefined {
   const terms = outcomes.map(({ state }) => state.currentTerm);
   const [highest, last = 0] = [Math.max(...terms), terms.at(-1)];
   return last < highest ? `currentTerm went back from ${highest} to ${last}` : undefined;
 }
 
+/** The last call's answer must carry this term. */
 function tells(term: Term): NonNullable<Row['judge']> {
   return (outcomes) => {
     const reply = outcomes.at(-1)?.result as RequestVoteReply | undefined;
