@@ -39,7 +39,7 @@ const committed = (nodes: readonly string[], index: number, term: number): Scrip
       { node, field: 'log.length', is: index },
       { node, field: `log.${index - 1}.term`, is: term },
     ]),
-    `no client asks for anything, and so ${index === 4 ? 'entries 1 to 3' : `what earlier leaders left, up to entry ${index - 1},`} never becomes committed in term ${term}`,
+    `no client asks for anything, and so what earlier leaders left, up to entry ${index - 1}, never becomes committed in term ${term}`,
     raftRules.firstEntry,
   );
 
