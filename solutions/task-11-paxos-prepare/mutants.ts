@@ -482,4 +482,8 @@ export const mutants = [
       { find: 'state.promises[from] = { from, acceptedN: reply.acceptedN, acceptedV: reply.acceptedV };', replace: 'await ctx.persist(); state.promises[from] = { from, acceptedN: reply.acceptedN, acceptedV: reply.acceptedV };' },
     ],
   },
+  {
+    mistake: 'L11-TWICE',
+    edits: [{ find: 'if (promises[from] || Object.keys(promises).length === majority) return', replace: 'if (!promises[from] && Object.keys(promises).length === majority) return' }],
+  },
 ];

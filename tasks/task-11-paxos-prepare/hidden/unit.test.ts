@@ -449,6 +449,13 @@ test('counts acceptors, and for one ballot', async () => {
       calls: ['S1', 'S2', 'S3'].map((from) => promise(from, second)),
       because: 'Phase 2 of this ballot has begun, with one value. The third promise may tell of another one, and then one ballot would have two values.',
     }),
+    ...['S1', 'S2'].map((from) =>
+      countRow({
+        name: `that of ${from} again, when phase 2 has begun`,
+        calls: ['S1', 'S2', from].map((id) => promise(id, second)),
+        because: 'The network brought it twice. These are still a majority, but phase 2 begins only once under each ballot.',
+      }),
+    ),
     countRow({
       name: 'two again, when phase 2 has begun and one has refused',
       calls: [promise('S1', second), promise('S2', second), nack('accept', second, b3), promise('S1', second), promise('S3', second)],

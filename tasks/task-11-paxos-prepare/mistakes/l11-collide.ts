@@ -5,12 +5,12 @@ export const mistake: Mistake = {
   title: 'two attempts can have the same ballot',
   symptom:
     'Two values are proposed under one ballot. Some acceptors accept one and some the other, and none of them breaks a rule. A learner that counts acceptances of that ballot may learn either value.',
-  why: 'A counter gives rising ballots, and that seems to be enough. But every proposer counts 1, 2, 3, and after a crash it starts again at 1, unless its disk remembers.',
-  fix: 'Put the proposer’s name into the ballot. And before the prepare leaves, write to disk what the next ballot has to be above.',
+  why: 'A counter gives rising ballots, and that seems to be enough. But every proposer counts 1, 2, 3, and after a crash it starts again at 1, unless its disk remembers. Or a late refusal sets the counter back.',
+  fix: 'Put the proposer’s name into the ballot. And before the prepare leaves, write to disk what the next ballot has to be above, and never lower that.',
   hints: [
     'C1 and C2 both begin, and have never heard of each other. Which ballots do they make? And which one does C1 make after a crash?',
     'Different proposers choose their numbers from disjoint sets, and each remembers in stable storage the highest number that it has tried (Paxos Made Simple §2.5).',
-    'Make a ballot from a round and its proposer’s name. One whole number works too, if the name has its own digits in it, enough for C99. Set lastBallot and persist before you send the first prepare.',
+    'Make a ballot from a round and its proposer’s name. One whole number works too, if the name has its own digits in it, enough for C99. Set lastBallot and persist before you send the first prepare. In onNack, only ever raise it.',
   ],
   source: 'Paxos Made Simple §2.5',
   spoils: ['nextBallot', 'startPrepare', 'onNack'],
