@@ -433,4 +433,13 @@ export const mutants = [
       { find: '  return ((state.log as Record<string, Place>)[`v${view} n${seq}`] ??= { votes: {} });', replace: '  const key = `v${view} n${seq}`;\n  const place = known.get(key) ?? { votes: {} };\n  known.set(key, place);\n  return place;' },
     ],
   },
+  {
+    mistake: 'L17-WAITING',
+    edits: [
+      {
+        find: '    state.lastExecuted = seq;\n',
+        replace: '    state.lastExecuted = seq;\n    if (accepted.request.timestamp <= (lastReply(state, accepted.request.client)?.timestamp ?? 0)) return;\n',
+      },
+    ],
+  },
 ];

@@ -353,6 +353,15 @@ test('executes a request once, and replies to its client', () =>
       executedRow({ name: 'a request on a machine that holds something', state: { machine: { x: 'before' } }, calls: whole(requestA, 1), because: 'The result is what executing it has given.' }, atOne, repliesRightly),
       executedRow({ name: 'one request has two numbers', calls: [...whole(requestA, 1), ...whole(requestA, 2)], because: 'It was already executed, so nothing is executed at its second number.' }, atOne),
       executedRow({ name: 'one request has two numbers, and another the third', calls: [...whole(requestA, 1), ...whole(requestA, 2), ...whole(nine, 3)], because: 'The second number is used up, and the third is next.' }, [...atOne, { seq: 3, request: nine }]),
+      executedRow(
+        {
+          name: 'number 3 waits behind a request that has numbers 1 and 2',
+          // The last commit would be one more than it takes, and a second occasion to execute.
+          calls: [...whole(nine, 3), ...whole(requestA, 2), ...whole(requestA, 1).slice(0, -1)],
+          because: 'Number 1 is executed and number 2 is used up. Then number 3 is due at once: no further message may ever come.',
+        },
+        [...atOne, { seq: 3, request: nine }],
+      ),
       executedRow({ name: 'an older request of the same client', calls: [...whole(ten, 1), ...whole(nine, 2)], because: 'Its client has moved on: a timestamp below that of the last reply is too old.' }, [{ seq: 1, request: ten }]),
       executedRow({ name: 'the same timestamp, of two clients', calls: [...whole(requestA, 1), ...whole(requestB, 2)], because: 'Each client counts for itself.' }, [...atOne, { seq: 2, request: requestB }]),
       executedRow({ name: 'the client asks again', calls: [...whole(requestA, 1), requested(requestA), requested(requestA)], because: 'It has been executed; at most it is answered again.' }, atOne, repliesRightly),

@@ -8,7 +8,7 @@ const believes = ({ rows }: Evidence): boolean =>
 
 export const mistake: Mistake = {
   id: 'L17-ONE-REPLY',
-  title: 'a client accepts a result that too few replicas have sent',
+  title: 'a client accepts a result that too few replicas have sent for its request',
   symptom: 'A lying replica answers first, and the client takes its lie for the result. Or one replica’s reply counts twice, replies with different results are added up, or an old reply counts for a new request.',
   why: 'In Raft and Paxos, any one answer is good enough. Here a single answer may be a lie; only equal answers from different replicas prove something.',
   fix: 'Accept a result when f + 1 different replicas have signed it for this very request: at least one of them is correct.',

@@ -7,6 +7,10 @@ const leavesWaiting = ({ rows }: Evidence): boolean =>
   rows({ test: order, name: /^number 2 is committed before|^numbers 3, 2 and 1/, got: /^it executes C1's request 1 at number 1/ }).length > 0 &&
   rows({ test: order }).every(({ name }) => /^number 2 is committed before|^numbers 3, 2 and 1/.test(name));
 
+/** It goes on after a number that was used up, but only when another message comes. */
+const stopsAtRepeated = ({ rows }: Evidence): boolean =>
+  rows().length === 1 && rows({ name: 'number 3 waits behind', got: /^it executes C1's request 1 at number 1$/ }).length > 0;
+
 export const mistake: Mistake = {
   id: 'L17-WAITING',
   title: 'a committed request still waits when all lower numbers are executed',
@@ -16,11 +20,12 @@ export const mistake: Mistake = {
   hints: [
     'Numbers 2 and 3 are committed, and now number 1 is, too. How many requests can you execute?',
     'A replica executes a committed request once it has executed all lower numbers (Castro & Liskov 1999, §4.2). Executing one request can make the next one due.',
-    'Look at lastExecuted + 1 in a loop, until you find one that isn’t committed.',
+    'Look at lastExecuted + 1 in a loop, until you find one that isn’t committed. A request that was executed before doesn’t end the loop.',
   ],
   source: 'Castro & Liskov 1999, §4.2',
   spoils: ['onPrePrepare', 'onPrepare', 'onCommit'],
   signs: [
     { kind: 'test', weight: 4, says: 'a committed request is not executed when all lower numbers are', seen: leavesWaiting },
+    { kind: 'test', weight: 4, says: 'it stops executing at a request that was executed before', seen: stopsAtRepeated },
   ],
 };
