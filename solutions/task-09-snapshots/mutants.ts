@@ -731,4 +731,28 @@ export const mutants = [
       { find: 'state.matchIndex[from] = match;', replace: 'await ctx.persist(); state.matchIndex[from] = match;' },
     ],
   },
+  {
+    about: 'cuts the log at its own snapshot after the write, though a later one was installed meanwhile',
+    design: 'two-writes',
+    edits: [
+      {
+        find: '  await ctx.persist();\n  cut(state, ctx);',
+        replace: '  const index = state.lastApplied;\n  await ctx.persist();\n  state.log = state.log.slice(index - state.lastDiscardedIndex);\n  state.lastDiscardedIndex = index;',
+      },
+    ],
+  },
+  {
+    mistake: 'L9-CAPTURE-RACE',
+    edits: [
+      {
+        find: 'structuredClone({ machine: state.machine, sessions: state.sessions })',
+        replace: '{ machine: structuredClone(state.machine), sessions: state.sessions }',
+      },
+    ],
+  },
+  {
+    about: 'restores a copy of the machine, and the very sessions that are in the snapshot',
+    design: 'two-writes',
+    edits: [{ find: 'state.sessions = sessions;', replace: 'state.sessions = (state.snapshot.data as unknown as [unknown, typeof sessions])[1];' }],
+  },
 ];

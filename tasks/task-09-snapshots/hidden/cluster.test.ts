@@ -227,10 +227,42 @@ const snapshotsAtOnce: Scenario = {
   ],
 };
 
+/** Code that waits for the write of its own snapshot goes on with it when a later one is installed. */
+const overtakenSnapshot: Scenario = {
+  ...threeServers,
+  name: 'the leader’s snapshot reaches S3 while S3 is writing an earlier one of its own',
+  script: [
+    ...elect('S1', 2),
+    allApply(servers, 2),
+    note('S3 hears that many entries are committed, but its machine is stuck at the first of them'),
+    { do: 'slow-machine', node: 'S3', byMs: 1500 },
+    ...many('S1', MANY, 8),
+    until([{ node: 'S3', field: 'commitIndex', is: 2 + MANY }], 'S3 does not hear what is committed'),
+    note('S1 and S2 go on without S3; the snapshot that S1 sends to it is held back'),
+    connect(['S1', 'S2']),
+    ...many('S1', MANY + 4, 8, MANY + 1),
+    hasCut('S1', 3 + MANY),
+    wait(20),
+    { do: 'hold', from: 'S1', to: 'S3' },
+    connect(servers),
+    wait(120),
+    note('the machine of S3 catches up, and its disk is slow'),
+    { do: 'slow-disk', node: 'S3', byMs: 100 },
+    { do: 'slow-machine', node: 'S3', byMs: 0 },
+    until([{ node: 'S3', field: 'lastApplied', is: 2 + MANY }], 'S3 does not apply what is committed'),
+    wait(20),
+    { do: 'release', order: 'oldest-first' },
+    wait(300),
+    { do: 'slow-disk', node: 'S3', byMs: 0 },
+    allApply(servers, 6 + 2 * MANY),
+  ],
+};
+
 test('keeps what was confirmed when a snapshot comes late', async () => {
   await simulate({ scenario: snapshotOfTheFirst, checkers: everyRule, seeds: 5 });
   await simulate({ scenario: snapshotAgain, checkers: everyRule, seeds: 10 });
   await simulate({ scenario: snapshotsAtOnce, checkers: [...everyRule, 'ES'], seeds: 2 });
+  await simulate({ scenario: overtakenSnapshot, checkers: everyRule, seeds: 2 });
 });
 
 /** Each goes for a new term; in the end one leads that has the longest log. */

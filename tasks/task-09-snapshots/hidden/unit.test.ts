@@ -1,4 +1,4 @@
-import { canonicalText, logOf, raftRules, table, test, type CallOutcome, type Row } from '#harness/suite';
+import { canonicalText, logOf, raftRules, results, table, test, type CallOutcome, type Row } from '#harness/suite';
 import type { AppendEntries, Index, InstallSnapshot, InstallSnapshotReply, LogEntry, Machine, RaftState, Term } from '#tasks/task-09-snapshots';
 
 type Judge = NonNullable<Row['judge']>;
@@ -225,8 +225,27 @@ const standsAsAfter =
     return isSame(machine, outcomes[place]?.state.machine) ? undefined : `lastApplied ${lastApplied}, and the machine is ${text(machine)}`;
   };
 
-test('takes a snapshot of what is applied, and of nothing else', () =>
-  table({
+/** The same, where each entry is a request of one client: applying it changes that client's session. */
+const beforeRequests: Partial<RaftState> = {
+  ...beforeApplying,
+  log: entries(1, 26).map(({ term, command }, i) => ({ term, command: { ...command, clientId: 'c1', seq: i + 1 } })),
+};
+
+/** The last call but one has applied requests 25 and 26, and the last one has restored the snapshot of entry 24. */
+const forgetsLaterRequests: Judge = (outcomes) =>
+  isSame(last(outcomes).state.sessions, outcomes.at(-2)?.state.sessions) ? 'the snapshot of entry 24 brings back the sessions of entry 26' : undefined;
+
+/** What a restart finds of the code's own snapshot. Rows that begin there call nothing but restore, so nothing else is blamed. */
+async function leftOnDisk(): Promise<Partial<RaftState>> {
+  const outcomes = await results({ rule: raftRules.snapshotContents, state: beforeRequests, calls: [{ call: 'parts.channel.onCommitAdvanced' }, ...compacts] });
+  const { currentTerm, log, lastDiscardedIndex, snapshot } = last(outcomes).state;
+  return { currentTerm, log, lastDiscardedIndex, snapshot };
+}
+
+const restoredTwice: Row['calls'] = [{ call: 'restore' }, { call: 'parts.channel.onCommitAdvanced', sets: { commitIndex: 26 } }, { call: 'restore', sets: fresh }];
+
+test('takes a snapshot of what is applied, and of nothing else', async () => {
+  await table({
     rule: raftRules.snapshotContents,
     rows: [
       {
@@ -277,20 +296,40 @@ test('takes a snapshot of what is applied, and of nothing else', () =>
         because: 'The snapshot is of entry 24. The machine has gone on to entry 26, and the snapshot must not go with it.',
       },
       {
-        name: 'what is applied after it was restored is not in it',
-        state: beforeApplying,
+        name: 'requests that are executed after it was taken are not in it',
+        state: beforeRequests,
         calls: [
-          { call: 'parts.machine.applyCommitted' },
+          { call: 'parts.channel.onCommitAdvanced' },
           ...compacts,
-          { call: 'restore', sets: fresh },
-          { call: 'parts.machine.applyCommitted', sets: { commitIndex: 26 } },
+          { call: 'parts.channel.onCommitAdvanced', sets: { commitIndex: 26 } },
           { call: 'restore', sets: fresh },
         ],
+        judge: forgetsLaterRequests,
+        because: 'The snapshot needs its own copy of the sessions. Otherwise whoever restores it takes requests 25 and 26 for done, and skips them.',
+      },
+    ],
+  });
+  const state = await leftOnDisk();
+  await table({
+    rule: raftRules.snapshotContents,
+    rows: [
+      {
+        name: 'what is applied after it was restored is not in it',
+        state,
+        calls: restoredTwice,
         judge: standsAsAfter(0, 24),
         because: 'The machine was built from the snapshot, and has gone on to entry 26. The snapshot is still one of entry 24.',
       },
+      {
+        name: 'requests that are executed after it was restored are not in it',
+        state,
+        calls: restoredTwice,
+        judge: forgetsLaterRequests,
+        because: 'The restored sessions go on to request 26, and the snapshot must not go with them: restore needs a copy of the sessions, too.',
+      },
     ],
-  }));
+  });
+});
 
 const isBounded: Judge = (outcomes) => {
   const { lastApplied, lastDiscardedIndex, log } = last(outcomes).state;

@@ -34,6 +34,12 @@ export const mistake: Mistake = {
     },
     {
       kind: 'test',
+      weight: 4,
+      says: 'a request that is executed later changes the sessions in the snapshot',
+      seen: ({ rows }) => rows({ name: /after it was taken/, got: /brings back the sessions of entry 26$/ }).length > 0 && rows({ name: 'it is restored in a later life' }).length === 0,
+    },
+    {
+      kind: 'test',
       weight: 3,
       says: 'single calls are right, but when entries are applied meanwhile, snapshots of the same index hold different machines',
       seen: differsInBetween,
