@@ -284,4 +284,9 @@ export const mutants = [
     design: 'read-index',
     edits: [{ find: '(read) => read.round <= round', replace: '(read) => String(read.round) <= String(round)' }],
   },
+  {
+    about: 'takes a late reply to an earlier operation for that of the one under way',
+    design: 'event-client',
+    edits: [{ find: 'if (!underWay || request.seq !== underWay.request.seq) return;', replace: 'if (!underWay) return;' }],
+  },
 ];

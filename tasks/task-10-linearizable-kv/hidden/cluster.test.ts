@@ -602,7 +602,32 @@ const badClocks: Scenario = {
   clockRates: { S1: 0.8, S2: 1.2, S3: 1, S4: 0.9, S5: 1.1 },
 };
 
+/** C1 has got its answer elsewhere and gone on. What S1 had answered is about the read before. */
+const lateReply: Scenario = {
+  ...threeServers,
+  network: even,
+  name: 'the reply to an earlier read reaches a client that has begun the next one',
+  script: [
+    ...bothBegun,
+    note('what S1 answers to C1 is held back'),
+    { do: 'hold', from: 'S1', to: 'C1' },
+    does('C1', read('x')),
+    wait(OPERATION_MS),
+    parted([['S1'], ['S2', 'S3']], { C2: ['S2', 'S3'] }),
+    ...takesOver('S2'),
+    does('C2', write('x', 1)),
+    wait(DETOUR_MS),
+    note('C1 reads again, and the old answers arrive'),
+    does('C1', read('x')),
+    wait(1),
+    { do: 'release', order: 'oldest-first' },
+    wait(OPERATION_MS),
+    ...inTheEnd,
+  ],
+};
+
 test('is linearizable whatever happens', async () => {
+  await simulate({ scenario: lateReply, checkers, seeds: 1 });
   await simulate({ scenario: roughWeather, checkers, seeds: 6 });
   await simulate({ scenario: badClocks, checkers, seeds: 6 });
 });
