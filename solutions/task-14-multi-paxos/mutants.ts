@@ -373,4 +373,11 @@ export const mutants = [
     design: 'asked-by-rpc',
     edits: [{ find: 'state.accepted[slot] = { n, v };\n  await', replace: 'await ctx.persist(); state.accepted[slot] = { n, v }; await' }],
   },
+  {
+    about: 'keeps the open slots of its earlier ballot, and asks for them again under the new one',
+    edits: [
+      { find: '  state.votes = {};\n', replace: '' },
+      { find: "{ type: 'accept', n: vote.n, slot, v: vote.v }", replace: "{ type: 'accept', n: state.ballot ?? vote.n, slot, v: vote.v }" },
+    ],
+  },
 ];

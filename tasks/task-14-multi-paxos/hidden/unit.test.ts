@@ -272,6 +272,8 @@ test('proposes the highest ballot’s value in each slot, under its own', async 
   const behind = await beginning({ ...voted([1, 2, 3]), ...late }, three, learned(1, 2, 3));
   const eight = [1, 2, 3, 4, 5, 6, 7, 8];
   const farBehind = await beginning({ ...voted(eight), ...late }, three, learned(...eight));
+  // It has proposed "a" in slot 1, where another leader has got "b" chosen since.
+  const deposed = await beginning(late, three, [...leading(fresh), proposes(a), prepare(high), learns(1, b)]);
   const [low, mid, top] = [roundOf(1, 'S4'), roundOf(2, 'S5'), roundOf(10, 'S5')];
   await table<ReplicaState>({
     rule: multiPaxosRules.slotChoice,
@@ -293,6 +295,16 @@ test('proposes the highest ballot’s value in each slot, under its own', async 
       mergeRow({ name: 'S2 has the higher ballot', begun: holding, votes: { S2: [told(1, roundOf(3, 'S3'), a)] }, values: [a], because: 'What it has accepted itself is only one of the promises.' }),
       mergeRow({ name: 'slots 1 to 3 are known, and S2 tells of slots 4 and 5', begun: behind, votes: { S2: [told(4, one, a), told(5, one, b)] }, values: [a, b], because: 'Slots 4 and 5 are open, and their values may be chosen.' }),
       mergeRow({ name: 'slots 1 to 8 are known, and S2 tells of slots 9 and 10', begun: farBehind, votes: { S2: [told(9, one, a), told(10, one, b)] }, values: [a, b], because: 'Ten comes after nine: the keys of a record are texts, and slots are numbers.' }),
+      {
+        ...as(deposed),
+        name: 'it leads again, and another value was chosen in the slot that it had left open',
+        calls: [...leading(deposed, { S2: [told(1, high, b)] }), heartbeat],
+        judge: (outcomes) => {
+          const stale = acceptsOf(outcomes).find(({ message }) => orderOf(message.n, deposed.n) === 0 && message.slot === 1 && canonicalText(message.v) !== canonicalText(b));
+          return stale && `it has proposed ${canonicalText(stale.message.v)} in slot 1`;
+        },
+        because: '"b" is chosen there. What was still open under the earlier ballot is over, and must not be asked for again under the new one.',
+      },
     ],
   });
 });
