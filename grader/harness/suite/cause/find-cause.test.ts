@@ -1,5 +1,6 @@
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
+import * as pushing from '../../../../solutions/task-07-apply-channel/accepted/callback-push.ts';
 import { bindTo } from '../../../bench/testing/fake-binding.ts';
 import { referenceParts } from '../../../bench/testing/reference-parts.ts';
 import { EXCHANGE } from '../../cluster/exchange.ts';
@@ -123,6 +124,16 @@ test('who sets a timer isn’t blamed for what its handler does, which the refer
   const withTimers = { callPure: async (instance, pure) => ({ ...(await holder.callPure(instance, pure)), calls: [{ function: pure.call, ...(pure.call === 'onTimer' && { isOwn: true }) }] }) } as Partial<Holder> as Holder;
   expect(await findCause(withTimers, runOf(true))).toBeUndefined();
   expect((await findCause(withTimers, runOf(false)))?.cause.function).toBe('commit');
+});
+
+test('who keeps sessions isn’t blamed for what onRequest makes of them, which the reference doesn’t have', async () => {
+  // It takes every later request of a client for the one that it knows.
+  const onRequest: typeof pushing.onRequest = (state, { command }) => pushing.onRequest(state, { command: { ...command, seq: 1 } });
+  const bound = bindTo(() => ({ ...pushing, onRequest }), file, { task: 'task-07-apply-channel', part: 'channel', exports: ['onCommitAdvanced', 'onSteppedDown'] });
+  const workload = { everyMs: 100, command: (seq: number) => ({ command: { op: 'put', key: 'k', value: seq, clientId: 'c1', seq } }) };
+  const { verdict, failure } = await bound.runTest(() => bound.simulate({ scenario: { ...stormy, workload }, checkers: ['ANSWER'], seeds: 5 }));
+  expect(verdict).toBe('fail');
+  expect(failure?.cause).toBeUndefined();
 });
 
 test('in a run, the call is named by server and moment, in the words of the contract', async () => {

@@ -1,9 +1,10 @@
+import { tellCause } from '../../telling/transcript.ts';
 import type { Holder } from '../holder.ts';
 import { firstDifference, isAsReference } from './deeds.ts';
 import { findWait } from './find-wait.ts';
 import { foundAt, toldOf, type Found } from './found.ts';
 import { CALLS_MAX, Trials, WORK_MAX, type Again, type Attempt, type Group, type Made } from './trials.ts';
-import type { MadeCall } from './trying.ts';
+import type { MadeCall, OwnCall } from './trying.ts';
 
 /** What else is known of the failing thing. */
 interface Around {
@@ -33,7 +34,7 @@ export async function findCause(holder: Holder, again: Again, { together = [], e
   const few = await leastThatFail(trials, failure, called);
   const guilty = few.areSure ? few : ((await trials.asLongAsTheyGo(() => failingElsewhere(trials, failure, few, elsewhere))) ?? few);
   const found = await findAmong(trials, failed, guilty, together);
-  if (found && (await isOnlyTheWayThere(trials, failed, called, found))) return undefined;
+  if (found && (showsInOwnHandler(failed, found) || (await isOnlyTheWayThere(trials, failed, called, found)))) return undefined;
   const isAlone = guilty.areSure && guilty.groups.length === 1;
   return found && isAlone ? { ...found, cause: { ...found.cause, isAlone } } : found;
 }
@@ -42,10 +43,20 @@ export async function findCause(holder: Holder, again: Again, { together = [], e
  * Without this function, handlers that the reference doesn't have are no longer called, such as `onTimer` for a timer that it set: the mistake may as
  * well be theirs.
  */
-async function isOnlyTheWayThere(trials: Trials, { ownCalled }: Made, called: readonly Group[], { cause }: Found): Promise<boolean> {
-  if (ownCalled.size === 0) return false;
+async function isOnlyTheWayThere(trials: Trials, { ownCalls }: Made, called: readonly Group[], { cause }: Found): Promise<boolean> {
+  if (ownCalls.length === 0) return false;
   const without = await trials.makeWith(called.filter((group) => !group.includes(cause.function)));
-  return [...ownCalled].some((name) => !without.ownCalled.has(name));
+  const stillCalled = new Set(without.ownCalls.map((call) => call.function));
+  return ownCalls.some((call) => !stillCalled.has(call.function));
+}
+
+/**
+ * What comes out otherwise is the doing of a handler that the reference doesn't have, such as `onRequest`. That may only be disarmed where it
+ * can't read the reference's notes.
+ */
+function showsInOwnHandler({ calls, ownCalls }: Made, { cause }: Found): boolean {
+  const isThere = ({ during }: OwnCall): boolean => during !== undefined && tellCause(during.node, during.event) === cause.event;
+  return ownCalls.some(isThere) && !calls.some((call) => call.function === cause.function && isThere(call));
 }
 
 /** The call at fault among functions that spoil things, or at least whose it is. */

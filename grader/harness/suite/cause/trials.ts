@@ -1,7 +1,7 @@
 import type { Doing } from '../../cluster/trial-data.ts';
 import type { Holder } from '../holder.ts';
 import type { Deed } from './deed.ts';
-import { TryingHolder, type MadeCall, type Tried } from './trying.ts';
+import { TryingHolder, type MadeCall, type OwnCall, type Tried } from './trying.ts';
 
 /** A failing run or row made again. */
 export interface Attempt {
@@ -33,14 +33,14 @@ export interface Made {
   readonly attempt: Attempt;
   readonly calls: readonly MadeCall[];
   readonly doings: readonly Doing[];
-  readonly ownCalled: ReadonlySet<string>;
+  readonly ownCalls: readonly OwnCall[];
 }
 
 /** Makes it again once; `spend` hears how much work that is. */
 export async function tryOnce(holder: Holder, again: Again, tried: Tried, spend: (work: number) => void = () => undefined): Promise<Made> {
   const trying = new TryingHolder(holder, tried, spend);
   const attempt = await again(trying);
-  return { attempt, calls: trying.calls, doings: trying.doings, ownCalled: trying.ownCalled };
+  return { attempt, calls: trying.calls, doings: trying.doings, ownCalls: trying.ownCalls };
 }
 
 class TooDear extends Error {}

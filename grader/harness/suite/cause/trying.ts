@@ -11,6 +11,8 @@ export interface MadeCall extends NotedCall {
   readonly during?: { readonly node: NodeId; readonly event: NodeEvent };
 }
 
+export type OwnCall = Pick<MadeCall, 'function' | 'during'>;
+
 /** Who answers in a whole run. */
 export interface Tried extends Pick<Trial, 'own'> {
   /** A call that the reference answers in any case. */
@@ -26,8 +28,8 @@ export class TryingHolder implements Holder {
   readonly width: number;
   readonly swappable: readonly string[];
   readonly calls: MadeCall[] = [];
-  /** Functions that were called, and that the reference doesn't have. */
-  readonly ownCalled = new Set<string>();
+  /** Calls of functions that the reference doesn't have. */
+  readonly ownCalls: OwnCall[] = [];
   /** What the watched call did, in order. */
   readonly doings: Doing[] = [];
   readonly #holder: Holder;
@@ -96,7 +98,7 @@ export class TryingHolder implements Holder {
 
   #note(life: string, noted: NotedCall, during?: MadeCall['during']): void {
     if (noted.isOwn) {
-      this.ownCalled.add(noted.function);
+      this.ownCalls.push({ function: noted.function, ...(during && { during }) });
       return;
     }
     const call = this.#made.get(life) ?? 0;
