@@ -755,4 +755,12 @@ export const mutants = [
     design: 'two-writes',
     edits: [{ find: 'state.sessions = sessions;', replace: 'state.sessions = (state.snapshot.data as unknown as [unknown, typeof sessions])[1];' }],
   },
+  {
+    about: 'restores a snapshot only after a write, and takes an older one for new meanwhile',
+    design: 'trailing-entries',
+    edits: [
+      { find: 'export function onInstallSnapshot(state: RaftState, message: InstallSnapshot, ctx: RaftContext): InstallSnapshotReply {', replace: 'export async function onInstallSnapshot(state: RaftState, message: InstallSnapshot, ctx: RaftContext): Promise<InstallSnapshotReply> {' },
+      { find: '    restore(state);', replace: '    await ctx.persist();\n    restore(state);' },
+    ],
+  },
 ];

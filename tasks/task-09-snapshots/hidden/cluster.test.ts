@@ -202,10 +202,13 @@ const snapshotAgain: Scenario = {
   ],
 };
 
-/** Code that waits for the write of the new term goes on with the first snapshot when a later one is installed. */
-const snapshotsAtOnce: Scenario = {
+/**
+ * Code that waits for the write of the new term goes on with the first snapshot when a later one is installed. And code that restores only
+ * after its write takes an older snapshot for a new one meanwhile.
+ */
+const snapshotsAtOnce = (first: 'oldest' | 'newest'): Scenario => ({
   ...threeServers,
-  name: 'the leader of term 2 hears of term 3 by several snapshots in the same moment',
+  name: `the leader of term 2 hears of term 3 by several snapshots in the same moment${first === 'newest' ? ', the newest first' : ''}`,
   script: [
     ...elect('S3', 2),
     allApply(servers, 2),
@@ -219,13 +222,13 @@ const snapshotsAtOnce: Scenario = {
     { do: 'cut', links: [['S3', 'S1'], ['S3', 'S2']] },
     ...many('S1', MANY, 8, MANY + 1),
     wait(60),
-    note('they arrive, the oldest first'),
+    note(`they arrive, the ${first} first`),
     connect(servers),
-    { do: 'release', order: 'oldest-first' },
+    { do: 'release', order: `${first}-first` },
     wait(60),
     allApply(servers, 3 + 2 * MANY),
   ],
-};
+});
 
 /** Code that waits for the write of its own snapshot goes on with it when a later one is installed. */
 const overtakenSnapshot: Scenario = {
@@ -261,7 +264,7 @@ const overtakenSnapshot: Scenario = {
 test('keeps what was confirmed when a snapshot comes late', async () => {
   await simulate({ scenario: snapshotOfTheFirst, checkers: everyRule, seeds: 5 });
   await simulate({ scenario: snapshotAgain, checkers: everyRule, seeds: 10 });
-  await simulate({ scenario: snapshotsAtOnce, checkers: [...everyRule, 'ES'], seeds: 2 });
+  await simulateAll({ scenarios: [snapshotsAtOnce('oldest'), snapshotsAtOnce('newest')], checkers: [...everyRule, 'ES'], seeds: 2 });
   await simulate({ scenario: overtakenSnapshot, checkers: everyRule, seeds: 2 });
 });
 
