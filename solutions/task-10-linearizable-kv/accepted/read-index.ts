@@ -157,8 +157,10 @@ export async function perform(state: ClientState, operation: KvOperation, ctx: C
   const request: KvRequest = { ...operation, clientId: ctx.id, seq: ++state.seq };
   let mayTakeEffect = false;
   let turn = state.seq;
+  // Whom it knows as the leader, it asks for the whole operation. What it hears meanwhile is for the next one.
+  const known = state.leaderId;
   for (let attempt = 0; attempt < attemptsMax; attempt++) {
-    const server = state.leaderId ?? (ctx.peers[turn++ % ctx.peers.length] as NodeId);
+    const server = known ?? (ctx.peers[turn++ % ctx.peers.length] as NodeId);
     const reply = await ask(server, request, ctx);
     if (reply && isResult(reply)) {
       state.leaderId = server;

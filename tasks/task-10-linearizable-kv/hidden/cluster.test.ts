@@ -523,10 +523,10 @@ const minorityApart: Scenario = {
     { do: 'free-timers' },
     wait(1000),
     ...writes('C2', [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12]),
-    // Entry 1, S1's no-op and write, S2's no-op, and at least one of these writes; reads may lie in between.
-    applied(['S2', 'S3'], 5, 'S2 and S3 are a majority, and a client reaches both; yet they don’t do what it asks for'),
+    // Entry 1, S1's no-op and write, and the new leader's no-op. C2 may spend all this time on S1: that it gets through is for `leaderLost` to say.
+    applied(['S2', 'S3'], 4, 'S2 and S3 are a majority, yet they don’t go on without S1'),
     healed,
-    applied(three, 5, 'all servers hear each other again, but S1 does not come to what the others have'),
+    applied(three, 4, 'all servers hear each other again, but S1 does not come to what the others have'),
     does('C2', write('x', 'after')),
     wait(OPERATION_MS),
     { do: 'crash', node: 'leader' },
