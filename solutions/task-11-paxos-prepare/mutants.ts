@@ -486,4 +486,11 @@ export const mutants = [
     mistake: 'L11-TWICE',
     edits: [{ find: 'if (promises[from] || Object.keys(promises).length === majority) return', replace: 'if (!promises[from] && Object.keys(promises).length === majority) return' }],
   },
+  {
+    about: 'notes its new ballot only after a write, and so forgets a refusal that came meanwhile',
+    edits: [
+      { find: 'export function startPrepare(state: ProposerState, ctx: PaxosContext): void {', replace: 'export async function startPrepare(state: ProposerState, ctx: PaxosContext): Promise<void> {' },
+      { find: '  state.lastBallot = n;', replace: '  await ctx.persist();\n  state.lastBallot = n;' },
+    ],
+  },
 ];

@@ -92,9 +92,40 @@ const refusedWhileWriting = scripted(
   byHand,
 );
 
+/** Code that notes a new ballot only after a write sets lastBallot back, when a refusal has raised it meanwhile. */
+const refusedWhileBeginning = scripted(
+  'C1 is refused while it begins a ballot, begins two more while its disk is slow, crashes, and is asked again',
+  [
+    hears({ C1: ['S1'], C2: ['S1'] }),
+    asks('C2', 'b'),
+    ...[1, 2].flatMap(() => [wait(30), retry('C2')]),
+    wait(30),
+    ...hold(['S1'], ['C1']),
+    asks('C1', 'a'),
+    wait(30),
+    note('the refusal of S1 is the last that C1 hears'),
+    { do: 'slow-disk', node: 'C1', byMs: 50 },
+    retry('C1'),
+    release,
+    wait(15),
+    hears({ C1: [] }),
+    retry('C1'),
+    wait(55),
+    retry('C1'),
+    wait(400),
+    { do: 'crash', node: 'C1' },
+    { do: 'restart', node: 'C1' },
+    asks('C1', 'c'),
+    ...[1, 2].flatMap(() => [wait(150), retry('C1')]),
+    wait(150),
+  ],
+  byHand,
+);
+
 const together = scripted('C1 and C2 begin at the same moment', [asks('C1', 'a'), asks('C2', 'b'), wait(100)]);
 
-test('uses no ballot twice, crash or not', () => playAll([together, ...[0, 1, 2, 3, 4, 5].map(crashWhileAsking), manyBallots, refusedThenCrashed, refusedWhileWriting]));
+test('uses no ballot twice, crash or not', () =>
+  playAll([together, ...[0, 1, 2, 3, 4, 5].map(crashWhileAsking), manyBallots, refusedThenCrashed, refusedWhileWriting, refusedWhileBeginning]));
 
 /** S2 crashes when so many of its effects have left it since C2 began; then C1 asks by a lower ballot. */
 function crashWhilePromising(afterEffects: number): Scenario {
