@@ -2,19 +2,17 @@ import { shortId } from '../../pipeline/task-id.ts';
 import type { Traced } from './causes.ts';
 import { CROWD, FRESH_SEED, type DesignsFigures } from './designs.ts';
 import type { HintsFigures } from './hints.ts';
-import type { JudgedChanges } from './judged.ts';
 import { WANTED_SEEDS, type ScriptsRecord } from './scripts.ts';
 import type { Bench } from './speed.ts';
-import type { SuitesFigures } from './suites.ts';
+import type { ChangesFigures, KindOfChanges, Tallies, Tally } from './tallies.ts';
 
 /** All that is known; what isn't measured yet is absent. */
 export interface Figures {
   readonly tasks: readonly TaskFigures[];
+  readonly tallies: Tallies;
   readonly scripts: ScriptsRecord;
   readonly speed: readonly (Bench & { readonly printed?: string | undefined })[];
 }
-
-export type ChangesFigures = SuitesFigures & JudgedChanges;
 
 export interface TaskFigures {
   readonly id: string;
@@ -26,16 +24,16 @@ export interface TaskFigures {
   readonly designs?: DesignsFigures | undefined;
 }
 
-type Part = 'suites' | 'slips' | 'hints' | 'causes' | 'designs';
+type Part = 'hints' | 'causes' | 'designs';
 type Measured<P extends Part> = TaskFigures & { readonly [K in P]-?: NonNullable<TaskFigures[K]> };
 
 const AIMS = { found: 0.95, named: 0.95, wrong: 0.02 } as const;
 
 /** Of what isn't measured in every task, the page keeps what it says already. */
-export function pageOf({ tasks, scripts, speed }: Figures, before: string): string {
+export function pageOf({ tasks, tallies, scripts, speed }: Figures, before: string): string {
   const sections = [
-    ['## Do the hidden tests find mistakes?', isMeasured(tasks, 'suites') && suitesSection(tasks)],
-    ['## Do they find what people get wrong?', isMeasured(tasks, 'slips') && slipsSection(tasks)],
+    ['## Do the hidden tests find mistakes?', suitesSection(tasks, tallies)],
+    ['## Do they find what people get wrong?', slipsSection(tasks, tallies)],
     ['## Do the hints name the mistake?', isMeasured(tasks, 'hints') && hintsSection(tasks)],
     ['## Does it find the function at fault?', isMeasured(tasks, 'causes') && causesSection(tasks)],
     ['## Does correct code ever fail?', isMeasured(tasks, 'designs') && designsSection(tasks)],
@@ -49,7 +47,7 @@ export function pageOf({ tasks, scripts, speed }: Figures, before: string): stri
     '',
     '    npm run proof',
     '',
-    'which writes this page. It keeps what it has measured, so it can be stopped at any time, and measures again only what has changed. A section is written anew once all tasks are measured for it. Don’t edit the page: the next run writes over it.',
+    'which writes this page. It keeps what it has measured, so it can be stopped at any time, and measures again only what has changed. In the first two tables each row stands until its task is measured again; the other sections are written anew once all tasks are measured for them. Don’t edit the page: the next run writes over it.',
     '',
     ...sections.flatMap(([heading, lines]) => [heading, '', ...(lines || [textUnder(heading, before), ''])]),
   ].join('\n');
@@ -64,41 +62,42 @@ function textUnder(heading: string, page: string): string {
   return section?.slice(heading.length).trim() ?? 'Not measured yet.';
 }
 
-function suitesSection(tasks: readonly Measured<'suites'>[]): readonly string[] {
+function suitesSection(tasks: readonly TaskFigures[], { suites }: Tallies): readonly string[] {
   return [
     'Every reference solution is changed in every mechanical way that [Stryker](https://stryker-mutator.io) knows: a `>` becomes `>=`, a condition always holds, a block is emptied. Each changed program is graded as if a learner had handed it in. Some are still correct, and must pass; why, stands in the task’s `solutions/<task>/survivors.json`. Of the others, the hidden tests have to find as many as possible; the words of thrown errors are left out.',
     '',
     '    npm run proof -- suites            # all tasks',
     '    npm run proof -- suites task-03    # one, with every change that nobody finds',
     '',
-    ...changesTable(tasks, ({ suites }) => suites),
+    ...changesTable(tasks, suites),
   ];
 }
 
-function slipsSection(tasks: readonly Measured<'slips'>[]): readonly string[] {
+function slipsSection(tasks: readonly TaskFigures[], { slips }: Tallies): readonly string[] {
   return [
-    'People go wrong in other ways than machines. So slips are planted in the reference and in every other correct design: two lines in the wrong order, a value that is read before a wait or a loop and used after it, a forgotten `await` or one too many, numbers sorted or compared as text. Many leave the program correct: often it doesn’t matter which of two lines comes first.',
+    'People go wrong in other ways than machines. So slips are planted in the reference and in every other correct design: two lines in the wrong order, a value that is read before a wait or a loop and used after it, a forgotten `await` or one too many, numbers sorted or compared as text. Many leave the program correct: often it doesn’t matter which of two lines comes first. Each of those is one more correct design that has to pass.',
     '',
     '    npm run proof -- slips',
     '',
-    ...changesTable(tasks, ({ slips }) => slips),
+    ...changesTable(tasks, slips),
   ];
 }
 
-function changesTable<T extends TaskFigures>(tasks: readonly T[], figuresOf: (task: T) => ChangesFigures): readonly string[] {
-  const rowOf = (name: string, figures: readonly ChangesFigures[]): readonly (string | number)[] => {
-    const count = (kind: keyof ChangesFigures): number => sumOf(figures, (one) => one[kind].length);
-    return [name, count('found') + count('survivors'), count('correct'), count('found'), count('gaps'), percent(foundShare(figures))];
+function changesTable(tasks: readonly TaskFigures[], tallies: Tallies[KindOfChanges]): readonly string[] {
+  const measured = tasks.flatMap(({ id, title }) => (tallies[id] ? [{ id, title, ...tallies[id] }] : []));
+  const rowOf = (name: string, some: readonly Tally[]): readonly (string | number)[] => {
+    const counts = [sumOf(some, ({ correct }) => correct), sumOf(some, ({ found }) => found), sumOf(some, ({ gaps }) => gaps.length)];
+    return [name, sumOf(counts, (count) => count), ...counts, percent(foundShare(some))];
   };
   const listOf = (kind: 'gaps' | 'disputed', heading: string): readonly string[] => {
-    const lines = tasks.flatMap((task) => figuresOf(task)[kind].map(({ design, in: name, change }) => `- ${shortId(task.id)}, in \`${name}\` of ${design}: \`\` ${change} \`\``));
+    const lines = measured.flatMap((task) => task[kind].map((text) => `- ${shortId(task.id)}, ${text}`));
     return lines.length === 0 ? [] : [heading, '', ...lines, ''];
   };
-  const missed = tasks.filter((task) => foundShare([figuresOf(task)]) < AIMS.found);
+  const missed = tasks.filter(({ id }) => !tallies[id] || foundShare([tallies[id]]) < AIMS.found);
   return [
     ...table(['task', 'changes', 'still correct', 'found', 'not found', 'share found'], [
-      ...tasks.map((task) => rowOf(`${shortId(task.id)} ${task.title}`, [figuresOf(task)])),
-      rowOf('**all**', tasks.map(figuresOf)),
+      ...measured.map((task) => rowOf(`${shortId(task.id)} ${task.title}`, [task])),
+      rowOf('**all**', measured),
     ]),
     '',
     `The aim is ${percent(AIMS.found)} in each task. ${missed.length === 0 ? 'Every task reaches it.' : `Not there yet: ${missed.map(({ id }) => shortId(id)).join(', ')}.`}`,
@@ -108,8 +107,8 @@ function changesTable<T extends TaskFigures>(tasks: readonly T[], figuresOf: (ta
   ];
 }
 
-function foundShare(figures: readonly ChangesFigures[]): number {
-  return share(sumOf(figures, ({ found }) => found.length), sumOf(figures, ({ found, gaps }) => found.length + gaps.length));
+function foundShare(tallies: readonly Tally[]): number {
+  return share(sumOf(tallies, ({ found }) => found), sumOf(tallies, ({ found, gaps }) => found + gaps.length));
 }
 
 function hintsSection(tasks: readonly Measured<'hints'>[]): readonly string[] {

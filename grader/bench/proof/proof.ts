@@ -7,10 +7,11 @@ import { measureCauses } from './causes.ts';
 import { measureDesigns } from './designs.ts';
 import { measureHints } from './hints.ts';
 import { judgeChanges, staleReasons } from './judged.ts';
-import { pageOf, type ChangesFigures, type TaskFigures } from './page.ts';
+import { pageOf, type TaskFigures } from './page.ts';
 import { playScripts, readScriptsRecord } from './scripts.ts';
 import { benches, measureSpeed } from './speed.ts';
 import { measureSlips, measureSuites, type SuitesFigures } from './suites.ts';
+import { recordTallies, type ChangesFigures } from './tallies.ts';
 
 /*
  * Measures how good suites, hints and speed are, and writes grader/docs/PROOF.md. Words choose parts and tasks; of all others the
@@ -54,7 +55,7 @@ async function main(root: string, words: readonly string[]): Promise<void> {
   const figures = tasks.map(({ id, manifest: { title } }, i): TaskFigures => ({ id, title, suites: judged(id, suites[i]), slips: judged(id, slips[i]), hints: hints[i], causes: causes[i], designs: designs[i] }));
   for (const one of figures) if (chosen.some((word) => isMeant(word, one.id))) tellSurvivors(root, one);
   const page = join(root, PAGE);
-  writeFileSync(page, pageOf({ tasks: figures, scripts: readScriptsRecord(root), speed }, readFileSync(page, 'utf8')));
+  writeFileSync(page, pageOf({ tasks: figures, tallies: recordTallies(root, figures), scripts: readScriptsRecord(root), speed }, readFileSync(page, 'utf8')));
   console.log(`The figures are in ${PAGE}.`);
 }
 
