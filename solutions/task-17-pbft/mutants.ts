@@ -442,4 +442,9 @@ export const mutants = [
       },
     ],
   },
+  {
+    about: 'waits between its look at the high watermark and the next number',
+    design: 'certificates',
+    edits: [{ find: '  state.seq++;', replace: '  await ctx.persist();\n  state.seq++;' }],
+  },
 ];

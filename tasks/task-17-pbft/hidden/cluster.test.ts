@@ -41,6 +41,21 @@ const executes = (nodes: readonly NodeId[], count: number): ScriptStep =>
 const all: readonly NodeId[] = ['S1', 'S2', 'S3', 'S4'];
 const correct: readonly NodeId[] = ['S1', 'S2', 'S3'];
 
+/** Code that waits between its look at the high watermark and the next number finds room for both requests. */
+const lastNumber: Scenario = {
+  name: 'one number is left below the high watermark, and two clients ask at once',
+  servers: 4,
+  clients: 2,
+  start: Object.fromEntries(all.map((node) => [node, { high: 1 }])),
+  script: [
+    { do: 'slow-disk', node: 'S1', byMs: 30 },
+    invokes('C1', putOp('x', 1)),
+    invokes('C2', putOp('y', 2)),
+    wait(200),
+    { do: 'expect', all: [{ node: 'S1', field: 'seq', atMost: 1 }], otherwise: 'S1 has given out a number above the high watermark', rule: pbftRules.requests },
+  ],
+};
+
 // Progress.
 
 test('serves its clients, and all replicas come to the same', () =>
@@ -54,6 +69,7 @@ test('serves its clients, and all replicas come to the same', () =>
         clients: 2,
         script: [...[1, 2, 3, 4, 5].flatMap((n) => [invokes(n % 2 === 0 ? 'C2' : 'C1', putOp('x', n)), wait(100)]), executes(all, 5)],
       },
+      lastNumber,
     ],
     2,
   ));
