@@ -4,7 +4,7 @@ import { CROWD, FRESH_SEED, type DesignsFigures } from './designs.ts';
 import type { HintsFigures } from './hints.ts';
 import { WANTED_SEEDS, type ScriptsRecord } from './scripts.ts';
 import type { Bench } from './speed.ts';
-import type { ChangesFigures, KindOfChanges, Tallies, Tally } from './tallies.ts';
+import type { KindOfChanges, Tallies, Tally } from './tallies.ts';
 
 /** All that is known; what isn't measured yet is absent. */
 export interface Figures {
@@ -17,8 +17,6 @@ export interface Figures {
 export interface TaskFigures {
   readonly id: string;
   readonly title: string;
-  readonly suites?: ChangesFigures | undefined;
-  readonly slips?: ChangesFigures | undefined;
   readonly hints?: HintsFigures | undefined;
   readonly causes?: readonly Traced[] | undefined;
   readonly designs?: DesignsFigures | undefined;

@@ -18,10 +18,10 @@ export interface Tally {
 
 export type Tallies = Readonly<Record<KindOfChanges, Readonly<Record<string, Tally>>>>;
 
-type Measured = { readonly id: string } & { readonly [K in KindOfChanges]?: ChangesFigures | undefined };
+export type TaskChanges = { readonly id: string } & { readonly [K in KindOfChanges]?: ChangesFigures | undefined };
 
 /** All tasks take hours, and any change of the harness empties the cache: so each task's figures stand until it is measured again. */
-export function recordTallies(root: string, tasks: readonly Measured[]): Tallies {
+export function recordTallies(root: string, tasks: readonly TaskChanges[]): Tallies {
   const file = join(root, RECORD);
   const before = JSON.parse(readFileSync(file, 'utf8')) as Tallies;
   const renewed = (kind: KindOfChanges): Tallies[KindOfChanges] => ({
