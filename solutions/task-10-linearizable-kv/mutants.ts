@@ -289,4 +289,13 @@ export const mutants = [
     design: 'event-client',
     edits: [{ find: 'if (!underWay || request.seq !== underWay.request.seq) return;', replace: 'if (!underWay) return;' }],
   },
+  {
+    about: 'waits between a reply and the end of its operation, and so ends it twice',
+    design: 'event-client',
+    edits: [
+      { find: 'export function onReply(', replace: 'export async function onReply(' },
+      { find: 'KvReply>, ctx: Context): void {', replace: 'KvReply>, ctx: Context): Promise<void> {' },
+      { find: '    state.leaderId = from;', replace: '    await ctx.persist();\n    state.leaderId = from;' },
+    ],
+  },
 ];

@@ -447,4 +447,13 @@ export const mutants = [
     design: 'certificates',
     edits: [{ find: '  state.seq++;', replace: '  await ctx.persist();\n  state.seq++;' }],
   },
+  {
+    about: 'a client waits between its look at a reply’s timestamp and counting it',
+    design: 'implicit-votes',
+    edits: [
+      { find: 'export function onReply(', replace: 'export async function onReply(' },
+      { find: '): { readonly result: Plain } | undefined {', replace: '): Promise<{ readonly result: Plain } | undefined> {' },
+      { find: '  state.replies[signer] ??=', replace: '  await ctx.persist();\n  state.replies[signer] ??=' },
+    ],
+  },
 ];

@@ -440,8 +440,26 @@ const ownReplyLost: Scenario = {
   ],
 };
 
+/** A client that waits between a reply and the end of its operation ends it once for each reply. */
+const repliesAtOnce: Scenario = {
+  ...threeServers,
+  name: 'the replies to several attempts of a write arrive at once, and the client’s disk is slow',
+  script: [
+    ...bothBegun,
+    ...three.map((from): ScriptStep => ({ do: 'hold', from, to: 'C1' })),
+    does('C1', write('x', 1)),
+    wait(DETOUR_MS),
+    { do: 'slow-disk', node: 'C1', byMs: 20 },
+    { do: 'release', order: 'oldest-first' },
+    wait(30),
+    does('C1', read('x')),
+    wait(OPERATION_MS),
+  ],
+};
+
 test('executes an operation once, however often its client asks', async () => {
   for (const scenario of [repliesLost(write('x', 1)), repliesLost(cas('x', 0, 1)), ownReplyLost]) await simulate({ scenario, checkers, seeds: 4 });
+  await simulate({ scenario: repliesAtOnce, checkers, seeds: 2 });
 });
 
 /** The leader commits the operation and is gone before it answers; then nobody leads for a while. */
@@ -503,9 +521,13 @@ test('records what nobody answered as unknown', async () => {
 
 // Progress.
 
-const applied = (nodes: readonly NodeId[], index: number, otherwise: string): ScriptStep =>
+/** In a term after S1's, and with entry 1, S1's no-op and write, and a later leader's no-op applied: reads may or may not be entries too. */
+const goneOn = (nodes: readonly NodeId[], otherwise: string): ScriptStep =>
   until(
-    nodes.map((node) => ({ node, field: 'lastApplied', atLeast: index })),
+    nodes.flatMap((node) => [
+      { node, field: 'currentTerm', atLeast: 3 },
+      { node, field: 'lastApplied', atLeast: 4 },
+    ]),
     otherwise,
   );
 
@@ -523,10 +545,10 @@ const minorityApart: Scenario = {
     { do: 'free-timers' },
     wait(1000),
     ...writes('C2', [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12]),
-    // Entry 1, S1's no-op and write, and the new leader's no-op. C2 may spend all this time on S1: that it gets through is for `leaderLost` to say.
-    applied(['S2', 'S3'], 4, 'S2 and S3 are a majority, yet they don’t go on without S1'),
+    // C2 may spend all this time on S1: that it gets through is for `leaderLost` to say.
+    goneOn(['S2', 'S3'], 'S2 and S3 are a majority, yet they don’t go on without S1'),
     healed,
-    applied(three, 4, 'all servers hear each other again, but S1 does not come to what the others have'),
+    goneOn(three, 'all servers hear each other again, but S1 does not come to what the others have'),
     does('C2', write('x', 'after')),
     wait(OPERATION_MS),
     { do: 'crash', node: 'leader' },

@@ -231,10 +231,29 @@ const liarFirst: Scenario = {
   ...inTheEnd,
 };
 
+/** A client that waits between its look at a reply's timestamp and counting it counts the last replies for its next request. */
+const repliesAtOnce: Scenario = {
+  name: 'all replies arrive at once, the client’s disk is slow, and it goes on to its next request',
+  servers: 4,
+  clients: 1,
+  script: [
+    ...hold(all, ['C1']),
+    invokes('C1', putOp('x', 1)),
+    executes(all, 1),
+    wait(30),
+    { do: 'slow-disk', node: 'C1', byMs: 20 },
+    release,
+    wait(50),
+    invokes('C1', putOp('x', 2)),
+    wait(200),
+  ],
+};
+
 test('gives its clients no result that is a lie', () =>
   playAll(
     [
       liarFirst,
+      repliesAtOnce,
       faulty('S4', { do: 'forge-ack' }, { ...inTheEnd, name: 'four replicas; S4 replies to everything at once', network: { delayMsMin: 1, delayMsMax: 30 } }),
       faulty('S4', { do: 'equivocate', to: ['C1', 'C2'] }, { ...inTheEnd, name: 'four replicas; S4 lies to its clients' }),
     ],
