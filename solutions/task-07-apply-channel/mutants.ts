@@ -466,4 +466,12 @@ export function onSteppedDown`,
       { find: 'for (const waiter of state.waiting) if (waiter.index === index && waiter.term === term)', replace: 'for (const waiter of waiting) if (waiter.index === index && waiter.term === term)' },
     ],
   },
+  {
+    about: 'goes on with its entry when a snapshot has overtaken the machine',
+    edits: [{ find: '    if (state.lastApplied + 1 !== index) continue;\n', replace: '' }],
+  },
+  {
+    about: 'ends the consumer when a snapshot has overtaken the machine, and leaves its flag set',
+    edits: [{ find: 'if (state.lastApplied + 1 !== index) continue;', replace: 'if (state.lastApplied + 1 !== index) return;' }],
+  },
 ];

@@ -1,4 +1,4 @@
-import { canonicalText, raftRules, table, test, type Call, type CallOutcome, type Row } from '#harness/suite';
+import { canonicalText, raftRules, results as outcomesOf, table, test, type Call, type CallOutcome, type Row } from '#harness/suite';
 import type { ApplyResult, Command, Index, LogEntry, Plain, RaftState, Term, Waiter } from '#tasks/task-07-apply-channel';
 
 type Judge = NonNullable<Row['judge']>;
@@ -144,8 +144,33 @@ const leaderRow = ({ name, log, commits = [log.length], results, because }: Exam
 
 const both = (example: Example): readonly Row[] => [followerRow(example), leaderRow(example)];
 
-test('applies what is committed, and answers who waits for it', () =>
-  table({
+const overtakenLog = logOf([set('x', 1), set('x', 2), by('c1', 1, set('x', 3)), get('x'), set('x', 5)]);
+
+/** What a snapshot of three entries puts into the state; machine and sessions are the code's own. */
+async function installed(): Promise<Partial<RaftState>> {
+  const outcomes = await outcomesOf({ rule: raftRules.applying, state: { currentTerm: 2, log: overtakenLog }, calls: [committed(3)] });
+  const { machine, sessions } = (outcomes.at(-1) as CallOutcome).state;
+  return { machine, sessions, lastApplied: 3 };
+}
+
+/** Snapshots come with task 9, and this code runs beside them in task 10: a mistake with them is told here, where it can be mended. */
+const overtakenRow = (snapshot: Partial<RaftState>): Row => ({
+  name: 'a snapshot of three entries is installed while the machine works on the first',
+  state: { currentTerm: 2, role: 'follower', leaderId: 'S2', log: overtakenLog },
+  calls: [{ ...committed(1), mayWait: true, timers: 0 }, { call: 'onCommitAdvanced', sets: { ...snapshot, commitIndex: 5 } }],
+  judge: (outcomes) => {
+    const { effects, state } = outcomes.at(-1) as CallOutcome;
+    const applied = effects.flatMap((effect) => (effect.kind === 'apply' ? [effect] : []));
+    const indices = applied.map(({ index }) => index).join(', ');
+    if (indices !== '4, 5') return `after the snapshot it applies ${indices === '' ? 'nothing' : `entries ${indices}`}; 4 and 5 are due`;
+    if (!isAsWanted(applied[0]?.result, found(3))) return `entry 4, get "x", came to ${canonicalText(applied[0]?.result)}; expected ${textOf(found(3))}`;
+    return state.lastApplied === 5 ? undefined : `lastApplied is ${state.lastApplied} when entry 5 has been applied`;
+  },
+  because: 'From task 9 on, a snapshot may move lastApplied past the entry that the machine works on. Nothing is left to do for that entry; go on after lastApplied.',
+});
+
+test('applies what is committed, and answers who waits for it', async () => {
+  await table({
     rule: raftRules.applying,
     rows: [
       ...both({
@@ -203,7 +228,9 @@ test('applies what is committed, and answers who waits for it', () =>
         because: 'Entry 1 has been applied, and its client hears of it. The client of entry 3 keeps waiting.',
       },
     ],
-  }));
+  });
+  await table({ rule: raftRules.applying, rows: [overtakenRow(await installed())] });
+});
 
 const again = {
   adjacent: {
