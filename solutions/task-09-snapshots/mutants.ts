@@ -763,4 +763,15 @@ export const mutants = [
       { find: '    restore(state);', replace: '    await ctx.persist();\n    restore(state);' },
     ],
   },
+  {
+    about: 'takes the refusal of a snapshot of an earlier term for a confirmation',
+    edits: [{ find: "state.role !== 'leader' || request.term !== state.currentTerm", replace: "state.role !== 'leader' || reply.term !== state.currentTerm" }],
+  },
+  {
+    about: 'cuts the log where its own snapshot ends, though the leader’s has come during the write',
+    design: 'two-writes',
+    edits: [
+      { find: '  state.snapshot = takeSnapshot(state, ctx);\n  await ctx.persist();\n  cut(state, ctx);', replace: '  state.snapshot = takeSnapshot(state, ctx);\n  const end = state.lastApplied;\n  await ctx.persist();\n  state.log = state.log.slice(end - state.lastDiscardedIndex);\n  state.lastDiscardedIndex = end;' },
+    ],
+  },
 ];

@@ -265,7 +265,7 @@ test('keeps what was confirmed when a snapshot comes late', async () => {
   await simulate({ scenario: snapshotOfTheFirst, checkers: everyRule, seeds: 5 });
   await simulate({ scenario: snapshotAgain, checkers: everyRule, seeds: 10 });
   await simulateAll({ scenarios: [snapshotsAtOnce('oldest'), snapshotsAtOnce('newest')], checkers: [...everyRule, 'ES'], seeds: 2 });
-  await simulate({ scenario: overtakenSnapshot, checkers: everyRule, seeds: 2 });
+  await simulate({ scenario: overtakenSnapshot, checkers: [...everyRule, 'CUT-MONO'], seeds: 2 });
 });
 
 /** Each goes for a new term; in the end one leads that has the longest log. */

@@ -729,6 +729,7 @@ test('knows what a peer holds by the snapshot that it has taken', () =>
         because: 'currentTerm is persistent: after a crash this server would take part in term 3 again.',
       },
       replyRow('the request was of an earlier term', leadsWith({ currentTerm: 5 }), {}, { role: 'leader', currentTerm: 5, matchIndex: { S2: 0, S3: 26 } }, 'This server sent the request in term 3, and now it leads term 5. What the peer held then doesn’t prove what it holds now.'),
+      replyRow('the request was of an earlier term, and is refused in this one', leadsWith({ currentTerm: 5 }), { reply: { term: 5 } }, { role: 'leader', currentTerm: 5, matchIndex: { S2: 0, S3: 26 } }, 'The peer was in term 5 when the request of term 3 came, and refused it. Only the request’s term tells that.'),
       replyRow('it leads no longer', leadsWith({ currentTerm: 3, role: 'follower' }), {}, { role: 'follower', currentTerm: 3, matchIndex: { S2: 0, S3: 26 } }, 'Only a leader keeps matchIndex.'),
     ],
   }));

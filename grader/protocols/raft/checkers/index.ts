@@ -2,6 +2,7 @@ import { isClient, type NodeId } from '../../../harness/node/node.ts';
 import { answer } from './answer.ts';
 import { applyOrder } from './apply-order.ts';
 import { commitMonotonic } from './commit-monotonic.ts';
+import { cutMonotonic } from './cut-monotonic.ts';
 import { durability } from './durability.ts';
 import { electionSafety } from './election-safety.ts';
 import { leaderAppendOnly } from './leader-append-only.ts';
@@ -36,6 +37,7 @@ const invariants = {
   DUR: durability,
   'COMMIT-MONO': commitMonotonic,
   SNAPSHOT: snapshot,
+  'CUT-MONO': cutMonotonic,
   'NO-OP': ownEntry,
   LAO: leaderAppendOnly,
   LM: logMatching,
