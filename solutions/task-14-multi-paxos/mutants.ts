@@ -380,4 +380,8 @@ export const mutants = [
       { find: "{ type: 'accept', n: vote.n, slot, v: vote.v }", replace: "{ type: 'accept', n: state.ballot ?? vote.n, slot, v: vote.v }" },
     ],
   },
+  {
+    about: 'notes a higher ballot only while it has one of its own',
+    edits: [{ find: 'if (state.promised === null || ctx.compare(n, state.promised) > 0) state.promised = n;', replace: 'if (state.ballot !== null && ctx.compare(n, state.promised ?? state.ballot) > 0) state.promised = n;' }],
+  },
 ];

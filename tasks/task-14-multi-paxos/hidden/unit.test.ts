@@ -138,6 +138,7 @@ test('prepares every open slot at once', () =>
       prepareRow({ name: 'slot 4 is open, and 5 is known', state: voted([1, 2, 3, 5]), known: learned(1, 2, 3, 5), slots: [4, 6, 7], because: 'The first slot that isn’t known to be chosen is 4.' }),
       prepareRow({ name: 'a ballot of another server is promised', state: { promised: roundOf(9, 'S3') }, slots: [1, 2], because: 'Its own ballot has to be above that.' }),
       prepareRow({ name: 'its last ballot was refused, since ballot 90 of S3 is promised', known: [begin, hearsOf(high)], slots: [1, 2], above: high, because: 'It has heard of ballot 90: servers that have promised that one refuse everything below.' }),
+      prepareRow({ name: 'it has heard of ballot 90 of S3 as a follower', known: [hearsOf(high)], slots: [1, 2], above: high, because: 'A new ballot is above all that it has heard of, in whichever role.' }),
     ],
   }));
 
@@ -574,6 +575,12 @@ test('executes a request once, in however many slots it lies', () =>
         calls: [learns(1, write('a', 'c1', 1)), learns(2, write('b', 'c2', 1)), learns(3, read('c3', 1))],
         results: [ok(), ok(), ok('b')],
         because: 'Each client counts its own requests.',
+      }),
+      executedRow({
+        name: 'request 11 of c1, and request 1 of c11',
+        calls: [learns(1, write('a', 'c1', 11)), learns(2, write('b', 'c11', 1)), learns(3, read('c3'))],
+        results: [ok(), ok(), ok('b')],
+        because: 'These are two requests, though name and number look alike when they are written together.',
       }),
       executedRow({
         name: 'equal commands with different numbers',

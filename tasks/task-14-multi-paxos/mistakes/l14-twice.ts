@@ -3,7 +3,7 @@ import type { Evidence, Mistake } from '#mistake';
 const once = 'executes a request once, in however many slots it lies';
 
 /** What lies in two slots is executed in both, and not only what was refused the first time. */
-const executesAgain = ({ rows, failed }: Evidence): boolean => rows({ test: once, name: /^(?!a failed)/, got: /^slot \d+ came to/ }).length > 0 && !failed('executes what is chosen in the order of the slots');
+const executesAgain = ({ rows, failed }: Evidence): boolean => rows({ test: once, name: /^a request in two slots|^an earlier request/, got: /^slot \d+ came to/ }).length > 0 && !failed('executes what is chosen in the order of the slots');
 
 export const mistake: Mistake = {
   id: 'L14-TWICE',
