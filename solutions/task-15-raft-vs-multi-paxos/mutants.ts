@@ -227,4 +227,9 @@ export const mutants = [
     about: 'an entry that was refused before the crash no longer counts as open',
     edits: [{ find: 'length - committedIn(before).length,', replace: "length - before.filter(({ kind }) => kind === 'answered').length," }],
   },
+  {
+    about: 'sorts the samples of a median as texts',
+    design: 'one-pass',
+    edits: [{ find: '[...samples].sort((a, b) => a - b)', replace: '[...samples].sort()' }],
+  },
 ];

@@ -203,4 +203,8 @@ export const mutants = [
     about: 'a server that forges acknowledgements sends nothing else',
     edits: [{ find: 'return [message];', replace: "return behaviour.do === 'forge-ack' ? [] : [message];" }],
   },
+  {
+    about: 'flips the same bit of every reply',
+    edits: [{ find: 'lies.flip(reply, count)', replace: 'lies.flip(reply, 0)' }],
+  },
 ];

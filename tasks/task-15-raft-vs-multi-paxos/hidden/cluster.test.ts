@@ -20,6 +20,8 @@ test('counts what a change brings where much is left open', () =>
 test('sums up all of the runs', async () => {
   await compare({ ...usual, name: 'a few entries, and a change of leaders', rule: comparisonRules.summary, looksAt: ['figures'] });
   await compare({ ...hasty, rule: comparisonRules.summary, looksAt: ['figures'] });
+  // Samples of one digit and of two: sorted as texts, another one is in the middle.
+  await compare({ ...hasty, name: 'a change with about ten entries left open', rule: comparisonRules.summary, looksAt: ['figures'], workload: { entries: 2, everyMs: 40 }, uncommitted: [7, 12], seeds: 5 });
 });
 
 test('claims what follows from the data', () =>

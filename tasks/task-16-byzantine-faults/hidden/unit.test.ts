@@ -136,13 +136,14 @@ const toS2 = ['S2'];
 const votesForY = ['prepare', 'commit'].flatMap((type) => peers.map((to) => ({ to, with: { type, digest: y.digest, replica: 'S4' } })));
 
 /** `flip` counts round and round, so other numbers may hit the same value of one message; hardly of three with 4, 5 and 7 values. */
-function flipsVaryRow(): Row {
-  const flipped = { name: 'bit-flip: not always the same bit', protocol: 'raft', behaviour: flips, to: 'S1', leaves: 'a flip', because: 'The number that `flip` gets has to change as `count` grows.' } as const;
+function flipsVaryRow(way: 'sends' | 'replies'): Row {
+  const flipped = { name: `bit-flip: ${way} not always with the same bit flipped`, protocol: 'raft', behaviour: flips, to: 'S1', leaves: 'a flip', because: 'The number that `flip` gets has to change as `count` grows.' } as const;
+  const rowOf = (message: Message, count: number): Row => (way === 'sends' ? sendsRow({ ...flipped, message, count }) : repliesRow({ ...flipped, reply: message, count }));
   const messages = [vote, append, x.prePrepare('S4')];
   return {
-    ...sendsRow({ ...flipped, message: vote }),
-    calls: messages.flatMap((message) => [0, 1, 2, 3].flatMap((count) => sendsRow({ ...flipped, message, count }).calls)),
-    shown: ['byzantine.sends with bit-flip: three messages, each with count 0, 1, 2 and 3'],
+    ...rowOf(vote, 0),
+    calls: messages.flatMap((message) => [0, 1, 2, 3].flatMap((count) => rowOf(message, count).calls)),
+    shown: [`byzantine.${way} with bit-flip: three messages, each with count 0, 1, 2 and 3`],
     judge: (outcomes) => (new Set(outcomes.map(({ result }) => canonicalText(result))).size > messages.length ? undefined : 'the same goes out, whatever the count is'),
   };
 }
@@ -175,8 +176,9 @@ test('lets out what each behaviour says', () =>
       hearsRow({ name: 'forge-ack: tells a client a result', protocol: 'pbft', behaviour: { do: 'forge-ack' }, from: 'C1', message: x.prePrepare().request, says: [{ to: 'C1', with: { type: 'reply', replica: 'S4' } }], because: 'It replies at once, and has executed nothing.' }),
       sendsRow({ name: 'bit-flip: one bit of a message', protocol: 'raft', behaviour: flips, to: 'S1', message: append, leaves: 'a flip', because: 'One bit has flipped; the rest is unchanged.' }),
       sendsRow({ name: 'bit-flip: another bit the next time', protocol: 'raft', behaviour: flips, to: 'S1', message: append, count: 3, leaves: 'a flip', because: 'One bit has flipped; the rest is unchanged.' }),
-      flipsVaryRow(),
+      flipsVaryRow('sends'),
       repliesRow({ name: 'bit-flip: one bit of a reply', protocol: 'raft', behaviour: flips, to: 'S1', reply: { term: 2, success: false }, leaves: 'a flip', because: 'One bit has flipped; the rest is unchanged.' }),
+      flipsVaryRow('replies'),
       sendsRow({ name: 'replay: says everything more than once', protocol: 'pbft', behaviour: { do: 'replay' }, to: 'S1', message: x.commit('S4'), leaves: 'twice', because: 'It repeats itself.' }),
       repliesRow({ name: 'replay: replies once', protocol: 'raft', behaviour: { do: 'replay' }, to: 'S1', reply: { term: 2, success: true }, leaves: 'itself', because: 'It repeats messages, but a request gets only one reply.' }),
       hearsRow({ name: 'replay: passes on what it has heard', protocol: 'pbft', behaviour: { do: 'replay' }, from: 'S1', message: x.prepare('S1'), says: ['S2', 'S3'].map((to) => ({ to, with: x.prepare('S1') })), because: 'It passes on the message as it is, signature and all.' }),
