@@ -456,4 +456,8 @@ export const mutants = [
       { find: '  state.replies[signer] ??=', replace: '  await ctx.persist();\n  state.replies[signer] ??=' },
     ],
   },
+  {
+    about: 'a request that is too old becomes the last one of its client',
+    edits: [{ find: '  if (last && timestamp <= last.timestamp) return;\n  const result', replace: '  if (last && timestamp <= last.timestamp) {\n    state.sessions[client] = { ...last, timestamp };\n    return;\n  }\n  const result' }],
+  },
 ];

@@ -307,4 +307,13 @@ export const mutants = [
     about: 'a liar gets away by putting another name into its second vote',
     edits: [{ find: '&& ctx.verify(second);', replace: "&& ctx.verify(second) && (second.type === 'pre-prepare' || second.replica === second.signer);" }],
   },
+  {
+    about: 'gossips a pre-prepare only if it is new, and not if it came as gossip',
+    design: 'gossip',
+    edits: [{ find: '  if (before === 0 &&', replace: "  if (message.type === 'gossip' && proofs.length === 0) news.length = before;\n  if (before === 0 &&" }],
+  },
+  {
+    about: 'ignores a vote that names another replica than its signer',
+    edits: [{ find: '  if (!ctx.verify(ballot)) return null;', replace: "  if (!ctx.verify(ballot) || ('replica' in ballot && ballot.replica !== ballot.signer)) return null;" }],
+  },
 ];

@@ -363,6 +363,7 @@ test('executes a request once, and replies to its client', () =>
         [...atOne, { seq: 3, request: nine }],
       ),
       executedRow({ name: 'an older request of the same client', calls: [...whole(ten, 1), ...whole(nine, 2)], because: 'Its client has moved on: a timestamp below that of the last reply is too old.' }, [{ seq: 1, request: ten }]),
+      executedRow({ name: 'an older request between a request and its repetition', calls: [...whole(ten, 1), ...whole(nine, 2), ...whole(ten, 3)], because: 'Request 10 is still the last one that was executed for this client.' }, [{ seq: 1, request: ten }]),
       executedRow({ name: 'the same timestamp, of two clients', calls: [...whole(requestA, 1), ...whole(requestB, 2)], because: 'Each client counts for itself.' }, [...atOne, { seq: 2, request: requestB }]),
       executedRow({ name: 'the client asks again', calls: [...whole(requestA, 1), requested(requestA), requested(requestA)], because: 'It has been executed; at most it is answered again.' }, atOne, repliesRightly),
       executedRow({ name: 'commits come again', calls: [...whole(requestA, 1), ...commitsBy('S1', 'S3', 'S4')], because: 'It has been executed.' }, atOne),

@@ -57,6 +57,8 @@ test('accuses nobody while all go by the rules', () =>
 
 // Halves meet.
 
+const gossipOf = (...passedOn: readonly object[]): { readonly type: string; readonly ballots: readonly object[] } => ({ type: 'gossip', ballots: passedOn });
+
 const stories = (name: string, of: { readonly x: readonly NodeId[]; readonly y: readonly NodeId[] }, before: readonly ScriptStep[] = [], after: readonly ScriptStep[] = []): Scenario =>
   puppet('S1', name, [...before, ...say('S1', of.x, x.prePrepare()), ...say('S1', of.y, y.prePrepare()), ...after, haveEvidence(['S2', 'S3', 'S4'], 'S1')]);
 
@@ -68,6 +70,8 @@ test('brings both halves together when the primary tells two stories', () =>
       stories('the primary tells S2 one thing and S3 another, and nothing to S4', { x: ['S2'], y: ['S3'] }),
       stories('the primary tells two stories, and S4 hears of the others late', { x: ['S2', 'S3'], y: ['S4'] }, hold(['S2', 'S3'], ['S4']), [wait(300), release]),
       stories('the primary tells two stories, and nobody hears of S4 for a while', { x: ['S2', 'S3'], y: ['S4'] }, hold(['S4'], ['S2', 'S3']), [wait(300), release]),
+      // Whoever gossips only pre-prepares that are new to it has to pass on those of gossip, too.
+      stories('the primary tells two stories, each as gossip first', { x: ['S2', 'S3'], y: ['S4'] }, [...say('S1', ['S2', 'S3'], gossipOf(x.prePrepare())), ...say('S1', ['S4'], gossipOf(y.prePrepare()))]),
       puppet('S1', 'the primary is honest about number 1, and later tells two stories about number 2', [
         ...say('S1', ['S2', 'S3', 'S4'], x.prePrepare()),
         wait(1000),
@@ -143,7 +147,7 @@ const notices = [
 ].map(([first, second]) => ({ type: 'evidence', evidence: { first, second } }));
 
 const hearsay: readonly { readonly type: string }[] = [
-  { type: 'gossip', ballots: [forged, renamed, inName, x.commit('S2'), y2.prepare('S2'), rewritten] } as { readonly type: string },
+  gossipOf(forged, renamed, inName, x.commit('S2'), y2.prepare('S2'), rewritten),
   signedBy('S4', { ...x.prepare('S4'), embeds: [{ ...y.prePrepare(), signature: x.prePrepare().signature }, rewritten, forged] }),
   ...(['S1', 'S2', 'S3'] as const).flatMap((name) => [signedBy('S4', { ...y.prepare(name) }), signedBy('S4', { ...y.commit(name) }), { ...y.prepare('S4'), signer: name, replica: name }]),
 ];

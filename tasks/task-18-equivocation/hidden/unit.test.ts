@@ -110,6 +110,7 @@ test('believes signatures, and nothing else', () =>
       innocent('another’s signature', [a.prepare('S4'), unsigned], 'S4’s signature belongs to another ballot.'),
       innocent('another’s name over S3’s signature', [a.prepare('S4'), { ...b.prepare('S3'), signer: 'S4', replica: 'S4' }], 'S3 has signed this.'),
       innocent('a forgery first', [unsigned, a.prepare('S4')], 'Ignore a forgery: it must not be stored as somebody’s first vote.'),
+      caught('S4 signs its second prepare in the name of S3', [a.prepare('S4'), signedBy('S4', { ...b.prepare('S3') })], 'S4', 'S4 has signed both, whatever names are in them.'),
       caught('a forgery first, and then the truth twice', [{ ...a.prepare('S4'), digest: c.digest }, a.prepare('S4'), b.prepare('S4')], 'S4', 'S4 has signed the last two.'),
     ],
   }));
