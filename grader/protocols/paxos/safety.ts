@@ -55,7 +55,7 @@ export interface Violated {
 
 export type TraceVerdict = { readonly ok: true } | Violated;
 
-/** A ballot's proposal, and the acceptors that forced its value; none if any value would have done. */
+/** A ballot's proposal, and the acceptors that forced its value; none if no promise told of a value. */
 export interface Explanation {
   /** Index of the ballot's first accept request in the history. */
   readonly step: number;
