@@ -853,4 +853,8 @@ export const mutants = [
     design: 'pre-vote',
     edits: [{ find: 'if (request.preVote === true) countPreVote(', replace: 'if (request.preVote === true && request.term > state.currentTerm) countPreVote(' }],
   },
+  {
+    about: 'a vote resets the timer only where it comes with a new term',
+    edits: [{ find: '    resetElectionTimer(ctx);', replace: "    if (state.currentTerm !== ctx.disk['currentTerm']) resetElectionTimer(ctx);" }],
+  },
 ];

@@ -228,4 +228,13 @@ export const mutants = [
       },
     ],
   },
+  {
+    about: 'appends after a wait of no time, whoever leads by then',
+    design: 'zero-delay',
+    edits: [{ find: "  if (state.role !== 'leader' || state.currentTerm !== term) return;\n", replace: '' }],
+  },
+  {
+    about: 'serves reads only while its whole log is committed',
+    edits: [{ find: "return state.role === 'leader' && ctx.log.termAt(", replace: "return state.role === 'leader' && state.commitIndex === ctx.log.lastIndex(state) && ctx.log.termAt(" }],
+  },
 ];

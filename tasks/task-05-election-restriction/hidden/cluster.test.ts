@@ -351,27 +351,35 @@ test('stands for election though another keeps asking in vain', () =>
   }));
 
 /** S2 would stand for election 150 to 300 ms after the start. Before that it votes for S3, and then no sooner than 150 ms after its vote. */
-test('puts its own election off when it has given its vote', () =>
-  simulate({
-    scenario: {
-      name: 'S1 is down; S2 votes for S3, and hears no more of it',
-      servers: 3,
-      start: Object.fromEntries(three.map((id) => [id, { currentTerm: 1, log: logOf(1) }])),
-      script: [
-        { do: 'crash', node: 'S1' },
-        wait(100),
-        timeout('S3'),
-        until([{ node: 'S2', field: 'votedFor', is: 'S3' }], 'S2 did not vote for S3'),
-        connect(['S2'], ['S3']),
-        wait(145),
-        {
-          do: 'expect',
-          all: [{ node: 'S2', field: 'votedFor', is: 'S3' }],
-          otherwise: 'S2 starts an election less than 150 ms after it voted for S3, and so competes with the server that it has just voted for',
-          rule: raftRules.electionTimer,
-        },
-      ],
+const votesAndWaits = (name: string, termOfS2: Term, s3Asks: ScriptStep): Scenario => ({
+  name,
+  servers: 3,
+  start: Object.fromEntries(three.map((id) => [id, { currentTerm: id === 'S2' ? termOfS2 : 1, log: logOf(1) }])),
+  script: [
+    { do: 'crash', node: 'S1' },
+    wait(100),
+    s3Asks,
+    until([{ node: 'S2', field: 'votedFor', is: 'S3' }], 'S2 did not vote for S3'),
+    connect(['S2'], ['S3']),
+    wait(145),
+    {
+      do: 'expect',
+      all: [{ node: 'S2', field: 'votedFor', is: 'S3' }],
+      otherwise: 'S2 starts an election less than 150 ms after it voted for S3, and so competes with the server that it has just voted for',
+      rule: raftRules.electionTimer,
     },
+  ],
+});
+
+/** The script asks for S3: with PreVote, S3 itself would never ask in a term that S2 has reached. */
+const inTerm2: RequestVote = { type: 'RequestVote', term: 2, candidateId: 'S3', lastLogIndex: 1, lastLogTerm: 1 };
+
+test('puts its own election off when it has given its vote', () =>
+  simulateAll({
+    scenarios: [
+      votesAndWaits('S1 is down; S2 votes for S3, and hears no more of it', 1, timeout('S3')),
+      votesAndWaits('S1 is down; S2 votes for S3 in the term that it is in already', 2, { do: 'inject', from: 'S3', to: 'S2', message: inTerm2 }),
+    ],
     checkers: ['ES', 'ONE-VOTE'],
     seeds: 8,
   }));

@@ -78,6 +78,13 @@ test('adds one entry of its own term, and writes it', () =>
         because: 'Every term that is won begins with a no-op, not only the first of a server’s life.',
       },
       {
+        name: 'S1 wins term 3, and hears of term 4 right away',
+        state: elected(3, logOf(1, 2)),
+        calls: [{ ...won, mayWait: true, timers: 0 }, { call: 'canServeRead', sets: { role: 'follower', leaderId: 'S2', currentTerm: 4, votedFor: null } }],
+        judge: (outcomes) => (addedTo(outcomes[0]?.state.log ?? [], outcomes).length === 0 ? undefined : 'it adds an entry as a follower of term 4'),
+        because: 'Only a leader appends entries of its own. Whoever waits before it appends has to check again afterwards.',
+      },
+      {
         name: 'a cluster of one; S1 wins term 2',
         servers: ['S1'],
         state: { role: 'leader', currentTerm: 2, votedFor: 'S1', votesGranted: ['S1'], log: logOf(1) },
@@ -216,6 +223,7 @@ test('serves reads from then on', () =>
     rule: raftRules.readAfterCommit,
     rows: [
       readAfterWin('the no-op is committed', elected(3, long(9), { commitIndex: 1, lastApplied: 1 }), { commitIndex: 10, lastApplied: 10 }, true, vouched),
+      readAfterWin('the no-op is committed, and a client’s command after it is not', elected(3, logOf(1, 2)), { log: [...logOf(1, 2), noopOf(3), ...logOf(3)], commitIndex: 3, lastApplied: 3 }, true, vouched),
       readAfterWin('the no-op is all there is', elected(3, []), { commitIndex: 1, lastApplied: 1 }, true, vouched),
       {
         name: 'another vote comes, and the no-op is still committed',
