@@ -774,4 +774,9 @@ export const mutants = [
       { find: '  state.snapshot = takeSnapshot(state, ctx);\n  await ctx.persist();\n  cut(state, ctx);', replace: '  state.snapshot = takeSnapshot(state, ctx);\n  const end = state.lastApplied;\n  await ctx.persist();\n  state.log = state.log.slice(end - state.lastDiscardedIndex);\n  state.lastDiscardedIndex = end;' },
     ],
   },
+  {
+    about: 'sends entries though it doesn’t know the term of the one before them',
+    design: 'cut-later',
+    edits: [{ find: ' && log.termAt(state, prev) !== undefined;\n  if (hasAll', replace: ';\n  if (hasAll' }],
+  },
 ];

@@ -154,10 +154,10 @@ async function installed(): Promise<Partial<RaftState>> {
 }
 
 /** Snapshots come with task 9, and this code runs beside them in task 10: a mistake with them is told here, where it can be mended. */
-const overtakenRow = (snapshot: Partial<RaftState>): Row => ({
-  name: 'a snapshot of three entries is installed while the machine works on the first',
+const overtakenRow = (snapshot: Partial<RaftState>, index: Index): Row => ({
+  name: `a snapshot of three entries is installed while the machine works on entry ${index}`,
   state: { currentTerm: 2, role: 'follower', leaderId: 'S2', log: overtakenLog },
-  calls: [{ ...committed(1), mayWait: true, timers: 0 }, { call: 'onCommitAdvanced', sets: { ...snapshot, commitIndex: 5 } }],
+  calls: [committed(index - 1), { ...committed(index), mayWait: true, timers: 0 }, { call: 'onCommitAdvanced', sets: { ...snapshot, commitIndex: 5 } }],
   judge: (outcomes) => {
     const { effects, state } = outcomes.at(-1) as CallOutcome;
     const applied = effects.flatMap((effect) => (effect.kind === 'apply' ? [effect] : []));
@@ -166,7 +166,7 @@ const overtakenRow = (snapshot: Partial<RaftState>): Row => ({
     if (!isAsWanted(applied[0]?.result, found(3))) return `entry 4, get "x", came to ${canonicalText(applied[0]?.result)}; expected ${textOf(found(3))}`;
     return state.lastApplied === 5 ? undefined : `lastApplied is ${state.lastApplied} when entry 5 has been applied`;
   },
-  because: 'From task 9 on, a snapshot may move lastApplied past the entry that the machine works on. Nothing is left to do for that entry; go on after lastApplied.',
+  because: 'From task 9 on, a snapshot may move lastApplied to the entry that the machine works on, or past it. Nothing is left to do for that entry; go on after lastApplied.',
 });
 
 test('applies what is committed, and answers who waits for it', async () => {
@@ -229,7 +229,8 @@ test('applies what is committed, and answers who waits for it', async () => {
       },
     ],
   });
-  await table({ rule: raftRules.applying, rows: [overtakenRow(await installed())] });
+  const snapshot = await installed();
+  await table({ rule: raftRules.applying, rows: [1, 3].map((index) => overtakenRow(snapshot, index)) });
 });
 
 const again = {

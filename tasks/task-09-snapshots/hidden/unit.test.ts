@@ -420,8 +420,21 @@ const sendRow = (name: string, nextIndex: Index, judge: Judge, because: string):
   because,
 });
 
-test('sends its snapshot to whom the log no longer reaches', () =>
-  table({
+/** Whoever keeps a few applied entries may not know the term of the entry before them. */
+async function atOwnCutRow(): Promise<Row> {
+  const state = applied(24, leads);
+  const { lastDiscardedIndex: cut } = last(await results({ rule: raftRules.sendSnapshot, state, calls: compacts })).state;
+  return {
+    name: 'the peer needs the first entry that compact has left',
+    state,
+    calls: [...compacts, { call: 'log.termAt', args: [cut] }, { call: 'makeInstallSnapshot', with: 'S2', sets: { nextIndex: { S2: cut + 1, S3: 25 } } }],
+    judge: (outcomes) => (outcomes.slice(-2).every(({ result }) => result === undefined) ? `result of makeInstallSnapshot: undefined, and so is termAt ${cut}` : undefined),
+    because: 'AppendEntries names the term of the entry before the first one that it brings. Where that is no longer known, it takes the snapshot.',
+  };
+}
+
+test('sends its snapshot to whom the log no longer reaches', async () => {
+  await table({
     rule: raftRules.sendSnapshot,
     rows: [
       sendRow('the peer needs entry 1', 1, sends, 'Entry 1 is not in the log any more: only the snapshot can bring what it did.'),
@@ -437,7 +450,9 @@ test('sends its snapshot to whom the log no longer reaches', () =>
         because: 'All entries are here, and no snapshot.',
       },
     ],
-  }));
+  });
+  await table({ rule: raftRules.sendSnapshot, rows: [await atOwnCutRow()] });
+});
 
 // AppendEntries that overlap.
 
