@@ -298,4 +298,12 @@ export const mutants = [
       { find: '    state.leaderId = from;', replace: '    await ctx.persist();\n    state.leaderId = from;' },
     ],
   },
+  {
+    about: 'takes a new number when it hears that the outcome is unknown',
+    design: 'event-client',
+    edits: [
+      { find: 'const pauseMs = 20;', replace: 'const pauseMs = 100;' },
+      { find: '  if (reply.code !== 11) underWay.mayTakeEffect = true;', replace: '  if (reply.code !== 11) Object.assign(underWay, { mayTakeEffect: true, request: { ...underWay.request, seq: ++state.seq } });' },
+    ],
+  },
 ];

@@ -304,9 +304,9 @@ test('serves no read when another server may lead, however fast the clocks run',
 // What is certain.
 
 /** S1 has the command in its log, and so has S3; S1 is deposed by S2, which can't win; later S3 leads. */
-const deposed = (operation: KvOperation): Scenario => ({
+const deposed = (operation: KvOperation, leaderlessMs = LEADERLESS_MS): Scenario => ({
   ...threeServers,
-  name: `the leader is deposed with a ${operation.type} in its log, and a later leader commits it`,
+  name: `the leader is deposed with a ${operation.type} in its log, and a later leader commits it${leaderlessMs < LEADERLESS_MS ? ' while its client still asks' : ''}`,
   script: [
     ...bothBegun,
     note('what S1 appends reaches S3, but S1 does not learn of that'),
@@ -324,7 +324,7 @@ const deposed = (operation: KvOperation): Scenario => ({
     wait(100),
     note('S2 asks for votes: S1 hears of a later term, and leads no longer'),
     { do: 'timeout', node: 'S2', timer: 'election' },
-    wait(LEADERLESS_MS),
+    wait(leaderlessMs),
     note('S3 leads, and commits what it has'),
     healed,
     ...takesOver('S3'),
@@ -459,6 +459,7 @@ const repliesAtOnce: Scenario = {
 
 test('executes an operation once, however often its client asks', async () => {
   for (const scenario of [repliesLost(write('x', 1)), repliesLost(cas('x', 0, 1)), ownReplyLost]) await simulate({ scenario, checkers, seeds: 4 });
+  await simulate({ scenario: deposed(cas('x', 0, 1), 50), checkers, seeds: 2 });
   await simulate({ scenario: repliesAtOnce, checkers, seeds: 2 });
 });
 
