@@ -207,4 +207,8 @@ export const mutants = [
     about: 'flips the same bit of every reply',
     edits: [{ find: 'lies.flip(reply, count)', replace: 'lies.flip(reply, 0)' }],
   },
+  {
+    about: 'takes an empty word for none',
+    edits: [{ find: 'if (before && before.value !== seen.value)', replace: 'if (before?.value && before.value !== seen.value)' }],
+  },
 ];

@@ -460,4 +460,12 @@ export const mutants = [
     about: 'a request that is too old becomes the last one of its client',
     edits: [{ find: '  if (last && timestamp <= last.timestamp) return;\n  const result', replace: '  if (last && timestamp <= last.timestamp) {\n    state.sessions[client] = { ...last, timestamp };\n    return;\n  }\n  const result' }],
   },
+  {
+    about: 'asks only of the number in hand whether it is prepared, and not of those that it executes after it',
+    edits: [
+      { find: '  executeInOrder(state, ctx);', replace: '  if (slot.isPrepared) executeInOrder(state, ctx);' },
+      { find: 'const { accepted, commits, isPrepared } =', replace: 'const { accepted, commits } =' },
+      { find: 'accepted === null || !isPrepared || ', replace: 'accepted === null || ' },
+    ],
+  },
 ];

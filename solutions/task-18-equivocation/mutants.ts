@@ -316,4 +316,9 @@ export const mutants = [
     about: 'ignores a vote that names another replica than its signer',
     edits: [{ find: '  if (!ctx.verify(ballot)) return null;', replace: "  if (!ctx.verify(ballot) || ('replica' in ballot && ballot.replica !== ballot.signer)) return null;" }],
   },
+  {
+    about: 'gossips each digest once, at whichever number',
+    design: 'gossip',
+    edits: [{ find: "if (ballot.type === 'pre-prepare' || same.length > 0)", replace: "if ((ballot.type === 'pre-prepare' && !ballots.some((one) => one.seq < ballot.seq && one.digest === ballot.digest)) || same.length > 0)" }],
+  },
 ];

@@ -476,4 +476,8 @@ export const mutants = [
       })),
     ],
   },
+  {
+    about: 'keeps the round of its lock when it locks the same value again',
+    edits: [{ find: '    Object.assign(state, { lockedValue: value, lockedRound: round });', replace: '    if (state.lockedRound < 0 || ctx.idOf(state.lockedValue) !== id) Object.assign(state, { lockedValue: value, lockedRound: round });' }],
+  },
 ];

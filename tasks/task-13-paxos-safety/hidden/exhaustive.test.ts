@@ -124,6 +124,12 @@ test('accuses no protocol that is correct', async () => {
       because: 'Two votes of S1 count as one acceptor: "a" is chosen when S2 has voted, too.',
     }),
     singleRunRow({
+      name: 'a single run: S2 votes and promises ballot 2 in one step',
+      events: [...ballot1, vote('S1', 1), [vote('S2', 1), promise('S2', 2, 'a')]],
+      withChoice: 1,
+      because: 'One step may add several events to the history, and any of them may make a value chosen.',
+    }),
+    singleRunRow({
       name: 'a single run: S1 and S2 choose "a", and then ballot 10 begins',
       events: [...ballot1, vote('S1', 1), vote('S2', 1), promise('S2', 10, 'a')],
       withChoice: 1,

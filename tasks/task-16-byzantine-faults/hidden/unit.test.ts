@@ -55,6 +55,7 @@ test('takes two signed words for one place for a lie, and nothing less', () =>
     rows: [
       classRow({ name: 'two votes in one term', is: 'byzantine', seen: [signed('vote in term 3', 'S2'), signed('vote in term 3', 'S3')], because: 'A correct node signs only one of these.' }),
       classRow({ name: 'two digests at one number, far apart', is: 'byzantine', seen: [sent(), signed('pre-prepare 1 of view 0', 'a1'), sent('S3'), signed('pre-prepare 2 of view 0', 'b7'), missed('S3'), signed('pre-prepare 1 of view 0', 'c4')], because: 'It has signed two different digests for one number, whatever lies between them.' }),
+      classRow({ name: 'an empty word, and another', is: 'byzantine', seen: [signed('prepare 1', ''), signed('prepare 1', 'a1')], because: 'An empty text is a value like any other.' }),
       classRow({ name: 'three words', is: 'byzantine', seen: [signed('vote in term 3', 'S2'), signed('vote in term 3', 'S2'), signed('vote in term 3', 'S3')], because: 'The first and the last contradict each other.' }),
       classRow({ name: 'two votes in two terms', is: 'none', seen: [signed('vote in term 3', 'S2'), signed('vote in term 4', 'S3')], because: 'In each term it has a vote.' }),
       classRow({ name: 'one word at two places', is: 'none', seen: [signed('prepare 1', 'a1'), signed('prepare 2', 'a1'), signed('commit 1', 'a1')], because: 'Prepare 1, prepare 2 and commit 1 are three different votes.' }),

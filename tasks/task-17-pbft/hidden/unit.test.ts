@@ -328,6 +328,14 @@ test('executes in the order of the numbers', () =>
         { name: 'numbers 3, 2 and 1 are committed in this order', calls: [...whole(nine, 3), ...whole(requestB, 2), ...whole(requestA, 1)], because: 'All are executed as soon as number 1 is committed.' },
         [...atOne, { seq: 2, request: requestB }, { seq: 3, request: nine }],
       ),
+      executedRow(
+        {
+          name: 'number 2 has commits and is not prepared, and then number 1 is committed',
+          calls: [...whole(requestB, 2).filter(({ call }) => call !== 'onPrepare'), ...whole(requestA, 1)],
+          because: 'Number 2 is next, but it is committed only once it is prepared here, too.',
+        },
+        atOne,
+      ),
       executedRow({ name: 'two are executed already', state: { lastExecuted: 2 }, calls: whole(nine, 3), because: 'Number 3 is next.' }, [{ seq: 3, request: nine }]),
       executedRow({ name: 'nine are executed already, and lie below the low watermark', state: { lastExecuted: 9, low: 9, high: 19 }, calls: whole(nine, 10), because: 'Number 10 is next.' }, [{ seq: 10, request: nine }]),
       { ...executedRow({ name: 'numbers 1 and 2', calls: [...whole(requestA, 1), ...whole(requestB, 2)], because: 'lastExecuted says up to where everything is executed.' }, [...atOne, { seq: 2, request: requestB }]), leaves: { lastExecuted: 2 } },

@@ -72,6 +72,13 @@ test('brings both halves together when the primary tells two stories', () =>
       stories('the primary tells two stories, and nobody hears of S4 for a while', { x: ['S2', 'S3'], y: ['S4'] }, hold(['S4'], ['S2', 'S3']), [wait(300), release]),
       // Whoever gossips only pre-prepares that are new to it has to pass on those of gossip, too.
       stories('the primary tells two stories, each as gossip first', { x: ['S2', 'S3'], y: ['S4'] }, [...say('S1', ['S2', 'S3'], gossipOf(x.prePrepare())), ...say('S1', ['S4'], gossipOf(y.prePrepare()))]),
+      puppet('S1', 'the primary proposes two requests to all, and then tells two stories about number 3 with the same two', [
+        ...say('S1', ['S2', 'S3', 'S4'], x.prePrepare(), y2.prePrepare()),
+        wait(1000),
+        ...say('S1', ['S2', 'S3'], ballots(requestX, { seq: 3 }).prePrepare()),
+        ...say('S1', ['S4'], ballots(requestY, { seq: 3 }).prePrepare()),
+        haveEvidence(['S2', 'S3', 'S4'], 'S1'),
+      ]),
       puppet('S1', 'the primary is honest about number 1, and later tells two stories about number 2', [
         ...say('S1', ['S2', 'S3', 'S4'], x.prePrepare()),
         wait(1000),

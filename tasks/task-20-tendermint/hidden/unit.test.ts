@@ -206,6 +206,11 @@ test('keeps to what it has locked', () =>
         calls: [prevotes('B', 0, 'S1', 'S2', 'S3'), over(0), locks('A', 1), over(1), proposal('B', 2, 0)],
         because: 'These prevotes are older than its lock: A may be decided in round 1 all the same.',
       }),
+      prevotesIn(4, 'nil', 'A')({
+        name: 'valid in round 1, and locked in round 0 and again in round 2',
+        calls: [lockedOnA, prevotes('B', 1, 'S1', 'S2', 'S3'), over(1), locks('A', 2), over(2), over(3), proposal('B', 4, 1)],
+        because: 'It has precommitted A again in round 2, so its lock is of round 2, and these prevotes are older.',
+      }),
       hybrid,
     ],
   }));
