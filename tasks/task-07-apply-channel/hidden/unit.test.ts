@@ -154,10 +154,10 @@ async function installed(): Promise<Partial<RaftState>> {
 }
 
 /** Snapshots come with task 9, and this code runs beside them in task 10: a mistake with them is told here, where it can be mended. */
-const overtakenRow = (snapshot: Partial<RaftState>, index: Index): Row => ({
-  name: `a snapshot of three entries is installed while the machine works on entry ${index}`,
+const overtakenRow = (snapshot: Partial<RaftState>, index: Index, timers: number): Row => ({
+  name: `a snapshot of three entries is installed ${timers === 0 ? 'right' : 'one turn'} after entry ${index} is committed`,
   state: { currentTerm: 2, role: 'follower', leaderId: 'S2', log: overtakenLog },
-  calls: [committed(index - 1), { ...committed(index), mayWait: true, timers: 0 }, { call: 'onCommitAdvanced', sets: { ...snapshot, commitIndex: 5 } }],
+  calls: [committed(index - 1), { ...committed(index), mayWait: true, timers }, { call: 'onCommitAdvanced', sets: { ...snapshot, commitIndex: 5 } }],
   judge: (outcomes) => {
     const { effects, state } = outcomes.at(-1) as CallOutcome;
     const applied = effects.flatMap((effect) => (effect.kind === 'apply' ? [effect] : []));
@@ -230,7 +230,8 @@ test('applies what is committed, and answers who waits for it', async () => {
     ],
   });
   const snapshot = await installed();
-  await table({ rule: raftRules.applying, rows: [1, 3].map((index) => overtakenRow(snapshot, index)) });
+  // Code that polls hands the entry to the machine one turn later.
+  await table({ rule: raftRules.applying, rows: [1, 3].flatMap((index) => [0, 1].map((timers) => overtakenRow(snapshot, index, timers))) });
 });
 
 const again = {
