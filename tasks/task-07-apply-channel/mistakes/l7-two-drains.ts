@@ -3,12 +3,16 @@ import type { Code, Evidence, Mistake, Place } from '#mistake';
 /** Everything is right as long as one entry is applied before the next is committed. */
 const isRightOneByOne = ({ rows, channel, applies }: Evidence): boolean =>
   rows({ name: /^one after the other|committed much later/ }).length === 0 &&
-  rows({ got: /came where/ }).length === 0 &&
+  // The rows with a snapshot call it again while the machine works.
+  rows({ name: /^(?!a snapshot)/, got: /came where/ }).length === 0 &&
   channel.ahead.length === 0 &&
   applies.every(({ isCommitted }) => isCommitted);
 
-/** Two of them met at the machine: one came with an entry that was not due any more, or not yet. */
-const meets = (evidence: Evidence): boolean => isRightOneByOne(evidence) && evidence.threw(/entry \d+ came where entry \d+ is due/);
+const slowMachines = ['applies each entry once and in order, however slow the machine is', 'answers every client, whoever leads in the end'] as const;
+
+/** Two of them met at the machine: one came with an entry that was not due any more, or not yet. A snapshot that is overlooked does that too, in the table alone. */
+const meets = (evidence: Evidence): boolean =>
+  isRightOneByOne(evidence) && evidence.threw(/entry \d+ came where entry \d+ is due/) && slowMachines.some(evidence.failed);
 
 /** lastApplied is read before an `await`, and written after it, with nothing that keeps others out. */
 function unguarded(code: Code): Place | undefined {
