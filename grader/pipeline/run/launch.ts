@@ -50,6 +50,10 @@ export interface Launch {
   readonly onLine: (line: ChildLine) => void;
 }
 
+/** No child outlives the grader. One listener serves them all: from the eleventh on Node.js prints a warning, and a machine may have more processors. */
+const running = new Set<() => void>();
+const stopAll = (): void => running.forEach((stop) => stop());
+
 /** Starts the process that runs the suites, and watches it from outside: a loop inside can't stop this. */
 export function launchChild({ file, folder, limits, onLine }: Launch): Child {
   const child = spawn(process.execPath, [`--max-old-space-size=${limits.heapMbMax}`, ...YOUNG, file], {
@@ -91,14 +95,16 @@ export function launchChild({ file, folder, limits, onLine }: Launch): Child {
     onFlood: () => end('output-limit'),
   });
   const stop = (): void => end('stopped');
-  process.once('exit', stop);
+  if (running.size === 0) process.once('exit', stopAll);
+  running.add(stop);
 
   const ended = new Promise<Ending>((resolve) => {
     child.once('error', () => (cause ??= 'crashed'));
     child.once('close', () => {
       clearInterval(poll);
       clearTimeout(lastWord);
-      process.off('exit', stop);
+      running.delete(stop);
+      if (running.size === 0) process.off('exit', stopAll);
       // What it may have started and left behind.
       killGroup(child);
       const kind = cause ?? (over ? 'over' : crashKind(output.tail()));
