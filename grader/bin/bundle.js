@@ -1,4 +1,4 @@
-import { createHash } from 'node:crypto';
+import { createHash, randomUUID } from 'node:crypto';
 import { existsSync, lstatSync, mkdirSync, readdirSync, renameSync, rmSync, statSync } from 'node:fs';
 import { isBuiltin } from 'node:module';
 import { tmpdir } from 'node:os';
@@ -65,7 +65,7 @@ function isSource(name) {
 
 async function build(grader, cache, folder) {
   const { build: bundle } = await import('esbuild');
-  const draft = join(cache, `${basename(folder)}.${process.pid}.${Date.now()}.tmp`);
+  const draft = join(cache, `${basename(folder)}.${randomUUID()}.tmp`);
   mkdirSync(draft);
   const common = {
     bundle: true,
