@@ -836,4 +836,13 @@ function follow(state: RaftState, message: AppendEntries, ctx: RaftContext): App
       { find: 'state.log = success ? merged(state.log, message) : state.log.slice(0, wrongFrom(state.log, message));', replace: 'await ctx.persist(); state.log = success ? merged(state.log, message) : state.log.slice(0, wrongFrom(state.log, message));' },
     ],
   },
+  {
+    about: 'refuses a conflicting entry before it looks at the term',
+    edits: [
+      {
+        find: '  let mustPersist = false;\n',
+        replace: '  if ((ctx.log.termAt(state, message.prevLogIndex) ?? message.prevLogTerm) !== message.prevLogTerm) return { term: message.term, success: false };\n  let mustPersist = false;\n',
+      },
+    ],
+  },
 ];

@@ -919,4 +919,9 @@ export function onReplicated(): void {`,
       },
     ],
   },
+  {
+    about: 'waits five seconds for a reply, and then nobody catches the timeout',
+    design: 'quorum-helper',
+    edits: [{ find: 'await ctx.rpc(peer, request, 400).catch(() => undefined)', replace: 'await ctx.rpc(peer, request, 5000)' }],
+  },
 ];

@@ -474,4 +474,11 @@ export function onSteppedDown`,
     about: 'ends the consumer when a snapshot has overtaken the machine, and leaves its flag set',
     edits: [{ find: 'if (state.lastApplied + 1 !== index) continue;', replace: 'if (state.lastApplied + 1 !== index) return;' }],
   },
+  {
+    about: 'takes the sessions once, before its loop, and so misses those of a snapshot',
+    edits: [
+      { find: '  while (state.lastApplied < state.commitIndex) {', replace: '  const { sessions } = state;\n  while (state.lastApplied < state.commitIndex) {' },
+      { find: 'await outcomeOf(state, index,', replace: 'await outcomeOf({ ...state, sessions }, index,' },
+    ],
+  },
 ];

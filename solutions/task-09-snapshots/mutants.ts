@@ -779,4 +779,13 @@ export const mutants = [
     design: 'cut-later',
     edits: [{ find: ' && log.termAt(state, prev) !== undefined;\n  if (hasAll', replace: ';\n  if (hasAll' }],
   },
+  {
+    about: 'compares its entry with the leader’s term, and not with that of the snapshot',
+    edits: [{ find: 'ctx.log.termAt(state, lastIncludedIndex) !== lastIncludedTerm) state.log = [];', replace: 'ctx.log.termAt(state, lastIncludedIndex) !== message.term) state.log = [];' }],
+  },
+  {
+    about: 'takes snapshots in chunks, and forgets its vote with each of them',
+    design: 'chunks',
+    edits: [{ find: "  state.role = 'follower';\n  if (message.term >", replace: "  state.role = 'follower';\n  state.votedFor = null;\n  if (message.term >" }],
+  },
 ];

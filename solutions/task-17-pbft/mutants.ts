@@ -468,4 +468,15 @@ export const mutants = [
       { find: 'accepted === null || !isPrepared || ', replace: 'accepted === null || ' },
     ],
   },
+  {
+    about: 'takes a number for used before it has looked at the request',
+    edits: [
+      { find: '  if (!isOf(request.client, request, ctx) || digest !== ctx.digest(request)) return;\n', replace: '' },
+      { find: '  slot.accepted = message;\n', replace: '  slot.accepted = message;\n  if (!isOf(request.client, request, ctx) || digest !== ctx.digest(request)) return;\n' },
+    ],
+  },
+  {
+    about: 'asks whether any number is prepared, and not this one',
+    edits: [{ find: 'accepted === null || !isPrepared ||', replace: 'accepted === null || !Object.values(state.log as Record<string, Slot>).some((slot) => slot.isPrepared) ||' }],
+  },
 ];

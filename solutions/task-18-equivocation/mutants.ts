@@ -321,4 +321,9 @@ export const mutants = [
     design: 'gossip',
     edits: [{ find: "if (ballot.type === 'pre-prepare' || same.length > 0)", replace: "if ((ballot.type === 'pre-prepare' && !ballots.some((one) => one.seq < ballot.seq && one.digest === ballot.digest)) || same.length > 0)" }],
   },
+  {
+    about: 'ignores the votes of whoever is named in the evidence, and not of who has signed it',
+    design: 'timed-audit',
+    edits: [{ find: '.map(({ first }) => first.signer));', replace: ".map(({ first }) => ('replica' in first ? first.replica : first.signer)));" }],
+  },
 ];

@@ -480,4 +480,13 @@ export const mutants = [
     about: 'keeps the round of its lock when it locks the same value again',
     edits: [{ find: '    Object.assign(state, { lockedValue: value, lockedRound: round });', replace: '    if (state.lockedRound < 0 || ctx.idOf(state.lockedValue) !== id) Object.assign(state, { lockedValue: value, lockedRound: round });' }],
   },
+  {
+    about: 'locks after its precommit, and writes the lock by itself',
+    edits: [
+      {
+        find: "    Object.assign(state, { lockedValue: value, lockedRound: round });\n    vote(state, 'precommit', id, ctx);",
+        replace: "    vote(state, 'precommit', id, ctx);\n    Object.assign(state, { lockedValue: value, lockedRound: round });\n    void ctx.persist();",
+      },
+    ],
+  },
 ];

@@ -130,6 +130,14 @@ test('refuses earlier leaders and follows current ones', () =>
         because: 'The later term is adopted before the logs are compared, so it counts in a refusal as well.',
       }),
       row({
+        name: 'a candidate in term 3 with another entry 2 hears from the leader of term 4',
+        holds: { currentTerm: 3, role: 'candidate', votedFor: 'S2', log: logOf(1, 2) },
+        message: sentFrom(logOf(1, 3), { term: 4, prevLogIndex: 2 }),
+        success: false,
+        leaves: { currentTerm: 4, votedFor: null, role: 'follower' },
+        because: 'Entry 2 is of another term, so the message is refused. The sender is the leader of term 4 all the same.',
+      }),
+      row({
         name: 'the leader of term 3 hears from the leader of term 4',
         holds: { currentTerm: 3, role: 'leader', votedFor: 'S2', log: logOf(1, 3), nextIndex: {}, matchIndex: {} },
         message: sentFrom(logOf(1, 2), { term: 4, prevLogIndex: 1, count: 1 }),

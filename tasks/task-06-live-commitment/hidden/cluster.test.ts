@@ -197,8 +197,16 @@ function silentFor2s(two: readonly string[]): Scenario {
   };
 }
 
+/** How long an RPC waits is the code's business; here even a patient one times out. */
+const longSilence: Scenario = {
+  ...threeServers,
+  name: 'S3 is cut off for twelve seconds',
+  script: [...elect('S1', 2), connect(['S1', 'S2']), wait(12_000), ask('S1', 'x'), until(committed('S1', 2), 'S1 reaches a majority, but never commits entry 2')],
+};
+
 test('keeps its heartbeats going while answers are missing', async () => {
   for (const two of pairs) await simulate({ scenario: silentFor2s(two), checkers: safety, seeds: 2 });
+  await simulate({ scenario: longSilence, checkers: safety, seeds: 1 });
 });
 
 /** A leader that reaches too few is asked, and is overtaken; then the network heals. */

@@ -49,10 +49,12 @@ function heard(outcomes: readonly CallOutcome[]): Heard[] {
   return outcomes.flatMap(({ effects }) => effects.flatMap((effect): Heard[] => (effect.kind === 'answer' ? [[effect.id, effect.reply]] : [])));
 }
 
+const appliedIn = (outcomes: readonly CallOutcome[]) => outcomes.flatMap(({ effects }) => effects.filter((effect) => effect.kind === 'apply'));
+
 /** Entries were applied, each in its turn, with these results, and lastApplied says so. */
 function applies(log: readonly LogEntry[], results: readonly Wanted[]): Judge {
   return (outcomes) => {
-    const applied = outcomes.flatMap(({ effects }) => effects.flatMap((effect) => (effect.kind === 'apply' ? [effect] : [])));
+    const applied = appliedIn(outcomes);
     for (const [i, wanted] of results.entries()) {
       const { index, entry, result } = applied[i] ?? {};
       const due = `entry ${i + 1}, ${nameOf((log[i] as LogEntry).command)}`;
@@ -159,8 +161,8 @@ const overtakenRow = (snapshot: Partial<RaftState>, index: Index, timers: number
   state: { currentTerm: 2, role: 'follower', leaderId: 'S2', log: overtakenLog },
   calls: [committed(index - 1), { ...committed(index), mayWait: true, timers }, { call: 'onCommitAdvanced', sets: { ...snapshot, commitIndex: 5 } }],
   judge: (outcomes) => {
-    const { effects, state } = outcomes.at(-1) as CallOutcome;
-    const applied = effects.flatMap((effect) => (effect.kind === 'apply' ? [effect] : []));
+    const { state } = outcomes.at(-1) as CallOutcome;
+    const applied = appliedIn(outcomes.slice(-1));
     const indices = applied.map(({ index }) => index).join(', ');
     if (indices !== '4, 5') return `after the snapshot it applies ${indices === '' ? 'nothing' : `entries ${indices}`}; 4 and 5 are due`;
     if (!isAsWanted(applied[0]?.result, found(3))) return `entry 4, get "x", came to ${canonicalText(applied[0]?.result)}; expected ${textOf(found(3))}`;
@@ -361,8 +363,16 @@ const elected: Call['sets'] = { role: 'leader', currentTerm: 4, leaderId: 'S1' }
 /** A retry that reaches the leader of term 4 becomes an entry of that term. */
 const retriedInTerm4 = [...logOf(again.separately.log.slice(0, 2)), ...logOf(again.separately.log.slice(2), 4)];
 
-test('keeps the sessions with the replicated state', () =>
-  table({
+const retryAfterSnapshotRow = (snapshot: Partial<RaftState>, timers: number): Row => ({
+  name: `a snapshot with request 1 of c1 is installed ${timers === 0 ? 'right' : 'one turn'} after entry 1 is committed; entry 6 is a retry`,
+  state: { currentTerm: 2, role: 'follower', leaderId: 'S2', log: [...overtakenLog, ...logOf([by('c1', 1, set('x', 3)), get('x')])] },
+  calls: [{ ...committed(1), mayWait: true, timers }, { call: 'onCommitAdvanced', sets: { ...snapshot, commitIndex: 7 } }],
+  judge: (outcomes) => (isAsWanted(appliedIn(outcomes).find(({ index }) => index === 7)?.result, found(3)) ? 'entry 7, get "x", finds 3: the retry was executed' : undefined),
+  because: 'A snapshot (task 9) puts other sessions into the state, also while the machine works. Look them up anew for each entry.',
+});
+
+test('keeps the sessions with the replicated state', async () => {
+  await table({
     rule: raftRules.sessions,
     rows: [
       {
@@ -394,7 +404,10 @@ test('keeps the sessions with the replicated state', () =>
         because: 'The client asked another leader first. This server has executed that request too, and must know it.',
       },
     ],
-  }));
+  });
+  const snapshot = await installed();
+  await table({ rule: raftRules.sessions, rows: [0, 1].map((timers) => retryAfterSnapshotRow(snapshot, timers)) });
+});
 
 test('tells no client the result of another entry', () =>
   table({

@@ -525,6 +525,8 @@ interface Install {
   readonly term?: Term;
   /** currentTerm in the reply. */
   readonly replies?: Term;
+  /** What the message's term does: the first of several chunks does that, too. */
+  readonly role?: Judge;
   readonly judges: readonly Judge[];
   readonly because: string;
 }
@@ -532,7 +534,7 @@ interface Install {
 const followsAs = (fields: Partial<RaftState>): Partial<RaftState> => ({ role: 'follower', leaderId: null, nextIndex: {}, matchIndex: {}, own: {}, ...fields });
 
 /** S1 is made to lead, makes a message of its snapshot, and gets it in another role: only it knows how to read the data. */
-function installRow({ name, holds, first, term = 3, replies = term, judges, because }: Install): Row {
+function installRow({ name, holds, first, term = 3, replies = term, role, judges, because }: Install): Row {
   const sets = followsAs(holds);
   const install = { call: 'onInstallSnapshot', resultOf: 2, with: { term, leaderId: 'S2' } };
   const calls: Row['calls'] = first
@@ -544,7 +546,7 @@ function installRow({ name, holds, first, term = 3, replies = term, judges, beca
     if (got !== replies) return `result of onInstallSnapshot: ${text(result)}, and not term ${replies}`;
     // The first of several chunks can't bring the snapshot.
     const { done } = outcomes[2]?.result as InstallSnapshot;
-    return done ? both(...judges)(outcomes) : undefined;
+    return role?.(outcomes) ?? (done ? both(...judges)(outcomes) : undefined);
   };
   return { name, state: applied(24, leads), calls, judge, because };
 }
@@ -582,7 +584,8 @@ test('takes over the snapshot of the current leader', () =>
       installRow({
         name: 'it reaches an empty server',
         holds: applied(0),
-        judges: [...isInstalled, roleIs('follower', 3, null)],
+        role: roleIs('follower', 3, null),
+        judges: isInstalled,
         because: 'A server that has nothing gets everything up to entry 24, and goes on from there.',
       }),
       installRow({
@@ -608,35 +611,40 @@ test('takes over the snapshot of the current leader', () =>
         holds: applied(2, { currentTerm: 10, votedFor: 'S1', role: 'candidate', length: 5 }),
         term: 9,
         replies: 10,
-        judges: [...isUntouched(2, 5), roleIs('candidate', 10, 'S1')],
+        role: roleIs('candidate', 10, 'S1'),
+        judges: isUntouched(2, 5),
         because: 'It has been replaced. The reply tells it so, and nothing else changes.',
       }),
       installRow({
         name: 'the leader is of a later term',
         holds: applied(2, { currentTerm: 9, votedFor: 'S3', length: 5 }),
         term: 10,
-        judges: [...isInstalled, roleIs('follower', 10, null), writesFirst],
+        role: roleIs('follower', 10, null),
+        judges: [...isInstalled, writesFirst],
         because: 'The later term is adopted, without a vote in it, and on disk before the reply.',
       }),
       installRow({
         name: 'a candidate of the same term',
         holds: applied(2, { currentTerm: 4, votedFor: 'S1', role: 'candidate', length: 5 }),
         term: 4,
-        judges: [...isInstalled, roleIs('follower', 4, 'S1')],
+        role: roleIs('follower', 4, 'S1'),
+        judges: isInstalled,
         because: 'Somebody else has won term 4. This server has voted in term 4, and must remember that.',
       }),
       installRow({
         name: 'a leader of an earlier term',
         holds: applied(2, { currentTerm: 3, votedFor: 'S1', role: 'leader', length: 5, nextIndex: { S2: 1, S3: 1 }, matchIndex: { S2: 0, S3: 0 } }),
         term: 4,
-        judges: [...isInstalled, roleIs('follower', 4, null)],
+        role: roleIs('follower', 4, null),
+        judges: isInstalled,
         because: 'It is deposed, and follows like any other server.',
       }),
       installRow({
         name: 'a later term, and a snapshot that brings nothing',
         holds: applied(24, { currentTerm: 3, votedFor: 'S3' }),
         term: 5,
-        judges: [standsAt(24), commitIs(24), endsAt(24), roleIs('follower', 5, null), writesFirst],
+        role: roleIs('follower', 5, null),
+        judges: [standsAt(24), commitIs(24), endsAt(24), writesFirst],
         because: 'The entries are all here; the term is new, and currentTerm is persistent.',
       }),
     ],
@@ -651,6 +659,13 @@ test('loses nothing that goes beyond the snapshot', () =>
         holds: applied(2, { length: 26 }),
         judges: [standsAt(2, 24), commitIs(24), endsAt(26), isCovered],
         because: 'The log agrees with the leader’s up to entry 24, so entries 25 and 26 may be too: they may have been confirmed, and must stay.',
+      }),
+      installRow({
+        name: 'the log has the snapshot’s last entry and two more, and the leader is of a later term',
+        holds: applied(2, { length: 26 }),
+        term: 4,
+        judges: [standsAt(2, 24), commitIs(24), endsAt(26), isCovered],
+        because: 'Entry 24 is of term 3, here and in the snapshot. The term of the leader doesn’t matter for that: entries 25 and 26 must stay.',
       }),
       installRow({
         name: 'the log ends with the snapshot’s last entry',

@@ -1,4 +1,4 @@
-import { allHoldEntry1, logOf, note, raftRules, simulate, stepsWithin, test, wait, type Scenario, type ScriptStep } from '#harness/suite';
+import { allHoldEntry1, hold, logOf, note, raftRules, release, simulate, stepsWithin, test, wait, type Scenario, type ScriptStep } from '#harness/suite';
 import type { KvOperation, NodeId, Plain } from '#tasks/task-10-linearizable-kv';
 
 const { until, elect } = stepsWithin(20_000);
@@ -117,8 +117,7 @@ const lateConfirmation = (readsBefore: number): Scenario => ({
     ...begun,
     ...Array.from({ length: readsBefore }, () => [does('C3', read('x')), wait(OPERATION_MS)]).flat(),
     note('from here on the answers of S2 and S3 to S1 are held back'),
-    { do: 'hold', from: 'S2', to: 'S1' },
-    { do: 'hold', from: 'S3', to: 'S1' },
+    ...hold(['S2', 'S3'], ['S1']),
     does('C1', read('x')),
     wait(8),
     note('they have heard S1; then they hear nothing more from it, and S2 asks for votes'),
@@ -138,7 +137,7 @@ const lateConfirmation = (readsBefore: number): Scenario => ({
     note('C3 asks S1, and the old answers arrive at S1'),
     does('C3', read('x')),
     wait(4),
-    { do: 'release', order: 'oldest-first' },
+    release,
     wait(OPERATION_MS),
     ...inTheEnd,
   ],
@@ -245,8 +244,7 @@ const slowAnswers: Scenario = {
   script: [
     ...begun,
     parted([three], { C1: ['S1'] }),
-    { do: 'hold', from: 'S2', to: 'S1' },
-    { do: 'hold', from: 'S3', to: 'S1' },
+    ...hold(['S2', 'S3'], ['S1']),
     does('C1', read('x')),
     wait(6),
     note('S2 and S3 have answered; nothing from S1 reaches them any more'),
@@ -258,7 +256,7 @@ const slowAnswers: Scenario = {
       ],
     },
     wait(60),
-    { do: 'release', order: 'oldest-first' },
+    release,
     wait(4),
     parted([['S1'], ['S2', 'S3']], { C1: ['S1'], C2: ['S2', 'S3'] }),
     wait(70),
@@ -446,11 +444,11 @@ const repliesAtOnce: Scenario = {
   name: 'the replies to several attempts of a write arrive at once, and the client’s disk is slow',
   script: [
     ...bothBegun,
-    ...three.map((from): ScriptStep => ({ do: 'hold', from, to: 'C1' })),
+    ...hold(three, ['C1']),
     does('C1', write('x', 1)),
     wait(DETOUR_MS),
     { do: 'slow-disk', node: 'C1', byMs: 20 },
-    { do: 'release', order: 'oldest-first' },
+    release,
     wait(30),
     does('C1', read('x')),
     wait(OPERATION_MS),
@@ -633,7 +631,7 @@ const lateReply: Scenario = {
   script: [
     ...bothBegun,
     note('what S1 answers to C1 is held back'),
-    { do: 'hold', from: 'S1', to: 'C1' },
+    ...hold(['S1'], ['C1']),
     does('C1', read('x')),
     wait(OPERATION_MS),
     parted([['S1'], ['S2', 'S3']], { C2: ['S2', 'S3'] }),
@@ -643,7 +641,7 @@ const lateReply: Scenario = {
     note('C1 reads again, and the old answers arrive'),
     does('C1', read('x')),
     wait(1),
-    { do: 'release', order: 'oldest-first' },
+    release,
     wait(OPERATION_MS),
     ...inTheEnd,
   ],

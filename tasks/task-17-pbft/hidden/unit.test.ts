@@ -172,6 +172,7 @@ test('keeps to the first pre-prepare of a number', () =>
       refuses({ name: 'another request, after the first is executed', before: whole(requestA, 1), offer: b.prePrepare(), because: 'It has already sent a prepare for the first one.' }),
       accepts({ name: 'another request, at the next number', before: [prePrepared(a.prePrepare())], offer: ballots(requestB, { seq: 2 }).prePrepare(), because: 'Each number has its own request.' }),
       accepts({ name: 'after a pre-prepare that was refused', before: [prePrepared(b.prePrepare('S3'))], offer: a.prePrepare(), because: 'S3 is not the primary, so its pre-prepare was not valid.' }),
+      accepts({ name: 'after one whose digest was another request’s', before: [prePrepared(signedBy('S1', { ...a.prePrepare(), digest: b.digest }))], offer: a.prePrepare(), because: 'That one was refused: this backup has accepted no digest for the number.' }),
       isPreparedRow({ name: 'the first one, after another was refused', calls: [a.prePrepare(), b.prePrepare()].map(prePrepared).concat([a.prepare('S1'), a.prepare('S3')].map(prepared)), because: 'The first pre-prepare stands, and its prepares count.' }, true),
       isPreparedRow({ name: 'the other one, by everybody else', calls: [a.prePrepare(), b.prePrepare()].map(prePrepared).concat([b.prepare('S1'), b.prepare('S3'), b.prepare('S4')].map(prepared)), because: 'This replica has not accepted it.' }, false, b.digest),
     ],
@@ -279,6 +280,7 @@ function executedRow(example: Example, wanted: readonly Executed[], more: NonNul
 }
 
 const atOne: readonly Executed[] = [{ seq: 1, request: requestA }];
+const second = ballots(requestB, { seq: 2 });
 
 test('is committed when it is prepared, with 2f + 1 commits', () =>
   table({
@@ -290,6 +292,10 @@ test('is committed when it is prepared, with 2f + 1 commits', () =>
       executedRow({ name: 'four replicas: prepared, and S3 commits three times', calls: [accepted, ...by('S1', 'S3'), ...commitsBy('S3', 'S3', 'S3')], because: 'A replica counts once.' }, []),
       executedRow({ name: 'four replicas: prepared, and S2 hears its own commit again', calls: [accepted, ...by('S1', 'S3'), ...commitsBy('S2', 'S3')], because: 'Its own counts once: with S3’s these are two.' }, []),
       executedRow({ name: 'commits of all others, and not prepared', calls: [accepted, ...commitsBy('S1', 'S3', 'S4')], because: 'A request is committed only if it is also prepared here, and this replica lacks the prepares for that.' }, []),
+      executedRow(
+        { name: 'number 1 is executed; commits of all others for number 2, which is not prepared', calls: [...whole(requestA, 1), prePrepared(second.prePrepare()), ...['S1', 'S3', 'S4'].map((id) => committed(second.commit(id)))], because: 'Each number has to be prepared by itself, and this replica lacks the prepares for number 2.' },
+        atOne,
+      ),
       executedRow({ name: 'commits of all others, and no pre-prepare', calls: [...by('S1', 'S3', 'S4'), ...commitsBy('S1', 'S3', 'S4')], because: 'It doesn’t even have the request.' }, []),
       executedRow({ name: 'seven replicas: prepared, and four commits', servers: seven, calls: [accepted, ...by('S1', 'S3', 'S4', 'S5'), ...commitsBy('S3', 'S4', 'S5')], because: 'Four, its own among them, are less than 2f + 1.' }, []),
       executedRow({ name: 'seven replicas: prepared, and five commits', servers: seven, calls: [accepted, ...by('S1', 'S3', 'S4', 'S5'), ...commitsBy('S3', 'S4', 'S5', 'S1')], because: 'Five are 2f + 1.' }, atOne),

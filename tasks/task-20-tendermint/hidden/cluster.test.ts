@@ -382,6 +382,26 @@ const locksLostAtOnce = byHand('S4 crashes as soon as it has precommitted, and t
   ...say('S2', ['S1', 'S3', 'S4'], fresh.proposal('S2')),
 ]);
 
+/** Where the vote and the lock are two writes, one of these crashes comes between them. */
+const lockWrittenLate = (afterEffects: number): Scenario =>
+  alone('S4', {
+    name: `S4 crashes ${afterEffects} effects after the prevote that makes it lock, and the next proposer proposes a new value`,
+    manualTimers: timersOf(6),
+    script: [
+      ...hears('S4', one.proposal('S1'), one.prevote('S1')),
+      calm,
+      { do: 'crash', node: 'S4', afterEffects },
+      ...hears('S4', one.prevote('S2')),
+      calm,
+      ...backAgain('S4'),
+      ...hears('S4', ...['S1', 'S2', 'S3'].map(nil(0).precommit)),
+      calm,
+      ...timeUp(['S4'], 'precommit', 0),
+      ...hears('S4', fresh.proposal('S2')),
+      calm,
+    ],
+  });
+
 /**
  * Line 36 sets the valid value after the precommit, so only the next vote is sure to take it to disk: S3 crashes after that one.
  * The others then decide A, which S3 can only know from its own proposal.
@@ -471,6 +491,7 @@ test('is the same validator after a restart', () =>
       precommitsAgain,
       locksLost,
       locksLostAtOnce,
+      ...[2, 4].map(lockWrittenLate),
       validLost,
       decidesTooSoon,
       ...powerCuts,
