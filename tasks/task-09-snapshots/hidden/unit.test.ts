@@ -231,9 +231,11 @@ const beforeRequests: Partial<RaftState> = {
   log: entries(1, 26).map(({ term, command }, i) => ({ term, command: { ...command, clientId: 'c1', seq: i + 1 } })),
 };
 
-/** The last call but one has applied requests 25 and 26, and the last one has restored the snapshot of entry 24. */
-const forgetsLaterRequests: Judge = (outcomes) =>
-  isSame(last(outcomes).state.sessions, outcomes.at(-2)?.state.sessions) ? 'the snapshot of entry 24 brings back the sessions of entry 26' : undefined;
+/** The last call but one has applied requests 25 and 26, if the log has yielded them; the last one has restored the snapshot of entry 24. */
+const forgetsLaterRequests: Judge = (outcomes) => {
+  const { lastApplied, sessions } = last(outcomes.slice(0, -1)).state;
+  return lastApplied === 26 && isSame(last(outcomes).state.sessions, sessions) ? 'the snapshot of entry 24 brings back the sessions of entry 26' : undefined;
+};
 
 /** What a restart finds of the code's own snapshot. Rows that begin there call nothing but restore, so nothing else is blamed. */
 async function leftOnDisk(): Promise<Partial<RaftState>> {
