@@ -2,15 +2,15 @@ import type { Mistake } from '#mistake';
 
 export const mistake: Mistake = {
   id: 'G-HIDDEN-STATE',
-  title: 'the code remembers something outside the state',
+  title: 'the code remembers something outside the state, or tells equal objects apart',
   symptom:
-    'A variable at the top of the file survives when its server crashes, and all servers of one process share it. So the server knows things that are neither on its disk nor in any message since.',
+    'A variable at the top of the file survives when its server crashes, and all servers of one process share it. So the server knows things that are neither on its disk nor in any message since. Which object something is isn’t part of the state either: a ballot from a message or from disk is an equal one, and never the same.',
   why: 'A counter or a cache at the top of the file is the shortest way to remember something between two calls.',
-  fix: 'Keep it in the state: a field of the contract if there is one, and state.own if not.',
+  fix: 'Keep it in the state: a field of the contract if there is one, and state.own if not. Compare objects by what is in them, and copy one that goes into two places.',
   hints: [
     'The server crashes and restarts. Which of the things that your code remembers are gone then, and which should be?',
     'A server has its state and nothing else: some of it on disk, the rest lost in a crash (Raft Fig. 2, persistent and volatile state; Paxos Made Simple §2.5, stable storage).',
-    'Move the variable into state.own, and initialise it where the state is new: when a leadership begins, or when it doesn’t exist yet. A pure function remembers nothing at all.',
+    'Move the variable into state.own, and initialise it where the state is new: when a leadership begins, or when it doesn’t exist yet. A pure function remembers nothing at all. If you have no such variable, look for === or includes on ballots and entries, and for an object that two fields of the state share.',
   ],
   source: 'Raft Fig. 2 (state); Paxos Made Simple §2.5',
   signs: [

@@ -17,6 +17,7 @@ import { repeatRun } from './cause/repeat-run.ts';
 import { failOverExplored, traceOf } from './failed-run.ts';
 import type { Holder, Instance } from './holder.ts';
 import { CUT, type Reach } from './outcome.ts';
+import { NOT_IN_THE_STATE } from './not-in-the-state.ts';
 import { TestFailure, type Session } from './session.ts';
 
 /** A model, and the rules that must hold in every state of it. */
@@ -89,7 +90,7 @@ function hiddenState({ node, explored, now }: Difference, { name, servers }: Mod
     during: name,
     servers,
     states,
-    summary: `Your code keeps something outside the state: in another copy of the code, ${node} did something else in the same state. What is kept there would survive a crash, and here all servers share it.`,
+    summary: `In another copy of the code, ${node} did something else in an equal state. ${NOT_IN_THE_STATE}`,
     finding: 'G-HIDDEN-STATE',
     ...(last && { expected: tell(last) }),
     got: tell(now),

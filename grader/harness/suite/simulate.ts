@@ -18,6 +18,7 @@ import type { SuiteBinding } from './binding.ts';
 import type { Holder, Instance } from './holder.ts';
 import { checkersNamed, kitOf } from '../protocol/known.ts';
 import type { Stage } from '../protocol/stage.ts';
+import { NOT_IN_THE_STATE } from './not-in-the-state.ts';
 import { TestFailure, type Session } from './session.ts';
 import { calmRun, shrinkRun } from './shrink-run.ts';
 
@@ -178,7 +179,7 @@ function judgeRepetition(run: Run, again: Run, scenario: Scenario): string {
     seed: run.seed,
     servers: run.servers.length,
     events: run.handled,
-    summary: 'Your code keeps something outside the state: when each server has its own copy of the code, the same seed gives another run. What is kept there would survive a crash, and here all servers share it.',
+    summary: `With separate copies of the code and of the states, the same seed gives another run. ${NOT_IN_THE_STATE}`,
     finding: 'G-HIDDEN-STATE',
     ...(at >= 0 && { expected: narrateOne(run.trace.events[at]), got: narrateOne(again.trace.events[at]) }),
     schedule: schedule(run.trace.events.slice(0, at + 1), 12),
