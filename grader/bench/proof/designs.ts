@@ -1,5 +1,4 @@
 import { readFileSync } from 'node:fs';
-import { availableParallelism } from 'node:os';
 import { designsIn } from '../../pipeline/designs-in.ts';
 import type { RunResult, TestResult } from '../../pipeline/model.ts';
 import { runVariants, type Variant } from '../testing/variants.ts';
@@ -16,24 +15,28 @@ export interface DesignsFigures {
 }
 
 export const FRESH_SEED = 1_000_000;
-/** Processes for each processor. */
-export const CROWD = 4;
+/** So many gradings of a task run at once: a busy machine may not make right code wrong. */
+export const CROWD = 20;
+/** Every scenario is played from so many seeds, which the gradings share. */
+export const SEEDS = 1000;
 
-/** Each design is graded several times at once, so that processes outnumber processors: a busy machine may not make right code wrong. */
 export async function measureDesigns(root: string, task: string, remember: Remember, note: (text: string) => void): Promise<DesignsFigures | undefined> {
   const designs = [...(designsIn(root, task) ?? [])].map(([name, file]): Variant => ({ name, task, code: readFileSync(file, 'utf8') }));
-  const inputs = [FRESH_SEED, CROWD, await judgedBy(root, task), ...designs.map(({ code }) => code)].join('\n');
+  const inputs = [FRESH_SEED, CROWD, SEEDS, await judgedBy(root, task), ...designs.map(({ code }) => code)].join('\n');
   const figures = await remember(`${task}-designs`, inputs, () => gradeCrowded(root, designs));
   if (figures) note(`${task}: ${figures.designs} correct designs, ${figures.failed.length} false fails`);
   return figures;
 }
 
 async function gradeCrowded(root: string, designs: readonly Variant[]): Promise<DesignsFigures> {
-  const children = CROWD * availableParallelism();
-  const crowd = Array.from({ length: Math.max(children, designs.length) }, (_, i) => designs[i % designs.length] as Variant);
-  const { result, forget } = await runVariants(root, crowd, { firstSeed: FRESH_SEED, children });
-  forget();
-  const tests = testsOf(result, crowd);
+  const crowd = Array.from({ length: Math.max(CROWD, designs.length) }, (_, i) => designs[i % designs.length] as Variant);
+  const seeds = Math.ceil(SEEDS / crowd.length);
+  const gradings = crowd.map(async (design, i) => {
+    const { result, forget } = await runVariants(root, [design], { seeds, firstSeed: FRESH_SEED + i * seeds, children: 1 });
+    forget();
+    return testsOf(result, [design]);
+  });
+  const tests = (await Promise.all(gradings)).flat();
   return { designs: designs.length, tests: tests.length, runs: tests.reduce((sum, { runs }) => sum + runs, 0), failed: falseFails(tests) };
 }
 

@@ -1,6 +1,6 @@
 import { shortId } from '../../pipeline/task-id.ts';
 import type { Traced } from './causes.ts';
-import { CROWD, FRESH_SEED, type DesignsFigures } from './designs.ts';
+import { CROWD, FRESH_SEED, SEEDS } from './designs.ts';
 import type { HintsFigures } from './hints.ts';
 import { WANTED_SEEDS, type ScriptsRecord } from './scripts.ts';
 import type { Bench } from './speed.ts';
@@ -19,10 +19,9 @@ export interface TaskFigures {
   readonly title: string;
   readonly hints?: HintsFigures | undefined;
   readonly causes?: readonly Traced[] | undefined;
-  readonly designs?: DesignsFigures | undefined;
 }
 
-type Part = 'hints' | 'causes' | 'designs';
+type Part = 'hints' | 'causes';
 type Measured<P extends Part> = TaskFigures & { readonly [K in P]-?: NonNullable<TaskFigures[K]> };
 
 const AIMS = { found: 0.95, named: 0.95, wrong: 0.02 } as const;
@@ -34,7 +33,7 @@ export function pageOf({ tasks, tallies, scripts, speed }: Figures, before: stri
     ['## Do they find what people get wrong?', slipsSection(tasks, tallies)],
     ['## Do the hints name the mistake?', isMeasured(tasks, 'hints') && hintsSection(tasks)],
     ['## Does it find the function at fault?', isMeasured(tasks, 'causes') && causesSection(tasks)],
-    ['## Does correct code ever fail?', isMeasured(tasks, 'designs') && designsSection(tasks)],
+    ['## Does correct code ever fail?', designsSection(tasks, tallies)],
     ['## Does every script hold from any seed?', scriptsSection(scripts)],
     ['## Is it fast?', speed.every(({ printed }) => printed !== undefined) && speedSection(speed)],
   ] as const;
@@ -45,7 +44,7 @@ export function pageOf({ tasks, tallies, scripts, speed }: Figures, before: stri
     '',
     '    npm run proof',
     '',
-    'which writes this page. It keeps what it has measured, so it can be stopped at any time, and measures again only what has changed. In the first two tables each row stands until its task is measured again; the other sections are written anew once all tasks are measured for them. Don’t edit the page: the next run writes over it.',
+    'which writes this page. It keeps what it has measured, so it can be stopped at any time, and measures again only what has changed. The figures for changes, slips and correct code stand until their task is measured again; those for hints and for the function at fault are written anew once all tasks are measured for them. Don’t edit the page: the next run writes over it.',
     '',
     ...sections.flatMap(([heading, lines]) => [heading, '', ...(lines || [textUnder(heading, before), ''])]),
   ].join('\n');
@@ -162,11 +161,12 @@ function causesSection(tasks: readonly Measured<'causes'>[]): readonly string[] 
   ];
 }
 
-function designsSection(tasks: readonly Measured<'designs'>[]): readonly string[] {
-  const figures = tasks.map(({ designs }) => designs);
-  const failed = tasks.flatMap(({ id, designs }) => designs.failed.map((text) => `- ${shortId(id)}: ${text}`));
+function designsSection(tasks: readonly TaskFigures[], { designs: ofTask }: Tallies): readonly string[] {
+  const figures = tasks.flatMap(({ id }) => ofTask[id] ?? []);
+  const failed = tasks.flatMap(({ id }) => (ofTask[id]?.failed ?? []).map((text) => `- ${shortId(id)}: ${text}`));
+  const missing = tasks.filter(({ id }) => !ofTask[id]).map(({ id }) => shortId(id));
   return [
-    `It would be the worst thing that a grader can do. The reference and all other accepted designs of each task are graded with seeds from ${number(FRESH_SEED)} on, which no suite was written against, in ${CROWD} processes for each processor: a busy machine may be slow, and never wrong.`,
+    `It would be the worst thing that a grader can do. So each task is graded ${CROWD} times at once, with its reference and its other accepted designs in turn: a busy machine may be slow, and never wrong. Together they play every scenario from ${number(SEEDS)} seeds, from ${number(FRESH_SEED)} on, which no suite was written against.`,
     '',
     '    npm run proof -- designs',
     '    npx grade dev check --fresh --seeds 200    # with new seeds each time',
@@ -175,6 +175,7 @@ function designsSection(tasks: readonly Measured<'designs'>[]): readonly string[
       [sumOf(figures, ({ designs }) => designs), sumOf(figures, ({ tests }) => tests), sumOf(figures, ({ runs }) => runs), failed.length].map(number),
     ]),
     '',
+    ...(missing.length > 0 ? [`Not measured yet: ${missing.join(', ')}.`, ''] : []),
     ...(failed.length > 0 ? [...failed, ''] : []),
   ];
 }

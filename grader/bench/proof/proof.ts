@@ -52,8 +52,8 @@ async function main(root: string, words: readonly string[]): Promise<void> {
   const speed = [];
   for (const bench of benches) speed.push({ ...bench, printed: await measureSpeed(root, bench, isWanted('speed') ? measured : known) });
   const judged = (task: string, changes: SuitesFigures | undefined): ChangesFigures | undefined => changes && { ...changes, ...judgeChanges(root, task, changes) };
-  const changed = tasks.map(({ id }, i): TaskChanges => ({ id, suites: judged(id, suites[i]), slips: judged(id, slips[i]) }));
-  const figures = tasks.map(({ id, manifest: { title } }, i): TaskFigures => ({ id, title, hints: hints[i], causes: causes[i], designs: designs[i] }));
+  const changed = tasks.map(({ id }, i): TaskChanges => ({ id, suites: judged(id, suites[i]), slips: judged(id, slips[i]), designs: designs[i] }));
+  const figures = tasks.map(({ id, manifest: { title } }, i): TaskFigures => ({ id, title, hints: hints[i], causes: causes[i] }));
   for (const one of changed) if (chosen.some((word) => isMeant(word, one.id))) tellSurvivors(root, one);
   const page = join(root, PAGE);
   writeFileSync(page, pageOf({ tasks: figures, tallies: recordTallies(root, changed), scripts: readScriptsRecord(root), speed }, readFileSync(page, 'utf8')));

@@ -1,5 +1,6 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import type { DesignsFigures } from './designs.ts';
 import type { JudgedChanges } from './judged.ts';
 import type { DesignChange, SuitesFigures } from './suites.ts';
 
@@ -16,9 +17,11 @@ export interface Tally {
   readonly disputed: readonly string[];
 }
 
-export type Tallies = Readonly<Record<KindOfChanges, Readonly<Record<string, Tally>>>>;
+type ByTask<T> = Readonly<Record<string, T>>;
 
-export type TaskChanges = { readonly id: string } & { readonly [K in KindOfChanges]?: ChangesFigures | undefined };
+export type Tallies = Readonly<Record<KindOfChanges, ByTask<Tally>>> & { readonly designs: ByTask<DesignsFigures> };
+
+export type TaskChanges = { readonly id: string; readonly designs?: DesignsFigures | undefined } & { readonly [K in KindOfChanges]?: ChangesFigures | undefined };
 
 /** All tasks take hours, and any change of the harness empties the cache: so each task's figures stand until it is measured again. */
 export function recordTallies(root: string, tasks: readonly TaskChanges[]): Tallies {
@@ -28,7 +31,8 @@ export function recordTallies(root: string, tasks: readonly TaskChanges[]): Tall
     ...before[kind],
     ...Object.fromEntries(tasks.flatMap(({ id, [kind]: figures }) => (figures ? [[id, tallyOf(figures)]] : []))),
   });
-  const tallies = { suites: renewed('suites'), slips: renewed('slips') };
+  const designs = { ...before.designs, ...Object.fromEntries(tasks.flatMap(({ id, designs: figures }) => (figures ? [[id, figures]] : []))) };
+  const tallies = { suites: renewed('suites'), slips: renewed('slips'), designs };
   writeFileSync(file, `${JSON.stringify(tallies, null, 2)}\n`);
   return tallies;
 }
