@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { designsIn } from '../../pipeline/designs-in.ts';
-import type { RunResult, TestResult } from '../../pipeline/model.ts';
-import { runVariants, type Variant } from '../testing/variants.ts';
+import type { TestResult } from '../../pipeline/model.ts';
+import { runVariants, type Variant, type VariantOptions } from '../testing/variants.ts';
 import { judgedBy, type Remember } from './cache.ts';
 
 /** Correct designs of a task, graded with seeds that no suite was written against. */
@@ -31,11 +31,7 @@ export async function measureDesigns(root: string, task: string, remember: Remem
 async function gradeCrowded(root: string, designs: readonly Variant[]): Promise<DesignsFigures> {
   const crowd = Array.from({ length: Math.max(CROWD, designs.length) }, (_, i) => designs[i % designs.length] as Variant);
   const seeds = Math.ceil(SEEDS / crowd.length);
-  const gradings = crowd.map(async (design, i) => {
-    const { result, forget } = await runVariants(root, [design], { seeds, firstSeed: FRESH_SEED + i * seeds, children: 1 });
-    forget();
-    return testsOf(result, [design]);
-  });
+  const gradings = crowd.map((design, i) => gradeDesigns(root, [design], { seeds, firstSeed: FRESH_SEED + i * seeds, children: 1 }));
   const tests = (await Promise.all(gradings)).flat();
   return { designs: designs.length, tests: tests.length, runs: tests.reduce((sum, { runs }) => sum + runs, 0), failed: falseFails(tests) };
 }
@@ -44,9 +40,11 @@ export interface DesignTest extends TestResult {
   readonly design: string;
 }
 
-export function testsOf({ graderError, tasks }: RunResult, designs: readonly Variant[]): readonly DesignTest[] {
-  if (graderError !== undefined) throw new Error(graderError);
-  return tasks.flatMap(({ tests }, i) => tests.map((test) => ({ ...test, design: designs[i]?.name ?? '' })));
+export async function gradeDesigns(root: string, designs: readonly Variant[], options: VariantOptions): Promise<readonly DesignTest[]> {
+  const { result, forget } = await runVariants(root, designs, options);
+  forget();
+  if (result.graderError !== undefined) throw new Error(result.graderError);
+  return result.tasks.flatMap(({ tests }, i) => tests.map((test) => ({ ...test, design: designs[i]?.name ?? '' })));
 }
 
 /** What went wrong with correct designs, in words. */

@@ -2,8 +2,8 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { designsIn } from '../../pipeline/designs-in.ts';
 import type { Task } from '../../pipeline/model.ts';
-import { runVariants, type Variant } from '../testing/variants.ts';
-import { falseFails, testsOf, type DesignTest } from './designs.ts';
+import type { Variant } from '../testing/variants.ts';
+import { falseFails, gradeDesigns, type DesignTest } from './designs.ts';
 
 /** From so many seeds each scripted scenario is to be played with the reference, and from as many with the other correct designs. */
 export const WANTED_SEEDS = 10_000;
@@ -26,9 +26,8 @@ export async function playScripts(root: string, { id, manifest }: Task, note: (t
   const play = async (designs: readonly Variant[], firstSeed: number): Promise<readonly DesignTest[]> => {
     if (designs.length === 0) return [];
     const seeds = Math.ceil(SEEDS_AT_ONCE / designs.length);
-    const { result, forget } = await runVariants(root, designs, { seeds, firstSeed, onlyScripts: true, untilFailure: true, children: 1, wanted: (test) => tests.has(test) });
-    forget();
-    return testsOf(result, designs).filter(({ name }) => tests.has(name));
+    const graded = await gradeDesigns(root, designs, { seeds, firstSeed, onlyScripts: true, untilFailure: true, children: 1, wanted: (test) => tests.has(test) });
+    return graded.filter(({ name }) => tests.has(name));
   };
   for (let done = readScriptsRecord(root)[id] ?? 0; reference && done < WANTED_SEEDS; done += SEEDS_AT_ONCE) {
     const played = await Promise.all([play([reference], FIRST_SEEDS.reference + done), play(others, FIRST_SEEDS.others + done)]);
