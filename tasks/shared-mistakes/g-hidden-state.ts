@@ -8,8 +8,8 @@ export const mistake: Mistake = {
   why: 'A counter or a cache at the top of the file is the shortest way to remember something between two calls.',
   fix: 'Keep it in the state: a field of the contract if there is one, and state.own if not. Compare objects by what is in them, and copy one that goes into two places.',
   hints: [
-    'The server crashes and restarts. Which of the things that your code remembers are gone then, and which should be?',
-    'A server has its state and nothing else: some of it on disk, the rest lost in a crash (Raft Fig. 2, persistent and volatile state; Paxos Made Simple §2.5, stable storage).',
+    'Between two events, somebody loads your file anew and swaps the state for an equal copy. Which of your lines would notice?',
+    'A server has its state and nothing else: some of it on disk, the rest lost in a crash (Raft Fig. 2, persistent and volatile state; Paxos Made Simple §2.5, stable storage). And a state is only what is written in it: from a disk or a network you get equal objects, never the same ones.',
     'Move the variable into state.own, and initialise it where the state is new: when a leadership begins, or when it doesn’t exist yet. A pure function remembers nothing at all. If you have no such variable, look for === or includes on ballots and entries, and for an object that two fields of the state share.',
   ],
   source: 'Raft Fig. 2 (state); Paxos Made Simple §2.5',
