@@ -306,4 +306,13 @@ export const mutants = [
       { find: '  if (reply.code !== 11) underWay.mayTakeEffect = true;', replace: '  if (reply.code !== 11) Object.assign(underWay, { mayTakeEffect: true, request: { ...underWay.request, seq: ++state.seq } });' },
     ],
   },
+  {
+    mistake: 'L10-DEFINITE-FAIL',
+    design: 'forwarding',
+    second: true,
+    edits: [
+      { find: "return reply !== undefined && isResult(reply) ? reply :", replace: "return reply === undefined ? { type: 'error', code: 11 } : isResult(reply) ? reply :" },
+      { find: 'isOpen ||= !isRefused;', replace: 'isOpen = true;' },
+    ],
+  },
 ];

@@ -62,6 +62,14 @@ export function isDefinite(code: unknown): boolean {
   return typeof code === 'number' && definiteCodes.has(code);
 }
 
+/** The errors of which the machine itself is the author: the command was executed. */
+const results: readonly number[] = [errorCodes['key-does-not-exist'].code, errorCodes['precondition-failed'].code];
+
+/** Says that nothing was done and nothing will be. */
+export function isDenial(code: number): boolean {
+  return isDefinite(code) && !results.includes(code);
+}
+
 /** True for what a client asks of a server, and a server that forwards it. */
 export function isKvRequest(message: { readonly type: string }): message is KvRequest {
   return message.type === 'read' || message.type === 'write' || message.type === 'cas';

@@ -1,10 +1,10 @@
 import { allHoldEntry1, hold, logOf, note, raftRules, release, simulate, stepsWithin, test, wait, type Scenario, type ScriptStep } from '#harness/suite';
-import type { KvOperation, NodeId, Plain } from '#tasks/task-10-linearizable-kv';
+import type { KvOperation, KvRequest, NodeId, Plain } from '#tasks/task-10-linearizable-kv';
 
 const { until, elect } = stepsWithin(20_000);
 
 /** Raft's own rules first: where one of them breaks, that is the cause. */
-const checkers = ['DUR', 'COMMIT-MONO', 'MATCH-SOUND', 'SNAPSHOT', 'LM', 'ES', 'LC', 'SMS', 'APPLY-ORDER', 'RESULT', 'REPLICAS', 'LIN'] as const;
+const checkers = ['DUR', 'COMMIT-MONO', 'MATCH-SOUND', 'SNAPSHOT', 'LM', 'ES', 'LC', 'SMS', 'APPLY-ORDER', 'RESULT', 'REPLICAS', 'DEFINITE', 'LIN'] as const;
 
 const read = (key: string): KvOperation => ({ type: 'read', key });
 const write = (key: string, value: Plain): KvOperation => ({ type: 'write', key, value });
@@ -364,6 +364,21 @@ const handedOn: Scenario = {
   ],
 };
 
+/** The same with a client that asks once and believes what it hears, as Maelstrom's do: your own may never believe a refusal. */
+const handedOnOnce: Scenario = {
+  ...allHoldEntry1(three),
+  clients: 2,
+  name: 'a client asks a follower once; whatever that hands on to the leader is not answered',
+  script: [
+    ...begun,
+    { do: 'cut', links: [['S1', 'S2']] },
+    { do: 'inject', from: 'C2', to: 'S2', message: { ...write('y', 1), clientId: 'C2', seq: 1 } as KvRequest },
+    wait(60),
+    { do: 'crash', node: 'S1' },
+    wait(LEADERLESS_MS),
+  ],
+};
+
 /** S2 hands a write on to S1, which refuses it; a second copy of that message finds S1 leading again. */
 const handedOnTwice: Scenario = {
   ...threeServers,
@@ -396,7 +411,7 @@ const handedOnTwice: Scenario = {
 };
 
 test('leaves open what may still take effect when leadership is lost', async () => {
-  for (const scenario of [deposed(write('x', 1)), deposed(cas('x', 0, 1)), handedOn, handedOnTwice]) await simulate({ scenario, checkers, seeds: 2 });
+  for (const scenario of [deposed(write('x', 1)), deposed(cas('x', 0, 1)), handedOn, handedOnOnce, handedOnTwice]) await simulate({ scenario, checkers, seeds: 2 });
 });
 
 /** The operation is executed at once, and the reply doesn't come; meanwhile another client is at work. */

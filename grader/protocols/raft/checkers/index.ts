@@ -3,6 +3,7 @@ import { answer } from './answer.ts';
 import { applyOrder } from './apply-order.ts';
 import { commitMonotonic } from './commit-monotonic.ts';
 import { cutMonotonic } from './cut-monotonic.ts';
+import { definite } from './definite.ts';
 import { durability } from './durability.ts';
 import { electionSafety } from './election-safety.ts';
 import { leaderAppendOnly } from './leader-append-only.ts';
@@ -55,7 +56,7 @@ const invariants = {
 } as const satisfies Record<string, Checker>;
 
 /** What holds of clients, where they are nodes of the cluster. */
-const clientCheckers = { LIN: linearizability() };
+const clientCheckers = { DEFINITE: definite, LIN: linearizability() };
 
 /** The same, for clusters in which clients are nodes too: these hold servers to Raft's rules and nobody else. */
 export const raftCheckers = {

@@ -1,5 +1,5 @@
 import { canonicalText, isRecord } from '../../../harness/kernel/plain.ts';
-import { errorCodes, isDefinite, isKvRequest, type KvOperation, type KvOutcome, type KvReply, type KvRequest } from '../../../harness/node/kv.ts';
+import { isDenial, isKvRequest, type KvOperation, type KvOutcome, type KvReply, type KvRequest } from '../../../harness/node/kv.ts';
 import { isClient, type Milliseconds, type NodeId } from '../../../harness/node/node.ts';
 import { lastIndexOf, entryOf, type RaftCopy } from '../reading.ts';
 import type { TraceEvent } from '../../../harness/trace/events.ts';
@@ -170,14 +170,6 @@ class ClientReader extends TraceReader implements ClientReadings {
     }
     if (request.type !== 'read' && served.isAtLarge && reply.type === 'error' && isDenial(reply.code)) this.denials.push({ ...this.at(node), request, code: reply.code });
   }
-}
-
-/** The errors of which the machine itself is the author: the command was executed. */
-const results: readonly number[] = [errorCodes['key-does-not-exist'].code, errorCodes['precondition-failed'].code];
-
-/** Says that nothing was done and nothing will be. */
-function isDenial(code: number): boolean {
-  return isDefinite(code) && !results.includes(code);
 }
 
 function idOf(request: { readonly clientId?: string; readonly seq?: number } | undefined): string {
