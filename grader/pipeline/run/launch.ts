@@ -14,6 +14,11 @@ const POLL_MS = 200;
 const LAST_WORD_MS = 5000;
 /** Most of what a run makes is soon forgotten: a young generation that holds more of it is collected less often. */
 const YOUNG = ['--min-semi-space-size=64', '--max-semi-space-size=64'];
+/**
+ * A run is short, and V8's optimising compiler takes a third of its processor time. What it inlines meets states and messages of so many
+ * shapes that it gains little. With a sixth of the usual allowance (920), a run needs a fifth less: on Node.js 20, 22 and 24.
+ */
+const LITTLE_INLINING = '--max-inlined-bytecode-size-cumulative=150';
 
 /** Why a child ended. All but `over` are decided on this side of the pipe. */
 export interface Ending {
@@ -56,7 +61,7 @@ const stopAll = (): void => running.forEach((stop) => stop());
 
 /** Starts the process that runs the suites, and watches it from outside: a loop inside can't stop this. */
 export function launchChild({ file, folder, limits, onLine }: Launch): Child {
-  const child = spawn(process.execPath, [`--max-old-space-size=${limits.heapMbMax}`, ...YOUNG, file], {
+  const child = spawn(process.execPath, [`--max-old-space-size=${limits.heapMbMax}`, ...YOUNG, LITTLE_INLINING, file], {
     cwd: folder,
     // Its own process group, so that what it starts dies with it.
     detached: true,
