@@ -5,8 +5,8 @@ import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
-/** Packages that every command loads: as parts of the bundle they cost a tenth. */
-const BUNDLED = new Set(['fast-glob', 'picocolors', 'ses']);
+/** Packages that every command or every run loads: as parts of the bundle they cost a tenth. */
+const BUNDLED = new Set(['@vitest/runner', 'fast-glob', 'picocolors', 'ses']);
 /** TypeScript's nine megabytes: an `import` would search them for names first, which takes half as long again. */
 const REQUIRED = 'ts-morph';
 const REQUIRE =
