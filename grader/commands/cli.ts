@@ -3,7 +3,6 @@ import { layOutStarters } from '../pipeline/lay-out-starters.ts';
 import { exitCodes, type ExitCode } from '../pipeline/report/exit-code.ts';
 import { jsonError } from '../pipeline/report/json.ts';
 import { toolkitIn } from '../pipeline/run/toolkit.ts';
-import { gradeTasks } from './grade-tasks.ts';
 import { showMap } from './map.ts';
 import { refuseOtherWorkbook } from './own-workbook.ts';
 import type { Session } from './session.ts';
@@ -39,11 +38,11 @@ export async function main({ root, bundle, argv }: Invocation): Promise<ExitCode
   }
 }
 
-/** yargs takes longer to load than the map to draw, so plain words are understood without it. */
+/** yargs, and what grades, take longer to load than the map to draw: each is loaded only where it is needed. */
 async function dispatch(session: Session, argv: readonly string[]): Promise<ExitCode> {
   if (argv.length === 0) return showMap(session);
   const onlyTasks = !isCommand(argv[0]) && argv.every((word) => !word.startsWith('-'));
-  if (onlyTasks) return gradeTasks(session, { tasks: argv });
+  if (onlyTasks) return (await import('./grade-tasks.ts')).gradeTasks(session, { tasks: argv });
   const { runCommandLine } = await import('./command-line.ts');
   return runCommandLine(session, argv);
 }

@@ -1,7 +1,9 @@
-import { build, type Plugin } from 'esbuild';
+import type { Plugin } from 'esbuild';
 
 /** Bundles TypeScript in memory, with all that it imports: what comes back can be imported. */
 export async function bundledUrl(root: string, contents: string, plugin: Plugin): Promise<string> {
+  // Every command with options knows this file, and few need the compiler.
+  const { build } = await import('esbuild');
   const { outputFiles } = await build({
     stdin: { contents, resolveDir: root, loader: 'ts' },
     bundle: true,

@@ -1,6 +1,5 @@
 import type { Results } from '../model.ts';
 import { jsonReport } from '../report/json.ts';
-import { renderPage } from '../report/page.ts';
 import { classroom50, type ClassroomSubmission } from './classroom50.ts';
 import { BYTE_ORDER_MARK, csv } from './csv.ts';
 import { exercism } from './exercism.ts';
@@ -45,10 +44,13 @@ export interface Format {
 
 const asEntity = (character: string): string => `&#${character.charCodeAt(0)};`;
 
+/** Pages need the compiler and all that draws runs: whoever wants none doesn't wait for them. */
+const pages = () => import('../report/page.ts');
+
 /** Every format that a result can be had in. A new one is a file of its own and an entry here. */
 export const formats: readonly Format[] = [
-  { name: 'html', describe: 'a page', ending: '.html', kind: 'page', write: ({ result, root, file, players }) => renderPage('html', result, root, file, players) },
-  { name: 'markdown', describe: 'Markdown, for a job summary', ending: '.md', kind: 'page', write: ({ result, root }) => renderPage('markdown', result, root), inert: asEntity },
+  { name: 'html', describe: 'a page', ending: '.html', kind: 'page', write: async ({ result, root, file, players }) => (await pages()).renderPage('html', result, root, file, players) },
+  { name: 'markdown', describe: 'Markdown, for a job summary', ending: '.md', kind: 'page', write: async ({ result, root }) => (await pages()).renderPage('markdown', result, root), inert: asEntity },
   { name: 'json', describe: 'all that is known', ending: '.json', kind: 'data', write: ({ result, root }) => jsonReport(result, root) },
   { name: 'junit', describe: 'JUnit XML, for Jenkins and GitLab', ending: '.xml', kind: 'data', write: (graded) => junit(cardOf(graded), graded.seconds), inert: asEntity },
   { name: 'csv', describe: 'a row for each test', ending: '.csv', kind: 'data', write: (graded) => (graded.file === undefined ? '' : BYTE_ORDER_MARK) + csv(cardOf(graded)), inert: (character) => `'${character}` },
