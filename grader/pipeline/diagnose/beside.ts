@@ -1,3 +1,4 @@
+import { dirname, join } from 'node:path';
 import { Worker } from 'node:worker_threads';
 import type { TestLine } from '../../harness/suite/outcome.ts';
 import type { RunResult, Task } from '../model.ts';
@@ -23,9 +24,11 @@ export interface Beside {
 /** `file` is what the thread runs. It stays for the next run: then most is known. */
 export function openBeside(file: string, root: string): Beside {
   let thread: Worker | undefined;
+  // Node.js 22 and later keep there what they have made of TypeScript's nine megabytes: from the second time on, these load in half the time.
+  const env = { NODE_COMPILE_CACHE: join(dirname(file), 'compile-cache'), ...process.env };
   const tell = (request: Request): Worker => {
     // What it prints is for nobody. After an error comes its end.
-    thread ??= new Worker(file, { stdout: true, stderr: true }).on('error', () => undefined).on('exit', () => (thread = undefined));
+    thread ??= new Worker(file, { env, stdout: true, stderr: true }).on('error', () => undefined).on('exit', () => (thread = undefined));
     // It keeps the process only while somebody waits for it.
     thread.unref();
     thread.postMessage(request);
