@@ -3,11 +3,11 @@ import { andThen } from '../../harness/node/eventually.ts';
 import { isKvRequest, type KvRequest } from '../../harness/node/kv.ts';
 import type { Context, NodeEvent, NodeProgram } from '../../harness/node/node.ts';
 import { copyOf } from '../../harness/node/plain.ts';
-import { withInstead } from '../../harness/node/with-instead.ts';
 import { wholeLog, type LogAccess } from './log.ts';
 import type { Answer, AppendEntries, ClientCommand, InstallSnapshot, RaftMessage, ReadRequest, RequestVote } from './messages.ts';
-import type { Applied, LeaderPart, RaftContext, RaftParts, ReplicationAnswer, StoreContext, WholeParts } from './parts.ts';
+import type { Applied, RaftContext, RaftParts, ReplicationAnswer, StoreContext, WholeParts } from './parts.ts';
 import { PartViews } from './part-views.ts';
+import { quietened } from './quietened.ts';
 import { applyAtOnce, eventDriven } from './stand-ins.ts';
 import { freshRaftState, raftDurableFields, type Command, type RaftState } from './state.ts';
 import { electionTiming, resetElectionTimer } from '../../harness/node/timing.ts';
@@ -63,22 +63,6 @@ export function complete(given: RaftParts): Completed {
       views.know(state);
       return contextOf(state, context);
     },
-  };
-}
-
-/** From task 6 on the live part alone decides what is sent when: what the leader's half sends by itself is dropped. */
-function quietened(leader: LeaderPart): LeaderPart {
-  const silent = { send: () => undefined };
-  return {
-    becomeLeader: (state, ctx) => leader.becomeLeader(state, ctx),
-    makeAppendEntries: (state, peer, ctx) => leader.makeAppendEntries(state, peer, ctx),
-    onClientCommand: (state, message, ctx) => {
-      // A leader's half may wait for its write, so every live part has to bear one that does.
-      let written: Promise<void> | undefined;
-      const persist = (): Promise<void> => (written = ctx.persist());
-      return andThen(leader.onClientCommand(state, message, withInstead(ctx, { ...silent, persist })), () => written);
-    },
-    onAppendEntriesReply: (state, answer, ctx) => leader.onAppendEntriesReply(state, answer, withInstead(ctx, silent)),
   };
 }
 

@@ -1,0 +1,53 @@
+import { expect, test } from 'vitest';
+import * as sentAhead from '../../../solutions/task-01-log-replication/accepted/sent-ahead.ts';
+import { allReferenceParts, raftNode } from '../../bench/testing/reference-parts.ts';
+import { openWith } from '../../bench/testing/small-cluster.ts';
+import type { ProtocolView, ScriptStep } from '../../harness/cluster/scenario.ts';
+import { runScenario } from '../../harness/cluster/simulation.ts';
+import { raftCheckers } from './checkers/index.ts';
+import type { LeaderPart } from './parts.ts';
+import { raftView } from './view.ts';
+
+const { leader: reference, live } = allReferenceParts;
+
+const movesAfterSending: LeaderPart = {
+  ...reference,
+  onAppendEntriesReply(state, answer, ctx) {
+    void reference.onAppendEntriesReply(state, answer, ctx);
+    if (state.role === 'leader' && !answer.reply.success) state.nextIndex[answer.from] = ctx.log.lastIndex(state) + 1;
+  },
+};
+
+const waitsFirst: LeaderPart = {
+  ...sentAhead,
+  async onAppendEntriesReply(state, answer, ctx) {
+    await ctx.persist();
+    sentAhead.onAppendEntriesReply(state, answer, ctx);
+  },
+};
+
+/** S3 misses two entries, and then S2 leads: it knows nothing of S3, and has to step back. */
+const script: readonly ScriptStep[] = [
+  { do: 'connect', groups: [['S1', 'S2']] },
+  { do: 'timeout', node: 'S1', timer: 'election' },
+  { do: 'wait', ms: 100 },
+  ...['a', 'b'].map((key): ScriptStep => ({ do: 'ask', node: 'S1', message: { command: { op: 'put', key, value: 1 } } })),
+  { do: 'wait', ms: 300 },
+  { do: 'timeout', node: 'S2', timer: 'election' },
+  { do: 'wait', ms: 100 },
+];
+
+test.each([
+  ['as it makes a message', sentAhead],
+  ['after it has sent one', movesAfterSending],
+  ['after a wait', waitsFirst],
+])('under a live part, a peer catches up with a leader’s half that moves nextIndex on %s', async (_when, leader) => {
+  const { broken, error } = await runScenario({
+    scenario: { name: 'a peer is behind', servers: 3, manualTimers: ['election'], script, settleWithinMs: 3000 },
+    seed: 1,
+    open: openWith(raftNode({ leader, ...(live && { live }) })),
+    protocol: raftView as unknown as ProtocolView,
+    checkers: Object.values(raftCheckers),
+  });
+  expect(broken?.violation ?? error?.fault).toBeUndefined();
+});
