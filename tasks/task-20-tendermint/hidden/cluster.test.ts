@@ -377,7 +377,7 @@ const goesBack = byHand('S2 has prevoted a value in round 0, crashes as soon as 
 const precommitsAgain = byHand('S4 has precommitted a value, crashes, and its time is up', 'S2', lockedAlone([]).flatMap((step) => (step.do === 'until' && step.all[0]?.field === 'lockedRound' ? [step, calm, ...backAgain('S4'), ...timeUp(['S4'], 'prevote', 0), calm] : [step])));
 const locksLost = byHand('S4 is locked, crashes, and the next proposer proposes a new value', 'S2', lockedAlone([...backAgain('S4'), ...say('S2', ['S1', 'S3', 'S4'], fresh.proposal('S2'))]));
 /** It crashes in its precommit's round; only what was on disk when that left can tell it. */
-const locksLostAtOnce = byHand('S4 crashes as soon as it has precommitted, and the next proposer proposes a new value', 'S2', [
+const locksLostInItsRound = byHand('S4 crashes as soon as it has precommitted, and the next proposer proposes a new value', 'S2', [
   ...lockedAlone([]).flatMap((step) => (step.do === 'until' && step.all[0]?.field === 'lockedRound' ? [step, calm, ...backAgain('S4')] : [step])),
   ...say('S2', ['S1', 'S3', 'S4'], fresh.proposal('S2')),
 ]);
@@ -490,7 +490,7 @@ test('is the same validator after a restart', () =>
       goesBack,
       precommitsAgain,
       locksLost,
-      locksLostAtOnce,
+      locksLostInItsRound,
       ...[2, 4].map(lockWrittenLate),
       validLost,
       decidesTooSoon,
