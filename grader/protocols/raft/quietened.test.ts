@@ -5,7 +5,10 @@ import { openWith } from '../../bench/testing/small-cluster.ts';
 import type { ProtocolView, ScriptStep } from '../../harness/cluster/scenario.ts';
 import { runScenario } from '../../harness/cluster/simulation.ts';
 import { raftCheckers } from './checkers/index.ts';
-import type { LeaderPart } from './parts.ts';
+import { wholeLog } from './log.ts';
+import type { LeaderPart, RaftContext } from './parts.ts';
+import { quietened } from './quietened.ts';
+import { freshRaftState, type RaftState } from './state.ts';
 import { raftView } from './view.ts';
 
 const { leader: reference, live } = allReferenceParts;
@@ -50,4 +53,15 @@ test.each([
     checkers: Object.values(raftCheckers),
   });
   expect(broken?.violation ?? error?.fault).toBeUndefined();
+});
+
+test('of two steps back that were not sent, the longer one stands', () => {
+  const log = Array.from({ length: 9 }, () => ({ term: 1, command: { op: 'noop' } as const }));
+  const state: RaftState = { ...freshRaftState(), role: 'leader', currentTerm: 1, log, nextIndex: { S2: 5 }, matchIndex: { S2: 0 } };
+  const ctx = { id: 'S1', peers: ['S2'], log: wholeLog } as unknown as RaftContext;
+  const leader = quietened(sentAhead);
+  const requests = [leader.makeAppendEntries(state, 'S2', ctx), leader.makeAppendEntries(state, 'S2', ctx)];
+  expect(requests.map(({ prevLogIndex }) => prevLogIndex)).toEqual([4, 9]);
+  for (const request of requests) void leader.onAppendEntriesReply(state, { from: 'S2', request, reply: { term: 1, success: false } }, ctx);
+  expect(leader.makeAppendEntries(state, 'S2', ctx).prevLogIndex).toBe(3);
 });

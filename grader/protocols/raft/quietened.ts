@@ -27,16 +27,18 @@ interface Dropped {
 
 /**
  * Runs a handler whose messages go nowhere. It may move nextIndex beyond what it believes to have sent, before or after sending: that is
- * taken back, or its step back after a refusal would be lost with the message, and the peer would never catch up.
+ * taken back, or its step back after a refusal would be lost with the message, and the peer would never catch up. Nor may such a message
+ * take the place of an earlier one that began further back, and that the live part has not yet made up for.
  */
 function silently(state: RaftState, handler: (send: Context['send']) => Eventually<void>): Eventually<void> {
   const term = state.currentTerm;
+  const before = { ...state.nextIndex };
   const dropped: Dropped[] = [];
   const takeBack = (): void => {
     const unsent = dropped.splice(0);
     if (state.role !== 'leader' || state.currentTerm !== term) return;
     for (const { peer, from } of unsent) {
-      const needed = Math.max(from, (state.matchIndex[peer] ?? 0) + 1);
+      const needed = Math.max(Math.min(from, before[peer] ?? from), (state.matchIndex[peer] ?? 0) + 1);
       if ((state.nextIndex[peer] ?? 0) > needed) state.nextIndex[peer] = needed;
     }
   };
