@@ -26,8 +26,8 @@ const { snapshots } = allReferenceParts as { readonly snapshots: SnapshotPart };
 const context = {} as RaftContext;
 
 /** What the parts of a node see of this state. */
-function seenIn(state: RaftState): { readonly views: PartViews; readonly by: (name: 'leader' | 'follower' | 'snapshots') => RaftState } {
-  const views = new PartViews(snapshots.log);
+function seenIn(state: RaftState, log = snapshots.log): { readonly views: PartViews; readonly by: (name: 'leader' | 'follower' | 'snapshots') => RaftState } {
+  const views = new PartViews(log);
   views.know(state);
   const mirror = { look: (seen: RaftState) => seen };
   const parts = views.of({ leader: mirror, follower: mirror, snapshots: mirror } as unknown as WholeParts) as unknown as Record<string, typeof mirror>;
@@ -39,6 +39,19 @@ describe('a part that was written before snapshots', () => {
     const seen = seenIn(cutState()).by('follower');
     expect(seen.log).toHaveLength(6);
     expect([seen.log[3]?.term, seen.log[4]?.term, seen.log[5]?.term]).toEqual([2, 2, 3]);
+  });
+
+  test.each(['append', 'truncateFrom'] as const)('gets a new array by %s, as in its own task, though task 9 changes the log in place', (change) => {
+    const inPlace: LogAccess = { ...snapshots.log, append: (state, ...entries) => void state.log.push(...entries), truncateFrom: (state, index) => void state.log.splice(index - 1) };
+    const { views, by } = seenIn({ ...freshRaftState(), log: [entry(1), entry(1)] }, inPlace);
+    const changed = (seen: RaftState) => (change === 'append' ? views.log.append(seen, entry(2)) : views.log.truncateFrom(seen, 2));
+    const before = by('follower').log;
+    changed(by('follower'));
+    expect([before.length, terms(by('follower'))]).toEqual([2, change === 'append' ? [1, 1, 2] : [1]]);
+    // Task 9's own code knows its accessors.
+    const held = by('snapshots').log;
+    changed(by('snapshots'));
+    expect(by('snapshots').log).toBe(held);
   });
 
   test('is right also if it reckons with a log that was cut', () => {

@@ -13,7 +13,12 @@ export class PartViews {
   readonly #given: LogAccess;
 
   constructor(log: LogAccess) {
-    this.log = seenBy('snapshots', log, Object.keys(wholeLog));
+    const seen = seenBy('snapshots', log, Object.keys(wholeLog));
+    this.log = {
+      ...seen,
+      append: (state, ...rest) => seen.append(withNewLog(state), ...rest),
+      truncateFrom: (state, ...rest) => seen.truncateFrom(withNewLog(state), ...rest),
+    };
     this.#given = log;
   }
 
@@ -39,6 +44,13 @@ export class PartViews {
     const names = Object.keys(parts) as PartName[];
     return Object.fromEntries(names.flatMap((name) => (parts[name] ? [[name, seenBy(name, parts[name])]] : []))) as unknown as WholeParts;
   }
+}
+
+/** Before task 9 a change of the log makes a new array, and code may tell by that whether it has to write. Task 9's accessors may change theirs in place. */
+function withNewLog<State extends object>(state: State): State {
+  const shared = Shared.in(state);
+  if (shared && state !== shared.viewOf('snapshots')) shared.log = [...shared.log];
+  return state;
 }
 
 type PartName = keyof WholeParts;
