@@ -6,8 +6,6 @@ import type { Envelope } from '../wire.ts';
 import { environment } from './environment.ts';
 import type { Guardian } from './guardian.ts';
 
-/** Lines in a second, beyond which a node does nothing but write. */
-const LINES_PER_SECOND_MAX = 20_000;
 /** What a node that reads nothing may have waiting for it; the rest is lost, as on a network. */
 const UNREAD_BYTES_MAX = 64 * 1024 * 1024;
 const LOG_BYTES_MAX = 16 * 1024 * 1024;
@@ -26,6 +24,7 @@ export interface NodeProcessOptions {
   /** Its standard error goes there, behind what is there already. */
   readonly logFile: string;
   readonly guardian: Guardian;
+  readonly linesPerSecondMax: number;
   readonly onLine: (line: string) => void;
   /** It writes so much that nobody could read it. */
   readonly onFlood: (how: string) => void;
@@ -47,7 +46,7 @@ export class NodeProcess {
   #lines = 0;
   #secondBegan = 0;
 
-  constructor({ command, folder, logFile, guardian, onLine, onFlood, onEnd, onNoStart }: NodeProcessOptions) {
+  constructor({ command, folder, logFile, guardian, linesPerSecondMax, onLine, onFlood, onEnd, onNoStart }: NodeProcessOptions) {
     const child = spawn(command.program, command.args, { cwd: folder, detached: true, stdio: ['pipe', 'pipe', 'pipe'], env: environment() });
     this.#child = child;
     this.#log = createWriteStream(logFile, { flags: 'a' });
@@ -58,7 +57,7 @@ export class NodeProcess {
     readLines(child.stdout, {
       onLine: (line) => {
         if (this.#isKilled) return;
-        if (this.#isFlooding()) onFlood(`more than ${LINES_PER_SECOND_MAX} lines in a second`);
+        if (this.#countLine() > linesPerSecondMax) onFlood(`more than ${linesPerSecondMax} lines in a second`);
         else onLine(line);
       },
       onFlood: () => {
@@ -139,13 +138,14 @@ export class NodeProcess {
     this.#log.write(this.#logged > LOG_BYTES_MAX ? `${text}\n(What it said after this is left out.)\n` : text);
   }
 
-  #isFlooding(): boolean {
+  /** How many there have been in this second. */
+  #countLine(): number {
     const now = performance.now();
     if (now - this.#secondBegan > 1000) {
       this.#secondBegan = now;
       this.#lines = 0;
     }
-    return ++this.#lines > LINES_PER_SECOND_MAX;
+    return ++this.#lines;
   }
 }
 

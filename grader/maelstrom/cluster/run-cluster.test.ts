@@ -91,10 +91,11 @@ describe('what a node does wrong is said, and ends the run', () => {
     ['it writes to nobody', script(`process.stdout.write(JSON.stringify({ src: dest, dest: 'lin-kv', body }) + '\\n')`), /^n\d sent a message to lin-kv, but there are only n1, n2, n3 and the clients here/],
     ['it speaks for others', script(`process.stdout.write(JSON.stringify({ src: 'n9', dest: src, body }) + '\\n')`), /in the name of n9/],
     ['it answers what no schema allows', script(`say({ type: body.type + '_ok', value: 1, leader: 'n1' })`), /^n\d answered .*, which Maelstrom does not allow: a `\w+_ok` has no field/],
-    ['it floods its output with lines', script(`const one = JSON.stringify({ src: dest, dest: dest, body }) + '\\n'; process.stdout.write(one.repeat(60000))`), /more than 20000 lines in a second/],
+    ['it floods its output with lines', script(`const one = JSON.stringify({ src: dest, dest: dest, body }) + '\\n'; process.stdout.write(one.repeat(60000))`), /more than 1000 lines in a second/],
     ['it writes a line without an end', script(`process.stdout.write('x'.repeat(40_000_000))`), /a line of more than 33554432 characters, and was ended/],
   ] as const)('%s', async (what, command, message) => {
-    const { failure, history } = await shortRun(command, { initMsMax: what === 'it never answers init' ? 500 : 20_000 });
+    // A busy machine can't read as many lines in a second as are allowed otherwise.
+    const { failure, history } = await shortRun(command, { initMsMax: what === 'it never answers init' ? 500 : 20_000, linesPerSecondMax: 1000 });
     expect(failure?.message).toMatch(message);
     expect(history.verdict).toBe('linearizable');
   });

@@ -30,11 +30,13 @@ export interface ClusterSettings {
   /** A client's patience, as Maelstrom's. */
   readonly timeoutMs: number;
   readonly initMsMax: number;
+  /** Beyond so many, a node does nothing but write. */
+  readonly linesPerSecondMax: number;
   /** When all is well again, every node must have answered something by then, and one operation must have succeeded. */
   readonly progressMsMax: number;
 }
 
-export const defaultPatience = { timeoutMs: 1000, initMsMax: 10_000, progressMsMax: 15_000 } as const;
+export const defaultPatience = { timeoutMs: 1000, initMsMax: 10_000, linesPerSecondMax: 20_000, progressMsMax: 15_000 } as const;
 
 export interface ClusterResult {
   readonly counts: Counts;
@@ -106,7 +108,7 @@ class ClusterRun {
   constructor(settings: ClusterSettings, watch: ClusterWatch) {
     this.#settings = settings;
     this.#watch = watch;
-    const { nodes: ids, seed, command, folder, initMsMax, keys } = settings;
+    const { nodes: ids, seed, command, folder, initMsMax, linesPerSecondMax, keys } = settings;
     this.#leader = ids[0] ?? '';
     this.#history = new History(join(folder, 'history.jsonl'), () => this.#ms());
     this.#workload = new Workload(seed, keys);
@@ -117,6 +119,7 @@ class ClusterRun {
       folder,
       guardian: this.#guardian,
       initMsMax,
+      linesPerSecondMax,
       onClientMessage: ({ dest, body }) => this.#byName.get(dest)?.hear(body),
       onFailure: (failure) => {
         this.#failure ??= failure;

@@ -29,6 +29,7 @@ export interface GroupOptions {
   readonly folder: string;
   readonly guardian: Guardian;
   readonly initMsMax: number;
+  readonly linesPerSecondMax: number;
   /** A message for a client. */
   readonly onClientMessage: (envelope: Envelope) => void;
   readonly onFailure: (failure: NodeFailure) => void;
@@ -91,12 +92,13 @@ export class ServerGroup {
     if (this.#isOver) return;
     const { id } = server;
     mkdirSync(server.folder, { recursive: true });
-    const { command, folder, guardian } = this.#options;
+    const { command, folder, guardian, linesPerSecondMax } = this.#options;
     const process = new NodeProcess({
       command: command(id, server.folder),
       folder: server.folder,
       logFile: join(folder, `${id}.log`),
       guardian,
+      linesPerSecondMax,
       onLine: (line) => this.#hear(server, line),
       onFlood: (how) => this.#fail(server, `wrote ${how}, and was ended.`),
       onNoStart: (why) => this.#fail(server, `could not be started: ${why}. Is the program's name right?`, true),
