@@ -1,12 +1,12 @@
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
+import { mixesOf } from '../../authoring/mixes.ts';
 import { openWith } from '../../bench/testing/small-cluster.ts';
 import type { Scenario } from '../../harness/cluster/scenario.ts';
 import { runScenario } from '../../harness/cluster/simulation.ts';
-import { randomFor, shuffled } from '../../harness/kernel/random.ts';
 import type { LoadedModule } from '../../harness/protocol/kit.ts';
 import { checkersNamed, kitOf, taskOf } from '../../harness/protocol/known.ts';
-import { designsIn } from '../../pipeline/designs-in.ts';
+import { discover } from '../../pipeline/discover.ts';
 import '../index.ts';
 
 // `grade dev check` has task 10's suites judge such mixes, which takes minutes. This is enough to notice a design that works in no whole node.
@@ -24,17 +24,11 @@ const scenario: Scenario = {
   settleWithinMs: 20_000,
 };
 
-/** A design of each part; each design is in some mix. */
-function mixesBy(seed: number) {
-  const choices = kit.partsWith('snapshots').map((part) => shuffled([...(designsIn(root, taskOf(part)) ?? [])], randomFor(seed, part)).map(([name, file]) => ({ part, name, file })));
-  const count = Math.max(...choices.map(({ length }) => length));
-  return Array.from({ length: count }, (_, nth) => choices.flatMap((designs) => designs[nth % designs.length] ?? []));
-}
+const capstones = (await discover(root)).tasks.filter(({ id }) => id === taskOf('store'));
+const mixes = capstones.flatMap((capstone) => [1, 2, 3, 4, 5].flatMap((seed) => mixesOf(root, capstone, seed)));
 
-const mixes = [1, 2, 3, 4, 5].flatMap(mixesBy);
-
-test.each(mixes.map((mix, i) => [mix.map(({ name }) => name).join(', '), mix, i + 1] as const))('a node works that is made of %s', async (_name, mix, seed) => {
-  const parts = await Promise.all(mix.map(async ({ part, file }) => [part, (await import(file)) as LoadedModule] as const));
+test.each(mixes.map(({ design, task }, i) => [design, task.own ?? [], i + 1] as const))('a node works that is made of %s', async (_name, mix, seed) => {
+  const parts = await Promise.all(mix.map(async ({ manifest, submission }) => [manifest.part, (await import(submission)) as LoadedModule] as const));
   const { broken, error, ceiling } = await runScenario({ scenario, seed, open: openWith(kit.programOf(Object.fromEntries(parts))), protocol: kit.view, checkers });
   expect(broken?.violation ?? error?.fault ?? ceiling).toBeUndefined();
 });
