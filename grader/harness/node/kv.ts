@@ -70,6 +70,11 @@ export function isDenial(code: number): boolean {
   return isDefinite(code) && !results.includes(code);
 }
 
+/** The same for all attempts of one operation, and for the command that is made of it. */
+export function requestIdOf(request: { readonly clientId?: string; readonly seq?: number } | undefined): string {
+  return `${request?.clientId ?? ''} ${request?.seq ?? ''}`;
+}
+
 /** True for what a client asks of a server, and a server that forwards it. */
 export function isKvRequest(message: { readonly type: string }): message is KvRequest {
   return message.type === 'read' || message.type === 'write' || message.type === 'cas';

@@ -1,4 +1,4 @@
-import { isDenial, isKvRequest, type KvReply, type KvRequest } from '../../../harness/node/kv.ts';
+import { isDenial, isKvRequest, requestIdOf, type KvReply, type KvRequest } from '../../../harness/node/kv.ts';
 import { isClient, type Message, type NodeId } from '../../../harness/node/node.ts';
 import { Broken, type Checker } from '../../../harness/trace/checker.ts';
 import type { ApplyResult } from '../parts.ts';
@@ -29,18 +29,18 @@ export const definite: Checker<Fates> = {
   step(fates, event) {
     if (event.kind === 'step') {
       const { event: heard } = event;
-      return heard.kind === 'message' && isAttempt(heard.from, heard.message) ? withAttempt(fates, idOf(heard.message)) : fates;
+      return heard.kind === 'message' && isAttempt(heard.from, heard.message) ? withAttempt(fates, requestIdOf(heard.message)) : fates;
     }
     if (isLeaving(event, 'reply')) {
       const { to, request, reply } = event.departure;
       const error = reply as KvReply | null;
       if (!isAttempt(to, request) || error?.type !== 'error' || !isDenial(error.code)) return fates;
-      return changed(fates, idOf(request), ({ open }) => ({ open: open - 1, denied: { node: event.node, client: to, code: error.code } }));
+      return changed(fates, requestIdOf(request), ({ open }) => ({ open: open - 1, denied: { node: event.node, client: to, code: error.code } }));
     }
     if (!isLeaving(event, 'apply')) return fates;
     const { index, entry, result } = event.departure;
     if ((result as ApplyResult | undefined)?.ok !== true) return fates;
-    const id = idOf((entry as LogEntry).command);
+    const id = requestIdOf((entry as LogEntry).command);
     return fates[id]?.executed ? fates : changed(fates, id, () => ({ executed: { node: event.node, index } }));
   },
 };
@@ -48,10 +48,6 @@ export const definite: Checker<Fates> = {
 /** A read has no effect, and what servers hand on is their own business. */
 function isAttempt(sender: NodeId, message: Message): message is KvRequest {
   return isClient(sender) && isKvRequest(message) && message.type !== 'read';
-}
-
-function idOf({ clientId, seq }: { readonly clientId?: string; readonly seq?: number }): string {
-  return `${clientId} ${seq}`;
 }
 
 function withAttempt(fates: Fates, id: string): Fates {

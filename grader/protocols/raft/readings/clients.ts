@@ -1,5 +1,5 @@
 import { canonicalText, isRecord } from '../../../harness/kernel/plain.ts';
-import { isDenial, isKvRequest, type KvOperation, type KvOutcome, type KvReply, type KvRequest } from '../../../harness/node/kv.ts';
+import { isDenial, isKvRequest, requestIdOf, type KvOperation, type KvOutcome, type KvReply, type KvRequest } from '../../../harness/node/kv.ts';
 import { isClient, type Milliseconds, type NodeId } from '../../../harness/node/node.ts';
 import { lastIndexOf, entryOf, type RaftCopy } from '../reading.ts';
 import type { TraceEvent } from '../../../harness/trace/events.ts';
@@ -130,21 +130,21 @@ class ClientReader extends TraceReader implements ClientReadings {
     if (event.kind === 'reply') this.#confirmations.hear(node, event.from, event.request, event.reply, after);
     if (event.kind !== 'message' || !isKvRequest(event.message)) return;
     const request = event.message;
-    const isAtLarge = changed.includes('log') && lastIndexOf(after) > lastIndexOf(before) && idOf(entryOf(after, lastIndexOf(after))?.command) === idOf(request);
+    const isAtLarge = changed.includes('log') && lastIndexOf(after) > lastIndexOf(before) && requestIdOf(entryOf(after, lastIndexOf(after))?.command) === requestIdOf(request);
     const arrival: InHand = { from: event.from, text: canonicalText(request), request, arrivedMs: step.at, isAtLarge };
     this.#lastArrivals.set(node, arrival);
     this.#inHand.set(node, [...(this.#inHand.get(node) ?? []), arrival]);
   }
 
   #readLog({ log }: RaftCopy): void {
-    for (const { command } of log) if (isRecord(command) && command.op === 'get') this.#logged.add(idOf(command));
+    for (const { command } of log) if (isRecord(command) && command.op === 'get') this.#logged.add(requestIdOf(command));
   }
 
   #readServerDeparture({ node, at, departure }: Leave): void {
     if (departure.kind === 'send') {
       if (!isKvRequest(departure.message)) return this.#confirmations.send(node, departure.to, departure.message, at);
-      const handedOn = idOf(departure.message);
-      for (const one of this.#inHand.get(node) ?? []) if (idOf(one.request) === handedOn) one.isAtLarge = true;
+      const handedOn = requestIdOf(departure.message);
+      for (const one of this.#inHand.get(node) ?? []) if (requestIdOf(one.request) === handedOn) one.isAtLarge = true;
     } else if (departure.kind === 'reply' && isKvRequest(departure.request)) {
       const text = canonicalText(departure.request);
       const served = this.#inHand.get(node)?.find((one) => one.from === departure.to && one.text === text);
@@ -162,7 +162,7 @@ class ClientReader extends TraceReader implements ClientReadings {
       this.reads.push({
         ...this.at(node),
         wasLeader: this.#states.get(node)?.role === 'leader',
-        isLogged: this.#logged.has(idOf(request)),
+        isLogged: this.#logged.has(requestIdOf(request)),
         isAtOnce: this.#lastArrivals.get(node) === served,
         isConfirmed: confirmedMs >= served.arrivedMs,
         confirmedMsAgo: at - confirmedMs,
@@ -170,8 +170,4 @@ class ClientReader extends TraceReader implements ClientReadings {
     }
     if (request.type !== 'read' && served.isAtLarge && reply.type === 'error' && isDenial(reply.code)) this.denials.push({ ...this.at(node), request, code: reply.code });
   }
-}
-
-function idOf(request: { readonly clientId?: string; readonly seq?: number } | undefined): string {
-  return `${request?.clientId ?? ''} ${request?.seq ?? ''}`;
 }
