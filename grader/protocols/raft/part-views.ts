@@ -1,5 +1,6 @@
 import { wholeLog, type LogAccess } from './log.ts';
-import type { WholeParts } from './parts.ts';
+import type { AppendEntries } from './messages.ts';
+import type { FollowerPart, WholeParts } from './parts.ts';
 import type { Index, LogEntry, RaftState } from './state.ts';
 
 /**
@@ -16,6 +17,8 @@ export class PartViews {
     const seen = seenBy('snapshots', log, Object.keys(wholeLog));
     this.log = {
       ...seen,
+      termAt: (state, index) => (isTold(state, index) ? wholeLog : seen).termAt(state, index),
+      entriesFrom: (state, index) => (isTold(state, index) ? wholeLog : seen).entriesFrom(state, index),
       append: (state, ...rest) => seen.append(withNewLog(state), ...rest),
       truncateFrom: (state, ...rest) => seen.truncateFrom(withNewLog(state), ...rest),
     };
@@ -42,8 +45,35 @@ export class PartViews {
   /** The parts, each of which gets its own view in the place of a state or of another part's view. */
   of(parts: WholeParts): WholeParts {
     const names = Object.keys(parts) as PartName[];
-    return Object.fromEntries(names.flatMap((name) => (parts[name] ? [[name, seenBy(name, parts[name])]] : []))) as unknown as WholeParts;
+    const seeing = Object.fromEntries(names.flatMap((name) => (parts[name] ? [[name, seenBy(name, parts[name])]] : []))) as unknown as WholeParts;
+    return { ...seeing, follower: keepingOpen(seeing.follower) };
   }
+}
+
+/**
+ * A follower may wait before it compares, and meanwhile the log may be cut beyond where its message was trimmed. What is cut off is
+ * committed, so the sender has the same: until the message is answered, it tells what stood there.
+ */
+function keepingOpen(follower: FollowerPart): FollowerPart {
+  const onAppendEntries: FollowerPart['onAppendEntries'] = (state, message, ctx) => {
+    const close = Shared.behind(state).open(message);
+    const send = ctx.reply.bind(ctx);
+    ctx.reply = (...reply) => {
+      close();
+      send(...reply);
+    };
+    const closeBy = (reply: unknown): void => (reply === undefined ? undefined : close());
+    const reply = follower.onAppendEntries(state, message, ctx);
+    if (reply instanceof Promise) reply.then(closeBy, close);
+    else closeBy(reply);
+    return reply;
+  };
+  return { ...follower, onAppendEntries };
+}
+
+function isTold(state: RaftState, index: Index): boolean {
+  const shared = Shared.in(state);
+  return shared?.told(index) !== undefined && state === shared.viewOf('follower');
 }
 
 /** Before task 9 a change of the log makes a new array, and code may tell by that whether it has to write. Task 9's accessors may change theirs in place. */
@@ -102,6 +132,8 @@ class SharedState {
   #whole: LogEntry[] | undefined;
   #from: Index = 0;
   #alike: readonly LogEntry[] = [];
+  /** What the follower has been handed, and hasn't answered yet; and up to where the log was cut then. */
+  readonly #open = new Set<{ readonly message: AppendEntries; readonly cut: Index }>();
 
   constructor(state: RaftState, log: LogEntry[], access: LogAccess) {
     this.state = state;
@@ -119,6 +151,29 @@ class SharedState {
       this.#views.set(name, view);
     }
     return view;
+  }
+
+  /** Answers with what is to be called when the message has been answered. */
+  open(message: AppendEntries): () => void {
+    const open = { message, cut: this.state.lastDiscardedIndex };
+    this.#open.add(open);
+    return () => {
+      if (!this.#open.delete(open) || open.cut === this.state.lastDiscardedIndex) return;
+      // A copy of the state would know nothing of what it told, and has to behave alike.
+      this.#log = this.log;
+      this.#whole = undefined;
+    };
+  }
+
+  /** An entry that was cut off since an open message came, whose sender may still lead. What was cut off before is for task 9 to trim. */
+  told(index: Index): LogEntry | undefined {
+    const { lastDiscardedIndex, currentTerm } = this.state;
+    for (const { message: { term, prevLogIndex, prevLogTerm, entries }, cut } of this.#open) {
+      if (cut === lastDiscardedIndex || index < cut || index > lastDiscardedIndex || term < currentTerm) continue;
+      const entry = index === prevLogIndex ? { ...cutOff, term: prevLogTerm } : entries[index - prevLogIndex - 1];
+      if (entry) return entry;
+    }
+    return undefined;
   }
 
   /** The log as it is, with what was done to the whole one. */
@@ -142,8 +197,8 @@ class SharedState {
     const from = this.state.lastDiscardedIndex;
     if (from === 0) return log;
     if (!this.#whole || this.#from !== from || !isAt(0, log, this.#alike)) {
-      const last = { ...cutOff, term: this.#access.termAt(this.state, from) ?? 0 };
-      this.#whole = [...Array.from({ length: from - 1 }, () => cutOff), last, ...log];
+      const last = this.told(from) ?? { ...cutOff, term: this.#access.termAt(this.state, from) ?? 0 };
+      this.#whole = [...Array.from({ length: from - 1 }, (_, i) => this.told(i + 1) ?? cutOff), last, ...log];
       this.#from = from;
       this.#alike = [...log];
     }
