@@ -30,6 +30,8 @@ export interface Lore {
   readonly answer?: (reply: unknown) => string | undefined;
   /** A request that each design may serve in its own way, such as a read: of that, only the answer can be compared. */
   readonly isServedFreely?: (message: unknown) => boolean;
+  /** A request that a server may hand on to another in the place of serving it: no other design says what it should have done then. */
+  readonly mayBeHandedOn?: (message: unknown) => boolean;
   /** How what a client among the nodes was asked to do has ended. */
   readonly outcome?: (answer: unknown) => string | undefined;
   /** What a node does with an entry. */

@@ -1,4 +1,5 @@
 import { isRecord } from '../../harness/kernel/plain.ts';
+import { isKvRequest } from '../../harness/node/kv.ts';
 import type { Message } from '../../harness/node/node.ts';
 import type { AppendEntries, AppendEntriesReply, InstallSnapshot, InstallSnapshotReply, RequestVote, RequestVoteReply } from './messages.ts';
 import { coveredThrough, firstDifference, lastIndexOf, type RaftCopy } from './reading.ts';
@@ -171,4 +172,5 @@ export const raftLore: Lore = {
   answer: describeAnswer,
   // Through the log, by ReadIndex or under a lease.
   isServedFreely: (message) => isRecord(message) && message['type'] === 'read',
+  mayBeHandedOn: (message) => isRecord(message) && isKvRequest({ type: String(message['type']) }),
 };

@@ -101,3 +101,11 @@ test('of a read, only the answer is told: through the log is one way of several'
   expect(between(reading({}), logged)).toEqual([undefined, undefined]);
   expect(between(reading({}, answer), logged)).toEqual(['answers the client ok', 'does not answer the client yet']);
 });
+
+test('a write that is handed on is not set beside a refusal: both are right', () => {
+  const message = { type: 'write', key: 'x', value: 1 };
+  const [handsOn, refuses] = [{ kind: 'send', to: 'S2', message, id: 1 }, { kind: 'answer', request: null, reply: { ok: false } }] as unknown as readonly [Departure, Departure];
+  const asked = (departure: Departure): Deed => deed({}, [departure], { message });
+  expect(firstDifference([asked(handsOn)], [asked(refuses)])).toEqual({ node: 'S1', event: 'S2 answers', fields: [], isIdle: false });
+  expect(between(asked(vote('S2')), asked(refuses))).not.toContain(undefined);
+});

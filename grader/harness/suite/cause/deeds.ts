@@ -52,14 +52,19 @@ export function firstDifference(deeds: readonly Deed[], others: readonly Deed[],
     if (!difference && writesIn(deed) > writesIn(other)) return undefined;
     if (!difference) continue;
     const { node, event, function: called, of } = deed;
-    const told = isServedFreely(deed) ? (differenceOf(answersOf(deed), answersOf(other)) ?? { fields: [] }) : difference;
+    const told = comparable(deed, other, difference) ?? { fields: [] };
     return { event, ...(of && { of }), ...(node !== undefined && { node }), ...(called !== undefined && { function: called }), ...told, isIdle: isIdle(deed, other, difference.fields) };
   }
   return undefined;
 }
 
-function isServedFreely({ before, message }: Deed): boolean {
-  return message !== undefined && (loreOf(before).isServedFreely?.(message) ?? false);
+/** As much of a difference as isn't left to the design. */
+function comparable(deed: Deed, other: Deed, difference: Told): Told | undefined {
+  const { before, message, departures } = deed;
+  if (message === undefined) return difference;
+  const { isServedFreely, mayBeHandedOn } = loreOf(before);
+  if (mayBeHandedOn?.(message) && departures.some((one) => one.kind === 'send' && mayBeHandedOn(one.message))) return undefined;
+  return isServedFreely?.(message) ? differenceOf(answersOf(deed), answersOf(other)) : difference;
 }
 
 function answersOf(deed: Deed): Deed {
