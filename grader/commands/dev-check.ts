@@ -62,7 +62,8 @@ interface CheckArguments extends Omit<RunArguments, 'isolated'> {
 async function check(session: Session, words: readonly string[], { holder, brief, ...args }: CheckArguments, folder: string): Promise<ExitCode> {
   const { root, terminal } = session;
   const startedAt = performance.now();
-  const options: SuiteOptions = { ...suiteOptions(args), withoutCauses: true };
+  // The function at fault has a say in which mistake is named, and takes time to find.
+  const options: SuiteOptions = { ...suiteOptions(args), ...(brief && { withoutCauses: true }) };
   const tasks = await chosenTasks(session, words);
   if (args.fresh) terminal.note(`Fresh seeds: the first is ${options.firstSeed}.`);
   // Compilers and parsers are loaded by nobody else.
