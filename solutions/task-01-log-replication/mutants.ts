@@ -829,4 +829,15 @@ export function makeAppendEntries(`,
     about: 'steps down when an old request is refused in the term that it leads',
     edits: [{ find: 'if (reply.term > state.currentTerm) {', replace: 'if (reply.term > request.term && reply.term >= state.currentTerm) {' }],
   },
+  {
+    about: 'raises matchIndex to what it noted in an earlier leadership',
+    edits: [{ find: 'Math.max(matchIndex, request.prevLogIndex + request.entries.length);', replace: 'Math.max(matchIndex, Number(state.own[from] ?? 0), request.prevLogIndex + request.entries.length);\n    state.own[from] = state.matchIndex[from];' }],
+  },
+  {
+    about: 'takes a refusal for late by what it noted in an earlier leadership',
+    edits: [
+      { find: 'state.matchIndex[from] + 1);', replace: 'state.matchIndex[from] + 1);\n    state.own[from] = state.matchIndex[from];' },
+      { find: 'request.prevLogIndex > matchIndex)', replace: 'request.prevLogIndex > Number(state.own[from] ?? 0))' },
+    ],
+  },
 ];

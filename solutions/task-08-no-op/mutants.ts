@@ -237,4 +237,13 @@ export const mutants = [
     about: 'serves reads only while its whole log is committed',
     edits: [{ find: "return state.role === 'leader' && ctx.log.termAt(", replace: "return state.role === 'leader' && state.commitIndex === ctx.log.lastIndex(state) && ctx.log.termAt(" }],
   },
+  {
+    about: 'goes by its note of an earlier leadership until it has appended the new no-op',
+    design: 'zero-delay',
+    edits: [
+      { find: '  ctx.log.append(state, { term,', replace: "  state.own['noop'] = ctx.log.lastIndex(state) + 1;\n  ctx.log.append(state, { term," },
+      { find: 'currentTerm }: RaftState', replace: 'currentTerm, own }: RaftState' },
+      { find: 'committed.some(({ term }) => term === currentTerm)', replace: "(committed.some(({ term }) => term === currentTerm) || commitIndex >= Number(own['noop'] ?? Infinity))" },
+    ],
+  },
 ];

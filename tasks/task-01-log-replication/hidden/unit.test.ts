@@ -160,6 +160,16 @@ const knowsNothing: Judge = (outcomes) => {
   return undefined;
 };
 
+const ofTerm2 = logOf(1, 2, 2, 2, 2);
+const ofTerm4 = logOf(1, 3);
+
+/** Whatever S1 has noted in an earlier leadership, in whichever field: S2 confirmed five entries then, and was sent a sixth. */
+function ledBefore(example: Pick<Example, 'name' | 'calls' | 'judges' | 'because'>): Row {
+  const earlier = [heartbeat, answer(sent(2, ofTerm2, 5), true), client('w'), heartbeat];
+  const again: Call = { ...start, sets: { role: 'leader', currentTerm: 4, log: [...ofTerm4] } };
+  return row({ ...example, name: `S1 led term 2, lost those entries, and leads term 4; ${example.name}`, log: ofTerm2, term: 2, calls: [...earlier, again, heartbeat, ...example.calls] });
+}
+
 test('starts each leadership knowing nothing about its followers', () =>
   table({
     rule: raftRules.leaderStart,
@@ -205,6 +215,12 @@ test('starts each leadership knowing nothing about its followers', () =>
         calls: [heartbeat],
         judges: [beginsBetween(3, 3)],
         because: 'A new leader first assumes that everybody has its whole log; the refusals tell it who has not.',
+      }),
+      ledBefore({
+        name: 'S2 confirms entry 2',
+        calls: [answer(sent(4, ofTerm4, 2), true)],
+        judges: [(outcomes) => (matched(outcomes) > 2 ? matchIs(2)(outcomes) : undefined)],
+        because: 'What S2 confirmed in term 2 says nothing about its log in term 4. Your own notes have to begin anew, as matchIndex does.',
       }),
     ],
   }));
@@ -436,6 +452,12 @@ test('looks further back after a refusal', () =>
           because: 'Whether the leader uses the hint or not: entry 10 was refused, so the next attempt lies before it.',
         }),
       ),
+      ledBefore({
+        name: 'S2 refuses entry 2',
+        calls: [answer(sent(4, ofTerm4, 2), false), heartbeat],
+        judges: [triesBetween(0, 1)],
+        because: 'S2 did confirm an entry 2, but in term 2, and it was another one. This refusal is not out of date.',
+      }),
     ],
   }));
 

@@ -210,6 +210,18 @@ test('serves no read before it has committed an entry of its own term', () =>
       readAfterWin('nothing is committed in an empty log', elected(1, []), {}, false, 'Nothing of term 1 is committed yet.'),
       readAfterWin('a follower has confirmed the no-op, and one of five is no majority', elected(3, logOf(1, 2)), { matchIndex: { S2: 3, S3: 0, S4: 0, S5: 0 }, commitIndex: 1, lastApplied: 1 }, false, untold),
       readAtOnce('a leader of term 5; its commitIndex is the no-op of term 4', elected(5, [...logOf(1, 2), noopOf(4)], { commitIndex: 3, lastApplied: 3 }), 'It takes a committed entry of term 5. The no-op of term 4 was another leader’s.'),
+      {
+        name: 'it has committed its no-op of term 3, and has just won term 5',
+        state: elected(3, logOf(1, 2)),
+        calls: [
+          won,
+          { call: 'canServeRead', sets: { commitIndex: 3, lastApplied: 3 } },
+          { ...won, sets: elected(5, [...logOf(1, 2), noopOf(3), noopOf(4)]), mayWait: true, timers: 0 },
+          { call: 'canServeRead' },
+        ],
+        returns: false,
+        because: 'The leader of term 4 may have committed entry 4. What held in term 3 has to be earned again in term 5.',
+      },
       readRow('a follower of term 3, with an entry of term 3 committed', { role: 'follower', leaderId: 'S2', currentTerm: 3, log: logOf(1, 2, 3), commitIndex: 3, lastApplied: 3 }, false, 'Only the leader knows where the log ends; a follower may be behind.'),
       readRow('a candidate of term 4, with an entry of term 3 committed', { role: 'candidate', currentTerm: 4, votedFor: 'S1', log: logOf(1, 2, 3), commitIndex: 3, lastApplied: 3 }, false, 'A candidate doesn’t lead.'),
       readRow('a server that has never run', {}, false, 'A follower with an empty log knows nothing.'),
