@@ -352,4 +352,9 @@ export const mutants = [
       },
     ],
   },
+  {
+    mistake: 'L3-OLD-TERM',
+    second: true,
+    edits: [{ find: 'termAt(candidate) === currentTerm', replace: '(termAt(candidate) === currentTerm || termAt(candidate) === termAt(commitIndex))' }],
+  },
 ];

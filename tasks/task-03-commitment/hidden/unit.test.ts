@@ -32,6 +32,18 @@ function commitRow(name: string, situation: Situation, returns: Index, because: 
   return { name, calls: [{ call: 'nextCommitIndex', with: view }], returns, because };
 }
 
+/** Every log of three entries that a leader of term 4 can have, but for the names of earlier terms. */
+const smallLogs = [[2, 2, 2], [1, 2, 2], [1, 1, 2], [1, 2, 3], [2, 2, 4], [1, 2, 4], [2, 4, 4], [4, 4, 4]] as const;
+/** Every way in which a majority can be ahead of commitIndex in them. */
+const smallSituations = smallLogs.flatMap((log) => [1, 2, 3].flatMap((index) => [0, 1, 2].slice(0, index).map((commitIndex) => ({ log, index, commitIndex, term: log[index - 1] }))));
+
+function smallRow({ log, index, commitIndex, term }: (typeof smallSituations)[number]): Row {
+  const name = `terms ${log.join(', ')} and commitIndex ${commitIndex}; three of five servers hold entry ${index}`;
+  const situation = { log, currentTerm: 4, commitIndex, held: held(3, index, index, 0, 0) };
+  if (term === 4) return commitRow(name, situation, index, `Entry ${index} is of the current term and on a majority; all before it commit with it.`);
+  return commitRow(name, situation, commitIndex, `Entry ${index} is of an earlier term. Its copies don’t count, whatever is committed before it or stands behind it.`);
+}
+
 test('finds the highest index that a majority holds', () =>
   table({
     rule,
@@ -129,6 +141,7 @@ test('commits nothing of an earlier term by counting its copies', () =>
         0,
         'Nothing in this log is of term 2.',
       ),
+      ...smallSituations.filter(({ term }) => term !== 4).map(smallRow),
     ],
   }));
 
@@ -154,6 +167,7 @@ test('commits earlier entries along with one of its own term', () =>
         4,
         'Entry 4 is on three servers: commitIndex goes there at once, not one step at a time.',
       ),
+      ...smallSituations.filter(({ term }) => term === 4).map(smallRow),
     ],
   }));
 
