@@ -481,4 +481,18 @@ export function onSteppedDown`,
       { find: 'await outcomeOf(state, index,', replace: 'await outcomeOf({ ...state, sessions }, index,' },
     ],
   },
+  {
+    about: 'notes the session of an entry that a snapshot has overtaken',
+    edits: [
+      { find: '    // While the machine worked, a', replace: '    if (isNew) state.sessions[keyOf(String(entry.command.clientId))] = { seq: entry.command.seq, result };\n    // While the machine worked, a' },
+      { find: '    const result = await outcomeOf(', replace: '    const isNew = (entry.command.seq ?? -1) > (sessionOf(state, entry.command)?.seq ?? -1);\n    const result = await outcomeOf(' },
+    ],
+  },
+  {
+    about: 'executes a request that falls into a gap between those that it knows',
+    edits: [
+      { find: 'seq > session.seq) return ctx.execute', replace: 'seq > session.seq || isGap(state, command)) return ctx.execute' },
+      { find: 'function sessionOf(', replace: 'function isGap(state: RaftState, { clientId, seq = 0 }: Command): boolean {\n  const seqs = state.log.slice(0, state.lastApplied).flatMap(({ command }) => (command.clientId === clientId ? [command.seq ?? 0] : []));\n  return seq > (seqs[0] ?? seq) && !seqs.includes(seq);\n}\n\nfunction sessionOf(' },
+    ],
+  },
 ];

@@ -149,8 +149,8 @@ const both = (example: Example): readonly Row[] => [followerRow(example), leader
 const overtakenLog = logOf([set('x', 1), set('x', 2), by('c1', 1, set('x', 3)), get('x'), set('x', 5)]);
 
 /** What a snapshot of three entries puts into the state; machine and sessions are the code's own. */
-async function installed(): Promise<Partial<RaftState>> {
-  const outcomes = await outcomesOf({ rule: raftRules.applying, state: { currentTerm: 2, log: overtakenLog }, calls: [committed(3)] });
+async function installed(log = overtakenLog): Promise<Partial<RaftState>> {
+  const outcomes = await outcomesOf({ rule: raftRules.applying, state: { currentTerm: 2, log }, calls: [committed(3)] });
   const { machine, sessions } = (outcomes.at(-1) as CallOutcome).state;
   return { machine, sessions, lastApplied: 3 };
 }
@@ -332,6 +332,12 @@ test('never executes a request after a later one', () =>
         because: 'A seq below that of the session is never executed, even if no server has seen it before.',
       }),
       ...both({
+        name: 'a request between two that were executed',
+        log: [by('c1', 1, set('x', 1)), by('c1', 3, set('x', 3)), by('c1', 2, set('x', 2)), get('x')],
+        results: [done, done, any, found(3)],
+        because: 'The client gave up request 2 and went on to request 3. Whatever is below the latest seq is not executed, also where no result is kept for it.',
+      }),
+      ...both({
         name: 'request 0 comes after request 1',
         log: [by('c1', 1, set('x', 1)), by('c1', 0, set('x', 0)), get('x')],
         results: [done, any, found(1)],
@@ -371,6 +377,16 @@ const retryAfterSnapshotRow = (snapshot: Partial<RaftState>, timers: number): Ro
   because: 'A snapshot (task 9) puts other sessions into the state, also while the machine works. Look them up anew for each entry.',
 });
 
+const twoRequests = logOf([by('c1', 1, set('x', 1)), by('c1', 2, set('x', 2)), set('x', 3), by('c1', 2, set('x', 2)), get('x')]);
+
+const sessionOvertakenRow = (snapshot: Partial<RaftState>, timers: number): Row => ({
+  name: `a snapshot with request 2 of c1 is installed ${timers === 0 ? 'right' : 'one turn'} after its request 1 is committed; entry 4 is a retry of request 2`,
+  state: { currentTerm: 2, role: 'follower', leaderId: 'S2', log: twoRequests },
+  calls: [{ ...committed(1), mayWait: true, timers }, { call: 'onCommitAdvanced', sets: { ...snapshot, commitIndex: 5 } }],
+  judge: (outcomes) => (isAsWanted(appliedIn(outcomes).find(({ index }) => index === 5)?.result, found(2)) ? 'entry 5, get "x", finds 2: the retry was executed' : undefined),
+  because: 'When the machine is done with an entry that a snapshot (task 9) has overtaken, the sessions are the snapshot’s. Leave them as they are.',
+});
+
 test('keeps the sessions with the replicated state', async () => {
   await table({
     rule: raftRules.sessions,
@@ -406,7 +422,8 @@ test('keeps the sessions with the replicated state', async () => {
     ],
   });
   const snapshot = await installed();
-  await table({ rule: raftRules.sessions, rows: [0, 1].map((timers) => retryAfterSnapshotRow(snapshot, timers)) });
+  const later = await installed(twoRequests);
+  await table({ rule: raftRules.sessions, rows: [0, 1].flatMap((timers) => [retryAfterSnapshotRow(snapshot, timers), sessionOvertakenRow(later, timers)]) });
 });
 
 test('tells no client the result of another entry', () =>
