@@ -315,4 +315,13 @@ export const mutants = [
       { find: 'isOpen ||= !isRefused;', replace: 'isOpen = true;' },
     ],
   },
+  {
+    mistake: 'L10-DEFINITE-FAIL',
+    design: 'forwarding',
+    second: true,
+    edits: [
+      { find: 'reply !== undefined && isResult(reply) ? reply', replace: 'reply !== undefined ? reply' },
+      { find: 'isOpen ||= !isRefused;', replace: 'isOpen = true;' },
+    ],
+  },
 ];

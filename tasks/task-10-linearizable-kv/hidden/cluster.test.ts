@@ -364,6 +364,8 @@ const handedOn: Scenario = {
   ],
 };
 
+const asksS2Once: ScriptStep = { do: 'inject', from: 'C2', to: 'S2', message: { ...write('y', 1), clientId: 'C2', seq: 1 } as KvRequest };
+
 /** The same with a client that asks once and believes what it hears, as Maelstrom's do: your own may never believe a refusal. */
 const handedOnOnce: Scenario = {
   ...allHoldEntry1(three),
@@ -372,12 +374,29 @@ const handedOnOnce: Scenario = {
   script: [
     ...begun,
     { do: 'cut', links: [['S1', 'S2']] },
-    { do: 'inject', from: 'C2', to: 'S2', message: { ...write('y', 1), clientId: 'C2', seq: 1 } as KvRequest },
+    asksS2Once,
     wait(60),
     { do: 'crash', node: 'S1' },
     wait(LEADERLESS_MS),
   ],
 };
+
+const deposedUnknownToS2: readonly ScriptStep[] = [
+  ...begun,
+  note('S3 asks S1 for its vote: S1 hears of a later term, and leads no longer. S2 has not heard of that'),
+  {
+    do: 'cut',
+    links: [
+      ['S1', 'S3'],
+      ['S1', 'S2'],
+      ['S3', 'S2'],
+      ['S2', 'S3'],
+    ],
+  },
+  { do: 'timeout', node: 'S3', timer: 'election' },
+  wait(30),
+  parted([['S1', 'S2'], ['S3']]),
+];
 
 /** S2 hands a write on to S1, which refuses it; a second copy of that message finds S1 leading again. */
 const handedOnTwice: Scenario = {
@@ -385,20 +404,7 @@ const handedOnTwice: Scenario = {
   network: { duplication: 1, lateMsMax: 3 * PATIENCE_MS },
   name: 'a server hands a write on to one that no longer leads, and is refused; a second copy arrives when that one leads again',
   script: [
-    ...begun,
-    note('S3 asks S1 for its vote: S1 hears of a later term, and leads no longer. S2 has not heard of that'),
-    {
-      do: 'cut',
-      links: [
-        ['S1', 'S3'],
-        ['S1', 'S2'],
-        ['S3', 'S2'],
-        ['S2', 'S3'],
-      ],
-    },
-    { do: 'timeout', node: 'S3', timer: 'election' },
-    wait(30),
-    parted([['S1', 'S2'], ['S3']]),
+    ...deposedUnknownToS2,
     does('C1', write('x', 1)),
     wait(PATIENCE_MS),
     healed,
@@ -410,8 +416,17 @@ const handedOnTwice: Scenario = {
   ],
 };
 
+/** The same with a client that asks once: one that asks again would have the write executed anyway. */
+const copyAfterRefusal: Scenario = {
+  ...allHoldEntry1(three),
+  clients: 2,
+  network: { duplication: 1, lateMsMax: PATIENCE_MS },
+  name: 'a client asks a follower once; what that hands on is refused, and a second copy finds a leader',
+  script: [...deposedUnknownToS2, asksS2Once, wait(60), healed, ...takesOver('S1'), wait(PATIENCE_MS)],
+};
+
 test('leaves open what may still take effect when leadership is lost', async () => {
-  for (const scenario of [deposed(write('x', 1)), deposed(cas('x', 0, 1)), handedOn, handedOnOnce, handedOnTwice]) await simulate({ scenario, checkers, seeds: 2 });
+  for (const scenario of [deposed(write('x', 1)), deposed(cas('x', 0, 1)), handedOn, handedOnOnce, handedOnTwice, copyAfterRefusal]) await simulate({ scenario, checkers, seeds: 2 });
 });
 
 /** The operation is executed at once, and the reply doesn't come; meanwhile another client is at work. */
