@@ -136,7 +136,7 @@ export function explore(model: PaxosModel, scope: Scope): SearchResult {
   return { states: seen.size, statesWithChoice, counterexample: null };
 }
 
-/** What happens once more changes nothing in what the rules say. */
+/** What is told once more is the same promise, proposal or vote, and has been judged. */
 function withNew(past: readonly PaxosEvent[], happened: readonly PaxosEvent[]): readonly PaxosEvent[] {
   const known = new Set(past.map(keyOf));
   return [...past, ...happened.filter((one) => !known.has(keyOf(one)))];

@@ -51,6 +51,7 @@ test('finds what two ballots can break', () =>
       breaks: 'PROMISE-MONO',
       because: 'One step may add several events to the history, and any of them may break a rule.',
     }),
+    ...forks.flatMap(forkRows),
   ]));
 
 test('finds what it takes three ballots to break', () =>
@@ -108,6 +109,66 @@ function singleRunRow({ name, acceptors = 3, events, withChoice, breaks, because
 const promise = (from: NodeId, n: number, told: 'a' | null = null): PromiseGiven => ({ type: 'promise', from, n, acceptedN: told && 1, acceptedV: told });
 const vote = (from: NodeId, n: number): VoteCast => ({ type: 'accepted', from, n, v: 'a' });
 const ballot1: readonly PaxosEvent[] = [promise('S1', 1), promise('S2', 1), { type: 'accept', n: 1, v: 'a' }];
+
+// Protocols that go two ways to the same state. Only one of them breaks a rule, then or later.
+
+interface Fork {
+  readonly name: string;
+  readonly before: readonly PaxosEvent[];
+  readonly harmless: readonly PaxosEvent[];
+  readonly harmful: readonly PaxosEvent[];
+  readonly after: readonly PaxosEvent[];
+  readonly because: string;
+}
+
+const forks: readonly Fork[] = [
+  {
+    name: 'S1 accepts ballot 1 before or after it promises ballot 2',
+    before: ballot1,
+    harmless: [vote('S1', 1), promise('S1', 2)],
+    harmful: [promise('S1', 2), vote('S1', 1)],
+    after: [],
+    because: 'The same events in another order break PROMISE-MONO. Judge a step before you ask whether you know where it leads.',
+  },
+  {
+    name: 'S1 votes for "a" or not; S2 does, and then "b" is chosen',
+    before: ballot1,
+    harmless: [],
+    harmful: [vote('S1', 1)],
+    after: [vote('S2', 1), ...['S1', 'S2', 'S3'].map((from) => promise(from, 2)), { type: 'accept', n: 2, v: 'b' }, { ...vote('S2', 2), v: 'b' }, { ...vote('S3', 2), v: 'b' }],
+    because: 'A single vote chooses nothing yet, but with the next one it does. So it tells two states apart.',
+  },
+  {
+    name: '"a" is proposed under ballot 1 or not, and then "b" is',
+    before: ballot1.slice(0, 2),
+    harmless: [],
+    harmful: ballot1.slice(2),
+    after: [{ type: 'accept', n: 1, v: 'b' }],
+    because: 'What was proposed tells two states apart, even if nobody has accepted it.',
+  },
+  {
+    name: 'S2 promises ballot 1 or not, and then "a" is proposed',
+    before: ballot1.slice(0, 1),
+    harmless: ballot1.slice(1, 2),
+    harmful: [],
+    after: ballot1.slice(2),
+    because: 'Without the promise of S2 the proposal breaks P2C. Who has promised what tells two states apart.',
+  },
+];
+
+/** Once with each way first: a search may try them in any order. */
+function forkRows({ name, before, harmless, harmful, after, because }: Fork): readonly Row[] {
+  const way = (from: string, events: readonly PaxosEvent[], to: string, called: string) => {
+    const steps = events.length === 0 ? [[]] : events.map((event) => [event]);
+    const at = (i: number): string => (i === 0 ? from : i === steps.length ? to : `${called} ${i}`);
+    return steps.map((happened, i) => ({ from: at(i), happened, to: at(i + 1) }));
+  };
+  return [[harmless, harmful] as const, [harmful, harmless] as const].map(([left, right], i) => {
+    const steps = [...way('start', before, 'fork', 'before'), ...way('fork', left, 'joint', 'left'), ...way('fork', right, 'joint', 'right'), ...way('joint', after, 'end', 'after')];
+    const protocol = { kind: 'listed', acceptors: ['S1', 'S2', 'S3'], steps } as const;
+    return searchRow({ name: `two ways to one state${i === 0 ? '' : ', the other one first'}: ${name}`, protocol, scope: two, truth: 'broken', because });
+  });
+}
 
 test('accuses no protocol that is correct', async () => {
   await search([

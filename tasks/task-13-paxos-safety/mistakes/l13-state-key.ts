@@ -9,10 +9,10 @@ const prunesPasts = ({ rows }: Evidence): boolean =>
   rows({ name: /of several values|tell what it has accepted/, got: /overlooks/ }).length === 0 &&
   rows({ test: secondChoice }).length === 0;
 
-/** The search misses nothing but what a promise shows that has left no mark in the state. */
-const prunesPromises = ({ rows }: Evidence): boolean => {
-  const overlooked = rows({ got: /overlooks/ });
-  return overlooked.length > 0 && overlooked.every(({ name }) => name.includes('its answer is lost'));
+/** The search misses nothing but what an event shows that has left no mark in the state. The order of events belongs in no key. */
+const prunesEvents = ({ rows }: Evidence): boolean => {
+  const overlooked = rows({ got: /overlooks/ }).filter(({ name }) => !name.includes('before or after'));
+  return overlooked.length > 0 && overlooked.every(({ name }) => /its answer is lost|^two ways to one state/.test(name));
 };
 
 /** With more than a few states the search never ends, though it keeps to the scope. */
@@ -33,7 +33,7 @@ export const mistake: Mistake = {
   spoils: ['explore'],
   signs: [
     { kind: 'test', weight: 4, says: 'the search misses what only the past of a state shows', seen: prunesPasts },
-    { kind: 'test', weight: 4, says: 'the search misses a promise that only the past of a state shows', seen: prunesPromises },
+    { kind: 'test', weight: 4, says: 'the search misses a promise, a proposal or a vote that has left no mark in the state', seen: prunesEvents },
     { kind: 'test', weight: 4, says: 'the search takes the same states for new ones, again and again', seen: explodes },
     {
       kind: 'code',

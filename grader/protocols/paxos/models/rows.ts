@@ -131,7 +131,7 @@ function isFound(result: unknown): result is Found {
 /** What is wrong with a counterexample, once it is played again: its events must be possible, within the scope, and break the rule. */
 function playedAgain(protocol: Protocol, ballots: number, { violated, events }: NonNullable<Found['counterexample']>): string | undefined {
   // Real code stays with whoever holds it; it is correct, and so is whatever it does.
-  if (protocol.kind !== 'ruled') return `its events are ${canonicalText(events)}`;
+  if (protocol.kind === 'noded') return `its events are ${canonicalText(events)}`;
   const model = ruled(protocol);
   const history: PaxosEvent[] = [];
   let { start: state } = model;
