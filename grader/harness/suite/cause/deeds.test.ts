@@ -58,6 +58,11 @@ test('of a long result, the place is told that differs', () => {
   expect(between(ending(1, 2), ending(3, 4))).toEqual(['returns index 1', 'returns index 3']);
 });
 
+test('what reads alike on both sides is left out where there is more to tell', () => {
+  const long = (last: number) => ({ extra: { at: ['x'.repeat(200), last] } });
+  expect(between(deed({ currentTerm: 4, ...long(1) }), deed(long(2)))).toEqual(['currentTerm becomes 4', 'currentTerm stays 0']);
+});
+
 test('the first difference counts, and none after other events', () => {
   const [same, changed] = [deed(), deed({ currentTerm: 1 })];
   expect(firstDifference([same, changed], [same, same])?.event).toBe('S2 answers');

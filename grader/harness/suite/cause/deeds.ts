@@ -97,7 +97,9 @@ function differenceOf(deed: Deed, other: Deed, inSubstance = false): Told | unde
   if (other.threw !== undefined) return { did: returns(deed), should: other.threw, fields: [] };
   if (isInOtherShapes(deed, other)) return undefined;
   const pairs = [...resultsOf(deed, other), ...fieldsOf(deed, other), ...departuresOf(deed, other, inSubstance)];
-  const told = (of: 'did' | 'should'): string => [...new Set(pairs.map((pair) => pair[of]))].join('; ');
+  // Long values may be cut short before they part, and then they read alike.
+  const apart = pairs.filter(({ did, should }) => did !== should);
+  const told = (of: 'did' | 'should'): string => [...new Set((apart.length > 0 ? apart : pairs).map((pair) => pair[of]))].join('; ');
   return pairs.length === 0 ? undefined : { did: told('did'), should: told('should'), fields: [...new Set(pairs.flatMap(({ fields }) => fields))] };
 }
 
