@@ -510,4 +510,8 @@ export const mutants = [
     about: 'the digest writes the names of fields as they are',
     edits: [{ find: '${JSON.stringify(key)}:', replace: '${key}:' }],
   },
+  {
+    about: 'a command without a key is refused before it is counted',
+    edits: [{ find: '  store.lastApplied = index;\n  return execute(', replace: "  if (command.op !== 'noop' && !('key' in command)) return { ok: false, error: 'no key' };\n  store.lastApplied = index;\n  return execute(" }],
+  },
 ];

@@ -237,6 +237,7 @@ test("answers what can't be done, and goes on", () =>
       betweenPuts('a cas that expects another value', cas('k', 2, 3), 'Its result says so. The entry is applied all the same, or this server would stop at it for ever.'),
       betweenPuts('a cas of a key that is not there', cas('x', 1, 2), 'Its result says so, and the entries behind it are applied.'),
       betweenPuts('an operation that the machine does not know', unknown, 'It is in the log of every server, so every server has to get past it, and in the same way.'),
+      betweenPuts('an unknown operation that has no key', { op: 'compact' } as unknown as Command, 'Nothing is known of its fields either. It fails, and has its place in the order like any other.'),
       logRow({
         name: 'the last committed entry fails, and more is committed later',
         steps: [
