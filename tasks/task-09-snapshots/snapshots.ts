@@ -24,7 +24,7 @@ export const log: LogAccess = {
   },
   /**
    * Term of the entry at `index`: known for every entry in `state.log`, and for the one right before them
-   * (0 at index 0). Undefined if there is no such entry, or if its term isn't known any more.
+   * if the snapshot ends there (0 at index 0). Undefined if there is no such entry, or if its term is lost.
    */
   termAt(state, index) {
     return notWritten('log.termAt');
