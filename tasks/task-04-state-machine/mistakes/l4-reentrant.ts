@@ -42,6 +42,12 @@ export const mistake: Mistake = {
       seen: (evidence) => areSingleCallsRight(evidence) && evidence.applies.some(({ isAgain }) => isAgain),
     },
     {
+      kind: 'trace',
+      weight: 1,
+      says: 'the call of applyCommitted that goes wrong has waited on its way',
+      seen: ({ cause }) => cause?.function === 'applyCommitted' && (cause.order ?? []).some(({ did }) => did === 'waits'),
+    },
+    {
       kind: 'code',
       weight: -4,
       says: 'the code waits for nothing',
