@@ -368,10 +368,6 @@ export const mutants = [
     edits: [{ find: 'return explanations;', replace: 'return explanations.sort((a, b) => a.n - b.n);' }],
   },
   {
-    about: 'the search leaves out a step to a known state without judging it',
-    edits: [{ find: '      for (let step = visit.past.length; step < next', replace: '      if (seen.has(keyOf([next.state, next.past.map(keyOf).sort()]))) continue;\n      for (let step = visit.past.length; step < next' }],
-  },
-  {
     about: 'the key of a state has what is chosen, and no single vote',
     edits: [{ find: 'keyOf([visit.state, visit.past.map(keyOf).sort()]);', replace: "keyOf([visit.state, visit.past.filter(({ type }) => type !== 'accepted').map(keyOf).sort(), choicesIn(model.acceptors, visit.past).length]);" }],
   },

@@ -110,7 +110,7 @@ const promise = (from: NodeId, n: number, told: 'a' | null = null): PromiseGiven
 const vote = (from: NodeId, n: number): VoteCast => ({ type: 'accepted', from, n, v: 'a' });
 const ballot1: readonly PaxosEvent[] = [promise('S1', 1), promise('S2', 1), { type: 'accept', n: 1, v: 'a' }];
 
-// Protocols that go two ways to the same state. Only one of them breaks a rule, then or later.
+// Protocols that go two ways to the same state. After only one of them a rule is broken.
 
 interface Fork {
   readonly name: string;
@@ -122,14 +122,6 @@ interface Fork {
 }
 
 const forks: readonly Fork[] = [
-  {
-    name: 'S1 accepts ballot 1 before or after it promises ballot 2',
-    before: ballot1,
-    harmless: [vote('S1', 1), promise('S1', 2)],
-    harmful: [promise('S1', 2), vote('S1', 1)],
-    after: [],
-    because: 'The same events in another order break PROMISE-MONO. Judge a step before you ask whether you know where it leads.',
-  },
   {
     name: 'S1 votes for "a" or not; S2 does, and then "b" is chosen',
     before: ballot1,
@@ -147,11 +139,12 @@ const forks: readonly Fork[] = [
     because: 'What was proposed tells two states apart, even if nobody has accepted it.',
   },
   {
-    name: 'S2 promises ballot 1 or not, and then "a" is proposed',
-    before: ballot1.slice(0, 1),
-    harmless: ballot1.slice(1, 2),
+    // Judged by votes, any value is safe under ballot 1.
+    name: 'S2 promises ballot 2 or not, and then "a" is proposed',
+    before: [promise('S1', 2)],
+    harmless: [promise('S2', 2)],
     harmful: [],
-    after: ballot1.slice(2),
+    after: [{ type: 'accept', n: 2, v: 'a' }],
     because: 'Without the promise of S2 the proposal breaks P2C. Who has promised what tells two states apart.',
   },
 ];

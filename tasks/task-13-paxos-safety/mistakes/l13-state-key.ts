@@ -9,9 +9,9 @@ const prunesPasts = ({ rows }: Evidence): boolean =>
   rows({ name: /of several values|tell what it has accepted/, got: /overlooks/ }).length === 0 &&
   rows({ test: secondChoice }).length === 0;
 
-/** The search misses nothing but what an event shows that has left no mark in the state. The order of events belongs in no key. */
+/** The search misses nothing but what an event shows that has left no mark in the state. */
 const prunesEvents = ({ rows }: Evidence): boolean => {
-  const overlooked = rows({ got: /overlooks/ }).filter(({ name }) => !name.includes('before or after'));
+  const overlooked = rows({ got: /overlooks/ });
   return overlooked.length > 0 && overlooked.every(({ name }) => /its answer is lost|^two ways to one state/.test(name));
 };
 
