@@ -12,3 +12,8 @@ test('it is the function that most failures lead to', () => {
 test('but one that fails alone outweighs all that fail only beside others', () => {
   expect(named({ function: 'onWrite' }, { function: 'onVote', isAlone: true }, { function: 'onWrite' })).toBe('onVote');
 });
+
+test('and one that fails alone in a row outweighs those that do so in runs', () => {
+  const failing = (name: string, more = {}) => ({ failure: { summary: '', cause: { function: name, isAlone: true }, ...more } }) as TestResult;
+  expect(causeIn({ task: 'a task', tests: [failing('perform'), failing('toReply', { rows: [] }), failing('perform')] })?.function).toBe('toReply');
+});

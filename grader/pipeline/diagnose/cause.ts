@@ -5,11 +5,12 @@ import type { Code } from './code.ts';
 /**
  * The function at fault in a task: the one that most failures lead to, told as in the first of them. One mistake fails many tests, and where
  * a test's own cause is another function, that is most often one that passes the mistake on. So where some function fails alone, only such ones count.
+ * And one that does so in a row of a table is wrong by its own contract, whereas in a run it may only go another way than the reference.
  */
 export function causeIn({ task, tests }: Pick<TaskResult, 'task' | 'tests'>): Cause | undefined {
-  const all = tests.flatMap(({ failure }) => (failure?.cause && (failure.culprits?.includes(task) ?? true) ? [failure.cause] : []));
-  const alone = all.filter(({ isAlone }) => isAlone);
-  const causes = alone.length > 0 ? alone : all;
+  const all = tests.flatMap(({ failure }) => (failure?.cause && (failure.culprits?.includes(task) ?? true) ? [{ cause: failure.cause, isRow: failure.rows !== undefined }] : []));
+  const alone = all.filter(({ cause }) => cause.isAlone);
+  const causes = ([alone.filter(({ isRow }) => isRow), alone].find(({ length }) => length > 0) ?? all).map(({ cause }) => cause);
   const timesOf = (name: string): number => causes.filter((cause) => cause.function === name).length;
   const most = Math.max(0, ...causes.map((cause) => timesOf(cause.function)));
   return causes.find((one) => timesOf(one.function) === most);
