@@ -13,7 +13,7 @@ export const mistake: Mistake = {
     'Increase state.seq once, where the operation begins, and build the request before the loop. At the server, copy the request’s clientId and seq into the command: task 7 looks at nothing else.',
   ],
   source: 'Raft §8; thesis §6.3',
-  spoils: ['perform'],
+  spoils: ['perform', 'onRequest'],
   signs: [
     {
       kind: 'trace',

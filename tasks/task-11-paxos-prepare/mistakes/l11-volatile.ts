@@ -36,6 +36,12 @@ export const mistake: Mistake = {
       seen: ({ broke, paxos }) => broke('DUR') && paxos.promises.some(({ wasUnwritten }) => wasUnwritten),
     },
     {
+      kind: 'trace',
+      weight: 1,
+      says: 'the write begins before the promise is in the state',
+      seen: ({ cause }) => /begins a write.*promised becomes/.test((cause?.order ?? []).map(({ did }) => did).join()),
+    },
+    {
       kind: 'code',
       weight: 1,
       says: 'the promise is made before the write, or nothing is written at all',
