@@ -369,22 +369,37 @@ const elected: Call['sets'] = { role: 'leader', currentTerm: 4, leaderId: 'S1' }
 /** A retry that reaches the leader of term 4 becomes an entry of that term. */
 const retriedInTerm4 = [...logOf(again.separately.log.slice(0, 2)), ...logOf(again.separately.log.slice(2), 4)];
 
-const retryAfterSnapshotRow = (snapshot: Partial<RaftState>, timers: number): Row => ({
-  name: `a snapshot with request 1 of c1 is installed ${timers === 0 ? 'right' : 'one turn'} after entry 1 is committed; entry 6 is a retry`,
-  state: { currentTerm: 2, role: 'follower', leaderId: 'S2', log: [...overtakenLog, ...logOf([by('c1', 1, set('x', 3)), get('x')])] },
-  calls: [{ ...committed(1), mayWait: true, timers }, { call: 'onCommitAdvanced', sets: { ...snapshot, commitIndex: 7 } }],
-  judge: (outcomes) => (isAsWanted(appliedIn(outcomes).find(({ index }) => index === 7)?.result, found(3)) ? 'entry 7, get "x", finds 3: the retry was executed' : undefined),
-  because: 'A snapshot (task 9) puts other sessions into the state, also while the machine works. Look them up anew for each entry.',
-});
+interface Retry {
+  readonly name: (when: string) => string;
+  /** The snapshot has its first three entries. It ends with a retry, and a read of x. */
+  readonly log: LogEntry[];
+  /** What the retry would put there. */
+  readonly stale: number;
+  readonly because: string;
+}
 
-const twoRequests = logOf([by('c1', 1, set('x', 1)), by('c1', 2, set('x', 2)), set('x', 3), by('c1', 2, set('x', 2)), get('x')]);
+const retriesAfterSnapshot: readonly Retry[] = [
+  {
+    name: (when) => `a snapshot with request 1 of c1 is installed ${when} after entry 1 is committed; entry 6 is a retry`,
+    log: [...overtakenLog, ...logOf([by('c1', 1, set('x', 3)), get('x')])],
+    stale: 3,
+    because: 'A snapshot (task 9) puts other sessions into the state, also while the machine works. Look them up anew for each entry.',
+  },
+  {
+    name: (when) => `a snapshot with request 2 of c1 is installed ${when} after its request 1 is committed; entry 4 is a retry of request 2`,
+    log: logOf([by('c1', 1, set('x', 1)), by('c1', 2, set('x', 2)), set('x', 3), by('c1', 2, set('x', 2)), get('x')]),
+    stale: 2,
+    because: 'When the machine is done with an entry that a snapshot (task 9) has overtaken, the sessions are the snapshot’s. Leave them as they are.',
+  },
+];
 
-const sessionOvertakenRow = (snapshot: Partial<RaftState>, timers: number): Row => ({
-  name: `a snapshot with request 2 of c1 is installed ${timers === 0 ? 'right' : 'one turn'} after its request 1 is committed; entry 4 is a retry of request 2`,
-  state: { currentTerm: 2, role: 'follower', leaderId: 'S2', log: twoRequests },
-  calls: [{ ...committed(1), mayWait: true, timers }, { call: 'onCommitAdvanced', sets: { ...snapshot, commitIndex: 5 } }],
-  judge: (outcomes) => (isAsWanted(appliedIn(outcomes).find(({ index }) => index === 5)?.result, found(2)) ? 'entry 5, get "x", finds 2: the retry was executed' : undefined),
-  because: 'When the machine is done with an entry that a snapshot (task 9) has overtaken, the sessions are the snapshot’s. Leave them as they are.',
+const retryRow = ({ name, log, stale, because }: Retry, snapshot: Partial<RaftState>, timers: number): Row => ({
+  name: name(timers === 0 ? 'right' : 'one turn'),
+  state: { currentTerm: 2, role: 'follower', leaderId: 'S2', log },
+  calls: [{ ...committed(1), mayWait: true, timers }, { call: 'onCommitAdvanced', sets: { ...snapshot, commitIndex: log.length } }],
+  judge: (outcomes) =>
+    isAsWanted(appliedIn(outcomes).find(({ index }) => index === log.length)?.result, found(stale)) ? `entry ${log.length}, get "x", finds ${stale}: the retry was executed` : undefined,
+  because,
 });
 
 test('keeps the sessions with the replicated state', async () => {
@@ -421,9 +436,9 @@ test('keeps the sessions with the replicated state', async () => {
       },
     ],
   });
-  const snapshot = await installed();
-  const later = await installed(twoRequests);
-  await table({ rule: raftRules.sessions, rows: [0, 1].flatMap((timers) => [retryAfterSnapshotRow(snapshot, timers), sessionOvertakenRow(later, timers)]) });
+  const overtaken: (readonly [Retry, Partial<RaftState>])[] = [];
+  for (const retry of retriesAfterSnapshot) overtaken.push([retry, await installed(retry.log)]);
+  await table({ rule: raftRules.sessions, rows: [0, 1].flatMap((timers) => overtaken.map(([retry, snapshot]) => retryRow(retry, snapshot, timers))) });
 });
 
 test('tells no client the result of another entry', () =>
