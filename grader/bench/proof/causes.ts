@@ -4,11 +4,12 @@ import { discover } from '../../pipeline/discover.ts';
 import { runVariants } from '../testing/variants.ts';
 import { judgedBy, type Remember } from './cache.ts';
 import type { Change } from './changes.ts';
+import { countNamed, type Named } from './named.ts';
 import { slipsOf } from './slips.ts';
 import { changesOfAll, mechanicalChanges, readDesigns } from './suites.ts';
 
 /** A change that some test finds, and the function to which its failures lead. */
-export interface Traced extends Pick<Change, 'in' | 'change'> {
+interface Traced extends Pick<Change, 'in' | 'change'> {
   readonly design: string;
   /** Null where none is named. */
   readonly named: string | null;
@@ -19,7 +20,7 @@ const DRAWN = 10;
 const SEED = 1;
 
 /** Changes exported functions of a task's designs, where the place of the mistake is known, and asks where it goes wrong. */
-export async function measureCauses(root: string, task: string, remember: Remember, note: (text: string) => void): Promise<readonly Traced[] | undefined> {
+export async function measureCauses(root: string, task: string, remember: Remember, note: (text: string) => void): Promise<Named | undefined> {
   const drawn = await drawChanges(root, task);
   const inputs = [await judgedBy(root, task), ...drawn.map(({ code }) => code)].join('\n');
   const traced = await remember(`${task}-causes`, inputs, async () => {
@@ -32,7 +33,7 @@ export async function measureCauses(root: string, task: string, remember: Rememb
     });
   });
   if (traced) note(`${task}: the function at fault of ${traced.length} changes`);
-  return traced;
+  return traced && countNamed(traced.map((one) => [one.in, one.named]));
 }
 
 async function drawChanges(root: string, task: string): ReturnType<typeof changesOfAll> {

@@ -10,16 +10,29 @@ import { diagnose } from '../../pipeline/diagnose.ts';
 import { loadMistakes } from '../../pipeline/diagnose/load-mistakes.ts';
 import { runVariants, type Variant } from '../testing/variants.ts';
 import { diagnosedBy, type Remember } from './cache.ts';
+import { countNamed, type Named } from './named.ts';
 
 /** Two mistakes planted in one design, and what is named for it, best first. */
-export interface Pair {
+interface Pair {
   readonly planted: readonly [string, string];
   readonly named: readonly string[];
 }
 
+type Check = Pick<TaskCheck, 'designs' | 'mutants'>;
+
+/** What is named first for the mistakes of a task. */
 export interface HintsFigures {
-  readonly check: Pick<TaskCheck, 'designs' | 'mutants'>;
-  readonly pairs: readonly Pair[];
+  /** From tests and runs alone. */
+  readonly alone: Named;
+  readonly withCode: Named;
+  /** Of `withCode`, those that are planted as somebody else would have made them. */
+  readonly second: Named;
+  readonly designs: number;
+  readonly designsWithFullPoints: number;
+  readonly pairs: number;
+  readonly pairsNamedFirst: number;
+  readonly pairsNamed: number;
+  readonly confused: readonly string[];
 }
 
 const PAIRS = 8;
@@ -35,11 +48,25 @@ export async function measureHints(root: string, task: string, remember: Remembe
   const pairs = await remember(`${task}-pairs`, `${PAIRS} ${SEED} ${about}`, () => pairsOf(root, task));
   if (!pairs) return undefined;
   note(`${task}: ${pairs.length} pairs of them`);
-  return { check, pairs };
+  return hintsFigures(check, pairs);
+}
+
+export function hintsFigures({ designs, mutants }: Check, pairs: readonly Pair[]): HintsFigures {
+  return {
+    alone: countNamed(mutants.map(({ mistake, alone }) => [mistake, alone])),
+    withCode: countNamed(mutants.map(({ mistake, withCode }) => [mistake, withCode])),
+    second: countNamed(mutants.filter(({ second }) => second).map(({ mistake, withCode }) => [mistake, withCode])),
+    designs: designs.length,
+    designsWithFullPoints: designs.filter(({ points, maxPoints }) => points === maxPoints).length,
+    pairs: pairs.length,
+    pairsNamedFirst: pairs.filter(({ planted, named }) => planted.some((mistake) => mistake === named[0])).length,
+    pairsNamed: pairs.filter(({ planted, named }) => planted.some((mistake) => named.includes(mistake))).length,
+    confused: mutants.filter(({ mistake, withCode }) => withCode !== mistake).map(({ mistake, withCode }) => `${mistake} is taken for ${withCode ?? 'nothing'}`),
+  };
 }
 
 /** By the command that authors use. It ends with 1 where something isn't proven; the figures are there all the same. */
-function checkOf(root: string, task: string): Promise<HintsFigures['check']> {
+function checkOf(root: string, task: string): Promise<Check> {
   return new Promise((resolve, reject) => {
     execFile(process.execPath, [join(root, 'grader/bin/grade.js'), 'dev', 'check', task, '--json'], { cwd: root, maxBuffer: OUTPUT_BYTES_MAX }, (error, out, problems) => {
       try {

@@ -1,38 +1,32 @@
 import { shortId } from '../../pipeline/task-id.ts';
-import type { Traced } from './causes.ts';
 import { CROWD, FRESH_SEED, SEEDS } from './designs.ts';
-import type { HintsFigures } from './hints.ts';
+import type { Named } from './named.ts';
 import { WANTED_SEEDS, type ScriptsRecord } from './scripts.ts';
 import type { Bench } from './speed.ts';
 import type { KindOfChanges, Tallies, Tally } from './tallies.ts';
 
 /** All that is known; what isn't measured yet is absent. */
 export interface Figures {
-  readonly tasks: readonly TaskFigures[];
+  readonly tasks: readonly Titled[];
   readonly tallies: Tallies;
   readonly scripts: ScriptsRecord;
   readonly speed: readonly (Bench & { readonly printed?: string | undefined })[];
 }
 
-export interface TaskFigures {
+interface Titled {
   readonly id: string;
   readonly title: string;
-  readonly hints?: HintsFigures | undefined;
-  readonly causes?: readonly Traced[] | undefined;
 }
-
-type Part = 'hints' | 'causes';
-type Measured<P extends Part> = TaskFigures & { readonly [K in P]-?: NonNullable<TaskFigures[K]> };
 
 const AIMS = { found: 0.95, named: 0.95, wrong: 0.02 } as const;
 
-/** Of what isn't measured in every task, the page keeps what it says already. */
+/** Unless all speeds are measured on this machine, the page keeps what it says of them already. */
 export function pageOf({ tasks, tallies, scripts, speed }: Figures, before: string): string {
   const sections = [
     ['## Do the hidden tests find mistakes?', suitesSection(tasks, tallies)],
     ['## Do they find what people get wrong?', slipsSection(tasks, tallies)],
-    ['## Do the hints name the mistake?', isMeasured(tasks, 'hints') && hintsSection(tasks)],
-    ['## Does it find the function at fault?', isMeasured(tasks, 'causes') && causesSection(tasks)],
+    ['## Do the hints name the mistake?', hintsSection(tasks, tallies)],
+    ['## Does it find the function at fault?', causesSection(tasks, tallies)],
     ['## Does correct code ever fail?', designsSection(tasks, tallies)],
     ['## Does every script hold from any seed?', scriptsSection(scripts)],
     ['## Is it fast?', speed.every(({ printed }) => printed !== undefined) && speedSection(speed)],
@@ -44,14 +38,10 @@ export function pageOf({ tasks, tallies, scripts, speed }: Figures, before: stri
     '',
     '    npm run proof',
     '',
-    'which writes this page. It keeps what it has measured, so it can be stopped at any time, and measures again only what has changed. The figures for changes, slips and correct code stand until their task is measured again; those for hints and for the function at fault are written anew once all tasks are measured for them. Don’t edit the page: the next run writes over it.',
+    'which writes this page. It keeps what it has measured, so it can be stopped at any time, and measures again only what has changed. The figures of a task stand until it is measured again. Don’t edit the page: the next run writes over it.',
     '',
     ...sections.flatMap(([heading, lines]) => [heading, '', ...(lines || [textUnder(heading, before), ''])]),
   ].join('\n');
-}
-
-function isMeasured<P extends Part>(tasks: readonly TaskFigures[], part: P): tasks is readonly Measured<P>[] {
-  return tasks.every((task) => task[part] !== undefined);
 }
 
 function textUnder(heading: string, page: string): string {
@@ -59,7 +49,7 @@ function textUnder(heading: string, page: string): string {
   return section?.slice(heading.length).trim() ?? 'Not measured yet.';
 }
 
-function suitesSection(tasks: readonly TaskFigures[], { suites }: Tallies): readonly string[] {
+function suitesSection(tasks: readonly Titled[], { suites }: Tallies): readonly string[] {
   return [
     'Every reference solution is changed in every mechanical way that [Stryker](https://stryker-mutator.io) knows: a `>` becomes `>=`, a condition always holds, a block is emptied. Each changed program is graded as if a learner had handed it in. Some are still correct, and must pass; why, stands in the task’s `solutions/<task>/survivors.json`. Of the others, the hidden tests have to find as many as possible; the words of thrown errors are left out.',
     '',
@@ -70,7 +60,7 @@ function suitesSection(tasks: readonly TaskFigures[], { suites }: Tallies): read
   ];
 }
 
-function slipsSection(tasks: readonly TaskFigures[], { slips }: Tallies): readonly string[] {
+function slipsSection(tasks: readonly Titled[], { slips }: Tallies): readonly string[] {
   return [
     'People go wrong in other ways than machines. So slips are planted in the reference and in every other correct design: two lines in the wrong order, a value that is read before a wait or a loop and used after it, a forgotten `await` or one too many, numbers sorted or compared as text. Many leave the program correct: often it doesn’t matter which of two lines comes first. Each of those is one more correct design that has to pass.',
     '',
@@ -80,7 +70,7 @@ function slipsSection(tasks: readonly TaskFigures[], { slips }: Tallies): readon
   ];
 }
 
-function changesTable(tasks: readonly TaskFigures[], tallies: Tallies[KindOfChanges]): readonly string[] {
+function changesTable(tasks: readonly Titled[], tallies: Tallies[KindOfChanges]): readonly string[] {
   const measured = tasks.flatMap(({ id, title }) => (tallies[id] ? [{ id, title, ...tallies[id] }] : []));
   const rowOf = (name: string, some: readonly Tally[]): readonly (string | number)[] => {
     const counts = [sumOf(some, ({ correct }) => correct), sumOf(some, ({ found }) => found), sumOf(some, ({ gaps }) => gaps.length)];
@@ -108,63 +98,61 @@ function foundShare(tallies: readonly Tally[]): number {
   return share(sumOf(tallies, ({ found }) => found), sumOf(tallies, ({ found, gaps }) => found + gaps.length));
 }
 
-function hintsSection(tasks: readonly Measured<'hints'>[]): readonly string[] {
-  const mutants = tasks.flatMap(({ hints }) => hints.check.mutants);
-  const pairs = tasks.flatMap(({ hints }) => hints.pairs);
-  const ways = [
-    ['tests and runs', mutants.map(({ mistake, alone }) => [mistake, alone] as const)],
-    ['tests, runs and the code', mutants.map(({ mistake, withCode }) => [mistake, withCode] as const)],
-    ['the same, where the mistake is planted as somebody else would have made it', mutants.filter(({ second }) => second).map(({ mistake, withCode }) => [mistake, withCode] as const)],
-  ] as const;
-  const designs = tasks.flatMap(({ hints }) => hints.check.designs);
-  const confused = new Map<string, number>();
-  for (const { mistake, withCode } of mutants) {
-    if (withCode !== mistake) confused.set(`${mistake}|${withCode ?? 'nothing'}`, (confused.get(`${mistake}|${withCode ?? 'nothing'}`) ?? 0) + 1);
-  }
+function hintsSection(tasks: readonly Titled[], { hints }: Tallies): readonly string[] {
+  const all = tasks.flatMap(({ id }) => hints[id] ?? []);
+  const pairs = sumOf(all, (one) => one.pairs);
+  const confused = tasks.flatMap(({ id }) => (hints[id]?.confused ?? []).map((text) => `- ${shortId(id)}: ${text}`));
   return [
     'Each common mistake is planted in correct code, several times and in several designs. What counts is what a learner is told first.',
     '',
     '    npm run proof -- hints',
     '    npx grade dev check task-03        # every planted mistake of a task by itself',
     '',
-    ...table(['the hint knows', 'planted', 'named first', 'another named first', 'silent'], ways.map(([name, all]) => {
-      const named = all.filter(([mistake, first]) => first === mistake).length;
-      const silent = all.filter(([, first]) => first === null).length;
-      return [name, all.length, ofAll(named, all.length), ofAll(all.length - named - silent, all.length), ofAll(silent, all.length)];
-    })),
+    ...table(['the hint knows', 'planted', 'named first', 'another named first', 'silent'], [
+      namedRow('tests and runs', all.map(({ alone }) => alone)),
+      namedRow('tests, runs and the code', all.map(({ withCode }) => withCode)),
+      namedRow('the same, where the mistake is planted as somebody else would have made it', all.map(({ second }) => second)),
+    ]),
     '',
-    `The aim is ${percent(AIMS.named)} named first, and another one in at most ${percent(AIMS.wrong)}. Of ${designs.length} correct designs, ${designs.filter(({ points, maxPoints }) => points === maxPoints).length} have full points, and so no hint.`,
+    ...notMeasured(tasks, hints),
+    `The aim is ${percent(AIMS.named)} named first, and another one in at most ${percent(AIMS.wrong)}. Of ${sumOf(all, ({ designs }) => designs)} correct designs, ${sumOf(all, ({ designsWithFullPoints }) => designsWithFullPoints)} have full points, and so no hint.`,
     '',
-    `**Two mistakes at once.** Of ${pairs.length} pairs drawn from one seed and planted together, one of the two is named first in ${ofAll(pairs.filter(({ planted, named }) => planted.some((mistake) => mistake === named[0])).length, pairs.length)}, and among the at most three that are named in ${ofAll(pairs.filter(({ planted, named }) => planted.some((mistake) => named.includes(mistake))).length, pairs.length)}.`,
+    `**Two mistakes at once.** Of ${pairs} pairs drawn from one seed and planted together, one of the two is named first in ${ofAll(sumOf(all, ({ pairsNamedFirst }) => pairsNamedFirst), pairs)}, and among the at most three that are named in ${ofAll(sumOf(all, ({ pairsNamed }) => pairsNamed), pairs)}.`,
     '',
-    ...(confused.size === 0 ? ['No single mistake is taken for another.'] : ['What is taken for something else:', '', ...table(['planted', 'named first', 'times'], [...confused].sort().map(([names, times]) => [...names.split('|'), times]))]),
+    ...(confused.length === 0 ? ['No single mistake is taken for another.'] : ['What is taken for something else:', '', ...confused]),
     '',
   ];
 }
 
-function causesSection(tasks: readonly Measured<'causes'>[]): readonly string[] {
-  const rowOf = (name: string, traced: readonly Traced[]): readonly (string | number)[] => {
-    const right = traced.filter((one) => one.named === one.in).length;
-    const silent = traced.filter((one) => one.named === null).length;
-    return [name, traced.length, ofAll(right, traced.length), ofAll(traced.length - right - silent, traced.length), ofAll(silent, traced.length)];
-  };
+function causesSection(tasks: readonly Titled[], { causes }: Tallies): readonly string[] {
   return [
     'A report says where it goes wrong without knowing any mistake by name. So changes and slips as above are drawn from one seed, in exported functions of all correct designs: their place is known, and nobody has prepared for them. What is told counts where the hidden tests find the change.',
     '',
     '    npm run proof -- causes',
     '',
     ...table(['task', 'changes', 'right function', 'another function', 'silent'], [
-      ...tasks.map(({ id, title, causes }) => rowOf(`${shortId(id)} ${title}`, causes)),
-      rowOf('**all**', tasks.flatMap(({ causes }) => causes)),
+      ...tasks.flatMap(({ id, title }) => (causes[id] ? [namedRow(`${shortId(id)} ${title}`, [causes[id]])] : [])),
+      namedRow('**all**', tasks.flatMap(({ id }) => causes[id] ?? [])),
     ]),
     '',
+    ...notMeasured(tasks, causes),
   ];
 }
 
-function designsSection(tasks: readonly TaskFigures[], { designs: ofTask }: Tallies): readonly string[] {
+function namedRow(name: string, some: readonly Named[]): readonly (string | number)[] {
+  const counts = [sumOf(some, ({ right }) => right), sumOf(some, ({ wrong }) => wrong), sumOf(some, ({ silent }) => silent)];
+  const all = sumOf(counts, (count) => count);
+  return [name, number(all), ...counts.map((count) => ofAll(count, all))];
+}
+
+function notMeasured(tasks: readonly Titled[], ofTask: Tallies[keyof Tallies]): readonly string[] {
+  const missing = tasks.filter(({ id }) => !ofTask[id]).map(({ id }) => shortId(id));
+  return missing.length > 0 ? [`Not measured yet: ${missing.join(', ')}.`, ''] : [];
+}
+
+function designsSection(tasks: readonly Titled[], { designs: ofTask }: Tallies): readonly string[] {
   const figures = tasks.flatMap(({ id }) => ofTask[id] ?? []);
   const failed = tasks.flatMap(({ id }) => (ofTask[id]?.failed ?? []).map((text) => `- ${shortId(id)}: ${text}`));
-  const missing = tasks.filter(({ id }) => !ofTask[id]).map(({ id }) => shortId(id));
   return [
     `It would be the worst thing that a grader can do. So each task is graded ${CROWD} times at once, with its reference and its other accepted designs in turn: a busy machine may be slow, and never wrong. Together they play every scenario from ${number(SEEDS)} seeds, from ${number(FRESH_SEED)} on, which no suite was written against.`,
     '',
@@ -175,7 +163,7 @@ function designsSection(tasks: readonly TaskFigures[], { designs: ofTask }: Tall
       [sumOf(figures, ({ designs }) => designs), sumOf(figures, ({ tests }) => tests), sumOf(figures, ({ runs }) => runs), failed.length].map(number),
     ]),
     '',
-    ...(missing.length > 0 ? [`Not measured yet: ${missing.join(', ')}.`, ''] : []),
+    ...notMeasured(tasks, ofTask),
     ...(failed.length > 0 ? [...failed, ''] : []),
   ];
 }
@@ -221,7 +209,7 @@ function percent(part: number): string {
 }
 
 function ofAll(part: number, whole: number): string {
-  return `${part} (${percent(share(part, whole))})`;
+  return `${number(part)} (${percent(share(part, whole))})`;
 }
 
 function number(value: number): string {

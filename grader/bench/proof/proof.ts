@@ -7,11 +7,11 @@ import { measureCauses } from './causes.ts';
 import { measureDesigns } from './designs.ts';
 import { measureHints } from './hints.ts';
 import { judgeChanges, staleReasons } from './judged.ts';
-import { pageOf, type TaskFigures } from './page.ts';
+import { pageOf } from './page.ts';
 import { playScripts, readScriptsRecord } from './scripts.ts';
 import { benches, measureSpeed } from './speed.ts';
 import { measureSlips, measureSuites, type SuitesFigures } from './suites.ts';
-import { recordTallies, type ChangesFigures, type TaskChanges } from './tallies.ts';
+import { recordTallies, type ChangesFigures, type TaskFigures } from './tallies.ts';
 
 /*
  * Measures how good suites, hints and speed are, and writes grader/docs/PROOF.md. Words choose parts and tasks; of all others the
@@ -52,11 +52,11 @@ async function main(root: string, words: readonly string[]): Promise<void> {
   const speed = [];
   for (const bench of benches) speed.push({ ...bench, printed: await measureSpeed(root, bench, isWanted('speed') ? measured : known) });
   const judged = (task: string, changes: SuitesFigures | undefined): ChangesFigures | undefined => changes && { ...changes, ...judgeChanges(root, task, changes) };
-  const changed = tasks.map(({ id }, i): TaskChanges => ({ id, suites: judged(id, suites[i]), slips: judged(id, slips[i]), designs: designs[i] }));
-  const figures = tasks.map(({ id, manifest: { title } }, i): TaskFigures => ({ id, title, hints: hints[i], causes: causes[i] }));
-  for (const one of changed) if (chosen.some((word) => isMeant(word, one.id))) tellSurvivors(root, one);
+  const figures = tasks.map(({ id }, i): TaskFigures => ({ id, suites: judged(id, suites[i]), slips: judged(id, slips[i]), hints: hints[i], causes: causes[i], designs: designs[i] }));
+  const titled = tasks.map(({ id, manifest: { title } }) => ({ id, title }));
+  for (const one of figures) if (chosen.some((word) => isMeant(word, one.id))) tellSurvivors(root, one);
   const page = join(root, PAGE);
-  writeFileSync(page, pageOf({ tasks: figures, tallies: recordTallies(root, changed), scripts: readScriptsRecord(root), speed }, readFileSync(page, 'utf8')));
+  writeFileSync(page, pageOf({ tasks: titled, tallies: recordTallies(root, figures), scripts: readScriptsRecord(root), speed }, readFileSync(page, 'utf8')));
   console.log(`The figures are in ${PAGE}.`);
 }
 
@@ -65,7 +65,7 @@ function isMeant(word: string, task: string): boolean {
 }
 
 /** What an author has to look at: close the gap by a test, or say in survivors.json why the program is still correct. */
-function tellSurvivors(root: string, { id, suites, slips }: TaskChanges): void {
+function tellSurvivors(root: string, { id, suites, slips }: TaskFigures): void {
   for (const { design, line, at, change } of [...(suites?.gaps ?? []), ...(slips?.gaps ?? [])]) {
     console.log(`${shortId(id)}, ${design}, line ${line}: ${at}\n    ${JSON.stringify({ at, change, why: '' })}`);
   }

@@ -1,7 +1,9 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { DesignsFigures } from './designs.ts';
+import type { HintsFigures } from './hints.ts';
 import type { JudgedChanges } from './judged.ts';
+import type { Named } from './named.ts';
 import type { DesignChange, SuitesFigures } from './suites.ts';
 
 const RECORD = 'grader/bench/proof/tallies.json';
@@ -17,22 +19,36 @@ export interface Tally {
   readonly disputed: readonly string[];
 }
 
-type ByTask<T> = Readonly<Record<string, T>>;
+/** What is kept of a task, by the part of the proof that measures it. */
+interface Kept {
+  readonly suites: Tally;
+  readonly slips: Tally;
+  readonly hints: HintsFigures;
+  readonly causes: Named;
+  readonly designs: DesignsFigures;
+}
 
-export type Tallies = Readonly<Record<KindOfChanges, ByTask<Tally>>> & { readonly designs: ByTask<DesignsFigures> };
+export type Tallies = { readonly [Part in keyof Kept]: Readonly<Record<string, Kept[Part]>> };
 
-export type TaskChanges = { readonly id: string; readonly designs?: DesignsFigures | undefined } & { readonly [K in KindOfChanges]?: ChangesFigures | undefined };
+/** What is known of a task as it is today. */
+export type TaskFigures = { readonly id: string } & { readonly [Part in keyof Kept]?: (Part extends KindOfChanges ? ChangesFigures : Kept[Part]) | undefined };
 
 /** All tasks take hours, and any change of the harness empties the cache: so each task's figures stand until it is measured again. */
-export function recordTallies(root: string, tasks: readonly TaskChanges[]): Tallies {
+export function recordTallies(root: string, tasks: readonly TaskFigures[]): Tallies {
   const file = join(root, RECORD);
-  const before = JSON.parse(readFileSync(file, 'utf8')) as Tallies;
-  const renewed = (kind: KindOfChanges): Tallies[KindOfChanges] => ({
-    ...before[kind],
-    ...Object.fromEntries(tasks.flatMap(({ id, [kind]: figures }) => (figures ? [[id, tallyOf(figures)]] : []))),
-  });
-  const designs = { ...before.designs, ...Object.fromEntries(tasks.flatMap(({ id, designs: figures }) => (figures ? [[id, figures]] : []))) };
-  const tallies = { suites: renewed('suites'), slips: renewed('slips'), designs };
+  const before = JSON.parse(readFileSync(file, 'utf8')) as Partial<Tallies>;
+  const renewed = <Part extends keyof Kept>(part: Part, keptOf: (task: TaskFigures) => Kept[Part] | undefined): Record<string, Kept[Part]> =>
+    Object.fromEntries(tasks.flatMap((task) => {
+      const kept = keptOf(task) ?? (before[part]?.[task.id] as Kept[Part] | undefined);
+      return kept ? [[task.id, kept]] : [];
+    }));
+  const tallies = {
+    suites: renewed('suites', ({ suites }) => suites && tallyOf(suites)),
+    slips: renewed('slips', ({ slips }) => slips && tallyOf(slips)),
+    hints: renewed('hints', ({ hints }) => hints),
+    causes: renewed('causes', ({ causes }) => causes),
+    designs: renewed('designs', ({ designs }) => designs),
+  };
   writeFileSync(file, `${JSON.stringify(tallies, null, 2)}\n`);
   return tallies;
 }
