@@ -12,6 +12,7 @@ export const mistake: Mistake = {
     'Return the difference of the rounds if there is one. Otherwise return -1, 0 or 1 by the names. Don’t compare whole ballots with < or >, unless they are whole numbers.',
   ],
   source: 'Paxos Made Simple §2.2',
+  spoils: ['compareBallots'],
   signs: [
     {
       kind: 'test',

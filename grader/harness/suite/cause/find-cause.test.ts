@@ -114,6 +114,19 @@ test('of two that fail only together, one may fail alone in another run', async 
   expect(await findCause(holder, runIn(true), { elsewhere: [async (trying) => (await runIn(false)(trying), { deeds: [], failure: 'twice' })] })).toBeUndefined();
 });
 
+test('but not where it only fails to understand the reference', async () => {
+  const runWhere = (fails: (isOwn: Record<string, boolean>) => unknown): Again => async (trying) => {
+    const isOwn: Record<string, boolean> = {};
+    for (const call of ['retry', 'serve']) isOwn[call] = (await trying.callPure(0, { call, args: [], made: [] })).result === true;
+    return { deeds: [], ...(Boolean(fails(isOwn)) && { failure: 'twice' }) };
+  };
+  const short = runWhere(({ retry, serve }) => retry && serve);
+  // Among its own kind it does no harm there.
+  expect(await findCause(holder, short, { elsewhere: [runWhere(({ retry, serve }) => retry && !serve)] })).toBeUndefined();
+  // The code fails there without it, too.
+  expect(await findCause(holder, short, { elsewhere: [runWhere(({ retry, serve }) => retry || serve)] })).toBeUndefined();
+});
+
 test('who sets a timer isn’t blamed for what its handler does, which the reference doesn’t have', async () => {
   const runOf = (isWrongByTimer: boolean): Again => async (trying) => {
     const { result: isOwn } = await trying.callPure(0, { call: 'commit', args: [], made: [] });
