@@ -2,7 +2,7 @@ import { shortId } from '../../pipeline/task-id.ts';
 import { CROWD, FRESH_SEED, SEEDS } from './designs.ts';
 import type { Named } from './named.ts';
 import { WANTED_SEEDS, type ScriptsRecord } from './scripts.ts';
-import type { Bench } from './speed.ts';
+import { benches } from './speed.ts';
 import type { KindOfChanges, Tallies, Tally } from './tallies.ts';
 
 /** All that is known; what isn't measured yet is absent. */
@@ -10,7 +10,6 @@ export interface Figures {
   readonly tasks: readonly Titled[];
   readonly tallies: Tallies;
   readonly scripts: ScriptsRecord;
-  readonly speed: readonly (Bench & { readonly printed?: string | undefined })[];
 }
 
 interface Titled {
@@ -20,8 +19,7 @@ interface Titled {
 
 const AIMS = { found: 0.95, named: 0.95, wrong: 0.02 } as const;
 
-/** Unless all speeds are measured on this machine, the page keeps what it says of them already. */
-export function pageOf({ tasks, tallies, scripts, speed }: Figures, before: string): string {
+export function pageOf({ tasks, tallies, scripts }: Figures): string {
   const sections = [
     ['## Do the hidden tests find mistakes?', suitesSection(tasks, tallies)],
     ['## Do they find what people get wrong?', slipsSection(tasks, tallies)],
@@ -29,7 +27,7 @@ export function pageOf({ tasks, tallies, scripts, speed }: Figures, before: stri
     ['## Does it find the function at fault?', causesSection(tasks, tallies)],
     ['## Does correct code ever fail?', designsSection(tasks, tallies)],
     ['## Does every script hold from any seed?', scriptsSection(scripts)],
-    ['## Is it fast?', speed.every(({ printed }) => printed !== undefined) && speedSection(speed)],
+    ['## Is it fast?', speedSection(tallies)],
   ] as const;
   return [
     '# How good the workbook is, in figures',
@@ -38,15 +36,10 @@ export function pageOf({ tasks, tallies, scripts, speed }: Figures, before: stri
     '',
     '    npm run proof',
     '',
-    'which writes this page. It keeps what it has measured, so it can be stopped at any time, and measures again only what has changed. The figures of a task stand until it is measured again. Don’t edit the page: the next run writes over it.',
+    'which writes this page. It keeps what it has measured, so it can be stopped at any time, and measures again only what has changed. The figures of a task or a bench stand until it is measured again. Don’t edit the page: the next run writes over it.',
     '',
-    ...sections.flatMap(([heading, lines]) => [heading, '', ...(lines || [textUnder(heading, before), ''])]),
+    ...sections.flatMap(([heading, lines]) => [heading, '', ...lines]),
   ].join('\n');
-}
-
-function textUnder(heading: string, page: string): string {
-  const section = page.split(/^(?=## )/m).find((one) => one.startsWith(`${heading}\n`));
-  return section?.slice(heading.length).trim() ?? 'Not measured yet.';
 }
 
 function suitesSection(tasks: readonly Titled[], { suites }: Tallies): readonly string[] {
@@ -145,7 +138,7 @@ function namedRow(name: string, some: readonly Named[]): readonly (string | numb
   return [name, number(all), ...counts.map((count) => ofAll(count, all))];
 }
 
-function notMeasured(tasks: readonly Titled[], ofTask: Tallies[keyof Tallies]): readonly string[] {
+function notMeasured(tasks: readonly Titled[], ofTask: Readonly<Record<string, object>>): readonly string[] {
   const missing = tasks.filter(({ id }) => !ofTask[id]).map(({ id }) => shortId(id));
   return missing.length > 0 ? [`Not measured yet: ${missing.join(', ')}.`, ''] : [];
 }
@@ -180,13 +173,14 @@ function scriptsSection(seedsOf: ScriptsRecord): readonly string[] {
   ];
 }
 
-function speedSection(speed: Figures['speed']): readonly string[] {
+function speedSection({ speed }: Tallies): readonly string[] {
   return [
-    'Milliseconds and states a second are of the machine that wrote this page. The ratios are within one run, and much the same everywhere.',
+    'Milliseconds and states a second are of the machine that measured them. The ratios are within one run, and much the same everywhere.',
     '',
     '    npm run proof -- speed',
+    `    npm run proof -- speed kernel      # one of ${benches.map(({ name }) => name).join(', ')}`,
     '',
-    ...speed.flatMap(({ about, printed = '' }) => [about, '', '```', printed.trimEnd(), '```', '']),
+    ...benches.flatMap(({ name, about }) => [about, '', '```', ...(speed[name] ?? ['Not measured yet.']), '```', '']),
   ];
 }
 

@@ -1,4 +1,4 @@
-import { readFileSync, writeFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { discover } from '../../pipeline/discover.ts';
 import { shortId } from '../../pipeline/task-id.ts';
@@ -14,10 +14,10 @@ import { measureSlips, measureSuites, type SuitesFigures } from './suites.ts';
 import { recordTallies, type ChangesFigures, type TaskFigures } from './tallies.ts';
 
 /*
- * Measures how good suites, hints and speed are, and writes grader/docs/PROOF.md. Words choose parts and tasks; of all others the
- * page tells what is known already.
+ * Measures how good suites, hints and speed are, and writes grader/docs/PROOF.md. Words choose parts, tasks and benches; of all
+ * others the page tells what is known already.
  *
- *   npm run proof [-- suites slips hints causes designs scripts speed] [task-03 ...]
+ *   npm run proof [-- suites slips hints causes designs scripts speed] [task-03 ...] [kernel ...]
  */
 
 type Measure<T> = (root: string, task: string, remember: Remember, note: (text: string) => void) => Promise<T | undefined>;
@@ -27,13 +27,13 @@ const PAGE = 'grader/docs/PROOF.md';
 
 async function main(root: string, words: readonly string[]): Promise<void> {
   const { tasks } = await discover(root);
-  const unknown = words.find((word) => !PARTS.includes(word) && !tasks.some(({ id }) => isMeant(word, id)));
-  if (unknown !== undefined) throw new Error(`“${unknown}” is neither a part (${PARTS.join(', ')}) nor a task.`);
+  const unknown = words.find((word) => !PARTS.includes(word) && !tasks.some(({ id }) => isMeant(word, id)) && !benches.some(({ name }) => name === word));
+  if (unknown !== undefined) throw new Error(`“${unknown}” is neither a part (${PARTS.join(', ')}), nor a task, nor a bench (${benches.map(({ name }) => name).join(', ')}).`);
   const parts = words.filter((word) => PARTS.includes(word));
   const chosen = words.filter((word) => !PARTS.includes(word));
   const [measured, known] = [cacheIn(root, { onlyKnown: false }), cacheIn(root, { onlyKnown: true })];
-  const isWanted = (part: string, task = ''): boolean =>
-    (parts.length === 0 || parts.includes(part)) && (chosen.length === 0 || chosen.some((word) => isMeant(word, task)));
+  const isWanted = (part: string, taskOrBench: string): boolean =>
+    (parts.length === 0 || parts.includes(part)) && (chosen.length === 0 || chosen.some((word) => isMeant(word, taskOrBench)));
   /** One task after the other: each measurement takes the whole machine. */
   const inEach = async <T>(part: string, measure: Measure<T>): Promise<readonly (T | undefined)[]> => {
     const measurements: (T | undefined)[] = [];
@@ -49,14 +49,16 @@ async function main(root: string, words: readonly string[]): Promise<void> {
   const causes = await inEach('causes', measureCauses);
   const designs = await inEach('designs', measureDesigns);
   for (const task of tasks) if (isWanted('scripts', task.id)) await playScripts(root, task, (text) => console.error(text));
-  const speed = [];
-  for (const bench of benches) speed.push({ ...bench, printed: await measureSpeed(root, bench, isWanted('speed') ? measured : known) });
+  const speed: Record<string, readonly string[]> = {};
+  for (const bench of benches) {
+    const printed = await measureSpeed(root, bench, isWanted('speed', bench.name) ? measured : known);
+    if (printed !== undefined) speed[bench.name] = printed.trimEnd().split('\n');
+  }
   const judged = (task: string, changes: SuitesFigures | undefined): ChangesFigures | undefined => changes && { ...changes, ...judgeChanges(root, task, changes) };
   const figures = tasks.map(({ id }, i): TaskFigures => ({ id, suites: judged(id, suites[i]), slips: judged(id, slips[i]), hints: hints[i], causes: causes[i], designs: designs[i] }));
   const titled = tasks.map(({ id, manifest: { title } }) => ({ id, title }));
   for (const one of figures) if (chosen.some((word) => isMeant(word, one.id))) tellSurvivors(root, one);
-  const page = join(root, PAGE);
-  writeFileSync(page, pageOf({ tasks: titled, tallies: recordTallies(root, figures), scripts: readScriptsRecord(root), speed }, readFileSync(page, 'utf8')));
+  writeFileSync(join(root, PAGE), pageOf({ tasks: titled, tallies: recordTallies(root, figures, speed), scripts: readScriptsRecord(root) }));
   console.log(`The figures are in ${PAGE}.`);
 }
 

@@ -17,14 +17,14 @@ test('one task is measured again, and the page still has the figures of the othe
   const tasks = [{ id: 'task-01-a', title: 'A' }, { id: 'task-02-b', title: 'B' }, { id: 'task-03-c', title: 'C' }];
   recordTallies(root, [{ id: 'task-01-a' }, { id: 'task-02-b', slips, designs: { ...designs, failed: ['sorted fails with seed 7'] } }]);
 
-  const page = pageOf({ tasks, tallies: recordTallies(root, tasks), scripts: {}, speed: [] }, '');
+  const page = pageOf({ tasks, tallies: recordTallies(root, tasks), scripts: {} });
   expect(page).toContain('| task-01 A | 9 | 2 | 7 | 0 | 100 % |\n| task-02 B | 4 | 0 | 3 | 1 | 75 % |\n| **all** | 13 | 2 | 10 | 1 | 90.9 % |');
   expect(page).toContain('- task-02, in `last` of sorted: `` a > b → compared as text ``');
   expect(page).toContain('Not there yet: task-02, task-03.');
   expect(page).toContain('| 6 | 80 | 1,200 | 1 |\n\nNot measured yet: task-03.\n\n- task-02: sorted fails with seed 7');
 });
 
-test('hints and causes that are measured on different days add up', () => {
+test('hints, causes and speeds that are measured on different days add up', () => {
   const root = scratchFolder();
   mkdirSync(join(root, 'grader/bench/proof'), { recursive: true });
   writeFileSync(join(root, 'grader/bench/proof/tallies.json'), '{}');
@@ -33,13 +33,14 @@ test('hints and causes that are measured on different days add up', () => {
   const planted = { design: 'reference', second: false, killedBy: [] };
   const first = hintsFigures({ designs, mutants: [{ ...planted, mistake: 'X', alone: null, withCode: 'X', second: true }] }, [{ planted: ['X', 'Y'], named: ['Z', 'Y'] }]);
   const second = hintsFigures({ designs, mutants: [{ ...planted, mistake: 'Y', alone: 'Y', withCode: 'Z' }] }, [{ planted: ['Y', 'Z'], named: ['Z'] }]);
-  recordTallies(root, [{ id: 'task-01-a', hints: first, causes: { right: 3, wrong: 1, silent: 0 } }]);
-  const tallies = recordTallies(root, [{ id: 'task-01-a' }, { id: 'task-02-b', hints: second }]);
+  recordTallies(root, [{ id: 'task-01-a', hints: first, causes: { right: 3, wrong: 1, silent: 0 } }], { kernel: ['slow'], explore: ['deep'] });
+  const tallies = recordTallies(root, [{ id: 'task-01-a' }, { id: 'task-02-b', hints: second }], { kernel: ['fast'] });
 
-  const page = pageOf({ tasks, tallies, scripts: {}, speed: [] }, '');
+  const page = pageOf({ tasks, tallies, scripts: {} });
   expect(page).toContain('| tests and runs | 2 | 1 (50 %) | 0 (0 %) | 1 (50 %) |\n| tests, runs and the code | 2 | 1 (50 %) | 1 (50 %) | 0 (0 %) |');
   expect(page).toContain('would have made it | 1 | 1 (100 %) | 0 (0 %) | 0 (0 %) |\n\nNot measured yet: task-03.');
   expect(page).toContain('named first in 1 (50 %), and among the at most three that are named in 2 (100 %)');
   expect(page).toContain('- task-02: Y is taken for Z');
   expect(page).toContain('| **all** | 4 | 3 (75 %) | 1 (25 %) | 0 (0 %) |\n\nNot measured yet: task-02, task-03.');
+  expect([...page.matchAll(/```\n(.*)\n```/g)].map(([, printed]) => printed)).toEqual(['Not measured yet.', 'fast', 'Not measured yet.', 'deep']);
 });

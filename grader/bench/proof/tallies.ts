@@ -28,13 +28,16 @@ interface Kept {
   readonly designs: DesignsFigures;
 }
 
-export type Tallies = { readonly [Part in keyof Kept]: Readonly<Record<string, Kept[Part]>> };
+export type Tallies = { readonly [Part in keyof Kept]: Readonly<Record<string, Kept[Part]>> } & {
+  /** The lines that each bench has printed. */
+  readonly speed: Readonly<Record<string, readonly string[]>>;
+};
 
 /** What is known of a task as it is today. */
 export type TaskFigures = { readonly id: string } & { readonly [Part in keyof Kept]?: (Part extends KindOfChanges ? ChangesFigures : Kept[Part]) | undefined };
 
-/** All tasks take hours, and any change of the harness empties the cache: so each task's figures stand until it is measured again. */
-export function recordTallies(root: string, tasks: readonly TaskFigures[]): Tallies {
+/** All tasks take hours, and any change of the harness empties the cache: so the figures of a task, or a bench, stand until it is measured again. */
+export function recordTallies(root: string, tasks: readonly TaskFigures[], speed: Tallies['speed'] = {}): Tallies {
   const file = join(root, RECORD);
   const before = JSON.parse(readFileSync(file, 'utf8')) as Partial<Tallies>;
   const renewed = <Part extends keyof Kept>(part: Part, keptOf: (task: TaskFigures) => Kept[Part] | undefined): Record<string, Kept[Part]> =>
@@ -48,6 +51,7 @@ export function recordTallies(root: string, tasks: readonly TaskFigures[]): Tall
     hints: renewed('hints', ({ hints }) => hints),
     causes: renewed('causes', ({ causes }) => causes),
     designs: renewed('designs', ({ designs }) => designs),
+    speed: { ...before.speed, ...speed },
   };
   writeFileSync(file, `${JSON.stringify(tallies, null, 2)}\n`);
   return tallies;
