@@ -153,11 +153,18 @@ function fieldsOf({ before, after }: Deed, { after: right }: Deed): readonly Tol
     if (isRecord(is) && isRecord(should) && words === undefined) {
       const peers = keysApart(is, should);
       const old = isRecord(was) ? was : {};
-      return peers.map((peer) => ({ did: put(`${field}[${peer}]`, old[peer], is[peer], short), should: put(`${field}[${peer}]`, old[peer], should[peer], short), fields: [field] }));
+      return peers.map((peer) => ({ ...putApart(`${field}[${peer}]`, old[peer], is[peer], should[peer]), fields: [field] }));
     }
     const valueText = (value: unknown): string => wordsOf?.(field, value) ?? short(value ?? null);
     return [{ did: put(field, was, is, valueText), should: put(field, was, should, valueText), fields: [field] }];
   });
+}
+
+/** Values that read alike as far as they are told are told by the place in which they differ. */
+function putApart(place: string, was: unknown, is: unknown, should: unknown): Omit<Told, 'fields'> {
+  if (short(is ?? null) !== short(should ?? null)) return { did: put(place, was, is, short), should: put(place, was, should, short) };
+  const inner = placeOf(is, should, place);
+  return { did: put(inner.path, undefined, inner.is, short), should: put(inner.path, undefined, inner.should, short) };
 }
 
 function put(place: string, was: unknown, is: unknown, textOf: (value: unknown) => string): string {
