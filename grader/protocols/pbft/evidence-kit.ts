@@ -12,6 +12,8 @@ const nodeParts: readonly (keyof EvidenceParts)[] = ['pbft', 'evidence'];
 
 /** PBFT whose replicas look for equivocation. */
 export const evidenceKit: ProtocolKit = {
+  // Either may be the one that brings halves together: with the reference's embedding, no gossip is ever missed.
+  together: [['onMessage', 'toEmbed']],
   tasks: { evidence: 'task-18-equivocation' },
   partsWith: () => nodeParts,
   programOf: (parts) => assembleEvidence(parts as unknown as EvidenceParts),

@@ -1,0 +1,27 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { runVariants } from '../../bench/testing/variants.ts';
+import { causeIn } from './cause.ts';
+
+// The reference stands in for one function after the other. Where a design goes another way than the reference, that mustn't count against it.
+
+const root = join(import.meta.dirname, '../../..');
+
+async function causeOf(task: string, design: string, right: string, wrong: string, tests: RegExp) {
+  const code = readFileSync(join(root, 'solutions', task, 'accepted', `${design}.ts`), 'utf8').replace(right, wrong);
+  const { result, forget } = await runVariants(root, [{ name: design, task, code }], { wanted: (name) => tests.test(name) });
+  forget();
+  const [graded] = result.tasks;
+  expect(graded?.tests.some(({ failure }) => failure)).toBe(true);
+  return graded && causeIn(graded)?.function;
+}
+
+test('who gossips wrongly isn’t blamed for embedding nothing', { timeout: 120_000 }, async () => {
+  expect(await causeOf('task-18-equivocation', 'gossip', 'news.length > 0', 'news.length > 1', /brings both halves together/)).not.toBe('toEmbed');
+});
+
+test('whole numbers that are compared as text are the fault of the comparison', { timeout: 120_000 }, async () => {
+  const tests = /which of two ballots|agrees through crashes/;
+  expect(await causeOf('task-11-paxos-prepare', 'whole-numbers', 'Number(a) - Number(b)', 'String(a).localeCompare(String(b))', tests)).toBe('compareBallots');
+});
