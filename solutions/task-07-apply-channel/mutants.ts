@@ -495,4 +495,9 @@ export function onSteppedDown`,
       { find: 'function sessionOf(', replace: 'function isGap(state: RaftState, { clientId, seq = 0 }: Command): boolean {\n  const seqs = state.log.slice(0, state.lastApplied).flatMap(({ command }) => (command.clientId === clientId ? [command.seq ?? 0] : []));\n  return seq > (seqs[0] ?? seq) && !seqs.includes(seq);\n}\n\nfunction sessionOf(' },
     ],
   },
+  {
+    about: 'keeps the last few results, by numbers that are sorted as text',
+    design: 'async-iterator',
+    edits: [{ find: '[...results, { seq, result }].slice(', replace: '[...results, { seq, result }].sort((a, b) => String(a.seq).localeCompare(String(b.seq))).slice(' }],
+  },
 ];

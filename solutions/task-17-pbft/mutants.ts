@@ -479,4 +479,8 @@ export const mutants = [
     about: 'asks whether any number is prepared, and not this one',
     edits: [{ find: 'accepted === null || !isPrepared ||', replace: 'accepted === null || !Object.values(state.log as Record<string, Slot>).some((slot) => slot.isPrepared) ||' }],
   },
+  {
+    about: 'goes through its numbers once, sorted as text',
+    edits: [{ find: '  for (;;) {\n    const seq = state.lastExecuted + 1;\n', replace: '  for (const seq of Object.values(state.log as Record<string, Slot>).map(({ accepted }) => accepted?.seq).sort()) {\n    if (seq !== state.lastExecuted + 1) continue;\n' }],
+  },
 ];

@@ -326,4 +326,20 @@ export const mutants = [
     design: 'timed-audit',
     edits: [{ find: '.map(({ first }) => first.signer));', replace: ".map(({ first }) => ('replica' in first ? first.replica : first.signer)));" }],
   },
+  {
+    about: 'ignores ballots for numbers that it has executed',
+    edits: [{ find: '  if (!ctx.verify(ballot)) return null;', replace: '  if (ballot.seq <= state.lastExecuted || !ctx.verify(ballot)) return null;' }],
+  },
+  {
+    about: 'keeps one ballot for a number, of whichever view came first',
+    edits: [{ find: '(heard[wordOf(ballot)] ??= ballot);\n  return first.digest === ballot.digest ?', replace: '(heard[`${ballot.signer} ${ballot.type} ${ballot.seq}`] ??= ballot);\n  return first.digest === ballot.digest || first.view !== ballot.view ?' }],
+  },
+  {
+    about: 'notes a pre-prepare as passed on before it has verified it',
+    design: 'gossip',
+    edits: [
+      { find: '  if (!ctx.verify(ballot)) return null;\n', replace: "  const key = `passed on ${ballot.view} ${ballot.seq} ${ballot.digest}`;\n  const isNew = ballot.type === 'pre-prepare' && state.evidence[key] === undefined;\n  if (isNew) state.evidence[key] = true;\n  if (!ctx.verify(ballot)) return null;\n" },
+      { find: "if (ballot.type === 'pre-prepare' || same.length > 0)", replace: 'if (isNew || same.length > 0)' },
+    ],
+  },
 ];

@@ -134,4 +134,9 @@ export const mutants = [
     about: 'only one of the faulty backups sends prepares',
     edits: [{ find: '...backups.map(', replace: '...backups.slice(0, 1).map(' }],
   },
+  {
+    about: 'finds who is in both quorums by comparing names as text',
+    design: 'formula',
+    edits: [{ find: 'const shared = replicas.slice(n - quorum, quorum);', replace: "const shared = front.filter((id) => id >= (back[0] ?? ''));" }],
+  },
 ];

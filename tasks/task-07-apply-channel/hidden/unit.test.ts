@@ -270,6 +270,8 @@ const again = {
   },
 } as const satisfies Record<string, Example>;
 
+const oneToNine = [1, 2, 3, 4, 5, 6, 7, 8, 9];
+
 test('executes a request once, however often it is in the log', () =>
   table({
     rule: raftRules.sessions,
@@ -311,6 +313,12 @@ test('executes a request once, however often it is in the log', () =>
         log: [by('c1', 7, set('x', 7)), by('c1', 9, set('x', 9)), by('c1', 9, get('x')), by('c1', 12, cas('x', 9, 12)), by('c1', 12, cas('x', 9, 12)), get('x')],
         results: [done, done, done, done, done, found(12)],
         because: 'A higher seq is a new request, whichever number it has; the same seq is a retry.',
+      }),
+      ...both({
+        name: 'a retry of request 10, after requests 1 to 9',
+        log: [...oneToNine.map((seq) => by('c1', seq, set('x', seq))), by('c1', 10, cas('x', 9, 10)), by('c1', 10, cas('x', 9, 10))],
+        results: [...oneToNine.map(() => done), done, done],
+        because: 'Request 10 is the latest, so its result is kept, however many came before it. As text, "10" comes before "2".',
       }),
     ],
   }));

@@ -344,6 +344,16 @@ test('executes in the order of the numbers', () =>
       ),
       executedRow({ name: 'two are executed already', state: { lastExecuted: 2 }, calls: whole(nine, 3), because: 'Number 3 is next.' }, [{ seq: 3, request: nine }]),
       executedRow({ name: 'nine are executed already, and lie below the low watermark', state: { lastExecuted: 9, low: 9, high: 19 }, calls: whole(nine, 10), because: 'Number 10 is next.' }, [{ seq: 10, request: nine }]),
+      executedRow(
+        {
+          name: 'eight are executed already; number 10 is committed before number 9',
+          state: { lastExecuted: 8, low: 8, high: 18 },
+          // The last commit would be one more than it takes, and a second occasion to execute.
+          calls: [...whole(requestB, 10), ...whole(requestA, 9).slice(0, -1)],
+          because: 'Number 10 waits for number 9, and is due right after it. As text, "10" comes before "9".',
+        },
+        [{ seq: 9, request: requestA }, { seq: 10, request: requestB }],
+      ),
       { ...executedRow({ name: 'numbers 1 and 2', calls: [...whole(requestA, 1), ...whole(requestB, 2)], because: 'lastExecuted says up to where everything is executed.' }, [...atOne, { seq: 2, request: requestB }]), leaves: { lastExecuted: 2 } },
     ],
   }));

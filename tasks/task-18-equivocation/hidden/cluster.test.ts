@@ -59,6 +59,8 @@ test('accuses nobody while all go by the rules', () =>
 
 const gossipOf = (...passedOn: readonly object[]): { readonly type: string; readonly ballots: readonly object[] } => ({ type: 'gossip', ballots: passedOn });
 
+const missigned = [{ ...x.prePrepare(), signature: y.prePrepare().signature }, { ...y.prePrepare(), signature: x.prePrepare().signature }];
+
 const stories = (name: string, of: { readonly x: readonly NodeId[]; readonly y: readonly NodeId[] }, before: readonly ScriptStep[] = [], after: readonly ScriptStep[] = []): Scenario =>
   puppet('S1', name, [...before, ...say('S1', of.x, x.prePrepare()), ...say('S1', of.y, y.prePrepare()), ...after, haveEvidence(['S2', 'S3', 'S4'], 'S1')]);
 
@@ -72,6 +74,8 @@ test('brings both halves together when the primary tells two stories', () =>
       stories('the primary tells two stories, and nobody hears of S4 for a while', { x: ['S2', 'S3'], y: ['S4'] }, hold(['S4'], ['S2', 'S3']), [wait(300), release]),
       // Whoever gossips only pre-prepares that are new to it has to pass on those of gossip, too.
       stories('the primary tells two stories, each as gossip first', { x: ['S2', 'S3'], y: ['S4'] }, [...say('S1', ['S2', 'S3'], gossipOf(x.prePrepare())), ...say('S1', ['S4'], gossipOf(y.prePrepare()))]),
+      // Whoever gossips each pre-prepare once must not take a forgery for that one time.
+      stories('the primary tells two stories, each with a broken signature first', { x: ['S2', 'S3'], y: ['S4'] }, say('S1', ['S2', 'S3', 'S4'], ...missigned)),
       puppet('S1', 'the primary proposes two requests to all, and then tells two stories about number 3 with the same two', [
         ...say('S1', ['S2', 'S3', 'S4'], x.prePrepare(), y2.prePrepare()),
         wait(1000),

@@ -73,6 +73,10 @@ test('takes two digests for one place as evidence', () =>
       caught('two commits', [a.commit('S4'), b.commit('S4')], 'S4', 'S4 has signed commits for two requests, for one view and number.'),
       caught('at number 7', [ballots(requestA, { seq: 7 }).prepare('S4'), elsewhere({ seq: 7 }).prepare('S4')], 'S4', 'The rule holds for every number.'),
       caught('two prepares, and one carries its pre-prepare along', [signedBy('S4', { ...a.prepare('S4'), embeds: [a.prePrepare()] }), b.prepare('S4')], 'S4', 'What else a ballot says doesn’t matter.'),
+      {
+        ...caught('at a number that this replica has executed', [a.prePrepare(), b.prePrepare()], 'S1', 'The second half often comes late, when the first is executed already. It is evidence all the same.'),
+        state: { lastExecuted: 1 },
+      },
       reported('two replicas contradict themselves', [a.prepare('S6'), b.prepare('S6'), a.commit('S7'), b.commit('S7')], ['S6', 'S7'], 'Of seven two may be faulty, and there is evidence against each of them.'),
       {
         ...row('it holds elsewhere, too', [observed(a.prepare('S4')), observed(b.prepare('S4')), { call: 'verifyEvidence', resultOf: 1, stateless: true }], 'S4 has signed both: that convinces everybody.', () => undefined),
@@ -121,6 +125,7 @@ test('keeps the first ballot, whatever comes after it', () =>
     rows: [
       caught('another number in between', [a.prepare('S4'), ballots(requestA, { seq: 2 }).prepare('S4'), b.prepare('S4')], 'S4', 'S4’s first vote for number 1 must still be stored.'),
       caught('another view in between', [a.prepare('S4'), ballots(requestA, { view: 1 }).prepare('S4'), b.prepare('S4')], 'S4', 'S4’s first vote for view 0 must still be stored.'),
+      caught('another view before both', [ballots(requestOf('C3', 1), { view: 1 }).prepare('S4'), a.prepare('S4'), b.prepare('S4')], 'S4', 'S4’s vote for view 1 doesn’t take the place of its first one for view 0.'),
       caught('another kind in between', [a.prepare('S4'), a.commit('S4'), b.prepare('S4')], 'S4', 'S4’s prepare must still be stored.'),
       caught('others in between', [a.prepare('S4'), b.prepare('S3'), b.prepare('S1'), b.prepare('S4')], 'S4', 'S4’s first vote must still be stored.'),
       caught('the first again, and then the second', [a.prepare('S4'), a.prepare('S4'), b.prepare('S4')], 'S4', 'Receiving it twice changes nothing.'),

@@ -72,6 +72,8 @@ test('sees which quorums are safe, and shows why others aren’t', () => {
       row(8, 2, 5, 'Two quorums of 5 may share two of eight, and both may lie.'),
       row(5, 0, 3, 'Nobody lies: one in both is enough.'),
       row(4, 0, 2, 'Nobody lies, but these two quorums share no replica.'),
+      row(11, 9, 10, 'Two quorums of 10 share nine of eleven, and all nine may lie.'),
+      row(11, 0, 2, 'Nobody lies, but two quorums of 2 need share no replica.'),
       row(10, 2, 10, 'All ten are in each quorum: eight of them are correct.'),
     ],
   });
