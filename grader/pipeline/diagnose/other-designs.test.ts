@@ -25,3 +25,8 @@ test('whole numbers that are compared as text are the fault of the comparison', 
   const tests = /which of two ballots|agrees through crashes/;
   expect(await causeOf('task-11-paxos-prepare', 'whole-numbers', 'Number(a) - Number(b)', 'String(a).localeCompare(String(b))', tests)).toBe('compareBallots');
 });
+
+test('who keeps sessions in a shape of its own isn’t blamed for a wrong value that it is told', { timeout: 120_000 }, async () => {
+  const wrong = 'learn(state, { slot: message.slot, v: state.accepted[message.slot]?.v ?? message.v }, ctx)';
+  expect(await causeOf('task-14-multi-paxos', 'decided-at-once', 'learn(state, message, ctx)', wrong, /takes nothing for chosen|agrees through crashes/)).toBe('onDecide');
+});

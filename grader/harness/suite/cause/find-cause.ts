@@ -119,14 +119,16 @@ async function leastThatFail(trials: Trials, failure: string, groups: readonly G
 
 /**
  * A shortened run may have kept nothing of what one function breaks with the reference all around it. Another run of the same scenario can show it,
- * if the code fails there with that function and not without it. Otherwise the function only can't read what the reference says, such as ballots in another shape.
+ * if the code fails there with that function, and all goes right without it. Otherwise it may only be at odds with the reference, as over the shape of a ballot.
  */
 async function failingElsewhere(trials: Trials, failure: string, { groups }: Guilty, elsewhere: readonly Again[]): Promise<Guilty | undefined> {
   for (const again of elsewhere) {
-    const failsWith = async (own: Group): Promise<boolean> => (await trials.make({ own }, again)).attempt.failure === failure;
-    if ((await failsWith([])) || !(await failsWith(groups.flat()))) continue;
+    const failureWith = async (own: readonly Group[]): Promise<string | undefined> => (await trials.make({ own: own.flat() }, again)).attempt.failure;
+    if ((await failureWith([])) === failure || (await failureWith(groups)) !== failure) continue;
     const guilty: Group[] = [];
-    for (const group of groups) if ((await failsWith(group)) && !(await failsWith(groups.filter((other) => other !== group).flat()))) guilty.push(group);
+    for (const group of groups) {
+      if ((await failureWith([group])) === failure && (await failureWith(groups.filter((other) => other !== group))) === undefined) guilty.push(group);
+    }
     if (guilty.length > 0) return { groups: guilty, areSure: true };
   }
   return undefined;
