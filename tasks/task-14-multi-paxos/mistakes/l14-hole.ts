@@ -2,9 +2,9 @@ import type { Evidence, Mistake } from '#mistake';
 
 const filling = 'fills holes with no-ops';
 
-/** Slots that nobody has told of are left open, and the others are proposed again. */
+/** Slots that nobody has told of are left open, and the others are proposed again. Code may stumble over such a slot, or over the answers for it. */
 const leavesHoles = ({ rows, failed }: Evidence): boolean =>
-  rows({ test: filling, got: /^it has not asked a majority to accept in slot/ }).length > 0 && !failed('proposes the highest ballot’s value in each slot, under its own');
+  rows({ test: filling, got: /^it has not asked a majority to accept in slot|^The code threw TypeError/ }).length > 0 && !failed('proposes the highest ballot’s value in each slot, under its own');
 
 export const mistake: Mistake = {
   id: 'L14-HOLE',

@@ -5,7 +5,7 @@ const order = 'executes in the order of the numbers';
 /** Nothing comes before its turn, and not all that has waited comes when its turn is there. */
 const leavesWaiting = ({ rows }: Evidence): boolean =>
   rows({ test: order, name: /^number 2 is committed before|^numbers 3, 2 and 1/, got: /^it executes C1's request 1 at number 1/ }).length > 0 &&
-  rows({ test: order }).every(({ name }) => /^number 2 is committed before|^numbers 3, 2 and 1/.test(name));
+  rows({ test: order }).every(({ name }) => /is committed before|^numbers 3, 2 and 1/.test(name));
 
 /** It goes on after a number that was used up, but only when another message comes. */
 const stopsAtRepeated = ({ rows }: Evidence): boolean =>
