@@ -15,7 +15,7 @@ test('one task is measured again, and the page still has the figures of the othe
   const change = { design: 'sorted', line: 3, in: 'last', at: 'return a > b;', change: 'a > b → compared as text' };
   const slips = { found: [change, change, change], survivors: [change], correct: [], gaps: [change], disputed: [] };
   const tasks = [{ id: 'task-01-a', title: 'A' }, { id: 'task-02-b', title: 'B' }, { id: 'task-03-c', title: 'C' }];
-  recordTallies(root, [{ id: 'task-01-a' }, { id: 'task-02-b', slips, designs: { ...designs, failed: ['sorted fails with seed 7'] } }]);
+  recordTallies(root, [{ id: 'task-02-b', slips, designs: { ...designs, failed: ['sorted fails with seed 7'] } }]);
 
   const page = pageOf({ tasks, tallies: recordTallies(root, tasks), scripts: {} });
   expect(page).toContain('| task-01 A | 9 | 2 | 7 | 0 | 100 % |\n| task-02 B | 4 | 0 | 3 | 1 | 75 % |\n| **all** | 13 | 2 | 10 | 1 | 90.9 % |');
@@ -34,7 +34,7 @@ test('hints, causes and speeds that are measured on different days add up', () =
   const first = hintsFigures({ designs, mutants: [{ ...planted, mistake: 'X', alone: null, withCode: 'X', second: true }] }, [{ planted: ['X', 'Y'], named: ['Z', 'Y'] }]);
   const second = hintsFigures({ designs, mutants: [{ ...planted, mistake: 'Y', alone: 'Y', withCode: 'Z' }] }, [{ planted: ['Y', 'Z'], named: ['Z'] }]);
   recordTallies(root, [{ id: 'task-01-a', hints: first, causes: { right: 3, wrong: 1, silent: 0 } }], { kernel: ['slow'], explore: ['deep'] });
-  const tallies = recordTallies(root, [{ id: 'task-01-a' }, { id: 'task-02-b', hints: second }], { kernel: ['fast'] });
+  const tallies = recordTallies(root, [{ id: 'task-02-b', hints: second }], { kernel: ['fast'] });
 
   const page = pageOf({ tasks, tallies, scripts: {} });
   expect(page).toContain('| tests and runs | 2 | 1 (50 %) | 0 (0 %) | 1 (50 %) |\n| tests, runs and the code | 2 | 1 (50 %) | 1 (50 %) | 0 (0 %) |');

@@ -40,11 +40,13 @@ export type TaskFigures = { readonly id: string } & { readonly [Part in keyof Ke
 export function recordTallies(root: string, tasks: readonly TaskFigures[], speed: Tallies['speed'] = {}): Tallies {
   const file = join(root, RECORD);
   const before = JSON.parse(readFileSync(file, 'utf8')) as Partial<Tallies>;
-  const renewed = <Part extends keyof Kept>(part: Part, keptOf: (task: TaskFigures) => Kept[Part] | undefined): Record<string, Kept[Part]> =>
-    Object.fromEntries(tasks.flatMap((task) => {
-      const kept = keptOf(task) ?? (before[part]?.[task.id] as Kept[Part] | undefined);
+  const renewed = <Part extends keyof Kept>(part: Part, keptOf: (task: TaskFigures) => Kept[Part] | undefined): Record<string, Kept[Part]> => ({
+    ...(before[part] as Record<string, Kept[Part]> | undefined),
+    ...Object.fromEntries(tasks.flatMap((task) => {
+      const kept = keptOf(task);
       return kept ? [[task.id, kept]] : [];
-    }));
+    })),
+  });
   const tallies = {
     suites: renewed('suites', ({ suites }) => suites && tallyOf(suites)),
     slips: renewed('slips', ({ slips }) => slips && tallyOf(slips)),

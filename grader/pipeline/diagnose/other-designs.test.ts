@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { plant } from '../../authoring/mutant.ts';
 import { runVariants } from '../../bench/testing/variants.ts';
 import { causeIn } from './cause.ts';
 
@@ -9,8 +10,9 @@ import { causeIn } from './cause.ts';
 const root = join(import.meta.dirname, '../../..');
 
 async function causeOf(task: string, design: string, right: string, wrong: string, tests: RegExp) {
-  const code = readFileSync(join(root, 'solutions', task, 'accepted', `${design}.ts`), 'utf8').replace(right, wrong);
-  const { result, forget } = await runVariants(root, [{ name: design, task, code }], { wanted: (name) => tests.test(name) });
+  const planted = plant(readFileSync(join(root, 'solutions', task, 'accepted', `${design}.ts`), 'utf8'), { about: wrong, edits: [{ find: right, replace: wrong }] });
+  if ('problem' in planted) throw new Error(planted.problem);
+  const { result, forget } = await runVariants(root, [{ name: design, task, code: planted.code }], { wanted: (name) => tests.test(name) });
   forget();
   const [graded] = result.tasks;
   expect(graded?.tests.some(({ failure }) => failure)).toBe(true);

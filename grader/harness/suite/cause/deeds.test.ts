@@ -59,13 +59,15 @@ test('of a long result, the place is told that differs', () => {
 });
 
 test('what reads alike on both sides is left out where there is more to tell', () => {
-  const long = (last: number) => ({ extra: ['x'.repeat(200), last] });
+  const long = (last: number) => ({ extra: `${'x'.repeat(200)}${last}` });
   expect(between(deed({ currentTerm: 4, ...long(1) }), deed(long(2)))).toEqual(['currentTerm becomes 4', 'currentTerm stays 0']);
 });
 
-test('long values of a record are told by the place in which they differ', () => {
+test('long values are told by the place in which they differ', () => {
   const long = (last: number) => deed({ extra: { at: ['x'.repeat(200), last] } });
   expect(between(long(1), long(2))).toEqual(['extra[at][1] is 1', 'extra[at][1] is 2']);
+  const list = (last: number) => deed({ extra: ['x'.repeat(200), last] });
+  expect(between(list(1), list(2))).toEqual(['extra[1] is 1', 'extra[1] is 2']);
 });
 
 test('the first difference counts, and none after other events', () => {

@@ -156,13 +156,13 @@ function fieldsOf({ before, after }: Deed, { after: right }: Deed): readonly Tol
       return peers.map((peer) => ({ ...putApart(`${field}[${peer}]`, old[peer], is[peer], should[peer]), fields: [field] }));
     }
     const valueText = (value: unknown): string => wordsOf?.(field, value) ?? short(value ?? null);
-    return [{ did: put(field, was, is, valueText), should: put(field, was, should, valueText), fields: [field] }];
+    return [{ ...putApart(field, was, is, should, valueText), fields: [field] }];
   });
 }
 
 /** Values that read alike as far as they are told are told by the place in which they differ. */
-function putApart(place: string, was: unknown, is: unknown, should: unknown): Omit<Told, 'fields'> {
-  if (short(is ?? null) !== short(should ?? null)) return { did: put(place, was, is, short), should: put(place, was, should, short) };
+function putApart(place: string, was: unknown, is: unknown, should: unknown, textOf: (value: unknown) => string = short): Omit<Told, 'fields'> {
+  if (textOf(is ?? null) !== textOf(should ?? null)) return { did: put(place, was, is, textOf), should: put(place, was, should, textOf) };
   const inner = placeOf(is, should, place);
   return { did: put(inner.path, undefined, inner.is, short), should: put(inner.path, undefined, inner.should, short) };
 }

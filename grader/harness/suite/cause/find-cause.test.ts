@@ -101,26 +101,23 @@ test('of two that fail only together, neither is blamed where all goes right onl
   expect((await findCause(holder, runWith({ role: 'candidate' })))?.cause).toMatchObject({ function: 'act', did: 'role becomes leader', should: 'role becomes candidate' });
 });
 
+const runWhere = (fails: (isOwn: Record<string, boolean>) => unknown): Again => async (trying) => {
+  const isOwn: Record<string, boolean> = {};
+  for (const call of ['retry', 'serve']) isOwn[call] = (await trying.callPure(0, { call, args: [], made: [] })).result === true;
+  return { deeds: [], ...(Boolean(fails(isOwn)) && { failure: 'twice' }) };
+};
+
+/** The server asks for what the reference doesn't: so in the shortened run, nobody notices that the client never repeats itself. */
+const short = runWhere(({ retry, serve }) => retry && serve);
+
 test('of two that fail only together, one may fail alone in another run', async () => {
-  // The server asks for what the reference doesn't: so in the shortened run, nobody notices that the client never repeats itself.
-  const runIn = (isShort: boolean): Again => async (trying) => {
-    const isOwn: Record<string, boolean> = {};
-    for (const call of ['retry', 'serve']) isOwn[call] = (await trying.callPure(0, { call, args: [], made: [] })).result === true;
-    return { deeds: [], ...(isOwn.retry && (isOwn.serve || !isShort) && { failure: 'twice' }) };
-  };
-  expect(await findCause(holder, runIn(true))).toBeUndefined();
-  expect((await findCause(holder, runIn(true), { elsewhere: [runIn(true), runIn(false)] }))?.cause).toEqual({ function: 'retry', isAlone: true });
+  expect(await findCause(holder, short)).toBeUndefined();
+  expect((await findCause(holder, short, { elsewhere: [short, runWhere(({ retry }) => retry)] }))?.cause).toEqual({ function: 'retry', isAlone: true });
   // Where the reference fares no better, the run tells nothing.
-  expect(await findCause(holder, runIn(true), { elsewhere: [async (trying) => (await runIn(false)(trying), { deeds: [], failure: 'twice' })] })).toBeUndefined();
+  expect(await findCause(holder, short, { elsewhere: [runWhere(() => true)] })).toBeUndefined();
 });
 
 test('but not where it only fails to understand the reference', async () => {
-  const runWhere = (fails: (isOwn: Record<string, boolean>) => unknown): Again => async (trying) => {
-    const isOwn: Record<string, boolean> = {};
-    for (const call of ['retry', 'serve']) isOwn[call] = (await trying.callPure(0, { call, args: [], made: [] })).result === true;
-    return { deeds: [], ...(Boolean(fails(isOwn)) && { failure: 'twice' }) };
-  };
-  const short = runWhere(({ retry, serve }) => retry && serve);
   // Among its own kind it does no harm there.
   expect(await findCause(holder, short, { elsewhere: [runWhere(({ retry, serve }) => retry && !serve)] })).toBeUndefined();
   // The code fails there without it, too.
