@@ -840,4 +840,8 @@ export function makeAppendEntries(`,
       { find: 'request.prevLogIndex > matchIndex)', replace: 'request.prevLogIndex > Number(state.own[from] ?? 0))' },
     ],
   },
+  {
+    about: 'heeds each refusal once, also across leaderships',
+    edits: [{ find: '    state.nextIndex[from] = nextIndex - 1;\n', replace: '    if (state.own[`${from} refused ${request.prevLogIndex}`]) return;\n    state.own[`${from} refused ${request.prevLogIndex}`] = true;\n    state.nextIndex[from] = nextIndex - 1;\n' }],
+  },
 ];

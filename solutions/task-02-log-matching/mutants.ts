@@ -845,4 +845,11 @@ function follow(state: RaftState, message: AppendEntries, ctx: RaftContext): App
       },
     ],
   },
+  {
+    about: 'compares nothing again that the same server has verified, in whichever term',
+    edits: [
+      { find: 'if (ctx.log.termAt(state, prevLogIndex) !== prevLogTerm) {', replace: 'if (state.own[message.leaderId] !== prevLogIndex && ctx.log.termAt(state, prevLogIndex) !== prevLogTerm) {' },
+      { find: '  const lastVerified = prevLogIndex + entries.length;\n', replace: '  const lastVerified = prevLogIndex + entries.length;\n  state.own[message.leaderId] = lastVerified;\n' },
+    ],
+  },
 ];

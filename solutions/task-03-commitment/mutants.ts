@@ -357,4 +357,12 @@ export const mutants = [
     second: true,
     edits: [{ find: 'termAt(candidate) === currentTerm', replace: '(termAt(candidate) === currentTerm || termAt(candidate) === termAt(commitIndex))' }],
   },
+  {
+    about: 'takes the first of the voters for the leader',
+    edits: [{ find: 'voters.map((voter) => (voter === self ?', replace: 'voters.map((voter) => (voter === (voters[0] ?? self) ?' }],
+  },
+  {
+    about: 'keeps indices in sixteen bits',
+    edits: [{ find: 'return held[majority - 1] ?? 0;', replace: 'return Uint16Array.from(held)[majority - 1] ?? 0;' }],
+  },
 ];

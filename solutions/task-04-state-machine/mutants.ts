@@ -514,4 +514,8 @@ export const mutants = [
     about: 'a command without a key is refused before it is counted',
     edits: [{ find: '  store.lastApplied = index;\n  return execute(', replace: "  if (command.op !== 'noop' && !('key' in command)) return { ok: false, error: 'no key' };\n  store.lastApplied = index;\n  return execute(" }],
   },
+  {
+    about: 'looks for operations in an object that has inherited names',
+    edits: [{ find: "      return { ok: false, error: 'unknown operation' };", replace: "      return (command as Command).op in {} ? done : { ok: false, error: 'unknown operation' };" }],
+  },
 ];

@@ -857,4 +857,12 @@ export const mutants = [
     about: 'a vote resets the timer only where it comes with a new term',
     edits: [{ find: '    resetElectionTimer(ctx);', replace: "    if (state.currentTerm !== ctx.disk['currentTerm']) resetElectionTimer(ctx);" }],
   },
+  {
+    about: 'gives up after three refusals, though they are copies of one',
+    edits: [{ find: '  // A vote counts in the term', replace: "  if (!reply.voteGranted && request.term === state.currentTerm && state.role === 'candidate') {\n    const key = `refusals ${request.term}`;\n    state.own[key] = Number(state.own[key] ?? 0) + 1;\n    if (Number(state.own[key]) * 2 > ctx.peers.length + 1) state.role = 'follower';\n  }\n  // A vote counts in the term" }],
+  },
+  {
+    about: 'packs term and index into one number',
+    edits: [{ find: '  if (candidate.lastLogTerm !== voter.lastLogTerm) return candidate.lastLogTerm > voter.lastLogTerm;\n  return candidate.lastLogIndex >= voter.lastLogIndex;', replace: '  return candidate.lastLogTerm * 1000 + candidate.lastLogIndex >= voter.lastLogTerm * 1000 + voter.lastLogIndex;' }],
+  },
 ];

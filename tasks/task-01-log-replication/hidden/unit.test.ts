@@ -458,6 +458,14 @@ test('looks further back after a refusal', () =>
         judges: [triesBetween(0, 1)],
         because: 'S2 did confirm an entry 2, but in term 2, and it was another one. This refusal is not out of date.',
       }),
+      row({
+        name: 'S2 refused entry 5 in term 2; S1 leads term 4 with the same log, and S2 refuses it again',
+        log: ofTerm2,
+        term: 2,
+        calls: [heartbeat, answer(sent(2, ofTerm2, 5), false), { ...start, sets: { role: 'leader', currentTerm: 4 } }, heartbeat, answer(sent(4, ofTerm2, 5), false), heartbeat],
+        judges: [triesBetween(0, 4)],
+        because: 'The search begins anew with each leadership, so this refusal is no repetition. Your own notes have to begin anew, too.',
+      }),
     ],
   }));
 

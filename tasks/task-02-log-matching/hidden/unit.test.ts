@@ -29,6 +29,8 @@ interface Example {
   readonly name: string;
   /** What S2 holds before the message comes. */
   readonly holds: Partial<RaftState>;
+  /** What has come before it. */
+  readonly earlier?: readonly AppendEntries[];
   readonly message: AppendEntries;
   readonly success: boolean;
   /** currentTerm in the reply; the message's unless given. */
@@ -38,12 +40,12 @@ interface Example {
   readonly because: string;
 }
 
-function row({ name, holds, message, success, term = message.term, leaves, judge, because }: Example): Row {
+function row({ name, holds, earlier = [], message, success, term = message.term, leaves, judge, because }: Example): Row {
   return {
     name,
     self: 'S2',
     state: holds,
-    calls: [{ call: 'onAppendEntries', with: message }],
+    calls: [...earlier, message].map((one) => ({ call: 'onAppendEntries', with: one })),
     returns: { term, success },
     ...(leaves && { leaves }),
     ...(judge && { judge }),
@@ -65,6 +67,9 @@ function keeps(log: Log, conflict: Index | undefined): Judge {
     return `the log ${terms(log)} became ${terms(after)}, though the message was refused`;
   };
 }
+
+/** S1 leads for the second time, and its log has changed in between: whatever S2 has noted about it is out of date. */
+const ledBefore = { holds: { currentTerm: 1 }, earlier: [sentFrom(logOf(1, 2, 2), { term: 2, prevLogIndex: 0, count: 3 })] } as const;
 
 test('refuses earlier leaders and follows current ones', () =>
   table({
@@ -214,6 +219,14 @@ test('compares the previous entry by index and by term', () =>
         success: false,
         judge: keeps(logOf(1, 3, 3), 2),
         because: 'Entry 2 of term 3 is another entry than entry 2 of term 2; which term is the later one does not matter.',
+      }),
+      row({
+        ...ledBefore,
+        name: 'S1 brought 1 2 2 in term 2, and leads term 4 with 1 3 3 4',
+        message: sentFrom(logOf(1, 3, 3, 4), { term: 4, prevLogIndex: 3, count: 1 }),
+        success: false,
+        judge: keeps(logOf(1, 2, 2), 3),
+        because: 'It is the same server, but another leader has changed its log in between. What was compared in term 2 says nothing in term 4.',
       }),
     ],
   }));
@@ -461,6 +474,14 @@ test('commits only what the message has verified', () =>
         message: sentFrom(logOf(1, 1, 1), { term: 2, prevLogIndex: 3, leaderCommit: 0 }),
         commitIndex: 2,
         because: 'A new leader may know of fewer commits than its followers do. commitIndex never goes back.',
+      }),
+      row({
+        ...ledBefore,
+        name: 'S1 brought 1 2 2 in term 2; as the leader of term 4 it verifies entry 1',
+        message: sentFrom(logOf(1, 3, 3), { term: 4, prevLogIndex: 1, leaderCommit: 3 }),
+        success: true,
+        leaves: { commitIndex: 1 },
+        because: 'Entries 2 and 3 were those of S1 in term 2. Another leader may have replaced them in its log since.',
       }),
       commitRow({
         name: 'the message is refused',

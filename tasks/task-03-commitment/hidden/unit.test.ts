@@ -54,6 +54,7 @@ test('finds the highest index that a majority holds', () =>
       majorityRow([2, 5, 5, 5, 5], 5, 'The four followers are a majority even without the leader.'),
       majorityRow([4, 4, 4], 4, 'All three hold entry 4.'),
       majorityRow([6, 0, 0, 0, 0], 0, 'Nobody but the leader holds anything.'),
+      majorityRow([1_000_002, 1_000_001, 1_000_000], 1_000_001, 'Two of three hold entry 1,000,001. Logs get that long.'),
     ],
   }));
 
@@ -103,6 +104,12 @@ test('counts the leader once, with what is on its own disk', () =>
       majorityRow([5, 5, 5, 0, 0], 5, 'The leader and two followers are three of five.'),
       majorityRow([2, 5, 0], 2, 'On the leader’s own disk is only entry 2; what it has in memory would not survive its crash.'),
       majorityRow([0, 5, 5, 0, 0], 0, 'Two followers of five; the leader’s disk holds nothing yet.'),
+      {
+        name: 'S2 leads, and stands second among the voters',
+        calls: [{ call: 'quorumMatch', with: { self: 'S2', voters: ['S1', 'S2', 'S3'], matchIndex: { S1: 5, S3: 0 }, lastDurableSelf: 5 } satisfies QuorumView }],
+        returns: 5,
+        because: 'S1 and the leader hold entry 5. `self` tells which of the voters leads; their order tells nothing.',
+      },
       commitRow(
         'entry 3 is in the leader’s log, but not yet on its disk',
         { log: [1, 2, 2], currentTerm: 2, commitIndex: 2, held: held(2, 3, 0) },

@@ -238,6 +238,7 @@ test("answers what can't be done, and goes on", () =>
       betweenPuts('a cas of a key that is not there', cas('x', 1, 2), 'Its result says so, and the entries behind it are applied.'),
       betweenPuts('an operation that the machine does not know', unknown, 'It is in the log of every server, so every server has to get past it, and in the same way.'),
       betweenPuts('an unknown operation that has no key', { op: 'compact' } as unknown as Command, 'Nothing is known of its fields either. It fails, and has its place in the order like any other.'),
+      betweenPuts('an unknown operation that is called toString', { ...unknown, op: 'toString' } as unknown as Command, 'Every object has a field of this name, also a table of operations. It is no operation of the machine.'),
       logRow({
         name: 'the last committed entry fails, and more is committed later',
         steps: [

@@ -78,6 +78,7 @@ const ends: readonly LogEnd[] = [
   { lastLogTerm: 0, lastLogIndex: 0 },
   { lastLogTerm: 1, lastLogIndex: 1 },
   { lastLogTerm: 1, lastLogIndex: 3 },
+  { lastLogTerm: 1, lastLogIndex: 5_000_000 },
   { lastLogTerm: 2, lastLogIndex: 2 },
   { lastLogTerm: 2, lastLogIndex: 3 },
   { lastLogTerm: 3, lastLogIndex: 2 },
@@ -646,6 +647,13 @@ test('counts servers, not answers', () =>
         calls: [answered('S2', 5, refusal5, alike)],
         leaves: { currentTerm: 5, role: 'candidate' },
         because: 'Two more votes make a majority of five, and three servers may still give theirs. A refusal in the same term doesn’t end the candidacy.',
+      },
+      {
+        name: 'S2 refuses, and the answer comes three times',
+        state: { currentTerm: 5, votedFor: 'S1', log: alike, ...candidate5 },
+        calls: [1, 2, 3].map(() => answered('S2', 5, refusal5, alike)),
+        leaves: { currentTerm: 5, role: 'candidate' },
+        because: 'That is the refusal of one server. Three others may still give their votes.',
       },
       {
         name: 'the only server of a cluster stands for election',
