@@ -924,4 +924,19 @@ export function onReplicated(): void {`,
     design: 'quorum-helper',
     edits: [{ find: 'await ctx.rpc(peer, request, 400).catch(() => undefined)', replace: 'await ctx.rpc(peer, request, 5000)' }],
   },
+  {
+    about: 'drops a confirmation when the log has grown since it was asked for',
+    edits: [{ find: '  const { from } = answer;\n', replace: "  const { from, request } = answer;\n  const isShort = request.type === 'AppendEntries' && request.prevLogIndex + request.entries.length < ctx.log.lastIndex(state);\n  if (isShort && 'success' in answer.reply && answer.reply.success) return;\n" }],
+  },
+  {
+    about: 'sends nothing more to a peer that owes it a hundred answers',
+    edits: [
+      { find: '  ctx.send(peer, nextMessageFor(', replace: '  state.own[peer] = Number(state.own[peer] ?? 0) + 1;\n  if (Number(state.own[peer]) > 100) return;\n  ctx.send(peer, nextMessageFor(' },
+      { find: '  const { from } = answer;\n', replace: '  const { from } = answer;\n  state.own[from] = 0;\n' },
+    ],
+  },
+  {
+    about: 'lets a retry take the place of the request that waits',
+    edits: [{ find: '  const isAppended =', replace: '  const { clientId, seq } = message.command;\n  const commandAt = (index: number) => ctx.log.entriesFrom(state, index)[0]?.command;\n  if (clientId !== undefined) state.waiting = state.waiting.filter(({ index }) => commandAt(index)?.clientId !== clientId || commandAt(index)?.seq !== seq);\n  const isAppended =' }],
+  },
 ];

@@ -500,4 +500,12 @@ export function onSteppedDown`,
     design: 'async-iterator',
     edits: [{ find: '[...results, { seq, result }].slice(', replace: '[...results, { seq, result }].sort((a, b) => String(a.seq).localeCompare(String(b.seq))).slice(' }],
   },
+  {
+    about: 'keeps no session for a client’s no-op',
+    edits: [{ find: '  if (clientId === undefined || seq === undefined) return;', replace: "  if (clientId === undefined || seq === undefined || command.op === 'noop') return;" }],
+  },
+  {
+    about: 'lets the clients of committed entries wait when it steps down',
+    edits: [{ find: "  for (const { request } of state.waiting) ctx.reply({ ok: false, error: 'unknown' }, request);\n  state.waiting = [];", replace: "  for (const { index, request } of state.waiting) if (index > state.commitIndex) ctx.reply({ ok: false, error: 'unknown' }, request);\n  state.waiting = state.waiting.filter(({ index }) => index <= state.commitIndex);" }],
+  },
 ];

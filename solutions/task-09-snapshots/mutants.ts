@@ -788,4 +788,22 @@ export const mutants = [
     design: 'chunks',
     edits: [{ find: "  state.role = 'follower';\n  if (message.term >", replace: "  state.role = 'follower';\n  state.votedFor = null;\n  if (message.term >" }],
   },
+  {
+    about: 'a message for the peer is made once for each snapshot',
+    edits: [{ find: "  return { type: 'InstallSnapshot', term: state.currentTerm,", replace: "  const term = Number((state.own[`term of ${state.snapshot.lastIncludedIndex}`] ??= state.currentTerm));\n  return { type: 'InstallSnapshot', term," }],
+  },
+  {
+    about: 'restoring drops the clients that wait',
+    edits: [{ find: '  state.sessions = sessions;\n', replace: '  state.sessions = sessions;\n  state.waiting = [];\n' }],
+  },
+  {
+    about: 'takes no snapshot again after one that the leader’s has overtaken',
+    design: 'two-writes',
+    edits: [{ find: "  await ctx.persist();\n  cut(state, ctx);\n  state.own['isWritingSnapshot'] = false;", replace: "  const { lastIncludedIndex } = state.snapshot;\n  await ctx.persist();\n  if (state.snapshot.lastIncludedIndex > lastIncludedIndex) return;\n  cut(state, ctx);\n  state.own['isWritingSnapshot'] = false;" }],
+  },
+  {
+    about: 'its text keeps Maps, and no Sets',
+    design: 'serialised-text',
+    edits: [{ find: '    if (item instanceof Set) return { $set: [...item] };\n', replace: '' }],
+  },
 ];

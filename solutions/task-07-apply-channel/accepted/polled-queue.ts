@@ -22,6 +22,8 @@ function queueOf({ own }: RaftState): Item[] {
 }
 
 export function onCommitAdvanced(state: RaftState, ctx: RaftContext): void {
+  // A snapshot has taken the place of their entries.
+  giveUp(state, ({ index }) => index <= state.lastApplied, ctx);
   const queue = queueOf(state);
   const from = Math.max(queue.at(-1)?.index ?? 0, state.lastApplied) + 1;
   const fresh = ctx.log.entriesFrom(state, from).slice(0, Math.max(0, state.commitIndex - from + 1));
@@ -65,7 +67,10 @@ function execute(state: RaftState, index: Index, command: Command, machine: Whol
 }
 
 export function onSteppedDown(state: RaftState, ctx: RaftContext): void {
-  const isCertain = ({ index }: RaftState['waiting'][number]): boolean => index <= state.commitIndex;
-  for (const waiter of state.waiting) if (!isCertain(waiter)) ctx.reply({ ok: false, error: 'unknown' }, waiter.request);
-  state.waiting = state.waiting.filter(isCertain);
+  giveUp(state, ({ index }) => index > state.commitIndex, ctx);
+}
+
+function giveUp(state: RaftState, isLost: (waiter: RaftState['waiting'][number]) => boolean, ctx: RaftContext): void {
+  for (const { request } of state.waiting.filter(isLost)) ctx.reply({ ok: false, error: 'unknown' }, request);
+  state.waiting = state.waiting.filter((waiter) => !isLost(waiter));
 }

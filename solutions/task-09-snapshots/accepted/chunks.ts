@@ -33,11 +33,16 @@ interface Arrived {
   readonly text: string;
 }
 
-const asText = (value: unknown): string => JSON.stringify(value, (_key, item: unknown) => (item instanceof Map ? { isMap: true, items: [...item] } : item));
+const asText = (value: unknown): string =>
+  JSON.stringify(value, (_key, item: unknown) => {
+    if (item instanceof Set) return { isSet: true, items: [...item] };
+    return item instanceof Map ? { isMap: true, items: [...item] } : item;
+  });
 
 const fromText = (text: string): unknown =>
   JSON.parse(text, (_key, item: unknown) => {
-    const found = item as { readonly isMap?: boolean; readonly items?: [unknown, unknown][] } | null;
+    const found = item as { readonly isMap?: boolean; readonly isSet?: boolean; readonly items?: [unknown, unknown][] } | null;
+    if (found?.isSet) return new Set(found.items);
     return found?.isMap ? new Map(found.items) : item;
   });
 

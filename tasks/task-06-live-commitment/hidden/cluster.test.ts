@@ -155,11 +155,26 @@ const pairs = [
   ['S2', 'S5'],
 ] as const;
 
+/** Whenever an answer arrives, a longer message is on its way already. */
+const steadyStream: Scenario = {
+  ...fiveServers,
+  name: 'S4 and S5 are cut off, and commands come faster than answers',
+  network: { delayMsMin: 8, delayMsMax: 8 },
+  script: [
+    ...elect('S1', 2),
+    wait(70),
+    cutOff('S4', 'S5'),
+    ...Array.from({ length: PROMPT_MS / 10 + 1 }, (_, i) => [ask('S1', `k${i}`), wait(10)]).flat(),
+    expect(committed('S1', 2), `entry 2: S1 and two followers can hold it; ${PROMPT_MS} ms later it is not committed`, raftRules.commitLatency),
+  ],
+};
+
 test('commits in one round trip while two of five are cut off', async () => {
   for (const two of pairs) {
     const scenario = impaired(`${two.join(' and ')} can’t be reached`, [note(`${two.join(' and ')} are cut off`), cutOff(...two)]);
     await simulate({ scenario, checkers: safety, seeds: 3 });
   }
+  await simulate({ scenario: steadyStream, checkers: safety, seeds: 1 });
 });
 
 test('waits for no follower that is slow or paused', async () => {
@@ -201,7 +216,16 @@ function silentFor2s(two: readonly string[]): Scenario {
 const longSilence: Scenario = {
   ...threeServers,
   name: 'S3 is cut off for twelve seconds',
-  script: [...elect('S1', 2), connect(['S1', 'S2']), wait(12_000), ask('S1', 'x'), until(committed('S1', 2), 'S1 reaches a majority, but never commits entry 2')],
+  script: [
+    ...elect('S1', 2),
+    connect(['S1', 'S2']),
+    wait(12_000),
+    ask('S1', 'x'),
+    until(committed('S1', 2), 'S1 reaches a majority, but never commits entry 2'),
+    connect(['S1', 'S2', 'S3']),
+    // Long enough for whoever has doubled its pauses all the while.
+    stepsWithin(30_000).until(committed('S3', 2), 'S3 is back, and S1 never sends it anything again', raftRules.heartbeats),
+  ],
 };
 
 test('keeps its heartbeats going while answers are missing', async () => {
@@ -438,8 +462,19 @@ const deposedByAnAnswer: Scenario = {
   mustAnswer: true,
 };
 
+const firstOfC1: ScriptStep = { do: 'ask', node: 'S1', message: { command: { op: 'put', key: 'x', value: 1, clientId: 'c1', seq: 1 } } };
+
+const askedTwice: Scenario = {
+  ...threeServers,
+  name: 'a client asks again while its first request still waits',
+  script: [...elect('S1', 2), wait(70), firstOfC1, wait(1), firstOfC1, wait(200)],
+  settleWithinMs: 3000,
+  mustAnswer: true,
+};
+
 test('answers every client, whoever leads in the end', async () => {
   for (const scenario of [sameIndexAgain, restarted, deposedByAnAnswer]) await simulate({ scenario, checkers: safety, seeds: 4 });
+  await simulate({ scenario: askedTwice, checkers: safety, seeds: 1 });
 });
 
 test('goes on through partitions, crashes, pauses and slow disks', async () => {

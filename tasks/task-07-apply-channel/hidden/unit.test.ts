@@ -346,6 +346,12 @@ test('never executes a request after a later one', () =>
         because: 'The client gave up request 2 and went on to request 3. Whatever is below the latest seq is not executed, also where no result is kept for it.',
       }),
       ...both({
+        name: 'a request after a later one, which was a no-op',
+        log: [by('c1', 1, set('x', 1)), by('c1', 3, noop), by('c1', 2, set('x', 2)), get('x')],
+        results: [done, done, any, found(1)],
+        because: 'Entry 2 has a clientId and a seq. It changes nothing in the machine, but it is the client’s latest request.',
+      }),
+      ...both({
         name: 'request 0 comes after request 1',
         log: [by('c1', 1, set('x', 1)), by('c1', 0, set('x', 0)), get('x')],
         results: [done, any, found(1)],
@@ -549,8 +555,18 @@ const deposedAtWork = (timers: number): Row =>
     because: 'When the leadership ends, a client may hear that the outcome is unknown. It must not hear a second answer when the machine is done with its entry.',
   });
 
-test('tells waiting clients the truth when it steps down', () =>
-  table({
+/** Whoever lets the clients of committed entries wait for their results has to think of entries that are never applied here. */
+const deposedAndOvertaken = (snapshot: Partial<RaftState>): Row =>
+  deposedRow({
+    name: 'it is deposed while it applies three entries, and a snapshot of all three is installed',
+    state: { log: overtakenLog, waiting: [waiter(1, 2, 101), waiter(2, 2, 102), waiter(3, 2, 103)] },
+    calls: [{ ...committed(3), mayWait: true, timers: 0 }, { ...deposed, mayWait: true, timers: 0 }, { call: 'onCommitAdvanced', sets: { ...snapshot, commitIndex: 5 } }],
+    judge: all(hears([101, 102, 103].map((request) => [request, any])), waitsNoMore),
+    because: 'An entry may be committed and yet never be applied here: from task 9 on, a snapshot can take its place. So its client, too, hears that the outcome is unknown.',
+  });
+
+test('tells waiting clients the truth when it steps down', async () => {
+  await table({
     rule: raftRules.unknownOutcome,
     rows: [
       deposedRow({
@@ -600,4 +616,6 @@ test('tells waiting clients the truth when it steps down', () =>
       }),
       ...[0, 1, 2, 3].map(deposedAtWork),
     ],
-  }));
+  });
+  await table({ rule: raftRules.unknownOutcome, rows: [deposedAndOvertaken(await installed())] });
+});

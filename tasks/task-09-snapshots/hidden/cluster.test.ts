@@ -258,6 +258,11 @@ const overtakenSnapshot: Scenario = {
     wait(300),
     { do: 'slow-disk', node: 'S3', byMs: 0 },
     allApply(servers, 6 + 2 * MANY),
+    note('S3 has to take snapshots of its own again'),
+    ...many('S1', MANY, 8, 2 * MANY + 5),
+    allApply(servers, 6 + 3 * MANY),
+    wait(150),
+    isBounded,
   ],
 };
 

@@ -14,7 +14,7 @@ const entries = (from: Index, to: Index): LogEntry[] => logOf(...terms(to)).slic
 /** A machine after so many entries (plain data, of whatever shape), and the sessions of two clients. */
 function machineAt(lastApplied: Index): Machine {
   const contents = entries(1, lastApplied).map(({ term }, i) => [`k${i + 1}`, `term ${term}`] as const);
-  return { entries: new Map(contents), progress: { lastApplied } };
+  return { entries: new Map(contents), progress: { lastApplied }, terms: new Set(terms(lastApplied)) };
 }
 
 const sessionsAt = (lastApplied: Index): RaftState['sessions'] =>
@@ -37,7 +37,10 @@ function applied(lastApplied: Index, more: Partial<RaftState> & { readonly lengt
 }
 
 const text = (value: unknown): string =>
-  JSON.stringify(value, (_key, item: unknown) => (item instanceof Map ? { map: [...item].sort(([a], [b]) => (String(a) < String(b) ? -1 : 1)) } : item));
+  JSON.stringify(value, (_key, item: unknown) => {
+    if (item instanceof Set) return { set: [...item] };
+    return item instanceof Map ? { map: [...item].sort(([a], [b]) => (String(a) < String(b) ? -1 : 1)) } : item;
+  });
 
 /** A snapshot may give the fields of an object back in another order. */
 const isSame = (one: unknown, other: unknown): boolean => canonicalText(one) === canonicalText(other);
@@ -445,6 +448,13 @@ test('sends its snapshot to whom the log no longer reaches', async () => {
       sendRow('the peer needs the last entry', 26, sendsNothing, 'AppendEntries reaches it.'),
       sendRow('the peer has everything', 27, sendsNothing, 'A heartbeat will do.'),
       {
+        name: 'it has sent the same snapshot in term 3, and leads term 5',
+        state: applied(24, leads),
+        calls: [...makesMessage, { call: 'makeInstallSnapshot', with: 'S2', sets: { currentTerm: 5 } }],
+        returns: { term: 5 },
+        because: 'A snapshot outlives the leadership in which it was first sent. The peer would refuse a message of term 3 for ever.',
+      },
+      {
         name: 'nothing was ever cut off',
         state: applied(3, { ...leads, nextIndex: { S2: 1, S3: 4 } }),
         calls: [{ call: 'makeInstallSnapshot', with: 'S2' }],
@@ -576,6 +586,12 @@ const writesFirst: Judge = (outcomes) => {
   return write < 0 ? 'it answered, and wrote nothing' : 'it answered first, and wrote afterwards';
 };
 
+const forgetsNoClient: Judge = (outcomes) => {
+  const { state, effects } = last(outcomes);
+  const isAnswered = effects.some((effect) => effect.kind === 'answer' && effect.id === 105);
+  return isAnswered || state.waiting.length > 0 ? undefined : 'request 105 waits no longer, and was not answered';
+};
+
 const isInstalled: readonly Judge[] = [snapshotIs(24), standsAt(24), commitIs(24), endsAt(24), isCovered];
 const isUntouched = (lastApplied: Index, length: number): readonly Judge[] => [standsAt(lastApplied), commitIs(lastApplied), endsAt(length), snapshotIs(0)];
 
@@ -640,6 +656,13 @@ test('takes over the snapshot of the current leader', () =>
         role: roleIs('follower', 4, null),
         judges: isInstalled,
         because: 'It is deposed, and follows like any other server.',
+      }),
+      installRow({
+        name: 'a leader of an earlier term, at which a client waits for entry 5',
+        holds: applied(2, { role: 'leader', length: 5, waiting: [{ index: 5, term: 1, request: 105 }] }),
+        term: 4,
+        judges: [forgetsNoClient],
+        because: 'Who waits is no part of a snapshot. When this server has stepped down, task 7 tells those on the list that the outcome is unknown.',
       }),
       installRow({
         name: 'a later term, and a snapshot that brings nothing',
