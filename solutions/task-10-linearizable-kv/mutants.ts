@@ -324,4 +324,15 @@ export const mutants = [
       { find: 'isOpen ||= !isRefused;', replace: 'isOpen = true;' },
     ],
   },
+  {
+    about: 'confirms a write of the value that its own machine holds without the log',
+    edits: [
+      { find: 'onRequest(_state: RaftState', replace: 'onRequest(state: RaftState' },
+      { find: '  // Reads too: where', replace: "  const here = ctx.query(state, { op: 'get', key: request.key });\n  if (request.type === 'write' && state.role === 'leader' && state.waiting.length === 0 && here.ok && here.value === request.value) return { type: 'write_ok' };\n  // Reads too: where" },
+    ],
+  },
+  {
+    about: 'asks the next server after a timeout, and follows every hint',
+    edits: [{ find: '    state.leaderId = error?.leaderId ?? null;', replace: '    state.leaderId = error?.leaderId ?? (ctx.peers[(ctx.peers.indexOf(server) + 1) % ctx.peers.length] as NodeId);' }],
+  },
 ];

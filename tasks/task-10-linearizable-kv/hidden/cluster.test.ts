@@ -1,4 +1,4 @@
-import { allHoldEntry1, hold, logOf, note, raftRules, release, simulate, stepsWithin, test, wait, type Scenario, type ScriptStep } from '#harness/suite';
+import { allHoldEntry1, connect, hold, logOf, note, raftRules, release, simulate, stepsWithin, test, wait, type Scenario, type ScriptStep } from '#harness/suite';
 import type { KvOperation, KvRequest, NodeId, Plain } from '#tasks/task-10-linearizable-kv';
 
 const { until, elect } = stepsWithin(20_000);
@@ -100,8 +100,27 @@ const isolatedFollower: Scenario = {
   ],
 };
 
+/** To tell that an operation would change nothing is to read. */
+const changesNothingHere = (operation: KvOperation): Scenario => ({
+  ...threeServers,
+  name: `the leader is cut off, the others take a write; the old leader gets a ${operation.type} that would change nothing there`,
+  script: [
+    ...bothBegun,
+    parted([['S1'], ['S2', 'S3']], { C1: ['S1'], C2: ['S2', 'S3'] }),
+    ...takesOver('S2'),
+    does('C2', write('x', 1)),
+    wait(DETOUR_MS),
+    does('C1', operation),
+    wait(OPERATION_MS),
+    does('C2', read('x')),
+    wait(OPERATION_MS),
+    ...inTheEnd,
+  ],
+});
+
 test('reads nothing stale from a server that is cut off', async () => {
   for (const scenario of [isolatedLeader, isolatedFollower]) await simulate({ scenario, checkers, seeds: 2 });
+  for (const operation of [write('x', 0), cas('x', 1, 2)]) await simulate({ scenario: changesNothingHere(operation), checkers, seeds: 1 });
 });
 
 /** Links that take the same time always, so that the script's times are exact. */
@@ -589,30 +608,37 @@ const minorityApart: Scenario = {
 };
 
 /** C1 knows a leader that will never answer it again; two servers go on, and C1 reaches both. */
-const leaderLost = (name: string, goes: ScriptStep): Scenario => ({
+const leaderLost = (name: string, goes: ScriptStep, next: NodeId = 'S2'): Scenario => ({
   ...threeServers,
   name,
   script: [
     ...begun,
     goes,
-    ...takesOver('S2'),
+    ...takesOver(next),
     { do: 'free-timers' },
     // Whoever tries one server an operation needs some.
     ...[1, 2, 3].flatMap((value) => [does('C1', write('x', value)), wait(PATIENCE_MS)]),
     until(
-      // Entry 1, S1's no-op and C1's first write, S2's no-op, and then something of C1's.
-      [{ node: 'S2', field: 'lastApplied', atLeast: 5 }],
-      'S2 leads and has a majority; C1 reaches it, and nothing that C1 writes gets there',
+      // Entry 1, S1's no-op and C1's first write, the next leader's no-op, and then something of C1's.
+      [{ node: next, field: 'lastApplied', atLeast: 5 }],
+      `${next} leads and has a majority; C1 reaches it, and nothing that C1 writes gets there`,
       raftRules.clientRetries,
     ),
     ...inTheEnd,
   ],
 });
 
+/** S2 goes on naming S1: a client that asks the next server after a timeout, and follows every hint, never gets past these two. */
+const misled: Scenario = {
+  ...leaderLost('the leader and S2 are cut off from three others; S2 sends its clients to the old leader', connect(['S1', 'S2'], ['S3', 'S4', 'S5']), 'S3'),
+  ...allHoldEntry1([...three, 'S4', 'S5']),
+};
+
 test('goes on with a majority, and comes together again', async () => {
   await simulate({ scenario: minorityApart, checkers, seeds: 3 });
   await simulate({ scenario: leaderLost('the leader crashes and stays away; its client goes on', { do: 'crash', node: 'S1' }), checkers, seeds: 2 });
   await simulate({ scenario: leaderLost('the leader is cut off from the other servers, and not from its client', parted([['S1'], ['S2', 'S3']])), checkers, seeds: 2 });
+  await simulate({ scenario: misled, checkers, seeds: 1 });
 });
 
 // Everything at once.
