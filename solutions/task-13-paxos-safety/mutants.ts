@@ -371,4 +371,8 @@ export const mutants = [
     about: 'the key of a state has what is chosen, and no single vote',
     edits: [{ find: 'keyOf([visit.state, visit.past.map(keyOf).sort()]);', replace: "keyOf([visit.state, visit.past.filter(({ type }) => type !== 'accepted').map(keyOf).sort(), choicesIn(model.acceptors, visit.past).length]);" }],
   },
+  {
+    about: 'the search leaves out steps that change no state',
+    edits: [{ find: '      const next: Visit = { state, past: withNew', replace: '      if (keyOf(state) === keyOf(visit.state)) continue;\n      const next: Visit = { state, past: withNew' }],
+  },
 ];

@@ -384,4 +384,8 @@ export const mutants = [
     about: 'notes a higher ballot only while it has one of its own',
     edits: [{ find: 'if (state.promised === null || ctx.compare(n, state.promised) > 0) state.promised = n;', replace: 'if (state.ballot !== null && ctx.compare(n, state.promised ?? state.ballot) > 0) state.promised = n;' }],
   },
+  {
+    about: 'a late copy sets the session back',
+    edits: [{ find: '    return seq === session.seq ?', replace: '    state.sessions[key] = { seq, result: session.result } satisfies Session;\n    return seq === session.seq ?' }],
+  },
 ];

@@ -51,6 +51,13 @@ test('finds what two ballots can break', () =>
       breaks: 'PROMISE-MONO',
       because: 'One step may add several events to the history, and any of them may break a rule.',
     }),
+    searchRow({
+      name: 'S1 votes below its promise, and the state stays as it is',
+      protocol: { kind: 'listed', acceptors: ['S1', 'S2', 'S3'], steps: [{ from: 'start', happened: [...ballot1, promise('S1', 2)], to: 'end' }, { from: 'end', happened: [vote('S1', 1)], to: 'end' }] },
+      scope: two,
+      truth: 'broken',
+      because: 'An acceptor may answer and store nothing. Such a step adds to the history all the same.',
+    }),
     ...forks.flatMap(forkRows),
   ]));
 

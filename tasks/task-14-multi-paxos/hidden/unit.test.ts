@@ -565,6 +565,12 @@ test('executes a request once, in however many slots it lies', () =>
         because: 'The client has moved on. Request 1 was executed before, and must not be executed again.',
       }),
       executedRow({
+        name: 'an earlier request of the same client, and then its latest again',
+        calls: [write('a', 'c1', 1), swap('a', 'b', 'c1', 2), write('a', 'c1', 1), swap('a', 'b', 'c1', 2), read('c2')].map((command, i) => learns(i + 1, command)),
+        results: [ok(), ok(), undefined, ok(), ok('b')],
+        because: 'The late copy of request 1 leaves the session as it was: request 2 is still known, with its result.',
+      }),
+      executedRow({
         name: 'requests 9 and 10 of a client',
         calls: [learns(1, write('a', 'c1', 9)), learns(2, write('b', 'c1', 10)), learns(3, read('c2'))],
         results: [ok(), ok(), ok('b')],
