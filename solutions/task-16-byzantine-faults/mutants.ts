@@ -211,4 +211,8 @@ export const mutants = [
     about: 'takes an empty word for none',
     edits: [{ find: 'if (before && before.value !== seen.value)', replace: 'if (before?.value && before.value !== seen.value)' }],
   },
+  {
+    about: 'a replay leaves out the last peer where the sender is a client',
+    edits: [{ find: 'peers.filter((peer) => peer !== from).map(', replace: 'peers.toSpliced(peers.indexOf(from), 1).map(' }],
+  },
 ];

@@ -483,4 +483,12 @@ export const mutants = [
     about: 'goes through its numbers once, sorted as text',
     edits: [{ find: '  for (;;) {\n    const seq = state.lastExecuted + 1;\n', replace: '  for (const seq of Object.values(state.log as Record<string, Slot>).map(({ accepted }) => accepted?.seq).sort()) {\n    if (seq !== state.lastExecuted + 1) continue;\n' }],
   },
+  {
+    about: 'notes a request as seen before it checks the signature',
+    edits: [{ find: '  if (!isOf(message.client, message, ctx)) return;\n  const last', replace: '  const seen = `seen ${message.client} ${message.timestamp}`;\n  const isSeen = seen in state.sessions;\n  state.sessions[seen] = true;\n  if (isSeen || !isOf(message.client, message, ctx)) return;\n  const last' }],
+  },
+  {
+    about: 'counts no commit at the high watermark',
+    edits: [{ find: '  if (!isCurrent(state, message) || !isVote(message, ctx)) return;', replace: '  if (!isCurrent(state, message) || message.seq === state.high || !isVote(message, ctx)) return;' }],
+  },
 ];

@@ -342,4 +342,8 @@ export const mutants = [
       { find: "if (ballot.type === 'pre-prepare' || same.length > 0)", replace: 'if (isNew || same.length > 0)' },
     ],
   },
+  {
+    about: 'looks at no ballot of a number that is executed',
+    edits: [{ find: '    const evidence = observe(state, ballot, ctx);', replace: '    const evidence = ballot.seq > state.lastExecuted ? observe(state, ballot, ctx) : null;' }],
+  },
 ];

@@ -139,4 +139,8 @@ export const mutants = [
     design: 'formula',
     edits: [{ find: 'const shared = replicas.slice(n - quorum, quorum);', replace: "const shared = front.filter((id) => id >= (back[0] ?? ''));" }],
   },
+  {
+    about: 'takes those for correct whose names come after the last liar’s, as texts',
+    edits: [{ find: 'splitBy(replicas.slice(0, f), replicas.slice(f))', replace: 'splitBy(replicas.slice(0, f), f < 9 ? replicas.filter((id) => id > `S${f}`) : replicas.slice(f))' }],
+  },
 ];

@@ -489,4 +489,17 @@ export const mutants = [
       },
     ],
   },
+  {
+    about: 'sets the valid value only when its precommit is written, if it is still in that round',
+    design: 'awaited-writes',
+    edits: [{ find: '  if (shown) {\n', replace: "  if (shown && state.step === 'precommit') {\n" }],
+  },
+  {
+    about: 'notes on disk which timeouts it has started',
+    edits: [
+      { find: '|| key in state.own) return;', replace: '|| `started ${key}` in state.signed) return;' },
+      { find: '  state.own[key] = true;', replace: '  state.signed[`started ${key}`] = null;' },
+      { find: '    keep(state, message, ctx);\n    ctx.broadcast(message);', replace: '    if (!message) continue;\n    keep(state, message, ctx);\n    ctx.broadcast(message);' },
+    ],
+  },
 ];

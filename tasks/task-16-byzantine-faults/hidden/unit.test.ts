@@ -183,6 +183,7 @@ test('lets out what each behaviour says', () =>
       sendsRow({ name: 'replay: says everything more than once', protocol: 'pbft', behaviour: { do: 'replay' }, to: 'S1', message: x.commit('S4'), leaves: 'twice', because: 'It repeats itself.' }),
       repliesRow({ name: 'replay: replies once', protocol: 'raft', behaviour: { do: 'replay' }, to: 'S1', reply: { term: 2, success: true }, leaves: 'itself', because: 'It repeats messages, but a request gets only one reply.' }),
       hearsRow({ name: 'replay: passes on what it has heard', protocol: 'pbft', behaviour: { do: 'replay' }, from: 'S1', message: x.prepare('S1'), says: ['S2', 'S3'].map((to) => ({ to, with: x.prepare('S1') })), because: 'It passes on the message as it is, signature and all.' }),
+      hearsRow({ name: 'replay: passes on what a client has sent', protocol: 'pbft', behaviour: { do: 'replay' }, from: 'C1', message: x.prePrepare().request, says: ['S1', 'S2', 'S3'].map((to) => ({ to, with: x.prePrepare().request })), because: 'The sender is none of its peers, so all of them get it.' }),
     ],
   }));
 

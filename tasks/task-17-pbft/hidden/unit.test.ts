@@ -99,6 +99,10 @@ test('gives each request that its client has signed a number', () =>
         { name: 'a request that was changed on its way, and then a good one', calls: [{ ...requestA, op: putOp('x', 'other') }, requestB].map(requested), because: 'A refused request uses up no number: otherwise the good one would wait for ever.' },
         [{ seq: 1, request: requestB }],
       ),
+      numbersRow(
+        { name: 'a request that was changed on its way, and then the real one', calls: [{ ...requestA, op: putOp('x', 'other') }, requestA].map(requested), because: 'A forgery must leave no mark: otherwise any liar could silence any client.' },
+        [{ seq: 1, request: requestA }],
+      ),
       replicaRow({ name: 'a client asks twice, and then another one', self: 'S1', calls: [requestA, requestA, requestB].map(requested), because: 'Each number that the primary uses needs a pre-prepare: nothing above a gap is ever executed.' }, withoutGaps),
       numbersRow(
         { name: 'request 10 of a client whose request 9 is executed', calls: [requested(nine), ...backed(nine), requested(ten)], because: 'Ten comes after nine, so this is a new request.' },
@@ -343,6 +347,7 @@ test('executes in the order of the numbers', () =>
         atOne,
       ),
       executedRow({ name: 'two are executed already', state: { lastExecuted: 2 }, calls: whole(nine, 3), because: 'Number 3 is next.' }, [{ seq: 3, request: nine }]),
+      executedRow({ name: 'the highest number', state: { high: 1 }, calls: whole(requestA, 1), because: 'The high watermark itself is allowed, so votes for it count, too.' }, atOne),
       executedRow({ name: 'nine are executed already, and lie below the low watermark', state: { lastExecuted: 9, low: 9, high: 19 }, calls: whole(nine, 10), because: 'Number 10 is next.' }, [{ seq: 10, request: nine }]),
       executedRow(
         {

@@ -72,6 +72,7 @@ test('brings both halves together when the primary tells two stories', () =>
       stories('the primary tells S2 one thing and S3 another, and nothing to S4', { x: ['S2'], y: ['S3'] }),
       stories('the primary tells two stories, and S4 hears of the others late', { x: ['S2', 'S3'], y: ['S4'] }, hold(['S2', 'S3'], ['S4']), [wait(300), release]),
       stories('the primary tells two stories, and nobody hears of S4 for a while', { x: ['S2', 'S3'], y: ['S4'] }, hold(['S4'], ['S2', 'S3']), [wait(300), release]),
+      stories('the primary tells two stories, and S2 and S3 execute theirs before they hear of S4', { x: ['S2', 'S3'], y: ['S4'] }, hold(['S4'], ['S2', 'S3']), [...say('S1', ['S2', 'S3'], x.commit('S1')), wait(300), release]),
       // Whoever gossips only pre-prepares that are new to it has to pass on those of gossip, too.
       stories('the primary tells two stories, each as gossip first', { x: ['S2', 'S3'], y: ['S4'] }, [...say('S1', ['S2', 'S3'], gossipOf(x.prePrepare())), ...say('S1', ['S4'], gossipOf(y.prePrepare()))]),
       // Whoever gossips each pre-prepare once must not take a forgery for that one time.

@@ -17,6 +17,7 @@ test('splits those whose quorums are too small', () =>
       sizes(7, 2, 4, 'Two liars and two of the others are a quorum, and five others are there.'),
       sizes(8, 2, 5, 'Two liars and three of the others are a quorum, twice.'),
       sizes(9, 3, 6, 'Three liars and three of the others are a quorum, twice. It takes the votes of every liar.'),
+      sizes(11, 3, 7, 'Three liars and four of the others are a quorum, twice. It takes every replica, S10 and S11 too.'),
       sizes(5, 2, 1, 'Each is a quorum by itself.'),
       sizes(12, 9, 3, 'Nine liars and any one of the others are more than a quorum.'),
     ],

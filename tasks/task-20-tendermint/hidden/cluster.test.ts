@@ -40,6 +40,7 @@ test('decides height after height, whoever is faulty', () =>
   playAll(
     [
       ...slowDisks,
+      validOvertaken,
       { ...chain(), ...inTheEnd, name: 'four validators' },
       { ...chain(4, [1, 5, 1, 5]), ...inTheEnd, name: 'four validators of different power' },
       faulty('S1', { do: 'silent' }),
@@ -402,6 +403,15 @@ const lockWrittenLate = (afterEffects: number): Scenario =>
     ],
   });
 
+/** Round 1 ends, and it is the turn of S3. */
+const toRound2: readonly ScriptStep[] = [
+  ...hears('S3', ...['S1', 'S2', 'S4'].map(nil(1).precommit)),
+  calm,
+  ...timeUp(['S3'], 'precommit', 1),
+  until([{ node: 'S3', field: 'round', is: 2 }], 'S3 never begins round 2', tendermintRules.timeouts),
+  calm,
+];
+
 /**
  * Line 36 sets the valid value after the precommit, so only the next vote is sure to take it to disk: S3 crashes after that one.
  * The others then decide A, which S3 can only know from its own proposal.
@@ -419,13 +429,46 @@ const validLost = alone('S3', {
     ...timeUp(['S3'], 'propose', 1),
     calm,
     ...backAgain('S3'),
-    ...hears('S3', ...['S1', 'S2', 'S4'].map(nil(1).precommit)),
-    calm,
-    ...timeUp(['S3'], 'precommit', 1),
-    until([{ node: 'S3', field: 'round', is: 2 }], 'S3 never begins round 2', tendermintRules.timeouts),
-    calm,
+    ...toRound2,
     ...hears('S3', ...['S1', 'S2', 'S4'].map(votesOn('A', 2).precommit)),
     until([{ node: 'S3', field: 'decisions.1', is: 'A' }], '"A" was the valid value of S3 before its crash, but S3 doesn’t propose and decide it in round 2', tendermintRules.keeping),
+  ],
+});
+
+/** Code that sets the valid value only when its precommit is written finds itself in another round by then. */
+const validOvertaken = alone('S3', {
+  name: 'round 0 ends while S3 writes its precommit to a slow disk; it proposes in round 2',
+  manualTimers: timersOf(6),
+  script: [
+    ...hears('S3', one.proposal('S1'), one.prevote('S1'), one.precommit('S2'), nil(0).precommit('S1'), nil(0).precommit('S4')),
+    calm,
+    { do: 'slow-disk', node: 'S3', byMs: 50 },
+    ...hears('S3', one.prevote('S2')),
+    isLocked('S3', 0),
+    ...timeUp(['S3'], 'precommit', 0),
+    { do: 'slow-disk', node: 'S3', byMs: 0 },
+    calm,
+    ...toRound2,
+    ...hears('S3', ...['S1', 'S2', 'S4'].map(votesOn('A', 2).prevote)),
+    until([{ node: 'S3', field: 'lockedRound', is: 2 }], 'S3 has locked "A" in round 0, which makes it the valid value, but S3 doesn’t propose it and lock it again in round 2', tendermintRules.proposing),
+  ],
+});
+
+const undecided = [nil(0).precommit('S1'), nil(0).precommit('S2'), one.precommit('S3')];
+
+/** Whoever notes on disk that it has started a timeout never starts it again. */
+const timeoutLost = alone('S4', {
+  name: 'S4 starts the precommit timeout, precommits, and crashes; then it hears the same precommits again',
+  manualTimers: timersOf(6),
+  script: [
+    ...hears('S4', one.proposal('S1'), ...undecided),
+    calm,
+    ...hears('S4', ...['S1', 'S2', 'S3'].map(nil(0).prevote)),
+    calm,
+    ...backAgain('S4'),
+    ...hears('S4', ...undecided),
+    { do: 'free-timers' },
+    untilTimeIsUp([{ node: 'S4', field: 'round', is: 1 }], 'The crash has ended the precommit timeout of S4, and S4 never starts it again', tendermintRules.rounds),
   ],
 });
 
@@ -493,6 +536,7 @@ test('is the same validator after a restart', () =>
       locksLostInItsRound,
       ...[2, 4].map(lockWrittenLate),
       validLost,
+      timeoutLost,
       decidesTooSoon,
       ...powerCuts,
       { ...chain(), ...inTheEnd, name: 'validators crash and come back', faults: { kinds: ['crash'], episodes: 8, forMs: 1600 } },

@@ -124,7 +124,7 @@ function proposes(round: number, value: Plain | undefined, validRound: number, e
     const [first] = sent;
     if (!first) return value === null ? undefined : `it proposes nothing in round ${round}`;
     const isRight = value === undefined ? typeof first.value === 'string' && first.value.startsWith(`block 1 of ${self}`) : first.value === value;
-    return isRight && first.validRound === validRound && new Set(sent.map(canonicalText)).size >= 1 ? undefined : `it proposes ${canonicalText(first.value)} with validRound ${first.validRound} in round ${round}`;
+    return isRight && first.validRound === validRound ? undefined : `it proposes ${canonicalText(first.value)} with validRound ${first.validRound} in round ${round}`;
   });
 }
 
