@@ -14,7 +14,8 @@ function isBeyondEnd({ name }: WrongRow): boolean {
 /** Messages with entries, to the end of the log: there the check of an entry's presence is all there is. */
 function comparesPresenceOnly({ rows }: Evidence): boolean {
   const accepted = rows({ test: checking }).filter(accepts);
-  return accepted.length > 0 && !accepted.some(isBeyondEnd);
+  // Whoever fails only where the same server led before does compare terms, and trusts an old note.
+  return accepted.some(({ name }) => !name.startsWith('S1 brought')) && !accepted.some(isBeyondEnd);
 }
 
 export const mistake: Mistake = {

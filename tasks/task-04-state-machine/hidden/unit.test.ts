@@ -12,6 +12,7 @@ const cas = (key: string, expected: Plain, value: Plain): Command => ({ op: 'cas
 const noop: Command = { op: 'noop' };
 /** It has all that a put and a cas have, and is neither. */
 const unknown = { op: 'increment', key: 'k', expected: 1, value: 5 } as unknown as Command;
+const inherited = { ...unknown, op: 'toString' } as unknown as Command;
 
 /** A result that says `ok: false`; which words it says it with is the machine's own affair. */
 const refused = Symbol('refused');
@@ -238,7 +239,7 @@ test("answers what can't be done, and goes on", () =>
       betweenPuts('a cas of a key that is not there', cas('x', 1, 2), 'Its result says so, and the entries behind it are applied.'),
       betweenPuts('an operation that the machine does not know', unknown, 'It is in the log of every server, so every server has to get past it, and in the same way.'),
       betweenPuts('an unknown operation that has no key', { op: 'compact' } as unknown as Command, 'Nothing is known of its fields either. It fails, and has its place in the order like any other.'),
-      betweenPuts('an unknown operation that is called toString', { ...unknown, op: 'toString' } as unknown as Command, 'Every object has a field of this name, also a table of operations. It is no operation of the machine.'),
+      betweenPuts('an unknown operation that is called toString', inherited, 'Every object has a field of this name, also a table of operations. It is no operation of the machine.'),
       logRow({
         name: 'the last committed entry fails, and more is committed later',
         steps: [
@@ -256,6 +257,7 @@ test("answers what can't be done, and goes on", () =>
           [set('k', 1), done],
           [cas('k', 2, 3), refused],
           [unknown, refused],
+          [inherited, refused],
           [cas('x', 1, 2), refused],
           [get('k'), found(1)],
         ],
