@@ -32,6 +32,8 @@ export interface Lore {
   readonly isServedFreely?: (message: unknown) => boolean;
   /** A request that a server may hand on to another in the place of serving it: no other design says what it should have done then. */
   readonly mayBeHandedOn?: (message: unknown) => boolean;
+  /** A message that only other designs know, such as a pre-vote: where one is sent or handled, what the reference does is no measure. */
+  readonly isForeign?: (message: unknown) => boolean;
   /** How what a client among the nodes was asked to do has ended. */
   readonly outcome?: (answer: unknown) => string | undefined;
   /** What a node does with an entry. */

@@ -23,6 +23,11 @@ test('who gossips wrongly isn’t blamed for embedding nothing', { timeout: 120_
   expect(await causeOf('task-18-equivocation', 'gossip', 'news.length > 0', 'news.length > 1', /brings both halves together/)).not.toBe('toEmbed');
 });
 
+test('who asks for pre-votes, or answers them, isn’t blamed where they are counted as votes', { timeout: 120_000 }, async () => {
+  const [right, wrong] = ['if (request.preVote === true) countPreVote(', 'if (request.preVote === true && request.term > state.currentTerm) countPreVote('];
+  expect([undefined, 'onVoteReply']).toContain(await causeOf('task-05-election-restriction', 'pre-vote', right, wrong, /^elects/));
+});
+
 test('whole numbers that are compared as text are the fault of the comparison', { timeout: 120_000 }, async () => {
   const tests = /which of two ballots|agrees through crashes/;
   expect(await causeOf('task-11-paxos-prepare', 'whole-numbers', 'Number(a) - Number(b)', 'String(a).localeCompare(String(b))', tests)).toBe('compareBallots');

@@ -64,8 +64,8 @@ function describeMessage(message: Message): string | undefined {
     return `AppendEntries(term ${term}, prev ${prevLogIndex} of term ${prevLogTerm}, ${describeEntries(prevLogIndex, entries)}, commit ${leaderCommit})`;
   }
   if (message.type === 'RequestVote') {
-    const { term, lastLogIndex, lastLogTerm } = message as RequestVote;
-    return `RequestVote(term ${term}, last entry ${lastLogIndex} of term ${lastLogTerm})`;
+    const { term, lastLogIndex, lastLogTerm, preVote } = message as RequestVote;
+    return `RequestVote(${preVote ? 'pre-vote for ' : ''}term ${term}, last entry ${lastLogIndex} of term ${lastLogTerm})`;
   }
   if (message.type === 'InstallSnapshot') return describeSnapshot(message as InstallSnapshot);
   return describeOperation(message);
@@ -173,4 +173,5 @@ export const raftLore: Lore = {
   // Through the log, by ReadIndex or under a lease.
   isServedFreely: (message) => isRecord(message) && message['type'] === 'read',
   mayBeHandedOn: (message) => isRecord(message) && isKvRequest({ type: String(message['type']) }),
+  isForeign: (message) => isRecord(message) && message['preVote'] === true,
 };

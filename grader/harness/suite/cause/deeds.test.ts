@@ -114,6 +114,12 @@ test('of a read, only the answer is told: through the log is one way of several'
   expect(between(reading({}, answer), logged)).toEqual(['answers the client ok', 'does not answer the client yet']);
 });
 
+test('who asks for a pre-vote, or answers one, is not told to begin a term', () => {
+  const message = { type: 'RequestVote', term: 2, preVote: true };
+  expect(firstDifference([deed({}, [], { message })], [deed({ currentTerm: 2 }, [], { message })])).toEqual({ node: 'S1', event: 'S2 answers', fields: [], isIdle: true });
+  expect(between(deed({}, [{ ...vote('S2'), message } as Departure]), deed({ currentTerm: 2 }, [vote('S2')]))).toEqual([undefined, undefined]);
+});
+
 test('a write that is handed on is not set beside a refusal: both are right', () => {
   const message = { type: 'write', key: 'x', value: 1 };
   const [handsOn, refuses] = [{ kind: 'send', to: 'S2', message, id: 1 }, { kind: 'answer', request: null, reply: { ok: false } }] as unknown as readonly [Departure, Departure];

@@ -13,7 +13,7 @@ export interface Difference extends Pick<Deed, 'node' | 'event' | 'function' | '
   readonly should?: string;
   /** Of the state and the answer, what differs, the answer first; `disk` where it is a write. */
   readonly fields: readonly string[];
-  /** Whether the other did nothing of what differs. */
+  /** Whether the other did nothing of what differs, or nothing that counts. */
   readonly isIdle: boolean;
 }
 
@@ -52,10 +52,16 @@ export function firstDifference(deeds: readonly Deed[], others: readonly Deed[],
     if (!difference && writesIn(deed) > writesIn(other)) return undefined;
     if (!difference) continue;
     const { node, event, function: called, of } = deed;
-    const told = comparable(deed, other, difference) ?? { fields: [] };
-    return { event, ...(of && { of }), ...(node !== undefined && { node }), ...(called !== undefined && { function: called }), ...told, isIdle: isIdle(deed, other, difference.fields) };
+    const isForeign = hasForeignMessage(deed);
+    const told = (isForeign ? undefined : comparable(deed, other, difference)) ?? { fields: [] };
+    return { event, ...(of && { of }), ...(node !== undefined && { node }), ...(called !== undefined && { function: called }), ...told, isIdle: isForeign || isIdle(deed, other, difference.fields) };
   }
   return undefined;
+}
+
+function hasForeignMessage({ before, message, departures }: Deed): boolean {
+  const { isForeign } = loreOf(before);
+  return isForeign !== undefined && (isForeign(message) || departures.some((one) => one.kind === 'send' && isForeign(one.message)));
 }
 
 /** As much of a difference as isn't left to the design. */
