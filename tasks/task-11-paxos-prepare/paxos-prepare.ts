@@ -24,7 +24,7 @@ export function compareBallots(a: Ballot, b: Ballot): number {
 
 /**
  * A ballot above `highest` (null if none is known) that only the proposer `id` can ever make. A pure function; `id` is
- * C1 to C99. Paxos Made Simple §2.5.
+ * C1 to C99, and in task 15 S1 to S99. Paxos Made Simple §2.5.
  */
 export function nextBallot(highest: Ballot | null, id: string): Ballot {
   return notWritten('nextBallot');

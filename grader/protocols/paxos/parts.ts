@@ -22,7 +22,7 @@ export interface From<Request, Reply> {
 export interface PreparePart {
   /** Below 0 if `a` is lower, above 0 if it is higher, 0 if they are the same. */
   compareBallots(a: Ballot, b: Ballot): number;
-  /** A ballot above `highest` that no other proposer ever makes. `id` is C1, C2, ..., C99 at most. */
+  /** A ballot above `highest` that no other proposer ever makes. `id` is C1 to C99; in Multi-Paxos, S1 to S99. */
   nextBallot(highest: Ballot | null, id: NodeId): Ballot;
   /**
    * Begins with a new ballot; called when there is something to propose, and when the timer `retry` fires.
