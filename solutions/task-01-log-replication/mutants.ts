@@ -844,4 +844,8 @@ export function makeAppendEntries(`,
     about: 'heeds each refusal once, also across leaderships',
     edits: [{ find: '    state.nextIndex[from] = nextIndex - 1;\n', replace: '    if (state.own[`${from} refused ${request.prevLogIndex}`]) return;\n    state.own[`${from} refused ${request.prevLogIndex}`] = true;\n    state.nextIndex[from] = nextIndex - 1;\n' }],
   },
+  {
+    about: 'limits a message’s size, also where that leaves no entry',
+    edits: [{ find: '    entries: ctx.log.entriesFrom(state, nextIndex),', replace: '    entries: ctx.log.entriesFrom(state, nextIndex).filter((_, i, all) => JSON.stringify(all.slice(0, i + 1)).length < 16_384),' }],
+  },
 ];

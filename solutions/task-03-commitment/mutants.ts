@@ -365,4 +365,12 @@ export const mutants = [
     about: 'keeps indices in sixteen bits',
     edits: [{ find: 'return held[majority - 1] ?? 0;', replace: 'return Uint16Array.from(held)[majority - 1] ?? 0;' }],
   },
+  {
+    about: 'looks for its own term on its own disk',
+    edits: [{ find: '  const candidate = quorumMatch(view);', replace: '  if (termAt(view.lastDurableSelf) !== currentTerm) return commitIndex;\n  const candidate = quorumMatch(view);' }],
+  },
+  {
+    about: 'looks at no more than 64 entries at a time',
+    edits: [{ find: '  const candidate = quorumMatch(view);', replace: '  const candidate = Math.min(quorumMatch(view), commitIndex + 64);' }],
+  },
 ];

@@ -865,4 +865,9 @@ export const mutants = [
     about: 'packs term and index into one number',
     edits: [{ find: '  if (candidate.lastLogTerm !== voter.lastLogTerm) return candidate.lastLogTerm > voter.lastLogTerm;\n  return candidate.lastLogIndex >= voter.lastLogIndex;', replace: '  return candidate.lastLogTerm * 1000 + candidate.lastLogIndex >= voter.lastLogTerm * 1000 + voter.lastLogIndex;' }],
   },
+  {
+    about: 'sticks to its leader for the longest election timeout',
+    design: 'sticky',
+    edits: [{ find: 'heardAtMs < ELECTION_TIMEOUT_MS_MIN', replace: 'heardAtMs < 2 * ELECTION_TIMEOUT_MS_MIN' }],
+  },
 ];

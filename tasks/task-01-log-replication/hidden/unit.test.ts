@@ -141,6 +141,8 @@ const triesBetween =
     return tries.some(({ prevLogIndex }) => prevLogIndex >= least && prevLogIndex <= most) ? undefined : beginsBetween(least, most)(outcomes);
   };
 
+const LONG_TEXT = 100_000;
+
 const sendsEntry =
   (index: Index): Judge =>
   (outcomes) => {
@@ -358,6 +360,17 @@ test('names the entry before the ones it sends', () =>
         judges: [wellFormed, sendsEntry(2)],
         because: 'Entry 2 goes out with the index and term of entry 1 before it. The leader’s own last entry is entry 2 itself by now.',
       }),
+      {
+        ...row({
+          name: 'a command with a long text, after S2 has confirmed entry 1',
+          log: logOf(1),
+          term: 2,
+          calls: [...confirmed1, client('x', { command: { ...put('x'), value: 'x'.repeat(LONG_TEXT) } }), heartbeat],
+          judges: [sendsEntry(2)],
+          because: 'You may limit the size of a message, but it carries at least one entry: nothing behind this one can be sent before it.',
+        }),
+        shown: ['S1 leads term 2, and S2 has confirmed entry 1', `onClientCommand(a put of ${LONG_TEXT} characters)`, 'makeAppendEntries("S2")'],
+      },
       row({
         name: 'three commands, after S2 has confirmed entry 1',
         log: logOf(1),

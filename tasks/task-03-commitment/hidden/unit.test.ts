@@ -122,6 +122,12 @@ test('counts the leader once, with what is on its own disk', () =>
         3,
         'S2 and S3 hold entry 3. A leader may commit an entry before its own write is done (thesis §10.2.1).',
       ),
+      commitRow(
+        'the followers alone hold the first entry of this term',
+        { log: [1, 2, 4], currentTerm: 4, commitIndex: 1, held: held(2, 3, 3) },
+        3,
+        'Entry 3 is of the current term and on a majority. That the leader’s disk still ends in an earlier term doesn’t matter.',
+      ),
       commitRow('a cluster of one', { log: [1, 1], currentTerm: 1, commitIndex: 0, held: held(2) }, 2, 'A single server commits what is on its disk.'),
     ],
   }));
@@ -173,6 +179,12 @@ test('commits earlier entries along with one of its own term', () =>
         { log: [3, 3, 3, 3], currentTerm: 3, commitIndex: 1, held: held(4, 4, 4, 2, 2) },
         4,
         'Entry 4 is on three servers: commitIndex goes there at once, not one step at a time.',
+      ),
+      commitRow(
+        'all servers have restarted; three hundred earlier entries, and one of this term',
+        { log: [...Array<Term>(300).fill(2), 3], currentTerm: 3, commitIndex: 0, held: held(301, 301, 301) },
+        301,
+        'However far above commitIndex the first entry of this term lies: nothing below it can be committed on the way.',
       ),
       ...smallSituations.filter(({ term }) => term === 4).map(smallRow),
     ],

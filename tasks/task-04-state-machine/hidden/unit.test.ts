@@ -12,7 +12,6 @@ const cas = (key: string, expected: Plain, value: Plain): Command => ({ op: 'cas
 const noop: Command = { op: 'noop' };
 /** It has all that a put and a cas have, and is neither. */
 const unknown = { op: 'increment', key: 'k', expected: 1, value: 5 } as unknown as Command;
-const inherited = { ...unknown, op: 'toString' } as unknown as Command;
 
 /** A result that says `ok: false`; which words it says it with is the machine's own affair. */
 const refused = Symbol('refused');
@@ -161,6 +160,7 @@ test('compares values, however they are written', () =>
       casRow({ a: 1, b: { c: 2, d: 3, e: 4 } }, { b: { d: 3, e: 4, c: 2 }, a: 1 }, true, 'The order in which an object’s fields were written doesn’t matter.'),
       casRow([{ a: 1, b: 2 }], [{ b: 2, a: 1 }], true, 'The order of an object’s fields doesn’t matter inside a list either.'),
       casRow({ a: 1 }, { a: 1, b: null }, false, 'A field with null is not the same as no field.'),
+      casRow({ a: 1, b: 2 }, { 'a:1,b': 2 }, false, 'Two fields are not one, whatever signs its name holds.'),
       casRow({ a: { b: 1 } }, { a: { b: 2 } }, false, 'They differ deep inside.'),
       casRow({ a: 1, b: 2 }, { a: 1, b: 3 }, false, 'One field of two is different.'),
       casRow([1, 2], [1, 3], false, 'One item of two is different.'),
@@ -239,7 +239,11 @@ test("answers what can't be done, and goes on", () =>
       betweenPuts('a cas of a key that is not there', cas('x', 1, 2), 'Its result says so, and the entries behind it are applied.'),
       betweenPuts('an operation that the machine does not know', unknown, 'It is in the log of every server, so every server has to get past it, and in the same way.'),
       betweenPuts('an unknown operation that has no key', { op: 'compact' } as unknown as Command, 'Nothing is known of its fields either. It fails, and has its place in the order like any other.'),
-      betweenPuts('an unknown operation that is called toString', inherited, 'Every object has a field of this name, also a table of operations. It is no operation of the machine.'),
+      commandsRow({
+        name: 'an unknown operation that is called toString',
+        steps: [[{ ...unknown, op: 'toString' } as unknown as Command, refused]],
+        because: 'Every object has a field of this name, also a table of operations. It is no operation of the machine.',
+      }),
       logRow({
         name: 'the last committed entry fails, and more is committed later',
         steps: [
@@ -257,7 +261,6 @@ test("answers what can't be done, and goes on", () =>
           [set('k', 1), done],
           [cas('k', 2, 3), refused],
           [unknown, refused],
-          [inherited, refused],
           [cas('x', 1, 2), refused],
           [get('k'), found(1)],
         ],

@@ -511,6 +511,14 @@ test('adopts a later term, whatever becomes of the vote', async () =>
         because: 'S3 was the leader of term 3. Who leads term 5, nobody knows yet: clients must not be sent to S3.',
       },
       {
+        name: 'S3 led term 3, and was last heard 160 ms ago; a candidate with the same log asks in term 4',
+        self: 'S2',
+        state: { ...ledByS3, heardAtMs: LONG_AFTER_MS - 160 },
+        calls: [{ ...asked(asks('S1', 4, alike)), atMs: LONG_AFTER_MS }],
+        returns: { term: 4, voteGranted: true },
+        because: 'Stickiness ends with the shortest election timeout, 150 ms. After that, a server may have missed the leader with good reason.',
+      },
+      {
         name: 'S3 led term 3; an answer carries term 7',
         state: ledByS3,
         calls: [{ ...answered('S2', 2, { term: 7, voteGranted: false }, alike), atMs: LONG_AFTER_MS }],
