@@ -939,4 +939,19 @@ export function onReplicated(): void {`,
     about: 'lets a retry take the place of the request that waits',
     edits: [{ find: '  const isAppended =', replace: '  const { clientId, seq } = message.command;\n  const commandAt = (index: number) => ctx.log.entriesFrom(state, index)[0]?.command;\n  if (clientId !== undefined) state.waiting = state.waiting.filter(({ index }) => commandAt(index)?.clientId !== clientId || commandAt(index)?.seq !== seq);\n  const isAppended =' }],
   },
+  {
+    about: 'doesn’t try to commit after an answer that leaves its peer behind',
+    edits: [{ find: '< nextIndex) sendNext(state, from, ctx, parts);\n  advanceCommit(state, ctx, parts);', replace: '< nextIndex) sendNext(state, from, ctx, parts);\n  if ((state.matchIndex[from] ?? 0) < ctx.log.lastIndex(state)) return;\n  advanceCommit(state, ctx, parts);' }],
+  },
+  {
+    about: 'tries to commit only where a peer passes a mark that outlives the leadership',
+    edits: [{ find: '< nextIndex) sendNext(state, from, ctx, parts);\n  advanceCommit(state, ctx, parts);', replace: '< nextIndex) sendNext(state, from, ctx, parts);\n  if ((state.matchIndex[from] ?? 0) <= Number(state.own[from] ?? 0)) return;\n  state.own[from] = state.matchIndex[from];\n  advanceCommit(state, ctx, parts);' }],
+  },
+  {
+    about: 'leaves out a heartbeat for all when it has just sent something to one',
+    edits: [
+      { find: '  for (const peer of ctx.peers) sendNext(', replace: "  if (ctx.now() - Number(state.own['resentAt'] ?? -100) < 25) return;\n  for (const peer of ctx.peers) sendNext(" },
+      { find: '< nextIndex) sendNext(state, from, ctx, parts);', replace: "< nextIndex) {\n    state.own['resentAt'] = ctx.now();\n    sendNext(state, from, ctx, parts);\n  }" },
+    ],
+  },
 ];

@@ -508,4 +508,13 @@ export function onSteppedDown`,
     about: 'lets the clients of committed entries wait when it steps down',
     edits: [{ find: "  for (const { request } of state.waiting) ctx.reply({ ok: false, error: 'unknown' }, request);\n  state.waiting = [];", replace: "  for (const { index, request } of state.waiting) if (index > state.commitIndex) ctx.reply({ ok: false, error: 'unknown' }, request);\n  state.waiting = state.waiting.filter(({ index }) => index <= state.commitIndex);" }],
   },
+  {
+    about: 'keeps the sessions of the last 32 clients',
+    edits: [{ find: '  const session = sessionOf(state, command);\n  if (session === undefined || seq > session.seq) state', replace: '  for (const key of Object.keys(state.sessions).slice(0, -32)) delete state.sessions[key];\n  const session = sessionOf(state, command);\n  if (session === undefined || seq > session.seq) state' }],
+  },
+  {
+    about: 'puts its timer off with each commit',
+    design: 'polled-queue',
+    edits: [{ find: "  if (queue.length === 0 || state.own['isTicking'] === true) return;", replace: '  if (queue.length === 0) return;' }],
+  },
 ];

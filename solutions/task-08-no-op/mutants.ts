@@ -246,4 +246,8 @@ export const mutants = [
       { find: 'committed.some(({ term }) => term === currentTerm)', replace: "(committed.some(({ term }) => term === currentTerm) || commitIndex >= Number(own['noop'] ?? Infinity))" },
     ],
   },
+  {
+    about: 'a flag stays set where it is deposed while it waits',
+    edits: [{ find: 'export function onElected(state: RaftState, ctx: RaftContext): void {', replace: "export async function onElected(state: RaftState, ctx: RaftContext): Promise<void> {\n  if (state.own['isWaiting']) return;\n  state.own['isWaiting'] = true;\n  await ctx.after(0);\n  if (state.role !== 'leader') return;\n  state.own['isWaiting'] = false;" }],
+  },
 ];

@@ -368,4 +368,8 @@ export const mutants = [
       { find: "  void ctx.persist();\n  return { type: 'accepted', n, v };", replace: "  await ctx.persist();\n  return { type: 'accepted', n, v };\n  });" },
     ],
   },
+  {
+    about: 'asks again after a second, under the ballot that it has by then',
+    edits: [{ find: "{ type: 'accept', n: state.ballot, v });\n", replace: "{ type: 'accept', n: state.ballot, v });\n  void ctx.after(1000).then(() => {\n    for (const acceptor of ctx.peers) if (state.chosen === null && state.ballot !== null) ctx.send(acceptor, { type: 'accept', n: state.ballot, v });\n  });\n" }],
+  },
 ];

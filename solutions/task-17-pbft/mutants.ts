@@ -491,4 +491,11 @@ export const mutants = [
     about: 'counts no commit at the high watermark',
     edits: [{ find: '  if (!isCurrent(state, message) || !isVote(message, ctx)) return;', replace: '  if (!isCurrent(state, message) || message.seq === state.high || !isVote(message, ctx)) return;' }],
   },
+  {
+    about: 'verifies no signature again that it knows from a prepare',
+    edits: [
+      { find: '  if (!isCurrent(state, message) || !isVote(message, ctx)) return;', replace: '  if (!isCurrent(state, message) || !(message.signature in state.sessions || isVote(message, ctx))) return;' },
+      { find: '  addTo(slot.prepares, digest, replica);\n', replace: '  addTo(slot.prepares, digest, replica);\n  state.sessions[message.signature] = true;\n' },
+    ],
+  },
 ];

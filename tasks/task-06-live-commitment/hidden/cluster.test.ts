@@ -93,6 +93,25 @@ const lastAnswer: Scenario = {
   ],
 };
 
+/** The answer that completes the majority leaves its sender behind the end of the log. */
+const lastAnswerIsShort: Scenario = {
+  ...threeServers,
+  name: 'S3 is down; S2 confirms entry 2 when S1 has entry 3, and then S1 hears nothing more',
+  network: { delayMsMin: 1, delayMsMax: 1 },
+  script: [
+    { do: 'crash', node: 'S3' },
+    ...elect('S1', 2),
+    wait(60),
+    { do: 'slow-disk', node: 'S2', byMs: 8 },
+    ask('S1', 'x'),
+    until([{ node: 'S2', field: 'log.length', is: 2 }], 'entry 2 never reached S2'),
+    { do: 'cut', links: [['S1', 'S2']] },
+    ask('S1', 'y'),
+    wait(100),
+    expect(committed('S1', 2), 'S1 has heard that S2 holds entry 2, which makes two of three, and has not committed it', raftRules.commitLatency),
+  ],
+};
+
 /** The only follower that is there refuses at first. */
 const followerBehind: Scenario = {
   ...threeServers,
@@ -107,7 +126,7 @@ const followerBehind: Scenario = {
 };
 
 test('commits when a majority holds the entry, and not before', async () => {
-  for (const scenario of [oneServer, oneCopyAfterTheOther, lastAnswer, fourServers, followerBehind]) await simulate({ scenario, checkers: safety, seeds: 3 });
+  for (const scenario of [oneServer, oneCopyAfterTheOther, lastAnswer, fourServers, followerBehind, lastAnswerIsShort]) await simulate({ scenario, checkers: safety, seeds: 3 });
 });
 
 /**
@@ -228,13 +247,24 @@ const longSilence: Scenario = {
   ],
 };
 
+const longLog = { currentTerm: 1, log: logOf(...Array<number>(40).fill(1)) };
+
+/** The search for the end of the log of S2 keeps S1 sending for longer than any election timeout. */
+const busyWithOne: Scenario = {
+  servers: 3,
+  name: 'S2 lacks forty entries and S3 none, and election timers run',
+  network: { delayMsMin: 8, delayMsMax: 8 },
+  start: { S1: longLog, S2: { currentTerm: 1 }, S3: longLog },
+  script: [...elect('S1', 2), wait(700), expect([{ node: 'S3', field: 'currentTerm', is: 2 }], 'while S1 was busy with S2, S3 heard nothing, and an election was held', raftRules.heartbeats)],
+};
+
 test('keeps its heartbeats going while answers are missing', async () => {
   for (const two of pairs) await simulate({ scenario: silentFor2s(two), checkers: safety, seeds: 2 });
-  await simulate({ scenario: longSilence, checkers: safety, seeds: 1 });
+  await simulateAll({ scenarios: [longSilence, busyWithOne], checkers: safety, seeds: 1 });
 });
 
 /** A leader that reaches too few is asked, and is overtaken; then the network heals. */
-function overtaken(name: string, reached: readonly string[]): Scenario {
+function overtaken(name: string, reached: readonly string[], afterwards: readonly ScriptStep[] = []): Scenario {
   const others = allFive.filter((id) => !reached.includes(id));
   return {
     ...fiveServers,
@@ -254,6 +284,7 @@ function overtaken(name: string, reached: readonly string[]): Scenario {
       connect(allFive),
       until([{ node: 'S1', field: 'currentTerm', atLeast: 3 }], 'S1 never heard of the new leader'),
       until([{ node: 'S1', field: 'log.1.term', is: 3 }], 'S1 never got the new leader’s entry'),
+      ...afterwards,
     ],
     settleWithinMs: 3000,
     mustAnswer: true,
@@ -317,6 +348,17 @@ const answerOfTerm2: Scenario = {
   settleWithinMs: 3000,
   mustAnswer: true,
 };
+
+/** Whoever has noted how far S2 had come in term 2 takes its answer of term 4 for no news. */
+const sameIndexConfirmedAgain = overtaken('S2 confirmed entry 3 in term 2; in term 4 it is the last to confirm another entry 3', ['S1', 'S2'], [
+  until([{ node: 'S2', field: 'log.1.term', is: 3 }], 'S2 never got the new leader’s entry'),
+  ...elect('S1', 4),
+  wait(70),
+  cutOff('S4', 'S5'),
+  { do: 'slow-disk', node: 'S2', byMs: 20 },
+  ask('S1', 'w'),
+  until(committed('S1', 3), 'S1, S2 and S3 hold entry 3 of term 4, but S1 never commits it', raftRules.commitLatency),
+]);
 
 /** S1 is busy with its write of entry 2 when it hears that it has been replaced. */
 const deposedWhileWriting: Scenario = {
@@ -389,6 +431,7 @@ test('uses no answer of an earlier leadership', async () => {
   await simulate({ scenario: answerOfTerm2, checkers, seeds: 5 });
   await simulate({ scenario: deposedWhileWriting, checkers, seeds: 3 });
   await simulate({ scenario: deposedAtOnce, checkers, seeds: 3 });
+  await simulate({ scenario: sameIndexConfirmedAgain, checkers, seeds: 2 });
 });
 
 /** S1 has clients waiting for entries 2 and 3 when S3 replaces both, and S1 is elected again. */

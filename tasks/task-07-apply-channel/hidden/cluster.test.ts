@@ -183,9 +183,22 @@ const thenSilence: Scenario = {
   ],
 };
 
+/** Whoever sets a timer anew with each commit puts it off for as long as they keep coming. */
+const noPause: Scenario = {
+  ...allHoldEntry1(['S1']),
+  name: 'a cluster of one commits an entry every 4 ms, for three seconds',
+  disk: { writeMsMin: 1, writeMsMax: 1 },
+  script: [
+    ...elect('S1', 2),
+    ...Array.from({ length: 750 }, (_, i) => [ask('S1', set('x', i)), wait(4)]).flat(),
+    expect([{ node: 'S1', field: 'lastApplied', atLeast: 2 }], 'entry 2 has been committed for three seconds, and S1 has not applied it', raftRules.applying),
+  ],
+};
+
 test('applies each entry once and in order, however slow the machine is', async () => {
   await simulate({ scenario: inTheMiddle, checkers, seeds: 6 });
   await simulate({ scenario: thenSilence, checkers, seeds: 3 });
+  await simulate({ scenario: noPause, checkers, seeds: 1 });
 });
 
 /** S1 has committed the request, and its machine is slow; before the client hears anything, S1 is gone. */

@@ -270,6 +270,8 @@ const again = {
   },
 } as const satisfies Record<string, Example>;
 
+const otherClients = Array.from({ length: 70 }, (_, i) => by(`c${i + 2}`, 1, set('x', 2)));
+
 const oneToNine = [1, 2, 3, 4, 5, 6, 7, 8, 9];
 
 test('executes a request once, however often it is in the log', () =>
@@ -301,6 +303,13 @@ test('executes a request once, however often it is in the log', () =>
         log: [set('x', 1), set('x', 2), set('x', 1), get('x')],
         results: [done, done, done, found(1)],
         because: 'A command without clientId and seq belongs to no session; each one is executed.',
+      }),
+      followerRow({
+        name: 'seventy other clients between a request and its retry',
+        log: [by('c1', 1, set('x', 1)), ...otherClients, by('c1', 1, set('x', 1)), get('x')],
+        commits: [10, 20, 30, 40, 50, 60, 70, 73],
+        results: [done, ...otherClients.map(() => done), done, found(2)],
+        because: 'A client without a session counts as new, so none may be dropped. Real systems let sessions expire, and then refuse such a client (thesis §6.3).',
       }),
       ...both({
         name: 'request 0 and its retry',

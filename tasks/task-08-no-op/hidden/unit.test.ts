@@ -85,6 +85,13 @@ test('adds one entry of its own term, and writes it', () =>
         because: 'Only a leader appends entries of its own. Whoever waits before it appends has to check again afterwards.',
       },
       {
+        name: 'S1 wins term 3, hears of term 4 right away, and wins term 5',
+        state: elected(3, logOf(1, 2)),
+        calls: [{ ...won, mayWait: true, timers: 0 }, { call: 'canServeRead', sets: { role: 'follower', leaderId: 'S2', currentTerm: 4, votedFor: null } }, { ...won, sets: elected(5, logOf(1, 2, 4)) }],
+        judge: oneOf(5, logOf(1, 2, 4)),
+        because: 'Whatever was begun for term 3 and given up must not keep term 5 from its no-op.',
+      },
+      {
         name: 'a cluster of one; S1 wins term 2',
         servers: ['S1'],
         state: { role: 'leader', currentTerm: 2, votedFor: 'S1', votesGranted: ['S1'], log: logOf(1) },

@@ -311,8 +311,27 @@ test('comes to a choice, and every proposer learns it', () => playAll([alone, on
 const beginsAnewMeanwhile = (afterMs: number): Scenario =>
   scripted(`the disk of C1 is slow, and ${afterMs} ms after it began C1 begins anew`, [{ do: 'slow-disk', node: 'C1', byMs: 100 }, asks('C1', 'a'), wait(afterMs), retry('C1'), wait(600), retry('C1'), learns('C1', 'a')], byHand);
 
+/** Code that asks again after a timeout may have begun another ballot by then, which nobody has promised. */
+const asksAgainLater = scripted(
+  'the accept requests of C1 are lost, and so are the prepares of its next ballot; then it is heard again',
+  [
+    ...hold(three, ['C1']),
+    asks('C1', 'a'),
+    wait(30),
+    { do: 'cut', links: three.map((to) => ['C1', to] as const) },
+    release,
+    wait(10),
+    retry('C1'),
+    wait(20),
+    heal,
+    wait(5000),
+  ],
+  byHand,
+);
+
 test('agrees through crashes, lost messages and rivals', async () => {
   await playAll([130, 160, 190].map(beginsAnewMeanwhile));
+  await playAll([asksAgainLater], 1);
   const values: readonly Plain[] = ['a', 0, null, 'b', '', false];
   const weather: Omit<Scenario, 'name' | 'servers'> = {
     clients: 2,
