@@ -22,8 +22,6 @@ function queueOf({ own }: RaftState): Item[] {
 }
 
 export function onCommitAdvanced(state: RaftState, ctx: RaftContext): void {
-  // A snapshot has taken the place of their entries.
-  giveUp(state, ({ index }) => index <= state.lastApplied, ctx);
   const queue = queueOf(state);
   const from = Math.max(queue.at(-1)?.index ?? 0, state.lastApplied) + 1;
   const fresh = ctx.log.entriesFrom(state, from).slice(0, Math.max(0, state.commitIndex - from + 1));
@@ -35,6 +33,8 @@ export function onCommitAdvanced(state: RaftState, ctx: RaftContext): void {
 
 export function onTimer(state: RaftState, name: string, ctx: RaftContext, parts: WholeParts): void {
   if (name !== 'turn') return;
+  // A snapshot has taken the place of their entries.
+  giveUp(state, ({ index }) => index <= state.lastApplied, ctx);
   const queue = queueOf(state);
   for (const item of queue.splice(0, BATCH)) if (item.index === state.lastApplied + 1) apply(state, item, ctx, parts);
   state.own['isTicking'] = queue.length > 0;

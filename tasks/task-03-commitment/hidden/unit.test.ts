@@ -54,7 +54,7 @@ test('finds the highest index that a majority holds', () =>
       majorityRow([2, 5, 5, 5, 5], 5, 'The four followers are a majority even without the leader.'),
       majorityRow([4, 4, 4], 4, 'All three hold entry 4.'),
       majorityRow([6, 0, 0, 0, 0], 0, 'Nobody but the leader holds anything.'),
-      majorityRow([1_000_002, 1_000_001, 1_000_000], 1_000_001, 'Two of three hold entry 1,000,001. Logs get that long.'),
+      majorityRow([1_000_002, 1_000_002, 1_000_001, 1_000_000, 1_000_000], 1_000_001, 'Three servers hold entry 1,000,001. Logs get that long.'),
     ],
   }));
 
@@ -123,7 +123,7 @@ test('counts the leader once, with what is on its own disk', () =>
         'S2 and S3 hold entry 3. A leader may commit an entry before its own write is done (thesis §10.2.1).',
       ),
       commitRow(
-        'the followers alone hold the first entry of this term',
+        'the first entry of this term is on two followers, and not yet on the leader’s disk',
         { log: [1, 2, 4], currentTerm: 4, commitIndex: 1, held: held(2, 3, 3) },
         3,
         'Entry 3 is of the current term and on a majority. That the leader’s disk still ends in an earlier term doesn’t matter.',

@@ -567,7 +567,7 @@ const deposedAtWork = (timers: number): Row =>
 /** Whoever lets the clients of committed entries wait for their results has to think of entries that are never applied here. */
 const deposedAndOvertaken = (snapshot: Partial<RaftState>): Row =>
   deposedRow({
-    name: 'it is deposed while it applies three entries, and a snapshot of all three is installed',
+    name: 'a snapshot of three entries is installed when it has been deposed while it applied them',
     state: { log: overtakenLog, waiting: [waiter(1, 2, 101), waiter(2, 2, 102), waiter(3, 2, 103)] },
     calls: [{ ...committed(3), mayWait: true, timers: 0 }, { ...deposed, mayWait: true, timers: 0 }, { call: 'onCommitAdvanced', sets: { ...snapshot, commitIndex: 5 } }],
     judge: all(hears([101, 102, 103].map((request) => [request, any])), waitsNoMore),
