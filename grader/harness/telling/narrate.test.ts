@@ -92,6 +92,7 @@ describe('a step is told by what caused it and what it changed', () => {
     [{ kind: 'client', message: { read: true } }, ['client ──read──▶ S2']],
     [{ kind: 'client', message: { command: { op: 'noop' } } }, ['client ──{command:{op:noop}}──▶ S2']],
     [{ kind: 'reply', from: 'S1', request: { type: 'RequestVote' }, reply: { term: 3, voteGranted: false } }, ['S1 ──no vote(term 3)──▶ S2']],
+    [{ kind: 'reply', from: 'S1', request: { type: 'RequestVote', preVote: true }, reply: { term: 3, voteGranted: true } }, ['S1 ──pre-vote(term 3)──▶ S2']],
     [{ kind: 'reply', from: 'S1', request: install, reply: { term: 2 } }, ['S1 ──reply(term 2) to InstallSnapshot(term 2, up to entry 5 of term 1)──▶ S2']],
     [{ kind: 'reply', from: 'S1', request: install, reply: { term: 2, nextOffset: 3 } }, ['S1 ──reply(term 2, next offset 3) to InstallSnapshot(term 2, up to entry 5 of term 1)──▶ S2']],
     [{ kind: 'reply', from: 'S1', request: { type: 'Other' }, reply: [1] }, ['S1 ──reply [1]──▶ S2']],

@@ -99,7 +99,7 @@ function describeReply(request: Message, reply: unknown): string | undefined {
   }
   if (request.type === 'RequestVote') {
     const { term, voteGranted } = (reply ?? {}) as Partial<RequestVoteReply>;
-    return `${voteGranted ? 'vote' : 'no vote'}(term ${term ?? '?'})`;
+    return `${voteGranted ? '' : 'no '}${(request as RequestVote).preVote ? 'pre-vote' : 'vote'}(term ${term ?? '?'})`;
   }
   if (request.type === 'InstallSnapshot') {
     const { term, nextOffset } = (reply ?? {}) as Partial<InstallSnapshotReply>;
