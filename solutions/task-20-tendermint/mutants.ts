@@ -502,4 +502,8 @@ export const mutants = [
       { find: '    keep(state, message, ctx);\n    ctx.broadcast(message);', replace: '    if (!message) continue;\n    keep(state, message, ctx);\n    ctx.broadcast(message);' },
     ],
   },
+  {
+    about: 'only the last vote of each kind is kept on disk',
+    edits: [{ find: 'state.signed[`${content.type} ${content.round}`] = message;', replace: "state.signed[content.type === 'proposal' ? `proposal ${content.round}` : content.type] = message;" }],
+  },
 ];

@@ -565,4 +565,27 @@ const neverLeft: Scenario = {
   ],
 };
 
-test('says again after a restart what may never have left', () => playAll([neverLeft], 3));
+/** Its last votes aren't enough: a value can be decided by the precommits of any round. */
+const earlierRound = alone('S4', {
+  name: 'S4 precommits a value in round 0 and nil in round 1, and crashes; then it hears of two more precommits of round 0',
+  manualTimers: timersOf(6),
+  script: [
+    ...hears('S4', one.proposal('S1'), one.prevote('S1'), one.prevote('S2')),
+    isLocked('S4', 0),
+    ...hears('S4', one.precommit('S1'), nil(0).precommit('S3')),
+    calm,
+    ...timeUp(['S4'], 'precommit', 0),
+    calm,
+    ...timeUp(['S4'], 'propose', 1),
+    ...hears('S4', ...['S1', 'S2', 'S3'].map(nil(1).prevote)),
+    calm,
+    ...backAgain('S4'),
+    ...hears('S4', one.proposal('S1'), one.precommit('S1'), one.precommit('S2')),
+    until([{ node: 'S4', field: 'decisions.1', is: 'A' }], 'With the one that it signed before its crash, S4 has three precommits for "A" in round 0, and yet it doesn’t decide', tendermintRules.keeping),
+  ],
+});
+
+test('says again after a restart what may never have left', async () => {
+  await playAll([neverLeft], 3);
+  await playAll([earlierRound], 1);
+});
