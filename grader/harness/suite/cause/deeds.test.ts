@@ -96,6 +96,16 @@ test('in substance, the same in another order is the same', () => {
   expect(firstDifference([deed({}, [answer])], [deed({}, [persist, answer])], { inSubstance: true })?.did).toBe('writes nothing to disk');
 });
 
+test('in substance, who sends the same a call later does no wrong; who sends it sooner or never does', () => {
+  const [quiet, asking, wrong] = [deed(), deed({}, [vote('S2')]), deed({ currentTerm: 4 })];
+  const inSubstance = true;
+  expect(firstDifference([quiet, asking, wrong], [asking, quiet, quiet], { inSubstance })?.did).toBe('currentTerm becomes 4');
+  expect(firstDifference([asking, quiet], [quiet, asking], { inSubstance })?.should).toBe('sends S2 no such RequestVote');
+  expect(firstDifference([quiet, quiet], [asking, quiet], { inSubstance })?.did).toBe('sends S2 no such RequestVote');
+  expect(firstDifference([quiet, asking], [asking, asking], { inSubstance })?.did).toBe('sends S2 no such RequestVote');
+  expect(firstDifference([quiet, asking], [asking, quiet])?.did).toBe('sends S2 no such RequestVote');
+});
+
 test('what is left undone breaks no rule about what happened, but for a write', () => {
   const [persist, asks] = [{ kind: 'persist' } as Departure, vote('S2')];
   const exceptOmissions = true;

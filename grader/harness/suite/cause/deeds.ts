@@ -4,7 +4,7 @@ import { short } from '../../kernel/short.ts';
 import { describeAnswer, describeApplied, describeMessage, describeReply, loreOf } from '../../telling/describe.ts';
 import { tellCause } from '../../telling/transcript.ts';
 import type { Deed } from './deed.ts';
-import { sentAtOnce, withoutOmissions } from './permitted.ts';
+import { sentAsLate, sentAtOnce, withoutOmissions } from './permitted.ts';
 
 /** Where two runs part: what was done there, and what the other did. */
 export interface Difference extends Pick<Deed, 'node' | 'event' | 'function' | 'of'> {
@@ -35,7 +35,7 @@ export function deedsIn(events: readonly TraceEvent[]): readonly Deed[] {
 }
 
 interface Leniency {
-  /** How a digest looks, and in which order effects leave, is left out: two correct programs may differ in it. */
+  /** How a digest looks, in which order effects leave, and what is only sent later, is left out: two correct programs may differ in it. */
   readonly inSubstance?: boolean;
   /** What the other does and this one doesn't is left out. */
   readonly exceptOmissions?: boolean;
@@ -43,8 +43,10 @@ interface Leniency {
 
 /** The first deed that was not the same, in what a protocol's contract has words for. */
 export function firstDifference(deeds: readonly Deed[], others: readonly Deed[], { inSubstance = false, exceptOmissions = false }: Leniency = {}): Difference | undefined {
-  for (const [i, deed] of sentAtOnce(deeds, others).entries()) {
-    const other = exceptOmissions ? withoutOmissions(deed, others[i]) : others[i];
+  const own = sentAtOnce(deeds, others);
+  const beside = inSubstance ? sentAsLate(own, others) : others;
+  for (const [i, deed] of own.entries()) {
+    const other = exceptOmissions ? withoutOmissions(deed, beside[i]) : beside[i];
     if (!other || other.event !== deed.event) return undefined;
     if (inSubstance && deed.function === 'digest') continue;
     const difference = differenceOf(deed, other, inSubstance);

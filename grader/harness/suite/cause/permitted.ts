@@ -1,3 +1,4 @@
+import { isEqual } from '../../kernel/plain.ts';
 import type { Departure } from '../../trace/events.ts';
 import type { Deed } from './deed.ts';
 
@@ -30,6 +31,20 @@ export function sentAtOnce(deeds: readonly Deed[], others: readonly Deed[]): rea
  */
 export function withoutOmissions({ departures: done }: Deed, other: Deed | undefined): Deed | undefined {
   return other && { ...other, departures: other.departures.filter((one) => one.kind === 'persist' || done.some((same) => isSameKind(same, one))) };
+}
+
+/** A design may need one vote more than the other, and so send the very same a call later. The other's deeds are told as if it had waited as long. */
+export function sentAsLate(deeds: readonly Deed[], others: readonly Deed[]): readonly Deed[] {
+  const told = others.map((other) => ({ ...other, departures: [...other.departures] }));
+  for (const [i, other] of told.entries()) {
+    for (const early of [...other.departures]) {
+      const isIt = (one: Departure): boolean => one.kind === 'send' && early.kind === 'send' && one.to === early.to && isEqual(one.message, early.message);
+      const late = told[deeds.findIndex(({ departures }, at) => at >= i && departures.some(isIt))];
+      if (!late || late === other || late.departures.some(isIt)) continue;
+      late.departures.push(...other.departures.splice(other.departures.indexOf(early), 1));
+    }
+  }
+  return told;
 }
 
 /** Whether one stands in the other's place, whatever it says. */
