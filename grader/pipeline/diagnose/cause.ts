@@ -53,14 +53,13 @@ export function surelyPlaced(tests: readonly TestResult[], { source, known }: { 
   });
 }
 
-/** Where a function is declared, from 1; `log.termAt` is one in an exported object. */
+/** Where a function is declared, from 1; `log.termAt` is one in an exported object. Above it there may be calls of it, and local names like it. */
 function lineOf(source: string, path: string): number | undefined {
   const lines = source.split('\n');
-  let at = -1;
-  for (const name of path.split('.')) {
-    const declared = new RegExp(String.raw`^\s*(?:export\s+)?(?:async\s+)?(?:(?:function\*?|const|let|var)\s+${name}\b|\*?${name}\s*[(:,]|(?:get\s+)${name}\b)`);
-    at = lines.findIndex((line, i) => i > at && declared.test(line));
-    if (at < 0) return undefined;
-  }
-  return at + 1;
+  const [name = '', ...members] = path.split('.');
+  const after = (at: number, pattern: string): number => lines.findIndex((line, i) => i > at && new RegExp(pattern).test(line));
+  const declared = String.raw`(?:async\s+)?(?:function\*?|const|let|var)\s+${name}\b`;
+  let at = [String.raw`^\s*export\s+`, '^', String.raw`^\s*`].map((start) => after(-1, start + declared)).find((found) => found >= 0) ?? -1;
+  for (const member of members) if (at >= 0) at = after(at, String.raw`^\s*(?:async\s+|get\s+)?\*?${member}\s*[(:,]`);
+  return at < 0 ? undefined : at + 1;
 }
