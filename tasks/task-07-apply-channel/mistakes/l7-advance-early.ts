@@ -25,7 +25,7 @@ export const mistake: Mistake = {
       kind: 'test',
       weight: -4,
       says: 'entries are not applied rightly even one at a time',
-      seen: ({ rows }) => rows({ name: /^one after the other/ }).length > 0,
+      seen: ({ rows }) => rows({ name: /^one after the other, at a follower/ }).length > 0,
     },
     {
       kind: 'rule',
