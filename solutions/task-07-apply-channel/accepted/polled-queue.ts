@@ -67,7 +67,8 @@ function execute(state: RaftState, index: Index, command: Command, machine: Whol
 }
 
 export function onSteppedDown(state: RaftState, ctx: RaftContext): void {
-  giveUp(state, ({ index }) => index > state.commitIndex, ctx);
+  // It may be a snapshot that deposes it, and then no turn is due.
+  giveUp(state, ({ index }) => index > state.commitIndex || index <= state.lastApplied, ctx);
 }
 
 function giveUp(state: RaftState, isLost: (waiter: RaftState['waiting'][number]) => boolean, ctx: RaftContext): void {
