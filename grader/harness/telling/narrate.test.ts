@@ -18,6 +18,7 @@ function step(event: NodeEvent, from: Partial<RaftState> = {}, to: Partial<RaftS
 
 const append: AppendEntries = { type: 'AppendEntries', term: 2, leaderId: 'S1', prevLogIndex: 1, prevLogTerm: 1, entries: logOf(1, 2).slice(1), leaderCommit: 1 };
 const install: InstallSnapshot = { type: 'InstallSnapshot', term: 2, leaderId: 'S1', lastIncludedIndex: 5, lastIncludedTerm: 1, offset: 0, data: {}, done: true };
+const preVote = { type: 'RequestVote', preVote: true };
 const heartbeat: NodeEvent = { kind: 'timer', name: 'heartbeat' };
 
 describe('a step is told by what caused it and what it changed', () => {
@@ -92,7 +93,7 @@ describe('a step is told by what caused it and what it changed', () => {
     [{ kind: 'client', message: { read: true } }, ['client ──read──▶ S2']],
     [{ kind: 'client', message: { command: { op: 'noop' } } }, ['client ──{command:{op:noop}}──▶ S2']],
     [{ kind: 'reply', from: 'S1', request: { type: 'RequestVote' }, reply: { term: 3, voteGranted: false } }, ['S1 ──no vote(term 3)──▶ S2']],
-    [{ kind: 'reply', from: 'S1', request: { type: 'RequestVote', preVote: true }, reply: { term: 3, voteGranted: true } }, ['S1 ──pre-vote(term 3)──▶ S2']],
+    [{ kind: 'reply', from: 'S1', request: preVote, reply: { term: 3, voteGranted: true } }, ['S1 ──pre-vote(term 3)──▶ S2']],
     [{ kind: 'reply', from: 'S1', request: install, reply: { term: 2 } }, ['S1 ──reply(term 2) to InstallSnapshot(term 2, up to entry 5 of term 1)──▶ S2']],
     [{ kind: 'reply', from: 'S1', request: install, reply: { term: 2, nextOffset: 3 } }, ['S1 ──reply(term 2, next offset 3) to InstallSnapshot(term 2, up to entry 5 of term 1)──▶ S2']],
     [{ kind: 'reply', from: 'S1', request: { type: 'Other' }, reply: [1] }, ['S1 ──reply [1]──▶ S2']],
