@@ -403,6 +403,17 @@ const lockWrittenLate = (afterEffects: number): Scenario =>
     ],
   });
 
+/** It locks "A" in round 0, which these precommits end without a decision. In round 1 no proposal comes, so it prevotes nil. */
+const lockedIntoRound1 = (node: NodeId, precommits: readonly Signed<TendermintMessage>[]): readonly ScriptStep[] => [
+  ...hears(node, one.proposal('S1'), one.prevote('S1'), one.prevote('S2')),
+  isLocked(node, 0),
+  ...hears(node, ...precommits),
+  calm,
+  ...timeUp([node], 'precommit', 0),
+  calm,
+  ...timeUp([node], 'propose', 1),
+];
+
 /** Round 1 ends, and it is the turn of S3. */
 const toRound2: readonly ScriptStep[] = [
   ...hears('S3', ...['S1', 'S2', 'S4'].map(nil(1).precommit)),
@@ -420,13 +431,7 @@ const validLost = alone('S3', {
   name: 'S3 has locked a value in round 0, prevotes in round 1, crashes, and proposes in round 2',
   manualTimers: timersOf(6),
   script: [
-    ...hears('S3', one.proposal('S1'), one.prevote('S1'), one.prevote('S2')),
-    isLocked('S3', 0),
-    ...hears('S3', ...['S1', 'S2', 'S4'].map(nil(0).precommit)),
-    calm,
-    ...timeUp(['S3'], 'precommit', 0),
-    calm,
-    ...timeUp(['S3'], 'propose', 1),
+    ...lockedIntoRound1('S3', ['S1', 'S2', 'S4'].map(nil(0).precommit)),
     calm,
     ...backAgain('S3'),
     ...toRound2,
@@ -570,13 +575,7 @@ const earlierRound = alone('S4', {
   name: 'S4 precommits a value in round 0 and nil in round 1, and crashes; then it hears of two more precommits of round 0',
   manualTimers: timersOf(6),
   script: [
-    ...hears('S4', one.proposal('S1'), one.prevote('S1'), one.prevote('S2')),
-    isLocked('S4', 0),
-    ...hears('S4', one.precommit('S1'), nil(0).precommit('S3')),
-    calm,
-    ...timeUp(['S4'], 'precommit', 0),
-    calm,
-    ...timeUp(['S4'], 'propose', 1),
+    ...lockedIntoRound1('S4', [one.precommit('S1'), nil(0).precommit('S3')]),
     ...hears('S4', ...['S1', 'S2', 'S3'].map(nil(1).prevote)),
     calm,
     ...backAgain('S4'),
