@@ -57,9 +57,9 @@ export function surelyPlaced(tests: readonly TestResult[], { source, known }: { 
 function lineOf(source: string, path: string): number | undefined {
   const lines = source.split('\n');
   const [name = '', ...members] = path.split('.');
-  const after = (at: number, pattern: string): number => lines.findIndex((line, i) => i > at && new RegExp(pattern).test(line));
+  const after = (at: number, pattern: RegExp): number => lines.findIndex((line, i) => i > at && pattern.test(line));
   const declared = String.raw`(?:async\s+)?(?:function\*?|const|let|var)\s+${name}\b`;
-  let at = [String.raw`^\s*export\s+`, '^', String.raw`^\s*`].map((start) => after(-1, start + declared)).find((found) => found >= 0) ?? -1;
-  for (const member of members) if (at >= 0) at = after(at, String.raw`^\s*(?:async\s+|get\s+)?\*?${member}\s*[(:,]`);
+  let at = [String.raw`^\s*export\s+`, '^', String.raw`^\s*`].map((start) => after(-1, new RegExp(start + declared))).find((found) => found >= 0) ?? -1;
+  for (const member of members) if (at >= 0) at = after(at, new RegExp(String.raw`^\s*(?:async\s+|get\s+)?\*?${member}\s*[(:,]`));
   return at < 0 ? undefined : at + 1;
 }
