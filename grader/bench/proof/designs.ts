@@ -1,4 +1,5 @@
 import { readFileSync } from 'node:fs';
+import { availableParallelism } from 'node:os';
 import { designsIn } from '../../pipeline/designs-in.ts';
 import type { TestResult } from '../../pipeline/model.ts';
 import { runVariants, type Variant, type VariantOptions } from '../testing/variants.ts';
@@ -14,25 +15,38 @@ export interface DesignsFigures {
   readonly failed: readonly string[];
 }
 
-export const FRESH_SEED = 1_000_000;
-/** So many gradings of a task run at once: a busy machine may not make right code wrong. */
-export const CROWD = 20;
+/** How many gradings of a task run at once, and where their seeds begin. */
+export interface Load {
+  readonly atOnce: number;
+  readonly firstSeed: number;
+}
+
+/** A busy machine may not make right code wrong. */
+export const BUSY: Load = { atOnce: 20, firstSeed: 1_000_000 };
+/** Nor may one that has a processor for each grading. */
+export const IDLE: Load = { atOnce: availableParallelism(), firstSeed: 2_000_000 };
 /** Every scenario is played from so many seeds, which the gradings share. */
 export const SEEDS = 1000;
 
-export async function measureDesigns(root: string, task: string, remember: Remember, note: (text: string) => void): Promise<DesignsFigures | undefined> {
-  const designs = [...(designsIn(root, task) ?? [])].map(([name, file]): Variant => ({ name, task, code: readFileSync(file, 'utf8') }));
-  const inputs = [FRESH_SEED, CROWD, SEEDS, await judgedBy(root, task), ...designs.map(({ code }) => code)].join('\n');
-  const figures = await remember(`${task}-designs`, inputs, () => gradeCrowded(root, designs));
-  if (figures) note(`${task}: ${figures.designs} correct designs, ${figures.failed.length} false fails`);
-  return figures;
+export function measureDesigns(load: Load) {
+  return async (root: string, task: string, remember: Remember, note: (text: string) => void): Promise<DesignsFigures | undefined> => {
+    const designs = [...(designsIn(root, task) ?? [])].map(([name, file]): Variant => ({ name, task, code: readFileSync(file, 'utf8') }));
+    const inputs = [load.firstSeed, load.atOnce, SEEDS, await judgedBy(root, task), ...designs.map(({ code }) => code)].join('\n');
+    const figures = await remember(`${task}-designs`, inputs, () => gradeUnder(root, designs, load));
+    if (figures) note(`${task}: ${figures.designs} correct designs, ${load.atOnce} at once, ${figures.failed.length} false fails`);
+    return figures;
+  };
 }
 
-async function gradeCrowded(root: string, designs: readonly Variant[]): Promise<DesignsFigures> {
-  const crowd = Array.from({ length: Math.max(CROWD, designs.length) }, (_, i) => designs[i % designs.length] as Variant);
-  const seeds = Math.ceil(SEEDS / crowd.length);
-  const gradings = crowd.map((design, i) => gradeDesigns(root, [design], { seeds, firstSeed: FRESH_SEED + i * seeds, children: 1 }));
-  const tests = (await Promise.all(gradings)).flat();
+async function gradeUnder(root: string, designs: readonly Variant[], { atOnce, firstSeed }: Load): Promise<DesignsFigures> {
+  const gradings = atOnce * Math.ceil(designs.length / atOnce);
+  const seeds = Math.ceil(SEEDS / gradings);
+  const grade = (i: number): Promise<readonly DesignTest[]> =>
+    gradeDesigns(root, [designs[i % designs.length] as Variant], { seeds, firstSeed: firstSeed + i * seeds, children: 1 });
+  const tests: DesignTest[] = [];
+  for (let first = 0; first < gradings; first += atOnce) {
+    tests.push(...(await Promise.all(Array.from({ length: atOnce }, (_, i) => grade(first + i)))).flat());
+  }
   return { designs: designs.length, tests: tests.length, runs: tests.reduce((sum, { runs }) => sum + runs, 0), failed: falseFails(tests) };
 }
 

@@ -1,5 +1,5 @@
 import { shortId } from '../../pipeline/task-id.ts';
-import { CROWD, FRESH_SEED, SEEDS } from './designs.ts';
+import { BUSY, IDLE, SEEDS } from './designs.ts';
 import type { Named } from './named.ts';
 import { WANTED_SEEDS, type ScriptsRecord } from './scripts.ts';
 import { benches } from './speed.ts';
@@ -138,25 +138,29 @@ function namedRow(name: string, some: readonly Named[]): readonly (string | numb
   return [name, number(all), ...counts.map((count) => ofAll(count, all))];
 }
 
-function notMeasured(tasks: readonly Titled[], ofTask: Readonly<Record<string, object>>): readonly string[] {
-  const missing = tasks.filter(({ id }) => !ofTask[id]).map(({ id }) => shortId(id));
+function notMeasured(tasks: readonly Titled[], ...records: readonly Readonly<Record<string, object>>[]): readonly string[] {
+  const missing = tasks.filter(({ id }) => records.some((ofTask) => !ofTask[id])).map(({ id }) => shortId(id));
   return missing.length > 0 ? [`Not measured yet: ${missing.join(', ')}.`, ''] : [];
 }
 
-function designsSection(tasks: readonly Titled[], { designs: ofTask }: Tallies): readonly string[] {
-  const figures = tasks.flatMap(({ id }) => ofTask[id] ?? []);
-  const failed = tasks.flatMap(({ id }) => (ofTask[id]?.failed ?? []).map((text) => `- ${shortId(id)}: ${text}`));
+function designsSection(tasks: readonly Titled[], tallies: Tallies): readonly string[] {
+  const machines = [['busy', tallies.designs], ['idle', tallies.idle]] as const;
+  const failed = machines.flatMap(([machine, ofTask]) => tasks.flatMap(({ id }) => (ofTask[id]?.failed ?? []).map((text) => `- ${shortId(id)}, ${machine}: ${text}`)));
+  const rows = machines.map(([machine, ofTask]) => {
+    const figures = tasks.flatMap(({ id }) => ofTask[id] ?? []);
+    const sums = [sumOf(figures, ({ designs }) => designs), sumOf(figures, ({ tests }) => tests), sumOf(figures, ({ runs }) => runs), sumOf(figures, (one) => one.failed.length)];
+    return [machine, ...sums.map(number)];
+  });
   return [
-    `It would be the worst thing that a grader can do. So each task is graded ${CROWD} times at once, with its reference and its other accepted designs in turn: a busy machine may be slow, and never wrong. Together they play every scenario from ${number(SEEDS)} seeds, from ${number(FRESH_SEED)} on, which no suite was written against.`,
+    `It would be the worst thing that a grader can do. So each task is graded ${BUSY.atOnce} times at once, with its reference and its other accepted designs in turn: a busy machine may be slow, and never wrong. Together they play every scenario from ${number(SEEDS)} seeds, from ${number(BUSY.firstSeed)} on, which no suite was written against. Then they play as many from ${number(IDLE.firstSeed)} on, with a processor for each grading.`,
     '',
-    '    npm run proof -- designs',
+    '    npm run proof -- designs                   # busy',
+    '    npm run proof -- idle                      # with nothing else running',
     '    npx grade dev check --fresh --seeds 200    # with new seeds each time',
     '',
-    ...table(['correct designs', 'tests', 'runs in them', 'false fails'], [
-      [sumOf(figures, ({ designs }) => designs), sumOf(figures, ({ tests }) => tests), sumOf(figures, ({ runs }) => runs), failed.length].map(number),
-    ]),
+    ...table(['machine', 'correct designs', 'tests', 'runs in them', 'false fails'], rows),
     '',
-    ...notMeasured(tasks, ofTask),
+    ...notMeasured(tasks, tallies.designs, tallies.idle),
     ...(failed.length > 0 ? [...failed, ''] : []),
   ];
 }

@@ -4,7 +4,7 @@ import { discover } from '../../pipeline/discover.ts';
 import { shortId } from '../../pipeline/task-id.ts';
 import { cacheIn, type Remember } from './cache.ts';
 import { measureCauses } from './causes.ts';
-import { measureDesigns } from './designs.ts';
+import { BUSY, IDLE, measureDesigns } from './designs.ts';
 import { measureHints } from './hints.ts';
 import { judgeChanges, staleReasons } from './judged.ts';
 import { pageOf } from './page.ts';
@@ -17,12 +17,12 @@ import { recordTallies, type ChangesFigures, type TaskFigures } from './tallies.
  * Measures how good suites, hints and speed are, and writes grader/docs/PROOF.md. Words choose parts, tasks and benches; of all
  * others the page tells what is known already.
  *
- *   npm run proof [-- suites slips hints causes designs scripts speed] [task-03 ...] [kernel ...]
+ *   npm run proof [-- suites slips hints causes designs idle scripts speed] [task-03 ...] [kernel ...]
  */
 
 type Measure<T> = (root: string, task: string, remember: Remember, note: (text: string) => void) => Promise<T | undefined>;
 
-const PARTS = ['suites', 'slips', 'hints', 'causes', 'designs', 'scripts', 'speed'];
+const PARTS = ['suites', 'slips', 'hints', 'causes', 'designs', 'idle', 'scripts', 'speed'];
 const PAGE = 'grader/docs/PROOF.md';
 
 async function main(root: string, words: readonly string[]): Promise<void> {
@@ -47,7 +47,8 @@ async function main(root: string, words: readonly string[]): Promise<void> {
   const slips = await inEach('slips', measureSlips);
   const hints = await inEach('hints', measureHints);
   const causes = await inEach('causes', measureCauses);
-  const designs = await inEach('designs', measureDesigns);
+  const designs = await inEach('designs', measureDesigns(BUSY));
+  const idle = await inEach('idle', measureDesigns(IDLE));
   for (const task of tasks) if (isWanted('scripts', task.id)) await playScripts(root, task, (text) => console.error(text));
   const speed: Record<string, readonly string[]> = {};
   for (const bench of benches) {
@@ -55,7 +56,7 @@ async function main(root: string, words: readonly string[]): Promise<void> {
     if (printed !== undefined) speed[bench.name] = printed.trimEnd().split('\n');
   }
   const judged = (task: string, changes: SuitesFigures | undefined): ChangesFigures | undefined => changes && { ...changes, ...judgeChanges(root, task, changes) };
-  const figures = tasks.map(({ id }, i): TaskFigures => ({ id, suites: judged(id, suites[i]), slips: judged(id, slips[i]), hints: hints[i], causes: causes[i], designs: designs[i] }));
+  const figures = tasks.map(({ id }, i): TaskFigures => ({ id, suites: judged(id, suites[i]), slips: judged(id, slips[i]), hints: hints[i], causes: causes[i], designs: designs[i], idle: idle[i] }));
   const titled = tasks.map(({ id, manifest: { title } }) => ({ id, title }));
   for (const one of figures) if (chosen.some((word) => isMeant(word, one.id))) tellSurvivors(root, one);
   writeFileSync(join(root, PAGE), pageOf({ tasks: titled, tallies: recordTallies(root, figures, speed), scripts: readScriptsRecord(root) }));

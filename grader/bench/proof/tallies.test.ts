@@ -15,13 +15,13 @@ test('one task is measured again, and the page still has the figures of the othe
   const change = { design: 'sorted', line: 3, in: 'last', at: 'return a > b;', change: 'a > b → compared as text' };
   const slips = { found: [change, change, change], survivors: [change], correct: [], gaps: [change], disputed: [] };
   const tasks = [{ id: 'task-01-a', title: 'A' }, { id: 'task-02-b', title: 'B' }, { id: 'task-03-c', title: 'C' }];
-  recordTallies(root, [{ id: 'task-02-b', slips, designs: { ...designs, failed: ['sorted fails with seed 7'] } }]);
+  recordTallies(root, [{ id: 'task-02-b', slips, designs: { ...designs, failed: ['sorted fails with seed 7'] }, idle: designs }]);
 
   const page = pageOf({ tasks, tallies: recordTallies(root, tasks), scripts: {} });
   expect(page).toContain('| task-01 A | 9 | 2 | 7 | 0 | 100 % |\n| task-02 B | 4 | 0 | 3 | 1 | 75 % |\n| **all** | 13 | 2 | 10 | 1 | 90.9 % |');
   expect(page).toContain('- task-02, in `last` of sorted: `` a > b → compared as text ``');
   expect(page).toContain('Not there yet: task-02, task-03.');
-  expect(page).toContain('| 6 | 80 | 1,200 | 1 |\n\nNot measured yet: task-03.\n\n- task-02: sorted fails with seed 7');
+  expect(page).toContain('| busy | 6 | 80 | 1,200 | 1 |\n| idle | 3 | 40 | 600 | 0 |\n\nNot measured yet: task-01, task-03.\n\n- task-02, busy: sorted fails with seed 7');
 });
 
 test('hints, causes and speeds that are measured on different days add up', () => {

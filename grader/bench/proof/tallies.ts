@@ -25,7 +25,9 @@ interface Kept {
   readonly slips: Tally;
   readonly hints: HintsFigures;
   readonly causes: Named;
+  /** On a busy machine. */
   readonly designs: DesignsFigures;
+  readonly idle: DesignsFigures;
 }
 
 export type Tallies = { readonly [Part in keyof Kept]: Readonly<Record<string, Kept[Part]>> } & {
@@ -53,6 +55,7 @@ export function recordTallies(root: string, tasks: readonly TaskFigures[], speed
     hints: renewed('hints', ({ hints }) => hints),
     causes: renewed('causes', ({ causes }) => causes),
     designs: renewed('designs', ({ designs }) => designs),
+    idle: renewed('idle', ({ idle }) => idle),
     speed: { ...before.speed, ...speed },
   };
   writeFileSync(file, `${JSON.stringify(tallies, null, 2)}\n`);
