@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
+import { inBatches } from '../../harness/suite/in-batches.ts';
 import { designsIn } from '../../pipeline/designs-in.ts';
 import type { TestResult } from '../../pipeline/model.ts';
 import { runVariants, type Variant, type VariantOptions } from '../testing/variants.ts';
@@ -30,7 +31,7 @@ export const SEEDS = 1000;
 
 export function measureDesigns(load: Load) {
   return async (root: string, task: string, remember: Remember, note: (text: string) => void): Promise<DesignsFigures | undefined> => {
-    const designs = [...(designsIn(root, task) ?? [])].map(([name, file]): Variant => ({ name, task, code: readFileSync(file, 'utf8') }));
+    const designs = correctDesigns(root, task);
     const inputs = [load.firstSeed, load.atOnce, SEEDS, await judgedBy(root, task), ...designs.map(({ code }) => code)].join('\n');
     const figures = await remember(`${task}-designs`, inputs, () => gradeUnder(root, designs, load));
     if (figures) note(`${task}: ${figures.designs} correct designs, ${load.atOnce} at once, ${figures.failed.length} false fails`);
@@ -39,15 +40,16 @@ export function measureDesigns(load: Load) {
 }
 
 async function gradeUnder(root: string, designs: readonly Variant[], { atOnce, firstSeed }: Load): Promise<DesignsFigures> {
-  const gradings = atOnce * Math.ceil(designs.length / atOnce);
-  const seeds = Math.ceil(SEEDS / gradings);
-  const grade = (i: number): Promise<readonly DesignTest[]> =>
-    gradeDesigns(root, [designs[i % designs.length] as Variant], { seeds, firstSeed: firstSeed + i * seeds, children: 1 });
-  const tests: DesignTest[] = [];
-  for (let first = 0; first < gradings; first += atOnce) {
-    tests.push(...(await Promise.all(Array.from({ length: atOnce }, (_, i) => grade(first + i)))).flat());
-  }
+  const count = atOnce * Math.ceil(designs.length / atOnce);
+  const seeds = Math.ceil(SEEDS / count);
+  const gradings = Array.from({ length: count }, (_, i) => ({ design: designs[i % designs.length] as Variant, from: firstSeed + i * seeds }));
+  const tests = (await inBatches(gradings, atOnce, ({ design, from }) => gradeDesigns(root, [design], { seeds, firstSeed: from, children: 1 }))).flat();
   return { designs: designs.length, tests: tests.length, runs: tests.reduce((sum, { runs }) => sum + runs, 0), failed: falseFails(tests) };
+}
+
+/** The reference first. */
+export function correctDesigns(root: string, task: string): readonly Variant[] {
+  return [...(designsIn(root, task) ?? [])].map(([name, file]): Variant => ({ name, task, code: readFileSync(file, 'utf8') }));
 }
 
 export interface DesignTest extends TestResult {

@@ -1,9 +1,8 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { designsIn } from '../../pipeline/designs-in.ts';
 import type { Task } from '../../pipeline/model.ts';
 import type { Variant } from '../testing/variants.ts';
-import { falseFails, gradeDesigns, type DesignTest } from './designs.ts';
+import { correctDesigns, falseFails, gradeDesigns, type DesignTest } from './designs.ts';
 
 /** From so many seeds each scripted scenario is to be played with the reference, and from as many with the other correct designs. */
 export const WANTED_SEEDS = 10_000;
@@ -21,7 +20,7 @@ export function readScriptsRecord(root: string): ScriptsRecord {
 
 /** Plays a task's scripted scenarios from new seeds, and writes down how far it got; a false fail ends it. */
 export async function playScripts(root: string, { id, manifest }: Task, note: (text: string) => void): Promise<void> {
-  const [reference, ...others] = [...(designsIn(root, id) ?? [])].map(([name, file]): Variant => ({ name, task: id, code: readFileSync(file, 'utf8') }));
+  const [reference, ...others] = correctDesigns(root, id);
   const tests = new Set(manifest.tests.filter(({ suite }) => suite === 'cluster').map(({ name }) => name));
   const play = async (designs: readonly Variant[], firstSeed: number): Promise<readonly DesignTest[]> => {
     if (designs.length === 0) return [];
