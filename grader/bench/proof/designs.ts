@@ -1,10 +1,9 @@
-import { readFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { inBatches } from '../../harness/suite/in-batches.ts';
-import { designsIn } from '../../pipeline/designs-in.ts';
 import type { TestResult } from '../../pipeline/model.ts';
 import { runVariants, type Variant, type VariantOptions } from '../testing/variants.ts';
 import { judgedBy, type Remember } from './cache.ts';
+import { readDesigns } from './suites.ts';
 
 /** Correct designs of a task, graded with seeds that no suite was written against. */
 export interface DesignsFigures {
@@ -49,7 +48,7 @@ async function gradeUnder(root: string, designs: readonly Variant[], { atOnce, f
 
 /** The reference first. */
 export function correctDesigns(root: string, task: string): readonly Variant[] {
-  return [...(designsIn(root, task) ?? [])].map(([name, file]): Variant => ({ name, task, code: readFileSync(file, 'utf8') }));
+  return readDesigns(root, task).map(({ name, program }) => ({ name, task, code: program }));
 }
 
 export interface DesignTest extends TestResult {
