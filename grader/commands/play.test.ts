@@ -8,6 +8,7 @@ import { saveLastRun } from '../pipeline/last-run.ts';
 import { run } from '../pipeline/run.ts';
 import { accessibilityProblems, hasBrowser, openPage } from '../pipeline/testing/browser.ts';
 import { emptyWorkbook } from '../pipeline/testing/workbook.ts';
+import { buttonFor, hashOf, move } from './testing/board.ts';
 import { gradeIn } from './testing/grade-in.ts';
 
 const task = 'task-05-election-restriction';
@@ -22,17 +23,15 @@ const write = (text: string): void => book.write(`tasks/${task}/election.ts`, te
 /** Forgets whom it has voted for. */
 const forgetful = reference.replace(/const isFree = .*;/, 'const isFree = true;');
 
-/** The words on the button, after its server's name: `S2 RequestVote`. Those of a fault have the point before them that shows faults. */
-async function choose(at: Page, choice: string): Promise<void> {
-  const [node = '', ...words] = choice.replace('.', '').split(' ');
-  const hash = await hashOf(at);
-  if (choice.startsWith('.')) await at.keyboard.press('.');
-  await at.locator('.choices section', { has: at.locator('h3', { hasText: node }) }).locator('button', { hasText: words.join(' ') }).first().click();
-  await at.waitForSelector(`.board:not([data-hash="${hash}"])`);
+/** A fault has the point before it that shows faults: `.S1 loses`. */
+function choose(at: Page, choice: string): Promise<void> {
+  return move(at, async () => {
+    if (choice.startsWith('.')) await at.keyboard.press('.');
+    await buttonFor(at, choice.replace('.', '')).click();
+  });
 }
 
 const refused = (sentence: RegExp): unknown => expect.stringMatching(sentence);
-const hashOf = (at: Page): Promise<string | null> => at.locator('.board').getAttribute('data-hash');
 
 describe.runIf(hasBrowser())('a cluster played by hand in a page', () => {
   test('does what the code does, shows the rule that breaks, and is told in the terminal with the same trace', async () => {
@@ -68,15 +67,10 @@ describe.runIf(hasBrowser())('a cluster played by hand in a page', () => {
     expect(await at.locator('.choices h3').first().textContent()).toBe('S1 leads term 1');
     const there = await hashOf(at);
     await at.reload();
-    await at.waitForSelector('.board[data-hash]');
     expect(await hashOf(at)).toBe(there);
 
     // By itself it goes another way each time, until a rule breaks; and all of that is taken back at once.
-    const press = async (key: string): Promise<void> => {
-      const hash = await hashOf(at);
-      await at.keyboard.press(key);
-      await at.waitForSelector(`.board:not([data-hash="${hash}"])`);
-    };
+    const press = (key: string): Promise<void> => move(at, () => at.keyboard.press(key));
     await press('Home');
     const start = await hashOf(at);
     for (await press('+'); (await at.locator('.ending').count()) === 0; await press('+')) {
@@ -85,6 +79,16 @@ describe.runIf(hasBrowser())('a cluster played by hand in a page', () => {
     }
     expect(await at.locator('.ending').textContent()).toContain('One vote');
     expect(complaints).toEqual([]);
+  });
+
+  test('has a step in its address as soon as it shows it', async () => {
+    write(reference);
+    await grade('play', '5');
+    const { page: at } = await openPage(page);
+    await hashOf(at);
+    await at.evaluate('new MutationObserver(() => (window.addressThen = location.hash)).observe(document.querySelector(".board"), { attributeFilter: ["data-hash"] })');
+    await choose(at, 'S1 election');
+    expect(await at.evaluate('addressThen')).toMatch(/^#.+/);
   });
 
   test('goes on beside code that never comes back', async () => {
@@ -154,10 +158,10 @@ describe.runIf(hasBrowser())('a cluster played by hand in a page', () => {
 
   test.each(['light', 'dark'] as const)('can be used by everybody in the %s scheme, on a phone too', async (colorScheme) => {
     const { page: at } = await openPage(page, { colorScheme, viewport: { width: 390, height: 844 } });
-    await at.keyboard.press('1');
-    await at.waitForSelector('.choices button');
+    await move(at, () => at.keyboard.press('1'));
     expect(await accessibilityProblems(at)).toEqual([]);
     await at.keyboard.press('.');
+    await at.locator('#next', { hasText: 'What goes wrong?' }).waitFor();
     expect(await accessibilityProblems(at)).toEqual([]);
     // The picture and what comes next are in sight together, and a thumb can hit every button.
     expect(await at.evaluate('[document.documentElement.scrollWidth, document.documentElement.scrollHeight]')).toEqual([390, 844]);

@@ -5,6 +5,7 @@ import type { Page } from 'playwright-core';
 import { describe, expect, test } from 'vitest';
 import { accessibilityProblems, hasBrowser, openPage } from '../pipeline/testing/browser.ts';
 import { emptyWorkbook } from '../pipeline/testing/workbook.ts';
+import { buttonFor, move } from './testing/board.ts';
 import { gradeIn } from './testing/grade-in.ts';
 
 const task = 'task-05-election-restriction';
@@ -14,12 +15,8 @@ cpSync(fileURLToPath(new URL(`../../tasks/${task}`, import.meta.url)), join(book
 const page = join(book.root, '.grade/play.html');
 
 /** Presses the key of what happens at a server: `S2 crash`. */
-async function press(at: Page, choice: string): Promise<void> {
-  const [node = '', ...words] = choice.split(' ');
-  const hash = await at.locator('.board').getAttribute('data-hash');
-  const button = at.locator('.choices section', { has: at.locator('h3', { hasText: node }) }).locator('button', { hasText: words.join(' ') }).first();
-  await at.keyboard.press((await button.locator('kbd').textContent()) ?? '');
-  await at.waitForSelector(`.board:not([data-hash="${hash}"])`);
+function press(at: Page, choice: string): Promise<void> {
+  return move(at, async () => at.keyboard.press((await buttonFor(at, choice).locator('kbd').textContent()) ?? ''));
 }
 
 const way = ['S1 election', 'S1 write', 'S2 RequestVote', 'S2 write', 'S1 from S2', 'S2 crash', 'S2 restart', 'S3 election', 'S3 write', 'S2 from S3', 'S3 from S2'];

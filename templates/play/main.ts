@@ -141,8 +141,9 @@ class Game {
 
   async #arrive(position: Position): Promise<void> {
     this.#line.keep(position.schedule);
-    this.#show(position);
+    // Packing takes a while: it comes first, so that picture, address and puzzle change together.
     const kept = await packed(JSON.stringify(this.#kept()));
+    this.#show(position);
     history.replaceState(null, '', this.#line.isAtStart && !this.#place.failed ? '#' : `#${kept}`);
     this.#puzzle?.show(position, kept);
     const cause = position.ending && (await this.#besideReference());
