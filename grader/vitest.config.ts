@@ -11,5 +11,6 @@ export default defineConfig({
     // No test measures time; a loaded machine is slow, not wrong.
     testTimeout: 180_000,
     hookTimeout: 180_000,
+    expect: { poll: { timeout: 50_000 } },
   },
 });

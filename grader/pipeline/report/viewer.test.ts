@@ -41,7 +41,8 @@ async function pageOf(text: Promise<string>, name: string): Promise<string> {
 describe.runIf(report)('a run in a page', () => {
   test('opens where the rule broke, and is stepped through by keys', async () => {
     const { page, complaints } = await openPage(report);
-    const [told, count] = [page.locator('.told'), page.locator('.count')];
+    // A run is drawn when the browser says that it is in sight, which may be after the page has loaded.
+    const [told, count] = [page.locator('.told'), page.locator('.count:not(:empty)')];
     expect(await count.textContent()).toBe('4 of 4, event 4, 12 ms');
     expect(await told.textContent()).toContain('S1 leads term 1');
     // What came from the code stands there as text.
