@@ -61,9 +61,9 @@ test('what is watched may be held apart too', async () => {
   let out = '';
   child.stdout?.on('data', (chunk: Buffer) => (out += String(chunk)));
   const ended = finish(child);
-  await expect.poll(() => out, { timeout: 50_000 }).toContain('20 of 20 points');
+  await expect.poll(() => out).toContain('20 of 20 points');
   book.write(`${task}/one.ts`, `import 'node:fs';\n${solution}`);
-  await expect.poll(() => out, { timeout: 50_000 }).toContain('saved, 1 line changed');
+  await expect.poll(() => out).toContain('saved, 1 line changed');
   expect(out.replaceAll(/\s+/g, ' ')).toContain('node:fs is not there when a part is graded in isolation');
   child.kill('SIGTERM');
   expect((await ended).code).toBe(130);

@@ -116,7 +116,7 @@ describe.runIf(hasBrowser())('a cluster played by hand in a page', () => {
     await failing();
     expect(await grade('play', '5', '--failure')).toMatchObject({ code: 0, err: '' });
     const { page: at, complaints } = await openPage(page);
-    await at.waitForSelector('.board[data-hash]');
+    await hashOf(at);
     expect(await at.locator('.told').textContent()).toContain('failed in your last grading');
     expect(await at.locator('.ending').count()).toBe(0);
     await at.keyboard.press('ArrowRight');
@@ -134,7 +134,7 @@ describe.runIf(hasBrowser())('a cluster played by hand in a page', () => {
     expect(await grade('report', '5')).toMatchObject({ code: 0 });
     await at.goto(pathToFileURL(join(root, '.grade/report.html')).href);
     await at.locator('details[open] a', { hasText: 'Play this run' }).click();
-    await at.waitForSelector('.board[data-hash]');
+    await hashOf(at);
     expect(await at.locator('.told').textContent()).toMatch(/^Broken at event \d+: S3 votes for itself.*failed in your last grading/);
     await at.keyboard.press('ArrowRight');
     await at.waitForSelector('.ending');

@@ -84,7 +84,7 @@ test('a loop is survived, and a save ends it early', async () => {
   const patient = await watching(hanging, { limits: { silenceMsMax: 10_000_000 } });
   const pids = join(book.root, 'looping');
   save(`import { writeFileSync } from 'node:fs';\n${hanging.replace('{ for', `{ writeFileSync(${JSON.stringify(pids)}, ''); for`)}`);
-  await expect.poll(() => existsSync(pids), { timeout: 50_000 }).toBe(true);
+  await expect.poll(() => existsSync(pids)).toBe(true);
   save(right);
   await patient.sees('2 of 2 tests');
 });
@@ -231,9 +231,9 @@ test.each([[[]], [['--poll']]])('without a terminal there are plain lines, and a
   let out = '';
   child.stdout?.on('data', (chunk: Buffer) => (out += String(chunk)));
   const outcome = finish(child);
-  await expect.poll(() => out, { timeout: 50_000 }).toContain('boom');
+  await expect.poll(() => out).toContain('boom');
   save(right);
-  await expect.poll(() => out, { timeout: 50_000 }).toMatch(/Next: task-02 A fixture +npx grade watch task-02/);
+  await expect.poll(() => out).toMatch(/Next: task-02 A fixture +npx grade watch task-02/);
   expect(out).not.toContain('\u001b');
   expect(out).not.toContain('q quit');
   child.kill('SIGTERM');

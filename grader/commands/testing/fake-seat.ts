@@ -51,7 +51,7 @@ export function fakeSeat(): FakeSeat {
     press: (key) => press?.(key),
     screen: () => text,
     screens: () => screens,
-    sees: (wanted) => expect.poll(() => text, { timeout: 50_000, interval: 10 }).toMatch(wanted),
+    sees: (wanted) => expect.poll(() => text, { interval: 10 }).toMatch(wanted),
     isListening: () => press !== null,
   };
 }

@@ -14,7 +14,7 @@ async function watching(file: string, more: Partial<FileWatchRequest> = {}) {
   let saves = 0;
   const watch = await watchFile({ file, poll: false, onSaved: () => (saves += 1), ...more });
   open.push(watch);
-  return { ...watch, sees: (count: number) => expect.poll(() => saves, { timeout: 50_000 }).toBe(count) };
+  return { ...watch, sees: (count: number) => expect.poll(() => saves).toBe(count) };
 }
 
 function newFile(): string {
