@@ -1,6 +1,7 @@
 import type { SetupStep } from '../harness/explore/model.ts';
 import type { NodeId } from '../harness/node/node.ts';
 import type { PuzzleText } from '../pipeline/play/puzzle.ts';
+import { replaceSnippet } from './snippet.ts';
 
 /** Something wrong, planted in correct code by a few edits. */
 interface Plant {
@@ -37,7 +38,7 @@ export interface Slip extends Plant {
   readonly about: string;
 }
 
-/** Replaces a snippet that must stand in the code exactly once. */
+/** Replaces a snippet that must occur in the code exactly once, in any layout. */
 export interface Edit {
   readonly find: string;
   readonly replace: string;
@@ -49,14 +50,14 @@ export function nameOf(planted: Mutant | Slip): string {
 }
 
 /** The design's code with the mistake in it, or the reason why it can't be planted any more. */
-export function plant(design: string, planted: Mutant | Slip): { readonly code: string } | { readonly problem: string } {
+export async function plant(design: string, planted: Mutant | Slip): Promise<{ readonly code: string } | { readonly problem: string }> {
   const { edits } = planted;
   const name = nameOf(planted);
   let code = design;
   for (const { find, replace } of edits) {
-    const places = code.split(find).length - 1;
-    if (places !== 1) return { problem: `${name}: its snippet stands ${places} times in the code, not once: ${find}` };
-    code = code.replace(find, () => replace);
+    const edited = await replaceSnippet(code, find, replace);
+    if ('occurrences' in edited) return { problem: `${name}: its snippet stands ${edited.occurrences} times in the code, not once: ${find}` };
+    code = edited.code;
   }
   return code === design ? { problem: `${name}: its edits change nothing` } : { code };
 }

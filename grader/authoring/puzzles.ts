@@ -47,7 +47,7 @@ export async function plannedPuzzles(root: string, task: string): Promise<readon
       const { puzzle, mistake, design = REFERENCE } = mutant;
       if (!puzzle) return [];
       const planted = async (): Promise<PlannedPuzzle> => {
-        const made = plant(await readFile(designs?.get(design) ?? '', 'utf8'), mutant);
+        const made = await plant(await readFile(designs?.get(design) ?? '', 'utf8'), mutant);
         if ('problem' in made) throw new Error(`solutions/${task}/mutants.ts: ${made.problem}.`);
         return { plan: puzzle, mistake, code: made.code };
       };

@@ -55,7 +55,7 @@ async function mutantsOf(root: string, task: Task, designs: ReadonlyMap<string, 
     plants.map(async (one, i): Promise<Variant[]> => {
       const { design = 'reference' } = one;
       const file = designs.get(design);
-      const planted = file === undefined ? { problem: `${nameOf(one)}: there is no design ${design}` } : plant(await readFile(file, 'utf8'), one);
+      const planted = file === undefined ? { problem: `${nameOf(one)}: there is no design ${design}` } : await plant(await readFile(file, 'utf8'), one);
       if ('problem' in planted) {
         problems.push(`solutions/${task.id}/mutants.ts: ${planted.problem}.`);
         return [];

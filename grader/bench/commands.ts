@@ -34,7 +34,7 @@ async function solvedWorkbook(): Promise<string> {
 async function workbookWithMistake(id: string): Promise<string> {
   const task = (await discover(repository)).tasks.find((one) => one.id === id);
   const mutant = (await readMutants(repository, id))?.find(({ design }) => design === undefined);
-  const planted = mutant && plant(readFileSync(referenceIn(repository, id) ?? '', 'utf8'), mutant);
+  const planted = mutant && await plant(readFileSync(referenceIn(repository, id) ?? '', 'utf8'), mutant);
   if (!task || !planted || 'problem' in planted) throw new Error(`No mistake can be planted in the reference of ${id}.`);
   const root = await solvedWorkbook();
   writeFileSync(join(root, 'tasks', id, task.manifest.file), planted.code);

@@ -21,9 +21,9 @@ interface Planted extends Variant {
 
 async function plantedIn(root: string, task: string): Promise<readonly Planted[]> {
   const mutants = (await readMutants(root, task)) ?? [];
-  return mutants.map((mutant, i) => {
+  return Promise.all(mutants.map(async (mutant, i) => {
     const design = mutant.design === undefined ? referenceIn(root, task) : join(root, 'solutions', task, 'accepted', `${mutant.design}.ts`);
-    const made = plant(readFileSync(design ?? '', 'utf8'), mutant);
+    const made = await plant(readFileSync(design ?? '', 'utf8'), mutant);
     if ('problem' in made) throw new Error(`${task}: ${made.problem}`);
     const kind = mutant.second ? 'second' : 'first';
     return {
@@ -32,7 +32,7 @@ async function plantedIn(root: string, task: string): Promise<readonly Planted[]
       code: made.code,
       mutant,
     };
-  });
+  }));
 }
 
 const ids = ({ diagnoses = [] }: TaskResult): string => diagnoses.map(({ mistake }) => mistake).join(', ') || '-';

@@ -101,8 +101,8 @@ async function drawPairs(root: string, task: string): Promise<readonly (Variant 
   const pairs: (Variant & Pick<Pair, 'planted'>)[] = [];
   while (pairs.length < PAIRS && all.length > 0) {
     const [[one, other]] = all.splice(random.between(0, all.length - 1), 1) as [readonly [Mutant, Mutant]];
-    const first = plant(readFileSync(designs.get(designOf(one)) ?? '', 'utf8'), one);
-    const both = 'code' in first ? plant(first.code, other) : first;
+    const first = await plant(readFileSync(designs.get(designOf(one)) ?? '', 'utf8'), one);
+    const both = 'code' in first ? await plant(first.code, other) : first;
     if ('code' in both) pairs.push({ name: `${one.mistake} and ${other.mistake}`, task, code: both.code, planted: [one.mistake, other.mistake] });
   }
   return pairs;

@@ -10,7 +10,7 @@ import { causeIn } from './cause.ts';
 const root = join(import.meta.dirname, '../../..');
 
 async function causeOf(task: string, design: string, right: string, wrong: string, tests: RegExp) {
-  const planted = plant(readFileSync(join(root, 'solutions', task, 'accepted', `${design}.ts`), 'utf8'), { about: wrong, edits: [{ find: right, replace: wrong }] });
+  const planted = await plant(readFileSync(join(root, 'solutions', task, 'accepted', `${design}.ts`), 'utf8'), { about: wrong, edits: [{ find: right, replace: wrong }] });
   if ('problem' in planted) throw new Error(planted.problem);
   const { result, forget } = await runVariants(root, [{ name: design, task, code: planted.code }], { wanted: (name) => tests.test(name) });
   forget();
