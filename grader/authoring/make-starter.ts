@@ -3,6 +3,20 @@ import { IndentationText, Project, ts, type FunctionDeclaration, type SourceFile
 const LINE_WIDTH = 120;
 
 /**
+ * These starters were released with signatures longer than `LINE_WIDTH`, which the formatter wraps in the references.
+ * Learners edit starters, so wrapping them there too would cause merge conflicts.
+ */
+const UNWRAPPED_STARTERS: ReadonlySet<string> = new Set([
+  'task-06-live-commitment',
+  'task-10-linearizable-kv',
+  'task-11-paxos-prepare',
+  'task-14-multi-paxos',
+  'task-16-byzantine-faults',
+  'task-17-pbft',
+  'task-18-equivocation',
+]);
+
+/**
  * The starter of a task is its reference with the bodies of the exported functions taken
  * out, and of the methods of exported objects, so that signatures and doc comments can't drift
  * apart. What isn't exported goes too.
@@ -16,6 +30,7 @@ export function makeStarter(reference: string, task: { readonly id: string; read
   }
   for (const declaration of file.getFunctions()) takeBodyOut(declaration);
   for (const declaration of file.getVariableDeclarations()) takeMethodsOut(declaration);
+  if (UNWRAPPED_STARTERS.has(task.id)) unwrapSignatures(file);
   importNotWritten(file);
   dropUnusedImports(file);
   const number = task.id.replace(/^task-0*(\d+)-.*$/, '$1');
@@ -30,6 +45,18 @@ function breakLongImport(text: string): string {
     const line = `import { ${names.join(', ')} } from ${from}`;
     return `${line.length <= LINE_WIDTH ? line : `import {\n${names.map((name) => `  ${name},\n`).join('')}} from ${from}`}\n\n`;
   });
+}
+
+function unwrapSignatures(file: SourceFile): void {
+  const declarations = [...file.getFunctions(), ...file.getDescendantsOfKind(ts.SyntaxKind.MethodDeclaration)];
+  file.applyTextChanges(
+    declarations.map((declaration) => {
+      const start = declaration.getFirstChildByKindOrThrow(ts.SyntaxKind.OpenParenToken).getEnd();
+      const end = declaration.getFirstChildByKindOrThrow(ts.SyntaxKind.CloseParenToken).getStart();
+      const parameters = declaration.getParameters().map((parameter) => parameter.getText());
+      return { span: { start, length: end - start }, newText: parameters.join(', ') };
+    }),
+  );
 }
 
 function isExported(node: ts.Node): boolean {
