@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { describe, expect, test } from 'vitest';
+import { afterAll, describe, expect, test } from 'vitest';
 import { referenceIn } from '../reference-in.ts';
 import { loadMistakes } from './load-mistakes.ts';
 import type { CodeSign } from './mistake.ts';
@@ -12,6 +12,17 @@ const mistakes = await loadMistakes(root);
 const patterns = mistakes.flatMap(({ id, task, signs }) =>
   signs.filter((sign): sign is CodeSign => sign.kind === 'code').map((sign) => ({ id, task, sign })),
 );
+
+const parsed = new Map<string, ReturnType<typeof readCode>>();
+
+/** Many patterns are tried on each design, so it is parsed once. */
+function parseDesign(path: string) {
+  const code = parsed.get(path) ?? readCode(readFileSync(join(root, path), 'utf8'));
+  parsed.set(path, code);
+  return code;
+}
+
+afterAll(() => parsed.clear());
 
 describe.each(patterns)('the code pattern of $id: $sign.says', ({ task, sign }) => {
   test.each(sign.examples.wrong)('matches %s', (source) => {
@@ -24,7 +35,7 @@ describe.each(patterns)('the code pattern of $id: $sign.says', ({ task, sign }) 
 
   // A sign against a mistake may well be found in correct code.
   test.each(sign.weight > 0 ? designsOf(task) : [])('matches nothing in the correct design %s', (path) => {
-    expect(sign.find(readCode(readFileSync(join(root, path), 'utf8')))?.line).toBeUndefined();
+    expect(sign.find(parseDesign(path))?.line).toBeUndefined();
   });
 });
 

@@ -218,7 +218,7 @@ const assignmentsTo = remembered((declaration: Node): readonly Node[] => {
 }, []);
 
 /** A function of a node that does its work once a node; `meanwhile` answers whoever asks again before that is done. */
-function remembered<In extends Node, Out>(work: (node: In) => Out, meanwhile: Out): (node: In) => Out {
+export function remembered<In extends Node, Out>(work: (node: In) => Out, meanwhile: Out): (node: In) => Out {
   const known = new WeakMap<In, Out>();
   return (node) => {
     const found = known.get(node);

@@ -1,7 +1,7 @@
 import { Node, Project, SyntaxKind, ts, type SourceFile } from 'ts-morph';
 import type { Call, ChangedGlobal, Code, Comparison, Expression, Loop, Operation, Write } from '../code.ts';
 import { guardsOf, isAfterAwait, laterStatements, withHelpers } from './flow.ts';
-import { bare, calledFunction, declarationOf, isFunction, pathsOf, valuesOf, type Fn, type Path } from './meaning.ts';
+import { bare, calledFunction, declarationOf, isFunction, pathsOf, remembered, valuesOf, type Fn, type Path } from './meaning.ts';
 
 const COMPARES = new Set(['===', '!==', '==', '!=', '<', '<=', '>', '>=']);
 const MIRRORED: Readonly<Record<string, string>> = { '<': '>', '<=': '>=', '>': '<', '>=': '<=' };
@@ -35,15 +35,21 @@ export function readCode(source: string): Code {
   return codeOf([project.createSourceFile('part.ts', source)]);
 }
 
+/** Returns a node and its descendants. Every pattern asks for them, so the tree is walked once. */
+const subtreeOf = remembered((root: Node): readonly Node[] => [root, ...root.getDescendants()], []);
+
 function codeOf(roots: readonly Node[]): Code {
   const all = <T extends Node>(test: (node: Node) => node is T): T[] =>
-    roots.flatMap((root) => [...(test(root) ? [root] : []), ...root.getDescendants().filter(test)]);
+    roots.flatMap((root) => subtreeOf(root).filter(test));
   const comparisons = (): Comparison[] => all(Node.isBinaryExpression).filter(isComparison).map(comparisonOf);
   return {
     line: roots[0]?.getStartLineNumber() ?? 1,
     in: (name) => codeOf(roots[0] ? partNamed(roots[0].getSourceFile(), name) : []),
     reads: (...paths) => roots.some((root) => reads(root, paths.map(parsePath))),
-    writes: (...paths) => all(isAnyNode).flatMap((node) => writesIn(node, paths.map(parsePath))),
+    writes: (...paths) => {
+      const wanted = paths.map(parsePath);
+      return roots.flatMap(subtreeOf).flatMap((node) => writesIn(node, wanted));
+    },
     calls: (...paths) =>
       all(isCall)
         .filter((call) => endsWith(call.getExpression(), paths.map(parsePath)))
@@ -66,8 +72,6 @@ function codeOf(roots: readonly Node[]): Code {
     },
   };
 }
-
-const isAnyNode = (node: Node): node is Node => node instanceof Node;
 
 function partNamed(file: SourceFile, name: string): readonly Node[] {
   const value = file.getFunction(name) ?? file.getVariableDeclaration(name)?.getInitializer();
@@ -121,7 +125,7 @@ function endsWith(node: Node, wanted: readonly Path[]): boolean {
 function reads(root: Node, wanted: readonly Path[], seen = new Set<Node>()): boolean {
   if (seen.has(root)) return false;
   seen.add(root);
-  const nodes = [root, ...root.getDescendants()].filter(
+  const nodes = subtreeOf(root).filter(
     (node) =>
       Node.isIdentifier(node) ||
       Node.isPropertyAccessExpression(node) ||
