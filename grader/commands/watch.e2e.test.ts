@@ -73,7 +73,7 @@ test('each save leads to a verdict on an empty screen', async () => {
 });
 
 test('a loop is survived, and a save ends it early', async () => {
-  const { sees, screen, press } = await watching(hanging, { limits: { silenceMsMax: 1000 } });
+  const { sees, screen, press } = await watching(hanging, { limits: { silenceMsMax: 1000, hangReportMsMax: 0 } });
   await sees('part (timeout)');
   expect(screen()).toContain('1 of 2 tests');
   expect(screen()).toContain('the process was killed. A new one is there for your next save.');

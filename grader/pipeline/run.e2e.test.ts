@@ -71,7 +71,7 @@ test('what hangs or dies costs its own test, and later tasks nothing', async () 
       ),
       callingTask('export const fine = () => {};', ['fine'], 'task-02-fixture'),
     ],
-    { limits: { silenceMsMax: 1200, stopsMax: 9 } },
+    { limits: { silenceMsMax: 800, hangReportMsMax: 0, stopsMax: 9 } },
   );
   expect(graded.verdicts).toEqual([
     'before: pass',
@@ -82,7 +82,7 @@ test('what hangs or dies costs its own test, and later tasks nothing', async () 
     'after: pass',
     'fine: pass',
   ]);
-  expect(failureOf(graded, 'loop')?.summary).toContain('1.2 seconds');
+  expect(failureOf(graded, 'loop')?.summary).toContain('0.8 seconds');
 });
 
 test('tests are given up after a bounded number of stops', async () => {
@@ -95,7 +95,7 @@ test('tests are given up after a bounded number of stops', async () => {
 
 test('a file that never finishes loading stops once', async () => {
   const graded = await grade([callingTask('export const one = 1, two = 2; for (;;);', ['one', 'two'])], {
-    limits: { silenceMsMax: 1000 },
+    limits: { silenceMsMax: 1000, hangReportMsMax: 0 },
   });
   expect(graded.verdicts).toEqual(['one: timeout', 'two: not-run']);
   expect(failureOf(graded, 'one')?.summary).toContain('part.ts was being loaded');

@@ -7,18 +7,10 @@ import { silenceOf } from '../../isolate/silence.ts';
 import type { Stuck } from '../../harness/suite/stuck.ts';
 import { CHANNEL, GO, PRACTISE, WHAT_HANGS, type ChildLine, type Job } from './job.ts';
 import type { Limits } from './limits.ts';
+import { SIMULATION_FLAGS } from './v8-flags.ts';
 
 const TAIL_CHARACTERS = 2000;
 const POLL_MS = 200;
-/** So long a child that is stuck has to say where. */
-const LAST_WORD_MS = 5000;
-/** Most of what a run makes is soon forgotten: a young generation that holds more of it is collected less often. */
-const YOUNG = ['--min-semi-space-size=64', '--max-semi-space-size=64'];
-/**
- * A run is short, and V8's optimising compiler takes a third of its processor time. What it inlines meets states and messages of so many
- * shapes that it gains little. With a sixth of the usual allowance (920), a run needs a fifth less: on Node.js 20, 22 and 24.
- */
-const LITTLE_INLINING = '--max-inlined-bytecode-size-cumulative=150';
 
 /** Why a child ended. All but `over` are decided on this side of the pipe. */
 export interface Ending {
@@ -61,7 +53,7 @@ const stopAll = (): void => running.forEach((stop) => stop());
 
 /** Starts the process that runs the suites, and watches it from outside: a loop inside can't stop this. */
 export function launchChild({ file, folder, limits, onLine }: Launch): Child {
-  const child = spawn(process.execPath, [`--max-old-space-size=${limits.heapMbMax}`, ...YOUNG, LITTLE_INLINING, file], {
+  const child = spawn(process.execPath, [`--max-old-space-size=${limits.heapMbMax}`, ...SIMULATION_FLAGS, file], {
     cwd: folder,
     // Its own process group, so that what it starts dies with it.
     detached: true,
@@ -82,7 +74,7 @@ export function launchChild({ file, folder, limits, onLine }: Launch): Child {
   const poll = setInterval(() => {
     if (residentMb(child.pid) > limits.residentMbMax) end('memory');
     if (lastWord || !silence.isTooLong()) return;
-    lastWord = setTimeout(() => end('silent'), LAST_WORD_MS);
+    lastWord = setTimeout(() => end('silent'), limits.hangReportMsMax);
     child.stdin.write(`${WHAT_HANGS}\n`);
   }, POLL_MS);
   readLines(child.stdio[CHANNEL] as Readable, {

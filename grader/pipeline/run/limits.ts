@@ -3,6 +3,8 @@ import type { SilenceLimits } from '../../isolate/silence.ts';
 
 /** What a run may take before the watchdog ends it. It begins with its first test, and is silent while no line comes from one. */
 export interface Limits extends SilenceLimits {
+  /** Timeout for a hung child's report of where it hangs. */
+  readonly hangReportMsMax: number;
   readonly heapMbMax: number;
   /** Memory of the whole process, buffers included, where the system tells it. */
   readonly residentMbMax: number;
@@ -19,6 +21,7 @@ export interface Limits extends SilenceLimits {
 export const defaultLimits: Limits = {
   startMsMax: 60_000,
   silenceMsMax: 10_000,
+  hangReportMsMax: 5000,
   heapMbMax: 1024,
   residentMbMax: 2048,
   outputBytesMax: 1024 * 1024,
