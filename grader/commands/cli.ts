@@ -18,11 +18,15 @@ export interface Invocation {
   readonly argv: readonly string[];
 }
 
-/** The grader's entry. Answers with the exit code; whatever goes wrong is said in a sentence. */
+/** The grader's entry point: runs a command on this process's terminal and returns the exit code. */
 export async function main({ root, bundle, argv }: Invocation): Promise<ExitCode> {
   leaveQuietlyWithReader();
-  const terminal = createTerminal(argv);
-  const session = { root, cwd: process.cwd(), toolkit: toolkitIn(bundle), terminal };
+  return runCommand({ root, cwd: process.cwd(), toolkit: toolkitIn(bundle), terminal: createTerminal(argv) }, argv);
+}
+
+/** Runs one command line in a session and returns its exit code. Errors are printed, never thrown. */
+export async function runCommand(session: Session, argv: readonly string[]): Promise<ExitCode> {
+  const { root, terminal } = session;
   try {
     refuseOtherWorkbook(session);
     const notLaidOut = await layOutStarters(root);

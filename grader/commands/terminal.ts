@@ -31,8 +31,20 @@ export interface Terminal {
   readonly listen: (onKey: (key: string) => void) => Keys | null;
 }
 
-export function createTerminal(argv: readonly string[]): Terminal {
-  const { stdout, stderr, env } = process;
+interface OutputStream {
+  readonly write: (text: string) => unknown;
+  readonly isTTY?: boolean;
+  readonly columns?: number;
+}
+
+/** The parts of `process` that decide where output goes and how it looks. */
+interface Output {
+  readonly stdout: OutputStream;
+  readonly stderr: OutputStream;
+  readonly env: NodeJS.ProcessEnv;
+}
+
+export function createTerminal(argv: readonly string[], { stdout, stderr, env }: Output = process): Terminal {
   const interactive = stderr.isTTY && env['TERM'] !== 'dumb';
   const erase = '\r\u001b[2K';
   // In a job's log GitHub obeys what a learner's code may have printed.
@@ -41,8 +53,8 @@ export function createTerminal(argv: readonly string[]): Terminal {
     get width() {
       return Math.max(WIDTH_MIN, columnsOf(stdout));
     },
-    paint: createPaint(wantsColor(argv, env, isatty(stdout.fd))),
-    canAsk: isatty(0) && isatty(stderr.fd),
+    paint: createPaint(wantsColor(argv, env, stdout.isTTY === true)),
+    canAsk: isatty(0) && stderr.isTTY === true,
     print: (lines) => stdout.write(lines.map((line) => `${shown(line)}\n`).join('')),
     printRaw: (text) => stdout.write(text),
     note: (line) => stderr.write(`${shown(line)}\n`),
@@ -54,7 +66,7 @@ export function createTerminal(argv: readonly string[]): Terminal {
       // What was there before stays above, for whoever scrolls.
       if (stdout.isTTY && env['TERM'] !== 'dumb') stdout.write('\u001b[2J\u001b[H');
     },
-    listen: (onKey) => (isatty(0) && isatty(stdout.fd) ? listenTo(process.stdin, onKey) : null),
+    listen: (onKey) => (isatty(0) && stdout.isTTY === true ? listenTo(process.stdin, onKey) : null),
   };
 }
 
@@ -76,8 +88,7 @@ function listenTo(stdin: NodeJS.ReadStream, onKey: (key: string) => void): Keys 
   };
 }
 
-/** A pipe has none, whatever the types say. */
-function columnsOf({ columns }: { readonly columns?: number }): number {
+function columnsOf({ columns }: OutputStream): number {
   return columns ?? WIDTH_DEFAULT;
 }
 
