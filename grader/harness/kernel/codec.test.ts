@@ -28,7 +28,7 @@ test('plain data comes back as it was, through JSON text', () => {
       const back = decode(JSON.parse(JSON.stringify(encode(value))) as never);
       expect(isEqual(back, value)).toBe(true);
     }),
-    { numRuns: 2000 },
+    { seed: 1, numRuns: 2000 },
   );
 });
 

@@ -16,6 +16,7 @@ test('what is left is exactly what is needed, in order', async () => {
       const items = Array.from({ length: 100 }, (_, i) => i);
       expect(await shrink(items, failsWith(culprits))).toEqual([...culprits].sort((a, b) => a - b));
     }),
+    { seed: 1 },
   );
 });
 
@@ -31,6 +32,7 @@ test('attempts that are made ahead change nothing, whatever fails and however mu
       };
       expect(await shrink(items, bounded(), width)).toEqual(await shrink(items, bounded(), 1));
     }),
+    { seed: 1 },
   );
 });
 

@@ -178,7 +178,7 @@ test('whatever learners make the grader say, each document is valid, and its poi
       expect(children.map((suite) => suite.children[0]?.children[0]?.attributes['value'])).toEqual(result.tasks.map((task) => String(task.points)));
       expect(await textOf('csv', result)).not.toMatch(ACTING);
     }),
-    { numRuns: 30 },
+    { seed: 1, numRuns: 30 },
   );
 });
 
@@ -195,7 +195,7 @@ test('GitHub hears the grader\'s annotations and no command of a learner', async
       for (const line of lines) expect(line).toMatch(/^::error file=[^:,]*,title=[^:,]*::/);
       expect(withoutCommands(printed).split('\n').filter(isCommand)).toEqual([]);
     }),
-    { numRuns: 30 },
+    { seed: 1, numRuns: 30 },
   );
 });
 
@@ -234,6 +234,7 @@ test('a spreadsheet reads back each cell as text, and runs none', () => {
       expect(cells.filter((cell) => /^\s*[=+\-@]/.test(cell))).toEqual([]);
       expect(cells.map((cell, i) => (cell === `'${rows.flat()[i]}` ? cell.slice(1) : cell))).toEqual(rows.flat());
     }),
+    { seed: 1 },
   );
   expect(csvTable([['=HYPERLINK("x")', -1]])).toBe('"\'=HYPERLINK(""x"")",-1\r\n');
 });
@@ -246,6 +247,7 @@ test('text is cut between whole characters', () => {
       if (text.length <= most) expect(short).toBe(text);
       else expect(text.startsWith(short.slice(0, -1)) && !/\p{Cs}/u.test(short)).toBe(true);
     }),
+    { seed: 1 },
   );
   expect(cut('ab👩‍👩‍👧cd', 9)).toBe('ab…');
 });
