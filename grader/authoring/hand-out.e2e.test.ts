@@ -5,6 +5,7 @@ import { fileURLToPath } from 'node:url';
 import glob from 'fast-glob';
 import { expect, test } from 'vitest';
 import { gradeIn } from '../commands/testing/grade-in.ts';
+import { copyTask } from '../pipeline/testing/copy-task.ts';
 import { scratchFolder } from '../pipeline/testing/scratch.ts';
 import { emptyWorkbook } from '../pipeline/testing/workbook.ts';
 import { linksIn } from './contents.ts';
@@ -13,6 +14,7 @@ import { linksIn } from './contents.ts';
 const repository = fileURLToPath(new URL('../..', import.meta.url));
 const book = emptyWorkbook();
 for (const path of ['tasks', 'README.md', 'package-lock.json', 'LICENSE', '.gitignore', '.gitattributes', '.vscode']) cpSync(join(repository, path), join(book.root, path), { recursive: true });
+copyTask(book, 'task-03-commitment', /by counting its copies|Figure 8 when the old/);
 const NOTE = 'Nobody else is to read this.';
 for (const path of ['notes.md', 'tasks/task-03-commitment/marks.md', 'tasks/marks.ts', 'solutions/task-03-commitment/notes.md', '.grade/last/a.json', '.env']) book.write(path, NOTE);
 const file = 'tasks/task-03-commitment/commitment.ts';
@@ -103,12 +105,14 @@ test('whoever has solved a task can read the solutions of it, and nobody else', 
 test('a newer one laid over it keeps what a learner has written, and brings untouched starters up to date', async () => {
   const untouched = 'tasks/task-04-state-machine/state-machine.ts';
   writeFileSync(join(out, file), 'mine\n');
+  copyTask(book, 'task-03-commitment');
   const changed = 'solutions/task-04-state-machine/state-machine.ts';
   book.write(changed, readFileSync(join(book.root, changed), 'utf8').replaceAll('/**', '/**\n * As it is in the new version.'));
   for (const task of readdirSync(join(book.root, 'tasks'))) if (/^task-(?!03|04)/.test(task)) rmSync(join(book.root, 'tasks', task), { recursive: true });
   expect((await instructor.grade('handout', out, '--public-only')).out).toMatch(/worth\s\d\d\sof\s40\spoints/);
   expect(existsSync(join(out, 'tasks/task-05-election-restriction/task.json'))).toBe(false);
-  const { grade } = learner();
+  // A process reads the archive only once, and this one has read the older version.
+  const { spawnGrade: grade } = learner();
   const points = /gives (\d+) of \1 here/.exec(read('tasks/task-03-commitment/README.md'))?.[1];
   expect((await grade()).out).toMatch(new RegExp(`task-03 .*of ${points}\\b`));
   expect(read(file)).toBe('mine\n');

@@ -1,7 +1,5 @@
-import { once } from 'node:events';
-import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { setTimeout as wait } from 'node:timers/promises';
 import { expect, test } from 'vitest';
 import { bytesOf } from '../class/testing/fake-class.ts';
 import { zipOf } from '../class/testing/zip.ts';
@@ -11,7 +9,7 @@ import { emptyWorkbook } from '../pipeline/testing/workbook.ts';
 import { gradeIn } from './testing/grade-in.ts';
 
 const book = emptyWorkbook();
-const { grade, start } = gradeIn(book);
+const { grade, start, finish } = gradeIn(book);
 expect((await grade('dev', 'new', 'one')).code).toBe(0);
 const [id = ''] = readdirSync(join(book.root, 'tasks'));
 const solution = readFileSync(join(book.root, 'solutions', id, 'one.ts'), 'utf8');
@@ -30,9 +28,10 @@ const seeds = ['--seed', '7', '--seeds', '1'];
 test.runIf(fence)('a grader that is killed goes on where it was, and everybody gets what they would get alone', async () => {
   const out = scratchFolder();
   const killed = start(['class', class_, '--out', out, ...seeds]);
-  while (!existsSync(join(out, 'results')) || readdirSync(join(out, 'results')).length === 0) await wait(20);
+  const ended = finish(killed);
+  await expect.poll(() => readdirSync(join(out, 'results')), { interval: 20 }).not.toEqual([]);
   killed.kill('SIGKILL');
-  await once(killed, 'close');
+  await ended;
   const { code, out: said, err } = await grade('class', class_, '--out', out, ...seeds);
   expect({ code, said, err }).toMatchObject({ code: 0, said: expect.stringContaining("3 submissions graded, 1 can't be graded") as string });
 

@@ -1,7 +1,7 @@
 import { cpSync, existsSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { scratchFolder } from '../pipeline/testing/scratch.ts';
 import { fixtureWorkbook } from '../pipeline/testing/workbook.ts';
 import { gradeIn } from './testing/grade-in.ts';
@@ -120,9 +120,8 @@ test('a format without a place is printed, and nothing else', async () => {
 });
 
 test('in a job\'s log nothing that code says is a command', async () => {
-  process.env['GITHUB_ACTIONS'] = 'true';
+  vi.stubEnv('GITHUB_ACTIONS', 'true');
   const { out } = await grade('5');
-  delete process.env['GITHUB_ACTIONS'];
   expect(out).toContain('\\u{3a}:add-mask::x');
   expect(out).not.toMatch(/^\s*::/m);
 });

@@ -1,16 +1,15 @@
 import { execFileSync, spawnSync } from 'node:child_process';
-import { cpSync } from 'node:fs';
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import { commandWords } from '../pipeline/command-words.ts';
+import { copyTask } from '../pipeline/testing/copy-task.ts';
 import { emptyWorkbook } from '../pipeline/testing/workbook.ts';
 import { COMPLETE } from './completion.ts';
 import { gradeIn } from './testing/grade-in.ts';
 
 const book = emptyWorkbook();
 const { grade } = gradeIn(book);
-for (const task of ['task-03-commitment', 'task-12-paxos-accept']) cpSync(fileURLToPath(new URL(`../../tasks/${task}`, import.meta.url)), join(book.root, 'tasks', task), { recursive: true });
+for (const task of ['task-03-commitment', 'task-12-paxos-accept']) copyTask(book, task);
 
 /** What a line may go on with. */
 async function complete(...words: string[]): Promise<string[]> {

@@ -1,6 +1,6 @@
 import type { ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
-import { cpSync, existsSync, readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { createServer, type AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
@@ -10,6 +10,7 @@ import { discover } from '../pipeline/discover.ts';
 import { exitCodes } from '../pipeline/report/exit-code.ts';
 import { saveLastRun } from '../pipeline/last-run.ts';
 import { run } from '../pipeline/run.ts';
+import { copyTask } from '../pipeline/testing/copy-task.ts';
 import { emptyWorkbook } from '../pipeline/testing/workbook.ts';
 import { debugTest } from './debug.ts';
 import { fakeSeat } from './testing/fake-seat.ts';
@@ -20,7 +21,7 @@ const task = 'task-03-commitment';
 const file = `tasks/${task}/commitment.ts`;
 const book = emptyWorkbook();
 const { grade, start, finish } = gradeIn(book);
-cpSync(fileURLToPath(new URL(`../../tasks/${task}`, import.meta.url)), join(book.root, 'tasks', task), { recursive: true });
+copyTask(book, task, /Figure 8|by counting its copies|no sooner and no later/);
 const starter = readFileSync(join(book.root, file), 'utf8');
 const reference = readFileSync(join(book.root, 'solutions', task, 'commitment.ts'), 'utf8');
 const condition = ' && termAt(candidate) === currentTerm';
@@ -118,8 +119,8 @@ test('a call that never comes back is stopped before, too', async () => {
   const hanging = found?.manifest.tests.find(({ name }) => name.includes('when the new entry'));
   if (!found || !hanging) throw new Error('There is no such test.');
   const { terminal, screen, sees } = fakeSeat();
-  const silenceMsMax = 3000;
-  const ended = debugTest({ root: book.root, cwd: book.root, toolkit: book.toolkit, terminal }, found, { test: hanging, seed: 1 }, 0, { silenceMsMax });
+  const silenceMsMax = 1500;
+  const ended = debugTest({ root: book.root, cwd: book.root, toolkit: book.toolkit, terminal }, found, { test: hanging, seed: 1 }, 0, { silenceMsMax, hangReportMsMax: 0 });
   await sees(/ws:[^]*Ctrl-C/);
   expect(screen()).toContain('that did not return');
   const client = await connectInspector(/ws:\/\/\S+/.exec(screen())?.[0] ?? '');
@@ -173,7 +174,7 @@ test('whoever ends the command, however, leaves no process behind', async () => 
     expect(isThere(pid)).toBe(true);
     child.kill(signal);
     expect((await ended).code).toBe(code);
-    await expect.poll(() => isThere(pid), { timeout: 20_000 }).toBe(false);
+    await expect.poll(() => isThere(pid)).toBe(false);
   }
 });
 

@@ -19,7 +19,7 @@ test('a new task compiles, is graded as not written, and is proven', async () =>
   );
   expect(list('solutions/task-41-lease-reads')).toEqual(['lease-reads.ts', 'mutants.ts']);
 
-  book.write('tsconfig.new.json', '{ "extends": "./tsconfig.json", "include": ["tasks", "solutions"] }');
+  book.write('tsconfig.new.json', '{ "extends": "./tsconfig.json", "include": ["tasks", "solutions/task-41-lease-reads"] }');
   const tsc = join(book.root, 'node_modules/typescript/bin/tsc');
   const types = spawnSync(process.execPath, [tsc, '--project', 'tsconfig.new.json'], { cwd: book.root, encoding: 'utf8' });
   expect(types.stdout).toBe('');

@@ -1,19 +1,19 @@
-import { cpSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
+import { copyTask } from '../pipeline/testing/copy-task.ts';
 import { emptyWorkbook } from '../pipeline/testing/workbook.ts';
 import { gradeIn } from './testing/grade-in.ts';
 
 const task = 'task-03-commitment';
 const book = emptyWorkbook();
-const { grade } = gradeIn(book);
-cpSync(fileURLToPath(new URL(`../../tasks/${task}`, import.meta.url)), join(book.root, 'tasks', task), { recursive: true });
+const { grade, spawnGrade } = gradeIn(book);
+copyTask(book, task, /highest index/);
 const reference = readFileSync(join(book.root, 'solutions', task, 'commitment.ts'), 'utf8');
 
 test('a misspelt field is told as TypeScript knows it, before the error that it leads to', async () => {
   book.write(`tasks/${task}/commitment.ts`, reference.replaceAll('matchIndex', 'matchindex'));
-  const { out } = await grade('3', '--seeds', '1');
+  const { out } = await spawnGrade('3', '--seeds', '1');
   expect(out).toMatch(/TypeScript says at commitment\.ts:\d+: Property 'matchindex' does not exist[^]*Did you mean\s+'matchIndex'\?[^]*TypeError/);
 });
 

@@ -1,6 +1,6 @@
 import { chmodSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterEach, expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { realFence } from '../isolate/testing/real-fence.ts';
 import { emptyWorkbook } from '../pipeline/testing/workbook.ts';
 import { gradeIn } from './testing/grade-in.ts';
@@ -13,18 +13,13 @@ const task = `tasks/${id}`;
 const solution = readFileSync(join(book.root, 'solutions', id, 'one.ts'), 'utf8');
 book.write(`${task}/one.ts`, solution);
 
-const { PATH } = process.env;
-afterEach(() => {
-  process.env['PATH'] = PATH;
-});
-
 /** The command as it goes where these are the only programs. */
 async function gradeWith(programs: Readonly<Record<string, string>>, ...args: string[]) {
   for (const [name, script] of Object.entries(programs)) {
     book.write(`programs/${name}`, script);
     chmodSync(join(book.root, 'programs', name), 0o755);
   }
-  process.env['PATH'] = join(book.root, 'programs');
+  vi.stubEnv('PATH', join(book.root, 'programs'));
   const { code, out, err } = await grade(...args);
   return { code, out: out.replaceAll(/\s+/g, ' '), err: err.replaceAll(/\s+/g, ' ') };
 }
@@ -64,7 +59,7 @@ test('what is watched may be held apart too', async () => {
   await expect.poll(() => out).toContain('20 of 20 points');
   book.write(`${task}/one.ts`, `import 'node:fs';\n${solution}`);
   await expect.poll(() => out).toContain('saved, 1 line changed');
-  expect(out.replaceAll(/\s+/g, ' ')).toContain('node:fs is not there when a part is graded in isolation');
+  await expect.poll(() => out.replaceAll(/\s+/g, ' ')).toContain('node:fs is not there when a part is graded in isolation');
   child.kill('SIGTERM');
   expect((await ended).code).toBe(130);
   book.write(`${task}/one.ts`, solution);

@@ -98,7 +98,7 @@ test.each([
   ['can not be loaded', (text: string) => `throw new Error('no');\n${text}`, /The file can't be loaded: The code threw Error: no\. At linearizable-kv\.ts:1:/],
 ] as const)('a file that %s', async (_what, edit, message) => {
   const of = storeWorkbook(edit);
-  const { code, out, err } = await gradeIn(of).grade('node', '10');
+  const { code, out, err } = await gradeIn(of).spawnGrade('node', '10');
   expect({ code, out }).toEqual({ code: 4, out: '' });
   expect(err).toMatch(message);
 });

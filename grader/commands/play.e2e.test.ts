@@ -1,12 +1,13 @@
 import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { fileURLToPath, pathToFileURL } from 'node:url';
+import { pathToFileURL } from 'node:url';
 import type { Page } from 'playwright-core';
 import { describe, expect, test } from 'vitest';
 import { discover } from '../pipeline/discover.ts';
 import { saveLastRun } from '../pipeline/last-run.ts';
 import { run } from '../pipeline/run.ts';
 import { accessibilityProblems, hasBrowser, openPage } from '../pipeline/testing/browser.ts';
+import { copyTask } from '../pipeline/testing/copy-task.ts';
 import { emptyWorkbook } from '../pipeline/testing/workbook.ts';
 import { buttonFor, hashOf, move } from './testing/board.ts';
 import { gradeIn } from './testing/grade-in.ts';
@@ -15,8 +16,7 @@ const task = 'task-05-election-restriction';
 const capstone = 'task-10-linearizable-kv';
 const book = emptyWorkbook();
 const { grade } = gradeIn(book);
-// What lies in the files of other tasks is the learner's affair.
-for (const id of [task, capstone, 'task-13-paxos-safety']) cpSync(fileURLToPath(new URL(`../../tasks/${id}`, import.meta.url)), join(book.root, 'tasks', id), { recursive: true });
+for (const id of [task, capstone, 'task-13-paxos-safety']) copyTask(book, id);
 const page = join(book.root, '.grade/play.html');
 const reference = readFileSync(join(book.root, 'solutions', task, 'election.ts'), 'utf8');
 const write = (text: string): void => book.write(`tasks/${task}/election.ts`, text);

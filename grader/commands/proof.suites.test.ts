@@ -12,7 +12,7 @@ const root = fileURLToPath(new URL('../..', import.meta.url));
 const tasks = readdirSync(join(root, 'tasks')).filter((name) => name.startsWith('task-'));
 
 const isTrue = () => Promise.resolve(true);
-/** This takes half of all tests' time, so a machine remembers for which tasks nothing has changed since. Under CI, everything is proven. */
+/** Tasks whose inputs are unchanged since their last proof on this machine are skipped, except under CI. */
 const proven = cacheIn(root, { onlyKnown: false });
 const known = cacheIn(root, { onlyKnown: true });
 

@@ -1,9 +1,9 @@
-import { cpSync, readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import type { Page } from 'playwright-core';
 import { describe, expect, test } from 'vitest';
 import { accessibilityProblems, hasBrowser, openPage } from '../pipeline/testing/browser.ts';
+import { copyTask } from '../pipeline/testing/copy-task.ts';
 import { emptyWorkbook } from '../pipeline/testing/workbook.ts';
 import { buttonFor, move } from './testing/board.ts';
 import { gradeIn } from './testing/grade-in.ts';
@@ -11,7 +11,7 @@ import { gradeIn } from './testing/grade-in.ts';
 const task = 'task-05-election-restriction';
 const book = emptyWorkbook();
 const { grade } = gradeIn(book);
-cpSync(fileURLToPath(new URL(`../../tasks/${task}`, import.meta.url)), join(book.root, 'tasks', task), { recursive: true });
+copyTask(book, task);
 const page = join(book.root, '.grade/play.html');
 
 /** Presses the key of what happens at a server: `S2 crash`. */
@@ -46,7 +46,7 @@ describe.runIf(hasBrowser())('a puzzle in the page', () => {
 });
 
 test.runIf(hasBrowser())('its hints are enough to solve it, even where two messages look alike', async () => {
-  cpSync(fileURLToPath(new URL(`../../tasks/task-06-live-commitment`, import.meta.url)), join(book.root, 'tasks/task-06-live-commitment'), { recursive: true });
+  copyTask(book, 'task-06-live-commitment');
   expect(await grade('play', '--puzzle', 'wrong-client')).toMatchObject({ code: 0, err: '' });
   const { page: at } = await openPage(page);
   const hints = at.locator('.puzzle li');

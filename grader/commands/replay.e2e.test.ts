@@ -1,14 +1,14 @@
-import { cpSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
-import { expect, test } from 'vitest';
+import { beforeAll, expect, test } from 'vitest';
+import { copyTask } from '../pipeline/testing/copy-task.ts';
 import { emptyWorkbook } from '../pipeline/testing/workbook.ts';
-import { gradeIn } from './testing/grade-in.ts';
+import { gradeIn, type Outcome } from './testing/grade-in.ts';
 
 const task = 'task-03-commitment';
 const book = emptyWorkbook();
 const { grade } = gradeIn(book);
-cpSync(fileURLToPath(new URL(`../../tasks/${task}`, import.meta.url)), join(book.root, 'tasks', task), { recursive: true });
+copyTask(book, task, /Figure 8/);
 const reference = readFileSync(join(book.root, 'solutions', task, 'commitment.ts'), 'utf8');
 
 /** The learner's file: correct, or with copies of earlier terms' entries counted. */
@@ -17,9 +17,16 @@ const write = (isRight: boolean): void =>
 
 const figure8 = ['replay', '3', '--test', 'when the old entry'];
 
+/** The plain replay of the wrong file, which several tests compare with. */
+let shown: Outcome;
+beforeAll(async () => {
+  write(false);
+  shown = await grade(...figure8, '--seed', '2');
+});
+
 test('a failing run is told event by event, the same each time and wherever the code is held', async () => {
   write(false);
-  const { code, out, err } = await grade(...figure8, '--seed', '2');
+  const { code, out, err } = shown;
   expect({ code, err }).toEqual({ code: 1, err: '' });
   expect(out).toMatch(/Figure 8, \(a\) to \(d\), seed 2, \d+ events\n/);
   expect(out.split('\n').filter((line) => line.length > 80)).toEqual([]);
@@ -28,9 +35,8 @@ test('a failing run is told event by event, the same each time and wherever the 
   expect((await grade(...figure8, '--seed', '3')).out).not.toBe(out);
 });
 
-test('the step at which it goes wrong is marked, and the event that breaks the rule has the number that the report names', async () => {
-  write(false);
-  const { out } = await grade(...figure8, '--seed', '2');
+test('the step at which it goes wrong is marked, and the event that breaks the rule has the number that the report names', () => {
+  const { out } = shown;
   const [, wrong = '', fault = ''] = /\n▶ +(#\d+) .*?\n +(Where it goes wrong: .*)\n/s.exec(out) ?? [];
   expect(fault).toMatch(/^Where it goes wrong: nextCommitIndex \(line \d+\), at S1\n +It did: +commitIndex becomes 2/);
   expect(out).toContain(`It goes wrong at event ${wrong.slice(1)}, marked ▶ above.`);
@@ -40,12 +46,12 @@ test('the step at which it goes wrong is marked, and the event that breaks the r
 
 test('--all tells writes and digests too, with the same numbers', async () => {
   write(false);
-  const [short, all] = [await grade(...figure8, '--seed', '2'), await grade(...figure8, '--seed', '2', '--all')];
+  const all = await grade(...figure8, '--seed', '2', '--all');
   const numbered = (out: string): unknown => Array.from(out.matchAll(/(#\d+) +(\d+ ms) {2}(.{20})/g), ([, ...columns]) => columns);
-  expect(numbered(all.out)).toEqual(numbered(short.out));
+  expect(numbered(all.out)).toEqual(numbered(shown.out));
   for (const words of [/sha-256\s+[0-9a-f]{64}/, /S1 begins to write/, /S1's disk: term 2/]) {
     expect(all.out).toMatch(words);
-    expect(short.out).not.toMatch(words);
+    expect(shown.out).not.toMatch(words);
   }
 });
 
@@ -62,7 +68,6 @@ test('--against reference tells where the two part, and --html draws both', asyn
 test('--whole tells the run as it was, which is longer', async () => {
   write(false);
   const events = (out: string): number => Number(/(\d+) events\n/.exec(out)?.[1]);
-  const shown = await grade(...figure8, '--seed', '2');
   const whole = await grade(...figure8, '--seed', '2', '--whole');
   expect(events(whole.out)).toBeGreaterThan(events(shown.out));
 });

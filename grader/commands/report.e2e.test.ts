@@ -39,10 +39,7 @@ test('what the report lacks is said', async () => {
 });
 
 test.runIf(process.platform === 'linux')('where there is no browser, it is said where the page lies', async () => {
-  const { DISPLAY, WAYLAND_DISPLAY, WSL_DISTRO_NAME, ...rest } = process.env;
-  process.env = rest;
   const { code, out, err } = await grade('report', '2', '--open');
-  Object.assign(process.env, { ...(DISPLAY && { DISPLAY }), ...(WAYLAND_DISPLAY && { WAYLAND_DISPLAY }), ...(WSL_DISTRO_NAME && { WSL_DISTRO_NAME }) });
   expect({ code, out }).toEqual({ code: 0, out: 'Report: .grade/report.html\n' });
   expect(err).toBe(`There is no browser here to open it in. Open it where there is one: ${join(book.root, '.grade/report.html')}\n`);
 });

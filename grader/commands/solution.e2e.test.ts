@@ -1,7 +1,7 @@
-import { cpSync, readFileSync, rmSync } from 'node:fs';
+import { readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
+import { copyTask } from '../pipeline/testing/copy-task.ts';
 import { emptyWorkbook } from '../pipeline/testing/workbook.ts';
 import { gradeIn } from './testing/grade-in.ts';
 
@@ -9,7 +9,7 @@ const task = 'task-03-commitment';
 const file = `tasks/${task}/commitment.ts`;
 const book = emptyWorkbook();
 const { grade, start, finish } = gradeIn(book);
-cpSync(fileURLToPath(new URL(`../../tasks/${task}`, import.meta.url)), join(book.root, 'tasks', task), { recursive: true });
+copyTask(book, task);
 const reference = readFileSync(join(book.root, 'solutions', task, 'commitment.ts'), 'utf8');
 const mine = reference.replace(' && termAt(candidate) === currentTerm', ' && termAt(candidate) == currentTerm');
 book.write(file, mine);

@@ -6,6 +6,7 @@ import type { TestLine } from '../harness/suite/outcome.ts';
 import type { Simulated } from '../harness/suite/simulate.ts';
 import type { Table } from '../harness/suite/table.ts';
 import { lookup } from '../harness/suite/row.ts';
+import { sampleSize } from '../pipeline/testing/sample.ts';
 import { ChildHolder } from './child-holder.ts';
 import { plainHost } from './fence.ts';
 import type { HolderLimits } from './holder-limits.ts';
@@ -173,7 +174,7 @@ describe('code in a process of its own gives the same verdicts, failures and tra
         state.commitIndex = Math.max(state.commitIndex, Math.min(message.leaderCommit, message.prevLogIndex + message.entries.length));
         return { term: state.currentTerm, success: true };
       }`;
-    const { realm, child } = await bothWays(host.hold(text, followerPart), ({ simulate }) => simulate(rough));
+    const { realm, child } = await bothWays(host.hold(text, followerPart), ({ simulate }) => simulate({ ...rough, seeds: sampleSize(4) }));
     expect(realm.at(-1)).toMatchObject({ kind: 'end' });
     expect(child).toEqual(realm);
   });

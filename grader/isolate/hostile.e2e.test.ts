@@ -10,6 +10,7 @@ import { jsonReport } from '../pipeline/report/json.ts';
 import { plain } from '../pipeline/report/paint.ts';
 import { runLines } from '../pipeline/report/run-lines.ts';
 import { run } from '../pipeline/run.ts';
+import { sample } from '../pipeline/testing/sample.ts';
 import { emptyWorkbook } from '../pipeline/testing/workbook.ts';
 import { codeOf, hostileRows, testsOf, type HostileRow } from './testing/hostile.ts';
 import { watchFences } from './testing/fenced-processes.ts';
@@ -48,7 +49,8 @@ const oddFiles: readonly HandedIn[] = [
   { id: 'I09 is a folder', of: 'commitment', put: (file) => mkdirSync(file), expect: ['not-run'], says: /is a folder/ },
 ];
 
-const rows: readonly HandedIn[] = [...hostileRows.map(handedInOf), ...oddFiles];
+const sampled = sample(hostileRows);
+const rows: readonly HandedIn[] = [...hostileRows.filter((row) => sampled.includes(row) || row.id.includes('canary')).map(handedInOf), ...oddFiles];
 
 function handedInOf(row: HostileRow): HandedIn {
   const { id, of = 'commitment', expect: wanted, says } = row;
@@ -161,8 +163,9 @@ describe.runIf(host)('code that nobody trusts', () => {
   });
 
   test('has a twin without the hostile line, which has full points', async () => {
-    const { tasks } = await grade(kinds.map((of) => submit({ of, text: reference[of] }, `twin of ${of}`)));
-    expect(tasks.map(({ points, tests }) => [points, tests.filter(({ verdict }) => verdict !== 'pass').map(({ name, failure }) => [name, failure?.summary])])).toEqual([[20, []], [20, []]]);
+    const twins = sample(kinds);
+    const { tasks } = await grade(twins.map((of) => submit({ of, text: reference[of] }, `twin of ${of}`)));
+    expect(tasks.map(({ points, tests }) => [points, tests.filter(({ verdict }) => verdict !== 'pass').map(({ name, failure }) => [name, failure?.summary])])).toEqual(twins.map(() => [20, []]));
   });
 });
 

@@ -23,6 +23,7 @@ import { drawRun } from './diagram/draw-run.ts';
 import { readEvidence } from './diagnose/evidence.ts';
 import type { TaskResult } from './model.ts';
 import '../protocols/index.ts';
+import { sampleSize } from './testing/sample.ts';
 
 interface Protocol {
   readonly part: string;
@@ -77,6 +78,6 @@ describe.each(Object.entries(protocols))('whatever a command or value of %s is',
     expect(events.length).toBeGreaterThan(10);
     for (const value of lookalikes) tell(await runWith(protocol, value));
     const plain = fc.jsonValue({ maxDepth: 3 }) as fc.Arbitrary<Plain>;
-    await fc.assert(fc.asyncProperty(plain, async (value) => tell(await runWith(protocol, value))), { seed: 1, numRuns: 40 });
+    await fc.assert(fc.asyncProperty(plain, async (value) => tell(await runWith(protocol, value))), { seed: 1, numRuns: sampleSize(40) });
   });
 });

@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { raftNode } from '../../bench/testing/reference-parts.ts';
 import { openWith } from '../../bench/testing/small-cluster.ts';
+import { sampleSize } from '../../pipeline/testing/sample.ts';
 import { raftCheckers } from '../../protocols/raft/checkers/index.ts';
 import type { NodeProgram } from '../node/node.ts';
 import type { TraceEvent } from '../trace/events.ts';
@@ -40,7 +41,7 @@ function hashOf(events: readonly TraceEvent[]): string {
 
 describe('a schedule replayed without clock and network', () => {
   test('does to the servers exactly what was done in the run, under all faults', async () => {
-    for (let seed = 1; seed <= 25; seed++) {
+    for (let seed = 1; seed <= sampleSize(25); seed++) {
       const original = await run(rough, seed);
       const again = await replayOf(original, rough, original.schedule);
       expect(hashOf(again.trace.events), `seed ${seed}`).toBe(hashOf(original.trace.events));

@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { exploreNaively } from '../../bench/testing/naive-explorer.ts';
 import { raftNode } from '../../bench/testing/reference-parts.ts';
 import { nodeOf, openWith, type Notes, type Step } from '../../bench/testing/small-cluster.ts';
+import { sampleSize } from '../../pipeline/testing/sample.ts';
 import { raftCheckers } from '../../protocols/raft/checkers/index.ts';
 import { serversOf } from '../cluster/circumstances.ts';
 import type { OpenNode } from '../cluster/held-node.ts';
@@ -408,7 +409,7 @@ function textOf(event: NodeEvent): string {
 
 test('drawn protocols have the same states, verdicts and depths as with plain breadth-first search', async () => {
   const counts = { complete: 0, cut: 0, violated: 0 };
-  for (let seed = 1; seed <= 60; seed++) {
+  for (let seed = 1; seed <= sampleSize(60); seed++) {
     const one = model({
       network: seed % 2 === 0 ? 'reordering' : 'immediate',
       may: [
@@ -422,15 +423,15 @@ test('drawn protocols have the same states, verdicts and depths as with plain br
     counts[(await both(one, drawn(seed), checkers)).verdict]++;
   }
   // Enough of each kind that the comparison means something.
-  expect(counts.complete).toBeGreaterThan(20);
-  expect(Math.min(counts.cut, counts.violated)).toBeGreaterThan(5);
+  expect(counts.complete).toBeGreaterThan(sampleSize(20));
+  expect(Math.min(counts.cut, counts.violated)).toBeGreaterThan(sampleSize(5));
 });
 
 test('where rules read effects alone, states that no rule can tell apart count as one, and verdicts stay the same', async () => {
   const counts = { complete: 0, cut: 0, violated: 0 };
   let [joined, all] = [0, 0];
   const ofEffects: Checker<Readonly<Record<string, unknown>>> = { ...confirmedIsKept, ofEffects: true };
-  for (let seed = 1; seed <= 150; seed++) {
+  for (let seed = 1; seed <= sampleSize(150); seed++) {
     const rule = { id: 'R', name: 'r', source: 's' };
     const one = model({
       may: [
@@ -458,8 +459,8 @@ test('where rules read effects alone, states that no rule can tell apart count a
       all += plain.states;
     }
   }
-  expect(counts.complete).toBeGreaterThan(40);
-  expect(counts.violated).toBeGreaterThan(10);
+  expect(counts.complete).toBeGreaterThan(sampleSize(40));
+  expect(counts.violated).toBeGreaterThan(sampleSize(10));
   expect(joined).toBeLessThan(all);
 });
 

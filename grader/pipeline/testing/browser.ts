@@ -3,7 +3,8 @@ import { delimiter, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import axe from 'axe-core';
 import { chromium, type Browser, type BrowserContextOptions, type Page } from 'playwright-core';
-import { afterAll } from 'vitest';
+import { onTestFinished } from 'vitest';
+import { onFileFinished } from './cleanup.ts';
 
 const names = ['chromium', 'chromium-browser', 'google-chrome'];
 
@@ -22,8 +23,25 @@ export function hasBrowser(): boolean {
   return false;
 }
 
+const DISABLED_FEATURES = [
+  // Even headless, Chromium renders its own toolbar for every window, which nearly doubles the cost of a page.
+  'WebUIOmniboxPopup,WebUIOmniboxAimPopup,InitialWebUI,WebUIReloadButton,PreloadTopChromeWebUI',
+  'SpareRendererForSitePerProcess',
+  // This list replaces Playwright's, so repeat its entries against dropped input and background requests.
+  'PaintHolding,MediaRouter,OptimizationHints,NetworkTimeServiceQuerying,AimEnabled,PreconnectToSearch',
+];
+const FLAGS = ['--disable-gpu', '--disable-software-rasterizer', `--disable-features=${DISABLED_FEATURES.join()}`];
+
 let started: Promise<Browser> | undefined;
-afterAll(async () => (await started)?.close());
+
+function launchBrowser(): Promise<Browser> {
+  const browser = chromium.launch({ args: FLAGS, ...(executable !== undefined && { executablePath: executable }) });
+  onFileFinished(async () => {
+    started = undefined;
+    await (await browser).close();
+  });
+  return browser;
+}
 
 export interface OpenedPage {
   readonly page: Page;
@@ -31,10 +49,11 @@ export interface OpenedPage {
   readonly complaints: readonly string[];
 }
 
-/** A page from disk, as whoever double-clicks it sees it. One browser serves a test file. */
+/** Opens a page from disk until the test ends. One browser serves a test file. */
 export async function openPage(file: string, options: BrowserContextOptions = {}): Promise<OpenedPage> {
-  started ??= chromium.launch({ ...(executable !== undefined && { executablePath: executable }) });
+  started ??= launchBrowser();
   const page = await (await started).newPage(options);
+  onTestFinished(() => page.close());
   const url = pathToFileURL(file).href;
   const complaints: string[] = [];
   page.on('console', (message) => ['error', 'warning'].includes(message.type()) && complaints.push(message.text()));

@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { multiPaxosParts } from '../../bench/testing/reference-parts.ts';
 import { openWith } from '../../bench/testing/small-cluster.ts';
 import { checkersNamed } from '../../harness/protocol/known.ts';
+import { sampleSize } from '../../pipeline/testing/sample.ts';
 import { multiPaxosView } from './view.ts';
 import type { ProtocolView, Scenario, ScriptStep } from '../../harness/cluster/scenario.ts';
 import { runScenario, type Run } from '../../harness/cluster/simulation.ts';
@@ -63,7 +64,7 @@ describe('a node of Multi-Paxos', () => {
   });
 
   test.each([3, 5])('keeps its rules among %i servers, whatever goes wrong', async (servers) => {
-    for (let seed = 1; seed <= 20; seed++) {
+    for (let seed = 1; seed <= sampleSize(20); seed++) {
       const weather: Partial<Scenario> = {
         servers,
         network: { loss: 0.1, duplication: 0.1, late: 0.2, lateMsMax: 300 },

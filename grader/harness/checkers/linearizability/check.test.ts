@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { historyOf, registerCall, registerLie, type HistoryOptions } from '../../../bench/testing/histories.ts';
 import { traceOf } from '../../../bench/testing/history-trace.ts';
 import { isExplainable } from '../../../bench/testing/wing-gong.ts';
+import { sampleSize } from '../../../pipeline/testing/sample.ts';
 import type { Plain } from '../../node/plain.ts';
 import { CheckerSet, type Checker } from '../../trace/checker.ts';
 import { checkLinearizable, isViolated } from './check.ts';
@@ -37,19 +38,20 @@ function small(seed: number): HistoryOptions {
   };
 }
 
-test('search and fold agree with all orders, tried one by one, on 10,000 small histories', () => {
+test('search and fold agree with all orders, tried one by one, on thousands of small histories', () => {
+  const histories = sampleSize(10_000);
   let right = 0;
-  for (let seed = 1; seed <= 10_000; seed++) {
+  for (let seed = 1; seed <= histories; seed++) {
     if (expectAgreement(historyOf(seed, small(seed)), registerSpecification, `seed ${seed}`)) right++;
   }
-  expect(right).toBeGreaterThan(3000);
-  expect(right).toBeLessThan(8000);
+  expect(right).toBeGreaterThan(0.3 * histories);
+  expect(right).toBeLessThan(0.8 * histories);
 });
 
 /** What the specification tells of its calls makes it fast and nothing else. */
 test('without any hints, too', () => {
   const { initial, apply, accepts } = registerSpecification;
-  for (let seed = 1; seed <= 2000; seed++) expectAgreement(historyOf(seed, { ...small(seed), call: registerCall({ keys: 1, values: 2 }) }), { initial, apply, ...(accepts && { accepts }) }, `seed ${seed}`);
+  for (let seed = 1; seed <= sampleSize(2000); seed++) expectAgreement(historyOf(seed, { ...small(seed), call: registerCall({ keys: 1, values: 2 }) }), { initial, apply, ...(accepts && { accepts }) }, `seed ${seed}`);
 });
 
 /** Nothing is blind here, and what takes from the queue both answers and changes it. */

@@ -1,9 +1,10 @@
-import { expect, test } from 'vitest';
+import { beforeAll, expect, test } from 'vitest';
 import { raftNode } from '../../../bench/testing/reference-parts.ts';
 import { openWith } from '../../../bench/testing/small-cluster.ts';
 import type { ProtocolView, Scenario } from '../../../harness/cluster/scenario.ts';
-import { runScenario } from '../../../harness/cluster/simulation.ts';
+import { runScenario, type Run } from '../../../harness/cluster/simulation.ts';
 import { Broken } from '../../../harness/trace/checker.ts';
+import { sample } from '../../../pipeline/testing/sample.ts';
 import { raftView } from '../view.ts';
 import { raftCheckers } from './index.ts';
 
@@ -15,10 +16,14 @@ const scenario: Scenario = {
   workload: { everyMs: 40, command: (count) => ({ command: { op: 'put', key: `k${count % 3}`, value: count } }) },
 };
 
-test.each(Object.entries(raftCheckers))('%s learns nothing from events that it doesn’t hear', async (_name, checker) => {
+const runs: Run[] = [];
+beforeAll(async () => {
+  for (const seed of sample([1, 2, 3])) runs.push(await runScenario({ scenario, seed, open: openWith(raftNode()), protocol: raftView as unknown as ProtocolView, checkers: [] }));
+});
+
+test.each(Object.entries(raftCheckers))('%s learns nothing from events that it doesn’t hear', (_name, checker) => {
   let [heard, unheard] = [0, 0];
-  for (const seed of [1, 2, 3]) {
-    const { trace } = await runScenario({ scenario, seed, open: openWith(raftNode()), protocol: raftView as unknown as ProtocolView, checkers: [] });
+  for (const { trace } of runs) {
     let memory = checker.start;
     for (const event of trace.events) {
       const next = checker.step(memory, event);

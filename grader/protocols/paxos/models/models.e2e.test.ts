@@ -7,6 +7,7 @@ import { explore as byLayers } from '../../../../solutions/task-13-paxos-safety/
 import { explore as byVotes } from '../../../../solutions/task-13-paxos-safety/accepted/safe-votes.ts';
 import { explore } from '../../../../solutions/task-13-paxos-safety/paxos-safety.ts';
 import { paxosParts } from '../../../bench/testing/reference-parts.ts';
+import { sample } from '../../../pipeline/testing/sample.ts';
 import { assemblePaxos } from '../assemble.ts';
 import type { PaxosParts } from '../parts.ts';
 import type { PaxosModel, SearchResult } from '../safety.ts';
@@ -34,7 +35,7 @@ function brokenAlong(model: PaxosModel, { counterexample }: SearchResult): reado
 }
 
 describe.each(Object.entries(explorers))('an explorer that goes %s', (_name, search) => {
-  test.each([1, 301])('finds every harmful habit, whatever is drawn (seed %i)', (seed) => {
+  test.each(sample([1, 301]))('finds every harmful habit, whatever is drawn (seed %i)', (seed) => {
     const harmful: readonly (readonly [Habit, number, number])[] = [
       ['tells-nothing', 2, 2],
       ['takes-back', 2, 2],

@@ -2,6 +2,7 @@ import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
 import { bindTo, type Ended } from '../../bench/testing/fake-binding.ts';
 import { allReferenceParts, referenceStore } from '../../bench/testing/reference-parts.ts';
+import { sampleSize } from '../../pipeline/testing/sample.ts';
 import type { Scenario } from '../cluster/scenario.ts';
 import type { AppendEntries, RequestVote } from '../../protocols/raft/messages.ts';
 import type { LeaderPart, RaftContext } from '../../protocols/raft/parts.ts';
@@ -46,7 +47,8 @@ function unwritten<Message, Reply>(handler: (state: RaftState, message: Message,
 
 describe('a capstone', () => {
   test('passes where the learner\'s own parts are right', async () => {
-    expect(await run({})).toMatchObject({ verdict: 'pass', runs: 12 });
+    const seeds = sampleSize(12);
+    expect(await run({}, {}, { seeds })).toMatchObject({ verdict: 'pass', runs: seeds });
   });
 
   test('has a table\'s rows begin where they like, whatever its earlier parts remember of the beginning', async () => {

@@ -1,0 +1,20 @@
+// Vitest runs this before each test file.
+import { afterAll } from 'vitest';
+import { runCleanups } from './cleanup.ts';
+
+// Reading extra certificates triples the start-up time of every Node.js child, and no test uses TLS.
+delete process.env['NODE_EXTRA_CA_CERTS'];
+// Commands under test must not open pages on the developer's desktop.
+delete process.env['DISPLAY'];
+delete process.env['WAYLAND_DISPLAY'];
+delete process.env['WSL_DISTRO_NAME'];
+
+// Vitest restores the real `process.exit` after each file, which removes the wrapper that `installGuard` adds only once
+// per process. Without it, a test of code that exits would leave the worker unable to report.
+const worker = globalThis as { exitOfLastFile?: PropertyDescriptor | undefined };
+if (worker.exitOfLastFile) Object.defineProperty(process, 'exit', worker.exitOfLastFile);
+
+afterAll(async () => {
+  worker.exitOfLastFile = Object.getOwnPropertyDescriptor(process, 'exit');
+  await runCleanups();
+});

@@ -1,0 +1,58 @@
+import { copyFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { beforeAll, describe, expect, test } from 'vitest';
+import { gradeIn } from './commands/testing/grade-in.ts';
+import { discover } from './pipeline/discover.ts';
+import { isNotWritten } from './pipeline/is-not-written.ts';
+import type { RunResult } from './pipeline/model.ts';
+import { copyTask } from './pipeline/testing/copy-task.ts';
+import { emptyWorkbook } from './pipeline/testing/workbook.ts';
+
+const { tasks, broken } = await discover(join(import.meta.dirname, '..'));
+const ids = tasks.map(({ id }) => id);
+const book = emptyWorkbook();
+const { spawnGrade } = gradeIn(book);
+
+/** One seed per scenario is enough here: `npm run test:suites` uses all the seeds that learners get. */
+async function gradeAll() {
+  const { out, err } = await spawnGrade('all', '--seeds', '1', '--json');
+  expect(err).toBe('');
+  const { tasks: results } = JSON.parse(out) as RunResult;
+  return new Map(results.map((result) => [result.task, result]));
+}
+
+beforeAll(() => {
+  for (const id of ids) copyTask(book, id);
+});
+
+test('every task can be read', () => {
+  expect(broken).toEqual([]);
+  expect(ids.length).toBeGreaterThanOrEqual(20);
+});
+
+describe('the starter', () => {
+  let graded: Awaited<ReturnType<typeof gradeAll>>;
+  beforeAll(async () => {
+    graded = await gradeAll();
+  });
+
+  test.each(ids)('of %s fails every test as not written', (id) => {
+    expect(graded.get(id)?.tests.filter((result) => !isNotWritten(result))).toEqual([]);
+    expect(graded.get(id)?.points).toBe(0);
+  });
+});
+
+describe('the reference', () => {
+  let graded: Awaited<ReturnType<typeof gradeAll>>;
+  beforeAll(async () => {
+    for (const { id, manifest } of tasks) {
+      copyFileSync(join(book.root, 'solutions', id, manifest.file), join(book.root, 'tasks', id, manifest.file));
+    }
+    graded = await gradeAll();
+  }, 600_000);
+
+  test.each(ids)('of %s passes every test', (id) => {
+    expect(graded.get(id)?.tests.filter(({ verdict }) => verdict !== 'pass')).toEqual([]);
+    expect(graded.get(id)?.points).toBeGreaterThanOrEqual(20);
+  });
+});
