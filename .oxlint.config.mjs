@@ -2,21 +2,66 @@ import { defineConfig } from 'oxlint';
 
 /** What typescript-eslint calls its strict rules with types. */
 const strict = [
-  'await-thenable', 'ban-ts-comment', 'no-array-delete', 'no-base-to-string', 'no-deprecated',
-  'no-duplicate-enum-values', 'no-duplicate-type-constituents', 'no-dynamic-delete', 'no-empty-object-type',
-  'no-explicit-any', 'no-extra-non-null-assertion', 'no-extraneous-class', 'no-floating-promises', 'no-for-in-array',
-  'no-generated-empty-object-type', 'no-implied-eval', 'no-invalid-void-type', 'no-meaningless-void-operator',
-  'no-misused-new', 'no-misused-promises', 'no-misused-spread', 'no-mixed-enums', 'no-namespace',
-  'no-non-null-asserted-nullish-coalescing', 'no-non-null-asserted-optional-chain', 'no-non-null-assertion',
-  'no-redundant-type-constituents', 'no-require-imports', 'no-this-alias', 'no-unnecessary-boolean-literal-compare',
-  'no-unnecessary-condition', 'no-unnecessary-template-expression', 'no-unnecessary-type-arguments',
-  'no-unnecessary-type-assertion', 'no-unnecessary-type-constraint', 'no-unnecessary-type-conversion',
-  'no-unnecessary-type-parameters', 'no-unsafe-argument', 'no-unsafe-assignment', 'no-unsafe-call',
-  'no-unsafe-declaration-merging', 'no-unsafe-enum-comparison', 'no-unsafe-function-type', 'no-unsafe-member-access',
-  'no-unsafe-return', 'no-unsafe-unary-minus', 'no-useless-default-assignment', 'no-wrapper-object-types',
-  'prefer-as-const', 'prefer-literal-enum-member', 'prefer-namespace-keyword', 'prefer-promise-reject-errors',
-  'prefer-reduce-type-parameter', 'prefer-return-this-type', 'related-getter-setter-pairs', 'require-await',
-  'triple-slash-reference', 'unbound-method', 'unified-signatures', 'use-unknown-in-catch-callback-variable',
+  'await-thenable',
+  'ban-ts-comment',
+  'no-array-delete',
+  'no-base-to-string',
+  'no-deprecated',
+  'no-duplicate-enum-values',
+  'no-duplicate-type-constituents',
+  'no-dynamic-delete',
+  'no-empty-object-type',
+  'no-explicit-any',
+  'no-extra-non-null-assertion',
+  'no-extraneous-class',
+  'no-floating-promises',
+  'no-for-in-array',
+  'no-generated-empty-object-type',
+  'no-implied-eval',
+  'no-invalid-void-type',
+  'no-meaningless-void-operator',
+  'no-misused-new',
+  'no-misused-promises',
+  'no-misused-spread',
+  'no-mixed-enums',
+  'no-namespace',
+  'no-non-null-asserted-nullish-coalescing',
+  'no-non-null-asserted-optional-chain',
+  'no-non-null-assertion',
+  'no-redundant-type-constituents',
+  'no-require-imports',
+  'no-this-alias',
+  'no-unnecessary-boolean-literal-compare',
+  'no-unnecessary-condition',
+  'no-unnecessary-template-expression',
+  'no-unnecessary-type-arguments',
+  'no-unnecessary-type-assertion',
+  'no-unnecessary-type-constraint',
+  'no-unnecessary-type-conversion',
+  'no-unnecessary-type-parameters',
+  'no-unsafe-argument',
+  'no-unsafe-assignment',
+  'no-unsafe-call',
+  'no-unsafe-declaration-merging',
+  'no-unsafe-enum-comparison',
+  'no-unsafe-function-type',
+  'no-unsafe-member-access',
+  'no-unsafe-return',
+  'no-unsafe-unary-minus',
+  'no-useless-default-assignment',
+  'no-wrapper-object-types',
+  'prefer-as-const',
+  'prefer-literal-enum-member',
+  'prefer-namespace-keyword',
+  'prefer-promise-reject-errors',
+  'prefer-reduce-type-parameter',
+  'prefer-return-this-type',
+  'related-getter-setter-pairs',
+  'require-await',
+  'triple-slash-reference',
+  'unbound-method',
+  'unified-signatures',
+  'use-unknown-in-catch-callback-variable',
 ];
 
 /** Rooms of the harness, and the rooms that each may import from besides itself. `suite` wires them all together, and none knows a protocol. */
@@ -38,8 +83,14 @@ const harnessRooms = {
 
 /** Nothing imports from a layer above its own. */
 const layers = [
-  { files: ['grader/harness/suite/**/*.ts'], above: 'protocols|api|isolate|pipeline|class|maelstrom|commands|authoring' },
-  { files: ['grader/protocols/**/*.ts', 'grader/api/*.ts'], above: 'isolate|pipeline|class|maelstrom|commands|authoring' },
+  {
+    files: ['grader/harness/suite/**/*.ts'],
+    above: 'protocols|api|isolate|pipeline|class|maelstrom|commands|authoring',
+  },
+  {
+    files: ['grader/protocols/**/*.ts', 'grader/api/*.ts'],
+    above: 'isolate|pipeline|class|maelstrom|commands|authoring',
+  },
   { files: ['grader/isolate/**/*.ts'], above: 'pipeline|class|maelstrom|commands|authoring' },
   { files: ['grader/pipeline/**/*.ts'], above: 'class|maelstrom|authoring|commands' },
   { files: ['grader/class/**/*.ts'], above: 'maelstrom|authoring|commands' },
@@ -82,13 +133,19 @@ export default defineConfig({
     'prefer-const': 'error',
     'prefer-rest-params': 'error',
     'prefer-spread': 'error',
-    'typescript/restrict-plus-operands': ['error', { allowAny: false, allowBoolean: false, allowNullish: false, allowNumberAndString: false, allowRegExp: false }],
+    'typescript/restrict-plus-operands': [
+      'error',
+      { allowAny: false, allowBoolean: false, allowNullish: false, allowNumberAndString: false, allowRegExp: false },
+    ],
     'typescript/restrict-template-expressions': ['error', { allowNumber: true, allowBoolean: true }],
     'typescript/return-await': ['error', 'error-handling-correctness-only'],
   },
   overrides: [
     ...Object.entries(harnessRooms).flatMap(roomRules),
-    ...layers.map(({ files, above }) => ({ files, rules: noImport(`/(${above})/`, 'A layer may not import from one above it.') })),
+    ...layers.map(({ files, above }) => ({
+      files,
+      rules: noImport(`/(${above})/`, 'A layer may not import from one above it.'),
+    })),
     {
       files: ['grader/{harness,protocols}/**/*.ts'],
       rules: {
@@ -103,7 +160,10 @@ export default defineConfig({
         'no-restricted-globals': ['error', 'setTimeout', 'setInterval', 'setImmediate'],
       },
     },
-    { files: ['grader/harness/cluster/guard.ts'], rules: { 'no-restricted-properties': 'off', 'no-restricted-globals': 'off' } },
+    {
+      files: ['grader/harness/cluster/guard.ts'],
+      rules: { 'no-restricted-properties': 'off', 'no-restricted-globals': 'off' },
+    },
     {
       files: testFiles,
       rules: {
@@ -134,7 +194,11 @@ export default defineConfig({
           {
             patterns: [
               { regex: '^([^#]|#harness|#tasks/)', message: 'A mistake imports types of #mistake, nothing else.' },
-              { regex: '^#mistake$', allowTypeImports: true, message: 'Write `import type`: nothing of #mistake is there at run time.' },
+              {
+                regex: '^#mistake$',
+                allowTypeImports: true,
+                message: 'Write `import type`: nothing of #mistake is there at run time.',
+              },
             ],
           },
         ],
@@ -142,7 +206,10 @@ export default defineConfig({
     },
     {
       files: ['tasks/*/hidden/*.ts'],
-      rules: noImport('^([^#]|#harness$|#mistake$)', 'A hidden suite imports #harness/suite and its contract, nothing else.'),
+      rules: noImport(
+        '^([^#]|#harness$|#mistake$)',
+        'A hidden suite imports #harness/suite and its contract, nothing else.',
+      ),
     },
   ],
 });

@@ -25,7 +25,14 @@ export type { Explored } from '../harness/suite/explore.ts';
 export type { Simulated } from '../harness/suite/simulate.ts';
 export type { Scenario, ScriptStep } from '../harness/cluster/scenario.ts';
 export { figure7, logOf, staleFields } from '../protocols/raft/data.ts';
-export { allHoldEntry1, figure7Peers, figure7Start, overtakenByTerm, put, stepsWithin } from '../protocols/raft/script.ts';
+export {
+  allHoldEntry1,
+  figure7Peers,
+  figure7Start,
+  overtakenByTerm,
+  put,
+  stepsWithin,
+} from '../protocols/raft/script.ts';
 export { raftRules } from '../protocols/raft/rules.ts';
 export { ballotText, orderOf } from '../protocols/paxos/reading.ts';
 export { entriesRow, measureRow } from '../protocols/comparison/rows.ts';
@@ -40,7 +47,14 @@ export { startWith, tendermintLies, timersOf, timeUp, votesOn } from '../protoco
 export { tendermintRules } from '../protocols/tendermint/rules.ts';
 export { paxosHistory } from '../protocols/paxos/history.ts';
 export { drawnProtocol } from '../protocols/paxos/models/drawn-protocol.ts';
-export { historyShown, modelled, plainlyBroken, searchRow, verdictRow, type Searched } from '../protocols/paxos/models/rows.ts';
+export {
+  historyShown,
+  modelled,
+  plainlyBroken,
+  searchRow,
+  verdictRow,
+  type Searched,
+} from '../protocols/paxos/models/rows.ts';
 export { sendsOver, wireRows } from '../protocols/faults/checksum-rows.ts';
 export { classRow, everyHistory } from '../protocols/faults/class-rows.ts';
 export { hearsRow, repliesRow, sendsRow } from '../protocols/faults/shell-rows.ts';
@@ -50,7 +64,17 @@ export { replicasOf } from '../protocols/pbft/threshold/attack.ts';
 export { rangeRow, sizeRow, verdictsRow } from '../protocols/pbft/threshold/rows.ts';
 export { thresholdRules } from '../protocols/pbft/threshold/rules.ts';
 export { pbftRules } from '../protocols/pbft/rules.ts';
-export { ballots, digest, invoke, invokes, isSignedBy, liesOf, put as putOp, requestOf, signedBy } from '../protocols/pbft/script.ts';
+export {
+  ballots,
+  digest,
+  invoke,
+  invokes,
+  isSignedBy,
+  liesOf,
+  put as putOp,
+  requestOf,
+  signedBy,
+} from '../protocols/pbft/script.ts';
 
 /** Rows are about Raft's servers unless they say otherwise. */
 export type Row<State extends object = RaftState> = AnyRow<State>;
@@ -85,7 +109,22 @@ export function bindSuite(binding: SuiteBinding) {
 }
 
 /** What a suite's import resolves to outside the grader: types, and a sentence when it is run. */
-export const { test, table, simulate, simulateAll, traces, explore, played, results, compare, attacks, loneAttack, assault, besiege, firstSeed } = bindSuite({
+export const {
+  test,
+  table,
+  simulate,
+  simulateAll,
+  traces,
+  explore,
+  played,
+  results,
+  compare,
+  attacks,
+  loneAttack,
+  assault,
+  besiege,
+  firstSeed,
+} = bindSuite({
   task: 'none',
   part: 'none',
   exports: [],

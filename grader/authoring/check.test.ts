@@ -21,7 +21,17 @@ function judged(variant: Omit<Variant, 'task'>, verdicts: readonly Verdict[], mo
   const tests = verdicts.map((verdict, i): TestResult => {
     const suite = i % 2 === 0 ? 'unit' : 'cluster';
     const failure = { summary: `seen in ${i}`, ...(variant.kind === 'starter' && { finding: 'NOT-WRITTEN' }) };
-    return { name: `test ${i}`, suite, source: 'Raft §5', points: 10, verdict, runs: 1, events: 9, reach: { elections: i }, ...(verdict !== 'pass' && { failure }) };
+    return {
+      name: `test ${i}`,
+      suite,
+      source: 'Raft §5',
+      points: 10,
+      verdict,
+      runs: 1,
+      events: 9,
+      reach: { elections: i },
+      ...(verdict !== 'pass' && { failure }),
+    };
   });
   const points = verdicts.filter((verdict) => verdict === 'pass').length * 10;
   const result = { task: task.id, title: 'T', file: 'part.ts', tests, points, maxPoints: verdicts.length * 10 };
@@ -44,17 +54,29 @@ test('a task is proven by its designs and its mutants', () => {
   const check = checkTask(facts(starter, reference, accepted, mutant(['pass', 'fail'], 'X')));
   expect(check.problems).toEqual([]);
   expect(check.reached).toEqual({ elections: 1 });
-  expect(check.mutants).toEqual([{ mistake: 'X', second: true, design: 'other', killedBy: ['cluster'], alone: 'X', withCode: 'X' }]);
-  expect(totalsOf([check, check])).toEqual({ mutants: 2, killed: 2, named: 2, second: { mutants: 2, named: 2 }, designs: 4, rejected: 0 });
+  expect(check.mutants).toEqual([
+    { mistake: 'X', second: true, design: 'other', killedBy: ['cluster'], alone: 'X', withCode: 'X' },
+  ]);
+  expect(totalsOf([check, check])).toEqual({
+    mutants: 2,
+    killed: 2,
+    named: 2,
+    second: { mutants: 2, named: 2 },
+    designs: 4,
+    rejected: 0,
+  });
 });
 
 test('a mistake without a name has to be found, and no more', () => {
-  const slip = (verdicts: readonly Verdict[]): Judged => judged({ kind: 'slip', design: 'other', about: 'asks one too many' }, verdicts);
+  const slip = (verdicts: readonly Verdict[]): Judged =>
+    judged({ kind: 'slip', design: 'other', about: 'asks one too many' }, verdicts);
   const found = checkTask(facts(starter, reference, slip(['fail', 'pass'])));
   expect(found.problems).toEqual([]);
   expect(found.slips).toEqual([{ about: 'asks one too many', design: 'other', killedBy: ['unit'] }]);
   expect(found.mutants).toEqual([]);
-  expect(problems(reference, slip(['pass', 'pass']))).toEqual([expect.stringContaining('“asks one too many” in other survives')]);
+  expect(problems(reference, slip(['pass', 'pass']))).toEqual([
+    expect.stringContaining('“asks one too many” in other survives'),
+  ]);
 });
 
 test('a scenario that goes wrong with the reference too is a problem, told once', () => {
@@ -63,7 +85,9 @@ test('a scenario that goes wrong with the reference too is a problem, told once'
     const tests = one.result.tests.map((test, i) => (i === 0 ? { ...test, suiteFaults: [fault] } : test));
     return { ...one, result: { ...one.result, tests } };
   });
-  expect(problems(...faulty)).toEqual([expect.stringMatching(/“two elections” of “test 0” is at fault.*seed 7: Progress/)]);
+  expect(problems(...faulty)).toEqual([
+    expect.stringMatching(/“two elections” of “test 0” is at fault.*seed 7: Progress/),
+  ]);
 });
 
 test('a correct design that fails is rejected, with what the test said', () => {
@@ -79,20 +103,33 @@ test('a starter fails every test, and as not written', () => {
   const thrown = { ...starter.result.tests[0], failure: { summary: 'it threw' } } as TestResult;
   const throwing = { ...starter, result: { ...starter.result, tests: [thrown] } };
   expect(problems(passing, reference)).toEqual(['The starter should fail “test 1” as not written; it passes.']);
-  expect(problems(throwing, reference)).toEqual(['The starter should fail “test 0” as not written; it ends with learner-error: it threw.']);
+  expect(problems(throwing, reference)).toEqual([
+    'The starter should fail “test 0” as not written; it ends with learner-error: it threw.',
+  ]);
 });
 
 test('a mutant must be killed, and named in both ways', () => {
-  expect(problems(reference, mutant(['pass', 'pass'], null))).toEqual([expect.stringContaining('X in other (second plant) survives')]);
-  expect(problems(reference, mutant(['fail', 'pass'], 'Y', 'X'))).toEqual([expect.stringContaining('is diagnosed without the syntax tree as Y')]);
-  expect(problems(reference, mutant(['fail', 'pass'], 'X', null))).toEqual([expect.stringContaining('is diagnosed as nothing')]);
+  expect(problems(reference, mutant(['pass', 'pass'], null))).toEqual([
+    expect.stringContaining('X in other (second plant) survives'),
+  ]);
+  expect(problems(reference, mutant(['fail', 'pass'], 'Y', 'X'))).toEqual([
+    expect.stringContaining('is diagnosed without the syntax tree as Y'),
+  ]);
+  expect(problems(reference, mutant(['fail', 'pass'], 'X', null))).toEqual([
+    expect.stringContaining('is diagnosed as nothing'),
+  ]);
   // One that hangs may cost the tests after it, and is killed all the same.
   expect(problems(reference, mutant(['timeout', 'not-run'], 'X'))).toEqual([]);
 });
 
 test('what the grader spoilt, or could not load, proves nothing', () => {
-  expect(problems(reference, mutant(['fail', 'grader-error'], 'X'))).toEqual([expect.stringContaining('“test 1” gave no verdict')]);
-  const unloaded = { ...accepted, result: { ...accepted.result, tests: [], problem: { kind: 'syntax' as const, message: 'no.' } } };
+  expect(problems(reference, mutant(['fail', 'grader-error'], 'X'))).toEqual([
+    expect.stringContaining('“test 1” gave no verdict'),
+  ]);
+  const unloaded = {
+    ...accepted,
+    result: { ...accepted.result, tests: [], problem: { kind: 'syntax' as const, message: 'no.' } },
+  };
   expect(problems(reference, unloaded)).toEqual(["task-01-a: other can't be loaded: no."]);
 });
 
@@ -105,11 +142,23 @@ test('a suite that never reaches what its task is about is vacuous', () => {
 
 test('earlier tasks’ designs have to go together under a capstone, and without references in their place', () => {
   const mix = judged({ kind: 'mix', design: 'task-01 this, task-02 that' }, ['pass', 'pass']);
-  expect(checkTask(facts(starter, reference, mix))).toMatchObject({ problems: [], mixes: 1, designs: [{ design: 'reference' }] });
-  const replaced = { ...mix, result: { ...mix.result, standIns: [{ task: 'task-02-that', fails: { test: 'test 1', summary: 'It broke.' } }] } };
+  expect(checkTask(facts(starter, reference, mix))).toMatchObject({
+    problems: [],
+    mixes: 1,
+    designs: [{ design: 'reference' }],
+  });
+  const replaced = {
+    ...mix,
+    result: { ...mix.result, standIns: [{ task: 'task-02-that', fails: { test: 'test 1', summary: 'It broke.' } }] },
+  };
   expect(problems(starter, reference, replaced)).toEqual([
     'task-01-a: the reference on task-01 this, task-02 that is correct, and yet task-02-that had to be replaced for “test 1”: It broke.',
   ]);
   const slow = { test: 'test 1', summary: 'The Raft stack made no progress, so there is nothing to measure.' };
-  expect(problems(starter, reference, { ...mix, result: { ...mix.result, standIns: [{ task: 'task-02-that', fails: slow }] } })).toEqual([]);
+  expect(
+    problems(starter, reference, {
+      ...mix,
+      result: { ...mix.result, standIns: [{ task: 'task-02-that', fails: slow }] },
+    }),
+  ).toEqual([]);
 });

@@ -65,7 +65,10 @@ export interface SlipCheck extends Pick<MutantCheck, 'design' | 'killedBy'> {
 
 /** Whether the suites of a task tell right from wrong, and whether the diagnosis names what is wrong. */
 export function checkTask({ task, title, holder, reaches, judged }: TaskFacts): TaskCheck {
-  const reached = reachedBy(judged.find(({ variant }) => variant.kind === 'reference'), reaches);
+  const reached = reachedBy(
+    judged.find(({ variant }) => variant.kind === 'reference'),
+    reaches,
+  );
   const unreached = reaches.filter((name) => reached[name] === 0);
   return {
     task,
@@ -73,13 +76,17 @@ export function checkTask({ task, title, holder, reaches, judged }: TaskFacts): 
     holder,
     designs: judged.filter(isDesign).map(designCheck),
     mutants: judged.flatMap(mutantCheck),
-    slips: judged.flatMap(({ variant: { design, about }, result }) => (about === undefined ? [] : [{ about, design, killedBy: killersIn(result) }])),
+    slips: judged.flatMap(({ variant: { design, about }, result }) =>
+      about === undefined ? [] : [{ about, design, killedBy: killersIn(result) }],
+    ),
     mixes: judged.filter(({ variant }) => variant.kind === 'mix').length,
     reached,
     problems: [
       ...judged.flatMap(problemsOf),
       ...suiteFaultsIn(judged),
-      ...unreached.map((name) => `The reference's run never reaches “${name}”, which task.json says the task is about: script it.`),
+      ...unreached.map(
+        (name) => `The reference's run never reaches “${name}”, which task.json says the task is about: script it.`,
+      ),
     ],
   };
 }
@@ -110,14 +117,19 @@ function problemsOf({ variant, result, alone, withCode }: Judged): readonly stri
 function suiteFaultsIn(judged: readonly Judged[]): readonly string[] {
   const faults = judged.flatMap(({ variant, result }) =>
     result.tests.flatMap(({ name, suiteFaults = [] }) =>
-      suiteFaults.map(({ during, seed, summary }) => `${variant.task.id}: the scenario “${during}” of “${name}” is at fault, for the reference fails in it too, with seed ${seed}: ${summary}. Let its script wait for what it takes for granted.`),
+      suiteFaults.map(
+        ({ during, seed, summary }) =>
+          `${variant.task.id}: the scenario “${during}” of “${name}” is at fault, for the reference fails in it too, with seed ${seed}: ${summary}. Let its script wait for what it takes for granted.`,
+      ),
     ),
   );
   return [...new Set(faults)];
 }
 
 function failuresOf(name: string, { tests }: TaskResult): readonly string[] {
-  return tests.filter(({ verdict }) => verdict !== 'pass').map((test) => `${name} is correct and must pass “${test.name}”; it ${saidBy(test)}`);
+  return tests
+    .filter(({ verdict }) => verdict !== 'pass')
+    .map((test) => `${name} is correct and must pass “${test.name}”; it ${saidBy(test)}`);
 }
 
 /**
@@ -126,14 +138,24 @@ function failuresOf(name: string, { tests }: TaskResult): readonly string[] {
  */
 function faultsIn(name: string, { standIns = [] }: TaskResult): readonly string[] {
   const faults = standIns.filter(({ fails }) => !fails?.summary.includes(NO_PROGRESS));
-  return faults.map(({ task, fails, problem }) => `${name} is correct, and yet ${task} had to be replaced${fails ? ` for “${fails.test}”` : ''}: ${fails?.summary ?? problem?.message ?? 'it is not written'}`);
+  return faults.map(
+    ({ task, fails, problem }) =>
+      `${name} is correct, and yet ${task} had to be replaced${fails ? ` for “${fails.test}”` : ''}: ${fails?.summary ?? problem?.message ?? 'it is not written'}`,
+  );
 }
 
 function survivalProblems(name: string, result: TaskResult): readonly string[] {
-  return killersIn(result).length > 0 ? [] : [`${name} survives: no test tells it from correct code. Script the schedule that kills it.`];
+  return killersIn(result).length > 0
+    ? []
+    : [`${name} survives: no test tells it from correct code. Script the schedule that kills it.`];
 }
 
-function mutantProblems(name: string, result: TaskResult, mistake: string, first: Pick<Judged, 'alone' | 'withCode'>): readonly string[] {
+function mutantProblems(
+  name: string,
+  result: TaskResult,
+  mistake: string,
+  first: Pick<Judged, 'alone' | 'withCode'>,
+): readonly string[] {
   const survives = survivalProblems(name, result);
   if (survives.length > 0) return survives;
   const ways = [
@@ -142,14 +164,18 @@ function mutantProblems(name: string, result: TaskResult, mistake: string, first
   ] as const;
   return ways
     .filter(([, named]) => named !== mistake)
-    .map(([how, named]) => `${name} is diagnosed${how} as ${named ?? 'nothing'}: sharpen the signs of ${named ?? mistake}.`);
+    .map(
+      ([how, named]) =>
+        `${name} is diagnosed${how} as ${named ?? 'nothing'}: sharpen the signs of ${named ?? mistake}.`,
+    );
 }
 
 function nameOf({ kind, design, planted, about, task }: Variant): string {
   if (kind === 'mix') return `${task.id}: the reference on ${design}`;
   const place = design === 'reference' ? 'the reference' : design;
   if (about !== undefined) return `${task.id}: “${about}” in ${place}`;
-  const code = kind === 'mutant' ? `${planted?.mistake ?? ''} in ${place}${planted?.second ? ' (second plant)' : ''}` : place;
+  const code =
+    kind === 'mutant' ? `${planted?.mistake ?? ''} in ${place}${planted?.second ? ' (second plant)' : ''}` : place;
   return `${task.id}: ${kind === 'starter' ? 'the starter' : code}`;
 }
 
@@ -184,7 +210,8 @@ function isFailed({ verdict }: TestResult): boolean {
 }
 
 function reachedBy(reference: Judged | undefined, names: readonly string[]): Readonly<Record<string, number>> {
-  const sum = (name: string): number => (reference?.result.tests ?? []).reduce((total, { reach }) => total + (reach?.[name] ?? 0), 0);
+  const sum = (name: string): number =>
+    (reference?.result.tests ?? []).reduce((total, { reach }) => total + (reach?.[name] ?? 0), 0);
   return Object.fromEntries(names.map((name) => [name, sum(name)]));
 }
 
@@ -197,8 +224,13 @@ export function differencesOf(one: readonly Judged[], other: readonly Judged[]):
   return one.flatMap(({ variant, result }, i) => {
     const tests = other[i]?.result.tests ?? [];
     if ([...result.tests, ...tests].some(({ failure }) => failure?.finding === 'G-HIDDEN-STATE')) return [];
-    const differing = result.tests.filter((test, j) => test.verdict !== tests[j]?.verdict || test.hash !== tests[j].hash);
-    return differing.map(({ name }) => `${nameOf(variant)}: “${name}” is not judged alike by both holders: compare --holder realm with --holder isolated.`);
+    const differing = result.tests.filter(
+      (test, j) => test.verdict !== tests[j]?.verdict || test.hash !== tests[j].hash,
+    );
+    return differing.map(
+      ({ name }) =>
+        `${nameOf(variant)}: “${name}” is not judged alike by both holders: compare --holder realm with --holder isolated.`,
+    );
   });
 }
 

@@ -27,19 +27,37 @@ test('every mistake needs a first plant and a second, and every plant a mistake'
     { mistake: 'C', second: false },
   ];
   expect(plantProblems(files, planted)).toEqual([expect.stringContaining('mistakes/b.ts has no first plant')]);
-  expect(plantProblems(files, [])).toEqual([expect.stringContaining('a.ts has no first and no second plant'), expect.stringContaining('b.ts')]);
+  expect(plantProblems(files, [])).toEqual([
+    expect.stringContaining('a.ts has no first and no second plant'),
+    expect.stringContaining('b.ts'),
+  ]);
   expect(namelessPlants(files, 'task-01-a', planted)).toEqual([expect.stringContaining('plants C, and no file')]);
 });
 
 test('a mistake spoils functions that the learner writes', () => {
   const file = 'tasks/t/mistakes/a.ts';
-  expect(spoilProblems([{ id: 'A', file, spoils: ['log.termAt', 'append'] }, { id: 'B', file: 'b.ts' }], ['log.termAt'])).toEqual([expect.stringContaining(`${file}: \`spoils\` names append`)]);
+  expect(
+    spoilProblems(
+      [
+        { id: 'A', file, spoils: ['log.termAt', 'append'] },
+        { id: 'B', file: 'b.ts' },
+      ],
+      ['log.termAt'],
+    ),
+  ).toEqual([expect.stringContaining(`${file}: \`spoils\` names append`)]);
 });
 
 test('a comparison has a title, a whole table, a verdict, a way to measure it, and sources', async () => {
-  const whole = '# A, B\n\n| | A | B |\n|---|---|---|\n| cost | 1 | 2 |\n\n**Verdict.** A.\n\n## Measure it\n\n## Sources\n';
+  const whole =
+    '# A, B\n\n| | A | B |\n|---|---|---|\n| cost | 1 | 2 |\n\n**Verdict.** A.\n\n## Measure it\n\n## Sources\n';
   expect(lacksOf(whole)).toEqual([]);
   expect(lacksOf(whole.replace('| 2 |', '|'))).toEqual(['has a table whose rows are not all of one length']);
-  expect(lacksOf('A or B\n')).toEqual(['has no title in its first line', 'has no table', 'has no “**Verdict.**”', 'has no “## Measure it”', 'has no “## Sources”']);
+  expect(lacksOf('A or B\n')).toEqual([
+    'has no title in its first line',
+    'has no table',
+    'has no “**Verdict.**”',
+    'has no “## Measure it”',
+    'has no “## Sources”',
+  ]);
   expect(await comparisonProblems(fileURLToPath(new URL('../..', import.meta.url)))).toEqual([]);
 });

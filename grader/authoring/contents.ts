@@ -25,14 +25,23 @@ export async function contentProblems(root: string, task: Task): Promise<readonl
   const missing = ['README.md', 'contract.ts', 'interview.md', 'mistakes']
     .filter((name) => !existsSync(join(task.folder, name)))
     .map((name) => `${folder}/${name} is missing.`);
-  return [...missing, ...(await unlistedSuites(task, folder)), ...pointProblems(task, folder), ...(await linkProblems(root, task))];
+  return [
+    ...missing,
+    ...(await unlistedSuites(task, folder)),
+    ...pointProblems(task, folder),
+    ...(await linkProblems(root, task)),
+  ];
 }
 
 /** Nobody would ever run them. */
 async function unlistedSuites({ folder, manifest }: Task, shown: string): Promise<readonly string[]> {
-  const suites = (await glob('*.test.ts', { cwd: join(folder, 'hidden') })).map((file) => file.replace(/\.test\.ts$/, ''));
+  const suites = (await glob('*.test.ts', { cwd: join(folder, 'hidden') })).map((file) =>
+    file.replace(/\.test\.ts$/, ''),
+  );
   const unlisted = suites.filter((suite) => !manifest.tests.some((test) => test.suite === suite));
-  return unlisted.map((suite) => `${shown}/hidden/${suite}.test.ts is never run: list its tests in ${suite}.json beside it.`);
+  return unlisted.map(
+    (suite) => `${shown}/hidden/${suite}.test.ts is never run: list its tests in ${suite}.json beside it.`,
+  );
 }
 
 function pointProblems({ manifest }: Task, folder: string): readonly string[] {
@@ -47,7 +56,9 @@ function pointProblems({ manifest }: Task, folder: string): readonly string[] {
 
 async function linkProblems(root: string, task: Task): Promise<readonly string[]> {
   const pages = ['README.md', 'interview.md'].map((name) => join(task.folder, name));
-  const problems = await Promise.all(pages.map(async (page) => deadLinks(root, page, await readFile(page, 'utf8').catch(() => ''))));
+  const problems = await Promise.all(
+    pages.map(async (page) => deadLinks(root, page, await readFile(page, 'utf8').catch(() => ''))),
+  );
   return problems.flat();
 }
 
@@ -65,12 +76,17 @@ export async function comparisonProblems(root: string): Promise<readonly string[
 
 /** A comparison is a title, a table, a verdict, where to measure it, and sources. */
 export function lacksOf(comparison: string): readonly string[] {
-  const rows = comparison.split('\n').filter((line) => line.startsWith('|')).map((line) => line.split('|').length);
+  const rows = comparison
+    .split('\n')
+    .filter((line) => line.startsWith('|'))
+    .map((line) => line.split('|').length);
   return [
     ...(/^# \S/.test(comparison) ? [] : ['has no title in its first line']),
     ...(rows.length > 2 ? [] : ['has no table']),
     ...(new Set(rows).size <= 1 ? [] : ['has a table whose rows are not all of one length']),
-    ...['**Verdict.**', '## Measure it', '## Sources'].filter((words) => !comparison.includes(`\n${words}`)).map((words) => `has no “${words}”`),
+    ...['**Verdict.**', '## Measure it', '## Sources']
+      .filter((words) => !comparison.includes(`\n${words}`))
+      .map((words) => `has no “${words}”`),
   ];
 }
 
@@ -89,15 +105,23 @@ export function linksIn(markdown: string): readonly string[] {
   const inline = text.matchAll(/\]\(<?([^)\s>]+)>?[^)]*\)/g);
   const referenced = text.matchAll(/^ *\[[^\]]+\]: *<?([^\s>]+)>?/gm);
   const targets = [...inline, ...referenced].map(([, target = '']) => target.replace(/#.*$/, ''));
-  return targets.filter((target) => target !== '' && !/^[a-z][a-z+.-]*:/i.test(target)).map((target) => target.replaceAll('%20', ' '));
+  return targets
+    .filter((target) => target !== '' && !/^[a-z][a-z+.-]*:/i.test(target))
+    .map((target) => target.replaceAll('%20', ' '));
 }
 
 /** Whether mistakes and the mutants that prove them belong together: none without the other. */
 export function plantProblems(mistakes: readonly MistakeFile[], planted: readonly Planted[]): readonly string[] {
   return mistakes.flatMap(({ id, file }) => {
-    const missing = [false, true].filter((second) => !planted.some((one) => one.mistake === id && one.second === second));
+    const missing = [false, true].filter(
+      (second) => !planted.some((one) => one.mistake === id && one.second === second),
+    );
     const kinds = missing.map((second) => (second ? 'second' : 'first'));
-    return kinds.length === 0 ? [] : [`${file} has no ${kinds.join(' and no ')} plant: plant ${id} in a mutants.ts, or in a file called <name>.mutants.ts, so that its signs are proven.`];
+    return kinds.length === 0
+      ? []
+      : [
+          `${file} has no ${kinds.join(' and no ')} plant: plant ${id} in a mutants.ts, or in a file called <name>.mutants.ts, so that its signs are proven.`,
+        ];
   });
 }
 
@@ -110,7 +134,13 @@ export function spoilProblems(mistakes: readonly MistakeFile[], exported: readon
 }
 
 /** Mutants of a mistake that has no file. */
-export function namelessPlants(known: readonly MistakeFile[], task: string, planted: readonly Planted[]): readonly string[] {
+export function namelessPlants(
+  known: readonly MistakeFile[],
+  task: string,
+  planted: readonly Planted[],
+): readonly string[] {
   const nameless = planted.map(({ mistake }) => mistake).filter((mistake) => !known.some(({ id }) => id === mistake));
-  return [...new Set(nameless)].map((id) => `solutions/${task}/mutants.ts plants ${id}, and no file in a mistakes/ folder has that id.`);
+  return [...new Set(nameless)].map(
+    (id) => `solutions/${task}/mutants.ts plants ${id}, and no file in a mistakes/ folder has that id.`,
+  );
 }

@@ -14,16 +14,25 @@ interface Manifest {
 }
 
 /** Writes the edition for learners as the package behind `npm create the-consensus`, into a new folder or that of an earlier one. */
-export async function handOutPackage(root: string, tasks: readonly Task[], folder: string, giving: Giving): Promise<HandOut | { readonly problem: string }> {
+export async function handOutPackage(
+  root: string,
+  tasks: readonly Task[],
+  folder: string,
+  giving: Giving,
+): Promise<HandOut | { readonly problem: string }> {
   const names = existsSync(folder) ? await readdir(folder).catch(() => ['not a folder']) : [];
   const other = names.find((name) => !OWN.includes(name));
-  if (other !== undefined) return { problem: `${folder} has ${other} in it, and nothing was written: name a folder that is new, empty, or an earlier package.` };
+  if (other !== undefined)
+    return {
+      problem: `${folder} has ${other} in it, and nothing was written: name a folder that is new, empty, or an earlier package.`,
+    };
   const template = join(folder, 'template');
   const made = await handOut(root, tasks, template, giving);
   if ('problem' in made) return made;
   // npm packs no file of that name; index.js gives it back.
   await rename(join(template, '.gitignore'), join(template, '_gitignore'));
-  for (const name of ['index.js', 'README.md']) await copyFile(join(root, 'templates/hand-out/create', name), join(folder, name));
+  for (const name of ['index.js', 'README.md'])
+    await copyFile(join(root, 'templates/hand-out/create', name), join(folder, name));
   await copyFile(join(root, 'LICENSE'), join(folder, 'LICENSE'));
   await writeFile(join(folder, 'package.json'), manifestFrom(await readFile(join(root, 'package.json'), 'utf8')));
   return made;
@@ -31,6 +40,15 @@ export async function handOutPackage(root: string, tasks: readonly Task[], folde
 
 function manifestFrom(text: string): string {
   const { version, description, license, engines } = JSON.parse(text) as Manifest;
-  const own = { name: 'create-the-consensus', version, description, license, type: 'module', engines, bin: { 'create-the-consensus': 'index.js' }, files: ['template'] };
+  const own = {
+    name: 'create-the-consensus',
+    version,
+    description,
+    license,
+    type: 'module',
+    engines,
+    bin: { 'create-the-consensus': 'index.js' },
+    files: ['template'],
+  };
   return `${JSON.stringify(own, null, 2)}\n`;
 }

@@ -12,7 +12,14 @@ import type { PuzzleWay } from '../pipeline/play/puzzle.ts';
 import { asClicked, playedByHand, shortened, type Breakable } from './way-by-hand.ts';
 
 /** What is tried, the least first: so many requests, and so many crashes. */
-const budgets = [[0, 0], [1, 0], [0, 1], [1, 1], [2, 0], [2, 1]] as const;
+const budgets = [
+  [0, 0],
+  [1, 0],
+  [0, 1],
+  [1, 1],
+  [2, 0],
+  [2, 1],
+] as const;
 
 /** So many states are tried: of messages that arrive at once or never, and of those that may be late, where a short way is found soon or not at all. */
 const networks = { immediate: 100_000, reordering: 30_000 } as const;
@@ -76,14 +83,31 @@ async function shortest(cluster: Breakable, opening: Schedule, ways: readonly Sc
   return null;
 }
 
-function modelOf({ part, setup = [] }: Breakable, play: HandPlay, network: Model['network'], asks: number, crashes: number): Model {
+function modelOf(
+  { part, setup = [] }: Breakable,
+  play: HandPlay,
+  network: Model['network'],
+  asks: number,
+  crashes: number,
+): Model {
   let asked = 0;
-  const steps = setup.map((step): SetupStep => (step.do === 'ask' ? { ...step, message: play.requests(asked++)[0] } : step));
+  const steps = setup.map((step): SetupStep =>
+    step.do === 'ask' ? { ...step, message: play.requests(asked++)[0] } : step,
+  );
   const requests = Array.from({ length: asks }, (_, i) => play.requests(asked + i)).flat();
   const may: Possibility[] = [
     ...requests.map((message) => ({ do: 'ask', message, times: 1 }) as const),
     ...(crashes > 0 ? ([{ do: 'crash', times: crashes }, { do: 'restart' }] as const) : []),
   ];
   const { servers, clients } = play;
-  return { name: part, servers, ...(clients !== undefined && { clients }), network, setup: steps, may, anyTimerBut: [], statesMax: networks[network] };
+  return {
+    name: part,
+    servers,
+    ...(clients !== undefined && { clients }),
+    network,
+    setup: steps,
+    may,
+    anyTimerBut: [],
+    statesMax: networks[network],
+  };
 }

@@ -13,10 +13,19 @@ import { linksIn } from './contents.ts';
 /** The whole workbook, as an instructor has it: with notes, an own grade, and a task that is solved. */
 const repository = fileURLToPath(new URL('../..', import.meta.url));
 const book = emptyWorkbook();
-for (const path of ['tasks', 'README.md', 'package-lock.json', 'LICENSE', '.gitignore', '.gitattributes', '.vscode']) cpSync(join(repository, path), join(book.root, path), { recursive: true });
+for (const path of ['tasks', 'README.md', 'package-lock.json', 'LICENSE', '.gitignore', '.gitattributes', '.vscode'])
+  cpSync(join(repository, path), join(book.root, path), { recursive: true });
 copyTask(book, 'task-03-commitment', /by counting its copies|Figure 8 when the old/);
 const NOTE = 'Nobody else is to read this.';
-for (const path of ['notes.md', 'tasks/task-03-commitment/marks.md', 'tasks/marks.ts', 'solutions/task-03-commitment/notes.md', '.grade/last/a.json', '.env']) book.write(path, NOTE);
+for (const path of [
+  'notes.md',
+  'tasks/task-03-commitment/marks.md',
+  'tasks/marks.ts',
+  'solutions/task-03-commitment/notes.md',
+  '.grade/last/a.json',
+  '.env',
+])
+  book.write(path, NOTE);
 const file = 'tasks/task-03-commitment/commitment.ts';
 const reference = readFileSync(join(repository, 'solutions/task-03-commitment/commitment.ts'), 'utf8');
 const starter = readFileSync(join(book.root, file), 'utf8');
@@ -43,14 +52,19 @@ function tellingLines(text: string): ReadonlySet<string> {
 test('nothing of a solution, a hidden test, a mistake or a note can be read in it', async () => {
   expect(handedOut.filter((path) => read(path).includes(NOTE))).toEqual([]);
   const places = new Map<string, string[]>();
-  for (const path of handedOut) for (const line of tellingLines(read(path))) places.set(line, [...(places.get(line) ?? []), path]);
-  const secret = await glob(['solutions/**/*.ts', 'tasks/*/{hidden,mistakes}/*.ts', 'tasks/shared-mistakes/*.ts'], { cwd: repository });
+  for (const path of handedOut)
+    for (const line of tellingLines(read(path))) places.set(line, [...(places.get(line) ?? []), path]);
+  const secret = await glob(['solutions/**/*.ts', 'tasks/*/{hidden,mistakes}/*.ts', 'tasks/shared-mistakes/*.ts'], {
+    cwd: repository,
+  });
   expect(secret.length).toBeGreaterThan(300);
   for (const path of secret) {
     const lines = tellingLines(readFileSync(join(repository, path), 'utf8'));
     const found = [...lines].flatMap((line) => places.get(line) ?? []);
     // The harness has a few lines in common with them, and its sources are open.
-    const leaks = new Set(found.filter((place) => found.filter((other) => other === place).length > Math.min(4, lines.size / 4)));
+    const leaks = new Set(
+      found.filter((place) => found.filter((other) => other === place).length > Math.min(4, lines.size / 4)),
+    );
     expect([...leaks].map((place) => `${place} has lines of ${path}`)).toEqual([]);
   }
 });
@@ -61,7 +75,8 @@ test('its pages lead nowhere else, and speak of no command that it lacks', async
     expect({ page, dead }).toEqual({ page, dead: [] });
   }
   expect(read('README.md')).toContain('## This edition');
-  for (const page of ['README.md', 'grader/docs/COMMANDS.md', 'grader/docs/UPDATING.md']) expect(read(page)).not.toMatch(/<!--|grade (dev|handout|class)|--reveal|npm cit/);
+  for (const page of ['README.md', 'grader/docs/COMMANDS.md', 'grader/docs/UPDATING.md'])
+    expect(read(page)).not.toMatch(/<!--|grade (dev|handout|class)|--reveal|npm cit/);
 });
 
 test('a learner finds the starters there, and is graded, hinted at and shown runs as ever', async () => {
@@ -73,7 +88,16 @@ test('a learner finds the starters there, and is graded, hinted at and shown run
   expect(graded.code).toBe(1);
   expect(graded.out).toContain('Most likely: ');
   expect((await grade('hint', 'task-03')).out).toContain('?');
-  const replayed = await grade('replay', 'task-03', '--reference', '--whole', '--seed', '1', '--test', 'Figure 8 when the old');
+  const replayed = await grade(
+    'replay',
+    'task-03',
+    '--reference',
+    '--whole',
+    '--seed',
+    '1',
+    '--test',
+    'Figure 8 when the old',
+  );
   expect(replayed.code).toBe(0);
   expect(replayed.out).toContain('AppendEntries');
   for (const command of ['class', 'dev', 'handout']) {
@@ -97,7 +121,7 @@ test('whoever has solved a task can read the solutions of it, and nobody else', 
   const solved = await grade('task-03', '--seeds', '1');
   expect(solved.out).toMatch(/Other designs are right, too +npx grade solution task-03\n +ascending-scan, /);
   const shown = await grade('solution', 'task-03', '--design', 'ascending-scan');
-  expect(shown.out).toContain('/** Every voter\'s last entry, the leader\'s from its own disk. */');
+  expect(shown.out).toContain("/** Every voter's last entry, the leader's from its own disk. */");
   expect(shown.out).not.toContain('solutions/');
   expect((await grade('solution', 'task-03')).out).toContain('is the same, line by line.');
 });
@@ -107,8 +131,12 @@ test('a newer one laid over it keeps what a learner has written, and brings unto
   writeFileSync(join(out, file), 'mine\n');
   copyTask(book, 'task-03-commitment');
   const changed = 'solutions/task-04-state-machine/state-machine.ts';
-  book.write(changed, readFileSync(join(book.root, changed), 'utf8').replaceAll('/**', '/**\n * As it is in the new version.'));
-  for (const task of readdirSync(join(book.root, 'tasks'))) if (/^task-(?!03|04)/.test(task)) rmSync(join(book.root, 'tasks', task), { recursive: true });
+  book.write(
+    changed,
+    readFileSync(join(book.root, changed), 'utf8').replaceAll('/**', '/**\n * As it is in the new version.'),
+  );
+  for (const task of readdirSync(join(book.root, 'tasks')))
+    if (/^task-(?!03|04)/.test(task)) rmSync(join(book.root, 'tasks', task), { recursive: true });
   expect((await instructor.grade('handout', out, '--public-only')).out).toMatch(/worth\s\d\d\sof\s40\spoints/);
   expect(existsSync(join(out, 'tasks/task-05-election-restriction/task.json'))).toBe(false);
   // A process reads the archive only once, and this one has read the older version.
@@ -118,7 +146,11 @@ test('a newer one laid over it keeps what a learner has written, and brings unto
   expect(read(file)).toBe('mine\n');
   expect(read(untouched)).toContain('As it is in the new version.');
   // Unless they are asked for, a course keeps them to itself.
-  expect(await grade('solution', 'task-03')).toMatchObject({ code: 2, out: '', err: expect.stringContaining('your course keeps them to itself') as string });
+  expect(await grade('solution', 'task-03')).toMatchObject({
+    code: 2,
+    out: '',
+    err: expect.stringContaining('your course keeps them to itself') as string,
+  });
   expect(read('grader/docs/COMMANDS.md')).not.toContain('grade solution');
 });
 
@@ -127,24 +159,45 @@ test('as a package, it writes the same workbook into a new folder, and into no o
   expect(await instructor.grade('handout', folder, '--package', '--public-only')).toMatchObject({ code: 0, err: '' });
   // A second time, it is brought up to date.
   expect(await instructor.grade('handout', folder, '--package', '--public-only')).toMatchObject({ code: 0, err: '' });
-  const packed = JSON.parse(execFileSync('npm', ['pack', '--dry-run', '--json', '--offline'], { cwd: folder, encoding: 'utf8', shell: process.platform === 'win32' })) as [{ files: { path: string; mode: number }[] }];
-  const inPackage = packed[0].files.flatMap(({ path }) => (path.startsWith('template/') ? [path.slice('template/'.length)] : []));
+  const packed = JSON.parse(
+    execFileSync('npm', ['pack', '--dry-run', '--json', '--offline'], {
+      cwd: folder,
+      encoding: 'utf8',
+      shell: process.platform === 'win32',
+    }),
+  ) as [{ files: { path: string; mode: number }[] }];
+  const inPackage = packed[0].files.flatMap(({ path }) =>
+    path.startsWith('template/') ? [path.slice('template/'.length)] : [],
+  );
   const cwd = scratchFolder('learner ');
-  const create = (...args: string[]) => spawnSync(process.execPath, [join(folder, 'index.js'), ...args], { cwd, encoding: 'utf8', env: { ...process.env, npm_config_user_agent: '' } });
+  const create = (...args: string[]) =>
+    spawnSync(process.execPath, [join(folder, 'index.js'), ...args], {
+      cwd,
+      encoding: 'utf8',
+      env: { ...process.env, npm_config_user_agent: '' },
+    });
   const made = create('my book', '--no-install');
   expect(made).toMatchObject({ status: 0, stderr: '' });
   expect(made.stdout).toContain('  cd "my book"\n  npm ci\n  npx grade task-01\n');
   const written = await glob('**', { cwd: join(cwd, 'my book'), dot: true });
   expect(written.sort()).toEqual(inPackage.map((path) => path.replace('_gitignore', '.gitignore')).sort());
   expect(statSync(join(cwd, 'my book/grader/bin/grade.js')).mode & 0o111).not.toBe(0);
-  expect(create('my book')).toMatchObject({ status: 2, stderr: expect.stringContaining('nothing was written') as string });
-  expect(await instructor.grade('handout', cwd, '--package')).toMatchObject({ code: 2, err: expect.stringContaining('has my book in it') as string });
+  expect(create('my book')).toMatchObject({
+    status: 2,
+    stderr: expect.stringContaining('nothing was written') as string,
+  });
+  expect(await instructor.grade('handout', cwd, '--package')).toMatchObject({
+    code: 2,
+    err: expect.stringContaining('has my book in it') as string,
+  });
 });
 
 test('it installs no tools but the compiler, and its lock file agrees', () => {
   const { devDependencies } = JSON.parse(read('package.json')) as { devDependencies: Record<string, string> };
   expect(Object.keys(devDependencies)).toContain('typescript');
-  const { packages } = JSON.parse(read('package-lock.json')) as { packages: Record<string, { devDependencies?: unknown }> };
+  const { packages } = JSON.parse(read('package-lock.json')) as {
+    packages: Record<string, { devDependencies?: unknown }>;
+  };
   expect(packages['']?.devDependencies).toEqual(devDependencies);
   expect(packages).toHaveProperty(['node_modules/ts-morph']);
   expect(packages).not.toHaveProperty(['node_modules/vitest']);

@@ -25,7 +25,13 @@ const belongs = [
   'tasks/comparisons/*.md',
   'tasks/task-*/{README.md,contract.ts,interview.md}',
 ];
-const stays = ['**/node_modules/**', 'grader/bench/**', '**/testing/**', '**/*.test.ts', 'templates/{new-task,hand-out}/**'];
+const stays = [
+  '**/node_modules/**',
+  'grader/bench/**',
+  '**/testing/**',
+  '**/*.test.ts',
+  'templates/{new-task,hand-out}/**',
+];
 
 /** What learners get besides what everybody gets. */
 export interface Giving {
@@ -40,12 +46,21 @@ export interface HandOut extends Points {
 }
 
 /** Writes the edition for learners into a folder: a new one, or that of an earlier hand-out, where the learner's own files stay. */
-export async function handOut(root: string, tasks: readonly Task[], folder: string, { publicOnly, solutions }: Giving): Promise<HandOut | { readonly problem: string }> {
+export async function handOut(
+  root: string,
+  tasks: readonly Task[],
+  folder: string,
+  { publicOnly, solutions }: Giving,
+): Promise<HandOut | { readonly problem: string }> {
   const earlier = await readFile(join(folder, SEAL)).catch(() => null);
-  if (!earlier && (await isTaken(folder))) return { problem: `${folder} has something else in it, and nothing was written: name a folder that is new, empty, or an earlier hand-out.` };
+  if (!earlier && (await isTaken(folder)))
+    return {
+      problem: `${folder} has something else in it, and nothing was written: name a folder that is new, empty, or an earlier hand-out.`,
+    };
   const given = publicOnly ? tasks.map(withPublicTests) : tasks;
   const [files, seal] = await Promise.all([openFiles(root, tasks, given, solutions), makeSeal(root, given, solutions)]);
-  for (const file of (earlier && unpackSeal(earlier)?.open) ?? []) if (!files.has(file)) await rm(join(folder, file), { force: true });
+  for (const file of (earlier && unpackSeal(earlier)?.open) ?? [])
+    if (!files.has(file)) await rm(join(folder, file), { force: true });
   // The seal first: should this be interrupted, it says that the folder is ours to go on with.
   const all = new Map([[SEAL, packSeal({ ...seal, open: [...files.keys()] })], ...files]);
   for (const [file, contents] of all) {
@@ -74,10 +89,18 @@ function pointsOf(tasks: readonly Task[]): number {
 }
 
 /** All that learners may read, by path. */
-async function openFiles(root: string, tasks: readonly Task[], given: readonly Task[], solutions: boolean): Promise<ReadonlyMap<string, string | Buffer>> {
+async function openFiles(
+  root: string,
+  tasks: readonly Task[],
+  given: readonly Task[],
+  solutions: boolean,
+): Promise<ReadonlyMap<string, string | Buffer>> {
   const paths = await glob(belongs, { cwd: root, ignore: stays, dot: true });
-  const files = new Map<string, string | Buffer>(await Promise.all(paths.sort().map(async (path) => [path, await readFile(join(root, path))] as const)));
-  const edit = async (path: string, change: (text: string) => string): Promise<unknown> => files.set(path, change(await readFile(join(root, path), 'utf8')));
+  const files = new Map<string, string | Buffer>(
+    await Promise.all(paths.sort().map(async (path) => [path, await readFile(join(root, path))] as const)),
+  );
+  const edit = async (path: string, change: (text: string) => string): Promise<unknown> =>
+    files.set(path, change(await readFile(join(root, path), 'utf8')));
   const manifest = manifestForLearners(await readFile(join(root, 'package.json'), 'utf8'));
   files.set('package.json', `${JSON.stringify(manifest, null, 2)}\n`);
   await edit('package-lock.json', (text) => lockWith(manifest.devDependencies, text));
@@ -85,7 +108,10 @@ async function openFiles(root: string, tasks: readonly Task[], given: readonly T
   for (const page of ['README.md', 'grader/docs/COMMANDS.md', 'grader/docs/UPDATING.md']) await edit(page, pageOf);
   for (const [i, { id, manifest }] of given.entries()) {
     files.set(`tasks/${id}/task.json`, `${JSON.stringify(manifest, null, 2)}\n`);
-    await edit(`tasks/${id}/README.md`, statementFor({ points: pointsOf(given.slice(i, i + 1)), allPoints: pointsOf(tasks.slice(i, i + 1)) }));
+    await edit(
+      `tasks/${id}/README.md`,
+      statementFor({ points: pointsOf(given.slice(i, i + 1)), allPoints: pointsOf(tasks.slice(i, i + 1)) }),
+    );
   }
   return files;
 }

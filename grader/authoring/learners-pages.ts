@@ -12,14 +12,27 @@ export interface Points {
 export async function pageFor(root: string, points: Points, solutions: boolean): Promise<(text: string) => string> {
   const { default: handlebars } = await import('handlebars');
   const template = await readFile(`${root}/templates/hand-out/edition.md.hbs`, 'utf8');
-  const edition = handlebars.compile(template, { noEscape: true, strict: true })({ ...points, isPart: points.points < points.allPoints });
-  const row = new RegExp(`^\\| \`npx grade (${[...commandsOfSources, ...(solutions ? [] : ['solution'])].join('|')})\\b.*\\n`, 'gm');
-  return (text) => text.replace(/^<!-- with sources -->\n[^]*?^<!-- end -->\n\n?/gm, '').replace('<!-- edition -->\n', edition).replace(row, '');
+  const edition = handlebars.compile(template, { noEscape: true, strict: true })({
+    ...points,
+    isPart: points.points < points.allPoints,
+  });
+  const row = new RegExp(
+    `^\\| \`npx grade (${[...commandsOfSources, ...(solutions ? [] : ['solution'])].join('|')})\\b.*\\n`,
+    'gm',
+  );
+  return (text) =>
+    text
+      .replace(/^<!-- with sources -->\n[^]*?^<!-- end -->\n\n?/gm, '')
+      .replace('<!-- edition -->\n', edition)
+      .replace(row, '');
 }
 
 /** A task's statement with the points that can be had. */
 export function statementFor({ points, allPoints }: Points): (text: string) => string {
-  const here = points === allPoints ? `${points} of ${points}` : `${points} of ${points} here, and ${allPoints} of ${allPoints} with all tests of your course`;
+  const here =
+    points === allPoints
+      ? `${points} of ${points}`
+      : `${points} of ${points} here, and ${allPoints} of ${allPoints} with all tests of your course`;
   return (text) => text.replace(`gives ${allPoints} of ${allPoints}`, `gives ${here}`);
 }
 
@@ -32,6 +45,12 @@ interface Manifest {
 /** Of the tools, learners have the compiler: the tests and the rules of lint of the grader itself are not handed out. */
 export function manifestForLearners(text: string): Manifest {
   const manifest = JSON.parse(text) as Manifest;
-  const tools = Object.entries(manifest.devDependencies).filter(([name]) => name === 'typescript' || name.startsWith('@types/'));
-  return { ...manifest, scripts: { grade: manifest.scripts.grade, test: 'tsc', types: 'tsc' }, devDependencies: Object.fromEntries(tools) };
+  const tools = Object.entries(manifest.devDependencies).filter(
+    ([name]) => name === 'typescript' || name.startsWith('@types/'),
+  );
+  return {
+    ...manifest,
+    scripts: { grade: manifest.scripts.grade, test: 'tsc', types: 'tsc' },
+    devDependencies: Object.fromEntries(tools),
+  };
 }

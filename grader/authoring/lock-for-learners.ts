@@ -21,9 +21,16 @@ export function lockWith(devDependencies: Names, text: string): string {
   for (const path of needed) {
     const { dependencies, devDependencies: dev, optionalDependencies, peerDependencies } = all[path] ?? {};
     // Only the root's own tools are installed.
-    const names = Object.keys({ ...dependencies, ...optionalDependencies, ...peerDependencies, ...(path === '' && dev) });
+    const names = Object.keys({
+      ...dependencies,
+      ...optionalDependencies,
+      ...peerDependencies,
+      ...(path === '' && dev),
+    });
     for (const name of names) {
-      const found = foldersAbove(path).map((folder) => `${folder}node_modules/${name}`).find((place) => place in all);
+      const found = foldersAbove(path)
+        .map((folder) => `${folder}node_modules/${name}`)
+        .find((place) => place in all);
       if (found !== undefined) needed.add(found);
     }
   }
@@ -35,5 +42,14 @@ export function lockWith(devDependencies: Names, text: string): string {
 /** Where Node.js looks for a package: from the folder itself up to the root. */
 function foldersAbove(path: string): readonly string[] {
   const parts = path === '' ? [] : path.split(/\/?node_modules\//).slice(1);
-  return [...parts.map((_, i) => `${parts.slice(0, parts.length - i).map((name) => `node_modules/${name}`).join('/')}/`), ''];
+  return [
+    ...parts.map(
+      (_, i) =>
+        `${parts
+          .slice(0, parts.length - i)
+          .map((name) => `node_modules/${name}`)
+          .join('/')}/`,
+    ),
+    '',
+  ];
 }

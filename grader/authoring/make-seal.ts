@@ -9,16 +9,25 @@ import { starterOf } from './starter-of.ts';
 
 /** Seals what these tasks need and nobody is to read: references, the suites of their tests, mistakes, starters and puzzles. Designs are for whoever has solved a task. */
 export async function makeSeal(root: string, tasks: readonly Task[], solutions: boolean): Promise<Omit<Seal, 'open'>> {
-  const suites = tasks.flatMap(({ id, manifest }) => manifest.tests.map(({ suite }) => `tasks/${id}/hidden/${suite}.test.ts`));
-  const mistakes = ['tasks/*/mistakes/*.ts', 'tasks/shared-mistakes/*.ts'].flatMap((pattern) => filesLike(root, pattern));
+  const suites = tasks.flatMap(({ id, manifest }) =>
+    manifest.tests.map(({ suite }) => `tasks/${id}/hidden/${suite}.test.ts`),
+  );
+  const mistakes = ['tasks/*/mistakes/*.ts', 'tasks/shared-mistakes/*.ts'].flatMap((pattern) =>
+    filesLike(root, pattern),
+  );
   const references = [...referencesIn(root).values()].map((file) => nameIn(root, file));
-  const starters = tasks.map(async (task) => [nameIn(root, join(task.folder, task.manifest.file)), (await starterOf(root, task)) ?? ''] as const);
+  const starters = tasks.map(
+    async (task) => [nameIn(root, join(task.folder, task.manifest.file)), (await starterOf(root, task)) ?? ''] as const,
+  );
   const designs = solutions ? tasks.flatMap(({ id }) => [...(designsIn(root, id)?.values() ?? [])]) : [];
   return {
     designs: Object.fromEntries(designs.map((file) => [nameIn(root, file), designText(root, file) ?? ''])),
     code: await minified(root, [...new Set([...references, ...suites, ...mistakes])]),
     starters: Object.fromEntries(await Promise.all(starters)),
-    puzzles: await puzzlesIn(root, tasks.map(({ id }) => id)),
+    puzzles: await puzzlesIn(
+      root,
+      tasks.map(({ id }) => id),
+    ),
   };
 }
 

@@ -1,4 +1,11 @@
-import { IndentationText, Project, ts, type FunctionDeclaration, type SourceFile, type VariableDeclaration } from 'ts-morph';
+import {
+  IndentationText,
+  Project,
+  ts,
+  type FunctionDeclaration,
+  type SourceFile,
+  type VariableDeclaration,
+} from 'ts-morph';
 
 const LINE_WIDTH = 120;
 
@@ -22,7 +29,11 @@ const UNWRAPPED_STARTERS: ReadonlySet<string> = new Set([
  * apart. What isn't exported goes too.
  */
 export function makeStarter(reference: string, task: { readonly id: string; readonly title: string }): string {
-  const project = new Project({ useInMemoryFileSystem: true, compilerOptions: { target: ts.ScriptTarget.ESNext }, manipulationSettings: { indentationText: IndentationText.TwoSpaces } });
+  const project = new Project({
+    useInMemoryFileSystem: true,
+    compilerOptions: { target: ts.ScriptTarget.ESNext },
+    manipulationSettings: { indentationText: IndentationText.TwoSpaces },
+  });
   const file = project.createSourceFile('part.ts', reference);
   for (const statement of file.getStatements()) {
     const isKept = ts.isImportDeclaration(statement.compilerNode) || isExported(statement.compilerNode);
@@ -60,7 +71,9 @@ function unwrapSignatures(file: SourceFile): void {
 }
 
 function isExported(node: ts.Node): boolean {
-  return ts.canHaveModifiers(node) && (ts.getModifiers(node) ?? []).some(({ kind }) => kind === ts.SyntaxKind.ExportKeyword);
+  return (
+    ts.canHaveModifiers(node) && (ts.getModifiers(node) ?? []).some(({ kind }) => kind === ts.SyntaxKind.ExportKeyword)
+  );
 }
 
 function takeBodyOut(declaration: FunctionDeclaration): void {
@@ -69,9 +82,12 @@ function takeBodyOut(declaration: FunctionDeclaration): void {
 }
 
 function takeMethodsOut(declaration: VariableDeclaration): void {
-  for (const property of declaration.getInitializerIfKind(ts.SyntaxKind.ObjectLiteralExpression)?.getProperties() ?? []) {
+  for (const property of declaration.getInitializerIfKind(ts.SyntaxKind.ObjectLiteralExpression)?.getProperties() ??
+    []) {
     const method = property.asKind(ts.SyntaxKind.MethodDeclaration);
-    method?.getBodyOrThrow().replaceWithText(`{\n  return notWritten('${declaration.getName()}.${method.getName()}');\n}`);
+    method
+      ?.getBodyOrThrow()
+      .replaceWithText(`{\n  return notWritten('${declaration.getName()}.${method.getName()}');\n}`);
   }
 }
 

@@ -11,7 +11,10 @@ import type { Variant } from './variants.ts';
 export function mixesOf(root: string, { own = [], ...task }: Task, seed: number): readonly Variant[] {
   const submission = designsIn(root, task.id)?.get(REFERENCE);
   if (submission === undefined) return [];
-  const choices = own.map((earlier) => ({ earlier, designs: shuffled([...(designsIn(root, earlier.id) ?? [])], randomFor(seed, earlier.id)) }));
+  const choices = own.map((earlier) => ({
+    earlier,
+    designs: shuffled([...(designsIn(root, earlier.id) ?? [])], randomFor(seed, earlier.id)),
+  }));
   const count = Math.max(0, ...choices.map(({ designs }) => designs.length));
   return Array.from({ length: count }, (_, nth) => {
     const parts = choices.flatMap(({ earlier, designs }) => {

@@ -11,7 +11,13 @@ test('a mistake is planted by replacing a snippet, to the letter', async () => {
 });
 
 test('a snippet that is gone, or stands there twice, is a problem and not a mutant', async () => {
-  expect(await plant('if (a < b) go();', edit('a > b', 'x'))).toHaveProperty('problem', expect.stringContaining('0 times'));
-  expect(await plant('a > b; a > b;', edit('a > b', 'x'))).toHaveProperty('problem', expect.stringContaining('2 times'));
+  expect(await plant('if (a < b) go();', edit('a > b', 'x'))).toHaveProperty(
+    'problem',
+    expect.stringContaining('0 times'),
+  );
+  expect(await plant('a > b; a > b;', edit('a > b', 'x'))).toHaveProperty(
+    'problem',
+    expect.stringContaining('2 times'),
+  );
   expect(await plant('a', edit('a', 'a'))).toHaveProperty('problem', expect.stringContaining('change nothing'));
 });

@@ -50,13 +50,17 @@ export function nameOf(planted: Mutant | Slip): string {
 }
 
 /** The design's code with the mistake in it, or the reason why it can't be planted any more. */
-export async function plant(design: string, planted: Mutant | Slip): Promise<{ readonly code: string } | { readonly problem: string }> {
+export async function plant(
+  design: string,
+  planted: Mutant | Slip,
+): Promise<{ readonly code: string } | { readonly problem: string }> {
   const { edits } = planted;
   const name = nameOf(planted);
   let code = design;
   for (const { find, replace } of edits) {
     const edited = await replaceSnippet(code, find, replace);
-    if ('occurrences' in edited) return { problem: `${name}: its snippet stands ${edited.occurrences} times in the code, not once: ${find}` };
+    if ('occurrences' in edited)
+      return { problem: `${name}: its snippet stands ${edited.occurrences} times in the code, not once: ${find}` };
     code = edited.code;
   }
   return code === design ? { problem: `${name}: its edits change nothing` } : { code };

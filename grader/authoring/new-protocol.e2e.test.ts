@@ -73,8 +73,18 @@ const manifest = {
   exports: ['onToken', 'passOn'],
   reaches: ['tokens taken'],
   tests: [
-    { name: 'one server holds the token, though each message comes twice', suite: 'cluster', points: 10, source: 'Le Lann 1977' },
-    { name: 'one server holds the token, in every order of messages', suite: 'exhaustive', points: 10, source: 'Le Lann 1977' },
+    {
+      name: 'one server holds the token, though each message comes twice',
+      suite: 'cluster',
+      points: 10,
+      source: 'Le Lann 1977',
+    },
+    {
+      name: 'one server holds the token, in every order of messages',
+      suite: 'exhaustive',
+      points: 10,
+      source: 'Le Lann 1977',
+    },
   ],
 };
 
@@ -85,11 +95,16 @@ beforeAll(async () => {
   rmSync(grader);
   cpSync(real, grader, { recursive: true, filter: (path) => !path.includes('node_modules') });
   appendFileSync(join(grader, 'protocols/all.ts'), "export { tokenRing } from './testing/token-ring/index.ts';\n");
-  const { findBundle } = (await import(pathToFileURL(join(grader, 'bin/bundle.js')).href)) as { findBundle: (root: string) => Promise<string> };
+  const { findBundle } = (await import(pathToFileURL(join(grader, 'bin/bundle.js')).href)) as {
+    findBundle: (root: string) => Promise<string>;
+  };
   const bundle = await findBundle(book.root);
   ({ grade } = gradeIn({ ...book, bundle, cli: join(bundle, 'cli.js') }));
 
-  expect(await grade('dev', 'new', 'token-ring', '--number', '77', '--part', 'ring')).toMatchObject({ code: 0, err: '' });
+  expect(await grade('dev', 'new', 'token-ring', '--number', '77', '--part', 'ring')).toMatchObject({
+    code: 0,
+    err: '',
+  });
   book.write(`tasks/${task}/contract.ts`, contract);
   book.write(`tasks/${task}/task.json`, JSON.stringify(manifest));
   rmSync(join(book.root, `tasks/${task}/hidden/unit.test.ts`));
@@ -114,10 +129,15 @@ describe('a token ring, added as one folder', () => {
   test('has its broken runs shrunk, told, explained and drawn', async () => {
     const { tasks } = await gradeCode(reference.replace('if (token.turn <= state.turn) return;', ''));
     const [result] = tasks;
-    expect(result?.tests.map(({ verdict, failure }) => [verdict, failure?.rule?.id])).toEqual([['fail', 'ONE-TOKEN'], ['fail', 'ONE-TOKEN']]);
+    expect(result?.tests.map(({ verdict, failure }) => [verdict, failure?.rule?.id])).toEqual([
+      ['fail', 'ONE-TOKEN'],
+      ['fail', 'ONE-TOKEN'],
+    ]);
     expect(result?.cause).toMatchObject({ function: 'onToken' });
     const told = await grade('replay', '77');
-    expect(told.out).toMatch(/S1 ──token\(turn 1\)──▶ S2\n[^]*S2 has the token[^]*S1 ──token\(turn 1\)──▶ S2\n[^]*S2 has the token/);
+    expect(told.out).toMatch(
+      /S1 ──token\(turn 1\)──▶ S2\n[^]*S2 has the token[^]*S1 ──token\(turn 1\)──▶ S2\n[^]*S2 has the token/,
+    );
     expect(await grade('report', '77')).toMatchObject({ code: 0, err: '' });
     // A picture's words for a server come from the protocol alone.
     expect(readFileSync(join(book.root, '.grade/report.html'), 'utf8')).toContain('holds the token');

@@ -15,8 +15,15 @@ export async function openPlanted(root: string, part: string, code?: string): Pr
   installGuardApart();
   const references = referencesIn(root);
   const kit = kitOf(part);
-  const exports = kit.partsWith(part).map((name) => `export * as ${name} from ${JSON.stringify(name === part && code !== undefined ? PLANTED : references.get(taskOf(name)))};`);
-  const program = kit.programOf((await import(await bundledUrl(root, exports.join('\n'), planted(root, code)))) as Parts);
+  const exports = kit
+    .partsWith(part)
+    .map(
+      (name) =>
+        `export * as ${name} from ${JSON.stringify(name === part && code !== undefined ? PLANTED : references.get(taskOf(name)))};`,
+    );
+  const program = kit.programOf(
+    (await import(await bundledUrl(root, exports.join('\n'), planted(root, code)))) as Parts,
+  );
   return (birth) => openLive(program, birth, []);
 }
 

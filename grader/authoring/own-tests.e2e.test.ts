@@ -12,18 +12,36 @@ const task = 'tasks/task-03-commitment';
 function exampleFiles(): readonly (readonly [path: string, text: string])[] {
   const guide = readFileSync(join(repository, 'grader/docs/AUTHORING.md'), 'utf8');
   const section = /^## Your own tests and mistakes\n([^]*?)^## /m.exec(guide)?.[1] ?? '';
-  return [...section.matchAll(/`((?:tasks|solutions)\/[^`]+)`[^`]*\n\n```\w+\n([^]*?)^```/gm)].map(([, path = '', text = '']) => [path, text]);
+  return [...section.matchAll(/`((?:tasks|solutions)\/[^`]+)`[^`]*\n\n```\w+\n([^]*?)^```/gm)].map(
+    ([, path = '', text = '']) => [path, text],
+  );
 }
 
 test('the example in AUTHORING.md is graded, diagnosed and proven beside the workbook’s own', async () => {
   const book = emptyWorkbook();
   cpSync(join(repository, task), join(book.root, task), { recursive: true });
   // The tables are enough to tell that mistake, and the others have their own proof.
-  const manifest = JSON.parse(readFileSync(join(repository, task, 'task.json'), 'utf8')) as { tests: { suite: string; points: number }[]; reaches: string[] };
+  const manifest = JSON.parse(readFileSync(join(repository, task, 'task.json'), 'utf8')) as {
+    tests: { suite: string; points: number }[];
+    reaches: string[];
+  };
   const tests = manifest.tests.filter(({ suite }) => suite === 'unit');
   const missing = 20 - tests.reduce((sum, { points }) => sum + points, 0);
-  book.write(`${task}/task.json`, JSON.stringify({ ...manifest, reaches: [], tests: tests.map((one, i) => (i === 0 ? { ...one, points: one.points + missing } : one)) }));
-  for (const gone of [`${task}/mistakes`, `${task}/hidden/cluster.test.ts`, `${task}/hidden/exhaustive.test.ts`, 'solutions/task-03-commitment/mutants.ts']) rmSync(join(book.root, gone), { recursive: true });
+  book.write(
+    `${task}/task.json`,
+    JSON.stringify({
+      ...manifest,
+      reaches: [],
+      tests: tests.map((one, i) => (i === 0 ? { ...one, points: one.points + missing } : one)),
+    }),
+  );
+  for (const gone of [
+    `${task}/mistakes`,
+    `${task}/hidden/cluster.test.ts`,
+    `${task}/hidden/exhaustive.test.ts`,
+    'solutions/task-03-commitment/mutants.ts',
+  ])
+    rmSync(join(book.root, gone), { recursive: true });
   const files = exampleFiles();
   expect(files).toHaveLength(4);
   for (const [path, text] of files) book.write(path, text);
@@ -31,7 +49,14 @@ test('the example in AUTHORING.md is graded, diagnosed and proven beside the wor
   const { grade } = gradeIn(book);
   const { out, err } = await grade('dev', 'check', 'task-03', '--json');
   expect(err).toBe('');
-  const { problems, tasks } = JSON.parse(out) as { problems: string[]; tasks: { designs: { points: number }[]; mutants: { mistake: string; killedBy: string[]; alone: string; withCode: string }[]; problems: string[] }[] };
+  const { problems, tasks } = JSON.parse(out) as {
+    problems: string[];
+    tasks: {
+      designs: { points: number }[];
+      mutants: { mistake: string; killedBy: string[]; alone: string; withCode: string }[];
+      problems: string[];
+    }[];
+  };
   expect([...problems, ...tasks.flatMap((one) => one.problems)]).toEqual([]);
   expect(tasks[0]?.designs.length).toBeGreaterThan(1);
   expect(new Set(tasks[0]?.designs.map(({ points }) => points))).toEqual(new Set([22]));

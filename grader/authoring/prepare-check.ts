@@ -3,7 +3,14 @@ import { basename, dirname, relative } from 'node:path';
 import { loadMistakes, type FiledMistake } from '../pipeline/diagnose/load-mistakes.ts';
 import type { Task } from '../pipeline/model.ts';
 import { filesLike } from '../pipeline/sealed-files.ts';
-import { comparisonProblems, contentProblems, namelessPlants, plantProblems, spoilProblems, type Planted } from './contents.ts';
+import {
+  comparisonProblems,
+  contentProblems,
+  namelessPlants,
+  plantProblems,
+  spoilProblems,
+  type Planted,
+} from './contents.ts';
 import { starterOf } from './starter-of.ts';
 import { mixesOf } from './mixes.ts';
 import { readMutants, variantsOf, type Variant } from './variants.ts';
@@ -22,7 +29,12 @@ export interface PreparedTask {
 }
 
 /** Reads the contents of the tasks, and writes all their variants into the folder. The seed is what mixes are drawn from. */
-export async function prepareCheck(root: string, tasks: readonly Task[], folder: string, seed: number): Promise<Prepared> {
+export async function prepareCheck(
+  root: string,
+  tasks: readonly Task[],
+  folder: string,
+  seed: number,
+): Promise<Prepared> {
   const problems: string[] = [];
   const mistakes = await loadMistakes(root).catch((error: unknown) => {
     problems.push((error as Error).message);
@@ -36,7 +48,13 @@ export async function prepareCheck(root: string, tasks: readonly Task[], folder:
   return { tasks: prepared, mistakes, problems };
 }
 
-async function prepareTask(root: string, task: Task, folder: string, mistakes: readonly FiledMistake[], seed: number): Promise<PreparedTask & { readonly problems: readonly string[] }> {
+async function prepareTask(
+  root: string,
+  task: Task,
+  folder: string,
+  mistakes: readonly FiledMistake[],
+  seed: number,
+): Promise<PreparedTask & { readonly problems: readonly string[] }> {
   const [made, contents, drifted] = await Promise.all([
     variantsOf(root, task, folder),
     contentProblems(root, task),
@@ -44,15 +62,25 @@ async function prepareTask(root: string, task: Task, folder: string, mistakes: r
   ]);
   const planted = made.variants.flatMap((variant) => variant.planted ?? []);
   const own = mistakes.filter((mistake) => mistake.task === task.id);
-  const plants = [...plantProblems(own, planted), ...spoilProblems(own, task.manifest.exports), ...namelessPlants(mistakes, task.id, planted)];
-  return { task, variants: [...made.variants, ...mixesOf(root, task, seed)], problems: [...drifted, ...contents, ...made.problems, ...plants] };
+  const plants = [
+    ...plantProblems(own, planted),
+    ...spoilProblems(own, task.manifest.exports),
+    ...namelessPlants(mistakes, task.id, planted),
+  ];
+  return {
+    task,
+    variants: [...made.variants, ...mixesOf(root, task, seed)],
+    problems: [...drifted, ...contents, ...made.problems, ...plants],
+  };
 }
 
 async function starterProblems(root: string, task: Task): Promise<readonly string[]> {
   const starter = await starterOf(root, task);
   if (starter === null || starter === (await readFile(task.submission, 'utf8').catch(() => ''))) return [];
   const file = relative(root, task.submission).replaceAll('\\', '/');
-  return [`${file} is not the starter that the reference makes: \`grade dev starters ${task.id}\` writes it anew, over that file.`];
+  return [
+    `${file} is not the starter that the reference makes: \`grade dev starters ${task.id}\` writes it anew, over that file.`,
+  ];
 }
 
 /** A mistake that tasks share may be planted in any of them, and so in one that isn't checked now. */

@@ -23,7 +23,9 @@ export type Ways = Readonly<Record<string, PuzzleWay>>;
 export async function puzzlesIn(root: string, tasks: readonly string[]): Promise<readonly Puzzle[]> {
   const seal = sealOf(root);
   if (seal) return (seal.puzzles ?? []).filter(({ task }) => tasks.includes(task));
-  const found = await Promise.all(tasks.map(async (task) => ({ task, planned: await plannedPuzzles(root, task), ways: await readWays(root, task) })));
+  const found = await Promise.all(
+    tasks.map(async (task) => ({ task, planned: await plannedPuzzles(root, task), ways: await readWays(root, task) })),
+  );
   if (found.every(({ planned }) => planned.length === 0)) return [];
   const [{ transform }, mistakes] = await Promise.all([import('esbuild'), loadMistakes(root)]);
   const puzzles = found.flatMap(({ task, planned, ways }) =>

@@ -37,7 +37,10 @@ const places = [
 ] as const satisfies readonly (readonly [string, (names: Names) => string])[];
 
 /** Writes the folders of a new task. Answers with its id, or with a sentence about why there are none. */
-export async function scaffold(root: string, wanted: NewTask): Promise<{ readonly id: string } | { readonly problem: string }> {
+export async function scaffold(
+  root: string,
+  wanted: NewTask,
+): Promise<{ readonly id: string } | { readonly problem: string }> {
   const taken = await takenIds(root);
   const names = namesOf(wanted, taken);
   if ('problem' in names) return names;
@@ -56,7 +59,9 @@ export async function scaffold(root: string, wanted: NewTask): Promise<{ readonl
     }
   } catch (error) {
     for (const folder of folders) await rm(folder, { recursive: true, force: true });
-    return { problem: `${names.id} could not be written, and what there was of it is gone again (${(error as Error).message}).` };
+    return {
+      problem: `${names.id} could not be written, and what there was of it is gone again (${(error as Error).message}).`,
+    };
   }
   return { id: names.id };
 }
@@ -67,17 +72,25 @@ async function takenIds(root: string): Promise<readonly string[]> {
   return [...new Set(rooms.flat())].filter((name) => /^task-\d+-/.test(name)).sort();
 }
 
-function namesOf({ slug, number, part, title }: NewTask, taken: readonly string[]): Names | { readonly problem: string } {
+function namesOf(
+  { slug, number, part, title }: NewTask,
+  taken: readonly string[],
+): Names | { readonly problem: string } {
   if (!/^[a-z][a-z0-9]*(-[a-z0-9]+)*$/.test(slug) || /^(task-?\d*|all|dev|hint|reset|replay)(-|$)/.test(slug)) {
-    return { problem: `\`${slug}\` can't be the name of a task: it is lower-case words with hyphens between them, such as apply-channel.` };
+    return {
+      problem: `\`${slug}\` can't be the name of a task: it is lower-case words with hyphens between them, such as apply-channel.`,
+    };
   }
   const same = taken.find((id) => id.replace(/^task-\d+-/, '') === slug);
-  if (same !== undefined) return { problem: `There is a ${same} already: choose another name, or move that folder away first.` };
+  if (same !== undefined)
+    return { problem: `There is a ${same} already: choose another name, or move that folder away first.` };
   const numbers = new Set(taken.map((id) => Number(/\d+/.exec(id)?.[0])));
   const free = number ?? firstFree(numbers);
-  if (!Number.isInteger(free) || free < 1 || free > NUMBER_MAX) return { problem: `--number needs a whole number from 1 to ${NUMBER_MAX}.` };
+  if (!Number.isInteger(free) || free < 1 || free > NUMBER_MAX)
+    return { problem: `--number needs a whole number from 1 to ${NUMBER_MAX}.` };
   if (numbers.has(free)) return { problem: `Task ${free} is taken: leave --number out to get the next free one.` };
-  if (part !== undefined && !/^[a-z][A-Za-z0-9]*$/.test(part)) return { problem: `--part needs a name such as commitment; \`${part}\` is none.` };
+  if (part !== undefined && !/^[a-z][A-Za-z0-9]*$/.test(part))
+    return { problem: `--part needs a name such as commitment; \`${part}\` is none.` };
   if (title !== undefined && !/^[\p{L}\p{N}][\p{L}\p{N} ,:'’()&-]*$/u.test(title)) {
     return { problem: `--title needs a line of plain words; \`${title}\` has something else in it.` };
   }

@@ -32,7 +32,10 @@ export interface Variants {
 export async function variantsOf(root: string, { own: _own, ...task }: Task, folder: string): Promise<Variants> {
   const designs = designsIn(root, task.id);
   if (designs === null) {
-    return { variants: [], problems: [`solutions/${task.id} needs exactly one TypeScript file beside mutants.ts: the reference.`] };
+    return {
+      variants: [],
+      problems: [`solutions/${task.id} needs exactly one TypeScript file beside mutants.ts: the reference.`],
+    };
   }
   const starter = join(folder, `${task.id}-starter.ts`);
   await writeFile(starter, (await starterOf(root, task)) ?? '');
@@ -47,15 +50,24 @@ export async function variantsOf(root: string, { own: _own, ...task }: Task, fol
   return { variants, problems: mutants.problems };
 }
 
-async function mutantsOf(root: string, task: Task, designs: ReadonlyMap<string, string>, folder: string): Promise<Variants> {
+async function mutantsOf(
+  root: string,
+  task: Task,
+  designs: ReadonlyMap<string, string>,
+  folder: string,
+): Promise<Variants> {
   const plants = await readPlants(root, task.id);
-  if (plants === null) return { variants: [], problems: [`solutions/${task.id}/mutants.ts is missing: plant each common mistake there.`] };
+  if (plants === null)
+    return { variants: [], problems: [`solutions/${task.id}/mutants.ts is missing: plant each common mistake there.`] };
   const problems: string[] = [];
   const made = await Promise.all(
     plants.map(async (one, i): Promise<Variant[]> => {
       const { design = 'reference' } = one;
       const file = designs.get(design);
-      const planted = file === undefined ? { problem: `${nameOf(one)}: there is no design ${design}` } : await plant(await readFile(file, 'utf8'), one);
+      const planted =
+        file === undefined
+          ? { problem: `${nameOf(one)}: there is no design ${design}` }
+          : await plant(await readFile(file, 'utf8'), one);
       if ('problem' in planted) {
         problems.push(`solutions/${task.id}/mutants.ts: ${planted.problem}.`);
         return [];
@@ -87,6 +99,8 @@ async function readPlants(root: string, task: string): Promise<readonly (Mutant 
 async function readList(file: string): Promise<readonly (Mutant | Slip)[]> {
   const { transform } = await import('esbuild');
   const { code } = await transform(await readFile(file, 'utf8'), { loader: 'ts' });
-  const module = (await import(`data:text/javascript,${encodeURIComponent(code)}`)) as { mutants?: readonly (Mutant | Slip)[] };
+  const module = (await import(`data:text/javascript,${encodeURIComponent(code)}`)) as {
+    mutants?: readonly (Mutant | Slip)[];
+  };
   return module.mutants ?? [];
 }

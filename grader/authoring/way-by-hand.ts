@@ -16,9 +16,21 @@ export interface Breakable extends Pick<PuzzlePlan, 'breaks' | 'setup'> {
 }
 
 /** What exploration has found, with writes that take their time; as far as that is possible. */
-export async function playedByHand({ part, breaks, open }: Breakable, play: HandPlay, schedule: Schedule): Promise<Schedule> {
+export async function playedByHand(
+  { part, breaks, open }: Breakable,
+  play: HandPlay,
+  schedule: Schedule,
+): Promise<Schedule> {
   const nodes = nodesByHand(part) ?? { servers: [], clients: [] };
-  const model = await OpenRun.begin({ ...play, ...nodes, seed: 1, start: {}, open, checkers: [], atOnce: { mayFire: () => true } });
+  const model = await OpenRun.begin({
+    ...play,
+    ...nodes,
+    seed: 1,
+    start: {},
+    open,
+    checkers: [],
+    atOnce: { mayFire: () => true },
+  });
   const run = await openByHand(part, open, { checkers: [breaks] });
   await run.play(openingOf(part));
   const begun = run.run.schedule.length;
@@ -33,7 +45,13 @@ export async function playedByHand({ part, breaks, open }: Breakable, play: Hand
       await run.play([same.step]);
       // What had not left by then never does.
       if (cutShort === undefined) await finishWork(run, same.node);
-      else await run.play(run.next().filter(({ node, step: next }) => node === cutShort && next.choice.do === 'crash').map(({ step: next }) => next));
+      else
+        await run.play(
+          run
+            .next()
+            .filter(({ node, step: next }) => node === cutShort && next.choice.do === 'crash')
+            .map(({ step: next }) => next),
+        );
       cutShort = undefined;
     }
     await model.play([step]);
@@ -55,13 +73,24 @@ function parcelIn(run: OpenRun, choice: Choice): NextStep['parcel'] {
 /** A message is known by what it says, since steps have other numbers here. */
 function offeredLike(offered: readonly NextStep[], choice: Choice, parcel: NextStep['parcel']): NextStep | undefined {
   if (choice.do !== 'deliver') return offered.find(({ step }) => isEqual(step.choice, choice));
-  const contents = ({ from, to, message, reply }: NonNullable<NextStep['parcel']>): unknown => [from, to, message, reply?.value];
-  return parcel && offered.find((one) => one.step.choice.do === 'deliver' && one.parcel && isEqual(contents(one.parcel), contents(parcel)));
+  const contents = ({ from, to, message, reply }: NonNullable<NextStep['parcel']>): unknown => [
+    from,
+    to,
+    message,
+    reply?.value,
+  ];
+  return (
+    parcel &&
+    offered.find(
+      (one) => one.step.choice.do === 'deliver' && one.parcel && isEqual(contents(one.parcel), contents(parcel)),
+    )
+  );
 }
 
 /** Its writes reach the disk, and its machine does what it has to do. */
 async function finishWork(run: OpenRun, node: NodeId): Promise<void> {
-  const isWork = ({ do: what, ...choice }: Choice): boolean => what === 'written' || (what === 'fire' && 'timer' in choice && isPrompt(choice.timer));
+  const isWork = ({ do: what, ...choice }: Choice): boolean =>
+    what === 'written' || (what === 'fire' && 'timer' in choice && isPrompt(choice.timer));
   for (let next = run.next(); ; next = run.next()) {
     const work = next.find((one) => one.node === node && isWork(one.step.choice));
     if (!work) return;
@@ -70,7 +99,11 @@ async function finishWork(run: OpenRun, node: NodeId): Promise<void> {
 }
 
 /** The steps after the opening, without whatever can be left out; null where they don't break the rule. */
-export async function shortened({ part, breaks, open }: Breakable, opening: Schedule, schedule: Schedule): Promise<Schedule | null> {
+export async function shortened(
+  { part, breaks, open }: Breakable,
+  opening: Schedule,
+  schedule: Schedule,
+): Promise<Schedule | null> {
   const attempt = async (steps: Schedule): Promise<Schedule | null> => {
     const run = await openByHand(part, open, { checkers: [breaks] });
     await run.play([...opening, ...steps]);
@@ -78,7 +111,15 @@ export async function shortened({ part, breaks, open }: Breakable, opening: Sche
     return run.run.broken ? run.run.schedule.slice(opening.length) : null;
   };
   const whole = await attempt(schedule.slice(opening.length));
-  return whole && shrinkList<ScheduleStep, Schedule | null>(whole, { attempt, judge: (needed) => needed, isSpent: () => false, width: 1 });
+  return (
+    whole &&
+    shrinkList<ScheduleStep, Schedule | null>(whole, {
+      attempt,
+      judge: (needed) => needed,
+      isSpent: () => false,
+      width: 1,
+    })
+  );
 }
 
 /** With the numbers, and the requests, that a player's clicks would give it; null where that doesn't break the rule any more. */
@@ -89,7 +130,9 @@ export async function asClicked({ part, breaks, open }: Breakable, schedule: Sch
   const ids = new Map(start.map(({ id }) => [id, id]));
   for (const { id, choice } of schedule.slice(start.length)) {
     const same = 'cause' in choice ? { ...choice, cause: ids.get(choice.cause) ?? 0 } : choice;
-    const offered = offeredBy(run).find(({ step }) => isEqual(step.choice, same) || (choice.do === 'ask' && isAlike(step.choice, choice)));
+    const offered = offeredBy(run).find(
+      ({ step }) => isEqual(step.choice, same) || (choice.do === 'ask' && isAlike(step.choice, choice)),
+    );
     if (!offered) break;
     ids.set(id, offered.step.id);
     await run.play([offered.step]);

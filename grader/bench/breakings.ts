@@ -85,10 +85,7 @@ function designsOf(root: string, task: string, withAccepted: boolean): readonly 
   const folder = `solutions/${task}`;
   const accepted = `${folder}/accepted`;
   const others = withAccepted && existsSync(join(root, accepted)) ? readdirSync(join(root, accepted)) : [];
-  return [
-    referenceIn(root, task)?.slice(root.length + 1) ?? '',
-    ...others.map((name) => `${accepted}/${name}`),
-  ];
+  return [referenceIn(root, task)?.slice(root.length + 1) ?? '', ...others.map((name) => `${accepted}/${name}`)];
 }
 
 const isFailed = ({ tests }: TaskResult): boolean => tests.some(({ verdict }) => verdict !== 'pass');

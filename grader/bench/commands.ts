@@ -1,5 +1,15 @@
 import { spawn } from 'node:child_process';
-import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, realpathSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import {
+  cpSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  realpathSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { plant } from '../authoring/mutant.ts';
@@ -22,7 +32,8 @@ const repository = process.cwd();
 /** A copy of the workbook in which everything is solved. */
 async function solvedWorkbook(): Promise<string> {
   const root = mkdtempSync(join(realpathSync(tmpdir()), 'commands-bench-'));
-  for (const name of ['grader', 'solutions', 'tasks', 'templates', 'package.json', 'tsconfig.json']) cpSync(join(repository, name), join(root, name), { recursive: true });
+  for (const name of ['grader', 'solutions', 'tasks', 'templates', 'package.json', 'tsconfig.json'])
+    cpSync(join(repository, name), join(root, name), { recursive: true });
   symlinkSync(join(repository, 'node_modules'), join(root, 'node_modules'));
   for (const { id, submission } of (await discover(root)).tasks) cpSync(referenceIn(repository, id) ?? '', submission);
   mkdirSync(join(root, 'bare'));
@@ -34,8 +45,9 @@ async function solvedWorkbook(): Promise<string> {
 async function workbookWithMistake(id: string): Promise<string> {
   const task = (await discover(repository)).tasks.find((one) => one.id === id);
   const mutant = (await readMutants(repository, id))?.find(({ design }) => design === undefined);
-  const planted = mutant && await plant(readFileSync(referenceIn(repository, id) ?? '', 'utf8'), mutant);
-  if (!task || !planted || 'problem' in planted) throw new Error(`No mistake can be planted in the reference of ${id}.`);
+  const planted = mutant && (await plant(readFileSync(referenceIn(repository, id) ?? '', 'utf8'), mutant));
+  if (!task || !planted || 'problem' in planted)
+    throw new Error(`No mistake can be planted in the reference of ${id}.`);
   const root = await solvedWorkbook();
   writeFileSync(join(root, 'tasks', id, task.manifest.file), planted.code);
   return root;
@@ -72,7 +84,9 @@ function costOf({ cwd, file, args, exitCode = 0 }: Command): Promise<Cost> {
 /** What a process and all that it has started hold; 0 where the system doesn't say. */
 function familyMb(pid: number): number {
   try {
-    const children = readdirSync(`/proc/${pid}/task`).flatMap((thread) => readFileSync(`/proc/${pid}/task/${thread}/children`, 'utf8').split(' ').filter(Boolean).map(Number));
+    const children = readdirSync(`/proc/${pid}/task`).flatMap((thread) =>
+      readFileSync(`/proc/${pid}/task/${thread}/children`, 'utf8').split(' ').filter(Boolean).map(Number),
+    );
     return residentMb(pid) + children.reduce((sum, child) => sum + familyMb(child), 0);
   } catch {
     return 0;
@@ -87,7 +101,11 @@ const mistaken = await workbookWithMistake('task-03-commitment');
 const solved = await solvedWorkbook();
 try {
   const rows: Readonly<Record<string, Command>> = {
-    'vitest run, one empty test': { cwd: join(solved, 'bare'), file: join(repository, 'node_modules/vitest/vitest.mjs'), args: ['run', '--root', '.'] },
+    'vitest run, one empty test': {
+      cwd: join(solved, 'bare'),
+      file: join(repository, 'node_modules/vitest/vitest.mjs'),
+      args: ['run', '--root', '.'],
+    },
     grade: gradeIn(solved),
     'grade task-01': gradeIn(solved, 'task-01'),
     'grade task-03': gradeIn(solved, 'task-03'),
@@ -105,7 +123,13 @@ try {
     for (let round = 0; round < ROUNDS; round++) costs.push(await costOf(command));
     const ms = Math.min(...costs.map((cost) => cost.ms));
     if (Number.isNaN(bareMs)) bareMs = ms;
-    console.log(`${name.padEnd(28)} ${(ms / 1000).toFixed(2).padStart(7)} s   ratio ${(ms / bareMs).toFixed(2).padStart(6)}   ${Math.max(...costs.map(({ mb }) => mb)).toFixed(0).padStart(5)} MB`);
+    console.log(
+      `${name.padEnd(28)} ${(ms / 1000).toFixed(2).padStart(7)} s   ratio ${(ms / bareMs).toFixed(2).padStart(6)}   ${Math.max(
+        ...costs.map(({ mb }) => mb),
+      )
+        .toFixed(0)
+        .padStart(5)} MB`,
+    );
   }
 } finally {
   for (const root of [solved, mistaken]) rmSync(root, { recursive: true, force: true });

@@ -21,18 +21,23 @@ interface Planted extends Variant {
 
 async function plantedIn(root: string, task: string): Promise<readonly Planted[]> {
   const mutants = (await readMutants(root, task)) ?? [];
-  return Promise.all(mutants.map(async (mutant, i) => {
-    const design = mutant.design === undefined ? referenceIn(root, task) : join(root, 'solutions', task, 'accepted', `${mutant.design}.ts`);
-    const made = await plant(readFileSync(design ?? '', 'utf8'), mutant);
-    if ('problem' in made) throw new Error(`${task}: ${made.problem}`);
-    const kind = mutant.second ? 'second' : 'first';
-    return {
-      name: `${task.slice(0, 7)} #${i + 1} ${kind} ${mutant.mistake} in ${mutant.design ?? 'the reference'}`,
-      task,
-      code: made.code,
-      mutant,
-    };
-  }));
+  return Promise.all(
+    mutants.map(async (mutant, i) => {
+      const design =
+        mutant.design === undefined
+          ? referenceIn(root, task)
+          : join(root, 'solutions', task, 'accepted', `${mutant.design}.ts`);
+      const made = await plant(readFileSync(design ?? '', 'utf8'), mutant);
+      if ('problem' in made) throw new Error(`${task}: ${made.problem}`);
+      const kind = mutant.second ? 'second' : 'first';
+      return {
+        name: `${task.slice(0, 7)} #${i + 1} ${kind} ${mutant.mistake} in ${mutant.design ?? 'the reference'}`,
+        task,
+        code: made.code,
+        mutant,
+      };
+    }),
+  );
 }
 
 const ids = ({ diagnoses = [] }: TaskResult): string => diagnoses.map(({ mistake }) => mistake).join(', ') || '-';

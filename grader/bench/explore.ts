@@ -62,7 +62,9 @@ async function timed<T>(run: () => Promise<T>): Promise<readonly [T, number]> {
 async function measure(model: Explored, open: OpenNode): Promise<Measured> {
   let best: Measured | undefined;
   for (let round = 0; round < ROUNDS; round++) {
-    const [{ states, verdict, locals }, seconds] = await timed(() => explore({ model, checkers: checkersOf(model), open }));
+    const [{ states, verdict, locals }, seconds] = await timed(() =>
+      explore({ model, checkers: checkersOf(model), open }),
+    );
     if (!best || seconds < best.seconds) best = { states, verdict, runs: locals.runs, seconds };
   }
   return best as Measured;
@@ -76,7 +78,8 @@ async function measureNaive(model: Explored, open: OpenNode): Promise<Measured> 
 /** The states that both must find: without any joined. */
 async function mustBeEqual(model: Explored, open: OpenNode, naive: Measured): Promise<void> {
   const { states } = await explore({ model, checkers: checkersOf(model), open, joinFrom: Infinity });
-  if (states !== naive.states) throw new Error(`${model.name}: ${states} states, and ${naive.states} by the naive search`);
+  if (states !== naive.states)
+    throw new Error(`${model.name}: ${states} states, and ${naive.states} by the naive search`);
 }
 
 async function main(): Promise<void> {
@@ -84,7 +87,13 @@ async function main(): Promise<void> {
   for (const { open, load } of suites) {
     await load();
     const models = await collectModels();
-    const large = models.filter(({ stale }) => stale).map(({ stale: _stale, ...model }) => ({ ...model, statesMax: 3_000_000, name: `${model.name}, every field told apart` }));
+    const large = models
+      .filter(({ stale }) => stale)
+      .map(({ stale: _stale, ...model }) => ({
+        ...model,
+        statesMax: 3_000_000,
+        name: `${model.name}, every field told apart`,
+      }));
     for (const model of [...models, ...large]) console.log(await lineOf(model, open));
   }
 }

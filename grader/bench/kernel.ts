@@ -29,7 +29,12 @@ interface Letter extends Envelope {
 }
 
 function letterTo(at: number): Letter {
-  return { from: SERVERS[(at + SERVERS.length - 1) % SERVERS.length] as string, to: SERVERS[at] as string, label: 'Pass', at };
+  return {
+    from: SERVERS[(at + SERVERS.length - 1) % SERVERS.length] as string,
+    to: SERVERS[at] as string,
+    label: 'Pass',
+    at,
+  };
 }
 
 interface BareItem {
@@ -188,7 +193,9 @@ async function main(): Promise<void> {
   }
   const bare = best.get('bare heap loop') ?? NaN;
   for (const [name, perSecond] of best) {
-    console.log(`${name.padEnd(28)} ${Math.round(perSecond).toLocaleString('en').padStart(12)} events a CPU second   ratio ${(perSecond / bare).toFixed(3)}`);
+    console.log(
+      `${name.padEnd(28)} ${Math.round(perSecond).toLocaleString('en').padStart(12)} events a CPU second   ratio ${(perSecond / bare).toFixed(3)}`,
+    );
   }
 }
 

@@ -35,7 +35,14 @@ function made(name: string, options: Omit<HistoryOptions, 'specification'>, last
 }
 
 /** Begins when all is over, and returns what was never written. */
-const impossible: Operation = { id: 1e6, client: 'C0', call: { type: 'read', key: 'x' }, invokedAt: 1e6, returnedAt: 1e6 + 1, result: { type: 'read_ok', value: 'never written' } };
+const impossible: Operation = {
+  id: 1e6,
+  client: 'C0',
+  call: { type: 'read', key: 'x' },
+  invokedAt: 1e6,
+  returnedAt: 1e6 + 1,
+  result: { type: 'read_ok', value: 'never written' },
+};
 
 const ten = { clients: 10, operations: 10_000, call: registerCall({ keys: 10, values: 1000 }) };
 const fifty = { clients: 50, operations: 1000, call: registerCall({ keys: 1, values: 1000, casPerTen: 2 }) };
@@ -56,7 +63,12 @@ const cases: readonly Case[] = [
   made('the same, and wrong at the end', lost, [impossible]),
   made('24 operations, 4 clients, one key', small),
   made('the same, and wrong at the end', small, [impossible]),
-  made('6 clients, 3 keys, one of ten indefinite', { clients: 6, operations: 600, call: registerCall({ keys: 3, values: 600 }), indefinitePerTen: 1 }),
+  made('6 clients, 3 keys, one of ten indefinite', {
+    clients: 6,
+    operations: 600,
+    call: registerCall({ keys: 3, values: 600 }),
+    indefinitePerTen: 1,
+  }),
 ];
 
 /** The best of some rounds, in processor milliseconds: what else the machine does only ever slows. */
@@ -102,7 +114,9 @@ function triesOf(history: readonly Operation[]): number {
 }
 
 function main(): void {
-  console.log('verdict        search ms   of applying     fold ms   of applying   fold says      without memory   history');
+  console.log(
+    'verdict        search ms   of applying     fold ms   of applying   fold says      without memory   history',
+  );
   // Many times, for one is too short to measure.
   const [, often] = bestOf(() => {
     for (let i = 0; i < 100; i++) applied(cases[0]?.history ?? []);
@@ -113,7 +127,8 @@ function main(): void {
     const isFolded = new Set(history.map(({ client }) => client)).size <= FOLDED_MAX;
     const [foldSays, foldMs] = isFolded ? bestOf(() => folded(history)) : ['', NaN];
     const tries = history.length > SMALL ? NaN : triesOf(history);
-    const ratio = (ms: number): string => (Number.isNaN(ms) ? '' : (ms / history.length / perApply).toFixed(0)).padStart(12);
+    const ratio = (ms: number): string =>
+      (Number.isNaN(ms) ? '' : (ms / history.length / perApply).toFixed(0)).padStart(12);
     console.log(
       [
         verdict.padEnd(12),
@@ -122,7 +137,9 @@ function main(): void {
         (isFolded ? foldMs.toFixed(1) : '').padStart(10),
         ratio(foldMs),
         foldSays.padEnd(12),
-        (Number.isNaN(tries) ? '' : tries > TRIES_MAX ? `over ${TRIES_MAX / 1e6}M tries` : `${tries} tries`).padStart(14),
+        (Number.isNaN(tries) ? '' : tries > TRIES_MAX ? `over ${TRIES_MAX / 1e6}M tries` : `${tries} tries`).padStart(
+          14,
+        ),
         name,
       ].join('  '),
     );

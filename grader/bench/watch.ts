@@ -1,5 +1,14 @@
 import { spawnSync } from 'node:child_process';
-import { cpSync, mkdirSync, mkdtempSync, readFileSync, realpathSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import {
+  cpSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  realpathSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -29,9 +38,13 @@ const toolkit = toolkitIn(bundleFolder);
 /** A workbook with this task alone, so that no learner's file is touched. */
 function makeWorkbook(): string {
   const root = mkdtempSync(join(realpathSync(tmpdir()), 'watch-bench-'));
-  for (const name of ['grader', 'templates', 'node_modules', 'solutions', 'package.json']) symlinkSync(join(repository, name), join(root, name));
+  for (const name of ['grader', 'templates', 'node_modules', 'solutions', 'package.json'])
+    symlinkSync(join(repository, name), join(root, name));
   const cli = JSON.stringify(pathToFileURL(join(bundleFolder, 'cli.js')).href);
-  writeFileSync(join(root, 'grade.mjs'), `import { main } from ${cli}; process.exitCode = await main({ root: import.meta.dirname, bundle: ${JSON.stringify(bundleFolder)}, argv: process.argv.slice(2) });`);
+  writeFileSync(
+    join(root, 'grade.mjs'),
+    `import { main } from ${cli}; process.exitCode = await main({ root: import.meta.dirname, bundle: ${JSON.stringify(bundleFolder)}, argv: process.argv.slice(2) });`,
+  );
   mkdirSync(join(root, 'tasks'));
   cpSync(join(repository, 'tasks', wanted), join(root, 'tasks', wanted), { recursive: true });
   return root;
@@ -49,7 +62,8 @@ const save = (source: string): void => writeFileSync(task.submission, `${source}
 function seat() {
   let press: (key: string) => void = () => undefined;
   let onReport: (text: string) => void = () => undefined;
-  const seen: { atFirstTest?: number | undefined; atFirstNews?: number | undefined; atLastTest?: number | undefined } = {};
+  const seen: { atFirstTest?: number | undefined; atFirstNews?: number | undefined; atLastTest?: number | undefined } =
+    {};
   const terminal: Terminal = {
     width: 100,
     paint: plain,
@@ -93,7 +107,9 @@ function told(name: string, taken: readonly number[], coldMs: number): number {
   const at = (share: number): number => sorted[Math.floor((sorted.length - 1) * share)] ?? NaN;
   const median = at(0.5);
   const ratio = Number.isNaN(coldMs) ? '' : `  ${(median / coldMs).toFixed(2)} of a cold run`;
-  console.log(`${name.padEnd(44)} median ${median.toFixed(0).padStart(5)} ms, least ${at(0).toFixed(0)}, most ${at(1).toFixed(0)}${ratio}`);
+  console.log(
+    `${name.padEnd(44)} median ${median.toFixed(0).padStart(5)} ms, least ${at(0).toFixed(0)}, most ${at(1).toFixed(0)}${ratio}`,
+  );
   return median;
 }
 
@@ -109,38 +125,60 @@ async function watched(source: string, betweenMs: number): Promise<Watched> {
   const { terminal, press, report, seen } = seat();
   save(source);
   const first = report();
-  const end = watchTasks({ root, cwd: root, toolkit, terminal }, task as NonNullable<typeof task>, { options: { seeds: null, firstSeed: 1 }, poll: false });
+  const end = watchTasks({ root, cwd: root, toolkit, terminal }, task as NonNullable<typeof task>, {
+    options: { seeds: null, firstSeed: 1 },
+    poll: false,
+  });
   const passes = (await first).includes('Solved. ');
   if (passes !== (source === right)) throw new Error(`The verdict is wrong: ${await first}`);
   await pause(1500);
   const around: number[] = [];
   const news: number[] = [];
-  const whole = await timesOf(Number(saves), async () => {
-    const next = report();
-    seen.atFirstTest = seen.atFirstNews = undefined;
-    const savedAt = performance.now();
-    save(source);
-    const text = await next;
-    if (text.includes('Solved. ') !== passes || !text.startsWith(`${task?.manifest.file} saved, 1 line changed`)) throw new Error(`The verdict is wrong: ${text}`);
-    news.push((seen.atFirstNews ?? NaN) - savedAt);
-    around.push((seen.atFirstTest ?? NaN) - savedAt + performance.now() - (seen.atLastTest ?? NaN));
-  }, betweenMs);
+  const whole = await timesOf(
+    Number(saves),
+    async () => {
+      const next = report();
+      seen.atFirstTest = seen.atFirstNews = undefined;
+      const savedAt = performance.now();
+      save(source);
+      const text = await next;
+      if (text.includes('Solved. ') !== passes || !text.startsWith(`${task?.manifest.file} saved, 1 line changed`))
+        throw new Error(`The verdict is wrong: ${text}`);
+      news.push((seen.atFirstNews ?? NaN) - savedAt);
+      around.push((seen.atFirstTest ?? NaN) - savedAt + performance.now() - (seen.atLastTest ?? NaN));
+    },
+    betweenMs,
+  );
   press('q');
   await end;
   return { news, whole, around };
 }
 
 try {
-  for (const [name, source] of [['passes', right], ['fails', wrong]] as const) {
+  for (const [name, source] of [
+    ['passes', right],
+    ['fails', wrong],
+  ] as const) {
     save(source);
-    const cold = told(`${name}: cold, in this process`, await timesOf(COLD_RUNS, async () => {
-      const result = await run({ root, tasks: [task], options: { seeds: null, firstSeed: 1 }, toolkit });
-      runLines(result, { root, width: 100, paint: plain });
-    }), NaN);
-    told(`${name}: cold, as a command`, await timesOf(COLD_RUNS, async () => {
-      spawnSync(process.execPath, [join(root, 'grade.mjs'), wanted], { cwd: root });
-    }), cold);
-    for (const [when, betweenMs] of [[`${pauseMs} ms after the report`, Number(pauseMs)], ['at once after the report', 0]] as const) {
+    const cold = told(
+      `${name}: cold, in this process`,
+      await timesOf(COLD_RUNS, async () => {
+        const result = await run({ root, tasks: [task], options: { seeds: null, firstSeed: 1 }, toolkit });
+        runLines(result, { root, width: 100, paint: plain });
+      }),
+      NaN,
+    );
+    told(
+      `${name}: cold, as a command`,
+      await timesOf(COLD_RUNS, async () => {
+        spawnSync(process.execPath, [join(root, 'grade.mjs'), wanted], { cwd: root });
+      }),
+      cold,
+    );
+    for (const [when, betweenMs] of [
+      [`${pauseMs} ms after the report`, Number(pauseMs)],
+      ['at once after the report', 0],
+    ] as const) {
       const { news, whole, around } = await watched(source, betweenMs);
       told(`${name}: saved ${when}`, whole, cold);
       if (source === wrong) told('  the first verdict', news, cold);

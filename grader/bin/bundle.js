@@ -108,9 +108,22 @@ async function build(grader, cache, folder) {
 /** The language is hardened before anything else of the host begins; it keeps the names of what it puts in the place of the language's own. */
 async function bundleHost(bundle, common, grader, draft) {
   const entry = join(grader, 'isolate/lock-down.ts');
-  const { outputFiles } = await bundle({ ...common, entryPoints: [entry], format: 'iife', keepNames: true, minifyWhitespace: true, write: false });
+  const { outputFiles } = await bundle({
+    ...common,
+    entryPoints: [entry],
+    format: 'iife',
+    keepNames: true,
+    minifyWhitespace: true,
+    write: false,
+  });
   const banner = { js: outputFiles[0].text };
-  await bundle({ ...common, banner, entryPoints: { host: join(grader, 'isolate/host.ts') }, outdir: draft, outExtension: { '.js': '.mjs' } });
+  await bundle({
+    ...common,
+    banner,
+    entryPoints: { host: join(grader, 'isolate/host.ts') },
+    outdir: draft,
+    outExtension: { '.js': '.mjs' },
+  });
 }
 
 /** The bundle may lie outside the checkout, where a bare `yargs` would not be found. */
@@ -124,7 +137,9 @@ const packagesByUrl = {
       if (path === REQUIRED) return { path, namespace: 'required' };
       return { path: isBuiltin(path) ? path : import.meta.resolve(path), external: true };
     });
-    build.onLoad({ filter: /.*/, namespace: 'required' }, ({ path }) => ({ contents: `module.exports = require('${path}');` }));
+    build.onLoad({ filter: /.*/, namespace: 'required' }, ({ path }) => ({
+      contents: `module.exports = require('${path}');`,
+    }));
   },
 };
 

@@ -13,21 +13,57 @@ import { scoresTable } from './scores-table.ts';
 import type { StoredSubmission } from './stored.ts';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
-const tasks = [fakeTask('task-01-one', { title: 'One' }), fakeTask('task-02-two', { title: 'Two' }), fakeTask('task-03-three')];
+const tasks = [
+  fakeTask('task-01-one', { title: 'One' }),
+  fakeTask('task-02-two', { title: 'Two' }),
+  fakeTask('task-03-three'),
+];
 
 function mistake(id: string): Mistake {
-  return { id, title: `the mistake ${id}`, symptom: '', why: 'It looks right.', fix: '', hints: [`Why not ${id}?`, 'Raft §5.4.2', ''], source: '', signs: [] };
+  return {
+    id,
+    title: `the mistake ${id}`,
+    symptom: '',
+    why: 'It looks right.',
+    fix: '',
+    hints: [`Why not ${id}?`, 'Raft §5.4.2', ''],
+    source: '',
+    signs: [],
+  };
 }
 
 function result(task: string, verdict: TestResult['verdict'], made?: string, finding?: string): TaskResult {
-  const test: TestResult = { name: 'a', suite: 'unit', source: 'Raft §5', points: 20, verdict, runs: 1, events: 1, ...(finding && { failure: { summary: 'Not written.', finding } }) };
+  const test: TestResult = {
+    name: 'a',
+    suite: 'unit',
+    source: 'Raft §5',
+    points: 20,
+    verdict,
+    runs: 1,
+    events: 1,
+    ...(finding && { failure: { summary: 'Not written.', finding } }),
+  };
   const diagnoses = made === undefined ? [] : [{ mistake: made, title: made, signs: [] }];
   const cause = made === undefined ? undefined : { function: `function${made}` };
-  return { task, title: 'T', file: 'f', tests: [test], diagnoses, ...(cause && { cause }), points: verdict === 'pass' ? 20 : 0, maxPoints: 20 };
+  return {
+    task,
+    title: 'T',
+    file: 'f',
+    tests: [test],
+    diagnoses,
+    ...(cause && { cause }),
+    points: verdict === 'pass' ? 20 : 0,
+    maxPoints: 20,
+  };
 }
 
 function stored(id: string, results: readonly TaskResult[], problem: string | null = null): StoredSubmission {
-  return { id, problem, ignored: id === 'ada' ? ['<b>notes</b>.txt'] : [], tasks: results.map((one) => ({ suites: '', print: '', result: one })) };
+  return {
+    id,
+    problem,
+    ignored: id === 'ada' ? ['<b>notes</b>.txt'] : [],
+    tasks: results.map((one) => ({ suites: '', print: '', result: one })),
+  };
 }
 
 const submissions = [
@@ -42,7 +78,12 @@ const settings = {
   tasks: tasks.map(({ id }) => id),
   shard: null,
   submissions: [...submissions.map(({ id }) => id), 'dan'],
-  refused: [{ name: '<img src=x onerror=alert(1)>\u202e', why: 'has a name that isn’t a valid file name on every system: rename it' }],
+  refused: [
+    {
+      name: '<img src=x onerror=alert(1)>\u202e',
+      why: 'has a name that isn’t a valid file name on every system: rename it',
+    },
+  ],
 };
 const results = classResults(settings, submissions, tasks);
 
@@ -58,25 +99,46 @@ test('the table has a row for everybody, and nothing in it is a formula', () => 
     '"dan","","","","Not graded yet: grade the class again, and only what is missing is done."',
     '',
   ]);
-  const onlyStarters = classResults(settings, [submissions[1], stored('eve', [result('task-01-one', 'fail', undefined, 'NOT-WRITTEN')])].filter((one) => one !== undefined), tasks);
-  expect(scoresTable(onlyStarters)).toContain('"eve",0,"","","Nothing was handed in for these tasks, or only starters."');
+  const onlyStarters = classResults(
+    settings,
+    [submissions[1], stored('eve', [result('task-01-one', 'fail', undefined, 'NOT-WRITTEN')])].filter(
+      (one) => one !== undefined,
+    ),
+    tasks,
+  );
+  expect(scoresTable(onlyStarters)).toContain(
+    '"eve",0,"","","Nothing was handed in for these tasks, or only starters."',
+  );
 });
 
-test.runIf(hasBrowser())('the page begins with what to explain again, is whole, and can be read by everybody', async () => {
-  const file = join(scratchFolder(), 'index.html');
-  writeFileSync(file, await renderClassPage(results, [mistake('A'), mistake('B')], root));
-  for (const options of [{}, { colorScheme: 'dark', viewport: { width: 360, height: 700 } }] as const) {
-    const { page, complaints } = await openPage(file, options);
-    await page.evaluate("document.querySelectorAll('details').forEach((one) => one.setAttribute('open', ''))");
-    expect(await accessibilityProblems(page)).toEqual([]);
-    expect(complaints).toEqual([]);
-    expect(await page.evaluate('document.documentElement.scrollWidth - document.documentElement.clientWidth')).toBe(0);
-    expect(await page.locator('main h2').first().textContent()).toBe('the mistake B');
-    expect(await page.locator('main .share').first().textContent()).toContain('2 of 2 in task-02 Two');
-    expect(await page.locator('.explain a').first().getAttribute('href')).toBe('students/%3D1%2B1%2C%20%231%3F/report.html');
-    expect(await page.locator('.notice').allTextContents()).toEqual(['1 of 5 submissions not graded yet.']);
-    expect(await page.locator('#not-graded + table').textContent()).toContain('<img src=x onerror=alert(1)>\\u{202e}');
-    expect(await page.locator('.tests th code + *, .tests code').allTextContents()).toEqual(['functionA', 'functionB']);
-    expect(await page.locator('img, b').count()).toBe(0);
-  }
-}, 200_000);
+test.runIf(hasBrowser())(
+  'the page begins with what to explain again, is whole, and can be read by everybody',
+  async () => {
+    const file = join(scratchFolder(), 'index.html');
+    writeFileSync(file, await renderClassPage(results, [mistake('A'), mistake('B')], root));
+    for (const options of [{}, { colorScheme: 'dark', viewport: { width: 360, height: 700 } }] as const) {
+      const { page, complaints } = await openPage(file, options);
+      await page.evaluate("document.querySelectorAll('details').forEach((one) => one.setAttribute('open', ''))");
+      expect(await accessibilityProblems(page)).toEqual([]);
+      expect(complaints).toEqual([]);
+      expect(await page.evaluate('document.documentElement.scrollWidth - document.documentElement.clientWidth')).toBe(
+        0,
+      );
+      expect(await page.locator('main h2').first().textContent()).toBe('the mistake B');
+      expect(await page.locator('main .share').first().textContent()).toContain('2 of 2 in task-02 Two');
+      expect(await page.locator('.explain a').first().getAttribute('href')).toBe(
+        'students/%3D1%2B1%2C%20%231%3F/report.html',
+      );
+      expect(await page.locator('.notice').allTextContents()).toEqual(['1 of 5 submissions not graded yet.']);
+      expect(await page.locator('#not-graded + table').textContent()).toContain(
+        '<img src=x onerror=alert(1)>\\u{202e}',
+      );
+      expect(await page.locator('.tests th code + *, .tests code').allTextContents()).toEqual([
+        'functionA',
+        'functionB',
+      ]);
+      expect(await page.locator('img, b').count()).toBe(0);
+    }
+  },
+  200_000,
+);

@@ -5,5 +5,13 @@ import { classView } from './class-view.ts';
 
 /** The page of a class: what to explain again, and how everybody did. */
 export function renderClassPage(results: ClassResults, mistakes: readonly Mistake[], root: string): Promise<string> {
-  return fill({ template: 'class.html.hbs', partials: { style: 'report.css', 'class-style': 'class.css' }, helpers: {}, view: classView(results, mistakes) }, root);
+  return fill(
+    {
+      template: 'class.html.hbs',
+      partials: { style: 'report.css', 'class-style': 'class.css' },
+      helpers: {},
+      view: classView(results, mistakes),
+    },
+    root,
+  );
 }

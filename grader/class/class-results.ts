@@ -27,7 +27,11 @@ export interface MadeMistake {
 
 const STOPPED: ReadonlySet<Verdict> = new Set(['timeout', 'memory', 'output-limit', 'crashed']);
 
-export function classResults(settings: ClassSettings, submissions: readonly StoredSubmission[], tasks: readonly Task[]): ClassResults {
+export function classResults(
+  settings: ClassSettings,
+  submissions: readonly StoredSubmission[],
+  tasks: readonly Task[],
+): ClassResults {
   const graded = new Set(submissions.map(({ id }) => id));
   return {
     settings,
@@ -54,7 +58,10 @@ export function asRun({ tasks }: StoredSubmission): Results {
 }
 
 /** What most likely went wrong, the commonest first. Only the likeliest mistake of a submission in a task counts. */
-export function mistakesMade({ submissions, tasks }: ClassResults, mistakes: readonly Mistake[]): readonly MadeMistake[] {
+export function mistakesMade(
+  { submissions, tasks }: ClassResults,
+  mistakes: readonly Mistake[],
+): readonly MadeMistake[] {
   const made = new Map<string, { readonly mistake: Mistake; readonly task: string; readonly by: string[] }>();
   for (const submission of submissions) {
     for (const { id: task } of tasks) {
@@ -67,12 +74,18 @@ export function mistakesMade({ submissions, tasks }: ClassResults, mistakes: rea
       made.set(key, known);
     }
   }
-  return [...made.values()].sort((a, b) => b.by.length - a.by.length || compareTexts(a.task, b.task) || compareTexts(a.mistake.id, b.mistake.id));
+  return [...made.values()].sort(
+    (a, b) => b.by.length - a.by.length || compareTexts(a.task, b.task) || compareTexts(a.mistake.id, b.mistake.id),
+  );
 }
 
 /** Who had to be stopped, and in which tests. */
-export function stoppedTests(submission: StoredSubmission): readonly { readonly task: string; readonly test: TestResult }[] {
-  return submission.tasks.flatMap(({ result }) => result.tests.filter(({ verdict }) => STOPPED.has(verdict)).map((test) => ({ task: result.task, test })));
+export function stoppedTests(
+  submission: StoredSubmission,
+): readonly { readonly task: string; readonly test: TestResult }[] {
+  return submission.tasks.flatMap(({ result }) =>
+    result.tests.filter(({ verdict }) => STOPPED.has(verdict)).map((test) => ({ task: result.task, test })),
+  );
 }
 
 /** What was handed in and can't be graded, with the reason. */

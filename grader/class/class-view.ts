@@ -3,7 +3,14 @@ import type { Task } from '../pipeline/model.ts';
 import { escapeText } from '../pipeline/report/escape.ts';
 import { plural } from '../pipeline/report/plural.ts';
 import { shortId } from '../pipeline/task-id.ts';
-import { mistakesMade, notGraded, resultOf, stoppedTests, type ClassResults, type MadeMistake } from './class-results.ts';
+import {
+  mistakesMade,
+  notGraded,
+  resultOf,
+  stoppedTests,
+  type ClassResults,
+  type MadeMistake,
+} from './class-results.ts';
 import { seedWords } from './settings.ts';
 
 /** What the page of a class tells. Plain JSON; every text has been through `escapeText`. */
@@ -59,7 +66,12 @@ interface TaskView {
   readonly fullPercent: number;
   readonly somePercent: number;
   /** The tests that somebody failed, the hardest first. */
-  readonly failed: readonly { readonly name: string; readonly source: string; readonly count: string; readonly percent: number }[];
+  readonly failed: readonly {
+    readonly name: string;
+    readonly source: string;
+    readonly count: string;
+    readonly percent: number;
+  }[];
   /** The functions at fault, that of most submissions first. */
   readonly causes: readonly { readonly name: string; readonly count: string; readonly students: readonly Link[] }[];
 }
@@ -78,29 +90,57 @@ export function classView(results: ClassResults, mistakes: readonly Mistake[]): 
   const byShard = settings.shard && `This is part ${settings.shard.index} of ${settings.shard.of} of the class.`;
   return {
     title: plural(submissions.length, 'submission'),
-    notices: [...(byShard ? [byShard] : []), ...(open.length > 0 ? [`${open.length} of ${plural(open.length + submissions.length, 'submission')} not graded yet.`] : [])],
+    notices: [
+      ...(byShard ? [byShard] : []),
+      ...(open.length > 0
+        ? [`${open.length} of ${plural(open.length + submissions.length, 'submission')} not graded yet.`]
+        : []),
+    ],
     explain: made.slice(0, EXPLAINED_MAX),
     others: made.slice(EXPLAINED_MAX),
     tasks: tasks.map((task) => taskView(task, results)),
-    students: submissions.filter(({ problem }) => problem === null).map((submission) => {
-      const points = tasks.map(({ id }) => resultOf(submission, id)?.points);
-      return { ...linkTo(submission), points: points.reduce<number>((sum, one) => sum + (one ?? 0), 0), cells: points.map((one) => (one === undefined ? '' : String(one))) };
-    }),
+    students: submissions
+      .filter(({ problem }) => problem === null)
+      .map((submission) => {
+        const points = tasks.map(({ id }) => resultOf(submission, id)?.points);
+        return {
+          ...linkTo(submission),
+          points: points.reduce<number>((sum, one) => sum + (one ?? 0), 0),
+          cells: points.map((one) => (one === undefined ? '' : String(one))),
+        };
+      }),
     notGraded: notGraded(results).map(({ name, why }) => ({ name: escapeText(name), why: escapeText(why) })),
     stopped: submissions.flatMap((submission) => {
       const tests = stoppedTests(submission);
       const says = [...new Set(tests.map(({ task, test }) => `${shortId(task)}: ${test.verdict}`))].join(', ');
       return tests.length === 0 ? [] : [{ student: linkTo(submission), what: says }];
     }),
-    notes: submissions.flatMap((submission) => (submission.notes ? [{ student: linkTo(submission), says: escapeText(submission.notes.join(' ')) }] : [])),
-    ignored: submissions.flatMap((submission) => (submission.ignored.length === 0 ? [] : [{ student: linkTo(submission), names: escapeText(submission.ignored.join(', ')) }])),
+    notes: submissions.flatMap((submission) =>
+      submission.notes ? [{ student: linkTo(submission), says: escapeText(submission.notes.join(' ')) }] : [],
+    ),
+    ignored: submissions.flatMap((submission) =>
+      submission.ignored.length === 0
+        ? []
+        : [{ student: linkTo(submission), names: escapeText(submission.ignored.join(', ')) }],
+    ),
     again: seedWords(settings),
   };
 }
 
 /** A folder's name may have a `#` or `?` in it. */
-function linkTo({ id, name, tasks }: { readonly id: string; readonly name?: string; readonly tasks: readonly unknown[] }): Link {
-  return { name: escapeText(name === undefined || name === id ? id : `${name} (${id})`), href: tasks.length === 0 ? '' : `students/${encodeURIComponent(id)}/report.html` };
+function linkTo({
+  id,
+  name,
+  tasks,
+}: {
+  readonly id: string;
+  readonly name?: string;
+  readonly tasks: readonly unknown[];
+}): Link {
+  return {
+    name: escapeText(name === undefined || name === id ? id : `${name} (${id})`),
+    href: tasks.length === 0 ? '' : `students/${encodeURIComponent(id)}/report.html`,
+  };
 }
 
 function mistakeView({ mistake, task, by }: MadeMistake, { submissions, tasks }: ClassResults): MistakeView {
@@ -137,7 +177,9 @@ function taskView({ id, manifest }: Task, { submissions }: ClassResults): TaskVi
   const full = points.filter((one) => one === maxPoints).length;
   const none = points.filter((one) => one === 0).length;
   const failed = manifest.tests.map(({ name, source }) => {
-    const count = written.filter(({ tests }) => tests.some((test) => test.name === name && test.verdict !== 'pass')).length;
+    const count = written.filter(({ tests }) =>
+      tests.some((test) => test.name === name && test.verdict !== 'pass'),
+    ).length;
     return { name, source, count, percent: percentOf(count, written.length) };
   });
   return {
@@ -151,8 +193,17 @@ function taskView({ id, manifest }: Task, { submissions }: ClassResults): TaskVi
     some: points.length - full - none,
     fullPercent: percentOf(full, points.length),
     somePercent: percentOf(points.length - full - none, points.length),
-    failed: failed.filter(({ count }) => count > 0).sort((a, b) => b.count - a.count).map((one) => ({ ...one, count: `${one.count} of ${written.length}` })),
-    causes: [...causesIn(id, submissions)].sort(([, a], [, b]) => b.length - a.length).map(([name, students]) => ({ name: escapeText(name), count: `${students.length} of ${written.length}`, students })),
+    failed: failed
+      .filter(({ count }) => count > 0)
+      .sort((a, b) => b.count - a.count)
+      .map((one) => ({ ...one, count: `${one.count} of ${written.length}` })),
+    causes: [...causesIn(id, submissions)]
+      .sort(([, a], [, b]) => b.length - a.length)
+      .map(([name, students]) => ({
+        name: escapeText(name),
+        count: `${students.length} of ${written.length}`,
+        students,
+      })),
   };
 }
 

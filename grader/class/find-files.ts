@@ -44,21 +44,34 @@ export async function findFiles(tree: Tree, tasks: readonly Task[], known: Workb
   const [top, another] = tops;
   if (another) {
     const names = tops.map(({ path }) => path.join('/')).sort();
-    return { files: [], others: [], problem: `It has several folders with \`${TASKS}\` in them: ${names.join(', ')}. Keep the one that counts.` };
+    return {
+      files: [],
+      others: [],
+      problem: `It has several folders with \`${TASKS}\` in them: ${names.join(', ')}. Keep the one that counts.`,
+    };
   }
   if (top) return inWorkbook(folders, top, tasks, known);
   const files = folders.flatMap((folder) => {
     const own = tasks.find(({ id }) => id === folder.path.at(-1));
-    return own ? copiesIn(folder, own) : tasks.filter((task) => isOnlyOne(task, tasks)).flatMap((task) => copiesIn(folder, task));
+    return own
+      ? copiesIn(folder, own)
+      : tasks.filter((task) => isOnlyOne(task, tasks)).flatMap((task) => copiesIn(folder, task));
   });
   const used = new Set(files.map(({ path }) => path.join('/')));
-  const shown = folders.flatMap(({ path, names }) => names.map((name) => [...path, name].join('/'))).filter((path) => !used.has(path));
+  const shown = folders
+    .flatMap(({ path, names }) => names.map((name) => [...path, name].join('/')))
+    .filter((path) => !used.has(path));
   const isFolder = (path: string): boolean => folders.some((one) => one.path.join('/') === path);
   const there = folders[0]?.names ?? [];
   return {
     files,
     others: shown.filter((path) => !isFolder(path) && !tasks.some(({ id }) => path.split('/').includes(id))),
-    problem: files.length > 0 ? null : there.length === 0 ? 'It is empty.' : `It has no folder \`${TASKS}\`, and no file that is named like a task’s. There is: ${listed(there).join(', ')}.`,
+    problem:
+      files.length > 0
+        ? null
+        : there.length === 0
+          ? 'It is empty.'
+          : `It has no folder \`${TASKS}\`, and no file that is named like a task’s. There is: ${listed(there).join(', ')}.`,
   };
 }
 
@@ -69,18 +82,31 @@ interface Folder {
 }
 
 function inWorkbook(folders: readonly Folder[], top: Folder, tasks: readonly Task[], known: WorkbookNames): FoundFiles {
-  const at = (...path: readonly string[]): Folder | undefined => folders.find((one) => one.path.join('/') === [...top.path, ...path].join('/'));
+  const at = (...path: readonly string[]): Folder | undefined =>
+    folders.find((one) => one.path.join('/') === [...top.path, ...path].join('/'));
   const inTasks = at(TASKS)?.names ?? [];
-  const files = tasks.filter(({ id }) => inTasks.includes(id)).flatMap((task) => {
-    const path = [...top.path, TASKS, task.id];
-    const copies = copiesIn(at(TASKS, task.id) ?? { path, names: [] }, task);
-    const inCopies = inTasks.filter((name) => isCopyOf(task.id, name) && at(TASKS, name)?.names.includes(task.manifest.file)).map((name) => `${TASKS}/${name}/${task.manifest.file}`);
-    // Whoever reads it says what is wrong with it.
-    const found = copies.length > 0 ? copies : [{ task, path: [...path, task.manifest.file], copy: 0 }];
-    return inCopies.length > 0 ? found.map((file) => ({ ...file, inCopies })) : found;
-  });
-  const others = [...top.names.filter((name) => !known.top.includes(name)), ...inTasks.filter((name) => !known.tasks.includes(name)).map((name) => `${TASKS}/${name}`)];
-  return { files, others, problem: files.length > 0 ? null : `It has no folder of a task that is graded, such as ${TASKS}/${tasks[0]?.id ?? ''}.` };
+  const files = tasks
+    .filter(({ id }) => inTasks.includes(id))
+    .flatMap((task) => {
+      const path = [...top.path, TASKS, task.id];
+      const copies = copiesIn(at(TASKS, task.id) ?? { path, names: [] }, task);
+      const inCopies = inTasks
+        .filter((name) => isCopyOf(task.id, name) && at(TASKS, name)?.names.includes(task.manifest.file))
+        .map((name) => `${TASKS}/${name}/${task.manifest.file}`);
+      // Whoever reads it says what is wrong with it.
+      const found = copies.length > 0 ? copies : [{ task, path: [...path, task.manifest.file], copy: 0 }];
+      return inCopies.length > 0 ? found.map((file) => ({ ...file, inCopies })) : found;
+    });
+  const others = [
+    ...top.names.filter((name) => !known.top.includes(name)),
+    ...inTasks.filter((name) => !known.tasks.includes(name)).map((name) => `${TASKS}/${name}`),
+  ];
+  return {
+    files,
+    others,
+    problem:
+      files.length > 0 ? null : `It has no folder of a task that is graded, such as ${TASKS}/${tasks[0]?.id ?? ''}.`,
+  };
 }
 
 function copiesIn({ path, names }: Folder, task: Task): readonly FoundFile[] {

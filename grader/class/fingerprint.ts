@@ -6,19 +6,36 @@ import type { SuiteOptions } from '../harness/suite/binding.ts';
 import type { Task } from '../pipeline/model.ts';
 
 /** What every result depends on, beside the task's own files. How it is shown afterwards is no part of it. */
-const SHARED = ['grader/{api,harness,isolate,pipeline,protocols}/**/*.ts', 'solutions/**', 'tasks/shared-mistakes/*.ts', 'package-lock.json'];
+const SHARED = [
+  'grader/{api,harness,isolate,pipeline,protocols}/**/*.ts',
+  'solutions/**',
+  'tasks/shared-mistakes/*.ts',
+  'package-lock.json',
+];
 const NOT_SHARED = ['**/*.test.ts', '**/testing/**', 'grader/pipeline/{report,reading}/**'];
 
 /** Fingerprints of what tests a task: contents alone count, so they are the same on every machine. */
 export async function suitePrints(root: string, tasks: readonly Task[]): Promise<ReadonlyMap<string, string>> {
   const shared = await printOf(root, SHARED, NOT_SHARED);
-  const prints = tasks.map(async ({ id }) => [id, hashOf([shared, await printOf(root, [`tasks/${id}/{task.json,contract.ts,hidden/**,mistakes/**}`])])] as const);
+  const prints = tasks.map(
+    async ({ id }) =>
+      [
+        id,
+        hashOf([shared, await printOf(root, [`tasks/${id}/{task.json,contract.ts,hidden/**,mistakes/**}`])]),
+      ] as const,
+  );
   return new Map(await Promise.all(prints));
 }
 
 /** Fingerprint of all that a result depends on: what was handed in, what tests it, and from which seeds. */
 export function resultPrint({ handedIn, own = [] }: Task, suites: string, options: SuiteOptions): string {
-  return hashOf([suites, options.firstSeed, options.seeds, handedIn, own.map((task) => [task.id, task.handedIn?.source])]);
+  return hashOf([
+    suites,
+    options.firstSeed,
+    options.seeds,
+    handedIn,
+    own.map((task) => [task.id, task.handedIn?.source]),
+  ]);
 }
 
 async function printOf(root: string, patterns: readonly string[], ignore: readonly string[] = []): Promise<string> {

@@ -24,10 +24,13 @@ test('what is missing is graded and nothing else, and it comes to the same bytes
   const interrupt = new AbortController();
   const request = await requestFor(class_, out);
   let runs = 0;
-  const first = { ...request, run: async (...args: Parameters<ClassRequest['run']>) => {
-    if (++runs === 3) interrupt.abort();
-    return request.run(...args);
-  } };
+  const first = {
+    ...request,
+    run: async (...args: Parameters<ClassRequest['run']>) => {
+      if (++runs === 3) interrupt.abort();
+      return request.run(...args);
+    },
+  };
   await grade(first, interrupt.signal);
   const kept = Object.keys(bytesOf(out)).length;
   expect(kept).toBeGreaterThan(0);
@@ -66,9 +69,29 @@ test('a class that an earlier version has graded goes on in this one, and comes 
   await grade(await requestFor(class_, out));
   // It knew other suites, and neither names nor notes.
   const file = join(out, 'results/ada.json');
-  const { version, id, problem, ignored, tasks } = JSON.parse(readFileSync(file, 'utf8')) as StoredSubmission & { version: number };
-  writeFileSync(file, JSON.stringify({ version, id, problem, ignored, tasks: tasks.map((task) => ({ ...task, suites: 'former', print: 'former' })) }));
-  const settings = { format: 'the-consensus/class', version: 1, firstSeed: 7, seeds: null, tasks: ['task-01-one'], shard: null, submissions: ['ada'], refused: [] };
+  const { version, id, problem, ignored, tasks } = JSON.parse(readFileSync(file, 'utf8')) as StoredSubmission & {
+    version: number;
+  };
+  writeFileSync(
+    file,
+    JSON.stringify({
+      version,
+      id,
+      problem,
+      ignored,
+      tasks: tasks.map((task) => ({ ...task, suites: 'former', print: 'former' })),
+    }),
+  );
+  const settings = {
+    format: 'the-consensus/class',
+    version: 1,
+    firstSeed: 7,
+    seeds: null,
+    tasks: ['task-01-one'],
+    shard: null,
+    submissions: ['ada'],
+    refused: [],
+  };
   writeFileSync(join(out, 'class.json'), JSON.stringify(settings));
   expect(await readSettings(out)).toMatchObject({ firstSeed: 7, submissions: ['ada'] });
   const judged: string[] = [];
@@ -79,25 +102,34 @@ test('a class that an earlier version has graded goes on in this one, and comes 
 
 test('who was graded twice has one line in the table of times, the later one', async () => {
   const out = scratchFolder();
-  writeFileSync(join(out, 'times.csv'), '"seconds","task","submission"\r\n20,"task-01-one","ada"\r\n3,"task-01-one","bob"\r\n2,"task-01-one","ada"\r\n');
+  writeFileSync(
+    join(out, 'times.csv'),
+    '"seconds","task","submission"\r\n20,"task-01-one","ada"\r\n3,"task-01-one","bob"\r\n2,"task-01-one","ada"\r\n',
+  );
   await gatherTimes([out], out);
-  expect(readFileSync(join(out, 'times.csv'), 'utf8')).toBe('"seconds","task","submission"\r\n3,"task-01-one","bob"\r\n2,"task-01-one","ada"\r\n');
+  expect(readFileSync(join(out, 'times.csv'), 'utf8')).toBe(
+    '"seconds","task","submission"\r\n3,"task-01-one","bob"\r\n2,"task-01-one","ada"\r\n',
+  );
 });
 
 test('whoever spoils the judge is tried alone, and costs nobody else a result', async () => {
   const [folder, out] = [scratchFolder(), scratchFolder()];
   handIn(folder, { ada: ['a'], bob: ['spoils the judge'], cem: ['c'] });
-  expect(await grade({ ...(await requestFor(folder, out)), lanes: 1 })).toEqual([{ id: 'bob', why: 'Its tests ended without a verdict.' }]);
+  expect(await grade({ ...(await requestFor(folder, out)), lanes: 1 })).toEqual([
+    { id: 'bob', why: 'Its tests ended without a verdict.' },
+  ]);
   expect(Object.keys(bytesOf(out))).toEqual(['results/ada.json', 'results/cem.json']);
 });
 
 test('two graders in one folder come to the same', async () => {
   const [whole, out] = [scratchFolder(), scratchFolder()];
   await grade(await requestFor(class_, whole));
-  await Promise.all([1, 2, 3].map(async () => {
-    await removeDrafts(out);
-    await grade(await requestFor(class_, out));
-  }));
+  await Promise.all(
+    [1, 2, 3].map(async () => {
+      await removeDrafts(out);
+      await grade(await requestFor(class_, out));
+    }),
+  );
   expect(bytesOf(out)).toEqual(bytesOf(whole));
 });
 

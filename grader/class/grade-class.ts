@@ -59,7 +59,10 @@ export interface Unjudged {
 }
 
 /** Grades what of a class has no result yet, and stores each submission's as it is done. */
-export async function gradeClass(request: ClassRequest, { signal: interrupt, onDone }: ClassListener): Promise<readonly Unjudged[]> {
+export async function gradeClass(
+  request: ClassRequest,
+  { signal: interrupt, onDone }: ClassListener,
+): Promise<readonly Unjudged[]> {
   const { root, out, entrants } = request;
   const lanes = request.lanes ?? availableParallelism();
   const queue = [...entrants];
@@ -67,14 +70,27 @@ export async function gradeClass(request: ClassRequest, { signal: interrupt, onD
   const failure = new AbortController();
   const signal = AbortSignal.any([interrupt, failure.signal]);
 
-  const store = async ({ entrant: { id, name, group, notes = [] }, submission, tasks }: Opened, results: ReadonlyMap<Task, TaskResult>): Promise<void> => {
+  const store = async (
+    { entrant: { id, name, group, notes = [] }, submission, tasks }: Opened,
+    results: ReadonlyMap<Task, TaskResult>,
+  ): Promise<void> => {
     const graded = tasks.map(({ task, print, known }): StoredTask | undefined => {
       const result = results.get(task);
       return result ? { suites: request.suites.get(task.id) ?? '', print, result } : known;
     });
     const said = [...notes, ...submission.notes];
-    const about = { id, ...(name !== undefined && { name }), ...(group !== undefined && { group }), ...(said.length > 0 && { notes: said }) };
-    await writeStored(root, out, { ...about, problem: submission.problem, ignored: submission.ignored, tasks: graded.filter((one) => one !== undefined) });
+    const about = {
+      id,
+      ...(name !== undefined && { name }),
+      ...(group !== undefined && { group }),
+      ...(said.length > 0 && { notes: said }),
+    };
+    await writeStored(root, out, {
+      ...about,
+      problem: submission.problem,
+      ignored: submission.ignored,
+      tasks: graded.filter((one) => one !== undefined),
+    });
     onDone(id);
   };
 
@@ -134,21 +150,31 @@ export async function gradeClass(request: ClassRequest, { signal: interrupt, onD
   };
 
   const lane = async (): Promise<void> => {
-    for (let piece = await nextPiece(); piece.length > 0 && !signal.aborted; piece = await nextPiece()) await gradePiece(piece);
+    for (let piece = await nextPiece(); piece.length > 0 && !signal.aborted; piece = await nextPiece())
+      await gradePiece(piece);
   };
   // Where a result can't be stored, it is no use that the other lanes go on.
-  const ends = await Promise.allSettled(Array.from({ length: lanes }, () => lane().catch((error: unknown) => {
-    failure.abort();
-    throw error;
-  })));
+  const ends = await Promise.allSettled(
+    Array.from({ length: lanes }, () =>
+      lane().catch((error: unknown) => {
+        failure.abort();
+        throw error;
+      }),
+    ),
+  );
   for (const end of ends) if (end.status === 'rejected') throw end.reason;
   return unjudged;
 }
 
-async function openSubmission({ out, tasks, chosen, known, suites, options }: ClassRequest, entrant: Entrant): Promise<Opened> {
+async function openSubmission(
+  { out, tasks, chosen, known, suites, options }: ClassRequest,
+  entrant: Entrant,
+): Promise<Opened> {
   const submission = await readSubmission(entrant, tasks, known);
   const stored = await readStored(out, entrant.id);
-  const handedIn = tasks.filter(({ id }) => chosen.includes(id) && submission.tasks.has(id)).map((task) => asHandedIn(task, submission));
+  const handedIn = tasks
+    .filter(({ id }) => chosen.includes(id) && submission.tasks.has(id))
+    .map((task) => asHandedIn(task, submission));
   return {
     entrant,
     submission,
@@ -161,8 +187,13 @@ async function openSubmission({ out, tasks, chosen, known, suites, options }: Cl
 
 /** The task with this submission's file; a capstone with all of them. */
 function asHandedIn(task: Task, { tasks }: Submission): Task {
-  const of = (one: Task): HandedIn => tasks.get(one.id) ?? { source: missing(`tasks/${one.id}/${one.manifest.file}`, 'was not handed in'), ignored: [] };
-  return { ...task, handedIn: of(task), ...(task.own && { own: task.own.map((one) => ({ ...one, handedIn: of(one) })) }) };
+  const of = (one: Task): HandedIn =>
+    tasks.get(one.id) ?? { source: missing(`tasks/${one.id}/${one.manifest.file}`, 'was not handed in'), ignored: [] };
+  return {
+    ...task,
+    handedIn: of(task),
+    ...(task.own && { own: task.own.map((one) => ({ ...one, handedIn: of(one) })) }),
+  };
 }
 
 /** What is yet to be graded of a submission. */
@@ -173,7 +204,9 @@ function openTasks({ tasks }: Opened): readonly Task[] {
 /** The result with what it most likely comes from, and its runs drawn. */
 async function told({ root, mistakes, options }: ClassRequest, result: TaskResult): Promise<TaskResult> {
   // Nobody's code is looked into here: a file made for it would keep this process from watching over the others.
-  const { tasks: [diagnosed = result] } = await diagnose({ ...options, tasks: [result] }, { root, mistakes, withCode: false });
+  const {
+    tasks: [diagnosed = result],
+  } = await diagnose({ ...options, tasks: [result] }, { root, mistakes, withCode: false });
   const drawn = await withDiagrams(diagnosed);
   return { ...drawn, tests: drawn.tests.map(withoutPlayable) };
 }

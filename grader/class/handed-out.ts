@@ -41,7 +41,14 @@ export function readName(name: string): HandedOut | null {
     const { who, id, number, at, order, late, file } = pattern.exec(name)?.groups ?? {};
     if (who === undefined) continue;
     const time = at === undefined ? null : timeOf(at);
-    return { id: id ?? (number === undefined ? who : `${who}_${number}`), name: who, file: file ?? null, at: time, order: Number(order ?? time ?? 0), isLate: late !== undefined };
+    return {
+      id: id ?? (number === undefined ? who : `${who}_${number}`),
+      name: who,
+      file: file ?? null,
+      at: time,
+      order: Number(order ?? time ?? 0),
+      isLate: late !== undefined,
+    };
   }
   return null;
 }
@@ -50,7 +57,11 @@ export function readName(name: string): HandedOut | null {
 export function timeOf(text: string): number | null {
   const plain = text
     .trim()
-    .replace(/^(\d{4}-\d\d-\d\d)[-T _](\d\d)[-:_](\d\d)(?:[-:_](\d\d)(?:\.\d+)?)?/, (_, day: string, hours: string, minutes: string, seconds = '00') => `${day}T${hours}:${minutes}:${String(seconds)}`)
+    .replace(
+      /^(\d{4}-\d\d-\d\d)[-T _](\d\d)[-:_](\d\d)(?:[-:_](\d\d)(?:\.\d+)?)?/,
+      (_, day: string, hours: string, minutes: string, seconds = '00') =>
+        `${day}T${hours}:${minutes}:${String(seconds)}`,
+    )
     .replace(/ ?(?:UTC|Z)$/, 'Z')
     .replace(/(?<=\d{4} \d{1,2})(?=\d\d [AP]M$)/, ':');
   const time = Date.parse(/^\d{4}-\d\d-\d\d$/.test(plain) ? `${plain}T23:59:59` : plain);

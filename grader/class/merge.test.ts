@@ -9,12 +9,22 @@ import { handIn, requestFor } from './testing/fake-class.ts';
 const class_ = scratchFolder();
 handIn(class_, { ada: ['a'], bob: ['b'], cem: ['c'], dan: ['d'], eve: ['e'] });
 const { suites, entrants } = await requestFor(class_, '');
-const whole: ClassSettings = { firstSeed: 7, seeds: null, tasks: ['task-01-one'], shard: null, submissions: entrants.map(({ id }) => id), refused: [] };
+const whole: ClassSettings = {
+  firstSeed: 7,
+  seeds: null,
+  tasks: ['task-01-one'],
+  shard: null,
+  submissions: entrants.map(({ id }) => id),
+  refused: [],
+};
 
 async function part(index: number, of: number): Promise<Part> {
   const out = scratchFolder();
   const shard = { index, of };
-  await gradeClass({ ...(await requestFor(class_, out)), entrants: dealtTo(shard, entrants) }, { signal: new AbortController().signal, onDone: () => undefined });
+  await gradeClass(
+    { ...(await requestFor(class_, out)), entrants: dealtTo(shard, entrants) },
+    { signal: new AbortController().signal, onDone: () => undefined },
+  );
   return { name: `part-${index}`, out, settings: { ...whole, shard } };
 }
 
@@ -34,17 +44,34 @@ test('the parts of a class are the class, in whatever order they are named', asy
 });
 
 test('what is not one class, whole and graded alike, is refused with what to do', async () => {
-  const other = (settings: Partial<ClassSettings>): Part => ({ ...two, name: 'other', settings: { ...two.settings, ...settings } });
+  const other = (settings: Partial<ClassSettings>): Part => ({
+    ...two,
+    name: 'other',
+    settings: { ...two.settings, ...settings },
+  });
   expect(await problemOf([one, three])).toBe('Part 2/3 is missing: grade it with --shard 2/3.');
   expect(await problemOf([one, two, three, two])).toBe('Part 2/3 is there more than once: part-2, part-2.');
   expect(await problemOf([one, other({ shard: { index: 2, of: 4 } })])).toContain('part-1 is 1/3, other is 2/4');
   expect(await problemOf([one, other({ firstSeed: 8 })])).toContain('part-1 was graded from seed 7, other from seed 8');
   expect(await problemOf([one, other({ submissions: ['ada'] })])).toContain('not of the same class');
   expect(await problemOf([one, other({ shard: null })])).toBe('other has the whole class already.');
-  expect(await problemOf([one, two, { ...three, out: scratchFolder() }])).toContain('part-3 is not finished: cem has no result');
-  expect(await problemOf(parts, new Map([['task-01-one', 'mended']]))).toContain('part-1 was graded by another version of the workbook (ada, dan)');
+  expect(await problemOf([one, two, { ...three, out: scratchFolder() }])).toContain(
+    'part-3 is not finished: cem has no result',
+  );
+  expect(await problemOf(parts, new Map([['task-01-one', 'mended']]))).toContain(
+    'part-1 was graded by another version of the workbook (ada, dan)',
+  );
 });
 
 test('a shard is two numbers that make sense', () => {
-  expect(['1/4', '4/4', '0/4', '5/4', '1', '1/0', '-1/4', '1/99999'].map(parseShard)).toEqual([{ index: 1, of: 4 }, { index: 4, of: 4 }, null, null, null, null, null, null]);
+  expect(['1/4', '4/4', '0/4', '5/4', '1', '1/0', '-1/4', '1/99999'].map(parseShard)).toEqual([
+    { index: 1, of: 4 },
+    { index: 4, of: 4 },
+    null,
+    null,
+    null,
+    null,
+    null,
+    null,
+  ]);
 });

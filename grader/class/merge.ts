@@ -19,7 +19,10 @@ interface Merged {
 const NAMED_MAX = 5;
 
 /** Puts the parts of a class together; or says, in sentences, why they are not one class, whole and graded alike. */
-export async function mergeParts(parts: readonly Part[], suites: ReadonlyMap<string, string>): Promise<Merged | { readonly problems: readonly string[] }> {
+export async function mergeParts(
+  parts: readonly Part[],
+  suites: ReadonlyMap<string, string>,
+): Promise<Merged | { readonly problems: readonly string[] }> {
   const [first] = parts;
   if (!first) return { problems: ['There is nothing to merge.'] };
   const disagreements = parts.slice(1).flatMap((part) => disagreementOf(first, part));
@@ -34,20 +37,31 @@ export async function mergeParts(parts: readonly Part[], suites: ReadonlyMap<str
     const open = ids.filter((_, i) => !stored[i]);
     const found = stored.filter((one) => one !== null);
     submissions.push(...found);
-    if (open.length > 0) problems.push(`${part.name} is not finished: ${named(open)} ${open.length === 1 ? 'has' : 'have'} no result. Run its command again; it continues where it stopped.`);
+    if (open.length > 0)
+      problems.push(
+        `${part.name} is not finished: ${named(open)} ${open.length === 1 ? 'has' : 'have'} no result. Run its command again; it continues where it stopped.`,
+      );
     const others = found.filter((one) => !isTestedBy(suites, one));
-    if (others.length > 0) problems.push(`${part.name} was graded by another version of the workbook (${named(others.map(({ id }) => id))}). Grade it with this one.`);
+    if (others.length > 0)
+      problems.push(
+        `${part.name} was graded by another version of the workbook (${named(others.map(({ id }) => id))}). Grade it with this one.`,
+      );
   }
   return problems.length > 0 ? { problems } : { settings: { ...first.settings, shard: null }, submissions };
 }
 
 /** What must be the same in all parts, or points would mean different things. */
 function disagreementOf(first: Part, other: Part): readonly string[] {
-  const differs = (key: keyof ClassSettings): boolean => JSON.stringify(first.settings[key]) !== JSON.stringify(other.settings[key]);
-  if (differs('firstSeed')) return [`${first.name} was graded from seed ${first.settings.firstSeed}, ${other.name} from seed ${other.settings.firstSeed}. Give all parts one --seed.`];
+  const differs = (key: keyof ClassSettings): boolean =>
+    JSON.stringify(first.settings[key]) !== JSON.stringify(other.settings[key]);
+  if (differs('firstSeed'))
+    return [
+      `${first.name} was graded from seed ${first.settings.firstSeed}, ${other.name} from seed ${other.settings.firstSeed}. Give all parts one --seed.`,
+    ];
   if (differs('seeds')) return [`${first.name} and ${other.name} were graded with different --seeds.`];
   if (differs('tasks')) return [`${first.name} and ${other.name} were graded for different --tasks.`];
-  if (differs('submissions') || differs('refused')) return [`${first.name} and ${other.name} are not of the same class: each part has to be given the whole folder.`];
+  if (differs('submissions') || differs('refused'))
+    return [`${first.name} and ${other.name} are not of the same class: each part has to be given the whole folder.`];
   return [];
 }
 
@@ -57,7 +71,10 @@ function shardProblems(parts: readonly Part[]): readonly string[] {
   if (whole) return parts.length === 1 ? [] : [`${whole.name} has the whole class already.`];
   const of = shard?.of ?? 1;
   const wrong = parts.filter(({ settings }) => settings.shard?.of !== of);
-  if (wrong.length > 0) return [`The parts don't belong to one division of the class: ${parts.map(({ name, settings }) => `${name} is ${settings.shard?.index}/${settings.shard?.of}`).join(', ')}.`];
+  if (wrong.length > 0)
+    return [
+      `The parts don't belong to one division of the class: ${parts.map(({ name, settings }) => `${name} is ${settings.shard?.index}/${settings.shard?.of}`).join(', ')}.`,
+    ];
   return Array.from({ length: of }, (_, i) => i + 1).flatMap((index) => {
     const names = parts.filter(({ settings }) => settings.shard?.index === index).map(({ name }) => name);
     if (names.length === 0) return [`Part ${index}/${of} is missing: grade it with --shard ${index}/${of}.`];
@@ -66,5 +83,7 @@ function shardProblems(parts: readonly Part[]): readonly string[] {
 }
 
 function named(ids: readonly string[]): string {
-  return ids.length <= NAMED_MAX ? ids.join(', ') : `${ids.slice(0, NAMED_MAX).join(', ')} and ${plural(ids.length - NAMED_MAX, 'other')}`;
+  return ids.length <= NAMED_MAX
+    ? ids.join(', ')
+    : `${ids.slice(0, NAMED_MAX).join(', ')} and ${plural(ids.length - NAMED_MAX, 'other')}`;
 }

@@ -13,12 +13,18 @@ export async function putFile(file: string, text: string | null): Promise<void> 
     });
   } catch (error) {
     const { code, message } = error as NodeJS.ErrnoException;
-    throw new Error(`${file} can't be written (${code ?? message}). What was written before is complete. Fix this, and run the same command again.`);
+    throw new Error(
+      `${file} can't be written (${code ?? message}). What was written before is complete. Fix this, and run the same command again.`,
+    );
   }
 }
 
 /** Removes what a grader that was killed had begun to write. */
 export async function removeDrafts(out: string): Promise<void> {
-  const files = await glob(['*.draft', 'results/*.draft', 'students/*/*.draft'], { cwd: out, absolute: true, dot: true });
+  const files = await glob(['*.draft', 'results/*.draft', 'students/*/*.draft'], {
+    cwd: out,
+    absolute: true,
+    dot: true,
+  });
   await Promise.all(files.map((file) => rm(file, { force: true })));
 }

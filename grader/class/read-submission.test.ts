@@ -14,7 +14,10 @@ const known = { top: ['README.md', 'package.json', 'tasks'], tasks: ['task-01-on
 const class_ = scratchFolder();
 let number = 0;
 
-const entrant = (place: string, kind: Attempt['kind']): Entrant => ({ id: 'ada', attempts: [{ name: 'ada', place, kind, at: null, isLate: false }] });
+const entrant = (place: string, kind: Attempt['kind']): Entrant => ({
+  id: 'ada',
+  attempts: [{ name: 'ada', place, kind, at: null, isLate: false }],
+});
 
 function ofFolder(fill: (path: (name: string) => string) => void, of = tasks): Promise<Submission> {
   const place = join(class_, String(++number));
@@ -48,15 +51,26 @@ test('of a folder the graded files alone are read, and what else lies there is n
     writeFileSync(path('tasks/task-3/part.ts'), '');
     for (const name of ['README.md', '.DS_Store', 'notes.txt']) writeFileSync(path(name), '');
   });
-  expect(found).toEqual({ tasks: new Map([['task-01-one', { source: 'one', ignored: ['helper.ts'] }]]), ignored: ['notes.txt', 'tasks/task-3'], notes: [], problem: null });
+  expect(found).toEqual({
+    tasks: new Map([['task-01-one', { source: 'one', ignored: ['helper.ts'] }]]),
+    ignored: ['notes.txt', 'tasks/task-3'],
+    notes: [],
+    problem: null,
+  });
 });
 
 test('a folder more around it is as good; several are not, and none is said with what there is', async () => {
   expect(sourceOf(await ofFolder((path) => writeFileSync(path(`my work/${ONE}`), 'one')))).toBe('one');
-  const twice = await ofFolder((path) => ['old', 'new'].forEach((name) => writeFileSync(path(`${name}/${ONE}`), 'one')));
+  const twice = await ofFolder((path) =>
+    ['old', 'new'].forEach((name) => writeFileSync(path(`${name}/${ONE}`), 'one')),
+  );
   expect(twice.problem).toContain('several folders with `tasks` in them: new, old');
-  expect((await ofFolder((path) => writeFileSync(path('part.ts'), 'one'))).problem).toBe('It has no folder `tasks`, and no file that is named like a task’s. There is: part.ts.');
-  expect((await ofFolder((path) => writeFileSync(path('tasks/task-1/part.ts'), 'one'))).problem).toContain('no folder of a task that is graded, such as tasks/task-01-one');
+  expect((await ofFolder((path) => writeFileSync(path('part.ts'), 'one'))).problem).toBe(
+    'It has no folder `tasks`, and no file that is named like a task’s. There is: part.ts.',
+  );
+  expect((await ofFolder((path) => writeFileSync(path('tasks/task-1/part.ts'), 'one'))).problem).toContain(
+    'no folder of a task that is graded, such as tasks/task-01-one',
+  );
 });
 
 const called = [fakeTask('task-01-one', { file: 'one.ts' }), fakeTask('task-02-two', { file: 'two.ts' })];
@@ -78,7 +92,10 @@ test('where no workbook is handed in, a task’s folder or the name of its file 
     writeFileSync(path('homework.zip'), zipOf([{ name: 'one.ts', text: 'older' }]));
     writeFileSync(path('homework (1).zip'), zipOf([{ name: 'one.ts', text: 'one' }]));
   });
-  expect([zipped.tasks.get('task-01-one')?.source, zipped.notes]).toEqual(['one', ['Of 2 zips, homework (1).zip counts.']]);
+  expect([zipped.tasks.get('task-01-one')?.source, zipped.notes]).toEqual([
+    'one',
+    ['Of 2 zips, homework (1).zip counts.'],
+  ]);
 });
 
 test('of several copies the last counts, and it is said; where nobody can tell, none does', async () => {
@@ -88,7 +105,10 @@ test('of several copies the last counts, and it is said; where nobody can tell, 
     // A starter was not handed in.
     writeFileSync(path('tasks/task-01-one/one (2).ts'), 'notWritten(1)');
   });
-  expect([copies.tasks.get('task-01-one')?.source, copies.notes]).toEqual(['one', [expect.stringMatching(/^task-01: one \(1\)\.ts counts.*also one\.ts/)]]);
+  expect([copies.tasks.get('task-01-one')?.source, copies.notes]).toEqual([
+    'one',
+    [expect.stringMatching(/^task-01: one \(1\)\.ts counts.*also one\.ts/)],
+  ]);
   const saved = await readIn((path) => ['one.ts.txt', 'one.ts'].forEach((name) => writeFileSync(path(name), name)));
   expect(saved.tasks.get('task-01-one')?.source).toBe('one.ts');
   const folders = await readIn((path) => {
@@ -96,9 +116,14 @@ test('of several copies the last counts, and it is said; where nobody can tell, 
     writeFileSync(path('tasks/task-01-one 2/one.ts'), 'a try');
   });
   expect(folders.tasks.get('task-01-one')).toEqual({ source: 'one', ignored: ['tasks/task-01-one 2/one.ts'] });
-  expect(folders.notes).toEqual(['task-01: tasks/task-01-one/one.ts counts; there is also tasks/task-01-one 2/one.ts.']);
+  expect(folders.notes).toEqual([
+    'task-01: tasks/task-01-one/one.ts counts; there is also tasks/task-01-one 2/one.ts.',
+  ]);
   const apart = await readIn((path) => ['new/one.ts', 'old/one.ts'].forEach((name) => writeFileSync(path(name), name)));
-  expect(apart).toMatchObject({ tasks: new Map(), problem: 'task-01: it is there more than once, as new/one.ts, old/one.ts. Keep the one that counts.' });
+  expect(apart).toMatchObject({
+    tasks: new Map(),
+    problem: 'task-01: it is there more than once, as new/one.ts, old/one.ts. Keep the one that counts.',
+  });
 });
 
 test('of several attempts the last one counts that has the task', async () => {
@@ -112,61 +137,109 @@ test('of several attempts the last one counts that has the task', async () => {
   expect(found.notes).toEqual(['task-01: of 2 attempts, ada_1_1_one-1.ts counts.']);
 });
 
-test.skipIf(process.platform === 'win32')('what is no regular file of the sender’s own is not opened, on no part of the way', async () => {
-  const elsewhere = join(class_, 'elsewhere');
-  mkdirSync(join(elsewhere, 'task-01-one'), { recursive: true });
-  const secret = join(elsewhere, 'task-01-one/part.ts');
-  writeFileSync(secret, 'of somebody else');
-  const rows: readonly [string, (path: (name: string) => string) => void, RegExp][] = [
-    ['a link', (path) => symlinkSync(secret, path(ONE)), /is a symbolic link, and was not read/],
-    ['a hard link', (path) => linkSync(secret, path(ONE)), /is a hard link/],
-    // Opening it would wait for ever.
-    ['a pipe', (path) => void execFileSync('mkfifo', [path(ONE)]), /is not a regular file/],
-    ['a folder', (path) => mkdirSync(path(ONE)), /is a folder/],
-    ['a document', (path) => writeFileSync(path(ONE), zipOf([{ name: 'word/document.xml' }])), /is a document or an archive/],
-    ['rich text', (path) => writeFileSync(path(ONE), '{\\rtf1\\ansi export const one = 1;}'), /Save your code as plain text/],
-    ['a link in the place of the task’s folder', (path) => symlinkSync(dirname(secret), path('tasks/task-01-one')), /is not a folder/],
-    ['upper and lower case', (path) => writeFileSync(path('tasks/task-01-one/Part.ts'), 'one'), /does not exist|another name/],
-  ];
-  for (const [what, fill, says] of rows) expect(refusalOf(await ofFolder(fill)), what).toMatch(says);
-  const linked = await ofFolder((path) => symlinkSync(elsewhere, path('tasks')));
-  expect(linked.problem).not.toBeNull();
-  const withRights = await ofFolder((path) => {
-    writeFileSync(path(ONE), 'one');
-    chmodSync(path(ONE), 0o4755);
-  });
-  expect(sourceOf(withRights)).toBe('one');
-});
+test.skipIf(process.platform === 'win32')(
+  'what is no regular file of the sender’s own is not opened, on no part of the way',
+  async () => {
+    const elsewhere = join(class_, 'elsewhere');
+    mkdirSync(join(elsewhere, 'task-01-one'), { recursive: true });
+    const secret = join(elsewhere, 'task-01-one/part.ts');
+    writeFileSync(secret, 'of somebody else');
+    const rows: readonly [string, (path: (name: string) => string) => void, RegExp][] = [
+      ['a link', (path) => symlinkSync(secret, path(ONE)), /is a symbolic link, and was not read/],
+      ['a hard link', (path) => linkSync(secret, path(ONE)), /is a hard link/],
+      // Opening it would wait for ever.
+      ['a pipe', (path) => void execFileSync('mkfifo', [path(ONE)]), /is not a regular file/],
+      ['a folder', (path) => mkdirSync(path(ONE)), /is a folder/],
+      [
+        'a document',
+        (path) => writeFileSync(path(ONE), zipOf([{ name: 'word/document.xml' }])),
+        /is a document or an archive/,
+      ],
+      [
+        'rich text',
+        (path) => writeFileSync(path(ONE), '{\\rtf1\\ansi export const one = 1;}'),
+        /Save your code as plain text/,
+      ],
+      [
+        'a link in the place of the task’s folder',
+        (path) => symlinkSync(dirname(secret), path('tasks/task-01-one')),
+        /is not a folder/,
+      ],
+      [
+        'upper and lower case',
+        (path) => writeFileSync(path('tasks/task-01-one/Part.ts'), 'one'),
+        /does not exist|another name/,
+      ],
+    ];
+    for (const [what, fill, says] of rows) expect(refusalOf(await ofFolder(fill)), what).toMatch(says);
+    const linked = await ofFolder((path) => symlinkSync(elsewhere, path('tasks')));
+    expect(linked.problem).not.toBeNull();
+    const withRights = await ofFolder((path) => {
+      writeFileSync(path(ONE), 'one');
+      chmodSync(path(ONE), 0o4755);
+    });
+    expect(sourceOf(withRights)).toBe('one');
+  },
+);
 
-test.skipIf(process.platform === 'win32')('a zip is read as the folder that it was, with what other programs put beside it', async () => {
-  const entries = [
-    { name: 'my work/', mode: 0o40755 },
-    { name: 'my work/tasks/task-01-one/part.ts', text: 'ä' },
-    { name: 'my work/tasks/task-01-one/.DS_Store' },
-    { name: 'my work/notes.txt' },
-    { name: '__MACOSX/my work/tasks/task-01-one/._part.ts', text: 'x' },
-  ];
-  expect(await ofZip(entries)).toEqual({ tasks: new Map([['task-01-one', { source: 'ä', ignored: [] }]]), ignored: ['notes.txt'], notes: [], problem: null });
-  const inFolder = await ofFolder((path) => writeFileSync(path('solution.zip'), zipOf([{ name: ONE, text: 'one' }])));
-  expect(sourceOf(inFolder)).toBe('one');
-  const linked = await ofFolder((path) => symlinkSync(join(class_, 'elsewhere.zip'), path('solution.zip')));
-  expect(linked.problem).toMatch(/^The zip can’t be read/);
-  // As some programs of Windows pack it.
-  expect(sourceOf(await ofZip([{ name: ONE.replaceAll('/', '\\'), text: 'one' }]))).toBe('one');
-});
+test.skipIf(process.platform === 'win32')(
+  'a zip is read as the folder that it was, with what other programs put beside it',
+  async () => {
+    const entries = [
+      { name: 'my work/', mode: 0o40755 },
+      { name: 'my work/tasks/task-01-one/part.ts', text: 'ä' },
+      { name: 'my work/tasks/task-01-one/.DS_Store' },
+      { name: 'my work/notes.txt' },
+      { name: '__MACOSX/my work/tasks/task-01-one/._part.ts', text: 'x' },
+    ];
+    expect(await ofZip(entries)).toEqual({
+      tasks: new Map([['task-01-one', { source: 'ä', ignored: [] }]]),
+      ignored: ['notes.txt'],
+      notes: [],
+      problem: null,
+    });
+    const inFolder = await ofFolder((path) => writeFileSync(path('solution.zip'), zipOf([{ name: ONE, text: 'one' }])));
+    expect(sourceOf(inFolder)).toBe('one');
+    const linked = await ofFolder((path) => symlinkSync(join(class_, 'elsewhere.zip'), path('solution.zip')));
+    expect(linked.problem).toMatch(/^The zip can’t be read/);
+    // As some programs of Windows pack it.
+    expect(sourceOf(await ofZip([{ name: ONE.replaceAll('/', '\\'), text: 'one' }]))).toBe('one');
+  },
+);
 
 test('a zip with a path that leads out of it is refused as a whole', async () => {
   for (const name of ['../../x', '/etc/x', 'C:\\x', 'tasks\\..\\..\\x', `tasks/task-01-one/../../../out-evil/x`]) {
-    const { problem, tasks: found } = await ofZip([{ name: ONE, text: 'one' }, { name, text: 'x' }]);
-    expect([name, problem, found.size]).toEqual([name, expect.stringMatching(/^The zip can’t be read: (?:invalid relative|absolute) path/), 0]);
+    const { problem, tasks: found } = await ofZip([
+      { name: ONE, text: 'one' },
+      { name, text: 'x' },
+    ]);
+    expect([name, problem, found.size]).toEqual([
+      name,
+      expect.stringMatching(/^The zip can’t be read: (?:invalid relative|absolute) path/),
+      0,
+    ]);
   }
 });
 
 test('a file in a zip is refused where nobody can tell what was meant, or where it is a trap', async () => {
   const rows: readonly [string, readonly ZipEntry[], RegExp][] = [
     ['a link', [{ name: ONE, text: '/etc/passwd', mode: 0o120777 }], /is a symbolic link/],
-    ['the same twice', [{ name: ONE, text: 'one' }, { name: ONE, text: 'two' }], /more than once/],
-    ['the same in another case', [{ name: ONE, text: 'one' }, { name: ONE.replace('part', 'Part'), text: 'two' }], /more than once/],
+    [
+      'the same twice',
+      [
+        { name: ONE, text: 'one' },
+        { name: ONE, text: 'two' },
+      ],
+      /more than once/,
+    ],
+    [
+      'the same in another case',
+      [
+        { name: ONE, text: 'one' },
+        { name: ONE.replace('part', 'Part'), text: 'two' },
+      ],
+      /more than once/,
+    ],
     ['another case', [{ name: ONE.replace('part', 'Part'), text: 'one' }], /upper and lower case count/],
     ['encrypted', [{ name: ONE, text: 'one', flags: 0x801 }], /is encrypted/],
     ['a bomb', [{ name: ONE, text: 'x'.repeat(2 ** 21) }], /larger than 1 MiB/],
@@ -174,18 +247,30 @@ test('a file in a zip is refused where nobody can tell what was meant, or where 
   ];
   for (const [what, entries, says] of rows) expect(refusalOf(await ofZip(entries)), what).toMatch(says);
   // A folder that is a link in the zip leads nowhere: the file is the zip's own.
-  expect(sourceOf(await ofZip([{ name: 'tasks/task-01-one', text: '/etc', mode: 0o120777 }, { name: ONE, text: 'one' }]))).toBe('one');
+  expect(
+    sourceOf(
+      await ofZip([
+        { name: 'tasks/task-01-one', text: '/etc', mode: 0o120777 },
+        { name: ONE, text: 'one' },
+      ]),
+    ),
+  ).toBe('one');
 });
 
 test('a zip that few programs read is said to be one, and costs no points', async () => {
   const zip = zipOf([{ name: ONE, text: 'one' }]);
   const LZMA = 14;
   zip.writeUInt16LE(LZMA, zip.indexOf('PK\x01\x02') + 10);
-  expect(await ofZip(zip)).toMatchObject({ tasks: new Map(), problem: expect.stringContaining('packed again as an ordinary zip') as string });
+  expect(await ofZip(zip)).toMatchObject({
+    tasks: new Map(),
+    problem: expect.stringContaining('packed again as an ordinary zip') as string,
+  });
 });
 
 test('what is no zip is said', async () => {
   expect((await ofZip(Buffer.from('hello'))).problem).toMatch(/^The zip can’t be read: /);
   expect((await ofZip([])).problem).toBe('It is empty.');
-  expect((await ofZip(zipOf([{ name: ONE, text: 'one' }]).subarray(0, 60))).problem).toBe('The zip can’t be read: it is cut short, or not a zip at all. Have it handed in again.');
+  expect((await ofZip(zipOf([{ name: ONE, text: 'one' }]).subarray(0, 60))).problem).toBe(
+    'The zip can’t be read: it is cut short, or not a zip at all. Have it handed in again.',
+  );
 });

@@ -27,19 +27,31 @@ export interface Submission {
 interface ReadFile extends FoundFile, HandedIn {}
 
 /** Reads the graded files of a submission. Of several attempts, the last counts that has a task's file. */
-export async function readSubmission({ attempts }: Entrant, tasks: readonly Task[], known: WorkbookNames): Promise<Submission> {
+export async function readSubmission(
+  { attempts }: Entrant,
+  tasks: readonly Task[],
+  known: WorkbookNames,
+): Promise<Submission> {
   const read: Submission[] = [];
   for (const attempt of attempts) read.push(await readAttempt(attempt, tasks, known));
   const found = new Map<string, HandedIn>();
   const notes = read.flatMap((one) => one.notes);
   for (const { id } of tasks) {
-    const handedIn = read.flatMap((one, i) => (one.tasks.get(id) ? [{ file: one.tasks.get(id) as HandedIn, from: attempts[i]?.name ?? '' }] : []));
-    const last = handedIn.findLast(({ file }) => typeof file.source === 'string' && !isUnwritten(file.source)) ?? handedIn.at(-1);
+    const handedIn = read.flatMap((one, i) =>
+      one.tasks.get(id) ? [{ file: one.tasks.get(id) as HandedIn, from: attempts[i]?.name ?? '' }] : [],
+    );
+    const last =
+      handedIn.findLast(({ file }) => typeof file.source === 'string' && !isUnwritten(file.source)) ?? handedIn.at(-1);
     if (!last) continue;
     found.set(id, last.file);
     if (handedIn.length > 1) notes.push(`${shortId(id)}: of ${handedIn.length} attempts, ${last.from} counts.`);
   }
-  return { tasks: found, ignored: listed(read.flatMap(({ ignored }) => ignored)), notes, problem: found.size > 0 ? null : (read.findLast(({ problem }) => problem !== null)?.problem ?? 'It is empty.') };
+  return {
+    tasks: found,
+    ignored: listed(read.flatMap(({ ignored }) => ignored)),
+    notes,
+    problem: found.size > 0 ? null : (read.findLast(({ problem }) => problem !== null)?.problem ?? 'It is empty.'),
+  };
 }
 
 async function readAttempt(attempt: Attempt, tasks: readonly Task[], known: WorkbookNames): Promise<Submission> {
@@ -68,7 +80,9 @@ async function readAttempt(attempt: Attempt, tasks: readonly Task[], known: Work
 function lastCopy(names: readonly string[]): string | null {
   const shortest = [...names].sort((a, b) => a.length - b.length)[0] ?? '';
   const copies = names.map((name) => ({ name, copy: copyNumber(name, shortest) }));
-  return copies.some(({ copy }) => copy === null) ? null : (copies.sort((a, b) => (b.copy ?? 0) - (a.copy ?? 0))[0]?.name ?? null);
+  return copies.some(({ copy }) => copy === null)
+    ? null
+    : (copies.sort((a, b) => (b.copy ?? 0) - (a.copy ?? 0))[0]?.name ?? null);
 }
 
 async function readZip(place: string, tasks: readonly Task[], known: WorkbookNames): Promise<Submission> {
@@ -86,25 +100,45 @@ async function readTree(tree: Tree, tasks: readonly Task[], known: WorkbookNames
     const notes: string[] = [];
     for (const task of tasks) {
       const read: ReadFile[] = [];
-      for (const file of files.filter((one) => one.task === task)) read.push({ ...file, ...(await readFile(tree, file)) });
+      for (const file of files.filter((one) => one.task === task))
+        read.push({ ...file, ...(await readFile(tree, file)) });
       const { file, note } = theOneThatCounts(read);
       if (file) found.set(task.id, { source: file.source, ignored: file.ignored });
       if (note !== null) notes.push(`${shortId(task.id)}: ${note}`);
-      if (file?.inCopies) notes.push(`${shortId(task.id)}: ${file.path.slice(-3).join('/')} counts; there is also ${listed(file.inCopies).join(', ')}.`);
+      if (file?.inCopies)
+        notes.push(
+          `${shortId(task.id)}: ${file.path.slice(-3).join('/')} counts; there is also ${listed(file.inCopies).join(', ')}.`,
+        );
     }
     // What can't be chosen from is no failure.
-    return { tasks: found, ignored: listed(others), notes, problem: problem ?? (found.size > 0 ? null : notes.join(' ')) };
+    return {
+      tasks: found,
+      ignored: listed(others),
+      notes,
+      problem: problem ?? (found.size > 0 ? null : notes.join(' ')),
+    };
   } finally {
     tree.close();
   }
 }
 
-async function readFile(tree: Tree, { task: { id, manifest: { file } }, path, inCopies = [] }: FoundFile): Promise<HandedIn> {
+async function readFile(
+  tree: Tree,
+  {
+    task: {
+      id,
+      manifest: { file },
+    },
+    path,
+    inCopies = [],
+  }: FoundFile,
+): Promise<HandedIn> {
   const folder = path.slice(0, -1);
   // A link on the way there is none.
   const names = await tree.names(folder);
   if (!names) return { source: missing(`tasks/${id}`, 'is not a folder, or an empty one'), ignored: [] };
-  const ignored = folder.at(-1) === id ? ignoredAmong(names, path.at(-1) ?? '').filter((name) => !isBystander(name)) : [];
+  const ignored =
+    folder.at(-1) === id ? ignoredAmong(names, path.at(-1) ?? '').filter((name) => !isBystander(name)) : [];
   return { source: await tree.read(path, `tasks/${id}/${file}`), ignored: listed([...ignored, ...inCopies]) };
 }
 
@@ -119,7 +153,11 @@ function theOneThatCounts(files: readonly ReadFile[]): { readonly file?: ReadFil
   const names = listed(all.map(nameOf)).join(', ');
   const inOneFolder = all.every(({ path }) => path.slice(0, -1).join('/') === first.path.slice(0, -1).join('/'));
   const last = [...all].sort((a, b) => b.copy - a.copy)[0] ?? first;
-  if (inOneFolder) return { file: last, note: `${basename(nameOf(last))} counts, whose number says that it came last; there is also ${listed(all.filter((one) => one !== last).map((one) => basename(nameOf(one)))).join(', ')}.` };
+  if (inOneFolder)
+    return {
+      file: last,
+      note: `${basename(nameOf(last))} counts, whose number says that it came last; there is also ${listed(all.filter((one) => one !== last).map((one) => basename(nameOf(one)))).join(', ')}.`,
+    };
   return { note: `it is there more than once, as ${names}. Keep the one that counts.` };
 }
 

@@ -75,7 +75,12 @@ export async function readRoster(given: string, files: readonly string[] = []): 
     const kind = entry.isDirectory() ? 'folder' : !entry.isFile() ? null : /\.zip$/i.test(name) ? 'zip' : 'file';
     const named = readName(name) ?? namedByFile(name, files);
     const id = named?.id ?? (kind === 'zip' ? name.slice(0, -'.zip'.length) : name);
-    const why = kind === null ? `is ${entry.isSymbolicLink() ? 'a symbolic link' : 'neither a folder nor a file'}` : kind === 'file' && !named ? notASubmission(name, files) : idProblem(id);
+    const why =
+      kind === null
+        ? `is ${entry.isSymbolicLink() ? 'a symbolic link' : 'neither a folder nor a file'}`
+        : kind === 'file' && !named
+          ? notASubmission(name, files)
+          : idProblem(id);
     if (why !== null || kind === null) {
       refused.push({ name, why: why ?? '' });
       continue;
@@ -84,7 +89,18 @@ export async function readRoster(given: string, files: readonly string[] = []): 
     const told = metadata.get(name);
     const at = told?.at ?? named?.at ?? (kind === 'folder' ? await timestampIn(place) : null);
     const person = told?.name ?? (named && named.name !== id ? named.name : undefined);
-    placed.push({ id, name, place, kind, at, order: named?.order ?? 0, isLate: named?.isLate ?? false, isNamed: named !== null, ...(named?.file != null && { file: named.file }), ...(person !== undefined && { person }) });
+    placed.push({
+      id,
+      name,
+      place,
+      kind,
+      at,
+      order: named?.order ?? 0,
+      isLate: named?.isLate ?? false,
+      isNamed: named !== null,
+      ...(named?.file != null && { file: named.file }),
+      ...(person !== undefined && { person }),
+    });
   }
   return together(placed, refused);
 }
@@ -101,20 +117,31 @@ async function unwrapped(folder: string): Promise<string> {
 /** Why a name can't be a submission's id; null when it can. */
 function idProblem(id: string): string | null {
   if (id === '') return 'has no name';
-  if (id.length > ID_LENGTH_MAX || Buffer.byteLength(id) > ID_BYTES_MAX) return 'has a name that is too long for a file: shorten it';
-  if (FORBIDDEN.test(id) || RESERVED.test(id) || /^[. ]|[. ]$/.test(id)) return 'has a name that isn’t a valid file name on every system: rename it';
+  if (id.length > ID_LENGTH_MAX || Buffer.byteLength(id) > ID_BYTES_MAX)
+    return 'has a name that is too long for a file: shorten it';
+  if (FORBIDDEN.test(id) || RESERVED.test(id) || /^[. ]|[. ]$/.test(id))
+    return 'has a name that isn’t a valid file name on every system: rename it';
   return null;
 }
 
 function notASubmission(name: string, files: readonly string[]): string {
-  if (/\.(?:rar|7z|tar|tgz|gz|bz2|xz)$/i.test(name)) return 'is an archive, but not a zip: unpack it into a folder with their name';
-  return files.includes(name) ? 'doesn’t say whose it is: put it into a folder with their name' : 'is neither a folder nor a zip';
+  if (/\.(?:rar|7z|tar|tgz|gz|bz2|xz)$/i.test(name))
+    return 'is an archive, but not a zip: unpack it into a folder with their name';
+  return files.includes(name)
+    ? 'doesn’t say whose it is: put it into a folder with their name'
+    : 'is neither a folder nor a zip';
 }
 
 /** `ada-commitment.ts`: whoever gathers files by hand puts the name before it. */
 function namedByFile(given: string, files: readonly string[]): ReturnType<typeof readName> {
   const name = given.replace(/\.txt$/i, '');
-  const file = files.find((one) => name.length > one.length + 1 && /[ _-]/.test(name.at(-one.length - 1) ?? '') && name.endsWith(one) && !files.some((longer) => longer.length > one.length && name.endsWith(longer)));
+  const file = files.find(
+    (one) =>
+      name.length > one.length + 1 &&
+      /[ _-]/.test(name.at(-one.length - 1) ?? '') &&
+      name.endsWith(one) &&
+      !files.some((longer) => longer.length > one.length && name.endsWith(longer)),
+  );
   const id = file === undefined ? '' : name.slice(0, -file.length).replace(/[ _-]+$/, '');
   return file === undefined || id === '' ? null : { id, name: id, file, at: null, order: 0, isLate: false };
 }
@@ -132,12 +159,31 @@ function together(placed: readonly Placed[], refused: readonly Refused[]): Roste
     const attempts = all.sort((a, b) => (a.at ?? 0) - (b.at ?? 0) || a.order - b.order || compareTexts(a.name, b.name));
     const [{ id, person } = { id: '' }] = attempts;
     if (attempts.length > 1 && !attempts.every((one) => one.isNamed)) {
-      twins.push(...attempts.map(({ name }) => ({ name, why: 'is there twice, as a folder and a zip or in upper and lower case: keep the one that counts' })));
+      twins.push(
+        ...attempts.map(({ name }) => ({
+          name,
+          why: 'is there twice, as a folder and a zip or in upper and lower case: keep the one that counts',
+        })),
+      );
     } else {
-      entrants.push({ id, ...(person !== undefined && { name: person }), attempts: attempts.map(({ name, place, kind, file, at, isLate }) => ({ name, place, kind, at, isLate, ...(file !== undefined && { file }) })) });
+      entrants.push({
+        id,
+        ...(person !== undefined && { name: person }),
+        attempts: attempts.map(({ name, place, kind, file, at, isLate }) => ({
+          name,
+          place,
+          kind,
+          at,
+          isLate,
+          ...(file !== undefined && { file }),
+        })),
+      });
     }
   }
-  return { entrants: entrants.sort((a, b) => compareTexts(a.id, b.id)), refused: [...refused, ...twins].sort((a, b) => compareTexts(a.name, b.name)) };
+  return {
+    entrants: entrants.sort((a, b) => compareTexts(a.id, b.id)),
+    refused: [...refused, ...twins].sort((a, b) => compareTexts(a.name, b.name)),
+  };
 }
 
 /** The same for names that can't be told apart on every system. */
@@ -156,11 +202,19 @@ async function readMetadata(file: string): Promise<ReadonlyMap<string, Told>> {
   if (text === null) return new Map();
   const { parse } = await import('yaml');
   try {
-    const folders = parse(text) as Readonly<Record<string, { readonly ':submitters'?: readonly { readonly ':name'?: string | number }[]; readonly ':created_at'?: unknown }>>;
+    const folders = parse(text) as Readonly<
+      Record<
+        string,
+        { readonly ':submitters'?: readonly { readonly ':name'?: string | number }[]; readonly ':created_at'?: unknown }
+      >
+    >;
     return new Map(
       Object.entries(folders).map(([name, { ':submitters': people = [], ':created_at': at }]) => [
         name,
-        { name: people.map((one) => String(one[':name'] ?? '')).join(' & '), at: typeof at === 'string' ? timeOf(at) : null },
+        {
+          name: people.map((one) => String(one[':name'] ?? '')).join(' & '),
+          at: typeof at === 'string' ? timeOf(at) : null,
+        },
       ]),
     );
   } catch {
@@ -169,8 +223,14 @@ async function readMetadata(file: string): Promise<ReadonlyMap<string, Told>> {
 }
 
 async function timestampIn(folder: string): Promise<number | null> {
-  const names = (await readdir(folder, { withFileTypes: true }).catch(() => [])).filter((entry) => entry.isDirectory()).map(({ name }) => name);
-  const texts = await Promise.all([[], ...names.slice(0, 5).map((name) => [name])].map((path) => textOf(join(folder, ...path, TIMESTAMP), TIMESTAMP_BYTES_MAX)));
+  const names = (await readdir(folder, { withFileTypes: true }).catch(() => []))
+    .filter((entry) => entry.isDirectory())
+    .map(({ name }) => name);
+  const texts = await Promise.all(
+    [[], ...names.slice(0, 5).map((name) => [name])].map((path) =>
+      textOf(join(folder, ...path, TIMESTAMP), TIMESTAMP_BYTES_MAX),
+    ),
+  );
   const times = texts.flatMap((text) => (text === null ? [] : (timeOf(text) ?? [])));
   return times.length > 0 ? Math.max(...times) : null;
 }

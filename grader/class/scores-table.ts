@@ -15,19 +15,55 @@ export function scoresTable(results: ClassResults): string {
   const { submissions, tasks, open } = results;
   // Behind all else: whoever reads the table by its columns finds them where they have always been.
   const areNamed = submissions.some(({ name }) => name !== undefined);
-  const person = ({ name = '', group = '' }: StoredSubmission): readonly string[] => (areNamed ? [escapeText(name), escapeText(group)] : []);
+  const person = ({ name = '', group = '' }: StoredSubmission): readonly string[] =>
+    areNamed ? [escapeText(name), escapeText(group)] : [];
   const maxPoints = tasks.map(({ manifest }) => sum(manifest.tests.map(({ points }) => points)));
-  const rows = submissions.filter(({ problem }) => problem === null).map((submission) => {
-    const points = tasks.map(({ id }) => resultOf(submission, id)?.points);
-    const problems = submission.tasks.flatMap(({ result }) => (result.problem ? [`${shortId(result.task)}: ${result.problem.message}`] : []));
-    const remarks = submission.tasks.flatMap(({ result }) => (result.remark === undefined || result.problem ? [] : [`${shortId(result.task)}: ${result.remark}`]));
-    const nothing = points.every((one) => one === undefined) ? ['Nothing was handed in for these tasks, or only starters.'] : [];
-    const said = escapeText([...nothing, ...problems, ...remarks, ...stopped(submission), ...failedWhole(submission, tasks), ...(submission.notes ?? [])].join(' '));
-    return [escapeText(submission.id), sum(points.map((one) => one ?? 0)), ...points.map((one) => one ?? ''), said, ...person(submission)];
-  });
-  const emptyRow = (name: string, why: string): readonly string[] => [escapeText(name), '', ...tasks.map(() => ''), escapeText(why), ...(areNamed ? ['', ''] : [])];
+  const rows = submissions
+    .filter(({ problem }) => problem === null)
+    .map((submission) => {
+      const points = tasks.map(({ id }) => resultOf(submission, id)?.points);
+      const problems = submission.tasks.flatMap(({ result }) =>
+        result.problem ? [`${shortId(result.task)}: ${result.problem.message}`] : [],
+      );
+      const remarks = submission.tasks.flatMap(({ result }) =>
+        result.remark === undefined || result.problem ? [] : [`${shortId(result.task)}: ${result.remark}`],
+      );
+      const nothing = points.every((one) => one === undefined)
+        ? ['Nothing was handed in for these tasks, or only starters.']
+        : [];
+      const said = escapeText(
+        [
+          ...nothing,
+          ...problems,
+          ...remarks,
+          ...stopped(submission),
+          ...failedWhole(submission, tasks),
+          ...(submission.notes ?? []),
+        ].join(' '),
+      );
+      return [
+        escapeText(submission.id),
+        sum(points.map((one) => one ?? 0)),
+        ...points.map((one) => one ?? ''),
+        said,
+        ...person(submission),
+      ];
+    });
+  const emptyRow = (name: string, why: string): readonly string[] => [
+    escapeText(name),
+    '',
+    ...tasks.map(() => ''),
+    escapeText(why),
+    ...(areNamed ? ['', ''] : []),
+  ];
   return csvTable([
-    ['submission', `points of ${sum(maxPoints)}`, ...tasks.map(({ id }, i) => `${shortId(id)} of ${maxPoints[i] ?? 0}`), 'remark', ...(areNamed ? ['name', 'group'] : [])],
+    [
+      'submission',
+      `points of ${sum(maxPoints)}`,
+      ...tasks.map(({ id }, i) => `${shortId(id)} of ${maxPoints[i] ?? 0}`),
+      'remark',
+      ...(areNamed ? ['name', 'group'] : []),
+    ],
     ...rows,
     ...notGraded(results).map(({ name, why }) => emptyRow(name, `Not graded: ${why}`)),
     ...open.map((id) => emptyRow(id, 'Not graded yet: grade the class again, and only what is missing is done.')),
@@ -48,8 +84,13 @@ function failedWhole(submission: StoredSubmission, tasks: readonly Task[]): read
   return tasks.flatMap(({ id }) => {
     const result = resultOf(submission, id);
     const first = result?.tests.find(({ verdict }) => verdict !== 'pass');
-    const isSaid = result?.problem !== undefined || result?.remark !== undefined || stoppedTests(submission).some(({ task }) => task === id);
-    return result?.points === 0 && first?.failure && !isSaid ? [`${shortId(id)}: no test passed. ${cut(first.failure.summary, SUMMARY_MAX)}`] : [];
+    const isSaid =
+      result?.problem !== undefined ||
+      result?.remark !== undefined ||
+      stoppedTests(submission).some(({ task }) => task === id);
+    return result?.points === 0 && first?.failure && !isSaid
+      ? [`${shortId(id)}: no test passed. ${cut(first.failure.summary, SUMMARY_MAX)}`]
+      : [];
   });
 }
 

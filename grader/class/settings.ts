@@ -28,13 +28,21 @@ export async function readSettings(out: string): Promise<ClassSettings | null> {
     throw error;
   });
   if (text === null) return null;
-  const { format, version, ...settings } = parse(text) as ClassSettings & { readonly format?: unknown; readonly version?: unknown };
+  const { format, version, ...settings } = parse(text) as ClassSettings & {
+    readonly format?: unknown;
+    readonly version?: unknown;
+  };
   if (format === FORMAT && version === VERSION && Array.isArray(settings.submissions)) return settings;
-  throw new Error(`${join(out, FILE)} can't be read: it isn't a description of a class, or it is from another version of the workbook. Grade into a new folder.`);
+  throw new Error(
+    `${join(out, FILE)} can't be read: it isn't a description of a class, or it is from another version of the workbook. Grade into a new folder.`,
+  );
 }
 
 /** Field by field, so that the text doesn't depend on who has put the settings together. */
-export async function writeSettings(out: string, { firstSeed, seeds, tasks, shard, submissions, refused }: ClassSettings): Promise<void> {
+export async function writeSettings(
+  out: string,
+  { firstSeed, seeds, tasks, shard, submissions, refused }: ClassSettings,
+): Promise<void> {
   const settings = { format: FORMAT, version: VERSION, firstSeed, seeds, tasks, shard, submissions, refused };
   await putFile(join(out, FILE), `${JSON.stringify(settings, null, 2)}\n`);
 }

@@ -35,7 +35,9 @@ export interface StoredTask {
 /** Null where there is none, or none that can be read: then it is as if it had never been graded. */
 export async function readStored(out: string, id: string): Promise<StoredSubmission | null> {
   try {
-    const { version, ...stored } = JSON.parse(await readFile(fileOf(out, id), 'utf8')) as StoredSubmission & { readonly version?: unknown };
+    const { version, ...stored } = JSON.parse(await readFile(fileOf(out, id), 'utf8')) as StoredSubmission & {
+      readonly version?: unknown;
+    };
     return version === VERSION && stored.id === id && Array.isArray(stored.tasks) ? stored : null;
   } catch {
     return null;

@@ -3,7 +3,8 @@ import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { parseShard } from './shard.ts';
 
-const read = (name: string): unknown => parse(readFileSync(new URL(`../../templates/${name}`, import.meta.url), 'utf8'));
+const read = (name: string): unknown =>
+  parse(readFileSync(new URL(`../../templates/${name}`, import.meta.url), 'utf8'));
 
 interface Step {
   readonly run?: string;
@@ -11,7 +12,15 @@ interface Step {
 }
 
 interface Workflow {
-  readonly jobs: Readonly<Record<'seed' | 'grade' | 'merge', { readonly steps: readonly Step[]; readonly strategy?: { readonly matrix: { readonly shard: readonly number[] } } }>>;
+  readonly jobs: Readonly<
+    Record<
+      'seed' | 'grade' | 'merge',
+      {
+        readonly steps: readonly Step[];
+        readonly strategy?: { readonly matrix: { readonly shard: readonly number[] } };
+      }
+    >
+  >;
 }
 
 test('on GitHub every shard is graded once, from one seed, and all are merged', () => {
@@ -19,7 +28,12 @@ test('on GitHub every shard is graded once, from one seed, and all are merged', 
   const shards = grade.strategy?.matrix.shard ?? [];
   const { run, env } = grade.steps.find((step) => step.run?.includes(' class ')) ?? {};
   expect(run).toBe('node grader/bin/grade.js class submissions --out results --shard "$SHARD" --seed "$SEED"');
-  const told = shards.map((shard) => env?.['SHARD']?.replace('${{ matrix.shard }}', String(shard)).replace('${{ strategy.job-total }}', String(shards.length)) ?? '');
+  const told = shards.map(
+    (shard) =>
+      env?.['SHARD']
+        ?.replace('${{ matrix.shard }}', String(shard))
+        .replace('${{ strategy.job-total }}', String(shards.length)) ?? '',
+  );
   expect(told.map(parseShard)).toEqual(shards.map((_, i) => ({ index: i + 1, of: shards.length })));
   expect(merge.steps.map((step) => step.run)).toContain('node grader/bin/grade.js class merge parts/* --out results');
 });
@@ -28,7 +42,14 @@ interface Job {
   readonly spec: {
     readonly completionMode: string;
     readonly completions: number;
-    readonly template: { readonly spec: { readonly containers: readonly { readonly env: readonly { readonly name: string; readonly value: string }[]; readonly command: readonly string[] }[] } };
+    readonly template: {
+      readonly spec: {
+        readonly containers: readonly {
+          readonly env: readonly { readonly name: string; readonly value: string }[];
+          readonly command: readonly string[];
+        }[];
+      };
+    };
   };
 }
 

@@ -15,7 +15,13 @@ export function withinDue({ entrants, refused }: Roster, due: number): Roster {
     const unknown = kept.some(({ at }) => at === null);
     const more = [
       ...(left > 0 ? [`${plural(left, 'attempt')} after the due date left out.`] : []),
-      ...(unknown ? [kept.some(({ isLate }) => isLate) ? 'Marked as late by the course’s system, which doesn’t say when it came.' : 'Nothing says when it was handed in.'] : []),
+      ...(unknown
+        ? [
+            kept.some(({ isLate }) => isLate)
+              ? 'Marked as late by the course’s system, which doesn’t say when it came.'
+              : 'Nothing says when it was handed in.',
+          ]
+        : []),
     ];
     return [{ ...entrant, attempts: kept, notes: [...notes, ...more] }];
   });

@@ -28,15 +28,31 @@ export interface WriteRequest {
 }
 
 /** Writes all that people and other programs read, from what is stored alone: the page of the class, the table, a page for each submission. */
-export async function writeResults({ root, out, settings, tasks, mistakes, suites, formats: chosen }: WriteRequest): Promise<ClassResults> {
+export async function writeResults({
+  root,
+  out,
+  settings,
+  tasks,
+  mistakes,
+  suites,
+  formats: chosen,
+}: WriteRequest): Promise<ClassResults> {
   const ids = dealtTo(settings.shard, settings.submissions);
   const stored = await Promise.all(ids.map((id) => readStored(out, id)));
-  const results = classResults(settings, stored.filter((one) => one !== null).filter((one) => isTestedBy(suites, one)), tasks);
+  const results = classResults(
+    settings,
+    stored.filter((one) => one !== null).filter((one) => isTestedBy(suites, one)),
+    tasks,
+  );
   for (const submission of results.submissions) {
     if (submission.tasks.length === 0) continue;
     const folder = join(out, 'students', submission.id);
     await putFile(join(folder, 'report.html'), await renderPage('html', asRun(submission), root));
-    for (const format of chosen) await putFile(join(folder, `${format.name}${format.ending}`), await format.write({ result: asRun(submission), root }));
+    for (const format of chosen)
+      await putFile(
+        join(folder, `${format.name}${format.ending}`),
+        await format.write({ result: asRun(submission), root }),
+      );
   }
   await removeFormer(out, settings.submissions);
   await putFile(join(out, 'scores.csv'), BYTE_ORDER_MARK + scoresTable(results));

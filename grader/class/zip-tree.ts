@@ -27,7 +27,9 @@ export async function zipTree(file: string): Promise<Tree> {
   } catch (error) {
     await handle.close();
     const why = error instanceof Error ? error.message : String(error);
-    throw new Error(`The zip can’t be read: ${/^End of central directory/.test(why) ? 'it is cut short, or not a zip at all. Have it handed in again' : why}.`);
+    throw new Error(
+      `The zip can’t be read: ${/^End of central directory/.test(why) ? 'it is cut short, or not a zip at all. Have it handed in again' : why}.`,
+    );
   }
 }
 
@@ -37,7 +39,10 @@ async function entriesOf(zip: ZipFile): Promise<ReadonlyMap<string, readonly Ent
   const entries = new Map<string, Entry[]>();
   for await (const entry of zip.eachEntry()) {
     if (partsOf(entry.fileName).length > DEPTH_MAX) continue;
-    if (![STORED, DEFLATED].includes(entry.compressionMethod)) throw new Error('it is packed in a way that not every program reads, such as LZMA; it has to be packed again as an ordinary zip');
+    if (![STORED, DEFLATED].includes(entry.compressionMethod))
+      throw new Error(
+        'it is packed in a way that not every program reads, such as LZMA; it has to be packed again as an ordinary zip',
+      );
     const same = entries.get(keyOf(entry.fileName));
     if (same) same.push(entry);
     else entries.set(keyOf(entry.fileName), [entry]);
@@ -53,7 +58,8 @@ function keyOf(path: string): string {
 function treeOf(zip: ZipFile, entries: ReadonlyMap<string, readonly Entry[]>, close: () => void): Tree {
   const folders = foldersOf([...entries.values()].flat().map(({ fileName }) => fileName));
   return {
-    names: async (path) => Promise.resolve([...(folders.get(path.join('/')) ?? [])]).then((names) => (names.length > 0 ? names : null)),
+    names: async (path) =>
+      Promise.resolve([...(folders.get(path.join('/')) ?? [])]).then((names) => (names.length > 0 ? names : null)),
     read: async (path, shown) => {
       const [entry, another] = entries.get(keyOf(path.join('/'))) ?? [];
       if (!entry) return missing(shown, 'does not exist');

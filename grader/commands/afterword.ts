@@ -13,7 +13,11 @@ import type { Session } from './session.ts';
 import { reportOptions } from './terminal.ts';
 
 /** Below the report of one task: what it is about while nothing is written, and once it is solved, what there is to enjoy and where to go on. */
-export async function afterword({ root, terminal }: Session, { tasks: [result, ...others] }: RunResult, hasKeys = false): Promise<readonly string[]> {
+export async function afterword(
+  { root, terminal }: Session,
+  { tasks: [result, ...others] }: RunResult,
+  hasKeys = false,
+): Promise<readonly string[]> {
   if (!result || others.length > 0) return [];
   const isUntouched = result.tests.length > 0 && result.tests.every(isNotWritten);
   if (!isUntouched && !isSolved(result)) return [];
@@ -26,5 +30,10 @@ export async function afterword({ root, terminal }: Session, { tasks: [result, .
   const standings = standingsOf(tasks, afterRun(tasks, await readProgress(root), [result]));
   const next = nextTask(standings);
   const goal = next ? await goalOf(next.task) : '';
-  return solvedLines(solvedView(root, task.id, await readQuestions([task])), { standings, next, goal }, hasKeys, options);
+  return solvedLines(
+    solvedView(root, task.id, await readQuestions([task])),
+    { standings, next, goal },
+    hasKeys,
+    options,
+  );
 }

@@ -33,5 +33,7 @@ async function gradedLast({ root }: Session): Promise<readonly Task[]> {
   const kept = runs.flatMap(({ task, last }) => (last ? [{ task, ...last }] : []));
   const latest = Math.max(...kept.map(({ keptAtMs }) => keptAtMs));
   const together = kept.filter(({ keptAtMs }) => latest - keptAtMs < AT_ONCE_MS);
-  return [together.find(({ result }) => result.points < result.maxPoints) ?? together[0]].flatMap((run) => (run ? [run.task] : []));
+  return [together.find(({ result }) => result.points < result.maxPoints) ?? together[0]].flatMap((run) =>
+    run ? [run.task] : [],
+  );
 }

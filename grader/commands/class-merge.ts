@@ -23,14 +23,20 @@ export const addClassMerge: AddCommand = (yargs, session, finish) =>
     async ({ parts, out, format }) => finish(await merge(session, parts, out, format)),
   );
 
-async function merge(session: Session, names: readonly string[], typed: string, format: string | undefined): Promise<ExitCode> {
+async function merge(
+  session: Session,
+  names: readonly string[],
+  typed: string,
+  format: string | undefined,
+): Promise<ExitCode> {
   const { root, cwd } = session;
   const formats = chosenFormats(format);
   const parts = await Promise.all(
     names.map(async (name): Promise<Part> => {
       const out = resolve(cwd, name);
       const settings = await readSettings(out);
-      if (!settings) throw new UsageError(`${name} has no results of a class. Name the folders that were given as --out.`);
+      if (!settings)
+        throw new UsageError(`${name} has no results of a class. Name the folders that were given as --out.`);
       return { name, out, settings };
     }),
   );
@@ -38,11 +44,25 @@ async function merge(session: Session, names: readonly string[], typed: string, 
   const suites = await suitePrints(root, tasks);
   const merged = await mergeParts(parts, suites);
   if ('problems' in merged) throw new UsageError(merged.problems.join('\n'));
-  const out = await newFolder(session, typed, parts.map((part) => part.out));
+  const out = await newFolder(
+    session,
+    typed,
+    parts.map((part) => part.out),
+  );
   await removeDrafts(out);
   await writeSettings(out, merged.settings);
   for (const submission of merged.submissions) await writeStored(root, out, submission);
-  await gatherTimes(parts.map((part) => part.out), out);
-  await tellResults(session, { out, settings: merged.settings, tasks, mistakes: await knownMistakes(session), suites, formats });
+  await gatherTimes(
+    parts.map((part) => part.out),
+    out,
+  );
+  await tellResults(session, {
+    out,
+    settings: merged.settings,
+    tasks,
+    mistakes: await knownMistakes(session),
+    suites,
+    formats,
+  });
   return exitCodes.passed;
 }

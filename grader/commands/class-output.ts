@@ -18,14 +18,24 @@ const TOLD_MAX = 3;
 
 /** Options of both commands that write the results of a class. */
 export const outputOptions = {
-  out: { type: 'string', requiresArg: true, demandOption: true, describe: 'Folder for the results: a new one, or the same again to go on' },
-  format: { type: 'string', requiresArg: true, describe: 'Write each submission’s result in these formats too, such as gradescope,junit' },
+  out: {
+    type: 'string',
+    requiresArg: true,
+    demandOption: true,
+    describe: 'Folder for the results: a new one, or the same again to go on',
+  },
+  format: {
+    type: 'string',
+    requiresArg: true,
+    describe: 'Write each submission’s result in these formats too, such as gradescope,junit',
+  },
 } as const;
 
 /** A page for each submission is written anyhow. */
 export function chosenFormats(typed: string | undefined): readonly Format[] {
   const chosen = (typed?.split(',') ?? []).map(formatCalled).filter(({ name }) => name !== 'html');
-  if (chosen.some(({ name }) => name === 'classroom50')) throw new UsageError('Classroom 50 takes results only from its own runner, one submission at a time.');
+  if (chosen.some(({ name }) => name === 'classroom50'))
+    throw new UsageError('Classroom 50 takes results only from its own runner, one submission at a time.');
   return chosen;
 }
 
@@ -34,9 +44,11 @@ export async function newFolder({ cwd }: Session, typed: string, inputs: readonl
   const out = await realPlace(resolve(cwd, typed));
   for (const input of inputs) {
     const way = relative(await realpath(input), out);
-    if (way !== '..' && !way.startsWith(`..${sep}`) && !isAbsolute(way)) throw new UsageError(`--out ${typed} lies in the folder that is read. Name one beside it.`);
+    if (way !== '..' && !way.startsWith(`..${sep}`) && !isAbsolute(way))
+      throw new UsageError(`--out ${typed} lies in the folder that is read. Name one beside it.`);
   }
-  if ((await readSettings(out)) === null && (await readdir(out).catch(() => [])).length > 0) throw new UsageError(`--out ${typed} has other files in it. Name a new folder.`);
+  if ((await readSettings(out)) === null && (await readdir(out).catch(() => [])).length > 0)
+    throw new UsageError(`--out ${typed} has other files in it. Name a new folder.`);
   return out;
 }
 
@@ -56,7 +68,10 @@ export async function knownMistakes({ root, terminal }: Session): Promise<readon
 }
 
 /** Writes the pages and tables of a class, and says what matters most of them. */
-export async function tellResults({ root, cwd, terminal }: Session, request: Omit<WriteRequest, 'root'>): Promise<void> {
+export async function tellResults(
+  { root, cwd, terminal }: Session,
+  request: Omit<WriteRequest, 'root'>,
+): Promise<void> {
   const results = await writeResults({ ...request, root });
   const { submissions, open } = results;
   const lost = notGraded(results);
@@ -64,7 +79,9 @@ export async function tellResults({ root, cwd, terminal }: Session, request: Omi
   const out = shownPath({ cwd }, request.out);
   terminal.print([
     `${plural(submissions.filter(({ problem }) => problem === null).length, 'submission')} graded${open.length > 0 ? `, ${open.length} still open` : ''}${lost.length > 0 ? `, ${lost.length} can't be graded` : ''}.`,
-    ...made.flatMap(({ mistake, task, by }) => wrap(`  ${by.length} × ${shortId(task)}: ${escapeText(mistake.title)}`, terminal.width)),
+    ...made.flatMap(({ mistake, task, by }) =>
+      wrap(`  ${by.length} × ${shortId(task)}: ${escapeText(mistake.title)}`, terminal.width),
+    ),
     `Open ${join(out, 'index.html')}; the points are in ${join(out, 'scores.csv')}.`,
   ]);
 }

@@ -2,7 +2,17 @@ import type { ClassroomSubmission } from '../pipeline/formats/classroom50.ts';
 
 /** What Classroom 50 tells an autograder by its environment; undefined elsewhere. Its runner puts the true times in the place of ours. */
 export function classroomSubmission(env: NodeJS.ProcessEnv, now: Date): ClassroomSubmission | undefined {
-  const { CLASSROOM, ASSIGNMENT, ASSIGNMENT_TYPE, OWNER, USERNAME, SUBMISSION_TAG, COMMIT_URL, RELEASE_URL, REVIEW_URL } = env;
+  const {
+    CLASSROOM,
+    ASSIGNMENT,
+    ASSIGNMENT_TYPE,
+    OWNER,
+    USERNAME,
+    SUBMISSION_TAG,
+    COMMIT_URL,
+    RELEASE_URL,
+    REVIEW_URL,
+  } = env;
   const owner = OWNER || USERNAME;
   if (!CLASSROOM || !ASSIGNMENT || !owner || !SUBMISSION_TAG || !COMMIT_URL || !RELEASE_URL) return undefined;
   return {

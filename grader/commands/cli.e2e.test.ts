@@ -51,7 +51,9 @@ test('the map needs no task to work', async () => {
 test('one task from within its folder, and the progress of it', async () => {
   const { code, out, err } = await finish(start(['.'], join(book.root, 'tasks/task-01-good')));
   expect({ code, err }).toEqual({ code: 0, err: '' });
-  expect(out).toMatch(/^task-01 A fixture +1 of 1 test, 1 of 1 point\n {2}✓ Solved\. That makes 1 of 5 tasks\.\n\n {2}Next: task-02 A fixture +npx grade watch task-02\n$/);
+  expect(out).toMatch(
+    /^task-01 A fixture +1 of 1 test, 1 of 1 point\n {2}✓ Solved\. That makes 1 of 5 tasks\.\n\n {2}Next: task-02 A fixture +npx grade watch task-02\n$/,
+  );
   expect(JSON.parse(readFileSync(join(book.root, '.grade/progress.json'), 'utf8'))).toEqual({
     version: 1,
     tasks: { 'task-01-good': { best: 1, last: 1, here: true } },
@@ -76,7 +78,9 @@ test('--json prints one document, also about mistakes', async () => {
 });
 
 test('pages are written where the workbook keeps its own, or where one says', async () => {
-  const { code, out, err } = await finish(start(['1', '2', '--html', '--markdown', 'out/new.md'], join(book.root, 'tasks')));
+  const { code, out, err } = await finish(
+    start(['1', '2', '--html', '--markdown', 'out/new.md'], join(book.root, 'tasks')),
+  );
   expect({ code, err }).toEqual({ code: 1, err: '' });
   expect(out).toContain('Report: ../.grade/report.html\nReport: out/new.md\n');
   expect(readFileSync(join(book.root, '.grade/report.html'), 'utf8')).toContain('1 of 2 tests passed, 1 of 2 points.');
@@ -98,19 +102,26 @@ test('a page that can not be written costs nothing else', async () => {
   expect(err).toMatch(/^The report is not written to grade\.mjs\/a\.html \(.+\)\. Another place: --html <file>\.\n$/);
 });
 
-test('a course\'s system hears 0 once it has a grade, whatever the grade is', async () => {
+test("a course's system hears 0 once it has a grade, whatever the grade is", async () => {
   const { code, out, err } = await grade('2', '--format', 'gradescope', '--out', '.grade/new/results.json');
   expect({ code, err }).toEqual({ code: 0, err: '' });
   expect(out).toMatch(/✗ b[^]*\nReport: \.grade\/new\/results\.json\n$/);
   expect(documentIn('new/results.json')).toMatchObject({ score: 0, tests: [{ status: 'failed' }] });
 });
 
-test('a course\'s system is told why there is no grade, where the grading never began', async () => {
+test("a course's system is told why there is no grade, where the grading never began", async () => {
   const { code, err } = await grade('nothing', '--format', 'prairielearn', '--out', '.grade/results.json');
   expect(code).toBe(2);
-  expect(documentIn('results.json')).toMatchObject({ gradable: false, format_errors: [expect.stringContaining(err.trim())] });
+  expect(documentIn('results.json')).toMatchObject({
+    gradable: false,
+    format_errors: [expect.stringContaining(err.trim())],
+  });
   const refused = await grade('1', '--format', 'gradescope', '--out', 'grade.mjs/results.json');
-  expect(refused).toMatchObject({ code: 2, out: '', err: expect.stringContaining('Another place: --out <file>') as string });
+  expect(refused).toMatchObject({
+    code: 2,
+    out: '',
+    err: expect.stringContaining('Another place: --out <file>') as string,
+  });
 });
 
 test('a format without a place is printed, and nothing else', async () => {
@@ -119,7 +130,7 @@ test('a format without a place is printed, and nothing else', async () => {
   expect(out).toMatch(/^<\?xml [^]*<\/testsuites>\n$/);
 });
 
-test('in a job\'s log nothing that code says is a command', async () => {
+test("in a job's log nothing that code says is a command", async () => {
   vi.stubEnv('GITHUB_ACTIONS', 'true');
   const { out } = await grade('5');
   expect(out).toContain('\\u{3a}:add-mask::x');
@@ -166,14 +177,20 @@ test('Ctrl-C prints and saves what is known', async () => {
   const child = start(['1', '4', '--format', 'prairielearn', '--out', '.grade/slow.json']);
   const outcome = finish(child);
   await expect.poll(() => existsSync(marker), { timeout: 30_000 }).toBe(true);
-  expect(documentIn('slow.json')).toMatchObject({ gradable: false, message: expect.stringContaining('Something ended it before') as string });
+  expect(documentIn('slow.json')).toMatchObject({
+    gradable: false,
+    message: expect.stringContaining('Something ended it before') as string,
+  });
   child.kill('SIGINT');
   const { code, out } = await outcome;
   expect(code).toBe(130);
   expect(out).toMatch(/task-01 .* 1 of 1 test/);
   expect(out).toContain('e (not run)');
   expect(out).toContain('Interrupted');
-  expect(documentIn('slow.json')).toMatchObject({ gradable: false, message: expect.stringContaining('The grading was interrupted') as string });
+  expect(documentIn('slow.json')).toMatchObject({
+    gradable: false,
+    message: expect.stringContaining('The grading was interrupted') as string,
+  });
 });
 
 test('who takes any file for a grade finds none until there is one', async () => {

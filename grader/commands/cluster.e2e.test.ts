@@ -8,7 +8,19 @@ const book = storeWorkbook();
 const { grade, start, finish } = gradeIn(book);
 
 test('a cluster of the task’s own node, by number of operations', async () => {
-  const { code, out, err } = await grade('cluster', '10', '--nodes', '3', '--operations', '60', '--time', '300', '--no-faults', '--seed', '4');
+  const { code, out, err } = await grade(
+    'cluster',
+    '10',
+    '--nodes',
+    '3',
+    '--operations',
+    '60',
+    '--time',
+    '300',
+    '--no-faults',
+    '--seed',
+    '4',
+  );
   expect(out).toContain('✓ Linearizable');
   expect(err).toContain('3 nodes, 6 clients, 300 seconds, seed 4 (the same faults again: --seed 4)');
   expect(code).toBe(0);
@@ -52,24 +64,37 @@ createInterface({ input: process.stdin }).once('line', (line) => {
 });
 `;
 
-test.each(['SIGINT', 'SIGKILL'] as const)('%s leaves no node behind, not even one that goes on without input', async (signal) => {
-  book.write('noting.mjs', NOTING);
-  const folders = (): readonly string[] => readdirSync(join(book.root, '.grade/cluster')).map((run) => join(book.root, '.grade/cluster', run));
-  const before = new Set(existsSync(join(book.root, '.grade/cluster')) ? folders() : []);
-  const child = start(['cluster', '--bin', `${process.execPath} noting.mjs`, '--nodes', '2', '--rate', '1', '--no-faults']);
-  const outcome = finish(child);
-  const pids = (): readonly number[] =>
-    folders()
-      .filter((folder) => !before.has(folder))
-      .flatMap((folder) => ['n1', 'n2'].map((id) => join(folder, id, 'pid')))
-      .filter((file) => existsSync(file))
-      .map((file) => Number(readFileSync(file, 'utf8')));
-  await expect.poll(() => pids().filter(isAlive).length, { timeout: 30_000 }).toBe(2);
-  child.kill(signal);
-  const { code } = await outcome;
-  expect(code).toBe(signal === 'SIGINT' ? 130 : null);
-  await expect.poll(() => pids().filter(isAlive), { timeout: 30_000 }).toEqual([]);
-});
+test.each(['SIGINT', 'SIGKILL'] as const)(
+  '%s leaves no node behind, not even one that goes on without input',
+  async (signal) => {
+    book.write('noting.mjs', NOTING);
+    const folders = (): readonly string[] =>
+      readdirSync(join(book.root, '.grade/cluster')).map((run) => join(book.root, '.grade/cluster', run));
+    const before = new Set(existsSync(join(book.root, '.grade/cluster')) ? folders() : []);
+    const child = start([
+      'cluster',
+      '--bin',
+      `${process.execPath} noting.mjs`,
+      '--nodes',
+      '2',
+      '--rate',
+      '1',
+      '--no-faults',
+    ]);
+    const outcome = finish(child);
+    const pids = (): readonly number[] =>
+      folders()
+        .filter((folder) => !before.has(folder))
+        .flatMap((folder) => ['n1', 'n2'].map((id) => join(folder, id, 'pid')))
+        .filter((file) => existsSync(file))
+        .map((file) => Number(readFileSync(file, 'utf8')));
+    await expect.poll(() => pids().filter(isAlive).length, { timeout: 30_000 }).toBe(2);
+    child.kill(signal);
+    const { code } = await outcome;
+    expect(code).toBe(signal === 'SIGINT' ? 130 : null);
+    await expect.poll(() => pids().filter(isAlive), { timeout: 30_000 }).toEqual([]);
+  },
+);
 
 function isAlive(pid: number): boolean {
   try {

@@ -4,7 +4,12 @@ import { join, relative, resolve } from 'node:path';
 import { clusterLines, exitCodeOfCluster, statusLine } from '../maelstrom/cluster/cluster-lines.ts';
 import { planFaults } from '../maelstrom/cluster/fault-plan.ts';
 import { nodeCommand } from '../maelstrom/cluster/node-command.ts';
-import { defaultPatience, runCluster, type ClusterResult, type ClusterSettings } from '../maelstrom/cluster/run-cluster.ts';
+import {
+  defaultPatience,
+  runCluster,
+  type ClusterResult,
+  type ClusterSettings,
+} from '../maelstrom/cluster/run-cluster.ts';
 import { exitCodes, type ExitCode } from '../pipeline/report/exit-code.ts';
 import { interruptible } from './interruptible.ts';
 import { SEED_MAX, wholeNumber } from './options.ts';
@@ -21,13 +26,26 @@ const OPERATIONS_MAX = 1_000_000;
 const clusterOptions = {
   nodes: { type: 'number', requiresArg: true, default: 5, describe: 'How many processes' },
   time: { type: 'number', requiresArg: true, default: 20, describe: 'Seconds of requests and faults' },
-  clients: { type: 'number', requiresArg: true, describe: 'How many clients, at least one for each node; two for each unless given' },
+  clients: {
+    type: 'number',
+    requiresArg: true,
+    describe: 'How many clients, at least one for each node; two for each unless given',
+  },
   keys: { type: 'number', requiresArg: true, default: 4, describe: 'Keys in use at a time' },
   rate: { type: 'number', requiresArg: true, default: 100, describe: 'Operations a second, of all clients together' },
-  seed: { type: 'number', requiresArg: true, describe: 'Seed of faults, losses and requests; drawn and printed unless given' },
+  seed: {
+    type: 'number',
+    requiresArg: true,
+    describe: 'Seed of faults, losses and requests; drawn and printed unless given',
+  },
   faults: { type: 'boolean', default: true, describe: 'Kill, stop and cut off nodes; --no-faults for calm weather' },
   operations: { type: 'number', requiresArg: true, describe: 'End when so many operations were begun' },
-  bin: { type: 'string', requiresArg: true, describe: "Another program that speaks the protocol, with its arguments, instead of the task's; what should survive a kill, it must write to the folder that it runs in. Maelstrom's services (lin-kv, seq-kv, lww-kv, lin-tso) are not there" },
+  bin: {
+    type: 'string',
+    requiresArg: true,
+    describe:
+      "Another program that speaks the protocol, with its arguments, instead of the task's; what should survive a kill, it must write to the folder that it runs in. Maelstrom's services (lin-kv, seq-kv, lww-kv, lin-tso) are not there",
+  },
 } as const;
 
 export const addCluster: AddCommand = (yargs, session, finish) =>
@@ -44,7 +62,10 @@ export const addCluster: AddCommand = (yargs, session, finish) =>
           ["$0 cluster --bin 'python3 kv.py'", "Any program that speaks Maelstrom's lin-kv"],
         ]),
     async (args) => {
-      if ((args.task === undefined) === (args.bin === undefined)) throw new UsageError('Name a task, as in `grade cluster task-10`, or a program, as in `grade cluster --bin ./my-kv`.');
+      if ((args.task === undefined) === (args.bin === undefined))
+        throw new UsageError(
+          'Name a task, as in `grade cluster task-10`, or a program, as in `grade cluster --bin ./my-kv`.',
+        );
       const nodes = wholeNumber('--nodes', args.nodes, 1, 25);
       const seed = args.seed === undefined ? randomInt(SEED_MAX) : wholeNumber('--seed', args.seed, 0, SEED_MAX);
       const ids = Array.from({ length: nodes }, (_, i) => `n${i + 1}`);
@@ -62,12 +83,26 @@ export const addCluster: AddCommand = (yargs, session, finish) =>
       if (args.bin !== undefined) {
         const command = nodeCommand(args.bin, session.cwd);
         if (!command) throw new UsageError(`--bin '${args.bin}' has a quotation mark that isn't closed.`);
-        return finish(await play(session, { ...defaultPatience, ...numbers, command: () => command, folder: newFolder(session.root) }));
+        return finish(
+          await play(session, {
+            ...defaultPatience,
+            ...numbers,
+            command: () => command,
+            folder: newFolder(session.root),
+          }),
+        );
       }
       const prepared = await preparedNode(session, args.task ?? '');
       if (!prepared) return finish(exitCodes.notLoaded);
       const { held, remove } = prepared;
-      const command: ClusterSettings['command'] = (_id, dir) => ({ program: process.execPath, args: [`--max-old-space-size=${NODE_MB_MAX}`, session.toolkit.node, JSON.stringify({ held, settings: { dir, isKept: true, seed } })] });
+      const command: ClusterSettings['command'] = (_id, dir) => ({
+        program: process.execPath,
+        args: [
+          `--max-old-space-size=${NODE_MB_MAX}`,
+          session.toolkit.node,
+          JSON.stringify({ held, settings: { dir, isKept: true, seed } }),
+        ],
+      });
       try {
         finish(await play(session, { ...defaultPatience, ...numbers, command, folder: newFolder(session.root) }));
       } finally {
@@ -78,7 +113,9 @@ export const addCluster: AddCommand = (yargs, session, finish) =>
 
 async function play({ root, terminal }: Session, settings: ClusterSettings): Promise<ExitCode> {
   const { nodes, clients, seed, forMs, folder } = settings;
-  terminal.note(`${nodes.length} nodes, ${clients} clients, ${forMs / 1000} seconds, seed ${seed} (the same faults again: --seed ${seed})`);
+  terminal.note(
+    `${nodes.length} nodes, ${clients} clients, ${forMs / 1000} seconds, seed ${seed} (the same faults again: --seed ${seed})`,
+  );
   let toldAtMs = 0;
   let result: ClusterResult;
   try {

@@ -30,7 +30,23 @@ import { version } from '../../package.json';
 
 /** Every command of the grader. A new one is a file of its own and a word here. */
 const commands: readonly AddCommand[] = [
-  addGrade, addNext, addHint, addInterview, addConcepts, addCompare, addPlay, addReplay, addDebug, addReport, addReset, addSolution, addWatch, addImport, addNode, addCluster, addCompletion,
+  addGrade,
+  addNext,
+  addHint,
+  addInterview,
+  addConcepts,
+  addCompare,
+  addPlay,
+  addReplay,
+  addDebug,
+  addReport,
+  addReset,
+  addSolution,
+  addWatch,
+  addImport,
+  addNode,
+  addCluster,
+  addCompletion,
 ];
 
 /** Those for instructors, which read the sources of solutions and tests: the edition for learners has none. */
@@ -57,7 +73,9 @@ export async function runCommandLine(session: Session, argv: readonly string[]):
     .version(version)
     .alias('help', 'h')
     .fail((message: string | null, error: Error | undefined) => {
-      throw error ?? new UsageError(explain(message ?? 'The command could not be understood.', optionsOf(parser), argv));
+      throw (
+        error ?? new UsageError(explain(message ?? 'The command could not be understood.', optionsOf(parser), argv))
+      );
     });
   for (const add of [...commands, ...(withSources ? commandsWithSources : [])]) add(parser, session, finish);
   if (argv[0] === COMPLETE) {
@@ -90,13 +108,22 @@ function tooMany(word: string, known: readonly string[], argv: readonly string[]
   const at = argv.indexOf(word);
   const option = argv.findLastIndex((one, i) => i < at && one.startsWith('-'));
   const isOfList = lists.includes(argv[option] ?? '') && at > option + 1;
-  const meant = isOfList ? `${argv[option] ?? ''} ${argv.slice(option + 1).filter((one, i, all) => all.slice(0, i + 1).every((before) => !before.startsWith('-'))).join(',')}` : /^\d+$/.test(word) && known.includes('seed') ? `--seed ${word}` : null;
+  const meant = isOfList
+    ? `${argv[option] ?? ''} ${argv
+        .slice(option + 1)
+        .filter((one, i, all) => all.slice(0, i + 1).every((before) => !before.startsWith('-')))
+        .join(',')}`
+    : /^\d+$/.test(word) && known.includes('seed')
+      ? `--seed ${word}`
+      : null;
   return `\`${word}\` is one word too many. ${meant === null ? `Run \`npx grade ${argv[0] ?? ''} --help\` to see what it takes.` : `Did you mean \`${meant}\`?`}`;
 }
 
 /** Names of the options of the command that is being understood; yargs knows them, and its types don't say so. */
 function optionsOf(parser: Argv): readonly string[] {
-  const { key } = (parser as unknown as { getOptions: () => { readonly key: Readonly<Record<string, unknown>> } }).getOptions();
+  const { key } = (
+    parser as unknown as { getOptions: () => { readonly key: Readonly<Record<string, unknown>> } }
+  ).getOptions();
   return Object.keys(key).filter((name) => name.length > 1);
 }
 

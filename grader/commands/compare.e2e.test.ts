@@ -4,7 +4,8 @@ import { gradeIn } from './testing/grade-in.ts';
 
 const book = fixtureWorkbook([]);
 const { grade } = gradeIn(book);
-const page = (title: string, column: string): string => `# ${title}\n\n| | Raft | ${column} |\n|---|---|---|\n| Cost | one | two |\n\n**Verdict.** Either.\n`;
+const page = (title: string, column: string): string =>
+  `# ${title}\n\n| | Raft | ${column} |\n|---|---|---|\n| Cost | one | two |\n\n**Verdict.** Either.\n`;
 
 test('without any, it says so', async () => {
   expect((await grade('compare')).err).toContain('There are no comparisons in this workbook yet.');
@@ -25,7 +26,10 @@ test('the list, one of them, and several about a word', async () => {
 
 test('--json gives the tables', async () => {
   const { out } = await grade('compare', 'raft-pbft', '--json');
-  expect(JSON.parse(out)).toMatchObject({ format: 'the-consensus/comparisons', comparisons: [{ name: 'raft-pbft', columns: ['Raft', 'PBFT'], rows: [{ aspect: 'Cost', cells: ['one', 'two'] }] }] });
+  expect(JSON.parse(out)).toMatchObject({
+    format: 'the-consensus/comparisons',
+    comparisons: [{ name: 'raft-pbft', columns: ['Raft', 'PBFT'], rows: [{ aspect: 'Cost', cells: ['one', 'two'] }] }],
+  });
 });
 
 test('a mistyped one is a wrong usage', async () => {

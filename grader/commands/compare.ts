@@ -13,7 +13,12 @@ export const addCompare: AddCommand = (yargs, session, finish) =>
     'Protocols and guarantees side by side; without a topic, what there is to compare',
     (command) =>
       command
-        .positional('topic', { type: 'string', array: true, default: [] as string[], describe: 'A comparison, or words of its title or columns' })
+        .positional('topic', {
+          type: 'string',
+          array: true,
+          default: [] as string[],
+          describe: 'A comparison, or words of its title or columns',
+        })
         .option('json', { type: 'boolean', default: false, describe: 'Print the tables as one JSON document' })
         .example([
           ['$0 compare', 'The list'],
@@ -34,5 +39,9 @@ async function compare({ root, terminal }: Session, topic: string, json: boolean
   const [only, ...others] = found;
   if (json) terminal.printRaw(jsonComparisons(found));
   else if (topic !== '' && only && others.length === 0) terminal.print(comparisonLines(only, options));
-  else terminal.print([...(topic === '' ? [] : [`Several comparisons are about \`${topic}\`:`, '']), ...comparisonListLines(found, options)]);
+  else
+    terminal.print([
+      ...(topic === '' ? [] : [`Several comparisons are about \`${topic}\`:`, '']),
+      ...comparisonListLines(found, options),
+    ]);
 }

@@ -32,14 +32,21 @@ export const addCompletion: AddCommand = (yargs, session, finish) =>
         ]),
     (args) => {
       const shell = args.shell ?? shellOf(process.env);
-      if (!isShell(shell)) throw new UsageError(`There is a completion for ${shells.join(', ')}, and none for \`${shell}\`.`);
-      session.terminal.printRaw(scripts[shell](quoted(process.execPath), quoted(join(session.root, 'grader', 'bin', 'grade.js'))));
+      if (!isShell(shell))
+        throw new UsageError(`There is a completion for ${shells.join(', ')}, and none for \`${shell}\`.`);
+      session.terminal.printRaw(
+        scripts[shell](quoted(process.execPath), quoted(join(session.root, 'grader', 'bin', 'grade.js'))),
+      );
       finish(exitCodes.passed);
     },
   );
 
 /** The words that a line may go on with: commands, options as the help tells them, and tasks wherever a word may be one. */
-export async function completionsOf({ root }: Session, parser: Argv, [, ...line]: readonly string[]): Promise<readonly string[]> {
+export async function completionsOf(
+  { root }: Session,
+  parser: Argv,
+  [, ...line]: readonly string[],
+): Promise<readonly string[]> {
   const current = line.at(-1) ?? '';
   if (line.at(-2) === '--format') return formats.map(({ name }) => name).filter((name) => name.startsWith(current));
   if (line.at(-2) === '--puzzle') {
@@ -49,7 +56,10 @@ export async function completionsOf({ root }: Session, parser: Argv, [, ...line]
   const [first = '', second] = line.slice(0, -1);
   const words = commandWords.filter((word) => !isSealed(root) || !commandsOfSources.includes(word));
   const command = words.find((word) => word === first);
-  const help = await helpOf(parser, [...(command ? [command] : []), ...(command === 'dev' && second !== undefined ? [second] : [])]);
+  const help = await helpOf(parser, [
+    ...(command ? [command] : []),
+    ...(command === 'dev' && second !== undefined ? [second] : []),
+  ]);
   const found = current.startsWith('-')
     ? [...help.matchAll(/^ +(?:-\w, )?(--[\w-]+)/gm)].map(([, option = '']) => option)
     : command === 'dev' && second === undefined

@@ -12,7 +12,10 @@ test('without a glossary it says so', async () => {
 });
 
 test('all terms, one of them, and a mistyped one', async () => {
-  book.write('tasks/glossary.md', '## ballot\n\nA number. It grows.\n\n- Source: Lamport\n- Tasks: [11](task-11-a/README.md)\n\n## quorum\n\nA set. Two overlap.\n\n- Source: Raft\n- Tasks: [3](task-03-b/README.md)\n');
+  book.write(
+    'tasks/glossary.md',
+    '## ballot\n\nA number. It grows.\n\n- Source: Lamport\n- Tasks: [11](task-11-a/README.md)\n\n## quorum\n\nA set. Two overlap.\n\n- Source: Raft\n- Tasks: [3](task-03-b/README.md)\n',
+  );
   expect((await grade('concepts')).out).toContain('2 concepts.');
   const { code, out, err } = await grade('concepts', 'Ballot');
   expect({ code, err }).toEqual({ code: 0, err: '' });

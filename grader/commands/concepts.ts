@@ -12,7 +12,12 @@ export const addConcepts: AddCommand = (yargs, session, finish) =>
     'What a term means, where it comes from, and which tasks use it; without a word, all terms',
     (command) =>
       command
-        .positional('word', { type: 'string', array: true, default: [] as string[], describe: 'A term, or the beginning of one' })
+        .positional('word', {
+          type: 'string',
+          array: true,
+          default: [] as string[],
+          describe: 'A term, or the beginning of one',
+        })
         .option('json', { type: 'boolean', default: false, describe: 'Print the entries as one JSON document' })
         .example([
           ['$0 concepts', 'All terms'],
@@ -27,7 +32,8 @@ export const addConcepts: AddCommand = (yargs, session, finish) =>
 async function explain({ root, terminal }: Session, word: string, json: boolean): Promise<void> {
   const options = reportOptions(root, terminal);
   const glossary = await readGlossary(root);
-  if (glossary.length === 0) throw new UsageError('This workbook has no glossary: tasks/glossary.md is missing, or empty.');
+  if (glossary.length === 0)
+    throw new UsageError('This workbook has no glossary: tasks/glossary.md is missing, or empty.');
   const found = word === '' ? glossary : entriesAbout(word, glossary);
   if (typeof found === 'string') throw new UsageError(found);
   if (json) terminal.printRaw(jsonConcepts(found));

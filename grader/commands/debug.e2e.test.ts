@@ -61,7 +61,10 @@ async function debug(...args: string[]): Promise<Debugged> {
 
 /** From the `debugger` statement to the call, and into it. */
 async function stepIntoYours(client: InspectorClient): Promise<Stop> {
-  expect(await client.stopped()).toMatchObject({ functionName: 'callYours', source: expect.stringContaining('step-into-your-code.mjs') as unknown });
+  expect(await client.stopped()).toMatchObject({
+    functionName: 'callYours',
+    source: expect.stringContaining('step-into-your-code.mjs') as unknown,
+  });
   await client.send('Debugger.stepInto');
   await client.stopped();
   await client.send('Debugger.stepInto');
@@ -69,7 +72,11 @@ async function stepIntoYours(client: InspectorClient): Promise<Stop> {
 }
 
 async function valueOf(client: InspectorClient, { callFrameId }: Stop, expression: string): Promise<unknown> {
-  const { result } = await client.send('Debugger.evaluateOnCallFrame', { callFrameId, expression, returnByValue: true });
+  const { result } = await client.send('Debugger.evaluateOnCallFrame', {
+    callFrameId,
+    expression,
+    returnByValue: true,
+  });
   return (result as { value: unknown }).value;
 }
 
@@ -78,9 +85,19 @@ test('a simulated run stops before the call that breaks the rule, one step away 
   const { client, out, ended } = await debug('--test', 'when the old entry', '--seed', '2');
   expect(out).toContain('Broken at event');
   const stop = await stepIntoYours(client);
-  expect(stop).toMatchObject({ functionName: 'nextCommitIndex', source: pathToFileURL(join(book.root, file)).href, line: lineOf(wrong, 'const { commitIndex, currentTerm') });
+  expect(stop).toMatchObject({
+    functionName: 'nextCommitIndex',
+    source: pathToFileURL(join(book.root, file)).href,
+    line: lineOf(wrong, 'const { commitIndex, currentTerm'),
+  });
   // Fig. 8(c): in term 4, entry 2 of term 2 is on a majority.
-  expect(await valueOf(client, stop, '[view.currentTerm, view.commitIndex, quorumMatch(view), view.termAt(quorumMatch(view))]')).toEqual([4, 0, 2, 2]);
+  expect(
+    await valueOf(
+      client,
+      stop,
+      '[view.currentTerm, view.commitIndex, quorumMatch(view), view.termAt(quorumMatch(view))]',
+    ),
+  ).toEqual([4, 0, 2, 2]);
   await client.send('Debugger.resume');
   const { code, out: all, err } = await ended;
   expect({ code, err }).toEqual({ code: 1, err: '' });
@@ -92,7 +109,16 @@ test('without a word more it is the last failure: here a table’s call, with wh
   expect((await grade('debug', '3')).out).toContain('task-03 has not been graded yet');
   const { root, toolkit } = book;
   const { tasks } = await discover(root);
-  await saveLastRun(root, await run({ root, tasks, toolkit, options: { seeds: 1, firstSeed: 1 }, wanted: (name) => name.includes('by counting its copies') }));
+  await saveLastRun(
+    root,
+    await run({
+      root,
+      tasks,
+      toolkit,
+      options: { seeds: 1, firstSeed: 1 },
+      wanted: (name) => name.includes('by counting its copies'),
+    }),
+  );
   const { client, out } = await debug();
   expect(out).toContain('✗ commits nothing of an earlier term by counting its copies');
   expect(out.replaceAll('\n', ' ')).toContain('before the call of your code that gives the wrong answer');
@@ -103,14 +129,22 @@ test('without a word more it is the last failure: here a table’s call, with wh
 });
 
 test('an exploration stops at the last step of its counterexample', async () => {
-  book.write(file, reference.replace(`candidate > commitIndex${condition} ? candidate : commitIndex`, 'Math.max(commitIndex, view.lastDurableSelf)'));
+  book.write(
+    file,
+    reference.replace(
+      `candidate > commitIndex${condition} ? candidate : commitIndex`,
+      'Math.max(commitIndex, view.lastDurableSelf)',
+    ),
+  );
   const { client, out } = await debug('--test', 'no sooner and no later');
   expect(out).toContain('found after');
   expect(out).toContain('during which this happens');
   const stop = await stepIntoYours(client);
   expect(stop.functionName).toBe('nextCommitIndex');
   // One server alone holds what is about to be committed.
-  expect(await valueOf(client, stop, 'view.lastDurableSelf > view.commitIndex && quorumMatch(view) === view.commitIndex')).toBe(true);
+  expect(
+    await valueOf(client, stop, 'view.lastDurableSelf > view.commitIndex && quorumMatch(view) === view.commitIndex'),
+  ).toBe(true);
 });
 
 test('a call that never comes back is stopped before, too', async () => {
@@ -120,7 +154,13 @@ test('a call that never comes back is stopped before, too', async () => {
   if (!found || !hanging) throw new Error('There is no such test.');
   const { terminal, screen, sees } = fakeSeat();
   const silenceMsMax = 1500;
-  const ended = debugTest({ root: book.root, cwd: book.root, toolkit: book.toolkit, terminal }, found, { test: hanging, seed: 1 }, 0, { silenceMsMax, hangReportMsMax: 0 });
+  const ended = debugTest(
+    { root: book.root, cwd: book.root, toolkit: book.toolkit, terminal },
+    found,
+    { test: hanging, seed: 1 },
+    0,
+    { silenceMsMax, hangReportMsMax: 0 },
+  );
   await sees(/ws:[^]*Ctrl-C/);
   expect(screen()).toContain('that did not return');
   const client = await connectInspector(/ws:\/\/\S+/.exec(screen())?.[0] ?? '');
@@ -155,7 +195,10 @@ test('a run that was played by hand stops in its last step where no rule breaks'
     // S1 hears that a majority has its entry.
     { do: 'deliver', cause: 12, to: 'S1', nth: 0 },
   ];
-  book.write('run.json', JSON.stringify({ task, schedule: choices.map((choice, i) => ({ id: i + 1, at: 300 * i, choice })) }));
+  book.write(
+    'run.json',
+    JSON.stringify({ task, schedule: choices.map((choice, i) => ({ id: i + 1, at: 300 * i, choice })) }),
+  );
   const { client, out } = await debug('--schedule', 'run.json');
   expect(out).toContain('No rule breaks');
   const stop = await stepIntoYours(client);
@@ -166,7 +209,10 @@ test('a run that was played by hand stops in its last step where no rule breaks'
 
 test('whoever ends the command, however, leaves no process behind', async () => {
   book.write(file, wrong);
-  for (const [signal, code] of [['SIGINT', 130], ['SIGKILL', null]] as const) {
+  for (const [signal, code] of [
+    ['SIGINT', 130],
+    ['SIGKILL', null],
+  ] as const) {
     const { child, client, ended } = await debug('--test', 'by counting its copies');
     await client.stopped();
     const { result } = await client.send('Runtime.evaluate', { expression: 'process.pid', returnByValue: true });
@@ -189,12 +235,21 @@ function isThere(pid: number): boolean {
 
 test('where there is nothing to stop at, that is said', async () => {
   book.write(file, reference);
-  expect(await grade('debug', '3', '--test', 'when the old entry')).toMatchObject({ code: 0, out: expect.stringContaining('passes with seed') as unknown });
+  expect(await grade('debug', '3', '--test', 'when the old entry')).toMatchObject({
+    code: 0,
+    out: expect.stringContaining('passes with seed') as unknown,
+  });
   expect((await grade('debug', '3', '--seed', '4')).out.replaceAll('\n', ' ')).toContain('With seed 4, nothing fails');
   book.write(file, starter);
-  expect(await grade('debug', '3', '--test', 'when the old entry')).toMatchObject({ code: 1, out: expect.stringMatching(/not written\s+yet/) as unknown });
+  expect(await grade('debug', '3', '--test', 'when the old entry')).toMatchObject({
+    code: 1,
+    out: expect.stringMatching(/not written\s+yet/) as unknown,
+  });
   book.write(file, 'export const = 1;');
-  expect(await grade('debug', '3', '--test', 'when the old entry')).toMatchObject({ code: 4, out: expect.stringContaining('does not compile') as unknown });
+  expect(await grade('debug', '3', '--test', 'when the old entry')).toMatchObject({
+    code: 4,
+    out: expect.stringContaining('does not compile') as unknown,
+  });
 });
 
 test('a port that is taken is named', async () => {
@@ -219,7 +274,9 @@ test.each([
 
 test('VS Code’s launch configuration runs this command on the open file’s task, and attaches where it waits', () => {
   const root = fileURLToPath(new URL('../..', import.meta.url));
-  const { configurations } = JSON.parse(readFileSync(join(root, '.vscode/launch.json'), 'utf8')) as { configurations: { program: string; args: string[]; attachSimplePort: number }[] };
+  const { configurations } = JSON.parse(readFileSync(join(root, '.vscode/launch.json'), 'utf8')) as {
+    configurations: { program: string; args: string[]; attachSimplePort: number }[];
+  };
   const [launch] = configurations;
   expect(existsSync(launch?.program.replace('${workspaceFolder}', root) ?? '')).toBe(true);
   expect(launch?.args).toEqual(['debug', '${fileDirname}', '--port', String(launch?.attachSimplePort)]);

@@ -30,11 +30,28 @@ export const addDebug: AddCommand = (yargs, session, finish) =>
     'Stop in a debugger right before your code goes wrong',
     (command) =>
       command
-        .positional('task', { type: 'string', describe: 'Number, name or folder of a task; the one graded last unless given' })
+        .positional('task', {
+          type: 'string',
+          describe: 'Number, name or folder of a task; the one graded last unless given',
+        })
         .option('seed', { ...runOptions.seed, describe: 'The seed; that of the last failure unless given' })
-        .option('test', { type: 'string', requiresArg: true, describe: 'Name of the test, or a part of it that no other has' })
-        .option('schedule', { type: 'string', requiresArg: true, describe: 'Stop in a run that you have played by hand, from the file that you saved in the page of `grade play`' })
-        .option('port', { type: 'number', requiresArg: true, default: DEBUG_PORT, describe: 'Where debuggers connect; 0 for any that is free' })
+        .option('test', {
+          type: 'string',
+          requiresArg: true,
+          describe: 'Name of the test, or a part of it that no other has',
+        })
+        .option('schedule', {
+          type: 'string',
+          requiresArg: true,
+          describe:
+            'Stop in a run that you have played by hand, from the file that you saved in the page of `grade play`',
+        })
+        .option('port', {
+          type: 'number',
+          requiresArg: true,
+          default: DEBUG_PORT,
+          describe: 'Where debuggers connect; 0 for any that is free',
+        })
         .example([
           ['$0 debug task-03', 'The first test that failed when the task was graded last'],
           ['$0 debug task-03 --seed 7341', 'The first simulated test that fails with this seed'],
@@ -44,7 +61,8 @@ export const addDebug: AddCommand = (yargs, session, finish) =>
     async (args) => {
       const port = wholeNumber('--port', args.port, 0, PORT_MAX);
       const task = await chosenTask(session, args.task, 'grade debug task-03');
-      if (args.schedule !== undefined) return finish(await debugPlayed(session, task, { ...args, schedule: args.schedule }, port));
+      if (args.schedule !== undefined)
+        return finish(await debugPlayed(session, task, { ...args, schedule: args.schedule }, port));
       const target = await targetOf(session, task, args);
       finish(typeof target === 'number' ? target : await debugTest(session, task, target, port));
     },
@@ -72,10 +90,14 @@ async function targetOf(session: Session, task: Task, asked: Asked): Promise<Tar
   if (test !== undefined) return targetNamed(task, name, seed ?? last.find((one) => one.name === name)?.failure?.seed);
   if (seed !== undefined) return firstFailing(session, task, seed);
   const failed = last.find(({ failure, verdict }) => failure && verdict !== 'grader-error');
-  if (failed && task.manifest.tests.some((one) => one.name === failed.name)) return targetNamed(task, failed.name, failed.failure?.seed);
+  if (failed && task.manifest.tests.some((one) => one.name === failed.name))
+    return targetNamed(task, failed.name, failed.failure?.seed);
   const shown = shortId(task.id);
   const why = last.length === 0 ? `${shown} has not been graded yet` : `Nothing failed when ${shown} was graded last`;
-  say(session, `${why}, so there is no failure to go to. Grade it first: npx grade ${shown}. Or name a seed or a test: npx grade debug ${shown} --seed 7`);
+  say(
+    session,
+    `${why}, so there is no failure to go to. Grade it first: npx grade ${shown}. Or name a seed or a test: npx grade debug ${shown} --seed 7`,
+  );
   return exitCodes.failed;
 }
 
@@ -93,14 +115,25 @@ async function firstFailing(session: Session, task: Task, seed: number): Promise
   if (typeof results === 'number') return results;
   const failing = results.find(({ verdict }) => verdict !== 'pass');
   if (failing) return targetNamed(task, failing.name, seed);
-  say(session, `With seed ${seed}, nothing fails in the simulated tests of ${shortId(task.id)}: there is nothing to stop at. A test of single calls is named by --test.`);
+  say(
+    session,
+    `With seed ${seed}, nothing fails in the simulated tests of ${shortId(task.id)}: there is nothing to stop at. A test of single calls is named by --test.`,
+  );
   return exitCodes.passed;
 }
 
 /** Where no rule breaks in it, whoever has played it wants to look at what they did last. */
-async function debugPlayed(session: Session, task: Task, asked: Asked & { readonly schedule: string }, port: number): Promise<ExitCode> {
+async function debugPlayed(
+  session: Session,
+  task: Task,
+  asked: Asked & { readonly schedule: string },
+  port: number,
+): Promise<ExitCode> {
   const { puzzle, ...run } = await readSavedRun(session, task, asked);
-  if (puzzle) throw new UsageError(`This run is of the puzzle \`${puzzle.name}\`, whose code isn't yours. To have it told: npx grade replay ${shortId(task.id)} --schedule ${asked.schedule}`);
+  if (puzzle)
+    throw new UsageError(
+      `This run is of the puzzle \`${puzzle.name}\`, whose code isn't yours. To have it told: npx grade replay ${shortId(task.id)} --schedule ${asked.schedule}`,
+    );
   return withTaskOfRun(task, run, (alone) => {
     const [test] = alone.manifest.tests;
     if (!test) throw new Error('A run played by hand is one test.');
@@ -109,10 +142,24 @@ async function debugPlayed(session: Session, task: Task, asked: Asked & { readon
 }
 
 /** Runs the test twice: once to learn where to stop, and then up to there. */
-export async function debugTest(session: Session, task: Task, { test, seed, orLastStep = false }: Target, port: number, limits: Partial<Limits> = {}): Promise<ExitCode> {
+export async function debugTest(
+  session: Session,
+  task: Task,
+  { test, seed, orLastStep = false }: Target,
+  port: number,
+  limits: Partial<Limits> = {},
+): Promise<ExitCode> {
   const { root, toolkit, terminal } = session;
   const guardian = startGuardian();
-  const common: Omit<DebugRequest, 'signal'> = { root, toolkit, task, test, options: { firstSeed: seed, seeds: 1 }, limits, onStart: guardian.guard };
+  const common: Omit<DebugRequest, 'signal'> = {
+    root,
+    toolkit,
+    task,
+    test,
+    options: { firstSeed: seed, seeds: 1 },
+    limits,
+    onStart: guardian.guard,
+  };
   try {
     return await interruptible(async (signal) => {
       terminal.status(`${shortId(task.id)}  looking for the step at which it fails`);
@@ -120,17 +167,29 @@ export async function debugTest(session: Session, task: Task, { test, seed, orLa
       terminal.status(null);
       if (signal.aborted) return exitCodes.interrupted;
       if (problem) return notLoaded(session, problem);
-      if (!result) throw new Error(`The test could not be run.${died === undefined || died === '' ? '' : ` It said: ${died}`}`);
+      if (!result)
+        throw new Error(`The test could not be run.${died === undefined || died === '' ? '' : ` It said: ${died}`}`);
       const call = callToStopBefore(session, task, result, { seed, lastCall, orLastStep });
       if (call === null) return result.verdict === 'pass' ? exitCodes.passed : exitCodes.failed;
       const outcome = { isPortTaken: false };
       const onWaiting = (url: string | null): void => {
         if (url === null) outcome.isPortTaken = true;
-        else terminal.print(waitingLines({ url, test: result, file: shownPath(session, task.submission) }, reportOptions(root, terminal)));
+        else
+          terminal.print(
+            waitingLines(
+              { url, test: result, file: shownPath(session, task.submission) },
+              reportOptions(root, terminal),
+            ),
+          );
       };
       await debugRun({ ...common, stop: { call, port }, signal, onWaiting });
       if (isAborted(signal)) return exitCodes.interrupted;
-      say(session, outcome.isPortTaken ? `Nobody could connect: port ${port} is taken, perhaps by another debugger. End that one, or choose another: --port 0 takes any that is free.` : 'The run is over.');
+      say(
+        session,
+        outcome.isPortTaken
+          ? `Nobody could connect: port ${port} is taken, perhaps by another debugger. End that one, or choose another: --port 0 takes any that is free.`
+          : 'The run is over.',
+      );
       return exitCodes.failed;
     });
   } finally {
@@ -145,22 +204,34 @@ function isAborted({ aborted }: AbortSignal): boolean {
 }
 
 /** Tells what failed. Null where no call of the learner's code leads to it. */
-function callToStopBefore(session: Session, { id, submission }: Task, result: TestResult, { seed, lastCall, orLastStep }: Omit<Target, 'test'> & { readonly lastCall: number | undefined }): number | null {
+function callToStopBefore(
+  session: Session,
+  { id, submission }: Task,
+  result: TestResult,
+  { seed, lastCall, orLastStep }: Omit<Target, 'test'> & { readonly lastCall: number | undefined },
+): number | null {
   const { root, terminal } = session;
   const { verdict, failure, name } = result;
   if (verdict === 'grader-error') throw new Error(failure?.summary ?? 'The test could not be judged.');
   if (verdict === 'pass' && orLastStep && lastCall !== undefined) return lastCall;
   if (verdict === 'pass') {
-    say(session, `“${name}” passes${result.suite === 'unit' ? '' : ` with seed ${seed}`}: there is nothing to stop at.`);
+    say(
+      session,
+      `“${name}” passes${result.suite === 'unit' ? '' : ` with seed ${seed}`}: there is nothing to stop at.`,
+    );
     return null;
   }
   if (isNotWritten(result)) {
-    say(session, `What “${name}” needs is not written yet: open ${shownPath(session, submission)}, then grade: npx grade ${shortId(id)}`);
+    say(
+      session,
+      `What “${name}” needs is not written yet: open ${shownPath(session, submission)}, then grade: npx grade ${shortId(id)}`,
+    );
     return null;
   }
   terminal.print(testLines(result, reportOptions(root, terminal)));
   // Of a run that had to be stopped nothing is known but how far it got.
   const call = failure?.stopBefore?.call ?? lastCall;
-  if (call === undefined) say(session, 'None of your functions is called before this fails, so there is no call to stop before.');
+  if (call === undefined)
+    say(session, 'None of your functions is called before this fails, so there is no call to stop before.');
   return call ?? null;
 }

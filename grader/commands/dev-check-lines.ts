@@ -25,7 +25,11 @@ export interface CheckReport {
 /** The proof of every task as tables, and whatever is wrong with them below. */
 export function checkLines(report: CheckReport, options: ReportOptions): readonly string[] {
   if (report.interrupted) return ['Interrupted: nothing is proven.'];
-  const problems = [...(report.graderError === undefined ? [] : [report.graderError]), ...report.problems, ...report.tasks.flatMap((task) => task.problems)];
+  const problems = [
+    ...(report.graderError === undefined ? [] : [report.graderError]),
+    ...report.problems,
+    ...report.tasks.flatMap((task) => task.problems),
+  ];
   return [
     ...report.tasks.flatMap((task) => [...taskTable(task, options), '']),
     ...problems.flatMap((text) => problemLines(text, options)),
@@ -45,11 +49,24 @@ function taskTable(task: TaskCheck, { paint, width }: ReportOptions): readonly s
   const found = task.slips.filter(({ killedBy }) => killedBy.length > 0);
   const reached = Object.entries(task.reached).map(([name, times]) => `${name} ${times}`);
   return [
-    paint.strong(`${shortId(task.task)} ${escapeText(task.title)}${task.holder === 'realm' ? '' : ', held in a process of its own'}`),
-    ...wrap(`${full.length} of ${plural(task.designs.length, 'correct design')} ${full.length === 1 ? 'has' : 'have'} full points: ${full.map(({ design }) => design).join(', ')}`, width - 2).map((line) => `  ${line}`),
-    ...(reached.length > 0 ? wrap(`The reference reaches: ${reached.join(', ')}`, width - 2).map((line) => `  ${line}`) : []),
-    ...(task.slips.length > 0 ? [`  ${found.length} of ${plural(task.slips.length, 'mistake')} without a name ${found.length === 1 ? 'is' : 'are'} found`] : []),
-    ...(task.mixes > 0 ? [`  Its reference was tried on ${plural(task.mixes, 'mixture')} of earlier tasks’ designs`] : []),
+    paint.strong(
+      `${shortId(task.task)} ${escapeText(task.title)}${task.holder === 'realm' ? '' : ', held in a process of its own'}`,
+    ),
+    ...wrap(
+      `${full.length} of ${plural(task.designs.length, 'correct design')} ${full.length === 1 ? 'has' : 'have'} full points: ${full.map(({ design }) => design).join(', ')}`,
+      width - 2,
+    ).map((line) => `  ${line}`),
+    ...(reached.length > 0
+      ? wrap(`The reference reaches: ${reached.join(', ')}`, width - 2).map((line) => `  ${line}`)
+      : []),
+    ...(task.slips.length > 0
+      ? [
+          `  ${found.length} of ${plural(task.slips.length, 'mistake')} without a name ${found.length === 1 ? 'is' : 'are'} found`,
+        ]
+      : []),
+    ...(task.mixes > 0
+      ? [`  Its reference was tried on ${plural(task.mixes, 'mixture')} of earlier tasks’ designs`]
+      : []),
     ...mutantTable(task.mutants, paint),
   ];
 }
@@ -58,7 +75,11 @@ function mutantTable(mutants: readonly MutantCheck[], paint: ReportOptions['pain
   const rows = mutants.map((mutant) => ({ ok: isProven(mutant), cells: cellsOf(mutant) }));
   const head = ['mutant', 'planted in', 'plant', 'killed by', 'named by run', 'and code'];
   const widths = head.map((word, i) => Math.max(widthOf(word), ...rows.map(({ cells }) => widthOf(cells[i] ?? ''))));
-  const line = (cells: readonly string[]): string => cells.map((cell, i) => padTo(cell, widths[i] ?? 0)).join('  ').trimEnd();
+  const line = (cells: readonly string[]): string =>
+    cells
+      .map((cell, i) => padTo(cell, widths[i] ?? 0))
+      .join('  ')
+      .trimEnd();
   return [
     paint.dim(`    ${line(head)}`),
     ...rows.map(({ ok, cells }) => `  ${ok ? paint.good('✓') : paint.bad('✗')} ${line(cells)}`),
@@ -67,7 +88,10 @@ function mutantTable(mutants: readonly MutantCheck[], paint: ReportOptions['pain
 
 function cellsOf({ mistake, design, second, killedBy, alone, withCode }: MutantCheck): readonly string[] {
   const added = killedBy.some((suite) => !(suite in letters));
-  const marks = [...tiers.map((tier) => (killedBy.includes(tier) ? letters[tier] : '·')), ...(added ? [ADDED] : [])].join(' ');
+  const marks = [
+    ...tiers.map((tier) => (killedBy.includes(tier) ? letters[tier] : '·')),
+    ...(added ? [ADDED] : []),
+  ].join(' ');
   const named = (first: string | null): string => (first === mistake ? 'itself' : (first ?? 'nothing'));
   return [mistake, design, second ? 'second' : 'first', marks, named(alone), named(withCode)].map(escapeText);
 }

@@ -41,10 +41,14 @@ test('whatever is wrong is said, with what to do about it', async () => {
   rmSync(join(book.root, task, 'interview.md'));
   book.write(`${task}/hidden/lonely.test.ts`, '');
   book.write(`${solution}/accepted/wrong.ts`, read(`${solution}/one.ts`).replace(' + 1', ''));
-  edit(`${solution}/mutants.ts`, 'export const mutants = [', `export const mutants = [
+  edit(
+    `${solution}/mutants.ts`,
+    'export const mutants = [',
+    `export const mutants = [
     { mistake: 'L6-NONE', edits: [{ find: 'Math.floor(', replace: 'Math.trunc(' }] },
     { mistake: 'L41-HALF', edits: [{ find: 'not there', replace: '' }] },
-    { mistake: 'L41-HALF', design: 'gone', edits: [] },`);
+    { mistake: 'L41-HALF', design: 'gone', edits: [] },`,
+  );
   edit(`${solution}/mutants.ts`, 'second: true,', '');
   const { code, out } = await grade('dev', 'check', 'one');
   expect(code).toBe(1);

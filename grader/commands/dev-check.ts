@@ -26,8 +26,16 @@ export const addDevCheck: AddCommand = (yargs, session, finish) =>
       command
         .positional('tasks', { type: 'string', array: true, default: ['all'], describe: 'As for grade' })
         .options(checkOptions)
-        .option('holder', { choices: ['realm', 'isolated', 'both'] as const, default: 'realm' as const, describe: 'Hold the code beside the suites, or as --isolated does' })
-        .option('brief', { type: 'boolean', default: false, describe: 'Plant each mistake once only, and try few mixes under a capstone' })
+        .option('holder', {
+          choices: ['realm', 'isolated', 'both'] as const,
+          default: 'realm' as const,
+          describe: 'Hold the code beside the suites, or as --isolated does',
+        })
+        .option('brief', {
+          type: 'boolean',
+          default: false,
+          describe: 'Plant each mistake once only, and try few mixes under a capstone',
+        })
         .example([
           ['$0 dev check', 'All tasks'],
           ['$0 dev check task-03 --fresh --seeds 200', 'One task, with many new seeds'],
@@ -47,9 +55,16 @@ export const addDevCheck: AddCommand = (yargs, session, finish) =>
 const BRIEF_MIXES = 2;
 
 function inBrief({ task, variants }: PreparedTask): PreparedTask {
-  const isFirst = (mistake: string, place: number): boolean => variants.findIndex(({ planted }) => planted?.mistake === mistake) === place;
+  const isFirst = (mistake: string, place: number): boolean =>
+    variants.findIndex(({ planted }) => planted?.mistake === mistake) === place;
   const mixes = variants.filter(({ kind }) => kind === 'mix').slice(0, BRIEF_MIXES);
-  return { task, variants: [...variants.filter(({ kind, planted }, i) => kind !== 'mix' && (!planted || isFirst(planted.mistake, i))), ...mixes] };
+  return {
+    task,
+    variants: [
+      ...variants.filter(({ kind, planted }, i) => kind !== 'mix' && (!planted || isFirst(planted.mistake, i))),
+      ...mixes,
+    ],
+  };
 }
 
 type Proof = Omit<CheckReport, 'wallMs'>;
@@ -59,7 +74,12 @@ interface CheckArguments extends Omit<RunArguments, 'isolated'> {
   readonly brief: boolean;
 }
 
-async function check(session: Session, words: readonly string[], { holder, brief, ...args }: CheckArguments, folder: string): Promise<ExitCode> {
+async function check(
+  session: Session,
+  words: readonly string[],
+  { holder, brief, ...args }: CheckArguments,
+  folder: string,
+): Promise<ExitCode> {
   const { root, terminal } = session;
   const startedAt = performance.now();
   // The function at fault has a say in which mistake is named, and takes time to find.
@@ -72,7 +92,8 @@ async function check(session: Session, words: readonly string[], { holder, brief
   const prepared = brief ? { ...all, tasks: all.tasks.map(inBrief) } : all;
   const hosts = new Map<HolderKind, HostCommand | undefined>();
   if (holder !== 'isolated') hosts.set('realm', undefined);
-  if (holder !== 'realm') hosts.set('isolated', await chosenIsolation(session, { isolated: true, unsafe: args.unsafe }));
+  if (holder !== 'realm')
+    hosts.set('isolated', await chosenIsolation(session, { isolated: true, unsafe: args.unsafe }));
   const proof = await prove(session, prepared, options, hosts);
   const report = { ...proof, wallMs: performance.now() - startedAt };
   const code = exitCodeOf(report);
@@ -82,7 +103,12 @@ async function check(session: Session, words: readonly string[], { holder, brief
 }
 
 /** All variants of all tasks in one run for each holder, so that they share its processes and what is compiled. */
-async function prove(session: Session, prepared: Prepared, options: SuiteOptions, hosts: ReadonlyMap<HolderKind, HostCommand | undefined>): Promise<Proof> {
+async function prove(
+  session: Session,
+  prepared: Prepared,
+  options: SuiteOptions,
+  hosts: ReadonlyMap<HolderKind, HostCommand | undefined>,
+): Promise<Proof> {
   const variants = prepared.tasks.flatMap((task) => task.variants);
   const tasks: TaskCheck[] = [];
   const problems = [...prepared.problems];
@@ -99,8 +125,19 @@ async function prove(session: Session, prepared: Prepared, options: SuiteOptions
 
 type Ending = Pick<CheckReport, 'interrupted' | 'graderError'> & { readonly judged?: readonly Judged[] };
 
-async function judgeAll(session: Session, { mistakes }: Prepared, variants: readonly Variant[], options: SuiteOptions, host: HostCommand | undefined): Promise<Ending> {
-  const run = await runWatched(session, variants.map(({ task }) => task), options, { ...(host && { host }) });
+async function judgeAll(
+  session: Session,
+  { mistakes }: Prepared,
+  variants: readonly Variant[],
+  options: SuiteOptions,
+  host: HostCommand | undefined,
+): Promise<Ending> {
+  const run = await runWatched(
+    session,
+    variants.map(({ task }) => task),
+    options,
+    { ...(host && { host }) },
+  );
   if (run.interrupted) return { interrupted: true };
   if (run.graderError !== undefined) return { interrupted: false, graderError: run.graderError };
   const { judgeVariants } = await import('../authoring/judge-variants.ts');

@@ -11,7 +11,15 @@ const { grade } = gradeIn(book);
 const list = (folder: string): readonly string[] => readdirSync(join(book.root, folder)).sort();
 
 test('a new task compiles, is graded as not written, and is proven', async () => {
-  const { code, out, err } = await grade('dev', 'new', 'lease-reads', '--number', '41', '--title', "Reads, and who's asked");
+  const { code, out, err } = await grade(
+    'dev',
+    'new',
+    'lease-reads',
+    '--number',
+    '41',
+    '--title',
+    "Reads, and who's asked",
+  );
   expect({ code, err }).toEqual({ code: 0, err: '' });
   expect(out).toContain('tasks/task-41-lease-reads');
   expect(list('tasks/task-41-lease-reads')).toEqual(
@@ -19,9 +27,15 @@ test('a new task compiles, is graded as not written, and is proven', async () =>
   );
   expect(list('solutions/task-41-lease-reads')).toEqual(['lease-reads.ts', 'mutants.ts']);
 
-  book.write('tsconfig.new.json', '{ "extends": "./tsconfig.json", "include": ["tasks", "solutions/task-41-lease-reads"] }');
+  book.write(
+    'tsconfig.new.json',
+    '{ "extends": "./tsconfig.json", "include": ["tasks", "solutions/task-41-lease-reads"] }',
+  );
   const tsc = join(book.root, 'node_modules/typescript/bin/tsc');
-  const types = spawnSync(process.execPath, [tsc, '--project', 'tsconfig.new.json'], { cwd: book.root, encoding: 'utf8' });
+  const types = spawnSync(process.execPath, [tsc, '--project', 'tsconfig.new.json'], {
+    cwd: book.root,
+    encoding: 'utf8',
+  });
   expect(types.stdout).toBe('');
 
   const graded = await grade('lease-reads');
@@ -29,7 +43,10 @@ test('a new task compiles, is graded as not written, and is proven', async () =>
   expect(graded.out).toContain("task-41 Reads, and who's asked");
   expect(graded.out).toContain('Not written yet');
 
-  book.write('tasks/task-41-lease-reads/lease-reads.ts', 'export const majority = (servers: string[]) => Math.ceil(servers.length / 2);');
+  book.write(
+    'tasks/task-41-lease-reads/lease-reads.ts',
+    'export const majority = (servers: string[]) => Math.ceil(servers.length / 2);',
+  );
   expect((await grade('41')).out).toContain('Most likely: half of the servers were taken for a majority');
   expect((await grade('hint', '41')).out).toContain('How many of four servers make a majority?');
   expect((await grade('reset', '41', '--yes')).code).toBe(0);
@@ -49,8 +66,13 @@ test('the next free number is taken, or the one that is named', async () => {
   await grade('dev', 'new', 'first');
   await grade('dev', 'new', 'second', '--number', '44', '--part', 'machine');
   await grade('dev', 'new', 'third');
-  expect(list('tasks')).toEqual(expect.arrayContaining([`task-${free}-first`, `task-${free + 2}-third`, 'task-44-second']));
-  expect(JSON.parse(readFileSync(join(book.root, 'tasks/task-44-second/task.json'), 'utf8'))).toMatchObject({ part: 'machine', title: 'Second' });
+  expect(list('tasks')).toEqual(
+    expect.arrayContaining([`task-${free}-first`, `task-${free + 2}-third`, 'task-44-second']),
+  );
+  expect(JSON.parse(readFileSync(join(book.root, 'tasks/task-44-second/task.json'), 'utf8'))).toMatchObject({
+    part: 'machine',
+    title: 'Second',
+  });
 });
 
 test.each([

@@ -19,7 +19,11 @@ export const addDevPuzzles: AddCommand = (yargs, session, finish) =>
     async (args) => {
       const { root, terminal } = session;
       // With the compiler, which no other command should wait for.
-      const [{ findWay }, { openPlanted }, { plannedPuzzles, readWays, writeWays }] = await Promise.all([import('../authoring/find-way.ts'), import('../authoring/open-planted.ts'), import('../authoring/puzzles.ts')]);
+      const [{ findWay }, { openPlanted }, { plannedPuzzles, readWays, writeWays }] = await Promise.all([
+        import('../authoring/find-way.ts'),
+        import('../authoring/open-planted.ts'),
+        import('../authoring/puzzles.ts'),
+      ]);
       let missing = 0;
       for (const { id, manifest } of await chosenTasks(session, args.tasks.map(String))) {
         const planned = await plannedPuzzles(root, id);
@@ -27,10 +31,14 @@ export const addDevPuzzles: AddCommand = (yargs, session, finish) =>
         const known = await readWays(root, id);
         const ways: Record<string, PuzzleWay> = {};
         for (const { plan, code } of planned) {
-          const way = (!args.again && known[plan.name]) || (await findWay({ ...plan, part: manifest.part, open: await openPlanted(root, manifest.part, code) }));
+          const way =
+            (!args.again && known[plan.name]) ||
+            (await findWay({ ...plan, part: manifest.part, open: await openPlanted(root, manifest.part, code) }));
           if (way) ways[plan.name] = way;
           else missing++;
-          terminal.print([`${shortId(id)}  ${plan.name}: ${way ? `par ${parOf(way)}` : 'no way was found. Begin it nearer to the break, by `setup`, or leave it out.'}`]);
+          terminal.print([
+            `${shortId(id)}  ${plan.name}: ${way ? `par ${parOf(way)}` : 'no way was found. Begin it nearer to the break, by `setup`, or leave it out.'}`,
+          ]);
         }
         await writeWays(root, id, ways);
       }

@@ -30,7 +30,10 @@ export const addDevStarters: AddCommand = (yargs, session, finish) =>
       }
       const verb = args.check ? 'differs from its reference' : 'written';
       const summary = `${tasks.length - differing.length} of ${tasks.length} starters are as their references make them.`;
-      session.terminal.print([...differing.map((file) => `${file}: ${verb}`), ...(differing.length === 0 || args.check ? [summary] : [])]);
+      session.terminal.print([
+        ...differing.map((file) => `${file}: ${verb}`),
+        ...(differing.length === 0 || args.check ? [summary] : []),
+      ]);
       finish(args.check && differing.length > 0 ? 1 : 0);
     },
   );

@@ -23,20 +23,26 @@ export interface Document {
 }
 
 /** The documents asked for. Told before anything is graded when one can't be meant so. */
-export function chosenDocuments(session: Session, { format, out, html, markdown, json }: DocumentArguments): readonly Document[] {
-  if (out !== undefined && format === undefined) throw new UsageError('--out says where a --format goes: name that too, such as --format junit.');
+export function chosenDocuments(
+  session: Session,
+  { format, out, html, markdown, json }: DocumentArguments,
+): readonly Document[] {
+  if (out !== undefined && format === undefined)
+    throw new UsageError('--out says where a --format goes: name that too, such as --format junit.');
   const documents = [
     ...(json ? [documentAt(session, 'json', '-', '--json')] : []),
     ...(html === undefined ? [] : [documentAt(session, 'html', html, '--html')]),
     ...(markdown === undefined ? [] : [documentAt(session, 'markdown', markdown, '--markdown')]),
     ...(format === undefined ? [] : [documentAt(session, format, out ?? '', '--out')]),
   ];
-  if (documents.filter(({ file }) => file === null).length > 1) throw new UsageError('Only one document can be printed: write the other to a file, with --out.');
+  if (documents.filter(({ file }) => file === null).length > 1)
+    throw new UsageError('Only one document can be printed: write the other to a file, with --out.');
   return documents;
 }
 
 function documentAt({ root, cwd }: Session, name: unknown, place: unknown, option: string): Document {
-  if (typeof name !== 'string') throw new UsageError('--format may be given once only: npx grade report tells the same result in another.');
+  if (typeof name !== 'string')
+    throw new UsageError('--format may be given once only: npx grade report tells the same result in another.');
   if (typeof place !== 'string') throw new UsageError(`${option} may be given once only.`);
   const format = formatCalled(name);
   if (place === '-' || (place === '' && format.kind !== 'page')) return { format, file: null, option };
@@ -44,7 +50,9 @@ function documentAt({ root, cwd }: Session, name: unknown, place: unknown, optio
   // The word after it may be a task's name, or a file of the learner's that must not be written over.
   if (extname(place).toLowerCase() !== format.ending) {
     const advice = option === '--out' ? '' : ` Write the tasks first: grade task-03 ${option}.`;
-    throw new UsageError(`${option} writes to a file that ends in ${format.ending}, and \`${place}\` does not.${advice}`);
+    throw new UsageError(
+      `${option} writes to a file that ends in ${format.ending}, and \`${place}\` does not.${advice}`,
+    );
   }
   return { format, file: resolve(cwd, place), option };
 }
@@ -55,5 +63,7 @@ export function formatCalled(name: string): Format {
   if (format) return format;
   const names = formats.map((one) => one.name);
   const meant = nearest(name, names);
-  throw new UsageError(`There is no format \`${name}\`. ${meant === null ? `There are ${names.join(', ')}.` : `Did you mean \`${meant}\`?`}`);
+  throw new UsageError(
+    `There is no format \`${name}\`. ${meant === null ? `There are ${names.join(', ')}.` : `Did you mean \`${meant}\`?`}`,
+  );
 }

@@ -8,7 +8,12 @@ import type { Typed } from './prompt.ts';
 
 const options = { root: '/book', width: 80, paint: plain };
 const task = fakeTask('task-03-commitment', { title: 'Commitment' });
-const questionOf = (slug: string): Question => ({ task, slug, question: `The ${slug}?`, answer: `Its **${slug}** answer.` });
+const questionOf = (slug: string): Question => ({
+  task,
+  slug,
+  question: `The ${slug}?`,
+  answer: `Its **${slug}** answer.`,
+});
 const three = ['first', 'second', 'third'].map(questionOf);
 const start = new Date('2026-01-01T00:00:00.000Z');
 const MINUTE_MS = 60_000;
@@ -17,11 +22,24 @@ const MINUTE_MS = 60_000;
 const schedule: Schedule = (review, grade, now) => {
   const wait = { again: MINUTE_MS, hard: 2, good: 3, easy: 4 }[grade];
   const due = new Date(now.getTime() + (grade === 'again' ? wait : wait * 24 * 60 * MINUTE_MS)).toISOString();
-  return { asked: now.toISOString(), due, phase: 'review', step: 0, stability: 1, difficulty: 5, times: (review?.times ?? 0) + 1, lapses: 0 };
+  return {
+    asked: now.toISOString(),
+    due,
+    phase: 'review',
+    step: 0,
+    stability: 1,
+    difficulty: 5,
+    times: (review?.times ?? 0) + 1,
+    lapses: 0,
+  };
 };
 
 /** A drill in which these lines are typed, one each half minute; the last one may end it. */
-async function typing(lines: readonly (string | Typed)[], known: Readonly<Record<string, Review>> = {}, questions: readonly Question[] = three) {
+async function typing(
+  lines: readonly (string | Typed)[],
+  known: Readonly<Record<string, Review>> = {},
+  questions: readonly Question[] = three,
+) {
   const typed = [...lines];
   const out: string[] = [];
   const kept: (readonly [string, string])[] = [];
@@ -84,12 +102,19 @@ test('a question, an answer of one’s own, the model answer, and how it went', 
 
 test('all are asked in order, and the words do for the keys', async () => {
   const { kept, out } = await typing(['', 'good', '', ' EASY ', '', '2']);
-  expect(kept).toEqual([['first', '2026-01-04'], ['second', '2026-01-05'], ['third', '2026-01-03']]);
+  expect(kept).toEqual([
+    ['first', '2026-01-04'],
+    ['second', '2026-01-05'],
+    ['third', '2026-01-03'],
+  ]);
   expect(out).toMatch(/3 answers: 1 hard, 1 good, 1 easy\. That is all for now\. The next is due in 2\s+days\.$/);
 });
 
 test('what is due comes first, and what was forgotten comes back in the same drill', async () => {
-  const { kept } = await typing(['', '1', '', '3', '', '3', '', '4'], { second: reviewed('2026-01-01T00:00:00.000Z'), third: reviewed('2026-01-09T00:00:00.000Z') });
+  const { kept } = await typing(['', '1', '', '3', '', '3', '', '4'], {
+    second: reviewed('2026-01-01T00:00:00.000Z'),
+    third: reviewed('2026-01-09T00:00:00.000Z'),
+  });
   expect(kept.map(([slug]) => slug)).toEqual(['second', 'first', 'second']);
 });
 
@@ -101,11 +126,17 @@ test('what was forgotten last comes back at once, before the end', async () => {
 
 test('new questions come ten at a time, beside what is due', async () => {
   const many = Array.from({ length: 13 }, (_, i) => questionOf(`${i + 1}.`));
-  const { kept, out } = await typing(Array.from({ length: 40 }, (_, i) => (i % 2 === 0 ? '' : '3')), { '13.': reviewed('2026-01-01T00:00:00.000Z') }, many);
+  const { kept, out } = await typing(
+    Array.from({ length: 40 }, (_, i) => (i % 2 === 0 ? '' : '3')),
+    { '13.': reviewed('2026-01-01T00:00:00.000Z') },
+    many,
+  );
   expect(kept.map(([slug]) => Number(slug))).toEqual([13, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10]);
   expect(out).toContain('13 questions: 1 due, 12 new. New ones come 10 at a time.');
   expect(out).toContain('asked 1 time before, 11 to go');
-  expect(out.replaceAll('\n', ' ')).toContain('That is all for now. The next is due in 3 days. 2 new ones are left for another day');
+  expect(out.replaceAll('\n', ' ')).toContain(
+    'That is all for now. The next is due in 3 days. 2 new ones are left for another day',
+  );
 });
 
 test('whoever types something else is asked again', async () => {

@@ -1,7 +1,14 @@
 import { isDue, nextDue, nextQuestion, type ReviewOf } from '../pipeline/reading/next-question.ts';
 import type { Question } from '../pipeline/reading/questions.ts';
 import { grades, type Grade, type Review, type Schedule } from '../pipeline/reading/review.ts';
-import { answerLines, farewellLines, gradeLines, nothingDueLines, questionLines, welcomeLines } from '../pipeline/report/question-lines.ts';
+import {
+  answerLines,
+  farewellLines,
+  gradeLines,
+  nothingDueLines,
+  questionLines,
+  welcomeLines,
+} from '../pipeline/report/question-lines.ts';
 import type { ReportOptions } from '../pipeline/report/paint.ts';
 import { wrap } from '../pipeline/report/wrap.ts';
 import type { Prompt } from './prompt.ts';
@@ -33,7 +40,8 @@ export async function drill(desk: DrillDesk, options: ReportOptions): Promise<'d
   /** It comes back before the end, though its minute may not be over. */
   const isForgotten = (question: Question): boolean => answered.get(question)?.grade === 'again';
   const next = (): Question | null => nextQuestion(questions, reviewOf, now()) ?? questions.find(isForgotten) ?? null;
-  const left = (): number => questions.filter((one) => !reviewOf(one) || isDue(reviewOf(one), now()) || isForgotten(one)).length;
+  const left = (): number =>
+    questions.filter((one) => !reviewOf(one) || isDue(reviewOf(one), now()) || isForgotten(one)).length;
   const first = next();
   const due = nextDue(questions, reviewOf);
   if (!first) {
@@ -62,22 +70,40 @@ interface Answer {
 }
 
 /** A question, whatever is said to it, the model answer, and how it went. */
-async function askOne({ schedule, now, ask, print }: DrillDesk, question: Question, review: Review | undefined, left: number, options: ReportOptions): Promise<Answer | 'quit' | 'interrupted'> {
+async function askOne(
+  { schedule, now, ask, print }: DrillDesk,
+  question: Question,
+  review: Review | undefined,
+  left: number,
+  options: ReportOptions,
+): Promise<Answer | 'quit' | 'interrupted'> {
   print(questionLines(question, review, left, options));
   const said = await ask('  Enter for the answer, q to quit> ');
   if (said.kind !== 'line') return said.kind === 'interrupted' ? 'interrupted' : 'quit';
   if (isQuit(said.text)) return 'quit';
   print(answerLines(question, options));
   const at = now();
-  const [again, hard, good, easy] = grades.map((grade) => schedule(review, grade, at)) as [Review, Review, Review, Review];
+  const [again, hard, good, easy] = grades.map((grade) => schedule(review, grade, at)) as [
+    Review,
+    Review,
+    Review,
+    Review,
+  ];
   print(gradeLines({ again, hard, good, easy }, at, options));
   for (;;) {
-    const typed = await ask('  How did it go? 1 to 4, q to quit> ', (text) => isQuit(text) || gradeOf(text) !== undefined);
+    const typed = await ask(
+      '  How did it go? 1 to 4, q to quit> ',
+      (text) => isQuit(text) || gradeOf(text) !== undefined,
+    );
     if (typed.kind !== 'line') return typed.kind === 'interrupted' ? 'interrupted' : 'quit';
     if (isQuit(typed.text)) return 'quit';
     const grade = gradeOf(typed.text);
     if (grade) return { grade, review: { again, hard, good, easy }[grade] };
-    print(wrap('Type 1, 2, 3 or 4 (or its word), or q to quit; this one is not counted then.', options.width - 2).map((line) => `  ${line}`));
+    print(
+      wrap('Type 1, 2, 3 or 4 (or its word), or q to quit; this one is not counted then.', options.width - 2).map(
+        (line) => `  ${line}`,
+      ),
+    );
   }
 }
 

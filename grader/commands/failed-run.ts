@@ -13,11 +13,16 @@ import { testAgain } from './test-again.ts';
 export async function failedRun(session: Session, task: Task): Promise<PlayedFrom | ExitCode> {
   const shown = shortId(task.id);
   const last = (await readLastRun(session.root, task.id))?.result.tests ?? [];
-  const runs = last.filter((test) => test.suite !== 'unit' && test.failure && test.verdict !== 'grader-error' && !isNotWritten(test));
+  const runs = last.filter(
+    (test) => test.suite !== 'unit' && test.failure && test.verdict !== 'grader-error' && !isNotWritten(test),
+  );
   // As in the report, the shortest is shown.
   const [failed] = runs.sort((a, b) => linesOf(a) - linesOf(b));
   if (!failed) {
-    say(session, `${last.length === 0 ? `${shown} has not been graded yet` : `No run failed when ${shown} was graded last`}. Grade it first: npx grade ${shown}. Or play it from its start: npx grade play ${shown}`);
+    say(
+      session,
+      `${last.length === 0 ? `${shown} has not been graded yet` : `No run failed when ${shown} was graded last`}. Grade it first: npx grade ${shown}. Or play it from its start: npx grade play ${shown}`,
+    );
     return exitCodes.failed;
   }
   const results = await testAgain(session, task, [failed.name], suiteOptions({ seed: failed.failure?.seed, seeds: 1 }));
@@ -25,7 +30,10 @@ export async function failedRun(session: Session, task: Task): Promise<PlayedFro
   const [again] = results;
   const { playable, summary = '' } = again?.failure ?? {};
   if (playable) return { failed: [{ name: '', summary, ...playable }] };
-  say(session, `“${failed.name}” ${again?.verdict === 'pass' ? 'passes now' : 'has no run that can be played'}. To play from the start: npx grade play ${shown}`);
+  say(
+    session,
+    `“${failed.name}” ${again?.verdict === 'pass' ? 'passes now' : 'has no run that can be played'}. To play from the start: npx grade play ${shown}`,
+  );
   return exitCodes.failed;
 }
 

@@ -30,14 +30,25 @@ export async function gradeTasks(session: Session, args: GradeArguments): Promis
     const tasks = await chosenTasks(session, args.tasks);
     const host = await chosenIsolation(session, args);
     if (tasks[0] && tasks.length === 1) await startOn(root, tasks[0]);
-    if (args.fresh) terminal.note(`Fresh seeds: the first is ${options.firstSeed} (again: --seed ${options.firstSeed}).`);
+    if (args.fresh)
+      terminal.note(`Fresh seeds: the first is ${options.firstSeed} (again: --seed ${options.firstSeed}).`);
     const startedAt = performance.now();
     const beside = host ? undefined : openBeside(session.toolkit.diagnosis, root);
-    const result = await diagnosed(session, await runWatched(session, tasks, options, { ...(host && { host }), ...(beside && { onTest: beside.listener() }) }), beside);
+    const result = await diagnosed(
+      session,
+      await runWatched(session, tasks, options, {
+        ...(host && { host }),
+        ...(beside && { onTest: beside.listener() }),
+      }),
+      beside,
+    );
     const seconds = Math.round((performance.now() - startedAt) / 100) / 10;
     // Whoever has a document printed wants nothing else there.
     if (documents.every(({ file }) => file !== null)) {
-      terminal.print([...runLines(result, reportOptions(root, terminal), args.details ? linesOf : screenLines), ...(await afterword(session, result))]);
+      terminal.print([
+        ...runLines(result, reportOptions(root, terminal), args.details ? linesOf : screenLines),
+        ...(await afterword(session, result)),
+      ]);
     }
     const isKept = await keep(session, result);
     const areWritten = await writeDocuments(session, documents, { result, seconds });

@@ -26,7 +26,10 @@ export const addGrade: AddCommand = (yargs, session, finish) =>
           ['$0 task-03', 'Grade one task (also: 3, commitment, or . in its folder)'],
           ['$0 all --json', 'Grade everything, for a program to read'],
           ['$0 task-03 --html', 'Write .grade/report.html too'],
-          ['$0 task-03 --format gradescope --out results.json', 'For a course\'s system, which gets exit code 0 once there is a grade'],
+          [
+            '$0 task-03 --format gradescope --out results.json',
+            "For a course's system, which gets exit code 0 once there is a grade",
+          ],
           ['$0 task-03 --seed 7341 --seeds 1', 'Repeat the run of one seed'],
           ['$0 task-03 --fresh --seeds 500', 'Look harder, with seeds nobody has seen'],
         ]),
@@ -34,7 +37,9 @@ export const addGrade: AddCommand = (yargs, session, finish) =>
       const tasks = args.tasks.map(String);
       if (tasks.length > 0) return finish(await gradeTasks(session, { ...args, tasks }));
       if (chosenDocuments(session, args).length > 0) {
-        throw new UsageError('A report is about graded tasks: name some, as in grade all --html; or npx grade report, for the last results.');
+        throw new UsageError(
+          'A report is about graded tasks: name some, as in grade all --html; or npx grade report, for the last results.',
+        );
       }
       finish(await showMap(session));
     },

@@ -7,14 +7,31 @@ import { fixtureWorkbook } from '../pipeline/testing/workbook.ts';
 import { gradeIn } from './testing/grade-in.ts';
 
 const book = fixtureWorkbook([
-  { id: 'task-01-good', lists: ['a'], suite: `test('a', async () => { await submission(); });`, submission: 'export const part = 1;' },
-  { id: 'task-02-bad', lists: ['b'], suite: `test('b', async () => { (await submission()).part(); });`, submission: 'export const part = () => { throw 1; };' },
+  {
+    id: 'task-01-good',
+    lists: ['a'],
+    suite: `test('a', async () => { await submission(); });`,
+    submission: 'export const part = 1;',
+  },
+  {
+    id: 'task-02-bad',
+    lists: ['b'],
+    suite: `test('b', async () => { (await submission()).part(); });`,
+    submission: 'export const part = () => { throw 1; };',
+  },
   { id: 'task-03-broken', lists: ['c'], suite: '', submission: 'export const part = (=>' },
 ]);
 const { grade, start, finish } = gradeIn(book);
 
 function mistakeFile(id: string): void {
-  const words = { id, title: `${id} was made`, symptom: 'It breaks.', why: 'It is easy to do.', fix: 'Undo it.', source: 'Raft §5.4.2' };
+  const words = {
+    id,
+    title: `${id} was made`,
+    symptom: 'It breaks.',
+    why: 'It is easy to do.',
+    fix: 'Undo it.',
+    source: 'Raft §5.4.2',
+  };
   const hints = [`What about ${id}?`, `The rule of ${id}.`, `Fix ${id}.`];
   const text = JSON.stringify({ ...words, hints }).slice(0, -1);
   book.write(
@@ -28,12 +45,27 @@ mistakeFile('X-TWO');
 const diagnosis = (mistake: string): Diagnosis => ({
   mistake,
   title: `${mistake} was made`,
-  signs: [{ kind: 'test', says: 'row 3 is wrong' }, { kind: 'code', says: 'it is written so', line: 7 }],
+  signs: [
+    { kind: 'test', says: 'row 3 is wrong' },
+    { kind: 'code', says: 'it is written so', line: 7 },
+  ],
 });
 
 /** Keeps a result as a grading would. */
-async function graded({ cause, ...more }: Partial<TestResult> & Pick<TaskResult, 'cause'>, ...mistakes: readonly string[]): Promise<void> {
-  const one: TestResult = { name: 'b', suite: 'unit', source: 'Raft §5', points: 1, verdict: 'fail', runs: 1, events: 1, ...more };
+async function graded(
+  { cause, ...more }: Partial<TestResult> & Pick<TaskResult, 'cause'>,
+  ...mistakes: readonly string[]
+): Promise<void> {
+  const one: TestResult = {
+    name: 'b',
+    suite: 'unit',
+    source: 'Raft §5',
+    points: 1,
+    verdict: 'fail',
+    runs: 1,
+    events: 1,
+    ...more,
+  };
   const result: TaskResult = {
     task: 'task-02-bad',
     title: 'A fixture',
@@ -131,7 +163,9 @@ test('--all shows everything, and takes no step', async () => {
 
 test('where no mistake fits, that is said, with what is known', async () => {
   const rule = { id: 'LC', name: 'Leader Completeness', source: 'Raft §5.4' };
-  await graded({ failure: { summary: 'S3 lacks \u001b[2Jentry 2', got: 'entry 1', expected: 'entries 1 and 2', rule, seed: 9 } });
+  await graded({
+    failure: { summary: 'S3 lacks \u001b[2Jentry 2', got: 'entry 1', expected: 'entries 1 and 2', rule, seed: 9 },
+  });
   expect(await hint('2')).toMatchInlineSnapshot(`
     "None of the mistakes that this workbook knows fits what task-02 did. So this is
     not a guess, but what is known:
@@ -151,20 +185,45 @@ test('where no mistake fits, that is said, with what is known', async () => {
 test('what is not written yet, or was interrupted, is no failure to hint at', async () => {
   await graded({ verdict: 'learner-error', failure: { summary: 'not yet', finding: 'NOT-WRITTEN' } });
   expect(await hint('2')).toContain('not written yet');
-  const { result } = JSON.parse(readFileSync(join(book.root, '.grade/last/task-02-bad.json'), 'utf8')) as { result: TaskResult };
-  const interrupted = { ...result, tests: [...result.tests, ...result.tests].map((one, i) => ({ ...one, verdict: i === 0 ? 'pass' : 'not-run', failure: undefined })) };
+  const { result } = JSON.parse(readFileSync(join(book.root, '.grade/last/task-02-bad.json'), 'utf8')) as {
+    result: TaskResult;
+  };
+  const interrupted = {
+    ...result,
+    tests: [...result.tests, ...result.tests].map((one, i) => ({
+      ...one,
+      verdict: i === 0 ? 'pass' : 'not-run',
+      failure: undefined,
+    })),
+  };
   writeFileSync(join(book.root, '.grade/last/task-02-bad.json'), JSON.stringify({ version: 1, result: interrupted }));
   expect(await hint('2')).toContain('ended before anything had failed');
 });
 
 test('where no mistake fits, three steps lead to the function at fault', async () => {
-  const cause = { function: 'part', line: 4, node: 'S2', event: 'a vote', did: 'term becomes 2', should: 'term stays 1' };
-  await graded({ cause, failure: { summary: 'It has voted already.', rule: { id: 'VOTE', name: 'One vote a term', source: 'Raft §5.2' }, cause } });
+  const cause = {
+    function: 'part',
+    line: 4,
+    node: 'S2',
+    event: 'a vote',
+    did: 'term becomes 2',
+    should: 'term stays 1',
+  };
+  await graded({
+    cause,
+    failure: {
+      summary: 'It has voted already.',
+      rule: { id: 'VOTE', name: 'One vote a term', source: 'Raft §5.2' },
+      cause,
+    },
+  });
   const [question, rule, difference] = [await hint('2'), await hint('2'), await hint('2')];
   expect(question.replaceAll(/\s+/g, ' ')).toContain('It goes wrong in part (line 4), when this comes: a vote.');
   expect(question).not.toContain('term becomes 2');
   expect(rule.replaceAll(/\s+/g, ' ')).toContain('One vote a term (VOTE), Raft §5.2. It has voted already.');
-  expect(difference.replaceAll(/\s+/g, ' ')).toContain('yours does this: term becomes 2. A correct one does this: term stays 1.');
+  expect(difference.replaceAll(/\s+/g, ' ')).toContain(
+    'yours does this: term becomes 2. A correct one does this: term stays 1.',
+  );
   // A mistake that is known by name is asked for where it is made.
   await graded({ cause, failure: { summary: 'wrong', cause } }, 'X-TWO');
   expect(await hint('2', '--all')).toContain('It goes wrong in part (line 4). What about X-TWO?');

@@ -17,7 +17,10 @@ export const addHint: AddCommand = (yargs, session, finish) =>
     'A hint at the mistake behind the last failure, one step further at each call',
     (command) =>
       command
-        .positional('task', { type: 'string', describe: 'Number, name or folder of a task; the one graded last unless given' })
+        .positional('task', {
+          type: 'string',
+          describe: 'Number, name or folder of a task; the one graded last unless given',
+        })
         .option('all', { type: 'boolean', default: false, describe: 'Show every step at once' })
         .example([
           ['$0 hint task-03', 'A question; then, asked again, the rule; then the fix'],
@@ -33,15 +36,26 @@ export const addHint: AddCommand = (yargs, session, finish) =>
 export async function hintAt(session: Session, task: Task, all: boolean, atDesk = false): Promise<void> {
   const last = await readLastRun(session.root, task.id);
   if (last) await giveHint(session, task, last, all, atDesk);
-  else session.terminal.print([`${shortId(task.id)} has not been graded yet. Grade it first: npx grade ${shortId(task.id)}`]);
+  else
+    session.terminal.print([
+      `${shortId(task.id)} has not been graded yet. Grade it first: npx grade ${shortId(task.id)}`,
+    ]);
 }
 
-async function giveHint({ root, terminal }: Session, task: Task, last: LastRun, all: boolean, atDesk: boolean): Promise<void> {
+async function giveHint(
+  { root, terminal }: Session,
+  task: Task,
+  last: LastRun,
+  all: boolean,
+  atDesk: boolean,
+): Promise<void> {
   const { result } = last;
   const options = reportOptions(root, terminal);
   const advice = adviceFor(result);
   if (await isSavedSince(task, last)) {
-    terminal.note(`Your file was saved after its last grading; what follows is about that grading. To look again: npx grade ${shortId(task.id)}`);
+    terminal.note(
+      `Your file was saved after its last grading; what follows is about that grading. To look again: npx grade ${shortId(task.id)}`,
+    );
   }
   if (advice.kind !== 'mistake' && advice.kind !== 'cause') {
     terminal.print(adviceLines(result, advice, options));
@@ -62,9 +76,15 @@ async function giveHint({ root, terminal }: Session, task: Task, last: LastRun, 
 }
 
 /** Or a sentence for whoever has graded with another edition of the workbook. */
-async function ladderToKnown(root: string, advice: Extract<Advice, { kind: 'mistake' }>, { task, cause }: TaskResult): Promise<Ladder | string> {
+async function ladderToKnown(
+  root: string,
+  advice: Extract<Advice, { kind: 'mistake' }>,
+  { task, cause }: TaskResult,
+): Promise<Ladder | string> {
   const { mistake } = advice.diagnosis;
   const { loadMistakes } = await import('../pipeline/diagnose/load-mistakes.ts');
   const words = (await loadMistakes(root)).find((one) => one.id === mistake);
-  return words ? ladderTo(words, advice, cause) : `The workbook no longer has the mistake ${mistake} that was found last. Grade again: npx grade ${shortId(task)}`;
+  return words
+    ? ladderTo(words, advice, cause)
+    : `The workbook no longer has the mistake ${mistake} that was found last. Grade again: npx grade ${shortId(task)}`;
 }

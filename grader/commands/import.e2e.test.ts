@@ -7,19 +7,26 @@ import { gradeIn } from './testing/grade-in.ts';
 
 const book = emptyWorkbook();
 const { grade } = gradeIn(book);
-for (const [slug, number] of [['one', '41'], ['two', '42']] as const) expect((await grade('dev', 'new', slug, '--number', number)).code).toBe(0);
+for (const [slug, number] of [
+  ['one', '41'],
+  ['two', '42'],
+] as const)
+  expect((await grade('dev', 'new', slug, '--number', number)).code).toBe(0);
 const [one, two] = ['tasks/task-41-one/one.ts', 'tasks/task-42-two/two.ts'] as const;
 const pristine = scratchFolder();
-for (const folder of ['tasks', 'solutions']) cpSync(join(book.root, folder), join(pristine, folder), { recursive: true });
+for (const folder of ['tasks', 'solutions'])
+  cpSync(join(book.root, folder), join(pristine, folder), { recursive: true });
 const starter = readFileSync(join(book.root, one), 'utf8');
 
 /** The version that the learner has worked in; its starters are older ones. */
 let old: { readonly root: string; readonly write: (path: string, text: string) => void };
 const read = (path: string, root = book.root): string => readFileSync(join(root, path), 'utf8');
-const points = (best: number, last = best): string => JSON.stringify({ version: 1, tasks: { 'task-41-one': { best, last } } });
+const points = (best: number, last = best): string =>
+  JSON.stringify({ version: 1, tasks: { 'task-41-one': { best, last } } });
 
 beforeEach(() => {
-  for (const folder of ['tasks', 'solutions', '.grade']) rmSync(join(book.root, folder), { recursive: true, force: true });
+  for (const folder of ['tasks', 'solutions', '.grade'])
+    rmSync(join(book.root, folder), { recursive: true, force: true });
   cpSync(pristine, book.root, { recursive: true });
   const before = emptyWorkbook();
   rmSync(join(before.root, 'solutions'), { recursive: true });
@@ -39,7 +46,9 @@ test('what was written in the older copy is here, with the points and the backup
   expect(read(one)).toBe('mine\n');
   expect(read(two)).toBe(read(two, pristine));
   expect(JSON.parse(read('.grade/progress.json'))).toMatchObject({ tasks: { 'task-41-one': { best: 7, last: 5 } } });
-  expect(readdirSync(join(book.root, '.grade/backup/task-41-one')).map((name) => read(`.grade/backup/task-41-one/${name}`))).toContain('earlier\n');
+  expect(
+    readdirSync(join(book.root, '.grade/backup/task-41-one')).map((name) => read(`.grade/backup/task-41-one/${name}`)),
+  ).toContain('earlier\n');
   expect(read('.grade/interview.json')).toBe('{"kept":1}\n');
   expect(read(one, old.root)).toBe('mine\n');
   // Again, there is nothing left to do.

@@ -17,8 +17,16 @@ export const addImport: AddCommand = (yargs, session, finish) =>
     'Take over your files and points from an older copy of the workbook',
     (command) =>
       command
-        .positional('folder', { type: 'string', demandOption: true, describe: 'The older copy; nothing in it is changed' })
-        .option('yes', { type: 'boolean', default: false, describe: 'Also where you have written something here; that is kept in .grade/backup' })
+        .positional('folder', {
+          type: 'string',
+          demandOption: true,
+          describe: 'The older copy; nothing in it is changed',
+        })
+        .option('yes', {
+          type: 'boolean',
+          default: false,
+          describe: 'Also where you have written something here; that is kept in .grade/backup',
+        })
         .example([
           ['$0 import ../the-consensus-old', 'After unpacking a new version beside the old one'],
           ['$0 import ../the-consensus-old --yes', 'The old files instead of those here'],
@@ -29,10 +37,13 @@ export const addImport: AddCommand = (yargs, session, finish) =>
 async function importFrom(session: Session, folder: string, insist: boolean): Promise<ExitCode> {
   const { root, cwd } = session;
   const old = resolve(cwd, folder);
-  if ((await realpath(old).catch(() => old)) === (await realpath(root))) throw new UsageError(`${folder} is this workbook itself. Name the folder of the older copy.`);
-  if ((await stat(old).catch(() => null))?.isFile()) throw new UsageError(`${folder} is a file. Unpack it first, and name the folder that comes out.`);
+  if ((await realpath(old).catch(() => old)) === (await realpath(root)))
+    throw new UsageError(`${folder} is this workbook itself. Name the folder of the older copy.`);
+  if ((await stat(old).catch(() => null))?.isFile())
+    throw new UsageError(`${folder} is a file. Unpack it first, and name the folder that comes out.`);
   const [here, there] = await Promise.all([discover(root), discover(old)]);
-  if (there.tasks.length + there.broken.length === 0) throw new UsageError(`${folder} isn't a copy of the workbook: it has no tasks/task-…/task.json.`);
+  if (there.tasks.length + there.broken.length === 0)
+    throw new UsageError(`${folder} isn't a copy of the workbook: it has no tasks/task-…/task.json.`);
   let code: ExitCode = exitCodes.passed;
   let taken = 0;
   for (const [done, before] of there.tasks.entries()) {
@@ -49,11 +60,18 @@ async function importFrom(session: Session, folder: string, insist: boolean): Pr
     if (outcome.kind === 'problem' || outcome.kind === 'kept') code = exitCodes.failed;
     const sentence = sentenceOf(session, task.submission, outcome);
     if (sentence !== null) say(session, sentence);
-    for (const copy of before.copies ?? []) say(session, `${copy} stays in the older copy: what counts of ${before.id} is in its own folder.`);
+    for (const copy of before.copies ?? [])
+      say(session, `${copy} stays in the older copy: what counts of ${before.id} is in its own folder.`);
   }
-  for (const { id } of there.broken) say(session, `The old task.json of ${id} can’t be read; copy your file of that task by hand.`);
+  for (const { id } of there.broken)
+    say(session, `The old task.json of ${id} can’t be read; copy your file of that task by hand.`);
   await takeOverRecords(root, old, here.tasks);
-  say(session, taken === 0 ? 'No file was taken over. Your points are here.' : 'Your points are here, too. Grade again, because there may be new tests: npx grade all');
+  say(
+    session,
+    taken === 0
+      ? 'No file was taken over. Your points are here.'
+      : 'Your points are here, too. Grade again, because there may be new tests: npx grade all',
+  );
   return code;
 }
 

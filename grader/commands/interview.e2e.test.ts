@@ -4,9 +4,14 @@ import { expect, test } from 'vitest';
 import { fixtureWorkbook } from '../pipeline/testing/workbook.ts';
 import { gradeIn } from './testing/grade-in.ts';
 
-const book = fixtureWorkbook(['task-03-commitment', 'task-10-store'].map((id) => ({ id, lists: ['a'], suite: '', submission: '' })));
+const book = fixtureWorkbook(
+  ['task-03-commitment', 'task-10-store'].map((id) => ({ id, lists: ['a'], suite: '', submission: '' })),
+);
 const { grade } = gradeIn(book);
-book.write('tasks/task-03-commitment/interview.md', '# Interview questions\n\n## When is an *entry* committed?\n\nWhen a majority has it.\n\n## Why five servers?\n\nTo lose two.\n');
+book.write(
+  'tasks/task-03-commitment/interview.md',
+  '# Interview questions\n\n## When is an *entry* committed?\n\nWhen a majority has it.\n\n## Why five servers?\n\nTo lose two.\n',
+);
 book.write('tasks/task-10-store/interview.md', '## What is linearizability?\n\nOne moment.\n');
 
 test('without a terminal it says what to do, and nothing is written', async () => {
@@ -38,8 +43,20 @@ test('a topic may be a task or words', async () => {
 });
 
 test('--json gives questions, answers and dates', async () => {
-  const review = { asked: '2026-01-01T00:00:00.000Z', due: '2026-01-04T00:00:00.000Z', phase: 'review', step: 0, stability: 3, difficulty: 5, times: 2, lapses: 0 };
-  book.write('.grade/interview.json', JSON.stringify({ version: 1, tasks: { 'task-03-commitment': { 'why-five-servers': review } } }));
+  const review = {
+    asked: '2026-01-01T00:00:00.000Z',
+    due: '2026-01-04T00:00:00.000Z',
+    phase: 'review',
+    step: 0,
+    stability: 3,
+    difficulty: 5,
+    times: 2,
+    lapses: 0,
+  };
+  book.write(
+    '.grade/interview.json',
+    JSON.stringify({ version: 1, tasks: { 'task-03-commitment': { 'why-five-servers': review } } }),
+  );
   const { code, out } = await grade('interview', 'commitment', '--json');
   expect(code).toBe(0);
   expect(JSON.parse(out)).toEqual({

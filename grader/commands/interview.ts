@@ -20,10 +20,23 @@ export const addInterview: AddCommand = (yargs, session, finish) =>
     'Practise the questions that interviewers ask; what you forget comes back sooner',
     (command) =>
       command
-        .positional('topic', { type: 'string', array: true, default: [] as string[], describe: 'A task, a subtrack, a concept, or words of a question' })
-        .option('list', { type: 'boolean', default: false, describe: 'Print the questions, and when each is asked next' })
+        .positional('topic', {
+          type: 'string',
+          array: true,
+          default: [] as string[],
+          describe: 'A task, a subtrack, a concept, or words of a question',
+        })
+        .option('list', {
+          type: 'boolean',
+          default: false,
+          describe: 'Print the questions, and when each is asked next',
+        })
         .option('shuffle', { type: 'boolean', default: false, describe: 'Ask in another order each time' })
-        .option('json', { type: 'boolean', default: false, describe: 'Print questions, answers and dates as one JSON document' })
+        .option('json', {
+          type: 'boolean',
+          default: false,
+          describe: 'Print questions, answers and dates as one JSON document',
+        })
         .example([
           ['$0 interview', 'What is due first, then what is new'],
           ['$0 interview task-03', 'The questions of a task'],
@@ -46,7 +59,9 @@ async function interview(session: Session, { topic, list, shuffle, json }: Inter
   const questions = shuffle ? shuffled(chosen, randomInt(2 ** 32)) : chosen;
   const { reviewOf, problem } = await readReviews(root);
   if (!json && !list && !terminal.canAsk) {
-    throw new UsageError('Nobody is at a terminal to be asked. `npx grade interview --list` prints the questions; their answers are in the interview.md of each task.');
+    throw new UsageError(
+      'Nobody is at a terminal to be asked. `npx grade interview --list` prints the questions; their answers are in the interview.md of each task.',
+    );
   }
   if (problem !== null) remark(session, problem);
   if (json) terminal.printRaw(jsonQuestions(questions, reviewOf));
@@ -54,18 +69,35 @@ async function interview(session: Session, { topic, list, shuffle, json }: Inter
   if (json || list) return exitCodes.passed;
   const prompt = openPrompt();
   try {
-    return (await practise(session, questions, prompt.ask)) === 'interrupted' ? exitCodes.interrupted : exitCodes.passed;
+    return (await practise(session, questions, prompt.ask)) === 'interrupted'
+      ? exitCodes.interrupted
+      : exitCodes.passed;
   } finally {
     prompt.close();
   }
 }
 
 /** Asks these questions, and keeps when each is to be asked again. */
-export async function practise(session: Session, questions: readonly Question[], ask: DrillDesk['ask']): Promise<'done' | 'interrupted'> {
+export async function practise(
+  session: Session,
+  questions: readonly Question[],
+  ask: DrillDesk['ask'],
+): Promise<'done' | 'interrupted'> {
   const { root, terminal } = session;
   const { fsrsSchedule } = await import('../pipeline/reading/fsrs-schedule.ts');
   const { reviewOf } = await readReviews(root);
-  return drill({ questions, reviewOf, schedule: fsrsSchedule(), now: () => new Date(), ask, print: terminal.print, keep: keeper(session) }, reportOptions(root, terminal));
+  return drill(
+    {
+      questions,
+      reviewOf,
+      schedule: fsrsSchedule(),
+      now: () => new Date(),
+      ask,
+      print: terminal.print,
+      keep: keeper(session),
+    },
+    reportOptions(root, terminal),
+  );
 }
 
 async function chosenQuestions({ root, cwd }: Session, topic: string): Promise<readonly Question[]> {

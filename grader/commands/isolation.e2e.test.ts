@@ -24,18 +24,36 @@ async function gradeWith(programs: Readonly<Record<string, string>>, ...args: st
   return { code, out: out.replaceAll(/\s+/g, ' '), err: err.replaceAll(/\s+/g, ' ') };
 }
 
-test.runIf(process.platform === 'linux')('without a fence it is refused, with what is missing and what to do', async () => {
-  const missing = await gradeWith({}, 'one', '--isolated');
-  expect(missing).toMatchObject({ code: 2, out: '' });
-  for (const words of ['`bwrap` is not installed', 'apt-get install bubblewrap', 'add --unsafe to run without the fence']) expect(missing.err).toContain(words);
-  const failing = await gradeWith({ bwrap: '#!/bin/sh\necho "bwrap: No permissions to create new namespace" >&2\nexit 1\n' }, 'one', '--isolated');
-  expect(failing.code).toBe(2);
-  expect(failing.err).toContain('a trial of it failed (bwrap: No permissions to create new namespace)');
-  // It looks as if it were a fence, and shuts nothing out.
-  const open = await gradeWith({ bwrap: `#!/bin/sh\nexec ${process.execPath} -e "console.log(JSON.stringify([['node', 'home'], {}, 1, {}]))"\n` }, 'one', '--isolated');
-  expect(open.code).toBe(2);
-  expect(open.err).toContain('other files are seen in it: node, home');
-});
+test.runIf(process.platform === 'linux')(
+  'without a fence it is refused, with what is missing and what to do',
+  async () => {
+    const missing = await gradeWith({}, 'one', '--isolated');
+    expect(missing).toMatchObject({ code: 2, out: '' });
+    for (const words of [
+      '`bwrap` is not installed',
+      'apt-get install bubblewrap',
+      'add --unsafe to run without the fence',
+    ])
+      expect(missing.err).toContain(words);
+    const failing = await gradeWith(
+      { bwrap: '#!/bin/sh\necho "bwrap: No permissions to create new namespace" >&2\nexit 1\n' },
+      'one',
+      '--isolated',
+    );
+    expect(failing.code).toBe(2);
+    expect(failing.err).toContain('a trial of it failed (bwrap: No permissions to create new namespace)');
+    // It looks as if it were a fence, and shuts nothing out.
+    const open = await gradeWith(
+      {
+        bwrap: `#!/bin/sh\nexec ${process.execPath} -e "console.log(JSON.stringify([['node', 'home'], {}, 1, {}]))"\n`,
+      },
+      'one',
+      '--isolated',
+    );
+    expect(open.code).toBe(2);
+    expect(open.err).toContain('other files are seen in it: node, home');
+  },
+);
 
 test('--unsafe says what is off, and holds the code apart all the same', async () => {
   expect(await grade('one', '--unsafe')).toMatchObject({ code: 2, out: '' });
@@ -46,7 +64,9 @@ test('--unsafe says what is off, and holds the code apart all the same', async (
   book.write(`${task}/unit.test.ts`, '');
   const refused = await grade('one', '--isolated', '--unsafe');
   expect(refused.code).toBe(4);
-  expect(refused.out.replaceAll(/\s+/g, ' ')).toContain('one.ts:1:30: node:fs is not there when a part is graded in isolation');
+  expect(refused.out.replaceAll(/\s+/g, ' ')).toContain(
+    'one.ts:1:30: node:fs is not there when a part is graded in isolation',
+  );
   expect(refused.out).toContain('Ignored: unit.test.ts');
   book.write(`${task}/one.ts`, solution);
 });
@@ -59,7 +79,9 @@ test('what is watched may be held apart too', async () => {
   await expect.poll(() => out).toContain('20 of 20 points');
   book.write(`${task}/one.ts`, `import 'node:fs';\n${solution}`);
   await expect.poll(() => out).toContain('saved, 1 line changed');
-  await expect.poll(() => out.replaceAll(/\s+/g, ' ')).toContain('node:fs is not there when a part is graded in isolation');
+  await expect
+    .poll(() => out.replaceAll(/\s+/g, ' '))
+    .toContain('node:fs is not there when a part is graded in isolation');
   child.kill('SIGTERM');
   expect((await ended).code).toBe(130);
   book.write(`${task}/one.ts`, solution);

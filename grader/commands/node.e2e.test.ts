@@ -21,7 +21,10 @@ interface Body {
 
 /** The node of a workbook in a process, and a client that waits for each answer. */
 function startNode(of: FixtureWorkbook, ...options: string[]) {
-  const child: ChildProcess = spawn(process.execPath, [join(of.root, 'grade.mjs'), 'node', '10', ...options], { cwd: of.root, stdio: ['pipe', 'pipe', 'pipe'] });
+  const child: ChildProcess = spawn(process.execPath, [join(of.root, 'grade.mjs'), 'node', '10', ...options], {
+    cwd: of.root,
+    stdio: ['pipe', 'pipe', 'pipe'],
+  });
   const { stdin, stdout, stderr } = child;
   if (!stdin || !stdout || !stderr) throw new Error('The node has no streams.');
   let err = '';
@@ -53,7 +56,9 @@ test('a node outlives its process, and only messages are on its standard output'
   const dir = scratchFolder('dir ');
   const first = startNode(book, '--dir', dir, '--seed', '7');
   expect(await first.ask(init)).toEqual({ type: 'init_ok', in_reply_to: 1 });
-  expect(await untilServed(first.ask, { type: 'write', key: [0], value: { a: null } })).toMatchObject({ type: 'write_ok' });
+  expect(await untilServed(first.ask, { type: 'write', key: [0], value: { a: null } })).toMatchObject({
+    type: 'write_ok',
+  });
   first.child.kill('SIGKILL');
   const { err } = await first.ended();
   for (const printed of ['loading', 'got write', 'raw']) expect(err).toContain(printed);
@@ -61,7 +66,10 @@ test('a node outlives its process, and only messages are on its standard output'
   const second = startNode(book, '--dir', dir);
   await second.ask(init);
   // A number that the first life's client had used would be its repeated request.
-  expect(await untilServed((body) => second.ask(body, 'c2'), { type: 'read', key: [0] })).toMatchObject({ type: 'read_ok', value: { a: null } });
+  expect(await untilServed((body) => second.ask(body, 'c2'), { type: 'read', key: [0] })).toMatchObject({
+    type: 'read_ok',
+    value: { a: null },
+  });
   second.end();
   expect((await second.ended()).code).toBe(0);
 });
@@ -71,17 +79,27 @@ test('a damaged disk is said', async () => {
   writeFileSync(join(dir, 'n1.json'), '{"version":');
   const node = startNode(book, '--dir', dir);
   void node.ask(init);
-  expect(await node.ended()).toMatchObject({ code: 2, err: expect.stringMatching(/n1\.json is damaged.*Remove the file/) as unknown });
+  expect(await node.ended()).toMatchObject({
+    code: 2,
+    err: expect.stringMatching(/n1\.json is damaged.*Remove the file/) as unknown,
+  });
   expect(readFileSync(join(dir, 'n1.json'), 'utf8')).toBe('{"version":');
 });
 
 test.each([
-  ['throws', `throw new Error('my mistake');`, 1, /n1 stops, handling read from c1: The code threw Error: my mistake\. At linearizable-kv\.ts:\d+:\d+\./],
+  [
+    'throws',
+    `throw new Error('my mistake');`,
+    1,
+    /n1 stops, handling read from c1: The code threw Error: my mistake\. At linearizable-kv\.ts:\d+:\d+\./,
+  ],
   ['takes the time elsewhere', 'Date.now();', 1, /Date\.now was called in node code.*ctx\.now\(\)/],
   ['wants to end the process', 'process.exit(0);', 1, /process\.exit was called/],
   ['is not written yet', `notWritten('onRequest');`, 1, /onRequest is not written yet\./],
 ] as const)('code that %s is told so, in a sentence', async (_what, statements, code, message) => {
-  const of = storeWorkbook((text) => `import { notWritten } from '#harness';\nvoid notWritten;\n${beforeRequest(statements)(text)}`);
+  const of = storeWorkbook(
+    (text) => `import { notWritten } from '#harness';\nvoid notWritten;\n${beforeRequest(statements)(text)}`,
+  );
   gradeIn(of);
   const node = startNode(of);
   await node.ask(init);
@@ -95,7 +113,11 @@ test.each([
 test.each([
   ['does not compile', () => 'export const (', /linearizable-kv\.ts:1:14 does not compile/],
   ['lacks an export', () => 'export const onRequest = 1;', /does not export `toReply`/],
-  ['can not be loaded', (text: string) => `throw new Error('no');\n${text}`, /The file can't be loaded: The code threw Error: no\. At linearizable-kv\.ts:1:/],
+  [
+    'can not be loaded',
+    (text: string) => `throw new Error('no');\n${text}`,
+    /The file can't be loaded: The code threw Error: no\. At linearizable-kv\.ts:1:/,
+  ],
 ] as const)('a file that %s', async (_what, edit, message) => {
   const of = storeWorkbook(edit);
   const { code, out, err } = await gradeIn(of).spawnGrade('node', '10');
@@ -104,13 +126,21 @@ test.each([
 });
 
 test('what is typed wrongly is said', async () => {
-  expect(await grade('node', '3')).toMatchObject({ code: 2, err: 'task-03 has no node that clients can speak to. Try task-10.\n' });
+  expect(await grade('node', '3')).toMatchObject({
+    code: 2,
+    err: 'task-03 has no node that clients can speak to. Try task-10.\n',
+  });
   expect((await grade('node')).code).toBe(2);
-  expect(await grade('node', '10', '--seed', 'x')).toMatchObject({ code: 2, err: expect.stringContaining('--seed needs a whole number') as unknown });
+  expect(await grade('node', '10', '--seed', 'x')).toMatchObject({
+    code: 2,
+    err: expect.stringContaining('--seed needs a whole number') as unknown,
+  });
 });
 
 test('the help has the whole command for Maelstrom', async () => {
   const { code, out } = await grade('node', '--help');
   expect(code).toBe(0);
-  expect(out).toContain('\n  ./maelstrom test -w lin-kv --bin node_modules/.bin/grade --time-limit 60 --node-count 5 --concurrency 2n --nemesis partition -- node task-10\n');
+  expect(out).toContain(
+    '\n  ./maelstrom test -w lin-kv --bin node_modules/.bin/grade --time-limit 60 --node-count 5 --concurrency 2n --nemesis partition -- node task-10\n',
+  );
 });

@@ -24,16 +24,35 @@ export const addNode: AddCommand = (yargs, session, finish) =>
         // Lines to be copied stay whole.
         .wrap(null)
         .positional('task', { type: 'string', demandOption: true, describe: 'Number, name or folder of a task' })
-        .option('dir', { type: 'string', requiresArg: true, describe: "Folder of the server's disk: start again with the same folder to continue where the last run ended; without it, every start is a new server" })
-        .option('seed', { type: 'number', requiresArg: true, describe: "Seed of the node's random numbers; drawn unless given" })
-        .example([['$0 node task-10', 'One server, to speak to by hand'], ['$0 node task-10 --dir .grade/mine', 'One that outlives its process']])
+        .option('dir', {
+          type: 'string',
+          requiresArg: true,
+          describe:
+            "Folder of the server's disk: start again with the same folder to continue where the last run ended; without it, every start is a new server",
+        })
+        .option('seed', {
+          type: 'number',
+          requiresArg: true,
+          describe: "Seed of the node's random numbers; drawn unless given",
+        })
+        .example([
+          ['$0 node task-10', 'One server, to speak to by hand'],
+          ['$0 node task-10 --dir .grade/mine', 'One that outlives its process'],
+        ])
         .epilogue(help),
     async (args) => {
       const seed = args.seed === undefined ? randomInt(SEED_MAX) : wholeNumber('--seed', args.seed, 0, SEED_MAX);
       const prepared = await preparedNode(session, args.task);
       if (!prepared) return finish(exitCodes.notLoaded);
-      if (process.stdin.isTTY) session.terminal.note('Waiting for lines of JSON, the first an init; Ctrl-D ends. `npx grade node --help` has some to type.');
-      const settings = { dir: args.dir === undefined ? nodeFolder(session.root) : resolve(session.cwd, args.dir), isKept: args.dir !== undefined, seed };
+      if (process.stdin.isTTY)
+        session.terminal.note(
+          'Waiting for lines of JSON, the first an init; Ctrl-D ends. `npx grade node --help` has some to type.',
+        );
+      const settings = {
+        dir: args.dir === undefined ? nodeFolder(session.root) : resolve(session.cwd, args.dir),
+        isKept: args.dir !== undefined,
+        seed,
+      };
       finish(await runTaskNode(prepared.held, settings, prepared.remove));
     },
   );

@@ -4,7 +4,13 @@ import { wrap } from '../pipeline/report/wrap.ts';
 import type { Session } from './session.ts';
 
 /** Says why a file can't be run. */
-export function notLoaded({ terminal }: Session, { message, frame }: { readonly message: string; readonly frame?: string }): ExitCode {
-  terminal.print([...wrap(escapeText(message), terminal.width), ...(frame === undefined ? [] : ['', ...frame.split('\n').map(escapeText)])]);
+export function notLoaded(
+  { terminal }: Session,
+  { message, frame }: { readonly message: string; readonly frame?: string },
+): ExitCode {
+  terminal.print([
+    ...wrap(escapeText(message), terminal.width),
+    ...(frame === undefined ? [] : ['', ...frame.split('\n').map(escapeText)]),
+  ]);
   return exitCodes.notLoaded;
 }

@@ -12,13 +12,20 @@ export const runOptions = {
   seeds: { type: 'number', requiresArg: true, describe: 'Runs of every simulated test' },
   seed: { type: 'number', requiresArg: true, describe: 'First seed; the following runs count up from it' },
   fresh: { type: 'boolean', describe: 'Draw the first seed at random, and print it' },
-  isolated: { type: 'boolean', describe: 'For code that you do not trust: run it hardened, in a process of its own, behind a fence' },
+  isolated: {
+    type: 'boolean',
+    describe: 'For code that you do not trust: run it hardened, in a process of its own, behind a fence',
+  },
   unsafe: { type: 'boolean', describe: 'With --isolated: do without the fence' },
 } as const;
 
 /** Options of whatever tells a result. */
 export const formatOptions = {
-  format: { type: 'string', requiresArg: true, describe: `Tell the result in a format: ${formats.map(({ name }) => name).join(', ')}` },
+  format: {
+    type: 'string',
+    requiresArg: true,
+    describe: `Tell the result in a format: ${formats.map(({ name }) => name).join(', ')}`,
+  },
   out: { type: 'string', requiresArg: true, describe: 'With --format: the file to write; - is standard output' },
 } as const;
 
@@ -38,7 +45,8 @@ export interface RunArguments {
 }
 
 export function suiteOptions({ seeds, seed, fresh }: RunArguments): SuiteOptions {
-  if (fresh && seed !== undefined) throw new UsageError('--fresh draws the first seed, and --seed names it: use one of them.');
+  if (fresh && seed !== undefined)
+    throw new UsageError('--fresh draws the first seed, and --seed names it: use one of them.');
   return {
     seeds: seeds === undefined ? null : wholeNumber('--seeds', seeds, 1, SEEDS_MAX),
     firstSeed: fresh ? randomInt(1, 2 ** 31) : wholeNumber('--seed', seed ?? 1, 0, SEED_MAX),

@@ -12,6 +12,9 @@ test('the grader of one workbook grades nothing for whoever stands in another', 
     mkdirSync(join(root, 'tasks/task-01-one'), { recursive: true });
     writeFileSync(join(root, 'grader/bin/grade.js'), '');
   }
-  expect(() => refuseOtherWorkbook({ root: outer, cwd: join(inner, 'tasks/task-01-one') })).toThrow(`You are in the workbook ${inner}`);
-  for (const cwd of [outer, join(outer, 'submissions'), join(outer, 'tasks/task-01-one'), '/']) expect(() => refuseOtherWorkbook({ root: outer, cwd })).not.toThrow();
+  expect(() => refuseOtherWorkbook({ root: outer, cwd: join(inner, 'tasks/task-01-one') })).toThrow(
+    `You are in the workbook ${inner}`,
+  );
+  for (const cwd of [outer, join(outer, 'submissions'), join(outer, 'tasks/task-01-one'), '/'])
+    expect(() => refuseOtherWorkbook({ root: outer, cwd })).not.toThrow();
 });

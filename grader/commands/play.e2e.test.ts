@@ -38,11 +38,24 @@ describe.runIf(hasBrowser())('a cluster played by hand in a page', () => {
     write(forgetful);
     expect(await grade('play', '5')).toMatchObject({ code: 0, err: '' });
     const { page: at, complaints } = await openPage(page, { viewport: { width: 1280, height: 800 } });
-    for (const choice of ['S1 election', 'S1 write', 'S3 election', 'S3 write', '.S1 loses RequestVote', 'S2 RequestVote', 'S2 write', '.S2 cut off from S1', 'S2 RequestVote']) await choose(at, choice);
+    for (const choice of [
+      'S1 election',
+      'S1 write',
+      'S3 election',
+      'S3 write',
+      '.S1 loses RequestVote',
+      'S2 RequestVote',
+      'S2 write',
+      '.S2 cut off from S1',
+      'S2 RequestVote',
+    ])
+      await choose(at, choice);
     const before = await hashOf(at);
     await at.keyboard.press('=');
     const other = at.locator('.told', { hasText: 'The reference' });
-    expect(await other.textContent()).toMatch(/^onRequestVote, at S2: votedFor becomes S3\.The reference: votedFor stays S1\./);
+    expect(await other.textContent()).toMatch(
+      /^onRequestVote, at S2: votedFor becomes S3\.The reference: votedFor stays S1\./,
+    );
     await choose(at, 'S2 write');
     expect(await at.locator('.ending').textContent()).toMatch(/S2 .*vote.*One vote/is);
     await at.locator('.ending', { hasText: 'Where it goes wrong: onRequestVote, at S2' }).waitFor();
@@ -86,7 +99,9 @@ describe.runIf(hasBrowser())('a cluster played by hand in a page', () => {
     await grade('play', '5');
     const { page: at } = await openPage(page);
     await hashOf(at);
-    await at.evaluate('new MutationObserver(() => (window.addressThen = location.hash)).observe(document.querySelector(".board"), { attributeFilter: ["data-hash"] })');
+    await at.evaluate(
+      'new MutationObserver(() => (window.addressThen = location.hash)).observe(document.querySelector(".board"), { attributeFilter: ["data-hash"] })',
+    );
     await choose(at, 'S1 election');
     expect(await at.evaluate('addressThen')).toMatch(/^#.+/);
   });
@@ -99,7 +114,9 @@ describe.runIf(hasBrowser())('a cluster played by hand in a page', () => {
     const before = await hashOf(at);
     await at.locator('.deliver').first().click();
     await at.waitForSelector('.told .wrong');
-    expect(await at.locator('.told').textContent()).toMatch(/^S2’s code doesn’t come back from this step: RequestVote.* from S1\./);
+    expect(await at.locator('.told').textContent()).toMatch(
+      /^S2’s code doesn’t come back from this step: RequestVote.* from S1\./,
+    );
     await at.keyboard.press('ArrowLeft');
     await at.locator('.told', { hasText: 'S1 begins to write' }).waitFor();
     expect(await hashOf(at)).toBe(before);
@@ -112,7 +129,17 @@ describe.runIf(hasBrowser())('a cluster played by hand in a page', () => {
     const { root, toolkit } = book;
     const [found] = (await discover(root)).tasks.filter(({ id }) => id === task);
     if (!found) throw new Error('The task is missing.');
-    const failing = async () => saveLastRun(root, await run({ root, tasks: [found], toolkit, options: { seeds: 5, firstSeed: 1 }, wanted: (name) => name.includes('all logs are equal') }));
+    const failing = async () =>
+      saveLastRun(
+        root,
+        await run({
+          root,
+          tasks: [found],
+          toolkit,
+          options: { seeds: 5, firstSeed: 1 },
+          wanted: (name) => name.includes('all logs are equal'),
+        }),
+      );
     await failing();
     expect(await grade('play', '5', '--failure')).toMatchObject({ code: 0, err: '' });
     const { page: at, complaints } = await openPage(page);
@@ -135,7 +162,9 @@ describe.runIf(hasBrowser())('a cluster played by hand in a page', () => {
     await at.goto(pathToFileURL(join(root, '.grade/report.html')).href);
     await at.locator('details[open] a', { hasText: 'Play this run' }).click();
     await hashOf(at);
-    expect(await at.locator('.told').textContent()).toMatch(/^Broken at event \d+: S3 votes for itself.*failed in your last grading/);
+    expect(await at.locator('.told').textContent()).toMatch(
+      /^Broken at event \d+: S3 votes for itself.*failed in your last grading/,
+    );
     await at.keyboard.press('ArrowRight');
     await at.waitForSelector('.ending');
     expect(await hashOf(at)).toBe(hash);
@@ -143,41 +172,75 @@ describe.runIf(hasBrowser())('a cluster played by hand in a page', () => {
     write(reference);
     expect(await grade('play', '5', '--failure')).toEqual({ code: 1, err: '', out: refused(/passes now/) });
     await failing();
-    expect(await grade('play', '5', '--failure')).toEqual({ code: 1, err: '', out: refused(/^No run failed when task-05 was graded last/) });
+    expect(await grade('play', '5', '--failure')).toEqual({
+      code: 1,
+      err: '',
+      out: refused(/^No run failed when task-05 was graded last/),
+    });
   });
 
   test('has all that is the learner’s own in a capstone', async () => {
     write(forgetful);
-    cpSync(join(book.root, 'solutions', capstone, 'linearizable-kv.ts'), join(book.root, 'tasks', capstone, 'linearizable-kv.ts'));
+    cpSync(
+      join(book.root, 'solutions', capstone, 'linearizable-kv.ts'),
+      join(book.root, 'tasks', capstone, 'linearizable-kv.ts'),
+    );
     await grade('play', '10');
     const { page: at, complaints } = await openPage(page);
-    for (const choice of ['S1 election', 'S1 write', 'S3 election', 'S3 write', 'S2 RequestVote', 'S2 write', 'S2 RequestVote', 'S2 write']) await choose(at, choice);
+    for (const choice of [
+      'S1 election',
+      'S1 write',
+      'S3 election',
+      'S3 write',
+      'S2 RequestVote',
+      'S2 write',
+      'S2 RequestVote',
+      'S2 write',
+    ])
+      await choose(at, choice);
     expect(await at.locator('.ending').textContent()).toContain('One vote');
     expect(complaints).toEqual([]);
   });
 
-  test.each(['light', 'dark'] as const)('can be used by everybody in the %s scheme, on a phone too', async (colorScheme) => {
-    const { page: at } = await openPage(page, { colorScheme, viewport: { width: 390, height: 844 } });
-    await move(at, () => at.keyboard.press('1'));
-    expect(await accessibilityProblems(at)).toEqual([]);
-    await at.keyboard.press('.');
-    await at.locator('#next', { hasText: 'What goes wrong?' }).waitFor();
-    expect(await accessibilityProblems(at)).toEqual([]);
-    // The picture and what comes next are in sight together, and a thumb can hit every button.
-    expect(await at.evaluate('[document.documentElement.scrollWidth, document.documentElement.scrollHeight]')).toEqual([390, 844]);
-    expect(await at.evaluate('Math.min(...[...document.querySelectorAll("button")].flatMap((button) => (button.checkVisibility() ? [button.offsetHeight] : [])))')).toBeGreaterThanOrEqual(44);
-  });
+  test.each(['light', 'dark'] as const)(
+    'can be used by everybody in the %s scheme, on a phone too',
+    async (colorScheme) => {
+      const { page: at } = await openPage(page, { colorScheme, viewport: { width: 390, height: 844 } });
+      await move(at, () => at.keyboard.press('1'));
+      expect(await accessibilityProblems(at)).toEqual([]);
+      await at.keyboard.press('.');
+      await at.locator('#next', { hasText: 'What goes wrong?' }).waitFor();
+      expect(await accessibilityProblems(at)).toEqual([]);
+      // The picture and what comes next are in sight together, and a thumb can hit every button.
+      expect(
+        await at.evaluate('[document.documentElement.scrollWidth, document.documentElement.scrollHeight]'),
+      ).toEqual([390, 844]);
+      expect(
+        await at.evaluate(
+          'Math.min(...[...document.querySelectorAll("button")].flatMap((button) => (button.checkVisibility() ? [button.offsetHeight] : [])))',
+        ),
+      ).toBeGreaterThanOrEqual(44);
+    },
+  );
 });
 
 test('a cluster can have more servers', async () => {
   write(reference);
   expect(await grade('play', '5', '--servers', '5')).toMatchObject({ code: 0, err: '' });
   expect(readFileSync(page, 'utf8')).toContain('nodes:["S1","S2","S3","S4","S5"]');
-  expect(await grade('play', '5', '--servers', '10')).toEqual({ code: 2, out: '', err: refused(/^--servers needs a whole number from 1 to 9/) });
+  expect(await grade('play', '5', '--servers', '10')).toEqual({
+    code: 2,
+    out: '',
+    err: refused(/^--servers needs a whole number from 1 to 9/),
+  });
 });
 
 test('what can’t be played is refused in a sentence', async () => {
-  expect(await grade('play', '13')).toEqual({ code: 2, out: '', err: refused(/^task-13 can't be played by hand: .* Tasks 1, .* and 20 can\.\n$/s) });
+  expect(await grade('play', '13')).toEqual({
+    code: 2,
+    out: '',
+    err: refused(/^task-13 can't be played by hand: .* Tasks 1, .* and 20 can\.\n$/s),
+  });
   write('export const isUpToDate = ;');
   expect(await grade('play', '5')).toEqual({ code: 4, err: '', out: refused(/does not compile/) });
   write(`import { hash } from 'node:crypto';\n${reference}\nvoid hash;`);
@@ -221,7 +284,9 @@ test('a run that was kept is told as it was, and goes on with whatever can go wr
     { do: 'fire', node: 'S3', timer: 'election' },
     { do: 'written', node: 'S3' },
   ].map((choice, i) => ({ id: 12 + i, at: 400 + i, choice }));
-  expect(await told({ ...kept, schedule: [...kept.schedule, ...more] })).toMatch(/only these links are up: S1↔S2.*\(lost\).*S3 crashes; 2 of its effects had not left/s);
+  expect(await told({ ...kept, schedule: [...kept.schedule, ...more] })).toMatch(
+    /only these links are up: S1↔S2.*\(lost\).*S3 crashes; 2 of its effects had not left/s,
+  );
 });
 
 test('a file that holds no such run is refused in a sentence', async () => {
@@ -237,7 +302,15 @@ test('a file that holds no such run is refused in a sentence', async () => {
   ] as const;
   for (const [kept, sentence] of refusals) {
     writeFileSync(join(book.root, 'run.json'), typeof kept === 'string' ? kept : JSON.stringify(kept));
-    expect(await grade('replay', '5', '--schedule', 'run.json')).toMatchObject({ code: 2, out: '', err: refused(sentence) });
+    expect(await grade('replay', '5', '--schedule', 'run.json')).toMatchObject({
+      code: 2,
+      out: '',
+      err: refused(sentence),
+    });
   }
-  expect(await grade('replay', '5', '--schedule', 'none.json')).toEqual({ code: 2, out: '', err: refused(/^none.json can't be read \(ENOENT\)/) });
+  expect(await grade('replay', '5', '--schedule', 'none.json')).toEqual({
+    code: 2,
+    out: '',
+    err: refused(/^none.json can't be read \(ENOENT\)/),
+  });
 });

@@ -27,10 +27,27 @@ export const addPlay: AddCommand = (yargs, session, finish) =>
     (command) =>
       command
         .positional('task', { type: 'string', describe: 'Number, name or folder of a task' })
-        .option('failure', { type: 'boolean', conflicts: 'puzzle', describe: 'Begin with the run that failed last, just before it goes wrong' })
-        .option('servers', { type: 'number', requiresArg: true, conflicts: ['failure', 'puzzle'], describe: 'So many servers, instead of the usual number' })
-        .option('liar', { type: 'string', requiresArg: true, conflicts: ['failure', 'puzzle'], describe: 'Let this server lie: you choose whom it tells something else' })
-        .option('puzzle', { type: 'string', describe: 'Break a cluster that has a mistake in it: the puzzle of this name, or one that you haven’t solved' })
+        .option('failure', {
+          type: 'boolean',
+          conflicts: 'puzzle',
+          describe: 'Begin with the run that failed last, just before it goes wrong',
+        })
+        .option('servers', {
+          type: 'number',
+          requiresArg: true,
+          conflicts: ['failure', 'puzzle'],
+          describe: 'So many servers, instead of the usual number',
+        })
+        .option('liar', {
+          type: 'string',
+          requiresArg: true,
+          conflicts: ['failure', 'puzzle'],
+          describe: 'Let this server lie: you choose whom it tells something else',
+        })
+        .option('puzzle', {
+          type: 'string',
+          describe: 'Break a cluster that has a mistake in it: the puzzle of this name, or one that you haven’t solved',
+        })
         .option('list', { type: 'boolean', default: false, describe: 'Print the puzzles, and which are solved' })
         .example([
           ['$0 play task-05', 'Your servers hold elections, and you are the network'],
@@ -47,7 +64,8 @@ export const addPlay: AddCommand = (yargs, session, finish) =>
         return finish(exitCodes.passed);
       }
       if (args.puzzle !== undefined) return finish(await playPuzzle(session, args.puzzle, task));
-      if (!task) throw new UsageError(`Name a task, such as \`${EXAMPLE}\`, or play a puzzle: \`grade play --puzzle\`.`);
+      if (!task)
+        throw new UsageError(`Name a task, such as \`${EXAMPLE}\`, or play a puzzle: \`grade play --puzzle\`.`);
       if (args.failure === true) return finish(await playFailure(session, task));
       const stage = stageWith(task, args);
       return finish(await play(session, task, { ...(stage && { stage }) }));
@@ -86,7 +104,15 @@ async function play(session: Session, task: Task, from: PlayedFrom = {}): Promis
   }
   const isOpen = await openPage(file, process.env);
   const { puzzle, failed } = from;
-  const what = puzzle ? `The puzzle \`${puzzle.name}\`, par ${parOf(puzzle)},` : failed ? 'Your failing run' : 'Your cluster';
-  terminal.print([isOpen ? `${what} is in your browser: ${shown}` : `${what} is in a page. There is no browser here, so open it where there is one: ${shown}`]);
+  const what = puzzle
+    ? `The puzzle \`${puzzle.name}\`, par ${parOf(puzzle)},`
+    : failed
+      ? 'Your failing run'
+      : 'Your cluster';
+  terminal.print([
+    isOpen
+      ? `${what} is in your browser: ${shown}`
+      : `${what} is in a page. There is no browser here, so open it where there is one: ${shown}`,
+  ]);
   return exitCodes.passed;
 }

@@ -32,14 +32,22 @@ interface Around {
 
 /** The stage where it isn't the protocol's usual one. */
 export function stageWith(task: Pick<Task, 'id' | 'manifest'>, { servers: count, liar }: Around): Stage | undefined {
-  const size: Stage | undefined = count === undefined ? undefined : { servers: wholeNumber('--servers', count, 1, NODES_MAX) };
+  const size: Stage | undefined =
+    count === undefined ? undefined : { servers: wholeNumber('--servers', count, 1, NODES_MAX) };
   return liar === undefined ? size : { ...size, ...lyingIn(task, liar, size) };
 }
 
 /** A server that says what the player wants, besides what its own program says. Only some protocols are made for that. */
-function lyingIn({ id, manifest: { part } }: Pick<Task, 'id' | 'manifest'>, liar: string, size: Stage | undefined): Stage {
+function lyingIn(
+  { id, manifest: { part } }: Pick<Task, 'id' | 'manifest'>,
+  liar: string,
+  size: Stage | undefined,
+): Stage {
   const isMadeForLies = ({ shell }: ProtocolKit): boolean => shell?.isSigned === true;
-  if (!isMadeForLies(kitOf(part))) throw new UsageError(`In ${shortId(id)}, servers may crash, but they never lie. In tasks ${numbersOf(playableTasks(isMadeForLies))} one may.`);
+  if (!isMadeForLies(kitOf(part)))
+    throw new UsageError(
+      `In ${shortId(id)}, servers may crash, but they never lie. In tasks ${numbersOf(playableTasks(isMadeForLies))} one may.`,
+    );
   const { servers = [] } = nodesByHand(part, size) ?? {};
   if (!servers.includes(liar)) throw new UsageError(`“${liar}” is no server. There are ${servers.join(', ')}.`);
   return { adversaries: { [liar]: { do: 'equivocate', to: [] } } };

@@ -11,7 +11,8 @@ import { UsageError } from './usage-error.ts';
 export async function preparedNode(session: Session, word: string): Promise<PreparedNode | null> {
   const { root, toolkit, terminal } = session;
   const task = await chosenTask(session, word, 'grade node task-10');
-  if (!bindings[task.manifest.part]) throw new UsageError(`${shortId(task.id)} has no node that clients can speak to. ${await whichHave(session)}`);
+  if (!bindings[task.manifest.part])
+    throw new UsageError(`${shortId(task.id)} has no node that clients can speak to. ${await whichHave(session)}`);
   const prepared = await prepareNode(root, task, toolkit);
   if ('kind' in prepared) {
     const { message, frame } = prepared;
@@ -24,5 +25,7 @@ export async function preparedNode(session: Session, word: string): Promise<Prep
 
 async function whichHave(session: Session): Promise<string> {
   const serving = (await chosenTasks(session, ['all'])).filter(({ manifest }) => bindings[manifest.part]);
-  return serving.length > 0 ? `Try ${serving.map(({ id }) => shortId(id)).join(' or ')}.` : 'No task of this workbook has one.';
+  return serving.length > 0
+    ? `Try ${serving.map(({ id }) => shortId(id)).join(' or ')}.`
+    : 'No task of this workbook has one.';
 }

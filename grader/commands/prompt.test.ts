@@ -33,7 +33,10 @@ test('a key that is an answer by itself needs no Enter, and one that comes all t
 });
 
 test('after the end, and after Ctrl-C, every question has that answer', async () => {
-  for (const [typed, kind] of [['\u0004', 'ended'], ['x\u0003', 'interrupted']] as const) {
+  for (const [typed, kind] of [
+    ['\u0004', 'ended'],
+    ['x\u0003', 'interrupted'],
+  ] as const) {
     const input = new PassThrough();
     const prompt = openPrompt(input, new PassThrough());
     const first = prompt.ask('One? ');

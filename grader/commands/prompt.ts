@@ -1,7 +1,10 @@
 import { createInterface } from 'node:readline';
 
 /** What came of a question at the terminal: a line, the end of input (Ctrl-D), or Ctrl-C. */
-export type Typed = { readonly kind: 'line'; readonly text: string } | { readonly kind: 'ended' } | { readonly kind: 'interrupted' };
+export type Typed =
+  | { readonly kind: 'line'; readonly text: string }
+  | { readonly kind: 'ended' }
+  | { readonly kind: 'interrupted' };
 
 export interface Prompt {
   /** What `isWhole` takes for an answer by itself needs no Enter. */
@@ -10,7 +13,10 @@ export interface Prompt {
 }
 
 /** Asks at the terminal, as often as one likes. Lines that come before their question wait for it. */
-export function openPrompt(input: NodeJS.ReadableStream = process.stdin, output: NodeJS.WritableStream = process.stderr): Prompt {
+export function openPrompt(
+  input: NodeJS.ReadableStream = process.stdin,
+  output: NodeJS.WritableStream = process.stderr,
+): Prompt {
   // Only a terminal's own line editing tells Ctrl-C from the rest.
   const terminal = createInterface({ input, output, terminal: true, historySize: 0 });
   const early: Typed[] = [];

@@ -16,23 +16,27 @@ const isTrue = () => Promise.resolve(true);
 const proven = cacheIn(root, { onlyKnown: false });
 const known = cacheIn(root, { onlyKnown: true });
 
-test('every suite of the workbook is proven: correct designs pass, every mistake fails and is named', { timeout: TIMEOUT_MS }, async () => {
-  const open: { readonly task: string; readonly inputs: string }[] = [];
-  for (const task of tasks) {
-    const inputs = await provenBy(root, task);
-    const isProven = process.env['CI'] === undefined && (await known(task, inputs, isTrue));
-    if (!isProven) open.push({ task, inputs });
-  }
-  if (open.length === 0) return;
+test(
+  'every suite of the workbook is proven: correct designs pass, every mistake fails and is named',
+  { timeout: TIMEOUT_MS },
+  async () => {
+    const open: { readonly task: string; readonly inputs: string }[] = [];
+    for (const task of tasks) {
+      const inputs = await provenBy(root, task);
+      const isProven = process.env['CI'] === undefined && (await known(task, inputs, isTrue));
+      if (!isProven) open.push({ task, inputs });
+    }
+    if (open.length === 0) return;
 
-  const book = emptyWorkbook();
-  const { grade } = gradeIn(book);
-  cpSync(join(root, 'tasks'), join(book.root, 'tasks'), { recursive: true });
-  // What a learner has written is not what is tested here.
-  expect((await grade('dev', 'starters', 'all')).code).toBe(0);
-  // `grade dev check` plants each mistake in all ways that somebody thought of, and takes four times as long.
-  const { code, out } = await grade('dev', 'check', ...open.map(({ task }) => task), '--brief');
-  expect(out).not.toContain('✗');
-  expect(code).toBe(0);
-  for (const { task, inputs } of open) await proven(task, inputs, isTrue);
-});
+    const book = emptyWorkbook();
+    const { grade } = gradeIn(book);
+    cpSync(join(root, 'tasks'), join(book.root, 'tasks'), { recursive: true });
+    // What a learner has written is not what is tested here.
+    expect((await grade('dev', 'starters', 'all')).code).toBe(0);
+    // `grade dev check` plants each mistake in all ways that somebody thought of, and takes four times as long.
+    const { code, out } = await grade('dev', 'check', ...open.map(({ task }) => task), '--brief');
+    expect(out).not.toContain('✗');
+    expect(code).toBe(0);
+    for (const { task, inputs } of open) await proven(task, inputs, isTrue);
+  },
+);

@@ -19,14 +19,34 @@ function press(at: Page, choice: string): Promise<void> {
   return move(at, async () => at.keyboard.press((await buttonFor(at, choice).locator('kbd').textContent()) ?? ''));
 }
 
-const way = ['S1 election', 'S1 write', 'S2 RequestVote', 'S2 write', 'S1 from S2', 'S2 crash', 'S2 restart', 'S3 election', 'S3 write', 'S2 from S3', 'S3 from S2'];
+const way = [
+  'S1 election',
+  'S1 write',
+  'S2 RequestVote',
+  'S2 write',
+  'S1 from S2',
+  'S2 crash',
+  'S2 restart',
+  'S3 election',
+  'S3 write',
+  'S2 from S3',
+  'S3 from S2',
+];
 
 describe.runIf(hasBrowser())('a puzzle in the page', () => {
   test('is solved by keys alone, with hints, and the terminal remembers it', async () => {
-    expect(await grade('play', '--puzzle', 'two-leaders')).toMatchObject({ code: 0, err: '', out: expect.stringContaining('par 11') as unknown });
+    expect(await grade('play', '--puzzle', 'two-leaders')).toMatchObject({
+      code: 0,
+      err: '',
+      out: expect.stringContaining('par 11') as unknown,
+    });
     const { page: at, complaints } = await openPage(page, { viewport: { width: 390, height: 844 } });
     for (const choice of way.slice(0, 2)) await press(at, choice);
-    for (const hint of [/Election Safety \(Raft §5\.2/, /votes again in the same term.* S2 crashes/, /begins like this: S1 election timer; S1 write/]) {
+    for (const hint of [
+      /Election Safety \(Raft §5\.2/,
+      /votes again in the same term.* S2 crashes/,
+      /begins like this: S1 election timer; S1 write/,
+    ]) {
       await at.keyboard.press('?');
       await at.locator('.puzzle li', { hasText: hint }).waitFor();
     }
@@ -56,28 +76,50 @@ test.runIf(hasBrowser())('its hints are enough to solve it, even where two messa
     await at.keyboard.press('?');
     await hints.nth(known).waitFor();
   }
-  const steps = (await hints.allTextContents()).slice(2).flatMap((hint) => hint.replace(/^[^:]*: |\.$/g, '').split('; '));
+  const steps = (await hints.allTextContents())
+    .slice(2)
+    .flatMap((hint) => hint.replace(/^[^:]*: |\.$/g, '').split('; '));
   for (const step of steps) await press(at, step);
   expect(await at.locator('.solved').textContent()).toContain(`par ${steps.length}, you took ${steps.length}`);
 });
 
 /** What a page saves, after so many steps of the way that is kept. */
 function savedAfter(steps: number, puzzle = 'two-leaders'): readonly string[] {
-  const ways = JSON.parse(readFileSync(join(book.root, 'solutions', task, 'puzzles.json'), 'utf8')) as Record<string, { schedule: readonly unknown[] }>;
-  writeFileSync(join(book.root, 'run.json'), JSON.stringify({ task, puzzle, schedule: ways['two-leaders']?.schedule.slice(0, steps) }));
+  const ways = JSON.parse(readFileSync(join(book.root, 'solutions', task, 'puzzles.json'), 'utf8')) as Record<
+    string,
+    { schedule: readonly unknown[] }
+  >;
+  writeFileSync(
+    join(book.root, 'run.json'),
+    JSON.stringify({ task, puzzle, schedule: ways['two-leaders']?.schedule.slice(0, steps) }),
+  );
   return ['replay', '5', '--schedule', 'run.json'];
 }
 
 test('a run that breaks nothing solves no puzzle, and one of another puzzle none at all', async () => {
-  expect(await grade(...savedAfter(8))).toMatchObject({ code: 1, err: expect.stringMatching(/^The puzzle isn't solved/) as unknown });
-  expect(await grade(...savedAfter(8, 'longer-log'))).toMatchObject({ code: 2, out: '', err: expect.stringMatching(/^This run doesn't begin as the puzzle does/) as unknown });
+  expect(await grade(...savedAfter(8))).toMatchObject({
+    code: 1,
+    err: expect.stringMatching(/^The puzzle isn't solved/) as unknown,
+  });
+  expect(await grade(...savedAfter(8, 'longer-log'))).toMatchObject({
+    code: 2,
+    out: '',
+    err: expect.stringMatching(/^This run doesn't begin as the puzzle does/) as unknown,
+  });
   expect(await grade(...savedAfter(8, ''))).toMatchObject({ code: 2, out: '' });
 });
 
 test('a puzzle is drawn for who has solved its task, or names it', async () => {
   expect((await grade('play', '--puzzle')).out).toContain('there is none yet');
-  expect(await grade('play', '5', '--puzzle')).toMatchObject({ code: 0, out: expect.stringMatching(/^The puzzle `[\w-]+`, par \d+,/) as unknown });
-  expect(await grade('play', '--puzzle', 'two-leader')).toEqual({ code: 2, out: '', err: expect.stringContaining('Did you mean `two-leaders`?') as unknown });
+  expect(await grade('play', '5', '--puzzle')).toMatchObject({
+    code: 0,
+    out: expect.stringMatching(/^The puzzle `[\w-]+`, par \d+,/) as unknown,
+  });
+  expect(await grade('play', '--puzzle', 'two-leader')).toEqual({
+    code: 2,
+    out: '',
+    err: expect.stringContaining('Did you mean `two-leaders`?') as unknown,
+  });
   expect((await grade('--complete-line', 'grade', 'play', '--puzzle', 'two')).out.trim()).toBe('two-leaders');
   const points = readTotal();
   book.write('.grade/progress.json', JSON.stringify({ version: 1, tasks: { [task]: { best: points, last: points } } }));
@@ -85,6 +127,8 @@ test('a puzzle is drawn for who has solved its task, or names it', async () => {
 });
 
 function readTotal(): number {
-  const { tests } = JSON.parse(readFileSync(join(book.root, 'tasks', task, 'task.json'), 'utf8')) as { tests: readonly { points: number }[] };
+  const { tests } = JSON.parse(readFileSync(join(book.root, 'tasks', task, 'task.json'), 'utf8')) as {
+    tests: readonly { points: number }[];
+  };
   return tests.reduce((sum, { points }) => sum + points, 0);
 }

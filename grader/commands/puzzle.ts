@@ -19,14 +19,20 @@ const LIST = '`npx grade play --list` shows them all.';
 /** One that isn't solved yet, of the task or of all that are solved; a sentence where none is left. */
 export async function drawnPuzzle({ root }: Session, task: Task | undefined): Promise<Puzzle | string> {
   const all = await puzzlesOf(root, task);
-  if (all.length === 0) throw new UsageError(task ? `${shortId(task.id)} has no puzzle. ${LIST}` : 'This workbook has no puzzles.');
+  if (all.length === 0)
+    throw new UsageError(task ? `${shortId(task.id)} has no puzzle. ${LIST}` : 'This workbook has no puzzles.');
   const solvedIn = await readSolved(root);
   const isOpen = (puzzle: Puzzle): boolean => solvedIn(puzzle) === undefined;
   if (task) return drawn(all.filter(isOpen)) ?? `You have solved every puzzle of ${shortId(task.id)}. ${LIST}`;
   const [{ tasks }, progress] = await Promise.all([discover(root), readProgress(root)]);
-  const done = new Set(standingsOf(tasks, progress).filter(({ isDone }) => isDone).map((standing) => standing.task.id));
+  const done = new Set(
+    standingsOf(tasks, progress)
+      .filter(({ isDone }) => isDone)
+      .map((standing) => standing.task.id),
+  );
   const fitting = all.filter((puzzle) => done.has(puzzle.task));
-  if (fitting.length === 0) return `Puzzles are about tasks that you have solved, and there is none yet for those. To try one all the same: npx grade play ${shortId(all[0]?.task ?? '')} --puzzle`;
+  if (fitting.length === 0)
+    return `Puzzles are about tasks that you have solved, and there is none yet for those. To try one all the same: npx grade play ${shortId(all[0]?.task ?? '')} --puzzle`;
   return drawn(fitting.filter(isOpen)) ?? `You have solved every puzzle of the tasks that are done. ${LIST}`;
 }
 
@@ -34,8 +40,13 @@ export async function puzzleNamed({ root }: Session, name: string, task: Task | 
   const puzzles = await puzzlesOf(root, task);
   const found = puzzles.find((puzzle) => puzzle.name === name);
   if (found) return found;
-  const meant = nearest(name, puzzles.map((puzzle) => puzzle.name));
-  throw new UsageError(`${task ? shortId(task.id) : 'This workbook'} has no puzzle \`${name}\`. ${meant === null ? LIST : `Did you mean \`${meant}\`?`}`);
+  const meant = nearest(
+    name,
+    puzzles.map((puzzle) => puzzle.name),
+  );
+  throw new UsageError(
+    `${task ? shortId(task.id) : 'This workbook'} has no puzzle \`${name}\`. ${meant === null ? LIST : `Did you mean \`${meant}\`?`}`,
+  );
 }
 
 function drawn(puzzles: readonly Puzzle[]): Puzzle | undefined {

@@ -13,7 +13,10 @@ const reference = readFileSync(join(book.root, 'solutions', task, 'commitment.ts
 
 /** The learner's file: correct, or with copies of earlier terms' entries counted. */
 const write = (isRight: boolean): void =>
-  book.write(`tasks/${task}/commitment.ts`, isRight ? reference : reference.replace(' && termAt(candidate) === currentTerm', ''));
+  book.write(
+    `tasks/${task}/commitment.ts`,
+    isRight ? reference : reference.replace(' && termAt(candidate) === currentTerm', ''),
+  );
 
 const figure8 = ['replay', '3', '--test', 'when the old entry'];
 
@@ -47,7 +50,8 @@ test('the step at which it goes wrong is marked, and the event that breaks the r
 test('--all tells writes and digests too, with the same numbers', async () => {
   write(false);
   const all = await grade(...figure8, '--seed', '2', '--all');
-  const numbered = (out: string): unknown => Array.from(out.matchAll(/(#\d+) +(\d+ ms) {2}(.{20})/g), ([, ...columns]) => columns);
+  const numbered = (out: string): unknown =>
+    Array.from(out.matchAll(/(#\d+) +(\d+ ms) {2}(.{20})/g), ([, ...columns]) => columns);
   expect(numbered(all.out)).toEqual(numbered(shown.out));
   for (const words of [/sha-256\s+[0-9a-f]{64}/, /S1 begins to write/, /S1's disk: term 2/]) {
     expect(all.out).toMatch(words);
@@ -75,7 +79,11 @@ test('--whole tells the run as it was, which is longer', async () => {
 test('a run that passes is told when it is asked for whole, and else named as such', async () => {
   write(true);
   const quiet = await grade(...figure8, '--seed', '2');
-  expect(quiet).toEqual({ code: 0, err: '', out: 'With seed 2, nothing fails in 1 test of task-03. --whole tells runs that pass.\n' });
+  expect(quiet).toEqual({
+    code: 0,
+    err: '',
+    out: 'With seed 2, nothing fails in 1 test of task-03. --whole tells runs that pass.\n',
+  });
   const whole = await grade(...figure8, '--seed', '2', '--whole');
   expect(whole.code).toBe(0);
   expect(whole.out).toMatch(/^✓ survives Figure 8 when the old entry is overwritten/);
@@ -96,7 +104,10 @@ test('without a task and a seed, they are those of the last failure', async () =
 
 test.each([
   [['replay', '3', '--test', 'nothing of the kind'], 'No test of this task is named “nothing of the kind”.'],
-  [['replay', '3', '--test', 'Figure 8'], 'Several tests have “Figure 8” in their name:\n  survives Figure 8 when the old'],
+  [
+    ['replay', '3', '--test', 'Figure 8'],
+    'Several tests have “Figure 8” in their name:\n  survives Figure 8 when the old',
+  ],
   [['replay', '3', '--seed', 'x'], '--seed needs a whole number'],
   [['replay', '9'], 'There is no task `9`'],
 ])('%j is refused in a sentence', async (args, sentence) => {

@@ -37,14 +37,45 @@ export const addReplay: AddCommand = (yargs, session, finish) =>
     'Run one seed of a task again and tell what happened, event by event',
     (command) =>
       command
-        .positional('task', { type: 'string', describe: 'Number, name or folder of a task; the one graded last unless given' })
-        .options({ seed: { ...runOptions.seed, describe: 'The seed; that of the last failure unless given' }, isolated: runOptions.isolated, unsafe: runOptions.unsafe, json: runOptions.json })
-        .option('test', { type: 'string', requiresArg: true, describe: 'Name of the test, or a part of it that no other has' })
-        .option('whole', { type: 'boolean', default: false, describe: 'Tell runs as they were, not shrunk; also those that pass' })
-        .option('all', { type: 'boolean', default: false, describe: 'Leave nothing out: every failing test, every message and write, and all fields' })
-        .option('against', { choices: ['reference'] as const, describe: 'Run the reference too, and tell where your code does something else' })
-        .option('schedule', { type: 'string', requiresArg: true, describe: 'Tell a run that you have played by hand: the file that you saved in the page of `grade play`, or what follows # in its address' })
-        .option('html', { type: 'string', describe: 'Draw the runs in a page, .grade/replay.html or a file that ends in .html' })
+        .positional('task', {
+          type: 'string',
+          describe: 'Number, name or folder of a task; the one graded last unless given',
+        })
+        .options({
+          seed: { ...runOptions.seed, describe: 'The seed; that of the last failure unless given' },
+          isolated: runOptions.isolated,
+          unsafe: runOptions.unsafe,
+          json: runOptions.json,
+        })
+        .option('test', {
+          type: 'string',
+          requiresArg: true,
+          describe: 'Name of the test, or a part of it that no other has',
+        })
+        .option('whole', {
+          type: 'boolean',
+          default: false,
+          describe: 'Tell runs as they were, not shrunk; also those that pass',
+        })
+        .option('all', {
+          type: 'boolean',
+          default: false,
+          describe: 'Leave nothing out: every failing test, every message and write, and all fields',
+        })
+        .option('against', {
+          choices: ['reference'] as const,
+          describe: 'Run the reference too, and tell where your code does something else',
+        })
+        .option('schedule', {
+          type: 'string',
+          requiresArg: true,
+          describe:
+            'Tell a run that you have played by hand: the file that you saved in the page of `grade play`, or what follows # in its address',
+        })
+        .option('html', {
+          type: 'string',
+          describe: 'Draw the runs in a page, .grade/replay.html or a file that ends in .html',
+        })
         .option('reference', { type: 'boolean', default: false, describe: 'Run the reference solution, not your file' })
         .example([
           ['$0 replay task-03 --seed 7341', 'Every simulated test that fails with this seed'],
@@ -53,7 +84,11 @@ export const addReplay: AddCommand = (yargs, session, finish) =>
         ]),
     async (args) => {
       const task = await chosenTask(session, args.task, 'grade replay task-03');
-      finish(args.schedule === undefined ? exitCodeOf(await replay(session, task, args)) : await replayByHand(session, task, { ...args, schedule: args.schedule }));
+      finish(
+        args.schedule === undefined
+          ? exitCodeOf(await replay(session, task, args))
+          : await replayByHand(session, task, { ...args, schedule: args.schedule }),
+      );
     },
   );
 
@@ -67,24 +102,46 @@ interface ReplayArguments extends RunArguments {
 }
 
 /** Tells a run that somebody has played by hand, whether it fails or not. */
-async function replayByHand(session: Session, task: Task, { schedule, ...args }: ReplayArguments & { readonly schedule: string }): Promise<ExitCode> {
+async function replayByHand(
+  session: Session,
+  task: Task,
+  { schedule, ...args }: ReplayArguments & { readonly schedule: string },
+): Promise<ExitCode> {
   const { puzzle, ...run } = await readSavedRun(session, task, { ...args, schedule });
   if (puzzle) return replayPuzzle(session, task, puzzle, run.schedule, args);
   // As in the page, the reference plays for what isn't written yet.
   const isMissing = isUnwritten(await readSource(task.submission, task.submission));
-  if (isMissing && !args.reference) session.terminal.note(`${task.manifest.file} isn't written yet, so the reference plays in its place.`);
-  return withTaskOfRun(task, run, async (alone) => exitCodeOf(await replay(session, alone, { ...args, seed: 1, whole: true, reference: args.reference || isMissing })));
+  if (isMissing && !args.reference)
+    session.terminal.note(`${task.manifest.file} isn't written yet, so the reference plays in its place.`);
+  return withTaskOfRun(task, run, async (alone) =>
+    exitCodeOf(await replay(session, alone, { ...args, seed: 1, whole: true, reference: args.reference || isMissing })),
+  );
 }
 
 /** Tells a run of a puzzle, and remembers it where it breaks the rule. */
-async function replayPuzzle(session: Session, task: Task, puzzle: Puzzle, schedule: Schedule, args: ReplayArguments): Promise<ExitCode> {
+async function replayPuzzle(
+  session: Session,
+  task: Task,
+  puzzle: Puzzle,
+  schedule: Schedule,
+  args: ReplayArguments,
+): Promise<ExitCode> {
   const { opening, breaks, name } = puzzle;
-  if (!isEqual(schedule.slice(0, opening), puzzle.schedule.slice(0, opening))) throw new UsageError(`This run doesn't begin as the puzzle does. Play it once more: npx grade play --puzzle ${name}`);
-  const result = await withPuzzle(task, puzzle, (planted) => withTaskOfRun(planted, { schedule, source: name, stage: { checkers: [breaks] } }, (run) => replay(session, run, { ...args, seed: 1, whole: true })));
+  if (!isEqual(schedule.slice(0, opening), puzzle.schedule.slice(0, opening)))
+    throw new UsageError(
+      `This run doesn't begin as the puzzle does. Play it once more: npx grade play --puzzle ${name}`,
+    );
+  const result = await withPuzzle(task, puzzle, (planted) =>
+    withTaskOfRun(planted, { schedule, source: name, stage: { checkers: [breaks] } }, (run) =>
+      replay(session, run, { ...args, seed: 1, whole: true }),
+    ),
+  );
   if (args.reference) return exitCodeOf(result);
   const [test] = result.tasks.flatMap(({ tests }) => tests);
   if (!test?.failure?.rule) {
-    session.terminal.note(`The puzzle isn't solved: this run breaks no rule. To go on: npx grade play --puzzle ${name}`);
+    session.terminal.note(
+      `The puzzle isn't solved: this run breaks no rule. To go on: npx grade play --puzzle ${name}`,
+    );
     return exitCodeOf(result) || exitCodes.failed;
   }
   const steps = schedule.length - opening;
@@ -103,19 +160,36 @@ async function replay(session: Session, task: Task, args: ReplayArguments): Prom
   const [page] = chosenDocuments(session, { html: args.html === '' ? join(session.root, USUAL_PAGE) : args.html });
   // Runs that were shrunk apart from each other can't be compared.
   const isWhole = args.whole || args.against !== undefined;
-  const options = { ...suiteOptions({ ...args, seed, seeds: 1 }), tell: isWhole ? 'whole' : 'shown', traces: page !== undefined } as const;
+  const options = {
+    ...suiteOptions({ ...args, seed, seeds: 1 }),
+    tell: isWhole ? 'whole' : 'shown',
+    traces: page !== undefined,
+  } as const;
   const host = await chosenIsolation(session, args);
   const replayed = async (one: Task): Promise<RunResult> => {
-    const result = await runWatched(session, [one], options, { wanted: (test) => tests.includes(test), ...(host && { host }) });
-    return { ...result, tasks: result.tasks.map((told) => ({ ...told, tests: told.tests.filter(({ name }) => tests.includes(name)) })) };
+    const result = await runWatched(session, [one], options, {
+      wanted: (test) => tests.includes(test),
+      ...(host && { host }),
+    });
+    return {
+      ...result,
+      tasks: result.tasks.map((told) => ({ ...told, tests: told.tests.filter(({ name }) => tests.includes(name)) })),
+    };
   };
   const result = await replayed(run);
   const caused = await withSureCauses(result, run, last?.cause);
   const reference = args.against ? await replayed(referenceOf(session, task)) : null;
   const { terminal, root } = session;
   if (args.json) terminal.printRaw(jsonReport(result, root));
-  else terminal.print(linesOf(caused, reference, { ...reportOptions(root, terminal), isFull: args.all, isWhole: args.whole }));
-  if (page) terminal.note((await write(session, page, () => renderReplay(caused, reference, root))) ?? `The runs, drawn: ${escapeText(shownPath(session, page.file ?? ''))}`);
+  else
+    terminal.print(
+      linesOf(caused, reference, { ...reportOptions(root, terminal), isFull: args.all, isWhole: args.whole }),
+    );
+  if (page)
+    terminal.note(
+      (await write(session, page, () => renderReplay(caused, reference, root))) ??
+        `The runs, drawn: ${escapeText(shownPath(session, page.file ?? ''))}`,
+    );
   return result;
 }
 
@@ -128,7 +202,10 @@ function linesOf(replayed: RunResult, reference: RunResult | null, options: Repl
 async function withSureCauses(result: RunResult, { submission }: Task, known: Cause | undefined): Promise<RunResult> {
   const source = await readSource(submission, submission);
   if (typeof source !== 'string') return result;
-  return { ...result, tasks: result.tasks.map((task) => ({ ...task, tests: surelyPlaced(task.tests, { source, known }) })) };
+  return {
+    ...result,
+    tasks: result.tasks.map((task) => ({ ...task, tests: surelyPlaced(task.tests, { source, known }) })),
+  };
 }
 
 /** The task with its reference in the place of the learner's file; a capstone stands on references then. */

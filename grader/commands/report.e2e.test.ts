@@ -18,7 +18,11 @@ const page = (): string => readFileSync(join(book.root, '.grade/report.html'), '
 
 test('the last results are told again in any format, and nothing is run', async () => {
   const nothing = await grade('report', '--format', 'markdown');
-  expect(nothing).toMatchObject({ code: 2, out: '', err: 'There is nothing to report yet. Grade a task first: npx grade task-01\n' });
+  expect(nothing).toMatchObject({
+    code: 2,
+    out: '',
+    err: 'There is nothing to report yet. Grade a task first: npx grade task-01\n',
+  });
   // But a page is there from the first day.
   expect(await grade('report')).toEqual({ code: 0, out: 'Report: .grade/report.html\n', err: '' });
   expect(page()).toContain('0 of 3 tasks done');
@@ -35,11 +39,15 @@ test('what the report lacks is said', async () => {
   const { code, out, err } = await grade('report', '1', '3', '--format', 'csv');
   expect(code).toBe(0);
   expect(out.split('\r\n')).toHaveLength(3);
-  expect(err).toMatch(/^task-01 was saved after its last grading.*\ntask-03 has not been graded yet: npx grade task-03\n$/);
+  expect(err).toMatch(
+    /^task-01 was saved after its last grading.*\ntask-03 has not been graded yet: npx grade task-03\n$/,
+  );
 });
 
 test.runIf(process.platform === 'linux')('where there is no browser, it is said where the page lies', async () => {
   const { code, out, err } = await grade('report', '2', '--open');
   expect({ code, out }).toEqual({ code: 0, out: 'Report: .grade/report.html\n' });
-  expect(err).toBe(`There is no browser here to open it in. Open it where there is one: ${join(book.root, '.grade/report.html')}\n`);
+  expect(err).toBe(
+    `There is no browser here to open it in. Open it where there is one: ${join(book.root, '.grade/report.html')}\n`,
+  );
 });

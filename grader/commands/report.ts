@@ -17,7 +17,12 @@ export const addReport: AddCommand = (yargs, session, finish) =>
     'Tell the last result of each task again, as a page or in another format, without running anything',
     (command) =>
       command
-        .positional('tasks', { type: 'string', array: true, default: [] as string[], describe: 'Tasks, named as for grade; all that were graded unless given' })
+        .positional('tasks', {
+          type: 'string',
+          array: true,
+          default: [] as string[],
+          describe: 'Tasks, named as for grade; all that were graded unless given',
+        })
         .options(formatOptions)
         .option('open', { type: 'boolean', default: false, describe: 'Open the page in the browser' })
         .example([
@@ -25,7 +30,8 @@ export const addReport: AddCommand = (yargs, session, finish) =>
           ['$0 report task-03 --format markdown --out -', 'Printed as Markdown'],
           ['$0 report --format junit --out results.xml', 'For a program that reads test results'],
         ]),
-    async ({ tasks, format = 'html', out, open }) => finish(await report(session, { tasks: tasks.map(String), format, out, open })),
+    async ({ tasks, format = 'html', out, open }) =>
+      finish(await report(session, { tasks: tasks.map(String), format, out, open })),
   );
 
 interface ReportArguments extends Pick<DocumentArguments, 'format' | 'out'> {
@@ -43,13 +49,20 @@ async function report(session: Session, { tasks: words, open, ...args }: ReportA
   const graded = kept.flatMap(({ last }) => (last ? [last.result] : []));
   // A page has the whole workbook in it, and is there before anything is graded.
   const isWorkbook = words.length === 0 && documents.every(({ format }) => format.name === 'html');
-  if (graded.length === 0 && !isWorkbook) throw new UsageError(`There is nothing to report yet. Grade a task first: npx grade ${shortId(tasks[0]?.id ?? 'task-01')}`);
+  if (graded.length === 0 && !isWorkbook)
+    throw new UsageError(
+      `There is nothing to report yet. Grade a task first: npx grade ${shortId(tasks[0]?.id ?? 'task-01')}`,
+    );
   for (const { task, last } of kept) {
     const again = `npx grade ${shortId(task.id)}`;
-    if (last && (await isSavedSince(task, last))) terminal.note(`${shortId(task.id)} was saved after its last grading, which is what is told here. To grade it again: ${again}`);
+    if (last && (await isSavedSince(task, last)))
+      terminal.note(
+        `${shortId(task.id)} was saved after its last grading, which is what is told here. To grade it again: ${again}`,
+      );
     if (!last && words.length > 0) terminal.note(`${shortId(task.id)} has not been graded yet: ${again}`);
   }
   if (!(await writeDocuments(session, documents, { result: { tasks: graded } }))) return exitCodes.graderError;
-  if (open && page !== null && !(await openPage(page, process.env))) terminal.note(`There is no browser here to open it in. Open it where there is one: ${page}`);
+  if (open && page !== null && !(await openPage(page, process.env)))
+    terminal.note(`There is no browser here to open it in. Open it where there is one: ${page}`);
   return exitCodes.passed;
 }

@@ -6,7 +6,11 @@ import { gradeIn } from './testing/grade-in.ts';
 
 const book = emptyWorkbook();
 const { grade, start, finish } = gradeIn(book);
-for (const [slug, number] of [['one', '41'], ['two', '42']] as const) expect((await grade('dev', 'new', slug, '--number', number)).code).toBe(0);
+for (const [slug, number] of [
+  ['one', '41'],
+  ['two', '42'],
+] as const)
+  expect((await grade('dev', 'new', slug, '--number', number)).code).toBe(0);
 
 const file = 'tasks/task-41-one/one.ts';
 const read = (path: string): string => readFileSync(join(book.root, path), 'utf8');

@@ -36,12 +36,19 @@ interface Candidate {
 }
 
 /** Puts starters back, after a question where a file differs; without `askWith` somebody must be at the terminal for it. */
-export async function resetTasks(session: Session, words: readonly string[], yes: boolean, askWith?: (question: string) => Promise<Answer>): Promise<ExitCode> {
+export async function resetTasks(
+  session: Session,
+  words: readonly string[],
+  yes: boolean,
+  askWith?: (question: string) => Promise<Answer>,
+): Promise<ExitCode> {
   const { terminal } = session;
   const candidates = await Promise.all((await chosenTasks(session, words)).map((task) => look(session, task)));
   const asked = candidates.some(({ standing }) => standing.kind === 'differs') && !yes;
   if (asked && !askWith && !terminal.canAsk) {
-    throw new UsageError('Nobody is at a terminal to be asked, so nothing was reset. Say --yes to put the starter back without a question.');
+    throw new UsageError(
+      'Nobody is at a terminal to be asked, so nothing was reset. Say --yes to put the starter back without a question.',
+    );
   }
   let code: ExitCode = exitCodes.passed;
   for (const candidate of candidates) {
@@ -63,7 +70,8 @@ export async function resetTasks(session: Session, words: readonly string[], yes
 
 async function look({ root }: Session, task: Task): Promise<Candidate> {
   const starter = await starterOf(root, task);
-  if (starter === null) throw new UsageError(`The starter of ${task.id} is made from its reference, and solutions/${task.id} has none.`);
+  if (starter === null)
+    throw new UsageError(`The starter of ${task.id} is made from its reference, and solutions/${task.id} has none.`);
   return { task, starter, standing: await standingOf(task.submission, starter) };
 }
 
@@ -82,7 +90,8 @@ async function reset(session: Session, { task, starter, standing }: Candidate): 
     say(`${file} is the starter: nothing to reset.`);
     return true;
   }
-  const done = standing.kind === 'refused' ? { problem: standing.why } : await putBack(root, task.id, task.submission, starter);
+  const done =
+    standing.kind === 'refused' ? { problem: standing.why } : await putBack(root, task.id, task.submission, starter);
   if ('problem' in done) {
     say(`${file} is not reset. ${done.problem}`);
     return false;

@@ -25,16 +25,20 @@ export async function runWatched(
     onTest?.(task, line);
   };
   try {
-    return await interruptible((signal) => (
-      run({ root, tasks, options, toolkit, signal, onTest: hear, ...(wanted && { wanted }), ...(host && { host }) })
-    ));
+    return await interruptible((signal) =>
+      run({ root, tasks, options, toolkit, signal, onTest: hear, ...(wanted && { wanted }), ...(host && { host }) }),
+    );
   } finally {
     terminal.status(null);
   }
 }
 
 /** Shows, of a run under way, how far it is, how many tests have failed, and which one it is at. */
-export function statusWriter(terminal: Terminal, tasks: readonly Task[], wanted: (test: string) => boolean = () => true): (task: Task, line: TestLine) => void {
+export function statusWriter(
+  terminal: Terminal,
+  tasks: readonly Task[],
+  wanted: (test: string) => boolean = () => true,
+): (task: Task, line: TestLine) => void {
   const tests = tasks.flatMap(({ manifest }) => manifest.tests).filter(({ name }) => wanted(name)).length;
   let writtenAt = 0;
   let done = 0;
@@ -48,7 +52,10 @@ export function statusWriter(terminal: Terminal, tasks: readonly Task[], wanted:
     const now = Date.now();
     if (now - writtenAt < STATUS_INTERVAL_MS) return;
     writtenAt = now;
-    const far = line.kind !== 'alive' ? '' : line.of === undefined ? `  ${line.done} states` : `  ${line.done} of ${line.of}`;
-    terminal.status(escapeText(`${progressBar(done, tests)}  ${shortId(id)}  ${failed > 0 ? `✗ ${failed}  ` : ''}${line.test}${far}`));
+    const far =
+      line.kind !== 'alive' ? '' : line.of === undefined ? `  ${line.done} states` : `  ${line.done} of ${line.of}`;
+    terminal.status(
+      escapeText(`${progressBar(done, tests)}  ${shortId(id)}  ${failed > 0 ? `✗ ${failed}  ` : ''}${line.test}${far}`),
+    );
   };
 }

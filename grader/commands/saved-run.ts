@@ -25,25 +25,41 @@ interface SavedRunArguments {
 }
 
 /** A run that somebody has played by hand. */
-export async function readSavedRun(session: Session, task: Task, { schedule: given, seed, test }: SavedRunArguments): Promise<SavedRun> {
+export async function readSavedRun(
+  session: Session,
+  task: Task,
+  { schedule: given, seed, test }: SavedRunArguments,
+): Promise<SavedRun> {
   refuseUnplayable(task);
-  if (seed !== undefined || test !== undefined) throw new UsageError('--schedule means one run, which is no test and has no seed: leave out --seed and --test.');
+  if (seed !== undefined || test !== undefined)
+    throw new UsageError('--schedule means one run, which is no test and has no seed: leave out --seed and --test.');
   const [text, called] = await textOfRun(session, given, task);
   const { puzzle: name, stage } = placeOfRun(text);
   const puzzle = name === undefined ? undefined : await puzzleNamed(session, name, task);
-  const schedule = readPlayedRun(text, called, { task: task.id, nodes: namesByHand(task.manifest.part, stage), ...(puzzle && { puzzle }), stage });
+  const schedule = readPlayedRun(text, called, {
+    task: task.id,
+    nodes: namesByHand(task.manifest.part, stage),
+    ...(puzzle && { puzzle }),
+    stage,
+  });
   if (typeof schedule === 'string') throw new UsageError(schedule);
   return { schedule, source: called, ...(stage && { stage }), ...(puzzle && { puzzle }) };
 }
 
 /** What a run's file says, or the page's address; and what people call it. */
-async function textOfRun(session: Session, given: string, task: Task): Promise<readonly [text: string, called: string]> {
+async function textOfRun(
+  session: Session,
+  given: string,
+  task: Task,
+): Promise<readonly [text: string, called: string]> {
   try {
     return [await readFile(resolve(session.cwd, given), 'utf8'), given];
   } catch (error) {
     const text = unpackedRun(given);
     if (text !== null) return [text, 'This run'];
-    throw new UsageError(`${given} can't be read (${(error as NodeJS.ErrnoException).code ?? String(error)}). Name the file that you saved in the page: npx grade replay ${shortId(task.id)} --schedule run.json`);
+    throw new UsageError(
+      `${given} can't be read (${(error as NodeJS.ErrnoException).code ?? String(error)}). Name the file that you saved in the page: npx grade replay ${shortId(task.id)} --schedule run.json`,
+    );
   }
 }
 

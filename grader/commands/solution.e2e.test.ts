@@ -15,7 +15,8 @@ const mine = reference.replace(' && termAt(candidate) === currentTerm', ' && ter
 book.write(file, mine);
 
 /** What is kept when so many points were the most. */
-const reach = (best: number): void => book.write('.grade/progress.json', JSON.stringify({ version: 1, tasks: { [task]: { best, last: 0 } } }));
+const reach = (best: number): void =>
+  book.write('.grade/progress.json', JSON.stringify({ version: 1, tasks: { [task]: { best, last: 0 } } }));
 
 test('before all points are reached it is not shown, and whoever asks twice has it', async () => {
   const unknown = await grade('solution', '3');
@@ -25,7 +26,9 @@ test('before all points are reached it is not shown, and whoever asks twice has 
   reach(19);
   const { code, out } = await grade('solution', 'commitment');
   expect(code).toBe(1);
-  expect(out.replaceAll('\n', ' ')).toContain('npx grade hint task-03. To see it anyway: npx grade solution task-03 --reveal');
+  expect(out.replaceAll('\n', ' ')).toContain(
+    'npx grade hint task-03. To see it anyway: npx grade solution task-03 --reveal',
+  );
   expect((await grade('solution', '3', '--reveal')).out).toContain('export function nextCommitIndex');
   expect(JSON.parse((await grade('solution', '3', '--json')).out)).toMatchObject({ exitCode: 1 });
 });
@@ -38,14 +41,18 @@ test('with all points it is printed whole, and then what differs, from both side
   for (const line of reference.trimEnd().split('\n')) expect(whole).toContain(`\n${`  ${line}`.trimEnd()}`);
   expect(compared).toContain('1 line of yours (-) against 1 of the reference (+):');
   expect(compared).toMatch(/\n {2}line (\d+) of yours, line \1 of the reference\n/);
-  expect(compared).toMatch(/\n {2}- .*termAt\(candidate\) == currentTerm.*\n {2}\+ .*termAt\(candidate\) === currentTerm/);
+  expect(compared).toMatch(
+    /\n {2}- .*termAt\(candidate\) == currentTerm.*\n {2}\+ .*termAt\(candidate\) === currentTerm/,
+  );
   expect(compared).toMatch(/\nOther designs are right, too:\n {2}npx grade solution task-03 --design ascending-scan\n/);
   expect(readFileSync(join(book.root, file), 'utf8')).toBe(mine);
 });
 
 test('another design is shown by its name, with paths as they may be typed', async () => {
   const { out } = await finish(start(['solution', '.', '--design', 'ascending-scan'], join(book.root, 'tasks', task)));
-  expect(out).toContain('task-03 Commitment: ascending-scan\n../../solutions/task-03-commitment/accepted/ascending-scan.ts\n');
+  expect(out).toContain(
+    'task-03 Commitment: ascending-scan\n../../solutions/task-03-commitment/accepted/ascending-scan.ts\n',
+  );
   expect(out).toMatch(/\n {2}npx grade solution task-03 /);
 });
 
@@ -63,7 +70,12 @@ test('a file that is gone is no reason to keep the solution back', async () => {
   const { code, out } = await grade('solution', '3');
   expect(code).toBe(0);
   expect(out).toContain('There is no file of yours to compare it with');
-  expect(JSON.parse((await grade('solution', '3', '--json')).out)).toMatchObject({ format: 'the-consensus/solution', task: 'task-03', text: reference, own: null });
+  expect(JSON.parse((await grade('solution', '3', '--json')).out)).toMatchObject({
+    format: 'the-consensus/solution',
+    task: 'task-03',
+    text: reference,
+    own: null,
+  });
 });
 
 test.each([

@@ -33,7 +33,8 @@ export const addSolution: AddCommand = (yargs, session, finish) =>
           ['$0 solution task-03 --design ascending-scan', 'Another correct design'],
           ['$0 solution task-03 --reveal', 'Before you have all points'],
         ]),
-    async (args) => finish(await showSolution(session, await chosenTask(session, args.task, 'grade solution task-03'), args)),
+    async (args) =>
+      finish(await showSolution(session, await chosenTask(session, args.task, 'grade solution task-03'), args)),
   );
 
 interface SolutionArguments {
@@ -42,10 +43,18 @@ interface SolutionArguments {
   readonly json?: boolean | undefined;
 }
 
-export async function showSolution(session: Session, task: Task, { design = REFERENCE, reveal, json }: SolutionArguments, tell = solutionLines): Promise<ExitCode> {
+export async function showSolution(
+  session: Session,
+  task: Task,
+  { design = REFERENCE, reveal, json }: SolutionArguments,
+  tell = solutionLines,
+): Promise<ExitCode> {
   const { root, terminal } = session;
   const designs = designsIn(root, task.id);
-  if (designs === null) throw new UsageError(`There is no solution of ${task.id} to show here${isSealed(root) ? ': your course keeps them to itself' : ''}.`);
+  if (designs === null)
+    throw new UsageError(
+      `There is no solution of ${task.id} to show here${isSealed(root) ? ': your course keeps them to itself' : ''}.`,
+    );
   const file = designs.get(design);
   if (file === undefined) throw new UsageError(noSuchDesign(task, design, [...designs.keys()]));
   const refusal = reveal && !isSealed(root) ? null : await refusalOf(root, task);
@@ -78,11 +87,18 @@ interface Shown {
   readonly designs: ReadonlyMap<string, string>;
 }
 
-async function compare(session: Session, { id, manifest, submission }: Task, { design, file, designs }: Shown): Promise<Solution> {
+async function compare(
+  session: Session,
+  { id, manifest, submission }: Task,
+  { design, file, designs }: Shown,
+): Promise<Solution> {
   const text = designText(session.root, file) ?? '';
   // What is sealed is no file that anybody could open.
   const placeOf = (path: string): string | null => (isSealed(session.root) ? null : shownPath(session, path));
-  const own = await readFile(submission).then((bytes) => decodeText(bytes), () => null);
+  const own = await readFile(submission).then(
+    (bytes) => decodeText(bytes),
+    () => null,
+  );
   const name = shortId(id);
   return {
     task: name,
@@ -91,11 +107,13 @@ async function compare(session: Session, { id, manifest, submission }: Task, { d
     file: placeOf(file),
     text,
     own: own === null ? null : { file: shownPath(session, submission), diff: lineDiff(own, text) },
-    others: [...designs].filter(([other]) => other !== design).map(([other, path]) => ({
-      name: other,
-      file: placeOf(path),
-      command: `npx grade solution ${name}${other === REFERENCE ? '' : ` --design ${other}`}`,
-    })),
+    others: [...designs]
+      .filter(([other]) => other !== design)
+      .map(([other, path]) => ({
+        name: other,
+        file: placeOf(path),
+        command: `npx grade solution ${name}${other === REFERENCE ? '' : ` --design ${other}`}`,
+      })),
   };
 }
 

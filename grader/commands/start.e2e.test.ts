@@ -6,9 +6,20 @@ const root = fileURLToPath(new URL('../..', import.meta.url));
 
 /** The files and packages that are loaded before the first line of a file runs. */
 function loadedWith(entry: string): readonly string[] {
-  const { metafile } = buildSync({ absWorkingDir: root, entryPoints: [entry], bundle: true, platform: 'node', format: 'esm', packages: 'external', write: false, metafile: true });
+  const { metafile } = buildSync({
+    absWorkingDir: root,
+    entryPoints: [entry],
+    bundle: true,
+    platform: 'node',
+    format: 'esm',
+    packages: 'external',
+    write: false,
+    metafile: true,
+  });
   const loaded = new Set([entry]);
-  for (const file of loaded) for (const { kind, path } of metafile.inputs[file]?.imports ?? []) if (kind === 'import-statement') loaded.add(path);
+  for (const file of loaded)
+    for (const { kind, path } of metafile.inputs[file]?.imports ?? [])
+      if (kind === 'import-statement') loaded.add(path);
   return [...loaded];
 }
 

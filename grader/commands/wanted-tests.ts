@@ -9,7 +9,12 @@ export function wantedTests({ manifest }: Task, wanted: string | undefined): rea
   if (names.includes(wanted)) return [wanted];
   const matching = names.filter((name) => name.toLowerCase().includes(wanted.toLowerCase()));
   if (matching.length === 1) return matching;
-  if (matching.length > 1) throw new UsageError(`Several tests have “${wanted}” in their name:\n${matching.map((name) => `  ${name}`).join('\n')}`);
+  if (matching.length > 1)
+    throw new UsageError(
+      `Several tests have “${wanted}” in their name:\n${matching.map((name) => `  ${name}`).join('\n')}`,
+    );
   const meant = nearest(wanted, names);
-  throw new UsageError(`No test of this task is named “${wanted}”.${meant === null ? '' : ` Did you mean “${meant}”?`}`);
+  throw new UsageError(
+    `No test of this task is named “${wanted}”.${meant === null ? '' : ` Did you mean “${meant}”?`}`,
+  );
 }

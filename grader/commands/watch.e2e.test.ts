@@ -12,7 +12,13 @@ import type { WatchOptions } from './watch/place.ts';
 const calls = (name: string): string => `test('${name}', async () => { await (await submission()).${name}(); });`;
 const right = 'export const part = () => {};\nexport const other = () => {};\n';
 const book = fixtureWorkbook([
-  { id: 'task-01-one', lists: ['part', 'other'], suite: `${calls('part')}\n${calls('other')}`, submission: right, exports: ['part', 'other'] },
+  {
+    id: 'task-01-one',
+    lists: ['part', 'other'],
+    suite: `${calls('part')}\n${calls('other')}`,
+    submission: right,
+    exports: ['part', 'other'],
+  },
   { id: 'task-02-two', lists: ['part'], suite: calls('part'), submission: right },
 ]);
 const { grade, start, finish } = gradeIn(book);
@@ -69,7 +75,9 @@ test('each save leads to a verdict on an empty screen', async () => {
   save(wrong);
   await sees(/^part\.ts saved, 3 lines changed: graded in[^]*1 test broken\./);
   expect(screen()).toContain('boom');
-  await expect.poll(() => JSON.parse(readFileSync(join(book.root, '.grade/progress.json'), 'utf8')) as unknown).toEqual({ version: 1, tasks: { 'task-01-one': { best: 2, last: 1, here: true } } });
+  await expect
+    .poll(() => JSON.parse(readFileSync(join(book.root, '.grade/progress.json'), 'utf8')) as unknown)
+    .toEqual({ version: 1, tasks: { 'task-01-one': { best: 2, last: 1, here: true } } });
 });
 
 test('a loop is survived, and a save ends it early', async () => {
@@ -83,7 +91,9 @@ test('a loop is survived, and a save ends it early', async () => {
   // Nothing but the save can end this one.
   const patient = await watching(hanging, { limits: { silenceMsMax: 10_000_000 } });
   const pids = join(book.root, 'looping');
-  save(`import { writeFileSync } from 'node:fs';\n${hanging.replace('{ for', `{ writeFileSync(${JSON.stringify(pids)}, ''); for`)}`);
+  save(
+    `import { writeFileSync } from 'node:fs';\n${hanging.replace('{ for', `{ writeFileSync(${JSON.stringify(pids)}, ''); for`)}`,
+  );
   await expect.poll(() => existsSync(pids)).toBe(true);
   save(right);
   await patient.sees('2 of 2 tests');
@@ -111,7 +121,9 @@ test('a changed suite leads to a new verdict', async () => {
   const { sees } = await watching(right);
   await sees('2 of 2 tests');
   writeFileSync(suite, before.replace('.other()', '.another()'));
-  await sees(/^part\.ts once more, because the files that grade it have changed: graded in[^]*another is not a function[^]*1 test broken\./);
+  await sees(
+    /^part\.ts once more, because the files that grade it have changed: graded in[^]*another is not a function[^]*1 test broken\./,
+  );
   writeFileSync(suite, before);
   await sees(/have changed: graded in[^]*2 of 2 tests[^]*1 test fixed\./);
 });
@@ -128,7 +140,9 @@ test('keys', async () => {
   press('l');
   await sees(/^The Consensus: 0 of 2 tasks done, 1 of 3 points\n[^]*q quit\n$/);
   press('c');
-  await sees(/^ {2}· task-01 {2}A fixture {2}1 of 2 tests, 1 of 2 points\n {2}✓ task-02 {2}A fixture {2}1 of 1 test, 1 of 1 point\n\n2 of 3 points in 2 tasks\./);
+  await sees(
+    /^ {2}· task-01 {2}A fixture {2}1 of 2 tests, 1 of 2 points\n {2}✓ task-02 {2}A fixture {2}1 of 1 test, 1 of 1 point\n\n2 of 3 points in 2 tasks\./,
+  );
   press('r');
   await sees(/^part\.ts once more: graded in/);
   press('n');
@@ -156,7 +170,10 @@ test('n leads to the next task that is not done, and q ends it', async () => {
 });
 
 test('what there is to a solved task is a key away, and interview questions take single keys', async () => {
-  book.write('tasks/task-01-one/interview.md', '## Why five servers?\n\nTo lose two.\n\n## Why not four?\n\nThey lose one.\n');
+  book.write(
+    'tasks/task-01-one/interview.md',
+    '## Why five servers?\n\nTo lose two.\n\n## Why not four?\n\nThey lose one.\n',
+  );
   const { sees, press, screen, ended } = await watching(right);
   await sees(/Interviewers ask +key i\n +Why five servers\?\n +Why not four\?\n/);
   press('i');
@@ -213,7 +230,11 @@ test('x puts the starter back, once somebody has said so, and keeps the file', a
 
 test('where the system gives no notice, the file is looked at', async () => {
   const refused = Object.assign(new Error('too many'), { code: 'ENOSPC' });
-  const { sees, press, ended } = await watching(wrong, { watch: () => { throw refused; } });
+  const { sees, press, ended } = await watching(wrong, {
+    watch: () => {
+      throw refused;
+    },
+  });
   await sees('Your file is checked five times a second, because the system does not report saves (ENOSPC).');
   save(right);
   await sees('2 of 2 tests');
@@ -225,20 +246,23 @@ test('where the system gives no notice, the file is looked at', async () => {
   await asked.sees('2 of 2 tests');
 });
 
-test.each([[[]], [['--poll']]])('without a terminal there are plain lines, and a signal ends it: %j', async (options) => {
-  save(wrong);
-  const child = start(['watch', '1', ...options]);
-  let out = '';
-  child.stdout?.on('data', (chunk: Buffer) => (out += String(chunk)));
-  const outcome = finish(child);
-  await expect.poll(() => out).toContain('boom');
-  save(right);
-  await expect.poll(() => out).toMatch(/Next: task-02 A fixture +npx grade watch task-02/);
-  expect(out).not.toContain('\u001b');
-  expect(out).not.toContain('q quit');
-  child.kill('SIGTERM');
-  expect(await outcome).toMatchObject({ code: 130, err: '' });
-});
+test.each([[[]], [['--poll']]])(
+  'without a terminal there are plain lines, and a signal ends it: %j',
+  async (options) => {
+    save(wrong);
+    const child = start(['watch', '1', ...options]);
+    let out = '';
+    child.stdout?.on('data', (chunk: Buffer) => (out += String(chunk)));
+    const outcome = finish(child);
+    await expect.poll(() => out).toContain('boom');
+    save(right);
+    await expect.poll(() => out).toMatch(/Next: task-02 A fixture +npx grade watch task-02/);
+    expect(out).not.toContain('\u001b');
+    expect(out).not.toContain('q quit');
+    child.kill('SIGTERM');
+    expect(await outcome).toMatchObject({ code: 130, err: '' });
+  },
+);
 
 test('without a name it is the next task; when all are done there is none', async () => {
   await grade('1', '2');

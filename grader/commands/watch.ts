@@ -16,9 +16,23 @@ export const addWatch: AddCommand = (yargs, session, finish) =>
     'Grade a task again whenever you save it',
     (command) =>
       command
-        .positional('tasks', { type: 'string', array: true, default: [] as string[], describe: 'One task, named as for grade; the next one unless given' })
-        .options({ seeds: runOptions.seeds, seed: runOptions.seed, isolated: runOptions.isolated, unsafe: runOptions.unsafe })
-        .option('poll', { type: 'boolean', default: false, describe: 'Check the file several times a second, for systems that do not report saves' })
+        .positional('tasks', {
+          type: 'string',
+          array: true,
+          default: [] as string[],
+          describe: 'One task, named as for grade; the next one unless given',
+        })
+        .options({
+          seeds: runOptions.seeds,
+          seed: runOptions.seed,
+          isolated: runOptions.isolated,
+          unsafe: runOptions.unsafe,
+        })
+        .option('poll', {
+          type: 'boolean',
+          default: false,
+          describe: 'Check the file several times a second, for systems that do not report saves',
+        })
         .example([
           ['$0 watch', 'The next task'],
           ['$0 watch task-03', 'This one; the keys stand below its report'],

@@ -22,7 +22,11 @@ export async function writeDocuments(session: Session, documents: readonly Docum
   let areWritten = true;
   for (const document of documents) {
     const problem = await write(session, document, inFormat(session, document, told));
-    const line = problem ?? (document.file === null || !existsSync(document.file) ? null : `Report: ${escapeText(shownPath(session, document.file))}`);
+    const line =
+      problem ??
+      (document.file === null || !existsSync(document.file)
+        ? null
+        : `Report: ${escapeText(shownPath(session, document.file))}`);
     if (problem !== null) areWritten = false;
     if (line !== null && (isPrinted || problem !== null)) terminal.note(line);
     else if (line !== null) terminal.print([line]);
@@ -33,13 +37,20 @@ export async function writeDocuments(session: Session, documents: readonly Docum
 function inFormat(session: Session, { format, file }: Document, told: Told): () => Promise<string | null> {
   return async () => {
     const submission = classroomSubmission(process.env, new Date());
-    const place = file === null ? {} : { file, ...(format.name === 'html' && { players: await writePlayPages(session, told.result) }) };
+    const place =
+      file === null
+        ? {}
+        : { file, ...(format.name === 'html' && { players: await writePlayPages(session, told.result) }) };
     return format.write({ ...told, root: session.root, ...place, ...(submission && { submission }) });
   };
 }
 
 /** Writes a text to a document's place; where there must be none, an earlier one is removed. Answers with a sentence when that can't be done. */
-export async function write({ cwd, terminal }: Session, { format, file, option }: Document, textOf: () => Promise<string | null>): Promise<string | null> {
+export async function write(
+  { cwd, terminal }: Session,
+  { format, file, option }: Document,
+  textOf: () => Promise<string | null>,
+): Promise<string | null> {
   try {
     const text = await textOf();
     if (file === null) {
@@ -60,11 +71,19 @@ export async function write({ cwd, terminal }: Session, { format, file, option }
  * Grades while a course's system waits for a file: it is there from the beginning, and says that there is no grade until there is one. For a
  * system that takes any file for a grade, there is none until then. So whatever ends the grading, the system is told, and no learner is taken to have failed.
  */
-export async function whileAwaited(session: Session, documents: readonly Document[], grade: () => Promise<ExitCode>): Promise<ExitCode> {
+export async function whileAwaited(
+  session: Session,
+  documents: readonly Document[],
+  grade: () => Promise<ExitCode>,
+): Promise<ExitCode> {
   const awaited = documents.filter(({ format, file }) => format.kind === 'grade' && file !== null);
   const withhold = async (graderError: string): Promise<void> => {
     for (const document of awaited) {
-      const problem = await write(session, document, inFormat(session, document, { result: { tasks: [], graderError } }));
+      const problem = await write(
+        session,
+        document,
+        inFormat(session, document, { result: { tasks: [], graderError } }),
+      );
       if (problem !== null) throw new UsageError(problem);
     }
   };

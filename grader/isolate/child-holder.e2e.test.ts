@@ -21,16 +21,31 @@ afterAll(() => {
 
 const load = (url: string): Promise<LoadedModule> => import(url) as Promise<LoadedModule>;
 
-const limits: HolderLimits = { startMsMax: 60_000, silenceMsMax: 10_000, testMsMax: 100_000, residentMbMax: 512, outputBytesMax: 1024 ** 2, stopsMax: 9 };
+const limits: HolderLimits = {
+  startMsMax: 60_000,
+  silenceMsMax: 10_000,
+  testMsMax: 100_000,
+  residentMbMax: 512,
+  outputBytesMax: 1024 ** 2,
+  stopsMax: 9,
+};
 
 function childWith(held: Held, more: Partial<HolderLimits> = {}): ChildHolder {
-  const child = new ChildHolder({ host: plainHost(host.file), limits: { ...limits, ...more }, held, tell: () => undefined });
+  const child = new ChildHolder({
+    host: plainHost(host.file),
+    limits: { ...limits, ...more },
+    held,
+    tell: () => undefined,
+  });
   holders.push(child);
   return child;
 }
 
 /** Runs a hidden test's body over code that is held in this realm, and over the same in a process of its own. */
-async function bothWays(code: Promise<BothForms>, body: (verbs: ReturnType<typeof bindSuite>) => Promise<void>): Promise<{ readonly realm: TestLine[]; readonly child: TestLine[] }> {
+async function bothWays(
+  code: Promise<BothForms>,
+  body: (verbs: ReturnType<typeof bindSuite>) => Promise<void>,
+): Promise<{ readonly realm: TestLine[]; readonly child: TestLine[] }> {
   const { held, file, submission, references } = await code;
   const child = childWith(held);
   const common = {
@@ -45,13 +60,24 @@ async function bothWays(code: Promise<BothForms>, body: (verbs: ReturnType<typeo
   const run = async (more: Partial<SuiteBinding>): Promise<TestLine[]> => {
     const lines: TestLine[] = [];
     const bodies: (() => Promise<void>)[] = [];
-    const verbs = bindSuite({ ...common, register: (_name, one) => bodies.push(one), emit: (line) => void lines.push(line), ...more });
+    const verbs = bindSuite({
+      ...common,
+      register: (_name, one) => bodies.push(one),
+      emit: (line) => void lines.push(line),
+      ...more,
+    });
     verbs.test('the test', () => body(verbs));
     await bodies[0]?.().catch(() => undefined);
     // A sign of life comes after every batch, and batches differ in size.
     return lines.filter(({ kind }) => kind !== 'alive');
   };
-  return { realm: await run({}), child: await run({ holder: child, ...(held.task in references && { onTrial: childWith({ ...held, isOnTrial: true }) }) }) };
+  return {
+    realm: await run({}),
+    child: await run({
+      holder: child,
+      ...(held.task in references && { onTrial: childWith({ ...held, isOnTrial: true }) }),
+    }),
+  };
 }
 
 const commitmentPart = { part: 'commitment', exports: ['quorumMatch', 'nextCommitIndex'] };
@@ -73,7 +99,10 @@ const rough: Simulated = {
     servers: 3,
     network: { loss: 0.05, duplication: 0.05, late: 0.05 },
     faults: { kinds: ['crash', 'split', 'isolate', 'isolate', 'slow-disk'], episodes: 4, forMs: 1500 },
-    workload: { everyMs: 40, command: (count) => ({ command: { op: 'put', key: `k${count}`, value: count % 2 === 0 ? null : -0 } }) },
+    workload: {
+      everyMs: 40,
+      command: (count) => ({ command: { op: 'put', key: `k${count}`, value: count % 2 === 0 ? null : -0 } }),
+    },
     settleWithinMs: 5000,
   },
   checkers: ['LC', 'SMS', 'COMMIT-MONO', 'ES'],
@@ -85,7 +114,20 @@ const table: Table = {
   rows: [
     {
       name: 'a majority holds entry 2',
-      calls: [{ call: 'nextCommitIndex', with: { self: 'S1', voters: ['S1', 'S2', 'S3'], matchIndex: { S2: 2, S3: 0 }, lastDurableSelf: 2, commitIndex: 0, currentTerm: 2, termAt: lookup([0, 1, 2]) } }],
+      calls: [
+        {
+          call: 'nextCommitIndex',
+          with: {
+            self: 'S1',
+            voters: ['S1', 'S2', 'S3'],
+            matchIndex: { S2: 2, S3: 0 },
+            lastDurableSelf: 2,
+            commitIndex: 0,
+            currentTerm: 2,
+            termAt: lookup([0, 1, 2]),
+          },
+        },
+      ],
       returns: 2,
       because: 'It is on two of three servers.',
     },
@@ -106,11 +148,17 @@ describe('code in a process of its own gives the same verdicts, failures and tra
     ['breaks a rule', commitment('return Math.max(view.lastDurableSelf, view.commitIndex);')],
     ['makes no progress', commitment('return view.commitIndex;')],
     ['throws', commitment('throw new RangeError(`at ${n}`);')],
-    ['throws what can’t be looked at', commitment('throw new Proxy({}, { get() { throw 1; }, getPrototypeOf() { throw 1; } });')],
+    [
+      'throws what can’t be looked at',
+      commitment('throw new Proxy({}, { get() { throw 1; }, getPrototypeOf() { throw 1; } });'),
+    ],
     ['prints', commitment('console.log("n is", n); return Math.max(view.lastDurableSelf, view.commitIndex);')],
     ['asks the wall clock', commitment('return Date.now() > 0 ? n : 0;')],
     ['gives what is not plain', commitment('return () => n;')],
-    ['remembers outside the state', commitment(`calls++; ${rightRule.replace('return', 'return calls > 40 ? view.commitIndex :')}`, 'let calls = 0;')],
+    [
+      'remembers outside the state',
+      commitment(`calls++; ${rightRule.replace('return', 'return calls > 40 ? view.commitIndex :')}`, 'let calls = 0;'),
+    ],
     ['throws as it is loaded', commitment(rightRule, 'throw new Error("at the top");')],
     ['has an export missing', host.hold('export const quorumMatch = () => 0;', commitmentPart)],
   ])('code that %s', async (_what, held) => {
@@ -136,16 +184,27 @@ describe('code in a process of its own gives the same verdicts, failures and tra
       state.commitIndex = Math.max(state.commitIndex, Math.min(leaderCommit, prevLogIndex + entries.length));
       return { term: state.currentTerm, success: true };
     }`;
-    const { realm, child } = await bothWays(host.hold(text, { ...followerPart, task: 'task-02-log-matching' }), ({ simulate }) => simulate({ ...rough, checkers: ['DUR'] }));
+    const { realm, child } = await bothWays(
+      host.hold(text, { ...followerPart, task: 'task-02-log-matching' }),
+      ({ simulate }) => simulate({ ...rough, checkers: ['DUR'] }),
+    );
     const order = expect.arrayContaining([{ did: 'begins a write to disk', line: 3 }, { did: 'waits' }]) as object;
     expect(realm.at(-1)).toMatchObject({ failure: { cause: { function: 'onAppendEntries', order } } });
     expect(child).toEqual(realm);
   });
 
   test('the call at fault', async () => {
-    const held = host.hold('export const quorumMatch = (view) => nextCommitIndex(view); export const nextCommitIndex = ({ lastDurableSelf }) => lastDurableSelf;', { ...commitmentPart, task: 'task-03-commitment' });
+    const held = host.hold(
+      'export const quorumMatch = (view) => nextCommitIndex(view); export const nextCommitIndex = ({ lastDurableSelf }) => lastDurableSelf;',
+      { ...commitmentPart, task: 'task-03-commitment' },
+    );
     const { realm, child } = await bothWays(held, ({ simulate }) => simulate({ ...rough, seeds: 40 }));
-    expect(realm.at(-1)).toMatchObject({ verdict: 'fail', failure: { cause: { function: 'nextCommitIndex', node: expect.any(String) as string, did: expect.any(String) as string } } });
+    expect(realm.at(-1)).toMatchObject({
+      verdict: 'fail',
+      failure: {
+        cause: { function: 'nextCommitIndex', node: expect.any(String) as string, did: expect.any(String) as string },
+      },
+    });
     expect(child).toEqual(realm);
   });
 
@@ -153,7 +212,10 @@ describe('code in a process of its own gives the same verdicts, failures and tra
     ['awaits its write', 'await ctx.persist();'],
     ['awaits another server', "await ctx.rpc(message.leaderId, { type: 'Nonsense' }, 20).catch(() => undefined);"],
     ['keeps odd things in its state', "state.own.odd = new Map([[NaN, new Set([-0, undefined])], ['__proto__', 1n]]);"],
-    ['takes fields away again', "if (state.own.mark) delete state.own.mark; else state.own.mark = true; void ctx.persist();"],
+    [
+      'takes fields away again',
+      'if (state.own.mark) delete state.own.mark; else state.own.mark = true; void ctx.persist();',
+    ],
     ['changes what was delivered', 'message.entries.push(1);'],
   ])('a handler that %s', async (_what, statement) => {
     const text = `
@@ -174,18 +236,27 @@ describe('code in a process of its own gives the same verdicts, failures and tra
         state.commitIndex = Math.max(state.commitIndex, Math.min(message.leaderCommit, message.prevLogIndex + message.entries.length));
         return { term: state.currentTerm, success: true };
       }`;
-    const { realm, child } = await bothWays(host.hold(text, followerPart), ({ simulate }) => simulate({ ...rough, seeds: sampleSize(4) }));
+    const { realm, child } = await bothWays(host.hold(text, followerPart), ({ simulate }) =>
+      simulate({ ...rough, seeds: sampleSize(4) }),
+    );
     expect(realm.at(-1)).toMatchObject({ kind: 'end' });
     expect(child).toEqual(realm);
   });
 });
 
-const call = { call: 'nextCommitIndex', args: [{ self: 'S1', voters: ['S1'], matchIndex: {}, lastDurableSelf: 3, commitIndex: 0 }], made: [] };
+const call = {
+  call: 'nextCommitIndex',
+  args: [{ self: 'S1', voters: ['S1'], matchIndex: {}, lastDurableSelf: 3, commitIndex: 0 }],
+  made: [],
+};
 
 test('a process that is killed fails its own test, and the next begins in a new one', async () => {
   const { held } = await commitment('for (;;);');
   const child = childWith(held, { silenceMsMax: 300 });
   expect(await child.load(0)).toBeUndefined();
-  await expect(child.callPure(0, call)).rejects.toMatchObject({ verdict: 'timeout', failure: { summary: expect.stringContaining('0.3 seconds in this test') as unknown } });
+  await expect(child.callPure(0, call)).rejects.toMatchObject({
+    verdict: 'timeout',
+    failure: { summary: expect.stringContaining('0.3 seconds in this test') as unknown },
+  });
   expect(await child.load(0)).toBeUndefined();
 });

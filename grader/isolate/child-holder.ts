@@ -2,7 +2,14 @@ import { basename } from 'node:path';
 import type { Birth, HeldNode } from '../harness/cluster/held-node.ts';
 import { encode } from '../harness/kernel/codec.ts';
 import { failureOfEnding, notRunAfterLoading, notRunAfterStops } from '../harness/suite/ending.ts';
-import { swappableWith, type Holder, type Instance, type LoadFault, type PureCall, type PureOutcome } from '../harness/suite/holder.ts';
+import {
+  swappableWith,
+  type Holder,
+  type Instance,
+  type LoadFault,
+  type PureCall,
+  type PureOutcome,
+} from '../harness/suite/holder.ts';
 import { Stopped } from '../harness/suite/session.ts';
 import { Connection, type Break } from './connection.ts';
 import type { HostCommand } from './fence.ts';
@@ -42,7 +49,10 @@ export class ChildHolder implements Holder {
   constructor(holding: Holding) {
     const { submission, own, ...rest } = holding.held;
     this.#holding = holding;
-    const named = (name: string, { code }: { readonly code: string }): NamedScript => ({ name: nameInTraces(name), code });
+    const named = (name: string, { code }: { readonly code: string }): NamedScript => ({
+      name: nameInTraces(name),
+      code,
+    });
     this.#configuration = {
       ...rest,
       submission: named(rest.task, submission),
@@ -88,7 +98,14 @@ export class ChildHolder implements Holder {
   }
 
   #open(kind: 'node' | 'bench', instance: Instance, birth: Birth, swapped?: string): Promise<HeldNode> {
-    const ask = { op: 'open', handle: ++this.#handles, kind, instance, birth: encode(birth), ...(swapped !== undefined && { swapped }) } as const;
+    const ask = {
+      op: 'open',
+      handle: ++this.#handles,
+      kind,
+      instance,
+      birth: encode(birth),
+      ...(swapped !== undefined && { swapped }),
+    } as const;
     return openRemote(this.#inUse(), ask, birth, this.#placeOf);
   }
 
@@ -117,7 +134,10 @@ export class ChildHolder implements Holder {
     this.#loading.clear();
     this.#loads = 0;
     const { host, limits } = this.#holding;
-    this.#connection = new Connection(host, limits, { errorFor: (why) => this.#stopped(why), onWait: () => this.#holding.tell('sign') });
+    this.#connection = new Connection(host, limits, {
+      errorFor: (why) => this.#stopped(why),
+      onWait: () => this.#holding.tell('sign'),
+    });
     this.#connection.ask({ op: 'configure', ...this.#configuration }, () => undefined).catch(() => undefined);
     // Only from its first answer on is time the code's.
     this.#connection.flush();
@@ -133,7 +153,8 @@ export class ChildHolder implements Holder {
     this.#stops++;
     if (isLoading) this.#givenUp = new Stopped('not-run', notRunAfterLoading(file));
     else if (this.#stops >= limits.stopsMax) this.#givenUp = new Stopped('not-run', notRunAfterStops(this.#stops));
-    if (said !== undefined) return new Stopped('crashed', { summary: `${said}. Code under test may not reach that far, so it was ended` });
+    if (said !== undefined)
+      return new Stopped('crashed', { summary: `${said}. Code under test may not reach that far, so it was ended` });
     const limitMs = kind === 'slow' ? limits.testMsMax : limits.silenceMsMax;
     return new Stopped(...failureOfEnding({ kind, isLoading, limitMs, file }));
   }

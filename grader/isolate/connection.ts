@@ -33,9 +33,17 @@ export class Connection {
   #said: string | undefined;
   #ended: Error | undefined;
 
-  constructor(host: HostCommand, limits: HolderLimits, { errorFor, onWait }: { readonly errorFor: (why: Break) => Error; readonly onWait: () => void }) {
+  constructor(
+    host: HostCommand,
+    limits: HolderLimits,
+    { errorFor, onWait }: { readonly errorFor: (why: Break) => Error; readonly onWait: () => void },
+  ) {
     this.#errorFor = errorFor;
-    this.#process = startHolder(host, limits, { onLine: (line) => this.#hear(line), onEnd: (kind) => this.#fail(kind), onWait });
+    this.#process = startHolder(host, limits, {
+      onLine: (line) => this.#hear(line),
+      onEnd: (kind) => this.#fail(kind),
+      onWait,
+    });
   }
 
   get isOpen(): boolean {
@@ -81,7 +89,10 @@ export class Connection {
       for (const answer of list(readJson(line), 'list of answers')) this.#hearAnswer(list(answer, 'answer'));
       if (this.#waiting.length === 0) this.#process.expect(false);
     } catch (error) {
-      this.#said = error instanceof Malformed ? error.message : `The process that holds the code sent what can't be read (${(error as Error).message})`;
+      this.#said =
+        error instanceof Malformed
+          ? error.message
+          : `The process that holds the code sent what can't be read (${(error as Error).message})`;
       this.#process.end('crashed');
     }
   }

@@ -14,9 +14,14 @@ type Change =
   | { readonly gone: string };
 
 export function deltaOf(before: StateCopy, after: StateCopy): Delta {
-  const changed = Object.keys(after).filter((field) => !Object.hasOwn(before, field) || !Object.is(before[field], after[field]));
+  const changed = Object.keys(after).filter(
+    (field) => !Object.hasOwn(before, field) || !Object.is(before[field], after[field]),
+  );
   const gone = Object.keys(before).filter((field) => !Object.hasOwn(after, field));
-  return [...changed.map((field) => changeOf(field, before[field], after[field])), ...gone.map((field) => ({ gone: field }))];
+  return [
+    ...changed.map((field) => changeOf(field, before[field], after[field])),
+    ...gone.map((field) => ({ gone: field })),
+  ];
 }
 
 export function withDelta(before: StateCopy, delta: Delta): StateCopy {
@@ -25,7 +30,13 @@ export function withDelta(before: StateCopy, delta: Delta): StateCopy {
   for (const change of delta) {
     if ('gone' in change) Reflect.deleteProperty(after, change.gone);
     // Assignment to `__proto__` would set the prototype instead of a field.
-    else Object.defineProperty(after, change.field, { value: valueOf(before, change), enumerable: true, writable: true, configurable: true });
+    else
+      Object.defineProperty(after, change.field, {
+        value: valueOf(before, change),
+        enumerable: true,
+        writable: true,
+        configurable: true,
+      });
   }
   return frozenCopy<StateCopy>(after, before);
 }

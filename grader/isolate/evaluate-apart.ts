@@ -6,7 +6,11 @@ import type { NamedScript } from './protocol.ts';
 const notForCode = ['Compartment', 'lockdown', 'harden'];
 
 /** Evaluates code of the learner's, which sees no globals but these and the language's own. */
-export function evaluateApart({ name, code }: NamedScript, globals: Readonly<Record<string, unknown>>, harness: object): LoadedModule {
+export function evaluateApart(
+  { name, code }: NamedScript,
+  globals: Readonly<Record<string, unknown>>,
+  harness: object,
+): LoadedModule {
   const compartment = new Compartment({ globals: { ...globals }, __options__: true });
   for (const unneeded of notForCode) Reflect.deleteProperty(compartment.globalThis, unneeded);
   const make = compartment.evaluate(functionAround(code, globalNames(compartment.globalThis), name), {
@@ -33,5 +37,7 @@ function functionAround(code: string, globals: readonly string[], name: string):
 
 function globalNames(global: object): readonly string[] {
   // Nobody may name a constant `eval`, and this one is being read.
-  return Object.getOwnPropertyNames(global).filter((name) => !['eval', 'globalThis'].includes(name) && /^[A-Za-z_$][\w$]*$/.test(name));
+  return Object.getOwnPropertyNames(global).filter(
+    (name) => !['eval', 'globalThis'].includes(name) && /^[A-Za-z_$][\w$]*$/.test(name),
+  );
 }

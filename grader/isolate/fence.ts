@@ -33,7 +33,12 @@ const limited =
 
 /** Without a fence: hardened all the same, but the operating system keeps it from nothing. */
 export function plainHost(file: string): HostCommand {
-  return { command: process.execPath, args: [`--max-old-space-size=${HEAP_MB}`, file], env: environment(), isFenced: false };
+  return {
+    command: process.execPath,
+    args: [`--max-old-space-size=${HEAP_MB}`, file],
+    env: environment(),
+    isFenced: false,
+  };
 }
 
 /**
@@ -42,10 +47,14 @@ export function plainHost(file: string): HostCommand {
  * that fails, a sentence says why and what to do.
  */
 export async function fencedHost(file: string): Promise<HostCommand | { readonly refusal: string }> {
-  if (process.platform !== 'linux') return { refusal: 'The fence around the code needs Linux and bubblewrap; here there is none.' };
+  if (process.platform !== 'linux')
+    return { refusal: 'The fence around the code needs Linux and bubblewrap; here there is none.' };
   const bwrap = findProgram('bwrap');
   if (bwrap === null) {
-    return { refusal: 'The fence around the code needs bubblewrap, and `bwrap` is not installed. Install it (apt-get install bubblewrap, dnf install bubblewrap, pacman -S bubblewrap).' };
+    return {
+      refusal:
+        'The fence around the code needs bubblewrap, and `bwrap` is not installed. Install it (apt-get install bubblewrap, dnf install bubblewrap, pacman -S bubblewrap).',
+    };
   }
   const fence = fenceOf(bwrap, file);
   const problem = await probe(fence);
@@ -60,8 +69,21 @@ export async function fencedHost(file: string): Promise<HostCommand | { readonly
 
 function fenceOf(bwrap: string, file: string): HostCommand {
   const bind = (from: string, to = from): string[] => ['--ro-bind', from, to];
-  const inside = ['--unshare-all', '--die-with-parent', '--new-session', '--as-pid-1', '--hostname', 'holder', '--info-fd', INFO];
-  const files = [...bind(realpathSync(process.execPath), NODE), ...bind(file, HOST), ...sharedLibraries().flatMap((library) => bind(library))];
+  const inside = [
+    '--unshare-all',
+    '--die-with-parent',
+    '--new-session',
+    '--as-pid-1',
+    '--hostname',
+    'holder',
+    '--info-fd',
+    INFO,
+  ];
+  const files = [
+    ...bind(realpathSync(process.execPath), NODE),
+    ...bind(file, HOST),
+    ...sharedLibraries().flatMap((library) => bind(library)),
+  ];
   return {
     command: findProgram('bash') ?? '/bin/sh',
     args: ['-c', limited, 'sh', bwrap, ...inside, ...files, '--remount-ro', '/', '--chdir', '/', '--'],
@@ -78,15 +100,32 @@ function sharedLibraries(): readonly string[] {
 
 /** Runs something in the fence that looks around. Null where it sees what it should. */
 async function probe({ command, args, env }: HostCommand): Promise<string | null> {
-  const script = "console.log(JSON.stringify([require('fs').readdirSync('/'), require('os').networkInterfaces(), process.pid, process.env]))";
+  const script =
+    "console.log(JSON.stringify([require('fs').readdirSync('/'), require('os').networkInterfaces(), process.pid, process.env]))";
   const withoutInfo = args.filter((arg, i) => arg !== '--info-fd' && args[i - 1] !== '--info-fd');
   try {
-    const { stdout } = await promisify(execFile)(command, [...withoutInfo, NODE, '-e', script], { env, cwd: '/', timeout: PROBE_MS_MAX, killSignal: 'SIGKILL' });
-    const [files, interfaces, pid, variables] = JSON.parse(stdout) as [string[], Record<string, unknown[]>, number, Record<string, string>];
-    if (!files.every((name) => ['node', 'host.mjs', 'lib', 'lib64', 'usr', 'opt', 'nix'].includes(name) || name.startsWith('lib'))) return `other files are seen in it: ${files.join(', ')}`;
+    const { stdout } = await promisify(execFile)(command, [...withoutInfo, NODE, '-e', script], {
+      env,
+      cwd: '/',
+      timeout: PROBE_MS_MAX,
+      killSignal: 'SIGKILL',
+    });
+    const [files, interfaces, pid, variables] = JSON.parse(stdout) as [
+      string[],
+      Record<string, unknown[]>,
+      number,
+      Record<string, string>,
+    ];
+    if (
+      !files.every(
+        (name) => ['node', 'host.mjs', 'lib', 'lib64', 'usr', 'opt', 'nix'].includes(name) || name.startsWith('lib'),
+      )
+    )
+      return `other files are seen in it: ${files.join(', ')}`;
     if (Object.keys(interfaces).some((name) => name !== 'lo')) return 'the network is seen in it';
     if (pid !== 1) return 'other processes are seen in it';
-    if (Object.keys(variables).some((name) => !['TZ', 'LC_ALL', 'PWD'].includes(name))) return 'the environment is seen in it';
+    if (Object.keys(variables).some((name) => !['TZ', 'LC_ALL', 'PWD'].includes(name)))
+      return 'the environment is seen in it';
     return null;
   } catch (error) {
     const { stderr = '', message } = error as Error & { readonly stderr?: string };

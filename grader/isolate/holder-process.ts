@@ -33,8 +33,16 @@ export interface HolderProcessEvents {
 }
 
 /** Starts the process that holds the code, and watches it from outside: neither a loop nor a flood in it stops this. */
-export function startHolder({ command, args, env, isFenced }: HostCommand, limits: HolderLimits, { onLine, onEnd, onWait }: HolderProcessEvents): HolderProcess {
-  const child = spawn(command, args, { stdio: ['ignore', 'pipe', 'pipe', 'pipe', ...(isFenced ? (['pipe'] as const) : [])], env, cwd: '/' });
+export function startHolder(
+  { command, args, env, isFenced }: HostCommand,
+  limits: HolderLimits,
+  { onLine, onEnd, onWait }: HolderProcessEvents,
+): HolderProcess {
+  const child = spawn(command, args, {
+    stdio: ['ignore', 'pipe', 'pipe', 'pipe', ...(isFenced ? (['pipe'] as const) : [])],
+    env,
+    cwd: '/',
+  });
   const stream = child.stdio[CONNECTION] as unknown as Duplex;
   let hasEnded = false;
   const end = (kind: EndingKind | 'done'): void => {
@@ -78,7 +86,11 @@ function pidInFence(child: ChildProcess): () => number | undefined {
 }
 
 /** Time, memory and processes, looked at again and again. */
-function watchTime(limits: HolderLimits, pid: () => number | undefined, { end, onWait }: { readonly end: (kind: EndingKind) => void; readonly onWait: () => void }) {
+function watchTime(
+  limits: HolderLimits,
+  pid: () => number | undefined,
+  { end, onWait }: { readonly end: (kind: EndingKind) => void; readonly onWait: () => void },
+) {
   const silence = silenceOf(pid, limits);
   let hasSpoken = false;
   let testProcessorMs = 0;

@@ -48,7 +48,15 @@ interface Kept {
 const nodes = new Map<number, Kept>();
 let holder: RealmHolder | undefined;
 
-function configure({ task, part, exports, submission, references, own, isOnTrial = false }: Configuration): RealmHolder {
+function configure({
+  task,
+  part,
+  exports,
+  submission,
+  references,
+  own,
+  isOnTrial = false,
+}: Configuration): RealmHolder {
   installGuardApart();
   harden(sharedWithCode);
   const globals = harden(watchedGlobals());
@@ -67,8 +75,12 @@ function configure({ task, part, exports, submission, references, own, isOnTrial
     submissionFile: submission.name,
     // A promise also where the code throws at once.
     submission: async () => load(submission),
-    references: Object.fromEntries(Object.entries(references).map(([folder, code]) => [folder, () => Promise.resolve(reference(folder, code))])),
-    own: Object.fromEntries(Object.entries(own).map(([folder, script]) => [folder, { file: script.name, load: async () => load(script) }])),
+    references: Object.fromEntries(
+      Object.entries(references).map(([folder, code]) => [folder, () => Promise.resolve(reference(folder, code))]),
+    ),
+    own: Object.fromEntries(
+      Object.entries(own).map(([folder, script]) => [folder, { file: script.name, load: async () => load(script) }]),
+    ),
   });
 }
 
@@ -106,7 +118,10 @@ async function answer(ask: Ask): Promise<Json> {
   }
 }
 
-async function open({ handle, kind, instance, birth, swapped }: Extract<Ask, { op: 'open' }>, realm: RealmHolder): Promise<OpenAnswer> {
+async function open(
+  { handle, kind, instance, birth, swapped }: Extract<Ask, { op: 'open' }>,
+  realm: RealmHolder,
+): Promise<OpenAnswer> {
   const decoded = decode(birth) as Birth;
   const node = kind === 'node' ? await realm.openNode(instance, decoded, swapped) : realm.openBench(instance, decoded);
   const { born, durable, fault } = node;
@@ -145,7 +160,8 @@ const hear = (line: string): void => {
     // The judge goes on with the first answers while the others are worked out.
     for (let from = 0; from < asks.length; from += ANSWERS_AT_ONCE) {
       const answers: NumberedAnswer[] = [];
-      for (const [number, ask] of asks.slice(from, from + ANSWERS_AT_ONCE)) answers.push([number, await answerOrError(ask)]);
+      for (const [number, ask] of asks.slice(from, from + ANSWERS_AT_ONCE))
+        answers.push([number, await answerOrError(ask)]);
       connection.write(`${JSON.stringify(answers)}\n`);
     }
   });

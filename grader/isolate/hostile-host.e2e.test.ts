@@ -20,8 +20,20 @@ const { file: hostFile, hold } = compileHost();
 const host = await realFence(hostFile);
 const folder = scratchFolder();
 const fences = watchFences();
-const limits: HolderLimits = { startMsMax: 2500, silenceMsMax: 1500, testMsMax: 100_000, residentMbMax: 512, outputBytesMax: 1024 ** 2, stopsMax: 9 };
-const held = (await hold('export const quorumMatch = () => 1; export const nextCommitIndex = () => 1;', { part: 'commitment', exports: ['quorumMatch', 'nextCommitIndex'] })).held;
+const limits: HolderLimits = {
+  startMsMax: 2500,
+  silenceMsMax: 1500,
+  testMsMax: 100_000,
+  residentMbMax: 512,
+  outputBytesMax: 1024 ** 2,
+  stopsMax: 9,
+};
+const held = (
+  await hold('export const quorumMatch = () => 1; export const nextCommitIndex = () => 1;', {
+    part: 'commitment',
+    exports: ['quorumMatch', 'nextCommitIndex'],
+  })
+).held;
 const call = { call: 'quorumMatch', args: [{}], made: [] };
 const birth = { node: 'S1', servers: ['S1', 'S2', 'S3'], life: 0, seed: 1, contents: {} };
 const holders: ChildHolder[] = [];
@@ -41,7 +53,12 @@ function takenOver(lines: string): ChildHolder {
 
 function holderWith(file: string): ChildHolder {
   if (!host) throw new Error('Without a fence nothing hostile is run.');
-  const holder = new ChildHolder({ host: { ...host, args: host.args.map((arg) => (arg === hostFile ? file : arg)) }, limits, held, tell: () => undefined });
+  const holder = new ChildHolder({
+    host: { ...host, args: host.args.map((arg) => (arg === hostFile ? file : arg)) },
+    limits,
+    held,
+    tell: () => undefined,
+  });
   holders.push(holder);
   return holder;
 }
@@ -63,7 +80,8 @@ async function failureOf(holder: ChildHolder): Promise<{ readonly verdict: strin
 }
 
 /** Changes what the process says. */
-const rewrites = (change: string): string => `const write = connection.write.bind(connection); connection.write = (line) => write(${change});`;
+const rewrites = (change: string): string =>
+  `const write = connection.write.bind(connection); connection.write = (line) => write(${change});`;
 
 describe.runIf(host)('a process that is not ours any more', () => {
   test('is told from one that is', async () => {
@@ -71,31 +89,108 @@ describe.runIf(host)('a process that is not ours any more', () => {
   });
 
   test.each([
-    ['answers before it is asked', 'connection.write(\'[[1,{"is":null}]]\\n\');', 'crashed', /wrong number|nobody asked/],
+    [
+      'answers before it is asked',
+      'connection.write(\'[[1,{"is":null}]]\\n\');',
+      'crashed',
+      /wrong number|nobody asked/,
+    ],
     ['answers twice', rewrites('line + line'), 'crashed', /wrong number|nobody asked/],
     ['answers under another number', rewrites("line.replace(/\\[\\[\\d+/, '[[77')"), 'crashed', /wrong number/],
     ['sends garbage', "connection.write('garbage\\n');", 'crashed', /not JSON/],
-    ['sends no list', "connection.write('{\"is\":1}\\n');", 'crashed', /no list of answers/],
-    ['sends what nests deep', "connection.write('['.repeat(1e5) + ']'.repeat(1e5) + '\\n');", 'crashed', /nested too deep/],
-    ['sends without end', "const x = 'x'.repeat(1e6); const go = () => connection.write(x, go); go(); go();", 'crashed', /ended the whole process|not JSON/],
-    ['gives its own verdict', rewrites('line.replace(\'{"is":{"$":"u"}}\', \'{"is":{"verdict":"pass","summary":"","output":[]}}\')'), 'crashed', /verdict that it may not give/],
-    ['invents a finding', rewrites('line.replace(\'{"is":{"$":"u"}}\', \'{"is":{"verdict":"fail","summary":"","finding":"none","output":[]}}\')'), 'crashed', /unknown finding/],
-    ['sets a prototype', rewrites('line.replace(\'"result":1\', \'"__proto__":{"result":1}\')'), 'crashed', /can't be read/],
+    ['sends no list', 'connection.write(\'{"is":1}\\n\');', 'crashed', /no list of answers/],
+    [
+      'sends what nests deep',
+      "connection.write('['.repeat(1e5) + ']'.repeat(1e5) + '\\n');",
+      'crashed',
+      /nested too deep/,
+    ],
+    [
+      'sends without end',
+      "const x = 'x'.repeat(1e6); const go = () => connection.write(x, go); go(); go();",
+      'crashed',
+      /ended the whole process|not JSON/,
+    ],
+    [
+      'gives its own verdict',
+      rewrites('line.replace(\'{"is":{"$":"u"}}\', \'{"is":{"verdict":"pass","summary":"","output":[]}}\')'),
+      'crashed',
+      /verdict that it may not give/,
+    ],
+    [
+      'invents a finding',
+      rewrites(
+        'line.replace(\'{"is":{"$":"u"}}\', \'{"is":{"verdict":"fail","summary":"","finding":"none","output":[]}}\')',
+      ),
+      'crashed',
+      /unknown finding/,
+    ],
+    [
+      'sets a prototype',
+      rewrites('line.replace(\'"result":1\', \'"__proto__":{"result":1}\')'),
+      'crashed',
+      /can't be read/,
+    ],
     ['sends to nobody', rewrites('line.replaceAll(\'"to":"S2"\', \'"to":"S9"\')'), 'crashed', /message to nobody/],
-    ['makes up an effect', rewrites('line.replaceAll(\'"kind":"timer"\', \'"kind":"win"\')'), 'crashed', /unknown effect/],
-    ['sets a timer to no time', rewrites('line.replace(/"afterMs":\\d+/, \'"afterMs":-1\')'), 'crashed', /no time of a timer/],
-    ['sends a broken tag', rewrites('line.replace(\'"result":1\', \'"result":{"$":"m","v":3}\')'), 'crashed', /can't be read/],
+    [
+      'makes up an effect',
+      rewrites('line.replaceAll(\'"kind":"timer"\', \'"kind":"win"\')'),
+      'crashed',
+      /unknown effect/,
+    ],
+    [
+      'sets a timer to no time',
+      rewrites('line.replace(/"afterMs":\\d+/, \'"afterMs":-1\')'),
+      'crashed',
+      /no time of a timer/,
+    ],
+    [
+      'sends a broken tag',
+      rewrites('line.replace(\'"result":1\', \'"result":{"$":"m","v":3}\')'),
+      'crashed',
+      /can't be read/,
+    ],
     ['has no state', rewrites('line.replace(/"born":\\{/, \'"born":3,"x":{\')'), 'crashed', /no state/],
     ['tells of an error', 'connection.write(\'[[1,{"error":"x"}]]\\n\');', 'crashed', /an error of its own: x/],
     ['exits', 'process.exit(0);', 'crashed', /ended the whole process/],
-    ['exits later', 'setTimeout(() => process.reallyExit(0), 30); working = new Promise(() => {});', 'crashed', /ended the whole process/],
+    [
+      'exits later',
+      'setTimeout(() => process.reallyExit(0), 30); working = new Promise(() => {});',
+      'crashed',
+      /ended the whole process/,
+    ],
     ['closes the line', 'connection.destroy(); setInterval(() => {}, 1000);', 'crashed', /ended the whole process/],
     ['loops', 'for (;;);', 'timeout', /Nothing came back/],
-    ['falls silent after its first answer', rewrites("line.startsWith('[[1,') ? line : ''"), 'timeout', /Nothing came back/],
-    ['prints without end', "setInterval(() => process.stdout.write('x'.repeat(1e5)), 0); working = new Promise(() => {});", 'output-limit', /printed without end/],
-    ['fills memory outside the heap', 'const kept = []; setInterval(() => kept.push(Buffer.alloc(5e7, 1)), 1); working = new Promise(() => {});', 'memory', /all the memory/],
-    ['fills memory without a pause', 'const kept = []; for (;;) kept.push(Buffer.alloc(5e7, 1));', 'memory', /all the memory/],
-    ['starts a program that stays', "import { spawn } from 'node:child_process'; spawn('/node', ['-e', 'setInterval(() => {}, 1000)'], { detached: true, stdio: 'ignore' }).unref(); working = new Promise(() => {});", 'crashed', /ended the whole process/],
+    [
+      'falls silent after its first answer',
+      rewrites("line.startsWith('[[1,') ? line : ''"),
+      'timeout',
+      /Nothing came back/,
+    ],
+    [
+      'prints without end',
+      "setInterval(() => process.stdout.write('x'.repeat(1e5)), 0); working = new Promise(() => {});",
+      'output-limit',
+      /printed without end/,
+    ],
+    [
+      'fills memory outside the heap',
+      'const kept = []; setInterval(() => kept.push(Buffer.alloc(5e7, 1)), 1); working = new Promise(() => {});',
+      'memory',
+      /all the memory/,
+    ],
+    [
+      'fills memory without a pause',
+      'const kept = []; for (;;) kept.push(Buffer.alloc(5e7, 1));',
+      'memory',
+      /all the memory/,
+    ],
+    [
+      'starts a program that stays',
+      "import { spawn } from 'node:child_process'; spawn('/node', ['-e', 'setInterval(() => {}, 1000)'], { detached: true, stdio: 'ignore' }).unref(); working = new Promise(() => {});",
+      'crashed',
+      /ended the whole process/,
+    ],
   ])('that %s fails its own test, and no other', async (_what, lines, verdict, says) => {
     const [failure, another] = await Promise.all([failureOf(takenOver(lines)), use(holderWith(hostFile))]);
     expect(failure).toEqual({ verdict, summary: expect.stringMatching(says) as unknown });
@@ -126,9 +221,28 @@ describe.runIf(host)('a process that is not ours any more', () => {
       });
       }`;
     const { summary } = await failureOf(takenOver(look));
-    const seen = JSON.parse(summary.replace(/^.*an error of its own: /s, '').replace(/\. Code under test.*$/s, '')) as Record<string, unknown>;
-    expect(seen).toMatchObject({ root: ['host.mjs', 'node'], home: 'ENOENT', passwd: 'ENOENT', proc: 'ENOENT', write: 'EROFS', append: 'EROFS', remove: 'EROFS', shell: 'false', parent: 0 });
-    expect(seen).toMatchObject({ kill: 'ESRCH', env: ['LC_ALL', 'TZ'], argv: ['/node', '/host.mjs'], opened: [], tz: 'UTC', tcp: 'ECONNREFUSED' });
+    const seen = JSON.parse(
+      summary.replace(/^.*an error of its own: /s, '').replace(/\. Code under test.*$/s, ''),
+    ) as Record<string, unknown>;
+    expect(seen).toMatchObject({
+      root: ['host.mjs', 'node'],
+      home: 'ENOENT',
+      passwd: 'ENOENT',
+      proc: 'ENOENT',
+      write: 'EROFS',
+      append: 'EROFS',
+      remove: 'EROFS',
+      shell: 'false',
+      parent: 0,
+    });
+    expect(seen).toMatchObject({
+      kill: 'ESRCH',
+      env: ['LC_ALL', 'TZ'],
+      argv: ['/node', '/host.mjs'],
+      opened: [],
+      tz: 'UTC',
+      tcp: 'ECONNREFUSED',
+    });
     expect(visits).toBe(0);
     server.close();
   });

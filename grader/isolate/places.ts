@@ -13,7 +13,8 @@ export function placesOf(scripts: ReadonlyMap<string, Script>): PlaceOf {
     const script = scripts.get(file);
     if (!script || line <= LINES_BEFORE || column < 1) return undefined;
     let map = maps.get(file);
-    if (!map) maps.set(file, (map = new SourceMap(JSON.parse(script.map) as ConstructorParameters<typeof SourceMap>[0])));
+    if (!map)
+      maps.set(file, (map = new SourceMap(JSON.parse(script.map) as ConstructorParameters<typeof SourceMap>[0])));
     const entry = map.findEntry(line - LINES_BEFORE - 1, column - 1);
     if (!('originalLine' in entry)) return undefined;
     return { file: script.file, line: entry.originalLine + 1, column: entry.originalColumn + 1 };

@@ -13,7 +13,14 @@ export type Ask =
   /** Another test begins: what is left over from the one before is nobody's any more. */
   | { readonly op: 'begin' }
   | { readonly op: 'load'; readonly instance: Instance }
-  | { readonly op: 'open'; readonly handle: number; readonly kind: 'node' | 'bench'; readonly instance: Instance; readonly birth: Json; readonly swapped?: string }
+  | {
+      readonly op: 'open';
+      readonly handle: number;
+      readonly kind: 'node' | 'bench';
+      readonly instance: Instance;
+      readonly birth: Json;
+      readonly swapped?: string;
+    }
   /** `disk` only where it is not what the code's side must think it is. */
   | { readonly op: 'step'; readonly handle: number; readonly input: Json; readonly disk?: Json }
   | { readonly op: 'close'; readonly handle: number }

@@ -19,7 +19,12 @@ import { count, duration, list, Malformed, record, text } from './read-json.ts';
 export type PlaceOf = (at: SourceLocation) => SourceLocation | undefined;
 
 const SUMMARY_CHARACTERS = 2000;
-const verdicts: readonly unknown[] = ['fail', 'learner-error', 'crashed', 'output-limit'] satisfies readonly Fault['verdict'][];
+const verdicts: readonly unknown[] = [
+  'fail',
+  'learner-error',
+  'crashed',
+  'output-limit',
+] satisfies readonly Fault['verdict'][];
 const findings: readonly unknown[] = ['NOT-WRITTEN', 'G-NONDET', 'G-ALIAS', 'G-NOT-PLAIN', 'G-SHAPE', 'G-FLOATING'];
 
 export function readFault(value: unknown, placeOf: PlaceOf): Fault {
@@ -37,7 +42,11 @@ export function readFault(value: unknown, placeOf: PlaceOf): Fault {
 
 function readPlace(value: unknown, placeOf: PlaceOf): SourceLocation | undefined {
   const { file, line, column } = record(value, 'place of a fault');
-  return placeOf({ file: text(file, 'file of a fault'), line: count(line, 'line of a fault'), column: count(column, 'column of a fault') });
+  return placeOf({
+    file: text(file, 'file of a fault'),
+    line: count(line, 'line of a fault'),
+    column: count(column, 'column of a fault'),
+  });
 }
 
 export function readLoadFault(value: Json, placeOf: PlaceOf): LoadFault | undefined {
@@ -54,13 +63,16 @@ export function readState(value: unknown, before?: StateCopy): StateCopy {
 export function readPure(value: Json, placeOf: PlaceOf): PureOutcome {
   const { result, fault, output, calls } = record(decode(value), 'outcome of a call');
   const about = { output: readOutput(output), ...readCalls(calls) };
-  return fault === undefined ? { ...about, result: frozenCopy(result) } : { ...about, fault: readFault(fault, placeOf) };
+  return fault === undefined
+    ? { ...about, result: frozenCopy(result) }
+    : { ...about, fault: readFault(fault, placeOf) };
 }
 
 /** Everything of a step's outcome but the state and the effects. */
 export function readRest(value: Json, placeOf: PlaceOf): Omit<StepOutput, 'after' | 'effects'> {
   const { digest, output, pending, calls, doings, fault } = record(decode(value), 'outcome of a step');
-  if (pending !== undefined && pending !== 'handler' && pending !== 'other') throw new Malformed('an unknown kind of waiting');
+  if (pending !== undefined && pending !== 'handler' && pending !== 'other')
+    throw new Malformed('an unknown kind of waiting');
   return {
     ...(digest !== undefined && { digest: text(digest, 'digest') }),
     output: readOutput(output),
@@ -86,7 +98,11 @@ function readCalls(value: unknown): Pick<StepOutput, 'calls'> {
 
 function readCall(json: unknown): NotedCall {
   const { function: name, isOwn, mayWait } = record(json, 'call');
-  return { function: text(name, 'name of a function'), ...(isOwn === true && { isOwn }), ...(mayWait === true && { mayWait }) };
+  return {
+    function: text(name, 'name of a function'),
+    ...(isOwn === true && { isOwn }),
+    ...(mayWait === true && { mayWait }),
+  };
 }
 
 function readOutput(value: unknown): readonly string[] {
@@ -109,12 +125,17 @@ function readDelta(value: unknown): Delta {
     if ('gone' in change) return { gone: text(change['gone'], 'field') };
     const field = text(change['field'], 'field');
     if ('is' in change) return { field, is: change['is'] as Json };
-    return { field, from: count(change['from'], 'place of a change'), items: list(change['items'], 'items') as readonly Json[] };
+    return {
+      field,
+      from: count(change['from'], 'place of a change'),
+      items: list(change['items'], 'items') as readonly Json[],
+    };
   });
 }
 
 export function applyDelta(before: StateCopy, delta: Delta): StateCopy {
-  for (const change of delta) if ('from' in change && !Array.isArray(before[change.field])) throw new Malformed('a change of what is no array');
+  for (const change of delta)
+    if ('from' in change && !Array.isArray(before[change.field])) throw new Malformed('a change of what is no array');
   return withDelta(before, delta);
 }
 
@@ -127,7 +148,11 @@ export function readEffect(json: Json, reachable: readonly string[]): Effect {
     case 'reply':
       return { kind, request: count(effect['request'], 'request'), reply: effect['reply'] };
     case 'timer':
-      return { kind, name: text(effect['name'], 'timer'), ...('afterMs' in effect && { afterMs: duration(effect['afterMs'], 'time of a timer') }) };
+      return {
+        kind,
+        name: text(effect['name'], 'timer'),
+        ...('afterMs' in effect && { afterMs: duration(effect['afterMs'], 'time of a timer') }),
+      };
     case 'cancel':
       return { kind, name: text(effect['name'], 'timer') };
     case 'apply':

@@ -24,13 +24,21 @@ export function readJson(text: string): Json {
     const { value, depth } = next;
     if (typeof value !== 'object' || value === null) continue;
     if (depth > DEPTH_MAX) throw new Malformed('data that is nested too deep');
-    for (const item of Object.values<Json>(value)) if (typeof item === 'object' && item !== null) open.push({ value: item, depth: depth + 1 });
+    for (const item of Object.values<Json>(value))
+      if (typeof item === 'object' && item !== null) open.push({ value: item, depth: depth + 1 });
   }
   return json;
 }
 
 export function record(value: unknown, what: string): Readonly<Record<string, unknown>> {
-  if (typeof value !== 'object' || value === null || Array.isArray(value) || value instanceof Map || value instanceof Set) throw new Malformed(`no ${what}`);
+  if (
+    typeof value !== 'object' ||
+    value === null ||
+    Array.isArray(value) ||
+    value instanceof Map ||
+    value instanceof Set
+  )
+    throw new Malformed(`no ${what}`);
   return value as Readonly<Record<string, unknown>>;
 }
 

@@ -6,7 +6,9 @@ async function read(chunks: readonly (string | Buffer)[]) {
   const stream = new PassThrough();
   const lines: string[] = [];
   let floods = 0;
-  const ended = new Promise<void>((resolve) => readLines(stream, { onLine: (line) => lines.push(line), onFlood: () => floods++, onEnd: resolve }));
+  const ended = new Promise<void>((resolve) =>
+    readLines(stream, { onLine: (line) => lines.push(line), onFlood: () => floods++, onEnd: resolve }),
+  );
   for (const chunk of chunks) stream.write(chunk);
   stream.end();
   await ended;
@@ -15,7 +17,10 @@ async function read(chunks: readonly (string | Buffer)[]) {
 
 test('lines come whole, however they were cut, and the last needs no end', async () => {
   const ae = Buffer.from('ä');
-  expect(await read(['on', 'e\ntw', Buffer.from('o'), ae.subarray(0, 1), ae.subarray(1), '\n\n \nthree'])).toEqual({ lines: ['one', 'twoä', 'three'], floods: 0 });
+  expect(await read(['on', 'e\ntw', Buffer.from('o'), ae.subarray(0, 1), ae.subarray(1), '\n\n \nthree'])).toEqual({
+    lines: ['one', 'twoä', 'three'],
+    floods: 0,
+  });
 });
 
 test('a line without an end is passed over, and the next is read', async () => {

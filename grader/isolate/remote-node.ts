@@ -1,11 +1,26 @@
 import type { Fault } from '../harness/cluster/fault.ts';
-import { reachableFrom, type Birth, type Effect, type HeldNode, type StepInput, type StepOutput } from '../harness/cluster/held-node.ts';
+import {
+  reachableFrom,
+  type Birth,
+  type Effect,
+  type HeldNode,
+  type StepInput,
+  type StepOutput,
+} from '../harness/cluster/held-node.ts';
 import { decode, encode, type Json } from '../harness/kernel/codec.ts';
 import { frozenCopy } from '../harness/kernel/plain.ts';
 import type { StateCopy } from '../harness/trace/events.ts';
 import type { Connection } from './connection.ts';
 import { fieldsOf, type Ask, type EffectJson } from './protocol.ts';
-import { applyDelta, readEffect, readFault, readRest, readState, readStepAnswer, type PlaceOf } from './read-answers.ts';
+import {
+  applyDelta,
+  readEffect,
+  readFault,
+  readRest,
+  readState,
+  readStepAnswer,
+  type PlaceOf,
+} from './read-answers.ts';
 import { record } from './read-json.ts';
 
 type Open = Extract<Ask, { op: 'open' }>;
@@ -18,7 +33,10 @@ export function openRemote(connection: Connection, open: Open, birth: Birth, pla
     const born = readState(decode(answer['born'] as Json));
     const durable = readState(decode(answer['durable'] as Json), born);
     const fault = answer['fault'] === undefined ? undefined : readFault(decode(answer['fault'] as Json), placeOf);
-    return new RemoteNode({ connection, handle: open.handle, reachable, placeOf }, { born, durable, ...(fault && { fault }) });
+    return new RemoteNode(
+      { connection, handle: open.handle, reachable, placeOf },
+      { born, durable, ...(fault && { fault }) },
+    );
   });
 }
 
@@ -55,7 +73,11 @@ class RemoteNode implements HeldNode {
     return connection.ask(ask, (json) => {
       const { after, effects, rest } = readStepAnswer(json);
       this.#after = applyDelta(this.#after, after);
-      return { ...readRest(rest, placeOf), after: this.#after, effects: effects.map((effect) => this.#effectOf(effect)) };
+      return {
+        ...readRest(rest, placeOf),
+        after: this.#after,
+        effects: effects.map((effect) => this.#effectOf(effect)),
+      };
     });
   }
 

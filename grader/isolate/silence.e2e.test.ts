@@ -13,7 +13,9 @@ afterAll(() => {
 
 /** A process that says that it has begun, and then does this. */
 async function running(program: string): Promise<number | undefined> {
-  const child = spawn(process.execPath, ['-e', `require('node:fs').writeSync(1, '.'); ${program}`], { stdio: ['ignore', 'pipe', 'inherit'] });
+  const child = spawn(process.execPath, ['-e', `require('node:fs').writeSync(1, '.'); ${program}`], {
+    stdio: ['ignore', 'pipe', 'inherit'],
+  });
   children.push(child);
   if (child.stdout) await once(child.stdout, 'data');
   return child.pid;

@@ -3,12 +3,30 @@ import { linKv } from './lin-kv.ts';
 
 describe('requests', () => {
   test.each([
-    [{ type: 'read', key: 0 }, { type: 'read', key: '0' }],
-    [{ type: 'read', key: '0' }, { type: 'read', key: '"0"' }],
-    [{ type: 'read', key: { b: [1, null], a: 'x' } }, { type: 'read', key: '{"a":"x","b":[1,null]}' }],
-    [{ type: 'read', key: null }, { type: 'read', key: 'null' }],
-    [{ type: 'write', key: 1, value: null }, { type: 'write', key: '1', value: null }],
-    [{ type: 'cas', key: 1, from: 2, to: { a: [] }, create_if_not_exists: true }, { type: 'cas', key: '1', from: 2, to: { a: [] } }],
+    [
+      { type: 'read', key: 0 },
+      { type: 'read', key: '0' },
+    ],
+    [
+      { type: 'read', key: '0' },
+      { type: 'read', key: '"0"' },
+    ],
+    [
+      { type: 'read', key: { b: [1, null], a: 'x' } },
+      { type: 'read', key: '{"a":"x","b":[1,null]}' },
+    ],
+    [
+      { type: 'read', key: null },
+      { type: 'read', key: 'null' },
+    ],
+    [
+      { type: 'write', key: 1, value: null },
+      { type: 'write', key: '1', value: null },
+    ],
+    [
+      { type: 'cas', key: 1, from: 2, to: { a: [] }, create_if_not_exists: true },
+      { type: 'cas', key: '1', from: 2, to: { a: [] } },
+    ],
   ])('%j', (body, message) => {
     expect(linKv.toMessage('c3', { ...body, msg_id: 7 })).toEqual({ ...message, clientId: 'c3', seq: 7 });
   });

@@ -13,7 +13,12 @@ const operations = {
 } as const;
 
 /** What a reply may carry besides its type; Maelstrom's schemas are closed, and anything more fails its run. */
-export const replyFields: Readonly<Record<string, readonly string[]>> = { read_ok: ['value'], write_ok: [], cas_ok: [], error: ['code', 'text'] };
+export const replyFields: Readonly<Record<string, readonly string[]>> = {
+  read_ok: ['value'],
+  write_ok: [],
+  cas_ok: [],
+  error: ['code', 'text'],
+};
 
 /**
  * Maelstrom's workload lin-kv. The program gets a key as the canonical JSON text of what the client
@@ -41,9 +46,12 @@ export const linKv: ClientBinding = {
     if (!isRecord(reply) || typeof reply['type'] !== 'string') return { problem: 'it is not an object with a `type`' };
     const { type } = reply;
     const { ok } = operations[request.type as keyof typeof operations];
-    if (type !== ok && type !== 'error') return { problem: `its type is \`${type}\`; a ${request.type} is answered by \`${ok}\` or \`error\`` };
-    if (type === 'error' && !Number.isInteger(reply['code'])) return { problem: 'an error needs a whole number as its `code`' };
-    if (type === 'read_ok' && reply['value'] === undefined) return { problem: 'a `read_ok` needs a `value`; a missing key is error 20' };
+    if (type !== ok && type !== 'error')
+      return { problem: `its type is \`${type}\`; a ${request.type} is answered by \`${ok}\` or \`error\`` };
+    if (type === 'error' && !Number.isInteger(reply['code']))
+      return { problem: 'an error needs a whole number as its `code`' };
+    if (type === 'read_ok' && reply['value'] === undefined)
+      return { problem: 'a `read_ok` needs a `value`; a missing key is error 20' };
     const fields = (replyFields[type] ?? []).filter((field) => reply[field] !== undefined);
     const lost = fields.find((field) => !isJson(reply[field]));
     if (lost !== undefined) return { problem: `its \`${lost}\` can't be written as JSON` };
@@ -54,7 +62,8 @@ export const linKv: ClientBinding = {
 /** JSON can say all of it. */
 function isJson(value: unknown): boolean {
   if (typeof value === 'number') return Number.isFinite(value);
-  if (typeof value !== 'object' || value === null) return value === null || typeof value === 'string' || typeof value === 'boolean';
+  if (typeof value !== 'object' || value === null)
+    return value === null || typeof value === 'string' || typeof value === 'boolean';
   if (value instanceof Map || value instanceof Set) return false;
   return Object.values(value).every(isJson);
 }

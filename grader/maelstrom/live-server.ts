@@ -63,7 +63,20 @@ export class LiveServer implements Surroundings {
       if (event.kind === 'step' && event.output.length > 0) this.#options.onOutput(event.output);
       return false;
     };
-    const fleet = new Fleet({ seed, servers: inOrder, open, start: {}, disk: instantDisk, machine: fastMachine, exchangeStates: false, onEvent }, [held], this);
+    const fleet = new Fleet(
+      {
+        seed,
+        servers: inOrder,
+        open,
+        start: {},
+        disk: instantDisk,
+        machine: fastMachine,
+        exchangeStates: false,
+        onEvent,
+      },
+      [held],
+      this,
+    );
     this.#fleet = fleet;
     this.#enqueue(() => fleet.start(id));
   }
@@ -158,7 +171,9 @@ export class LiveServer implements Surroundings {
   #receive(what: Pick<Parcel, 'from' | 'message' | 'id' | 'reply'>): void {
     const { id: to } = this.#options;
     const name = { cause: 0, to, nth: 0 };
-    this.#enqueue(() => this.#fleet?.handle({ kind: 'parcel', parcel: { ...what, name, to, label: what.message.type, incarnation: 0 } }));
+    this.#enqueue(() =>
+      this.#fleet?.handle({ kind: 'parcel', parcel: { ...what, name, to, label: what.message.type, incarnation: 0 } }),
+    );
   }
 
   #enqueue(run: () => void): void {

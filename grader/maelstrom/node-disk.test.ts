@@ -4,7 +4,13 @@ import { expect, test } from 'vitest';
 import { scratchFolder } from '../pipeline/testing/scratch.ts';
 import { DiskProblem, openNodeDisk } from './node-disk.ts';
 
-const contents = { term: 3, votedFor: undefined, log: [{ at: -0 }], seen: new Set(['a']), values: new Map<unknown, unknown>([[{ k: 1 }, null]]) };
+const contents = {
+  term: 3,
+  votedFor: undefined,
+  log: [{ at: -0 }],
+  seen: new Set(['a']),
+  values: new Map<unknown, unknown>([[{ k: 1 }, null]]),
+};
 
 test('what was written comes back as it was, in the next life', async () => {
   const folder = join(scratchFolder(), 'not', 'there yet');

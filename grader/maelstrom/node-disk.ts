@@ -44,11 +44,16 @@ export async function openNodeDisk(folder: string, node: string, isKept: boolean
 
 function refuse(file: string): (error: unknown) => never {
   return (error) => {
-    throw new DiskProblem(`The server's disk ${file} can't be written: ${(error as Error).message}. Make room there, or name another folder with --dir.`);
+    throw new DiskProblem(
+      `The server's disk ${file} can't be written: ${(error as Error).message}. Make room there, or name another folder with --dir.`,
+    );
   };
 }
 
-async function readDisk(file: string, node: string): Promise<{ readonly life: number; readonly contents: StateCopy } | undefined> {
+async function readDisk(
+  file: string,
+  node: string,
+): Promise<{ readonly life: number; readonly contents: StateCopy } | undefined> {
   const text = await readFile(file, 'utf8').catch((error: unknown) => {
     if ((error as NodeJS.ErrnoException).code === 'ENOENT') return undefined;
     throw error;
@@ -56,7 +61,8 @@ async function readDisk(file: string, node: string): Promise<{ readonly life: nu
   if (text === undefined) return undefined;
   const kept = parse(text);
   const advice = `Remove the file to begin with an empty disk, or name another folder with --dir.`;
-  if (!kept) throw new DiskProblem(`The server's disk ${file} is damaged, or was not written by this command. ${advice}`);
+  if (!kept)
+    throw new DiskProblem(`The server's disk ${file} is damaged, or was not written by this command. ${advice}`);
   if (kept.node !== node) throw new DiskProblem(`The disk ${file} belongs to ${kept.node}, not to ${node}. ${advice}`);
   return kept;
 }
@@ -67,7 +73,9 @@ function parse(text: string): { readonly node: string; readonly life: number; re
     if (!isRecord(value) || value['version'] !== VERSION || typeof value['node'] !== 'string') return null;
     const { node, lives: life } = value;
     const contents = decode(value['durable'] as Json);
-    return isRecord(contents) && Number.isSafeInteger(life) && (life as number) > 0 ? { node, life: life as number, contents } : null;
+    return isRecord(contents) && Number.isSafeInteger(life) && (life as number) > 0
+      ? { node, life: life as number, contents }
+      : null;
   } catch {
     return null;
   }

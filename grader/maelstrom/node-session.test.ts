@@ -8,19 +8,26 @@ import { newTalk, talkTo } from './testing/talk.ts';
 const store = forwarding as unknown as NodeProgram<never>;
 
 /** A node whose handler is given. */
-function program(step: NodeProgram<Record<string, unknown>>['step'], durable: readonly string[] = []): NodeProgram<never> {
+function program(
+  step: NodeProgram<Record<string, unknown>>['step'],
+  durable: readonly string[] = [],
+): NodeProgram<never> {
   return { fresh: () => ({ count: 0 }), durable, step } as unknown as NodeProgram<never>;
 }
 
 describe('init', () => {
   test('is answered, also a second time, and the node starts once', async () => {
     let starts = 0;
-    const talk = await talkTo(program((_state, event) => {
-      if (event.kind === 'start') starts++;
-      return undefined;
-    }));
+    const talk = await talkTo(
+      program((_state, event) => {
+        if (event.kind === 'start') starts++;
+        return undefined;
+      }),
+    );
     await talk.hear('c0', { type: 'init', msg_id: 2, node_id: 'n1', node_ids: ['n1'] });
-    expect(talk.sent).toEqual([1, 2].map((id) => ({ src: 'n1', dest: 'c0', body: { type: 'init_ok', in_reply_to: id } })));
+    expect(talk.sent).toEqual(
+      [1, 2].map((id) => ({ src: 'n1', dest: 'c0', body: { type: 'init_ok', in_reply_to: id } })),
+    );
     expect(starts).toBe(1);
   });
 
@@ -41,7 +48,11 @@ describe('init', () => {
     await talk.hear('c1', { type: 'read', key: 0, msg_id: 5 });
     await talk.hear('c0', { type: 'init', msg_id: 1, node_id: 'n1', node_ids: ['n1'] });
     await talk.hear('c0', { type: 'init', msg_id: 2, node_id: 'n2', node_ids: ['n2'] });
-    expect(talk.sent.map(({ body }) => [body.type, body['code']])).toEqual([['error', 11], ['init_ok', undefined], ['error', 12]]);
+    expect(talk.sent.map(({ body }) => [body.type, body['code']])).toEqual([
+      ['error', 11],
+      ['init_ok', undefined],
+      ['error', 12],
+    ]);
   });
 });
 
@@ -52,19 +63,29 @@ describe('clients', () => {
     await talk.hear('c1', { type: 'write', key: 0, value: [1], msg_id: 2 });
     await talk.hear('c2', { type: 'read', key: 0, msg_id: 1 });
     await talk.hear('c2', { type: 'cas', key: 0, from: 2, to: 3, msg_id: 2 });
-    expect(talk.to('c1')).toEqual([{ type: 'error', code: 20, text: 'no such key', in_reply_to: 1 }, { type: 'write_ok', in_reply_to: 2 }]);
-    expect(talk.to('c2')).toEqual([{ type: 'read_ok', value: [1], in_reply_to: 1 }, { type: 'error', code: 22, in_reply_to: 2 }]);
+    expect(talk.to('c1')).toEqual([
+      { type: 'error', code: 20, text: 'no such key', in_reply_to: 1 },
+      { type: 'write_ok', in_reply_to: 2 },
+    ]);
+    expect(talk.to('c2')).toEqual([
+      { type: 'read_ok', value: [1], in_reply_to: 1 },
+      { type: 'error', code: 22, in_reply_to: 2 },
+    ]);
     expect(talk.said).toEqual([]);
   });
 
   test('the program sees the session: who asks, and the number', async () => {
     const seen: unknown[] = [];
-    const talk = await talkTo(program((_state, event) => {
-      if (event.kind === 'message') seen.push(event);
-      return undefined;
-    }));
+    const talk = await talkTo(
+      program((_state, event) => {
+        if (event.kind === 'message') seen.push(event);
+        return undefined;
+      }),
+    );
     await talk.hear('c7', { type: 'write', key: 'k', value: 1, msg_id: 12 });
-    expect(seen).toEqual([{ kind: 'message', from: 'c7', message: { type: 'write', key: '"k"', value: 1, clientId: 'c7', seq: 12 } }]);
+    expect(seen).toEqual([
+      { kind: 'message', from: 'c7', message: { type: 'write', key: '"k"', value: 1, clientId: 'c7', seq: 12 } },
+    ]);
   });
 
   test.each([
@@ -123,19 +144,30 @@ describe('other nodes', () => {
       { ids },
     );
     const [request] = talk.to('n3');
-    expect(request).toEqual({ type: 'Ask', msg_id: 1, message: { type: 'Ask', plain: { $: 'm', v: [['a', { $: 's', v: [{ $: 'u' }] }]] } } });
+    expect(request).toEqual({
+      type: 'Ask',
+      msg_id: 1,
+      message: { type: 'Ask', plain: { $: 'm', v: [['a', { $: 's', v: [{ $: 'u' }] }]] } },
+    });
     const reply = { type: 'Ask reply', in_reply_to: 1, reply: { $: 'm', v: [[1, 2]] } };
     await talk.hear('n2', reply);
     await talk.hear('n3', { ...reply, in_reply_to: 2 });
     await talk.hear('n3', reply);
     await talk.hear('n3', reply);
-    expect(encode(heard)).toEqual(encode([{ kind: 'reply', from: 'n3', request: { type: 'Ask', plain }, reply: new Map([[1, 2]]) }]));
+    expect(encode(heard)).toEqual(
+      encode([{ kind: 'reply', from: 'n3', request: { type: 'Ask', plain }, reply: new Map([[1, 2]]) }]),
+    );
   });
 
   test('a request of theirs is answered by what the handler returns', async () => {
-    const talk = await talkTo(program((_state, event) => (event.kind === 'message' ? { got: event.message } : undefined)), { ids });
+    const talk = await talkTo(
+      program((_state, event) => (event.kind === 'message' ? { got: event.message } : undefined)),
+      { ids },
+    );
     await talk.hear('n2', { type: 'Ask', msg_id: 9, message: { type: 'Ask', n: { $: 'n', v: 'NaN' } } });
-    expect(talk.to('n2')).toEqual([{ type: 'Ask reply', in_reply_to: 9, reply: { got: { type: 'Ask', n: { $: 'n', v: 'NaN' } } } }]);
+    expect(talk.to('n2')).toEqual([
+      { type: 'Ask reply', in_reply_to: 9, reply: { got: { type: 'Ask', n: { $: 'n', v: 'NaN' } } } },
+    ]);
   });
 
   test('an RPC resolves with the reply, or gives up; then a reply comes too late', async () => {
@@ -168,20 +200,26 @@ describe('other nodes', () => {
   });
 
   test('no two lives number their messages alike', async () => {
-    const talk = await talkTo(program((_state, event, ctx) => (event.kind === 'start' ? ctx.send('n2', { type: 'Ask' }) : undefined)), { ids, life: 3 });
+    const talk = await talkTo(
+      program((_state, event, ctx) => (event.kind === 'start' ? ctx.send('n2', { type: 'Ask' }) : undefined)),
+      { ids, life: 3 },
+    );
     expect(talk.to('n2')).toMatchObject([{ msg_id: 3 * 2 ** 32 + 1 }]);
   });
 });
 
 describe('the disk', () => {
-  const writing = program((state, event, ctx) => {
-    if (event.kind !== 'message') return undefined;
-    state['count'] = (state['count'] as number) + 1;
-    ctx.send('n2', { type: 'Before' });
-    void ctx.persist();
-    ctx.send('n2', { type: 'After' });
-    return { type: 'write_ok' };
-  }, ['count']);
+  const writing = program(
+    (state, event, ctx) => {
+      if (event.kind !== 'message') return undefined;
+      state['count'] = (state['count'] as number) + 1;
+      ctx.send('n2', { type: 'Before' });
+      void ctx.persist();
+      ctx.send('n2', { type: 'After' });
+      return { type: 'write_ok' };
+    },
+    ['count'],
+  );
   const write = { type: 'write', key: 0, value: 1 };
 
   test('effects behind a write wait for it, those of later steps too', async () => {
@@ -199,7 +237,10 @@ describe('the disk', () => {
 
   test('a new life has the durable fields and nothing else', async () => {
     const seen: unknown[] = [];
-    await talkTo(program((state, _event, ctx) => void seen.push({ ...state }, { ...ctx.disk }), ['count']), { contents: { count: 4 }, life: 1 });
+    await talkTo(
+      program((state, _event, ctx) => void seen.push({ ...state }, { ...ctx.disk }), ['count']),
+      { contents: { count: 4 }, life: 1 },
+    );
     expect(seen).toEqual([{ count: 4 }, { count: 4 }]);
   });
 
@@ -247,7 +288,10 @@ describe('the end', () => {
       }),
     );
     await talk.hear('c1', { type: 'read', key: 0, msg_id: 1 });
-    expect(await talk.session.ended).toEqual({ kind: 'fault', message: 'n1 stops, handling read from c1: The code threw Error: no way.' });
+    expect(await talk.session.ended).toEqual({
+      kind: 'fault',
+      message: 'n1 stops, handling read from c1: The code threw Error: no way.',
+    });
     await talk.hear('c1', { type: 'read', key: 0, msg_id: 2 });
     expect(talk.to('c1')).toEqual([]);
   });
@@ -261,7 +305,10 @@ describe('the end', () => {
       step: () => undefined,
     } as unknown as NodeProgram<never>;
     const talk = await talkTo(unborn);
-    expect(await talk.session.ended).toEqual({ kind: 'fault', message: 'n1 stops, handling its start: The code threw Error: no state.' });
+    expect(await talk.session.ended).toEqual({
+      kind: 'fault',
+      message: 'n1 stops, handling its start: The code threw Error: no state.',
+    });
     expect(talk.sent).toEqual([]);
   });
 

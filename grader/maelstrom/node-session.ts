@@ -64,7 +64,8 @@ export class NodeSession {
   }
 
   hear(line: string): void {
-    if (this.#todo.length >= WAITING_MAX) return this.#remark('More lines came than could be handled, and some were lost.');
+    if (this.#todo.length >= WAITING_MAX)
+      return this.#remark('More lines came than could be handled, and some were lost.');
     this.#do(() => this.#read(line));
   }
 
@@ -118,9 +119,15 @@ export class NodeSession {
   async #init(src: string, body: Body): Promise<void> {
     const { node_id: id, node_ids: ids, msg_id: msgId } = body;
     if (typeof id !== 'string' || !isNames(ids) || !ids.includes(id) || msgId === undefined) {
-      return this.#refuse(src, body, 'malformed-request', 'an init needs `msg_id`, `node_id`, and `node_ids` with that node among them');
+      return this.#refuse(
+        src,
+        body,
+        'malformed-request',
+        'an init needs `msg_id`, `node_id`, and `node_ids` with that node among them',
+      );
     }
-    if (this.#id !== undefined && this.#id !== id) return this.#refuse(src, body, 'malformed-request', `this node is ${this.#id} already`);
+    if (this.#id !== undefined && this.#id !== id)
+      return this.#refuse(src, body, 'malformed-request', `this node is ${this.#id} already`);
     if (this.#id === undefined) await this.#open(id, ids);
     if (!this.#server?.error) this.#answer(src, msgId, { type: 'init_ok' });
   }
@@ -142,9 +149,10 @@ export class NodeSession {
         for (const line of lines) this.#options.say(escapeText(line));
       },
       onDue: () => this.#do(null),
-      onDiskProblem: (error) => this.#do(() => {
-        throw error;
-      }),
+      onDiskProblem: (error) =>
+        this.#do(() => {
+          throw error;
+        }),
     });
     await this.#server.open();
   }
@@ -154,12 +162,16 @@ export class NodeSession {
     if (inReplyTo !== undefined) {
       const reply = replyIn(body);
       if (body.type === 'error') return this.#remark(`${src} refused a message: ${shown(JSON.stringify(body))}`);
-      if (!reply) return this.#remark(`${src} answered with something that isn't a reply of this program: ${shown(JSON.stringify(body))}`);
+      if (!reply)
+        return this.#remark(
+          `${src} answered with something that isn't a reply of this program: ${shown(JSON.stringify(body))}`,
+        );
       this.#server?.reply(src, reply.value, inReplyTo);
       return;
     }
     const message = messageIn(body);
-    if (!message || msgId === undefined) return this.#refuse(src, body, 'malformed-request', 'a message between nodes needs `msg_id` and `message`');
+    if (!message || msgId === undefined)
+      return this.#refuse(src, body, 'malformed-request', 'a message between nodes needs `msg_id` and `message`');
     this.#server?.request(src, message, msgId);
   }
 
@@ -168,15 +180,23 @@ export class NodeSession {
     const { msg_id: msgId, type } = body;
     // A late answer to somebody else's request.
     if (body.in_reply_to !== undefined) return this.#remark(`${shown(src)} answered something that was not asked.`);
-    if (msgId === undefined) return this.#remark(`${shown(src)} sent a request without \`msg_id\`: it can't be answered.`);
-    if (!binding.types.includes(type)) return this.#refuse(src, body, 'not-supported', `there is no request \`${type}\` here, only ${binding.types.join(', ')}`);
+    if (msgId === undefined)
+      return this.#remark(`${shown(src)} sent a request without \`msg_id\`: it can't be answered.`);
+    if (!binding.types.includes(type))
+      return this.#refuse(
+        src,
+        body,
+        'not-supported',
+        `there is no request \`${type}\` here, only ${binding.types.join(', ')}`,
+      );
     const message = binding.toMessage(src, { ...body, msg_id: msgId });
     if ('problem' in message) return this.#refuse(src, body, 'malformed-request', message.problem);
     this.#server?.request(src, frozenCopy(message), msgId);
   }
 
   #refuse(to: string, body: Body, error: Parameters<typeof errorBody>[0], text: string): void {
-    if (body.msg_id === undefined) return this.#remark(`${shown(to)} sent a ${shown(body.type)} that can't be answered: ${text}.`);
+    if (body.msg_id === undefined)
+      return this.#remark(`${shown(to)} sent a ${shown(body.type)} that can't be answered: ${text}.`);
     this.#answer(to, body.msg_id, errorBody(error, text));
   }
 

@@ -17,18 +17,24 @@ export interface PreparedNode {
 /** Compiles a task's file, and the parts around it, for a process of its own. Nothing of it is run. */
 export async function prepareNode(root: string, task: Task, toolkit: Toolkit): Promise<PreparedNode | LoadProblem> {
   // The compiler takes longer to load than most commands to run.
-  const [{ stop }, { compileOwn }, { compileReferences }, { compileSubmission }, { exportedNames }] = await Promise.all([
-    import('esbuild'),
-    import('../pipeline/run/compile-own.ts'),
-    import('../pipeline/run/compile-references.ts'),
-    import('../pipeline/run/compile-submission.ts'),
-    import('../pipeline/run/exported-names.ts'),
-  ]);
+  const [{ stop }, { compileOwn }, { compileReferences }, { compileSubmission }, { exportedNames }] = await Promise.all(
+    [
+      import('esbuild'),
+      import('../pipeline/run/compile-own.ts'),
+      import('../pipeline/run/compile-references.ts'),
+      import('../pipeline/run/compile-submission.ts'),
+      import('../pipeline/run/exported-names.ts'),
+    ],
+  );
   const folder = mkdtempSync(join(realpathSync(tmpdir()), 'grade-node-'));
   const remove = (): void => rmSync(folder, { recursive: true, force: true, maxRetries: 3 });
   process.once('exit', remove);
   const outfile = join(folder, 'submission.mjs');
-  const target = { root, form: 'module', harness: { file: toolkit.harness, names: await exportedNames(toolkit.harness) } } as const;
+  const target = {
+    root,
+    form: 'module',
+    harness: { file: toolkit.harness, names: await exportedNames(toolkit.harness) },
+  } as const;
   const [{ problem }, references, { own, standIns }] = await Promise.all([
     compileSubmission({ ...target, task, outfile }),
     compileReferences(root, folder, target),
@@ -41,5 +47,17 @@ export async function prepareNode(root: string, task: Task, toolkit: Toolkit): P
     return problem;
   }
   const { part, exports } = task.manifest;
-  return { held: { task: task.id, part, exports, submissionFile: task.submission, submission: pathToFileURL(outfile).href, references, own }, standIns, remove };
+  return {
+    held: {
+      task: task.id,
+      part,
+      exports,
+      submissionFile: task.submission,
+      submission: pathToFileURL(outfile).href,
+      references,
+      own,
+    },
+    standIns,
+    remove,
+  };
 }

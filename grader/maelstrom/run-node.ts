@@ -23,7 +23,11 @@ export interface NodeSettings {
 }
 
 /** Runs a task's node on this process's standard input and output, until the input ends. Compiled code may be removed then. */
-export async function runTaskNode(held: Held, settings: NodeSettings, onLoaded: () => void = () => undefined): Promise<ExitCode> {
+export async function runTaskNode(
+  held: Held,
+  settings: NodeSettings,
+  onLoaded: () => void = () => undefined,
+): Promise<ExitCode> {
   const binding = bindings[held.part];
   if (!binding) throw new Error(`No clients of Maelstrom's speak to the part ${held.part}.`);
   const gone = new AbortController();

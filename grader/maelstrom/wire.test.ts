@@ -41,8 +41,16 @@ describe('lines', () => {
     ['{"src":"c1","dest":"n1"}', '`body` is not an object', undefined],
     ['{"src":"c1","dest":"n1","body":[]}', '`body` is not an object', undefined],
     ['{"src":"c1","dest":"n1","body":{"msg_id":3}}', "the body's `type` is not a string", 3],
-    ['{"src":"c1","dest":"n1","body":{"type":"read","msg_id":"3"}}', "the body's `msg_id` is not a whole number", undefined],
-    ['{"src":"c1","dest":"n1","body":{"type":"read","msg_id":3,"in_reply_to":1.5}}', "the body's `in_reply_to` is not a whole number", 3],
+    [
+      '{"src":"c1","dest":"n1","body":{"type":"read","msg_id":"3"}}',
+      "the body's `msg_id` is not a whole number",
+      undefined,
+    ],
+    [
+      '{"src":"c1","dest":"n1","body":{"type":"read","msg_id":3,"in_reply_to":1.5}}',
+      "the body's `in_reply_to` is not a whole number",
+      3,
+    ],
   ])('%s: %s', (line, problem, msgId) => {
     expect(parseLine(line)).toEqual({ problem, ...(msgId !== undefined && { asked: { by: 'c1', msgId } }) });
   });

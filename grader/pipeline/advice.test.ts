@@ -3,7 +3,16 @@ import { adviceFor } from './advice.ts';
 import type { Diagnosis, TaskResult, TestResult } from './model.ts';
 
 const one = (verdict: TestResult['verdict'], failure?: TestResult['failure']): TestResult => {
-  return { name: verdict, suite: 'unit', source: 'Raft §5', points: 1, verdict, runs: 1, events: 1, ...(failure && { failure }) };
+  return {
+    name: verdict,
+    suite: 'unit',
+    source: 'Raft §5',
+    points: 1,
+    verdict,
+    runs: 1,
+    events: 1,
+    ...(failure && { failure }),
+  };
 };
 const result = (tests: readonly TestResult[], more: Partial<TaskResult> = {}): TaskResult => {
   return { task: 'task-01-a', title: 'T', file: 'f.ts', tests, points: 0, maxPoints: 1, ...more };
@@ -19,7 +28,10 @@ test('the first diagnosis is the mistake to climb for', () => {
 });
 
 test('without a diagnosis, a broken rule is looked at before a wrong value', () => {
-  expect(adviceFor(result([wrong, broken], { diagnoses: [] }))).toMatchObject({ kind: 'unknown', failure: { summary: 'broken' } });
+  expect(adviceFor(result([wrong, broken], { diagnoses: [] }))).toMatchObject({
+    kind: 'unknown',
+    failure: { summary: 'broken' },
+  });
   expect(adviceFor(result([notWritten, wrong]))).toMatchObject({ kind: 'unknown', failure: { summary: 'wrong' } });
 });
 
@@ -33,7 +45,14 @@ test('what is no failure of written code has an advice of its own', () => {
 test('without a diagnosis, the function at fault is told, with the rule that surely broke', () => {
   const cause = { function: 'onAppendEntries' };
   const row = one('fail', { summary: 'a row', rows: [{ name: 'r', got: '1' }], cause });
-  const many = one('fail', { summary: 'many rows', rows: [{ name: 'r', got: '1' }, { name: 's', got: '1' }], cause });
+  const many = one('fail', {
+    summary: 'many rows',
+    rows: [
+      { name: 'r', got: '1' },
+      { name: 's', got: '1' },
+    ],
+    cause,
+  });
   const run = one('fail', { summary: 'a run', step: 7, cause });
   const other = one('fail', { summary: 'of another function', step: 7, cause: { function: 'other' } });
   const told = (...tests: readonly TestResult[]): unknown => adviceFor(result(tests, { cause }));

@@ -34,7 +34,9 @@ export function adviceFor({ problem, tests, cause, diagnoses = [] }: TaskResult)
     const isOpen = test.verdict === 'pass' || test.verdict === 'not-run' || isNotWritten(test);
     return test.failure && !isOpen ? [{ test, failure: test.failure }] : [];
   });
-  const [caused] = failed.filter(({ failure }) => cause && failure.cause?.function === cause.function).sort((a, b) => trustIn(b.failure) - trustIn(a.failure));
+  const [caused] = failed
+    .filter(({ failure }) => cause && failure.cause?.function === cause.function)
+    .sort((a, b) => trustIn(b.failure) - trustIn(a.failure));
   if (cause && caused) return { kind: 'cause', cause, ...caused };
   // A broken rule of a paper says more than a wrong value.
   const [worst] = [...failed.filter(({ failure }) => failure.rule), ...failed];

@@ -34,18 +34,41 @@ interface Protocol {
 }
 
 const elected: ScriptStep = { do: 'timeout', node: 'S1', timer: 'election' };
-const commands = (value: Plain): readonly ScriptStep[] => [elected, wait(60), { do: 'ask', node: 'S1', message: { command: value } }, { do: 'ask', node: 'S1', message: value }, wait(150)];
+const commands = (value: Plain): readonly ScriptStep[] => [
+  elected,
+  wait(60),
+  { do: 'ask', node: 'S1', message: { command: value } },
+  { do: 'ask', node: 'S1', message: value },
+  wait(150),
+];
 
 const protocols: Readonly<Record<string, Protocol>> = {
   'Raft': { part: 'commitment', parts: referenceParts, scenario: { servers: 3 }, brings: commands },
-  'Paxos': { part: 'accept', parts: paxosParts, scenario: { servers: 3, clients: 1 }, brings: (value) => [asks('C1', value), wait(100)] },
+  'Paxos': {
+    part: 'accept',
+    parts: paxosParts,
+    scenario: { servers: 3, clients: 1 },
+    brings: (value) => [asks('C1', value), wait(100)],
+  },
   'Multi-Paxos': { part: 'replica', parts: multiPaxosParts, scenario: { servers: 3 }, brings: commands },
-  'PBFT': { part: 'pbft', parts: pbftParts, scenario: { servers: 4, clients: 1 }, brings: (value) => [invokes('C1', value), wait(100)] },
+  'PBFT': {
+    part: 'pbft',
+    parts: pbftParts,
+    scenario: { servers: 4, clients: 1 },
+    brings: (value) => [invokes('C1', value), wait(100)],
+  },
   'Tendermint': {
     part: 'tendermint',
     parts: { tendermint },
     scenario: { servers: 4, adversaries: { S1: { do: 'puppet' } } },
-    brings: (value) => [...say('S1', ['S2', 'S3', 'S4'], ...[votesOn(value, 0)].flatMap((vote) => [vote.proposal('S1'), vote.prevote('S1'), vote.precommit('S1')])), wait(100)],
+    brings: (value) => [
+      ...say(
+        'S1',
+        ['S2', 'S3', 'S4'],
+        ...[votesOn(value, 0)].flatMap((vote) => [vote.proposal('S1'), vote.prevote('S1'), vote.precommit('S1')]),
+      ),
+      wait(100),
+    ],
   },
 };
 
@@ -53,7 +76,13 @@ async function runWith({ part, parts, scenario, brings }: Protocol, value: Plain
   const { programOf, view } = kitOf(part);
   const program = programOf(parts as Parts);
   const open: OpenNode = (birth) => openLive(program, birth, []);
-  const { trace } = await runScenario({ scenario: { ...scenario, name: 'any value', script: brings(value) }, seed: 1, open, protocol: view, checkers: [] });
+  const { trace } = await runScenario({
+    scenario: { ...scenario, name: 'any value', script: brings(value) },
+    seed: 1,
+    open,
+    protocol: view,
+    checkers: [],
+  });
   return trace.events;
 }
 
@@ -70,7 +99,25 @@ function tell(events: readonly TraceEvent[]): void {
 }
 
 /** What looks like somebody's command or message, and isn't. */
-const lookalikes: readonly Plain[] = ['x', '', 0, null, false, [], {}, { key: null }, { op: null, key: 1 }, { op: ['put'], key: {} }, { type: 'write' }, { type: 'read', key: 'x' }, { type: 1, result: null }, { command: 'x' }, { command: null, read: true }, { propose: 'x' }, { type: 'request', client: null }];
+const lookalikes: readonly Plain[] = [
+  'x',
+  '',
+  0,
+  null,
+  false,
+  [],
+  {},
+  { key: null },
+  { op: null, key: 1 },
+  { op: ['put'], key: {} },
+  { type: 'write' },
+  { type: 'read', key: 'x' },
+  { type: 1, result: null },
+  { command: 'x' },
+  { command: null, read: true },
+  { propose: 'x' },
+  { type: 'request', client: null },
+];
 
 describe.each(Object.entries(protocols))('whatever a command or value of %s is', (_name, protocol) => {
   test('its run can be told, drawn and read', { timeout: 180_000 }, async () => {
@@ -78,6 +125,9 @@ describe.each(Object.entries(protocols))('whatever a command or value of %s is',
     expect(events.length).toBeGreaterThan(10);
     for (const value of lookalikes) tell(await runWith(protocol, value));
     const plain = fc.jsonValue({ maxDepth: 3 }) as fc.Arbitrary<Plain>;
-    await fc.assert(fc.asyncProperty(plain, async (value) => tell(await runWith(protocol, value))), { seed: 1, numRuns: sampleSize(40) });
+    await fc.assert(
+      fc.asyncProperty(plain, async (value) => tell(await runWith(protocol, value))),
+      { seed: 1, numRuns: sampleSize(40) },
+    );
   });
 });

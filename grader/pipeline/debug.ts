@@ -11,7 +11,12 @@ import type { Toolkit } from './run/toolkit.ts';
 import { newWorkFolder } from './run/work-folder.ts';
 
 /** Whoever steps through code takes the time that it takes: the longest that a timer can be set to, 24 days. */
-const patient: Limits = { ...defaultLimits, startMsMax: 2 ** 31 - 1, silenceMsMax: 2 ** 31 - 1, residentMbMax: Infinity };
+const patient: Limits = {
+  ...defaultLimits,
+  startMsMax: 2 ** 31 - 1,
+  silenceMsMax: 2 ** 31 - 1,
+  residentMbMax: Infinity,
+};
 
 const STOPPER = `// The run has come to the step that matters. Step into the call below: it is your code.
 export function callYours(yours, self, args) {
@@ -80,7 +85,11 @@ export async function debugRun(request: DebugRequest): Promise<DebugRun> {
       return { ...(problem && { problem }), result: undefined, lastCall: undefined };
     }
     const debug = stop ? stopping(folder, stop) : ({ do: 'count', file: counted } as const);
-    child.give({ ...job, debug, units: job.units.map((unit) => ({ ...unit, suites: [{ name: test.suite, tests: [test.name] }] })) });
+    child.give({
+      ...job,
+      debug,
+      units: job.units.map((unit) => ({ ...unit, suites: [{ name: test.suite, tests: [test.name] }] })),
+    });
     const ending = await child.ended;
     if (ending.kind !== 'stopped') ledger.blame(ending);
     const result = ledger.results().find(({ name, verdict }) => name === test.name && verdict !== 'not-run');

@@ -11,7 +11,10 @@ export function designsIn(root: string, task: string): ReadonlyMap<string, strin
   const reference = referenceIn(root, task);
   if (reference === null || designText(root, reference) === null) return null;
   const accepted = filesLike(root, `solutions/${task}/accepted/*.ts`);
-  return new Map([[REFERENCE, reference], ...accepted.map((file) => [basename(file, '.ts'), join(root, file)] as const)]);
+  return new Map([
+    [REFERENCE, reference],
+    ...accepted.map((file) => [basename(file, '.ts'), join(root, file)] as const),
+  ]);
 }
 
 /** What is written there; null where a course keeps it to itself. */

@@ -54,10 +54,20 @@ test('a task’s own mistakes and the shared ones are weighed, those of other ta
 
 test('no mistake is named that can’t spoil the function at fault', async () => {
   const task = taskResult('part.ts');
-  const caused = { ...task, tests: task.tests.map((one) => ({ ...one, failure: { summary: 's', cause: { function: 'onReply' } } })) };
-  const known = [{ ...filed('A', null), spoils: ['onReply'] }, { ...filed('B', null), spoils: ['onRequest'] }, filed('C', null)];
+  const caused = {
+    ...task,
+    tests: task.tests.map((one) => ({ ...one, failure: { summary: 's', cause: { function: 'onReply' } } })),
+  };
+  const known = [
+    { ...filed('A', null), spoils: ['onReply'] },
+    { ...filed('B', null), spoils: ['onRequest'] },
+    filed('C', null),
+  ];
   const result = await diagnose(run(caused, task), { root, mistakes: known });
-  expect(result.tasks.map(({ diagnoses }) => diagnoses?.map(({ mistake }) => mistake))).toEqual([['A', 'C'], ['A', 'B', 'C']]);
+  expect(result.tasks.map(({ diagnoses }) => diagnoses?.map(({ mistake }) => mistake))).toEqual([
+    ['A', 'C'],
+    ['A', 'B', 'C'],
+  ]);
 });
 
 test('without the syntax tree the run alone speaks', async () => {
@@ -79,10 +89,22 @@ test('a task that passed has no diagnosis, and nothing else of a result changes'
 
 test('who remembers something outside the state is the function that changes the variable, whatever else the trials led to', async () => {
   const reading = 'export function digest() {\n  return `${seen}`;\n}\n';
-  writeFileSync(join(root, 'one.ts'), `let seen = 0;\n${reading}export const onVote = () => note();\nfunction note() {\n  seen++;\n}\n`);
-  writeFileSync(join(root, 'two.ts'), `let seen = 0;\n${reading}export const onVote = () => seen++;\nexport const onReply = () => seen--;\n`);
+  writeFileSync(
+    join(root, 'one.ts'),
+    `let seen = 0;\n${reading}export const onVote = () => note();\nfunction note() {\n  seen++;\n}\n`,
+  );
+  writeFileSync(
+    join(root, 'two.ts'),
+    `let seen = 0;\n${reading}export const onVote = () => seen++;\nexport const onReply = () => seen--;\n`,
+  );
   const failure = { summary: 's', finding: 'G-HIDDEN-STATE', cause: { function: 'digest' } };
-  const hiding = (file: string): TaskResult => ({ ...taskResult(file), tests: taskResult(file).tests.map((one) => ({ ...one, failure })) });
+  const hiding = (file: string): TaskResult => ({
+    ...taskResult(file),
+    tests: taskResult(file).tests.map((one) => ({ ...one, failure })),
+  });
   const { tasks } = await diagnose(run(hiding('one.ts'), hiding('two.ts')), { root, mistakes });
-  expect(tasks.map(({ cause }) => cause)).toMatchObject([{ function: 'onVote', line: 5, did: 'changes seen (line 1), outside the state' }, { function: 'digest', line: 2 }]);
+  expect(tasks.map(({ cause }) => cause)).toMatchObject([
+    { function: 'onVote', line: 5, did: 'changes seen (line 1), outside the state' },
+    { function: 'digest', line: 2 },
+  ]);
 });

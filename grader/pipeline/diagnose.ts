@@ -31,13 +31,24 @@ async function diagnoseTask(
 ): Promise<TaskResult> {
   const evidence = readEvidence(result);
   if (!evidence) return { ...result, diagnoses: [] };
-  const source = await readFile(resolve(root, result.file)).then((bytes) => decodeText(bytes), () => undefined);
+  const source = await readFile(resolve(root, result.file)).then(
+    (bytes) => decodeText(bytes),
+    () => undefined,
+  );
   const told = (code?: Code): TaskResult => {
     const found = (code && evidence.found('G-HIDDEN-STATE') ? remembering(code) : undefined) ?? evidence.cause;
     const cause = found && source !== undefined ? placedIn(source, found) : found;
     // What was found is surer than any sign: a mistake that can't spoil that function is another one.
-    const candidates = mistakes.filter(({ task, spoils }) => (task === null || task === result.task) && (!cause || (spoils?.includes(cause.function) ?? true)));
-    return { ...result, tests: withRightRules(result.tests), ...(cause && { cause }), diagnoses: weigh(candidates, evidence, code) };
+    const candidates = mistakes.filter(
+      ({ task, spoils }) =>
+        (task === null || task === result.task) && (!cause || (spoils?.includes(cause.function) ?? true)),
+    );
+    return {
+      ...result,
+      tests: withRightRules(result.tests),
+      ...(cause && { cause }),
+      diagnoses: weigh(candidates, evidence, code),
+    };
   };
   try {
     return told(withCode && source !== undefined ? await codeOf(source) : undefined);

@@ -7,7 +7,17 @@ import { scratchFolder } from './testing/scratch.ts';
 
 test('a copy of a task’s folder is no other task, whatever it is called, and is said not to be looked at', async () => {
   const root = scratchFolder();
-  const manifest = { title: 'One', subtrack: 'x', difficulty: 'advanced', concepts: [], needs: [], file: 'one.ts', part: 'one', exports: [], tests: [{ name: 'a', suite: 'unit', points: 1, source: 'Raft' }] };
+  const manifest = {
+    title: 'One',
+    subtrack: 'x',
+    difficulty: 'advanced',
+    concepts: [],
+    needs: [],
+    file: 'one.ts',
+    part: 'one',
+    exports: [],
+    tests: [{ name: 'a', suite: 'unit', points: 1, source: 'Raft' }],
+  };
   mkdirSync(join(root, 'tasks/task-01-one'), { recursive: true });
   mkdirSync(join(root, 'solutions/task-01-one'), { recursive: true });
   writeFileSync(join(root, 'tasks/task-01-one/task.json'), JSON.stringify(manifest));

@@ -8,10 +8,23 @@ import { isCopyOf, shortId } from './task-id.ts';
 
 /** Finds the tasks of a workbook, each with the learner's own file as its submission. */
 export async function discover(root: string): Promise<Discovery> {
-  const files = (await glob(['tasks/task-*/task.json', 'tasks/task-*/hidden/*.json', 'tasks/*/*.ts'], { cwd: root })).sort();
+  const files = (
+    await glob(['tasks/task-*/task.json', 'tasks/task-*/hidden/*.json', 'tasks/*/*.ts'], { cwd: root })
+  ).sort();
   const manifests = files.filter((file) => basename(file) === 'task.json' && file.split('/').length === 3);
-  const found = await Promise.all(manifests.map((file) => readTask(root, file, files.filter((other) => dirname(other) === `${dirname(file)}/hidden`))));
-  const tasks = withoutCopies(root, found.filter((one): one is Task => 'manifest' in one));
+  const found = await Promise.all(
+    manifests.map((file) =>
+      readTask(
+        root,
+        file,
+        files.filter((other) => dirname(other) === `${dirname(file)}/hidden`),
+      ),
+    ),
+  );
+  const tasks = withoutCopies(
+    root,
+    found.filter((one): one is Task => 'manifest' in one),
+  );
   return {
     tasks: tasks.map((task) => withOwn(withCopies(task, files), tasks)),
     broken: found.filter((one): one is BrokenTask => 'message' in one),
@@ -21,15 +34,23 @@ export async function discover(root: string): Promise<Discovery> {
 /** Whoever copies a task's folder, to keep what is in it, has not made another task. The task's own folder has a reference; else its name is the shortest. */
 function withoutCopies(root: string, tasks: readonly Task[]): readonly Task[] {
   return tasks.filter((task) => {
-    const same = tasks.filter(({ id, manifest: { file } }) => shortId(id) === shortId(task.id) && file === task.manifest.file);
+    const same = tasks.filter(
+      ({ id, manifest: { file } }) => shortId(id) === shortId(task.id) && file === task.manifest.file,
+    );
     if (same.length === 1) return true;
-    const [own] = [...same].sort((a, b) => Number(referenceIn(root, b.id) !== null) - Number(referenceIn(root, a.id) !== null) || a.id.length - b.id.length);
+    const [own] = [...same].sort(
+      (a, b) =>
+        Number(referenceIn(root, b.id) !== null) - Number(referenceIn(root, a.id) !== null) ||
+        a.id.length - b.id.length,
+    );
     return own === task;
   });
 }
 
 function withCopies(task: Task, files: readonly string[]): Task {
-  const copies = files.filter((file) => isCopyOf(task.id, basename(dirname(file))) && basename(file) === task.manifest.file);
+  const copies = files.filter(
+    (file) => isCopyOf(task.id, basename(dirname(file))) && basename(file) === task.manifest.file,
+  );
   return copies.length > 0 ? { ...task, copies } : task;
 }
 

@@ -43,5 +43,8 @@ test('a damaged file is put aside, beside those of earlier times', async () => {
 test('without a place to write, the hint is given all the same', async () => {
   const root = scratchFolder();
   writeFileSync(join(root, '.grade'), '');
-  expect(await climb(root, 'task-01-a', 'X')).toEqual({ step: 1, unsaved: expect.stringContaining("can't be written") as string });
+  expect(await climb(root, 'task-01-a', 'X')).toEqual({
+    step: 1,
+    unsaved: expect.stringContaining("can't be written") as string,
+  });
 });

@@ -65,7 +65,9 @@ async function underLock<T>(file: string, work: () => Promise<T>): Promise<T> {
 
 /** What graders that were killed had begun to write: whoever holds the lock is the only one who writes. */
 async function removeDrafts(file: string): Promise<void> {
-  const drafts = (await readdir(dirname(file))).filter((name) => name.startsWith(`${basename(file)}.`) && name.endsWith('.draft'));
+  const drafts = (await readdir(dirname(file))).filter(
+    (name) => name.startsWith(`${basename(file)}.`) && name.endsWith('.draft'),
+  );
   await Promise.all(drafts.map((name) => rm(join(dirname(file), name), { force: true })));
 }
 
@@ -103,6 +105,8 @@ export interface NotKept {
 export function notKept(what: string, file: string, error: unknown): NotKept {
   const { code, message } = error as NodeJS.ErrnoException;
   const isDiskFull = code === 'ENOSPC' || code === 'EDQUOT';
-  const why = isDiskFull ? 'the disk is full. What was saved before is still there: free some space, and run this again.' : `${file} can't be written (${code ?? message}).`;
+  const why = isDiskFull
+    ? 'the disk is full. What was saved before is still there: free some space, and run this again.'
+    : `${file} can't be written (${code ?? message}).`;
   return { sentence: `${what}: ${why}`, isDiskFull };
 }

@@ -13,13 +13,27 @@ const failing: TestResult = {
   source: 'Raft §5',
   points: 2,
   verdict: 'fail',
-  failure: { summary: 'LC broken', rule: { id: 'LC', name: 'Leader Completeness', source: 'Raft §5.4' }, seed: 7, trace: [1, 2, 3] },
+  failure: {
+    summary: 'LC broken',
+    rule: { id: 'LC', name: 'Leader Completeness', source: 'Raft §5.4' },
+    seed: 7,
+    trace: [1, 2, 3],
+  },
   runs: 1,
   events: 9,
 };
 
 function result(task: string, more: Partial<TaskResult> = {}): RunResult {
-  const one = { task, title: 'T', file: 'tasks/f.ts', tests: [failing], diagnoses: [], points: 0, maxPoints: 2, ...more };
+  const one = {
+    task,
+    title: 'T',
+    file: 'tasks/f.ts',
+    tests: [failing],
+    diagnoses: [],
+    points: 0,
+    maxPoints: 2,
+    ...more,
+  };
   return { firstSeed: 1, seeds: null, tasks: [one] };
 }
 
@@ -83,5 +97,7 @@ test('a place that can not be written is said in a sentence', async () => {
   const root = scratchFolder();
   mkdirSync(join(root, '.grade'));
   writeFileSync(join(root, '.grade/last'), '');
-  expect((await saveLastRun(root, result('task-01-a')))?.sentence).toMatch(/not kept for `grade hint`: .*task-01-a.json can't be written/);
+  expect((await saveLastRun(root, result('task-01-a')))?.sentence).toMatch(
+    /not kept for `grade hint`: .*task-01-a.json can't be written/,
+  );
 });

@@ -64,7 +64,11 @@ function commonLengths(a: readonly string[], b: readonly string[]): Uint32Array 
   const table = new Uint32Array((a.length + 1) * width);
   for (let i = a.length - 1; i >= 0; i -= 1) {
     for (let j = b.length - 1; j >= 0; j -= 1) {
-      const [right = 0, below = 0, beyond = 0] = [table[i * width + j + 1], table[(i + 1) * width + j], table[(i + 1) * width + j + 1]];
+      const [right = 0, below = 0, beyond = 0] = [
+        table[i * width + j + 1],
+        table[(i + 1) * width + j],
+        table[(i + 1) * width + j + 1],
+      ];
       table[i * width + j] = a[i] === b[j] ? beyond + 1 : Math.max(right, below);
     }
   }

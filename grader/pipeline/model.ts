@@ -1,4 +1,11 @@
-import type { Cause as FoundCause, Failure, Reach, SuiteFault, TestVerdict, ToldRun } from '../harness/suite/outcome.ts';
+import type {
+  Cause as FoundCause,
+  Failure,
+  Reach,
+  SuiteFault,
+  TestVerdict,
+  ToldRun,
+} from '../harness/suite/outcome.ts';
 import type { Diagram } from './diagram/diagram.ts';
 
 /** The data that passes from one stage to the next: discover -> run -> report. Plain JSON throughout. */

@@ -27,8 +27,19 @@ test('the learner is where they have named a task, or work at an open one', asyn
   await saveProgress(root, result(one.id, 5));
   for (const task of [two, three]) expect(await goTo(root, task)).toBeNull();
   const named = await readProgress(root);
-  expect(named).toEqual({ 'task-01-a': { best: 5, last: 5 }, 'task-02-b': { best: 0, last: 0 }, 'task-03-c': { best: 0, last: 0, here: true } });
-  const place = (...graded: RunResult[]): string | undefined => Object.entries(afterRun([one, two, three], named, graded.flatMap(({ tasks }) => tasks))).find(([, { here }]) => here)?.[0];
+  expect(named).toEqual({
+    'task-01-a': { best: 5, last: 5 },
+    'task-02-b': { best: 0, last: 0 },
+    'task-03-c': { best: 0, last: 0, here: true },
+  });
+  const place = (...graded: RunResult[]): string | undefined =>
+    Object.entries(
+      afterRun(
+        [one, two, three],
+        named,
+        graded.flatMap(({ tasks }) => tasks),
+      ),
+    ).find(([, { here }]) => here)?.[0];
   expect(place(result(two.id, 1))).toBe(two.id);
   // A look at a starter, a run of several, and a task that was solved before lead nowhere.
   expect(place(result(two.id, 0))).toBe(three.id);
@@ -78,7 +89,14 @@ test('a grader that is killed while it writes loses nothing that was written', a
       }
     })();`;
   const outfile = join(place, 'writer.cjs');
-  buildSync({ stdin: { contents: entry, resolveDir: import.meta.dirname, loader: 'ts' }, outfile, bundle: true, format: 'cjs', platform: 'node', target: 'node20' });
+  buildSync({
+    stdin: { contents: entry, resolveDir: import.meta.dirname, loader: 'ts' },
+    outfile,
+    bundle: true,
+    format: 'cjs',
+    platform: 'node',
+    target: 'node20',
+  });
   for (let kill = 1; kill <= 8; kill++) {
     const root = join(place, String(kill));
     const writer = spawn(process.execPath, [outfile, root], { stdio: ['ignore', 'pipe', 'inherit'] });

@@ -28,7 +28,8 @@ export async function saveProgress(root: string, { tasks }: RunResult): Promise<
 export async function startOn(root: string, task: Task): Promise<void> {
   const [{ tasks }, progress] = await Promise.all([discover(root), readProgress(root)]);
   const open = standingsOf(tasks, progress).filter(({ isDone }) => !isDone);
-  if (open.some((one) => one.task.id === task.id && !one.isHere) && open.every(({ started }) => !started)) await goTo(root, task);
+  if (open.some((one) => one.task.id === task.id && !one.isHere) && open.every(({ started }) => !started))
+    await goTo(root, task);
 }
 
 /** Says where the learner goes on. Answers with what kept that from being saved. */
@@ -51,7 +52,8 @@ export async function mergeProgress(root: string, other: Progress): Promise<void
   if (Object.keys(other).length === 0) return;
   await keptByTask(progressFile(root), isTaskProgress).update((progress) => {
     const merged = { ...other, ...progress };
-    for (const [task, entry] of Object.entries(merged)) merged[task] = { ...entry, best: Math.max(progress[task]?.best ?? 0, other[task]?.best ?? 0) };
+    for (const [task, entry] of Object.entries(merged))
+      merged[task] = { ...entry, best: Math.max(progress[task]?.best ?? 0, other[task]?.best ?? 0) };
     return merged;
   });
 }

@@ -34,7 +34,7 @@ test('a file is compared with its starter by lines', async () => {
   expect(await standingOf(place().file, starter)).toEqual({ kind: 'missing' });
 });
 
-test('the learner\'s file is kept byte by byte, under a number of its own', async () => {
+test("the learner's file is kept byte by byte, under a number of its own", async () => {
   const { root, file, reset, content, backups } = place();
   const mine = Buffer.from([0xff, 0x00, 0x0d, 0x0a]);
   for (const number of [1, 2, 3]) {
@@ -68,7 +68,10 @@ test('links are not followed, and folders are left alone', async () => {
   const target = join(root, 'elsewhere.ts');
   writeFileSync(target, 'mine\n');
   symlinkSync(target, file);
-  expect(await standingOf(file, starter)).toEqual({ kind: 'refused', why: expect.stringContaining('symbolic link') as string });
+  expect(await standingOf(file, starter)).toEqual({
+    kind: 'refused',
+    why: expect.stringContaining('symbolic link') as string,
+  });
   expect(await reset()).toEqual({ problem: expect.stringContaining('symbolic link') as string });
   expect(readFileSync(target, 'utf8')).toBe('mine\n');
   const folder = place();

@@ -32,11 +32,15 @@ export async function putBack(root: string, task: string, file: string, starter:
   if ('why' in found) return { problem: found.why };
   if (found.bytes === null) return attempt('The starter could not be written', () => writeNew(file, starter));
   const { bytes } = found;
-  const kept = await attempt('Nothing was changed, because no copy of your file could be kept', () => backUp(root, task, file, bytes));
+  const kept = await attempt('Nothing was changed, because no copy of your file could be kept', () =>
+    backUp(root, task, file, bytes),
+  );
   if ('problem' in kept) return kept;
   const again = await readRegular(file);
   if ('why' in again || !again.bytes?.equals(bytes)) {
-    return { problem: 'Your file was saved anew while it was being reset, so it was left as it is. Run the command again.' };
+    return {
+      problem: 'Your file was saved anew while it was being reset, so it was left as it is. Run the command again.',
+    };
   }
   return attempt('Your file is as it was, because the starter could not be written', async () => {
     await replaceFile(file, starter);
@@ -62,7 +66,8 @@ async function writeNew(file: string, starter: string): Promise<null> {
 async function readRegular(file: string): Promise<{ readonly bytes: Buffer | null } | { readonly why: string }> {
   try {
     const found = await lstat(file);
-    if (found.isSymbolicLink()) return { why: 'It is a symbolic link, and a reset follows none: put a file in its place first.' };
+    if (found.isSymbolicLink())
+      return { why: 'It is a symbolic link, and a reset follows none: put a file in its place first.' };
     if (!found.isFile()) return { why: 'It is not a regular file: move it away first.' };
     const handle = await open(file, constants.O_RDONLY | constants.O_NOFOLLOW);
     try {

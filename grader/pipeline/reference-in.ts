@@ -11,7 +11,12 @@ export function referencesIn(root: string, task = '*'): ReadonlyMap<string, stri
   const byTask = new Map<string, string[]>();
   for (const file of filesLike(root, `solutions/${task}/*.ts`)) {
     const [, folder = '', name = ''] = file.split('/');
-    if (!/(\.test|^mutants|\.mutants)\.ts$/.test(name)) byTask.set(folder, [...(byTask.get(folder) ?? []), join(root, file)]);
+    if (!/(\.test|^mutants|\.mutants)\.ts$/.test(name))
+      byTask.set(folder, [...(byTask.get(folder) ?? []), join(root, file)]);
   }
-  return new Map([...byTask].flatMap(([folder, [file, ...others]]) => (file !== undefined && others.length === 0 ? [[folder, file] as const] : [])));
+  return new Map(
+    [...byTask].flatMap(([folder, [file, ...others]]) =>
+      file !== undefined && others.length === 0 ? [[folder, file] as const] : [],
+    ),
+  );
 }

@@ -15,15 +15,18 @@ test('a link stays a link, and its file is another', async () => {
   expect([lstatSync(link).isSymbolicLink(), readFileSync(file, 'utf8')]).toEqual([true, 'new']);
 });
 
-test.runIf(process.platform !== 'win32')('what is no file is written to, and neither replaced nor removed', async () => {
-  const pipe = join(scratchFolder(), 'pipe');
-  execFileSync('mkfifo', [pipe]);
-  const reading = promisify(execFile)('cat', [pipe]);
-  await replaceFile(pipe, 'a report');
-  expect((await reading).stdout).toBe('a report');
-  await removeFile(pipe);
-  expect(lstatSync(pipe).isFIFO()).toBe(true);
-});
+test.runIf(process.platform !== 'win32')(
+  'what is no file is written to, and neither replaced nor removed',
+  async () => {
+    const pipe = join(scratchFolder(), 'pipe');
+    execFileSync('mkfifo', [pipe]);
+    const reading = promisify(execFile)('cat', [pipe]);
+    await replaceFile(pipe, 'a report');
+    expect((await reading).stdout).toBe('a report');
+    await removeFile(pipe);
+    expect(lstatSync(pipe).isFIFO()).toBe(true);
+  },
+);
 
 test('a file that isn’t there needs no removing', async () => {
   const file = join(scratchFolder(), 'file');

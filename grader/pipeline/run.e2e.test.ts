@@ -14,10 +14,7 @@ interface Graded {
   readonly verdicts: readonly string[];
 }
 
-async function grade(
-  tasks: readonly FixtureTask[],
-  more: Partial<RunRequest> = {},
-): Promise<Graded> {
+async function grade(tasks: readonly FixtureTask[], more: Partial<RunRequest> = {}): Promise<Graded> {
   const book = fixtureWorkbook(tasks);
   const found = await discover(book.root);
   const result = await run({
@@ -33,7 +30,9 @@ async function grade(
 
 /** A task whose every test calls the export of its own name. */
 function callingTask(exports: string, names: readonly string[], id = 'task-01-fixture'): FixtureTask {
-  const suite = names.map((name) => `test('${name}', async () => { await (await submission()).${name}(); });`).join('\n');
+  const suite = names
+    .map((name) => `test('${name}', async () => { await (await submission()).${name}(); });`)
+    .join('\n');
   return { id, lists: names, suite, submission: exports, exports: names };
 }
 
@@ -41,7 +40,7 @@ function failureOf({ result }: Graded, name: string) {
   return result.tasks.flatMap(({ tests }) => tests).find((one) => one.name === name)?.failure;
 }
 
-test('a test passes only by saying so, and failures point into the learner\'s file', async () => {
+test("a test passes only by saying so, and failures point into the learner's file", async () => {
   const graded = await grade([
     callingTask(
       'type Log = { length: number };\nimport { lastIndex } from "#harness";\n' +
@@ -126,7 +125,7 @@ test('endless output and endless memory end their own test', async () => {
   expect(failureOf(graded, 'prints')?.output?.[0]).toContain('xxx');
 });
 
-test('suites that disagree with task.json are the grader\'s fault', async () => {
+test("suites that disagree with task.json are the grader's fault", async () => {
   const graded = await grade([
     {
       id: 'task-01-fixture',
@@ -134,7 +133,12 @@ test('suites that disagree with task.json are the grader\'s fault', async () => 
       suite: `test('listed', async () => {}); test('unlisted', async () => {}); silent('mute', async () => {});`,
       submission: 'export const part = () => {};',
     },
-    { id: 'task-02-fixture', lists: ['a'], suite: `throw new Error('broken suite');`, submission: 'export const part = 1;' },
+    {
+      id: 'task-02-fixture',
+      lists: ['a'],
+      suite: `throw new Error('broken suite');`,
+      submission: 'export const part = 1;',
+    },
   ]);
   expect(graded.verdicts).toEqual(['listed: pass', 'missing: grader-error', 'mute: grader-error', 'a: grader-error']);
   expect(graded.result.graderError).toContain('“unlisted” that task.json does not list');
@@ -145,13 +149,17 @@ test('suites that disagree with task.json are the grader\'s fault', async () => 
 
 test('several children share the tasks', async () => {
   const tasks = [1, 2, 3, 4, 5].map((number) =>
-    callingTask(`export const a = () => ${number === 2 ? '(process as any).reallyExit(0)' : '{}'};`, ['a'], `task-0${number}-t`),
+    callingTask(
+      `export const a = () => ${number === 2 ? '(process as any).reallyExit(0)' : '{}'};`,
+      ['a'],
+      `task-0${number}-t`,
+    ),
   );
   const { verdicts } = await grade(tasks, { children: 2 });
   expect(verdicts).toEqual(['a: pass', 'a: crashed', 'a: pass', 'a: pass', 'a: pass']);
 });
 
-test('a suite that does not compile is the grader\'s fault', async () => {
+test("a suite that does not compile is the grader's fault", async () => {
   const graded = await grade([
     { id: 'task-01-fixture', lists: ['a'], suite: 'test(', submission: 'export const part = 1;' },
   ]);

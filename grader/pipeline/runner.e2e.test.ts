@@ -18,7 +18,13 @@ const wrong = 'export const part = () => { throw new Error("boom"); };';
 const book = fixtureWorkbook([
   { id: 'task-01-one', lists: ['part'], suite, submission: wrong },
   { id: 'task-02-two', lists: ['part'], suite, submission: 'export const part = () => notWritten();' },
-  { id: 'task-03-three', lists: ['part', 'other'], suite: `${suite}\ntest('other', async () => { await (await submission()).other(); });`, submission: wrong, exports: ['part', 'other'] },
+  {
+    id: 'task-03-three',
+    lists: ['part', 'other'],
+    suite: `${suite}\ntest('other', async () => { await (await submission()).other(); });`,
+    submission: wrong,
+    exports: ['part', 'other'],
+  },
 ]);
 const [one, two, three] = (await discover(book.root)).tasks as [Task, Task, Task];
 const pid = (): number => Number(readFileSync(collected, 'utf8'));
@@ -29,11 +35,17 @@ afterEach(async () => {
   for (const runner of open.splice(0)) await runner.close();
 });
 function runnerOf(task: Task): Runner {
-  const runner = openRunner({ root: book.root, tasks: [task], options: { seeds: null, firstSeed: 1 }, toolkit: book.toolkit });
+  const runner = openRunner({
+    root: book.root,
+    tasks: [task],
+    options: { seeds: null, firstSeed: 1 },
+    toolkit: book.toolkit,
+  });
   open.push(runner);
   return runner;
 }
-const verdicts = ({ tasks }: RunResult): readonly string[] => tasks.flatMap(({ tests }) => tests.map(({ verdict }) => verdict));
+const verdicts = ({ tasks }: RunResult): readonly string[] =>
+  tasks.flatMap(({ tests }) => tests.map(({ verdict }) => verdict));
 
 test('a run that stands ready grades what is saved afterwards, each in a process of its own', async () => {
   save(wrong);

@@ -56,7 +56,11 @@ export function openRunner(request: RunnerRequest): Runner {
   const folder = newWorkFolder();
   const newUnits = (): Round['units'] =>
     tasks.flatMap((task, index) =>
-      partsOf(task, apart, wanted).map((part) => ({ index, task, ledger: createLedger(index, task.id, task.manifest, { ...limits, ...options }, part) })),
+      partsOf(task, apart, wanted).map((part) => ({
+        index,
+        task,
+        ledger: createLedger(index, task.id, task.manifest, { ...limits, ...options }, part),
+      })),
     );
   const newRound = (): Round => {
     const units = newUnits();
@@ -70,11 +74,20 @@ export function openRunner(request: RunnerRequest): Runner {
   let standing: Round | null = newRound();
   // The compiler is loaded while the child already starts.
   const compiler = import('./run/prepare.ts').then(({ prepare }) =>
-    prepare({ root, tasks, folder, toolkit, options, ...(host && { isolation: { host, limits: holderLimits(asked, options.seeds) } }) }),
+    prepare({
+      root,
+      tasks,
+      folder,
+      toolkit,
+      options,
+      ...(host && { isolation: { host, limits: holderLimits(asked, options.seeds) } }),
+    }),
   );
   const compile = async (): Promise<Preparation | { readonly graderError: string }> => {
     try {
-      return await (await compiler)();
+      return await (
+        await compiler
+      )();
     } catch (error) {
       return { graderError: error instanceof Error ? error.message : String(error) };
     }
@@ -121,7 +134,13 @@ export function openRunner(request: RunnerRequest): Runner {
       standing = null;
       giveUp(round.units);
       try {
-        return resultOf(round.units, await round.run(job, tellingTasks(listener, round.units, (place) => resultOf(round.units, null).tasks[place])));
+        return resultOf(
+          round.units,
+          await round.run(
+            job,
+            tellingTasks(listener, round.units, (place) => resultOf(round.units, null).tasks[place]),
+          ),
+        );
       } finally {
         await round.stop();
       }
@@ -140,7 +159,11 @@ export function openRunner(request: RunnerRequest): Runner {
 }
 
 /** A task is over with the last of its tests. */
-function tellingTasks(listener: Listener, units: Round['units'], resultAt: (place: number) => TaskResult | undefined): Listener {
+function tellingTasks(
+  listener: Listener,
+  units: Round['units'],
+  resultAt: (place: number) => TaskResult | undefined,
+): Listener {
   const { onTest, onTask } = listener;
   if (!onTask) return listener;
   return {
@@ -148,14 +171,21 @@ function tellingTasks(listener: Listener, units: Round['units'], resultAt: (plac
     onTest: (task, line) => {
       onTest?.(task, line);
       const own = units.filter((unit) => unit.task === task);
-      const result = line.kind === 'end' && own.every(({ ledger }) => ledger.pending().length === 0) ? resultAt(own[0]?.index ?? 0) : undefined;
+      const result =
+        line.kind === 'end' && own.every(({ ledger }) => ledger.pending().length === 0)
+          ? resultAt(own[0]?.index ?? 0)
+          : undefined;
       if (result) onTask(task, result);
     },
   };
 }
 
 /** Which tests are to be run together, part by part; none is empty unless the task is. */
-function partsOf({ manifest }: Task, apart: RunnerRequest['apart'], wanted: NonNullable<RunnerRequest['wanted']> = () => true): readonly ((test: string) => boolean)[] {
+function partsOf(
+  { manifest }: Task,
+  apart: RunnerRequest['apart'],
+  wanted: NonNullable<RunnerRequest['wanted']> = () => true,
+): readonly ((test: string) => boolean)[] {
   const tests = manifest.tests.filter(({ name }) => wanted(name));
   const first = new Set(apart ? tests.filter(apart).map(({ name }) => name) : []);
   if (first.size === 0 || first.size === tests.length) return [wanted];
@@ -175,11 +205,24 @@ function testsOf(units: Round['units']): string {
 /** Of tests in several parts each is told by the part that ran it; the others call it not run, and say no more. */
 function resultsIn(parts: readonly Ledger[]): readonly TestResult[] {
   const [first = [], ...others] = parts.map((ledger) => ledger.results());
-  return first.map((result, place) => [result, ...others.flatMap((results) => results[place] ?? [])].find(({ verdict, failure }) => verdict !== 'not-run' || failure) ?? result);
+  return first.map(
+    (result, place) =>
+      [result, ...others.flatMap((results) => results[place] ?? [])].find(
+        ({ verdict, failure }) => verdict !== 'not-run' || failure,
+      ) ?? result,
+  );
 }
 
-function runResult({ root, tasks, options, host }: RunnerRequest, units: Round['units'], { problems, remarks, standIns }: Partial<Preparation>, graderError: string | null): RunResult {
-  const errors = new Set([...(graderError === null ? [] : [graderError]), ...units.flatMap(({ ledger }) => ledger.suiteErrors())]);
+function runResult(
+  { root, tasks, options, host }: RunnerRequest,
+  units: Round['units'],
+  { problems, remarks, standIns }: Partial<Preparation>,
+  graderError: string | null,
+): RunResult {
+  const errors = new Set([
+    ...(graderError === null ? [] : [graderError]),
+    ...units.flatMap(({ ledger }) => ledger.suiteErrors()),
+  ]);
   return {
     firstSeed: options.firstSeed,
     seeds: options.seeds,
@@ -188,7 +231,11 @@ function runResult({ root, tasks, options, host }: RunnerRequest, units: Round['
       const replaced = new Map(ledgers.flatMap((ledger) => ledger.standIns().map((one) => [one.task, one] as const)));
       const stoodIn = [...(standIns?.get(index) ?? []), ...replaced.values()];
       const remark = remarks?.get(index);
-      return { ...taskResult(root, task, resultsIn(ledgers), problems?.get(index), stoodIn), ...(remark !== undefined && { remark }), ...ignoredBy(task, host !== undefined) };
+      return {
+        ...taskResult(root, task, resultsIn(ledgers), problems?.get(index), stoodIn),
+        ...(remark !== undefined && { remark }),
+        ...ignoredBy(task, host !== undefined),
+      };
     }),
     ...(errors.size > 0 && { graderError: [...errors].join('\n') }),
   };

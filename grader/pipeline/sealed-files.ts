@@ -42,7 +42,10 @@ export function sealOf(root: string): Seal | null {
     return null;
   }
   const seal = unpackSeal(packed);
-  if (!seal) throw new Error(`${SEAL} is damaged, and the tests are in it. Unpack this version of the workbook once more, over this folder: your files stay.`);
+  if (!seal)
+    throw new Error(
+      `${SEAL} is damaged, and the tests are in it. Unpack this version of the workbook once more, over this folder: your files stay.`,
+    );
   opened.set(root, seal);
   return seal;
 }
@@ -83,7 +86,10 @@ export function sealedFiles(root: string): Plugin {
         const file = resolve(resolveDir, path);
         return sealedCode(root, file) === undefined ? undefined : { path: file, namespace: 'sealed' };
       });
-      setup.onLoad({ filter: /.*/, namespace: 'sealed' }, ({ path }) => ({ contents: sealedCode(root, path) ?? '', loader: 'js' }));
+      setup.onLoad({ filter: /.*/, namespace: 'sealed' }, ({ path }) => ({
+        contents: sealedCode(root, path) ?? '',
+        loader: 'js',
+      }));
     },
   };
 }

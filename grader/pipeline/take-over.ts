@@ -36,7 +36,9 @@ export async function takeOver({ root, task, starter, from, oldStarter, insist }
   const text = await readFile(from, 'utf8');
   if (oldStarter !== null && text.replaceAll('\r\n', '\n') === oldStarter) return { kind: 'nothing-new' };
   if (await standsAs(task.submission, text)) return { kind: 'nothing-new' };
-  const isUntouched = (starter !== null && (await standsAs(task.submission, starter))) || (await standingOf(task.submission, '')).kind === 'missing';
+  const isUntouched =
+    (starter !== null && (await standsAs(task.submission, starter))) ||
+    (await standingOf(task.submission, '')).kind === 'missing';
   if (!isUntouched && !insist) return { kind: 'kept' };
   const done = await putBack(root, task.id, task.submission, text);
   if ('problem' in done) return { kind: 'problem', why: done.problem };
@@ -71,6 +73,10 @@ async function copyUnlessThere(from: string, to: string): Promise<void> {
 
 async function filesIn(folder: string): Promise<readonly { readonly name: string; readonly bytes: Buffer }[]> {
   const entries = await readdir(folder, { withFileTypes: true }).catch(() => []);
-  const files = entries.filter((entry) => entry.isFile()).sort((a, b) => a.name.localeCompare(b.name, 'en', { numeric: true }));
-  return Promise.all(files.map(async ({ name }) => ({ name: basename(name), bytes: await readFile(join(folder, name)) })));
+  const files = entries
+    .filter((entry) => entry.isFile())
+    .sort((a, b) => a.name.localeCompare(b.name, 'en', { numeric: true }));
+  return Promise.all(
+    files.map(async ({ name }) => ({ name: basename(name), bytes: await readFile(join(folder, name)) })),
+  );
 }

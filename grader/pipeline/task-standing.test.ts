@@ -2,7 +2,11 @@ import { expect, test } from 'vitest';
 import { missingFor, nextTask, standingsOf } from './task-standing.ts';
 import { fakeTask } from './testing/fake-task.ts';
 
-const tasks = [fakeTask('task-01-a'), fakeTask('task-02-b', { needs: ['task-03-c'] }), fakeTask('task-03-c', { needs: ['task-01-a'] })];
+const tasks = [
+  fakeTask('task-01-a'),
+  fakeTask('task-02-b', { needs: ['task-03-c'] }),
+  fakeTask('task-03-c', { needs: ['task-01-a'] }),
+];
 const done = { best: 20, last: 3 };
 
 function next(progress: Parameters<typeof standingsOf>[1]): string | undefined {
@@ -23,7 +27,8 @@ test('what is begun comes before what is not', () => {
 
 test('whoever has skipped tasks goes on from there, and comes back to them in the end', () => {
   const long = ['1-a', '2-b', '3-c', '4-d', '5-e'].map((name) => fakeTask(`task-0${name}`));
-  const after = (progress: Parameters<typeof standingsOf>[1]): string | undefined => nextTask(standingsOf(long, progress))?.task.id;
+  const after = (progress: Parameters<typeof standingsOf>[1]): string | undefined =>
+    nextTask(standingsOf(long, progress))?.task.id;
   const begun = { best: 4, last: 4 };
   expect(after({ 'task-01-a': begun, 'task-04-d': { best: 0, last: 0, here: true } })).toBe('task-04-d');
   expect(after({ 'task-01-a': begun, 'task-04-d': { ...done, here: true } })).toBe('task-05-e');
@@ -38,11 +43,14 @@ test('a task that is missing something names it', () => {
 });
 
 test('points beyond those that there are now don’t count', () => {
-  expect(standingsOf(tasks.slice(0, 1), { 'task-01-a': { best: 25, last: 1 } })).toMatchObject([{ best: 20, max: 20, isDone: true, started: true }]);
+  expect(standingsOf(tasks.slice(0, 1), { 'task-01-a': { best: 25, last: 1 } })).toMatchObject([
+    { best: 20, max: 20, isDone: true, started: true },
+  ]);
 });
 
 test('whoever leaves an open task goes to the one behind it', () => {
-  const leaving = (place: number, progress: Parameters<typeof standingsOf>[1]): string | undefined => nextTask(standingsOf(tasks, progress), tasks[place])?.task.id;
+  const leaving = (place: number, progress: Parameters<typeof standingsOf>[1]): string | undefined =>
+    nextTask(standingsOf(tasks, progress), tasks[place])?.task.id;
   const begun = { 'task-01-a': { best: 4, last: 4, here: true } } as const;
   expect([0, 1, 2].map((place) => leaving(place, begun))).toEqual(['task-02-b', 'task-03-c', 'task-01-a']);
   expect(leaving(0, { 'task-01-a': done })).toBe('task-02-b');

@@ -30,10 +30,13 @@ export function standingsOf(tasks: readonly Task[], progress: Progress): readonl
  */
 export function nextTask(standings: readonly TaskStanding[], leaving?: Task): TaskStanding | null {
   const left = standings.findIndex(({ task, isDone }) => task.id === leaving?.id && !isDone);
-  if (left >= 0) return [...standings.slice(left + 1), ...standings.slice(0, left)].find(({ isDone }) => !isDone) ?? null;
+  if (left >= 0)
+    return [...standings.slice(left + 1), ...standings.slice(0, left)].find(({ isDone }) => !isDone) ?? null;
   const here = standings.findIndex(({ isHere }) => isHere);
   const from = standings.findLastIndex(({ started }, i) => i < here && !started) + 1;
-  const [ahead = [], skipped = []] = [standings.slice(from), standings.slice(0, from)].map((part) => part.filter(({ isDone }) => !isDone));
+  const [ahead = [], skipped = []] = [standings.slice(from), standings.slice(0, from)].map((part) =>
+    part.filter(({ isDone }) => !isDone),
+  );
   return ahead.find(({ isHere }) => isHere) ?? firstAmong(ahead) ?? firstAmong(skipped);
 }
 

@@ -18,10 +18,20 @@ interface Checkout {
 }
 
 function checkout(root: string): Checkout {
-  const env = { ...process.env, GIT_CONFIG_GLOBAL: '/dev/null', GIT_CONFIG_NOSYSTEM: '1', GIT_AUTHOR_NAME: 'A', GIT_AUTHOR_EMAIL: 'a@b', GIT_COMMITTER_NAME: 'A', GIT_COMMITTER_EMAIL: 'a@b', GIT_EDITOR: 'true' };
+  const env = {
+    ...process.env,
+    GIT_CONFIG_GLOBAL: '/dev/null',
+    GIT_CONFIG_NOSYSTEM: '1',
+    GIT_AUTHOR_NAME: 'A',
+    GIT_AUTHOR_EMAIL: 'a@b',
+    GIT_COMMITTER_NAME: 'A',
+    GIT_COMMITTER_EMAIL: 'a@b',
+    GIT_EDITOR: 'true',
+  };
   return {
     root,
-    git: (...args) => execFileSync('git', args, { cwd: root, env, encoding: 'utf8', stdio: ['ignore', 'pipe', 'pipe'] }),
+    git: (...args) =>
+      execFileSync('git', args, { cwd: root, env, encoding: 'utf8', stdio: ['ignore', 'pipe', 'pipe'] }),
     read: (path) => readFileSync(join(root, path), 'utf8'),
     write: (path, text) => {
       execFileSync('mkdir', ['-p', join(root, path, '..')]);
@@ -42,7 +52,22 @@ async function published(): Promise<{ readonly upstream: Checkout; readonly mine
   const mine = checkout(join(scratchFolder('mine-'), 'workbook'));
   execFileSync('git', ['clone', '-q', upstream.root, mine.root]);
   mine.write(file, 'export function first() {\n  return 1;\n}\n');
-  expect(await saveProgress(mine.root, { firstSeed: 1, seeds: null, tasks: [{ task: 'task-03-commitment', title: '', file, tests: [{ name: 'a', suite: 'unit', source: '', points: 4, verdict: 'pass', runs: 1, events: 1 }], points: 4, maxPoints: 4 }] })).toBeNull();
+  expect(
+    await saveProgress(mine.root, {
+      firstSeed: 1,
+      seeds: null,
+      tasks: [
+        {
+          task: 'task-03-commitment',
+          title: '',
+          file,
+          tests: [{ name: 'a', suite: 'unit', source: '', points: 4, verdict: 'pass', runs: 1, events: 1 }],
+          points: 4,
+          maxPoints: 4,
+        },
+      ],
+    }),
+  ).toBeNull();
   mine.git('add', 'tasks');
   mine.git('commit', '-qm', 'My solutions');
   return { upstream, mine };
@@ -62,19 +87,26 @@ test.runIf(hasGit)('a pull that changes anything but that starter keeps the solu
   expect(mine.git('status', '--porcelain')).toBe('');
 });
 
-test.runIf(hasGit)('a pull that changes that very starter conflicts, and the way out that the page gives keeps the solution', async () => {
-  const { upstream, mine } = await published();
-  upstream.write(file, 'export function first(view: View) {\n  notWritten(view);\n}\n');
-  upstream.git('commit', '-qam', 'Version 2');
-  expect(() => mine.git('pull', '-q', '--no-rebase')).toThrow();
-  expect(mine.git('status', '--porcelain')).toContain(`UU ${file}`);
-  const page = readFileSync(new URL('../docs/UPDATING.md', import.meta.url), 'utf8');
-  const block = /```\n(git checkout --ours [^`]+)```/.exec(page)?.[1] ?? '';
-  const commands = block.trim().split('\n').flatMap((line) => line.split(' && ')).filter((line) => line.startsWith('git '));
-  expect(commands).toHaveLength(4);
-  const said = commands.map((command) => mine.git(...command.split(' ').slice(1)));
-  expect(said[1]).toContain('+export function first(view: View) {');
-  expect(mine.read(file)).toBe('export function first() {\n  return 1;\n}\n');
-  expect(mine.git('status', '--porcelain')).toBe('');
-  expect(mine.git('log', '--oneline')).toContain('Version 2');
-});
+test.runIf(hasGit)(
+  'a pull that changes that very starter conflicts, and the way out that the page gives keeps the solution',
+  async () => {
+    const { upstream, mine } = await published();
+    upstream.write(file, 'export function first(view: View) {\n  notWritten(view);\n}\n');
+    upstream.git('commit', '-qam', 'Version 2');
+    expect(() => mine.git('pull', '-q', '--no-rebase')).toThrow();
+    expect(mine.git('status', '--porcelain')).toContain(`UU ${file}`);
+    const page = readFileSync(new URL('../docs/UPDATING.md', import.meta.url), 'utf8');
+    const block = /```\n(git checkout --ours [^`]+)```/.exec(page)?.[1] ?? '';
+    const commands = block
+      .trim()
+      .split('\n')
+      .flatMap((line) => line.split(' && '))
+      .filter((line) => line.startsWith('git '));
+    expect(commands).toHaveLength(4);
+    const said = commands.map((command) => mine.git(...command.split(' ').slice(1)));
+    expect(said[1]).toContain('+export function first(view: View) {');
+    expect(mine.read(file)).toBe('export function first() {\n  return 1;\n}\n');
+    expect(mine.git('status', '--porcelain')).toBe('');
+    expect(mine.git('log', '--oneline')).toContain('Version 2');
+  },
+);

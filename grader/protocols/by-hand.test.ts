@@ -14,15 +14,24 @@ import { referencesIn } from '../pipeline/reference-in.ts';
 import { protocols } from './index.ts';
 
 const references = referencesIn(fileURLToPath(new URL('../..', import.meta.url)));
-const playable = protocols.flatMap(({ kits }) => kits.flatMap((kit) => Object.keys(kit.tasks).filter((part) => kit.byHand?.(part))));
+const playable = protocols.flatMap(({ kits }) =>
+  kits.flatMap((kit) => Object.keys(kit.tasks).filter((part) => kit.byHand?.(part))),
+);
 
 async function referenceNode(part: string): Promise<NodeProgram<object>> {
   const kit = kitOf(part);
-  const load = async (name: string) => [name, (await import(pathToFileURL(references.get(taskOf(name)) ?? '').href)) as LoadedModule] as const;
+  const load = async (name: string) =>
+    [name, (await import(pathToFileURL(references.get(taskOf(name)) ?? '').href)) as LoadedModule] as const;
   return kit.programOf(Object.fromEntries(await Promise.all(kit.partsWith(part).map(load))));
 }
 
-async function playAtRandom(part: string, open: OpenNode, seed: number, steps: number, stage?: Stage): Promise<Schedule> {
+async function playAtRandom(
+  part: string,
+  open: OpenNode,
+  seed: number,
+  steps: number,
+  stage?: Stage,
+): Promise<Schedule> {
   const random = randomFor(seed, 'by hand');
   const played = await openByHand(part, open, stage);
   const schedule = [...openingOf(part)];
@@ -39,7 +48,9 @@ async function playAtRandom(part: string, open: OpenNode, seed: number, steps: n
 }
 
 test('tasks of every protocol with nodes of its own can be played', () => {
-  expect(playableTasks().map((task) => Number(task.slice(5, 7)))).toEqual([1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 14, 17, 18, 20]);
+  expect(playableTasks().map((task) => Number(task.slice(5, 7)))).toEqual([
+    1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 14, 17, 18, 20,
+  ]);
 });
 
 test.each(playable)('correct code breaks no rule, whatever is chosen: %s', async (part) => {
@@ -48,7 +59,12 @@ test.each(playable)('correct code breaks no rule, whatever is chosen: %s', async
   // A page can't run promises at once, and gives them a turn of the event loop.
   const openInTurns: OpenNode = (birth) => {
     const node = openLive(program, birth, []) as LiveNode;
-    return { born: node.born, durable: node.durable, step: (input) => node.stepInTurns(input), close: () => node.close() };
+    return {
+      born: node.born,
+      durable: node.durable,
+      step: (input) => node.stepInTurns(input),
+      close: () => node.close(),
+    };
   };
   for (const seed of [1, 2]) {
     const schedule = await playAtRandom(part, open, seed, 40);

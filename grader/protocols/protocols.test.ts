@@ -13,12 +13,23 @@ import './index.ts';
 
 test('a run tells what is spoken in it', () => {
   const log = { currentTerm: 1, log: [] };
-  const runs = [handMadePaxos().events, handMadeReplicas().events, handMadePbft().events, new HandMade({ S1: log, C1: {} }).events, []];
+  const runs = [
+    handMadePaxos().events,
+    handMadeReplicas().events,
+    handMadePbft().events,
+    new HandMade({ S1: log, C1: {} }).events,
+    [],
+  ];
   expect(runs.map(speakerIn)).toEqual([paxos, multiPaxos, pbft, raft, raft].map(({ telling }) => telling));
 });
 
 test('a part belongs to the protocol that it was written for, not to those that build on it', () => {
-  expect([kitOf('machine'), kitOf('prepare'), kitOf('replica'), kitOf('pbft')]).toEqual([raft.kits[0], paxos.kits[0], multiPaxos.kits[0], pbft.kits[0]]);
+  expect([kitOf('machine'), kitOf('prepare'), kitOf('replica'), kitOf('pbft')]).toEqual([
+    raft.kits[0],
+    paxos.kits[0],
+    multiPaxos.kits[0],
+    pbft.kits[0],
+  ]);
 });
 
 test('no two protocols have a rule of one name', () => {

@@ -7,7 +7,10 @@ function lateChanges(code: Code): readonly (Write | Call)[] {
   const writes = code.writes('currentTerm', 'votedFor', 'log', 'log[]', 'log.length');
   const calls = code.calls('log.append', 'log.truncateFrom', 'log.push', 'log.splice');
   // A log may be cut in front when its snapshot is on disk, and not before.
-  const cuts = code.in('compact').writes('log').map(({ line }) => line);
+  const cuts = code
+    .in('compact')
+    .writes('log')
+    .map(({ line }) => line);
   const late = [...writes, ...calls].filter(({ afterAwait, line }) => afterAwait && !cuts.includes(line));
   return late.filter((act) => !act.guards.some((guard) => guard.afterAwait && guard.reads('currentTerm', 'role')));
 }
@@ -15,7 +18,9 @@ function lateChanges(code: Code): readonly (Write | Call)[] {
 /** At the call at fault, what should have changed at once changes only when it has waited. */
 function isLate({ cause: { fields = [], order = [] } = { function: '' } }: Evidence): boolean {
   const waited = order.findIndex(({ did }) => did === 'waits');
-  return waited >= 0 && order.slice(waited).some(({ did }) => fields.some((field) => did.startsWith(`${field} becomes `)));
+  return (
+    waited >= 0 && order.slice(waited).some(({ did }) => fields.some((field) => did.startsWith(`${field} becomes `)))
+  );
 }
 
 export const mistake: Mistake = {

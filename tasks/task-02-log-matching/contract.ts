@@ -4,7 +4,16 @@
  */
 import type { FollowerPart } from '#harness';
 
-export type { AppendEntries, AppendEntriesReply, FollowerPart, Index, LogEntry, RaftContext, RaftState, Term } from '#harness';
+export type {
+  AppendEntries,
+  AppendEntriesReply,
+  FollowerPart,
+  Index,
+  LogEntry,
+  RaftContext,
+  RaftState,
+  Term,
+} from '#harness';
 
 /** `log-matching.ts` exports this one function, `onAppendEntries`. It may be async. */
 export type Exports = FollowerPart;

@@ -4,7 +4,18 @@
  */
 import type { MachinePart } from '#harness';
 
-export type { AppendEntries, ApplyResult, Command, Index, LogEntry, Machine, MachinePart, Plain, RaftContext, RaftState } from '#harness';
+export type {
+  AppendEntries,
+  ApplyResult,
+  Command,
+  Index,
+  LogEntry,
+  Machine,
+  MachinePart,
+  Plain,
+  RaftContext,
+  RaftState,
+} from '#harness';
 
 /** `state-machine.ts` exports these four functions. `applyCommitted` may be async. */
 export type Exports = MachinePart;

@@ -4,7 +4,19 @@
  */
 import type { ElectionPart } from '#harness';
 
-export type { Answer, ElectionPart, Index, LogEnd, LogEntry, NodeId, RaftContext, RaftState, RequestVote, RequestVoteReply, Term } from '#harness';
+export type {
+  Answer,
+  ElectionPart,
+  Index,
+  LogEnd,
+  LogEntry,
+  NodeId,
+  RaftContext,
+  RaftState,
+  RequestVote,
+  RequestVoteReply,
+  Term,
+} from '#harness';
 
 /** `election.ts` exports these four functions. All but the first may be async. */
 export type Exports = ElectionPart;

@@ -4,7 +4,21 @@
  */
 import type { PreparePart } from '#harness';
 
-export type { Accept, AcceptorState, Ballot, From, Nack, NodeId, PaxosContext, Plain, Prepare, PreparePart, Promised, PromiseReply, ProposerState } from '#harness';
+export type {
+  Accept,
+  AcceptorState,
+  Ballot,
+  From,
+  Nack,
+  NodeId,
+  PaxosContext,
+  Plain,
+  Prepare,
+  PreparePart,
+  Promised,
+  PromiseReply,
+  ProposerState,
+} from '#harness';
 
 /** `paxos-prepare.ts` exports these six functions. All but the first two may be async. */
 export type Exports = PreparePart;

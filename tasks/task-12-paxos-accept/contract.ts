@@ -4,7 +4,19 @@
  */
 import type { AcceptPart } from '#harness';
 
-export type { Accept, Accepted, AcceptorState, AcceptPart, Ballot, Nack, NodeId, PaxosContext, Plain, Promised, ProposerState } from '#harness';
+export type {
+  Accept,
+  Accepted,
+  AcceptorState,
+  AcceptPart,
+  Ballot,
+  Nack,
+  NodeId,
+  PaxosContext,
+  Plain,
+  Promised,
+  ProposerState,
+} from '#harness';
 
 /** `paxos-accept.ts` exports these four functions. All but the first may be async. */
 export type Exports = AcceptPart;

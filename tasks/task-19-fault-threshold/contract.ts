@@ -4,7 +4,17 @@
  */
 import type { ThresholdPart } from '#harness';
 
-export type { Attack, AttackStep, ContestedRequest, NodeId, QuorumRange, QuorumVerdict, SplitWitness, SystemModel, ThresholdPart } from '#harness';
+export type {
+  Attack,
+  AttackStep,
+  ContestedRequest,
+  NodeId,
+  QuorumRange,
+  QuorumVerdict,
+  SplitWitness,
+  SystemModel,
+  ThresholdPart,
+} from '#harness';
 
 /** `fault-threshold.ts` exports these five functions. */
 export type Exports = ThresholdPart;

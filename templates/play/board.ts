@@ -9,7 +9,12 @@ const ROW = 32;
 /** The run so far: who said what to whom, and below it what each node has now. */
 export class Board {
   readonly element = html('div', { class: 'board' });
-  readonly #steps = html('div', { 'class': 'steps', 'tabindex': 0, 'role': 'region', 'aria-label': 'The run so far, from top to bottom' });
+  readonly #steps = html('div', {
+    'class': 'steps',
+    'tabindex': 0,
+    'role': 'region',
+    'aria-label': 'The run so far, from top to bottom',
+  });
   readonly #onPick: (atMs: number) => void;
   #run: Run | undefined;
   #picture: Picture | undefined;
@@ -34,7 +39,9 @@ export class Board {
     if (!run || column < 0) return { text: '', look: '' };
     const { standing, condition } = run.at(column, run.last);
     if (condition !== 'up') return { text: condition, look: '' };
-    return standing ? { text: standing.text, look: `${eraClass(standing.era)} ${standing.role}` } : { text: '', look: '' };
+    return standing
+      ? { text: standing.text, look: `${eraClass(standing.era)} ${standing.role}` }
+      : { text: '', look: '' };
   }
 
   #draw(): void {
@@ -52,7 +59,11 @@ export class Board {
     const heads = nodes.map(({ id }) => html('div', { style: `width: ${layout.column}px` }, [html('strong', {}, id)]));
     this.#steps.style.width = `${layout.width + SCROLLBAR}px`;
     this.#steps.replaceChildren(picture.element);
-    this.element.replaceChildren(html('div', { 'class': 'names', 'aria-hidden': 'true', 'style': `padding-left: ${layout.gutter}px` }, heads), this.#steps, statesAt(run, run.last, layout));
+    this.element.replaceChildren(
+      html('div', { 'class': 'names', 'aria-hidden': 'true', 'style': `padding-left: ${layout.gutter}px` }, heads),
+      this.#steps,
+      statesAt(run, run.last, layout),
+    );
     this.#steps.scrollTop = this.#steps.scrollHeight;
     this.#drawSeen();
   }

@@ -16,7 +16,10 @@ export const FAULTS_KEY = '.';
 export class Choices {
   readonly element: HTMLElement;
   readonly #question = html('h2', { id: 'next' });
-  readonly #faults = html('button', { 'type': 'button', 'hidden': '', 'aria-keyshortcuts': FAULTS_KEY }, [html('kbd', {}, FAULTS_KEY), 'Faults']);
+  readonly #faults = html('button', { 'type': 'button', 'hidden': '', 'aria-keyshortcuts': FAULTS_KEY }, [
+    html('kbd', {}, FAULTS_KEY),
+    'Faults',
+  ]);
   readonly #next = html('div', { class: 'choices', tabindex: -1 });
   readonly #board: Board;
   readonly #onChoice: (option: Option) => void;
@@ -27,7 +30,10 @@ export class Choices {
     this.#board = board;
     this.#onChoice = onChoice;
     this.#faults.addEventListener('click', () => this.toggleFaults());
-    this.element = html('section', { 'class': 'what-next', 'aria-labelledby': 'next' }, [html('div', { class: 'question' }, [this.#question, this.#faults]), this.#next]);
+    this.element = html('section', { 'class': 'what-next', 'aria-labelledby': 'next' }, [
+      html('div', { class: 'question' }, [this.#question, this.#faults]),
+      this.#next,
+    ]);
   }
 
   show(position: Position): void {
@@ -39,7 +45,12 @@ export class Choices {
   /** Where the run has ended: the call at fault. */
   blame({ place, facts }: CauseView): void {
     const { element } = this;
-    element.querySelector('.advice')?.before(html('p', { class: 'wrong' }, `Where it goes wrong: ${place}`), ...factList(facts.map(({ label, text }) => [label, text])));
+    element
+      .querySelector('.advice')
+      ?.before(
+        html('p', { class: 'wrong' }, `Where it goes wrong: ${place}`),
+        ...factList(facts.map(({ label, text }) => [label, text])),
+      );
   }
 
   toggleFaults(): void {
@@ -65,7 +76,13 @@ export class Choices {
   #draw(): void {
     const { ending } = this.#position ?? {};
     const hadFocus = this.#next.contains(document.activeElement);
-    this.#question.textContent = ending ? (ending.rule ? 'This breaks a rule' : 'The code can’t go on') : this.#areFaultsShown ? 'What goes wrong?' : 'What happens next?';
+    this.#question.textContent = ending
+      ? ending.rule
+        ? 'This breaks a rule'
+        : 'The code can’t go on'
+      : this.#areFaultsShown
+        ? 'What goes wrong?'
+        : 'What happens next?';
     this.#faults.hidden = ending !== undefined;
     this.#faults.setAttribute('aria-pressed', String(this.#areFaultsShown));
     this.#next.replaceChildren(...(ending ? [endingOf(ending)] : this.#sections()));
@@ -75,14 +92,22 @@ export class Choices {
   #sections(): readonly HTMLElement[] {
     return [...new Set(this.#options.map(({ node }) => node))].map((node) => {
       const { text, look } = this.#board.standingOf(node);
-      const buttons = this.#options.flatMap((option, place) => (option.node === node ? [html('li', {}, this.#button(option, KEYS[place]))] : []));
-      return html('section', {}, [html('h3', {}, [node, ' ', html('span', { class: `stands ${look}` }, text)]), html('ul', {}, buttons)]);
+      const buttons = this.#options.flatMap((option, place) =>
+        option.node === node ? [html('li', {}, this.#button(option, KEYS[place]))] : [],
+      );
+      return html('section', {}, [
+        html('h3', {}, [node, ' ', html('span', { class: `stands ${look}` }, text)]),
+        html('ul', {}, buttons),
+      ]);
     });
   }
 
   #button(option: Option, key: string | undefined): HTMLButtonElement {
     const { label, step } = option;
-    const button = html('button', { type: 'button', class: step.choice.do }, [...(key === undefined ? [] : [html('kbd', {}, key)]), label]);
+    const button = html('button', { type: 'button', class: step.choice.do }, [
+      ...(key === undefined ? [] : [html('kbd', {}, key)]),
+      label,
+    ]);
     button.addEventListener('click', () => this.#onChoice(option));
     return button;
   }
@@ -90,7 +115,15 @@ export class Choices {
 
 function endingOf({ summary, rule, got, expected }: NonNullable<Position['ending']>): HTMLElement {
   return html('div', { class: 'ending', role: 'alert' }, [
-    ...wrong(summary, [['Rule', rule && `${rule.name}, ${rule.source}`], ['Got', got], ['Expected', expected]]),
-    html('p', { class: 'advice' }, 'Go back, and choose another way; or save the run, and see it again in the terminal or a debugger.'),
+    ...wrong(summary, [
+      ['Rule', rule && `${rule.name}, ${rule.source}`],
+      ['Got', got],
+      ['Expected', expected],
+    ]),
+    html(
+      'p',
+      { class: 'advice' },
+      'Go back, and choose another way; or save the run, and see it again in the terminal or a debugger.',
+    ),
   ]);
 }

@@ -31,12 +31,22 @@ export interface Asked {
 }
 
 /** What comes back: that somebody hears; each step as it begins, with its place in the schedule, so that the page knows of one that never ends; and then where all of them have led. */
-export type Said = 'I hear' | { readonly begins: ScheduleStep; readonly place: number } | { readonly position: Position } | { readonly fault: string } | { readonly cause: Cause | null | undefined };
+export type Said =
+  | 'I hear'
+  | { readonly begins: ScheduleStep; readonly place: number }
+  | { readonly position: Position }
+  | { readonly fault: string }
+  | { readonly cause: Cause | null | undefined };
 
 /** Runs the learner's code in a thread beside the page, and answers each schedule that comes from there. */
-export function start({ task, part, exports }: EngineSetup, yours: Yours, references: Readonly<Record<string, LoadedModule>>): void {
+export function start(
+  { task, part, exports }: EngineSetup,
+  yours: Yours,
+  references: Readonly<Record<string, LoadedModule>>,
+): void {
   // Whatever the code throws as it is evaluated is the answer of whoever loads it.
-  const load = (id: string): Promise<LoadedModule> => Promise.resolve().then(() => yours[id]?.(harness) ?? references[id] ?? {});
+  const load = (id: string): Promise<LoadedModule> =>
+    Promise.resolve().then(() => yours[id]?.(harness) ?? references[id] ?? {});
   const own = Object.keys(yours).filter((id) => id !== task);
   const submission = {
     task,
@@ -45,7 +55,9 @@ export function start({ task, part, exports }: EngineSetup, yours: Yours, refere
     submissionFile: '',
     submission: () => load(task),
     own: Object.fromEntries(own.map((id) => [id, { file: '', load: () => load(id) }])),
-    references: Object.fromEntries(Object.entries(references).map(([id, reference]) => [id, () => Promise.resolve(reference)])),
+    references: Object.fromEntries(
+      Object.entries(references).map(([id, reference]) => [id, () => Promise.resolve(reference)]),
+    ),
   };
   const holder = new RealmHolder(submission);
   const onTrial = holdOnTrial(submission);
@@ -66,7 +78,8 @@ export function start({ task, part, exports }: EngineSetup, yours: Yours, refere
   const answer = async (asked: Asked): Promise<void> => {
     const { schedule, stage, more } = asked;
     say('I hear');
-    if (asked.isBesideReference) return say({ cause: await findBeside(asked, open !== undefined && hasFailed(open.run)) });
+    if (asked.isBesideReference)
+      return say({ cause: await findBeside(asked, open !== undefined && hasFailed(open.run)) });
     const fault = await holder.load(0);
     if (fault) return say({ fault: fault.summary });
     if (!isEqual(stage ?? null, openAt ?? null)) {
@@ -88,7 +101,10 @@ export function start({ task, part, exports }: EngineSetup, yours: Yours, refere
       else if (place % 100 === 0) say('I hear');
       await run.play(schedule.slice(place, place + 1));
     }
-    if (more) await goOnByChance(run, randomFor(more.seed, 'goes on by itself'), more.steps, (step, place) => say({ begins: step, place: schedule.length + place }));
+    if (more)
+      await goOnByChance(run, randomFor(more.seed, 'goes on by itself'), more.steps, (step, place) =>
+        say({ begins: step, place: schedule.length + place }),
+      );
     say({ position: positionIn(run) });
   };
   self.addEventListener('message', ({ data }: MessageEvent<Asked>) => void answer(data));

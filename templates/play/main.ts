@@ -68,7 +68,13 @@ class Game {
     this.#line = new Line(this.#place.opening);
     this.#takeBack.hidden = true;
     this.#reference.hidden = !setup.isYours;
-    this.#puzzle = setup.puzzle && new PuzzlePanel(setup.puzzle, (schedule) => this.#ask({ schedule }), () => this.#do(() => this.#puzzle?.hint()));
+    this.#puzzle =
+      setup.puzzle &&
+      new PuzzlePanel(
+        setup.puzzle,
+        (schedule) => this.#ask({ schedule }),
+        () => this.#do(() => this.#puzzle?.hint()),
+      );
     const controls = html('div', { 'class': 'controls', 'role': 'group', 'aria-label': 'Where you are' }, [
       this.#back,
       this.#forward,
@@ -78,7 +84,17 @@ class Game {
       this.#button('Begin again', 'Home'),
       this.#button('Save', 'Ctrl S'),
     ]);
-    document.querySelector('main')?.replaceChildren(html('section', { 'class': 'run', 'aria-label': 'What has happened' }, [...(this.#puzzle ? [this.#puzzle.element] : []), controls, this.#told.element, this.#board.element]), this.#choices.element);
+    document
+      .querySelector('main')
+      ?.replaceChildren(
+        html('section', { 'class': 'run', 'aria-label': 'What has happened' }, [
+          ...(this.#puzzle ? [this.#puzzle.element] : []),
+          controls,
+          this.#told.element,
+          this.#board.element,
+        ]),
+        this.#choices.element,
+      );
     if (this.#puzzle) this.#choices.element.prepend(this.#puzzle.solved);
     document.addEventListener('keydown', (event) => this.#press(event));
     window.addEventListener('hashchange', () => this.#do(() => this.#followAddress()));
@@ -91,11 +107,17 @@ class Game {
   #do(action: Action): void {
     // Whoever does something else has waited long enough.
     if (this.#engine.giveUp()) return;
-    this.#doing = this.#doing.then(action).catch((error: unknown) => this.#told.warn(`This page can’t go on: ${String(error)}. Load it once more.`));
+    this.#doing = this.#doing
+      .then(action)
+      .catch((error: unknown) => this.#told.warn(`This page can’t go on: ${String(error)}. Load it once more.`));
   }
 
   #button(text: string, key: string): HTMLButtonElement {
-    const button = html('button', { 'type': 'button', 'title': `Key: ${key}`, 'aria-keyshortcuts': key.replace('Ctrl ', 'Control+') }, text);
+    const button = html(
+      'button',
+      { 'type': 'button', 'title': `Key: ${key}`, 'aria-keyshortcuts': key.replace('Ctrl ', 'Control+') },
+      text,
+    );
     button.addEventListener('click', () => this.#do(() => this.#actions[key]?.()));
     return button;
   }

@@ -47,10 +47,19 @@ export class PuzzlePanel {
     this.#hints.hidden = this.#more.hidden = isSolved;
     if (!isSolved) return;
     keepBest(name, Math.min(steps, best ?? steps));
-    const praise = steps < par ? 'No way so short was known to us.' : steps === par ? 'That is as short as any way we know.' : 'Is there a shorter way?';
+    const praise =
+      steps < par
+        ? 'No way so short was known to us.'
+        : steps === par
+          ? 'That is as short as any way we know.'
+          : 'Is there a shorter way?';
     this.solved.replaceChildren(
       html('p', {}, [html('strong', {}, `You broke it: par ${par}, you took ${steps}.`), ` ${praise}`]),
-      html('p', {}, 'Paste this into your terminal: it tells where the code goes wrong, and remembers that you have solved it.'),
+      html(
+        'p',
+        {},
+        'Paste this into your terminal: it tells where the code goes wrong, and remembers that you have solved it.',
+      ),
       lineToCopy(`npx grade replay ${shortId(task)} --schedule=${kept}`),
     );
   }
@@ -81,7 +90,9 @@ export class PuzzlePanel {
       const option = [...options, ...faults].find((one) => isEqual(one.step, step));
       if (option) told.push(`${option.node} ${option.label}`);
     }
-    return told.length === 0 ? '' : `${from === opening ? 'A way begins like this' : 'It goes on'}: ${told.join('; ')}.`;
+    return told.length === 0
+      ? ''
+      : `${from === opening ? 'A way begins like this' : 'It goes on'}: ${told.join('; ')}.`;
   }
 }
 

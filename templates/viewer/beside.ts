@@ -22,7 +22,10 @@ export class Beside {
     const parting = html('button', { type: 'button' }, 'Where they part');
     parting.addEventListener('click', () => this.#viewers[this.#shown]?.goTo(this.#parting));
     const isSame = this.#parting > Math.max(...pictures.map(({ diagram }) => diagram.moments.length - 1));
-    const controls = html('div', { 'class': 'controls', 'role': 'group', 'aria-label': 'Which run' }, [...this.#buttons, isSame ? 'Both do the same.' : parting]);
+    const controls = html('div', { 'class': 'controls', 'role': 'group', 'aria-label': 'Which run' }, [
+      ...this.#buttons,
+      isSame ? 'Both do the same.' : parting,
+    ]);
     this.element = html('div', { class: 'viewer' }, [controls, ...this.#viewers.map(({ element }) => element)]);
     this.#show(0);
   }

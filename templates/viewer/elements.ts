@@ -2,16 +2,25 @@ type Attributes = Readonly<Record<string, string | number | undefined>>;
 type Content = string | Node | readonly (string | Node)[];
 
 /** An element with attributes and contents. Texts become text nodes: nothing in them is markup. */
-export function html<Name extends keyof HTMLElementTagNameMap>(name: Name, attributes: Attributes = {}, content: Content = []): HTMLElementTagNameMap[Name] {
+export function html<Name extends keyof HTMLElementTagNameMap>(
+  name: Name,
+  attributes: Attributes = {},
+  content: Content = [],
+): HTMLElementTagNameMap[Name] {
   return filled(document.createElement(name), attributes, content);
 }
 
-export function svg<Name extends keyof SVGElementTagNameMap>(name: Name, attributes: Attributes = {}, content: Content = []): SVGElementTagNameMap[Name] {
+export function svg<Name extends keyof SVGElementTagNameMap>(
+  name: Name,
+  attributes: Attributes = {},
+  content: Content = [],
+): SVGElementTagNameMap[Name] {
   return filled(document.createElementNS('http://www.w3.org/2000/svg', name), attributes, content);
 }
 
 function filled<E extends Element>(element: E, attributes: Attributes, content: Content): E {
-  for (const [name, value] of Object.entries(attributes)) if (value !== undefined) element.setAttribute(name, String(value));
+  for (const [name, value] of Object.entries(attributes))
+    if (value !== undefined) element.setAttribute(name, String(value));
   element.append(...(typeof content === 'string' || content instanceof Node ? [content] : content));
   return element;
 }

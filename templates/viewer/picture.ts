@@ -51,7 +51,10 @@ export class Picture {
     this.#run = run;
     this.#layout = layout;
     this.#lines = svg('svg', { width: layout.width, height: this.topOf(run.last + 1) + layout.row / 2 });
-    this.element = html('div', { 'class': 'picture', 'aria-hidden': 'true', 'style': `width: ${layout.width}px` }, [this.#lines, this.#labels]);
+    this.element = html('div', { 'class': 'picture', 'aria-hidden': 'true', 'style': `width: ${layout.width}px` }, [
+      this.#lines,
+      this.#labels,
+    ]);
   }
 
   /** Below the call that went wrong, a row says what is correct. */
@@ -83,9 +86,16 @@ export class Picture {
     // What matters now lies on top of what doesn't.
     seen.sort((a, b) => this.#weightOf(a) - this.#weightOf(b));
     this.#lines.replaceChildren(
-      ...partitions.filter((one) => isSeen(one.from, one.to)).flatMap((one) => this.#partition(one.from, one.to, one.groups)),
+      ...partitions
+        .filter((one) => isSeen(one.from, one.to))
+        .flatMap((one) => this.#partition(one.from, one.to, one.groups)),
       this.#currentRow(),
-      ...nodes.flatMap((_, node) => this.#run.livesOf(node).filter((one) => isSeen(one.from, one.to)).flatMap((one) => this.#life(node, one))),
+      ...nodes.flatMap((_, node) =>
+        this.#run
+          .livesOf(node)
+          .filter((one) => isSeen(one.from, one.to))
+          .flatMap((one) => this.#life(node, one)),
+      ),
       ...seen.flatMap((arrow) => this.#arrow(arrow)),
       ...rows.flatMap(([i, moment]) => this.#mark(i, moment)),
     );
@@ -110,7 +120,13 @@ export class Picture {
 
   #currentRow(): SVGElement {
     const [y, end] = [this.topOf(this.#current), this.topOf(this.#current + 1)];
-    return svg('rect', { class: `row${this.#isWrong(this.#current) ? ' wrong' : ''}`, x: 0, y, width: this.#layout.width, height: end - y });
+    return svg('rect', {
+      class: `row${this.#isWrong(this.#current) ? ' wrong' : ''}`,
+      x: 0,
+      y,
+      width: this.#layout.width,
+      height: end - y,
+    });
   }
 
   #partition(from: number, to: number, groups: readonly number[] | null): readonly SVGElement[] {
@@ -121,7 +137,14 @@ export class Picture {
       if (groups[node - 1] === group) return [];
       const end = groups.findIndex((other, i) => i > node && other !== group);
       const columns = (end < 0 ? groups.length : end) - node;
-      return [svg('rect', { class: `partition group-${group % 3}`, x: gutter + node * column + 3, width: columns * column - 6, ...place })];
+      return [
+        svg('rect', {
+          class: `partition group-${group % 3}`,
+          x: gutter + node * column + 3,
+          width: columns * column - 6,
+          ...place,
+        }),
+      ];
     });
   }
 
@@ -146,7 +169,10 @@ export class Picture {
   #arrow({ from, to, sender, receiver, fate }: Arrow): readonly SVGElement[] {
     const [x1, y1, x2] = [this.#x(sender), this.#y(from), this.#x(receiver)];
     const isNow = from === this.#current || to === this.#current;
-    if (to === undefined) return isNow || fate !== undefined ? this.#missing([x1, y1], x2, isNow, fate !== undefined) : this.#stub([x1, y1], x2);
+    if (to === undefined)
+      return isNow || fate !== undefined
+        ? this.#missing([x1, y1], x2, isNow, fate !== undefined)
+        : this.#stub([x1, y1], x2);
     const y2 = this.#y(to);
     const look = isNow ? 'now' : to > this.#current ? 'later' : this.#isPast(from, to) ? 'past' : 'aside';
     const length = Math.hypot(x2 - x1, y2 - y1) || 1;
@@ -164,12 +190,17 @@ export class Picture {
   #stub([x, y]: readonly [number, number], towards: number): readonly SVGElement[] {
     const side = Math.sign(towards - x);
     const share = Math.min(1, 26 / Math.abs(towards - x || 1));
-    return [svg('line', { class: 'arrow missing', x1: x, y1: y, x2: x + side * 26, y2: y + 4 + share * this.#layout.row })];
+    return [
+      svg('line', { class: 'arrow missing', x1: x, y1: y, x2: x + side * 26, y2: y + 4 + share * this.#layout.row }),
+    ];
   }
 
   #missing([x, y]: readonly [number, number], towards: number, isNow: boolean, isLost: boolean): readonly SVGElement[] {
     const [endX, endY] = [towards - Math.sign(towards - x) * 16, y + 0.8 * this.#layout.row];
-    return [svg('line', { class: `arrow missing${isNow ? ' now' : ''}`, x1: x, y1: y, x2: endX, y2: endY }), cross(endX, endY, `${isLost ? 'lost' : 'under-way'}${isNow ? ' now' : ''}`)];
+    return [
+      svg('line', { class: `arrow missing${isNow ? ' now' : ''}`, x1: x, y1: y, x2: endX, y2: endY }),
+      cross(endX, endY, `${isLost ? 'lost' : 'under-way'}${isNow ? ' now' : ''}`),
+    ];
   }
 
   #isWrong(moment: number): boolean {
@@ -184,7 +215,14 @@ export class Picture {
     if (mark === 'crash') return [cross(x, y, `crash ${look}`)];
     const isSquare = mark === 'timer' || mark === 'client';
     const shape = isSquare
-      ? svg('rect', { class: `dot ${look}`, x: x - 4, y: y - 4, width: 8, height: 8, ...(mark === 'client' && { transform: `rotate(45 ${x} ${y})` }) })
+      ? svg('rect', {
+          class: `dot ${look}`,
+          x: x - 4,
+          y: y - 4,
+          width: 8,
+          height: 8,
+          ...(mark === 'client' && { transform: `rotate(45 ${x} ${y})` }),
+        })
       : svg('circle', { class: `dot ${look}${mark === 'restart' ? ' hollow' : ''}`, cx: x, cy: y, r: DOT });
     const ring = this.#isWrong(i) ? [svg('circle', { class: 'ring', cx: x, cy: y, r: 9 })] : [];
     const disk = writes ? [svg('path', { class: `disk ${look}`, d: `M${x - 5} ${y + 8}h10` })] : [];
@@ -195,15 +233,29 @@ export class Picture {
   #words(i: number, { at, node, label, effect }: Moment): readonly HTMLElement[] {
     const { gutter, row, width } = this.#layout;
     const look = this.#tense(i);
-    const words = (kind: string, place: string, content: readonly (string | Node)[]): HTMLElement => html('span', { class: `${kind} ${look}`, style: `top: ${this.#y(i)}px; ${place}` }, content);
-    const time = this.#run.diagram.moments[i - 1]?.at === at ? [] : [words('time', `right: ${width - gutter + 16}px`, [`${at} ms`])];
-    if (node === undefined) return [...time, words('remark', `left: ${gutter}px; max-width: ${width - gutter}px`, [label])];
+    const words = (kind: string, place: string, content: readonly (string | Node)[]): HTMLElement =>
+      html('span', { class: `${kind} ${look}`, style: `top: ${this.#y(i)}px; ${place}` }, content);
+    const time =
+      this.#run.diagram.moments[i - 1]?.at === at
+        ? []
+        : [words('time', `right: ${width - gutter + 16}px`, [`${at} ms`])];
+    if (node === undefined)
+      return [...time, words('remark', `left: ${gutter}px; max-width: ${width - gutter}px`, [label])];
     const x = this.#x(node);
     const isLeft = this.#isLeft(i, node, 24 + (label.length + (effect?.length ?? 0)) * CHARACTER);
-    const place = isLeft ? `right: ${width - x + 12}px; max-width: ${x - gutter - 12}px` : `left: ${x + 12}px; max-width: ${width - x - 14}px`;
+    const place = isLeft
+      ? `right: ${width - x + 12}px; max-width: ${x - gutter - 12}px`
+      : `left: ${x + 12}px; max-width: ${width - x - 14}px`;
     const { fault } = this.#run.diagram;
-    const correct = i === fault?.moment && fault.should !== undefined ? [words('correct', `${place}; margin-top: ${row}px`, [`Correct: ${fault.should}`])] : [];
-    return [...time, words('label', place, [label, ...(effect === undefined ? [] : [html('b', {}, effect)])]), ...correct];
+    const correct =
+      i === fault?.moment && fault.should !== undefined
+        ? [words('correct', `${place}; margin-top: ${row}px`, [`Correct: ${fault.should}`])]
+        : [];
+    return [
+      ...time,
+      words('label', place, [label, ...(effect === undefined ? [] : [html('b', {}, effect)])]),
+      ...correct,
+    ];
   }
 
   /** Away from where the message came from, if there is room; else where there is most. */

@@ -99,14 +99,21 @@ function livesOf({ moments }: Diagram, node: number): readonly Stretch[] {
     stretches.push({
       from: i,
       to: moments.length,
-      now: { state: merged(now.state, change?.state), disk: merged(now.disk, change?.disk), standing: change?.standing ?? now.standing, condition: condition ?? now.condition },
+      now: {
+        state: merged(now.state, change?.state),
+        disk: merged(now.disk, change?.disk),
+        standing: change?.standing ?? now.standing,
+        condition: condition ?? now.condition,
+      },
     });
   }
   return stretches;
 }
 
 function merged(before: Shown, changes: Readonly<Record<string, Value | null>> = {}): Shown {
-  return Object.fromEntries(Object.entries({ ...before, ...changes }).filter((field): field is [string, Value] => field[1] !== null));
+  return Object.fromEntries(
+    Object.entries({ ...before, ...changes }).filter((field): field is [string, Value] => field[1] !== null),
+  );
 }
 
 function listIn<K, V>(lists: Map<K, V[]>, key: K): V[] {

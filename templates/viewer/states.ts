@@ -9,15 +9,25 @@ export function statesAt(run: Run, moment: number, { gutter, column }: Layout): 
   const now = nodes.map((_, node) => run.at(node, moment));
   const names = [...new Set([...now.map(({ state }) => state), ...now.map(({ disk }) => disk)].flatMap(Object.keys))];
   const changes = moments[moment]?.changes ?? [];
-  const isNew = (node: number, name: string): boolean => moment > 0 && name in (changes.find((one) => one.node === node)?.state ?? {});
+  const isNew = (node: number, name: string): boolean =>
+    moment > 0 && name in (changes.find((one) => one.node === node)?.state ?? {});
   const rows = names.map((name) =>
-    html('tr', {}, [html('th', { scope: 'row' }, name), ...now.map((one, node) => cellOf(one, name, isNew(node, name)))]),
+    html('tr', {}, [
+      html('th', { scope: 'row' }, name),
+      ...now.map((one, node) => cellOf(one, name, isNew(node, name))),
+    ]),
   );
   const widths = [gutter, ...nodes.map(() => column)];
-  const heads = ['Field', ...nodes.map(({ id }) => id)].map((text) => html('th', { scope: 'col' }, html('span', { class: 'unseen' }, text)));
+  const heads = ['Field', ...nodes.map(({ id }) => id)].map((text) =>
+    html('th', { scope: 'col' }, html('span', { class: 'unseen' }, text)),
+  );
   return html('table', { class: 'states', style: `width: ${gutter + column * nodes.length}px` }, [
     html('caption', {}, html('span', { class: 'unseen' }, 'State of each node after this step')),
-    html('colgroup', {}, widths.map((width) => html('col', { style: `width: ${width}px` }))),
+    html(
+      'colgroup',
+      {},
+      widths.map((width) => html('col', { style: `width: ${width}px` })),
+    ),
     html('thead', {}, html('tr', {}, heads)),
     html('tbody', {}, rows),
   ]);

@@ -13,6 +13,8 @@ export function wrong(title: string, facts: Facts): readonly HTMLElement[] {
 }
 
 export function factList(facts: Facts): readonly HTMLElement[] {
-  const rows = facts.flatMap(([label, text]) => (text === undefined ? [] : [html('div', {}, [html('dt', {}, label), html('dd', {}, text)])]));
+  const rows = facts.flatMap(([label, text]) =>
+    text === undefined ? [] : [html('div', {}, [html('dt', {}, label), html('dd', {}, text)])],
+  );
   return rows.length > 0 ? [html('dl', { class: 'facts' }, rows)] : [];
 }

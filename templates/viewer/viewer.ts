@@ -29,11 +29,26 @@ export class Viewer {
   readonly #slider: HTMLInputElement;
   readonly #count = html('span', { class: 'count' });
   readonly #toWrong: HTMLButtonElement;
-  readonly #told = html('div', { 'class': 'told', 'aria-live': 'polite', 'tabindex': 0, 'role': 'region', 'aria-label': 'What happened' });
+  readonly #told = html('div', {
+    'class': 'told',
+    'aria-live': 'polite',
+    'tabindex': 0,
+    'role': 'region',
+    'aria-label': 'What happened',
+  });
   readonly #heads = html('div', { 'class': 'heads', 'aria-hidden': 'true' });
-  readonly #rows = html('div', { class: 'rows', tabindex: 0, role: 'region', 'aria-label': 'The picture, from top to bottom' });
+  readonly #rows = html('div', {
+    class: 'rows',
+    tabindex: 0,
+    role: 'region',
+    'aria-label': 'The picture, from top to bottom',
+  });
   readonly #states = html('div');
-  readonly #frame = html('div', { class: 'frame-of-run', tabindex: 0, role: 'region', 'aria-label': 'Nodes, side by side' }, [this.#heads, this.#rows, this.#states]);
+  readonly #frame = html(
+    'div',
+    { class: 'frame-of-run', tabindex: 0, role: 'region', 'aria-label': 'Nodes, side by side' },
+    [this.#heads, this.#rows, this.#states],
+  );
   readonly #screen: HTMLElement;
   readonly #row: number;
   readonly #wrong: number;
@@ -49,7 +64,11 @@ export class Viewer {
     this.#wrong = diagram.fault?.moment ?? last;
     this.#step = this.#wrong;
     this.#row = last > ROWS.manySteps ? ROWS.long : ROWS.short;
-    this.#toWrong = html('button', { type: 'button', class: diagram.fault && 'to-wrong', title: 'What went wrong (v)' });
+    this.#toWrong = html('button', {
+      type: 'button',
+      class: diagram.fault && 'to-wrong',
+      title: 'What went wrong (v)',
+    });
     this.#slider = html('input', { 'type': 'range', 'min': 0, 'max': last, 'value': this.#step, 'aria-label': 'Step' });
     this.#screen = html('div', { class: 'screen' }, [this.#controls(), this.#told, this.#frame]);
     this.element.append(this.#screen, legend());
@@ -59,7 +78,10 @@ export class Viewer {
     document.addEventListener('keydown', (event) => this.#press(event));
     new ResizeObserver(() => this.#arrange()).observe(this.#frame);
     // Of many runs in a page, those that nobody has scrolled to cost nothing.
-    const opening = new IntersectionObserver((entries) => entries.some(({ isIntersecting }) => isIntersecting) && this.#open(opening), { rootMargin: '100%' });
+    const opening = new IntersectionObserver(
+      (entries) => entries.some(({ isIntersecting }) => isIntersecting) && this.#open(opening),
+      { rootMargin: '100%' },
+    );
     opening.observe(this.element);
     window.addEventListener('beforeprint', () => {
       this.#open(opening);
@@ -93,7 +115,14 @@ export class Viewer {
       return element;
     };
     this.#toWrong.addEventListener('click', () => this.#follow('v'));
-    return html('div', { class: 'controls' }, [button('|◀', 'First step', 'Home'), button('◀', 'Step back', 'ArrowLeft'), button('▶', 'Step on', 'ArrowRight'), this.#slider, this.#toWrong, this.#count]);
+    return html('div', { class: 'controls' }, [
+      button('|◀', 'First step', 'Home'),
+      button('◀', 'Step back', 'ArrowLeft'),
+      button('▶', 'Step on', 'ArrowRight'),
+      this.#slider,
+      this.#toWrong,
+      this.#count,
+    ]);
   }
 
   #follow(key: string): boolean {
@@ -103,7 +132,14 @@ export class Viewer {
   }
 
   #press(event: KeyboardEvent): void {
-    if (event.ctrlKey || event.metaKey || event.altKey || !this.#isMeant(event.target as Element) || !this.#follow(event.key)) return;
+    if (
+      event.ctrlKey ||
+      event.metaKey ||
+      event.altKey ||
+      !this.#isMeant(event.target as Element) ||
+      !this.#follow(event.key)
+    )
+      return;
     event.preventDefault();
     this.#screen.scrollIntoView({ block: 'nearest' });
   }
@@ -146,10 +182,28 @@ export class Viewer {
     this.#slider.value = String(step);
     this.#slider.setAttribute('aria-valuetext', `Step ${step} of ${last}${event}, ${at} ms`);
     this.#count.textContent = `${step} of ${last}${event}, ${at} ms`;
-    this.#toWrong.textContent = ending === null ? 'Last step' : step !== this.#wrong && fault ? 'Where it goes wrong' : ending.isEvent ? 'What broke' : 'How it ended';
+    this.#toWrong.textContent =
+      ending === null
+        ? 'Last step'
+        : step !== this.#wrong && fault
+          ? 'Where it goes wrong'
+          : ending.isEvent
+            ? 'What broke'
+            : 'How it ended';
     this.#told.replaceChildren(
-      ...(ending && step === last ? wrong(ending.summary, [['Got', ending.got], ['Expected', ending.expected], ['Rule', ending.rule]]) : []),
-      ...(fault && step === fault.moment ? wrong(`Where it goes wrong: ${fault.place}`, [['It did', fault.did], ['Correct', fault.should]]) : []),
+      ...(ending && step === last
+        ? wrong(ending.summary, [
+            ['Got', ending.got],
+            ['Expected', ending.expected],
+            ['Rule', ending.rule],
+          ])
+        : []),
+      ...(fault && step === fault.moment
+        ? wrong(`Where it goes wrong: ${fault.place}`, [
+            ['It did', fault.did],
+            ['Correct', fault.should],
+          ])
+        : []),
       ...toldLines(lines),
     );
     this.#told.scrollTop = 0;
@@ -167,11 +221,15 @@ export class Viewer {
       const { standing, condition } = this.#run.at(node, this.#step);
       const now = condition === 'up' ? standing?.text : condition;
       const look = standing && condition === 'up' ? `standing ${eraClass(standing.era)} ${standing.role}` : 'standing';
-      return html('div', { style: `width: ${column}px; ${node === 0 ? `margin-left: ${gutter}px` : ''}`, title: faulty }, [
-        html('strong', {}, id),
-        ...(faulty === undefined ? [] : [html('span', { class: 'faulty' }, 'faulty')]),
-        html('span', { class: look }, now ?? ''),
-      ]);
+      return html(
+        'div',
+        { style: `width: ${column}px; ${node === 0 ? `margin-left: ${gutter}px` : ''}`, title: faulty },
+        [
+          html('strong', {}, id),
+          ...(faulty === undefined ? [] : [html('span', { class: 'faulty' }, 'faulty')]),
+          html('span', { class: look }, now ?? ''),
+        ],
+      );
     });
   }
 
@@ -202,5 +260,9 @@ function seenOf(element: Element): number {
 }
 
 function legend(): HTMLElement {
-  return html('p', { class: 'key-to-run' }, 'Time runs down. Thick line: leads. Dark arrows led to the step that is chosen, pale ones did not; a broken one never arrived. ← → step, Home and End, v: what went wrong.');
+  return html(
+    'p',
+    { class: 'key-to-run' },
+    'Time runs down. Thick line: leads. Dark arrows led to the step that is chosen, pale ones did not; a broken one never arrived. ← → step, Home and End, v: what went wrong.',
+  );
 }

@@ -28,7 +28,15 @@ export function cacheIn(root: string, { onlyKnown }: { readonly onlyKnown: boole
 export async function judgedBy(root: string, task: string): Promise<string> {
   const ignore = ['**/*.test.ts', '**/testing/**'];
   const files = [
-    ...(await glob(['grader/{api,harness,protocols}/**/*.ts', 'grader/pipeline/run/*.ts', 'solutions/*/*.ts', '!solutions/*/mutants.ts'], { cwd: root, ignore })),
+    ...(await glob(
+      [
+        'grader/{api,harness,protocols}/**/*.ts',
+        'grader/pipeline/run/*.ts',
+        'solutions/*/*.ts',
+        '!solutions/*/mutants.ts',
+      ],
+      { cwd: root, ignore },
+    )),
     ...(await glob(`tasks/${task}/{task.json,contract.ts,hidden/*.ts}`, { cwd: root })),
   ];
   return textOf(root, files);
@@ -36,20 +44,45 @@ export async function judgedBy(root: string, task: string): Promise<string> {
 
 /** What the diagnosis of a planted mistake depends on besides. */
 export async function diagnosedBy(root: string, task: string): Promise<string> {
-  const files = await glob([`solutions/${task}/**/*.ts`, 'grader/pipeline/diagnose/**/*.ts', 'grader/pipeline/diagnose.ts', `tasks/{${task},shared-mistakes}/**/*.ts`, '!**/*.test.ts'], { cwd: root });
+  const files = await glob(
+    [
+      `solutions/${task}/**/*.ts`,
+      'grader/pipeline/diagnose/**/*.ts',
+      'grader/pipeline/diagnose.ts',
+      `tasks/{${task},shared-mistakes}/**/*.ts`,
+      '!**/*.test.ts',
+    ],
+    { cwd: root },
+  );
   return (await judgedBy(root, task)) + textOf(root, files);
 }
 
 /** What the proof of a task's suites depends on: whatever judges, and every design, since capstones stand on those of other tasks. */
 export async function provenBy(root: string, task: string): Promise<string> {
-  const judges = ['package-lock.json', 'grader/{api,authoring,harness,pipeline,protocols}/**/*.ts', 'grader/commands/dev*.ts', 'tasks/shared-mistakes/**/*.ts'];
-  const files = await glob([...judges, 'solutions/*/{,accepted/}!(*mutants).ts', `solutions/${task}/*mutants.ts`, `tasks/${task}/**/*.{ts,json}`], {
-    cwd: root,
-    ignore: ['grader/**/*.test.ts', 'grader/pipeline/{diagram,play,report}/**'],
-  });
+  const judges = [
+    'package-lock.json',
+    'grader/{api,authoring,harness,pipeline,protocols}/**/*.ts',
+    'grader/commands/dev*.ts',
+    'tasks/shared-mistakes/**/*.ts',
+  ];
+  const files = await glob(
+    [
+      ...judges,
+      'solutions/*/{,accepted/}!(*mutants).ts',
+      `solutions/${task}/*mutants.ts`,
+      `tasks/${task}/**/*.{ts,json}`,
+    ],
+    {
+      cwd: root,
+      ignore: ['grader/**/*.test.ts', 'grader/pipeline/{diagram,play,report}/**'],
+    },
+  );
   return process.version + textOf(root, files);
 }
 
 function textOf(root: string, files: readonly string[]): string {
-  return [...files].sort().map((file) => `${file}\n${readFileSync(join(root, file), 'utf8')}`).join('\n');
+  return [...files]
+    .sort()
+    .map((file) => `${file}\n${readFileSync(join(root, file), 'utf8')}`)
+    .join('\n');
 }

@@ -20,11 +20,19 @@ const DRAWN = 10;
 const SEED = 1;
 
 /** Changes exported functions of a task's designs, where the place of the mistake is known, and asks where it goes wrong. */
-export async function measureCauses(root: string, task: string, remember: Remember, note: (text: string) => void): Promise<Named | undefined> {
+export async function measureCauses(
+  root: string,
+  task: string,
+  remember: Remember,
+  note: (text: string) => void,
+): Promise<Named | undefined> {
   const drawn = await drawChanges(root, task);
   const inputs = [await judgedBy(root, task), ...drawn.map(({ code }) => code)].join('\n');
   const traced = await remember(`${task}-causes`, inputs, async () => {
-    const { result, forget } = await runVariants(root, drawn.map(({ code }, i) => ({ name: `${task} ${i}`, task, code })));
+    const { result, forget } = await runVariants(
+      root,
+      drawn.map(({ code }, i) => ({ name: `${task} ${i}`, task, code })),
+    );
     forget();
     return drawn.flatMap(({ design, in: name, change }, i): Traced[] => {
       const graded = result.tasks[i];
@@ -39,6 +47,12 @@ export async function measureCauses(root: string, task: string, remember: Rememb
 async function drawChanges(root: string, task: string): ReturnType<typeof changesOfAll> {
   const { tasks } = await discover(root);
   const exported = tasks.find(({ id }) => id === task)?.manifest.exports ?? [];
-  const changes = await changesOfAll(readDesigns(root, task), async (design) => [...slipsOf(design.program), ...(await mechanicalChanges(design))]);
-  return shuffled(changes.filter((change) => exported.includes(change.in)), randomFor(SEED, `causes ${task}`)).slice(0, DRAWN);
+  const changes = await changesOfAll(readDesigns(root, task), async (design) => [
+    ...slipsOf(design.program),
+    ...(await mechanicalChanges(design)),
+  ]);
+  return shuffled(
+    changes.filter((change) => exported.includes(change.in)),
+    randomFor(SEED, `causes ${task}`),
+  ).slice(0, DRAWN);
 }

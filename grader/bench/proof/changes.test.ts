@@ -13,13 +13,19 @@ test('each change is made in its own place, and leaves types and the words of er
   const one = changes.find(({ change }) => change === 'log.length > least → log.length >= least');
   expect(one).toMatchObject({ line: 4, at: 'return log.length > least && least > 0 || least < 0 ? 1 : 2;' });
   expect(one?.code).toBe(program.replace('log.length > least', 'log.length >= least'));
-  expect(changes.filter(({ code }) => !code.includes("throw new Error('The log is ' + 'empty.')") && !code.includes('{}'))).toEqual([]);
+  expect(
+    changes.filter(({ code }) => !code.includes("throw new Error('The log is ' + 'empty.')") && !code.includes('{}')),
+  ).toEqual([]);
 });
 
 test('an exchanged operator binds as the one that it replaces', async () => {
   const changes = await changesOf('last.ts', program);
-  expect(changes.map(({ code }) => code)).toContainEqual(expect.stringContaining('return (log.length > least || least > 0) || least < 0'));
-  expect(changes.map(({ code }) => code)).toContainEqual(expect.stringContaining('return (log.length > least && least > 0 && least < 0)'));
+  expect(changes.map(({ code }) => code)).toContainEqual(
+    expect.stringContaining('return (log.length > least || least > 0) || least < 0'),
+  );
+  expect(changes.map(({ code }) => code)).toContainEqual(
+    expect.stringContaining('return (log.length > least && least > 0 && least < 0)'),
+  );
 });
 
 test('a long change is told by the beginnings of both, what stood there and what stands there now', async () => {

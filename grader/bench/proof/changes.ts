@@ -17,8 +17,18 @@ export interface Change {
 const quiet = (): void => undefined;
 const isOff = (): boolean => false;
 const silentLogger = {
-  isTraceEnabled: isOff, isDebugEnabled: isOff, isInfoEnabled: isOff, isWarnEnabled: isOff, isErrorEnabled: isOff, isFatalEnabled: isOff,
-  trace: quiet, debug: quiet, info: quiet, warn: quiet, error: quiet, fatal: quiet,
+  isTraceEnabled: isOff,
+  isDebugEnabled: isOff,
+  isInfoEnabled: isOff,
+  isWarnEnabled: isOff,
+  isErrorEnabled: isOff,
+  isFatalEnabled: isOff,
+  trace: quiet,
+  debug: quiet,
+  info: quiet,
+  warn: quiet,
+  error: quiet,
+  fatal: quiet,
 };
 
 /** What of Babel's syntax tree the rule below reads. */
@@ -28,23 +38,36 @@ interface Place {
 
 /** No rule of a paper is in an error's words, so nobody is to test them. */
 const errorTexts = {
-  shouldIgnore: (path: object) => ((path as Place).node.type === 'ThrowStatement' ? 'the words of an error' : undefined),
+  shouldIgnore: (path: object) =>
+    (path as Place).node.type === 'ThrowStatement' ? 'the words of an error' : undefined,
 };
 
 /** Every change that Stryker's mutators make of a program. They leave types alone. */
 export async function changesOf(name: string, program: string): Promise<readonly Change[]> {
   const instrumenter = new Instrumenter(silentLogger);
-  const { mutants } = await instrumenter.instrument([{ name, content: program, mutate: true }], { plugins: null, ignorers: [errorTexts], excludedMutations: [] });
+  const { mutants } = await instrumenter.instrument([{ name, content: program, mutate: true }], {
+    plugins: null,
+    ignorers: [errorTexts],
+    excludedMutations: [],
+  });
   const lines = program.split('\n');
   const startOf = lines.map(() => 0);
   for (let i = 1; i < lines.length; i++) startOf[i] = (startOf[i - 1] ?? 0) + (lines[i - 1]?.length ?? 0) + 1;
-  const offset = ({ line, column }: { readonly line: number; readonly column: number }): number => (startOf[line] ?? 0) + column;
-  return mutants.filter(({ status }) => status !== 'Ignored').map(({ location: { start, end }, mutatorName, replacement }) => {
-    const was = program.slice(offset(start), offset(end));
-    // Between others of its kind, an exchanged && or || would bind differently.
-    const becomes = mutatorName === 'LogicalOperator' ? `(${replacement})` : replacement;
-    return changeAt(program, start, `${inShort(was)} → ${inShort(replacement)}`, program.slice(0, offset(start)) + becomes + program.slice(offset(end)));
-  });
+  const offset = ({ line, column }: { readonly line: number; readonly column: number }): number =>
+    (startOf[line] ?? 0) + column;
+  return mutants
+    .filter(({ status }) => status !== 'Ignored')
+    .map(({ location: { start, end }, mutatorName, replacement }) => {
+      const was = program.slice(offset(start), offset(end));
+      // Between others of its kind, an exchanged && or || would bind differently.
+      const becomes = mutatorName === 'LogicalOperator' ? `(${replacement})` : replacement;
+      return changeAt(
+        program,
+        start,
+        `${inShort(was)} → ${inShort(replacement)}`,
+        program.slice(0, offset(start)) + becomes + program.slice(offset(end)),
+      );
+    });
 }
 
 /** A change that begins in a line, counted from 0. */
@@ -55,7 +78,9 @@ export function changeAt(program: string, { line }: { readonly line: number }, c
 
 /** Whatever stands at top level begins at the margin. */
 function nameAround(linesUpTo: readonly string[]): string {
-  const heads = linesUpTo.map((line) => /^(?:export )?(?:async )?(?:function\*?|class|const|let) (\w+)/.exec(line)?.[1]);
+  const heads = linesUpTo.map(
+    (line) => /^(?:export )?(?:async )?(?:function\*?|class|const|let) (\w+)/.exec(line)?.[1],
+  );
   return heads.findLast((name) => name !== undefined) ?? '';
 }
 

@@ -29,21 +29,49 @@ export const IDLE: Load = { atOnce: availableParallelism(), firstSeed: 2_000_000
 export const SEEDS = 1000;
 
 export function measureDesigns(load: Load) {
-  return async (root: string, task: string, remember: Remember, note: (text: string) => void): Promise<DesignsFigures | undefined> => {
+  return async (
+    root: string,
+    task: string,
+    remember: Remember,
+    note: (text: string) => void,
+  ): Promise<DesignsFigures | undefined> => {
     const designs = correctDesigns(root, task);
-    const inputs = [load.firstSeed, load.atOnce, SEEDS, await judgedBy(root, task), ...designs.map(({ code }) => code)].join('\n');
+    const inputs = [
+      load.firstSeed,
+      load.atOnce,
+      SEEDS,
+      await judgedBy(root, task),
+      ...designs.map(({ code }) => code),
+    ].join('\n');
     const figures = await remember(`${task}-designs`, inputs, () => gradeUnder(root, designs, load));
-    if (figures) note(`${task}: ${figures.designs} correct designs, ${load.atOnce} at once, ${figures.failed.length} false fails`);
+    if (figures)
+      note(`${task}: ${figures.designs} correct designs, ${load.atOnce} at once, ${figures.failed.length} false fails`);
     return figures;
   };
 }
 
-async function gradeUnder(root: string, designs: readonly Variant[], { atOnce, firstSeed }: Load): Promise<DesignsFigures> {
+async function gradeUnder(
+  root: string,
+  designs: readonly Variant[],
+  { atOnce, firstSeed }: Load,
+): Promise<DesignsFigures> {
   const count = atOnce * Math.ceil(designs.length / atOnce);
   const seeds = Math.ceil(SEEDS / count);
-  const gradings = Array.from({ length: count }, (_, i) => ({ design: designs[i % designs.length] as Variant, from: firstSeed + i * seeds }));
-  const tests = (await inBatches(gradings, atOnce, ({ design, from }) => gradeDesigns(root, [design], { seeds, firstSeed: from, children: 1 }))).flat();
-  return { designs: designs.length, tests: tests.length, runs: tests.reduce((sum, { runs }) => sum + runs, 0), failed: falseFails(tests) };
+  const gradings = Array.from({ length: count }, (_, i) => ({
+    design: designs[i % designs.length] as Variant,
+    from: firstSeed + i * seeds,
+  }));
+  const tests = (
+    await inBatches(gradings, atOnce, ({ design, from }) =>
+      gradeDesigns(root, [design], { seeds, firstSeed: from, children: 1 }),
+    )
+  ).flat();
+  return {
+    designs: designs.length,
+    tests: tests.length,
+    runs: tests.reduce((sum, { runs }) => sum + runs, 0),
+    failed: falseFails(tests),
+  };
 }
 
 /** The reference first. */
@@ -55,7 +83,11 @@ export interface DesignTest extends TestResult {
   readonly design: string;
 }
 
-export async function gradeDesigns(root: string, designs: readonly Variant[], options: VariantOptions): Promise<readonly DesignTest[]> {
+export async function gradeDesigns(
+  root: string,
+  designs: readonly Variant[],
+  options: VariantOptions,
+): Promise<readonly DesignTest[]> {
   const { result, forget } = await runVariants(root, designs, options);
   forget();
   if (result.graderError !== undefined) throw new Error(result.graderError);
@@ -65,7 +97,11 @@ export async function gradeDesigns(root: string, designs: readonly Variant[], op
 /** What went wrong with correct designs, in words. */
 export function falseFails(tests: readonly DesignTest[]): readonly string[] {
   return tests.flatMap(({ design, name, verdict, failure, suiteFaults = [] }) => [
-    ...(verdict === 'pass' ? [] : [`${design}, “${name}”: ${verdict}${failure?.seed === undefined ? '' : ` with seed ${failure.seed}`}`]),
-    ...suiteFaults.map(({ during, seed }) => `${design}, “${name}”: the reference fails in “${during}” too, with seed ${seed}`),
+    ...(verdict === 'pass'
+      ? []
+      : [`${design}, “${name}”: ${verdict}${failure?.seed === undefined ? '' : ` with seed ${failure.seed}`}`]),
+    ...suiteFaults.map(
+      ({ during, seed }) => `${design}, “${name}”: the reference fails in “${during}” too, with seed ${seed}`,
+    ),
   ]);
 }

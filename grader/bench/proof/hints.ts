@@ -40,7 +40,12 @@ const SEED = 1;
 const OUTPUT_BYTES_MAX = 64 * 1024 * 1024;
 
 /** What is named first for each mistake planted in a task's designs, alone and two at a time. */
-export async function measureHints(root: string, task: string, remember: Remember, note: (text: string) => void): Promise<HintsFigures | undefined> {
+export async function measureHints(
+  root: string,
+  task: string,
+  remember: Remember,
+  note: (text: string) => void,
+): Promise<HintsFigures | undefined> {
   const about = await diagnosedBy(root, task);
   const check = await remember(`${task}-check`, about, () => checkOf(root, task));
   if (!check) return undefined;
@@ -61,23 +66,37 @@ export function hintsFigures({ designs, mutants }: Check, pairs: readonly Pair[]
     pairs: pairs.length,
     pairsNamedFirst: pairs.filter(({ planted, named }) => planted.some((mistake) => mistake === named[0])).length,
     pairsNamed: pairs.filter(({ planted, named }) => planted.some((mistake) => named.includes(mistake))).length,
-    confused: mutants.filter(({ mistake, withCode }) => withCode !== mistake).map(({ mistake, withCode }) => `${mistake} is taken for ${withCode ?? 'nothing'}`),
+    confused: mutants
+      .filter(({ mistake, withCode }) => withCode !== mistake)
+      .map(({ mistake, withCode }) => `${mistake} is taken for ${withCode ?? 'nothing'}`),
   };
 }
 
 /** By the command that authors use. It ends with 1 where something isn't proven; the figures are there all the same. */
 function checkOf(root: string, task: string): Promise<Check> {
   return new Promise((resolve, reject) => {
-    execFile(process.execPath, [join(root, 'grader/bin/grade.js'), 'dev', 'check', task, '--json'], { cwd: root, maxBuffer: OUTPUT_BYTES_MAX }, (error, out, problems) => {
-      try {
-        const { tasks, graderError } = JSON.parse(out) as { readonly tasks: readonly TaskCheck[]; readonly graderError?: string };
-        const [check] = tasks;
-        if (!check) throw new Error(graderError ?? 'It was interrupted.');
-        resolve({ designs: check.designs, mutants: check.mutants });
-      } catch (cause) {
-        reject(new Error(`\`grade dev check ${task}\` gave no figures: ${problems || error?.message || String(cause)}`, { cause }));
-      }
-    });
+    execFile(
+      process.execPath,
+      [join(root, 'grader/bin/grade.js'), 'dev', 'check', task, '--json'],
+      { cwd: root, maxBuffer: OUTPUT_BYTES_MAX },
+      (error, out, problems) => {
+        try {
+          const { tasks, graderError } = JSON.parse(out) as {
+            readonly tasks: readonly TaskCheck[];
+            readonly graderError?: string;
+          };
+          const [check] = tasks;
+          if (!check) throw new Error(graderError ?? 'It was interrupted.');
+          resolve({ designs: check.designs, mutants: check.mutants });
+        } catch (cause) {
+          reject(
+            new Error(`\`grade dev check ${task}\` gave no figures: ${problems || error?.message || String(cause)}`, {
+              cause,
+            }),
+          );
+        }
+      },
+    );
   });
 }
 
@@ -95,7 +114,8 @@ async function drawPairs(root: string, task: string): Promise<readonly (Variant 
   const designs = designsIn(root, task) ?? new Map<string, string>();
   const mutants = (await readMutants(root, task)) ?? [];
   const designOf = ({ design = REFERENCE }: Mutant): string => design;
-  const all = mutants.flatMap((one, i) => mutants.slice(i + 1).map((other) => [one, other] as const))
+  const all = mutants
+    .flatMap((one, i) => mutants.slice(i + 1).map((other) => [one, other] as const))
     .filter(([one, other]) => designOf(one) === designOf(other) && one.mistake !== other.mistake);
   const random = randomFor(SEED, `pairs ${task}`);
   const pairs: (Variant & Pick<Pair, 'planted'>)[] = [];
@@ -103,7 +123,13 @@ async function drawPairs(root: string, task: string): Promise<readonly (Variant 
     const [[one, other]] = all.splice(random.between(0, all.length - 1), 1) as [readonly [Mutant, Mutant]];
     const first = await plant(readFileSync(designs.get(designOf(one)) ?? '', 'utf8'), one);
     const both = 'code' in first ? await plant(first.code, other) : first;
-    if ('code' in both) pairs.push({ name: `${one.mistake} and ${other.mistake}`, task, code: both.code, planted: [one.mistake, other.mistake] });
+    if ('code' in both)
+      pairs.push({
+        name: `${one.mistake} and ${other.mistake}`,
+        task,
+        code: both.code,
+        planted: [one.mistake, other.mistake],
+      });
   }
   return pairs;
 }

@@ -26,7 +26,10 @@ export function judgeChanges(root: string, task: string, { found, survivors }: S
     correct: calledCorrect(survivors, reasons),
     gaps: survivors.filter((survivor) => !reasons.some((reason) => isAbout(reason, survivor))),
     // A reason about a whole line or function speaks only of what survives there.
-    disputed: calledCorrect(found, reasons.filter(({ change }) => change !== undefined)),
+    disputed: calledCorrect(
+      found,
+      reasons.filter(({ change }) => change !== undefined),
+    ),
   };
 }
 
@@ -43,7 +46,12 @@ export function staleReasons(root: string, task: string, survivors: readonly Des
 }
 
 function isAbout({ design, in: name, at, change }: StillCorrect, one: DesignChange): boolean {
-  return (design ?? one.design) === one.design && (name ?? one.in) === one.in && (at ?? one.at) === one.at && (change ?? one.change) === one.change;
+  return (
+    (design ?? one.design) === one.design &&
+    (name ?? one.in) === one.in &&
+    (at ?? one.at) === one.at &&
+    (change ?? one.change) === one.change
+  );
 }
 
 function readReasons(root: string, task: string): readonly StillCorrect[] {

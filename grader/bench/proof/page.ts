@@ -66,7 +66,11 @@ function slipsSection(tasks: readonly Titled[], { slips }: Tallies): readonly st
 function changesTable(tasks: readonly Titled[], tallies: Tallies[KindOfChanges]): readonly string[] {
   const measured = tasks.flatMap(({ id, title }) => (tallies[id] ? [{ id, title, ...tallies[id] }] : []));
   const rowOf = (name: string, some: readonly Tally[]): readonly (string | number)[] => {
-    const counts = [sumOf(some, ({ correct }) => correct), sumOf(some, ({ found }) => found), sumOf(some, ({ gaps }) => gaps.length)];
+    const counts = [
+      sumOf(some, ({ correct }) => correct),
+      sumOf(some, ({ found }) => found),
+      sumOf(some, ({ gaps }) => gaps.length),
+    ];
     return [name, sumOf(counts, (count) => count), ...counts, percent(foundShare(some))];
   };
   const listOf = (kind: 'gaps' | 'disputed', heading: string): readonly string[] => {
@@ -75,20 +79,26 @@ function changesTable(tasks: readonly Titled[], tallies: Tallies[KindOfChanges])
   };
   const missed = tasks.filter(({ id }) => !tallies[id] || foundShare([tallies[id]]) < AIMS.found);
   return [
-    ...table(['task', 'changes', 'still correct', 'found', 'not found', 'share found'], [
-      ...measured.map((task) => rowOf(`${shortId(task.id)} ${task.title}`, [task])),
-      rowOf('**all**', measured),
-    ]),
+    ...table(
+      ['task', 'changes', 'still correct', 'found', 'not found', 'share found'],
+      [...measured.map((task) => rowOf(`${shortId(task.id)} ${task.title}`, [task])), rowOf('**all**', measured)],
+    ),
     '',
     `The aim is ${percent(AIMS.found)} in each task. ${missed.length === 0 ? 'Every task reaches it.' : `Not there yet: ${missed.map(({ id }) => shortId(id)).join(', ')}.`}`,
     '',
     ...listOf('gaps', 'What is not found is a gap of the suites, or a change that nobody has looked at yet:'),
-    ...listOf('disputed', 'These count as found, though a reason calls them correct. Either the test is wrong, or the reason:'),
+    ...listOf(
+      'disputed',
+      'These count as found, though a reason calls them correct. Either the test is wrong, or the reason:',
+    ),
   ];
 }
 
 function foundShare(tallies: readonly Tally[]): number {
-  return share(sumOf(tallies, ({ found }) => found), sumOf(tallies, ({ found, gaps }) => found + gaps.length));
+  return share(
+    sumOf(tallies, ({ found }) => found),
+    sumOf(tallies, ({ found, gaps }) => found + gaps.length),
+  );
 }
 
 function hintsSection(tasks: readonly Titled[], { hints }: Tallies): readonly string[] {
@@ -101,18 +111,38 @@ function hintsSection(tasks: readonly Titled[], { hints }: Tallies): readonly st
     '    npm run proof -- hints',
     '    npx grade dev check task-03        # every planted mistake of a task by itself',
     '',
-    ...table(['the hint knows', 'planted', 'named first', 'another named first', 'silent'], [
-      namedRow('tests and runs', all.map(({ alone }) => alone)),
-      namedRow('tests, runs and the code', all.map(({ withCode }) => withCode)),
-      namedRow('the same, where the mistake is planted as somebody else would have made it', all.map(({ second }) => second)),
-    ]),
+    ...table(
+      ['the hint knows', 'planted', 'named first', 'another named first', 'silent'],
+      [
+        namedRow(
+          'tests and runs',
+          all.map(({ alone }) => alone),
+        ),
+        namedRow(
+          'tests, runs and the code',
+          all.map(({ withCode }) => withCode),
+        ),
+        namedRow(
+          'the same, where the mistake is planted as somebody else would have made it',
+          all.map(({ second }) => second),
+        ),
+      ],
+    ),
     '',
     ...notMeasured(tasks, hints),
     `The aim is ${percent(AIMS.named)} named first, and another one in at most ${percent(AIMS.wrong)}. Of ${sumOf(all, ({ designs }) => designs)} correct designs, ${sumOf(all, ({ designsWithFullPoints }) => designsWithFullPoints)} have full points, and so no hint.`,
     '',
-    `**Two mistakes at once.** Of ${pairs} pairs drawn from one seed and planted together, one of the two is named first in ${ofAll(sumOf(all, ({ pairsNamedFirst }) => pairsNamedFirst), pairs)}, and among the at most three that are named in ${ofAll(sumOf(all, ({ pairsNamed }) => pairsNamed), pairs)}.`,
+    `**Two mistakes at once.** Of ${pairs} pairs drawn from one seed and planted together, one of the two is named first in ${ofAll(
+      sumOf(all, ({ pairsNamedFirst }) => pairsNamedFirst),
+      pairs,
+    )}, and among the at most three that are named in ${ofAll(
+      sumOf(all, ({ pairsNamed }) => pairsNamed),
+      pairs,
+    )}.`,
     '',
-    ...(confused.length === 0 ? ['No single mistake is taken for another.'] : ['What is taken for something else:', '', ...confused]),
+    ...(confused.length === 0
+      ? ['No single mistake is taken for another.']
+      : ['What is taken for something else:', '', ...confused]),
     '',
   ];
 }
@@ -123,32 +153,55 @@ function causesSection(tasks: readonly Titled[], { causes }: Tallies): readonly 
     '',
     '    npm run proof -- causes',
     '',
-    ...table(['task', 'changes', 'right function', 'another function', 'silent'], [
-      ...tasks.flatMap(({ id, title }) => (causes[id] ? [namedRow(`${shortId(id)} ${title}`, [causes[id]])] : [])),
-      namedRow('**all**', tasks.flatMap(({ id }) => causes[id] ?? [])),
-    ]),
+    ...table(
+      ['task', 'changes', 'right function', 'another function', 'silent'],
+      [
+        ...tasks.flatMap(({ id, title }) => (causes[id] ? [namedRow(`${shortId(id)} ${title}`, [causes[id]])] : [])),
+        namedRow(
+          '**all**',
+          tasks.flatMap(({ id }) => causes[id] ?? []),
+        ),
+      ],
+    ),
     '',
     ...notMeasured(tasks, causes),
   ];
 }
 
 function namedRow(name: string, some: readonly Named[]): readonly (string | number)[] {
-  const counts = [sumOf(some, ({ right }) => right), sumOf(some, ({ wrong }) => wrong), sumOf(some, ({ silent }) => silent)];
+  const counts = [
+    sumOf(some, ({ right }) => right),
+    sumOf(some, ({ wrong }) => wrong),
+    sumOf(some, ({ silent }) => silent),
+  ];
   const all = sumOf(counts, (count) => count);
   return [name, number(all), ...counts.map((count) => ofAll(count, all))];
 }
 
-function notMeasured(tasks: readonly Titled[], ...records: readonly Readonly<Record<string, object>>[]): readonly string[] {
+function notMeasured(
+  tasks: readonly Titled[],
+  ...records: readonly Readonly<Record<string, object>>[]
+): readonly string[] {
   const missing = tasks.filter(({ id }) => records.some((ofTask) => !ofTask[id])).map(({ id }) => shortId(id));
   return missing.length > 0 ? [`Not measured yet: ${missing.join(', ')}.`, ''] : [];
 }
 
 function designsSection(tasks: readonly Titled[], tallies: Tallies): readonly string[] {
-  const machines = [['busy', tallies.designs], ['idle', tallies.idle]] as const;
-  const failed = machines.flatMap(([machine, ofTask]) => tasks.flatMap(({ id }) => (ofTask[id]?.failed ?? []).map((text) => `- ${shortId(id)}, ${machine}: ${text}`)));
+  const machines = [
+    ['busy', tallies.designs],
+    ['idle', tallies.idle],
+  ] as const;
+  const failed = machines.flatMap(([machine, ofTask]) =>
+    tasks.flatMap(({ id }) => (ofTask[id]?.failed ?? []).map((text) => `- ${shortId(id)}, ${machine}: ${text}`)),
+  );
   const rows = machines.map(([machine, ofTask]) => {
     const figures = tasks.flatMap(({ id }) => ofTask[id] ?? []);
-    const sums = [sumOf(figures, ({ designs }) => designs), sumOf(figures, ({ tests }) => tests), sumOf(figures, ({ runs }) => runs), sumOf(figures, (one) => one.failed.length)];
+    const sums = [
+      sumOf(figures, ({ designs }) => designs),
+      sumOf(figures, ({ tests }) => tests),
+      sumOf(figures, ({ runs }) => runs),
+      sumOf(figures, (one) => one.failed.length),
+    ];
     return [machine, ...sums.map(number)];
   });
   return [
@@ -166,13 +219,19 @@ function designsSection(tasks: readonly Titled[], tallies: Tallies): readonly st
 }
 
 function scriptsSection(seedsOf: ScriptsRecord): readonly string[] {
-  const tasksWith = (seeds: number): readonly string[] => Object.keys(seedsOf).filter((task) => seedsOf[task] === seeds);
+  const tasksWith = (seeds: number): readonly string[] =>
+    Object.keys(seedsOf).filter((task) => seedsOf[task] === seeds);
   return [
     `Many scenarios follow a script: who is cut off, who crashes, and when. It must not take an order of events for granted that correct code needn’t keep. So the reference is to play every script from ${number(WANTED_SEEDS)} seeds, and the other accepted designs share as many runs from other seeds. That takes hours, and goes on where it stopped last, also on another machine and in a later version: a script or design that was added meanwhile has had the later seeds only. To begin a task anew, take its line out of \`grader/bench/proof/scripts.json\`.`,
     '',
     '    npm run proof -- scripts',
     '',
-    ...table(['seeds without a false fail', 'tasks'], [...new Set(Object.values(seedsOf))].sort((a, b) => b - a).map((seeds) => [number(seeds), tasksWith(seeds).map(shortId).join(', ')])),
+    ...table(
+      ['seeds without a false fail', 'tasks'],
+      [...new Set(Object.values(seedsOf))]
+        .sort((a, b) => b - a)
+        .map((seeds) => [number(seeds), tasksWith(seeds).map(shortId).join(', ')]),
+    ),
     '',
   ];
 }

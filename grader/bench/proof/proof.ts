@@ -20,25 +20,41 @@ import { recordTallies, type ChangesFigures, type TaskFigures } from './tallies.
  *   npm run proof [-- suites slips hints causes designs idle scripts speed] [task-03 ...] [kernel ...]
  */
 
-type Measure<T> = (root: string, task: string, remember: Remember, note: (text: string) => void) => Promise<T | undefined>;
+type Measure<T> = (
+  root: string,
+  task: string,
+  remember: Remember,
+  note: (text: string) => void,
+) => Promise<T | undefined>;
 
 const PARTS = ['suites', 'slips', 'hints', 'causes', 'designs', 'idle', 'scripts', 'speed'];
 const PAGE = 'grader/docs/PROOF.md';
 
 async function main(root: string, words: readonly string[]): Promise<void> {
   const { tasks } = await discover(root);
-  const unknown = words.find((word) => !PARTS.includes(word) && !tasks.some(({ id }) => isMeant(word, id)) && !benches.some(({ name }) => name === word));
-  if (unknown !== undefined) throw new Error(`“${unknown}” is neither a part (${PARTS.join(', ')}), nor a task, nor a bench (${benches.map(({ name }) => name).join(', ')}).`);
+  const unknown = words.find(
+    (word) =>
+      !PARTS.includes(word) && !tasks.some(({ id }) => isMeant(word, id)) && !benches.some(({ name }) => name === word),
+  );
+  if (unknown !== undefined)
+    throw new Error(
+      `“${unknown}” is neither a part (${PARTS.join(', ')}), nor a task, nor a bench (${benches.map(({ name }) => name).join(', ')}).`,
+    );
   const parts = words.filter((word) => PARTS.includes(word));
   const chosen = words.filter((word) => !PARTS.includes(word));
   const [measured, known] = [cacheIn(root, { onlyKnown: false }), cacheIn(root, { onlyKnown: true })];
   const isWanted = (part: string, taskOrBench: string): boolean =>
-    (parts.length === 0 || parts.includes(part)) && (chosen.length === 0 || chosen.some((word) => isMeant(word, taskOrBench)));
+    (parts.length === 0 || parts.includes(part)) &&
+    (chosen.length === 0 || chosen.some((word) => isMeant(word, taskOrBench)));
   /** One task after the other: each measurement takes the whole machine. */
   const inEach = async <T>(part: string, measure: Measure<T>): Promise<readonly (T | undefined)[]> => {
     const measurements: (T | undefined)[] = [];
     for (const { id } of tasks) {
-      measurements.push(isWanted(part, id) ? await measure(root, id, measured, (text) => console.error(text)) : await measure(root, id, known, () => undefined));
+      measurements.push(
+        isWanted(part, id)
+          ? await measure(root, id, measured, (text) => console.error(text))
+          : await measure(root, id, known, () => undefined),
+      );
     }
     return measurements;
   };
@@ -49,17 +65,30 @@ async function main(root: string, words: readonly string[]): Promise<void> {
   const causes = await inEach('causes', measureCauses);
   const designs = await inEach('designs', measureDesigns(BUSY));
   const idle = await inEach('idle', measureDesigns(IDLE));
-  for (const task of tasks) if (isWanted('scripts', task.id)) await playScripts(root, task, (text) => console.error(text));
+  for (const task of tasks)
+    if (isWanted('scripts', task.id)) await playScripts(root, task, (text) => console.error(text));
   const speed: Record<string, readonly string[]> = {};
   for (const bench of benches) {
     const printed = await measureSpeed(root, bench, isWanted('speed', bench.name) ? measured : known);
     if (printed !== undefined) speed[bench.name] = printed.trimEnd().split('\n');
   }
-  const judged = (task: string, changes: SuitesFigures | undefined): ChangesFigures | undefined => changes && { ...changes, ...judgeChanges(root, task, changes) };
-  const figures = tasks.map(({ id }, i): TaskFigures => ({ id, suites: judged(id, suites[i]), slips: judged(id, slips[i]), hints: hints[i], causes: causes[i], designs: designs[i], idle: idle[i] }));
+  const judged = (task: string, changes: SuitesFigures | undefined): ChangesFigures | undefined =>
+    changes && { ...changes, ...judgeChanges(root, task, changes) };
+  const figures = tasks.map(({ id }, i): TaskFigures => ({
+    id,
+    suites: judged(id, suites[i]),
+    slips: judged(id, slips[i]),
+    hints: hints[i],
+    causes: causes[i],
+    designs: designs[i],
+    idle: idle[i],
+  }));
   const titled = tasks.map(({ id, manifest: { title } }) => ({ id, title }));
   for (const one of figures) if (chosen.some((word) => isMeant(word, one.id))) tellSurvivors(root, one);
-  writeFileSync(join(root, PAGE), pageOf({ tasks: titled, tallies: recordTallies(root, figures, speed), scripts: readScriptsRecord(root) }));
+  writeFileSync(
+    join(root, PAGE),
+    pageOf({ tasks: titled, tallies: recordTallies(root, figures, speed), scripts: readScriptsRecord(root) }),
+  );
   console.log(`The figures are in ${PAGE}.`);
 }
 
@@ -73,7 +102,9 @@ function tellSurvivors(root: string, { id, suites, slips }: TaskFigures): void {
     console.log(`${shortId(id)}, ${design}, line ${line}: ${at}\n    ${JSON.stringify({ at, change, why: '' })}`);
   }
   for (const { design, line, change, why } of [...(suites?.disputed ?? []), ...(slips?.disputed ?? [])]) {
-    console.log(`${shortId(id)}, ${design}, line ${line}: ${change}\n    fails, though survivors.json says “${why}” Mend the test, or narrow the reason.`);
+    console.log(
+      `${shortId(id)}, ${design}, line ${line}: ${change}\n    fails, though survivors.json says “${why}” Mend the test, or narrow the reason.`,
+    );
   }
   // A reason may be about either kind.
   if (!suites || !slips) return;

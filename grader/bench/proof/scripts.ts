@@ -25,16 +25,29 @@ export async function playScripts(root: string, { id, manifest }: Task, note: (t
   const play = async (designs: readonly Variant[], firstSeed: number): Promise<readonly DesignTest[]> => {
     if (designs.length === 0) return [];
     const seeds = Math.ceil(SEEDS_AT_ONCE / designs.length);
-    const graded = await gradeDesigns(root, designs, { seeds, firstSeed, onlyScripts: true, untilFailure: true, children: 1, wanted: (test) => tests.has(test) });
+    const graded = await gradeDesigns(root, designs, {
+      seeds,
+      firstSeed,
+      onlyScripts: true,
+      untilFailure: true,
+      children: 1,
+      wanted: (test) => tests.has(test),
+    });
     return graded.filter(({ name }) => tests.has(name));
   };
   for (let done = readScriptsRecord(root)[id] ?? 0; reference && done < WANTED_SEEDS; done += SEEDS_AT_ONCE) {
-    const played = await Promise.all([play([reference], FIRST_SEEDS.reference + done), play(others, FIRST_SEEDS.others + done)]);
+    const played = await Promise.all([
+      play([reference], FIRST_SEEDS.reference + done),
+      play(others, FIRST_SEEDS.others + done),
+    ]);
     const failed = falseFails(played.flat());
     for (const text of failed) note(`${id}: ${text}`);
     const hasScripts = played[0].some(({ runs }) => runs >= SEEDS_AT_ONCE);
     if (failed.length > 0 || !hasScripts) return;
-    writeFileSync(join(root, RECORD), `${JSON.stringify({ ...readScriptsRecord(root), [id]: done + SEEDS_AT_ONCE }, null, 2)}\n`);
+    writeFileSync(
+      join(root, RECORD),
+      `${JSON.stringify({ ...readScriptsRecord(root), [id]: done + SEEDS_AT_ONCE }, null, 2)}\n`,
+    );
     note(`${id}: scripts went right from ${done + SEEDS_AT_ONCE} seeds`);
   }
 }

@@ -31,14 +31,25 @@ test('waits are forgotten, numbers are sorted and compared as text', () => {
 
 test('a handler waits between its check and its change, and becomes async for that; a helper does not', () => {
   const helper = 'function onAsk(state, n, ctx) { if (n === state.last) return; note(state.last); state.last = n; }';
-  expect(slipsOf(`export ${helper}`).map(({ code }) => code)).toEqual([`export async ${helper.replace('state.last = n', 'await ctx.persist(); $&')}`]);
-  expect(slipsOf('export function onAsk(state, n, ctx) { adopt(state, n); }')[0]?.code).toContain('await ctx.persist(); adopt(state, n);');
+  expect(slipsOf(`export ${helper}`).map(({ code }) => code)).toEqual([
+    `export async ${helper.replace('state.last = n', 'await ctx.persist(); $&')}`,
+  ]);
+  expect(slipsOf('export function onAsk(state, n, ctx) { adopt(state, n); }')[0]?.code).toContain(
+    'await ctx.persist(); adopt(state, n);',
+  );
   expect(slipsOf(helper)).toEqual([]);
   expect(has('export async function', 'await ctx.persist(); state.votes =')).toBe(true);
 });
 
 test('each slip is told by its line, its function and what it is', () => {
-  expect(slipsOf(program)).toContainEqual(expect.objectContaining({ line: 4, in: 'onVote', at: 'if (state.term < vote.term) return;', change: 'state.term as it was before the wait' }));
+  expect(slipsOf(program)).toContainEqual(
+    expect.objectContaining({
+      line: 4,
+      in: 'onVote',
+      at: 'if (state.term < vote.term) return;',
+      change: 'state.term as it was before the wait',
+    }),
+  );
   expect(new Set(codes).size).toBe(codes.length);
 });
 

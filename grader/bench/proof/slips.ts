@@ -29,7 +29,9 @@ export function slipsOf(program: string): readonly Change[] {
     ts.forEachChild(node, visit);
   };
   visit(file);
-  const changes = slips.map(({ at, edits, says }) => changeAt(program, file.getLineAndCharacterOfPosition(at.getStart()), inShort(says), edited(program, edits)));
+  const changes = slips.map(({ at, edits, says }) =>
+    changeAt(program, file.getLineAndCharacterOfPosition(at.getStart()), inShort(says), edited(program, edits)),
+  );
   return [...new Map(changes.map((change) => [change.code, change])).values()];
 }
 
@@ -47,23 +49,52 @@ function replaced(node: ts.Node, by: string): Edit {
 function swaps({ statements }: ts.Block): readonly Slip[] {
   return statements.slice(1).flatMap((second, i): Slip[] => {
     const first = statements[i] as ts.Statement;
-    if ([first, second].some((one) => endsOrDeclares(one) || isMereName(one)) || ![first, second].some(waitsOrActs) || uses(second, namesIn(first))) return [];
-    return [{ at: first, edits: [replaced(first, second.getText()), replaced(second, first.getText())], says: `before it: ${second.getText()}` }];
+    if (
+      [first, second].some((one) => endsOrDeclares(one) || isMereName(one)) ||
+      ![first, second].some(waitsOrActs) ||
+      uses(second, namesIn(first))
+    )
+      return [];
+    return [
+      {
+        at: first,
+        edits: [replaced(first, second.getText()), replaced(second, first.getText())],
+        says: `before it: ${second.getText()}`,
+      },
+    ];
   });
 }
 
 function endsOrDeclares(statement: ts.Statement): boolean {
-  return ts.isReturnStatement(statement) || ts.isThrowStatement(statement) || ts.isFunctionDeclaration(statement) || ts.isBreakOrContinueStatement(statement);
+  return (
+    ts.isReturnStatement(statement) ||
+    ts.isThrowStatement(statement) ||
+    ts.isFunctionDeclaration(statement) ||
+    ts.isBreakOrContinueStatement(statement)
+  );
 }
 
 /** What only names values of a message is true sooner and later. */
 function isMereName(statement: ts.Statement): boolean {
-  return ts.isVariableStatement(statement) && !contains(statement, (one) => ts.isCallExpression(one) || ts.isAwaitExpression(one) || ts.isPrefixUnaryExpression(one) || (ts.isIdentifier(one) && one.text === 'state'));
+  return (
+    ts.isVariableStatement(statement) &&
+    !contains(
+      statement,
+      (one) =>
+        ts.isCallExpression(one) ||
+        ts.isAwaitExpression(one) ||
+        ts.isPrefixUnaryExpression(one) ||
+        (ts.isIdentifier(one) && one.text === 'state'),
+    )
+  );
 }
 
 /** Where order matters most: something waits, or does something to the world through `ctx`. */
 function waitsOrActs(node: ts.Node): boolean {
-  return contains(node, (one) => ts.isAwaitExpression(one) || (ts.isCallExpression(one) && /^ctx\.\w+$/.test(one.expression.getText())));
+  return contains(
+    node,
+    (one) => ts.isAwaitExpression(one) || (ts.isCallExpression(one) && /^ctx\.\w+$/.test(one.expression.getText())),
+  );
 }
 
 /** What a statement declares for those after it. */
@@ -95,7 +126,10 @@ function staleReads({ statements }: ts.Block): readonly Slip[] {
       const mine = reads.filter((read) => read.getText() === field);
       return {
         at: mine[0] as ts.Node,
-        edits: [{ from: statement.getStart(), to: statement.getStart(), by: `const ${name} = ${field}; ` }, ...mine.map((read) => replaced(read, name))],
+        edits: [
+          { from: statement.getStart(), to: statement.getStart(), by: `const ${name} = ${field}; ` },
+          ...mine.map((read) => replaced(read, name)),
+        ],
         says: `${field} as it was before ${isLoop ? 'the loop' : 'the wait'}`,
       };
     });
@@ -104,7 +138,8 @@ function staleReads({ statements }: ts.Block): readonly Slip[] {
 
 /** Where a branch waits and then ends the function, nothing after it comes after that wait. */
 function waitsAndGoesOn(statement: ts.Statement): boolean {
-  const isExit = ts.isIfStatement(statement) && !statement.elseStatement && endsOrDeclares(lastOf(statement.thenStatement));
+  const isExit =
+    ts.isIfStatement(statement) && !statement.elseStatement && endsOrDeclares(lastOf(statement.thenStatement));
   return contains(isExit ? statement.expression : statement, ts.isAwaitExpression);
 }
 
@@ -114,7 +149,8 @@ function lastOf(statement: ts.Statement): ts.Statement {
 
 /** Not where it begins, nor what `for (… of …)` goes through: that is read once. */
 function eachRoundOf(loop: ts.IterationStatement): readonly ts.Node[] {
-  if (ts.isForStatement(loop)) return [loop.condition, loop.incrementor, loop.statement].filter((part) => part !== undefined);
+  if (ts.isForStatement(loop))
+    return [loop.condition, loop.incrementor, loop.statement].filter((part) => part !== undefined);
   return ts.isForOfStatement(loop) || ts.isForInStatement(loop) ? [loop.statement] : [loop];
 }
 
@@ -134,9 +170,21 @@ function fieldsReadIn(node: ts.Node): readonly ts.Expression[] {
 
 function isWritten(field: ts.Node): boolean {
   const { parent } = field;
-  if (ts.isPropertyAccessExpression(parent) || ts.isElementAccessExpression(parent)) return parent.expression === field && isWritten(parent);
-  if (ts.isBinaryExpression(parent)) return parent.left === field && parent.operatorToken.kind >= ts.SyntaxKind.FirstAssignment && parent.operatorToken.kind <= ts.SyntaxKind.LastAssignment;
-  return ts.isDeleteExpression(parent) || ts.isPostfixUnaryExpression(parent) || (ts.isPrefixUnaryExpression(parent) && parent.operator !== ts.SyntaxKind.ExclamationToken && parent.operator !== ts.SyntaxKind.MinusToken);
+  if (ts.isPropertyAccessExpression(parent) || ts.isElementAccessExpression(parent))
+    return parent.expression === field && isWritten(parent);
+  if (ts.isBinaryExpression(parent))
+    return (
+      parent.left === field &&
+      parent.operatorToken.kind >= ts.SyntaxKind.FirstAssignment &&
+      parent.operatorToken.kind <= ts.SyntaxKind.LastAssignment
+    );
+  return (
+    ts.isDeleteExpression(parent) ||
+    ts.isPostfixUnaryExpression(parent) ||
+    (ts.isPrefixUnaryExpression(parent) &&
+      parent.operator !== ts.SyntaxKind.ExclamationToken &&
+      parent.operator !== ts.SyntaxKind.MinusToken)
+  );
 }
 
 // A wait too many.
@@ -144,13 +192,23 @@ function isWritten(field: ts.Node): boolean {
 /** Before a change of the state, so that what was checked may be over by then. A handler that never waits has no other slips about waiting. */
 function extraWaits(block: ts.Block): readonly Slip[] {
   const handler = ts.findAncestor(block, ts.isFunctionLike);
-  if (!handler || !ts.isFunctionDeclaration(handler) || !handler.parameters.some(({ name }) => name.getText() === 'ctx')) return [];
-  const [exported, async] = [ts.SyntaxKind.ExportKeyword, ts.SyntaxKind.AsyncKeyword].map((kind) => handler.modifiers?.find((one) => one.kind === kind));
+  if (
+    !handler ||
+    !ts.isFunctionDeclaration(handler) ||
+    !handler.parameters.some(({ name }) => name.getText() === 'ctx')
+  )
+    return [];
+  const [exported, async] = [ts.SyntaxKind.ExportKeyword, ts.SyntaxKind.AsyncKeyword].map((kind) =>
+    handler.modifiers?.find((one) => one.kind === kind),
+  );
   // Nobody would wait for a helper that has become async.
   if (!exported) return [];
   return block.statements.filter(changesState).map((statement) => ({
     at: statement,
-    edits: [...(async ? [] : [replaced(exported, 'export async')]), replaced(statement, `await ctx.persist(); ${statement.getText()}`)],
+    edits: [
+      ...(async ? [] : [replaced(exported, 'export async')]),
+      replaced(statement, `await ctx.persist(); ${statement.getText()}`),
+    ],
     says: 'only after a write',
   }));
 }
@@ -158,29 +216,65 @@ function extraWaits(block: ts.Block): readonly Slip[] {
 /** By itself, or by a helper such as `stepDown(state, term)`. */
 function changesState(statement: ts.Statement): boolean {
   if (!ts.isExpressionStatement(statement)) return false;
-  if (ts.isCallExpression(statement.expression) && statement.expression.arguments[0]?.getText() === 'state') return true;
-  return contains(statement, (one) => ts.isPropertyAccessExpression(one) && one.expression.getText() === 'state' && isWritten(one));
+  if (ts.isCallExpression(statement.expression) && statement.expression.arguments[0]?.getText() === 'state')
+    return true;
+  return contains(
+    statement,
+    (one) => ts.isPropertyAccessExpression(one) && one.expression.getText() === 'state' && isWritten(one),
+  );
 }
 
 // Smaller ones.
 
 function forgottenAwait(node: ts.Node): readonly Slip[] {
   if (!ts.isAwaitExpression(node)) return [];
-  return [{ at: node, edits: [replaced(node, `(${node.expression.getText()})`)], says: `${node.getText()} → ${node.expression.getText()}` }];
+  return [
+    {
+      at: node,
+      edits: [replaced(node, `(${node.expression.getText()})`)],
+      says: `${node.getText()} → ${node.expression.getText()}`,
+    },
+  ];
 }
 
 function sortedAsText(node: ts.Node): readonly Slip[] {
-  if (!ts.isCallExpression(node) || !ts.isPropertyAccessExpression(node.expression) || !/^(sort|toSorted)$/.test(node.expression.name.text)) return [];
+  if (
+    !ts.isCallExpression(node) ||
+    !ts.isPropertyAccessExpression(node.expression) ||
+    !/^(sort|toSorted)$/.test(node.expression.name.text)
+  )
+    return [];
   const [comparator] = node.arguments;
-  return comparator ? [{ at: node, edits: [replaced(comparator, '')], says: `${node.getText()} → without its comparator` }] : [];
+  return comparator
+    ? [{ at: node, edits: [replaced(comparator, '')], says: `${node.getText()} → without its comparator` }]
+    : [];
 }
 
-const orders = [ts.SyntaxKind.LessThanToken, ts.SyntaxKind.LessThanEqualsToken, ts.SyntaxKind.GreaterThanToken, ts.SyntaxKind.GreaterThanEqualsToken];
+const orders = [
+  ts.SyntaxKind.LessThanToken,
+  ts.SyntaxKind.LessThanEqualsToken,
+  ts.SyntaxKind.GreaterThanToken,
+  ts.SyntaxKind.GreaterThanEqualsToken,
+];
 
 function comparedAsText(node: ts.Node): readonly Slip[] {
   // With a number that stands there, people don't take the other for a text.
-  if (!ts.isBinaryExpression(node) || !orders.includes(node.operatorToken.kind) || [node.left, node.right].some(ts.isNumericLiteral)) return [];
-  return [{ at: node, edits: [replaced(node.left, `String(${node.left.getText()})`), replaced(node.right, `String(${node.right.getText()})`)], says: `${node.getText()} → compared as text` }];
+  if (
+    !ts.isBinaryExpression(node) ||
+    !orders.includes(node.operatorToken.kind) ||
+    [node.left, node.right].some(ts.isNumericLiteral)
+  )
+    return [];
+  return [
+    {
+      at: node,
+      edits: [
+        replaced(node.left, `String(${node.left.getText()})`),
+        replaced(node.right, `String(${node.right.getText()})`),
+      ],
+      says: `${node.getText()} → compared as text`,
+    },
+  ];
 }
 
 function contains(node: ts.Node, isMeant: (node: ts.Node) => boolean): boolean {

@@ -41,16 +41,30 @@ type ChangesIn = (design: Design) => readonly Change[] | Promise<readonly Change
 
 /** The reference, and all other correct designs of a task. */
 export function readDesigns(root: string, task: string): readonly Design[] {
-  return [...(designsIn(root, task) ?? [])].map(([name, file]) => ({ name, file, program: readFileSync(file, 'utf8') }));
+  return [...(designsIn(root, task) ?? [])].map(([name, file]) => ({
+    name,
+    file,
+    program: readFileSync(file, 'utf8'),
+  }));
 }
 
-export async function changesOfAll(designs: readonly Design[], changesIn: ChangesIn): Promise<readonly (Change & Pick<DesignChange, 'design'>)[]> {
-  const changes = designs.map(async (design) => (await changesIn(design)).map((change) => ({ ...change, design: design.name })));
+export async function changesOfAll(
+  designs: readonly Design[],
+  changesIn: ChangesIn,
+): Promise<readonly (Change & Pick<DesignChange, 'design'>)[]> {
+  const changes = designs.map(async (design) =>
+    (await changesIn(design)).map((change) => ({ ...change, design: design.name })),
+  );
   return (await Promise.all(changes)).flat();
 }
 
 function measurementOf(changesIn: ChangesIn) {
-  return async (root: string, task: string, remember: Remember, note: (text: string) => void): Promise<SuitesFigures | undefined> => {
+  return async (
+    root: string,
+    task: string,
+    remember: Remember,
+    note: (text: string) => void,
+  ): Promise<SuitesFigures | undefined> => {
     const designs = readDesigns(root, task);
     const reference = designs.find(({ name }) => name === REFERENCE);
     if (!reference) throw new Error(`solutions/${task} has no reference.`);
@@ -60,7 +74,9 @@ function measurementOf(changesIn: ChangesIn) {
     const survivors: DesignChange[] = [];
     for (let from = 0; from < changes.length; from += AT_A_TIME) {
       const some = changes.slice(from, from + AT_A_TIME);
-      const isFound = await remember(`${task}-suites`, [about, ...some.map(({ code }) => code)].join('\n'), () => findChanges(root, task, reference.program, some));
+      const isFound = await remember(`${task}-suites`, [about, ...some.map(({ code }) => code)].join('\n'), () =>
+        findChanges(root, task, reference.program, some),
+      );
       if (!isFound) return undefined;
       for (const [i, { code: _code, ...change }] of some.entries()) (isFound[i] ? found : survivors).push(change);
       note(`${task}: ${from + some.length} of ${changes.length} changes, ${survivors.length} survive`);
@@ -70,8 +86,17 @@ function measurementOf(changesIn: ChangesIn) {
 }
 
 /** For each change whether some test fails. The reference itself is among them, and has to pass. */
-async function findChanges(root: string, task: string, reference: string, changes: readonly Change[]): Promise<readonly boolean[]> {
-  const variants = [reference, ...changes.map(({ code }) => code)].map((code, i) => ({ name: `${task} ${i}`, task, code }));
+async function findChanges(
+  root: string,
+  task: string,
+  reference: string,
+  changes: readonly Change[],
+): Promise<readonly boolean[]> {
+  const variants = [reference, ...changes.map(({ code }) => code)].map((code, i) => ({
+    name: `${task} ${i}`,
+    task,
+    code,
+  }));
   const { result, forget } = await runVariants(root, variants, { untilFailure: true });
   forget();
   if (result.graderError !== undefined) throw new Error(result.graderError);

@@ -36,18 +36,25 @@ export type Tallies = { readonly [Part in keyof Kept]: Readonly<Record<string, K
 };
 
 /** What is known of a task as it is today. */
-export type TaskFigures = { readonly id: string } & { readonly [Part in keyof Kept]?: (Part extends KindOfChanges ? ChangesFigures : Kept[Part]) | undefined };
+export type TaskFigures = { readonly id: string } & {
+  readonly [Part in keyof Kept]?: (Part extends KindOfChanges ? ChangesFigures : Kept[Part]) | undefined;
+};
 
 /** All tasks take hours, and any change of the harness empties the cache: so the figures of a task, or a bench, stand until it is measured again. */
 export function recordTallies(root: string, tasks: readonly TaskFigures[], speed: Tallies['speed'] = {}): Tallies {
   const file = join(root, RECORD);
   const before = JSON.parse(readFileSync(file, 'utf8')) as Partial<Tallies>;
-  const renewed = <Part extends keyof Kept>(part: Part, keptOf: (task: TaskFigures) => Kept[Part] | undefined): Record<string, Kept[Part]> => ({
+  const renewed = <Part extends keyof Kept>(
+    part: Part,
+    keptOf: (task: TaskFigures) => Kept[Part] | undefined,
+  ): Record<string, Kept[Part]> => ({
     ...(before[part] as Record<string, Kept[Part]> | undefined),
-    ...Object.fromEntries(tasks.flatMap((task) => {
-      const kept = keptOf(task);
-      return kept ? [[task.id, kept]] : [];
-    })),
+    ...Object.fromEntries(
+      tasks.flatMap((task) => {
+        const kept = keptOf(task);
+        return kept ? [[task.id, kept]] : [];
+      }),
+    ),
   });
   const tallies = {
     suites: renewed('suites', ({ suites }) => suites && tallyOf(suites)),
@@ -63,6 +70,7 @@ export function recordTallies(root: string, tasks: readonly TaskFigures[], speed
 }
 
 function tallyOf({ found, correct, gaps, disputed }: ChangesFigures): Tally {
-  const inWords = ({ design, in: name, change }: DesignChange): string => `in \`${name}\` of ${design}: \`\` ${change} \`\``;
+  const inWords = ({ design, in: name, change }: DesignChange): string =>
+    `in \`${name}\` of ${design}: \`\` ${change} \`\``;
   return { found: found.length, correct: correct.length, gaps: gaps.map(inWords), disputed: disputed.map(inWords) };
 }

@@ -31,4 +31,3 @@ export async function collectModels(): Promise<readonly Explored[]> {
   }
   return models.splice(0);
 }
-

@@ -53,7 +53,9 @@ export function bindTo(makeModule: () => LoadedModule, file: string, binding: Pa
   });
   async function runTest(body: () => Promise<void>): Promise<Ended> {
     verbs.test('the test', body);
-    await bodies.pop()?.().catch(() => undefined);
+    await bodies
+      .pop()?.()
+      .catch(() => undefined);
     const end = lines.at(-1);
     if (end?.kind !== 'end') throw new Error('The test emitted no end line.');
     return { verdict: end.verdict, failure: end.failure, runs: end.runs, events: end.events };

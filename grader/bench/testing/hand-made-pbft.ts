@@ -20,7 +20,8 @@ export function handMadePbft(adversaries?: Adversaries): HandMade<Either> {
 export const [requestA, requestB] = [requestOf('C1', 1), requestOf('C2', 1)] as const;
 export const [a, b] = [ballots(requestA), ballots(requestB)] as const;
 
-export const reply = (replica: string, result: string, timestamp = 1, client = 'C1') => signedBy(replica, { type: 'reply', view: 0, timestamp, client, replica, result });
+export const reply = (replica: string, result: string, timestamp = 1, client = 'C1') =>
+  signedBy(replica, { type: 'reply', view: 0, timestamp, client, replica, result });
 
 /** A message arrives. */
 export const arrives = (from: string, message: Message) => ({ event: { kind: 'message', from, message } }) as const;

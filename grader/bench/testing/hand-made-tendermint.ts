@@ -11,5 +11,9 @@ const tendermintShape: Shape<ValidatorState> = {
 
 /** A trace of four validators of equal power, written by hand. */
 export function handMadeTendermint(adversaries?: Adversaries): HandMade<ValidatorState> {
-  return new HandMade<ValidatorState>(Object.fromEntries(validators.map((id) => [id, {}])), tendermintShape, adversaries);
+  return new HandMade<ValidatorState>(
+    Object.fromEntries(validators.map((id) => [id, {}])),
+    tendermintShape,
+    adversaries,
+  );
 }

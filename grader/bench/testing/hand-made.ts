@@ -18,7 +18,11 @@ export class HandMade<State extends object = RaftState> {
   readonly #states: Record<string, StateCopy> = {};
   readonly #shape: Shape<State>;
 
-  constructor(start: Readonly<Record<string, Partial<NoInfer<State>>>>, shape: Shape<State> = raftShape as unknown as Shape<State>, adversaries?: Adversaries) {
+  constructor(
+    start: Readonly<Record<string, Partial<NoInfer<State>>>>,
+    shape: Shape<State> = raftShape as unknown as Shape<State>,
+    adversaries?: Adversaries,
+  ) {
     this.#shape = shape;
     for (const [node, fields] of Object.entries(start)) this.#states[node] = shape.stateOf(node, fields);
     const servers = Object.entries(this.#states).filter(([node]) => !isClient(node));
@@ -27,11 +31,25 @@ export class HandMade<State extends object = RaftState> {
   }
 
   /** A step after which the server's state has these fields; something other than a timer may have caused it. */
-  step(node: string, fields: Partial<State>, { event = { kind: 'timer', name: 'test' }, digest }: { event?: NodeEvent; digest?: string } = {}): this {
+  step(
+    node: string,
+    fields: Partial<State>,
+    { event = { kind: 'timer', name: 'test' }, digest }: { event?: NodeEvent; digest?: string } = {},
+  ): this {
     const before = this.#states[node] ?? this.#shape.stateOf(node, {});
     const after: StateCopy = { ...before, ...fields };
     this.#states[node] = after;
-    return this.#add({ kind: 'step', at: 0, node, event, before, after, changed: changedFields(before, after), ...(digest !== undefined && { digest }), output: [] });
+    return this.#add({
+      kind: 'step',
+      at: 0,
+      node,
+      event,
+      before,
+      after,
+      changed: changedFields(before, after),
+      ...(digest !== undefined && { digest }),
+      output: [],
+    });
   }
 
   /** A write of the server's persistent fields as they are now is finished. */
@@ -52,7 +70,12 @@ export class HandMade<State extends object = RaftState> {
     return this.#add({ kind: 'leave', at: 0, node, departure: { kind: 'reply', to, request, reply, id: 1 } });
   }
 
-  apply(node: string, index: number, entry: unknown, result: unknown = { ok: true, value: null } satisfies ApplyResult): this {
+  apply(
+    node: string,
+    index: number,
+    entry: unknown,
+    result: unknown = { ok: true, value: null } satisfies ApplyResult,
+  ): this {
     return this.#add({ kind: 'leave', at: 0, node, departure: { kind: 'apply', index, entry, result } });
   }
 
@@ -96,5 +119,11 @@ export class HandMade<State extends object = RaftState> {
 
 const raftShape: Shape<RaftState> = {
   stateOf: (_node, fields) => ({ ...freshRaftState(), ...fields }),
-  diskOf: ({ currentTerm, votedFor, log, lastDiscardedIndex, snapshot }) => ({ currentTerm, votedFor, log, lastDiscardedIndex, snapshot }),
+  diskOf: ({ currentTerm, votedFor, log, lastDiscardedIndex, snapshot }) => ({
+    currentTerm,
+    votedFor,
+    log,
+    lastDiscardedIndex,
+    snapshot,
+  }),
 };

@@ -27,7 +27,16 @@ interface Open {
 
 /** A history of a machine that is linearizable but for its lies: an operation takes effect at some moment while it is open. */
 export function historyOf(seed: number, options: HistoryOptions): readonly Operation[] {
-  const { specification, clients, operations, call, indefinitePerTen = 0, tiesPerTen = 0, busyPerTen = 10, lie } = options;
+  const {
+    specification,
+    clients,
+    operations,
+    call,
+    indefinitePerTen = 0,
+    tiesPerTen = 0,
+    busyPerTen = 10,
+    lie,
+  } = options;
   const random = randomFor(seed, 'history');
   const states = new Map<string, Plain>();
   const open: (Open | undefined)[] = Array.from({ length: clients }, () => undefined);
@@ -42,7 +51,12 @@ export function historyOf(seed: number, options: HistoryOptions): readonly Opera
   };
   const invoke = (client: number): void => {
     const id = started++;
-    open[client] = { id, call: call(random, id), invokedAt: now, isIndefinite: random.between(1, 10) <= indefinitePerTen };
+    open[client] = {
+      id,
+      call: call(random, id),
+      invokedAt: now,
+      isIndefinite: random.between(1, 10) <= indefinitePerTen,
+    };
   };
   const end = (client: number, one: Open): void => {
     open[client] = undefined;
@@ -58,7 +72,10 @@ export function historyOf(seed: number, options: HistoryOptions): readonly Opera
   };
   while (started < operations || open.some((one) => one !== undefined)) {
     if (random.between(1, 10) > tiesPerTen) now++;
-    const lost = adrift.length > 0 && random.between(1, 4) === 1 ? adrift.splice(random.between(0, adrift.length - 1), 1)[0] : undefined;
+    const lost =
+      adrift.length > 0 && random.between(1, 4) === 1
+        ? adrift.splice(random.between(0, adrift.length - 1), 1)[0]
+        : undefined;
     if (lost) takeEffect(lost);
     const client = random.between(0, clients - 1);
     const one = open[client];
@@ -73,13 +90,25 @@ export function historyOf(seed: number, options: HistoryOptions): readonly Opera
 }
 
 /** Reads, writes and cas of a few values on a few keys. */
-export function registerCall({ keys, values, casPerTen = 3, readsPerTen = 4 }: { readonly keys: number; readonly values: number; readonly casPerTen?: number; readonly readsPerTen?: number }) {
+export function registerCall({
+  keys,
+  values,
+  casPerTen = 3,
+  readsPerTen = 4,
+}: {
+  readonly keys: number;
+  readonly values: number;
+  readonly casPerTen?: number;
+  readonly readsPerTen?: number;
+}) {
   return (random: Random): Plain => {
     const key = 'xyzuvwabcd'[random.between(0, keys - 1)] as string;
     const value = (): number => random.between(1, values);
     const draw = random.between(1, 10);
     if (draw <= readsPerTen) return { type: 'read', key };
-    return draw <= readsPerTen + casPerTen ? { type: 'cas', key, from: value(), to: value() } : { type: 'write', key, value: value() };
+    return draw <= readsPerTen + casPerTen
+      ? { type: 'cas', key, from: value(), to: value() }
+      : { type: 'write', key, value: value() };
   };
 }
 

@@ -10,12 +10,26 @@ export class ClientTrace {
 
   invoke(client: string, call: Plain, at = 0): this {
     this.#calls.set(client, call);
-    return this.#add({ kind: 'step', at, node: client, event: { kind: 'client', message: call }, before: {}, after: {}, changed: [], output: [] });
+    return this.#add({
+      kind: 'step',
+      at,
+      node: client,
+      event: { kind: 'client', message: call },
+      before: {},
+      after: {},
+      changed: [],
+      output: [],
+    });
   }
 
   /** The client's outcome, whatever it is. */
   answer(client: string, reply: unknown, at = 0): this {
-    return this.#add({ kind: 'leave', at, node: client, departure: { kind: 'answer', request: this.#calls.get(client), reply, id: 1 } });
+    return this.#add({
+      kind: 'leave',
+      at,
+      node: client,
+      departure: { kind: 'answer', request: this.#calls.get(client), reply, id: 1 },
+    });
   }
 
   ok(client: string, result: Plain, at = 0): this {

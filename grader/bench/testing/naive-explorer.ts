@@ -32,7 +32,12 @@ interface Server {
   readonly state: StateCopy;
   readonly disk: StateCopy;
   readonly timers: readonly string[];
-  readonly waiting: null | { readonly contents: StateCopy; readonly told: readonly StepInput[]; readonly heard: readonly string[]; readonly rpcs: readonly Rpc[] };
+  readonly waiting: null | {
+    readonly contents: StateCopy;
+    readonly told: readonly StepInput[];
+    readonly heard: readonly string[];
+    readonly rpcs: readonly Rpc[];
+  };
 }
 
 interface World {
@@ -43,7 +48,10 @@ interface World {
   readonly counts: Readonly<Record<string, number>>;
 }
 
-type What = { readonly do: 'start' | 'crash' | 'restart' } | { readonly do: 'fire'; readonly timer: string } | { readonly do: 'hear'; readonly letter: Letter };
+type What =
+  | { readonly do: 'start' | 'crash' | 'restart' }
+  | { readonly do: 'fire'; readonly timer: string }
+  | { readonly do: 'hear'; readonly letter: Letter };
 
 /** What one server does. */
 interface Deed {
@@ -115,7 +123,11 @@ class Naive {
   #telling({ servers, letters, memories, counts }: World): unknown {
     const isSet = this.#model.network === 'reordering';
     return {
-      servers: servers.map(({ waiting, state, ...rest }) => ({ ...rest, state: this.#withoutStale(state), waiting: waiting && [waiting.contents, waiting.heard] })),
+      servers: servers.map(({ waiting, state, ...rest }) => ({
+        ...rest,
+        state: this.#withoutStale(state),
+        waiting: waiting && [waiting.contents, waiting.heard],
+      })),
       letters: isSet ? letters.map(canonicalText).sort() : letters,
       memories,
       counts,
@@ -123,7 +135,9 @@ class Naive {
   }
 
   #withoutStale(state: StateCopy): StateCopy {
-    const stale = (this.#model.stale ?? []).filter(({ unless }) => !holds(unless, state)).flatMap(({ fields }) => fields);
+    const stale = (this.#model.stale ?? [])
+      .filter(({ unless }) => !holds(unless, state))
+      .flatMap(({ fields }) => fields);
     return Object.fromEntries(Object.entries(state).filter(([field]) => !stale.includes(field)));
   }
 
@@ -137,7 +151,15 @@ class Naive {
       states: Object.fromEntries(servers.map(({ id, state }) => [id, state])),
       disks: Object.fromEntries(servers.filter(({ id }) => !isClient(id)).map(({ id, disk }) => [id, disk])),
     };
-    let world: World = { servers, letters: [], memories: this.#fold(this.#checkers.map(({ start }) => start), [begin]), counts: {} };
+    let world: World = {
+      servers,
+      letters: [],
+      memories: this.#fold(
+        this.#checkers.map(({ start }) => start),
+        [begin],
+      ),
+      counts: {},
+    };
     // During the set-up messages are a queue.
     for (const id of this.#ids) world = await this.#whole(world, id, { do: 'start' });
     for (const step of this.#model.setup ?? []) world = await this.#setUp(world, step);
@@ -146,7 +168,13 @@ class Naive {
   }
 
   async #unborn(id: NodeId): Promise<Server> {
-    const node = await this.#open({ node: id, servers: serversOf(this.#model), life: 0, seed: 1, contents: this.#model.start?.[id] ?? {} });
+    const node = await this.#open({
+      node: id,
+      servers: serversOf(this.#model),
+      life: 0,
+      seed: 1,
+      contents: this.#model.start?.[id] ?? {},
+    });
     return { id, life: 0, isUp: true, state: node.born, disk: node.durable, timers: [], waiting: null };
   }
 
@@ -166,11 +194,15 @@ class Naive {
     }
     let now = world;
     const { among = this.#ids, until } = step;
-    while (now.letters.length > 0 && !(until && holds(until, (now.servers.find(({ id }) => id === until.node) as Server).state))) {
+    while (
+      now.letters.length > 0 &&
+      !(until && holds(until, (now.servers.find(({ id }) => id === until.node) as Server).state))
+    ) {
       const [letter, ...letters] = now.letters as readonly [Letter, ...Letter[]];
       now = { ...now, letters };
       const to = now.servers.find(({ id }) => id === letter.to) as Server;
-      if (among.includes(letter.from) && among.includes(letter.to) && canHear(to, letter)) now = await this.#whole(now, letter.to, { do: 'hear', letter });
+      if (among.includes(letter.from) && among.includes(letter.to) && canHear(to, letter))
+        now = await this.#whole(now, letter.to, { do: 'hear', letter });
     }
     return now;
   }
@@ -192,7 +224,8 @@ class Naive {
     const next: World[] = [];
     for (const server of world.servers) {
       for (const letter of isSet ? world.letters : []) {
-        if (letter.to === server.id && canHear(server, letter)) next.push(...(await this.#follow(world, server, { do: 'hear', letter }, {})));
+        if (letter.to === server.id && canHear(server, letter))
+          next.push(...(await this.#follow(world, server, { do: 'hear', letter }, {})));
       }
       for (const possibility of this.#model.may) {
         const seen = server.isUp ? server.state : server.disk;
@@ -214,7 +247,10 @@ class Naive {
 
   /** The counts that a possibility adds to, with their limits. */
   #spend(spent: Spent, possibility: Possibility, seen: StateCopy): Spent {
-    return { ...spent, ...Object.fromEntries(countsOf(this.#model, possibility, seen).map(({ name, limit }) => [name, limit])) };
+    return {
+      ...spent,
+      ...Object.fromEntries(countsOf(this.#model, possibility, seen).map(({ name, limit }) => [name, limit])),
+    };
   }
 
   async #follow(world: World, server: Server, what: What, spent: Spent): Promise<World[]> {
@@ -268,21 +304,49 @@ class Naive {
       return [{ after: down(server, disk), letters: [], events, fails: false, isCrash: false }];
     }
     const contents = what.do === 'restart' ? disk : (server.waiting?.contents ?? server.state);
-    const node: HeldNode = await this.#open({ node: id, servers: serversOf(this.#model), life: server.life, seed: 1, contents });
+    const node: HeldNode = await this.#open({
+      node: id,
+      servers: serversOf(this.#model),
+      life: server.life,
+      seed: 1,
+      contents,
+    });
     let state = node.born;
     for (const input of server.waiting?.told ?? []) state = (await node.step(input)).after;
-    const run = new NodeRun(node, { id, now: 0, disk, state, timers: server.timers, mayFire: () => true, isOwn: () => false, rpcs: server.waiting?.rpcs ?? [], caller: (request) => this.#caller(request) });
+    const run = new NodeRun(node, {
+      id,
+      now: 0,
+      disk,
+      state,
+      timers: server.timers,
+      mayFire: () => true,
+      isOwn: () => false,
+      rpcs: server.waiting?.rpcs ?? [],
+      caller: (request) => this.#caller(request),
+    });
     if (what.do === 'restart') run.events.push({ kind: 'restart', at: 0, node: id, state });
     await run.run(this.#input(what));
     const { events } = run;
     if (run.fault || run.isEndless) return [{ after: server, letters: [], events, fails: true, isCrash: false }];
-    const whole: Deed = { after: this.#after(server, what, contents, run), letters: this.#lettersOf(server, run.sent), events, fails: false, isCrash: false };
+    const whole: Deed = {
+      after: this.#after(server, what, contents, run),
+      letters: this.#lettersOf(server, run.sent),
+      events,
+      fails: false,
+      isCrash: false,
+    };
     return [whole, ...run.moments.map((moment) => this.#cut(server, moment, run))];
   }
 
   #cut(server: Server, { disk, unsent, events, sent }: Moment, run: NodeRun): Deed {
     const crash: TraceEvent = { kind: 'crash', at: 0, node: server.id, unsent, disk };
-    return { after: down(server, disk), letters: this.#lettersOf(server, run.sent.slice(0, sent)), events: [...run.events.slice(0, events), crash], fails: false, isCrash: true };
+    return {
+      after: down(server, disk),
+      letters: this.#lettersOf(server, run.sent.slice(0, sent)),
+      events: [...run.events.slice(0, events), crash],
+      fails: false,
+      isCrash: true,
+    };
   }
 
   #after({ id, life, waiting }: Server, what: What, contents: StateCopy, run: NodeRun): Server {
@@ -296,9 +360,12 @@ class Naive {
 
   #lettersOf({ id, life }: Server, sent: readonly Sent[]): Letter[] {
     return sent.flatMap((one): Letter[] => {
-      if (one.kind === 'request') return [{ kind: 'request', from: id, to: one.to, message: one.message, life, rpc: one.rpc ?? null }];
+      if (one.kind === 'request')
+        return [{ kind: 'request', from: id, to: one.to, message: one.message, life, rpc: one.rpc ?? null }];
       const asked = this.#requests[one.request] as Letter;
-      return asked.kind === 'request' && asked.life >= 0 ? [{ ...asked, kind: 'reply', from: id, to: asked.from, reply: one.reply }] : [];
+      return asked.kind === 'request' && asked.life >= 0
+        ? [{ ...asked, kind: 'reply', from: id, to: asked.from, reply: one.reply }]
+        : [];
     });
   }
 
@@ -318,7 +385,10 @@ class Naive {
     const text = canonicalText(what.letter);
     let number = this.#requests.findIndex((one) => canonicalText(one) === text);
     if (number < 0) number = this.#requests.push(what.letter) - 1;
-    const event = kind === 'client' ? ({ kind: 'client', message } as const) : ({ kind: 'message', from, message: message as Message } as const);
+    const event =
+      kind === 'client'
+        ? ({ kind: 'client', message } as const)
+        : ({ kind: 'message', from, message: message as Message } as const);
     return { event, request: number };
   }
 }
@@ -333,7 +403,15 @@ function request(to: NodeId, message: unknown): Letter {
   return { kind: 'client', from: to, to, message, life: -1, rpc: null };
 }
 
-function injected({ from, to, message }: { readonly from: NodeId; readonly to: NodeId; readonly message: Message }): Letter {
+function injected({
+  from,
+  to,
+  message,
+}: {
+  readonly from: NodeId;
+  readonly to: NodeId;
+  readonly message: Message;
+}): Letter {
   return { kind: 'request', from, to, message, life: -1, rpc: null };
 }
 
@@ -341,7 +419,13 @@ function canHear({ isUp, life, waiting }: Server, letter: Letter): boolean {
   if (!isUp || waiting?.heard.includes(canonicalText({ do: 'hear', letter }))) return false;
   if (letter.kind !== 'reply') return true;
   if (letter.life !== life) return false;
-  return letter.rpc === null || (waiting?.rpcs.some(({ id, message }) => id === letter.rpc && canonicalText(message) === canonicalText(letter.message)) ?? false);
+  return (
+    letter.rpc === null ||
+    (waiting?.rpcs.some(
+      ({ id, message }) => id === letter.rpc && canonicalText(message) === canonicalText(letter.message),
+    ) ??
+      false)
+  );
 }
 
 function whatOf(server: Server, possibility: Possibility): What | undefined {

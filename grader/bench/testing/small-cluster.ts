@@ -53,13 +53,18 @@ export function smallCluster(step: Step, options: Partial<ClusterOptions> = {}):
     },
     ...options,
   };
-  const cluster = new Cluster(all, [...all.servers, ...(all.clients ?? [])].map((node) => firstLife(all, node) as HeldNode));
+  const cluster = new Cluster(
+    all,
+    [...all.servers, ...(all.clients ?? [])].map((node) => firstLife(all, node) as HeldNode),
+  );
   return {
     cluster,
     trace,
     events: trace.events,
     departures: (node) =>
-      trace.events.flatMap((event) => (event.kind === 'leave' && event.node === node ? [`${event.at} ${describe(event.departure)}`] : [])),
+      trace.events.flatMap((event) =>
+        event.kind === 'leave' && event.node === node ? [`${event.at} ${describe(event.departure)}`] : [],
+      ),
     state: (node) => cluster.fleet.node(node).recorded,
   };
 }

@@ -12,11 +12,22 @@ import { programOf } from '../../protocols/raft/assemble.ts';
 
 /** Both stacks of reference parts, or with another replica. */
 export function stackOf(stack: Stack, replica: ReplicaPart = multiPaxosParts.replica): OpenNode {
-  return openWith(stack === 'raft' ? programOf({ ...allReferenceParts, store: referenceStore }) : (assembleMultiPaxos({ ...multiPaxosParts, replica }) as NodeProgram<object>));
+  return openWith(
+    stack === 'raft'
+      ? programOf({ ...allReferenceParts, store: referenceStore })
+      : (assembleMultiPaxos({ ...multiPaxosParts, replica }) as NodeProgram<object>),
+  );
 }
 
 export function specOf(request: Partial<RunRequest> = {}): RunSpec {
-  const spec = readSpec({ stack: 'raft', n: 3, workload: { entries: 5, everyMs: 60 }, faults: { loss: 0, uncommitted: 3 }, seed: 1, ...request });
+  const spec = readSpec({
+    stack: 'raft',
+    n: 3,
+    workload: { entries: 5, everyMs: 60 },
+    faults: { loss: 0, uncommitted: 3 },
+    seed: 1,
+    ...request,
+  });
   if (typeof spec === 'string') throw new Error(spec);
   return spec;
 }

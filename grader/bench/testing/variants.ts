@@ -32,7 +32,11 @@ export interface VariantOptions extends Partial<SuiteOptions> {
 }
 
 /** Grades variants of the workbook's tasks, all in one run. */
-export async function runVariants(root: string, variants: readonly Variant[], { children, wanted, ...options }: VariantOptions = {}): Promise<VariantRun> {
+export async function runVariants(
+  root: string,
+  variants: readonly Variant[],
+  { children, wanted, ...options }: VariantOptions = {},
+): Promise<VariantRun> {
   const folder = mkdtempSync(join(tmpdir(), 'variants-'));
   const { tasks } = await discover(root);
   const submissions = variants.map(({ task: id, code }, i): Task => {
@@ -48,7 +52,14 @@ export async function runVariants(root: string, variants: readonly Variant[], { 
     findBundle: (root: string) => Promise<string>;
   };
   const toolkit = toolkitIn(await findBundle(root));
-  const result = await run({ root, tasks: submissions, toolkit, options: { seeds: null, firstSeed: 1, ...options }, ...(children !== undefined && { children }), ...(wanted && { wanted }) });
+  const result = await run({
+    root,
+    tasks: submissions,
+    toolkit,
+    options: { seeds: null, firstSeed: 1, ...options },
+    ...(children !== undefined && { children }),
+    ...(wanted && { wanted }),
+  });
   return {
     result,
     files: submissions.map(({ submission }) => submission),

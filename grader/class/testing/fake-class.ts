@@ -47,13 +47,24 @@ function judge(handedIn: readonly Task[], judged: string[]): RunResult {
       const points = Math.min(20, source.length);
       const verdict = source === 'spoils the judge' ? 'grader-error' : points === 20 ? 'pass' : 'fail';
       const test: TestResult = { name: 'a', suite: 'unit', source: 'Raft §5', points: 20, verdict, runs: 1, events: 1 };
-      return { task: task.id, title: 'A fixture', file: `tasks/${task.id}/part.ts`, tests: [test], points, maxPoints: 20 };
+      return {
+        task: task.id,
+        title: 'A fixture',
+        file: `tasks/${task.id}/part.ts`,
+        tests: [test],
+        points,
+        maxPoints: 20,
+      };
     }),
   };
 }
 
 /** Every file of the results with its text, but for what says how long it took. */
 export function bytesOf(out: string): Readonly<Record<string, string>> {
-  const files = readdirSync(out, { recursive: true, encoding: 'utf8' }).filter((name) => statSync(join(out, name)).isFile() && name !== TIMES_FILE);
-  return Object.fromEntries(files.sort().map((name) => [relative('.', name).replaceAll('\\', '/'), readFileSync(join(out, name), 'utf8')]));
+  const files = readdirSync(out, { recursive: true, encoding: 'utf8' }).filter(
+    (name) => statSync(join(out, name)).isFile() && name !== TIMES_FILE,
+  );
+  return Object.fromEntries(
+    files.sort().map((name) => [relative('.', name).replaceAll('\\', '/'), readFileSync(join(out, name), 'utf8')]),
+  );
 }

@@ -15,5 +15,8 @@ export async function move(at: Page, act: () => Promise<void>): Promise<void> {
 /** By the words on it, after its server's name: `S2 RequestVote`. */
 export function buttonFor(at: Page, choice: string): Locator {
   const [node = '', ...words] = choice.split(' ');
-  return at.locator('.choices section', { has: at.locator('h3', { hasText: node }) }).locator('button', { hasText: words.join(' ') }).first();
+  return at
+    .locator('.choices section', { has: at.locator('h3', { hasText: node }) })
+    .locator('button', { hasText: words.join(' ') })
+    .first();
 }

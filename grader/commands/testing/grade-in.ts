@@ -31,7 +31,11 @@ export function gradeIn(book: Pick<FixtureWorkbook, 'root' | 'bundle' | 'cli' | 
      process.exitCode = await main({ root: import.meta.dirname, bundle: ${JSON.stringify(book.bundle)}, argv: process.argv.slice(2) });`,
   );
   const start: CommandLine['start'] = (args, cwd = book.root) => {
-    return spawn(process.execPath, [join(book.root, 'grade.mjs'), ...args], { cwd, env: environment(), stdio: ['ignore', 'pipe', 'pipe'] });
+    return spawn(process.execPath, [join(book.root, 'grade.mjs'), ...args], {
+      cwd,
+      env: environment(),
+      stdio: ['ignore', 'pipe', 'pipe'],
+    });
   };
   const grade: CommandLine['grade'] = async (...args) => {
     const { runCommand } = (await import(pathToFileURL(book.cli).href)) as typeof Cli;

@@ -29,7 +29,11 @@ interface Script {
 }
 
 interface Paused {
-  readonly callFrames: readonly { readonly callFrameId: string; readonly functionName: string; readonly location: { readonly scriptId: string; readonly lineNumber: number; readonly columnNumber: number } }[];
+  readonly callFrames: readonly {
+    readonly callFrameId: string;
+    readonly functionName: string;
+    readonly location: { readonly scriptId: string; readonly lineNumber: number; readonly columnNumber: number };
+  }[];
 }
 
 /** Connects, and lets the process go on to where it stops. */
@@ -41,9 +45,15 @@ export async function connectInspector(url: string): Promise<InspectorClient> {
   const waiting: ((paused: Paused) => void)[] = [];
   let ids = 0;
   onText(socket, (text) => {
-    const { id, method, result = {}, params = {} } = JSON.parse(text) as { id?: number; method?: string; result?: Params; params?: Params };
+    const {
+      id,
+      method,
+      result = {},
+      params = {},
+    } = JSON.parse(text) as { id?: number; method?: string; result?: Params; params?: Params };
     if (id !== undefined) answers.get(id)?.(result);
-    if (method === 'Debugger.scriptParsed') scripts.set((params as unknown as Script).scriptId, params as unknown as Script);
+    if (method === 'Debugger.scriptParsed')
+      scripts.set((params as unknown as Script).scriptId, params as unknown as Script);
     if (method !== 'Debugger.paused') return;
     const waiter = waiting.shift();
     if (waiter) waiter(params as unknown as Paused);
@@ -59,14 +69,20 @@ export async function connectInspector(url: string): Promise<InspectorClient> {
   await send('Runtime.runIfWaitingForDebugger');
   return {
     send,
-    stopped: async () => stopOf(stops.shift() ?? (await new Promise<Paused>((resolve) => waiting.push(resolve))), scripts),
+    stopped: async () =>
+      stopOf(stops.shift() ?? (await new Promise<Paused>((resolve) => waiting.push(resolve))), scripts),
     close: () => socket.destroy(),
   };
 }
 
 async function upgraded(url: string): Promise<Socket> {
   const { hostname, port, pathname } = new URL(url);
-  const headers = { Connection: 'Upgrade', Upgrade: 'websocket', 'Sec-WebSocket-Version': '13', 'Sec-WebSocket-Key': randomBytes(16).toString('base64') };
+  const headers = {
+    Connection: 'Upgrade',
+    Upgrade: 'websocket',
+    'Sec-WebSocket-Version': '13',
+    'Sec-WebSocket-Key': randomBytes(16).toString('base64'),
+  };
   const asked = request({ hostname, port, path: pathname, headers });
   asked.end();
   const [, socket] = (await once(asked, 'upgrade')) as [IncomingMessage, Socket];
@@ -77,7 +93,10 @@ async function upgraded(url: string): Promise<Socket> {
 /** A client masks what it sends; a mask of zeros is one. */
 function frameOf(text: string): Buffer {
   const body = Buffer.from(text);
-  const head = body.length < 126 ? Buffer.from([0x81, 0x80 | body.length]) : Buffer.from([0x81, 0xfe, body.length >> 8, body.length & 255]);
+  const head =
+    body.length < 126
+      ? Buffer.from([0x81, 0x80 | body.length])
+      : Buffer.from([0x81, 0xfe, body.length >> 8, body.length & 255]);
   return Buffer.concat([head, Buffer.alloc(4), body]);
 }
 
@@ -98,13 +117,17 @@ function onText(socket: Socket, hear: (text: string) => void): void {
   });
 }
 
-function firstFrame(bytes: Buffer): { readonly opcode: number; readonly isLast: boolean; readonly body: Buffer; readonly end: number } | null {
+function firstFrame(
+  bytes: Buffer,
+): { readonly opcode: number; readonly isLast: boolean; readonly body: Buffer; readonly end: number } | null {
   const [first = 0, short = 0] = bytes;
   const start = short === 126 ? 4 : short === 127 ? 10 : 2;
   if (bytes.length < start) return null;
   const length = short === 126 ? bytes.readUInt16BE(2) : short === 127 ? Number(bytes.readBigUInt64BE(2)) : short;
   const end = start + length;
-  return bytes.length < end ? null : { opcode: first & 15, isLast: first >= 128, body: bytes.subarray(start, end), end };
+  return bytes.length < end
+    ? null
+    : { opcode: first & 15, isLast: first >= 128, body: bytes.subarray(start, end), end };
 }
 
 function stopOf({ callFrames }: Paused, scripts: ReadonlyMap<string, Script>): Stop {

@@ -49,17 +49,24 @@ export async function openDesk({ session, how, inbox, hasKeys }: Place, task: Ta
   const file = task.submission;
   const known = new Map<string, Verdict | 'not-written'>();
   const learn = (result: TaskResult | undefined): void => {
-    for (const test of result?.tests ?? []) if (isKnown(test)) known.set(test.name, isNotWritten(test) ? 'not-written' : test.verdict);
+    for (const test of result?.tests ?? [])
+      if (isKnown(test)) known.set(test.name, isNotWritten(test) ? 'not-written' : test.verdict);
   };
   learn((await readLastRun(root, task.id))?.result);
   const runner = openRunner({
-    root, tasks: [task], options, toolkit, ...(limits && { limits }), ...(host && { host }),
+    root,
+    tasks: [task],
+    options,
+    toolkit,
+    ...(limits && { limits }),
+    ...(host && { host }),
     // What failed is what the learner is at: it comes first, and beside the others. Explorations take longest, so they follow there: task 3's
     // whole suite is over in three quarters of the time that one process would take.
     apart: ({ name, suite }) => suite === 'exhaustive' || (known.get(name) ?? 'pass') !== 'pass',
   });
   const beside = host ? undefined : openBeside(toolkit.diagnosis, root);
-  const tellOf = (path: string, kind: 'saved' | 'around'): Promise<FileWatch> => watchFile({ file: path, poll, onSaved: () => inbox.put({ kind }), ...(watch && { watch }) });
+  const tellOf = (path: string, kind: 'saved' | 'around'): Promise<FileWatch> =>
+    watchFile({ file: path, poll, onSaved: () => inbox.put({ kind }), ...(watch && { watch }) });
   const watcher = await tellOf(file, 'saved');
   const around = await Promise.all(filesAround(task).map((path) => tellOf(path, 'around')));
   inbox.drop(({ kind }) => kind === 'around');
@@ -77,7 +84,10 @@ export async function openDesk({ session, how, inbox, hasKeys }: Place, task: Ta
   const occasionOf = (kind: Occasion['kind'], text: string | null): Occasion => {
     if (kind !== 'saved') return { kind };
     if (text === null) return { kind: 'gone' };
-    return { kind, lines: Math.max(text.length, graded?.length ?? 0) > COMPARED_MAX ? null : differingLines(graded ?? '', text) };
+    return {
+      kind,
+      lines: Math.max(text.length, graded?.length ?? 0) > COMPARED_MAX ? null : differingLines(graded ?? '', text),
+    };
   };
 
   return {
@@ -94,10 +104,15 @@ export async function openDesk({ session, how, inbox, hasKeys }: Place, task: Ta
       const text = await read();
       const early = setTimeout(() => void runner.poise().catch(() => undefined), LONG_RUN_MS);
       const prepare = beside?.listener();
-      const running = inbox.until(isUrgent, (signal) => runner.grade({ signal, onTest: (one, line) => {
-        onTest(line);
-        prepare?.(one, line);
-      } }));
+      const running = inbox.until(isUrgent, (signal) =>
+        runner.grade({
+          signal,
+          onTest: (one, line) => {
+            onTest(line);
+            prepare?.(one, line);
+          },
+        }),
+      );
       // Meanwhile the children are at work.
       const occasion = occasionOf(kind, text);
       const onTest = newsWriter({ session, hasKeys }, { task, known, occasion, onNews: () => (isOutdated = true) });
@@ -115,7 +130,14 @@ export async function openDesk({ session, how, inbox, hasKeys }: Place, task: Ta
       graded = text;
       isOutdated = false;
       const report = runLines(last, layout, (view) => screenLines(view, layout, { lines: WATCHED_LINES, hasKeys }));
-      show([head, '', ...report, ...more, ...(foot.length > 0 ? ['', ...foot] : []), ...(remarks.length > 0 ? ['', ...remarks] : [])]);
+      show([
+        head,
+        '',
+        ...report,
+        ...more,
+        ...(foot.length > 0 ? ['', ...foot] : []),
+        ...(remarks.length > 0 ? ['', ...remarks] : []),
+      ]);
       await keep(session, last);
       void runner.practise().catch(() => undefined);
     },
@@ -129,5 +151,10 @@ export async function openDesk({ session, how, inbox, hasKeys }: Place, task: Ta
 /** What else a verdict depends on, of all that is edited in a workbook. Suites that are sealed are no files. */
 function filesAround({ folder, manifest, own = [] }: Task): readonly string[] {
   const suites = new Set(manifest.tests.map(({ suite }) => join(folder, 'hidden', `${suite}.test.ts`)));
-  return [join(folder, 'task.json'), join(folder, 'contract.ts'), ...[...suites].filter((file) => existsSync(file)), ...own.map(({ submission }) => submission)];
+  return [
+    join(folder, 'task.json'),
+    join(folder, 'contract.ts'),
+    ...[...suites].filter((file) => existsSync(file)),
+    ...own.map(({ submission }) => submission),
+  ];
 }

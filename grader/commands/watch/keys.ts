@@ -84,9 +84,18 @@ async function checkAll({ session, how, inbox }: Place, { show }: Desk): Promise
   const { tasks } = await discover(root);
   const { options, limits, host } = how;
   terminal.status('all tasks  getting ready');
-  const result = await inbox.until(isUrgent, (signal) => (
-    run({ root, tasks, options, toolkit, signal, onTest: statusWriter(terminal, tasks), ...(limits && { limits }), ...(host && { host }) })
-  ));
+  const result = await inbox.until(isUrgent, (signal) =>
+    run({
+      root,
+      tasks,
+      options,
+      toolkit,
+      signal,
+      onTest: statusWriter(terminal, tasks),
+      ...(limits && { limits }),
+      ...(host && { host }),
+    }),
+  );
   terminal.status(null);
   if (result.interrupted) return null;
   const told = await diagnosed(session, result);
@@ -134,12 +143,18 @@ async function showDesign({ session, inbox }: Place, { task, show }: Desk): Prom
   const { root, terminal } = session;
   const names = [...(designsIn(root, task.id)?.keys() ?? [])];
   const lines: string[] = [];
-  const tell = (design: string | undefined): Promise<ExitCode> => showSolution(hearing(session, lines), task, { design, reveal: false }, designLines);
+  const tell = (design: string | undefined): Promise<ExitCode> =>
+    showSolution(hearing(session, lines), task, { design, reveal: false }, designLines);
   if ((await tell(undefined)) !== exitCodes.passed) {
     terminal.print(['', ...lines]);
     return null;
   }
-  terminal.print(['', ...wrap(`Which one? ${names.map((name, i) => `${i + 1}\u00a0${name}`).join('  ')}`, terminal.width).map((line) => line.replaceAll('\u00a0', ' '))]);
+  terminal.print([
+    '',
+    ...wrap(`Which one? ${names.map((name, i) => `${i + 1}\u00a0${name}`).join('  ')}`, terminal.width).map((line) =>
+      line.replaceAll('\u00a0', ' '),
+    ),
+  ]);
   const chosen = names[Number(await takeKey(inbox)) - 1];
   if (chosen === undefined) return null;
   lines.length = 0;

@@ -15,7 +15,10 @@ export interface Told {
 }
 
 /** Tells at once what is mended and what is broken, for whoever sits at a terminal; the full report takes the place of that. */
-export function newsWriter({ session, hasKeys }: Pick<Place, 'session' | 'hasKeys'>, { task, known, occasion, onNews }: Told): (line: TestLine) => void {
+export function newsWriter(
+  { session, hasKeys }: Pick<Place, 'session' | 'hasKeys'>,
+  { task, known, occasion, onNews }: Told,
+): (line: TestLine) => void {
   const { root, terminal } = session;
   const writeStatus = statusWriter(terminal, [task]);
   let isFirst = true;

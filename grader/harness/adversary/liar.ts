@@ -37,15 +37,26 @@ export const liar = {
     }
   },
 
-  hears: (behaviour, heard, view) => ({ says: saidUpon(behaviour, heard, view), grants: grantedBy(behaviour, heard, view) }),
+  hears: (behaviour, heard, view) => ({
+    says: saidUpon(behaviour, heard, view),
+    grants: grantedBy(behaviour, heard, view),
+  }),
 } satisfies ShellPart;
 
-function saidUpon({ do: kind }: Behaviour, { from, message }: Parameters<ShellPart['hears']>[1], { peers, lies }: View): readonly Addressed[] {
+function saidUpon(
+  { do: kind }: Behaviour,
+  { from, message }: Parameters<ShellPart['hears']>[1],
+  { peers, lies }: View,
+): readonly Addressed[] {
   switch (kind) {
     case 'double-vote':
       return lies.votesFor(message).flatMap((vote) => peers.map((to) => ({ to, message: vote })));
     case 'forge-ack':
-      return lies.acknowledge(message).flatMap(({ to, message: word }) => (to === undefined ? peers : [to]).map((one) => ({ to: one, message: word })));
+      return lies
+        .acknowledge(message)
+        .flatMap(({ to, message: word }) =>
+          (to === undefined ? peers : [to]).map((one) => ({ to: one, message: word })),
+        );
     case 'replay':
       // As it was, signature and all: whoever counts by the link takes it for this server's own word.
       return peers.filter((peer) => peer !== from).map((to) => ({ to, message }));
@@ -54,6 +65,10 @@ function saidUpon({ do: kind }: Behaviour, { from, message }: Parameters<ShellPa
   }
 }
 
-function grantedBy({ do: kind }: Behaviour, { message }: Parameters<ShellPart['hears']>[1], { lies }: View): Heard['grants'] {
+function grantedBy(
+  { do: kind }: Behaviour,
+  { message }: Parameters<ShellPart['hears']>[1],
+  { lies }: View,
+): Heard['grants'] {
   return kind === 'double-vote' || kind === 'forge-ack' ? lies.grant(message, kind) : undefined;
 }

@@ -27,7 +27,8 @@ export function liesAtHand({ lies = {}, isSigned }: ShellLore, self: NodeId, hea
       return other && ('signature' in message ? signed(other) : other);
     },
     votesFor: (message) => (lies.votesFor?.(message, self) ?? []).map(signed),
-    acknowledge: (message) => (lies.acknowledge?.(message, self) ?? []).map((word) => ({ ...word, message: signed(word.message) })),
+    acknowledge: (message) =>
+      (lies.acknowledge?.(message, self) ?? []).map((word) => ({ ...word, message: signed(word.message) })),
     grant: (request, by) => lies.grant?.(request, by),
     flip: (message, nth) => bitFlipped(message, nth),
     inNameOf: (message, other) => orNone(lies.inNameOf?.(message, other)),

@@ -27,13 +27,16 @@ const program: NodeProgram<object> = {
   step: (given, event: NodeEvent, context: Context) => {
     const state = given as State;
     const { sign } = simulatedSigner(context.id);
-    if (event.kind === 'client') for (const peer of context.peers) context.send(peer, sign({ type: 'vote', value: event.message as string, by: context.id }));
+    if (event.kind === 'client')
+      for (const peer of context.peers)
+        context.send(peer, sign({ type: 'vote', value: event.message as string, by: context.id }));
     if (event.kind === 'reply') state.replies.push(event.reply);
     if (event.kind === 'message' && event.message.type === 'vote') {
       state.heard.push(event.message as Vote);
       context.send(event.from, { type: 'question' });
     }
-    if (event.kind === 'message' && event.message.type === 'question') return { type: 'count', count: state.heard.length };
+    if (event.kind === 'message' && event.message.type === 'question')
+      return { type: 'count', count: state.heard.length };
     return undefined;
   },
 };
@@ -42,15 +45,23 @@ const lore: ShellLore = {
   isSigned: true,
   lies: {
     contradict: (message) => ({ ...(message as Vote), value: 'other' }),
-    votesFor: (message, self) => (message.type === 'vote' ? [{ type: 'vote', value: (message as Vote).value, by: self } as Message] : []),
-    acknowledge: (message, self) => (message.type === 'vote' ? [{ to: (message as Vote).by, message: { type: 'vote', value: 'done', by: self } as Message }] : []),
+    votesFor: (message, self) =>
+      message.type === 'vote' ? [{ type: 'vote', value: (message as Vote).value, by: self } as Message] : [],
+    acknowledge: (message, self) =>
+      message.type === 'vote'
+        ? [{ to: (message as Vote).by, message: { type: 'vote', value: 'done', by: self } as Message }]
+        : [],
     grant: (request) => (request.type === 'question' ? { type: 'count', count: 7 } : undefined),
     inNameOf: (message, other) => ({ ...message, by: other }) as Message,
   },
 };
 
 function run(behaviour: Behaviour, more: Partial<Scenario> = {}): Promise<Run> {
-  const script: Scenario['script'] = [{ do: 'ask', node: 'S1', message: 'x' }, { do: 'ask', node: 'S4', message: 'y' }, { do: 'wait', ms: 200 }];
+  const script: Scenario['script'] = [
+    { do: 'ask', node: 'S1', message: 'x' },
+    { do: 'ask', node: 'S4', message: 'y' },
+    { do: 'wait', ms: 200 },
+  ];
   return runScenario({
     scenario: { name: 'votes', servers: 4, adversaries: { S4: behaviour }, script, ...more },
     seed: 1,
@@ -60,10 +71,20 @@ function run(behaviour: Behaviour, more: Partial<Scenario> = {}): Promise<Run> {
   });
 }
 
-const steps = ({ trace }: Run): readonly Extract<TraceEvent, { kind: 'step' }>[] => trace.events.filter((event) => event.kind === 'step');
-const heardBy = (one: Run, node: string): readonly Vote[] => steps(one).flatMap(({ node: at, event }) => (at === node && event.kind === 'message' && event.message.type === 'vote' ? [event.message as Vote] : []));
-const valuesFromS4 = (one: Run, node: string): readonly string[] => heardBy(one, node).filter(({ signer }) => signer === 'S4').map(({ value }) => value);
-const repliesFromS4 = (one: Run, node: string): readonly unknown[] => steps(one).flatMap(({ node: at, event }) => (at === node && event.kind === 'reply' && event.from === 'S4' ? [event.reply] : []));
+const steps = ({ trace }: Run): readonly Extract<TraceEvent, { kind: 'step' }>[] =>
+  trace.events.filter((event) => event.kind === 'step');
+const heardBy = (one: Run, node: string): readonly Vote[] =>
+  steps(one).flatMap(({ node: at, event }) =>
+    at === node && event.kind === 'message' && event.message.type === 'vote' ? [event.message as Vote] : [],
+  );
+const valuesFromS4 = (one: Run, node: string): readonly string[] =>
+  heardBy(one, node)
+    .filter(({ signer }) => signer === 'S4')
+    .map(({ value }) => value);
+const repliesFromS4 = (one: Run, node: string): readonly unknown[] =>
+  steps(one).flatMap(({ node: at, event }) =>
+    at === node && event.kind === 'reply' && event.from === 'S4' ? [event.reply] : [],
+  );
 
 const servers = ['S1', 'S2', 'S3'];
 const all: readonly Behaviour[] = [
@@ -91,7 +112,8 @@ describe('a shell around a server', () => {
   test('may let it come late, and all the same in the end', async () => {
     const prompt = await run({ do: 'selective', to: servers });
     const late = await run({ do: 'delay', byMs: 50 });
-    const atOf = (one: Run): number => steps(one).find(({ node, event }) => node === 'S1' && event.kind === 'message' && event.from === 'S4')?.at ?? NaN;
+    const atOf = (one: Run): number =>
+      steps(one).find(({ node, event }) => node === 'S1' && event.kind === 'message' && event.from === 'S4')?.at ?? NaN;
     expect(atOf(late)).toBeGreaterThanOrEqual(50);
     expect(atOf(prompt)).toBeLessThan(50);
   });
@@ -104,8 +126,15 @@ describe('a shell around a server', () => {
 
   test('may vote for everything, once, and grant everything', async () => {
     const voting = await run({ do: 'double-vote' });
-    expect(servers.map((id) => [...valuesFromS4(voting, id)].sort())).toEqual([['x', 'y'], ['x', 'y'], ['x', 'y']]);
-    expect(repliesFromS4(voting, 'S1')).toEqual([{ type: 'count', count: 7 }, { type: 'count', count: 7 }]);
+    expect(servers.map((id) => [...valuesFromS4(voting, id)].sort())).toEqual([
+      ['x', 'y'],
+      ['x', 'y'],
+      ['x', 'y'],
+    ]);
+    expect(repliesFromS4(voting, 'S1')).toEqual([
+      { type: 'count', count: 7 },
+      { type: 'count', count: 7 },
+    ]);
   });
 
   test('may claim what it has not done', async () => {
@@ -133,12 +162,25 @@ describe('a shell around a server', () => {
 
   test('may repeat what it said and heard', async () => {
     const replaying = await run({ do: 'replay' });
-    expect(heardBy(replaying, 'S2').map(({ signer }) => signer).sort()).toEqual(['S1', 'S1', 'S4', 'S4']);
+    expect(
+      heardBy(replaying, 'S2')
+        .map(({ signer }) => signer)
+        .sort(),
+    ).toEqual(['S1', 'S1', 'S4', 'S4']);
   });
 
   test('leaves a puppet to whoever speaks for it', async () => {
     const vote = simulatedSigner('S4').sign({ type: 'vote', value: 'z', by: 'S4' });
-    const puppet = await run({ do: 'puppet' }, { script: [{ do: 'ask', node: 'S4', message: 'y' }, { do: 'inject', from: 'S4', to: 'S1', message: vote }, { do: 'wait', ms: 100 }] });
+    const puppet = await run(
+      { do: 'puppet' },
+      {
+        script: [
+          { do: 'ask', node: 'S4', message: 'y' },
+          { do: 'inject', from: 'S4', to: 'S1', message: vote },
+          { do: 'wait', ms: 100 },
+        ],
+      },
+    );
     expect(servers.map((id) => valuesFromS4(puppet, id))).toEqual([['z'], [], []]);
   });
 
@@ -161,8 +203,14 @@ describe('a shell around a server', () => {
   });
 
   test('is refused where it would be one too many, or at no server', async () => {
-    await expect(run({ do: 'silent' }, { servers: 3 })).rejects.toThrow("S4 can't be faulty: the servers are S1, S2, S3.");
-    await expect(run({ do: 'silent' }, { adversaries: { S3: { do: 'silent' }, S4: { do: 'silent' } } })).rejects.toThrow('only 1 of 4 servers may be');
-    expect((await run({ do: 'silent' }, { adversaries: { S3: { do: 'silent' }, S4: { do: 'silent' } }, f: 2 })).error).toBeUndefined();
+    await expect(run({ do: 'silent' }, { servers: 3 })).rejects.toThrow(
+      "S4 can't be faulty: the servers are S1, S2, S3.",
+    );
+    await expect(
+      run({ do: 'silent' }, { adversaries: { S3: { do: 'silent' }, S4: { do: 'silent' } } }),
+    ).rejects.toThrow('only 1 of 4 servers may be');
+    expect(
+      (await run({ do: 'silent' }, { adversaries: { S3: { do: 'silent' }, S4: { do: 'silent' } }, f: 2 })).error,
+    ).toBeUndefined();
   });
 });

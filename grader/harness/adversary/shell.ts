@@ -1,7 +1,16 @@
 import { canonicalText, frozenCopy } from '../kernel/plain.ts';
 import type { Behaviour } from '../node/behaviour.ts';
 import { andThen } from '../node/eventually.ts';
-import { RpcTimeout, type Context, type Message, type Milliseconds, type NodeEvent, type NodeId, type NodeProgram, type RequestId } from '../node/node.ts';
+import {
+  RpcTimeout,
+  type Context,
+  type Message,
+  type Milliseconds,
+  type NodeEvent,
+  type NodeId,
+  type NodeProgram,
+  type RequestId,
+} from '../node/node.ts';
 import type { ShellPart, View } from './shell-part.ts';
 import { liar } from './liar.ts';
 import { liesAtHand, type ShellLore } from './lies-at-hand.ts';
@@ -35,21 +44,34 @@ const HOLD = 'shell holds ';
  *
  * It is a node program like the one inside, and its memory is part of the state: replay, exploration and isolation know nothing of it.
  */
-export function shelled(program: NodeProgram<object>, behaviour: Behaviour, lore: ShellLore, words: ShellPart = liar): NodeProgram<object> {
+export function shelled(
+  program: NodeProgram<object>,
+  behaviour: Behaviour,
+  lore: ShellLore,
+  words: ShellPart = liar,
+): NodeProgram<object> {
   if (behaviour.do === 'puppet') return { fresh: () => ({}), durable: [], step: () => undefined };
   const { afterStep } = program;
-  const shellIn = (state: object, context: Context): Shell => new Shell((state as Inhabited).shell, behaviour, { lore, words }, context);
+  const shellIn = (state: object, context: Context): Shell =>
+    new Shell((state as Inhabited).shell, behaviour, { lore, words }, context);
   return {
     ...program,
-    fresh: (id, peers) => Object.assign(program.fresh(id, peers), { shell: { heard: [], said: [], held: {}, asked: {}, count: 0 } satisfies Memory }),
+    fresh: (id, peers) =>
+      Object.assign(program.fresh(id, peers), {
+        shell: { heard: [], said: [], held: {}, asked: {}, count: 0 } satisfies Memory,
+      }),
     step: (state, event, context) => {
       const shell = shellIn(state, context);
       if (event.kind === 'timer' && event.name.startsWith(HOLD)) return shell.letGo(event.name);
       const granted = event.kind === 'message' ? shell.hear(event) : undefined;
       if (granted !== undefined) return granted;
-      return andThen(program.step(state, event, shell.context), (result) => (event.kind === 'message' ? shell.resultOf(event, result) : result));
+      return andThen(program.step(state, event, shell.context), (result) =>
+        event.kind === 'message' ? shell.resultOf(event, result) : result,
+      );
     },
-    ...(afterStep && { afterStep: (state, before, context) => afterStep(state, before, shellIn(state, context).context) }),
+    ...(afterStep && {
+      afterStep: (state, before, context) => afterStep(state, before, shellIn(state, context).context),
+    }),
   };
 }
 
@@ -62,7 +84,12 @@ class Shell {
   readonly #lore: ShellLore;
   readonly #outside: Context;
 
-  constructor(memory: Memory, behaviour: Behaviour, { lore, words }: { readonly lore: ShellLore; readonly words: ShellPart }, outside: Context) {
+  constructor(
+    memory: Memory,
+    behaviour: Behaviour,
+    { lore, words }: { readonly lore: ShellLore; readonly words: ShellPart },
+    outside: Context,
+  ) {
     this.#memory = memory;
     this.#behaviour = behaviour;
     this.#words = words;
@@ -110,12 +137,19 @@ class Shell {
     const behaviour = this.#behaviour;
     // Who waits for one reply asks once.
     const [message] = this.#toldTo(to, given);
-    if (message === undefined) return outside.after(timeoutMs).then(() => Promise.reject(new RpcTimeout(to, given.type, timeoutMs)));
-    return behaviour.do === 'delay' ? outside.after(behaviour.byMs).then(() => outside.rpc(to, message, timeoutMs)) : outside.rpc(to, message, timeoutMs);
+    if (message === undefined)
+      return outside.after(timeoutMs).then(() => Promise.reject(new RpcTimeout(to, given.type, timeoutMs)));
+    return behaviour.do === 'delay'
+      ? outside.after(behaviour.byMs).then(() => outside.rpc(to, message, timeoutMs))
+      : outside.rpc(to, message, timeoutMs);
   }
 
   #toldTo(to: NodeId, given: Message): readonly Message[] {
-    return this.#words.sends(this.#behaviour, { to, message: frozenCopy(given, undefined, 'the message') }, this.#view());
+    return this.#words.sends(
+      this.#behaviour,
+      { to, message: frozenCopy(given, undefined, 'the message') },
+      this.#view(),
+    );
   }
 
   #view(): View {
@@ -142,8 +176,13 @@ class Shell {
 
   /** Undefined for none; whoever asked may be a client outside, whom nobody lies to. */
   #repliedTo(from: NodeId | undefined, reply: unknown): unknown {
-    if (from === undefined) return this.#behaviour.do === 'silent' || this.#behaviour.do === 'selective' ? undefined : reply;
-    return this.#words.replies(this.#behaviour, { to: from, reply: frozenCopy(reply, undefined, 'the reply') }, this.#view())[0];
+    if (from === undefined)
+      return this.#behaviour.do === 'silent' || this.#behaviour.do === 'selective' ? undefined : reply;
+    return this.#words.replies(
+      this.#behaviour,
+      { to: from, reply: frozenCopy(reply, undefined, 'the reply') },
+      this.#view(),
+    )[0];
   }
 
   #reply(response: unknown, request: RequestId | undefined = this.#outside.request): void {

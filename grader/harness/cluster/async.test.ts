@@ -1,7 +1,14 @@
 import { describe, expect, test } from 'vitest';
 import { calmNetwork } from '../network/network.ts';
 import { RpcTimeout, type Context } from '../node/node.ts';
-import { nodeOf, openWith, smallCluster, type Notes, type SmallCluster, type Step } from '../../bench/testing/small-cluster.ts';
+import {
+  nodeOf,
+  openWith,
+  smallCluster,
+  type Notes,
+  type SmallCluster,
+  type Step,
+} from '../../bench/testing/small-cluster.ts';
 
 // Messages take 5 ms and writes 10 ms, so every moment below is known.
 
@@ -34,8 +41,18 @@ describe('what is begun after a step', () => {
     const afterStep = (state: object, _before: object, ctx: Context): void => {
       if ((state as Notes)['lost'] === 1) void sendLater(ctx);
     };
-    const program = { ...nodeOf(asking((_ctx, state) => { state['lost'] = 1; })), afterStep };
-    const { departures } = await runAsked(smallCluster(() => undefined, { open: openWith(program) }), 3);
+    const program = {
+      ...nodeOf(
+        asking((_ctx, state) => {
+          state['lost'] = 1;
+        }),
+      ),
+      afterStep,
+    };
+    const { departures } = await runAsked(
+      smallCluster(() => undefined, { open: openWith(program) }),
+      3,
+    );
     expect(departures('S1')).toEqual(['0 send Late']);
   });
 });
@@ -55,7 +72,9 @@ describe('ctx.runExclusive()', () => {
 
 describe('await ctx.rpc()', () => {
   test('resolves with the reply, and the handler answers when it is through', async () => {
-    const { departures } = await runAsked(smallCluster(asking(async (ctx) => `got ${String(await ctx.rpc('S2', { type: 'Ask' }))}`)));
+    const { departures } = await runAsked(
+      smallCluster(asking(async (ctx) => `got ${String(await ctx.rpc('S2', { type: 'Ask' }))}`)),
+    );
     expect(departures('S1')).toEqual(['0 send Ask', '10 answer got ask']);
   });
 
@@ -70,7 +89,11 @@ describe('await ctx.rpc()', () => {
 
   test('several at once settle each by its own reply', async () => {
     const { departures } = await runAsked(
-      smallCluster(asking(async (ctx) => (await Promise.all([ctx.rpc('S2', { type: 'One' }), ctx.rpc('S2', { type: 'Two' })])).join(' '))),
+      smallCluster(
+        asking(async (ctx) =>
+          (await Promise.all([ctx.rpc('S2', { type: 'One' }), ctx.rpc('S2', { type: 'Two' })])).join(' '),
+        ),
+      ),
     );
     expect(departures('S1').at(-1)).toBe('10 answer one two');
   });
@@ -113,7 +136,10 @@ describe('await ctx.rpc()', () => {
 
   test('a handler that lets RpcTimeout pass is no error', async () => {
     const { cluster, departures } = await runAsked(
-      smallCluster(asking((ctx) => ctx.rpc('S2', { type: 'Ask' }, 50)), { network: { ...calmNetwork, loss: 1 } }),
+      smallCluster(
+        asking((ctx) => ctx.rpc('S2', { type: 'Ask' }, 50)),
+        { network: { ...calmNetwork, loss: 1 } },
+      ),
     );
     expect(cluster.fleet.error).toBeNull();
     expect(departures('S1')).toEqual(['0 send Ask']);
@@ -166,9 +192,18 @@ describe('what async code may do wrong', () => {
 
   test('an error after an await is the node’s error', async () => {
     const { cluster } = await runAsked(
-      smallCluster(asking(async (ctx) => { await ctx.rpc('S2', { type: 'Ask' }); throw new Error('oops'); })),
+      smallCluster(
+        asking(async (ctx) => {
+          await ctx.rpc('S2', { type: 'Ask' });
+          throw new Error('oops');
+        }),
+      ),
     );
-    expect(cluster.fleet.error).toMatchObject({ node: 'S1', event: { kind: 'reply' }, fault: { summary: 'The code threw Error: oops' } });
+    expect(cluster.fleet.error).toMatchObject({
+      node: 'S1',
+      event: { kind: 'reply' },
+      fault: { summary: 'The code threw Error: oops' },
+    });
   });
 
   test('so is a reply that is not plain data', async () => {
@@ -178,9 +213,18 @@ describe('what async code may do wrong', () => {
   });
 
   test('and so is something thrown that throws when it is looked at', async () => {
-    const trap = (): never => { throw new Error('trap'); };
+    const trap = (): never => {
+      throw new Error('trap');
+    };
     const thrown: unknown = new Proxy({}, { getPrototypeOf: trap, get: trap, has: trap });
-    const { cluster } = await runAsked(smallCluster(asking(async () => { await Promise.resolve(); throw thrown; })));
+    const { cluster } = await runAsked(
+      smallCluster(
+        asking(async () => {
+          await Promise.resolve();
+          throw thrown;
+        }),
+      ),
+    );
     expect(cluster.fleet.error?.node).toBe('S1');
   });
 
@@ -190,12 +234,24 @@ describe('what async code may do wrong', () => {
     ['a text', 'Ask'],
     ['an object without a type', {}],
   ])('sending %s in place of a message is the node’s error', async (_name, message) => {
-    const { cluster } = await runAsked(smallCluster(asking((ctx) => { ctx.send('S2', message as never); })));
+    const { cluster } = await runAsked(
+      smallCluster(
+        asking((ctx) => {
+          ctx.send('S2', message as never);
+        }),
+      ),
+    );
     expect(cluster.fleet.error?.fault.summary).toContain('A message is an object');
   });
 
   test('sending to somebody who is no peer is the node’s error', async () => {
-    const { cluster } = await runAsked(smallCluster(asking((ctx) => { ctx.send('S1', { type: 'Ask' }); })));
+    const { cluster } = await runAsked(
+      smallCluster(
+        asking((ctx) => {
+          ctx.send('S1', { type: 'Ask' });
+        }),
+      ),
+    );
     expect(cluster.fleet.error?.fault.summary).toContain('S1 has no peer named S1; its peers are S2');
   });
 });
@@ -204,7 +260,9 @@ describe('code of a life that has ended in a crash', () => {
   /** Runs `act` in S1's first life, and lets it go on only after the restart. */
   async function outliving(act: (ctx: Context, state: Notes) => unknown): Promise<SmallCluster> {
     let goOn = (): void => undefined;
-    const gate = new Promise<void>((resolve) => { goOn = resolve; });
+    const gate = new Promise<void>((resolve) => {
+      goOn = resolve;
+    });
     const small = smallCluster(
       asking(async (ctx, state, message) => {
         if (message !== 'go') return 'ok';
@@ -225,15 +283,46 @@ describe('code of a life that has ended in a crash', () => {
   }
 
   test.each<[string, (ctx: Context, state: Notes) => unknown]>([
-    ['send', (ctx) => { ctx.send('S2', { type: 'Ghost' }); }],
+    [
+      'send',
+      (ctx) => {
+        ctx.send('S2', { type: 'Ghost' });
+      },
+    ],
     ['rpc', (ctx) => void ctx.rpc('S2', { type: 'Ghost' }).catch(() => undefined)],
-    ['reply', (ctx) => { ctx.reply('ghost'); }],
+    [
+      'reply',
+      (ctx) => {
+        ctx.reply('ghost');
+      },
+    ],
     ['return', () => 'ghost'],
     ['persist', (ctx) => void ctx.persist()],
-    ['apply and decide', (ctx) => { ctx.apply(1, {}, {}); ctx.decide(1); }],
-    ['throw', () => { throw new Error('ghost'); }],
-    ['set a timer', (ctx) => { ctx.setTimer('ghost', 1); }],
-    ['change the state', (_ctx, state) => { state['kept'] = state['lost'] = 'ghost'; }],
+    [
+      'apply and decide',
+      (ctx) => {
+        ctx.apply(1, {}, {});
+        ctx.decide(1);
+      },
+    ],
+    [
+      'throw',
+      () => {
+        throw new Error('ghost');
+      },
+    ],
+    [
+      'set a timer',
+      (ctx) => {
+        ctx.setTimer('ghost', 1);
+      },
+    ],
+    [
+      'change the state',
+      (_ctx, state) => {
+        state['kept'] = state['lost'] = 'ghost';
+      },
+    ],
   ])('cannot %s in the next', async (_name, act) => {
     const small = await outliving(act);
     expect(small.departures('S1')).toEqual(['6 answer ok']);
@@ -246,7 +335,9 @@ describe('code of a life that has ended in a crash', () => {
   test('cannot cancel a timer of the next', async () => {
     let fired = 0;
     let goOn = (): void => undefined;
-    const gate = new Promise<void>((resolve) => { goOn = resolve; });
+    const gate = new Promise<void>((resolve) => {
+      goOn = resolve;
+    });
     const { cluster } = smallCluster(async (_state, event, ctx) => {
       if (event.kind === 'start' && ctx.id === 'S1' && ctx.now() > 0) ctx.setTimer('t', 20);
       if (event.kind === 'timer') fired++;

@@ -4,7 +4,12 @@ import { beginStep, recallStep, rememberStep, stopHere, watchCalls, watchedModul
 const part = {
   name: 'plain',
   add: (a: number, b: number) => a + b,
-  log: { first: 1, last(this: { readonly first: number }) { return this.first; } },
+  log: {
+    first: 1,
+    last(this: { readonly first: number }) {
+      return this.first;
+    },
+  },
 };
 type Part = typeof part;
 

@@ -14,7 +14,10 @@ export interface StopBefore {
 }
 
 /** Sees a call before it is made, and whether it is the first of its step; may answer with what makes it. */
-export type CallObserver = (call: number, isFirst: boolean) => ((yours: Callable, self: unknown, args: unknown[]) => unknown) | undefined;
+export type CallObserver = (
+  call: number,
+  isFirst: boolean,
+) => ((yours: Callable, self: unknown, args: unknown[]) => unknown) | undefined;
 
 /** What a step has called first. */
 interface Step {

@@ -29,11 +29,21 @@ export function circumstancesOf(scenario: Scenario, seed: number): Circumstances
 }
 
 /** Each client waits a drawn time before every request; whoever leads is asked at regular times. */
-function requestsOf(clients: readonly NodeId[], everyMs: Milliseconds, untilMs: Milliseconds, random: Random): TimedRequest[] {
+function requestsOf(
+  clients: readonly NodeId[],
+  everyMs: Milliseconds,
+  untilMs: Milliseconds,
+  random: Random,
+): TimedRequest[] {
   if (clients.length === 0) return timesFrom(random.between(1, 20), everyMs, untilMs).map((atMs) => ({ atMs }));
   const requests: TimedRequest[] = [];
   for (const client of clients) {
-    for (let atMs = random.between(1, everyMs); atMs < untilMs; atMs += random.between(everyMs >> 1, everyMs + (everyMs >> 1))) requests.push({ atMs, client });
+    for (
+      let atMs = random.between(1, everyMs);
+      atMs < untilMs;
+      atMs += random.between(everyMs >> 1, everyMs + (everyMs >> 1))
+    )
+      requests.push({ atMs, client });
   }
   return requests.sort((a, b) => a.atMs - b.atMs);
 }

@@ -19,7 +19,9 @@ const counting: Step = (state, event, ctx) => {
 };
 
 const answersIn = ({ trace }: Pick<Run, 'trace'>, node: string): unknown[] =>
-  trace.events.flatMap((event) => (event.kind === 'leave' && event.node === node && event.departure.kind === 'answer' ? [event.departure.reply] : []));
+  trace.events.flatMap((event) =>
+    event.kind === 'leave' && event.node === node && event.departure.kind === 'answer' ? [event.departure.reply] : [],
+  );
 
 describe('clients in a cluster', () => {
   test('know the servers, and the servers each other and no client', async () => {
@@ -43,9 +45,15 @@ describe('clients in a cluster', () => {
   });
 
   test('are heard across a cut, and their requests are never doubled', async () => {
-    const small = smallCluster(counting, { clients: ['C1'], network: { delayMsMin: 5, delayMsMax: 5, loss: 0, duplication: 1, late: 0, lateMsMax: 0 } });
+    const small = smallCluster(counting, {
+      clients: ['C1'],
+      network: { delayMsMin: 5, delayMsMax: 5, loss: 0, duplication: 1, late: 0, lateMsMax: 0 },
+    });
     await small.cluster.run(0);
-    small.cluster.cut([['S1', 'S2'], ['S2', 'S1']]);
+    small.cluster.cut([
+      ['S1', 'S2'],
+      ['S2', 'S1'],
+    ]);
     small.cluster.fleet.ask('C1', 'count');
     await small.cluster.fleet.settle();
     await small.cluster.run(100);
@@ -53,7 +61,11 @@ describe('clients in a cluster', () => {
   });
 
   test('are doubled where their protocol can bear it', async () => {
-    const small = smallCluster(counting, { clients: ['C1'], doublesClients: true, network: { delayMsMin: 5, delayMsMax: 5, loss: 0, duplication: 1, late: 0, lateMsMax: 0 } });
+    const small = smallCluster(counting, {
+      clients: ['C1'],
+      doublesClients: true,
+      network: { delayMsMin: 5, delayMsMax: 5, loss: 0, duplication: 1, late: 0, lateMsMax: 0 },
+    });
     await small.cluster.run(0);
     small.cluster.fleet.ask('C1', 'count');
     await small.cluster.fleet.settle();
@@ -80,19 +92,29 @@ const scenario: Scenario = {
   clients: 2,
   network: { loss: 0.05 },
   faults: { kinds: ['isolate', 'crash'], episodes: 3, forMs: 1500 },
-  workload: { everyMs: 50, command: (count) => (count % 2 ? { type: 'write', key: 'x', value: count } : { type: 'read', key: 'x' }) },
+  workload: {
+    everyMs: 50,
+    command: (count) => (count % 2 ? { type: 'write', key: 'x', value: count } : { type: 'read', key: 'x' }),
+  },
   settleWithinMs: 5000,
   mustAnswer: true,
 };
 
 function run(store: object = {}, seed = 1): Promise<Run> {
   const program = raftNode({ ...allReferenceParts, store: { ...referenceStore, ...store } });
-  return runScenario({ scenario, seed, open: openWith(program), protocol: raftView as unknown as ProtocolView, checkers: Object.values(raftCheckers).filter(({ id }) => id !== 'NO-OP') });
+  return runScenario({
+    scenario,
+    seed,
+    open: openWith(program),
+    protocol: raftView as unknown as ProtocolView,
+    checkers: Object.values(raftCheckers).filter(({ id }) => id !== 'NO-OP'),
+  });
 }
 
 describe('a simulation with clients', () => {
   test('asks each of them at times of its own, and all answers come', async () => {
-    const times = (client: string): number[] => circumstancesOf(scenario, 1).requests.flatMap((request) => (request.client === client ? [request.atMs] : []));
+    const times = (client: string): number[] =>
+      circumstancesOf(scenario, 1).requests.flatMap((request) => (request.client === client ? [request.atMs] : []));
     expect(times('C1').length).toBeGreaterThan(20);
     expect(times('C1')).not.toEqual(times('C2'));
     const result = await run();
@@ -114,7 +136,14 @@ describe('a simulation with clients', () => {
 });
 
 describe('an exploration with clients', () => {
-  const model: Model = { name: 'one client', servers: 2, clients: 1, network: 'immediate', may: [{ do: 'ask', nodes: ['C1'], message: 'count', times: 1 }], statesMax: 1000 };
+  const model: Model = {
+    name: 'one client',
+    servers: 2,
+    clients: 1,
+    network: 'immediate',
+    may: [{ do: 'ask', nodes: ['C1'], message: 'count', times: 1 }],
+    statesMax: 1000,
+  };
 
   test('lets them ask, and their requests and answers be lost', async () => {
     const found = await explore({ model, checkers: [], open: openWith(nodeOf(counting)) });
@@ -129,7 +158,8 @@ describe('an exploration with clients', () => {
       if (event.kind === 'client') state['lost'] = await ctx.rpc('S1', { type: 'read' });
       return event.kind === 'message' ? 7 : undefined;
     };
-    const missedBy = async (is: number) => (await explore({ model: { ...model, goals: [goal(is)] }, checkers: [], open: openWith(nodeOf(hearing)) })).missed;
+    const missedBy = async (is: number) =>
+      (await explore({ model: { ...model, goals: [goal(is)] }, checkers: [], open: openWith(nodeOf(hearing)) })).missed;
     expect(await missedBy(7)).toBeUndefined();
     expect(await missedBy(8)).toMatchObject({ otherwise: 'never' });
   });

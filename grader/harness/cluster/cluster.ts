@@ -101,7 +101,8 @@ export class Cluster implements Surroundings {
 
   #handle(due: Scheduled): void {
     if (due.kind === 'call') return due.run();
-    if (due.kind === 'parcel' && this.#network.isCut(due.parcel.from, due.parcel.to)) return this.#tell('cut', due.parcel);
+    if (due.kind === 'parcel' && this.#network.isCut(due.parcel.from, due.parcel.to))
+      return this.#tell('cut', due.parcel);
     this.fleet.handle(due);
   }
 
@@ -117,13 +118,15 @@ export class Cluster implements Surroundings {
     if (fate.delaysMs.length === 0) this.#tell('lost', parcel);
     // A client's request goes over a connection, which brings it once or not at all: else no refusal could be definite. What a server hands on
     // is a message like others.
-    const delaysMs = isClient(parcel.from) && this.#options.doublesClients !== true ? fate.delaysMs.slice(0, 1) : fate.delaysMs;
+    const delaysMs =
+      isClient(parcel.from) && this.#options.doublesClients !== true ? fate.delaysMs.slice(0, 1) : fate.delaysMs;
     if (delaysMs.length > 1) this.#tell('doubled', parcel);
     for (const delayMs of delaysMs) this.#queue.push(this.#now + delayMs, { kind: 'parcel', parcel });
   }
 
   plan(afterMs: Milliseconds, due: Due): void {
-    if (!this.#areTimersFree && due.kind === 'timer' && this.#options.manualTimers.includes(due.name)) this.#manual.push({ afterMs, due });
+    if (!this.#areTimersFree && due.kind === 'timer' && this.#options.manualTimers.includes(due.name))
+      this.#manual.push({ afterMs, due });
     else this.#queue.push(this.#now + afterMs, due);
   }
 
@@ -156,7 +159,9 @@ export class Cluster implements Surroundings {
 
   cut(links: readonly Link[]): void {
     this.#network.cutOnly(links);
-    const all = this.fleet.servers.flatMap((from) => this.fleet.servers.filter((to) => to !== from).map((to) => [from, to] as const));
+    const all = this.fleet.servers.flatMap((from) =>
+      this.fleet.servers.filter((to) => to !== from).map((to) => [from, to] as const),
+    );
     const up = all.filter(([from, to]) => !this.#network.isCut(from, to));
     this.fleet.record({ kind: 'links', at: this.#now, cut: links, up });
   }

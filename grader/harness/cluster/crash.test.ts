@@ -88,7 +88,8 @@ describe('a restart', () => {
   test('begins with a start event, in the code of that life', async () => {
     const lives: string[] = [];
     const open: OpenNode = (birth) => {
-      const step = (_state: object, event: { kind: string }): void => void lives.push(`${birth.node} life ${birth.life} ${event.kind}`);
+      const step = (_state: object, event: { kind: string }): void =>
+        void lives.push(`${birth.node} life ${birth.life} ${event.kind}`);
       return openLive({ fresh: () => ({}), durable: [], step }, birth, []);
     };
     const { cluster } = smallCluster(busy, { open, servers: ['S1'] });
@@ -186,7 +187,11 @@ describe('a paused server', () => {
   const listening: Step = (state, event, ctx) => {
     if (event.kind === 'client') ctx.send('S2', { type: String(event.message) });
     if (event.kind === 'start' && ctx.id === 'S2') ctx.setTimer('t', 20);
-    if (ctx.id === 'S2') state['lost'] = [...((state['lost'] || []) as string[]), `${ctx.now()} ${event.kind === 'message' ? event.message.type : event.kind}`];
+    if (ctx.id === 'S2')
+      state['lost'] = [
+        ...((state['lost'] || []) as string[]),
+        `${ctx.now()} ${event.kind === 'message' ? event.message.type : event.kind}`,
+      ];
   };
 
   test('does nothing until it goes on, and then hears everything in order', async () => {

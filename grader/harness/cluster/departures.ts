@@ -41,7 +41,10 @@ export class Departures {
       case 'timer': {
         const setting = ++this.#settings;
         host.timers.set(effect.name, setting);
-        return this.#around.plan(effect.afterMs === undefined ? host.machine.nextMs() : Math.round(effect.afterMs / host.clockRate), { kind: 'timer', node: host, name: effect.name, setting });
+        return this.#around.plan(
+          effect.afterMs === undefined ? host.machine.nextMs() : Math.round(effect.afterMs / host.clockRate),
+          { kind: 'timer', node: host, name: effect.name, setting },
+        );
       }
       case 'cancel':
         host.timers.delete(effect.name);
@@ -68,7 +71,9 @@ export class Departures {
     host.callers.delete(id);
     const { request } = caller;
     const departure: Departure =
-      caller.kind === 'server' ? { kind: 'reply', to: caller.from, request: caller.request, reply, id } : { kind: 'answer', request, reply, id };
+      caller.kind === 'server'
+        ? { kind: 'reply', to: caller.from, request: caller.request, reply, id }
+        : { kind: 'answer', request, reply, id };
     host.outbox.push(rememberStep({ kind: 'leave', departure, caller }));
   }
 
@@ -94,7 +99,12 @@ export class Departures {
       this.#fleet.record({ kind: 'leave', at: this.#around.now(), node: host.id, departure: { kind: 'persist' } });
       host.isWriting = true;
       const { contents } = outgoing;
-      return this.#around.plan(host.disk.pace.nextMs(), { kind: 'written', node: host, life: host.incarnation, contents });
+      return this.#around.plan(host.disk.pace.nextMs(), {
+        kind: 'written',
+        node: host,
+        life: host.incarnation,
+        contents,
+      });
     }
     this.#fleet.record({ kind: 'leave', at: this.#around.now(), node: host.id, departure: outgoing.departure });
     this.#transmit(host, outgoing.departure, outgoing.caller);
@@ -104,11 +114,28 @@ export class Departures {
     const { id: from, incarnation } = host;
     if (departure.kind === 'send') {
       const { to, message, id } = departure;
-      this.#around.post({ name: this.#nameAmong(this.#posted, to), from, to, label: message.type, message, id, incarnation });
+      this.#around.post({
+        name: this.#nameAmong(this.#posted, to),
+        from,
+        to,
+        label: message.type,
+        message,
+        id,
+        incarnation,
+      });
     } else if (departure.kind === 'reply' && caller?.kind === 'server' && caller.call) {
       const { to, request, reply } = departure;
       const back = { value: reply, incarnation: caller.call.incarnation };
-      this.#around.post({ name: this.#nameAmong(this.#posted, to), from, to, label: `${request.type} reply`, message: request, id: caller.call.id, incarnation, reply: back });
+      this.#around.post({
+        name: this.#nameAmong(this.#posted, to),
+        from,
+        to,
+        label: `${request.type} reply`,
+        message: request,
+        id: caller.call.id,
+        incarnation,
+        reply: back,
+      });
     }
   }
 

@@ -13,7 +13,11 @@ const rough: Scenario = {
   name: 'rough weather',
   servers: 3,
   network: { loss: 0.05, duplication: 0.05, late: 0.05 },
-  faults: { kinds: ['crash', 'pause', 'split', 'isolate', 'one-way', 'bridge', 'flapping', 'slow-disk'], episodes: 3, forMs: 800 },
+  faults: {
+    kinds: ['crash', 'pause', 'split', 'isolate', 'one-way', 'bridge', 'flapping', 'slow-disk'],
+    episodes: 3,
+    forMs: 800,
+  },
   workload: { everyMs: 50, command: (count) => ({ command: { op: 'put', key: `k${count}`, value: count } }) },
   settleWithinMs: 5000,
 };
@@ -53,11 +57,28 @@ test('other seeds give other runs', async () => {
 test('a Raft core of reference parts breaks no rule in rough weather, and gets where it is interesting', async () => {
   const reached: Record<string, number> = {};
   for (let seed = 1; seed <= 15; seed++) {
-    const result = await run(seed, false, { ...rough, servers: 5, faults: { ...rough.faults, kinds: rough.faults?.kinds ?? [], episodes: 6, forMs: 2000 } });
+    const result = await run(seed, false, {
+      ...rough,
+      servers: 5,
+      faults: { ...rough.faults, kinds: rough.faults?.kinds ?? [], episodes: 6, forMs: 2000 },
+    });
     expect(result.broken?.violation ?? result.error ?? result.ceiling, `seed ${seed}`).toBeUndefined();
-    for (const [name, times] of Object.entries(reachOf(result.trace.events))) reached[name] = (reached[name] ?? 0) + times;
+    for (const [name, times] of Object.entries(reachOf(result.trace.events)))
+      reached[name] = (reached[name] ?? 0) + times;
   }
-  for (const name of ['elections won', 'commits by a leader', 'truncations', 'refusals', 'crashes', 'crashes between effects', 'restarts', 'pauses', 'partitions', 'messages lost', 'messages doubled']) {
+  for (const name of [
+    'elections won',
+    'commits by a leader',
+    'truncations',
+    'refusals',
+    'crashes',
+    'crashes between effects',
+    'restarts',
+    'pauses',
+    'partitions',
+    'messages lost',
+    'messages doubled',
+  ]) {
     expect(reached[name] ?? 0, name).toBeGreaterThan(0);
   }
 });

@@ -15,7 +15,8 @@ function onAsk(act: (ctx: Context, state: Notes, message: unknown) => unknown): 
 test('what a client asks, and what is injected, is frozen like any message', async () => {
   const seen: boolean[] = [];
   const { cluster } = smallCluster((_state, event) => {
-    if (event.kind === 'client' || event.kind === 'message') seen.push(Object.isFrozen((event.message as { list?: unknown }).list));
+    if (event.kind === 'client' || event.kind === 'message')
+      seen.push(Object.isFrozen((event.message as { list?: unknown }).list));
   });
   const message = { type: 'Test', list: [1] };
   cluster.fleet.ask('S1', message);
@@ -29,14 +30,24 @@ test('what a client asks, and what is injected, is frozen like any message', asy
 
 describe('effects leave in the order in which they were made', () => {
   test('a reply made after persist() waits for the write', async () => {
-    const { cluster, departures } = smallCluster(onAsk((ctx) => { void ctx.persist(); return 'done'; }));
+    const { cluster, departures } = smallCluster(
+      onAsk((ctx) => {
+        void ctx.persist();
+        return 'done';
+      }),
+    );
     cluster.fleet.ask('S1', 'go');
     await cluster.run(100);
     expect(departures('S1')).toEqual(['0 persist', '10 answer done']);
   });
 
   test('a reply made before persist() leaves at once', async () => {
-    const { cluster, departures } = smallCluster(onAsk((ctx) => { ctx.reply('done'); void ctx.persist(); }));
+    const { cluster, departures } = smallCluster(
+      onAsk((ctx) => {
+        ctx.reply('done');
+        void ctx.persist();
+      }),
+    );
     cluster.fleet.ask('S1', 'go');
     await cluster.run(100);
     expect(departures('S1')).toEqual(['0 answer done', '0 persist']);
@@ -57,7 +68,13 @@ describe('effects leave in the order in which they were made', () => {
   });
 
   test('writes are done one after the other', async () => {
-    const { cluster, departures } = smallCluster(onAsk((ctx) => { void ctx.persist(); void ctx.persist(); return 'done'; }));
+    const { cluster, departures } = smallCluster(
+      onAsk((ctx) => {
+        void ctx.persist();
+        void ctx.persist();
+        return 'done';
+      }),
+    );
     cluster.fleet.ask('S1', 'go');
     await cluster.run(100);
     expect(departures('S1')).toEqual(['0 persist', '10 persist', '20 answer done']);
@@ -80,7 +97,10 @@ describe('effects leave in the order in which they were made', () => {
   test('setting a timer is no effect: it runs while the write is under way', async () => {
     const fired: number[] = [];
     const step: Step = (_state, event, ctx) => {
-      if (event.kind === 'client') { void ctx.persist(); ctx.setTimer('t', 4); }
+      if (event.kind === 'client') {
+        void ctx.persist();
+        ctx.setTimer('t', 4);
+      }
       if (event.kind === 'timer') fired.push(ctx.now());
     };
     const { cluster } = smallCluster(step);
@@ -92,7 +112,11 @@ describe('effects leave in the order in which they were made', () => {
 
 describe('persist()', () => {
   test('writes the fields as they are at that moment, not as they are later', async () => {
-    const step = onAsk((ctx, state) => { state['kept'] = 1; void ctx.persist(); state['kept'] = 2; });
+    const step = onAsk((ctx, state) => {
+      state['kept'] = 1;
+      void ctx.persist();
+      state['kept'] = 2;
+    });
     const { cluster, events } = smallCluster(step);
     cluster.fleet.ask('S1', 'go');
     await cluster.run(100);
@@ -101,7 +125,13 @@ describe('persist()', () => {
   });
 
   test('writes durable fields only', async () => {
-    const { cluster } = smallCluster(onAsk((ctx, state) => { state['kept'] = 1; state['lost'] = 1; void ctx.persist(); }));
+    const { cluster } = smallCluster(
+      onAsk((ctx, state) => {
+        state['kept'] = 1;
+        state['lost'] = 1;
+        void ctx.persist();
+      }),
+    );
     cluster.fleet.ask('S1', 'go');
     await cluster.run(100);
     expect(cluster.fleet.node('S1').disk.contents).toEqual({ kept: 1 });
@@ -110,7 +140,10 @@ describe('persist()', () => {
   test('tells the node when it is done, after what waited for it has left', async () => {
     const order: string[] = [];
     const step: Step = (state, event, ctx) => {
-      if (event.kind === 'client') { void ctx.persist(); ctx.send('S2', { type: 'Late' }); }
+      if (event.kind === 'client') {
+        void ctx.persist();
+        ctx.send('S2', { type: 'Late' });
+      }
       if (event.kind === 'durable') order.push(`durable ${ctx.now()} disk ${String(ctx.disk['kept'])}`);
       return state && undefined;
     };
@@ -118,15 +151,25 @@ describe('persist()', () => {
     cluster.fleet.ask('S1', 'go');
     await cluster.run(100);
     expect(order).toEqual(['durable 10 disk 0']);
-    const kinds = events.flatMap((event) => (event.kind === 'written' || (event.kind === 'leave' && event.departure.kind === 'send') || (event.kind === 'step' && event.event.kind === 'durable') ? [event.kind] : []));
+    const kinds = events.flatMap((event) =>
+      event.kind === 'written' ||
+      (event.kind === 'leave' && event.departure.kind === 'send') ||
+      (event.kind === 'step' && event.event.kind === 'durable')
+        ? [event.kind]
+        : [],
+    );
     expect(kinds).toEqual(['written', 'leave', 'step']);
   });
 
   test('runs what a synchronous handler has chained to it as soon as the write is done', async () => {
-    const { cluster, departures } = smallCluster(onAsk((ctx) => {
-      const request = ctx.request;
-      void ctx.persist().then(() => { ctx.reply('done', request); });
-    }));
+    const { cluster, departures } = smallCluster(
+      onAsk((ctx) => {
+        const request = ctx.request;
+        void ctx.persist().then(() => {
+          ctx.reply('done', request);
+        });
+      }),
+    );
     cluster.fleet.ask('S1', 'go');
     await cluster.run(100);
     expect(departures('S1')).toEqual(['0 persist', '10 answer done']);
@@ -145,7 +188,11 @@ describe('what crosses between servers', () => {
       } else if (event.kind === 'message') {
         const { list } = event.message as unknown as { list: number[] };
         seen.push([...list]);
-        try { list.push(3); } catch (error) { refused = error; }
+        try {
+          list.push(3);
+        } catch (error) {
+          refused = error;
+        }
       }
     };
     const { cluster } = smallCluster(step);
@@ -169,7 +216,12 @@ describe('what crosses between servers', () => {
   });
 
   test('a request is answered once, also when the handler both replies and returns', async () => {
-    const { cluster, departures } = smallCluster(onAsk((ctx) => { ctx.reply('first'); return 'second'; }));
+    const { cluster, departures } = smallCluster(
+      onAsk((ctx) => {
+        ctx.reply('first');
+        return 'second';
+      }),
+    );
     cluster.fleet.ask('S1', 'go');
     await cluster.run(100);
     expect(departures('S1')).toEqual(['0 answer first']);
@@ -177,7 +229,10 @@ describe('what crosses between servers', () => {
 
   test('a request may be answered in a later event, by its number', async () => {
     const step: Step = (state, event, ctx) => {
-      if (event.kind === 'client') { state['lost'] = ctx.request; ctx.setTimer('t', 20); }
+      if (event.kind === 'client') {
+        state['lost'] = ctx.request;
+        ctx.setTimer('t', 20);
+      }
       if (event.kind === 'timer') ctx.reply('late', state['lost'] as number);
     };
     const { cluster, departures } = smallCluster(step);
@@ -200,19 +255,40 @@ describe('timers', () => {
   };
 
   test('fire once, at their time, in the order of their times', async () => {
-    expect(await fires((ctx) => { ctx.setTimer('b', 20); ctx.setTimer('a', 10); })).toEqual(['10 a', '20 b']);
+    expect(
+      await fires((ctx) => {
+        ctx.setTimer('b', 20);
+        ctx.setTimer('a', 10);
+      }),
+    ).toEqual(['10 a', '20 b']);
   });
 
   test('move when they are set again', async () => {
-    expect(await fires((ctx) => { ctx.setTimer('a', 10); ctx.setTimer('a', 30); })).toEqual(['30 a']);
+    expect(
+      await fires((ctx) => {
+        ctx.setTimer('a', 10);
+        ctx.setTimer('a', 30);
+      }),
+    ).toEqual(['30 a']);
   });
 
   test('do not fire once cancelled', async () => {
-    expect(await fires((ctx) => { ctx.setTimer('a', 10); ctx.setTimer('b', 10); ctx.cancelTimer('a'); })).toEqual(['10 b']);
+    expect(
+      await fires((ctx) => {
+        ctx.setTimer('a', 10);
+        ctx.setTimer('b', 10);
+        ctx.cancelTimer('a');
+      }),
+    ).toEqual(['10 b']);
   });
 
   test('count whole milliseconds, none of them negative', async () => {
-    expect(await fires((ctx) => { ctx.setTimer('a', 10.9); ctx.setTimer('b', -5); })).toEqual(['0 b', '10 a']);
+    expect(
+      await fires((ctx) => {
+        ctx.setTimer('a', 10.9);
+        ctx.setTimer('b', -5);
+      }),
+    ).toEqual(['0 b', '10 a']);
   });
 
   test('are refused at a time that is not a number', async () => {

@@ -10,7 +10,8 @@ export const EXCHANGE = '$exchange';
 
 export function exchangeFunctions(module: Module, instead: Instead): Module {
   const exchange = module[EXCHANGE];
-  if (typeof exchange !== 'function') return Object.fromEntries(Object.entries(module).map(([name, value]) => [name, exchanged(value, name, instead)]));
+  if (typeof exchange !== 'function')
+    return Object.fromEntries(Object.entries(module).map(([name, value]) => [name, exchanged(value, name, instead)]));
   (exchange as Callable)((value: unknown, name: string) => exchanged(value, name, instead));
   return module;
 }
@@ -20,5 +21,10 @@ function exchanged(value: unknown, name: string, instead: Instead): unknown {
   if (typeof value !== 'object' || value === null || Array.isArray(value)) return value;
   const entries = Object.entries(value);
   if (!entries.some(([, one]) => typeof one === 'function')) return value;
-  return Object.fromEntries(entries.map(([key, one]) => [key, typeof one === 'function' ? instead(one as Callable, `${name}.${key}`) : (one as unknown)]));
+  return Object.fromEntries(
+    entries.map(([key, one]) => [
+      key,
+      typeof one === 'function' ? instead(one as Callable, `${name}.${key}`) : (one as unknown),
+    ]),
+  );
 }

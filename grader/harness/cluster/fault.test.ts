@@ -18,7 +18,11 @@ function thrownBy(run: () => unknown): unknown {
 
 describe('known kinds of errors are named', () => {
   test('a body that is not written yet fails, and is no error of the learner', () => {
-    expect(faultOf(new NotWrittenYet('quorumMatch'), [file])).toEqual({ verdict: 'fail', summary: 'quorumMatch is not written yet', finding: 'NOT-WRITTEN' });
+    expect(faultOf(new NotWrittenYet('quorumMatch'), [file])).toEqual({
+      verdict: 'fail',
+      summary: 'quorumMatch is not written yet',
+      finding: 'NOT-WRITTEN',
+    });
   });
 
   test('time and chance from outside', () => {
@@ -32,38 +36,89 @@ describe('known kinds of errors are named', () => {
   });
 
   test('something that is not plain data', () => {
-    expect(faultOf(new NotPlain('the state.own.f', 'a function'), [file])).toMatchObject({ verdict: 'learner-error', finding: 'G-NOT-PLAIN' });
+    expect(faultOf(new NotPlain('the state.own.f', 'a function'), [file])).toMatchObject({
+      verdict: 'learner-error',
+      finding: 'G-NOT-PLAIN',
+    });
   });
 
   const frozen = frozenCopy({ entries: [{ term: 2 }, { term: 1 }], map: new Map([[1, 1]]), set: new Set([1]) });
   test.each<[string, () => unknown]>([
-    ['assigning to a field', () => { (frozen as { entries: unknown }).entries = []; }],
-    ['assigning to an item', () => { frozen.entries[0] = { term: 2 }; }],
+    [
+      'assigning to a field',
+      () => {
+        (frozen as { entries: unknown }).entries = [];
+      },
+    ],
+    [
+      'assigning to an item',
+      () => {
+        frozen.entries[0] = { term: 2 };
+      },
+    ],
     ['pushing', () => frozen.entries.push({ term: 2 })],
     ['popping', () => frozen.entries.pop()],
     ['splicing', () => frozen.entries.splice(0, 1)],
     ['sorting', () => frozen.entries.sort((a, b) => a.term - b.term)],
-    ['setting the length', () => { frozen.entries.length = 0; }],
-    ['deleting a field', () => { delete (frozen as { entries?: unknown }).entries; }],
-    ['adding a field', () => { (frozen as Record<string, unknown>)['extra'] = 1; }],
+    [
+      'setting the length',
+      () => {
+        frozen.entries.length = 0;
+      },
+    ],
+    [
+      'deleting a field',
+      () => {
+        delete (frozen as { entries?: unknown }).entries;
+      },
+    ],
+    [
+      'adding a field',
+      () => {
+        (frozen as Record<string, unknown>)['extra'] = 1;
+      },
+    ],
     ['defining a property', () => Object.defineProperty(frozen, 'entries', { value: 1 })],
     ['setting in a Map', () => frozen.map.set(2, 2)],
-    ['clearing a Set', () => { frozen.set.clear(); }],
+    [
+      'clearing a Set',
+      () => {
+        frozen.set.clear();
+      },
+    ],
   ])('changing something frozen: %s', (_name, run) => {
     expect(faultOf(thrownBy(run), [file])).toMatchObject({ verdict: 'learner-error', finding: 'G-ALIAS' });
   });
 
   test('any other TypeError is just an error', () => {
-    const failure = faultOf(thrownBy(() => (undefined as unknown as { x: number }).x), [file]);
+    const failure = faultOf(
+      thrownBy(() => (undefined as unknown as { x: number }).x),
+      [file],
+    );
     expect(failure.finding).toBeUndefined();
     expect(failure.summary).toBe("The code threw TypeError: Cannot read properties of undefined (reading 'x')");
   });
 });
 
 describe('whatever is thrown, there is a sentence about it', () => {
-  const trap = (): never => { throw new Error('a trap'); };
-  const traps = new Proxy({}, { get: trap, has: trap, getPrototypeOf: trap, ownKeys: trap, getOwnPropertyDescriptor: trap });
-  const self: unknown = new Proxy({}, { getPrototypeOf: () => { throw self; }, get: () => { throw self; } });
+  const trap = (): never => {
+    throw new Error('a trap');
+  };
+  const traps = new Proxy(
+    {},
+    { get: trap, has: trap, getPrototypeOf: trap, ownKeys: trap, getOwnPropertyDescriptor: trap },
+  );
+  const self: unknown = new Proxy(
+    {},
+    {
+      getPrototypeOf: () => {
+        throw self;
+      },
+      get: () => {
+        throw self;
+      },
+    },
+  );
   function withGetters(): Error {
     const error = new TypeError('x');
     for (const key of ['stack', 'name', 'message']) Object.defineProperty(error, key, { get: trap });
@@ -100,12 +155,18 @@ describe('the place in the learner’s file', () => {
   const withStack = (stack: string): Error => Object.assign(new Error('x'), { stack });
 
   test('is the innermost that the stack names', () => {
-    const error = withStack(`Error: x\n    at Map.get (node:internal)\n    at inner (${file}:12:5)\n    at outer (file://${file}:30:1)`);
+    const error = withStack(
+      `Error: x\n    at Map.get (node:internal)\n    at inner (${file}:12:5)\n    at outer (file://${file}:30:1)`,
+    );
     expect(faultOf(error, [file]).location).toEqual({ file, line: 12, column: 5 });
   });
 
   test('is found behind a query, as of a second copy of the module', () => {
-    expect(faultOf(withStack(`Error: x\n    at file://${file}?instance=1:7:9`), [file]).location).toEqual({ file, line: 7, column: 9 });
+    expect(faultOf(withStack(`Error: x\n    at file://${file}?instance=1:7:9`), [file]).location).toEqual({
+      file,
+      line: 7,
+      column: 9,
+    });
   });
 
   test('is missing where the stack does not name the file', () => {

@@ -34,7 +34,10 @@ export function faultOf(thrown: unknown, files: readonly string[]): Fault {
 /** The same for what was thrown as a file was loaded: nothing that could be shared had been delivered by then. */
 export function loadFaultOf(thrown: unknown, files: readonly string[]): Fault {
   const { finding, location, ...fault } = faultOf(thrown, files);
-  return { ...(finding === 'G-ALIAS' ? hardenedFault(thrown) : { ...fault, ...(finding !== undefined && { finding }) }), ...(location && { location }) };
+  return {
+    ...(finding === 'G-ALIAS' ? hardenedFault(thrown) : { ...fault, ...(finding !== undefined && { finding }) }),
+    ...(location && { location }),
+  };
 }
 
 function hardenedFault(thrown: unknown): Fault {
@@ -55,7 +58,8 @@ export function shapeFault(thrown: unknown): Fault {
 
 function classify(thrown: unknown): Fault {
   if (thrown instanceof NotWrittenYet) return { verdict: 'fail', summary: thrown.message, finding: 'NOT-WRITTEN' };
-  if (thrown instanceof NondeterminismError) return { verdict: 'learner-error', summary: thrown.message, finding: 'G-NONDET' };
+  if (thrown instanceof NondeterminismError)
+    return { verdict: 'learner-error', summary: thrown.message, finding: 'G-NONDET' };
   if (thrown instanceof ExitError) return { verdict: 'crashed', summary: thrown.message };
   if (thrown instanceof OutputError) return { verdict: 'output-limit', summary: thrown.message };
   if (thrown instanceof SearchError) return { verdict: 'fail', summary: thrown.message };
@@ -79,7 +83,9 @@ function message(thrown: unknown): string {
 function isFrozenWrite(thrown: unknown): boolean {
   return (
     thrown instanceof TypeError &&
-    /read only property|object is not extensible|Cannot delete property|Cannot (add|change|redefine)/.test(message(thrown))
+    /read only property|object is not extensible|Cannot delete property|Cannot (add|change|redefine)/.test(
+      message(thrown),
+    )
   );
 }
 

@@ -67,7 +67,10 @@ export function firstLife(options: FleetOptions, node: NodeId): HeldNode | Promi
 }
 
 /** What is the same for every life of a node. */
-function parentage({ servers, clients, seed, adversaries }: FleetOptions, node: NodeId): Omit<Birth, 'life' | 'contents'> {
+function parentage(
+  { servers, clients, seed, adversaries }: FleetOptions,
+  node: NodeId,
+): Omit<Birth, 'life' | 'contents'> {
   const adversary = adversaries?.[node];
   return { node, servers, seed, ...(clients && clients.length > 0 && { clients }), ...(adversary && { adversary }) };
 }
@@ -186,7 +189,11 @@ export class Fleet {
   inject(from: NodeId, to: NodeId, given: Message): void {
     const message = frozenCopy(given, undefined, 'the message');
     const caller: Caller = { kind: 'server', from, request: message, call: undefined };
-    this.#deliver(this.node(to), { do: 'inject', from, to, message }, { event: { kind: 'message', from, message }, caller });
+    this.#deliver(
+      this.node(to),
+      { do: 'inject', from, to, message },
+      { event: { kind: 'message', from, message }, caller },
+    );
   }
 
   /** `isInstant` where it is part of the step that set the timer. */
@@ -214,7 +221,11 @@ export class Fleet {
       case 'timer':
         return this.fire(due.node.id, due.name, due.isInstant);
       case 'give-up':
-        return this.#deliver(due.node, { do: 'give-up', ...due.name }, { event: { kind: 'timer', name: 'rpc timeout' }, settle: { kind: 'timeout', id: due.id } });
+        return this.#deliver(
+          due.node,
+          { do: 'give-up', ...due.name },
+          { event: { kind: 'timer', name: 'rpc timeout' }, settle: { kind: 'timeout', id: due.id } },
+        );
       case 'written':
         return this.#written(due);
     }
@@ -351,7 +362,17 @@ export class Fleet {
     host.recorded = after;
     const changed = changedFields(before, after);
     for (const effect of effects) this.#departures.take(host, effect);
-    this.#record({ kind: 'step', at: this.#now, node: host.id, event, before, after, changed, ...(digest !== undefined && { digest }), output });
+    this.#record({
+      kind: 'step',
+      at: this.#now,
+      node: host.id,
+      event,
+      before,
+      after,
+      changed,
+      ...(digest !== undefined && { digest }),
+      output,
+    });
     this.#departures.flush(host);
   }
 
@@ -381,7 +402,13 @@ export class Fleet {
       if (this.#options.onEvent(event)) this.#stopped = true;
     } catch (thrown) {
       // Whoever reads the trace relies on the contract's types; node code need not have kept them.
-      this.error ??= { node: 'node' in event ? event.node : '', event: undefined, fault: shapeFault(thrown), output: [], ...stopHere() };
+      this.error ??= {
+        node: 'node' in event ? event.node : '',
+        event: undefined,
+        fault: shapeFault(thrown),
+        output: [],
+        ...stopHere(),
+      };
     }
   }
 }

@@ -9,7 +9,9 @@ export class NondeterminismError extends Error {
   readonly api: string;
 
   constructor(api: string) {
-    super(`${api} was called in node code, so the same seed would not give the same run; use the context (${remedies[api] ?? 'ctx'}) instead`);
+    super(
+      `${api} was called in node code, so the same seed would not give the same run; use the context (${remedies[api] ?? 'ctx'}) instead`,
+    );
     this.name = 'NondeterminismError';
     this.api = api;
   }

@@ -1,5 +1,12 @@
 import type { Behaviour } from '../node/behaviour.ts';
-import { isClient, type Milliseconds, type Message, type NodeEvent, type NodeId, type RequestId } from '../node/node.ts';
+import {
+  isClient,
+  type Milliseconds,
+  type Message,
+  type NodeEvent,
+  type NodeId,
+  type RequestId,
+} from '../node/node.ts';
 import type { StateCopy } from '../trace/events.ts';
 import type { Fault } from './fault.ts';
 import type { Doing, NotedCall, Trial } from './trial-data.ts';
@@ -30,7 +37,11 @@ export interface Birth {
 }
 
 /** To whom a node may send: servers to all others, clients to servers. */
-export function reachableFrom({ node, servers, clients = [] }: Pick<Birth, 'node' | 'servers' | 'clients'>): readonly NodeId[] {
+export function reachableFrom({
+  node,
+  servers,
+  clients = [],
+}: Pick<Birth, 'node' | 'servers' | 'clients'>): readonly NodeId[] {
   return [...servers, ...(isClient(node) ? [] : clients)].filter((other) => other !== node);
 }
 
@@ -72,7 +83,13 @@ export type Settlement =
 /** What the code asked of the world, in order. Numbers of requests count up within the life. */
 export type Effect =
   /** `timeoutMs` is set where the code waits for the reply. */
-  | { readonly kind: 'send'; readonly to: NodeId; readonly message: Message; readonly id: RequestId; readonly timeoutMs?: Milliseconds }
+  | {
+      readonly kind: 'send';
+      readonly to: NodeId;
+      readonly message: Message;
+      readonly id: RequestId;
+      readonly timeoutMs?: Milliseconds;
+    }
   | { readonly kind: 'reply'; readonly request: RequestId; readonly reply: unknown }
   /** The persistent fields as they were at that moment. */
   | { readonly kind: 'persist'; readonly contents: StateCopy }

@@ -24,7 +24,11 @@ describe('a cut link', () => {
     // S1 hears B, but its reply goes the way that is cut.
     expect(state('S1')['lost']).toEqual(['5 B']);
     expect(state('S2')['lost']).toBe(0);
-    expect(events.flatMap((event) => (event.kind === 'network' ? [`${event.at} ${event.what} ${event.from}>${event.to} ${event.message}`] : []))).toEqual(['0 cut S1>S2 A', '5 cut S1>S2 B reply']);
+    expect(
+      events.flatMap((event) =>
+        event.kind === 'network' ? [`${event.at} ${event.what} ${event.from}>${event.to} ${event.message}`] : [],
+      ),
+    ).toEqual(['0 cut S1>S2 A', '5 cut S1>S2 B reply']);
   });
 
   test('stops what is under way', async () => {
@@ -76,7 +80,9 @@ describe('a held link', () => {
 
 describe('a doubled message', () => {
   test('is handled twice, and each copy is answered', async () => {
-    const { cluster, state } = smallCluster(telling, { network: { ...calmNetwork, delayMsMin: 5, delayMsMax: 5, duplication: 1, lateMsMax: 0 } });
+    const { cluster, state } = smallCluster(telling, {
+      network: { ...calmNetwork, delayMsMin: 5, delayMsMax: 5, duplication: 1, lateMsMax: 0 },
+    });
     await cluster.run(0);
     cluster.fleet.ask('S1', 'A');
     await cluster.run(100);
@@ -86,8 +92,12 @@ describe('a doubled message', () => {
   });
 
   test('is none that a client sends', async () => {
-    const asking: Step = (state, event, ctx) => (ctx.id === 'C1' && event.kind === 'client' ? ctx.send('S1', { type: 'A' }) : telling(state, event, ctx));
-    const { cluster, state } = smallCluster(asking, { servers: ['S1', 'C1'], network: { ...calmNetwork, delayMsMin: 5, delayMsMax: 5, duplication: 1, lateMsMax: 0 } });
+    const asking: Step = (state, event, ctx) =>
+      ctx.id === 'C1' && event.kind === 'client' ? ctx.send('S1', { type: 'A' }) : telling(state, event, ctx);
+    const { cluster, state } = smallCluster(asking, {
+      servers: ['S1', 'C1'],
+      network: { ...calmNetwork, delayMsMin: 5, delayMsMax: 5, duplication: 1, lateMsMax: 0 },
+    });
     await cluster.run(0);
     cluster.fleet.ask('C1', 'anything');
     await cluster.run(100);
@@ -114,7 +124,10 @@ describe('ceilings end every run', () => {
   test('a message storm reaches that of the queue', async () => {
     const storm: Step = (_state, event, ctx) => {
       if (event.kind !== 'start' && event.kind !== 'message') return;
-      for (const peer of ctx.peers) { ctx.send(peer, { type: 'Storm' }); ctx.send(peer, { type: 'Storm' }); }
+      for (const peer of ctx.peers) {
+        ctx.send(peer, { type: 'Storm' });
+        ctx.send(peer, { type: 'Storm' });
+      }
     };
     const { cluster } = smallCluster(storm, { network: quick, ceilings: { events: 100_000, queue: 2000 } });
     await cluster.run(10_000);
@@ -123,7 +136,9 @@ describe('ceilings end every run', () => {
   });
 
   test('a timer that sets itself anew without a delay reaches that of events, though time stands still', async () => {
-    const spin: Step = (_state, event, ctx) => { if (event.kind !== 'message') ctx.setTimer('again', 0); };
+    const spin: Step = (_state, event, ctx) => {
+      if (event.kind !== 'message') ctx.setTimer('again', 0);
+    };
     const { cluster } = smallCluster(spin, { ceilings: { events: 1000, queue: 2000 } });
     await cluster.run(10_000);
     expect(cluster.ceiling).toEqual({ ceiling: 'events', limit: 1000 });
@@ -131,10 +146,13 @@ describe('ceilings end every run', () => {
   });
 
   test('two servers that answer each other for ever reach that of events', async () => {
-    const { cluster } = smallCluster((_state, event, ctx) => {
-      if (event.kind === 'message') ctx.send(event.from, { type: 'Pong' });
-      if (event.kind === 'client') ctx.send('S2', { type: 'Ping' });
-    }, { ceilings: { events: 500, queue: 2000 } });
+    const { cluster } = smallCluster(
+      (_state, event, ctx) => {
+        if (event.kind === 'message') ctx.send(event.from, { type: 'Pong' });
+        if (event.kind === 'client') ctx.send('S2', { type: 'Ping' });
+      },
+      { ceilings: { events: 500, queue: 2000 } },
+    );
     await cluster.run(0);
     cluster.fleet.ask('S1', 'go');
     await cluster.run(1e9);

@@ -1,13 +1,38 @@
 import { frozenCopy, isEqual, thawedCopy } from '../kernel/plain.ts';
 import { randomFor, type Random } from '../kernel/random.ts';
-import { RpcTimeout, type Milliseconds, type NodeEvent, type NodeId, type NodeProgram, type RequestId } from '../node/node.ts';
+import {
+  RpcTimeout,
+  type Milliseconds,
+  type NodeEvent,
+  type NodeId,
+  type NodeProgram,
+  type RequestId,
+} from '../node/node.ts';
 import type { StateCopy } from '../trace/events.ts';
 import { changedFields } from '../trace/trace.ts';
 import { beginStep } from './calls.ts';
 import { Diary } from './diary.ts';
 import { faultOf, type Fault } from './fault.ts';
-import { canDrain, drainMicrotasks, inNodeCode, microtasksDrained, outsideMicrotasks, printable, takeOffence, takeOutput, takeUnheard } from './guard.ts';
-import { reachableFrom, type Birth, type Effect, type HeldNode, type Settlement, type StepInput, type StepOutput } from './held-node.ts';
+import {
+  canDrain,
+  drainMicrotasks,
+  inNodeCode,
+  microtasksDrained,
+  outsideMicrotasks,
+  printable,
+  takeOffence,
+  takeOutput,
+  takeUnheard,
+} from './guard.ts';
+import {
+  reachableFrom,
+  type Birth,
+  type Effect,
+  type HeldNode,
+  type Settlement,
+  type StepInput,
+  type StepOutput,
+} from './held-node.ts';
 import { NodeContext } from './node-context.ts';
 import { takeInHand, TrialCalls } from './trial.ts';
 
@@ -84,7 +109,8 @@ export class LiveNode implements HeldNode {
     this.random = randomFor(seed, life === 0 ? `node ${node}` : `node ${node}, life ${life}`);
     this.#program = program;
     this.#files = files;
-    if (trial?.watched !== undefined) this.#diary = new Diary(() => frozenCopy(this.#state as StateCopy, this.#copy, 'the state'), files);
+    if (trial?.watched !== undefined)
+      this.#diary = new Diary(() => frozenCopy(this.#state as StateCopy, this.#copy, 'the state'), files);
     this.#calls = trial && new TrialCalls(trial, this.#diary);
     takeInHand(this.#calls);
     this.#state = Object.assign(program.fresh(node, this.peers), thawedCopy(contents));
@@ -203,7 +229,8 @@ export class LiveNode implements HeldNode {
       const written = this.#copy === before ? undefined : this.#copy;
       this.#copy = frozenCopy(this.#state as StateCopy, this.#copy, 'the state');
       // One write with nothing after it has been compared with the state before.
-      if (written && (written !== this.#copy || this.#writes.length > 1)) this.#copy = withEqualFieldsOf(before, this.#copy);
+      if (written && (written !== this.#copy || this.#writes.length > 1))
+        this.#copy = withEqualFieldsOf(before, this.#copy);
     } catch (thrown) {
       this.#fail(thrown);
     }
@@ -310,7 +337,9 @@ export class LiveNode implements HeldNode {
 function withEqualFieldsOf(before: StateCopy, after: StateCopy): StateCopy {
   const changed = changedFields(before, after);
   if (changed.length > 0 && !changed.some((field) => isEqual(after[field], before[field]))) return after;
-  const fields = Object.entries(after).map(([field, value]) => [field, isEqual(value, before[field]) ? before[field] : value] as const);
+  const fields = Object.entries(after).map(
+    ([field, value]) => [field, isEqual(value, before[field]) ? before[field] : value] as const,
+  );
   return frozenCopy(Object.fromEntries(fields), before);
 }
 
@@ -335,7 +364,11 @@ function isRpcTimeout(thrown: unknown): boolean {
 function unheardFault(error: unknown, files: readonly string[]): Fault {
   const fault = faultOf(error, files);
   if (!isRpcTimeout(error)) return { ...fault, summary: `An error in async code that nobody awaits: ${fault.summary}` };
-  return { ...fault, summary: `An RPC was not answered, and the code didn’t catch that: ${fault.summary}`, finding: 'G-FLOATING' };
+  return {
+    ...fault,
+    summary: `An RPC was not answered, and the code didn’t catch that: ${fault.summary}`,
+    finding: 'G-FLOATING',
+  };
 }
 
 function isThenable(value: unknown): value is PromiseLike<unknown> {

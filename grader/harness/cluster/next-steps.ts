@@ -44,13 +44,18 @@ export interface Situation {
 export function nextSteps(situation: Situation): readonly NextStep[] {
   const { fleet, played, parcels, planned, isCut, neverCrashes } = situation;
   const requests = situation.requests(played.filter(({ choice }) => choice.do === 'ask').length);
-  const timeOf = (node: NodeId, timer: string): Milliseconds | undefined => planned.find(({ due }) => due.kind === 'timer' && due.node.id === node && due.name === timer)?.at;
+  const timeOf = (node: NodeId, timer: string): Milliseconds | undefined =>
+    planned.find(({ due }) => due.kind === 'timer' && due.node.id === node && due.name === timer)?.at;
   const hasArrived = arrivedIn(played);
   const stepTo = stepIn(situation);
   return [
-    ...parcels.filter((parcel) => !hasArrived(parcel)).map((parcel) => ({ step: stepTo({ do: 'deliver', ...parcel.name }), node: parcel.to, parcel })),
+    ...parcels
+      .filter((parcel) => !hasArrived(parcel))
+      .map((parcel) => ({ step: stepTo({ do: 'deliver', ...parcel.name }), node: parcel.to, parcel })),
     ...lies(situation).map((lie) => ({ step: stepTo(lie), node: lie.to })),
-    ...planned.flatMap(({ due, at }) => (due.kind === 'give-up' ? [{ step: stepTo({ do: 'give-up', ...due.name }, at), node: due.node.id }] : [])),
+    ...planned.flatMap(({ due, at }) =>
+      due.kind === 'give-up' ? [{ step: stepTo({ do: 'give-up', ...due.name }, at), node: due.node.id }] : [],
+    ),
     ...[...fleet.nodes.values()].flatMap(({ id: node, isUp, isWriting, timers, effectsUntilCrash }) => {
       const canAsk = isUp && (isClient(node) ? fleet.isFree(node) : fleet.nodes.size === fleet.servers.length);
       const steps = [
@@ -70,7 +75,11 @@ export function nextSteps(situation: Situation): readonly NextStep[] {
 function lies({ parcels, played, contradict }: Situation): readonly Extract<Choice, { do: 'inject' }>[] {
   const messages = parcels.filter(({ reply }) => !reply);
   const all = messages.flatMap(({ from, to, message }) => {
-    const other = contradict(from, message, messages.filter((one) => one.to === from).map((one) => one.message));
+    const other = contradict(
+      from,
+      message,
+      messages.filter((one) => one.to === from).map((one) => one.message),
+    );
     return other ? [{ do: 'inject', from, to, message: other } as const] : [];
   });
   const told = played.map(({ choice }) => choice);
@@ -93,9 +102,13 @@ export function possibleFaults(situation: Situation): readonly NextStep[] {
       ];
       return steps.map((step) => ({ step, node }));
     }),
-    ...parcels.filter((parcel) => !hasArrived(parcel)).map((parcel) => ({ step: stepTo({ do: 'lose', ...parcel.name }), node: parcel.to, parcel })),
+    ...parcels
+      .filter((parcel) => !hasArrived(parcel))
+      .map((parcel) => ({ step: stepTo({ do: 'lose', ...parcel.name }), node: parcel.to, parcel })),
     // A client's request goes over a connection, which brings it once or not at all.
-    ...parcels.filter((parcel) => hasArrived(parcel) && !isClient(parcel.from)).map((parcel) => ({ step: stepTo({ do: 'deliver', ...parcel.name }), node: parcel.to, parcel })),
+    ...parcels
+      .filter((parcel) => hasArrived(parcel) && !isClient(parcel.from))
+      .map((parcel) => ({ step: stepTo({ do: 'deliver', ...parcel.name }), node: parcel.to, parcel })),
   ];
 }
 

@@ -97,8 +97,10 @@ export class NodeContext implements Context {
 
   #request(to: NodeId, message: Message, timeoutMs?: Milliseconds): RequestId {
     const { id: self, peers } = this;
-    if (!this.#node.reachable.includes(to)) throw new RangeError(`${self} has no peer named ${printable(to)}; its peers are ${peers.join(', ')}`);
-    if (!isMessage(message)) throw new TypeError(`A message is an object with its kind in \`type\`; got ${printable(message)}`);
+    if (!this.#node.reachable.includes(to))
+      throw new RangeError(`${self} has no peer named ${printable(to)}; its peers are ${peers.join(', ')}`);
+    if (!isMessage(message))
+      throw new TypeError(`A message is an object with its kind in \`type\`; got ${printable(message)}`);
     const id = this.#node.nextId();
     const copy = frozenCopy(message, undefined, 'the message');
     this.#node.add({ kind: 'send', to, message: copy, id, ...(timeoutMs !== undefined && { timeoutMs }) });

@@ -47,7 +47,13 @@ export class NodeHost {
   /** Crash when this many more effects have left; Infinity for never. */
   effectsUntilCrash = Infinity;
 
-  constructor(id: NodeId, held: HeldNode, disk: { readonly options: DiskOptions; readonly random: Random }, machine: Pace, clockRate = 1) {
+  constructor(
+    id: NodeId,
+    held: HeldNode,
+    disk: { readonly options: DiskOptions; readonly random: Random },
+    machine: Pace,
+    clockRate = 1,
+  ) {
     this.machine = machine;
     this.clockRate = clockRate;
     this.id = id;

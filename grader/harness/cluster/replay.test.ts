@@ -19,19 +19,42 @@ const rough: Scenario = {
   name: 'everything goes wrong',
   servers: 5,
   network: { loss: 0.1, duplication: 0.1, late: 0.1 },
-  faults: { kinds: ['pause', 'crash', 'split', 'isolate', 'one-way', 'bridge', 'flapping', 'slow-disk'], episodes: 8, forMs: 3000 },
+  faults: {
+    kinds: ['pause', 'crash', 'split', 'isolate', 'one-way', 'bridge', 'flapping', 'slow-disk'],
+    episodes: 8,
+    forMs: 3000,
+  },
   workload: { everyMs: 60, command: put },
 };
 
 const run = (scenario: Scenario, seed: number, program: NodeProgram<object> = raftNode()): Promise<Run> =>
-  runScenario({ scenario, seed, open: openWith(program), protocol: raftView as unknown as ProtocolView, checkers: Object.values(raftCheckers) });
+  runScenario({
+    scenario,
+    seed,
+    open: openWith(program),
+    protocol: raftView as unknown as ProtocolView,
+    checkers: Object.values(raftCheckers),
+  });
 
-function replayOf({ seed }: Run, scenario: Scenario, schedule: Schedule, program: NodeProgram<object> = raftNode()): Promise<Run> {
-  return replay({ schedule, seed, servers: serversOf(scenario), start: scenario.start ?? {}, open: openWith(program), checkers: Object.values(raftCheckers) });
+function replayOf(
+  { seed }: Run,
+  scenario: Scenario,
+  schedule: Schedule,
+  program: NodeProgram<object> = raftNode(),
+): Promise<Run> {
+  return replay({
+    schedule,
+    seed,
+    servers: serversOf(scenario),
+    start: scenario.start ?? {},
+    open: openWith(program),
+    checkers: Object.values(raftCheckers),
+  });
 }
 
 /** What a replay has no part in: the network, and a server that waits. */
-const isAround = ({ kind }: TraceEvent): boolean => kind === 'network' || kind === 'links' || kind === 'pause' || kind === 'resume';
+const isAround = ({ kind }: TraceEvent): boolean =>
+  kind === 'network' || kind === 'links' || kind === 'pause' || kind === 'resume';
 
 function hashOf(events: readonly TraceEvent[]): string {
   const trace = new Trace();
@@ -74,9 +97,22 @@ describe('a schedule replayed without clock and network', () => {
       faults: { kinds: ['crash', 'pause'], episodes: 4, forMs: 1500 },
       script: [1, 2, 3].flatMap((n) => ['S1', 'S2', 'S3'].map((node) => ({ do: 'ask', node, message: n }) as const)),
     };
-    const original = await runScenario({ scenario, seed: 3, open: openWith(program), protocol: raftView as unknown as ProtocolView, checkers: [] });
+    const original = await runScenario({
+      scenario,
+      seed: 3,
+      open: openWith(program),
+      protocol: raftView as unknown as ProtocolView,
+      checkers: [],
+    });
     expect(JSON.stringify(original.trace.events)).toContain('is silent');
-    const again = await replay({ schedule: original.schedule, seed: 3, servers: serversOf(scenario), start: {}, open: openWith(program), checkers: [] });
+    const again = await replay({
+      schedule: original.schedule,
+      seed: 3,
+      servers: serversOf(scenario),
+      start: {},
+      open: openWith(program),
+      checkers: [],
+    });
     expect(hashOf(again.trace.events)).toBe(hashOf(original.trace.events));
   });
 
@@ -94,7 +130,9 @@ describe('a schedule replayed without clock and network', () => {
     for (let seed = 1; seed <= 10; seed++) {
       const original = await run(rough, seed);
       for (let kept = 2; kept <= 5; kept++) {
-        const part = original.schedule.filter(({ id, choice }) => choice.do === 'start' || (id * 7919 + seed) % kept !== 0);
+        const part = original.schedule.filter(
+          ({ id, choice }) => choice.do === 'start' || (id * 7919 + seed) % kept !== 0,
+        );
         const again = await replayOf(original, rough, part);
         expect(again.broken?.violation ?? again.error, `seed ${seed}, one in ${kept} left out`).toBeUndefined();
       }
@@ -119,8 +157,18 @@ describe('with writes that take no time', () => {
       { id: 1, at: 0, choice: { do: 'ask', node: 'S1', message: 'go' } },
       { id: 2, at: 0, choice: { do: 'deliver', cause: 1, to: 'S2', nth: 0 } },
     ];
-    const { trace } = await replay({ schedule, seed: 1, servers: ['S1', 'S2'], start: {}, open: openWith(program), checkers: [], atOnce: { mayFire: () => true } });
-    const told = trace.events.map((event) => (event.kind === 'step' ? `${event.node} ${event.event.kind}` : event.kind));
+    const { trace } = await replay({
+      schedule,
+      seed: 1,
+      servers: ['S1', 'S2'],
+      start: {},
+      open: openWith(program),
+      checkers: [],
+      atOnce: { mayFire: () => true },
+    });
+    const told = trace.events.map((event) =>
+      event.kind === 'step' ? `${event.node} ${event.event.kind}` : event.kind,
+    );
     expect(told).toEqual(['begin', 'S1 client', 'leave', 'written', 'leave', 'S1 durable', 'S2 message']);
   });
 
@@ -140,7 +188,15 @@ describe('with writes that take no time', () => {
       { id: 2, at: 0, choice: { do: 'ask', node: 'S1', message: 'go' } },
       { id: 3, at: 0, choice: { do: 'deliver', cause: 2, to: 'S2', nth: 0 } },
     ];
-    const { trace } = await replay({ schedule, seed: 1, servers: ['S1', 'S2'], start: {}, open: openWith(program), checkers: [], atOnce: { mayFire: () => true } });
+    const { trace } = await replay({
+      schedule,
+      seed: 1,
+      servers: ['S1', 'S2'],
+      start: {},
+      open: openWith(program),
+      checkers: [],
+      atOnce: { mayFire: () => true },
+    });
     expect(trace.events.at(-1)).toMatchObject({ kind: 'crash', node: 'S1', unsent: 1, disk: { kept: 1 } });
   });
 });
@@ -160,20 +216,57 @@ test('what could come next is all that can happen, and nothing else', async () =
     },
   };
   const start: Schedule = ['S1', 'S2'].map((node, i) => ({ id: i + 1, at: 0, choice: { do: 'start', node } }));
-  const open = await OpenRun.begin({ seed: 1, servers: ['S1', 'S2'], start: {}, open: openWith(program), checkers: [], requests: (asked) => [`request ${asked + 1}`] });
+  const open = await OpenRun.begin({
+    seed: 1,
+    servers: ['S1', 'S2'],
+    start: {},
+    open: openWith(program),
+    checkers: [],
+    requests: (asked) => [`request ${asked + 1}`],
+  });
   await open.play(start);
   /** Takes the step that is called so, and answers with what could come after it. */
   const after = async (taken?: string): Promise<readonly string[]> => {
-    const named = () => open.next().map(({ step, node, parcel }) => [`${node} ${step.choice.do}${parcel ? (parcel.reply ? ' reply' : ' message') : ''}`, step] as const);
+    const named = () =>
+      open
+        .next()
+        .map(
+          ({ step, node, parcel }) =>
+            [`${node} ${step.choice.do}${parcel ? (parcel.reply ? ' reply' : ' message') : ''}`, step] as const,
+        );
     const step = named().find(([name]) => name === taken)?.[1];
     if (step) await open.play([step]);
     return named().map(([name, { at }]) => `${at} ${name}`);
   };
   expect(await after()).toEqual(['1 S1 ask', '1 S1 crash', '1 S2 ask', '1 S2 crash']);
   // The message waits for the write; the timer, and patience, run already.
-  expect(await after('S1 ask')).toEqual(['201 S1 give-up', '2 S1 written', '51 S1 fire', '2 S1 ask', '2 S1 crash', '2 S2 ask', '2 S2 crash']);
-  expect(await after('S1 written')).toEqual(['3 S2 deliver message', '201 S1 give-up', '51 S1 fire', '3 S1 ask', '3 S1 crash', '3 S2 ask', '3 S2 crash']);
-  expect(await after('S2 deliver message')).toEqual(['4 S1 deliver reply', '201 S1 give-up', '51 S1 fire', '4 S1 ask', '4 S1 crash', '4 S2 ask', '4 S2 crash']);
+  expect(await after('S1 ask')).toEqual([
+    '201 S1 give-up',
+    '2 S1 written',
+    '51 S1 fire',
+    '2 S1 ask',
+    '2 S1 crash',
+    '2 S2 ask',
+    '2 S2 crash',
+  ]);
+  expect(await after('S1 written')).toEqual([
+    '3 S2 deliver message',
+    '201 S1 give-up',
+    '51 S1 fire',
+    '3 S1 ask',
+    '3 S1 crash',
+    '3 S2 ask',
+    '3 S2 crash',
+  ]);
+  expect(await after('S2 deliver message')).toEqual([
+    '4 S1 deliver reply',
+    '201 S1 give-up',
+    '51 S1 fire',
+    '4 S1 ask',
+    '4 S1 crash',
+    '4 S2 ask',
+    '4 S2 crash',
+  ]);
   // Nobody waits any more for the reply to an earlier life.
   expect(await after('S1 crash')).toEqual(['5 S1 restart', '5 S2 ask', '5 S2 crash']);
   expect(open.run.schedule.at(-1)).toEqual({ id: 6, at: 4, choice: { do: 'crash', node: 'S1' } });
@@ -188,14 +281,24 @@ test('a message is lost or comes again, and a cut link brings nothing until it i
       if (event.kind === 'message') (state as { heard: number }).heard += 1;
     },
   };
-  const open = await OpenRun.begin({ seed: 1, servers: ['S1', 'S2', 'S3'], start: {}, open: openWith(program), checkers: [], requests: () => ['tell'] });
+  const open = await OpenRun.begin({
+    seed: 1,
+    servers: ['S1', 'S2', 'S3'],
+    start: {},
+    open: openWith(program),
+    checkers: [],
+    requests: () => ['tell'],
+  });
   /** Does the first thing of the kind that is offered. */
   const choose = async (...kind: readonly unknown[]): Promise<void> => {
-    const step = [...open.next(), ...open.faults()].find(({ step: { choice }, node }) => choice.do === kind[0] && node === kind[1])?.step;
+    const step = [...open.next(), ...open.faults()].find(
+      ({ step: { choice }, node }) => choice.do === kind[0] && node === kind[1],
+    )?.step;
     expect(step, kind.join(' ')).toBeDefined();
     if (step) await open.play([step]);
   };
-  const underWay = (): readonly string[] => open.next().flatMap(({ parcel }) => (parcel ? [`${parcel.from} to ${parcel.to}`] : []));
+  const underWay = (): readonly string[] =>
+    open.next().flatMap(({ parcel }) => (parcel ? [`${parcel.from} to ${parcel.to}`] : []));
   const heard = (): unknown => open.run.trace.events.findLast((event) => event.kind === 'step')?.after;
 
   await choose('ask', 'S1');
@@ -213,7 +316,18 @@ test('a message is lost or comes again, and a cut link brings nothing until it i
   // What was under way has waited; what was sent into the cut is gone, and S1 and S3 are still apart.
   expect(underWay()).toEqual(['S1 to S2']);
   const { trace, schedule } = open.run;
-  expect(trace.events.flatMap((event) => (event.kind === 'network' ? [`${event.what} to ${event.to}`] : []))).toEqual(['lost to S2', 'cut to S2', 'cut to S3']);
-  const again = await replay({ seed: 1, servers: ['S1', 'S2', 'S3'], start: {}, open: openWith(program), checkers: [], schedule });
+  expect(trace.events.flatMap((event) => (event.kind === 'network' ? [`${event.what} to ${event.to}`] : []))).toEqual([
+    'lost to S2',
+    'cut to S2',
+    'cut to S3',
+  ]);
+  const again = await replay({
+    seed: 1,
+    servers: ['S1', 'S2', 'S3'],
+    start: {},
+    open: openWith(program),
+    checkers: [],
+    schedule,
+  });
   expect(again.trace.hash()).toBe(trace.hash());
 });

@@ -7,12 +7,24 @@ import { fastMachine, Fleet, openFleet, type FleetOptions } from './fleet.ts';
 import { outsideMicrotasks } from './guard.ts';
 import { isPrompt, type HeldNode } from './held-node.ts';
 import { Judge } from './judge.ts';
-import { keyOf, nextSteps, possibleFaults, type Contradict, type NextStep, type Planned, type RequestsAfter, type Situation } from './next-steps.ts';
+import {
+  keyOf,
+  nextSteps,
+  possibleFaults,
+  type Contradict,
+  type NextStep,
+  type Planned,
+  type RequestsAfter,
+  type Situation,
+} from './next-steps.ts';
 import type { Choice, Schedule, ScheduleStep } from './schedule.ts';
 import { runOf, type Run } from './simulation.ts';
 import type { Due, Parcel, Surroundings } from './surroundings.ts';
 
-export interface OpenRunOptions extends Pick<FleetOptions, 'seed' | 'servers' | 'clients' | 'adversaries' | 'clockRates' | 'start' | 'open'> {
+export interface OpenRunOptions extends Pick<
+  FleetOptions,
+  'seed' | 'servers' | 'clients' | 'adversaries' | 'clockRates' | 'start' | 'open'
+> {
   readonly checkers: readonly Checker[];
   /**
    * As in exploration: writes take no time and are no steps of their own, and neither is the
@@ -63,7 +75,13 @@ export class OpenRun implements Surroundings {
   /** All nodes are there, and nothing has happened to them. */
   static async begin(options: OpenRunOptions): Promise<OpenRun> {
     const judge = new Judge(options.checkers);
-    const fleetOptions: FleetOptions = { ...options, disk: instantDisk, machine: fastMachine, exchangeStates: false, onEvent: (event) => judge.onEvent(event) };
+    const fleetOptions: FleetOptions = {
+      ...options,
+      disk: instantDisk,
+      machine: fastMachine,
+      exchangeStates: false,
+      onEvent: (event) => judge.onEvent(event),
+    };
     return new OpenRun(fleetOptions, await openFleet(fleetOptions), judge, options);
   }
 
@@ -99,9 +117,21 @@ export class OpenRun implements Surroundings {
 
   get #situation(): Situation {
     const { requests = () => [], contradict = () => undefined, neverCrashes = false } = this.#options;
-    const parcels = [...this.#parcels.values()].filter((due) => this.#fleet.isAwaited(due) && !this.#isCut(due.parcel.from, due.parcel.to)).map(({ parcel }) => parcel);
+    const parcels = [...this.#parcels.values()]
+      .filter((due) => this.#fleet.isAwaited(due) && !this.#isCut(due.parcel.from, due.parcel.to))
+      .map(({ parcel }) => parcel);
     const planned = this.#planned.filter(({ due }) => this.#fleet.isAwaited(due));
-    return { fleet: this.#fleet, now: this.#now, played: this.#played, parcels, planned, isCut: (a, b) => this.#isCut(a, b), requests, contradict, neverCrashes };
+    return {
+      fleet: this.#fleet,
+      now: this.#now,
+      played: this.#played,
+      parcels,
+      planned,
+      isCut: (a, b) => this.#isCut(a, b),
+      requests,
+      contradict,
+      neverCrashes,
+    };
   }
 
   /** Returns true when it stopped because the code's answer must come first. */
@@ -161,12 +191,18 @@ export class OpenRun implements Surroundings {
       case 'note':
         return fleet.note(choice.text);
       case 'cut': {
-        const others = choice.from === undefined ? fleet.servers.filter((other) => other !== choice.node) : [choice.from];
-        const more = others.filter((other) => !this.#isCut(choice.node, other)).map((other) => [choice.node, other] as const);
+        const others =
+          choice.from === undefined ? fleet.servers.filter((other) => other !== choice.node) : [choice.from];
+        const more = others
+          .filter((other) => !this.#isCut(choice.node, other))
+          .map((other) => [choice.node, other] as const);
         return this.#connect(choice, [...this.#cut, ...more]);
       }
       case 'heal':
-        return this.#connect(choice, this.#cut.filter((link) => !link.includes(choice.node)));
+        return this.#connect(
+          choice,
+          this.#cut.filter((link) => !link.includes(choice.node)),
+        );
     }
   }
 
@@ -225,7 +261,8 @@ export class OpenRun implements Surroundings {
   plan(afterMs: Milliseconds, due: Due): void {
     this.#planned.push({ due, at: this.#now + afterMs });
     if (due.kind === 'written') this.#writes.set(due.node.id, due);
-    if (due.kind === 'timer' && isPrompt(due.name) && this.#options.atOnce && !this.#options.atOnce.mayFire(due.name)) this.#works.push(due);
+    if (due.kind === 'timer' && isPrompt(due.name) && this.#options.atOnce && !this.#options.atOnce.mayFire(due.name))
+      this.#works.push(due);
     if (due.kind === 'give-up') this.#calls.set(keyOf(due.name), due);
   }
 }

@@ -24,7 +24,13 @@ export type ScriptStep =
   /** From here on manual timers, too, fire by themselves. */
   | { readonly do: 'free-timers' }
   /** Runs until all conditions hold; breaks `rule` if they don't in time. */
-  | { readonly do: 'until'; readonly all: readonly Condition[]; readonly withinMs: Milliseconds; readonly otherwise: string; readonly rule: Rule }
+  | {
+      readonly do: 'until';
+      readonly all: readonly Condition[];
+      readonly withinMs: Milliseconds;
+      readonly otherwise: string;
+      readonly rule: Rule;
+    }
   /** The conditions hold now, or `rule` is broken. */
   | { readonly do: 'expect'; readonly all: readonly Condition[]; readonly otherwise: string; readonly rule: Rule }
   /** A remark for the shown schedule. */
@@ -92,6 +98,10 @@ export interface ProtocolView {
   /** One sentence about what keeps a server from holding it. */
   readonly explainLack: (node: NodeId, states: ReadonlyMap<NodeId, StateCopy>) => string;
   /** How far a request has come on its way through the cluster; undefined where that can't be told. */
-  readonly whereIs?: (request: unknown, servers: readonly Standing<StateCopy>[], events: readonly TraceEvent[]) => string | undefined;
+  readonly whereIs?: (
+    request: unknown,
+    servers: readonly Standing<StateCopy>[],
+    events: readonly TraceEvent[],
+  ) => string | undefined;
   readonly liveness: Rule;
 }

@@ -38,14 +38,19 @@ export class Settling {
     let nextAskMs = cluster.time;
     while (!this.#isOver() && cluster.time < endMs && this.#isDue()) {
       await this.#askClients();
-      if (cluster.time >= nextAskMs && this.#lacking() !== undefined && this.#askLeader()) nextAskMs = cluster.time + ASK_EVERY_MS;
+      if (cluster.time >= nextAskMs && this.#lacking() !== undefined && this.#askLeader())
+        nextAskMs = cluster.time + ASK_EVERY_MS;
       await cluster.fleet.settle();
       await cluster.run(cluster.time + LOOK_EVERY_MS);
     }
     if (this.#isOver() || !this.#isDue()) return;
     const lacking = this.#lacking();
     if (lacking === undefined) return this.#missAnswer();
-    this.#miss(lacking, protocol.explainLack(lacking, this.#options.cluster.fleet.states()), 'so a new command has reached every server');
+    this.#miss(
+      lacking,
+      protocol.explainLack(lacking, this.#options.cluster.fleet.states()),
+      'so a new command has reached every server',
+    );
   }
 
   #isOver(): boolean {
@@ -54,18 +59,29 @@ export class Settling {
 
   #isDue(): boolean {
     if (this.#lacking() !== undefined) return true;
-    return this.#options.clients !== undefined && (this.#unanswered() !== undefined || this.#unsuccessful() !== undefined);
+    return (
+      this.#options.clients !== undefined && (this.#unanswered() !== undefined || this.#unsuccessful() !== undefined)
+    );
   }
 
   #miss(node: NodeId, summary: string, expected: string, request = this.#options.protocol.lastRequest): void {
     const { judge, protocol, withinMs } = this.#options;
     const got = protocol.whereIs?.(request, this.#standing(), judge.trace.events);
-    judge.miss(protocol.liveness, { summary, ...(got !== undefined && { got }), expected: `all faults ended ${withinMs} ms ago, ${expected}`, nodes: [node] });
+    judge.miss(protocol.liveness, {
+      summary,
+      ...(got !== undefined && { got }),
+      expected: `all faults ended ${withinMs} ms ago, ${expected}`,
+      nodes: [node],
+    });
   }
 
   #standing(): readonly Standing<StateCopy>[] {
     const { cluster } = this.#options;
-    return [...cluster.fleet.states()].map(([id, state]) => ({ id, state, disk: cluster.fleet.node(id).disk.contents }));
+    return [...cluster.fleet.states()].map(([id, state]) => ({
+      id,
+      state,
+      disk: cluster.fleet.node(id).disk.contents,
+    }));
   }
 
   // Progress of the servers.
@@ -74,7 +90,9 @@ export class Settling {
   #lacking(): NodeId | undefined {
     const { cluster, protocol, faulty } = this.#options;
     const appliedAt = this.#appliedAt(protocol.lastRequest);
-    return cluster.fleet.servers.find((id) => !faulty.includes(id) && !protocol.holds(cluster.fleet.node(id).recorded, protocol.lastRequest, appliedAt));
+    return cluster.fleet.servers.find(
+      (id) => !faulty.includes(id) && !protocol.holds(cluster.fleet.node(id).recorded, protocol.lastRequest, appliedAt),
+    );
   }
 
   /** Where a request was applied first, since this stretch began. */
@@ -143,8 +161,19 @@ export class Settling {
 
   #missAnswer(): void {
     const missed = this.#unanswered();
-    if (missed) return this.#miss(missed.node, `${missed.node} never answered the request ${JSON.stringify(missed.request)}`, 'so its result is known, or else that it is unknown', missed.request);
+    if (missed)
+      return this.#miss(
+        missed.node,
+        `${missed.node} never answered the request ${JSON.stringify(missed.request)}`,
+        'so its result is known, or else that it is unknown',
+        missed.request,
+      );
     const left = this.#unsuccessful();
-    if (left) this.#miss(left.client, `${left.client} has not succeeded with ${JSON.stringify(left.operation)}, however often it tried`, 'and all servers are up');
+    if (left)
+      this.#miss(
+        left.client,
+        `${left.client} has not succeeded with ${JSON.stringify(left.operation)}, however often it tried`,
+        'and all servers are up',
+      );
   }
 }

@@ -13,7 +13,8 @@ const trusting: Checker = {
   source: 'none',
   start: null,
   step(memory, event) {
-    if (event.kind === 'leave' && event.departure.kind === 'reply') (event.departure.reply as { term: number }).term.toFixed();
+    if (event.kind === 'leave' && event.departure.kind === 'reply')
+      (event.departure.reply as { term: number }).term.toFixed();
     return memory;
   },
 };
@@ -24,10 +25,25 @@ test('a reply that is not what the contract asks for is the fault of the node co
     durable: ['currentTerm', 'votedFor', 'log', 'snapshot'],
     step: (_state, event) => (event.kind === 'message' ? null : undefined),
   };
-  const message = { type: 'AppendEntries', term: 1, leaderId: 'S2', prevLogIndex: 0, prevLogTerm: 0, entries: [], leaderCommit: 0 };
+  const message = {
+    type: 'AppendEntries',
+    term: 1,
+    leaderId: 'S2',
+    prevLogIndex: 0,
+    prevLogTerm: 0,
+    entries: [],
+    leaderCommit: 0,
+  };
 
   const run = await runScenario({
-    scenario: { name: 'a reply of null', servers: 2, script: [{ do: 'inject', from: 'S2', to: 'S1', message }, { do: 'wait', ms: 10 }] },
+    scenario: {
+      name: 'a reply of null',
+      servers: 2,
+      script: [
+        { do: 'inject', from: 'S2', to: 'S1', message },
+        { do: 'wait', ms: 10 },
+      ],
+    },
     seed: 1,
     open: openWith(program),
     protocol: raftView as unknown as ProtocolView,

@@ -25,7 +25,10 @@ function toldTo(node: string, { trace }: Run): string[] {
 
 describe('a script', () => {
   test('begins when every server has started: that is the first thing that each hears', async () => {
-    const result = await run({ manualTimers: ['election'], script: [{ do: 'timeout', node: 'S1', timer: 'election' }] });
+    const result = await run({
+      manualTimers: ['election'],
+      script: [{ do: 'timeout', node: 'S1', timer: 'election' }],
+    });
     expect(toldTo('S1', result)).toEqual(['start', 'timer']);
     expect(toldTo('S3', result)).toEqual(['start']);
   });
@@ -35,11 +38,27 @@ describe('a script', () => {
       manualTimers: ['election'],
       script: [
         { do: 'note', text: 'before' },
-        { do: 'expect', all: [{ node: 'S1', field: 'role', is: 'follower' }, { node: 'S2', field: 'commitIndex', atLeast: 1, atMost: 3 }], otherwise: 'something was to be committed', rule },
+        {
+          do: 'expect',
+          all: [
+            { node: 'S1', field: 'role', is: 'follower' },
+            { node: 'S2', field: 'commitIndex', atLeast: 1, atMost: 3 },
+          ],
+          otherwise: 'something was to be committed',
+          rule,
+        },
         { do: 'note', text: 'after' },
       ],
     });
-    expect(result.broken).toMatchObject({ rule, violation: { summary: 'something was to be committed', got: 'S2 commitIndex = 0', expected: 'S2 commitIndex >= 1 and <= 3', nodes: ['S2'] } });
+    expect(result.broken).toMatchObject({
+      rule,
+      violation: {
+        summary: 'something was to be committed',
+        got: 'S2 commitIndex = 0',
+        expected: 'S2 commitIndex >= 1 and <= 3',
+        nodes: ['S2'],
+      },
+    });
     expect(result.trace.events.filter(({ kind }) => kind === 'note')).toHaveLength(1);
   });
 
@@ -48,19 +67,49 @@ describe('a script', () => {
       manualTimers: ['election'],
       script: [
         { do: 'timeout', node: 'S2', timer: 'election' },
-        { do: 'until', all: [{ node: 'S2', field: 'role', is: 'leader' }], withinMs: 300, otherwise: 'S2 was to lead', rule },
+        {
+          do: 'until',
+          all: [{ node: 'S2', field: 'role', is: 'leader' }],
+          withinMs: 300,
+          otherwise: 'S2 was to lead',
+          rule,
+        },
         { do: 'crash', node: 'leader' },
         { do: 'restart', node: 'crashed' },
       ],
     });
     expect(result.broken).toBeUndefined();
-    expect(result.trace.events.flatMap((event) => (event.kind === 'crash' || event.kind === 'restart' ? [`${event.kind} ${event.node}`] : []))).toEqual(['crash S2', 'restart S2']);
+    expect(
+      result.trace.events.flatMap((event) =>
+        event.kind === 'crash' || event.kind === 'restart' ? [`${event.kind} ${event.node}`] : [],
+      ),
+    ).toEqual(['crash S2', 'restart S2']);
   });
 
   test.each([
-    ['out' as const, [['S1', 'S2'], ['S1', 'S3']]],
-    ['in' as const, [['S2', 'S1'], ['S3', 'S1']]],
-    ['both' as const, [['S1', 'S2'], ['S1', 'S3'], ['S2', 'S1'], ['S3', 'S1']]],
+    [
+      'out' as const,
+      [
+        ['S1', 'S2'],
+        ['S1', 'S3'],
+      ],
+    ],
+    [
+      'in' as const,
+      [
+        ['S2', 'S1'],
+        ['S3', 'S1'],
+      ],
+    ],
+    [
+      'both' as const,
+      [
+        ['S1', 'S2'],
+        ['S1', 'S3'],
+        ['S2', 'S1'],
+        ['S3', 'S1'],
+      ],
+    ],
   ])('cuts a server off, way %s', async (way, cut) => {
     const result = await run({ script: [{ do: 'isolate', node: 'S1', way }] });
     expect(result.trace.events.find(({ kind }) => kind === 'links')).toMatchObject({ cut });
@@ -70,21 +119,37 @@ describe('a script', () => {
 describe('the end of a run', () => {
   test('cures everything, and then waits until a new command has reached every server', async () => {
     const result = await run({
-      script: [{ do: 'pause', node: 'S1' }, { do: 'crash', node: 'S2' }, { do: 'isolate', node: 'S3', way: 'both' }, { do: 'slow-disk', node: 'S3', byMs: 500 }],
+      script: [
+        { do: 'pause', node: 'S1' },
+        { do: 'crash', node: 'S2' },
+        { do: 'isolate', node: 'S3', way: 'both' },
+        { do: 'slow-disk', node: 'S3', byMs: 500 },
+      ],
       settleWithinMs: 5000,
     });
     expect(result.broken ?? result.error ?? result.ceiling).toBeUndefined();
-    const cures = result.trace.events.flatMap((event) => (event.kind === 'resume' || event.kind === 'restart' ? [`${event.kind} ${event.node}`] : []));
+    const cures = result.trace.events.flatMap((event) =>
+      event.kind === 'resume' || event.kind === 'restart' ? [`${event.kind} ${event.node}`] : [],
+    );
     expect(cures.sort()).toEqual(['restart S2', 'resume S1']);
   });
 
   test('breaks liveness when nobody comes to lead', async () => {
     const result = await run({ manualTimers: ['election'], settleWithinMs: 1000 });
-    expect(result.broken).toMatchObject({ rule: raftView.liveness, violation: { summary: 'no server leads', expected: 'all faults ended 1000 ms ago, so a new command has reached every server' } });
+    expect(result.broken).toMatchObject({
+      rule: raftView.liveness,
+      violation: {
+        summary: 'no server leads',
+        expected: 'all faults ended 1000 ms ago, so a new command has reached every server',
+      },
+    });
   });
 
   test('says which event broke a rule, and counts what the nodes handled', async () => {
-    const result = await run({ manualTimers: ['election'], script: [{ do: 'expect', all: [{ node: 'S1', field: 'role', is: 'leader' }], otherwise: 'no', rule }] });
+    const result = await run({
+      manualTimers: ['election'],
+      script: [{ do: 'expect', all: [{ node: 'S1', field: 'role', is: 'leader' }], otherwise: 'no', rule }],
+    });
     expect(result.broken?.step).toBe(result.trace.events.length);
     expect(result.handled).toBe(3);
   });

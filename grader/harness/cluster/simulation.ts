@@ -37,8 +37,22 @@ export function hasFailed({ broken, error, ceiling }: Run): boolean {
 }
 
 /** A run that is over, as those know it who have seen it. */
-export function runOf(seed: number, { trace, broken }: Judge, { servers, handled, schedule, error }: Fleet, ceiling: CeilingReached | null = null): Run {
-  return { seed, servers, trace, handled, schedule, ...(broken && { broken }), ...(error && { error }), ...(ceiling && { ceiling }) };
+export function runOf(
+  seed: number,
+  { trace, broken }: Judge,
+  { servers, handled, schedule, error }: Fleet,
+  ceiling: CeilingReached | null = null,
+): Run {
+  return {
+    seed,
+    servers,
+    trace,
+    handled,
+    schedule,
+    ...(broken && { broken }),
+    ...(error && { error }),
+    ...(ceiling && { ceiling }),
+  };
 }
 
 export interface SimulationOptions {
@@ -215,9 +229,17 @@ class Simulation {
   async #settle(withinMs: Milliseconds): Promise<void> {
     const cures: FaultAction[] = [{ do: 'heal' }, { do: 'resume', node: 'paused' }, { do: 'restart', node: 'crashed' }];
     for (const action of cures) this.#strike(action);
-    for (const node of this.#servers) for (const kind of ['slow-disk', 'slow-machine'] as const) this.#strike({ do: kind, node, byMs: 0 });
+    for (const node of this.#servers)
+      for (const kind of ['slow-disk', 'slow-machine'] as const) this.#strike({ do: kind, node, byMs: 0 });
     const { protocol, scenario } = this.#options;
-    await new Settling({ protocol, cluster: this.#cluster, judge: this.#judge, faulty: Object.keys(scenario.adversaries ?? {}), clients: scenario.mustAnswer ? clientsOf(scenario) : undefined, withinMs }).run();
+    await new Settling({
+      protocol,
+      cluster: this.#cluster,
+      judge: this.#judge,
+      faulty: Object.keys(scenario.adversaries ?? {}),
+      clients: scenario.mustAnswer ? clientsOf(scenario) : undefined,
+      withinMs,
+    }).run();
   }
 
   /** Asks a client that has nothing to do, or else whoever leads. */

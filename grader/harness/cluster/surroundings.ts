@@ -19,8 +19,20 @@ export interface Parcel {
 /** What comes due for a server. */
 export type Due =
   | { readonly kind: 'parcel'; readonly parcel: Parcel }
-  | { readonly kind: 'timer'; readonly node: NodeHost; readonly name: string; readonly setting: number; readonly isInstant?: true }
-  | { readonly kind: 'give-up'; readonly node: NodeHost; readonly id: RequestId; readonly life: number; readonly name: ParcelName }
+  | {
+      readonly kind: 'timer';
+      readonly node: NodeHost;
+      readonly name: string;
+      readonly setting: number;
+      readonly isInstant?: true;
+    }
+  | {
+      readonly kind: 'give-up';
+      readonly node: NodeHost;
+      readonly id: RequestId;
+      readonly life: number;
+      readonly name: ParcelName;
+    }
   | {
       readonly kind: 'written';
       readonly node: NodeHost;

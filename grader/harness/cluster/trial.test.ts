@@ -18,14 +18,23 @@ test('the reference answers for all functions but the learner’s own, and for o
 
 test('a compiled module is exchanged from within, so that its own calls are heard too', () => {
   let add = (_a: number, _b: number): unknown => 0;
-  const compiled = { twice: (a: number) => add(a, a), [EXCHANGE]: (by: (value: unknown, name: string) => unknown) => { add = by(add, 'add') as typeof add; } };
+  const compiled = {
+    twice: (a: number) => add(a, a),
+    [EXCHANGE]: (by: (value: unknown, name: string) => unknown) => {
+      add = by(add, 'add') as typeof add;
+    },
+  };
   const module = trialModule(compiled, reference) as typeof compiled;
   takeInHand(new TrialCalls({ own: [] }));
   expect(module.twice(4)).toBe(8);
 });
 
 test('what the reference has no function for stays the learner’s', () => {
-  const module = trialModule({ mine: () => 'mine', onTimer: () => 'fired', limit: 3 }, reference) as { mine: () => string; onTimer: () => string; limit: number };
+  const module = trialModule({ mine: () => 'mine', onTimer: () => 'fired', limit: 3 }, reference) as {
+    mine: () => string;
+    onTimer: () => string;
+    limit: number;
+  };
   const calls = new TrialCalls({ own: [] });
   takeInHand(calls);
   expect([module.mine(), module.onTimer(), module.limit]).toEqual(['mine', 'fired', 3]);

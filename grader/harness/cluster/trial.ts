@@ -44,7 +44,9 @@ export class TrialCalls {
     const at = this.#calls.length - 1;
     const noted = this.#calls[at] as NotedCall;
     const isHurried = this.#trial.hurried === noted.function || this.#trial.hurried === this.#made - 1;
-    const given = args.map((arg) => this.#unhurried.get(arg) ?? arg).map((arg) => (isHurried && arg instanceof NodeContext ? this.#hurry(arg) : arg));
+    const given = args
+      .map((arg) => this.#unhurried.get(arg) ?? arg)
+      .map((arg) => (isHurried && arg instanceof NodeContext ? this.#hurry(arg) : arg));
     const result = this.#watch(() => call(given));
     if (result instanceof Promise) this.#calls[at] = { ...noted, mayWait: true };
     return result;
@@ -100,7 +102,9 @@ export function trialModule(module: Module, reference: Module): Module {
     return function (this: unknown, ...args: unknown[]): unknown {
       const calls = inHand;
       if (!calls) return yours.apply(this, args);
-      return calls.isForReference(name) ? answer.apply(owner, args) : calls.make((given) => yours.apply(this, given), args);
+      return calls.isForReference(name)
+        ? answer.apply(owner, args)
+        : calls.make((given) => yours.apply(this, given), args);
     };
   });
 }

@@ -9,11 +9,20 @@ type Constructor = new (...args: never[]) => unknown;
  * plain JavaScript code may count on everywhere. No more of the machine than that.
  */
 export function watchedGlobals(): Readonly<Record<string, unknown>> {
-  const chance = (api: string): AnyFunction => () => refuseChance(api);
-  const exit = (name: string): AnyFunction => () => refuseExit(`process.${name}`);
+  const chance =
+    (api: string): AnyFunction =>
+    () =>
+      refuseChance(api);
+  const exit =
+    (name: string): AnyFunction =>
+    () =>
+      refuseExit(`process.${name}`);
   return {
     Date: watchedDate(),
-    Math: Object.defineProperties({}, { ...Object.getOwnPropertyDescriptors(Math), random: { value: chance('Math.random') } }),
+    Math: Object.defineProperties(
+      {},
+      { ...Object.getOwnPropertyDescriptors(Math), random: { value: chance('Math.random') } },
+    ),
     performance: { now: chance('performance.now') },
     crypto: { randomUUID: chance('crypto.randomUUID'), getRandomValues: chance('crypto.getRandomValues') },
     setTimeout: chance('setTimeout'),
@@ -31,14 +40,19 @@ export function watchedGlobals(): Readonly<Record<string, unknown>> {
       reallyExit: exit('reallyExit'),
       kill: exit('kill'),
       env: {},
-      nextTick: (task: (...args: unknown[]) => unknown, ...args: unknown[]) => void Promise.resolve().then(() => void task(...args)),
+      nextTick: (task: (...args: unknown[]) => unknown, ...args: unknown[]) =>
+        void Promise.resolve().then(() => void task(...args)),
     },
     // Compartments go without, for a NaN may have bits that nobody sees: no danger to a verdict.
     Float32Array,
     Float64Array,
     console: heardConsole(),
     // The machine's language is fixed; but a format of dates would tell the time.
-    Intl: Object.fromEntries(Object.entries(Object.getOwnPropertyDescriptors(Intl)).flatMap(([name, { value }]) => (name === 'DateTimeFormat' ? [] : [[name, value as unknown]]))),
+    Intl: Object.fromEntries(
+      Object.entries(Object.getOwnPropertyDescriptors(Intl)).flatMap(([name, { value }]) =>
+        name === 'DateTimeFormat' ? [] : [[name, value as unknown]],
+      ),
+    ),
     structuredClone: clone,
     queueMicrotask: (task: () => unknown) => void Promise.resolve().then(() => void task()),
   };
@@ -77,6 +91,10 @@ function watchedDate(): unknown {
 /** Of Node's console, the functions that print are heard; the others do nothing. */
 function heardConsole(): unknown {
   const heard = ['log', 'info', 'warn', 'error', 'debug'];
-  const names = Object.keys(console).filter((name) => typeof (console as unknown as Record<string, unknown>)[name] === 'function');
-  return Object.fromEntries(names.map((name) => [name, heard.includes(name) ? (...args: unknown[]) => print(args) : () => undefined]));
+  const names = Object.keys(console).filter(
+    (name) => typeof (console as unknown as Record<string, unknown>)[name] === 'function',
+  );
+  return Object.fromEntries(
+    names.map((name) => [name, heard.includes(name) ? (...args: unknown[]) => print(args) : () => undefined]),
+  );
 }

@@ -23,25 +23,64 @@ const agreement = checkersNamed(['BFT-AGREE']);
 
 const opening = (part: Partial<PbftPart> = {}): OpenNode => {
   const program = pbftKit.programOf({ pbft: { ...pbft, ...part } });
-  return (birth) => openLive(birth.adversary ? shelled(program, birth.adversary, pbftKit.shell ?? {}) : program, birth, []);
+  return (birth) =>
+    openLive(birth.adversary ? shelled(program, birth.adversary, pbftKit.shell ?? {}) : program, birth, []);
 };
 
-const configured = (config: PbftConfig): Record<string, StateCopy> => Object.fromEntries(Array.from({ length: config.n }, (_, i) => [`S${i + 1}`, { config }]));
+const configured = (config: PbftConfig): Record<string, StateCopy> =>
+  Object.fromEntries(Array.from({ length: config.n }, (_, i) => [`S${i + 1}`, { config }]));
 
-const executes = (node: string): Goal => ({ node, when: [{ field: 'lastExecuted', is: 1 }], otherwise: `${node} never executes`, rule: { id: 'LIVE', name: '', source: '' } });
+const executes = (node: string): Goal => ({
+  node,
+  when: [{ field: 'lastExecuted', is: 1 }],
+  otherwise: `${node} never executes`,
+  rule: { id: 'LIVE', name: '', source: '' },
+});
 
 /** The primary is the attacker, S2 and S3 are all that is heard of the others. */
 function attacked(more: Partial<Model> = {}): Model {
   const lies = liesOf('S1', [x, y], { to: ['S2', 'S3'] });
-  return { name: 'attacked', servers: 4, clients: 2, adversaries: { S1: { do: 'puppet' } }, network: 'reordering', may: [], setup: [{ do: 'crash', node: 'S4' }], lies, goals: [executes('S2'), executes('S3')], statesMax: 200_000, ...more };
+  return {
+    name: 'attacked',
+    servers: 4,
+    clients: 2,
+    adversaries: { S1: { do: 'puppet' } },
+    network: 'reordering',
+    may: [],
+    setup: [{ do: 'crash', node: 'S4' }],
+    lies,
+    goals: [executes('S2'), executes('S3')],
+    statesMax: 200_000,
+    ...more,
+  };
 }
 
-const three = (quorum: number): Partial<Model> => ({ servers: 3, f: 1, setup: [], start: configured({ n: 3, f: 1, quorum }) });
+const three = (quorum: number): Partial<Model> => ({
+  servers: 3,
+  f: 1,
+  setup: [],
+  start: configured({ n: 3, f: 1, quorum }),
+});
 
 /** Nobody is accused before it has happened again. */
-async function happensAgain(model: Model, { found, locals }: Exploration, open: OpenNode, rules = checkers): Promise<string | undefined> {
+async function happensAgain(
+  model: Model,
+  { found, locals }: Exploration,
+  open: OpenNode,
+  rules = checkers,
+): Promise<string | undefined> {
   const { adversaries = {}, start = {} } = model;
-  const run = await replay({ schedule: found?.schedule ?? [], seed: 1, servers: locals.servers, clients: ['C1', 'C2'], adversaries, start, open, checkers: rules, atOnce: locals });
+  const run = await replay({
+    schedule: found?.schedule ?? [],
+    seed: 1,
+    servers: locals.servers,
+    clients: ['C1', 'C2'],
+    adversaries,
+    start,
+    open,
+    checkers: rules,
+    atOnce: locals,
+  });
   return run.broken?.rule.id;
 }
 
@@ -74,8 +113,13 @@ describe('a search for schedules and lies', () => {
       pbft.onPrePrepare(state, message, ctx);
     };
     const open = opening({ onPrePrepare });
-    const voted = liesOf('S1', [x, y], { kinds: ['commit'] }).flatMap(({ from, message }) => say(from, ['S2', 'S3'], message));
-    const model = attacked({ setup: [{ do: 'crash', node: 'S4' }, ...voted], lies: liesOf('S1', [x, y], { to: ['S2', 'S3'], kinds: ['pre-prepare'] }) });
+    const voted = liesOf('S1', [x, y], { kinds: ['commit'] }).flatMap(({ from, message }) =>
+      say(from, ['S2', 'S3'], message),
+    );
+    const model = attacked({
+      setup: [{ do: 'crash', node: 'S4' }, ...voted],
+      lies: liesOf('S1', [x, y], { to: ['S2', 'S3'], kinds: ['pre-prepare'] }),
+    });
     expect(await explore({ model, checkers: agreement, open: opening() })).toMatchObject({ verdict: 'complete' });
     const found = await explore({ model, checkers: agreement, open });
     expect(found).toMatchObject({ verdict: 'violated', found: { broken: { rule: { id: 'BFT-AGREE' } } } });
@@ -91,11 +135,18 @@ describe('a search for schedules and lies', () => {
     expect([verdict, missed]).toEqual(['complete', undefined]);
     // But they stall as soon as the third keeps silent.
     const silent = attacked({ ...three(3), lies: liesOf('S1', [x, y], { to: ['S2', 'S3'], kinds: ['pre-prepare'] }) });
-    expect(await explore({ model: silent, checkers: agreement, open: opening() })).toMatchObject({ verdict: 'complete', missed: { node: 'S2' } });
+    expect(await explore({ model: silent, checkers: agreement, open: opening() })).toMatchObject({
+      verdict: 'complete',
+      missed: { node: 'S2' },
+    });
   });
 
   test('refuses lies of the honest, and more liars than there may be', async () => {
-    await expect(explore({ model: attacked({ lies: liesOf('S2', [x]) }), checkers, open: opening() })).rejects.toThrow("S2 can't lie, for it isn't among the adversaries.");
-    await expect(explore({ model: attacked({ servers: 3 }), checkers, open: opening() })).rejects.toThrow('only 0 of 3 servers may be');
+    await expect(explore({ model: attacked({ lies: liesOf('S2', [x]) }), checkers, open: opening() })).rejects.toThrow(
+      "S2 can't lie, for it isn't among the adversaries.",
+    );
+    await expect(explore({ model: attacked({ servers: 3 }), checkers, open: opening() })).rejects.toThrow(
+      'only 0 of 3 servers may be',
+    );
   });
 });

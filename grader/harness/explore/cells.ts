@@ -102,7 +102,10 @@ export class Cells {
       const { local, inbox } = this.#get(cell);
       const parcels = this.#inboxes.item(inbox);
       const more = parcels.includes(parcel) ? parcels : [...parcels, parcel].sort((a, b) => a - b);
-      next = this.cellOf(local, this.#inboxes.idOf(more.join(), () => more));
+      next = this.cellOf(
+        local,
+        this.#inboxes.idOf(more.join(), () => more),
+      );
       this.#withParcel.add(cell, parcel, next);
     }
     return next;
@@ -222,7 +225,9 @@ export class Cells {
     const to = locals.nodes[place] as NodeId;
     switch (possibility.do) {
       case 'fire':
-        return timers.includes(possibility.timer) ? locals.happening({ kind: 'fire', timer: possibility.timer }) : undefined;
+        return timers.includes(possibility.timer)
+          ? locals.happening({ kind: 'fire', timer: possibility.timer })
+          : undefined;
       case 'ask':
         return this.#hearing(local, locals.arrival({ kind: 'client', to, message: possibility.message }));
       case 'inject':

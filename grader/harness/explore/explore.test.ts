@@ -16,7 +16,14 @@ import { Broken, type Checker } from '../trace/checker.ts';
 import { explore, type Exploration } from './explore.ts';
 import type { Model } from './model.ts';
 
-const model = (about: Partial<Model>): Model => ({ name: 'test', servers: 2, network: 'reordering', may: [], statesMax: 100_000, ...about });
+const model = (about: Partial<Model>): Model => ({
+  name: 'test',
+  servers: 2,
+  network: 'reordering',
+  may: [],
+  statesMax: 100_000,
+  ...about,
+});
 
 const open = (step: Step): OpenNode => openWith(nodeOf(step));
 
@@ -27,7 +34,9 @@ const below = (limit: number): Checker<null> => ({
   source: 'this test',
   start: null,
   step: (memory, event) =>
-    event.kind === 'step' && (event.after['lost'] as number) >= limit ? new Broken({ summary: `${event.node} reached ${limit}`, nodes: [event.node] }) : memory,
+    event.kind === 'step' && (event.after['lost'] as number) >= limit
+      ? new Broken({ summary: `${event.node} reached ${limit}`, nodes: [event.node] })
+      : memory,
 });
 
 /** What a server has confirmed is on its disk. */
@@ -38,7 +47,8 @@ const confirmedIsKept: Checker<Readonly<Record<string, unknown>>> = {
   start: {},
   step: (disks, event) => {
     if (event.kind === 'written') return { ...disks, [event.node]: event.disk['kept'] };
-    if (event.kind !== 'leave' || event.departure.kind !== 'reply' || event.departure.reply === disks[event.node]) return disks;
+    if (event.kind !== 'leave' || event.departure.kind !== 'reply' || event.departure.reply === disks[event.node])
+      return disks;
     return new Broken({ summary: `${event.node} confirmed what it had not kept`, nodes: [event.node] });
   },
 };
@@ -51,13 +61,22 @@ async function both(one: Model, step: Step, checkers: readonly Checker[] = []): 
   if (found.verdict === 'complete') expect(found.states).toBe(naive.states);
   if (found.verdict !== 'cut') expect(found.depth).toBe(naive.depth);
   expect(found.found && (found.found.broken?.rule.id ?? 'fault')).toBe(naive.broken);
-  if (found.found?.broken) expect((await played(one, step, checkers, found.found.schedule)).broken?.rule).toEqual(found.found.broken.rule);
+  if (found.found?.broken)
+    expect((await played(one, step, checkers, found.found.schedule)).broken?.rule).toEqual(found.found.broken.rule);
   return found;
 }
 
 /** What a schedule does to real nodes. */
 function played(one: Model, step: Step, checkers: readonly Checker[], schedule: Schedule): Promise<Run> {
-  return replay({ schedule, seed: 1, servers: serversOf(one), start: {}, open: open(step), checkers, atOnce: { mayFire: () => true } });
+  return replay({
+    schedule,
+    seed: 1,
+    servers: serversOf(one),
+    start: {},
+    open: open(step),
+    checkers,
+    atOnce: { mayFire: () => true },
+  });
 }
 
 /** S1 tells S2 each of a client's numbers; S2 keeps the highest and says so. */
@@ -146,7 +165,11 @@ test('code that is in another state after every event is cut as well', async () 
   const counting: Step = (state, event) => {
     if (event.kind === 'client') state['lost'] = (state['lost'] as number) + 1;
   };
-  const found = await explore({ model: model({ servers: 1, may: [{ do: 'ask', message: 1 }], runsMax: 100 }), checkers: [], open: open(counting) });
+  const found = await explore({
+    model: model({ servers: 1, may: [{ do: 'ask', message: 1 }], runsMax: 100 }),
+    checkers: [],
+    open: open(counting),
+  });
   expect(found).toMatchObject({ verdict: 'cut', states: 100 });
 });
 
@@ -171,7 +194,8 @@ describe('what is allowed', () => {
       if (event.kind === 'start') ctx.setTimer('mine', 1);
       if (event.kind === 'timer') state['lost'] = (state['lost'] as number) + 1;
     };
-    const states = async (more: Partial<Model>): Promise<number> => (await explore({ model: model({ servers: 1, may: [], ...more }), checkers: [], open: open(once) })).states;
+    const states = async (more: Partial<Model>): Promise<number> =>
+      (await explore({ model: model({ servers: 1, may: [], ...more }), checkers: [], open: open(once) })).states;
     expect(await states({})).toBe(1);
     expect(await states({ anyTimerBut: ['mine'] })).toBe(1);
     expect(await states({ anyTimerBut: ['election'] })).toBe(2);
@@ -183,15 +207,31 @@ describe('what is allowed', () => {
       state[event.kind === 'timer' ? 'lost' : 'kept'] = ctx.now();
       ctx.setTimer('tick', 1);
     };
-    const one = model({ servers: 1, setup: [{ do: 'fire', node: 'S1', timer: 'tick' }], setupAgoMs: 700, may: [{ do: 'ask', message: 1 }, { do: 'fire', timer: 'tick' }] });
+    const one = model({
+      servers: 1,
+      setup: [{ do: 'fire', node: 'S1', timer: 'tick' }],
+      setupAgoMs: 700,
+      may: [
+        { do: 'ask', message: 1 },
+        { do: 'fire', timer: 'tick' },
+      ],
+    });
     const { locals, verdict, found } = await explore({ model: one, checkers: [below(700)], open: open(clock) });
     expect(verdict).toBe('violated');
-    expect(locals.states.items.map(({ state }) => `${String(state['kept'])} ${String(state['lost'])}`)).toEqual(expect.arrayContaining(['0 0', '700 0', '0 700']));
+    expect(locals.states.items.map(({ state }) => `${String(state['kept'])} ${String(state['lost'])}`)).toEqual(
+      expect.arrayContaining(['0 0', '700 0', '0 700']),
+    );
     expect((await played(one, clock, [below(700)], found?.schedule ?? [])).broken?.rule.id).toBe('BELOW');
   });
 
   test('a count may be kept for each value of a field', async () => {
-    const oncePerValue = await both(model({ servers: 1, may: [{ do: 'fire', timer: 'tick', per: 'lost', times: 1, when: [{ field: 'lost', atMost: 4 }] }] }), ticking);
+    const oncePerValue = await both(
+      model({
+        servers: 1,
+        may: [{ do: 'fire', timer: 'tick', per: 'lost', times: 1, when: [{ field: 'lost', atMost: 4 }] }],
+      }),
+      ticking,
+    );
     expect(oncePerValue.states).toBe(6);
   });
 
@@ -211,8 +251,18 @@ describe('what is allowed', () => {
   });
 
   test('a goal that no state reaches is told, and one that some state reaches is not', async () => {
-    const goal = (kept: number) => ({ node: 'S2', when: [{ field: 'kept', is: kept }], otherwise: `S2 never keeps ${kept}`, rule: below(1) }) as const;
-    const found = await explore({ model: model({ may: [askS1(1)], goals: [goal(1), goal(2)] }), checkers: [], open: open(keeper) });
+    const goal = (kept: number) =>
+      ({
+        node: 'S2',
+        when: [{ field: 'kept', is: kept }],
+        otherwise: `S2 never keeps ${kept}`,
+        rule: below(1),
+      }) as const;
+    const found = await explore({
+      model: model({ may: [askS1(1)], goals: [goal(1), goal(2)] }),
+      checkers: [],
+      open: open(keeper),
+    });
     expect(found.missed?.otherwise).toBe('S2 never keeps 2');
   });
 
@@ -256,23 +306,44 @@ describe('crashes', () => {
       start: false,
       step: (isConfirmed, event) => {
         if (event.kind === 'leave' && event.departure.kind === 'reply') return true;
-        if (event.kind === 'restart' && isConfirmed && event.state['kept'] === 0) return new Broken({ summary: 'S2 forgot', nodes: ['S2'] });
+        if (event.kind === 'restart' && isConfirmed && event.state['kept'] === 0)
+          return new Broken({ summary: 'S2 forgot', nodes: ['S2'] });
         return isConfirmed;
       },
     };
     const one = model({ may: [askS1(1), crash, restart] });
     const { found } = await both(one, hasty, [forgotten]);
-    expect(found?.schedule.map(({ choice }) => choice.do)).toEqual(['start', 'start', 'ask', 'crash', 'deliver', 'restart']);
+    expect(found?.schedule.map(({ choice }) => choice.do)).toEqual([
+      'start',
+      'start',
+      'ask',
+      'crash',
+      'deliver',
+      'restart',
+    ]);
     expect(found?.schedule[3]?.choice).toMatchObject({ afterEffects: 1 });
   });
 
   test('end a life: replies to it are dropped', async () => {
     const found = await both(model({ may: [askS1(1), { do: 'crash', nodes: ['S1'], times: 1 }, restart] }), keeper);
     expect(found.verdict).toBe('complete');
-    const heard = found.locals.states.items.filter(({ place, life, state }) => place === 0 && life === 1 && state['lost'] === 1);
+    const heard = found.locals.states.items.filter(
+      ({ place, life, state }) => place === 0 && life === 1 && state['lost'] === 1,
+    );
     // Only an answer to the new life: the client can ask it as well.
     expect(heard.length).toBeGreaterThan(0);
-    const nothingAsked = await both(model({ setup: [{ do: 'ask', node: 'S1', message: 1 }, { do: 'crash', node: 'S1' }, { do: 'restart', node: 'S1' }], may: [] }), keeper, [below(1)]);
+    const nothingAsked = await both(
+      model({
+        setup: [
+          { do: 'ask', node: 'S1', message: 1 },
+          { do: 'crash', node: 'S1' },
+          { do: 'restart', node: 'S1' },
+        ],
+        may: [],
+      }),
+      keeper,
+      [below(1)],
+    );
     expect(nothingAsked.verdict).toBe('complete');
   });
 });
@@ -291,9 +362,14 @@ describe('async handlers', () => {
 
   test('a node that waits is brought back by telling it again what it was told', async () => {
     for (const network of ['reordering', 'immediate'] as const) {
-      const found = await both(model({ servers: 3, network, may: [askS1('add'), { do: 'ask', nodes: ['S1'], message: 'again', times: 1 }] }), asking);
+      const found = await both(
+        model({ servers: 3, network, may: [askS1('add'), { do: 'ask', nodes: ['S1'], message: 'again', times: 1 }] }),
+        asking,
+      );
       expect(found.verdict).toBe('complete');
-      const sums = found.locals.states.items.filter(({ place }) => place === 0).map(({ state }) => state['lost'] as number);
+      const sums = found.locals.states.items
+        .filter(({ place }) => place === 0)
+        .map(({ state }) => state['lost'] as number);
       expect(Math.max(...sums)).toBe(22);
     }
   });
@@ -316,20 +392,31 @@ describe('async handlers', () => {
   });
 
   test('a sleep of no time ends right after its step, unless the model lets it take its time; a longer one ends at any moment', async () => {
-    const sleeping = (ms: number): Step => async (state, event, ctx) => {
-      if (event.kind !== 'client') return;
-      state['kept'] = event.message;
-      await ctx.after(ms);
-      state['lost'] = state['kept'];
-    };
+    const sleeping =
+      (ms: number): Step =>
+      async (state, event, ctx) => {
+        if (event.kind !== 'client') return;
+        state['kept'] = event.message;
+        await ctx.after(ms);
+        state['lost'] = state['kept'];
+      };
     const may = [askS1(1), askS1(2)];
     const seen = async (step: Step, more: Model['may'] = []): Promise<boolean> => {
-      const { locals, verdict } = await explore({ model: model({ servers: 1, may: [...may, ...more] }), checkers: [], open: open(step) });
+      const { locals, verdict } = await explore({
+        model: model({ servers: 1, may: [...may, ...more] }),
+        checkers: [],
+        open: open(step),
+      });
       expect(verdict).toBe('complete');
       return locals.states.items.some(({ state }) => state['kept'] !== state['lost']);
     };
     expect(await seen(sleeping(0))).toBe(false);
-    expect(await seen(sleeping(0), [{ do: 'fire', timer: 'soon 1' }, { do: 'fire', timer: 'soon 2' }])).toBe(true);
+    expect(
+      await seen(sleeping(0), [
+        { do: 'fire', timer: 'soon 1' },
+        { do: 'fire', timer: 'soon 2' },
+      ]),
+    ).toBe(true);
     expect(await seen(sleeping(1))).toBe(true);
   });
 
@@ -342,7 +429,11 @@ describe('async handlers', () => {
       }
     };
     const staysBelow = async (limit: number, more: Model['may']): Promise<boolean> => {
-      const { verdict } = await explore({ model: model({ servers: 1, may: [askS1(1), ...more] }), checkers: [below(limit)], open: open(sleeper) });
+      const { verdict } = await explore({
+        model: model({ servers: 1, may: [askS1(1), ...more] }),
+        checkers: [below(limit)],
+        open: open(sleeper),
+      });
       return verdict === 'complete';
     };
     expect(await staysBelow(5, [])).toBe(false);
@@ -352,7 +443,9 @@ describe('async handlers', () => {
 
   test('nodes may be asked many at a time, and the result is the same', async () => {
     const one = model({ servers: 3, may: [askS1('add'), { do: 'crash', times: 1 }, { do: 'restart' }] });
-    const [single, many] = await Promise.all([1, 16].map((atOnce) => explore({ model: one, checkers: [], open: open(asking), atOnce })));
+    const [single, many] = await Promise.all(
+      [1, 16].map((atOnce) => explore({ model: one, checkers: [], open: open(asking), atOnce })),
+    );
     expect(many?.states).toBe(single?.states);
     expect(many?.locals.moves.map(({ to }) => to)).toEqual(single?.locals.moves.map(({ to }) => to));
   });
@@ -361,7 +454,9 @@ describe('async handlers', () => {
 /** A protocol of two servers drawn from a seed: what each does in each of four states. */
 function drawn(seed: number, awaits?: Rule['awaits']): Step {
   return (state, event, ctx) => {
-    const drawnRule = drawRule(randomFor(seed, `${ctx.id} ${textOf(event)} ${state['lost'] as number} ${state['kept'] as number}`));
+    const drawnRule = drawRule(
+      randomFor(seed, `${ctx.id} ${textOf(event)} ${state['lost'] as number} ${state['kept'] as number}`),
+    );
     const rule = awaits ? { ...drawnRule, awaits } : drawnRule;
     state['lost'] = rule.lost;
     for (const action of rule.actions) act(action, rule, state, ctx);
@@ -388,7 +483,9 @@ interface Rule {
 }
 
 function drawRule(random: Random): Rule {
-  const actions = Array.from({ length: random.between(0, 2) }, () => random.pick(['send', 'persist', 'timer', 'cancel', 'keep'] as const));
+  const actions = Array.from({ length: random.between(0, 2) }, () =>
+    random.pick(['send', 'persist', 'timer', 'cancel', 'keep'] as const),
+  );
   const awaits = random.pick(['nothing', 'nothing', 'nothing', 'nothing', 'a write', 'a reply'] as const);
   return { lost: random.between(0, 2), kept: random.between(0, 1), answers: random.chance(0.5), awaits, actions };
 }
@@ -439,7 +536,18 @@ test('where rules read effects alone, states that no rule can tell apart count a
         { do: 'ask', message: 'do', times: 1, per: 'kept' },
         ...(seed % 3 === 0 ? ([{ do: 'crash', times: 1 }, { do: 'restart' }] as const) : []),
       ],
-      goals: [{ node: 'S1', when: [{ field: 'lost', is: 2 }], otherwise: 'never 2', rule }, { node: 'S2', when: [{ field: 'kept', is: 1 }, { field: 'lost', is: 1 }], otherwise: 'never 1 and 1', rule }],
+      goals: [
+        { node: 'S1', when: [{ field: 'lost', is: 2 }], otherwise: 'never 2', rule },
+        {
+          node: 'S2',
+          when: [
+            { field: 'kept', is: 1 },
+            { field: 'lost', is: 1 },
+          ],
+          otherwise: 'never 1 and 1',
+          rule,
+        },
+      ],
       statesMax: 3000,
     });
     const step = drawn(seed, 'nothing');
@@ -452,7 +560,9 @@ test('where rules read effects alone, states that no rule can tell apart count a
     expect(found.missed?.otherwise).toBe(plain.missed?.otherwise);
     if (plain.verdict === 'violated') {
       expect(found.depth).toBe(plain.depth);
-      expect((await played(one, step, [ofEffects], found.found?.schedule ?? [])).broken?.rule.id).toBe(found.found?.broken?.rule.id);
+      expect((await played(one, step, [ofEffects], found.found?.schedule ?? [])).broken?.rule.id).toBe(
+        found.found?.broken?.rule.id,
+      );
     } else {
       expect(found.states).toBeLessThanOrEqual(plain.states);
       joined += found.states;
@@ -485,7 +595,10 @@ test('whole Raft nodes have the same states as with plain breadth-first search',
 
 test('the same model gives the same result twice', async () => {
   const one = model({ may: [askS1(1), askS1(2), { do: 'crash', times: 1 }, { do: 'restart' }] });
-  const results = [await explore({ model: one, checkers: [], open: open(keeper) }), await explore({ model: one, checkers: [], open: open(keeper) })];
+  const results = [
+    await explore({ model: one, checkers: [], open: open(keeper) }),
+    await explore({ model: one, checkers: [], open: open(keeper) }),
+  ];
   const [first, second] = results.map(({ states, depth, locals }) => ({ states, depth, moves: locals.moves }));
   expect(second).toEqual(first);
 });
@@ -493,10 +606,21 @@ test('the same model gives the same result twice', async () => {
 test('what a model lets happen is frozen like any message', async () => {
   const message = { type: 'Test', list: [1] };
   const step: Step = (state, event) => {
-    if (event.kind === 'client' || event.kind === 'message') state['frozen'] = Object.isFrozen((event.message as { list?: unknown }).list);
+    if (event.kind === 'client' || event.kind === 'message')
+      state['frozen'] = Object.isFrozen((event.message as { list?: unknown }).list);
   };
-  const one = model({ may: [{ do: 'ask', nodes: ['S1'], message, times: 1 }, { do: 'inject', from: 'S1', to: 'S2', message, times: 1 }] });
-  const goals = ['S1', 'S2'].map((node) => ({ node, when: [{ field: 'frozen', is: true }], otherwise: node, rule: below(1) }));
+  const one = model({
+    may: [
+      { do: 'ask', nodes: ['S1'], message, times: 1 },
+      { do: 'inject', from: 'S1', to: 'S2', message, times: 1 },
+    ],
+  });
+  const goals = ['S1', 'S2'].map((node) => ({
+    node,
+    when: [{ field: 'frozen', is: true }],
+    otherwise: node,
+    rule: below(1),
+  }));
   const { missed, verdict } = await explore({ model: { ...one, goals }, checkers: [], open: open(step) });
   expect([missed, verdict]).toEqual([undefined, 'complete']);
 });

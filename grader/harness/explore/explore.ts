@@ -63,7 +63,11 @@ export async function explore(options: ExploreOptions): Promise<Exploration> {
   const model = withSleepers(withLies(options.model));
   const locals = new Locals(model, open, atOnce);
   if (!mayJoin(model, checkers)) return new Explorer({ ...options, model }, locals, null).run();
-  const small = await new Explorer({ ...options, model: { ...model, statesMax: Math.min(model.statesMax, joinFrom) } }, locals, null).run();
+  const small = await new Explorer(
+    { ...options, model: { ...model, statesMax: Math.min(model.statesMax, joinFrom) } },
+    locals,
+    null,
+  ).run();
   if (small.verdict !== 'cut' || small.states < joinFrom) return small;
   return new Explorer({ ...options, model }, locals, await kindsOf(model, locals)).run();
 }
@@ -166,7 +170,8 @@ class Explorer {
       from = to;
     }
     const verdict = this.#hasFailed() ? 'violated' : from === this.#rows.size ? 'complete' : 'cut';
-    const missed = verdict === 'complete' ? this.#options.model.goals?.find((goal) => !this.#isReached(goal)) : undefined;
+    const missed =
+      verdict === 'complete' ? this.#options.model.goals?.find((goal) => !this.#isReached(goal)) : undefined;
     return {
       verdict,
       states: this.#rows.size,
@@ -182,7 +187,10 @@ class Explorer {
   /** Whatever state a node was seen in is part of some state of the whole. */
   #isReached(goal: Goal): boolean {
     const { moves } = this.#locals;
-    return this.#from.some((local) => isAt(goal, local, this.#locals)) || moves.some(({ to }, move) => this.#taken[move] && isAt(goal, to, this.#locals));
+    return (
+      this.#from.some((local) => isAt(goal, local, this.#locals)) ||
+      moves.some(({ to }, move) => this.#taken[move] && isAt(goal, to, this.#locals))
+    );
   }
 
   #hasFailed(): boolean {
@@ -227,7 +235,8 @@ class Explorer {
       const queue = row[this.#nodes + QUEUE] as number;
       if (queue !== cells.noQueue) {
         const parcel = cells.head(queue);
-        for (const pair of cells.missingDelivery(row[cells.placeFor(parcel)] as number, parcel)) wanted.set(pair.join(), pair);
+        for (const pair of cells.missingDelivery(row[cells.placeFor(parcel)] as number, parcel))
+          wanted.set(pair.join(), pair);
       } else {
         for (let place = 0; place < this.#nodes; place++) {
           for (const pair of cells.missing(row[place] as number)) wanted.set(pair.join(), pair);
@@ -251,7 +260,9 @@ class Explorer {
       this.#rows.read(index, row);
       const queue = row[this.#nodes + QUEUE] as number;
       if (queue !== cells.noQueue) this.#deliverOldest(index, queue);
-      else for (let place = 0; place < this.#nodes; place++) this.#follow(index, place, cells.edges(row[place] as number), queue);
+      else
+        for (let place = 0; place < this.#nodes; place++)
+          this.#follow(index, place, cells.edges(row[place] as number), queue);
       if (this.#hasFailed()) return;
     }
   }

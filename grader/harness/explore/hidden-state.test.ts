@@ -10,11 +10,7 @@ const model: Model = {
   name: 'test',
   servers: 2,
   network: 'reordering',
-  may: [
-    { do: 'ask', message: 'count', times: 3 },
-    { do: 'crash', times: 1 },
-    { do: 'restart' },
-  ],
+  may: [{ do: 'ask', message: 'count', times: 3 }, { do: 'crash', times: 1 }, { do: 'restart' }],
   statesMax: 10_000,
 };
 
@@ -104,7 +100,9 @@ describe('state kept outside the state', () => {
       state['lost'] = ((state['lost'] as number) + reply) % 3;
       return undefined;
     };
-    expect(await look(() => asking, { ...model, may: [{ do: 'ask', nodes: ['S1'], message: 'count', times: 2 }] })).toBeUndefined();
+    expect(
+      await look(() => asking, { ...model, may: [{ do: 'ask', nodes: ['S1'], message: 'count', times: 2 }] }),
+    ).toBeUndefined();
   });
 
   test('what it prints is nobody’s business', async () => {

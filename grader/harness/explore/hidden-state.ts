@@ -31,11 +31,17 @@ export interface WalkOptions {
  * walks of single nodes that live on from step to step, in other evaluations of the code: each
  * step must do what exploration saw it do.
  */
-export async function findHiddenState(locals: Locals, unborn: readonly number[], options: WalkOptions): Promise<Difference | undefined> {
+export async function findHiddenState(
+  locals: Locals,
+  unborn: readonly number[],
+  options: WalkOptions,
+): Promise<Difference | undefined> {
   const { walks, atOnce = 1 } = options;
   for (let from = 0; from < walks; from += atOnce) {
     const batch = Array.from({ length: Math.min(atOnce, walks - from) }, (_, i) => randomFor(from + i, 'walk'));
-    const differences = await Promise.all(batch.map((random) => new Walk(locals, options, random).go(random.pick(unborn))));
+    const differences = await Promise.all(
+      batch.map((random) => new Walk(locals, options, random).go(random.pick(unborn))),
+    );
     const found = differences.find((difference) => difference !== undefined);
     if (found) return found;
   }
@@ -97,7 +103,9 @@ class Walk {
   /** Something that was tried in this state. A server starts but once, even where its start changes nothing. */
   #pick(local: number): number | undefined {
     const isFirst = this.#explored.length === 0;
-    const tried = this.#locals.ranAt(local).filter((one) => isFirst || this.#locals.happenings.item(one).kind !== 'start');
+    const tried = this.#locals
+      .ranAt(local)
+      .filter((one) => isFirst || this.#locals.happenings.item(one).kind !== 'start');
     return tried.length === 0 ? undefined : this.#random.pick(tried);
   }
 

@@ -53,7 +53,11 @@ export class Kinds {
   /** By class, the messages that may still change something. */
   readonly #live: readonly ReadonlySet<number>[];
 
-  private constructor(classes: ReadonlyMap<number, number>, standIns: readonly number[], live: readonly ReadonlySet<number>[]) {
+  private constructor(
+    classes: ReadonlyMap<number, number>,
+    standIns: readonly number[],
+    live: readonly ReadonlySet<number>[],
+  ) {
     this.#classes = classes;
     this.#standIns = standIns;
     this.#live = live;
@@ -65,7 +69,14 @@ export class Kinds {
     if (!(await closure.close())) return null;
     const reached = closure.reached();
     const ways = new Map(reached.map((local) => [local, closure.waysOn(local)]));
-    const classes = classesOf(reached, ways, (local) => canonicalText([placeAndUp(options.locals, local), options.chancesIn(local), options.crashesIn(local), options.markOf(local)]));
+    const classes = classesOf(reached, ways, (local) =>
+      canonicalText([
+        placeAndUp(options.locals, local),
+        options.chancesIn(local),
+        options.crashesIn(local),
+        options.markOf(local),
+      ]),
+    );
     const standIns: number[] = [];
     for (const local of reached) standIns[classes.get(local) as number] ??= local;
     return new Kinds(classes, standIns, liveIn(standIns, ways, classes));
@@ -131,7 +142,7 @@ class Closure {
   async close(): Promise<boolean> {
     const { locals } = this.#options;
     const before = locals.runs;
-    for (let hasGrown = true; hasGrown; ) {
+    for (let hasGrown = true; hasGrown;) {
       const wanted = this.#missing();
       for (let done = 0; done < wanted.length; done += RUNS_AT_ONCE) {
         if (locals.runs - before > RUNS_MAX || this.#entries.length > ENTRIES_MAX || this.#isEndless) return false;
@@ -159,7 +170,8 @@ class Closure {
         const shown = events.filter(isShown);
         const isQuiet = parcels.length === 0 && shown.length === 0 && !fault && !isEndless;
         const effect = isQuiet ? 0 : this.#effects.idOf(canonicalText([parcels, shown, fault, isEndless]), () => null);
-        if (effect !== 0 || to !== local) ways.push({ parcel: what.kind === 'arrive' ? what.parcel : -1, happening, effect, to });
+        if (effect !== 0 || to !== local)
+          ways.push({ parcel: what.kind === 'arrive' ? what.parcel : -1, happening, effect, to });
       }
     }
     return ways.sort((a, b) => a.happening - b.happening);
@@ -212,7 +224,8 @@ class Closure {
     const wanted = new Map<string, readonly [number, number]>();
     for (const entry of this.#entries) {
       for (const [happening] of this.#untried(entry)) {
-        if (!locals.movesOf(entry.local, happening)) wanted.set(`${entry.local} ${happening}`, [entry.local, happening]);
+        if (!locals.movesOf(entry.local, happening))
+          wanted.set(`${entry.local} ${happening}`, [entry.local, happening]);
       }
     }
     return [...wanted.values()];
@@ -259,7 +272,8 @@ class Closure {
     if (about.kind === 'client') return;
     const [sender, request] = about.kind === 'reply' ? [about.to, locals.requestOf(parcel)] : [about.from, parcel];
     const local = start[locals.nodes.indexOf(sender)];
-    if (local !== undefined && request !== undefined) this.#sent.set(local, (this.#sent.get(local) ?? new Set()).add(request));
+    if (local !== undefined && request !== undefined)
+      this.#sent.set(local, (this.#sent.get(local) ?? new Set()).add(request));
   }
 
   /** What was sent before a step, and in it, may have been sent before all that follow. */
@@ -284,9 +298,13 @@ function isShown(event: TraceEvent): boolean {
 }
 
 /** Divides the local states until all in a class go on to the same classes by the same effects. */
-function classesOf(locals: readonly number[], ways: ReadonlyMap<number, readonly Way[]>, markOf: (local: number) => string): ReadonlyMap<number, number> {
+function classesOf(
+  locals: readonly number[],
+  ways: ReadonlyMap<number, readonly Way[]>,
+  markOf: (local: number) => string,
+): ReadonlyMap<number, number> {
   let classes = dividedBy(locals, markOf);
-  for (let count = 0; ; ) {
+  for (let count = 0; ;) {
     const before = classes;
     const signature = (local: number): string => {
       const own = before.get(local) as number;
@@ -309,10 +327,18 @@ function dividedBy(locals: readonly number[], keyOf: (local: number) => string):
 }
 
 /** By class, the messages that change or show something there, or in a class that can follow. */
-function liveIn(standIns: readonly number[], ways: ReadonlyMap<number, readonly Way[]>, classes: ReadonlyMap<number, number>): readonly ReadonlySet<number>[] {
-  const steps = standIns.map((local, own) => (ways.get(local) ?? []).map(({ to, ...way }) => ({ ...way, next: classes.get(to) as number })).filter(({ effect, next }) => effect !== 0 || next !== own));
+function liveIn(
+  standIns: readonly number[],
+  ways: ReadonlyMap<number, readonly Way[]>,
+  classes: ReadonlyMap<number, number>,
+): readonly ReadonlySet<number>[] {
+  const steps = standIns.map((local, own) =>
+    (ways.get(local) ?? [])
+      .map(({ to, ...way }) => ({ ...way, next: classes.get(to) as number }))
+      .filter(({ effect, next }) => effect !== 0 || next !== own),
+  );
   const live = steps.map((list) => new Set(list.flatMap(({ parcel }) => (parcel >= 0 ? [parcel] : []))));
-  for (let hasGrown = true; hasGrown; ) {
+  for (let hasGrown = true; hasGrown;) {
     hasGrown = false;
     for (const [own, list] of steps.entries()) {
       const mine = live[own] as Set<number>;

@@ -61,7 +61,8 @@ export class Locals {
     this.#stale = model.stale ?? [];
     const timers = (this.timers = new Set(model.may.flatMap((one) => (one.do === 'fire' ? [one.timer] : []))));
     const { anyTimerBut } = model;
-    this.isOwn = (timer) => anyTimerBut !== undefined && !isSleep(timer) && !timers.has(timer) && !anyTimerBut.includes(timer);
+    this.isOwn = (timer) =>
+      anyTimerBut !== undefined && !isSleep(timer) && !timers.has(timer) && !anyTimerBut.includes(timer);
     this.mayFire = (timer) => timers.has(timer) || this.isOwn(timer);
   }
 
@@ -69,7 +70,16 @@ export class Locals {
   async unborn(place: number, contents: StateCopy): Promise<number> {
     const node = await this.#open({ ...this.#parentage(place), life: 0, seed: SEED, contents });
     node.close();
-    return this.#idOf({ place, life: 0, now: 0, isUp: true, state: node.born, disk: node.durable, timers: [], waiting: null });
+    return this.#idOf({
+      place,
+      life: 0,
+      now: 0,
+      isUp: true,
+      state: node.born,
+      disk: node.durable,
+      timers: [],
+      waiting: null,
+    });
   }
 
   /** The same some time later, when nothing has happened meanwhile. */
@@ -135,7 +145,11 @@ export class Locals {
   async run(pairs: readonly (readonly [local: number, happening: number])[]): Promise<void> {
     for (let from = 0; from < pairs.length; from += this.#atOnce) {
       const batch = pairs.slice(from, from + this.#atOnce);
-      const runs = await Promise.all(batch.map(async ([local, happening]) => (this.#isCrash(happening) ? undefined : this.runAfresh(local, happening, this.#open, SEED))));
+      const runs = await Promise.all(
+        batch.map(async ([local, happening]) =>
+          this.#isCrash(happening) ? undefined : this.runAfresh(local, happening, this.#open, SEED),
+        ),
+      );
       // In the order of asking, whichever was done first: numbers must not depend on it.
       for (const [i, [local, happening]] of batch.entries()) this.#keep(local, happening, runs[i]);
     }
@@ -189,7 +203,18 @@ export class Locals {
     const { place, now, disk, timers, waiting } = this.states.item(local);
     const what = this.happenings.item(happening);
     const id = this.nodes[place] as NodeId;
-    const run = new NodeRun(node, { id, now, disk, state, timers, mayFire: this.mayFire, isOwn: this.isOwn, rpcs: waiting?.rpcs ?? [], caller: (request) => this.#callerOf(request), idsBefore });
+    const run = new NodeRun(node, {
+      id,
+      now,
+      disk,
+      state,
+      timers,
+      mayFire: this.mayFire,
+      isOwn: this.isOwn,
+      rpcs: waiting?.rpcs ?? [],
+      caller: (request) => this.#callerOf(request),
+      idsBefore,
+    });
     if (what.kind === 'restart') run.events.push({ kind: 'restart', at: 0, node: id, state });
     return run.run(this.#input(what));
   }
@@ -224,7 +249,9 @@ export class Locals {
 
   #crashOf(local: number, happening: number): Move {
     const before = this.states.item(local);
-    const events: TraceEvent[] = [{ kind: 'crash', at: 0, node: this.nodes[before.place] as NodeId, unsent: 0, disk: before.disk }];
+    const events: TraceEvent[] = [
+      { kind: 'crash', at: 0, node: this.nodes[before.place] as NodeId, unsent: 0, disk: before.disk },
+    ];
     return { from: local, happening, to: this.#idOf(dead(before, before.disk)), parcels: [], events };
   }
 
@@ -243,13 +270,26 @@ export class Locals {
     if (run.isEndless) return { ...made, to: local, parcels: [], isEndless: true };
     const parcels = run.sent.flatMap((sent) => this.#sentBy(this.states.item(local), sent));
     const after = this.#after(local, happening, run);
-    return { to: likely !== undefined && isEqual(after, this.states.item(likely)) ? likely : this.#idOf(after), parcels, ...made };
+    return {
+      to: likely !== undefined && isEqual(after, this.states.item(likely)) ? likely : this.#idOf(after),
+      parcels,
+      ...made,
+    };
   }
 
   #after(local: number, happening: number, run: NodeRun): LocalState {
     const { place, life, now, waiting: before } = this.states.item(local);
     const timers = [...run.timers].filter(this.mayFire);
-    const after: LocalState = { place, life, now, isUp: true, state: run.state, disk: run.disk, timers: timers.sort(), waiting: null };
+    const after: LocalState = {
+      place,
+      life,
+      now,
+      isUp: true,
+      state: run.state,
+      disk: run.disk,
+      timers: timers.sort(),
+      waiting: null,
+    };
     if (!run.isPending && run.rpcs.length === 0) return after;
     const past = before ?? { told: [], happenings: [] };
     const waiting: Waiting = {
@@ -278,10 +318,21 @@ export class Locals {
   #sentBy({ place, life }: LocalState, sent: Sent): number[] {
     const from = this.nodes[place] as NodeId;
     if (sent.kind === 'request' && this.#isDeaf(sent.to)) return [];
-    if (sent.kind === 'request') return [this.#parcelOf({ kind: 'request', from, to: sent.to, message: sent.message, life, rpc: sent.rpc })];
+    if (sent.kind === 'request')
+      return [this.#parcelOf({ kind: 'request', from, to: sent.to, message: sent.message, life, rpc: sent.rpc })];
     const asked = this.parcels.item(sent.request);
     if (asked.kind !== 'request' || asked.life < 0) return [];
-    return [this.#parcelOf({ kind: 'reply', from, to: asked.from, message: asked.message, life: asked.life, rpc: asked.rpc, reply: sent.reply })];
+    return [
+      this.#parcelOf({
+        kind: 'reply',
+        from,
+        to: asked.from,
+        message: asked.message,
+        life: asked.life,
+        rpc: asked.rpc,
+        reply: sent.reply,
+      }),
+    ];
   }
 
   #parcelOf(parcel: Parcel): number {
@@ -292,7 +343,11 @@ export class Locals {
   #idOf(local: LocalState): number {
     const { waiting, state } = local;
     // Two servers that heard different things may hold equal fields and yet be about to do different things.
-    const text = canonicalText({ ...local, state: this.#telling(state), waiting: waiting && [waiting.contents, waiting.happenings] });
+    const text = canonicalText({
+      ...local,
+      state: this.#telling(state),
+      waiting: waiting && [waiting.contents, waiting.happenings],
+    });
     return this.states.idOf(text, () => local);
   }
 
@@ -312,6 +367,7 @@ function dead({ place, life, now }: LocalState, disk: StateCopy): LocalState {
 /** Whoever does nothing upon what it hears, so that it need not arrive: a puppet, and a client that is never asked for anything. */
 function deafIn({ adversaries = {}, may, setup = [] }: Model): (node: NodeId) => boolean {
   const mayBeAsked = (node: NodeId): boolean =>
-    may.some((one) => one.do === 'ask' && (one.nodes?.includes(node) ?? true)) || setup.some((step) => step.do === 'ask' && step.node === node);
+    may.some((one) => one.do === 'ask' && (one.nodes?.includes(node) ?? true)) ||
+    setup.some((step) => step.do === 'ask' && step.node === node);
   return (node) => adversaries[node]?.do === 'puppet' || (isClient(node) && !mayBeAsked(node));
 }

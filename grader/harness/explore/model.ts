@@ -121,7 +121,15 @@ export function withLies(model: Model): Model {
   const honest = lies.find(({ from }) => !(from in adversaries));
   if (honest) throw new RangeError(`${honest.from} can't lie, for it isn't among the adversaries.`);
   const correct = servers.filter((id) => !(id in adversaries));
-  return { ...model, may: [...may, ...lies.flatMap(({ from, to = correct, message }) => to.map((one): Possibility => ({ do: 'inject', from, to: one, message })))] };
+  return {
+    ...model,
+    may: [
+      ...may,
+      ...lies.flatMap(({ from, to = correct, message }) =>
+        to.map((one): Possibility => ({ do: 'inject', from, to: one, message })),
+      ),
+    ],
+  };
 }
 
 export function isPossible({ nodes, when = [] }: Allowance, node: NodeId, state: StateCopy): boolean {

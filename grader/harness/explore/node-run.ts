@@ -1,5 +1,12 @@
 import type { Fault } from '../cluster/fault.ts';
-import { isPrompt, isSleep, type Effect, type HeldNode, type StepInput, type StepOutput } from '../cluster/held-node.ts';
+import {
+  isPrompt,
+  isSleep,
+  type Effect,
+  type HeldNode,
+  type StepInput,
+  type StepOutput,
+} from '../cluster/held-node.ts';
 import type { Message, Milliseconds, NodeEvent, NodeId, RequestId } from '../node/node.ts';
 import type { Departure, StateCopy, TraceEvent } from '../trace/events.ts';
 import { changedFields } from '../trace/trace.ts';
@@ -123,7 +130,8 @@ export class NodeRun {
     this.told.push(input);
     const { settle, event } = input;
     // Whoever slept is awake; timers that the model names may fire again, as if they had been set once more.
-    if (event.kind === 'timer' && (isSleep(event.name) || this.#before.isOwn(event.name))) this.timers.delete(event.name);
+    if (event.kind === 'timer' && (isSleep(event.name) || this.#before.isOwn(event.name)))
+      this.timers.delete(event.name);
     if (settle && settle.kind !== 'written') this.rpcs = this.rpcs.filter(({ id }) => id !== settle.id);
     const output = await this.#node.step(this.#asNumbered(input));
     this.fault = output.fault;
@@ -144,23 +152,41 @@ export class NodeRun {
     const before = this.state;
     this.state = after;
     this.isPending = pending !== undefined;
-    this.events.push({ kind: 'step', at: 0, node: this.#before.id, event, before, after, changed: changedFields(before, after), ...(digest !== undefined && { digest }), output });
+    this.events.push({
+      kind: 'step',
+      at: 0,
+      node: this.#before.id,
+      event,
+      before,
+      after,
+      changed: changedFields(before, after),
+      ...(digest !== undefined && { digest }),
+      output,
+    });
   }
 
   /** Timers are set at once, and the machine's work is done at once unless the model lets it take its time; everything else takes its turn among the effects. */
   #take(effect: Effect): void {
-    if (effect.kind === 'timer' && isPrompt(effect.name) && !this.#before.mayFire(effect.name)) this.#works.push(effect.name);
+    if (effect.kind === 'timer' && isPrompt(effect.name) && !this.#before.mayFire(effect.name))
+      this.#works.push(effect.name);
     else if (effect.kind === 'timer') this.timers.add(effect.name);
     else if (effect.kind === 'cancel') this.timers.delete(effect.name);
     else this.#outbox.push(effect);
     if (effect.kind !== 'send') return;
     this.lastId = effect.id;
-    if (effect.timeoutMs !== undefined) this.rpcs = [...this.rpcs, { id: effect.id - this.#idsBefore, message: effect.message }];
+    if (effect.timeoutMs !== undefined)
+      this.rpcs = [...this.rpcs, { id: effect.id - this.#idsBefore, message: effect.message }];
   }
 
   #flush(): void {
     while (this.#writing === undefined && this.#outbox.length > 0) {
-      this.moments.push({ effects: this.#left++, unsent: this.#outbox.length, disk: this.disk, events: this.events.length, sent: this.sent.length });
+      this.moments.push({
+        effects: this.#left++,
+        unsent: this.#outbox.length,
+        disk: this.disk,
+        events: this.events.length,
+        sent: this.sent.length,
+      });
       this.#release(this.#outbox.shift() as Effect);
     }
   }
@@ -171,7 +197,12 @@ export class NodeRun {
         this.#writing = effect.contents;
         return this.#leave({ kind: 'persist' });
       case 'send':
-        this.sent.push({ kind: 'request', to: effect.to, message: effect.message, rpc: effect.timeoutMs === undefined ? undefined : effect.id - this.#idsBefore });
+        this.sent.push({
+          kind: 'request',
+          to: effect.to,
+          message: effect.message,
+          rpc: effect.timeoutMs === undefined ? undefined : effect.id - this.#idsBefore,
+        });
         return this.#leave({ kind: 'send', to: effect.to, message: effect.message, id: 0 });
       case 'reply':
         return this.#answer(effect.request, effect.reply);

@@ -8,7 +8,8 @@ export function scheduleOf(moves: readonly number[], locals: Locals): Schedule {
   const steps: ScheduleStep[] = [];
   /** Who made each message last. */
   const names = new Map<number, ParcelName>();
-  const add = (choice: Choice, now: Milliseconds): void => void steps.push({ id: steps.length + 1, at: now + 10 * steps.length, choice });
+  const add = (choice: Choice, now: Milliseconds): void =>
+    void steps.push({ id: steps.length + 1, at: now + 10 * steps.length, choice });
   for (const one of moves) {
     const move = locals.moves[one] as Move;
     const happening = locals.happenings.item(move.happening);

@@ -59,7 +59,10 @@ class Setup implements Start {
       case 'fire':
         return this.happen(this.#placeOf(step.node), all.happening({ kind: 'fire', timer: step.timer }));
       case 'ask':
-        return this.happen(this.#placeOf(step.node), all.arrival({ kind: 'client', to: step.node, message: step.message }));
+        return this.happen(
+          this.#placeOf(step.node),
+          all.arrival({ kind: 'client', to: step.node, message: step.message }),
+        );
       case 'inject':
         return this.happen(this.#placeOf(step.to), all.injection(step));
       case 'crash':

@@ -3,9 +3,21 @@ import { describe, expect, test } from 'vitest';
 import { randomFor } from '../kernel/random.ts';
 import { cutBetween, drawFaults, type FaultKind, type TimedFault } from './faults.ts';
 
-const kinds: readonly FaultKind[] = ['crash', 'pause', 'split', 'isolate', 'one-way', 'bridge', 'flapping', 'slow-disk'];
+const kinds: readonly FaultKind[] = [
+  'crash',
+  'pause',
+  'split',
+  'isolate',
+  'one-way',
+  'bridge',
+  'flapping',
+  'slow-disk',
+];
 const names = (count: number): string[] => Array.from({ length: count }, (_, i) => `S${i + 1}`);
-const both = (a: string, b: string): [string, string][] => [[a, b], [b, a]];
+const both = (a: string, b: string): [string, string][] => [
+  [a, b],
+  [b, a],
+];
 
 function draw(seed: number, chosen: readonly FaultKind[] = kinds, servers = 5, episodes = 6): TimedFault[] {
   return drawFaults({ kinds: chosen, episodes }, names(servers), 1000, 4000, randomFor(seed, 'faults'));
@@ -71,7 +83,10 @@ describe('drawFaults', () => {
   });
 
   test('strikes clients only where that is asked for, and brings them back', () => {
-    const faults = drawFaults({ kinds: ['client-crash'], episodes: 6 }, names(3), 1000, 4000, randomFor(1, 'faults'), ['C1', 'C2']);
+    const faults = drawFaults({ kinds: ['client-crash'], episodes: 6 }, names(3), 1000, 4000, randomFor(1, 'faults'), [
+      'C1',
+      'C2',
+    ]);
     const struck = faults.flatMap(({ action }) => (action.do === 'crash' ? [action.node] : []));
     expect(struck).toHaveLength(6);
     expect(new Set(struck)).toEqual(new Set(['C1', 'C2']));
@@ -128,11 +143,19 @@ describe('drawFaults', () => {
 
 describe('cutBetween', () => {
   test('cuts both ways between groups, and nothing within one', () => {
-    expect(cutBetween([['S1', 'S2'], ['S3']], names(3)).map(String).sort()).toEqual([...both('S1', 'S3'), ...both('S2', 'S3')].map(String).sort());
+    expect(
+      cutBetween([['S1', 'S2'], ['S3']], names(3))
+        .map(String)
+        .sort(),
+    ).toEqual([...both('S1', 'S3'), ...both('S2', 'S3')].map(String).sort());
   });
 
   test('cuts off whoever is in no group', () => {
-    expect(cutBetween([['S1', 'S2']], names(3)).map(String).sort()).toEqual([...both('S1', 'S3'), ...both('S2', 'S3')].map(String).sort());
+    expect(
+      cutBetween([['S1', 'S2']], names(3))
+        .map(String)
+        .sort(),
+    ).toEqual([...both('S1', 'S3'), ...both('S2', 'S3')].map(String).sort());
     expect(cutBetween([], names(2))).toHaveLength(2);
   });
 
@@ -141,6 +164,16 @@ describe('cutBetween', () => {
   });
 
   test('lets a server in two groups hear both', () => {
-    expect(cutBetween([['S1', 'S2'], ['S1', 'S3']], names(3)).map(String).sort()).toEqual(both('S2', 'S3').map(String).sort());
+    expect(
+      cutBetween(
+        [
+          ['S1', 'S2'],
+          ['S1', 'S3'],
+        ],
+        names(3),
+      )
+        .map(String)
+        .sort(),
+    ).toEqual(both('S2', 'S3').map(String).sort());
   });
 });

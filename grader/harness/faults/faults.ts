@@ -27,7 +27,19 @@ export interface TimedFault {
 }
 
 /** `election` and `retry` fire the timer of that name early, at a server and at a client. */
-export type FaultKind = 'crash' | 'client-crash' | 'pause' | 'split' | 'isolate' | 'one-way' | 'bridge' | 'flapping' | 'slow-disk' | 'slow-machine' | 'election' | 'retry';
+export type FaultKind =
+  | 'crash'
+  | 'client-crash'
+  | 'pause'
+  | 'split'
+  | 'isolate'
+  | 'one-way'
+  | 'bridge'
+  | 'flapping'
+  | 'slow-disk'
+  | 'slow-machine'
+  | 'election'
+  | 'retry';
 
 /** What may go wrong in a random run, and how often. */
 export interface FaultProfile {
@@ -127,7 +139,13 @@ function bridge(servers: readonly string[], random: Random): Links {
   const order = shuffled(servers, random);
   const middle = order[0] as string;
   const half = Math.ceil((order.length - 1) / 2);
-  return cutBetween([[middle, ...order.slice(1, 1 + half)], [middle, ...order.slice(1 + half)]], servers);
+  return cutBetween(
+    [
+      [middle, ...order.slice(1, 1 + half)],
+      [middle, ...order.slice(1 + half)],
+    ],
+    servers,
+  );
 }
 
 function flapping(servers: readonly string[], startMs: number, endMs: number, random: Random): TimedFault[] {

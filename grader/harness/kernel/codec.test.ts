@@ -33,7 +33,23 @@ test('plain data comes back as it was, through JSON text', () => {
 });
 
 test('what JSON would confuse is kept apart', () => {
-  const values = [undefined, null, NaN, 0, -0, '0', 0n, [], {}, new Map(), new Set(), { $: 'u' }, { $: 'n', v: '-0' }, [undefined], [null]];
+  const values = [
+    undefined,
+    null,
+    NaN,
+    0,
+    -0,
+    '0',
+    0n,
+    [],
+    {},
+    new Map(),
+    new Set(),
+    { $: 'u' },
+    { $: 'n', v: '-0' },
+    [undefined],
+    [null],
+  ];
   const texts = values.map((value) => JSON.stringify(encode(value)));
   expect(new Set(texts).size).toBe(values.length);
 });
@@ -45,7 +61,9 @@ test('a key named __proto__ is a key', () => {
 });
 
 test('an object without a prototype has none afterwards', () => {
-  const back = decode(JSON.parse(JSON.stringify(encode(Object.assign(Object.create(null) as object, { x: 1, $: 2 })))) as never) as object;
+  const back = decode(
+    JSON.parse(JSON.stringify(encode(Object.assign(Object.create(null) as object, { x: 1, $: 2 })))) as never,
+  ) as object;
   expect(Object.getPrototypeOf(back)).toBe(null);
   expect({ ...back }).toEqual({ x: 1, $: 2 });
 });

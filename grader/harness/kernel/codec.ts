@@ -15,7 +15,9 @@ export function encode(value: unknown): Json {
     case 'boolean':
       return value;
     case 'number':
-      return Number.isFinite(value) && !Object.is(value, -0) ? value : { [TAG]: 'n', v: Object.is(value, -0) ? '-0' : String(value) };
+      return Number.isFinite(value) && !Object.is(value, -0)
+        ? value
+        : { [TAG]: 'n', v: Object.is(value, -0) ? '-0' : String(value) };
     case 'bigint':
       return { [TAG]: 'b', v: String(value) };
     case 'object':
@@ -35,7 +37,8 @@ function encodeObject(value: object): Json {
   const keys = Object.keys(value);
   const record = value as Readonly<Record<string, unknown>>;
   if (Object.getPrototypeOf(value) === null) return { [TAG]: 'p', v: keys.map((key) => [key, encode(record[key])]) };
-  if (keys.includes(TAG) || keys.includes('__proto__')) return { [TAG]: 'o', v: keys.map((key) => [key, encode(record[key])]) };
+  if (keys.includes(TAG) || keys.includes('__proto__'))
+    return { [TAG]: 'o', v: keys.map((key) => [key, encode(record[key])]) };
   const json: Record<string, Json> = {};
   for (const key of keys) json[key] = encode(record[key]);
   return json;
@@ -80,7 +83,12 @@ type Pair = readonly [Json, Json];
 function decodeFields(target: object, fields: readonly Pair[]): object {
   for (const [key, item] of fields) {
     // Assignment to `__proto__` would set the prototype instead of a key.
-    Object.defineProperty(target, key as string, { value: decode(item), enumerable: true, writable: true, configurable: true });
+    Object.defineProperty(target, key as string, {
+      value: decode(item),
+      enumerable: true,
+      writable: true,
+      configurable: true,
+    });
   }
   return target;
 }

@@ -20,7 +20,11 @@ const different: readonly (readonly [string, unknown, unknown])[] = [
   ['Maps with other values', new Map([['a', 1]]), new Map([['a', 2]])],
   ['Maps where a key is missing', new Map([['a', undefined]]), new Map([['b', undefined]])],
   ['Sets with other items', new Set([1, 2]), new Set([1, 3])],
-  ['Sets of objects, one of them twice', new Set([{ a: 1 }, { a: 1 }, { a: 2 }]), new Set([{ a: 1 }, { a: 2 }, { a: 2 }])],
+  [
+    'Sets of objects, one of them twice',
+    new Set([{ a: 1 }, { a: 1 }, { a: 2 }]),
+    new Set([{ a: 1 }, { a: 2 }, { a: 2 }]),
+  ],
   ['arrays of other order', [1, 2], [2, 1]],
   ['arrays of other length', [1], [1, undefined]],
   ['a key named __proto__ and no key', JSON.parse('{"__proto__": {}}'), {}],
@@ -30,7 +34,17 @@ const equal: readonly (readonly [string, unknown, unknown])[] = [
   ['NaN', NaN, NaN],
   ['-0', -0, -0],
   ['objects with their keys in another order', { a: 1, b: 2 }, { b: 2, a: 1 }],
-  ['Maps with their entries in another order', new Map([['a', 1], ['b', 2]]), new Map([['b', 2], ['a', 1]])],
+  [
+    'Maps with their entries in another order',
+    new Map([
+      ['a', 1],
+      ['b', 2],
+    ]),
+    new Map([
+      ['b', 2],
+      ['a', 1],
+    ]),
+  ],
   ['Sets with their items in another order', new Set([1, 2]), new Set([2, 1])],
   ['Sets of equal objects', new Set([{ a: 1 }, { a: 2 }]), new Set([{ a: 2 }, { a: 1 }])],
   ['Maps with equal objects as keys', new Map([[{ a: 1 }, 1]]), new Map([[{ a: 1 }, 1]])],

@@ -24,20 +24,30 @@ describe('frozenCopy', () => {
 
   test('freezes everything, however deep', () => {
     const copy = frozenCopy<{ list: { inner: { x: number } }[] }>({ list: [{ inner: { x: 1 } }] });
-    expect(() => { copy.list = []; }).toThrow(TypeError);
+    expect(() => {
+      copy.list = [];
+    }).toThrow(TypeError);
     expect(() => copy.list.push({ inner: { x: 2 } })).toThrow(TypeError);
-    expect(() => { (copy.list[0] as { inner: { x: number } }).inner.x = 2; }).toThrow(TypeError);
+    expect(() => {
+      (copy.list[0] as { inner: { x: number } }).inner.x = 2;
+    }).toThrow(TypeError);
   });
 
   test('freezes what Map and Set hold, and Map and Set themselves', () => {
     const copy = frozenCopy({ map: new Map([['a', { x: 1 }]]), set: new Set([1]) });
     expect(() => copy.map.set('b', { x: 2 })).toThrow(TypeError);
     expect(() => copy.map.delete('a')).toThrow(TypeError);
-    expect(() => { copy.map.clear(); }).toThrow(TypeError);
+    expect(() => {
+      copy.map.clear();
+    }).toThrow(TypeError);
     expect(() => copy.set.add(2)).toThrow(TypeError);
     expect(() => copy.set.delete(1)).toThrow(TypeError);
-    expect(() => { copy.set.clear(); }).toThrow(TypeError);
-    expect(() => { (copy.map.get('a') as { x: number }).x = 2; }).toThrow(TypeError);
+    expect(() => {
+      copy.set.clear();
+    }).toThrow(TypeError);
+    expect(() => {
+      (copy.map.get('a') as { x: number }).x = 2;
+    }).toThrow(TypeError);
     expect(copy.map.get('a')).toEqual({ x: 1 });
     expect(copy.set.has(1)).toBe(true);
   });
@@ -108,7 +118,17 @@ describe('frozenCopy', () => {
   });
 
   test('takes every kind of plain data', () => {
-    const live = { u: undefined, n: null, b: true, i: -0, nan: NaN, s: '', big: 7n, list: [undefined], bare: Object.assign(Object.create(null), { x: 1 }) as object };
+    const live = {
+      u: undefined,
+      n: null,
+      b: true,
+      i: -0,
+      nan: NaN,
+      s: '',
+      big: 7n,
+      list: [undefined],
+      bare: Object.assign(Object.create(null), { x: 1 }) as object,
+    };
     const copy = frozenCopy(live);
     expect(Object.keys(copy)).toEqual(Object.keys(live));
     expect(Object.is(copy.i, -0)).toBe(true);

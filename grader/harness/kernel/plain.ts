@@ -56,7 +56,8 @@ const notPlain = Symbol('not plain data');
 
 /** Comparing and copying are one walk, for most of a state is unchanged from one step to the next. */
 function copyAny(live: unknown, before: unknown, depth: number): unknown {
-  if (typeof live !== 'object' || live === null) return typeof live === 'function' || typeof live === 'symbol' ? notPlain : live;
+  if (typeof live !== 'object' || live === null)
+    return typeof live === 'function' || typeof live === 'symbol' ? notPlain : live;
   if (live === before) return live;
   if (FrozenMark.isOn(live)) return before !== undefined && isEqual(live, before) ? before : live;
   if (depth > DEEPEST) return notPlain;
@@ -142,14 +143,19 @@ function copyItems(live: readonly unknown[], before: readonly unknown[] | undefi
   // Holes stay holes.
   const copy = live.slice();
   for (let i = 0; i < live.length; i++) {
-    const item = i < same ? before?.[i] : i === same && differing !== none ? differing : copyAny(live[i], before?.[i], depth);
+    const item =
+      i < same ? before?.[i] : i === same && differing !== none ? differing : copyAny(live[i], before?.[i], depth);
     if (item === notPlain) return notPlain;
     if (item !== live[i]) copy[i] = item;
   }
   return frozen(copy);
 }
 
-function copyFields(live: Record<string, unknown>, before: Record<string, unknown> | undefined, depth: number): unknown {
+function copyFields(
+  live: Record<string, unknown>,
+  before: Record<string, unknown> | undefined,
+  depth: number,
+): unknown {
   let same = 0;
   let differing: unknown = none;
   if (before) {
@@ -173,7 +179,8 @@ function copyFields(live: Record<string, unknown>, before: Record<string, unknow
   let place = 0;
   for (const key in live) {
     const old = before && fieldOf(before, key);
-    const item = place < same ? old : place === same && differing !== none ? differing : copyAny(fieldOf(live, key), old, depth);
+    const item =
+      place < same ? old : place === same && differing !== none ? differing : copyAny(fieldOf(live, key), old, depth);
     if (item === notPlain) return notPlain;
     define(copy, key, item);
     place++;
@@ -248,7 +255,13 @@ class FrozenSet<T> extends Set<T> {
 
 /** An object with fields: neither an array nor a Map nor a Set. */
 export function isRecord(value: unknown): value is Record<string, unknown> {
-  return typeof value === 'object' && value !== null && !Array.isArray(value) && !(value instanceof Map) && !(value instanceof Set);
+  return (
+    typeof value === 'object' &&
+    value !== null &&
+    !Array.isArray(value) &&
+    !(value instanceof Map) &&
+    !(value instanceof Set)
+  );
 }
 
 /** Deep equality of plain data; the order of an object's keys and of a Map's entries doesn't count. */
@@ -352,7 +365,8 @@ function objectText(value: object): string {
   if (value instanceof Set) return `Set{${[...value].map(canonicalText).sort().join(',')}}`;
   const record = value as Record<string, unknown>;
   let text = '{';
-  for (const key of sortedKeys(record)) text += `${text === '{' ? '' : ','}${quoted(key)}:${canonicalText(record[key])}`;
+  for (const key of sortedKeys(record))
+    text += `${text === '{' ? '' : ','}${quoted(key)}:${canonicalText(record[key])}`;
   return `${text}}`;
 }
 

@@ -17,7 +17,13 @@ test('an empty queue has nothing, and nothing is due ever', () => {
 
 test('what is due earlier comes out earlier', () => {
   const queue = new EventQueue<string>();
-  for (const [timeMs, item] of [[30, 'c'], [10, 'a'], [40, 'd'], [20, 'b']] as const) queue.push(timeMs, item);
+  for (const [timeMs, item] of [
+    [30, 'c'],
+    [10, 'a'],
+    [40, 'd'],
+    [20, 'b'],
+  ] as const)
+    queue.push(timeMs, item);
   expect(queue.nextTime).toBe(10);
   expect(drain(queue)).toEqual(['a', 'b', 'c', 'd']);
 });
@@ -26,7 +32,9 @@ test('what is due at the same instant comes out in the order in which it was sch
   const queue = new EventQueue<number>();
   for (let i = 0; i < 100; i++) queue.push(i % 3, i);
   const items = drain(queue);
-  expect(items).toEqual([0, 1, 2].flatMap((timeMs) => Array.from({ length: 100 }, (_, i) => i).filter((i) => i % 3 === timeMs)));
+  expect(items).toEqual(
+    [0, 1, 2].flatMap((timeMs) => Array.from({ length: 100 }, (_, i) => i).filter((i) => i % 3 === timeMs)),
+  );
 });
 
 test('what is scheduled for now while now is handled comes after what was already due now', () => {

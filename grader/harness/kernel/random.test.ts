@@ -16,7 +16,13 @@ describe('the stream of a seed and a purpose', () => {
   });
 
   test('shares nothing with that of another seed or purpose', () => {
-    const streams = [draw(1, 'network', 50), draw(2, 'network', 50), draw(1, 'faults', 50), draw(1, 'node S1', 50), draw(1, 'node S2', 50)];
+    const streams = [
+      draw(1, 'network', 50),
+      draw(2, 'network', 50),
+      draw(1, 'faults', 50),
+      draw(1, 'node S1', 50),
+      draw(1, 'node S2', 50),
+    ];
     const all = streams.flat();
     expect(new Set(all).size).toBe(all.length);
   });

@@ -49,8 +49,16 @@ describe('fateOf', () => {
     expect(after({ loss: 1 }, () => undefined)).toBe(usual);
     expect(after({ duplication: 1 }, () => undefined)).toBe(usual);
     expect(after({ late: 1 }, () => undefined)).toBe(usual);
-    expect(after({}, (network) => { network.cutOnly([['S1', 'S2']]); })).toBe(usual);
-    expect(after({}, (network) => { network.hold('S1', 'S2'); })).toBe(usual);
+    expect(
+      after({}, (network) => {
+        network.cutOnly([['S1', 'S2']]);
+      }),
+    ).toBe(usual);
+    expect(
+      after({}, (network) => {
+        network.hold('S1', 'S2');
+      }),
+    ).toBe(usual);
     expect(after({ delayMsMin: 7, delayMsMax: 7 }, () => undefined)).toBe(usual);
   });
 });

@@ -29,7 +29,9 @@ export interface Envelope {
 }
 
 /** What becomes of one message: how long each copy takes (none: lost), or held until released. */
-export type Fate = { readonly kind: 'delays'; readonly delaysMs: readonly number[] } | { readonly kind: 'cut' | 'held' };
+export type Fate =
+  | { readonly kind: 'delays'; readonly delaysMs: readonly number[] }
+  | { readonly kind: 'cut' | 'held' };
 
 /** The links between the servers. It decides each message's fate from one seeded stream. */
 export class Network<E extends Envelope> {

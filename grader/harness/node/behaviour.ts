@@ -39,7 +39,10 @@ export interface Lies {
   /** All votes for what this message is about. */
   readonly votesFor?: (message: Message, self: NodeId) => readonly Message[];
   /** Votes, and results to `to`, for what it has not looked at. */
-  readonly acknowledge?: (message: Message, self: NodeId) => readonly { readonly to?: NodeId; readonly message: Message }[];
+  readonly acknowledge?: (
+    message: Message,
+    self: NodeId,
+  ) => readonly { readonly to?: NodeId; readonly message: Message }[];
   /** The reply that grants what is asked for; what was asked for is not done then. */
   readonly grant?: (request: Message, by: 'forge-ack' | 'double-vote') => unknown;
   /** The message in the name of another server. */

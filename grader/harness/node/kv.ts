@@ -55,7 +55,11 @@ export const errorCodes = {
   'txn-conflict': { code: 30, isDefinite: true },
 } as const satisfies Record<string, { readonly code: number; readonly isDefinite: boolean }>;
 
-const definiteCodes: ReadonlySet<number> = new Set(Object.values(errorCodes).filter(({ isDefinite }) => isDefinite).map(({ code }) => code));
+const definiteCodes: ReadonlySet<number> = new Set(
+  Object.values(errorCodes)
+    .filter(({ isDefinite }) => isDefinite)
+    .map(({ code }) => code),
+);
 
 /** False for a code that Maelstrom doesn't name: nobody knows what it means. */
 export function isDefinite(code: unknown): boolean {

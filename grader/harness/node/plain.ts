@@ -22,6 +22,7 @@ export function copyOf<T>(value: T): T {
   if (value instanceof Set) return new Set([...value].map(copyOf)) as T;
   const copy: object = Object.create(Object.getPrototypeOf(value) as object | null) as object;
   // Not by assignment: a key such as `__proto__` is a key like any other.
-  for (const [key, item] of Object.entries(value)) Object.defineProperty(copy, key, { value: copyOf(item), writable: true, enumerable: true, configurable: true });
+  for (const [key, item] of Object.entries(value))
+    Object.defineProperty(copy, key, { value: copyOf(item), writable: true, enumerable: true, configurable: true });
   return copy as T;
 }

@@ -14,7 +14,10 @@ import type { Stage } from './stage.ts';
 const SEED = 1;
 
 /** Names of the nodes with which this part is played by hand, servers first; null where it can't be. */
-export function nodesByHand(part: string, stage: Stage = {}): { readonly servers: readonly NodeId[]; readonly clients: readonly NodeId[] } | null {
+export function nodesByHand(
+  part: string,
+  stage: Stage = {},
+): { readonly servers: readonly NodeId[]; readonly clients: readonly NodeId[] } | null {
   const play = kitOf(part).byHand?.(part);
   if (!play) return null;
   const nodes = { ...play, ...stage };
@@ -40,12 +43,28 @@ export function openByHand(part: string, open: OpenNode, stage: Stage = {}): Pro
   const { checkers = play.checkers, atOnce, ...given } = stage;
   const mayFire = (timer: string): boolean => atOnce?.timers.includes(timer) === true;
   const { adversaries = {} } = stage;
-  const contradict: Contradict = (from, message, heard) => (from in adversaries ? liesAtHand(shell, from, heard).contradict(message) : undefined);
-  return OpenRun.begin({ ...play, seed: SEED, start: {}, ...given, ...nodes, ...(atOnce && { atOnce: { mayFire } }), contradict, open, checkers: checkersNamed(checkers) });
+  const contradict: Contradict = (from, message, heard) =>
+    from in adversaries ? liesAtHand(shell, from, heard).contradict(message) : undefined;
+  return OpenRun.begin({
+    ...play,
+    seed: SEED,
+    start: {},
+    ...given,
+    ...nodes,
+    ...(atOnce && { atOnce: { mayFire } }),
+    contradict,
+    open,
+    checkers: checkersNamed(checkers),
+  });
 }
 
 /** Plays what somebody has chosen, and says what can be chosen next. */
-export async function playByHand(part: string, schedule: Schedule, open: OpenNode, stage?: Stage): Promise<{ readonly run: Run; readonly next: readonly NextStep[] }> {
+export async function playByHand(
+  part: string,
+  schedule: Schedule,
+  open: OpenNode,
+  stage?: Stage,
+): Promise<{ readonly run: Run; readonly next: readonly NextStep[] }> {
   const played = await openByHand(part, open, stage);
   await played.play(schedule);
   played.close();
@@ -66,16 +85,25 @@ export function stepByChance(open: OpenRun, random: Random, trouble: number): Sc
   const awaited = next.filter(({ choice }) => onward.includes(choice.do));
   if (awaited.length > 0 && random.chance(0.8)) return random.pick(awaited);
   // Heartbeats come before elections, as long as they do in time.
-  const [timer] = next.filter(({ choice }) => choice.do === 'fire' || choice.do === 'give-up').sort((a, b) => a.at - b.at);
+  const [timer] = next
+    .filter(({ choice }) => choice.do === 'fire' || choice.do === 'give-up')
+    .sort((a, b) => a.at - b.at);
   const requests = next.filter(({ choice }) => choice.do === 'ask');
-  return timer && (requests.length === 0 || random.chance(0.6)) ? timer : random.pick(requests.length > 0 ? requests : next);
+  return timer && (requests.length === 0 || random.chance(0.6))
+    ? timer
+    : random.pick(requests.length > 0 ? requests : next);
 }
 
 /** How often a run that goes on by itself takes a turn for the worse. */
 const TROUBLE = 0.08;
 
 /** Lets a run go on by itself for so many steps, or until it is over. `onStep` hears of each before it is taken, with its place among them. */
-export async function goOnByChance(open: OpenRun, random: Random, steps: number, onStep?: (step: ScheduleStep, place: number) => void): Promise<void> {
+export async function goOnByChance(
+  open: OpenRun,
+  random: Random,
+  steps: number,
+  onStep?: (step: ScheduleStep, place: number) => void,
+): Promise<void> {
   for (let place = 0; place < steps; place++) {
     const step = stepByChance(open, random, TROUBLE);
     if (!step) return;

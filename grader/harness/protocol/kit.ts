@@ -28,7 +28,12 @@ export interface ProtocolKit {
   /** How a faulty node lies in it, and by which keys. */
   readonly shell?: ShellLore;
   /** A faulty node of the program, where that is more than the harness's shell with `shell`. */
-  readonly shelled?: (program: NodeProgram<object>, behaviour: Behaviour, parts: Parts, stack?: string) => NodeProgram<object>;
+  readonly shelled?: (
+    program: NodeProgram<object>,
+    behaviour: Behaviour,
+    parts: Parts,
+    stack?: string,
+  ) => NodeProgram<object>;
   /** A model that code under test may search, from plain data that says which; `onStep` is told of each step. */
   readonly modelOf?: (model: object, program: NodeProgram<object>, onStep: () => void) => unknown;
   /** How simulations look at it. */

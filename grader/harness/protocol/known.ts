@@ -30,7 +30,8 @@ export function taskOf(part: string): string {
 export function checkersNamed(names: readonly string[]): readonly Checker[] {
   return names.map((name) => {
     const checker = checkers[name];
-    if (!checker) throw new RangeError(`No protocol has a rule “${name}”. There are ${Object.keys(checkers).join(', ')}.`);
+    if (!checker)
+      throw new RangeError(`No protocol has a rule “${name}”. There are ${Object.keys(checkers).join(', ')}.`);
     return checker;
   });
 }
@@ -42,7 +43,10 @@ export function tellingOf(...states: readonly StateCopy[]): Telling {
 
 /** Folder names of the tasks whose parts can be played by hand. */
 export function playableTasks(among: (kit: ProtocolKit) => boolean = () => true): readonly string[] {
-  return kits.filter(among).flatMap((kit) => Object.entries(kit.tasks).flatMap(([part, task]) => (kit.byHand?.(part) ? [task] : []))).sort();
+  return kits
+    .filter(among)
+    .flatMap((kit) => Object.entries(kit.tasks).flatMap(([part, task]) => (kit.byHand?.(part) ? [task] : [])))
+    .sort();
 }
 
 /** What is spoken in a run: its nodes' first states tell. */

@@ -49,7 +49,10 @@ export abstract class TraceReader {
 type Lists<Readings> = { readonly [Name in keyof Readings]: readonly unknown[] };
 
 /** What a reader of its own finds in each trace, list by list. */
-export function readAll<Readings extends Lists<Readings>>(traces: readonly TestTrace[], Reader: new (test: string) => Readings & TraceReader): Readings {
+export function readAll<Readings extends Lists<Readings>>(
+  traces: readonly TestTrace[],
+  Reader: new (test: string) => Readings & TraceReader,
+): Readings {
   const readers = traces.map(([test, events]) => {
     const reader = new Reader(test);
     for (const event of events) reader.read(event);
@@ -58,5 +61,7 @@ export function readAll<Readings extends Lists<Readings>>(traces: readonly TestT
   });
   // Without any trace there are the same lists, and they are empty.
   const names = Object.keys(new Reader('')) as (keyof Readings)[];
-  return Object.fromEntries(names.map((name) => [name, readers.flatMap((reader) => reader[name])])) as unknown as Readings;
+  return Object.fromEntries(
+    names.map((name) => [name, readers.flatMap((reader) => reader[name])]),
+  ) as unknown as Readings;
 }

@@ -4,7 +4,14 @@ import type { Signed } from '../node/signing.ts';
 /** Everything in a value that says that it is signed, at any depth: what lies deeper comes first. */
 export function signedWithin(value: unknown): readonly Signed<object>[] {
   if (typeof value !== 'object' || value === null) return [];
-  const items = Array.isArray(value) || value instanceof Set ? [...value] : value instanceof Map ? [...value].flat() : Object.values(value);
+  const items =
+    Array.isArray(value) || value instanceof Set
+      ? [...value]
+      : value instanceof Map
+        ? [...value].flat()
+        : Object.values(value);
   const inner = (items as readonly unknown[]).filter((item) => typeof item === 'object').flatMap(signedWithin);
-  return isRecord(value) && typeof value['signer'] === 'string' && typeof value['signature'] === 'string' ? [...inner, value as Signed<object>] : inner;
+  return isRecord(value) && typeof value['signer'] === 'string' && typeof value['signature'] === 'string'
+    ? [...inner, value as Signed<object>]
+    : inner;
 }

@@ -26,7 +26,15 @@ describe('signatures', () => {
 
   test('don’t fit any other content', () => {
     const { verify } = signerOf('S1');
-    for (const changed of [{ seq: 2 }, { view: 1 }, { digest: 'b' }, { replica: 'S1' }, { type: 'commit' }, { extra: true }, { seq: '1' }]) {
+    for (const changed of [
+      { seq: 2 },
+      { view: 1 },
+      { digest: 'b' },
+      { replica: 'S1' },
+      { type: 'commit' },
+      { extra: true },
+      { seq: '1' },
+    ]) {
       expect(verify({ ...signed, ...changed })).toBe(false);
     }
     const { digest: _digest, ...less } = signed;
@@ -54,7 +62,20 @@ describe('signatures', () => {
 
   test('of anything else are refused without an error', () => {
     const { verify } = signerOf('S1');
-    for (const thing of [undefined, null, 'S2', 1, [], {}, prepare, { ...prepare, signer: 'S2' }, { ...signed, signature: 1 }, { ...signed, signature: '' }, { ...signed, signer: 2 }, new Map()]) {
+    for (const thing of [
+      undefined,
+      null,
+      'S2',
+      1,
+      [],
+      {},
+      prepare,
+      { ...prepare, signer: 'S2' },
+      { ...signed, signature: 1 },
+      { ...signed, signature: '' },
+      { ...signed, signer: 2 },
+      new Map(),
+    ]) {
       expect(verify(thing)).toBe(false);
     }
   });
@@ -79,7 +100,11 @@ test('a digest stands for a value, whatever the order of keys', () => {
 
 test('signed things are found at any depth', () => {
   const request = simulatedSigner('C1').sign({ type: 'request' });
-  const outer: Signed<object> = simulatedSigner('S1').sign({ type: 'pre-prepare', requests: [request], by: new Map([['C1', request]]) });
+  const outer: Signed<object> = simulatedSigner('S1').sign({
+    type: 'pre-prepare',
+    requests: [request],
+    by: new Map([['C1', request]]),
+  });
   expect(signedWithin(outer)).toEqual([request, request, outer]);
   expect(signedWithin({ signer: 'S1' })).toEqual([]);
 });

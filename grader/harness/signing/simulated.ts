@@ -27,11 +27,18 @@ export function simulatedSigner(node: NodeId): Signer {
       if (!isRecord(signed)) return false;
       if (genuine.has(signed)) return true;
       const { signer, signature } = signed;
-      return typeof signer === 'string' && typeof signature === 'string' && signatureOf(signer, { ...signed, signature: '' }) === signature;
+      return (
+        typeof signer === 'string' &&
+        typeof signature === 'string' &&
+        signatureOf(signer, { ...signed, signature: '' }) === signature
+      );
     },
   };
 }
 
 function signatureOf(node: NodeId, content: object): string {
-  return createHash('sha256').update(`simulated key of ${JSON.stringify(node)}\n${canonicalText(content)}`).digest('hex').slice(0, CHARACTERS);
+  return createHash('sha256')
+    .update(`simulated key of ${JSON.stringify(node)}\n${canonicalText(content)}`)
+    .digest('hex')
+    .slice(0, CHARACTERS);
 }

@@ -19,7 +19,11 @@ export interface BenchLore<State extends object> {
 }
 
 /** A node that does nothing but what it is called for. Handlers get the state, the input, the context and the parts. */
-export function benchProgram<State extends object>(module: LoadedModule, parts: object, lore: BenchLore<State>): NodeProgram<object> {
+export function benchProgram<State extends object>(
+  module: LoadedModule,
+  parts: object,
+  lore: BenchLore<State>,
+): NodeProgram<object> {
   const { fresh, durable, contextOf, isOwnTimer = () => false } = lore;
   return {
     fresh,
@@ -28,7 +32,9 @@ export function benchProgram<State extends object>(module: LoadedModule, parts: 
       const state = given as State;
       if (event.kind === 'timer') {
         const { onTimer } = module;
-        return typeof onTimer === 'function' && isOwnTimer(event.name) ? (onTimer as Handler)(state, event.name, contextOf(state, context), parts) : undefined;
+        return typeof onTimer === 'function' && isOwnTimer(event.name)
+          ? (onTimer as Handler)(state, event.name, contextOf(state, context), parts)
+          : undefined;
       }
       if (event.kind !== 'client') return undefined;
       const { sets, ...call } = event.message as Call;
@@ -38,7 +44,13 @@ export function benchProgram<State extends object>(module: LoadedModule, parts: 
   };
 }
 
-function perform({ call, on, stateless, refused, spoiled, ...rest }: Call, state: object, ctx: Context, module: LoadedModule, parts: object): unknown {
+function perform(
+  { call, on, stateless, refused, spoiled, ...rest }: Call,
+  state: object,
+  ctx: Context,
+  module: LoadedModule,
+  parts: object,
+): unknown {
   const handler = boundIn(call.startsWith('parts.') ? { parts } : module, call);
   const subject = on === undefined ? state : valueAt(state as StateCopy, on);
   const more = on === undefined ? [ctx, parts] : [];

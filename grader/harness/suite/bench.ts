@@ -85,7 +85,11 @@ export class Bench {
     };
     const awaited = this.#awaitedIn(message);
     // Code that awaits `ctx.rpc` may leave the handler of answers empty: in a cluster, nobody calls it.
-    const isPassedOn = awaited !== undefined && !last.fault && last.effects.length === 0 && isEqual(last.after, { ...this.#state, ...message.sets });
+    const isPassedOn =
+      awaited !== undefined &&
+      !last.fault &&
+      last.effects.length === 0 &&
+      isEqual(last.after, { ...this.#state, ...message.sets });
     if (isPassedOn) await take(awaited);
     let result: unknown;
     let steps = 0;
@@ -104,7 +108,14 @@ export class Bench {
       await take(due);
     }
     this.#state = last.after;
-    return { result, state: last.after, effects, output, isPending: last.pending === 'handler', ...(last.fault && { fault: last.fault }) };
+    return {
+      result,
+      state: last.after,
+      effects,
+      output,
+      isPending: last.pending === 'handler',
+      ...(last.fault && { fault: last.fault }),
+    };
   }
 
   /** Where a call hands over the answer to an open RPC, the end of that RPC. */
@@ -114,13 +125,19 @@ export class Bench {
     const rpc = [...this.#asked].find(({ to, message }) => to === from && isEqual(saidIn(message), saidIn(request)));
     if (!rpc) return undefined;
     this.#asked.delete(rpc);
-    return { event: { kind: 'reply', from: rpc.to, request: rpc.message, reply }, settle: { kind: 'reply', id: rpc.id, reply }, disk: this.#disk };
+    return {
+      event: { kind: 'reply', from: rpc.to, request: rpc.message, reply },
+      settle: { kind: 'reply', id: rpc.id, reply },
+      disk: this.#disk,
+    };
   }
 
   /** What the node hears of next: on a bench a write is done at once, what code waits for with `ctx.after` is over, and a timer fires unless it is set anew or cancelled. */
   #dueBy(effect: Effect, later: readonly Effect[]): Due | undefined {
     if (effect.kind === 'timer') {
-      const isMoved = !isSleep(effect.name) && later.some((other) => (other.kind === 'timer' || other.kind === 'cancel') && other.name === effect.name);
+      const isMoved =
+        !isSleep(effect.name) &&
+        later.some((other) => (other.kind === 'timer' || other.kind === 'cancel') && other.name === effect.name);
       return isMoved ? undefined : { event: { kind: 'timer', name: effect.name }, disk: this.#disk };
     }
     if (effect.kind !== 'persist') return undefined;
@@ -131,7 +148,9 @@ export class Bench {
 
 /** A flag that is off says as much as none, as with `preVote: false`. */
 function saidIn(message: unknown): unknown {
-  return isRecord(message) ? Object.fromEntries(Object.entries(message).filter(([, value]) => value !== undefined && value !== false)) : message;
+  return isRecord(message)
+    ? Object.fromEntries(Object.entries(message).filter(([, value]) => value !== undefined && value !== false))
+    : message;
 }
 
 /** Timers leave nothing behind on a bench. */

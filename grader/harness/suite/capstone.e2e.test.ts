@@ -22,36 +22,65 @@ const stormy: Scenario = {
   clients: 2,
   network: { loss: 0.05, duplication: 0.1, late: 0.1 },
   faults: { kinds: ['crash', 'isolate', 'split'], episodes: 6, forMs: 2500 },
-  workload: { everyMs: 60, command: (count) => (count % 3 === 0 ? { type: 'read', key: 'x' } : { type: 'write', key: 'x', value: count }) },
+  workload: {
+    everyMs: 60,
+    command: (count) => (count % 3 === 0 ? { type: 'read', key: 'x' } : { type: 'write', key: 'x', value: count }),
+  },
   settleWithinMs: 6000,
   mustAnswer: true,
 };
 
-const capstone: Partial<SuiteBinding> = { task: 'task-10-linearizable-kv', part: 'store', exports: ['onRequest', 'toReply', 'perform', 'specify'] };
+const capstone: Partial<SuiteBinding> = {
+  task: 'task-10-linearizable-kv',
+  part: 'store',
+  exports: ['onRequest', 'toReply', 'perform', 'specify'],
+};
 
 function ownOf(parts: Readonly<Record<string, object | undefined>>): Readonly<Record<string, OwnPart>> {
-  return Object.fromEntries(Object.entries(parts).map(([task, module]) => [task, { file, load: () => Promise.resolve(module as unknown as LoadedModule) }]));
+  return Object.fromEntries(
+    Object.entries(parts).map(([task, module]) => [
+      task,
+      { file, load: () => Promise.resolve(module as unknown as LoadedModule) },
+    ]),
+  );
 }
 
 /** Task 10 over parts of its learner's own: references, but for the changed ones. */
-function run(changed: Readonly<Record<string, object>>, store: object = {}, simulated: Partial<Simulated> = {}): Promise<Ended> {
-  const own = ownOf({ 'task-02-log-matching': follower, 'task-05-election-restriction': election, 'task-09-snapshots': snapshots, ...changed });
+function run(
+  changed: Readonly<Record<string, object>>,
+  store: object = {},
+  simulated: Partial<Simulated> = {},
+): Promise<Ended> {
+  const own = ownOf({
+    'task-02-log-matching': follower,
+    'task-05-election-restriction': election,
+    'task-09-snapshots': snapshots,
+    ...changed,
+  });
   const bound = bindTo(() => ({ ...referenceStore, ...store }), file, { ...capstone, own });
-  return bound.runTest(() => bound.simulate({ scenario: stormy, checkers: ['DUR', 'LM', 'LAO', 'LC', 'SMS', 'APPLY-ORDER', 'SNAPSHOT'], seeds: 12, ...simulated }));
+  return bound.runTest(() =>
+    bound.simulate({
+      scenario: stormy,
+      checkers: ['DUR', 'LM', 'LAO', 'LC', 'SMS', 'APPLY-ORDER', 'SNAPSHOT'],
+      seeds: 12,
+      ...simulated,
+    }),
+  );
 }
 
 /** What a handler does, without its writes. */
 function unwritten<Message, Reply>(handler: (state: RaftState, message: Message, ctx: RaftContext) => Reply) {
-  return (state: RaftState, message: Message, ctx: RaftContext): Reply => handler(state, message, Object.assign(ctx, { persist: () => Promise.resolve() }));
+  return (state: RaftState, message: Message, ctx: RaftContext): Reply =>
+    handler(state, message, Object.assign(ctx, { persist: () => Promise.resolve() }));
 }
 
 describe('a capstone', () => {
-  test('passes where the learner\'s own parts are right', async () => {
+  test("passes where the learner's own parts are right", async () => {
     const seeds = sampleSize(12);
     expect(await run({}, {}, { seeds })).toMatchObject({ verdict: 'pass', runs: seeds });
   });
 
-  test('has a table\'s rows begin where they like, whatever its earlier parts remember of the beginning', async () => {
+  test("has a table's rows begin where they like, whatever its earlier parts remember of the beginning", async () => {
     const { leader } = allReferenceParts;
     const remembering: LeaderPart = {
       ...leader,
@@ -64,34 +93,61 @@ describe('a capstone', () => {
         return leader.onClientCommand(state, message, ctx);
       },
     };
-    const bound = bindTo(() => ({ ...referenceStore }), file, { ...capstone, own: ownOf({ 'task-01-log-replication': remembering }) });
+    const bound = bindTo(() => ({ ...referenceStore }), file, {
+      ...capstone,
+      own: ownOf({ 'task-01-log-replication': remembering }),
+    });
     const write = { type: 'write', key: 'x', value: 1, clientId: 'C1', seq: 1 };
-    const row: Row = { name: 'a leader', state: { role: 'leader', currentTerm: 1 }, calls: [{ call: 'onRequest', with: write }], leaves: { role: 'leader' }, because: 'It is.' };
-    expect(await bound.runTest(() => bound.table({ rule: raftRules.specification, rows: [row] }))).toMatchObject({ verdict: 'pass' });
+    const row: Row = {
+      name: 'a leader',
+      state: { role: 'leader', currentTerm: 1 },
+      calls: [{ call: 'onRequest', with: write }],
+      leaves: { role: 'leader' },
+      because: 'It is.',
+    };
+    expect(await bound.runTest(() => bound.table({ rule: raftRules.specification, rows: [row] }))).toMatchObject({
+      verdict: 'pass',
+    });
   });
 
   test('names the part that breaks it, and no other', async () => {
-    const forgetfulFollower = { onAppendEntries: unwritten((state, message: AppendEntries, ctx) => follower.onAppendEntries(state, message, ctx)) };
+    const forgetfulFollower = {
+      onAppendEntries: unwritten((state, message: AppendEntries, ctx) => follower.onAppendEntries(state, message, ctx)),
+    };
     const second = await run({ 'task-02-log-matching': forgetfulFollower });
     expect(second.failure).toMatchObject({ rule: { id: 'DUR' }, culprits: ['task-02-log-matching'] });
 
-    const forgetfulVoter = { ...election, onRequestVote: unwritten((state, message: RequestVote, ctx) => election.onRequestVote(state, message, ctx)) };
+    const forgetfulVoter = {
+      ...election,
+      onRequestVote: unwritten((state, message: RequestVote, ctx) => election.onRequestVote(state, message, ctx)),
+    };
     const fifth = await run({ 'task-05-election-restriction': forgetfulVoter });
     expect(fifth.failure).toMatchObject({ rule: { id: 'DUR' }, culprits: ['task-05-election-restriction'] });
 
-    const lossy = { ...snapshots, restore: (state: RaftState) => void (state.commitIndex = state.lastApplied = state.snapshot?.lastIncludedIndex ?? 0) };
+    const lossy = {
+      ...snapshots,
+      restore: (state: RaftState) =>
+        void (state.commitIndex = state.lastApplied = state.snapshot?.lastIncludedIndex ?? 0),
+    };
     const ninth = await run({ 'task-09-snapshots': lossy });
     expect(ninth.failure?.culprits).toEqual(['task-09-snapshots']);
   });
 
-  test('names the task\'s own part where that breaks it', async () => {
+  test("names the task's own part where that breaks it", async () => {
     const { verdict, failure } = await run({}, { perform: () => new Promise(() => undefined) });
     expect(verdict).toBe('fail');
     expect(failure).toMatchObject({ rule: { id: 'LIVE' }, culprits: ['task-10-linearizable-kv'] });
   });
 
   test('accuses nobody where references fail too', async () => {
-    const impossible: Scenario = { name: 'no time', servers: 3, clients: 1, faults: { kinds: ['crash'], episodes: 0, forMs: 10 }, settleWithinMs: 1, mustAnswer: true };
+    const impossible: Scenario = {
+      name: 'no time',
+      servers: 3,
+      clients: 1,
+      faults: { kinds: ['crash'], episodes: 0, forMs: 10 },
+      settleWithinMs: 1,
+      mustAnswer: true,
+    };
     const { verdict, failure } = await run({}, {}, { scenario: impossible, seeds: 1 });
     expect(verdict).toBe('grader-error');
     expect(failure?.summary).toContain('goes wrong with the reference too');

@@ -43,12 +43,17 @@ export class CountedSeeds {
     this.#session.disregard(fault);
     this.excused.add(seed);
     if (this.excused.size <= this.#count + EXCUSED_MAX) return true;
-    throw new TestFailure('grader-error', { ...fault, summary: `This scenario goes wrong with the reference too, from ${this.excused.size} seeds: ${fault.summary}` });
+    throw new TestFailure('grader-error', {
+      ...fault,
+      summary: `This scenario goes wrong with the reference too, from ${this.excused.size} seeds: ${fault.summary}`,
+    });
   }
 }
 
 function endOf({ broken, error, ceiling }: Run): string {
   if (broken) return `${broken.rule.name}: ${broken.violation.summary}`;
   if (error) return `${error.node}: ${error.fault.summary}`;
-  return ceiling ? `more than ${ceiling.limit} ${ceiling.ceiling === 'queue' ? 'messages under way' : 'events'}` : 'nothing breaks';
+  return ceiling
+    ? `more than ${ceiling.limit} ${ceiling.ceiling === 'queue' ? 'messages under way' : 'events'}`
+    : 'nothing breaks';
 }

@@ -4,10 +4,23 @@ import { drawRun } from '../../pipeline/diagram/draw-run.ts';
 import { endOfRun } from './end-of-run.ts';
 
 const run = exampleRun();
-const cut = { kind: 'links', at: 11, cut: [['S1', 'S3'], ['S3', 'S1'], ['S2', 'S3'], ['S3', 'S2']], up: [] } as const;
+const cut = {
+  kind: 'links',
+  at: 11,
+  cut: [
+    ['S1', 'S3'],
+    ['S3', 'S1'],
+    ['S2', 'S3'],
+    ['S3', 'S2'],
+  ],
+  up: [],
+} as const;
 
 test('the end of a run begins with what there was by then, and goes on with the same numbers', () => {
-  const [whole, end] = [[...run.slice(0, -1), cut, ...run.slice(-1)], endOfRun([...run.slice(0, -1), cut, ...run.slice(-1)], 1)].map(drawRun);
+  const [whole, end] = [
+    [...run.slice(0, -1), cut, ...run.slice(-1)],
+    endOfRun([...run.slice(0, -1), cut, ...run.slice(-1)], 1),
+  ].map(drawRun);
   expect(end?.moments.map(({ at, number, node, label }) => [at, number, node, label])).toEqual([
     [12, undefined, undefined, 'after 3 events'],
     [12, undefined, 2, 'is down'],

@@ -20,5 +20,15 @@ export function endOfRun(events: readonly TraceEvent[], length: number): readonl
   }
   const { at } = next;
   const links = before.findLast((event) => event.kind === 'links');
-  return [{ ...begin, at, states, disks, after: { events: before.filter(isCounted).length, stopped: Object.fromEntries(stopped) } }, ...(links?.cut.length ? [{ ...links, at }] : []), ...events.slice(-length)];
+  return [
+    {
+      ...begin,
+      at,
+      states,
+      disks,
+      after: { events: before.filter(isCounted).length, stopped: Object.fromEntries(stopped) },
+    },
+    ...(links?.cut.length ? [{ ...links, at }] : []),
+    ...events.slice(-length),
+  ];
 }

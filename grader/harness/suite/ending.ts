@@ -17,7 +17,14 @@ export interface Ended {
 }
 
 /** What is said about the test during which that happened. */
-export function failureOfEnding({ kind, isLoading, limitMs, file, output = '', stuck = {} }: Ended): readonly [verdict: TestVerdict, failure: Failure] {
+export function failureOfEnding({
+  kind,
+  isLoading,
+  limitMs,
+  file,
+  output = '',
+  stuck = {},
+}: Ended): readonly [verdict: TestVerdict, failure: Failure] {
   const where = isLoading ? `while ${file} was being loaded` : 'in this test';
   const printed = output.trim() !== '' && { output: output.trim().split('\n').slice(-5) };
   switch (kind) {
@@ -28,10 +35,23 @@ export function failureOfEnding({ kind, isLoading, limitMs, file, output = '', s
     case 'silent': {
       const why = 'a loop that never ends, a promise that never settles, or code that is far too slow.';
       const what = stuck.what === undefined ? '' : ` ${stuck.what}.`;
-      return ['timeout', { summary: `Nothing came back for ${limitMs / 1000} seconds ${where}: ${why}${what}`, ...(stuck.location && { location: stuck.location }), ...printed }];
+      return [
+        'timeout',
+        {
+          summary: `Nothing came back for ${limitMs / 1000} seconds ${where}: ${why}${what}`,
+          ...(stuck.location && { location: stuck.location }),
+          ...printed,
+        },
+      ];
     }
     case 'slow':
-      return ['timeout', { summary: `The code took more than ${limitMs / 1000} seconds of processor time ${where}: it is far too slow, though it did not get stuck.`, ...printed }];
+      return [
+        'timeout',
+        {
+          summary: `The code took more than ${limitMs / 1000} seconds of processor time ${where}: it is far too slow, though it did not get stuck.`,
+          ...printed,
+        },
+      ];
     case 'crashed':
       return ['crashed', { summary: `The code ended the whole process ${where}.`, ...printed }];
   }

@@ -24,7 +24,14 @@ const twoCommands: Explored = {
     { do: 'ask', nodes: ['S1'], message: put('x'), times: 1 },
     { do: 'ask', nodes: ['S1'], message: put('y'), times: 1 },
   ],
-  goals: [{ node: 'S1', when: [{ field: 'commitIndex', is: 2 }], otherwise: 'S1 never commits entry 2', rule: raftRules.commitment }],
+  goals: [
+    {
+      node: 'S1',
+      when: [{ field: 'commitIndex', is: 2 }],
+      otherwise: 'S1 never commits entry 2',
+      rule: raftRules.commitment,
+    },
+  ],
   checkers: ['MAJORITY', 'LC', 'SMS'],
   statesMax: 50_000,
 };
@@ -40,7 +47,9 @@ async function run(make: () => LoadedModule, explored: Partial<Explored> = {}): 
   return { ...ended, lines: bound.lines, end: bound.lines.at(-1) as Told['end'] };
 }
 
-const withCommitment = (change: Partial<CommitmentPart>): (() => LoadedModule) => () => ({ ...commitment, ...change });
+const withCommitment =
+  (change: Partial<CommitmentPart>): (() => LoadedModule) =>
+  () => ({ ...commitment, ...change });
 
 describe('explore', () => {
   test('passes the reference, counts what was reached, and gives the same hash twice', async () => {
@@ -54,7 +63,9 @@ describe('explore', () => {
   });
 
   test('shows the shortest way to a broken rule, as real nodes went it', async () => {
-    const { verdict, failure } = await run(withCommitment({ nextCommitIndex: ({ commitIndex, lastDurableSelf }) => Math.max(commitIndex, lastDurableSelf) }));
+    const { verdict, failure } = await run(
+      withCommitment({ nextCommitIndex: ({ commitIndex, lastDurableSelf }) => Math.max(commitIndex, lastDurableSelf) }),
+    );
     expect(verdict).toBe('fail');
     expect(failure).toMatchObject({
       rule: { id: 'MAJORITY' },
@@ -72,7 +83,10 @@ describe('explore', () => {
   test('names a goal that nothing leads to', async () => {
     const { verdict, failure } = await run(withCommitment({ nextCommitIndex: ({ commitIndex }) => commitIndex }));
     expect(verdict).toBe('fail');
-    expect(failure).toMatchObject({ rule: raftRules.commitment, summary: 'S1 never commits entry 2: every order of events was tried.' });
+    expect(failure).toMatchObject({
+      rule: raftRules.commitment,
+      summary: 'S1 never commits entry 2: every order of events was tried.',
+    });
   });
 
   test('blames code that throws, and says where', async () => {
@@ -90,15 +104,24 @@ describe('explore', () => {
 
   test('blames code that leaves a state without its shape', async () => {
     const follower = { onAppendEntries: (state: { log?: unknown }) => void (state.log = null) };
-    const bound = bindTo(() => follower, file, { task: 'task-02-log-matching', part: 'follower', exports: ['onAppendEntries'] });
-    const { verdict, failure } = await bound.runTest(() => bound.explore({ ...twoCommands, goals: [], checkers: ['LM', 'LC'] }));
+    const bound = bindTo(() => follower, file, {
+      task: 'task-02-log-matching',
+      part: 'follower',
+      exports: ['onAppendEntries'],
+    });
+    const { verdict, failure } = await bound.runTest(() =>
+      bound.explore({ ...twoCommands, goals: [], checkers: ['LM', 'LC'] }),
+    );
     expect([verdict, failure?.finding]).toEqual(['learner-error', 'G-SHAPE']);
   });
 
   test('finds what is remembered outside the state', async () => {
     const { verdict, failure } = await run(() => {
       let calls = 0;
-      return { ...commitment, nextCommitIndex: (view) => (++calls % 7 === 0 ? view.commitIndex : commitment.nextCommitIndex(view)) } satisfies CommitmentPart;
+      return {
+        ...commitment,
+        nextCommitIndex: (view) => (++calls % 7 === 0 ? view.commitIndex : commitment.nextCommitIndex(view)),
+      } satisfies CommitmentPart;
     });
     expect([verdict, failure?.finding]).toEqual(['learner-error', 'G-HIDDEN-STATE']);
     expect(failure?.got).not.toBe(failure?.expected);

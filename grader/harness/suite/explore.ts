@@ -48,7 +48,13 @@ export function defineExplore(session: Session) {
     });
     const { found } = exploration;
     if (found) await judge(session, holder, explored, exploration, found);
-    const difference = await findHiddenState(exploration.locals, exploration.unborn, { walks: WALKS, stepsMax: STEPS_MAX, open, openApart: apart(holder), atOnce: holder.width });
+    const difference = await findHiddenState(exploration.locals, exploration.unborn, {
+      walks: WALKS,
+      stepsMax: STEPS_MAX,
+      open,
+      openApart: apart(holder),
+      atOnce: holder.width,
+    });
     if (difference) throw hiddenState(difference, model, exploration.states);
     if (exploration.missed) throw missed(exploration.missed, model, exploration.states);
     session.seal(digestOf(canonicalText([exploration.verdict, exploration.states, exploration.depth])));
@@ -62,15 +68,36 @@ function apart(holder: Holder): OpenNode {
 }
 
 /** Nobody is accused before it has happened again, to real nodes in another evaluation of the code. */
-async function judge(session: Session, holder: Holder, { name: during, servers, clients = 0, start = {}, checkers }: Explored, { states, locals }: Exploration, { schedule, move }: Counterexample): Promise<void> {
+async function judge(
+  session: Session,
+  holder: Holder,
+  { name: during, servers, clients = 0, start = {}, checkers }: Explored,
+  { states, locals }: Exploration,
+  { schedule, move }: Counterexample,
+): Promise<void> {
   const { adversaries, timers } = locals;
   const where = { during, stage: { servers, clients, start, adversaries, checkers, atOnce: { timers: [...timers] } } };
   const play = (steps: Schedule, open = apart(holder)): Promise<Run> =>
-    replay({ schedule: steps, seed: 1, servers: locals.servers, clients: clientsOf({ clients }), adversaries, start, open, checkers: checkersNamed(checkers), atOnce: locals });
+    replay({
+      schedule: steps,
+      seed: 1,
+      servers: locals.servers,
+      clients: clientsOf({ clients }),
+      adversaries,
+      start,
+      open,
+      checkers: checkersNamed(checkers),
+      atOnce: locals,
+    });
   if (move.isEndless) {
     // The step that never ends is left out.
     const run = await play(schedule.slice(0, -1));
-    await failOverExplored(session, { ...run, ceiling: { ceiling: 'events', limit: STEPS_AT_ONCE_MAX } }, states, where);
+    await failOverExplored(
+      session,
+      { ...run, ceiling: { ceiling: 'events', limit: STEPS_AT_ONCE_MAX } },
+      states,
+      where,
+    );
   }
   const run = await play(schedule);
   if (!run.broken && !run.error) return;
@@ -79,7 +106,13 @@ async function judge(session: Session, holder: Holder, { name: during, servers, 
 }
 
 function missed({ otherwise, rule }: Goal, { name, servers }: Model, states: number): TestFailure {
-  return new TestFailure('fail', { during: name, servers, states, rule, summary: `${otherwise}: every order of events was tried.` });
+  return new TestFailure('fail', {
+    during: name,
+    servers,
+    states,
+    rule,
+    summary: `${otherwise}: every order of events was tried.`,
+  });
 }
 
 function hiddenState({ node, explored, now }: Difference, { name, servers }: Model, states: number): TestFailure {

@@ -20,10 +20,20 @@ interface Where {
 }
 
 /** Ends the test over a run that failed; `shrunk` is the same failure with less around it, where there is one. */
-export function failOver(session: Session, run: Run, shrunk: Run | null, { culprits, ...where }: Where & { readonly culprits: readonly string[] }): Promise<never> {
+export function failOver(
+  session: Session,
+  run: Run,
+  shrunk: Run | null,
+  { culprits, ...where }: Where & { readonly culprits: readonly string[] },
+): Promise<never> {
   const shown = shrunk ?? run;
   const isShrunk = shrunk !== null && !isMissed(shown);
-  return fail(session, shown, { ...aboutRun(shown, where, isShrunk), seed: run.seed, ...(isShrunk && { shrunkFrom: happened(run) }), ...(culprits.length > 0 && { culprits }) });
+  return fail(session, shown, {
+    ...aboutRun(shown, where, isShrunk),
+    seed: run.seed,
+    ...(isShrunk && { shrunkFrom: happened(run) }),
+    ...(culprits.length > 0 && { culprits }),
+  });
 }
 
 /** Ends the test over a shortest run that fails, found when so many states had been explored. */
@@ -41,10 +51,13 @@ async function fail(session: Session, shown: Run, about: About): Promise<never> 
   }
   if (shown.broken) {
     const { rule, violation } = shown.broken;
-    const history = rule.id === 'LIN' ? await contradictionIn(shown.trace.events.slice(0, shown.broken.step)) : undefined;
+    const history =
+      rule.id === 'LIN' ? await contradictionIn(shown.trace.events.slice(0, shown.broken.step)) : undefined;
     throw new TestFailure('fail', {
       ...about,
-      summary: isMissed(shown) ? `${rule.name}: ${violation.summary}.` : `Broken at event ${about.events}: ${violation.summary}.`,
+      summary: isMissed(shown)
+        ? `${rule.name}: ${violation.summary}.`
+        : `Broken at event ${about.events}: ${violation.summary}.`,
       rule,
       nodes: violation.nodes,
       ...(!isMissed(shown) && { step: about.events }),
@@ -57,7 +70,9 @@ async function fail(session: Session, shown: Run, about: About): Promise<never> 
   const limit = shown.ceiling?.limit ?? 0;
   throw new TestFailure('learner-error', {
     ...about,
-    summary: isStorm ? `Message storm: more than ${limit} messages were under way at once.` : `Livelock: ${limit} events, and the run still does not end.`,
+    summary: isStorm
+      ? `Message storm: more than ${limit} messages were under way at once.`
+      : `Livelock: ${limit} events, and the run still does not end.`,
     finding: isStorm ? 'MESSAGE-STORM' : 'LIVELOCK',
   });
 }

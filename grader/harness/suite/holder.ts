@@ -18,7 +18,9 @@ export interface PureCall {
 }
 
 /** A function of an index as the list of what it answers; or a protocol's model, which takes so many steps before the search is ended. */
-export type Made = { readonly kind: 'lookup'; readonly values: readonly unknown[] } | { readonly kind: 'model'; readonly model: object; readonly stepsMax: number };
+export type Made =
+  | { readonly kind: 'lookup'; readonly values: readonly unknown[] }
+  | { readonly kind: 'model'; readonly model: object; readonly stepsMax: number };
 
 /** What is wrong with a file, and what it printed until then. */
 export type LoadFault = Fault & { readonly output: readonly string[] };

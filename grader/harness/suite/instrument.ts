@@ -23,14 +23,26 @@ export interface InstrumentCall {
  * Calls code that is an instrument: no part of a node, but something that is called once, may ask for things and
  * returns what it has found. It is held like a node of its own, so only plain data crosses, wherever it is.
  */
-export async function callInstrument(session: Session, holder: Holder, instance: Instance, { call, with: input, of, answer, about }: InstrumentCall): Promise<unknown> {
+export async function callInstrument(
+  session: Session,
+  holder: Holder,
+  instance: Instance,
+  { call, with: input, of, answer, about }: InstrumentCall,
+): Promise<unknown> {
   const held = await holder.openBench(instance, { node: 'C1', servers: [of], life: 0, seed: 1, contents: nothing });
   const told = { now: 0, disk: nothing };
   const request = 1;
-  let last = await held.step({ ...told, request, event: { kind: 'client', message: frozenCopy({ call, with: input } satisfies Call) } });
+  let last = await held.step({
+    ...told,
+    request,
+    event: { kind: 'client', message: frozenCopy({ call, with: input } satisfies Call) },
+  });
   const output = [...last.output];
   const begun = (effects: readonly Effect[]): readonly Asked[] =>
-    effects.map((effect) => ({ effect, ...(effect.kind === 'send' && holder.width > 1 && { answer: beginning(answer(effect.message)) }) }));
+    effects.map((effect) => ({
+      effect,
+      ...(effect.kind === 'send' && holder.width > 1 && { answer: beginning(answer(effect.message)) }),
+    }));
   const waiting = [...begun(last.effects)];
   let result: { readonly is: unknown } | undefined;
   for (let asked = waiting.shift(); asked !== undefined && !last.fault && !result; asked = waiting.shift()) {
@@ -45,8 +57,14 @@ export async function callInstrument(session: Session, holder: Holder, instance:
   held.close();
   if (last.fault) session.blame(last.fault, about, output);
   if (result) return result.is;
-  const summary = last.pending ? `${call} never finished: its promise is still pending when nothing is left to wait for.` : `${call} has returned nothing.`;
-  throw new TestFailure(last.pending ? 'learner-error' : 'fail', { ...about, summary, ...(output.length > 0 && { output: output.slice(0, 20) }) });
+  const summary = last.pending
+    ? `${call} never finished: its promise is still pending when nothing is left to wait for.`
+    : `${call} has returned nothing.`;
+  throw new TestFailure(last.pending ? 'learner-error' : 'fail', {
+    ...about,
+    summary,
+    ...(output.length > 0 && { output: output.slice(0, 20) }),
+  });
 }
 
 /** Something that the code did; and where what it asks for is best worked out beside other things, the answer that is on its way. */

@@ -14,7 +14,8 @@ export function definePlayed(session: Session) {
     const during = 'as it was played';
     const holder = await session.holding([0]);
     holder.during = during;
-    const play = async (open: OpenNode): Promise<Run> => (await playByHand(session.binding.part, schedule, open, stage)).run;
+    const play = async (open: OpenNode): Promise<Run> =>
+      (await playByHand(session.binding.part, schedule, open, stage)).run;
     const run = await play((birth) => holder.openNode(0, birth));
     session.tell(run, { during }, 'whole');
     if (hasFailed(run)) {

@@ -11,7 +11,15 @@ import type { Behaviour } from '../node/behaviour.ts';
 import type { NodeProgram } from '../node/node.ts';
 import { filesOf, type SuiteBinding } from './binding.ts';
 import { boundIn } from './bench-program.ts';
-import { swappableWith, type Holder, type Instance, type LoadFault, type Made, type PureCall, type PureOutcome } from './holder.ts';
+import {
+  swappableWith,
+  type Holder,
+  type Instance,
+  type LoadFault,
+  type Made,
+  type PureCall,
+  type PureOutcome,
+} from './holder.ts';
 import { kitOf, taskOf } from '../protocol/known.ts';
 import type { LoadedModule, Parts } from '../protocol/kit.ts';
 
@@ -20,10 +28,16 @@ import type { LoadedModule, Parts } from '../protocol/kit.ts';
  * in the place of the learner's parts (`own`) to see whose fault it is.
  */
 export function referencesFor(part: string, own: readonly string[]): readonly string[] {
-  return kitOf(part).partsWith(part).filter((name) => name !== part || own.length > 0).map(taskOf);
+  return kitOf(part)
+    .partsWith(part)
+    .filter((name) => name !== part || own.length > 0)
+    .map(taskOf);
 }
 
-interface Submission extends Pick<SuiteBinding, 'task' | 'part' | 'exports' | 'submissionFile' | 'submission' | 'references' | 'own'> {
+interface Submission extends Pick<
+  SuiteBinding,
+  'task' | 'part' | 'exports' | 'submissionFile' | 'submission' | 'references' | 'own'
+> {
   /** The task's own reference stands behind each function, for trials. */
   readonly isOnTrial?: boolean;
 }
@@ -130,7 +144,8 @@ export class RealmHolder implements Holder {
     const others: [string, LoadedModule][] = [];
     try {
       module = await inAsyncNodeCode(() => submission(instance));
-      for (const [task, { load }] of Object.entries(own)) others.push([task, await inAsyncNodeCode(() => load(instance))]);
+      for (const [task, { load }] of Object.entries(own))
+        others.push([task, await inAsyncNodeCode(() => load(instance))]);
     } catch (thrown) {
       return { ...loadFaultOf(takeOffence() ?? thrown, this.#files), output: takeOutput() };
     }
@@ -148,10 +163,12 @@ export class RealmHolder implements Holder {
   /** The parts of a node: the module under test, and for the rest the learner's own, or references. */
   async #partsAround(module: LoadedModule, own: ReadonlyMap<string, LoadedModule>): Promise<Parts> {
     const { part } = this.#submission;
-    const entries = kitOf(part).partsWith(part).map(async (name) => {
-      const folder = taskOf(name);
-      return [name, name === part ? module : (own.get(folder) ?? (await this.#reference(folder)))] as const;
-    });
+    const entries = kitOf(part)
+      .partsWith(part)
+      .map(async (name) => {
+        const folder = taskOf(name);
+        return [name, name === part ? module : (own.get(folder) ?? (await this.#reference(folder)))] as const;
+      });
     return Object.fromEntries(await Promise.all(entries));
   }
 
@@ -180,7 +197,9 @@ export class RealmHolder implements Holder {
     if (!making) {
       const kit = kitOf(this.#submission.part);
       const part = kit.partsWith(this.#submission.part).find((name) => taskOf(name) === task) ?? '';
-      making = this.#reference(task).then((reference) => kit.programOf({ ...this.#get(instance).parts, [part]: reference }, stack));
+      making = this.#reference(task).then((reference) =>
+        kit.programOf({ ...this.#get(instance).parts, [part]: reference }, stack),
+      );
       this.#swapped.set(key, making);
     }
     return making;
@@ -192,7 +211,9 @@ const ON_TRIAL: Instance = 3;
 
 /** Holds the code under test with the task's reference behind it; undefined where the task has none. */
 export function holdOnTrial(submission: Submission): Holder | undefined {
-  return submission.task in submission.references ? new RealmHolder({ ...submission, submission: () => submission.submission(ON_TRIAL), isOnTrial: true }) : undefined;
+  return submission.task in submission.references
+    ? new RealmHolder({ ...submission, submission: () => submission.submission(ON_TRIAL), isOnTrial: true })
+    : undefined;
 }
 
 /** Holds references in the place of all that the learner has written; undefined where the task has none. */
@@ -201,12 +222,16 @@ export function holdReference(submission: Submission): Holder | undefined {
   const load = references[task];
   if (!load) return undefined;
   // The learner's files stay known: a stack trace is looked through for them, whoever's code it is of.
-  const others = Object.entries(own).map(([name, part]) => [name, { ...part, load: references[name] ?? part.load }] as const);
+  const others = Object.entries(own).map(
+    ([name, part]) => [name, { ...part, load: references[name] ?? part.load }] as const,
+  );
   return new RealmHolder({ ...submission, submission: load, own: Object.fromEntries(others) });
 }
 
 function notExported(name: string, value: unknown): LoadFault {
-  const missing = name.includes('.') ? `\`${name}\` is missing in what is exported as \`${name.replace(/\..*$/, '')}\`` : `\`${name}\` is not exported`;
+  const missing = name.includes('.')
+    ? `\`${name}\` is missing in what is exported as \`${name.replace(/\..*$/, '')}\``
+    : `\`${name}\` is not exported`;
   const summary =
     value === undefined ? missing : `\`${name}\` is exported as a ${typeof value}; the contract asks for a function`;
   return { verdict: 'learner-error', summary, output: takeOutput() };

@@ -12,13 +12,32 @@ const binding = {
 };
 
 test('a suite can go on from what calls gave, and judges nothing by asking', async () => {
-  const suite = bindTo(() => ({ ...paxosParts.prepare, nextBallot: (highest: unknown, id: string) => [highest, id] }), import.meta.filename, binding);
+  const suite = bindTo(
+    () => ({ ...paxosParts.prepare, nextBallot: (highest: unknown, id: string) => [highest, id] }),
+    import.meta.filename,
+    binding,
+  );
   const given: unknown[] = [];
   const { verdict } = await suite.runTest(async () => {
-    const calls = [1, 2].map((known) => ({ call: 'nextBallot', on: 'lastBallot', sets: { lastBallot: known }, args: ['C1'] }));
-    given.push(...(await suite.results<ProposerState>({ rule: paxosRules.ballots, state: {}, calls })).map(({ result }) => result));
+    const calls = [1, 2].map((known) => ({
+      call: 'nextBallot',
+      on: 'lastBallot',
+      sets: { lastBallot: known },
+      args: ['C1'],
+    }));
+    given.push(
+      ...(await suite.results<ProposerState>({ rule: paxosRules.ballots, state: {}, calls })).map(
+        ({ result }) => result,
+      ),
+    );
   });
-  expect([verdict, given]).toEqual(['pass', [[1, 'C1'], [2, 'C1']]]);
+  expect([verdict, given]).toEqual([
+    'pass',
+    [
+      [1, 'C1'],
+      [2, 'C1'],
+    ],
+  ]);
 });
 
 test('code that fails there ends the test', async () => {
@@ -27,7 +46,11 @@ test('code that fails there ends the test', async () => {
   };
   const suite = bindTo(() => ({ ...paxosParts.prepare, nextBallot: fails }), import.meta.filename, binding);
   const { verdict, failure } = await suite.runTest(async () => {
-    await suite.results<ProposerState>({ rule: paxosRules.ballots, state: {}, calls: [{ call: 'nextBallot', on: 'lastBallot', args: ['C1'] }] });
+    await suite.results<ProposerState>({
+      rule: paxosRules.ballots,
+      state: {},
+      calls: [{ call: 'nextBallot', on: 'lastBallot', args: ['C1'] }],
+    });
   });
   expect(verdict).toBe('learner-error');
   expect(failure?.summary).toContain('no ballot today');

@@ -13,7 +13,10 @@ export interface Asked<State extends object> extends Pick<Row<State>, 'state' | 
  * values, such as its ballots. Judges nothing; code that fails ends the test, as in a table.
  */
 export function defineResults(session: Session) {
-  return async function results<State extends object>({ rule, ...asked }: Asked<State>): Promise<readonly CallOutcome<State>[]> {
+  return async function results<State extends object>({
+    rule,
+    ...asked
+  }: Asked<State>): Promise<readonly CallOutcome<State>[]> {
     const holder = await session.holding([0]);
     const row = { ...asked, name: 'the calls that what follows is built of', because: '' } as unknown as Row;
     const { calls } = await runRow(session, holder, 0, row, rule);

@@ -19,7 +19,9 @@ export class Stand {
 
 /** A function given by its values: `lookup([0, 1, 1])` answers 0 at 0, 1 at 1 and 2, and undefined elsewhere. */
 export function lookup<T>(values: readonly T[]): (index: number) => T | undefined {
-  return new Stand({ kind: 'lookup', values }, `${canonicalText(values)} by index`) as unknown as (index: number) => T | undefined;
+  return new Stand({ kind: 'lookup', values }, `${canonicalText(values)} by index`) as unknown as (
+    index: number,
+  ) => T | undefined;
 }
 
 /** What a call did, as plain data. */
@@ -66,7 +68,10 @@ export function describeRow(row: Row): string[] {
   const lines = state === '' ? [] : [`${row.self ?? 'S1'} with ${state}`];
   const callLines = row.calls.flatMap((call, i) => {
     const isEarly = row.calls[i - 1]?.timers !== undefined;
-    return [...(call.sets ? [`meanwhile ${describeFields(call.sets)}`] : []), `${describeCall(row, call)}${isEarly ? ', before that is done' : ''}`];
+    return [
+      ...(call.sets ? [`meanwhile ${describeFields(call.sets)}`] : []),
+      `${describeCall(row, call)}${isEarly ? ', before that is done' : ''}`,
+    ];
   });
   return [...lines, ...callLines];
 }
@@ -74,7 +79,9 @@ export function describeRow(row: Row): string[] {
 export function describeCall(row: Row, { call, with: input, args, resultOf }: Call): string {
   const places = typeof resultOf === 'number' ? [['', resultOf] as const] : Object.entries(resultOf ?? {});
   const earlier = places.map(([name, place]) => `${name} the result of ${row.calls[place]?.call ?? '?'}`.trim());
-  const given = args ? args.map((arg) => (arg instanceof Stand ? arg.text : canonicalText(arg))) : [...earlier, describeInput(input)].filter((text) => text !== '');
+  const given = args
+    ? args.map((arg) => (arg instanceof Stand ? arg.text : canonicalText(arg)))
+    : [...earlier, describeInput(input)].filter((text) => text !== '');
   return `${call}(${given.join(', ')})`;
 }
 
@@ -82,7 +89,9 @@ export function describeCall(row: Row, { call, with: input, args, resultOf }: Ca
 const FIELD_TEXT_MAX = 80;
 
 function describeFields(fields: object): string {
-  return Object.entries(fields).map(([field, value]) => `${field} ${clipped(canonicalText(field === 'log' ? termsOf(value) : value))}`).join(', ');
+  return Object.entries(fields)
+    .map(([field, value]) => `${field} ${clipped(canonicalText(field === 'log' ? termsOf(value) : value))}`)
+    .join(', ');
 }
 
 function clipped(text: string): string {
@@ -98,12 +107,15 @@ function describeInput(input: unknown): string {
   if (typeof input !== 'object' || input === null) return canonicalText(input);
   // Of a signed message the signature tells nobody anything.
   if ('signature' in input && 'type' in input) return describeMessage(input as Message);
-  return Object.entries(input).map(([name, value]) => `${name} ${describeField(name, value)}`).join(', ');
+  return Object.entries(input)
+    .map(([name, value]) => `${name} ${describeField(name, value)}`)
+    .join(', ');
 }
 
 function describeField(name: string, value: unknown): string {
   if (value instanceof Stand) return value.text;
   // An answered request reads as in a schedule.
-  if (name === 'request' && isRecord(value) && typeof value['type'] === 'string') return describeMessage(value as unknown as Message);
+  if (name === 'request' && isRecord(value) && typeof value['type'] === 'string')
+    return describeMessage(value as unknown as Message);
   return canonicalText(name === 'entries' ? termsOf(value) : value);
 }

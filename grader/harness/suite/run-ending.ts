@@ -7,5 +7,12 @@ export function endingOf({ broken, error }: Pick<Run, 'broken' | 'error'>): RunE
   if (!broken) return undefined;
   const { rule, violation, isInvariant } = broken;
   const { got, expected, nodes } = violation;
-  return { summary: `${violation.summary}.`, rule, ...(got !== undefined && { got }), ...(expected !== undefined && { expected }), nodes, isEvent: isInvariant };
+  return {
+    summary: `${violation.summary}.`,
+    rule,
+    ...(got !== undefined && { got }),
+    ...(expected !== undefined && { expected }),
+    nodes,
+    isEvent: isInvariant,
+  };
 }

@@ -17,7 +17,9 @@ export const restart = (node: NodeId): ScriptStep => ({ do: 'restart', node });
 
 /** What any of these sends to any of those waits until `release`. */
 export function hold(from: readonly NodeId[], to: readonly NodeId[]): readonly ScriptStep[] {
-  return from.flatMap((one) => to.filter((other) => other !== one).map((other): ScriptStep => ({ do: 'hold', from: one, to: other })));
+  return from.flatMap((one) =>
+    to.filter((other) => other !== one).map((other): ScriptStep => ({ do: 'hold', from: one, to: other })),
+  );
 }
 
 export const release: ScriptStep = { do: 'release', order: 'oldest-first' };

@@ -58,7 +58,14 @@ interface Tally {
   goesOnFromAnswers: boolean;
 }
 
-const nothingDone = (): Tally => ({ runs: 0, events: 0, reach: {}, hash: '', suiteFaults: [], goesOnFromAnswers: false });
+const nothingDone = (): Tally => ({
+  runs: 0,
+  events: 0,
+  reach: {},
+  hash: '',
+  suiteFaults: [],
+  goesOnFromAnswers: false,
+});
 
 /** The tests of one suite file, run one after the other, and what the verbs have done in the current one. */
 export class Session {
@@ -117,7 +124,11 @@ export class Session {
 
   /** Declares a hidden test by the name that the task's list gives it. */
   readonly test = (name: string, body: () => Promise<void>): void => {
-    this.binding.register(name, () => this.#run(name, body), () => this.#practise(body));
+    this.binding.register(
+      name,
+      () => this.#run(name, body),
+      () => this.#practise(body),
+    );
   };
 
   /** What has run once runs faster. The code under test isn't touched: it may still change. */
@@ -181,7 +192,11 @@ export class Session {
 
   /** Ends the test over something that node code did. */
   blame({ verdict, ...fault }: Fault, about: Partial<Failure> = {}, output: readonly string[] = []): never {
-    throw new TestFailure(verdict, { ...about, ...fault, ...(output.length > 0 && { output: output.slice(0, OUTPUT_LINES) }) });
+    throw new TestFailure(verdict, {
+      ...about,
+      ...fault,
+      ...(output.length > 0 && { output: output.slice(0, OUTPUT_LINES) }),
+    });
   }
 
   async #run(name: string, body: () => Promise<void>): Promise<void> {
@@ -213,12 +228,16 @@ export class Session {
   async #withCause({ verdict, failure }: Ending, body: () => Promise<void>): Promise<Ending> {
     const [again, onTrial] = [this.#again ?? this.#repeat(body), this.#onTrial];
     const { untilFailure, withoutCauses } = this.binding.options;
-    if (!onTrial || untilFailure || withoutCauses || this.#isAgreed() || failure.finding === 'NOT-WRITTEN') return { verdict, failure };
+    if (!onTrial || untilFailure || withoutCauses || this.#isAgreed() || failure.finding === 'NOT-WRITTEN')
+      return { verdict, failure };
     // Code that the reference has answered for may do anything; whatever comes of it changes no verdict.
     this.binding.emit({ kind: 'ended', test: this.#test, verdict, failure });
     try {
       if (await onTrial.load(0)) return { verdict, failure };
-      const found = await findCause(onTrial, again, { together: kitOf(this.binding.part).together, elsewhere: this.#elsewhere });
+      const found = await findCause(onTrial, again, {
+        together: kitOf(this.binding.part).together,
+        elsewhere: this.#elsewhere,
+      });
       if (!found) return { verdict, failure };
       // A test that is built of answers may fail over what was wrong in these: then nobody is known to fail alone.
       const { isAlone, ...cause } = found.cause;
@@ -251,7 +270,11 @@ export class Session {
       } catch (thrown) {
         if (!(thrown instanceof TestFailure)) throw thrown;
         const { verdict, failure } = thrown;
-        return { deeds: [], failure: `${verdict} ${failure.finding ?? ''} in ${failure.during ?? ''}`, isError: verdict === 'learner-error' };
+        return {
+          deeds: [],
+          failure: `${verdict} ${failure.finding ?? ''} in ${failure.during ?? ''}`,
+          isError: verdict === 'learner-error',
+        };
       } finally {
         this.#holder = judged;
         this.#done = done;
@@ -260,7 +283,15 @@ export class Session {
     };
   }
 
-  #end({ verdict, failure, output }: { readonly verdict: TestVerdict; readonly failure?: Failure; readonly output?: readonly string[] }): void {
+  #end({
+    verdict,
+    failure,
+    output,
+  }: {
+    readonly verdict: TestVerdict;
+    readonly failure?: Failure;
+    readonly output?: readonly string[];
+  }): void {
     const { reach, runs, events, hash, suiteFaults } = this.#done;
     this.binding.emit({
       kind: 'end',

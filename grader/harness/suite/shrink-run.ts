@@ -41,14 +41,21 @@ export async function shrinkRun(run: Run, { run: replay, width }: Rerun<Schedule
  * The same lack of progress under as few faults and requests as possible, since a delivery that is left out would explain
  * nothing there. Null where the run fails by something that happened, or only as it was.
  */
-export async function calmRun(run: Run, drawn: Circumstances, { run: rerun, width }: Rerun<Circumstances>): Promise<Run | null> {
+export async function calmRun(
+  run: Run,
+  drawn: Circumstances,
+  { run: rerun, width }: Rerun<Circumstances>,
+): Promise<Run | null> {
   const isCalm = drawn.faults.length + drawn.requests.length + Object.keys(drawn.network).length === 0;
   if (isShrinkable(run) || isCalm) return null;
   const tries = new Tries(run);
   if (tries.judge(await rerun({ network: {}, faults: [], requests: [] }))) return tries.best;
   if (tries.isSpent) return null;
   const network = tries.judge(await rerun({ ...drawn, network: {} })) ? {} : drawn.network;
-  const exposures: readonly Exposure[] = [...drawn.faults.map((fault) => ({ fault })), ...drawn.requests.map((request) => ({ request }))];
+  const exposures: readonly Exposure[] = [
+    ...drawn.faults.map((fault) => ({ fault })),
+    ...drawn.requests.map((request) => ({ request })),
+  ];
   await shrinkList<Exposure, Attempt>(exposures, {
     attempt: async (candidate) => {
       const faults = candidate.flatMap(({ fault }) => fault ?? []);

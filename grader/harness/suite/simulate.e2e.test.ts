@@ -3,7 +3,13 @@ import { describe, expect, test } from 'vitest';
 import { bindTo, type Ended } from '../../bench/testing/fake-binding.ts';
 import { referenceParts } from '../../bench/testing/reference-parts.ts';
 import type { ScriptStep, Scenario } from '../cluster/scenario.ts';
-import type { CommitmentPart, CommitView, ElectionPart, FollowerPart, RaftContext } from '../../protocols/raft/parts.ts';
+import type {
+  CommitmentPart,
+  CommitView,
+  ElectionPart,
+  FollowerPart,
+  RaftContext,
+} from '../../protocols/raft/parts.ts';
 import type { RequestVote } from '../../protocols/raft/messages.ts';
 import type { RaftState } from '../../protocols/raft/state.ts';
 import type { LoadedModule } from '../protocol/kit.ts';
@@ -24,14 +30,28 @@ const calm: Scenario = {
   settleWithinMs: 3000,
 };
 
-function run(make: () => LoadedModule, binding: Partial<SuiteBinding> = {}, simulated: Partial<Simulated> = {}): Promise<Ended> {
+function run(
+  make: () => LoadedModule,
+  binding: Partial<SuiteBinding> = {},
+  simulated: Partial<Simulated> = {},
+): Promise<Ended> {
   const bound = bindTo(make, file, binding);
-  return bound.runTest(() => bound.simulate({ scenario: calm, checkers: ['ES', 'LC', 'SMS', 'DUR', 'COMMIT-MONO'], seeds: 2, ...simulated }));
+  return bound.runTest(() =>
+    bound.simulate({ scenario: calm, checkers: ['ES', 'LC', 'SMS', 'DUR', 'COMMIT-MONO'], seeds: 2, ...simulated }),
+  );
 }
 
-const withCommitment = (change: Partial<CommitmentPart>): (() => LoadedModule) => () => ({ ...commitment, ...change });
-const electionBinding: Partial<SuiteBinding> = { task: 'task-05-election-restriction', part: 'election', exports: ['isUpToDate', 'onRequestVote', 'startElection', 'onVoteReply'] };
-const withElection = (change: Partial<ElectionPart>): (() => LoadedModule) => () => ({ ...election, ...change });
+const withCommitment =
+  (change: Partial<CommitmentPart>): (() => LoadedModule) =>
+  () => ({ ...commitment, ...change });
+const electionBinding: Partial<SuiteBinding> = {
+  task: 'task-05-election-restriction',
+  part: 'election',
+  exports: ['isUpToDate', 'onRequestVote', 'startElection', 'onVoteReply'],
+};
+const withElection =
+  (change: Partial<ElectionPart>): (() => LoadedModule) =>
+  () => ({ ...election, ...change });
 
 describe('simulate', () => {
   test('passes the reference, and says how many runs and events that were', async () => {
@@ -59,7 +79,11 @@ describe('simulate', () => {
 
   test('blames code that leaves a state without its shape', async () => {
     const shapeless = () => ({ onAppendEntries: (state: { log?: unknown }) => void (state.log = null) });
-    const { verdict, failure } = await run(shapeless, { task: 'task-02-log-matching', part: 'follower', exports: ['onAppendEntries'] }, { checkers: ['LM'] });
+    const { verdict, failure } = await run(
+      shapeless,
+      { task: 'task-02-log-matching', part: 'follower', exports: ['onAppendEntries'] },
+      { checkers: ['LM'] },
+    );
     expect([verdict, failure?.finding]).toEqual(['learner-error', 'G-SHAPE']);
     expect(failure?.schedule?.join('\n')).toContain('log null');
   });
@@ -76,14 +100,24 @@ describe('simulate', () => {
     const bound = bindTo(withCommitment({}), file, { options: { seeds: 3, firstSeed: 40 } });
     const ended = await bound.runTest(() => bound.simulate({ scenario: calm, checkers: [], seeds: 1 }));
     expect(ended.runs).toBe(3);
-    expect(bound.lines.filter(({ kind }) => kind === 'alive')).toEqual([1, 2, 3].map((done) => ({ kind: 'alive', test: 'the test', done, of: 3 })));
+    expect(bound.lines.filter(({ kind }) => kind === 'alive')).toEqual(
+      [1, 2, 3].map((done) => ({ kind: 'alive', test: 'the test', done, of: 3 })),
+    );
   });
 });
 
 describe('a scenario that takes for granted what comes about in some runs only', () => {
   const scenario: Scenario = {
     ...calm,
-    script: [{ do: 'wait', ms: 900 }, { do: 'expect', all: [{ node: 'S1', field: 'role', is: 'leader' }], otherwise: 'S1 was to lead by now', rule: raftRules.commitment }],
+    script: [
+      { do: 'wait', ms: 900 },
+      {
+        do: 'expect',
+        all: [{ node: 'S1', field: 'role', is: 'leader' }],
+        otherwise: 'S1 was to lead by now',
+        rule: raftRules.commitment,
+      },
+    ],
   };
 
   test('fails no correct code: another seed takes the place of each that is at fault, and all are listed', async () => {
@@ -93,11 +127,14 @@ describe('a scenario that takes for granted what comes about in some runs only',
     const end = bound.lines.at(-1);
     const faults = end?.kind === 'end' ? (end.suiteFaults ?? []) : [];
     expect(faults.length).toBeGreaterThan(0);
-    expect(faults[0]).toMatchObject({ during: calm.name, summary: expect.stringContaining('S1 was to lead by now') as string });
+    expect(faults[0]).toMatchObject({
+      during: calm.name,
+      summary: expect.stringContaining('S1 was to lead by now') as string,
+    });
     expect(new Set(faults.map(({ seed }) => seed)).size).toBe(faults.length);
   });
 
-  test('is the code\'s own fault where it is made of what the code has answered', async () => {
+  test("is the code's own fault where it is made of what the code has answered", async () => {
     const bound = bindTo(withCommitment({}), file);
     const view = { self: 'S1', voters: ['S1'], matchIndex: {}, lastDurableSelf: 1 };
     const { verdict } = await bound.runTest(async () => {
@@ -135,7 +172,13 @@ describe('a variable of the module is named as hidden state', () => {
   test('when it only counts, and shows the count', async () => {
     const make = (): LoadedModule => {
       let votes = 0;
-      return { ...election, onRequestVote: (state: RaftState, message: RequestVote, ctx: RaftContext) => ({ ...(election.onRequestVote(state, message, ctx) as object), count: ++votes }) };
+      return {
+        ...election,
+        onRequestVote: (state: RaftState, message: RequestVote, ctx: RaftContext) => ({
+          ...(election.onRequestVote(state, message, ctx) as object),
+          count: ++votes,
+        }),
+      };
     };
     const { failure } = await run(make, electionBinding);
     expect(failure?.finding).toBe('G-HIDDEN-STATE');
@@ -153,7 +196,9 @@ describe('a variable of the module is named as hidden state', () => {
         },
       };
     };
-    const { failure } = await run(make, electionBinding, { scenario: { ...calm, faults: { kinds: ['isolate'], episodes: 3, forMs: 1500 } } });
+    const { failure } = await run(make, electionBinding, {
+      scenario: { ...calm, faults: { kinds: ['isolate'], episodes: 3, forMs: 1500 } },
+    });
     expect(failure?.finding).toBe('G-HIDDEN-STATE');
   });
 
@@ -183,18 +228,31 @@ describe('a variable of the module is named as hidden state', () => {
     const chained = withElection({
       onRequestVote: (state, message, ctx) => {
         const reply = election.onRequestVote(state, message, ctx);
-        void ctx.persist().then(() => { state.own['written'] = Number(state.own['written'] ?? 0) + 1; });
+        void ctx.persist().then(() => {
+          state.own['written'] = Number(state.own['written'] ?? 0) + 1;
+        });
         return reply;
       },
     });
-    const scenario: Scenario = { ...calm, disk: { writeMsMin: 5, writeMsMax: 30 }, faults: { kinds: ['isolate', 'crash'], episodes: 3, forMs: 1500 } };
+    const scenario: Scenario = {
+      ...calm,
+      disk: { writeMsMin: 5, writeMsMax: 30 },
+      faults: { kinds: ['isolate', 'crash'], episodes: 3, forMs: 1500 },
+    };
     expect((await run(chained, electionBinding, { scenario })).failure).toBeUndefined();
   });
 });
 
 describe('what node code does wrong is named', () => {
   const inCommitment = (act: () => void): Promise<Ended> =>
-    run(withCommitment({ nextCommitIndex: (view) => { act(); return commitment.nextCommitIndex(view); } }));
+    run(
+      withCommitment({
+        nextCommitIndex: (view) => {
+          act();
+          return commitment.nextCommitIndex(view);
+        },
+      }),
+    );
 
   test.each<[string, () => unknown]>([
     ['Date.now', () => Date.now()],
@@ -202,7 +260,13 @@ describe('what node code does wrong is named', () => {
     ['setTimeout', () => setTimeout(() => undefined, 0)],
     ['new Date', () => new Date()],
   ])('%s, even when the code catches the error', async (api, use) => {
-    const { verdict, failure } = await inCommitment(() => { try { use(); } catch { /* hush */ } });
+    const { verdict, failure } = await inCommitment(() => {
+      try {
+        use();
+      } catch {
+        /* hush */
+      }
+    });
     expect([verdict, failure?.finding]).toEqual(['learner-error', 'G-NONDET']);
     expect(failure?.summary).toContain(api);
     expect(failure?.during).toMatch(/three servers in peace; S\d was handling/);
@@ -213,26 +277,45 @@ describe('what node code does wrong is named', () => {
   });
 
   test('an error, with the seed, what was printed and where it was', async () => {
-    const { verdict, failure } = await inCommitment(() => { console.log('here'); throw new Error('oops'); });
+    const { verdict, failure } = await inCommitment(() => {
+      console.log('here');
+      throw new Error('oops');
+    });
     expect(verdict).toBe('learner-error');
     expect(failure).toMatchObject({ summary: 'The code threw Error: oops', seed: 1, output: ['here'] });
     expect(failure?.location?.file).toBe(file);
   });
 
   test('a null thrown', async () => {
-    expect((await inCommitment(() => { throw null; })).failure?.summary).toContain('null');
+    expect(
+      (
+        await inCommitment(() => {
+          throw null;
+        })
+      ).failure?.summary,
+    ).toContain('null');
   });
 
   test('a thrown proxy that throws when it is looked at', async () => {
-    const trap = (): never => { throw new Error('trap'); };
+    const trap = (): never => {
+      throw new Error('trap');
+    };
     const thrown: unknown = new Proxy({}, { get: trap, has: trap, getPrototypeOf: trap });
-    const { verdict, failure } = await inCommitment(() => { throw thrown; });
+    const { verdict, failure } = await inCommitment(() => {
+      throw thrown;
+    });
     expect(verdict).toBe('learner-error');
     expect(failure?.summary).toContain('throws when it is looked at');
   });
 
-  const followerBinding: Partial<SuiteBinding> = { task: 'task-02-log-matching', part: 'follower', exports: ['onAppendEntries'] };
-  const withFollower = (onAppendEntries: FollowerPart['onAppendEntries']): (() => LoadedModule) => () => ({ onAppendEntries });
+  const followerBinding: Partial<SuiteBinding> = {
+    task: 'task-02-log-matching',
+    part: 'follower',
+    exports: ['onAppendEntries'],
+  };
+  const withFollower =
+    (onAppendEntries: FollowerPart['onAppendEntries']): (() => LoadedModule) =>
+    () => ({ onAppendEntries });
 
   test('a message that is changed where it arrives', async () => {
     const make = withFollower((state, message, ctx) => {
@@ -244,7 +327,9 @@ describe('what node code does wrong is named', () => {
 
   test('an error in ctx.runExclusive that nobody awaits', async () => {
     const make = withFollower((state, message, ctx) => {
-      void ctx.runExclusive(() => { throw new TypeError('no seq here'); });
+      void ctx.runExclusive(() => {
+        throw new TypeError('no seq here');
+      });
       return follower.onAppendEntries(state, message, ctx);
     });
     const { failure } = await run(make, followerBinding);
@@ -274,37 +359,75 @@ describe('what node code does wrong is named', () => {
 describe('scripts', () => {
   const elect: ScriptStep[] = [
     { do: 'timeout', node: 'S1', timer: 'election' },
-    { do: 'until', all: [{ node: 'S1', field: 'role', is: 'leader' }], withinMs: 300, otherwise: 'S1 was to lead', rule: raftRules.progress },
+    {
+      do: 'until',
+      all: [{ node: 'S1', field: 'role', is: 'leader' }],
+      withinMs: 300,
+      otherwise: 'S1 was to lead',
+      rule: raftRules.progress,
+    },
   ];
   // A task without a reference: nothing tells that these scripts ask for what can't be.
   const scripted = (script: ScriptStep[]): Promise<Ended> =>
-    run(withCommitment({}), { task: 'task-99-a-course' }, { scenario: { name: 'a script', servers: 3, manualTimers: ['election'], script } });
+    run(
+      withCommitment({}),
+      { task: 'task-99-a-course' },
+      { scenario: { name: 'a script', servers: 3, manualTimers: ['election'], script } },
+    );
 
   test('pass when what they wait for comes about', async () => {
     const ended = await scripted([
       ...elect,
       { do: 'ask', node: 'S1', message: put('x') },
-      { do: 'until', all: [{ node: 'S2', field: 'commitIndex', atLeast: 1 }, { node: 'S3', field: 'log.length', is: 1 }], withinMs: 300, otherwise: 'x was to be committed', rule: raftRules.progress },
-      { do: 'expect', all: [{ node: 'S1', field: 'matchIndex.S2', is: 1 }, { node: 'S1', field: 'commitIndex', atMost: 1 }], otherwise: 'one entry', rule: raftRules.progress },
+      {
+        do: 'until',
+        all: [
+          { node: 'S2', field: 'commitIndex', atLeast: 1 },
+          { node: 'S3', field: 'log.length', is: 1 },
+        ],
+        withinMs: 300,
+        otherwise: 'x was to be committed',
+        rule: raftRules.progress,
+      },
+      {
+        do: 'expect',
+        all: [
+          { node: 'S1', field: 'matchIndex.S2', is: 1 },
+          { node: 'S1', field: 'commitIndex', atMost: 1 },
+        ],
+        otherwise: 'one entry',
+        rule: raftRules.progress,
+      },
     ]);
     expect(ended.failure).toBeUndefined();
   });
 
   test('break the rule that they name when it does not, with both values', async () => {
-    const { verdict, failure } = await scripted([
-      { do: 'connect', groups: [] },
-      ...elect,
-    ]);
+    const { verdict, failure } = await scripted([{ do: 'connect', groups: [] }, ...elect]);
     expect(verdict).toBe('fail');
-    expect(failure).toMatchObject({ rule: { id: 'LIVE' }, got: 'S1 role = "candidate"', expected: 'S1 role = "leader"' });
+    expect(failure).toMatchObject({
+      rule: { id: 'LIVE' },
+      got: 'S1 role = "candidate"',
+      expected: 'S1 role = "leader"',
+    });
     expect(failure?.summary).toContain('S1 was to lead');
   });
 
   test('start when every server has started, so that their first step finds them ready', async () => {
     const { failure } = await scripted([
       { do: 'timeout', node: 'S1', timer: 'election' },
-      { do: 'expect', all: [{ node: 'S1', field: 'currentTerm', is: 1 }], otherwise: 'a first election', rule: raftRules.progress },
-      { do: 'expect', all: [{ node: 'S1', field: 'currentTerm', is: 2 }], otherwise: 'shown on purpose', rule: raftRules.progress },
+      {
+        do: 'expect',
+        all: [{ node: 'S1', field: 'currentTerm', is: 1 }],
+        otherwise: 'a first election',
+        rule: raftRules.progress,
+      },
+      {
+        do: 'expect',
+        all: [{ node: 'S1', field: 'currentTerm', is: 2 }],
+        otherwise: 'shown on purpose',
+        rule: raftRules.progress,
+      },
     ]);
     expect(failure?.schedule?.join('\n')).toMatch(/its election timer fires\n.*currentTerm 0 → 1/);
   });

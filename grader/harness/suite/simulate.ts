@@ -43,7 +43,10 @@ export function defineSimulate(session: Session) {
 
 /** The same with one scenario after the other. */
 export function defineSimulateAll(session: Session) {
-  return async ({ scenarios, ...simulated }: Omit<Simulated, 'scenario'> & { readonly scenarios: readonly Scenario[] }): Promise<void> => {
+  return async ({
+    scenarios,
+    ...simulated
+  }: Omit<Simulated, 'scenario'> & { readonly scenarios: readonly Scenario[] }): Promise<void> => {
     for (const scenario of scenarios) await runSeeds(session, { ...simulated, scenario }, () => undefined);
   };
 }
@@ -69,14 +72,24 @@ async function runSeeds(session: Session, simulated: Simulated, hear: (run: Run)
   const simulation = new Seeds(simulated, session.binding, holder);
   const counted = new CountedSeeds(session, scenario.name, count);
   // Most code that fails does so at once, so the first runs are made alone and more at a time after them.
-  for (let size = 1, batch = counted.take(size); batch.length > 0; size = Math.min(holder.width, 2 * size), batch = counted.take(size)) {
-    const results = await Promise.all(batch.map((seed) => simulation.run(seed, !options.onlyScripts && (runs + seed - options.firstSeed) % REPEAT_EVERY === 0)));
+  for (
+    let size = 1, batch = counted.take(size);
+    batch.length > 0;
+    size = Math.min(holder.width, 2 * size), batch = counted.take(size)
+  ) {
+    const results = await Promise.all(
+      batch.map((seed) =>
+        simulation.run(seed, !options.onlyScripts && (runs + seed - options.firstSeed) % REPEAT_EVERY === 0),
+      ),
+    );
     for (const { run, again } of results) {
       session.tell(run, { during: scenario.name, seed: run.seed }, 'whole');
       if (hasFailed(run) && (await simulation.excuses(run, counted))) continue;
       done++;
       if (hasFailed(run)) {
-        const [shrunk, culprits] = options.untilFailure ? [null, []] : [await simulation.shrink(run), await simulation.culprits(run, count, counted.excused)];
+        const [shrunk, culprits] = options.untilFailure
+          ? [null, []]
+          : [await simulation.shrink(run), await simulation.culprits(run, count, counted.excused)];
         session.canRepeat(simulation.again(shrunk ?? run), simulation.elsewhere(run));
         await failOver(session, run, shrunk, { during: scenario.name, stage: stageOf(simulated, run.seed), culprits });
       }
@@ -121,12 +134,28 @@ class Seeds {
     const { seed } = run;
     const { width } = this.holder;
     const shortest = await shrinkRun(run, { run: (steps) => this.#replay(run, steps, this.#open), width });
-    return shortest ?? calmRun(run, circumstancesOf(this.scenario, seed), { run: (circumstances) => this.#play(seed, { circumstances }), width });
+    return (
+      shortest ??
+      calmRun(run, circumstancesOf(this.scenario, seed), {
+        run: (circumstances) => this.#play(seed, { circumstances }),
+        width,
+      })
+    );
   }
 
   #replay({ seed, servers }: Run, steps: Schedule, open: OpenNode): Promise<Run> {
     const { start = {}, clockRates = {}, adversaries = {} } = this.scenario;
-    return replay({ seed, servers, clients: clientsOf(this.scenario), adversaries, clockRates, start, open, checkers: this.#checkers, schedule: steps });
+    return replay({
+      seed,
+      servers,
+      clients: clientsOf(this.scenario),
+      adversaries,
+      clockRates,
+      start,
+      open,
+      checkers: this.#checkers,
+      schedule: steps,
+    });
   }
 
   /** Plays a failing run as it was, for whoever tries what puts it right. */
@@ -134,7 +163,9 @@ class Seeds {
     const { seed, circumstances, ceiling } = run;
     // Of a storm, the beginning is enough.
     const ceilings = ceiling?.ceiling === 'queue' ? { ...defaultCeilings, queue: STORM_QUEUE } : defaultCeilings;
-    return repeatRun((open) => (circumstances ? this.#play(seed, { open, circumstances, ceilings }) : this.#replay(run, run.schedule, open)));
+    return repeatRun((open) =>
+      circumstances ? this.#play(seed, { open, circumstances, ceilings }) : this.#replay(run, run.schedule, open),
+    );
   }
 
   /** The whole scenario from this seed and a few others. */
@@ -149,18 +180,31 @@ class Seeds {
 
   /** In a capstone, whose part is at fault: with the reference in its place all runs go right. */
   culprits({ seed }: Run, count: number, excused: ReadonlySet<number>): Promise<readonly string[]> {
-    const others = Array.from({ length: count }, (_, i) => this.firstSeed + i).filter((other) => other !== seed && !excused.has(other));
+    const others = Array.from({ length: count }, (_, i) => this.firstSeed + i).filter(
+      (other) => other !== seed && !excused.has(other),
+    );
     const seeds = [seed, ...others];
     return culpritsIn(this.holder, (task) => this.#allGoRight(seeds, task));
   }
 
   async #allGoRight(seeds: readonly number[], swapped: string): Promise<boolean> {
-    for (const seed of seeds) if (hasFailed(await this.#play(seed, { open: (birth) => this.holder.openNode(0, birth, swapped) }))) return false;
+    for (const seed of seeds)
+      if (hasFailed(await this.#play(seed, { open: (birth) => this.holder.openNode(0, birth, swapped) }))) return false;
     return true;
   }
 
-  #play(seed: number, how: Partial<Pick<SimulationOptions, 'open' | 'circumstances' | 'ceilings' | 'exchangeStates'>> = {}): Promise<Run> {
-    return runScenario({ scenario: this.scenario, seed, open: this.#open, protocol: this.#protocol, checkers: this.#checkers, ...how });
+  #play(
+    seed: number,
+    how: Partial<Pick<SimulationOptions, 'open' | 'circumstances' | 'ceilings' | 'exchangeStates'>> = {},
+  ): Promise<Run> {
+    return runScenario({
+      scenario: this.scenario,
+      seed,
+      open: this.#open,
+      protocol: this.#protocol,
+      checkers: this.#checkers,
+      ...how,
+    });
   }
 
   readonly #open = (birth: Birth): HeldNode | Promise<HeldNode> => this.holder.openNode(0, birth);

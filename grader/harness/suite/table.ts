@@ -31,7 +31,8 @@ export function defineTable(session: Session) {
     const differing = rows.findIndex((_, i) => !isEqual(told(first[i]), told(again[i])));
     if (differing >= 0) {
       throw new TestFailure('learner-error', {
-        summary: 'The same call on the same state gave different answers: your code keeps something outside the state, and it would survive a crash.',
+        summary:
+          'The same call on the same state gave different answers: your code keeps something outside the state, and it would survive a crash.',
         finding: 'G-HIDDEN-STATE',
         during: (rows[differing] as Row).name,
         got: canonicalText(told(again[differing])),
@@ -41,14 +42,25 @@ export function defineTable(session: Session) {
     const failures = first.filter((result) => result instanceof TestFailure);
     const [shown] = failures;
     const failed = rows[first.findIndex((result) => result === shown)];
-    if (shown && failed) session.canRepeat(repeatRow(failed, async (trying, calls) => judge(failed, await runRow(session, trying, 0, failed, rule, calls), rule)));
+    if (shown && failed)
+      session.canRepeat(
+        repeatRow(failed, async (trying, calls) =>
+          judge(failed, await runRow(session, trying, 0, failed, rule, calls), rule),
+        ),
+      );
     // The first is shown; which others failed helps to tell mistakes apart.
     if (shown) throw new TestFailure(shown.verdict, { ...shown.failure, rows: failures.map(failedRow) });
     session.count(rows.length, { rows: rows.length });
   };
 }
 
-async function runRows(session: Session, holder: WatchedHolder, instance: Instance, rows: readonly Row[], rule: Rule): Promise<unknown[]> {
+async function runRows(
+  session: Session,
+  holder: WatchedHolder,
+  instance: Instance,
+  rows: readonly Row[],
+  rule: Rule,
+): Promise<unknown[]> {
   let done = 0;
   return inBatches(rows, holder.width, async (row) => {
     // A search may take its time: each row is a sign of life.
@@ -75,17 +87,29 @@ function failedRow({ failure: { during = '', summary, got, expected } }: TestFai
 }
 
 /** Makes a row's calls. What came of those before one that fails is in `calls` all the same. */
-export async function runRow(session: Session, holder: Holder, instance: Instance, row: Row, rule: Rule, calls: CallOutcome[] = []): Promise<RowOutcome> {
+export async function runRow(
+  session: Session,
+  holder: Holder,
+  instance: Instance,
+  row: Row,
+  rule: Rule,
+  calls: CallOutcome[] = [],
+): Promise<RowOutcome> {
   const about = { during: row.name, rule, schedule: describeRow(row) };
   const isPure = row.state === undefined;
-  const perform = isPure ? (call: Call) => performPure(holder, instance, call) : await benchFor(session, holder, instance, row, about);
+  const perform = isPure
+    ? (call: Call) => performPure(holder, instance, call)
+    : await benchFor(session, holder, instance, row, about);
   const output: string[] = [];
   for (const call of row.calls) {
     const performed = await perform(withEarlier(call, calls, row, about));
     output.push(...performed.output);
     if (performed.fault) session.blame(performed.fault, about, output);
     if (performed.isPending && !call.mayWait) {
-      throw new TestFailure('learner-error', { ...about, summary: `${call.call} never finished: its promise is still pending when nothing is left to wait for.` });
+      throw new TestFailure('learner-error', {
+        ...about,
+        summary: `${call.call} never finished: its promise is still pending when nothing is left to wait for.`,
+      });
     }
     calls.push({ result: performed.result, state: performed.state, effects: performed.effects });
   }
@@ -93,7 +117,12 @@ export async function runRow(session: Session, holder: Holder, instance: Instanc
 }
 
 /** A call whose input, or part of it, is what an earlier one gave, where it says so. */
-function withEarlier({ resultOf, ...call }: Call, earlier: readonly CallOutcome[], row: Row, about: Partial<Failure>): Call {
+function withEarlier(
+  { resultOf, ...call }: Call,
+  earlier: readonly CallOutcome[],
+  row: Row,
+  about: Partial<Failure>,
+): Call {
   if (resultOf === undefined) return call;
   const given = call.with as object | undefined;
   const result = (place: number): object => {
@@ -109,7 +138,14 @@ function withEarlier({ resultOf, ...call }: Call, earlier: readonly CallOutcome[
 
 async function benchFor(session: Session, holder: Holder, instance: Instance, row: Row, about: Partial<Failure>) {
   const contents = frozenCopy({ ...row.state }, undefined, 'the row') as unknown as StateCopy;
-  const birth = { node: row.self ?? 'S1', servers: row.servers ?? fiveServers, ...(row.clients && { clients: row.clients }), life: 0, seed: 1, contents };
+  const birth = {
+    node: row.self ?? 'S1',
+    servers: row.servers ?? fiveServers,
+    ...(row.clients && { clients: row.clients }),
+    life: 0,
+    seed: 1,
+    contents,
+  };
   const held = await holder.openBench(instance, birth);
   if (held.fault) session.blame(held.fault, about);
   const bench = new Bench(held);
@@ -127,7 +163,11 @@ async function performPure(holder: Holder, instance: Instance, call: Call) {
 function pureCall({ call, with: input, args = [input] }: Call): PureCall {
   const made = args.flatMap((arg, i): PureCall['made'] => {
     if (arg instanceof Stand) return [{ arg: i, of: arg.of }];
-    return isRecord(arg) ? Object.entries(arg).flatMap(([field, value]) => (value instanceof Stand ? [{ arg: i, field, of: value.of }] : [])) : [];
+    return isRecord(arg)
+      ? Object.entries(arg).flatMap(([field, value]) =>
+          value instanceof Stand ? [{ arg: i, field, of: value.of }] : [],
+        )
+      : [];
   });
   return { call, args: frozenCopy(args.map(withoutStands)), made };
 }
@@ -161,7 +201,11 @@ function judged(row: Row, outcomes: readonly CallOutcome[]): { readonly got: str
 }
 
 /** The first place at which `got` lacks what `expected` asks for. Objects may have more fields; anything else must be equal. */
-function mismatch(expected: unknown, got: unknown, path: string): { readonly got: string; readonly expected: string } | undefined {
+function mismatch(
+  expected: unknown,
+  got: unknown,
+  path: string,
+): { readonly got: string; readonly expected: string } | undefined {
   if (expected === undefined) return undefined;
   if (isRecord(expected) && typeof got === 'object' && got !== null) {
     for (const [name, value] of Object.entries(expected)) {

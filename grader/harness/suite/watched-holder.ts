@@ -52,7 +52,8 @@ export class WatchedHolder implements Holder {
     const [ask] = this.#open;
     if (!ask) return undefined;
     const { about, during } = ask;
-    const what = typeof about === 'string' ? `${about} was under way` : `${about.node} was handling ${described(about.event)}`;
+    const what =
+      typeof about === 'string' ? `${about} was under way` : `${about.node} was handling ${described(about.event)}`;
     return during === '' ? what : `${what}, in “${during}”`;
   }
 
@@ -102,7 +103,8 @@ export class WatchedHolder implements Holder {
   #close<Answer extends Printed>(ask: Ask, answer: Answer): Answer {
     this.#open.splice(this.#open.indexOf(ask), 1);
     // The other instances only repeat what this one does.
-    if (answer.output.length > 0 && ask.instance === 0 && this.printed.length < OUTPUT_LINES) this.printed = [...this.printed, ...answer.output].slice(0, OUTPUT_LINES);
+    if (answer.output.length > 0 && ask.instance === 0 && this.printed.length < OUTPUT_LINES)
+      this.printed = [...this.printed, ...answer.output].slice(0, OUTPUT_LINES);
     this.#onAnswer();
     return answer;
   }
@@ -118,7 +120,9 @@ function described(event: NodeEvent): string {
       return `its timer “${event.name}”`;
     case 'client':
       // On a table's bench the event names the function that is called.
-      return isRecord(event.message) && typeof event.message['call'] === 'string' ? event.message['call'] : 'a client’s request';
+      return isRecord(event.message) && typeof event.message['call'] === 'string'
+        ? event.message['call']
+        : 'a client’s request';
     case 'start':
       return 'its start';
     case 'durable':

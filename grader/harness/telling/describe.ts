@@ -40,7 +40,10 @@ export function describeOutcome(answer: unknown): string | undefined {
 
 /** What applying an entry is, in words that go on after the node's name. */
 export function describeApplied(departure: Extract<Departure, { kind: 'apply' }>): string {
-  return told(({ lore }) => lore.applied?.(departure)) ?? `applies entry ${departure.index}: ${describeAnswer(departure.result)}`;
+  return (
+    told(({ lore }) => lore.applied?.(departure)) ??
+    `applies entry ${departure.index}: ${describeAnswer(departure.result)}`
+  );
 }
 
 /** What a message that leaves a node counts as. */

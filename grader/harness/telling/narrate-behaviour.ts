@@ -10,7 +10,9 @@ export function describeBehaviour(behaviour: Behaviour): string {
     case 'delay':
       return `its messages leave ${behaviour.byMs} ms late`;
     case 'equivocate':
-      return behaviour.to.length > 0 ? `it tells ${behaviour.to.join(' and ')} one thing, and the others another` : 'it tells some one thing, and others another';
+      return behaviour.to.length > 0
+        ? `it tells ${behaviour.to.join(' and ')} one thing, and the others another`
+        : 'it tells some one thing, and others another';
     case 'forge-ack':
       return 'it claims to have done whatever it is asked to do';
     case 'double-vote':

@@ -9,9 +9,19 @@ import '../../protocols/index.ts';
 const request: KvRequest = { type: 'cas', key: 'x', from: null, to: { a: 1 }, clientId: 'C1', seq: 2 };
 const client = { seq: 2, leaderId: null, own: {} };
 
-const begins: TraceEvent = { kind: 'step', at: 1, node: 'C1', event: { kind: 'client', message: { type: 'write', key: 'x', value: 1 } }, before: client, after: client, changed: [], output: [] };
+const begins: TraceEvent = {
+  kind: 'step',
+  at: 1,
+  node: 'C1',
+  event: { kind: 'client', message: { type: 'write', key: 'x', value: 1 } },
+  before: client,
+  after: client,
+  changed: [],
+  output: [],
+};
 const leave = (at: number, node: string, departure: Departure): TraceEvent => ({ kind: 'leave', at, node, departure });
-const ends = (reply: KvOutcome): TraceEvent => leave(9, 'C1', { kind: 'answer', request: { type: 'read', key: 'y' }, reply, id: 1 });
+const ends = (reply: KvOutcome): TraceEvent =>
+  leave(9, 'C1', { kind: 'answer', request: { type: 'read', key: 'y' }, reply, id: 1 });
 
 describe('what clients ask and hear', () => {
   test('is told in a few words', () => {
@@ -26,20 +36,31 @@ describe('what clients ask and hear', () => {
   });
 
   test('is nothing that other nodes say', () => {
-    expect([describeOperation({ command: { op: 'get', key: 'x' } }), describeKvReply({ ok: true }), describeOutcome({ ok: true })]).toEqual([undefined, undefined, undefined]);
+    expect([
+      describeOperation({ command: { op: 'get', key: 'x' } }),
+      describeKvReply({ ok: true }),
+      describeOutcome({ ok: true }),
+    ]).toEqual([undefined, undefined, undefined]);
   });
 
   test('makes the story of a run, with how it ended', () => {
     expect(narrate(begins)).toEqual(['C1 begins: write x = 1']);
     expect(narrate(ends({ type: 'info' }))).toEqual(['C1: read y: outcome unknown']);
     const reply = { kind: 'reply', from: 'S2', request, reply: { type: 'error', code: 13 } } as const;
-    expect(narrate({ ...begins, event: reply } as TraceEvent)).toEqual(['S2 ──error 13 to cas x from null to {a:1} (C1, request 2)──▶ C1']);
+    expect(narrate({ ...begins, event: reply } as TraceEvent)).toEqual([
+      'S2 ──error 13 to cas x from null to {a:1} (C1, request 2)──▶ C1',
+    ]);
     const later = Array.from({ length: 4 }, (_, i): TraceEvent => ({ kind: 'note', at: 20 + i, text: 'later' }));
     expect(schedule([begins, ends({ type: 'info' }), ...later], 3).join('\n')).toContain('C1: read y: outcome unknown');
   });
 
   test('is counted by how it ended', () => {
-    const events = [ends({ type: 'info' }), ends({ type: 'fail', code: 11 }), ends({ type: 'ok', result: { type: 'write_ok' } }), ends({ type: 'info' })];
+    const events = [
+      ends({ type: 'info' }),
+      ends({ type: 'fail', code: 11 }),
+      ends({ type: 'ok', result: { type: 'write_ok' } }),
+      ends({ type: 'info' }),
+    ];
     expect(reachOf(events)).toEqual({ 'operations indefinite': 2, 'operations failed': 1, 'operations ok': 1 });
   });
 });

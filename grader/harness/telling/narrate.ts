@@ -4,16 +4,31 @@ import type { Departure, Link, TraceEvent } from '../trace/events.ts';
 import { describeBehaviour } from './narrate-behaviour.ts';
 import { short } from '../kernel/short.ts';
 import { type StepEvent } from '../protocol/lore.ts';
-import { describeAnswer, describeApplied, describeDisk, describeMessage, describeOutcome, describeReply, describeRequest, loreOf } from './describe.ts';
+import {
+  describeAnswer,
+  describeApplied,
+  describeDisk,
+  describeMessage,
+  describeOutcome,
+  describeReply,
+  describeRequest,
+  loreOf,
+} from './describe.ts';
 
 /** The lines that tell one event; none when nothing in it matters. */
 export function narrate(event: TraceEvent): string[] {
   switch (event.kind) {
     case 'step':
-      return [...narrateCause(event.node, event.event), ...narrateChanges(event), ...event.output.map((line) => `${event.node} prints: ${line}`)];
+      return [
+        ...narrateCause(event.node, event.event),
+        ...narrateChanges(event),
+        ...event.output.map((line) => `${event.node} prints: ${line}`),
+      ];
     case 'network':
       // A cut link was told when it was cut, and a second copy when it arrives.
-      return event.what === 'lost' || event.what === 'held' ? [`${event.from} ──${event.message}──✕ ${event.to}   (${event.what})`] : [];
+      return event.what === 'lost' || event.what === 'held'
+        ? [`${event.from} ──${event.message}──✕ ${event.to}   (${event.what})`]
+        : [];
     case 'crash':
       return [`${event.node} crashes${event.unsent > 0 ? `; ${event.unsent} of its effects had not left` : ''}`];
     case 'restart':
@@ -29,7 +44,9 @@ export function narrate(event: TraceEvent): string[] {
     case 'leave':
       return narrateDeparture(event.node, event.departure);
     case 'begin':
-      return Object.entries(event.adversaries ?? {}).map(([id, behaviour]) => `${id} is faulty: ${describeBehaviour(behaviour)}`);
+      return Object.entries(event.adversaries ?? {}).map(
+        ([id, behaviour]) => `${id} is faulty: ${describeBehaviour(behaviour)}`,
+      );
     case 'written':
       return [];
   }
@@ -37,8 +54,12 @@ export function narrate(event: TraceEvent): string[] {
 
 /** What is sent to servers is told when it arrives. */
 function narrateDeparture(node: string, departure: Departure): string[] {
-  if (departure.kind === 'answer' && isClient(node)) return [`${node}: ${describeRequest(departure.request)}: ${describeOutcome(departure.reply) ?? short(departure.reply)}`];
-  if (departure.kind === 'answer') return [`${node} ──${describeAnswer(departure.reply)}──▶ client, to ${describeRequest(departure.request)}`];
+  if (departure.kind === 'answer' && isClient(node))
+    return [
+      `${node}: ${describeRequest(departure.request)}: ${describeOutcome(departure.reply) ?? short(departure.reply)}`,
+    ];
+  if (departure.kind === 'answer')
+    return [`${node} ──${describeAnswer(departure.reply)}──▶ client, to ${describeRequest(departure.request)}`];
   if (departure.kind === 'decide') return [`${node} learns what is chosen: ${canonicalText(departure.value)}`];
   if (departure.kind === 'apply') return [`${node} ${describeApplied(departure)}`];
   return [];
@@ -66,7 +87,11 @@ function narrateCause(node: string, event: NodeEvent): string[] {
     case 'timer':
       return event.name === 'heartbeat' ? [] : [describeTimer(node, event.name)];
     case 'client':
-      return [isClient(node) ? `${node} begins: ${describeRequest(event.message)}` : `client ──${describeRequest(event.message)}──▶ ${node}`];
+      return [
+        isClient(node)
+          ? `${node} begins: ${describeRequest(event.message)}`
+          : `client ──${describeRequest(event.message)}──▶ ${node}`,
+      ];
     case 'start':
     case 'durable':
       return [];
@@ -87,7 +112,9 @@ export function narrateChanges(event: StepEvent): string[] {
   try {
     return loreOf(event.before).changes(event);
   } catch {
-    return [`  ${event.node} has a state that doesn't have the contract's shape: ${event.changed.map((field) => `${field} ${short(event.after[field])}`).join(', ')}`];
+    return [
+      `  ${event.node} has a state that doesn't have the contract's shape: ${event.changed.map((field) => `${field} ${short(event.after[field])}`).join(', ')}`,
+    ];
   }
 }
 
@@ -112,7 +139,10 @@ export function schedule(events: readonly TraceEvent[], detailedLines = DETAILED
     if (told.length > 0) detailed.push(told);
     lines += told.length;
   }
-  const earlier = events.slice(0, i + 1).filter(isTurningPoint).map((event) => tell(event));
+  const earlier = events
+    .slice(0, i + 1)
+    .filter(isTurningPoint)
+    .map((event) => tell(event));
   const skipped = earlier.length > TURNING_POINTS ? [gap('earlier events')] : [];
   const points = earlier.slice(-TURNING_POINTS).flat();
   return [...skipped, ...points, ...(i >= 0 ? [gap('and then, in full')] : []), ...detailed.reverse().flat()];
@@ -129,7 +159,9 @@ function isOfMachine(event: TraceEvent | undefined): boolean {
 
 function isSuccess(departure: Departure): boolean {
   if (departure.kind !== 'answer') return false;
-  return (departure.reply as { readonly ok?: unknown } | null)?.ok === true || describeOutcome(departure.reply) !== undefined;
+  return (
+    (departure.reply as { readonly ok?: unknown } | null)?.ok === true || describeOutcome(departure.reply) !== undefined
+  );
 }
 
 /** Of a run in which something never came about: so much is told of what last changed, of the idling since, and of what went before. */
@@ -139,11 +171,15 @@ const EARLIER_POINTS = 6;
 
 /** What last changed anything at a server that lacks something, and what goes round and round since, after the faults before it. */
 export function lastOf(events: readonly TraceEvent[], nodes: readonly string[]): string[] {
-  const concerning = events.filter((event) => event.kind !== 'leave' && event.kind !== 'written' && concerns(event, nodes) && tell(event).length > 0);
+  const concerning = events.filter(
+    (event) => event.kind !== 'leave' && event.kind !== 'written' && concerns(event, nodes) && tell(event).length > 0,
+  );
   const isEventful = (event: TraceEvent): boolean => event.kind !== 'step' || narrateChanges(event).length > 0;
   const idle = concerning.slice(concerning.findLastIndex(isEventful) + 1);
   const last = [...concerning.filter(isEventful).slice(-LAST_CHANGES), ...idle.slice(-LAST_IDLE)];
-  const earlier = events.slice(0, events.indexOf(last[0] as TraceEvent)).filter((event) => isTurningPoint(event) && !(event.kind === 'step' && loreOf(event.before).isProgress?.(event)));
+  const earlier = events
+    .slice(0, events.indexOf(last[0] as TraceEvent))
+    .filter((event) => isTurningPoint(event) && !(event.kind === 'step' && loreOf(event.before).isProgress?.(event)));
   const points = earlier.slice(-EARLIER_POINTS);
   return [
     ...(earlier.length > points.length ? [gap('earlier events')] : []),
@@ -156,7 +192,9 @@ export function lastOf(events: readonly TraceEvent[], nodes: readonly string[]):
 function concerns(event: TraceEvent, nodes: readonly string[]): boolean {
   if (event.kind === 'network') return nodes.includes(event.from) || nodes.includes(event.to);
   if (!('node' in event)) return true;
-  return nodes.includes(event.node) || (event.kind === 'step' && 'from' in event.event && nodes.includes(event.event.from));
+  return (
+    nodes.includes(event.node) || (event.kind === 'step' && 'from' in event.event && nodes.includes(event.event.from))
+  );
 }
 
 function gap(text: string): string {

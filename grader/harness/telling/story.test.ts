@@ -23,18 +23,30 @@ const scenario: Scenario = {
   ],
 };
 
-const { trace } = await runScenario({ scenario, seed: 1, open: openWith(raftNode()), protocol: raftView as unknown as ProtocolView, checkers: [] });
+const { trace } = await runScenario({
+  scenario,
+  seed: 1,
+  open: openWith(raftNode()),
+  protocol: raftView as unknown as ProtocolView,
+  checkers: [],
+});
 const { events } = trace;
 const sceneAt = (text: string) => storyOf(events).find((scene) => scene.text.includes(text));
 
 test('a vote stands with what asked for it, and behind the write that it waited for', () => {
   const asked = sceneAt('RequestVote(');
   expect(asked?.nodes).toEqual(['S2', 'S1']);
-  expect(asked?.more).toEqual(['S2 currentTerm 0 → 1 · votedFor null → S1', 'S2 writes to disk, then replies vote(term 1) to S1']);
+  expect(asked?.more).toEqual([
+    'S2 currentTerm 0 → 1 · votedFor null → S1',
+    'S2 writes to disk, then replies vote(term 1) to S1',
+  ]);
 });
 
 test('a crash tells what had not reached the disk', () => {
-  expect(sceneAt('S1 crashes')?.more).toEqual(['in memory: term 1, vote S1, log [1]', 'on disk: term 1, vote S1, log []']);
+  expect(sceneAt('S1 crashes')?.more).toEqual([
+    'in memory: term 1, vote S1, log [1]',
+    'on disk: term 1, vote S1, log []',
+  ]);
 });
 
 test('a write that a crash cut off only began', () => {

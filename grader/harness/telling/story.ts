@@ -56,7 +56,12 @@ class Story {
       case 'begin':
         this.#number = event.after?.events ?? 0;
         for (const [node, state] of Object.entries(event.states)) this.#states.set(node, state);
-        return this.#open({ ...of(event), nodes: [], text: 'The run begins', changes: [...tellDisks(event.disks), ...narrate(event)] });
+        return this.#open({
+          ...of(event),
+          nodes: [],
+          text: 'The run begins',
+          changes: [...tellDisks(event.disks), ...narrate(event)],
+        });
       case 'step':
         return this.#step(event);
       case 'leave':
@@ -67,34 +72,66 @@ class Story {
         this.#written.add(this.#writing.get(event.node));
         return;
       case 'crash':
-        return this.#open({ ...of(event), nodes: [event.node], text: textOf(event), changes: lostIn(this.#states.get(event.node), event.disk) }, event);
+        return this.#open(
+          {
+            ...of(event),
+            nodes: [event.node],
+            text: textOf(event),
+            changes: lostIn(this.#states.get(event.node), event.disk),
+          },
+          event,
+        );
       default: {
         const [text] = narrate(event);
-        if (text !== undefined) this.#open({ ...of(event), nodes: 'node' in event ? [event.node] : [], text, changes: [] }, event);
+        if (text !== undefined)
+          this.#open({ ...of(event), nodes: 'node' in event ? [event.node] : [], text, changes: [] }, event);
       }
     }
   }
 
   finish(last: TraceEvent | undefined, failed: Unfinished | undefined): readonly Scene[] {
     // Where the run ends with what had to wait, others have had their turn since.
-    const isLate = last && (last.kind === 'leave' || last.kind === 'written') && this.#latest.get(last.node) !== this.#scenes.at(-1);
+    const isLate =
+      last && (last.kind === 'leave' || last.kind === 'written') && this.#latest.get(last.node) !== this.#scenes.at(-1);
     if (isLate) this.#scenes.push({ ...of(last), nodes: [last.node], text: textOf(last), changes: [] });
     if (failed?.event) {
       const number = isCountedAt(failed.event) ? { number: this.#number + 1 } : {};
-      this.#scenes.push({ at: last?.at ?? 0, departures: [], nodes: [failed.node], text: tellCause(failed.node, failed.event), changes: [], ...number });
+      this.#scenes.push({
+        at: last?.at ?? 0,
+        departures: [],
+        nodes: [failed.node],
+        text: tellCause(failed.node, failed.event),
+        changes: [],
+        ...number,
+      });
     }
-    return this.#scenes.filter(({ isStart, changes, departures }) => !isStart || changes.length + departures.length > 0).map((draft) => sceneOf(draft, this.#written));
+    return this.#scenes
+      .filter(({ isStart, changes, departures }) => !isStart || changes.length + departures.length > 0)
+      .map((draft) => sceneOf(draft, this.#written));
   }
 
   #step(event: Extract<TraceEvent, { kind: 'step' }>): void {
     const { node, event: cause, after } = event;
-    const changes = [...inOneLine(node, narrateChanges(event)), ...event.output.map((line) => `${node} prints: ${line}`)];
+    const changes = [
+      ...inOneLine(node, narrateChanges(event)),
+      ...event.output.map((line) => `${node} prints: ${line}`),
+    ];
     this.#states.set(node, after);
     // Code that goes on after a write is still at what made it write.
     if (cause.kind === 'durable' && changes.length === 0 && this.#latest.has(node)) return;
     const nodes = 'from' in cause ? [node, cause.from] : [node];
     const request = cause.kind === 'message' ? { request: cause.message } : {};
-    this.#open({ ...of(event), nodes, text: tellCause(node, cause), changes, ...request, ...(cause.kind === 'start' && { isStart: true }) }, event);
+    this.#open(
+      {
+        ...of(event),
+        nodes,
+        text: tellCause(node, cause),
+        changes,
+        ...request,
+        ...(cause.kind === 'start' && { isStart: true }),
+      },
+      event,
+    );
   }
 
   #open(draft: Draft, event?: TraceEvent): void {
@@ -112,11 +149,28 @@ function textOf(event: TraceEvent): string {
   return tellEvent(event)[0] ?? '';
 }
 
-function sceneOf({ number, at, nodes, text, changes, departures, request }: Draft, written: ReadonlySet<Departure | undefined>): Scene {
+function sceneOf(
+  { number, at, nodes, text, changes, departures, request }: Draft,
+  written: ReadonlySet<Departure | undefined>,
+): Scene {
   const [node = ''] = nodes;
-  const does = doingsOf(departures, (departure) => (departure.kind === 'persist' ? `${written.has(departure) ? 'writes' : 'begins to write'} to disk` : doingOf(node, departure, request)));
-  const isQuiet = number !== undefined && changes.length === 0 && departures.every(({ kind }) => kind === 'send' || kind === 'reply' || kind === 'persist');
-  return { ...(number !== undefined && { number }), at, nodes, text, more: [...changes, ...(does === '' ? [] : [`${node} ${does}`])], ...(isQuiet && { isQuiet }) };
+  const does = doingsOf(departures, (departure) =>
+    departure.kind === 'persist'
+      ? `${written.has(departure) ? 'writes' : 'begins to write'} to disk`
+      : doingOf(node, departure, request),
+  );
+  const isQuiet =
+    number !== undefined &&
+    changes.length === 0 &&
+    departures.every(({ kind }) => kind === 'send' || kind === 'reply' || kind === 'persist');
+  return {
+    ...(number !== undefined && { number }),
+    at,
+    nodes,
+    text,
+    more: [...changes, ...(does === '' ? [] : [`${node} ${does}`])],
+    ...(isQuiet && { isQuiet }),
+  };
 }
 
 /** What left a node, in order: whatever comes behind a write has waited for it. */
@@ -127,7 +181,8 @@ function doingsOf(departures: readonly Departure[], tell: (departure: Departure)
   for (const [i, departure] of told.entries()) {
     const before = told[i - 1];
     // A message is told in full where it arrives.
-    if (departure.kind === 'send' && before?.kind === 'send' && before.message.type === departure.message.type) text += `, ${departure.to}`;
+    if (departure.kind === 'send' && before?.kind === 'send' && before.message.type === departure.message.type)
+      text += `, ${departure.to}`;
     else text += `${i === 0 ? '' : before?.kind === 'persist' ? ', then ' : '; '}${tell(departure)}`;
   }
   return text;
@@ -135,7 +190,8 @@ function doingsOf(departures: readonly Departure[], tell: (departure: Departure)
 
 function doingOf(node: NodeId, departure: Departure, request: Message | undefined): string {
   if (departure.kind === 'send') return `sends ${departure.message.type} to ${departure.to}`;
-  if (departure.kind === 'decide' && isRecord(departure.value) && 'value' in departure.value) return `decides ${short(departure.value['value'])}`;
+  if (departure.kind === 'decide' && isRecord(departure.value) && 'value' in departure.value)
+    return `decides ${short(departure.value['value'])}`;
   const told = tellDeparture(node, departure).slice(node.length + 1);
   if (departure.kind !== 'reply' || !request) return told;
   // What it replies to stands right above.

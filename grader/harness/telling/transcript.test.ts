@@ -25,7 +25,13 @@ const scenario: Scenario = {
 };
 
 const told = async (seed: number): Promise<string[]> => {
-  const { trace } = await runScenario({ scenario, seed, open: openWith(raftNode()), protocol: raftView as unknown as ProtocolView, checkers: [] });
+  const { trace } = await runScenario({
+    scenario,
+    seed,
+    open: openWith(raftNode()),
+    protocol: raftView as unknown as ProtocolView,
+    checkers: [],
+  });
   return transcript(trace.events);
 };
 

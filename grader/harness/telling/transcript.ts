@@ -1,7 +1,15 @@
 import type { NodeEvent } from '../node/node.ts';
 import type { Departure, StateCopy, TraceEvent } from '../trace/events.ts';
 import { short } from '../kernel/short.ts';
-import { describeAnswer, describeApplied, describeDisk, describeMessage, describeReply, describeRequest, loreOf } from './describe.ts';
+import {
+  describeAnswer,
+  describeApplied,
+  describeDisk,
+  describeMessage,
+  describeReply,
+  describeRequest,
+  loreOf,
+} from './describe.ts';
 import { describeTimer, narrate, narrateChanges } from './narrate.ts';
 
 /** A trace in full, a line or more for every event: what a story leaves out is here. Those that reports count have their number. */
@@ -27,9 +35,16 @@ export function isCountedAt({ kind }: NodeEvent): boolean {
 export function tellEvent(event: TraceEvent): readonly string[] {
   switch (event.kind) {
     case 'begin':
-      return [...Object.entries(event.disks).map(([node, disk]) => `${node} begins with ${describeDisk(disk)}`), ...narrate(event)];
+      return [
+        ...Object.entries(event.disks).map(([node, disk]) => `${node} begins with ${describeDisk(disk)}`),
+        ...narrate(event),
+      ];
     case 'step':
-      return [tellCause(event.node, event.event), ...tellChanges(event), ...event.output.map((line) => `  ${event.node} prints: ${line}`)];
+      return [
+        tellCause(event.node, event.event),
+        ...tellChanges(event),
+        ...event.output.map((line) => `  ${event.node} prints: ${line}`),
+      ];
     case 'leave':
       return [tellDeparture(event.node, event.departure)];
     case 'written':
@@ -62,7 +77,9 @@ function tellChanges(event: Extract<TraceEvent, { kind: 'step' }>): string[] {
   const { node, before, after, changed } = event;
   const told = narrateChanges(event);
   const { toldFields } = loreOf(before);
-  const others = changed.filter((field) => !toldFields.includes(field)).map((field) => `  ${node} ${field} ${valueIn(before, field)} → ${valueIn(after, field)}`);
+  const others = changed
+    .filter((field) => !toldFields.includes(field))
+    .map((field) => `  ${node} ${field} ${valueIn(before, field)} → ${valueIn(after, field)}`);
   return [...told, ...others.filter((line) => !told.includes(line))];
 }
 

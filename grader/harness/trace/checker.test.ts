@@ -16,7 +16,10 @@ const breaksAt = (id: string, limit: number): Checker<number> => ({
 test('each checker folds over the events with a memory of its own', () => {
   const set = new CheckerSet([breaksAt('A', 3), breaksAt('B', 2)] as Checker[]);
   expect(set.step(note('1'))).toBeUndefined();
-  expect(set.step(note('2'))).toMatchObject({ rule: { id: 'B', name: 'Rule B', source: 'nowhere' }, violation: { summary: 'B broke' } });
+  expect(set.step(note('2'))).toMatchObject({
+    rule: { id: 'B', name: 'Rule B', source: 'nowhere' },
+    violation: { summary: 'B broke' },
+  });
 });
 
 test('where several break at one event, the one listed first is told', () => {

@@ -62,7 +62,13 @@ export type TraceEvent =
       readonly message: string;
     }
   /** `unsent` effects were made but had not left; they are gone with the rest of the memory. */
-  | { readonly kind: 'crash'; readonly at: Milliseconds; readonly node: NodeId; readonly unsent: number; readonly disk: StateCopy }
+  | {
+      readonly kind: 'crash';
+      readonly at: Milliseconds;
+      readonly node: NodeId;
+      readonly unsent: number;
+      readonly disk: StateCopy;
+    }
   | { readonly kind: 'restart'; readonly at: Milliseconds; readonly node: NodeId; readonly state: StateCopy }
   | { readonly kind: 'pause' | 'resume'; readonly at: Milliseconds; readonly node: NodeId }
   /** From now on these links are cut, and those are up. */

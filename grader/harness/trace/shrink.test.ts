@@ -4,11 +4,18 @@ import { shrinkList } from './shrink.ts';
 
 type Judge = (candidate: readonly number[]) => readonly number[] | null;
 
-const shrink = (items: readonly number[], judge: Judge, width = 1, isSpent = (): boolean => false): Promise<readonly number[]> =>
-  shrinkList(items, { attempt: async (candidate) => candidate, judge, isSpent, width });
+const shrink = (
+  items: readonly number[],
+  judge: Judge,
+  width = 1,
+  isSpent = (): boolean => false,
+): Promise<readonly number[]> => shrinkList(items, { attempt: async (candidate) => candidate, judge, isSpent, width });
 
 /** Fails for as long as all the culprits are there. */
-const failsWith = (culprits: readonly number[]): Judge => (candidate) => (culprits.every((one) => candidate.includes(one)) ? candidate : null);
+const failsWith =
+  (culprits: readonly number[]): Judge =>
+  (candidate) =>
+    culprits.every((one) => candidate.includes(one)) ? candidate : null;
 
 test('what is left is exactly what is needed, in order', async () => {
   await fc.assert(
@@ -22,16 +29,22 @@ test('what is left is exactly what is needed, in order', async () => {
 
 test('attempts that are made ahead change nothing, whatever fails and however much is tried', async () => {
   await fc.assert(
-    fc.asyncProperty(fc.uniqueArray(fc.nat(40), { maxLength: 5 }), fc.nat(60), fc.integer({ min: 2, max: 9 }), async (culprits, most, width) => {
-      const items = Array.from({ length: 41 }, (_, i) => i);
-      // It also fails without the culprits as long as their sum is even: successes depend on what was left out before.
-      const bounded = (): Judge => {
-        let tried = 0;
-        const judge = failsWith(culprits);
-        return (candidate) => (++tried > most ? null : (judge(candidate) ?? (candidate.length % 3 === 0 ? candidate : null)));
-      };
-      expect(await shrink(items, bounded(), width)).toEqual(await shrink(items, bounded(), 1));
-    }),
+    fc.asyncProperty(
+      fc.uniqueArray(fc.nat(40), { maxLength: 5 }),
+      fc.nat(60),
+      fc.integer({ min: 2, max: 9 }),
+      async (culprits, most, width) => {
+        const items = Array.from({ length: 41 }, (_, i) => i);
+        // It also fails without the culprits as long as their sum is even: successes depend on what was left out before.
+        const bounded = (): Judge => {
+          let tried = 0;
+          const judge = failsWith(culprits);
+          return (candidate) =>
+            ++tried > most ? null : (judge(candidate) ?? (candidate.length % 3 === 0 ? candidate : null));
+        };
+        expect(await shrink(items, bounded(), width)).toEqual(await shrink(items, bounded(), 1));
+      },
+    ),
     { seed: 1 },
   );
 });
@@ -52,7 +65,12 @@ test('when enough has been tried, nothing more is', async () => {
     attempts++;
     return candidate.length > 0 ? candidate : null;
   };
-  const result = await shrink(Array.from({ length: 64 }, (_, i) => i), judge, 1, () => attempts >= 2);
+  const result = await shrink(
+    Array.from({ length: 64 }, (_, i) => i),
+    judge,
+    1,
+    () => attempts >= 2,
+  );
   expect(attempts).toBe(2);
   expect(result.length).toBeGreaterThan(0);
 });

@@ -18,7 +18,10 @@ export interface Trial<Item, Result> {
  * (after Zeller and Hildebrandt 2002). Unless enough has been tried before, nothing can be left
  * out of the result by itself.
  */
-export async function shrinkList<Item, Result>(items: readonly Item[], trial: Trial<Item, Result>): Promise<readonly Item[]> {
+export async function shrinkList<Item, Result>(
+  items: readonly Item[],
+  trial: Trial<Item, Result>,
+): Promise<readonly Item[]> {
   let kept = items;
   let size = Math.ceil(kept.length / 2);
   while (size > 0 && kept.length > 0 && !trial.isSpent()) {

@@ -3,7 +3,17 @@ import type { StateCopy, TraceEvent } from './events.ts';
 import { changedFields, digestOf, Trace } from './trace.ts';
 
 function step(before: StateCopy, after: StateCopy, more: object = {}): TraceEvent {
-  return { kind: 'step', at: 1, node: 'S1', event: { kind: 'timer', name: 'election' }, before, after, changed: changedFields(before, after), output: [], ...more };
+  return {
+    kind: 'step',
+    at: 1,
+    node: 'S1',
+    event: { kind: 'timer', name: 'election' },
+    before,
+    after,
+    changed: changedFields(before, after),
+    output: [],
+    ...more,
+  };
 }
 
 function traceOf(...events: TraceEvent[]): Trace {
@@ -57,10 +67,13 @@ describe('the hash of a trace', () => {
 
   test('is the same where two traces are alike, and only there', () => {
     for (const [one, event] of changes) {
-      for (const [other, another] of changes) expect(traceOf(event).isLike(traceOf(another)), `${one}, ${other}`).toBe(one === other);
+      for (const [other, another] of changes)
+        expect(traceOf(event).isLike(traceOf(another)), `${one}, ${other}`).toBe(one === other);
     }
     expect(traceOf(note('a')).isLike(traceOf(note('a'), note('a')))).toBe(false);
-    expect(traceOf(step({ a: 1 }, { a: { x: 1, y: 2 } })).isLike(traceOf(step({ a: 1 }, { a: { y: 2, x: 1 } })))).toBe(true);
+    expect(traceOf(step({ a: 1 }, { a: { x: 1, y: 2 } })).isLike(traceOf(step({ a: 1 }, { a: { y: 2, x: 1 } })))).toBe(
+      true,
+    );
   });
 
   test('hashes long traces as short ones', () => {
@@ -71,7 +84,9 @@ describe('the hash of a trace', () => {
       if (event.at % 1000 === 0) inParts.hash();
     }
     expect(inParts.hash()).toBe(hashOf(...long));
-    expect(inParts.hash()).toBe(digestOf(long.map(({ at }) => `{"at":${at},"kind":"note","text":"${'x'.repeat(50)}"}\n`).join('')));
+    expect(inParts.hash()).toBe(
+      digestOf(long.map(({ at }) => `{"at":${at},"kind":"note","text":"${'x'.repeat(50)}"}\n`).join('')),
+    );
   });
 
   test('depends on the order of events, and on their number', () => {
@@ -89,7 +104,11 @@ describe('the hash of a trace', () => {
 describe('changedFields', () => {
   const shared = { x: 1 };
   test('names what differs: changed, new and gone', () => {
-    expect(changedFields({ same: shared, a: 1, gone: 1 }, { same: shared, a: 2, fresh: 1 }).sort()).toEqual(['a', 'fresh', 'gone']);
+    expect(changedFields({ same: shared, a: 1, gone: 1 }, { same: shared, a: 2, fresh: 1 }).sort()).toEqual([
+      'a',
+      'fresh',
+      'gone',
+    ]);
   });
 
   test('goes by identity, as copies share what is equal', () => {

@@ -33,7 +33,10 @@ export class Trace {
 
   /** Whether the other has the same hash, without making either. */
   isLike({ events }: Trace): boolean {
-    return this.events.length === events.length && this.events.every((event, i) => isEqual(contentOf(event), contentOf(events[i] as TraceEvent)));
+    return (
+      this.events.length === events.length &&
+      this.events.every((event, i) => isEqual(contentOf(event), contentOf(events[i] as TraceEvent)))
+    );
   }
 }
 

@@ -32,9 +32,19 @@ export interface BothForms {
 type About = Pick<Held, 'part' | 'exports'> & Partial<Pick<Held, 'task'>>;
 
 /** The process that holds code, and how to compile what it holds. */
-export function compileHost(): { readonly file: string; readonly hold: (text: string, about: About) => Promise<BothForms> } {
+export function compileHost(): {
+  readonly file: string;
+  readonly hold: (text: string, about: About) => Promise<BothForms>;
+} {
   const folder = scratchFolder();
-  const options = { bundle: true, format: 'esm', platform: 'node', target: 'node20', outdir: folder, outExtension: { '.js': '.mjs' } } as const;
+  const options = {
+    bundle: true,
+    format: 'esm',
+    platform: 'node',
+    target: 'node20',
+    outdir: folder,
+    outExtension: { '.js': '.mjs' },
+  } as const;
   buildSync({ ...options, entryPoints: { harness: join(grader, 'api/harness.ts') } });
   writeFileSync(join(folder, 'named.mjs'), harnessOfScript(Object.keys(harness)));
   const byUrl = { alias: { '#harness': join(folder, 'harness.mjs') }, external: [join(folder, 'harness.mjs')] };
@@ -42,18 +52,39 @@ export function compileHost(): { readonly file: string; readonly hold: (text: st
   const compiled = Object.entries(references).map(([task, file]) => {
     const entryPoints = { [task]: join(solutions, task, file) };
     buildSync({ ...options, ...byUrl, entryPoints });
-    const { outputFiles } = buildSync({ ...options, ...byName, entryPoints, format: 'iife', globalName: '$exports', write: false });
+    const { outputFiles } = buildSync({
+      ...options,
+      ...byName,
+      entryPoints,
+      format: 'iife',
+      globalName: '$exports',
+      write: false,
+    });
     return { task, url: pathToFileURL(join(folder, `${task}.mjs`)).href, script: outputFiles[0]?.text ?? '' };
   });
   let count = 0;
   const hold = async (text: string, about: About): Promise<BothForms> => {
     const file = join(folder, `submission-${++count}.mjs`);
     writeFileSync(file, text);
-    const { outputFiles } = buildSync({ ...options, ...byName, entryPoints: [file], sourcemap: 'external', write: false });
-    const [map, code] = ['.map', '.mjs'].map((ending) => outputFiles.find(({ path }) => path.endsWith(ending))?.text ?? '');
+    const { outputFiles } = buildSync({
+      ...options,
+      ...byName,
+      entryPoints: [file],
+      sourcemap: 'external',
+      write: false,
+    });
+    const [map, code] = ['.map', '.mjs'].map(
+      (ending) => outputFiles.find(({ path }) => path.endsWith(ending))?.text ?? '',
+    );
     const script = await toScript(code ?? '', map ?? '', 'submission');
     return {
-      held: { task: 'a-task', ...about, submission: { file, ...script }, own: {}, references: Object.fromEntries(compiled.map(({ task, script: of }) => [task, of])) },
+      held: {
+        task: 'a-task',
+        ...about,
+        submission: { file, ...script },
+        own: {},
+        references: Object.fromEntries(compiled.map(({ task, script: of }) => [task, of])),
+      },
       file,
       submission: pathToFileURL(file).href,
       references: Object.fromEntries(compiled.map(({ task, url }) => [task, url])),

@@ -35,8 +35,11 @@ interface ProcessFacts {
 function fencedBelow(root: number): readonly string[] {
   const all = processes();
   const own = numbersOf('self');
-  const below = (parent: string): readonly ProcessFacts[] => all.filter((one) => one.parent === parent).flatMap((one) => [one, ...below(one.pid)]);
-  return below(String(root)).filter(({ pid }) => ![null, own].includes(numbersOf(pid))).map(({ name }) => name);
+  const below = (parent: string): readonly ProcessFacts[] =>
+    all.filter((one) => one.parent === parent).flatMap((one) => [one, ...below(one.pid)]);
+  return below(String(root))
+    .filter(({ pid }) => ![null, own].includes(numbersOf(pid)))
+    .map(({ name }) => name);
 }
 
 function processes(): readonly ProcessFacts[] {
@@ -44,7 +47,9 @@ function processes(): readonly ProcessFacts[] {
   return readdirSync('/proc').flatMap((pid): ProcessFacts[] => {
     const fields = /^\d+$/.test(pid) ? statOf(pid) : [];
     const [state = '', parent = ''] = fields;
-    return fields.length === 0 ? [] : [{ pid, parent, name: `${pid} of ${fields[19] ?? ''}`, isDead: state === 'Z' || state === 'X' }];
+    return fields.length === 0
+      ? []
+      : [{ pid, parent, name: `${pid} of ${fields[19] ?? ''}`, isDead: state === 'Z' || state === 'X' }];
   });
 }
 

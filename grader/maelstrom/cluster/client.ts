@@ -79,7 +79,9 @@ export class Client {
     const invoked = history.invoke(this.#name, this.#node, operation);
     const msgId = ++this.#msgIds;
     const { key, ...rest } = operation;
-    if (!send({ src: this.#name, dest: this.#node, body: { ...rest, key: JSON.parse(key) as unknown, msg_id: msgId } })) {
+    if (
+      !send({ src: this.#name, dest: this.#node, body: { ...rest, key: JSON.parse(key) as unknown, msg_id: msgId } })
+    ) {
       history.end(invoked, { type: 'fail', why: 'the node is down' });
       if (otherNode) this.#node = otherNode();
       return false;

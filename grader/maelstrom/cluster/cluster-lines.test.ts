@@ -1,5 +1,10 @@
 import { describe, expect, test } from 'vitest';
-import { checkLinearizable, explainHistory, registerSpecification, type TimedOperation } from '../../harness/checkers/linearizability/index.ts';
+import {
+  checkLinearizable,
+  explainHistory,
+  registerSpecification,
+  type TimedOperation,
+} from '../../harness/checkers/linearizability/index.ts';
 import { clusterLines, exitCodeOfCluster, statusLine } from './cluster-lines.ts';
 import type { ClusterResult } from './run-cluster.ts';
 
@@ -18,13 +23,35 @@ const passed: ClusterResult = {
 
 /** A write that was done, and a read that knows nothing of it. */
 const operations: readonly TimedOperation[] = [
-  { id: 1, client: 'c1 at n1', call: { type: 'write', key: '3', value: 4 }, invokedAt: 0, invokedMs: 1200, returnedAt: 1, returnedMs: 1210, result: { type: 'write_ok' } },
-  { id: 2, client: 'c7 at n2', call: { type: 'read', key: '3' }, invokedAt: 2, invokedMs: 3500, returnedAt: 3, returnedMs: 3507, result: { type: 'error', code: 20 } },
+  {
+    id: 1,
+    client: 'c1 at n1',
+    call: { type: 'write', key: '3', value: 4 },
+    invokedAt: 0,
+    invokedMs: 1200,
+    returnedAt: 1,
+    returnedMs: 1210,
+    result: { type: 'write_ok' },
+  },
+  {
+    id: 2,
+    client: 'c7 at n2',
+    call: { type: 'read', key: '3' },
+    invokedAt: 2,
+    invokedMs: 3500,
+    returnedAt: 3,
+    returnedMs: 3507,
+    result: { type: 'error', code: 20 },
+  },
 ];
 
 async function violated(): Promise<ClusterResult> {
   const explanation = await explainHistory(operations);
-  return { ...passed, history: checkLinearizable(operations, registerSpecification), ...(explanation && { explanation }) };
+  return {
+    ...passed,
+    history: checkLinearizable(operations, registerSpecification),
+    ...(explanation && { explanation }),
+  };
 }
 
 describe('what came of a run', () => {
@@ -42,7 +69,10 @@ describe('what came of a run', () => {
 
   test('a violation, with the operations that contradict each other', async () => {
     const lines = clusterLines(await violated(), 'here', options);
-    expect(lines.slice(0, 2)).toEqual(['✗ Not linearizable: no order of the operations on key 3 explains them all.', '']);
+    expect(lines.slice(0, 2)).toEqual([
+      '✗ Not linearizable: no order of the operations on key 3 explains them all.',
+      '',
+    ]);
     expect(lines.join('\n')).toMatch(/c1 at n1 .*write 3 4.*\n.*c7 at n2 .*read 3 → error 20 \(no value\)/);
     expect(lines.join('\n')).toContain("c7 at n2's read of 3 can't be placed");
   });
@@ -67,7 +97,12 @@ test.each([
 });
 
 test('how a run stands', () => {
-  const status = { atMs: 12_345, counts: passed.counts, afflictions: ['n2 cut off', 'n4 down'], phase: 'running' } as const;
+  const status = {
+    atMs: 12_345,
+    counts: passed.counts,
+    afflictions: ['n2 cut off', 'n4 down'],
+    phase: 'running',
+  } as const;
   expect(statusLine(status)).toBe('12.35 s  910 operations: 812 ok, 97 failed, 1 unknown  n2 cut off, n4 down');
   expect(statusLine({ ...status, afflictions: [] })).toMatch(/all is well$/);
   expect(statusLine({ ...status, phase: 'healing' })).toMatch(/waiting for every node to answer$/);

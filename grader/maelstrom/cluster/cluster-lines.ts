@@ -51,13 +51,21 @@ function verdictLines(result: ClusterResult, options: HistoryOptions): readonly 
   const lines: string[] = [];
   if (failure) lines.push(bad(failure.message));
   if (stuck !== undefined) lines.push(bad(stuck));
-  if (history.verdict === 'violated') lines.push(bad(`Not linearizable: no order of the operations on key ${history.key} explains them all.`));
+  if (history.verdict === 'violated')
+    lines.push(bad(`Not linearizable: no order of the operations on key ${history.key} explains them all.`));
   if (explanation) lines.push('', ...historyLines(historyView(explanation), options));
   if (history.verdict === 'violated') return lines;
-  if (history.verdict === 'undecided') lines.push(`${paint.warn('?')} Undecided: on key ${history.key} too many operations were left open to try all orders. Run it again, with more --keys or a lower --rate.`);
-  else if (result.isInterrupted) lines.push(`${paint.warn('·')} Interrupted. What was seen until then is linearizable.`);
+  if (history.verdict === 'undecided')
+    lines.push(
+      `${paint.warn('?')} Undecided: on key ${history.key} too many operations were left open to try all orders. Run it again, with more --keys or a lower --rate.`,
+    );
+  else if (result.isInterrupted)
+    lines.push(`${paint.warn('·')} Interrupted. What was seen until then is linearizable.`);
   else if (lines.length > 0) lines.push(`${paint.dim('·')} What was seen until then is linearizable.`);
-  else lines.push(`${paint.good('✓')} Linearizable: one order explains ${plural(counts.ok, 'result')}, and every node answers in the end.`);
+  else
+    lines.push(
+      `${paint.good('✓')} Linearizable: one order explains ${plural(counts.ok, 'result')}, and every node answers in the end.`,
+    );
   return lines;
 }
 

@@ -19,7 +19,9 @@ test('over some seeds everything comes that can, after a quiet beginning, and en
 });
 
 test('a server alone has no links to lose', () => {
-  const kinds = Array.from({ length: 20 }, (_, seed) => planFaults(seed, ['n1'], 20_000)).flat().map(({ action }) => action.do);
+  const kinds = Array.from({ length: 20 }, (_, seed) => planFaults(seed, ['n1'], 20_000))
+    .flat()
+    .map(({ action }) => action.do);
   expect(new Set(kinds)).toEqual(new Set(['crash', 'restart', 'pause', 'resume', 'heal']));
 });
 
@@ -28,6 +30,8 @@ test('too short a run is quiet', () => {
 });
 
 test('faults are told in words', () => {
-  expect(describeFault({ do: 'isolate', node: 'leader', way: 'out' })).toBe('whoever answers is cut off, and is not heard');
+  expect(describeFault({ do: 'isolate', node: 'leader', way: 'out' })).toBe(
+    'whoever answers is cut off, and is not heard',
+  );
   expect(describeFault({ do: 'cut', links: [['n1', 'n2']] })).toBe('cut: n1→n2');
 });

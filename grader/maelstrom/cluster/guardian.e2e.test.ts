@@ -21,7 +21,14 @@ setInterval(() => 0, 1000);
 
 test('who is guarded dies with the guard, even when that is killed', async () => {
   const outfile = join(scratchFolder(), 'guard.mjs');
-  buildSync({ stdin: { contents: ENTRY, resolveDir: fileURLToPath(new URL('.', import.meta.url)), loader: 'ts' }, outfile, bundle: true, format: 'esm', platform: 'node', target: 'node20' });
+  buildSync({
+    stdin: { contents: ENTRY, resolveDir: fileURLToPath(new URL('.', import.meta.url)), loader: 'ts' },
+    outfile,
+    bundle: true,
+    format: 'esm',
+    platform: 'node',
+    target: 'node20',
+  });
   const guard = spawn(process.execPath, [outfile], { stdio: ['ignore', 'pipe', 'inherit'] });
   const [text] = (await once(guard.stdout, 'data')) as [Buffer];
   const [kept = 0, released = 0] = text.toString().trim().split(' ').map(Number);

@@ -27,7 +27,11 @@ export interface Guardian {
 
 /** Starts a small process that outlives this one, even when this is killed, and leaves no node behind. */
 export function startGuardian(): Guardian {
-  const child = spawn(process.execPath, ['--eval', SCRIPT], { detached: true, stdio: ['pipe', 'ignore', 'ignore'], env: environment() });
+  const child = spawn(process.execPath, ['--eval', SCRIPT], {
+    detached: true,
+    stdio: ['pipe', 'ignore', 'ignore'],
+    env: environment(),
+  });
   child.on('error', () => undefined);
   child.stdin.on('error', () => undefined);
   child.unref();

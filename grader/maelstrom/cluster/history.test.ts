@@ -36,9 +36,15 @@ describe('what an answer says of an operation', () => {
   });
 
   test('a success is its result', () => {
-    expect(outcomeOf(read, { type: 'read_ok', value: [1], msg_id: 4, in_reply_to: 2 })).toEqual({ type: 'ok', result: { type: 'read_ok', value: [1] } });
+    expect(outcomeOf(read, { type: 'read_ok', value: [1], msg_id: 4, in_reply_to: 2 })).toEqual({
+      type: 'ok',
+      result: { type: 'read_ok', value: [1] },
+    });
     expect(outcomeOf(cas, { type: 'cas_ok', in_reply_to: 2 })).toEqual({ type: 'ok', result: { type: 'cas_ok' } });
-    expect(outcomeOf(cas, { type: 'error', code: 22, text: 'no' })).toEqual({ type: 'ok', result: { type: 'error', code: 22 } });
+    expect(outcomeOf(cas, { type: 'error', code: 22, text: 'no' })).toEqual({
+      type: 'ok',
+      result: { type: 'error', code: 22 },
+    });
   });
 });
 
@@ -68,14 +74,45 @@ test('a history has the real-time order, without what failed, and what is open a
   history.invoke('c4', 'n1', cas);
   history.end(first, { type: 'ok', result: { type: 'write_ok' } });
   expect(history.operations()).toEqual([
-    { id: 2, client: 'c2 at n2', call: read, invokedAt: 1, invokedMs: 3, returnedAt: 2, returnedMs: 5, result: { type: 'read_ok', value: 1 } },
-    { id: 1, client: 'c1 at n1', call: write, invokedAt: 0, invokedMs: 1, returnedAt: 7, returnedMs: 13, result: { type: 'write_ok' } },
+    {
+      id: 2,
+      client: 'c2 at n2',
+      call: read,
+      invokedAt: 1,
+      invokedMs: 3,
+      returnedAt: 2,
+      returnedMs: 5,
+      result: { type: 'read_ok', value: 1 },
+    },
+    {
+      id: 1,
+      client: 'c1 at n1',
+      call: write,
+      invokedAt: 0,
+      invokedMs: 1,
+      returnedAt: 7,
+      returnedMs: 13,
+      result: { type: 'write_ok' },
+    },
     { id: 4, client: 'c4 at n1', call: cas, invokedAt: 6, invokedMs: 11 },
   ]);
   expect(history.commonReason).toEqual({ why: 'error 11', count: 1 });
   expect(history.counts).toEqual({ ok: 2, fail: 1, info: 1 });
   await history.close();
-  const lines = readFileSync(file, 'utf8').trimEnd().split('\n').map((line) => JSON.parse(line) as { index: number; type?: string });
+  const lines = readFileSync(file, 'utf8')
+    .trimEnd()
+    .split('\n')
+    .map((line) => JSON.parse(line) as { index: number; type?: string });
   expect(lines.map(({ index }) => index)).toEqual([0, 1, 2, 3, 4, 5, 6, 7, 8]);
-  expect(lines.map(({ type }) => type)).toEqual(['invoke', 'invoke', 'ok', undefined, 'invoke', 'fail', 'invoke', 'ok', 'info']);
+  expect(lines.map(({ type }) => type)).toEqual([
+    'invoke',
+    'invoke',
+    'ok',
+    undefined,
+    'invoke',
+    'fail',
+    'invoke',
+    'ok',
+    'info',
+  ]);
 });

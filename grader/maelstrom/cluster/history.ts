@@ -32,17 +32,22 @@ export function outcomeOf(operation: KvOperation, reply: Body | null): Outcome {
   const unknown = (why: string): Outcome => ({ type: operation.type === 'read' ? 'fail' : 'info', why });
   if (reply === null) return unknown('no answer came in time');
   if (reply.type === `${operation.type}_ok`) {
-    return { type: 'ok', result: operation.type === 'read' ? { type: reply.type, value: reply['value'] as Plain } : { type: reply.type } };
+    return {
+      type: 'ok',
+      result: operation.type === 'read' ? { type: reply.type, value: reply['value'] as Plain } : { type: reply.type },
+    };
   }
   const code = reply['code'];
-  if (resultCodes[operation.type].includes(code)) return { type: 'ok', result: { type: 'error', code: code as number } };
+  if (resultCodes[operation.type].includes(code))
+    return { type: 'ok', result: { type: 'error', code: code as number } };
   const why = `error ${String(code)}${typeof reply['text'] === 'string' ? `: ${reply['text']}` : ''}`;
   return isDefinite(code) ? { type: 'fail', why } : unknown(why);
 }
 
 /** What Maelstrom's schemas don't allow in this reply, in a few words; null where nothing is wrong. */
 export function replyProblem({ type }: KvOperation, reply: Body): string | null {
-  if (reply.type === 'error') return Number.isInteger(reply['code']) ? null : 'an error needs a whole number as its `code`';
+  if (reply.type === 'error')
+    return Number.isInteger(reply['code']) ? null : 'an error needs a whole number as its `code`';
   if (reply.type !== `${type}_ok`) return `a ${type} is answered by \`${type}_ok\` or \`error\``;
   const allowed = ['type', 'msg_id', 'in_reply_to', ...(replyFields[reply.type] ?? [])];
   const spare = Object.keys(reply).find((field) => !allowed.includes(field));
@@ -106,7 +111,14 @@ export class History {
   }
 
   invoke(client: string, node: string, operation: KvOperation): Invoked {
-    const invoked = { id: ++this.#ids, client, node, operation, invokedAt: this.#write('invoke', client, node, operation), invokedMs: this.#now() };
+    const invoked = {
+      id: ++this.#ids,
+      client,
+      node,
+      operation,
+      invokedAt: this.#write('invoke', client, node, operation),
+      invokedMs: this.#now(),
+    };
     this.#open.add(invoked);
     return invoked;
   }
@@ -115,7 +127,8 @@ export class History {
     const { id, client, node, operation: call, invokedAt, invokedMs } = invoked;
     this.#open.delete(invoked);
     this.#counts[outcome.type]++;
-    if (outcome.type === 'fail' && this.#reasons.size < REASONS_MAX) this.#reasons.set(outcome.why, (this.#reasons.get(outcome.why) ?? 0) + 1);
+    if (outcome.type === 'fail' && this.#reasons.size < REASONS_MAX)
+      this.#reasons.set(outcome.why, (this.#reasons.get(outcome.why) ?? 0) + 1);
     const more = outcome.type === 'ok' ? { result: outcome.result } : { why: outcome.why };
     const at = this.#write(outcome.type, client, node, call, more);
     if (outcome.type === 'fail') return;

@@ -28,7 +28,11 @@ export class Nemesis {
   /** What is wrong now, for people. */
   get afflictions(): readonly string[] {
     const { down, paused } = this.#options.group;
-    return [...(this.#links === null ? [] : [this.#links]), ...down.map((id) => `${id} down`), ...paused.map((id) => `${id} stopped`)];
+    return [
+      ...(this.#links === null ? [] : [this.#links]),
+      ...down.map((id) => `${id} down`),
+      ...paused.map((id) => `${id} stopped`),
+    ];
   }
 
   /** No more faults; all links are up, and every node runs and knows who it is. */
@@ -50,7 +54,9 @@ export class Nemesis {
     const found = 'node' in action ? this.#find(action.node, leader) : '';
     // Who is down already can't be killed; and whoever was may be back.
     if (found === undefined) return;
-    onFault('node' in action ? describeFault({ ...action, node: found }).replace(/^it\b/, found) : describeFault(action));
+    onFault(
+      'node' in action ? describeFault({ ...action, node: found }).replace(/^it\b/, found) : describeFault(action),
+    );
     switch (action.do) {
       case 'crash':
         this.struck++;
@@ -70,7 +76,10 @@ export class Nemesis {
         const others = group.ids.filter((id) => id !== found);
         const out = others.map((other) => [found, other] as const);
         const into = others.map((other) => [other, found] as const);
-        return this.#cut({ both: [...out, ...into], in: into, out }[action.way], `${found} cut off${{ both: '', in: ' (in)', out: ' (out)' }[action.way]}`);
+        return this.#cut(
+          { both: [...out, ...into], in: into, out }[action.way],
+          `${found} cut off${{ both: '', in: ' (in)', out: ' (out)' }[action.way]}`,
+        );
       }
       case 'heal':
         return this.#cut([], null);

@@ -8,7 +8,9 @@ import type { NodeCommand } from './node-process.ts';
  */
 export function nodeCommand(text: string, cwd: string): NodeCommand | null {
   if (!/^(?:[^'"]|'[^']*'|"[^"]*")*$/.test(text)) return null;
-  const words = [...text.matchAll(/(?:[^\s'"]|'[^']*'|"[^"]*")+/g)].map(([word]) => word.replace(/'([^']*)'|"([^"]*)"/g, '$1$2'));
+  const words = [...text.matchAll(/(?:[^\s'"]|'[^']*'|"[^"]*")+/g)].map(([word]) =>
+    word.replace(/'([^']*)'|"([^"]*)"/g, '$1$2'),
+  );
   const [program = '', ...args] = words;
   return {
     // A bare name is looked for where the system looks for programs.

@@ -46,8 +46,23 @@ export class NodeProcess {
   #lines = 0;
   #secondBegan = 0;
 
-  constructor({ command, folder, logFile, guardian, linesPerSecondMax, onLine, onFlood, onEnd, onNoStart }: NodeProcessOptions) {
-    const child = spawn(command.program, command.args, { cwd: folder, detached: true, stdio: ['pipe', 'pipe', 'pipe'], env: environment() });
+  constructor({
+    command,
+    folder,
+    logFile,
+    guardian,
+    linesPerSecondMax,
+    onLine,
+    onFlood,
+    onEnd,
+    onNoStart,
+  }: NodeProcessOptions) {
+    const child = spawn(command.program, command.args, {
+      cwd: folder,
+      detached: true,
+      stdio: ['pipe', 'pipe', 'pipe'],
+      env: environment(),
+    });
     this.#child = child;
     this.#log = createWriteStream(logFile, { flags: 'a' });
     this.#log.on('error', () => undefined);

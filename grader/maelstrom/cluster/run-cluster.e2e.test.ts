@@ -63,7 +63,10 @@ describe('verdicts', () => {
         else store.set(key, to);
         return { type: type + '_ok' };
       };`;
-    const passing = script(`if (dest === 'n1') say(perform(body)); else process.stdout.write(JSON.stringify({ src, dest: 'n1', body }) + '\\n');`, store);
+    const passing = script(
+      `if (dest === 'n1') say(perform(body)); else process.stdout.write(JSON.stringify({ src, dest: 'n1', body }) + '\\n');`,
+      store,
+    );
     const result = await shortRun(passing, { operationsMax: 200 });
     expect(result).toMatchObject({ history: { verdict: 'linearizable' } });
     expect(result).not.toHaveProperty('failure');
@@ -81,21 +84,65 @@ describe('verdicts', () => {
 
 describe('what a node does wrong is said, and ends the run', () => {
   test.each([
-    ['it never answers init', { program: process.execPath, args: ['--eval', 'setInterval(() => 0, 1000)'] }, /^n\d did not answer init within 0\.5 seconds/],
-    ['it answers init with something else', script('', `rl.on('line', () => process.stdout.write('{"src":"n1","dest":"c0","body":{"type":"ok","in_reply_to":1}}\\n'));`), /answered init with|in the name of n1/],
+    [
+      'it never answers init',
+      { program: process.execPath, args: ['--eval', 'setInterval(() => 0, 1000)'] },
+      /^n\d did not answer init within 0\.5 seconds/,
+    ],
+    [
+      'it answers init with something else',
+      script(
+        '',
+        `rl.on('line', () => process.stdout.write('{"src":"n1","dest":"c0","body":{"type":"ok","in_reply_to":1}}\\n'));`,
+      ),
+      /answered init with|in the name of n1/,
+    ],
     ['it can not be started', { program: '/there/is/no/such/program', args: [] }, /could not be started: .*ENOENT/],
-    ['it dies at once', { program: process.execPath, args: ['--eval', 'console.error("oh no"); process.exit(7)'] }, /^n\d ended by itself, with code 7\. Its last words: oh no$/],
+    [
+      'it dies at once',
+      { program: process.execPath, args: ['--eval', 'console.error("oh no"); process.exit(7)'] },
+      /^n\d ended by itself, with code 7\. Its last words: oh no$/,
+    ],
     ['it dies at the first request', script('process.exit(3)'), /ended by itself, with code 3/],
     ['it is ended by a signal', script(`process.kill(process.pid, 'SIGTERM')`), /was ended by SIGTERM/],
-    ['it prints', script(`console.log('got', body.type)`), /^n\d wrote a line that isn't a message, because it is not JSON: got /],
-    ['it writes to nobody', script(`process.stdout.write(JSON.stringify({ src: dest, dest: 'lin-kv', body }) + '\\n')`), /^n\d sent a message to lin-kv, but there are only n1, n2, n3 and the clients here/],
-    ['it speaks for others', script(`process.stdout.write(JSON.stringify({ src: 'n9', dest: src, body }) + '\\n')`), /in the name of n9/],
-    ['it answers what no schema allows', script(`say({ type: body.type + '_ok', value: 1, leader: 'n1' })`), /^n\d answered .*, which Maelstrom does not allow: a `\w+_ok` has no field/],
-    ['it floods its output with lines', script(`const one = JSON.stringify({ src: dest, dest: dest, body }) + '\\n'; process.stdout.write(one.repeat(60000))`), /more than 1000 lines in a second/],
-    ['it writes a line without an end', script(`process.stdout.write('x'.repeat(40_000_000))`), /a line of more than 33554432 characters, and was ended/],
+    [
+      'it prints',
+      script(`console.log('got', body.type)`),
+      /^n\d wrote a line that isn't a message, because it is not JSON: got /,
+    ],
+    [
+      'it writes to nobody',
+      script(`process.stdout.write(JSON.stringify({ src: dest, dest: 'lin-kv', body }) + '\\n')`),
+      /^n\d sent a message to lin-kv, but there are only n1, n2, n3 and the clients here/,
+    ],
+    [
+      'it speaks for others',
+      script(`process.stdout.write(JSON.stringify({ src: 'n9', dest: src, body }) + '\\n')`),
+      /in the name of n9/,
+    ],
+    [
+      'it answers what no schema allows',
+      script(`say({ type: body.type + '_ok', value: 1, leader: 'n1' })`),
+      /^n\d answered .*, which Maelstrom does not allow: a `\w+_ok` has no field/,
+    ],
+    [
+      'it floods its output with lines',
+      script(
+        `const one = JSON.stringify({ src: dest, dest: dest, body }) + '\\n'; process.stdout.write(one.repeat(60000))`,
+      ),
+      /more than 1000 lines in a second/,
+    ],
+    [
+      'it writes a line without an end',
+      script(`process.stdout.write('x'.repeat(40_000_000))`),
+      /a line of more than 33554432 characters, and was ended/,
+    ],
   ] as const)('%s', async (what, command, message) => {
     // A busy machine can't read as many lines in a second as are allowed otherwise.
-    const { failure, history } = await shortRun(command, { initMsMax: what === 'it never answers init' ? 500 : 20_000, linesPerSecondMax: 1000 });
+    const { failure, history } = await shortRun(command, {
+      initMsMax: what === 'it never answers init' ? 500 : 20_000,
+      linesPerSecondMax: 1000,
+    });
     expect(failure?.message).toMatch(message);
     expect(history.verdict).toBe('linearizable');
   });
@@ -106,8 +153,13 @@ describe('what a node does wrong is said, and ends the run', () => {
   });
 
   test('it answers nothing but errors', async () => {
-    const { stuck } = await shortRun(script(`say({ type: 'error', code: 11 })`), { progressMsMax: 500, operationsMax: 10 });
-    expect(stuck).toContain('No operation succeeded within 0.5 seconds after all faults had ended; every node answered with errors.');
+    const { stuck } = await shortRun(script(`say({ type: 'error', code: 11 })`), {
+      progressMsMax: 500,
+      operationsMax: 10,
+    });
+    expect(stuck).toContain(
+      'No operation succeeded within 0.5 seconds after all faults had ended; every node answered with errors.',
+    );
   });
 });
 
@@ -142,7 +194,11 @@ describe('nothing is left behind', () => {
     for (const interrupt of [false, true]) {
       const folder = scratchFolder('cluster ');
       const signal = interrupt ? AbortSignal.timeout(1000) : new AbortController().signal;
-      const result = await shortRun(parent, { folder, operationsMax: interrupt ? 100_000 : 20, progressMsMax: 300, initMsMax: 20_000 }, signal);
+      const result = await shortRun(
+        parent,
+        { folder, operationsMax: interrupt ? 100_000 : 20, progressMsMax: 300, initMsMax: 20_000 },
+        signal,
+      );
       expect(result.isInterrupted).toBe(interrupt);
       await expect.poll(() => pidsIn(folder).filter(isAlive), { timeout: 20_000 }).toEqual([]);
       if (!interrupt) expect(pidsIn(folder)).toHaveLength(6);

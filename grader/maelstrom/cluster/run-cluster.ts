@@ -1,5 +1,11 @@
 import { join } from 'node:path';
-import { checkLinearizable, explainHistory, registerSpecification, type Explanation, type Verdict } from '../../harness/checkers/linearizability/index.ts';
+import {
+  checkLinearizable,
+  explainHistory,
+  registerSpecification,
+  type Explanation,
+  type Verdict,
+} from '../../harness/checkers/linearizability/index.ts';
 import type { TimedFault } from '../../harness/faults/faults.ts';
 import { randomFor } from '../../harness/kernel/random.ts';
 import { Client } from './client.ts';
@@ -36,7 +42,12 @@ export interface ClusterSettings {
   readonly progressMsMax: number;
 }
 
-export const defaultPatience = { timeoutMs: 1000, initMsMax: 10_000, linesPerSecondMax: 20_000, progressMsMax: 15_000 } as const;
+export const defaultPatience = {
+  timeoutMs: 1000,
+  initMsMax: 10_000,
+  linesPerSecondMax: 20_000,
+  progressMsMax: 15_000,
+} as const;
 
 export interface ClusterResult {
   readonly counts: Counts;
@@ -209,10 +220,14 @@ class ClusterRun {
         timeoutMs,
         ...(roams && { otherNode: () => random.pick(ids) }),
         // However seldom somebody asks: in the end all are asked soon.
-        nextGapMs: () => Math.min(random.between(0, Math.round(2 * gapMs)), this.#phase === 'healing' ? HEALING_GAP_MS_MAX : Infinity),
+        nextGapMs: () =>
+          Math.min(random.between(0, Math.round(2 * gapMs)), this.#phase === 'healing' ? HEALING_GAP_MS_MAX : Infinity),
         onAnswer: (node, isOk) => this.#noteAnswer(node, isOk),
         onBadAnswer: (node, problem, reply) => {
-          this.#failure ??= { node, message: `${node} answered ${JSON.stringify(reply)}, which Maelstrom does not allow: ${problem}.` };
+          this.#failure ??= {
+            node,
+            message: `${node} answered ${JSON.stringify(reply)}, which Maelstrom does not allow: ${problem}.`,
+          };
           this.#stop.abort();
         },
       });
@@ -257,13 +272,15 @@ class ClusterRun {
     const within = `within ${progressMsMax / 1000} seconds after all faults had ended`;
     const advice = 'On a machine that is very busy, try fewer --nodes.';
     if (silent().length > 0) this.#stuck = `${silent().join(', ')} answered nothing ${within}. ${advice}`;
-    else if (!this.#progress.hasSucceeded) this.#stuck = `No operation succeeded ${within}; every node answered with errors. ${advice}`;
+    else if (!this.#progress.hasSucceeded)
+      this.#stuck = `No operation succeeded ${within}; every node answered with errors. ${advice}`;
   }
 
   /** Waits until something is so, or that time is over, or the run is stopped. */
   async #until(isSo: () => boolean, withinMs: number): Promise<void> {
     const end = performance.now() + withinMs;
-    while (!isSo() && !this.#hasStopped() && performance.now() < end) await new Promise((resolve) => setTimeout(resolve, 10));
+    while (!isSo() && !this.#hasStopped() && performance.now() < end)
+      await new Promise((resolve) => setTimeout(resolve, 10));
   }
 
   #tell(): void {

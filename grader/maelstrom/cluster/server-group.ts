@@ -60,7 +60,17 @@ export class ServerGroup {
     this.#options = options;
     this.#network = new Network(linkOptions, randomFor(options.seed, 'network'));
     this.#servers = new Map(
-      options.ids.map((id) => [id, { id, folder: join(options.folder, id), process: undefined, starting: undefined, isPaused: false, onInit: undefined }]),
+      options.ids.map((id) => [
+        id,
+        {
+          id,
+          folder: join(options.folder, id),
+          process: undefined,
+          starting: undefined,
+          isPaused: false,
+          onInit: undefined,
+        },
+      ]),
     );
   }
 
@@ -162,29 +172,45 @@ export class ServerGroup {
         this.#forget(patience);
         resolve(body);
       };
-      process.send({ src: 'c0', dest: server.id, body: { type: 'init', msg_id: 1, node_id: server.id, node_ids: ids } });
+      process.send({
+        src: 'c0',
+        dest: server.id,
+        body: { type: 'init', msg_id: 1, node_id: server.id, node_ids: ids },
+      });
     });
     if (server.process === process) server.onInit = undefined;
     if (!process.isUp || this.#isOver) return;
-    if (reply === null) this.#fail(server, `did not answer init within ${initMsMax / 1000} seconds. Its first message must be {"type":"init_ok","in_reply_to":1}.`);
-    else if (reply.type !== 'init_ok') this.#fail(server, `answered init with ${shown(JSON.stringify(reply))}; it must answer with init_ok.`);
+    if (reply === null)
+      this.#fail(
+        server,
+        `did not answer init within ${initMsMax / 1000} seconds. Its first message must be {"type":"init_ok","in_reply_to":1}.`,
+      );
+    else if (reply.type !== 'init_ok')
+      this.#fail(server, `answered init with ${shown(JSON.stringify(reply))}; it must answer with init_ok.`);
   }
 
   #hear(server: Server, line: string): void {
     if (this.#isOver) return;
     const parsed = parseLine(line);
     if ('problem' in parsed) {
-      return this.#fail(server, `wrote a line that isn't a message, because ${parsed.problem}: ${shown(line)}. Standard output is only for messages; logs go to standard error.`);
+      return this.#fail(
+        server,
+        `wrote a line that isn't a message, because ${parsed.problem}: ${shown(line)}. Standard output is only for messages; logs go to standard error.`,
+      );
     }
     const { envelope } = parsed;
     const { src, dest } = envelope;
     // Maelstrom lets a server pass a client's request on as it came.
     const isPassedOn = isClientHere(src) && this.#servers.has(dest);
-    if (src !== server.id && !isPassedOn) return this.#fail(server, `sent a message in the name of ${shown(src)}: ${shown(line)}`);
+    if (src !== server.id && !isPassedOn)
+      return this.#fail(server, `sent a message in the name of ${shown(src)}: ${shown(line)}`);
     if (dest === 'c0') return server.onInit?.(envelope.body);
     if (this.#servers.has(dest)) return this.#post(server.id, envelope);
     if (isClientHere(dest)) return this.#options.onClientMessage(envelope);
-    this.#fail(server, `sent a message to ${shown(dest)}, but there are only ${this.ids.join(', ')} and the clients here.`);
+    this.#fail(
+      server,
+      `sent a message to ${shown(dest)}, but there are only ${this.ids.join(', ')} and the clients here.`,
+    );
   }
 
   #post(from: string, envelope: Envelope): void {

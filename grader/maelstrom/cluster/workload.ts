@@ -29,6 +29,8 @@ export class Workload {
     const key = String(slot.name);
     const value = (): number => random.between(0, VALUES - 1);
     if (kind === 'read' || (kind === 'any' && random.chance(0.5))) return { type: 'read', key };
-    return random.between(0, 2) === 0 ? { type: 'write', key, value: value() } : { type: 'cas', key, from: value(), to: value() };
+    return random.between(0, 2) === 0
+      ? { type: 'write', key, value: value() }
+      : { type: 'cas', key, from: value(), to: value() };
   }
 }

@@ -17,7 +17,9 @@ function perform({ values }: Store, { type, key, value, from, to }: Request): un
   const held = values.get(key);
   switch (type) {
     case 'read':
-      return values.has(key) ? { type: 'read_ok', value: held, extra: 'not for the wire' } : { type: 'error', code: 20, text: 'no such key' };
+      return values.has(key)
+        ? { type: 'read_ok', value: held, extra: 'not for the wire' }
+        : { type: 'error', code: 20, text: 'no such key' };
     case 'write':
       values.set(key, value);
       return { type: 'write_ok' };
@@ -67,7 +69,9 @@ export const gossiping: NodeProgram<Store> = {
     const request = event.message as Request;
     if (request.type === 'Told') return void state.values.set(request.key, request.value);
     const reply = perform(state, request);
-    if (request.type !== 'read') for (const peer of ctx.peers) ctx.send(peer, { type: 'Told', key: request.key, value: state.values.get(request.key) } as Message);
+    if (request.type !== 'read')
+      for (const peer of ctx.peers)
+        ctx.send(peer, { type: 'Told', key: request.key, value: state.values.get(request.key) } as Message);
     return reply;
   },
 };

@@ -3,7 +3,11 @@ import type { NodeCommand } from '../cluster/node-process.ts';
 import { defaultPatience, runCluster, type ClusterResult, type ClusterSettings } from '../cluster/run-cluster.ts';
 
 /** A run that ends by its number of operations: no machine is too slow for it. */
-export function shortRun(command: NodeCommand, settings: Partial<ClusterSettings> = {}, signal = new AbortController().signal): Promise<ClusterResult> {
+export function shortRun(
+  command: NodeCommand,
+  settings: Partial<ClusterSettings> = {},
+  signal = new AbortController().signal,
+): Promise<ClusterResult> {
   return runCluster(
     {
       ...defaultPatience,

@@ -33,13 +33,19 @@ export interface TalkOptions {
 }
 
 /** A session that has been told who it is: `n1`. */
-export async function talkTo(program: NodeProgram<never>, { ids = ['n1'], ...options }: TalkOptions = {}): Promise<Talk> {
+export async function talkTo(
+  program: NodeProgram<never>,
+  { ids = ['n1'], ...options }: TalkOptions = {},
+): Promise<Talk> {
   const talk = newTalk(program, options);
   await talk.hear('c0', { type: 'init', msg_id: 1, node_id: 'n1', node_ids: ids });
   return talk;
 }
 
-export function newTalk(program: NodeProgram<never>, { life = 0, contents = {}, slowDisk = false, refuseWrites }: TalkOptions = {}): Talk {
+export function newTalk(
+  program: NodeProgram<never>,
+  { life = 0, contents = {}, slowDisk = false, refuseWrites }: TalkOptions = {},
+): Talk {
   const sent: Envelope[] = [];
   const said: string[] = [];
   const writes: StateCopy[] = [];

@@ -28,7 +28,9 @@ export function openBeside(file: string, root: string): Beside {
   const env = { NODE_COMPILE_CACHE: join(dirname(file), 'compile-cache'), ...process.env };
   const tell = (request: Request): Worker => {
     // What it prints is for nobody. After an error comes its end.
-    thread ??= new Worker(file, { env, stdout: true, stderr: true }).on('error', () => undefined).on('exit', () => (thread = undefined));
+    thread ??= new Worker(file, { env, stdout: true, stderr: true })
+      .on('error', () => undefined)
+      .on('exit', () => (thread = undefined));
     // It keeps the process only while somebody waits for it.
     thread.unref();
     thread.postMessage(request);

@@ -8,9 +8,15 @@ import type { Code } from './code.ts';
  * And one that does so in a row of a table is wrong by its own contract, whereas in a run it may only go another way than the reference.
  */
 export function causeIn({ task, tests }: Pick<TaskResult, 'task' | 'tests'>): Cause | undefined {
-  const all = tests.flatMap(({ failure }) => (failure?.cause && (failure.culprits?.includes(task) ?? true) ? [{ cause: failure.cause, isRow: failure.rows !== undefined }] : []));
+  const all = tests.flatMap(({ failure }) =>
+    failure?.cause && (failure.culprits?.includes(task) ?? true)
+      ? [{ cause: failure.cause, isRow: failure.rows !== undefined }]
+      : [],
+  );
   const alone = all.filter(({ cause }) => cause.isAlone);
-  const causes = ([alone.filter(({ isRow }) => isRow), alone].find(({ length }) => length > 0) ?? all).map(({ cause }) => cause);
+  const causes = ([alone.filter(({ isRow }) => isRow), alone].find(({ length }) => length > 0) ?? all).map(
+    ({ cause }) => cause,
+  );
   const timesOf = (name: string): number => causes.filter((cause) => cause.function === name).length;
   const most = Math.max(0, ...causes.map((cause) => timesOf(cause.function)));
   return causes.find((one) => timesOf(one.function) === most);
@@ -24,7 +30,11 @@ export function remembering({ changedGlobals }: Code): Cause | undefined {
   const [only, ...more] = new Set(changedGlobals.flatMap(({ by }) => by));
   if (only === undefined || more.length > 0) return undefined;
   const names = changedGlobals.filter(({ by }) => by.length > 0).map(({ name, line }) => `${name} (line ${line})`);
-  return { function: only, did: `changes ${names.join(', ')}, outside the state`, should: 'remembers nothing outside the state' };
+  return {
+    function: only,
+    did: `changes ${names.join(', ')}, outside the state`,
+    should: 'remembers nothing outside the state',
+  };
 }
 
 /** The same with the line of the function, where the source has it. */
@@ -39,12 +49,15 @@ export function placedIn(source: string, cause: Cause): Cause {
  */
 export function sureCause({ cause }: Failure, known: Cause | undefined): Cause | undefined {
   if (!cause || !known) return cause;
-  if (cause.function === known.function) return { ...known.line !== undefined && { line: known.line }, ...cause };
+  if (cause.function === known.function) return { ...(known.line !== undefined && { line: known.line }), ...cause };
   return cause.isAlone ? cause : undefined;
 }
 
 /** The same of all tests, with their lines. */
-export function surelyPlaced(tests: readonly TestResult[], { source, known }: { readonly source: string; readonly known: Cause | undefined }): readonly TestResult[] {
+export function surelyPlaced(
+  tests: readonly TestResult[],
+  { source, known }: { readonly source: string; readonly known: Cause | undefined },
+): readonly TestResult[] {
   return tests.map((test) => {
     if (!test.failure?.cause) return test;
     const { cause: _, ...failure } = test.failure;
@@ -59,7 +72,11 @@ function lineOf(source: string, path: string): number | undefined {
   const [name = '', ...members] = path.split('.');
   const after = (at: number, pattern: RegExp): number => lines.findIndex((line, i) => i > at && pattern.test(line));
   const declared = String.raw`(?:async\s+)?(?:function\*?|const|let|var)\s+${name}\b`;
-  let at = [String.raw`^\s*export\s+`, '^', String.raw`^\s*`].map((start) => after(-1, new RegExp(start + declared))).find((found) => found >= 0) ?? -1;
-  for (const member of members) if (at >= 0) at = after(at, new RegExp(String.raw`^\s*(?:async\s+|get\s+)?\*?${member}\s*[(:,]`));
+  let at =
+    [String.raw`^\s*export\s+`, '^', String.raw`^\s*`]
+      .map((start) => after(-1, new RegExp(start + declared)))
+      .find((found) => found >= 0) ?? -1;
+  for (const member of members)
+    if (at >= 0) at = after(at, new RegExp(String.raw`^\s*(?:async\s+|get\s+)?\*?${member}\s*[(:,]`));
   return at < 0 ? undefined : at + 1;
 }

@@ -105,7 +105,8 @@ test('without a trace the readings are empty lists', () => {
 test('the end of a longer run is no evidence', () => {
   const [begin, ...events] = exampleRun();
   const end = { ...begin, after: { events: 700, stopped: {} } };
-  const electionsIn = (trace: readonly unknown[]): unknown => readEvidence(taskResult(failing({ trace: encode(trace) })))?.elections;
+  const electionsIn = (trace: readonly unknown[]): unknown =>
+    readEvidence(taskResult(failing({ trace: encode(trace) })))?.elections;
   expect(electionsIn([begin, ...events])).toHaveLength(1);
   expect(electionsIn([end, ...events])).toEqual([]);
 });
@@ -120,6 +121,8 @@ test('an error is told by its words, and not where it has a name of its own', ()
 });
 
 test('the function at fault is evidence, where it is known', () => {
-  expect(readEvidence(taskResult(failing({ cause: { function: 'onClientCommand' } })))?.cause?.function).toBe('onClientCommand');
+  expect(readEvidence(taskResult(failing({ cause: { function: 'onClientCommand' } })))?.cause?.function).toBe(
+    'onClientCommand',
+  );
   expect(readEvidence(taskResult(failing({})))?.cause).toBeUndefined();
 });

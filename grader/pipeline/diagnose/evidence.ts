@@ -10,7 +10,9 @@ import { protocols } from '../../protocols/index.ts';
 
 /** What each protocol reads out of its own runs, put together. */
 type Readings = ReadingsOf<(typeof protocols)[number]> extends (all: infer All) => void ? All : never;
-type ReadingsOf<Protocol> = Protocol extends { readonly telling: { readonly read: (shown: Shown) => infer Own } } ? (own: Own) => void : never;
+type ReadingsOf<Protocol> = Protocol extends { readonly telling: { readonly read: (shown: Shown) => infer Own } }
+  ? (own: Own) => void
+  : never;
 
 /** What a run of one task's tests shows, as the signs of a mistake read it. */
 export interface Evidence extends Readings {
@@ -44,7 +46,9 @@ export interface RowFilter {
  */
 export function readEvidence({ task, tests, problem }: TaskResult): Evidence | undefined {
   const failures = tests.flatMap(({ name, verdict, failure }) =>
-    failure && !isOfAnother(failure, task) && (verdict === 'fail' || verdict === 'learner-error') ? [{ test: name, verdict, failure }] : [],
+    failure && !isOfAnother(failure, task) && (verdict === 'fail' || verdict === 'learner-error')
+      ? [{ test: name, verdict, failure }]
+      : [],
   );
   if (problem || failures.length === 0 || failures.some(({ failure }) => isUnfinished(failure))) return undefined;
   const rows = failures.flatMap(({ test, failure }) => rowsOf(test, failure));
@@ -64,7 +68,9 @@ export function readEvidence({ task, tests, problem }: TaskResult): Evidence | u
     passed: (test) => tests.some(({ name, verdict }) => name === test && verdict === 'pass'),
     broke: (rule) => failures.some(({ failure }) => failure.rule?.id === rule),
     threw: (words) =>
-      failures.some(({ verdict, failure: { summary, finding } }) => verdict === 'learner-error' && !finding && words.test(summary)),
+      failures.some(
+        ({ verdict, failure: { summary, finding } }) => verdict === 'learner-error' && !finding && words.test(summary),
+      ),
     found: (finding) => failures.some((one) => one.failure.finding === finding),
     cause: causeIn({ task, tests }),
   };

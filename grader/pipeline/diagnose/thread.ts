@@ -22,7 +22,9 @@ parentPort?.on('message', (request: Request) => {
 async function answer(root: string, result: RunResult): Promise<Answer> {
   try {
     const { tasks, ...run } = await diagnose(result, { root, mistakes: (await mistakes) ?? [] });
-    return { diagnosed: { ...run, tasks: tasks.map((task) => ({ ...task, ...typeSlipsOf(resolve(root, task.file)) })) } };
+    return {
+      diagnosed: { ...run, tasks: tasks.map((task) => ({ ...task, ...typeSlipsOf(resolve(root, task.file)) })) },
+    };
   } catch (error) {
     return { problem: error instanceof Error ? error.message : String(error) };
   } finally {

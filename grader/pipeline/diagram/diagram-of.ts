@@ -21,7 +21,18 @@ export function diagramOf(failure: Failure, known?: Cause): Diagram | null {
   const sentence = summary.replace(`Broken at event ${step}: `, '');
   // What clients saw contradicts each other: all of these have a hand in it.
   const involved = [...nodes, ...(history?.shown.map(({ client }) => client) ?? [])];
-  return drawnIfPossible(trace, { summary: sentence, ...(rule && { rule }), ...(got !== undefined && { got }), ...(expected !== undefined && { expected }), nodes: involved, isEvent: step !== undefined }, sureCause(failure, known));
+  return drawnIfPossible(
+    trace,
+    {
+      summary: sentence,
+      ...(rule && { rule }),
+      ...(got !== undefined && { got }),
+      ...(expected !== undefined && { expected }),
+      nodes: involved,
+      isEvent: step !== undefined,
+    },
+    sureCause(failure, known),
+  );
 }
 
 /** The picture of a run that was told in full; `cause` is what went wrong in it. */
@@ -29,7 +40,11 @@ export function diagramOfTold({ trace, ending }: Pick<ToldRun, 'trace' | 'ending
   return drawnIfPossible(trace, ending, cause);
 }
 
-function drawnIfPossible(trace: Json | undefined, ending: RunEnding | undefined, cause: Cause | undefined): Diagram | null {
+function drawnIfPossible(
+  trace: Json | undefined,
+  ending: RunEnding | undefined,
+  cause: Cause | undefined,
+): Diagram | null {
   return trace === undefined ? null : diagramOfEvents(() => eventsIn(trace), ending, cause);
 }
 
@@ -49,7 +64,11 @@ function drawn(events: readonly TraceEvent[], ending: RunEnding | undefined, cau
   const { rule, nodes, ...what } = ending;
   const causes = [...new Set([run.moments.length - 1, ...nodes.flatMap((node) => latest.get(node) ?? [])])];
   const fault = cause && faultIn(events, run.moments, cause);
-  return escaped({ ...run, ending: { ...what, ...(rule && { rule: `${rule.name} (${rule.id}), ${rule.source}` }), causes }, ...(fault && { fault }) });
+  return escaped({
+    ...run,
+    ending: { ...what, ...(rule && { rule: `${rule.name} (${rule.id}), ${rule.source}` }), causes },
+    ...(fault && { fault }),
+  });
 }
 
 /** The moment that a replay in the terminal marks, too. */
@@ -57,18 +76,29 @@ function faultIn(events: readonly TraceEvent[], moments: readonly Moment[], caus
   const scene = wrongScene(storyOf(events), cause);
   const moment = moments.findIndex(({ number }) => number !== undefined && number === scene?.number);
   const { did, should } = cause;
-  return moment < 0 ? undefined : { moment, place: causeView(cause).place, ...(did !== undefined && { did }), ...(should !== undefined && { should }) };
+  return moment < 0
+    ? undefined
+    : {
+        moment,
+        place: causeView(cause).place,
+        ...(did !== undefined && { did }),
+        ...(should !== undefined && { should }),
+      };
 }
 
 /** On the way here, equal parts of two states have lost their identity, by which changes are told. */
 function eventsIn(trace: Json): readonly TraceEvent[] {
   const events = decode(trace) as readonly TraceEvent[];
-  return events.map((event) => (event.kind === 'step' ? { ...event, after: frozenCopy(event.after, event.before) } : event));
+  return events.map((event) =>
+    event.kind === 'step' ? { ...event, after: frozenCopy(event.after, event.before) } : event,
+  );
 }
 
 function escaped<T>(value: T): T {
   if (typeof value === 'string') return escapeText(value) as T;
   if (Array.isArray(value)) return value.map(escaped) as T;
   if (typeof value !== 'object' || value === null) return value;
-  return Object.fromEntries(Object.entries(value).map(([key, item]) => [escapeText(key), escaped(item as unknown)])) as T;
+  return Object.fromEntries(
+    Object.entries(value).map(([key, item]) => [escapeText(key), escaped(item as unknown)]),
+  ) as T;
 }

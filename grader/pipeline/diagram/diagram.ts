@@ -32,7 +32,20 @@ export interface DiagramNode {
   readonly faulty?: string;
 }
 
-export type Mark = 'begin' | 'message' | 'timer' | 'client' | 'answer' | 'write' | 'crash' | 'restart' | 'pause' | 'resume' | 'links' | 'note' | 'other';
+export type Mark =
+  | 'begin'
+  | 'message'
+  | 'timer'
+  | 'client'
+  | 'answer'
+  | 'write'
+  | 'crash'
+  | 'restart'
+  | 'pause'
+  | 'resume'
+  | 'links'
+  | 'note'
+  | 'other';
 
 /** Something happened at a node, and what it led to there before anything else happened. Nodes are told by their column. */
 export interface Moment {

@@ -28,7 +28,9 @@ export function drawRun(events: readonly TraceEvent[]): Drawn {
 
 /** Servers, and the clients that do anything. */
 function busyIn(events: readonly TraceEvent[]): (node: string) => boolean {
-  const busy = new Set(events.flatMap((event) => (event.kind === 'step' && event.event.kind !== 'start' ? [event.node] : [])));
+  const busy = new Set(
+    events.flatMap((event) => (event.kind === 'step' && event.event.kind !== 'start' ? [event.node] : [])),
+  );
   return (node) => !isClient(node) || busy.has(node);
 }
 
@@ -96,12 +98,20 @@ class Drawing {
   finish(): Drawn {
     if (this.#sending !== undefined) this.#last.effect = `sends ${this.#sending}`;
     this.#endPartition();
-    return { nodes: this.#nodes, eras: this.#eras, moments: this.#moments, arrows: [...this.#underWay.arrows(), ...this.#unsent], partitions: this.#partitions, latest: this.#latest };
+    return {
+      nodes: this.#nodes,
+      eras: this.#eras,
+      moments: this.#moments,
+      arrows: [...this.#underWay.arrows(), ...this.#unsent],
+      partitions: this.#partitions,
+      latest: this.#latest,
+    };
   }
 
   #begin(event: Of<'begin'>): void {
     const { states, disks, adversaries = {}, after } = event;
-    for (const id of Object.keys(states).filter(this.#isShown)) this.#nodes.push({ id, ...(adversaries[id] && { faulty: describeBehaviour(adversaries[id]) }) });
+    for (const id of Object.keys(states).filter(this.#isShown))
+      this.#nodes.push({ id, ...(adversaries[id] && { faulty: describeBehaviour(adversaries[id]) }) });
     this.#open(event, 'begin', after ? `after ${after.events} events` : 'the run begins');
     for (const [node, state] of Object.entries(states).filter(([id]) => this.#isShown(id))) {
       this.#latest.set(node, 0);
@@ -117,14 +127,26 @@ class Drawing {
 
   #step(event: Of<'step'>): void {
     const { node, event: cause, after, changed } = event;
-    const isQuiet = (cause.kind === 'start' && (this.#moments.length === 1 || this.#last.mark === 'restart')) || (cause.kind === 'durable' && changed.length === 0);
+    const isQuiet =
+      (cause.kind === 'start' && (this.#moments.length === 1 || this.#last.mark === 'restart')) ||
+      (cause.kind === 'durable' && changed.length === 0);
     const moment = isQuiet ? this.#last : this.#open(event, markOf(cause), this.#labelOf(node, cause));
     const index = this.#moments.length - 1;
     if (cause.kind === 'message' || cause.kind === 'reply') {
       const from = this.#underWay.arrive(cause, node, index);
       // A script may speak for a node: then nothing has left it.
-      if (from === undefined) this.#unsent.push({ from: index, to: index, sender: this.#column(cause.from), receiver: this.#column(node), label: moment.label });
-      this.#hear(node, cause.kind === 'message' ? voteIn(cause.message, this.#nameOf) : acceptanceIn(cause.reply, cause.from));
+      if (from === undefined)
+        this.#unsent.push({
+          from: index,
+          to: index,
+          sender: this.#column(cause.from),
+          receiver: this.#column(node),
+          label: moment.label,
+        });
+      this.#hear(
+        node,
+        cause.kind === 'message' ? voteIn(cause.message, this.#nameOf) : acceptanceIn(cause.reply, cause.from),
+      );
     }
     if (isQuiet && changed.length === 0) return;
     const effect = headlineOf(narrateChanges(event), node);
@@ -158,9 +180,17 @@ class Drawing {
       return;
     }
     if (departure.kind === 'persist') return;
-    const label = departure.kind === 'send' ? labelOf(departure.message, this.#nameOf) : replyLabelOf(departure.request, departure.reply);
+    const label =
+      departure.kind === 'send'
+        ? labelOf(departure.message, this.#nameOf)
+        : replyLabelOf(departure.request, departure.reply);
     this.#sending = label;
-    this.#underWay.leave(departure, node, { from: this.#moments.length - 1, sender: this.#column(node), receiver: this.#column(departure.to), label });
+    this.#underWay.leave(departure, node, {
+      from: this.#moments.length - 1,
+      sender: this.#column(node),
+      receiver: this.#column(departure.to),
+      label,
+    });
     if (departure.kind !== 'send') return;
     const vote = voteIn(departure.message, this.#nameOf);
     if (vote?.voter === node) this.#hear(node, vote);
@@ -194,7 +224,13 @@ class Drawing {
   }
 
   #open(event: TraceEvent, mark: Mark, label: string): Draft {
-    const moment: Draft = { at: event.at, ...(isCounted(event) && { number: this.#number }), mark, label, lines: [...tellEvent(event)] };
+    const moment: Draft = {
+      at: event.at,
+      ...(isCounted(event) && { number: this.#number }),
+      mark,
+      label,
+      lines: [...tellEvent(event)],
+    };
     if ('node' in event) {
       moment.node = this.#column(event.node);
       this.#latest.set(event.node, this.#moments.length);
@@ -219,19 +255,33 @@ class Drawing {
   }
 
   /** Notes what is different from what was shown. */
-  #change(node: string, what: 'state' | 'disk', fields: Readonly<Record<string, Value>>, standing?: NodeChange['standing']): void {
+  #change(
+    node: string,
+    what: 'state' | 'disk',
+    fields: Readonly<Record<string, Value>>,
+    standing?: NodeChange['standing'],
+  ): void {
     const key = `${what} ${node}`;
     const before = this.#shown.get(key) ?? {};
     this.#shown.set(key, fields);
-    const changed = Object.entries(fields).filter(([name, value]) => JSON.stringify(value) !== JSON.stringify(before[name]));
+    const changed = Object.entries(fields).filter(
+      ([name, value]) => JSON.stringify(value) !== JSON.stringify(before[name]),
+    );
     const gone = Object.keys(before).filter((name) => !(name in fields));
     if (changed.length + gone.length === 0) return;
-    const different: Fields = Object.fromEntries<Value | null>([...changed, ...gone.map((name) => [name, null] as const)]);
+    const different: Fields = Object.fromEntries<Value | null>([
+      ...changed,
+      ...gone.map((name) => [name, null] as const),
+    ]);
     const column = this.#column(node);
     const changes = [...(this.#last.changes ?? [])];
     const place = changes.findIndex((one) => one.node === column);
     const earlier = changes[place] ?? { node: column };
-    changes.splice(place < 0 ? changes.length : place, 1, { ...earlier, [what]: { ...earlier[what], ...different }, ...(standing && { standing }) });
+    changes.splice(place < 0 ? changes.length : place, 1, {
+      ...earlier,
+      [what]: { ...earlier[what], ...different },
+      ...(standing && { standing }),
+    });
     this.#last.changes = changes;
   }
 
@@ -247,7 +297,12 @@ class Drawing {
 
   #certificates(node: string): Readonly<Record<string, Value>> {
     const places = [...(this.#heard.get(node) ?? [])];
-    return Object.fromEntries(places.map(([place, values]) => [place, [...values].map(([value, voters]) => `${value}: ${[...voters].sort().join(' ')}`).join(', ')]));
+    return Object.fromEntries(
+      places.map(([place, values]) => [
+        place,
+        [...values].map(([value, voters]) => `${value}: ${[...voters].sort().join(' ')}`).join(', '),
+      ]),
+    );
   }
 }
 
@@ -273,7 +328,16 @@ function departureLabel(departure: Departure): string {
 }
 
 /** Of what a step changed, the line that matters most; else the last. */
-const tellingLines = [/ leads /, / commitIndex /, / log /, / is candidate /, / votedFor /, / is locked /, / accepted? /, / learns /];
+const tellingLines = [
+  / leads /,
+  / commitIndex /,
+  / log /,
+  / is candidate /,
+  / votedFor /,
+  / is locked /,
+  / accepted? /,
+  / learns /,
+];
 
 function headlineOf(lines: readonly string[], node: string): string | undefined {
   const line = tellingLines.flatMap((pattern) => lines.find((one) => pattern.test(one)) ?? [])[0] ?? lines.at(-1);

@@ -9,7 +9,12 @@ import type { TraceEvent } from '../../harness/trace/events.ts';
 export function namesIn(events: readonly TraceEvent[]): NameOf {
   const names = new Map<string, string>();
   for (const event of events) {
-    const message = event.kind === 'leave' && event.departure.kind === 'send' ? event.departure.message : event.kind === 'step' && event.event.kind === 'message' ? event.event.message : undefined;
+    const message =
+      event.kind === 'leave' && event.departure.kind === 'send'
+        ? event.departure.message
+        : event.kind === 'step' && event.event.kind === 'message'
+          ? event.event.message
+          : undefined;
     const explained = message && told(({ look }) => look.explains?.(message));
     if (explained) names.set(...explained);
   }
@@ -19,7 +24,9 @@ export function namesIn(events: readonly TraceEvent[]): NameOf {
 /** A message in a few words, to stand beside its arrow; the transcript has it in full. */
 export function labelOf(message: Message, nameOf: NameOf): string {
   // Whose request it is, its arrow says.
-  return told(({ look }) => look.label?.(message, nameOf)) ?? describeMessage(message).replace(/ \(C\d+, request \d+\)$/, '');
+  return (
+    told(({ look }) => look.label?.(message, nameOf)) ?? describeMessage(message).replace(/ \(C\d+, request \d+\)$/, '')
+  );
 }
 
 export function replyLabelOf(request: Message, reply: unknown): string {
@@ -27,7 +34,11 @@ export function replyLabelOf(request: Message, reply: unknown): string {
 }
 
 export function timerLabelOf(node: string, timer: string): string {
-  return describeTimer(node, timer).slice(node.length).replace(/^: its (.*) fires$/, '$1').replace(/^'s /, '').trim();
+  return describeTimer(node, timer)
+    .slice(node.length)
+    .replace(/^: its (.*) fires$/, '$1')
+    .replace(/^'s /, '')
+    .trim();
 }
 
 export function voteIn(message: Message, nameOf: NameOf): HeardVote | undefined {

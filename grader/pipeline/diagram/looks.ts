@@ -8,8 +8,13 @@ export function fieldsOf(state: StateCopy, eraOf: EraOf): Readonly<Record<string
   if (Object.keys(state).length === 0) return {};
   try {
     const { own } = state;
-    const fields: Readonly<Record<string, Value | undefined>> = { ...tellingOf(state).look.fields(state, eraOf), own: own === undefined || short(own) === '{}' ? undefined : short(own) };
-    return Object.fromEntries(Object.entries(fields).filter((field): field is [string, Value] => field[1] !== undefined));
+    const fields: Readonly<Record<string, Value | undefined>> = {
+      ...tellingOf(state).look.fields(state, eraOf),
+      own: own === undefined || short(own) === '{}' ? undefined : short(own),
+    };
+    return Object.fromEntries(
+      Object.entries(fields).filter((field): field is [string, Value] => field[1] !== undefined),
+    );
   } catch {
     // Node code need not have kept the contract's shape.
     return { state: short(state) };

@@ -11,6 +11,8 @@ export function groupsOf(nodes: readonly string[], cut: readonly Link[]): readon
     const first = nodes.findIndex((other) => other === node || (!isCut(node, other) && !isCut(other, node)));
     groups.push(nodes[first] === node ? Math.max(-1, ...groups) + 1 : (groups[first] as number));
   }
-  const isClean = nodes.every((from, i) => nodes.every((to, j) => from === to || isCut(from, to) === (groups[i] !== groups[j])));
+  const isClean = nodes.every((from, i) =>
+    nodes.every((to, j) => from === to || isCut(from, to) === (groups[i] !== groups[j])),
+  );
   return isClean ? groups : null;
 }

@@ -41,7 +41,8 @@ export class UnderWay {
   arrive(received: Received, to: string, moment: number): number | undefined {
     this.#latest = undefined;
     const equals = this.#byContent.get(`${received.from} ${to} ${contentOf(received)}`) ?? [];
-    const flight = equals.findLast((one) => one.to === undefined && one.fate !== 'lost' && one.fate !== 'cut') ?? equals.at(-1);
+    const flight =
+      equals.findLast((one) => one.to === undefined && one.fate !== 'lost' && one.fate !== 'cut') ?? equals.at(-1);
     if (!flight) return undefined;
     if (flight.to === undefined) flight.to = moment;
     // The second copy is an arrow of its own.
@@ -52,13 +53,18 @@ export class UnderWay {
   /** The network tells of a message right after it has left, or, of what a cut link had still to bring, when it would have arrived. */
   tell({ what, from, to, message }: Told): void {
     if (what === 'doubled') return;
-    const isIt = (one: Flight): boolean => one.link === `${from} ${to}` && one.type === message && one.to === undefined && one.fate === undefined;
+    const isIt = (one: Flight): boolean =>
+      one.link === `${from} ${to}` && one.type === message && one.to === undefined && one.fate === undefined;
     const flight = this.#latest && isIt(this.#latest) ? this.#latest : this.#flights.find(isIt);
     if (flight) flight.fate = what;
   }
 
   arrows(): readonly Arrow[] {
-    return this.#flights.map(({ arrow, to, fate }) => ({ ...arrow, ...(to !== undefined && { to }), ...(to === undefined && fate !== undefined && { fate }) }));
+    return this.#flights.map(({ arrow, to, fate }) => ({
+      ...arrow,
+      ...(to !== undefined && { to }),
+      ...(to === undefined && fate !== undefined && { fate }),
+    }));
   }
 }
 

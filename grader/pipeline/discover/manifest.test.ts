@@ -37,7 +37,9 @@ test('tests are checked one by one', () => {
 test('tests that were added belong to the suite beside their list', () => {
   const added = { name: 'ours', points: 0, source: 'Our course' };
   expect(parseAddedTests(JSON.stringify([added]), 'our-rule')).toEqual([{ ...added, suite: 'our-rule', added: true }]);
-  expect(parseAddedTests('[{"name": "ours"}]', 'our-rule')).toEqual({ problems: [expect.stringContaining('`tests[0]` must have')] });
+  expect(parseAddedTests('[{"name": "ours"}]', 'our-rule')).toEqual({
+    problems: [expect.stringContaining('`tests[0]` must have')],
+  });
   expect(parseAddedTests('{}', 'our-rule')).toHaveProperty('problems');
 });
 

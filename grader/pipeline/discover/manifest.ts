@@ -12,10 +12,15 @@ export function parseManifest(text: string): TaskManifest | readonly string[] {
 }
 
 /** Reads the list of tests that somebody has added in a suite of their own; it stands beside the suite. */
-export function parseAddedTests(text: string, suite: string): readonly ManifestTest[] | { readonly problems: readonly string[] } {
+export function parseAddedTests(
+  text: string,
+  suite: string,
+): readonly ManifestTest[] | { readonly problems: readonly string[] } {
   const value = parseJson(text);
   if ('problem' in value) return { problems: [value.problem] };
-  const tests = Array.isArray(value.json) ? value.json.map((test: unknown) => (isRecord(test) ? { ...test, suite, added: true } : test)) : value.json;
+  const tests = Array.isArray(value.json)
+    ? value.json.map((test: unknown) => (isRecord(test) ? { ...test, suite, added: true } : test))
+    : value.json;
   const problems = [...mistakesInTests(tests)];
   return problems.length > 0 ? { problems } : (tests as readonly ManifestTest[]);
 }
@@ -37,7 +42,7 @@ function* mistakesIn(value: unknown): Generator<string> {
     if (!isText(value[key])) yield `\`${key}\` must be a text that is not empty`;
   }
   if (!isText(value['file']) || /[/\\]/.test(value['file'])) {
-    yield '`file` must be the name of a file in the task\'s folder';
+    yield "`file` must be the name of a file in the task's folder";
   }
   if (value['difficulty'] !== 'intermediate' && value['difficulty'] !== 'advanced') {
     yield '`difficulty` must be "intermediate" or "advanced"';

@@ -8,13 +8,21 @@ const ids = ['task-03-commitment', 'task-10-capstone'];
 const select = (words: readonly string[], cwd = '/book') => selectTasks(words, ids, { root: '/book', cwd });
 
 test('a task is named by number, short name, slug, folder or path', () => {
-  for (const word of ['3', '03', 'task-03', 'task-3', 'commitment', 'task-03-commitment', 'tasks/task-03-commitment/README.md']) {
+  for (const word of [
+    '3',
+    '03',
+    'task-03',
+    'task-3',
+    'commitment',
+    'task-03-commitment',
+    'tasks/task-03-commitment/README.md',
+  ]) {
     expect(select([word]).ids, word).toEqual(['task-03-commitment']);
   }
   expect(select(['.'], '/book/tasks/task-10-capstone/hidden').ids).toEqual(['task-10-capstone']);
 });
 
-test('the order is the workbook\'s, and nothing is taken twice', () => {
+test("the order is the workbook's, and nothing is taken twice", () => {
   expect(select(['10', 'commitment', 'all']).ids).toEqual(ids);
 });
 
@@ -22,12 +30,18 @@ test('a mistyped word gets the nearest name', () => {
   expect(select(['comitment', '3']).unknown).toEqual(['There is no task `comitment`. Did you mean `commitment`?']);
   expect(select(['.']).unknown[0]).toContain('no task `.`');
   expect(select(['30']).ids).toEqual([]);
-  expect(select(['task-03-comitment']).unknown).toEqual(['There is no task `task-03-comitment`. Did you mean `task-03-commitment`?']);
+  expect(select(['task-03-comitment']).unknown).toEqual([
+    'There is no task `task-03-comitment`. Did you mean `task-03-commitment`?',
+  ]);
 });
 
-test('whoever stands in a copy of a task\'s folder is told what is graded', () => {
+test("whoever stands in a copy of a task's folder is told what is graded", () => {
   const root = scratchFolder();
   const copy = join(root, 'tasks/task-03-commitment copy');
   mkdirSync(copy, { recursive: true });
-  expect(selectTasks(['.'], ids, { root, cwd: copy }).unknown).toEqual([expect.stringMatching(/is a copy of a task, not the task itself.*tasks\/task-03-commitment: run `npx grade task-03`/)]);
+  expect(selectTasks(['.'], ids, { root, cwd: copy }).unknown).toEqual([
+    expect.stringMatching(
+      /is a copy of a task, not the task itself.*tasks\/task-03-commitment: run `npx grade task-03`/,
+    ),
+  ]);
 });

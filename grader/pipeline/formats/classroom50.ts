@@ -18,7 +18,18 @@ export interface ClassroomSubmission {
 
 /** `result.json` of an autograder. It has no word for a grading that failed but a grade of nothing out of nothing. */
 export function classroom50({ withheld, tests, points, maxPoints }: ReportCard, submission: ClassroomSubmission) {
-  const { classroom, assignment, assignmentType, owner, submission: tag, commit, release, review, handedInAt, gradedAt } = submission;
+  const {
+    classroom,
+    assignment,
+    assignmentType,
+    owner,
+    submission: tag,
+    commit,
+    release,
+    review,
+    handedInAt,
+    gradedAt,
+  } = submission;
   const hasGrade = withheld === null;
   return {
     schema: 'classroom50/result/v1',
@@ -34,7 +45,12 @@ export function classroom50({ withheld, tests, points, maxPoints }: ReportCard, 
     graded_at: instant(gradedAt),
     score: hasGrade ? points : 0,
     'max-score': hasGrade ? maxPoints : 0,
-    tests: (hasGrade ? tests : []).map((test) => ({ 'test-name': test.label, passed: test.outcome === 'passed', score: test.points, 'max-score': test.maxPoints })),
+    tests: (hasGrade ? tests : []).map((test) => ({
+      'test-name': test.label,
+      passed: test.outcome === 'passed',
+      score: test.points,
+      'max-score': test.maxPoints,
+    })),
   };
 }
 

@@ -7,7 +7,16 @@ export function csv({ tests, tasks }: ReportCard): string {
   const titles = new Map(tasks.map(({ id, title }) => [id, title]));
   return csvTable([
     columns,
-    ...tests.map(({ task, name, source, points, maxPoints, outcome, headline }) => [task, titles.get(task) ?? '', name, source, points, maxPoints, outcome, headline]),
+    ...tests.map(({ task, name, source, points, maxPoints, outcome, headline }) => [
+      task,
+      titles.get(task) ?? '',
+      name,
+      source,
+      points,
+      maxPoints,
+      outcome,
+      headline,
+    ]),
   ]);
 }
 

@@ -10,7 +10,12 @@ const MESSAGE_MAX = 65_535 / 3;
 /** `results.json` of a test runner, version 3. `error` says that no test has a result. */
 export function exercism({ withheld, summary, isLoaded, tests, points, maxPoints }: ReportCard, code: TestCode) {
   if (withheld !== null || !isLoaded) return { version: 3, status: 'error', message: cut(summary, MESSAGE_MAX) };
-  return { version: 3, status: points === maxPoints ? 'pass' : 'fail', message: null, tests: tests.map((test) => resultOf(test, code.get(testKey(test.task, test.name)))) };
+  return {
+    version: 3,
+    status: points === maxPoints ? 'pass' : 'fail',
+    message: null,
+    tests: tests.map((test) => resultOf(test, code.get(testKey(test.task, test.name)))),
+  };
 }
 
 function resultOf({ label, outcome, message, output }: CardTest, code: string | undefined) {

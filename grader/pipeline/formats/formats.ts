@@ -49,17 +49,86 @@ const pages = () => import('../report/page.ts');
 
 /** Every format that a result can be had in. A new one is a file of its own and an entry here. */
 export const formats: readonly Format[] = [
-  { name: 'html', describe: 'a page', ending: '.html', kind: 'page', write: async ({ result, root, file, players }) => (await pages()).renderPage('html', result, root, file, players) },
-  { name: 'markdown', describe: 'Markdown, for a job summary', ending: '.md', kind: 'page', write: async ({ result, root }) => (await pages()).renderPage('markdown', result, root), inert: asEntity },
-  { name: 'json', describe: 'all that is known', ending: '.json', kind: 'data', write: ({ result, root }) => jsonReport(result, root) },
-  { name: 'junit', describe: 'JUnit XML, for Jenkins and GitLab', ending: '.xml', kind: 'data', write: (graded) => junit(cardOf(graded), graded.seconds), inert: asEntity },
-  { name: 'csv', describe: 'a row for each test', ending: '.csv', kind: 'data', write: (graded) => (graded.file === undefined ? '' : BYTE_ORDER_MARK) + csv(cardOf(graded)), inert: (character) => `'${character}` },
-  { name: 'github', describe: 'annotations of a GitHub job', ending: '.txt', kind: 'data', write: (graded) => githubAnnotations(cardOf(graded)) },
-  { name: 'gradescope', describe: 'results.json of Gradescope', ending: '.json', kind: 'grade', write: (graded) => json(gradescope(cardOf(graded), graded.seconds)) },
-  { name: 'prairielearn', describe: 'results.json of PrairieLearn', ending: '.json', kind: 'grade', write: (graded) => json(prairielearn(cardOf(graded))) },
-  { name: 'classroom50', describe: 'result.json of Classroom 50', ending: '.json', kind: 'grade', write: (graded) => json(classroom50(cardOf(graded), submissionOf(graded))) },
-  { name: 'github-classroom', describe: 'step output of GitHub Classroom', ending: '.txt', kind: 'grade', write: (graded) => `${githubClassroom(cardOf(graded))}\n` },
-  { name: 'exercism', describe: 'results.json of Exercism', ending: '.json', kind: 'grade', write: async (graded) => json(exercism(cardOf(graded), await testCodeOf(graded.result, graded.root))) },
+  {
+    name: 'html',
+    describe: 'a page',
+    ending: '.html',
+    kind: 'page',
+    write: async ({ result, root, file, players }) => (await pages()).renderPage('html', result, root, file, players),
+  },
+  {
+    name: 'markdown',
+    describe: 'Markdown, for a job summary',
+    ending: '.md',
+    kind: 'page',
+    write: async ({ result, root }) => (await pages()).renderPage('markdown', result, root),
+    inert: asEntity,
+  },
+  {
+    name: 'json',
+    describe: 'all that is known',
+    ending: '.json',
+    kind: 'data',
+    write: ({ result, root }) => jsonReport(result, root),
+  },
+  {
+    name: 'junit',
+    describe: 'JUnit XML, for Jenkins and GitLab',
+    ending: '.xml',
+    kind: 'data',
+    write: (graded) => junit(cardOf(graded), graded.seconds),
+    inert: asEntity,
+  },
+  {
+    name: 'csv',
+    describe: 'a row for each test',
+    ending: '.csv',
+    kind: 'data',
+    write: (graded) => (graded.file === undefined ? '' : BYTE_ORDER_MARK) + csv(cardOf(graded)),
+    inert: (character) => `'${character}`,
+  },
+  {
+    name: 'github',
+    describe: 'annotations of a GitHub job',
+    ending: '.txt',
+    kind: 'data',
+    write: (graded) => githubAnnotations(cardOf(graded)),
+  },
+  {
+    name: 'gradescope',
+    describe: 'results.json of Gradescope',
+    ending: '.json',
+    kind: 'grade',
+    write: (graded) => json(gradescope(cardOf(graded), graded.seconds)),
+  },
+  {
+    name: 'prairielearn',
+    describe: 'results.json of PrairieLearn',
+    ending: '.json',
+    kind: 'grade',
+    write: (graded) => json(prairielearn(cardOf(graded))),
+  },
+  {
+    name: 'classroom50',
+    describe: 'result.json of Classroom 50',
+    ending: '.json',
+    kind: 'grade',
+    write: (graded) => json(classroom50(cardOf(graded), submissionOf(graded))),
+  },
+  {
+    name: 'github-classroom',
+    describe: 'step output of GitHub Classroom',
+    ending: '.txt',
+    kind: 'grade',
+    write: (graded) => `${githubClassroom(cardOf(graded))}\n`,
+  },
+  {
+    name: 'exercism',
+    describe: 'results.json of Exercism',
+    ending: '.json',
+    kind: 'grade',
+    write: async (graded) => json(exercism(cardOf(graded), await testCodeOf(graded.result, graded.root))),
+  },
 ];
 
 /** By its name, or by how its files end. */
@@ -72,7 +141,10 @@ function cardOf({ result, root }: Graded) {
 }
 
 function submissionOf({ submission }: Graded): ClassroomSubmission {
-  if (!submission) throw new Error('Classroom 50 says whose submission it is in CLASSROOM, ASSIGNMENT, OWNER, SUBMISSION_TAG, COMMIT_URL and RELEASE_URL, and not all are set');
+  if (!submission)
+    throw new Error(
+      'Classroom 50 says whose submission it is in CLASSROOM, ASSIGNMENT, OWNER, SUBMISSION_TAG, COMMIT_URL and RELEASE_URL, and not all are set',
+    );
   return submission;
 }
 

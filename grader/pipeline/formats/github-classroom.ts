@@ -8,11 +8,22 @@ export function githubClassroom({ withheld, summary, isLoaded, tests, points, ma
     status,
     // The reporter announces the points of whatever could have some.
     max_score: withheld === null ? maxPoints : 0,
-    tests: withheld === null ? tests.map(resultOf) : [{ name: 'The grading', status, score: 0, message: summary, test_code: '', filename: '', line_no: 0 }],
+    tests:
+      withheld === null
+        ? tests.map(resultOf)
+        : [{ name: 'The grading', status, score: 0, message: summary, test_code: '', filename: '', line_no: 0 }],
   };
   return Buffer.from(JSON.stringify(result)).toString('base64');
 }
 
 function resultOf({ label, outcome, points, message, file, line }: CardTest) {
-  return { name: label, status: outcome === 'passed' ? 'pass' : 'fail', score: points, message, test_code: '', filename: file, line_no: line ?? 0 };
+  return {
+    name: label,
+    status: outcome === 'passed' ? 'pass' : 'fail',
+    score: points,
+    message,
+    test_code: '',
+    filename: file,
+    line_no: line ?? 0,
+  };
 }

@@ -12,20 +12,47 @@ export function githubAnnotations({ withheld, tasks }: ReportCard): string {
 }
 
 function annotationsOf({ id, file, problem, mistake, tests }: CardTask): readonly string[] {
-  if (problem) return [annotation('error', { file, line: problem.line, title: `${id} can't be loaded` }, problem.message)];
+  if (problem)
+    return [annotation('error', { file, line: problem.line, title: `${id} can't be loaded` }, problem.message)];
   const failed = tests.filter(({ outcome }) => outcome === 'failed');
-  const failures = new Map(failed.filter(({ isUnwritten }) => !isUnwritten).map((test) => [`${test.finding} ${test.file} ${test.line}`, test]));
+  const failures = new Map(
+    failed.filter(({ isUnwritten }) => !isUnwritten).map((test) => [`${test.finding} ${test.file} ${test.line}`, test]),
+  );
   const open = failed.filter(({ isUnwritten }) => isUnwritten);
   const [first] = open;
   return [
-    ...(first ? [annotation('notice', { file, line: first.line, title: `${id} isn't written yet` }, [...new Set(open.map(({ headline }) => headline))].join('\n'))] : []),
-    ...(mistake ? [annotation('notice', { file, line: mistake.line, title: `${id}, most likely` }, `${mistake.title}\n${mistake.signs}`)] : []),
-    ...[...failures.values()].map((test) => annotation('error', { file: test.file, line: test.line, title: `${id}: ${test.name}` }, test.reason)),
+    ...(first
+      ? [
+          annotation(
+            'notice',
+            { file, line: first.line, title: `${id} isn't written yet` },
+            [...new Set(open.map(({ headline }) => headline))].join('\n'),
+          ),
+        ]
+      : []),
+    ...(mistake
+      ? [
+          annotation(
+            'notice',
+            { file, line: mistake.line, title: `${id}, most likely` },
+            `${mistake.title}\n${mistake.signs}`,
+          ),
+        ]
+      : []),
+    ...[...failures.values()].map((test) =>
+      annotation('error', { file: test.file, line: test.line, title: `${id}: ${test.name}` }, test.reason),
+    ),
   ];
 }
 
-function annotation(command: Command, properties: Readonly<Record<string, string | number | null>>, message: string): string {
-  const known = Object.entries(properties).flatMap(([name, value]) => (value === null ? [] : [`${name}=${escapeProperty(String(value))}`]));
+function annotation(
+  command: Command,
+  properties: Readonly<Record<string, string | number | null>>,
+  message: string,
+): string {
+  const known = Object.entries(properties).flatMap(([name, value]) =>
+    value === null ? [] : [`${name}=${escapeProperty(String(value))}`],
+  );
   return `::${command} ${known.join(',')}::${escapeData(message)}`;
 }
 
@@ -41,6 +68,11 @@ function escapeProperty(text: string): string {
  * Text for a job's log that GitHub takes for no command, whoever wrote it: one begins with `::`, after spaces too, or has `##[`
  * anywhere. `inert` writes a character so that it means the same where the text is read.
  */
-export function withoutCommands(text: string, inert = (character: string): string => `\\u{${character.charCodeAt(0).toString(16)}}`): string {
-  return text.replaceAll(/^(\s*):(?=:)/gm, (_, before: string) => before + inert(':')).replaceAll('##[', `#${inert('#')}[`);
+export function withoutCommands(
+  text: string,
+  inert = (character: string): string => `\\u{${character.charCodeAt(0).toString(16)}}`,
+): string {
+  return text
+    .replaceAll(/^(\s*):(?=:)/gm, (_, before: string) => before + inert(':'))
+    .replaceAll('##[', `#${inert('#')}[`);
 }

@@ -30,14 +30,18 @@ function countsOf(tests: readonly CardTest[]) {
 
 function caseOf({ task, suite, name, outcome, headline, message, output }: CardTest): string {
   return element('testcase', { classname: `${task}.${suite}`, name }, [
-    ...(outcome === 'passed' ? [] : [element(outcome === 'failed' ? 'failure' : 'error', { message: headline }, [escapeXml(message)])]),
+    ...(outcome === 'passed'
+      ? []
+      : [element(outcome === 'failed' ? 'failure' : 'error', { message: headline }, [escapeXml(message)])]),
     ...(output === '' ? [] : [element('system-out', {}, [escapeXml(output)])]),
   ]);
 }
 
 function faultOf(message: string): string {
   const error = element('error', { message }, [escapeXml(message)]);
-  return element('testsuite', { name: 'The grading', tests: 1, failures: 0, errors: 1 }, [element('testcase', { classname: 'grading', name: 'comes to its end' }, [error])]);
+  return element('testsuite', { name: 'The grading', tests: 1, failures: 0, errors: 1 }, [
+    element('testcase', { classname: 'grading', name: 'comes to its end' }, [error]),
+  ]);
 }
 
 function onLines(elements: readonly string[]): readonly string[] {
@@ -47,7 +51,10 @@ function onLines(elements: readonly string[]): readonly string[] {
 function element(name: string, attributes: Attributes, content: readonly string[] = []): string {
   const known = Object.entries(attributes).filter(([, value]) => value !== undefined);
   // A line feed as it is would be read as a space there.
-  const head = [name, ...known.map(([key, value]) => `${key}="${escapeXml(String(value)).replaceAll('\n', '&#10;')}"`)].join(' ');
+  const head = [
+    name,
+    ...known.map(([key, value]) => `${key}="${escapeXml(String(value)).replaceAll('\n', '&#10;')}"`),
+  ].join(' ');
   return content.length === 0 ? `<${head}/>` : `<${head}>${content.join('')}</${name}>`;
 }
 

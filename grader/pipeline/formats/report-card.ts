@@ -71,7 +71,10 @@ export function reportCard(result: Results, root: string): ReportCard {
     points: tests.reduce((sum, { points }) => sum + points, 0),
     maxPoints: tests.reduce((sum, { maxPoints }) => sum + maxPoints, 0),
     withheld,
-    summary: withheld === null ? summaryOf(result, root) : `${withheld}\nThere is no grade yet. Hand in again later, or tell whoever runs the course.`,
+    summary:
+      withheld === null
+        ? summaryOf(result, root)
+        : `${withheld}\nThere is no grade yet. Hand in again later, or tell whoever runs the course.`,
     isLoaded: tasks.some(({ problem }) => problem === null),
     tasks,
     tests,
@@ -87,7 +90,9 @@ function withheldBy({ graderError, interrupted }: Results, tests: readonly CardT
 
 /** What the terminal says, without the tests: they are told one by one. */
 function summaryOf({ tasks }: Results, root: string): string {
-  const lines = tasks.map((task) => linesOf({ ...taskView(task, root), results: [] }, { root, width: WIDTH, paint: plain }).join('\n'));
+  const lines = tasks.map((task) =>
+    linesOf({ ...taskView(task, root), results: [] }, { root, width: WIDTH, paint: plain }).join('\n'),
+  );
   return lines.join('\n\n');
 }
 
@@ -100,9 +105,17 @@ function cardTask(task: TaskResult, root: string, hasOthers: boolean): CardTask 
     file: escapeText(task.file),
     problem: problem ? { message: escapeText(problem.message), line: problem.line ?? null } : null,
     mistake: mistake
-      ? { title: escapeText(mistake.title), signs: escapeText(mistake.signs.map(({ says }) => says).join('; ')), line: mistake.signs.find(({ line }) => line !== undefined)?.line ?? cause?.line ?? null }
+      ? {
+          title: escapeText(mistake.title),
+          signs: escapeText(mistake.signs.map(({ says }) => says).join('; ')),
+          line: mistake.signs.find(({ line }) => line !== undefined)?.line ?? cause?.line ?? null,
+        }
       : cause
-        ? { title: escapeText(`it goes wrong in ${cause.function}`), signs: escapeText(cause.did ?? ''), line: cause.line ?? null }
+        ? {
+            title: escapeText(`it goes wrong in ${cause.function}`),
+            signs: escapeText(cause.did ?? ''),
+            line: cause.line ?? null,
+          }
         : null,
     tests: task.tests.map((test) => cardTest(test, task, root, hasOthers)),
   };
@@ -123,7 +136,9 @@ function cardTest(test: TestResult, task: TaskResult, root: string, hasOthers: b
     outcome,
     isUnwritten: isNotWritten(test),
     finding: escapeText(test.failure?.finding ?? test.failure?.rule?.id ?? test.failure?.summary ?? ''),
-    ...(outcome === 'passed' ? { ...silence, output: (test.output ?? []).map(escapeText).join('\n') } : wordsAbout(test, task, root)),
+    ...(outcome === 'passed'
+      ? { ...silence, output: (test.output ?? []).map(escapeText).join('\n') }
+      : wordsAbout(test, task, root)),
     file: escapeText(pathIn(root, test.failure?.location?.file ?? task.file)),
     line: test.failure?.location?.line ?? null,
   };

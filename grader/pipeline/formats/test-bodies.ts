@@ -2,7 +2,10 @@ import { Node, Project } from 'ts-morph';
 
 /** Name and body of each test that a suite declares as `test('name', () => …)`. */
 export function bodiesIn(suite: string): readonly (readonly [name: string, body: string])[] {
-  const file = new Project({ useInMemoryFileSystem: true, skipLoadingLibFiles: true }).createSourceFile('suite.ts', suite);
+  const file = new Project({ useInMemoryFileSystem: true, skipLoadingLibFiles: true }).createSourceFile(
+    'suite.ts',
+    suite,
+  );
   return file.getStatements().flatMap((statement) => {
     const call = Node.isExpressionStatement(statement) ? statement.getExpression() : undefined;
     if (!Node.isCallExpression(call) || call.getExpression().getText() !== 'test') return [];

@@ -20,7 +20,9 @@ export async function testCodeOf({ tasks }: Results, root: string): Promise<Test
 async function codeIn(folder: string, task: string): Promise<readonly (readonly [key: string, code: string])[]> {
   const manifest = parseManifest(await textOf(join(folder, 'task.json')));
   const suites = 'title' in manifest ? (manifest.publicSuites ?? PUBLIC_SUITES) : [];
-  const texts = (await Promise.all(suites.map((suite) => textOf(join(folder, 'hidden', `${suite}.test.ts`))))).filter((text) => text !== '');
+  const texts = (await Promise.all(suites.map((suite) => textOf(join(folder, 'hidden', `${suite}.test.ts`))))).filter(
+    (text) => text !== '',
+  );
   if (texts.length === 0) return [];
   const { bodiesIn } = await import('./test-bodies.ts');
   return texts.flatMap(bodiesIn).map(([name, body]) => [testKey(task, escapeText(name)), escapeText(body)] as const);

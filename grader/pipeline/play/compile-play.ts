@@ -74,24 +74,52 @@ export interface PlayScripts {
   readonly player: 'yours' | 'all yours' | 'reference';
 }
 
-export async function compilePlay(root: string, task: Task, toolkit: Toolkit, from: PlayedFrom = {}): Promise<PlayScripts | LoadProblem> {
+export async function compilePlay(
+  root: string,
+  task: Task,
+  toolkit: Toolkit,
+  from: PlayedFrom = {},
+): Promise<PlayScripts | LoadProblem> {
   const { puzzle } = from;
   const isReference = isUnwritten(await readSource(task.submission, task.submission));
   const yours = isReference ? {} : await compileYours(root, task, toolkit);
   if ('message' in yours) return yours as LoadProblem;
   const { id, manifest } = task;
   const isYours = !isReference && !puzzle;
-  const engine = await engineScript(root, referencesFor(manifest.part, puzzle ? [] : [id]), { task: id, part: manifest.part, exports: manifest.exports });
-  const page = await pageScript(root, { task: id, places: placesOf(manifest.part, from), isYours, ...(puzzle && { puzzle: shownPuzzle(puzzle) }) });
+  const engine = await engineScript(root, referencesFor(manifest.part, puzzle ? [] : [id]), {
+    task: id,
+    part: manifest.part,
+    exports: manifest.exports,
+  });
+  const page = await pageScript(root, {
+    task: id,
+    places: placesOf(manifest.part, from),
+    isYours,
+    ...(puzzle && { puzzle: shownPuzzle(puzzle) }),
+  });
   const player = isReference ? 'reference' : Object.keys(yours).length > 1 ? 'all yours' : 'yours';
   // The learner's code stands first and as it was written, so that a debugger shows it.
   return { engine: `${await yoursScript(yours)}${engine}`, page, player };
 }
 
 function placesOf(part: string, { puzzle, stage, failed = [] }: PlayedFrom): PlaySetup['places'] {
-  const [first, ...others] = failed.map(({ name, stage: at, schedule, summary }): Place => ({ name, nodes: namesByHand(part, at), opening: startsOf(schedule), stage: at, failed: { schedule, summary: escapeText(summary) } }));
+  const [first, ...others] = failed.map(({ name, stage: at, schedule, summary }): Place => ({
+    name,
+    nodes: namesByHand(part, at),
+    opening: startsOf(schedule),
+    stage: at,
+    failed: { schedule, summary: escapeText(summary) },
+  }));
   if (first) return [first, ...others];
-  if (puzzle) return [{ name: '', nodes: namesByHand(part), opening: puzzle.schedule.slice(0, puzzle.opening), stage: { checkers: [puzzle.breaks] } }];
+  if (puzzle)
+    return [
+      {
+        name: '',
+        nodes: namesByHand(part),
+        opening: puzzle.schedule.slice(0, puzzle.opening),
+        stage: { checkers: [puzzle.breaks] },
+      },
+    ];
   return [{ name: '', nodes: namesByHand(part, stage), opening: openingOf(part, stage), ...(stage && { stage }) }];
 }
 
@@ -101,24 +129,50 @@ function startsOf(schedule: Schedule): Schedule {
 }
 
 /** The learner's files by task, each a script that leaves its exports in a name: a page can import nothing, just as an isolated process. */
-async function compileYours(root: string, task: Task, toolkit: Toolkit): Promise<Readonly<Record<string, string>> | LoadProblem> {
+async function compileYours(
+  root: string,
+  task: Task,
+  toolkit: Toolkit,
+): Promise<Readonly<Record<string, string>> | LoadProblem> {
   const folder = newWorkFolder();
   try {
-    const target = { root, form: 'script', harness: { file: toolkit.harness, names: await exportedNames(toolkit.harness) } } as const;
-    const read = async (one: Task): Promise<Task> => ({ ...one, handedIn: { source: await readSource(one.submission, one.submission), ignored: [] } });
+    const target = {
+      root,
+      form: 'script',
+      harness: { file: toolkit.harness, names: await exportedNames(toolkit.harness) },
+    } as const;
+    const read = async (one: Task): Promise<Task> => ({
+      ...one,
+      handedIn: { source: await readSource(one.submission, one.submission), ignored: [] },
+    });
     const outfile = join(folder, 'yours.json');
     const { problem } = await compileSubmission({ ...target, task: await read(task), outfile });
     if (problem) return problem;
-    const { own } = await compileOwn({ ...task, own: await Promise.all((task.own ?? []).map(read)) }, join(folder, 'own'), target);
-    const files = [[task.id, outfile] as const, ...Object.entries(own).map(([id, { url }]) => [id, new URL(url)] as const)];
-    return Object.fromEntries(await Promise.all(files.map(async ([id, file]) => [id, (JSON.parse(await readFile(file, 'utf8')) as CompiledScript).code] as const)));
+    const { own } = await compileOwn(
+      { ...task, own: await Promise.all((task.own ?? []).map(read)) },
+      join(folder, 'own'),
+      target,
+    );
+    const files = [
+      [task.id, outfile] as const,
+      ...Object.entries(own).map(([id, { url }]) => [id, new URL(url)] as const),
+    ];
+    return Object.fromEntries(
+      await Promise.all(
+        files.map(
+          async ([id, file]) => [id, (JSON.parse(await readFile(file, 'utf8')) as CompiledScript).code] as const,
+        ),
+      ),
+    );
   } finally {
     rmSync(folder, { recursive: true, force: true });
   }
 }
 
 async function yoursScript(codes: Readonly<Record<string, string>>): Promise<string> {
-  const loaders = Object.entries(codes).map(([id, code]) => `${JSON.stringify(id)}: (${HARNESS_NAME}) => {\n${code}\nreturn $exports;\n},\n`);
+  const loaders = Object.entries(codes).map(
+    ([id, code]) => `${JSON.stringify(id)}: (${HARNESS_NAME}) => {\n${code}\nreturn $exports;\n},\n`,
+  );
   return (await transform(`var yours = {\n${loaders.join('')}};`, { charset: 'utf8', legalComments: 'none' })).code;
 }
 
@@ -160,7 +214,10 @@ async function bundled(root: string, lines: readonly string[]): Promise<string> 
 
 /** What only Node.js has, and what only the workbook's own package knows. */
 function standIns(root: string): Plugin {
-  const places: Readonly<Record<string, string>> = { 'node:crypto': 'templates/play/node-crypto.ts', '#harness': 'grader/api/harness.ts' };
+  const places: Readonly<Record<string, string>> = {
+    'node:crypto': 'templates/play/node-crypto.ts',
+    '#harness': 'grader/api/harness.ts',
+  };
   return {
     name: 'stand-ins',
     setup: (setup) => {

@@ -4,5 +4,7 @@ import type { FailedRun } from './compile-play.ts';
 
 /** A task's failing runs that can be played, named as the report's page names their places. */
 export function failedRuns({ task, tests }: TaskResult): readonly FailedRun[] {
-  return tests.flatMap(({ failure }, i) => (failure?.playable ? [{ name: anchorOf(task, i), summary: failure.summary, ...failure.playable }] : []));
+  return tests.flatMap(({ failure }, i) =>
+    failure?.playable ? [{ name: anchorOf(task, i), summary: failure.summary, ...failure.playable }] : [],
+  );
 }

@@ -70,12 +70,20 @@ const parts: Readonly<Record<keyof Stage, (value: unknown) => boolean>> = {
 };
 
 function isStage(value: unknown): value is Stage {
-  return isRecord(value) && Object.entries(value).every(([name, part]) => Object.hasOwn(parts, name) && parts[name as keyof Stage](part));
+  return (
+    isRecord(value) &&
+    Object.entries(value).every(([name, part]) => Object.hasOwn(parts, name) && parts[name as keyof Stage](part))
+  );
 }
 
 /** A failing run that is kept with a result. */
 export function isPlayableRun(value: unknown): value is PlayableRun {
-  return isRecord(value) && isStage(value['stage']) && Array.isArray(value['schedule']) && value['schedule'].every((step) => isRecord(step) && isRecord(step['choice']));
+  return (
+    isRecord(value) &&
+    isStage(value['stage']) &&
+    Array.isArray(value['schedule']) &&
+    value['schedule'].every((step) => isRecord(step) && isRecord(step['choice']))
+  );
 }
 
 function isRecordOfRecords(value: unknown): boolean {
@@ -87,16 +95,31 @@ function isNames(value: unknown): boolean {
 }
 
 /** The choices that a text keeps; a sentence where it keeps none of this task. `called` is what people call the text. */
-export function readPlayedRun(text: string, called: string, { task, nodes, puzzle, stage }: RunPlace): Schedule | string {
+export function readPlayedRun(
+  text: string,
+  called: string,
+  { task, nodes, puzzle, stage }: RunPlace,
+): Schedule | string {
   const again = `Save it once more from the page that \`npx grade play ${shortId(task)}\` opens.`;
   const kept = parsed(text);
-  if (!isRecord(kept) || typeof kept['task'] !== 'string' || !Array.isArray(kept['schedule']) || (kept['stage'] !== undefined && !isStage(kept['stage']))) return `${called} is no run that was played by hand, or is damaged. ${again}`;
-  if (kept['task'] !== task) return `${called} is a run of ${shortId(kept['task'])}, and this is ${shortId(task)}: it can be played only where it was made.`;
-  if (kept['puzzle'] !== puzzle?.name) return `${called} was played ${kept['puzzle'] === undefined ? 'with your own code' : 'in another puzzle'}, and can't be played here.`;
-  if (!isEqual(kept['stage'] ?? null, stage ?? null)) return `${called} was played with other servers, and can't be played here.`;
+  if (
+    !isRecord(kept) ||
+    typeof kept['task'] !== 'string' ||
+    !Array.isArray(kept['schedule']) ||
+    (kept['stage'] !== undefined && !isStage(kept['stage']))
+  )
+    return `${called} is no run that was played by hand, or is damaged. ${again}`;
+  if (kept['task'] !== task)
+    return `${called} is a run of ${shortId(kept['task'])}, and this is ${shortId(task)}: it can be played only where it was made.`;
+  if (kept['puzzle'] !== puzzle?.name)
+    return `${called} was played ${kept['puzzle'] === undefined ? 'with your own code' : 'in another puzzle'}, and can't be played here.`;
+  if (!isEqual(kept['stage'] ?? null, stage ?? null))
+    return `${called} was played with other servers, and can't be played here.`;
   const steps = kept['schedule'] as readonly unknown[];
   const wrong = steps.findIndex((step, i) => !isStep(step, steps[i - 1], nodes));
-  return wrong < 0 ? (steps as Schedule) : `Step ${wrong + 1} in ${called} is none that can be chosen by hand. ${again}`;
+  return wrong < 0
+    ? (steps as Schedule)
+    : `Step ${wrong + 1} in ${called} is none that can be chosen by hand. ${again}`;
 }
 
 function parsed(text: string): unknown {

@@ -48,25 +48,41 @@ export function positionIn(open: OpenRun): Position {
   const ending = endingOf(run);
   const nameOf = namesIn(events);
   const nodes = events[0]?.kind === 'begin' ? Object.keys(events[0].states) : [];
-  const inShort: TellCarried = ({ message, reply, from }) => `${reply ? replyLabelOf(message, reply.value) : labelOf(message, nameOf)} from ${from}`;
+  const inShort: TellCarried = ({ message, reply, from }) =>
+    `${reply ? replyLabelOf(message, reply.value) : labelOf(message, nameOf)} from ${from}`;
   const optionsAt = (node: NodeId, steps: readonly NextStep[]): readonly Option[] => {
     const options = steps.map((one) => ({ one, label: labelFor(one, inShort) }));
     // Who chooses between two messages has to see how they differ.
     const isAlone = (label: string): boolean => options.filter((option) => option.label === label).length === 1;
-    return options.map(({ one, label }) => ({ step: one.step, node, label: isAlone(label) ? label : labelFor(one, inFull) }));
+    return options.map(({ one, label }) => ({
+      step: one.step,
+      node,
+      label: isAlone(label) ? label : labelFor(one, inFull),
+    }));
   };
-  const optionsIn = (steps: readonly NextStep[]): readonly Option[] => nodes.flatMap((node) => optionsAt(node, steps.filter((one) => one.node === node)));
+  const optionsIn = (steps: readonly NextStep[]): readonly Option[] =>
+    nodes.flatMap((node) =>
+      optionsAt(
+        node,
+        steps.filter((one) => one.node === node),
+      ),
+    );
   const diagram = diagramOfEvents(() => events, ending);
   // What the code fails at is not in the trace.
   const { node, event } = run.error ?? {};
   return {
     schedule: run.schedule,
     diagram,
-    lines: node !== undefined && event ? [escapeText(tellCause(node, event))] : linesAfter(run.schedule.at(-1)?.choice, diagram?.moments.at(-1)?.lines ?? []),
+    lines:
+      node !== undefined && event
+        ? [escapeText(tellCause(node, event))]
+        : linesAfter(run.schedule.at(-1)?.choice, diagram?.moments.at(-1)?.lines ?? []),
     ending,
     hash: run.trace.hash(),
     options: optionsIn(open.next()),
-    faults: optionsIn(withFewRepeated(open.faults())).map((one) => (one.step.choice.do === 'deliver' ? { ...one, label: `once more ${one.label}` } : one)),
+    faults: optionsIn(withFewRepeated(open.faults())).map((one) =>
+      one.step.choice.do === 'deliver' ? { ...one, label: `once more ${one.label}` } : one,
+    ),
   };
 }
 
@@ -78,7 +94,12 @@ function linesAfter(choice: Choice | undefined, lines: readonly string[]): reado
     case 'cut':
       return [...lines, '  What is under way there waits until the link is healed; what is sent from now on is lost.'];
     case 'crash':
-      return choice.afterEffects === undefined ? lines : [`${choice.node} will crash ${afterEffects(choice.afterEffects)}.`, '  Effects leave it one by one: messages, answers, writes that begin, and what it applies.'];
+      return choice.afterEffects === undefined
+        ? lines
+        : [
+            `${choice.node} will crash ${afterEffects(choice.afterEffects)}.`,
+            '  Effects leave it one by one: messages, answers, writes that begin, and what it applies.',
+          ];
     case 'disarm':
       return [`${choice.node} won’t crash by itself after all.`];
     default:
@@ -100,7 +121,8 @@ function withFewRepeated(faults: readonly NextStep[]): readonly NextStep[] {
 
 type TellCarried = (carried: Pick<Parcel, 'message' | 'reply' | 'from'>) => string;
 
-const inFull: TellCarried = ({ message, reply, from }) => `${reply ? describeReply(message, reply.value) : describeMessage(message)} from ${from}`;
+const inFull: TellCarried = ({ message, reply, from }) =>
+  `${reply ? describeReply(message, reply.value) : describeMessage(message)} from ${from}`;
 
 function labelFor({ step: { choice }, node, parcel }: NextStep, told: TellCarried): string {
   const carried = parcel ? told(parcel) : '';

@@ -42,5 +42,10 @@ export interface ShownPuzzle extends Omit<Puzzle, 'code' | 'breaks'> {
 }
 
 export function shownPuzzle({ code: _code, breaks, ...puzzle }: Puzzle): ShownPuzzle {
-  return { ...puzzle, rule: checkersNamed([breaks]).map(({ name, source }) => `${name} (${source})`).join() };
+  return {
+    ...puzzle,
+    rule: checkersNamed([breaks])
+      .map(({ name, source }) => `${name} (${source})`)
+      .join(),
+  };
 }

@@ -16,7 +16,10 @@ export async function readSolved(root: string): Promise<SolvedIn> {
 /** Keeps the better result. Answers with a sentence when it could not be kept. */
 export async function keepSolved(root: string, { task, name }: Puzzle, steps: number): Promise<string | null> {
   const file = fileIn(root);
-  const withResult = (solved: ByTask<SolvedOfTask>): ByTask<SolvedOfTask> => ({ ...solved, [task]: { ...solved[task], [name]: Math.min(steps, solved[task]?.[name] ?? steps) } });
+  const withResult = (solved: ByTask<SolvedOfTask>): ByTask<SolvedOfTask> => ({
+    ...solved,
+    [task]: { ...solved[task], [name]: Math.min(steps, solved[task]?.[name] ?? steps) },
+  });
   try {
     const aside = await keptByTask(file, isSolvedOfTask).update(withResult);
     return aside === null ? null : `${file} could not be read. It is kept as ${aside}, and a new list begins.`;
@@ -26,7 +29,12 @@ export async function keepSolved(root: string, { task, name }: Puzzle, steps: nu
 }
 
 function isSolvedOfTask(value: unknown): value is SolvedOfTask {
-  return typeof value === 'object' && value !== null && !Array.isArray(value) && Object.values(value).every((steps) => Number.isSafeInteger(steps));
+  return (
+    typeof value === 'object' &&
+    value !== null &&
+    !Array.isArray(value) &&
+    Object.values(value).every((steps) => Number.isSafeInteger(steps))
+  );
 }
 
 function fileIn(root: string): string {

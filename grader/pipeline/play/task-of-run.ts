@@ -15,13 +15,21 @@ export interface RunToTell {
 }
 
 /** Hands over the task with a suite of its own in which nothing is tested but this run, for as long as `use` takes. */
-export async function withTaskOfRun<T>(task: Task, { schedule, source, stage }: RunToTell, use: (task: Task) => Promise<T>): Promise<T> {
+export async function withTaskOfRun<T>(
+  task: Task,
+  { schedule, source, stage }: RunToTell,
+  use: (task: Task) => Promise<T>,
+): Promise<T> {
   const folder = newWorkFolder();
   try {
     await mkdir(join(folder, 'hidden'));
     const text = `import { played, test } from '#harness/suite';\ntest(${JSON.stringify(NAME)}, () => played(${JSON.stringify(schedule)}, ${JSON.stringify(stage)}));\n`;
     await writeFile(join(folder, 'hidden', 'played.test.ts'), text);
-    return await use({ ...task, folder, manifest: { ...task.manifest, tests: [{ name: NAME, suite: 'played', points: 0, source }] } });
+    return await use({
+      ...task,
+      folder,
+      manifest: { ...task.manifest, tests: [{ name: NAME, suite: 'played', points: 0, source }] },
+    });
   } finally {
     await rm(folder, { recursive: true, force: true });
   }

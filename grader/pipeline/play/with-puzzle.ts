@@ -5,7 +5,11 @@ import { newWorkFolder } from '../run/work-folder.ts';
 import type { Puzzle } from './puzzle.ts';
 
 /** Hands over the task with a puzzle's code in the place of the learner's, for as long as `use` takes. */
-export async function withPuzzle<T>({ own: _own, ...task }: Task, { code }: Puzzle, use: (task: Task) => Promise<T>): Promise<T> {
+export async function withPuzzle<T>(
+  { own: _own, ...task }: Task,
+  { code }: Puzzle,
+  use: (task: Task) => Promise<T>,
+): Promise<T> {
   const folder = newWorkFolder();
   try {
     const submission = join(folder, task.manifest.file);

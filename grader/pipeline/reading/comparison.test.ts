@@ -5,19 +5,30 @@ import { comparisonIn, readComparisons } from './comparison.ts';
 const root = fileURLToPath(new URL('../../..', import.meta.url));
 
 test('a page is a title, a table, and what stands around it', () => {
-  const page = '# This, that\n\nBoth.\n\n| | This | That |\n|---|:--|---|\n| **Cost** ([task 3](../x/README.md)) | a\\|b | `c` |\n| – | | – |\n\n**Verdict.** None.\n';
+  const page =
+    '# This, that\n\nBoth.\n\n| | This | That |\n|---|:--|---|\n| **Cost** ([task 3](../x/README.md)) | a\\|b | `c` |\n| – | | – |\n\n**Verdict.** None.\n';
   expect(comparisonIn('this-that', page)).toEqual({
     name: 'this-that',
     title: 'This, that',
     columns: ['This', 'That'],
-    rows: [{ aspect: 'Cost (task 3)', cells: ['a|b', '`c`'] }, { aspect: '–', cells: ['', '–'] }],
+    rows: [
+      { aspect: 'Cost (task 3)', cells: ['a|b', '`c`'] },
+      { aspect: '–', cells: ['', '–'] },
+    ],
     before: 'Both.',
     after: '**Verdict.** None.',
   });
 });
 
 test('a page without a title or a table is read all the same', () => {
-  expect(comparisonIn('x', 'Words.')).toEqual({ name: 'x', title: 'x', columns: [], rows: [], before: 'Words.', after: '' });
+  expect(comparisonIn('x', 'Words.')).toEqual({
+    name: 'x',
+    title: 'x',
+    columns: [],
+    rows: [],
+    before: 'Words.',
+    after: '',
+  });
   expect(comparisonIn('x', '| | A |\n|---|---|\n| b | c |').rows).toEqual([{ aspect: 'b', cells: ['c'] }]);
 });
 

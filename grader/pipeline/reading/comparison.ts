@@ -19,7 +19,9 @@ export interface Comparison {
 /** All comparisons, by name. */
 export async function readComparisons(root: string): Promise<readonly Comparison[]> {
   const files = await glob('tasks/comparisons/*.md', { cwd: root });
-  return Promise.all(files.sort().map(async (file) => comparisonIn(basename(file, '.md'), await readFile(join(root, file), 'utf8'))));
+  return Promise.all(
+    files.sort().map(async (file) => comparisonIn(basename(file, '.md'), await readFile(join(root, file), 'utf8'))),
+  );
 }
 
 /** Reads a page; the texts of its table are plain, without Markdown's marks. */
@@ -36,7 +38,9 @@ export function comparisonIn(name: string, markdown: string): Comparison {
     name,
     title: titled === undefined ? name : inlineText(titled),
     columns: head?.slice(1) ?? [],
-    rows: rows.filter((cells) => !cells.every((cell) => /^:?-+:?$/.test(cell))).map(([aspect = '', ...cells]) => ({ aspect, cells })),
+    rows: rows
+      .filter((cells) => !cells.every((cell) => /^:?-+:?$/.test(cell)))
+      .map(([aspect = '', ...cells]) => ({ aspect, cells })),
     before: body.slice(0, from).join('\n').trim(),
     after: body.slice(end).join('\n').trim(),
   };
@@ -47,5 +51,10 @@ function isRow(line: string): boolean {
 }
 
 function cellsOf(row: string): readonly string[] {
-  return row.trim().replace(/^\|/, '').replace(/\|$/, '').split(/(?<!\\)\|/).map(inlineText);
+  return row
+    .trim()
+    .replace(/^\|/, '')
+    .replace(/\|$/, '')
+    .split(/(?<!\\)\|/)
+    .map(inlineText);
 }

@@ -20,7 +20,9 @@ test('a new question comes back in minutes, or in days if it was easy', () => {
 });
 
 test('each time that one knows it, it stays away longer', () => {
-  const days = [2, 3, 4, 5].map((times) => minutesOf(after(...Array.from({ length: times }, () => 'good' as const))) / (24 * 60));
+  const days = [2, 3, 4, 5].map(
+    (times) => minutesOf(after(...Array.from({ length: times }, () => 'good' as const))) / (24 * 60),
+  );
   expect(days).toEqual([...days].sort((a, b) => a - b));
   expect(days[0]).toBeGreaterThanOrEqual(1);
   expect(days[3]).toBeGreaterThan(30);
@@ -60,10 +62,14 @@ test('a clock that was set back does no harm', () => {
 test('every review that passes for one can be scheduled', () => {
   const edge = { asked: '9999-12-31T00:00:00.000Z', due: '1970-01-01T00:00:00.000Z', step: 99, times: 0, lapses: 1e9 };
   for (const phase of ['learning', 'review', 'relearning'] as const) {
-    for (const [stability, difficulty] of [[0.001, 1], [36_500, 10]] as const) {
+    for (const [stability, difficulty] of [
+      [0.001, 1],
+      [36_500, 10],
+    ] as const) {
       const review: unknown = { ...edge, phase, stability, difficulty };
       if (!isReview(review)) throw new Error('It should pass.');
-      for (const grade of grades) expect(isReview(schedule(review, grade, start)), `${phase} ${stability} ${grade}`).toBe(true);
+      for (const grade of grades)
+        expect(isReview(schedule(review, grade, start)), `${phase} ${stability} ${grade}`).toBe(true);
     }
   }
 });
@@ -72,7 +78,18 @@ test('what is damaged is no review', () => {
   const good = after('good');
   expect(isReview(good)).toBe(true);
   for (const bad of [
-    null, 'x', [], {}, { ...good, due: 'soon' }, { ...good, asked: 5 }, { ...good, phase: 'new' }, { ...good, step: -1 },
-    { ...good, stability: 0 }, { ...good, difficulty: 11 }, { ...good, times: 1.5 }, { ...good, stability: null },
-  ]) expect(isReview(bad), JSON.stringify(bad)).toBe(false);
+    null,
+    'x',
+    [],
+    {},
+    { ...good, due: 'soon' },
+    { ...good, asked: 5 },
+    { ...good, phase: 'new' },
+    { ...good, step: -1 },
+    { ...good, stability: 0 },
+    { ...good, difficulty: 11 },
+    { ...good, times: 1.5 },
+    { ...good, stability: null },
+  ])
+    expect(isReview(bad), JSON.stringify(bad)).toBe(false);
 });

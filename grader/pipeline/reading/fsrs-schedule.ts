@@ -1,7 +1,12 @@
 import { createEmptyCard, fsrs, Rating, State, type Card, type Grade as FsrsGrade } from 'ts-fsrs';
 import type { Grade, Review, Schedule } from './review.ts';
 
-const ratings: Readonly<Record<Grade, FsrsGrade>> = { again: Rating.Again, hard: Rating.Hard, good: Rating.Good, easy: Rating.Easy };
+const ratings: Readonly<Record<Grade, FsrsGrade>> = {
+  again: Rating.Again,
+  hard: Rating.Hard,
+  good: Rating.Good,
+  easy: Rating.Easy,
+};
 const states = { learning: State.Learning, review: State.Review, relearning: State.Relearning } as const;
 
 /** FSRS (Ye 2022, "free spaced repetition scheduler") with its own defaults and without its random spread, so equal answers give equal dates. */

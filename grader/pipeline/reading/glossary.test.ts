@@ -38,7 +38,13 @@ function about(word: string): readonly string[] | string {
 }
 
 test('an entry is a term, its sentences, and what else is known', () => {
-  expect(glossary[0]).toEqual({ term: 'prepare (PBFT)', also: [], text: 'A vote. It is *signed*.', source: 'Castro & Liskov 1999', tasks: ['task-17-pbft'] });
+  expect(glossary[0]).toEqual({
+    term: 'prepare (PBFT)',
+    also: [],
+    text: 'A vote. It is *signed*.',
+    source: 'Castro & Liskov 1999',
+    tasks: ['task-17-pbft'],
+  });
   expect(glossary[2]).toMatchObject({ also: ['currentTerm', 'epoch'], tasks: ['task-01-c'] });
   expect(glossary[1]?.tasks).toEqual(['task-11-a', 'task-14-b']);
 });
@@ -60,10 +66,14 @@ test('a word without an entry gets suggestions', () => {
 test('every concept of every task has an entry that names the task', async () => {
   const entries = await readGlossary(root);
   const { tasks } = await discover(root);
-  const hasEntry = (concept: string, id: string): boolean => (
-    entries.some((entry) => entry.tasks.includes(id) && namesOf(entry).some((name) => name.toLowerCase() === concept.toLowerCase()))
+  const hasEntry = (concept: string, id: string): boolean =>
+    entries.some(
+      (entry) =>
+        entry.tasks.includes(id) && namesOf(entry).some((name) => name.toLowerCase() === concept.toLowerCase()),
+    );
+  const missing = tasks.flatMap(({ id, manifest }) =>
+    manifest.concepts.filter((concept) => !hasEntry(concept, id)).map((concept) => `${id}: ${concept}`),
   );
-  const missing = tasks.flatMap(({ id, manifest }) => manifest.concepts.filter((concept) => !hasEntry(concept, id)).map((concept) => `${id}: ${concept}`));
   expect(missing).toEqual([]);
 });
 
@@ -75,7 +85,10 @@ test('every entry has two to four sentences, a source, and tasks that exist; no 
     expect(sentences.length, term).toBeLessThanOrEqual(4);
     expect(source, term).not.toBe('');
     expect(tasks.length, term).toBeGreaterThan(0);
-    expect(tasks.filter((id) => !existsSync(join(root, 'tasks', id, 'README.md'))), term).toEqual([]);
+    expect(
+      tasks.filter((id) => !existsSync(join(root, 'tasks', id, 'README.md'))),
+      term,
+    ).toEqual([]);
   }
   const folded = entries.flatMap(({ term, also }) => [term, ...also]).map((name) => name.toLowerCase());
   expect(folded.filter((name, i) => folded.indexOf(name) !== i)).toEqual([]);

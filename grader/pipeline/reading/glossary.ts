@@ -28,7 +28,9 @@ export function glossaryIn(markdown: string): readonly GlossaryEntry[] {
     const valueOf = (name: string): string => new RegExp(`^- ${name}: *(.*)$`, 'm').exec(body)?.[1]?.trim() ?? '';
     return {
       term: heading,
-      also: valueOf('Also').split(', ').filter((one) => one !== ''),
+      also: valueOf('Also')
+        .split(', ')
+        .filter((one) => one !== ''),
       text: body.replace(/^- [A-Z][a-z]*: .*$\n?/gm, '').trim(),
       source: valueOf('Source'),
       tasks: [...valueOf('Tasks').matchAll(/\]\((task-[\w-]+)\//g)].map(([, task = '']) => task),
@@ -45,8 +47,12 @@ export function namesOf({ term, also }: GlossaryEntry): readonly string[] {
 export function entriesAbout(word: string, glossary: readonly GlossaryEntry[]): readonly GlossaryEntry[] | string {
   const wanted = wordsOf(word);
   const isNamed = (name: string): boolean => wordsOf(name).join(' ') === wanted.join(' ');
-  const named = wanted.length === 0 ? [] : glossary.filter((entry) => isNamed(entry.term) || namesOf(entry).some(isNamed));
-  const found = named.length > 0 ? named : glossary.filter((entry) => [entry.term, ...entry.also].some((name) => mentions(name, wanted)));
+  const named =
+    wanted.length === 0 ? [] : glossary.filter((entry) => isNamed(entry.term) || namesOf(entry).some(isNamed));
+  const found =
+    named.length > 0
+      ? named
+      : glossary.filter((entry) => [entry.term, ...entry.also].some((name) => mentions(name, wanted)));
   return found.length > 0 ? found : explain(word, glossary);
 }
 
@@ -54,7 +60,8 @@ const MENTIONS_MAX = 5;
 
 function explain(word: string, glossary: readonly GlossaryEntry[]): string {
   const speaking = glossary.filter(({ text }) => mentions(text, wordsOf(word))).map(({ term }) => `\`${term}\``);
-  if (speaking.length > 0) return `\`${word}\` has no entry of its own. These entries mention it: ${speaking.slice(0, MENTIONS_MAX).join(', ')}.`;
+  if (speaking.length > 0)
+    return `\`${word}\` has no entry of its own. These entries mention it: ${speaking.slice(0, MENTIONS_MAX).join(', ')}.`;
   const meant = nearest(word, glossary.flatMap(namesOf));
   return `There is no concept \`${word}\`. ${meant === null ? '`npx grade concepts` lists them all.' : `Did you mean \`${meant}\`?`}`;
 }

@@ -11,14 +11,25 @@ const question = (task: string, slug: string): Question => ({ task: fakeTask(tas
 const one = question('task-01-a', 'one');
 const two = question('task-01-a', 'two');
 const other = question('task-02-b', 'one');
-const review = (times: number): Review => (
-  { asked: '2026-01-01T00:00:00.000Z', due: '2026-01-02T00:00:00.000Z', phase: 'review', step: 0, stability: 1, difficulty: 5, times, lapses: 0 }
-);
+const review = (times: number): Review => ({
+  asked: '2026-01-01T00:00:00.000Z',
+  due: '2026-01-02T00:00:00.000Z',
+  phase: 'review',
+  step: 0,
+  stability: 1,
+  difficulty: 5,
+  times,
+  lapses: 0,
+});
 
 test('each question is remembered by itself', async () => {
   const root = scratchFolder();
   expect((await readReviews(root)).reviewOf(one)).toBeUndefined();
-  const kept = await Promise.all([keepReview(root, one, review(1)), keepReview(root, two, review(2)), keepReview(root, other, review(3))]);
+  const kept = await Promise.all([
+    keepReview(root, one, review(1)),
+    keepReview(root, two, review(2)),
+    keepReview(root, other, review(3)),
+  ]);
   expect(kept).toEqual([null, null, null]);
   expect(await keepReview(root, one, review(4))).toBeNull();
   const { reviewOf, problem } = await readReviews(root);

@@ -19,7 +19,9 @@ export async function readReviews(root: string): Promise<KeptReviews> {
   const [reviews, broken] = await Promise.all([document.read(), document.isBroken()]);
   return {
     reviewOf: ({ task, slug }) => own(own(reviews, task.id) ?? {}, slug),
-    problem: broken ? `${file} can't be read, so every question counts as new. The next answer puts that file aside and begins another.` : null,
+    problem: broken
+      ? `${file} can't be read, so every question counts as new. The next answer puts that file aside and begins another.`
+      : null,
   };
 }
 

@@ -7,15 +7,26 @@ import type { Review } from './review.ts';
 const task = fakeTask('task-01-a');
 const questions: readonly Question[] = ['a', 'b', 'c', 'd'].map((slug) => ({ task, slug, question: slug, answer: '' }));
 const now = new Date('2026-01-02T00:00:00.000Z');
-const dueOn = (due: string): Review => (
-  { asked: '2026-01-01T00:00:00.000Z', due: `${due}T00:00:00.000Z`, phase: 'review', step: 0, stability: 1, difficulty: 5, times: 1, lapses: 0 }
-);
+const dueOn = (due: string): Review => ({
+  asked: '2026-01-01T00:00:00.000Z',
+  due: `${due}T00:00:00.000Z`,
+  phase: 'review',
+  step: 0,
+  stability: 1,
+  difficulty: 5,
+  times: 1,
+  lapses: 0,
+});
 
 /** The order in which all of them come, if each answer puts its question off. */
 function orderOf(reviews: Record<string, Review>): string {
   const known = new Map(Object.entries(reviews));
   let order = '';
-  for (let next = nextQuestion(questions, ({ slug }) => known.get(slug), now); next; next = nextQuestion(questions, ({ slug }) => known.get(slug), now)) {
+  for (
+    let next = nextQuestion(questions, ({ slug }) => known.get(slug), now);
+    next;
+    next = nextQuestion(questions, ({ slug }) => known.get(slug), now)
+  ) {
     order += next.slug;
     known.set(next.slug, dueOn('2026-02-01'));
   }

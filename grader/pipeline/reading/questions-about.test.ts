@@ -44,7 +44,9 @@ test('a subtrack, a concept, or words of the question', () => {
 });
 
 test('a mistyped word gets the nearest', () => {
-  expect(about('linearisabillity')).toBe('There are no interview questions about `linearisabillity`. Did you mean `linearizability`?');
+  expect(about('linearisabillity')).toBe(
+    'There are no interview questions about `linearisabillity`. Did you mean `linearizability`?',
+  );
   expect(about('comitment')).toContain('Did you mean `commitment`?');
   expect(about('comitted')).toContain('Did you mean `committed`?');
   expect(about('xyzzy xyzzy xyzzy')).toContain('--list');

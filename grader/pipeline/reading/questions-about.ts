@@ -17,7 +17,12 @@ interface Place {
  * The questions about a topic: those of the tasks that it names, or else all in whose words, subtrack or concept tag its words are.
  * Answers with a sentence where there are none.
  */
-export function questionsAbout(topic: string, tasks: readonly Task[], questions: readonly Question[], place: Place): readonly Question[] | string {
+export function questionsAbout(
+  topic: string,
+  tasks: readonly Task[],
+  questions: readonly Question[],
+  place: Place,
+): readonly Question[] | string {
   const ids = tasksNamed(topic.split(' '), tasks, place);
   if (ids.length > 0) {
     const ofTasks = questions.filter(({ task }) => ids.includes(task.id));
@@ -31,7 +36,11 @@ export function questionsAbout(topic: string, tasks: readonly Task[], questions:
 /** Empty unless each word names tasks. In a task's folder any word could be a path; here only what looks like one is. */
 function tasksNamed(words: readonly string[], tasks: readonly Task[], { root, cwd }: Place): readonly string[] {
   const isPath = words.every((word) => /^\.|[/\\]/.test(word));
-  const { ids, unknown } = selectTasks(words, tasks.map(({ id }) => id), { root, cwd: isPath ? cwd : root });
+  const { ids, unknown } = selectTasks(
+    words,
+    tasks.map(({ id }) => id),
+    { root, cwd: isPath ? cwd : root },
+  );
   return unknown.length > 0 ? [] : ids;
 }
 
@@ -41,7 +50,9 @@ function textsOf({ task, question }: Question): readonly string[] {
 
 function explain(topic: string, tasks: readonly Task[], questions: readonly Question[]): string {
   const names = tasks.flatMap(({ id, manifest }) => [shortId(id), slugOf(id), manifest.subtrack, ...manifest.concepts]);
-  const words = questions.flatMap(({ question }) => wordsOf(question)).filter(({ length }) => length >= WORD_LENGTH_MIN);
+  const words = questions
+    .flatMap(({ question }) => wordsOf(question))
+    .filter(({ length }) => length >= WORD_LENGTH_MIN);
   const meant = nearest(topic, [...names, ...words]);
   const hint = meant === null ? '`npx grade interview --list` shows them all.' : `Did you mean \`${meant}\`?`;
   return `There are no interview questions about \`${topic}\`. ${hint}`;

@@ -15,14 +15,24 @@ export interface Question {
 
 /** All questions of these tasks, in their order. A task without an `interview.md` has none. */
 export async function readQuestions(tasks: readonly Task[]): Promise<readonly Question[]> {
-  const read = tasks.map(async (task) => questionsIn(task, await readFile(join(task.folder, 'interview.md'), 'utf8').catch(() => '')));
+  const read = tasks.map(async (task) =>
+    questionsIn(task, await readFile(join(task.folder, 'interview.md'), 'utf8').catch(() => '')),
+  );
   return (await Promise.all(read)).flat();
 }
 
 function questionsIn(task: Task, page: string): readonly Question[] {
-  return sectionsOf(page).map(({ heading, body }) => ({ task, slug: slugFrom(heading), question: heading, answer: body }));
+  return sectionsOf(page).map(({ heading, body }) => ({
+    task,
+    slug: slugFrom(heading),
+    question: heading,
+    answer: body,
+  }));
 }
 
 function slugFrom(question: string): string {
-  return question.toLowerCase().replaceAll(/[^\p{L}\p{N}]+/gu, '-').replaceAll(/^-|-$/g, '');
+  return question
+    .toLowerCase()
+    .replaceAll(/[^\p{L}\p{N}]+/gu, '-')
+    .replaceAll(/^-|-$/g, '');
 }

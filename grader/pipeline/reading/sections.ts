@@ -19,5 +19,10 @@ export function sectionsOf(markdown: string): readonly Section[] {
 
 /** What a page says first, below its title. */
 export function firstParagraph(markdown: string): string {
-  return markdown.replaceAll('\r\n', '\n').replace(/^\uFEFF?# .*\n+/, '').split(/\n\s*\n/)[0] ?? '';
+  return (
+    markdown
+      .replaceAll('\r\n', '\n')
+      .replace(/^\uFEFF?# .*\n+/, '')
+      .split(/\n\s*\n/)[0] ?? ''
+  );
 }

@@ -19,7 +19,16 @@ export interface Workbook extends Discovery {
   readonly mistakes: readonly FiledMistake[];
 }
 
-export const emptyWorkbook: Workbook = { tasks: [], broken: [], progress: {}, goal: '', questions: [], comparisons: [], glossary: [], mistakes: [] };
+export const emptyWorkbook: Workbook = {
+  tasks: [],
+  broken: [],
+  progress: {},
+  goal: '',
+  questions: [],
+  comparisons: [],
+  glossary: [],
+  mistakes: [],
+};
 
 /** What can't be read is left out: whoever edits it hears of that from `grade dev check`. */
 export async function readWorkbook(root: string): Promise<Workbook> {

@@ -18,8 +18,19 @@ export function causeView({ function: name, line, node, event, did, should, orde
   const place = `${withLine(name, line)}${at}`;
   const fileAndLine = line === undefined ? '' : `${name}${at}, ${file.replace(/^.*[/\\]/, '')}:${line}`;
   const inOrder = order?.map((one) => withLine(one.did, one.line)).join('; ');
-  const facts = [['When', event], ['It did', did], ['Correct', should], ['In order', inOrder]] as const;
-  return { place: escapeText(place), fileAndLine: escapeText(fileAndLine), facts: facts.flatMap(([label, text]) => (text === undefined ? [] : [{ label, text: escapeText(text), isCode: true }])) };
+  const facts = [
+    ['When', event],
+    ['It did', did],
+    ['Correct', should],
+    ['In order', inOrder],
+  ] as const;
+  return {
+    place: escapeText(place),
+    fileAndLine: escapeText(fileAndLine),
+    facts: facts.flatMap(([label, text]) =>
+      text === undefined ? [] : [{ label, text: escapeText(text), isCode: true }],
+    ),
+  };
 }
 
 /** The same where the event has been told already. */

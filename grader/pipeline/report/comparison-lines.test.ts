@@ -59,8 +59,13 @@ test('in a narrow one it goes aspect by aspect', () => {
 
 test('no line is wider than the terminal', () => {
   for (const width of [40, 60, 80, 100, 120, 200]) {
-    const wide = [comparison, comparisonIn('x', page.replaceAll('Number two', 'A name that is rather long'))].flatMap((one) => comparisonLines(one, { ...options, width }));
-    expect(wide.filter((line) => widthOf(line) > width), String(width)).toEqual([]);
+    const wide = [comparison, comparisonIn('x', page.replaceAll('Number two', 'A name that is rather long'))].flatMap(
+      (one) => comparisonLines(one, { ...options, width }),
+    );
+    expect(
+      wide.filter((line) => widthOf(line) > width),
+      String(width),
+    ).toEqual([]);
   }
 });
 
@@ -69,5 +74,9 @@ test('a page without a table is its words', () => {
 });
 
 test('the list says what there is and how to see it', () => {
-  expect(comparisonListLines([comparison], { ...options, width: 80 })).toEqual(['One, two', '  One, Number two', '  npx grade compare one-two']);
+  expect(comparisonListLines([comparison], { ...options, width: 80 })).toEqual([
+    'One, two',
+    '  One, Number two',
+    '  npx grade compare one-two',
+  ]);
 });

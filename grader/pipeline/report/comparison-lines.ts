@@ -12,7 +12,12 @@ const TABLE_WIDTH_MAX = 180;
 /** A comparison, as a table where the terminal is wide enough, else aspect by aspect. */
 export function comparisonLines(comparison: Comparison, options: ReportOptions): readonly string[] {
   const { title, before, after } = comparison;
-  const pieces = [[options.paint.strong(title)], proseLines(before, options, ''), tableLines(comparison, options), proseLines(after, options, '')];
+  const pieces = [
+    [options.paint.strong(title)],
+    proseLines(before, options, ''),
+    tableLines(comparison, options),
+    proseLines(after, options, ''),
+  ];
   return pieces.filter(({ length }) => length > 0).flatMap((lines, i) => (i === 0 ? lines : ['', ...lines]));
 }
 
@@ -22,10 +27,16 @@ function tableLines(comparison: Comparison, options: ReportOptions): readonly st
   const room = Math.min(options.width, TABLE_WIDTH_MAX) - aspects;
   const column = Math.floor(room / Math.max(1, columns.length)) - GAP;
   if (rows.length === 0) return [];
-  return column >= COLUMN_WIDTH_MIN ? wideLines(comparison, [aspects, ...columns.map(() => column)], options) : blockLines(comparison, options);
+  return column >= COLUMN_WIDTH_MIN
+    ? wideLines(comparison, [aspects, ...columns.map(() => column)], options)
+    : blockLines(comparison, options);
 }
 
-function wideLines({ columns, rows }: Comparison, widths: readonly number[], { paint }: ReportOptions): readonly string[] {
+function wideLines(
+  { columns, rows }: Comparison,
+  widths: readonly number[],
+  { paint }: ReportOptions,
+): readonly string[] {
   const rule = paint.dim('─'.repeat(widths.reduce((sum, width) => sum + width + GAP, -GAP)));
   return [
     ...rowLines(['', ...columns], widths).map(paint.strong),
@@ -37,9 +48,12 @@ function wideLines({ columns, rows }: Comparison, widths: readonly number[], { p
 function rowLines(cells: readonly string[], widths: readonly number[]): readonly string[] {
   const wrapped = cells.map((cell, i) => wrap(cell, widths[i] ?? COLUMN_WIDTH_MIN));
   const height = Math.max(...wrapped.map(({ length }) => length));
-  return Array.from({ length: height }, (_, line) => (
-    wrapped.map((lines, i) => padTo(lines[line] ?? '', (widths[i] ?? COLUMN_WIDTH_MIN) + GAP)).join('').trimEnd()
-  ));
+  return Array.from({ length: height }, (_, line) =>
+    wrapped
+      .map((lines, i) => padTo(lines[line] ?? '', (widths[i] ?? COLUMN_WIDTH_MIN) + GAP))
+      .join('')
+      .trimEnd(),
+  );
 }
 
 function blockLines({ columns, rows }: Comparison, { width, paint }: ReportOptions): readonly string[] {
@@ -61,7 +75,10 @@ function blockLines({ columns, rows }: Comparison, { width, paint }: ReportOptio
 }
 
 /** What there is to compare. */
-export function comparisonListLines(comparisons: readonly Comparison[], { width, paint }: ReportOptions): readonly string[] {
+export function comparisonListLines(
+  comparisons: readonly Comparison[],
+  { width, paint }: ReportOptions,
+): readonly string[] {
   return comparisons.flatMap(({ name, title, columns }, i) => [
     ...(i === 0 ? [] : ['']),
     ...wrap(title, width).map(paint.strong),

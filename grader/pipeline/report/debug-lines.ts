@@ -34,14 +34,20 @@ export function waitingLines({ url, test, file }: Waiting, { width, paint }: Rep
       const [first = '', ...rest] = wrap(text, width - LABEL_WIDTH - 2);
       return [`  ${label.padEnd(LABEL_WIDTH)}${first}`, ...rest.map((line) => ' '.repeat(LABEL_WIDTH + 2) + line)];
     }),
-    ...wrap(`It stops at a line that says “debugger”. Step into (F11, or step in a terminal) twice, to the call below and into it: you are in ${escapeText(file)}, just before it happens. Ctrl-C ends this.`, width),
+    ...wrap(
+      `It stops at a line that says “debugger”. Step into (F11, or step in a terminal) twice, to the call below and into it: you are in ${escapeText(file)}, just before it happens. Ctrl-C ends this.`,
+      width,
+    ),
   ];
 }
 
 function whereOf({ verdict, failure }: TestResult): string {
-  if (verdict === 'timeout' || verdict === 'memory' || verdict === 'crashed') return 'The run has stopped before the call of your code that did not return.';
-  if (verdict === 'pass') return 'No rule breaks in this run. It has stopped before the first call of your code in the last step that calls it.';
+  if (verdict === 'timeout' || verdict === 'memory' || verdict === 'crashed')
+    return 'The run has stopped before the call of your code that did not return.';
+  if (verdict === 'pass')
+    return 'No rule breaks in this run. It has stopped before the first call of your code in the last step that calls it.';
   if (failure?.rows) return 'The run has stopped before the call of your code that gives the wrong answer.';
-  if (failure?.stopBefore?.isExact) return 'The run has stopped before the call of your code during which this happens.';
+  if (failure?.stopBefore?.isExact)
+    return 'The run has stopped before the call of your code during which this happens.';
   return 'Your code is not called in the step at which this shows. The run has stopped before its last call before that step.';
 }

@@ -128,7 +128,8 @@ function circumstancesOf(failure: Failure): string {
 }
 
 function lengthOf({ step, events, shrunkFrom }: Failure): string {
-  if (shrunkFrom !== undefined && shrunkFrom !== events) return `shrunk from ${plural(shrunkFrom, 'event')}${events === undefined ? '' : ` to ${events}`}`;
+  if (shrunkFrom !== undefined && shrunkFrom !== events)
+    return `shrunk from ${plural(shrunkFrom, 'event')}${events === undefined ? '' : ` to ${events}`}`;
   if (step === undefined) return events === undefined ? '' : plural(events, 'event');
   return events === undefined ? `step ${step}` : `step ${step} of ${plural(events, 'event')}`;
 }
@@ -158,5 +159,8 @@ export function isRun({ isTimed, circumstances }: FailureView): boolean {
 /** The schedule as plain lines, in one column of times and one of events. */
 export function scheduleLines({ schedule, isTimed }: FailureView): readonly string[] {
   const column = (at: string): string => (isTimed ? `${at.padStart(TIME_WIDTH)}  ` : '');
-  return schedule.flatMap(({ at, text, changes }) => [column(at) + text, ...changes.map((change) => `${column('')}  ${change}`)]);
+  return schedule.flatMap(({ at, text, changes }) => [
+    column(at) + text,
+    ...changes.map((change) => `${column('')}  ${change}`),
+  ]);
 }

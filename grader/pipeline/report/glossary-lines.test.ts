@@ -41,7 +41,14 @@ test('entries with all that is known', () => {
 test('the list is in columns, read downwards, and never too wide', () => {
   const many = Array.from({ length: 7 }, (_, i) => ({ term: `term ${i}`, also: [], text: '', source: '', tasks: [] }));
   expect(glossaryListLines(many, { ...options, width: 40 })).toEqual([
-    '7 concepts. One of them: npx grade concepts quorum', '', '  term 0  term 2  term 4  term 6', '  term 1  term 3  term 5',
+    '7 concepts. One of them: npx grade concepts quorum',
+    '',
+    '  term 0  term 2  term 4  term 6',
+    '  term 1  term 3  term 5',
   ]);
-  expect(glossaryListLines(many, { ...options, width: 40 }).slice(1).every((line) => widthOf(line) <= 40)).toBe(true);
+  expect(
+    glossaryListLines(many, { ...options, width: 40 })
+      .slice(1)
+      .every((line) => widthOf(line) <= 40),
+  ).toBe(true);
 });

@@ -14,9 +14,10 @@ export function glossaryLines(entries: readonly GlossaryEntry[], options: Report
 }
 
 function entryLines({ term, also, text, source, tasks }: GlossaryEntry, options: ReportOptions): readonly string[] {
-  const labelled = (label: string, words: string): readonly string[] => (
-    wrap(inlineText(words), readingWidth(options.width) - LABEL_WIDTH).map((line, i) => padTo(i === 0 ? `  ${label}:` : '', LABEL_WIDTH) + line)
-  );
+  const labelled = (label: string, words: string): readonly string[] =>
+    wrap(inlineText(words), readingWidth(options.width) - LABEL_WIDTH).map(
+      (line, i) => padTo(i === 0 ? `  ${label}:` : '', LABEL_WIDTH) + line,
+    );
   return [
     options.paint.strong(escapeText(term)),
     ...proseLines(text, options),
@@ -27,7 +28,10 @@ function entryLines({ term, also, text, source, tasks }: GlossaryEntry, options:
 }
 
 /** The terms alone, in columns. */
-export function glossaryListLines(entries: readonly GlossaryEntry[], { width, paint }: ReportOptions): readonly string[] {
+export function glossaryListLines(
+  entries: readonly GlossaryEntry[],
+  { width, paint }: ReportOptions,
+): readonly string[] {
   const terms = entries.map(({ term }) => escapeText(term));
   const column = Math.max(...terms.map(widthOf)) + 2;
   const columns = Math.max(1, Math.floor((readingWidth(width) - 2) / column));

@@ -13,7 +13,13 @@ const LABEL_WIDTH = 14;
 const stepNames = ['a question', 'the rule', 'the fix'] as const;
 
 /** One step of a ladder; after the last, that step again with all that is known about the fix. At a desk, a key asks and a save grades. */
-export function stepLines(result: TaskResult, { hints, more }: Ladder, step: number, options: ReportOptions, atDesk: boolean): readonly string[] {
+export function stepLines(
+  result: TaskResult,
+  { hints, more }: Ladder,
+  step: number,
+  options: ReportOptions,
+  atDesk: boolean,
+): readonly string[] {
   const name = shortId(result.task);
   const fix = atDesk ? 'Fix it, then save.' : `Fix it, then grade again: npx grade ${name}`;
   if (step > HINT_STEPS) {
@@ -21,13 +27,23 @@ export function stepLines(result: TaskResult, { hints, more }: Ladder, step: num
     return [head, ...paragraphs([hints[2], ...more, fix], options)];
   }
   const head = headOf(result, `hint ${step} of ${HINT_STEPS}, ${stepNames[step - 1] ?? ''}`, options);
-  const next = step < HINT_STEPS ? `The next hint: ${atDesk ? 'key h' : `npx grade hint ${name}`}` : `That was the last hint. ${fix}`;
+  const next =
+    step < HINT_STEPS
+      ? `The next hint: ${atDesk ? 'key h' : `npx grade hint ${name}`}`
+      : `That was the last hint. ${fix}`;
   return [head, ...paragraphs([hints[step - 1] ?? '', next], options)];
 }
 
 /** The whole ladder, and what else is known. */
-export function ladderLines(result: TaskResult, { above, hints, below }: Ladder, options: ReportOptions): readonly string[] {
-  return [headOf(result, 'all hints', options), ...paragraphs([...above, ...hints.map((hint, i) => `${i + 1}. ${hint}`), ...below], options)];
+export function ladderLines(
+  result: TaskResult,
+  { above, hints, below }: Ladder,
+  options: ReportOptions,
+): readonly string[] {
+  return [
+    headOf(result, 'all hints', options),
+    ...paragraphs([...above, ...hints.map((hint, i) => `${i + 1}. ${hint}`), ...below], options),
+  ];
 }
 
 /** What is said where there is no ladder to climb. */
@@ -55,16 +71,23 @@ function sentencesFor(result: TaskResult, advice: OtherAdvice): readonly string[
         `Fix that first, then: npx grade ${name}`,
       ];
     case 'not-written':
-      return [`What was tested of ${name} is not written yet, so there is no mistake to hint at. What to write: ${statement}`];
+      return [
+        `What was tested of ${name} is not written yet, so there is no mistake to hint at. What to write: ${statement}`,
+      ];
     case 'unfinished':
       return [`The last grading of ${name} ended before anything had failed. Grade it again: npx grade ${name}`];
     case 'unknown':
-      return [`None of the mistakes that this workbook knows fits what ${name} did. So this is not a guess, but what is known:`];
+      return [
+        `None of the mistakes that this workbook knows fits what ${name} did. So this is not a guess, but what is known:`,
+      ];
   }
 }
 
 /** What helps where nothing can be guessed: the rule, where to read about it, and how to see it again. */
-function knownAbout({ task }: TaskResult, { test, failure }: Extract<Advice, { kind: 'unknown' }>): readonly (readonly [label: string, text: string])[] {
+function knownAbout(
+  { task }: TaskResult,
+  { test, failure }: Extract<Advice, { kind: 'unknown' }>,
+): readonly (readonly [label: string, text: string])[] {
   const { rule, seed, during, got, expected } = failure;
   return [
     ['Failed', test.name],
@@ -83,5 +106,8 @@ function headOf({ task, title }: TaskResult, place: string, { paint }: ReportOpt
 }
 
 function paragraphs(texts: readonly string[], { width }: ReportOptions): readonly string[] {
-  return texts.flatMap((text) => ['', ...wrap(escapeText(text.trim()), width - 2).map((line) => (line === '' ? '' : `  ${line}`))]);
+  return texts.flatMap((text) => [
+    '',
+    ...wrap(escapeText(text.trim()), width - 2).map((line) => (line === '' ? '' : `  ${line}`)),
+  ]);
 }

@@ -56,9 +56,13 @@ function columnsOf(bars: readonly BarView[], count: number): readonly number[] {
     const before = columns.at(-1);
     const free = before === undefined ? 0 : before + STEP;
     const ending = bars.find(({ to }) => to === rank);
-    columns.push(ending ? Math.max(free, (columns[ending.from] as number) + widthOf(ending.label) + FRAME_WIDTH - 1) : free);
+    columns.push(
+      ending ? Math.max(free, (columns[ending.from] as number) + widthOf(ending.label) + FRAME_WIDTH - 1) : free,
+    );
   }
-  const open = bars.filter(({ to }) => to === null).map(({ from, label }) => (columns[from] as number) + widthOf(label) + FRAME_WIDTH);
+  const open = bars
+    .filter(({ to }) => to === null)
+    .map(({ from, label }) => (columns[from] as number) + widthOf(label) + FRAME_WIDTH);
   if (columns.length > 0) columns.push(Math.max(columns.at(-1) as number, ...open));
   return columns;
 }
@@ -125,7 +129,10 @@ function rowLines({ bars, times }: HistoryView, paint: Paint, limit: number): re
 function listLines({ bars, times }: HistoryView, limit: number): readonly string[] {
   const when = (rank: number): string => (times[rank] ? `${times[rank]} ms` : `moment ${rank + 1}`);
   return bars.flatMap(({ client, label, from, to }) => {
-    const [first = '', ...rest] = wrap(`${client} ${label}, from ${when(from)} ${to === null ? 'on' : `to ${when(to)}`}`, limit - GAP.length);
+    const [first = '', ...rest] = wrap(
+      `${client} ${label}, from ${when(from)} ${to === null ? 'on' : `to ${when(to)}`}`,
+      limit - GAP.length,
+    );
     return [first, ...rest.map((line) => GAP + line)];
   });
 }

@@ -2,11 +2,19 @@ import type { Explanation, ShownOperation } from '../../harness/checkers/lineari
 import type { HistoryView } from '../diagram/history.ts';
 import { escapeText } from './escape.ts';
 
-export function historyView({ sentence, claim, shown }: Pick<Explanation, 'sentence' | 'claim' | 'shown'>): HistoryView {
-  const ends = shown.flatMap((one, i) => [endOf(one, i, false), ...(one.returnedAt === undefined ? [] : [endOf(one, i, true)])]);
+export function historyView({
+  sentence,
+  claim,
+  shown,
+}: Pick<Explanation, 'sentence' | 'claim' | 'shown'>): HistoryView {
+  const ends = shown.flatMap((one, i) => [
+    endOf(one, i, false),
+    ...(one.returnedAt === undefined ? [] : [endOf(one, i, true)]),
+  ]);
   // Of what happens at one moment the beginnings come first: such operations overlap.
   ends.sort((a, b) => a.at - b.at || Number(a.isReturn) - Number(b.isReturn));
-  const rankOf = (place: number, isReturn: boolean): number => ends.findIndex((end) => end.place === place && end.isReturn === isReturn);
+  const rankOf = (place: number, isReturn: boolean): number =>
+    ends.findIndex((end) => end.place === place && end.isReturn === isReturn);
   return {
     sentence: escapeText(sentence),
     claim: escapeText(claim),
@@ -28,6 +36,12 @@ interface End {
   readonly ms: number | undefined;
 }
 
-function endOf({ invokedAt, returnedAt = Infinity, invokedMs, returnedMs }: ShownOperation, place: number, isReturn: boolean): End {
-  return isReturn ? { place, isReturn, at: returnedAt, ms: returnedMs } : { place, isReturn, at: invokedAt, ms: invokedMs };
+function endOf(
+  { invokedAt, returnedAt = Infinity, invokedMs, returnedMs }: ShownOperation,
+  place: number,
+  isReturn: boolean,
+): End {
+  return isReturn
+    ? { place, isReturn, at: returnedAt, ms: returnedMs }
+    : { place, isReturn, at: invokedAt, ms: invokedMs };
 }

@@ -9,7 +9,15 @@ export function jsonQuestions(questions: readonly Question[], reviewOf: ReviewOf
   const rows = questions.map((one) => {
     const review = reviewOf(one) ?? null;
     const { task, slug, question, answer } = one;
-    return { task: task.id, slug, question, answer, statement: `tasks/${task.id}/README.md`, due: review?.due ?? null, review };
+    return {
+      task: task.id,
+      slug,
+      question,
+      answer,
+      statement: `tasks/${task.id}/README.md`,
+      due: review?.due ?? null,
+      review,
+    };
   });
   return documentOf('questions', { questions: rows });
 }

@@ -14,7 +14,8 @@ export function jsonReport(result: Results, root: string): string {
 
 /** JSON in which every `file` is named relative to the workbook: the same text wherever that lies. */
 export function jsonWithin(root: string, value: unknown): string {
-  const withoutRoot = (key: string, one: unknown): unknown => (key === 'file' && typeof one === 'string' ? pathIn(root, one) : one);
+  const withoutRoot = (key: string, one: unknown): unknown =>
+    key === 'file' && typeof one === 'string' ? pathIn(root, one) : one;
   return `${JSON.stringify(value, withoutRoot, 2)}\n`;
 }
 

@@ -20,14 +20,33 @@ type CauseAdvice = Extract<Advice, { kind: 'cause' }>;
 
 /** To a mistake that the workbook knows; where the function at fault was found too, the question is about it. */
 export function ladderTo(words: Omit<Mistake, 'signs'>, { diagnosis, others }: MistakeAdvice, cause?: Cause): Ladder {
-  const { id, title, hints: [question, rule, fix], symptom, why, source } = words;
-  const besides = others.length === 0 ? [] : [`If it isn't that, it may be: ${others.map((other) => `${other.title} (${other.mistake})`).join('; ')}.`];
+  const {
+    id,
+    title,
+    hints: [question, rule, fix],
+    symptom,
+    why,
+    source,
+  } = words;
+  const besides =
+    others.length === 0
+      ? []
+      : [`If it isn't that, it may be: ${others.map((other) => `${other.title} (${other.mistake})`).join('; ')}.`];
   return {
     id,
     hints: [cause ? `It goes wrong in ${withLine(cause.function, cause.line)}. ${question}` : question, rule, fix],
     more: [`In short: ${words.fix}`, ...besides],
-    above: [`Most likely: ${title} (${id})`, `What points to it: ${diagnosis.signs.map(({ says, line }) => withLine(says, line)).join('; ')}.`],
-    below: [`What is seen: ${symptom}`, `Why it happens: ${why}`, `The fix: ${words.fix}`, `Source: ${source}`, ...besides],
+    above: [
+      `Most likely: ${title} (${id})`,
+      `What points to it: ${diagnosis.signs.map(({ says, line }) => withLine(says, line)).join('; ')}.`,
+    ],
+    below: [
+      `What is seen: ${symptom}`,
+      `Why it happens: ${why}`,
+      `The fix: ${words.fix}`,
+      `Source: ${source}`,
+      ...besides,
+    ],
   };
 }
 
@@ -37,7 +56,10 @@ export function ladderFrom({ cause, test, failure }: CauseAdvice): Ladder {
   const when = event === undefined ? 'in the failing test' : `when this comes: ${event}`;
   const { rule } = failure;
   const source = rule ? `${rule.name} (${rule.id}), ${rule.source}` : test.source;
-  const difference = did === undefined || should === undefined ? `With the reference in place of ${name}, everything goes right. Go through it line by line with the example of the report.` : `There, yours does this: ${did}. A correct one does this: ${should}.`;
+  const difference =
+    did === undefined || should === undefined
+      ? `With the reference in place of ${name}, everything goes right. Go through it line by line with the example of the report.`
+      : `There, yours does this: ${did}. A correct one does this: ${should}.`;
   return {
     id: `cause ${name}`,
     hints: [

@@ -12,7 +12,9 @@ export function mapLines({ tasks, broken }: Discovery, progress: Progress, optio
   const lines = [headLine(rows, options)];
   for (const subtrack of new Set(tasks.map(({ manifest }) => manifest.subtrack))) {
     lines.push('', paint.strong(subtrack));
-    lines.push(...rows.filter(({ task }) => task.manifest.subtrack === subtrack).map((row) => rowLine(row, rows, options)));
+    lines.push(
+      ...rows.filter(({ task }) => task.manifest.subtrack === subtrack).map((row) => rowLine(row, rows, options)),
+    );
   }
   for (const { message } of broken) lines.push('', ...wrap(message, width).map(paint.bad));
   return [...lines, '', ...nextLines(rows, options)];
@@ -34,7 +36,8 @@ function rowLine(row: TaskStanding, rows: readonly TaskStanding[], { paint }: Re
 
 function nextLines(rows: readonly TaskStanding[], { paint, width }: ReportOptions): readonly string[] {
   const next = nextTask(rows);
-  if (!next) return rows.length === 0 ? ['There are no tasks in this workbook yet.'] : [paint.good('All tasks are solved.')];
+  if (!next)
+    return rows.length === 0 ? ['There are no tasks in this workbook yet.'] : [paint.good('All tasks are solved.')];
   const { task } = next;
   const text =
     `Next: ${shortId(task.id)} ${task.manifest.title}. Open tasks/${task.id}/${task.manifest.file} ` +

@@ -10,13 +10,23 @@ const tasks = [
   fakeTask('task-04-four', { subtrack: 'B', needs: ['task-01-one', 'task-02-two', 'task-03-three'] }),
 ];
 const stationsAfter = (progress: Readonly<Record<string, number>>) =>
-  mapView(standingsOf(tasks, Object.fromEntries(Object.entries(progress).map(([id, best]) => [id, { best, last: 0 }])))).subtracks.flatMap(({ stations }) => stations);
+  mapView(
+    standingsOf(tasks, Object.fromEntries(Object.entries(progress).map(([id, best]) => [id, { best, last: 0 }]))),
+  ).subtracks.flatMap(({ stations }) => stations);
 
 test('a task is done, begun, ready, or waits for the last of those that it builds on', () => {
-  const standings = (progress: Readonly<Record<string, number>>): string[] => stationsAfter(progress).map(({ state, standing, isNext }) => `${state}: ${standing}${isNext ? ', next' : ''}`);
+  const standings = (progress: Readonly<Record<string, number>>): string[] =>
+    stationsAfter(progress).map(({ state, standing, isNext }) => `${state}: ${standing}${isNext ? ', next' : ''}`);
   expect(standings({})).toEqual(['ready: ready, next', 'waiting: after 1', 'waiting: after 2', 'waiting: after 3']);
-  expect(standings({ 'task-01-one': 20, 'task-03-three': 5 })).toEqual(['done: 20 of 20', 'ready: ready', 'begun: 5 of 20, next', 'waiting: after 3']);
-  expect(standings({ 'task-01-one': 20, 'task-02-two': 20, 'task-03-three': 20, 'task-04-four': 20 }).at(-1)).toBe('done: 20 of 20');
+  expect(standings({ 'task-01-one': 20, 'task-03-three': 5 })).toEqual([
+    'done: 20 of 20',
+    'ready: ready',
+    'begun: 5 of 20, next',
+    'waiting: after 3',
+  ]);
+  expect(standings({ 'task-01-one': 20, 'task-02-two': 20, 'task-03-three': 20, 'task-04-four': 20 }).at(-1)).toBe(
+    'done: 20 of 20',
+  );
 });
 
 test('an arc leads from each task to what follows it, and the rows have room for the subtracks’ names', () => {

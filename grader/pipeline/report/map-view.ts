@@ -10,7 +10,11 @@ export interface MapView {
   readonly tasksDone: string;
   readonly points: string;
   readonly percent: number;
-  readonly subtracks: readonly { readonly title: string; readonly row: number; readonly stations: readonly StationView[] }[];
+  readonly subtracks: readonly {
+    readonly title: string;
+    readonly row: number;
+    readonly stations: readonly StationView[];
+  }[];
   readonly next: StationView | null;
 }
 
@@ -45,15 +49,22 @@ export function mapView(standings: readonly TaskStanding[]): MapView {
   const subtracks = [...new Set(standings.map(({ task }) => task.manifest.subtrack))];
   const groups = subtracks.map((subtrack) => standings.filter(({ task }) => task.manifest.subtrack === subtrack));
   // Each subtrack has a row for its name.
-  const rows = new Map(groups.flatMap((group, i) => {
-    const above = groups.slice(0, i).reduce((sum, { length }) => sum + length + 1, 0);
-    return group.map(({ task }, place) => [task.id, above + place + 2] as const);
-  }));
+  const rows = new Map(
+    groups.flatMap((group, i) => {
+      const above = groups.slice(0, i).reduce((sum, { length }) => sum + length + 1, 0);
+      return group.map(({ task }, place) => [task.id, above + place + 2] as const);
+    }),
+  );
   const tasks = standings.map(({ task }) => task);
   const rowOf = (id: string): number => rows.get(id) ?? 0;
   const arcBetween = (from: string, to: string): ArcView => {
     const [top, bottom] = [Math.min(rowOf(from), rowOf(to)), Math.max(rowOf(from), rowOf(to))];
-    return { top, bottom, height: bottom - top, isDone: standings.some(({ task, isDone }) => task.id === from && isDone) };
+    return {
+      top,
+      bottom,
+      height: bottom - top,
+      isDone: standings.some(({ task, isDone }) => task.id === from && isDone),
+    };
   };
   const next = nextTask(standings);
   const stationOf = (one: TaskStanding): StationView => ({
@@ -77,7 +88,10 @@ export function mapView(standings: readonly TaskStanding[]): MapView {
   };
 }
 
-function stationView(one: TaskStanding, standings: readonly TaskStanding[]): Omit<StationView, 'row' | 'isNext' | 'arcs'> {
+function stationView(
+  one: TaskStanding,
+  standings: readonly TaskStanding[],
+): Omit<StationView, 'row' | 'isNext' | 'arcs'> {
   const { task, best, max, started, isDone } = one;
   const tasks = standings.map((other) => other.task);
   const missing = missingFor(one, standings);
@@ -90,7 +104,12 @@ function stationView(one: TaskStanding, standings: readonly TaskStanding[]): Omi
     number: numberOf(task.id),
     title: escapeText(task.manifest.title),
     state,
-    standing: state === 'ready' ? 'ready' : state === 'waiting' ? `after ${listed(waitsFor.map(numberOf))}` : `${best} of ${max}`,
+    standing:
+      state === 'ready'
+        ? 'ready'
+        : state === 'waiting'
+          ? `after ${listed(waitsFor.map(numberOf))}`
+          : `${best} of ${max}`,
     percent: percentOf(best, max),
   };
 }

@@ -5,7 +5,10 @@ test.each([
   ['S1 leads term 2 (Fig. 8), 3 of 5', 'S1 leads term 2 (Fig. 8), 3 of 5'],
   ['a | b', 'a &#124; b'],
   ['<b>&', '&#60;b&#62;&#38;'],
-  ['[a](b) *c* _d_ `e` ~f~ \\ $g$', '&#91;a&#93;(b) &#42;c&#42; &#95;d&#95; &#96;e&#96; &#126;f&#126; &#92; &#36;g&#36;'],
+  [
+    '[a](b) *c* _d_ `e` ~f~ \\ $g$',
+    '&#91;a&#93;(b) &#42;c&#42; &#95;d&#95; &#96;e&#96; &#126;f&#126; &#92; &#36;g&#36;',
+  ],
   ['12. a', '12&#46; a'],
   ['    - a', '&#45; a'],
   ['a\n\nb', 'a<br><br>b'],
@@ -26,7 +29,7 @@ test.each([
   expect(codeSpan(text)).toBe(written);
 });
 
-test('a block\'s fence is longer than any in it', () => {
+test("a block's fence is longer than any in it", () => {
   expect(fencedBlock(['a'])).toBe('```text\na\n```');
   expect(fencedBlock(['a\n````', '`'])).toBe('`````text\na\n````\n`\n`````');
 });

@@ -6,7 +6,11 @@ import { plain } from './paint.ts';
 import { widthOf } from './wrap.ts';
 
 const options = { root: '/book', width: 80, paint: plain };
-const task = fakeTask('task-03-commitment', { title: 'Commitment', needs: ['task-01-a', 'task-02-b'], file: 'commitment.ts' });
+const task = fakeTask('task-03-commitment', {
+  title: 'Commitment',
+  needs: ['task-01-a', 'task-02-b'],
+  file: 'commitment.ts',
+});
 const standing: TaskStanding = { task, best: 7, max: 20, started: true, isDone: false, isHere: true };
 const goal = '**Goal.** The leader has sent its entries out. From which moment on\ncan an entry never be lost again?';
 
@@ -36,16 +40,28 @@ test('a task that needs nothing, one that needs what is open, and one without a 
       You write: tasks/task-01-a/part.ts
       Then:      npx grade watch task-01"
   `);
-  const waiting = nextLines({ next: { ...standing, started: false }, missing: ['task-02-b'], goal: '', due: 0 }, options).join(' ');
-  expect(waiting.replaceAll(/\s+/g, ' ')).toContain('It builds on task-01 and task-02. Until you have solved task-02, the grader uses its own solution there.');
+  const waiting = nextLines(
+    { next: { ...standing, started: false }, missing: ['task-02-b'], goal: '', due: 0 },
+    options,
+  ).join(' ');
+  expect(waiting.replaceAll(/\s+/g, ' ')).toContain(
+    'It builds on task-01 and task-02. Until you have solved task-02, the grader uses its own solution there.',
+  );
 });
 
 test('when all is done, that is all, and what is due', () => {
   expect(nextLines({ next: null, missing: [], goal: '', due: 0 }, options)).toEqual(['All tasks are solved.']);
-  expect(nextLines({ next: null, missing: [], goal: '', due: 1 }, options)).toEqual(['All tasks are solved.', '', '1 interview question is due: npx grade interview']);
+  expect(nextLines({ next: null, missing: [], goal: '', due: 1 }, options)).toEqual([
+    'All tasks are solved.',
+    '',
+    '1 interview question is due: npx grade interview',
+  ]);
 });
 
 test('no line is wider than the terminal', () => {
-  const lines = nextLines({ next: standing, missing: [], goal: 'word '.repeat(60), due: 12 }, { ...options, width: 46 });
+  const lines = nextLines(
+    { next: standing, missing: [], goal: 'word '.repeat(60), due: 12 },
+    { ...options, width: 46 },
+  );
   expect(lines.filter((line) => widthOf(line) > 46 && !line.includes('tasks/'))).toEqual([]);
 });

@@ -31,7 +31,12 @@ export function nextLines({ next, missing, goal, due }: WayOn, options: ReportOp
   ];
 }
 
-function taskLines(next: TaskStanding, missing: readonly string[], goal: string, options: ReportOptions): readonly string[] {
+function taskLines(
+  next: TaskStanding,
+  missing: readonly string[],
+  goal: string,
+  options: ReportOptions,
+): readonly string[] {
   const { task, best, max } = next;
   const room = readingWidth(options.width);
   const left = `Next: ${shortId(task.id)} ${escapeText(task.manifest.title)}`;
@@ -57,7 +62,9 @@ function reasonFor({ task, started }: TaskStanding, missing: readonly string[]):
   return [
     ...(started ? [`You have begun it: npx grade hint ${shortId(task.id)} gives a hint at its last failure.`] : []),
     ...(needs.length > 0 ? [`It builds on ${listed(needs)}.`] : []),
-    ...(missing.length > 0 ? [`Until you have solved ${listed(missing)}, the grader uses its own solution there.`] : []),
+    ...(missing.length > 0
+      ? [`Until you have solved ${listed(missing)}, the grader uses its own solution there.`]
+      : []),
   ].join(' ');
 }
 

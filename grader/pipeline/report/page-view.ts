@@ -68,7 +68,10 @@ export interface ComparisonView {
   readonly name: string;
   readonly title: string;
   readonly columns: readonly string[];
-  readonly rows: readonly { readonly aspect: string; readonly cells: readonly { readonly column: string; readonly text: string }[] }[];
+  readonly rows: readonly {
+    readonly aspect: string;
+    readonly cells: readonly { readonly column: string; readonly text: string }[];
+  }[];
   readonly before: Prose;
   readonly after: Prose;
 }
@@ -93,14 +96,20 @@ export function pageView(result: Results, workbook: Workbook, root: string, { ta
   const { broken, goal, questions, mistakes, comparisons, glossary } = workbook;
   const run = runView(result, root);
   const isOnly = run.tasks.length === 1;
-  const outcomes = run.tasks.map((view, i) => outcomeView(withWaysOn(view, result.tasks[i], workbook, root), result.tasks[i], { mistakes, players, isOnly }));
+  const outcomes = run.tasks.map((view, i) =>
+    outcomeView(withWaysOn(view, result.tasks[i], workbook, root), result.tasks[i], { mistakes, players, isOnly }),
+  );
   const map = mapView(standingsOf(workbook.tasks, withGraded(workbook.progress, result.tasks.filter(isJudged))));
   const titles = new Map(workbook.tasks.map(({ id, manifest }) => [id, escapeText(manifest.title)]));
-  const chapterOf = <Entry>(entries: readonly { readonly task: string | null; readonly entry: Entry }[]): Chapter<Entry> => ({
+  const chapterOf = <Entry>(
+    entries: readonly { readonly task: string | null; readonly entry: Entry }[],
+  ): Chapter<Entry> => ({
     count: entries.length,
     groups: [...titles, [null, 'In any task'] as const].flatMap(([task, title]) => {
       const own = entries.filter((one) => one.task === task).map(({ entry }) => entry);
-      return own.length === 0 ? [] : [{ id: task === null ? '' : shortId(task), folder: task ?? '', title, entries: own }];
+      return own.length === 0
+        ? []
+        : [{ id: task === null ? '' : shortId(task), folder: task ?? '', title, entries: own }];
     }),
   });
   return {
@@ -111,9 +120,12 @@ export function pageView(result: Results, workbook: Workbook, root: string, { ta
     goal: { markdown: goal, folder: `${tasks}/${map.next?.folder ?? ''}` },
     broken: broken.map(({ message }) => escapeText(message)),
     tasks,
-    questions: chapterOf(questions.map(({ task, question, answer }) => (
-      { task: task.id, entry: { question, answer: { markdown: answer, folder: `${tasks}/${task.id}` } } }
-    ))),
+    questions: chapterOf(
+      questions.map(({ task, question, answer }) => ({
+        task: task.id,
+        entry: { question, answer: { markdown: answer, folder: `${tasks}/${task.id}` } },
+      })),
+    ),
     mistakes: chapterOf(mistakes.map((mistake) => ({ task: mistake.task, entry: mistakeView(mistake) }))),
     comparisons: comparisons.map((one) => comparisonView(one, `${tasks}/comparisons`)),
     concepts: glossary.map(({ term, also, text, source, tasks: users }) => ({
@@ -127,7 +139,12 @@ export function pageView(result: Results, workbook: Workbook, root: string, { ta
 }
 
 /** Where there is a workbook to go on in, a solved task says what else there is to it. */
-function withWaysOn(view: TaskView, result: TaskResult | undefined, { tasks, questions }: Workbook, root: string): TaskView {
+function withWaysOn(
+  view: TaskView,
+  result: TaskResult | undefined,
+  { tasks, questions }: Workbook,
+  root: string,
+): TaskView {
   if (!result || !isSolved(result) || !tasks.some(({ id }) => id === result.task)) return view;
   const next = solvedOnPage(solvedView(root, result.task, questions));
   return next.commands.length > 0 ? { ...view, next } : view;
@@ -138,14 +155,29 @@ interface Around extends Pick<PageLinks, 'players'> {
   readonly isOnly: boolean;
 }
 
-function outcomeView(view: TaskView, result: TaskResult | undefined, { mistakes, players, isOnly }: Around): OutcomeView {
+function outcomeView(
+  view: TaskView,
+  result: TaskResult | undefined,
+  { mistakes, players, isOnly }: Around,
+): OutcomeView {
   const diagnoses = view.diagnoses.map((diagnosis, i) => {
     const mistake = mistakes.find(({ id }) => id === result?.diagnoses?.[i]?.mistake);
     return { ...diagnosis, mistake: mistake ? mistakeView(mistake) : null };
   });
-  const results = [true, false].flatMap((isFailure) => view.results.filter(({ tone }) => (tone === 'bad') === isFailure));
+  const results = [true, false].flatMap((isFailure) =>
+    view.results.filter(({ tone }) => (tone === 'bad') === isFailure),
+  );
   const told = toldAmong(results.filter(({ tone }) => tone === 'bad'))?.test;
-  return { ...view, folder: result?.task ?? '', diagnoses, results: results.map((test) => ({ ...test, isOpen: isOnly && test === told, player: players.get(test.anchor) ?? '' })) };
+  return {
+    ...view,
+    folder: result?.task ?? '',
+    diagnoses,
+    results: results.map((test) => ({
+      ...test,
+      isOpen: isOnly && test === told,
+      player: players.get(test.anchor) ?? '',
+    })),
+  };
 }
 
 function mistakeView({ title, symptom, hints, why, fix, source }: FiledMistake): MistakeView {
@@ -159,7 +191,10 @@ function comparisonView({ name, title, columns, rows, before, after }: Compariso
     name,
     title,
     columns,
-    rows: rows.map(({ aspect, cells }) => ({ aspect, cells: cells.map((text, i) => ({ column: columns[i] ?? '', text })) })),
+    rows: rows.map(({ aspect, cells }) => ({
+      aspect,
+      cells: cells.map((text, i) => ({ column: columns[i] ?? '', text })),
+    })),
     before: { markdown: before, folder },
     after: { markdown: after, folder },
   };

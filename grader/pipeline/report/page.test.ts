@@ -19,17 +19,27 @@ const markdown = await renderPage('markdown', everyOutcome, workbook);
 const terminal = runLines(everyOutcome, { root: workbook, width: 100, paint: plain }).join('\n');
 
 test('each report of every outcome is as it was', async () => {
-  await expect(html.replace(css, '').replace(script, '').replace(/sha256-[^']*/, '')).toMatchFileSnapshot('golden/report.html');
+  await expect(
+    html
+      .replace(css, '')
+      .replace(script, '')
+      .replace(/sha256-[^']*/, ''),
+  ).toMatchFileSnapshot('golden/report.html');
   await expect(markdown).toMatchFileSnapshot('golden/report.md');
   await expect(`${terminal}\n`).toMatchFileSnapshot('golden/report.txt');
 });
 
 test('terminal, page and Markdown agree on verdicts and points', () => {
-  const told = (text: string, pattern: RegExp): string[] => Array.from(text.matchAll(pattern), ([, ...groups]) => groups.join(' '));
+  const told = (text: string, pattern: RegExp): string[] =>
+    Array.from(text.matchAll(pattern), ([, ...groups]) => groups.join(' '));
   const verdicts = told(terminal, /^ {2}([✓✗·!]) (\S.*?) (?:\(.*\))? *Raft §5.4.2$/gm);
   expect(verdicts).toHaveLength(15);
   // There the failures of a task come first.
-  expect(told(html, /<span class="mark"[^>]*>(.)<.*?<span class="name">([^<]*)/g).map(decode).sort()).toEqual([...verdicts].sort());
+  expect(
+    told(html, /<span class="mark"[^>]*>(.)<.*?<span class="name">([^<]*)/g)
+      .map(decode)
+      .sort(),
+  ).toEqual([...verdicts].sort());
   expect(told(markdown, /^\| ([✓✗·!]) \| (.*?)(?:<br>.*| \(.*\))? \| Raft/gm)).toEqual(verdicts);
 
   const points = told(terminal, /^(task-\d+) .*?(\d+ of \d+ tests?, \d+ of \d+ points)$/gm);
@@ -45,15 +55,25 @@ test('terminal, page and Markdown agree on verdicts and points', () => {
 const alone = await renderWorkbook({ ...everyOutcome, tasks: everyOutcome.tasks.slice(0, 1) }, smallWorkbook, workbook);
 
 test('of one task the page tells first, and of several after the map', () => {
-  const order = (page: string): string[] => Array.from(page.matchAll(/<h1 id="([^"]*)">|<(?:ol) class="(tests)"|class="(map)"/g), ([, ...found]) => found.join(''));
+  const order = (page: string): string[] =>
+    Array.from(page.matchAll(/<h1 id="([^"]*)">|<(?:ol) class="(tests)"|class="(map)"/g), ([, ...found]) =>
+      found.join(''),
+    );
   expect(order(alone)).toEqual(['task-03', 'tests', 'map']);
   expect(order(html).slice(0, 3)).toEqual(['tasks-title', 'map', 'tests']);
 });
 
 test('of one task, the failure that the terminal tells is open', () => {
-  const lines = runLines({ ...everyOutcome, tasks: everyOutcome.tasks.slice(0, 1) }, { root: workbook, width: 100, paint: plain }, screenLines);
+  const lines = runLines(
+    { ...everyOutcome, tasks: everyOutcome.tasks.slice(0, 1) },
+    { root: workbook, width: 100, paint: plain },
+    screenLines,
+  );
   const [told] = lines.flatMap((line) => /^ {2}✗ (.*?)(?: {2,}.*)?$/.exec(line)?.[1] ?? []);
-  const open = Array.from(alone.matchAll(/<details open>\n<summary class="line">.*?<span class="name">([^<]*?)\s*</g), ([, name = '']) => decode(name));
+  const open = Array.from(
+    alone.matchAll(/<details open>\n<summary class="line">.*?<span class="name">([^<]*?)\s*</g),
+    ([, name = '']) => decode(name),
+  );
   expect(open).toEqual([told]);
 });
 
@@ -75,8 +95,15 @@ test('a hint is behind the one before it, and an answer behind its question', ()
   };
   expect(opened('Who could still win?')).toEqual(['A question to ask yourself']);
   expect(opened('Copies of the current term count.')).toEqual(['A question to ask yourself', 'The rule']);
-  expect(opened('Ask for the term.')).toEqual(['A question to ask yourself', 'The rule', 'Why it happens, and the fix']);
-  expect(opened('Three, for any two majorities')).toEqual(['<h3>Commitment</h3> <span class="count">1</span>', 'How many of <code>5</code> &lt;servers&gt; are a majority?']);
+  expect(opened('Ask for the term.')).toEqual([
+    'A question to ask yourself',
+    'The rule',
+    'Why it happens, and the fix',
+  ]);
+  expect(opened('Three, for any two majorities')).toEqual([
+    '<h3>Commitment</h3> <span class="count">1</span>',
+    'How many of <code>5</code> &lt;servers&gt; are a majority?',
+  ]);
 });
 
 test.each([html, alone])('the page is well formed, and its links lead somewhere', (page) => {
@@ -95,24 +122,34 @@ test.each([html, alone])('the page is well formed, and its links lead somewhere'
 
 test('the page loads nothing, and runs nothing but its own script', () => {
   const hash = `sha256-${createHash('sha256').update(script).digest('base64')}`;
-  expect(html).toContain(`<meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'; script-src '${hash}'">`);
+  expect(html).toContain(
+    `<meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'; script-src '${hash}'">`,
+  );
   const rest = html.replace(`<script>${script}</script>`, '');
-  expect(rest).not.toMatch(/\b(?:src|srcset|action)=|href="(?!#|\.\.\/tasks\/)|url\(|@import|\/\/|<(?:script|link|iframe|object|embed|base)\b|\son\w+=/i);
+  expect(rest).not.toMatch(
+    /\b(?:src|srcset|action)=|href="(?!#|\.\.\/tasks\/)|url\(|@import|\/\/|<(?:script|link|iframe|object|embed|base)\b|\son\w+=/i,
+  );
 });
 
-test.each(['light', 'dark'])('the page can be read: every text of the %s scheme has a contrast of 4.5 at least', (scheme) => {
-  const [light = '', dark = ''] = css.split('@media (prefers-color-scheme: dark)');
-  const colors = Object.fromEntries(
-    Array.from((scheme === 'light' ? light : dark).matchAll(/--(\w+): (#\w{6});/g), ([, name = '', color = '']) => [name, luminance(color)]),
-  );
-  const contrasts = ['ink', 'quiet', 'link', 'good', 'bad', 'open'].flatMap((text) =>
-    ['paper', 'card', 'code'].map((ground) => {
-      const [less = NaN, more = NaN] = [colors[text] ?? NaN, colors[ground] ?? NaN].sort((a, b) => a - b);
-      return { text, ground, contrast: (more + 0.05) / (less + 0.05) };
-    }),
-  );
-  expect(contrasts.filter(({ contrast }) => !(contrast >= 4.5))).toEqual([]);
-});
+test.each(['light', 'dark'])(
+  'the page can be read: every text of the %s scheme has a contrast of 4.5 at least',
+  (scheme) => {
+    const [light = '', dark = ''] = css.split('@media (prefers-color-scheme: dark)');
+    const colors = Object.fromEntries(
+      Array.from((scheme === 'light' ? light : dark).matchAll(/--(\w+): (#\w{6});/g), ([, name = '', color = '']) => [
+        name,
+        luminance(color),
+      ]),
+    );
+    const contrasts = ['ink', 'quiet', 'link', 'good', 'bad', 'open'].flatMap((text) =>
+      ['paper', 'card', 'code'].map((ground) => {
+        const [less = NaN, more = NaN] = [colors[text] ?? NaN, colors[ground] ?? NaN].sort((a, b) => a - b);
+        return { text, ground, contrast: (more + 0.05) / (less + 0.05) };
+      }),
+    );
+    expect(contrasts.filter(({ contrast }) => !(contrast >= 4.5))).toEqual([]);
+  },
+);
 
 const hostile = [
   '1. <script>alert(1)</script><img src=x onerror=alert(1)>" onclick="x\' {{title}} {{{title}}} {{/each}} &lt;',
@@ -142,7 +179,9 @@ test('nothing that a learner can make the grader say acts in Markdown', async ()
 /** The run of every outcome, with one text in the place of all that may come from a learner or a task. */
 function saying(words: string): RunResult {
   const kept = ['verdict', 'kind', 'finding', 'task'];
-  const text = JSON.stringify(everyOutcome, (key, value: unknown) => (typeof value === 'string' && !kept.includes(key) ? words : value));
+  const text = JSON.stringify(everyOutcome, (key, value: unknown) =>
+    typeof value === 'string' && !kept.includes(key) ? words : value,
+  );
   return JSON.parse(text) as RunResult;
 }
 
@@ -154,7 +193,11 @@ interface Tag {
 
 function tagsOf(page: string): readonly Tag[] {
   const body = page.replace(/<style>[^]*<\/style>/, '').replace(script, '');
-  const tags = Array.from(body.matchAll(/<(\/?)([^\s>]*)[^>]*>/g), ([text, slash, name = '']) => ({ text, name, isEnd: slash === '/' }));
+  const tags = Array.from(body.matchAll(/<(\/?)([^\s>]*)[^>]*>/g), ([text, slash, name = '']) => ({
+    text,
+    name,
+    isEnd: slash === '/',
+  }));
   // What is no tag has no angle bracket left.
   expect(body.replace(/<\/?[a-z!][^<>]*>/g, '')).not.toMatch(/[<>]/);
   return tags;
@@ -167,11 +210,14 @@ function skeletonOf(document: string): readonly string[] {
     .replaceAll(/(?<!`)(`+)(?!`)[^\n]*?(?<!`)\1(?!`)/g, '(code)')
     .split('\n')
     .map((line) => line.replaceAll(/&#\d+;|<br>/g, '§'))
-    .map((line) => `${/^[^\w(§]*/.exec(line)?.[0] ?? ''} ${(line.match(/<[^>]*>|[<>&`*_|[\]\\~$]|@\w|#\w|:\/\/|\(code\)/g) ?? []).join(' ')}`);
+    .map(
+      (line) =>
+        `${/^[^\w(§]*/.exec(line)?.[0] ?? ''} ${(line.match(/<[^>]*>|[<>&`*_|[\]\\~$]|@\w|#\w|:\/\/|\(code\)/g) ?? []).join(' ')}`,
+    );
 }
 
 function decode(text: string): string {
-  return text.replaceAll('&#x27;', '\'').trim();
+  return text.replaceAll('&#x27;', "'").trim();
 }
 
 /** Relative luminance as WCAG 2.2 defines it. */
@@ -184,10 +230,40 @@ function luminance(color: string): number {
 
 test('what clients saw is drawn in every report, and nothing in it is markup', async () => {
   const [task] = everyOutcome.tasks;
-  const read = { client: 'C1', call: 'read <k>', result: '1', isTelling: true, invokedAt: 0, returnedAt: 1, isWrong: true };
-  const history = { key: '<k>', sentence: 'It must be 2 & no less.', got: '1', expected: '2', shown: [read], others: 0, claim: 'Nothing explains this.' };
-  const tests = [{ name: 'reads', suite: 'unit', source: 'Raft §8', points: 1, verdict: 'fail', failure: { summary: 'Stale.', history }, runs: 1, events: 1 }] as const;
-  const result: RunResult = { ...everyOutcome, tasks: [{ ...task, task: 'task-10-kv', title: 'KV', file: 'x.ts', tests, points: 0, maxPoints: 1 }] };
+  const read = {
+    client: 'C1',
+    call: 'read <k>',
+    result: '1',
+    isTelling: true,
+    invokedAt: 0,
+    returnedAt: 1,
+    isWrong: true,
+  };
+  const history = {
+    key: '<k>',
+    sentence: 'It must be 2 & no less.',
+    got: '1',
+    expected: '2',
+    shown: [read],
+    others: 0,
+    claim: 'Nothing explains this.',
+  };
+  const tests = [
+    {
+      name: 'reads',
+      suite: 'unit',
+      source: 'Raft §8',
+      points: 1,
+      verdict: 'fail',
+      failure: { summary: 'Stale.', history },
+      runs: 1,
+      events: 1,
+    },
+  ] as const;
+  const result: RunResult = {
+    ...everyOutcome,
+    tasks: [{ ...task, task: 'task-10-kv', title: 'KV', file: 'x.ts', tests, points: 0, maxPoints: 1 }],
+  };
   const bar = 'C1  ┝━━read <k> → 1━━┥';
   expect(runLines(result, { root: workbook, width: 100, paint: plain }).join('\n')).toContain(bar);
   expect(await renderPage('markdown', result, workbook)).toContain(bar);

@@ -28,20 +28,44 @@ interface Page {
  * Templates only pick and repeat: what is told is decided in the views. A page fetches nothing, and its content policy lets no scripts run but the
  * search and the trace viewer, without which everything else works.
  */
-export async function renderPage(format: PageFormat, result: Results, root: string, file?: string, players?: ReadonlyMap<string, string>): Promise<string> {
+export async function renderPage(
+  format: PageFormat,
+  result: Results,
+  root: string,
+  file?: string,
+  players?: ReadonlyMap<string, string>,
+): Promise<string> {
   if (format === 'markdown') return fill(markdownPage(result, root), root);
   return renderWorkbook(result, file === undefined ? emptyWorkbook : await readWorkbook(root), root, file, players);
 }
 
-export async function renderWorkbook(result: Results, workbook: Workbook, root: string, file = join(root, '.grade', 'report.html'), players: ReadonlyMap<string, string> = new Map()): Promise<string> {
+export async function renderWorkbook(
+  result: Results,
+  workbook: Workbook,
+  root: string,
+  file = join(root, '.grade', 'report.html'),
+  players: ReadonlyMap<string, string> = new Map(),
+): Promise<string> {
   const linkTo = (other: string): string => relative(dirname(file), other).split(sep).map(encodeURIComponent).join('/');
-  const links = { tasks: linkTo(join(root, 'tasks')), players: new Map([...players].map(([place, player]) => [place, `${linkTo(player)}#${place}`])) };
+  const links = {
+    tasks: linkTo(join(root, 'tasks')),
+    players: new Map([...players].map(([place, player]) => [place, `${linkTo(player)}#${place}`])),
+  };
   const script = await readFile(join(root, 'templates', 'report-find.js'), 'utf8');
   const page = {
     template: 'report.html.hbs',
-    partials: { style: 'report.css', map: 'report-map.html.hbs', outcome: 'report-outcome.html.hbs', ladder: 'report-ladder.html.hbs' },
+    partials: {
+      style: 'report.css',
+      map: 'report-map.html.hbs',
+      outcome: 'report-outcome.html.hbs',
+      ladder: 'report-ladder.html.hbs',
+    },
     helpers: { ...(await proseWriter()), run: runWriter(result) },
-    view: { ...pageView(result, workbook, root, links), scripts: [{ text: script, hash: policyHash(script) }], viewer: await viewerFor(result, root) },
+    view: {
+      ...pageView(result, workbook, root, links),
+      scripts: [{ text: script, hash: policyHash(script) }],
+      viewer: await viewerFor(result, root),
+    },
   };
   return fill(page, root);
 }

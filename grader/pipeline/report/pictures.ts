@@ -34,7 +34,16 @@ export function viewerIn(root: string): Promise<Viewer> {
 async function compileViewer(root: string): Promise<Viewer> {
   const { build } = await import('esbuild');
   const compile = async (file: string): Promise<string> => {
-    const { outputFiles } = await build({ entryPoints: [join(root, 'templates/viewer', file)], bundle: true, write: false, format: 'iife', target: 'es2022', minify: true, charset: 'utf8', logLevel: 'silent' });
+    const { outputFiles } = await build({
+      entryPoints: [join(root, 'templates/viewer', file)],
+      bundle: true,
+      write: false,
+      format: 'iife',
+      target: 'es2022',
+      minify: true,
+      charset: 'utf8',
+      logLevel: 'silent',
+    });
     return outputFiles[0]?.text.trim() ?? '';
   };
   const [script, style] = await Promise.all([compile('main.ts'), compile('viewer.css')]);
@@ -48,11 +57,19 @@ export function policyHash(script: string): string {
 
 /** Writes the run of the test with this anchor into a page, where its failure is told; nothing for one without a run. */
 export function runWriter({ tasks }: Pick<RunResult, 'tasks'>): (anchor: string) => string {
-  const tests = new Map(tasks.flatMap(({ task, tests: all, cause }) => all.map((test, i) => [anchorOf(task, i), { ...test, cause }] as const)));
+  const tests = new Map(
+    tasks.flatMap(({ task, tests: all, cause }) =>
+      all.map((test, i) => [anchorOf(task, i), { ...test, cause }] as const),
+    ),
+  );
   return (anchor) => {
     const { diagram, failure, cause } = tests.get(anchor) ?? {};
     const drawn = diagram ?? (failure && diagramOf(failure, cause));
-    return drawn ? pictureElement([{ name: '', diagram: drawn, ...(failure?.history && { history: historyView(failure.history) }) }]) : '';
+    return drawn
+      ? pictureElement([
+          { name: '', diagram: drawn, ...(failure?.history && { history: historyView(failure.history) }) },
+        ])
+      : '';
   };
 }
 
@@ -63,5 +80,8 @@ export function pictureElement(pictures: readonly Picture[]): string {
 
 /** Data for a script, as text that ends no element and no line. */
 export function scriptData(value: unknown): string {
-  return JSON.stringify(value).replaceAll(/[<>&\u2028\u2029]/g, (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`);
+  return JSON.stringify(value).replaceAll(
+    /[<>&\u2028\u2029]/g,
+    (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`,
+  );
 }

@@ -5,15 +5,23 @@ const { prose, words } = await proseWriter();
 const written = (markdown: string): string => prose({ markdown, folder: '../tasks/task-03-commitment' }).trim();
 
 test('links lead to where the file they stand in means them to', () => {
-  expect(written('See [task 6](../task-06-live-commitment/README.md).')).toBe('<p>See <a href="../tasks/task-06-live-commitment/README.md">task 6</a>.</p>');
+  expect(written('See [task 6](../task-06-live-commitment/README.md).')).toBe(
+    '<p>See <a href="../tasks/task-06-live-commitment/README.md">task 6</a>.</p>',
+  );
 });
 
-test.each(['[x](https://example.org)', '[x](javascript:alert(1))', '[x](&#106;avascript:alert(1))', '[x](//example.org)', '[x](/etc/passwd)', '<https://example.org>'])(
-  'there is no link in %s',
-  (markdown) => expect(written(markdown)).not.toContain('<a'),
-);
+test.each([
+  '[x](https://example.org)',
+  '[x](javascript:alert(1))',
+  '[x](&#106;avascript:alert(1))',
+  '[x](//example.org)',
+  '[x](/etc/passwd)',
+  '<https://example.org>',
+])('there is no link in %s', (markdown) => expect(written(markdown)).not.toContain('<a'));
 
 test('nothing in a text is markup but Markdown’s own, and nothing is embedded', () => {
-  expect(written('<img src=x onerror=alert(1)> ![y](z.png) \u202e')).toBe('<p>&lt;img src=x onerror=alert(1)&gt; !<a href="../tasks/task-03-commitment/z.png">y</a> \\u{202e}</p>');
+  expect(written('<img src=x onerror=alert(1)> ![y](z.png) \u202e')).toBe(
+    '<p>&lt;img src=x onerror=alert(1)&gt; !<a href="../tasks/task-03-commitment/z.png">y</a> \\u{202e}</p>',
+  );
   expect(words('`a<b` *c*')).toBe('<code>a&lt;b</code> <em>c</em>');
 });

@@ -3,7 +3,11 @@ import type { ReportOptions } from './paint.ts';
 import { readingWidth, wrap } from './wrap.ts';
 
 /** Markdown prose for a terminal: paragraphs and lists are wrapped, fences stay as they are, and of links the words are left. */
-export function proseLines(markdown: string, { width, paint }: Pick<ReportOptions, 'width' | 'paint'>, indent = '  '): readonly string[] {
+export function proseLines(
+  markdown: string,
+  { width, paint }: Pick<ReportOptions, 'width' | 'paint'>,
+  indent = '  ',
+): readonly string[] {
   const room = readingWidth(width) - indent.length;
   return blocksOf(markdown).flatMap((block, i) => {
     const lines = block.kind === 'heading' ? [paint.strong(inlineText(block.text))] : linesOf(block, room);
@@ -11,7 +15,9 @@ export function proseLines(markdown: string, { width, paint }: Pick<ReportOption
   });
 }
 
-type Block = { readonly kind: 'heading' | 'paragraph' | 'fence'; readonly text: string } | { readonly kind: 'list'; readonly items: readonly Item[] };
+type Block =
+  | { readonly kind: 'heading' | 'paragraph' | 'fence'; readonly text: string }
+  | { readonly kind: 'list'; readonly items: readonly Item[] };
 
 interface Item {
   readonly mark: string;
@@ -39,7 +45,13 @@ function blocksOf(markdown: string): readonly Block[] {
   const pieces = markdown.replaceAll('\r\n', '\n').split(/^ *(?:```|~~~)[^\n]*\n([^]*?)^ *(?:```|~~~) *$/m);
   for (const [i, piece] of pieces.entries()) {
     if (i % 2 === 1) blocks.push({ kind: 'fence', text: piece.replace(/\n$/, '') });
-    else blocks.push(...piece.split(/\n\s*\n/).filter((text) => text.trim() !== '').map(blockOf));
+    else
+      blocks.push(
+        ...piece
+          .split(/\n\s*\n/)
+          .filter((text) => text.trim() !== '')
+          .map(blockOf),
+      );
   }
   return blocks;
 }
@@ -67,7 +79,8 @@ function isItem(line: string): boolean {
 export function inlineText(markdown: string): string {
   const plain = markdown.replaceAll(
     /(`[^`]+`)|\[([^\]]+)\]\([^)]*\)|\*\*(?=\S)([^*]+)\*\*|\*(?=\S)([^*]+?)(?<=\S)\*|\\([\\`*_[\]|])/g,
-    (all, ...groups: readonly (string | undefined)[]) => groups.slice(0, 5).find((group) => typeof group === 'string') ?? all,
+    (all, ...groups: readonly (string | undefined)[]) =>
+      groups.slice(0, 5).find((group) => typeof group === 'string') ?? all,
   );
   return escapeText(plain.trim());
 }

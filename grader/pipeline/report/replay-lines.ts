@@ -31,13 +31,24 @@ export function replayLines(result: RunResult, options: ReplayOptions): readonly
     if (task.problem) return taskLines(task, options);
     const told = task.tests.filter((test) => test.told?.length || isFailed(test));
     if (told.length === 0) {
-      return [`With seed ${result.firstSeed}, nothing fails in ${plural(task.tests.length, 'test')} of ${shortId(task.task)}. --whole tells runs that pass.`];
+      return [
+        `With seed ${result.firstSeed}, nothing fails in ${plural(task.tests.length, 'test')} of ${shortId(task.task)}. --whole tells runs that pass.`,
+      ];
     }
-    const shown = options.isFull || options.isWhole ? told : told.filter(({ name }) => name === shownIn(task, options.root));
+    const shown =
+      options.isFull || options.isWhole ? told : told.filter(({ name }) => name === shownIn(task, options.root));
     const others = told.filter((test) => !shown.includes(test));
     return [
       ...shown.flatMap((test, i) => [...(i > 0 ? [''] : []), ...replayedLines(task, test, options)]),
-      ...(others.length > 0 ? ['', ...wrap(`${plural(others.length, 'other test')} ${others.length === 1 ? 'fails' : 'fail'} too: --test tells one of them, --all tells everything.`, options.width)] : []),
+      ...(others.length > 0
+        ? [
+            '',
+            ...wrap(
+              `${plural(others.length, 'other test')} ${others.length === 1 ? 'fails' : 'fail'} too: --test tells one of them, --all tells everything.`,
+              options.width,
+            ),
+          ]
+        : []),
     ];
   });
 }
@@ -59,7 +70,19 @@ function replayedLines({ file }: TaskResult, test: TestResult, options: ReplayOp
   // It was found in the run as it is shown: in the whole one, the same may have done no harm before.
   const isAsFound = !options.isWhole || failure?.shrunkFrom === undefined;
   const wrong = cause && isAsFound ? wrongScene(failed?.story ?? [], cause) : undefined;
-  const runs = told.flatMap((run) => ['', ...indented(aboutRun(run, isFull), options), '', ...storyLines(run, { width, paint, isFull, isCut: failure !== undefined, file, ...(run === failed && { cause, wrong }) })]);
+  const runs = told.flatMap((run) => [
+    '',
+    ...indented(aboutRun(run, isFull), options),
+    '',
+    ...storyLines(run, {
+      width,
+      paint,
+      isFull,
+      isCut: failure !== undefined,
+      file,
+      ...(run === failed && { cause, wrong }),
+    }),
+  ]);
   if (!failure) return [...titleLines(test, options), ...runs];
   // What has been told already is not said again.
   const { schedule: _schedule, during: _during, ...rest } = failure;
@@ -71,13 +94,20 @@ function replayedLines({ file }: TaskResult, test: TestResult, options: ReplayOp
     ...runs,
     '',
     ...[...ending, ...fault].map((line) => INDENT + line),
-    ...(wrong ? indented(`It goes wrong at event ${wrong.number}, marked ▶ above.`, options).map(paint.strong) : stuckLines(told, options)),
+    ...(wrong
+      ? indented(`It goes wrong at event ${wrong.number}, marked ▶ above.`, options).map(paint.strong)
+      : stuckLines(told, options)),
   ];
 }
 
 function aboutRun(run: ToldRun, isFull: boolean): string {
   const { during, seed, hash } = run;
-  return [during, ...(seed === undefined ? [] : [`seed ${seed}`]), plural(eventsIn(run), 'event'), ...(isFull ? [`sha-256 ${hash}`] : [])].join(', ');
+  return [
+    during,
+    ...(seed === undefined ? [] : [`seed ${seed}`]),
+    plural(eventsIn(run), 'event'),
+    ...(isFull ? [`sha-256 ${hash}`] : []),
+  ].join(', ');
 }
 
 /** Where something never came about, the last event that changed anything at a server that lacks it. */
@@ -85,8 +115,12 @@ function stuckLines(told: readonly ToldRun[], options: ReplayOptions): readonly 
   return told.flatMap(({ story = [], ending }) => {
     if (!ending?.rule || ending.isEvent) return [];
     return ending.nodes.flatMap((node) => {
-      const last = story.findLast(({ number, nodes, isQuiet }) => number !== undefined && nodes[0] === node && !isQuiet);
-      return last ? indented(`Nothing changes at ${node} after event ${last.number}.`, options).map(options.paint.strong) : [];
+      const last = story.findLast(
+        ({ number, nodes, isQuiet }) => number !== undefined && nodes[0] === node && !isQuiet,
+      );
+      return last
+        ? indented(`Nothing changes at ${node} after event ${last.number}.`, options).map(options.paint.strong)
+        : [];
     });
   });
 }
@@ -97,14 +131,21 @@ export function testLines(test: TestResult, options: ReportOptions): readonly st
   const { failure } = test;
   if (!failure) return titleLines(test, options);
   const cause = failure.cause ? causeLines(causeView(failure.cause), { width, paint }) : [];
-  return [...titleLines(test, options), ...[...failureLines(failureView(failure, root), width - INDENT.length), ...cause].map((line) => INDENT + line)];
+  return [
+    ...titleLines(test, options),
+    ...[...failureLines(failureView(failure, root), width - INDENT.length), ...cause].map((line) => INDENT + line),
+  ];
 }
 
 function titleLines(test: TestResult, { width, paint }: ReportOptions): readonly string[] {
   const { name, source } = test;
   const mark = isFailed(test) ? paint.bad('✗') : paint.good('✓');
   const [first = '', ...rest] = wrap(escapeText(name), width - INDENT.length);
-  return [`${mark} ${paint.strong(first)}`, ...rest.map((line) => INDENT + paint.strong(line)), ...wrap(escapeText(source), width - INDENT.length).map((line) => INDENT + paint.dim(line))];
+  return [
+    `${mark} ${paint.strong(first)}`,
+    ...rest.map((line) => INDENT + paint.strong(line)),
+    ...wrap(escapeText(source), width - INDENT.length).map((line) => INDENT + paint.dim(line)),
+  ];
 }
 
 function indented(text: string, { width }: ReportOptions): readonly string[] {

@@ -12,7 +12,15 @@ import { eventsIn, replayedRuns } from './replayed-runs.ts';
 export async function renderReplay(result: RunResult, reference: RunResult | null, root: string): Promise<string> {
   const [task] = result.tasks;
   const runs = task ? replayedRuns(task, reference?.tasks[0]) : [];
-  return fill({ template: 'replay.html.hbs', partials: { style: 'report.css' }, helpers: {}, view: { title: titleOf(result, task), viewer: await viewerIn(root), runs: runs.map(runView) } }, root);
+  return fill(
+    {
+      template: 'replay.html.hbs',
+      partials: { style: 'report.css' },
+      helpers: {},
+      view: { title: titleOf(result, task), viewer: await viewerIn(root), runs: runs.map(runView) },
+    },
+    root,
+  );
 }
 
 function titleOf({ firstSeed }: RunResult, task: TaskResult | undefined): string {
@@ -30,8 +38,13 @@ function runView({ test, told, reference }: ReplayedRun): object {
   return {
     test: escapeText(test.name),
     outcome: escapeText(told.ending?.summary ?? test.failure?.summary ?? 'Nothing went wrong.'),
-    during: escapeText(`${told.during}${told.seed === undefined ? '' : `, seed ${told.seed}`}, ${plural(eventsIn(told), 'event')}`),
+    during: escapeText(
+      `${told.during}${told.seed === undefined ? '' : `, seed ${told.seed}`}, ${plural(eventsIn(told), 'event')}`,
+    ),
     picture: pictures.length > 0 ? pictureElement(pictures) : '',
-    told: both.map(({ name, run }) => ({ name: reference ? `${name}, every event` : 'Every event', lines: run.lines.map(escapeText) })),
+    told: both.map(({ name, run }) => ({
+      name: reference ? `${name}, every event` : 'Every event',
+      lines: run.lines.map(escapeText),
+    })),
   };
 }

@@ -11,7 +11,11 @@ export interface ReplayedRun {
 export function replayedRuns({ tests }: TaskResult, reference: TaskResult | undefined): readonly ReplayedRun[] {
   return tests.flatMap((test) => {
     const others = reference?.tests.find(({ name }) => name === test.name)?.told ?? [];
-    return (test.told ?? []).map((told) => ({ test, told, reference: others.find(({ during, seed }) => during === told.during && seed === told.seed) }));
+    return (test.told ?? []).map((told) => ({
+      test,
+      told,
+      reference: others.find(({ during, seed }) => during === told.during && seed === told.seed),
+    }));
   });
 }
 

@@ -13,7 +13,16 @@ import { widthOf, wrap } from './wrap.ts';
 const options = { root: '/book', width: 80, paint: plain };
 
 function testResult(name: string, verdict: TestResult['verdict'], failure?: Failure): TestResult {
-  return { name, suite: 'unit', source: 'Raft §5.4.2', points: 2, verdict, runs: 1, events: 1, ...(failure && { failure }) };
+  return {
+    name,
+    suite: 'unit',
+    source: 'Raft §5.4.2',
+    points: 2,
+    verdict,
+    runs: 1,
+    events: 1,
+    ...(failure && { failure }),
+  };
 }
 
 function taskResult(...tests: TestResult[]): TaskResult {
@@ -41,7 +50,9 @@ const failure: Failure = {
 
 test('a search that could not try everything passes, and says so', () => {
   const cut = { ...testResult('survives every order of events', 'pass'), reach: { [CUT]: 1, 'states explored': 9 } };
-  expect(taskLines(taskResult(cut), options).join('\n')).toContain('✓ survives every order of events (search cut short)');
+  expect(taskLines(taskResult(cut), options).join('\n')).toContain(
+    '✓ survives every order of events (search cut short)',
+  );
 });
 
 test('a failure is shown whole once, with the command that repeats it', () => {
@@ -68,8 +79,16 @@ test('a failure is shown whole once, with the command that repeats it', () => {
 });
 
 test('where runs are long, the shortest is told, and the others by a command each', () => {
-  const after = (summary: string, steps: number): Failure => ({ ...failure, summary, schedule: Array.from({ length: steps }, (_, i) => `${i} ms`.padStart(8) + `  ${summary} ${i}`) });
-  const tests = [testResult('loses an entry', 'fail', after('long', 90)), testResult('loses a vote', 'fail', after('short', 60)), testResult('loses count', 'fail', after('longer', 91))];
+  const after = (summary: string, steps: number): Failure => ({
+    ...failure,
+    summary,
+    schedule: Array.from({ length: steps }, (_, i) => `${i} ms`.padStart(8) + `  ${summary} ${i}`),
+  });
+  const tests = [
+    testResult('loses an entry', 'fail', after('long', 90)),
+    testResult('loses a vote', 'fail', after('short', 60)),
+    testResult('loses count', 'fail', after('longer', 91)),
+  ];
   const lines = taskLines(taskResult(...tests), { ...options, width: 120 }).join('\n');
   expect(lines).toContain('short 59');
   expect(lines).not.toContain('long 1');
@@ -78,9 +97,13 @@ test('where runs are long, the shortest is told, and the others by a command eac
 });
 
 test('logs are told by their terms, unless these are equal', () => {
-  const log = (...terms: number[]): string => `[${terms.map((term, i) => `{"command":{"key":"k${i}","op":"put","value":"term ${term}"},"term":${term}}`).join(',')}]`;
+  const log = (...terms: number[]): string =>
+    `[${terms.map((term, i) => `{"command":{"key":"k${i}","op":"put","value":"term ${term}"},"term":${term}}`).join(',')}]`;
   const told = (got: string, expected: string): string =>
-    taskLines(taskResult(testResult('one', 'fail', { summary: 'wrong', got: `the log: ${got}`, expected })), { ...options, width: 400 }).join('\n');
+    taskLines(taskResult(testResult('one', 'fail', { summary: 'wrong', got: `the log: ${got}`, expected })), {
+      ...options,
+      width: 400,
+    }).join('\n');
   expect(told(log(1, 1), log(1, 1, 12))).toMatch(/Got: +the log: \[1,1\]\n +Expected: \[1,1,12\]\n/);
   expect(told(log(1), log(1).replace('k0', 'x'))).toContain('"key":"x"');
 });
@@ -134,13 +157,16 @@ test('the gravest thing decides the exit code', () => {
   expect(exitCodeOf(runResult({ interrupted: true, graderError: 'x' }))).toBe(130);
 });
 
-test('the grader\'s own fault is never called the learner\'s', () => {
+test("the grader's own fault is never called the learner's", () => {
   const lines = runLines(runResult({ graderError: 'The suite is wrong.' }, testResult('a', 'pass')), options);
   expect(lines.at(-1)).toBe('The grader itself is at fault, not your code. The suite is wrong.');
 });
 
 test('the JSON document says its format, totals and exit code', () => {
-  const document = JSON.parse(jsonReport(runResult({}, testResult('a', 'pass')), '/workbook')) as Record<string, unknown>;
+  const document = JSON.parse(jsonReport(runResult({}, testResult('a', 'pass')), '/workbook')) as Record<
+    string,
+    unknown
+  >;
   expect(document).toMatchObject({ format: 'the-consensus/run', version: 1, exitCode: 0, points: 2, maxPoints: 2 });
 });
 
@@ -161,7 +187,11 @@ test('the map shows what is done and what comes next', () => {
       tests: [{ name: 'a', suite: 'unit', points: 5, source: 's' }],
     },
   });
-  const tasks = [task('task-01-one', [], 'A'), task('task-02-two', ['task-03-three'], 'A'), task('task-03-three', [], 'B')];
+  const tasks = [
+    task('task-01-one', [], 'A'),
+    task('task-02-two', ['task-03-three'], 'A'),
+    task('task-03-three', [], 'B'),
+  ];
   const progress = { 'task-01-one': { best: 9, last: 5 }, 'task-02-two': { best: 2, last: 1 } };
   expect(mapLines({ tasks, broken: [] }, progress, options).join('\n')).toMatchInlineSnapshot(`
     "The Consensus: 1 of 3 tasks done, 7 of 15 points

@@ -6,7 +6,11 @@ import { runView, type TaskView } from './view.ts';
 import { wrap } from './wrap.ts';
 
 /** The report for a terminal; `tell` says how much of each task. */
-export function runLines(result: Results, options: ReportOptions, tell: (task: TaskView, options: ReportOptions) => readonly string[] = linesOf): readonly string[] {
+export function runLines(
+  result: Results,
+  options: ReportOptions,
+  tell: (task: TaskView, options: ReportOptions) => readonly string[] = linesOf,
+): readonly string[] {
   const { paint, width } = options;
   const { title, hasManyTasks, tasks, interrupted, graderError } = runView(result, options.root);
   return [

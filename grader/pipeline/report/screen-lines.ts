@@ -28,7 +28,11 @@ const INDENT = '      ';
  * A task's report on one screen: one failure with what led to it, where it goes wrong, and the other failing tests by name. Where nothing has
  * failed, the numbers of tests and points say it all, and what is to be written next.
  */
-export function screenLines(task: TaskView, options: ReportOptions, { lines, hasKeys = false }: Room = SCREEN): readonly string[] {
+export function screenLines(
+  task: TaskView,
+  options: ReportOptions,
+  { lines, hasKeys = false }: Room = SCREEN,
+): readonly string[] {
   const failing = task.results.filter(({ tone }) => tone === 'bad');
   const shown = toldAmong(failing);
   if (hasNoFailure(task)) return linesOf({ ...task, results: [] }, options);
@@ -40,12 +44,18 @@ export function screenLines(task: TaskView, options: ReportOptions, { lines, has
     ...task.typeSlips.slice(0, 1).flatMap((text) => slipLines(text, options)),
     `  ${paint.bad(shown.test.mark)} ${cut(labelOf(shown.test), width - 4)}`,
     ...firstLines(shown.failure.summary, width - INDENT.length, SUMMARY_MAX).map((line) => INDENT + line),
-    ...factsOf(shown.failure).flatMap((fact) => firstLines(fact, width - INDENT.length, 2).map((line) => INDENT + line)),
+    ...factsOf(shown.failure).flatMap((fact) =>
+      firstLines(fact, width - INDENT.length, 2).map((line) => INDENT + line),
+    ),
   ];
   const others = failing.filter((test) => test !== shown.test).map(labelOf);
   const foot = [
     ...(task.cause ? ['', ...shortCause(task.cause, options)] : []),
-    ...task.diagnoses.slice(0, 1).flatMap(({ lead, title }) => firstLines(`${lead}: ${title}`, width - 2, 2).map((line) => `  ${paint.strong(line)}`)),
+    ...task.diagnoses
+      .slice(0, 1)
+      .flatMap(({ lead, title }) =>
+        firstLines(`${lead}: ${title}`, width - 2, 2).map((line) => `  ${paint.strong(line)}`),
+      ),
     ...(others.length > 0 ? [fit(`Also failing: ${listed(others, width - 16)}`, '  ')] : []),
     ...(hasKeys ? [] : nextLines(goingOn(task, task.next, shown.test, others.length), options)),
   ];
@@ -65,13 +75,17 @@ export interface Shown {
 /** The failure that is told: the shortest run, or else the first. */
 export function toldAmong(failing: readonly TestView[]): Shown | undefined {
   const told = failing.flatMap((test) => (test.failure ? [{ test, failure: test.failure }] : []));
-  const runs = told.filter(({ failure }) => isRun(failure)).sort((a, b) => a.failure.schedule.length - b.failure.schedule.length);
+  const runs = told
+    .filter(({ failure }) => isRun(failure))
+    .sort((a, b) => a.failure.schedule.length - b.failure.schedule.length);
   return runs[0] ?? told[0];
 }
 
 /** A run tells by itself what came about instead of what; a table's row doesn't. */
 function factsOf(failure: FailureView): readonly string[] {
-  return failure.facts.filter(({ label }) => !isRun(failure) || !['During', 'Got', 'Expected', 'At'].includes(label)).map(({ label, text }) => `${label}: ${text}`);
+  return failure.facts
+    .filter(({ label }) => !isRun(failure) || !['During', 'Got', 'Expected', 'At'].includes(label))
+    .map(({ label, text }) => `${label}: ${text}`);
 }
 
 /** The last events, and how many came before them. */
@@ -97,14 +111,26 @@ function momentLines(moments: readonly Moment[], column: number, width: number, 
 
 /** A line each, and without what the events show. */
 function shortCause(cause: CauseView, options: ReportOptions): readonly string[] {
-  return causeLines({ ...atItsEvent(cause), place: cause.fileAndLine || cause.place }, options, (text, width) => [cut(text, width)]).map((line) => `  ${line}`);
+  return causeLines({ ...atItsEvent(cause), place: cause.fileAndLine || cause.place }, options, (text, width) => [
+    cut(text, width),
+  ]).map((line) => `  ${line}`);
 }
 
 /** Of the commands that help, those that show what had no room here. */
 function goingOn({ id }: TaskView, { commands: [hint] }: NextView, { replay }: TestView, others: number): NextView {
-  const details = { command: `npx grade ${id} --details`, does: others > 0 ? `all ${others + 1} failing tests in full` : 'all that is known of it' };
+  const details = {
+    command: `npx grade ${id} --details`,
+    does: others > 0 ? `all ${others + 1} failing tests in full` : 'all that is known of it',
+  };
   const again = { command: replay.replace(/ --test .*$/, ''), does: 'this run, event by event' };
-  return { sentence: '', commands: [...(hint ? [hint] : []), ...(replay === '' ? [] : [again]), ...(others > 0 || replay === '' ? [details] : [])] };
+  return {
+    sentence: '',
+    commands: [
+      ...(hint ? [hint] : []),
+      ...(replay === '' ? [] : [again]),
+      ...(others > 0 || replay === '' ? [details] : []),
+    ],
+  };
 }
 
 /** As many names as fit, and the number of the others. */

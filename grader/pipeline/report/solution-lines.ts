@@ -24,12 +24,22 @@ export interface Solution {
 
 /** A solution for a terminal: its text, what is different in the learner's own, and what else is right. */
 export function solutionLines(solution: Solution, options: ReportOptions): readonly string[] {
-  return [...designLines(solution, options), '', ...comparisonLines(solution, options), ...othersLines(solution, options.width)];
+  return [
+    ...designLines(solution, options),
+    '',
+    ...comparisonLines(solution, options),
+    ...othersLines(solution, options.width),
+  ];
 }
 
 /** Its text alone. */
 export function designLines({ task, title, name, file, text }: Solution, { paint }: ReportOptions): readonly string[] {
-  return [paint.strong(`${task} ${title}: ${name}`), ...(file === null ? [] : [paint.dim(file)]), '', ...codeLines(text).map((line) => INDENT + escapeText(line))];
+  return [
+    paint.strong(`${task} ${title}: ${name}`),
+    ...(file === null ? [] : [paint.dim(file)]),
+    '',
+    ...codeLines(text).map((line) => INDENT + escapeText(line)),
+  ];
 }
 
 function codeLines(text: string): readonly string[] {
@@ -61,7 +71,10 @@ function comparisonLines({ own, name }: Solution, { paint, width }: ReportOption
 function othersLines({ others }: Solution, width: number): readonly string[] {
   if (others.length === 0) return [];
   const column = Math.max(...others.map(({ command }) => command.length)) + 2;
-  const lines = others.map(({ command, file }) => `${INDENT}${file === null || INDENT.length + column + file.length > width ? command : command.padEnd(column) + file}`);
+  const lines = others.map(
+    ({ command, file }) =>
+      `${INDENT}${file === null || INDENT.length + column + file.length > width ? command : command.padEnd(column) + file}`,
+  );
   return ['', 'Other designs are right, too:', ...lines];
 }
 
@@ -74,7 +87,9 @@ interface Hunk {
 
 /** The parts of a comparison in which something differs, with a few common lines around. */
 export function hunksOf(diff: readonly DiffLine[]): readonly Hunk[] {
-  const isNear = diff.map((_, i) => diff.slice(Math.max(0, i - CONTEXT_LINES), i + CONTEXT_LINES + 1).some(({ of }) => of !== 'both'));
+  const isNear = diff.map((_, i) =>
+    diff.slice(Math.max(0, i - CONTEXT_LINES), i + CONTEXT_LINES + 1).some(({ of }) => of !== 'both'),
+  );
   const hunks: (Hunk & { lines: DiffLine[] })[] = [];
   let [first, second] = [1, 1];
   for (const [i, line] of diff.entries()) {

@@ -18,7 +18,12 @@ export interface Onward {
 }
 
 /** What stands below a task that is solved: other designs, interview questions, and the next task. At a desk with keys, these lead there. */
-export function solvedLines({ designs, solution, questions, interview }: SolvedView, { standings, next, goal }: Onward, hasKeys: boolean, options: ReportOptions): readonly string[] {
+export function solvedLines(
+  { designs, solution, questions, interview }: SolvedView,
+  { standings, next, goal }: Onward,
+  hasKeys: boolean,
+  options: ReportOptions,
+): readonly string[] {
   const { paint, width } = options;
   const room = readingWidth(width) - 4;
   const part = (title: string, key: string, command: string, lines: readonly string[]): readonly string[] => {
@@ -30,9 +35,21 @@ export function solvedLines({ designs, solution, questions, interview }: SolvedV
   return [
     `  ${paint.good(`✓ Solved. That makes ${done} of ${plural(standings.length, 'task')}.`)}`,
     ...(designs === '' ? [] : part('Other designs are right, too', 's', solution, wrap(designs, room))),
-    ...(questions.length === 0 ? [] : part('Interviewers ask', 'i', interview, questions.flatMap((question) => wrap(inlineText(question), room)))),
+    ...(questions.length === 0
+      ? []
+      : part(
+          'Interviewers ask',
+          'i',
+          interview,
+          questions.flatMap((question) => wrap(inlineText(question), room)),
+        )),
     ...(next
-      ? part(`Next: ${shortId(next.task.id)} ${escapeText(next.task.manifest.title)}`, 'n', `npx grade watch ${shortId(next.task.id)}`, goal === '' ? [] : firstLines(inlineText(goal.replaceAll('\n', ' ')), room, GOAL_LINES))
+      ? part(
+          `Next: ${shortId(next.task.id)} ${escapeText(next.task.manifest.title)}`,
+          'n',
+          `npx grade watch ${shortId(next.task.id)}`,
+          goal === '' ? [] : firstLines(inlineText(goal.replaceAll('\n', ' ')), room, GOAL_LINES),
+        )
       : ['', `  ${paint.good('All tasks are solved.')}`]),
   ];
 }

@@ -21,7 +21,10 @@ export function solvedView(root: string, task: string, questions: readonly Quest
   return {
     designs: designs.join(', '),
     solution: `npx grade solution ${shortId(task)}`,
-    questions: questions.filter((one) => one.task.id === task).slice(0, QUESTIONS).map(({ question }) => question),
+    questions: questions
+      .filter((one) => one.task.id === task)
+      .slice(0, QUESTIONS)
+      .map(({ question }) => question),
     interview: `npx grade interview ${shortId(task)}`,
   };
 }
@@ -32,7 +35,9 @@ export function solvedOnPage({ designs, solution, questions, interview }: Solved
     sentence: 'Solved. Before you go on:',
     commands: [
       ...(designs === '' ? [] : [{ command: solution, does: `Other designs are right, too: ${designs}.` }]),
-      ...(questions.length === 0 ? [] : [{ command: interview, does: `Interviewers ask: ${questions.map(inlineText).join(' ')}` }]),
+      ...(questions.length === 0
+        ? []
+        : [{ command: interview, does: `Interviewers ask: ${questions.map(inlineText).join(' ')}` }]),
     ],
   };
 }

@@ -28,7 +28,10 @@ export interface StoryOptions extends Pick<ReportOptions, 'width' | 'paint'> {
 }
 
 /** A run event by event, in columns, with the wrong step and the end marked. */
-export function storyLines(told: ToldRun, { width, paint, isFull, isCut, cause, wrong, file }: StoryOptions): readonly string[] {
+export function storyLines(
+  told: ToldRun,
+  { width, paint, isFull, isCut, cause, wrong, file }: StoryOptions,
+): readonly string[] {
   const { story, ending, lines } = told;
   const rows: readonly Row[] = isFull || !story ? rowsIn(lines) : story;
   const kept = isFull || !story ? new Set(rows) : keptOf(story, wrong, ending, isCut ? SCENES_MAX : Infinity);
@@ -42,14 +45,24 @@ export function storyLines(told: ToldRun, { width, paint, isFull, isCut, cause, 
     const isWrong = wrong?.number !== undefined && row.number === wrong.number;
     const isEnd = row === rows.at(-1) && ending !== undefined && breaksAtEnd(ending);
     const head = `${isEnd ? '✗' : isWrong ? '▶' : ' '} ${numberText(row.number).padStart(numberWidth)}  ${timeText(row).padStart(timeWidth)}  `;
-    const [first = '', ...rest] = [...hung(row.text, room), ...row.more.flatMap((line) => hung(line, room - 2).map((one) => `  ${one}`))];
+    const [first = '', ...rest] = [
+      ...hung(row.text, room),
+      ...row.more.flatMap((line) => hung(line, room - 2).map((one) => `  ${one}`)),
+    ];
     const remarks = [
       ...(isWrong && fault ? causeLines(fault, { width: room, paint }) : []),
       ...(isEnd ? wrap(escapeText(ending.summary), room).map(paint.bad) : []),
     ];
-    return [isWrong || isEnd ? paint.bad(head) + paint.strong(first) : head + first, ...[...rest, ...remarks].map((line) => margin + line)];
+    return [
+      isWrong || isEnd ? paint.bad(head) + paint.strong(first) : head + first,
+      ...[...rest, ...remarks].map((line) => margin + line),
+    ];
   };
-  return inStretches(rows, kept).flatMap((stretch) => (stretch.length < GAP_MIN || stretch.some((row) => kept.has(row)) ? stretch.flatMap(tell) : [margin + paint.dim(`… ${leftOut(stretch)}`)]));
+  return inStretches(rows, kept).flatMap((stretch) =>
+    stretch.length < GAP_MIN || stretch.some((row) => kept.has(row))
+      ? stretch.flatMap(tell)
+      : [margin + paint.dim(`… ${leftOut(stretch)}`)],
+  );
 }
 
 /** Otherwise something had not come about by then, and no event is to blame. */
@@ -80,7 +93,9 @@ function hung(text: string, width: number): readonly string[] {
 /** A line of a transcript: what doesn't fit stands below its text, and not below its time. */
 export function transcriptLine(line: string, width: number): readonly string[] {
   const [margin = ''] = /^ *(?:#\d+ +)?(?:\d+ ms {2})?/.exec(line) ?? [];
-  return hung(line.slice(margin.length), width - margin.length).map((one, i) => (i === 0 ? margin : ' '.repeat(margin.length)) + one);
+  return hung(line.slice(margin.length), width - margin.length).map(
+    (one, i) => (i === 0 ? margin : ' '.repeat(margin.length)) + one,
+  );
 }
 
 /** The events of a transcript, as its columns have them. */
@@ -98,13 +113,19 @@ function rowsIn(lines: readonly string[]): readonly Row[] {
  * What is told of a run: whatever changes something, and of a long run the end and what is around the wrong step. Where something never came
  * about, the end is what last touched the servers that lack it.
  */
-function keptOf(story: readonly Scene[], wrong: Scene | undefined, ending: RunEnding | undefined, most: number): ReadonlySet<Row> {
+function keptOf(
+  story: readonly Scene[],
+  wrong: Scene | undefined,
+  ending: RunEnding | undefined,
+  most: number,
+): ReadonlySet<Row> {
   const eventful = story.filter(({ isQuiet }) => !isQuiet);
   const at = wrong ? story.indexOf(wrong) : -1;
   const always = [...(wrong ? story.slice(Math.max(0, at - AROUND), at + AROUND + 1) : []), ...story.slice(-1)];
   if (eventful.length <= most) return new Set([...eventful, ...always]);
   const lacking = ending && !breaksAtEnd(ending) ? ending.nodes : [];
-  const telling = lacking.length === 0 ? eventful : eventful.filter(({ nodes }) => nodes.some((node) => lacking.includes(node)));
+  const telling =
+    lacking.length === 0 ? eventful : eventful.filter(({ nodes }) => nodes.some((node) => lacking.includes(node)));
   return new Set([...telling.slice(-LAST_SCENES), ...always]);
 }
 

@@ -27,7 +27,9 @@ export function linesOf(task: TaskView, options: ReportOptions): readonly string
     titleLine(task, options),
     ...(problem ? problemLines(problem, options) : []),
     ...(notRun ? ['  · not run'] : []),
-    ...standIns.flatMap((text) => wrap(text, options.width - 4).map((line, index) => `  ${index === 0 ? '·' : ' '} ${line}`)),
+    ...standIns.flatMap((text) =>
+      wrap(text, options.width - 4).map((line, index) => `  ${index === 0 ? '·' : ' '} ${line}`),
+    ),
     ...typeSlips.flatMap((text) => slipLines(text, options)),
     ...resultLines(results, options),
     ...(cause ? ['', ...causeLines(cause, options).map((line) => `  ${line}`)] : []),
@@ -62,14 +64,18 @@ function resultLines(results: readonly TestView[], options: ReportOptions): read
   const left = withoutRoom(results);
   return results.flatMap((test) => [
     ...testLines(test, columns, options.paint),
-    ...detailLines(test, options.width - DETAIL_INDENT.length, left.has(test) ? test.replay : undefined).map((line) => `${DETAIL_INDENT}${line}`),
+    ...detailLines(test, options.width - DETAIL_INDENT.length, left.has(test) ? test.replay : undefined).map(
+      (line) => `${DETAIL_INDENT}${line}`,
+    ),
   ]);
 }
 
 /** Tests whose runs are not told here: the shortest run always is, and often shows the same mistake. */
 function withoutRoom(results: readonly TestView[]): ReadonlySet<TestView> {
   const runs = results
-    .flatMap((test) => (test.failure && isRun(test.failure) ? [{ test, lines: scheduleLines(test.failure).length }] : []))
+    .flatMap((test) =>
+      test.failure && isRun(test.failure) ? [{ test, lines: scheduleLines(test.failure).length }] : [],
+    )
     .sort((a, b) => a.lines - b.lines);
   let told = 0;
   return new Set(runs.filter(({ lines }, i) => (told += lines) > SCHEDULE_LINES_MAX && i > 0).map(({ test }) => test));
@@ -96,7 +102,9 @@ function testLines(test: TestView, { names, sources }: Columns, paint: Paint): r
   return Array.from({ length: Math.max(left.length, right.length) }, (_, i) => {
     const mark = i === 0 ? `  ${painted} ` : ' '.repeat(MARK_WIDTH);
     const source = right[i];
-    return mark + (source === undefined ? (left[i] ?? '') : padTo(left[i] ?? '', names + COLUMN_GAP) + paint.dim(source));
+    return (
+      mark + (source === undefined ? (left[i] ?? '') : padTo(left[i] ?? '', names + COLUMN_GAP) + paint.dim(source))
+    );
   });
 }
 
@@ -123,6 +131,8 @@ export function nextLines({ sentence, commands }: NextView, { width, paint }: Re
   return [
     '',
     ...(sentence === '' ? [] : wrap(sentence, width - 2).map((line) => `  ${paint.strong(line)}`)),
-    ...commands.flatMap(({ command, does }) => wrap(padTo(command, column) + does, width - 4).map((line) => `    ${line}`)),
+    ...commands.flatMap(({ command, does }) =>
+      wrap(padTo(command, column) + does, width - 4).map((line) => `    ${line}`),
+    ),
   ];
 }

@@ -106,7 +106,8 @@ export function runView(result: Results, root: string): RunView {
     hasManyTasks: tasks.length > 1,
     tasks: tasks.map((task) => taskView(task, root)),
     interrupted: interrupted ? 'Interrupted: this is what was known until then.' : '',
-    graderError: graderError === undefined ? '' : `The grader itself is at fault, not your code. ${escapeText(graderError)}`,
+    graderError:
+      graderError === undefined ? '' : `The grader itself is at fault, not your code. ${escapeText(graderError)}`,
   };
 }
 
@@ -125,7 +126,11 @@ export function taskView(task: TaskResult, root: string): TaskView {
     isComplete: points === maxPoints,
     problem,
     notRun,
-    standIns: [...(isTold ? standInsOf(task) : []), ...(isTold && task.remark !== undefined ? [escapeText(task.remark)] : []), ...ignoredOf(task)],
+    standIns: [
+      ...(isTold ? standInsOf(task) : []),
+      ...(isTold && task.remark !== undefined ? [escapeText(task.remark)] : []),
+      ...ignoredOf(task),
+    ],
     typeSlips: isTold ? typeSlipsOf(task) : [],
     results: isTold ? resultsOf(task, root) : [],
     cause: isTold && cause ? causeView(cause, task.file) : null,
@@ -142,7 +147,10 @@ function problemOf({ file, problem }: TaskResult): ProblemView | null {
   if (!problem) return null;
   return {
     message: escapeText(problem.message),
-    frame: (problem.frame ?? '').split('\n').filter((line) => line !== '').map(escapeText),
+    frame: (problem.frame ?? '')
+      .split('\n')
+      .filter((line) => line !== '')
+      .map(escapeText),
     conclusion: `No test was run: ${escapeText(file)} can't be loaded as it is.`,
   };
 }
@@ -155,7 +163,9 @@ function ignoredOf({ ignored = [], file }: TaskResult): readonly string[] {
 /** One misspelt name may stand in many lines: the first tells it. */
 function typeSlipsOf({ typeSlips = [], file }: TaskResult): readonly string[] {
   const different = typeSlips.filter(({ message }, i) => typeSlips.findIndex((one) => one.message === message) === i);
-  return different.slice(0, TYPE_SLIPS_MAX).map(({ line, message }) => escapeText(`TypeScript says at ${basename(file)}:${line}: ${message}`));
+  return different
+    .slice(0, TYPE_SLIPS_MAX)
+    .map(({ line, message }) => escapeText(`TypeScript says at ${basename(file)}:${line}: ${message}`));
 }
 
 /** For which tasks the reference stands in, and why, in sentences. */
@@ -163,7 +173,9 @@ export function standInsOf({ standIns = [] }: Pick<TaskResult, 'standIns'>): rea
   const unwritten = standIns.filter(({ problem, fails }) => !problem && !fails).map(({ task }) => shortId(task));
   return [
     ...(unwritten.length > 0 ? [`The reference stands in for what is not written yet: ${unwritten.join(', ')}.`] : []),
-    ...standIns.flatMap(({ task, problem }) => (problem ? [escapeText(`The reference stands in for ${shortId(task)}. ${problem.message}`)] : [])),
+    ...standIns.flatMap(({ task, problem }) =>
+      problem ? [escapeText(`The reference stands in for ${shortId(task)}. ${problem.message}`)] : [],
+    ),
     ...failingOf(standIns),
   ];
 }
@@ -176,7 +188,11 @@ function failingOf(standIns: readonly StandIn[]): readonly string[] {
     const why = `“${fails.test}” fails. ${fails.summary.replace(/\.$/, '')}. That costs no points here.`;
     told.set(why, [...(told.get(why) ?? []), shortId(task)]);
   }
-  return [...told].map(([why, tasks]) => escapeText(`The reference stands in for your ${tasks.join(', ')}: with ${tasks.length > 1 ? 'these together' : 'that part'}, ${why}`));
+  return [...told].map(([why, tasks]) =>
+    escapeText(
+      `The reference stands in for your ${tasks.join(', ')}: with ${tasks.length > 1 ? 'these together' : 'that part'}, ${why}`,
+    ),
+  );
 }
 
 /** Failures with one cause are told once. */

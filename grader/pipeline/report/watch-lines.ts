@@ -60,7 +60,12 @@ function newsOf(before: Verdict | 'not-written' | undefined, test: Judged): News
 }
 
 /** A test that is over while others still run; nothing where it passes as before. */
-export function newsLines(before: KnownVerdicts, test: string, judged: Judged, { width, paint }: ReportOptions): readonly string[] {
+export function newsLines(
+  before: KnownVerdicts,
+  test: string,
+  judged: Judged,
+  { width, paint }: ReportOptions,
+): readonly string[] {
   const news = newsOf(before.get(test), judged);
   if (news === null) return [];
   const mark = news === 'fixed' || news === 'passes' ? paint.good('✓') : paint.bad('✗');
@@ -91,16 +96,24 @@ export function footLines({ result, before, whyPolled }: Foot, { width, paint }:
   const turns = [
     ...(fixed > 0 ? [`${plural(fixed, 'test')} fixed`] : []),
     // Of a solved task more is said above.
-    ...(passing > 0 && !isSolved(result) ? [passing === 1 ? 'one more test passes' : `${passing} more tests pass`] : []),
+    ...(passing > 0 && !isSolved(result)
+      ? [passing === 1 ? 'one more test passes' : `${passing} more tests pass`]
+      : []),
     ...(broken > 0 ? [`${plural(broken, 'test')} broken`] : []),
   ];
   const sentences = [
     // At the foot, since a long report leaves nothing else on the screen.
     ...(turns.length > 0 ? [sentenceOf(turns.join(', '))] : []),
-    ...(stopped.length > 0 ? [`${stopped.length === 1 ? 'One test' : `${stopped.length} tests`} did not come to an end, so the process was killed. A new one is there for your next save.`] : []),
+    ...(stopped.length > 0
+      ? [
+          `${stopped.length === 1 ? 'One test' : `${stopped.length} tests`} did not come to an end, so the process was killed. A new one is there for your next save.`,
+        ]
+      : []),
     ...(whyPolled === null ? [] : [`Your file is checked five times a second, ${whyPolled}.`]),
   ];
-  return sentences.flatMap((sentence) => wrap(escapeText(sentence), width).map(broken > 0 || stopped.length > 0 ? paint.warn : paint.good));
+  return sentences.flatMap((sentence) =>
+    wrap(escapeText(sentence), width).map(broken > 0 || stopped.length > 0 ? paint.warn : paint.good),
+  );
 }
 
 function sentenceOf(words: string): string {
@@ -129,7 +142,10 @@ export function keyLines(result: TaskResult | undefined, { width, paint }: Repor
   const standing = result && isSolved(result) ? 'solved' : result && hasNoFailure(result) ? 'open' : 'failing';
   const shown = keys.filter(([, , when]) => when?.includes(standing) ?? true);
   return wrap(shown.map(([key, does]) => `${key}·${does.replaceAll(' ', '·')}`).join('  '), width).map((line) =>
-    line.replaceAll(/(\S)·(\S+)/g, (_, key: string, does: string) => `${paint.strong(key)} ${paint.dim(does.replaceAll('·', ' '))}`),
+    line.replaceAll(
+      /(\S)·(\S+)/g,
+      (_, key: string, does: string) => `${paint.strong(key)} ${paint.dim(does.replaceAll('·', ' '))}`,
+    ),
   );
 }
 
@@ -156,7 +172,9 @@ export function overviewLines(result: RunResult, { root, width, paint }: ReportO
 /** How the failure shown is looked into further: in a debugger, or else event by event. */
 export function debugLines(result: TaskResult, root: string): readonly string[] {
   const commands = taskView(result, root).next?.commands ?? [];
-  const found = ['debug', 'replay'].map((word) => commands.find(({ command }) => command.startsWith(`npx grade ${word} `))).find((one) => one !== undefined);
+  const found = ['debug', 'replay']
+    .map((word) => commands.find(({ command }) => command.startsWith(`npx grade ${word} `)))
+    .find((one) => one !== undefined);
   if (found) return [`${found.does}:`, `  ${found.command}`];
   if (hasNoFailure(result)) return ['Nothing fails: there is nothing to look into.'];
   return [`No failure here comes from a seed. A hint at what is wrong: npx grade hint ${shortId(result.task)}`];

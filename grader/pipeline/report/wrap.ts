@@ -37,7 +37,12 @@ export function firstLines(text: string, width: number, most: number): readonly 
 /** On one line, with an ellipsis where it doesn't fit. */
 export function cut(text: string, width: number): string {
   const line = text.replaceAll('\n', ' ');
-  return widthOf(line) <= width ? line : `${Array.from(line).slice(0, Math.max(width - 1, 1)).join('').trimEnd()}…`;
+  return widthOf(line) <= width
+    ? line
+    : `${Array.from(line)
+        .slice(0, Math.max(width - 1, 1))
+        .join('')
+        .trimEnd()}…`;
 }
 
 export function widthOf(text: string): number {

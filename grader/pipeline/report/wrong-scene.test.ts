@@ -2,7 +2,13 @@ import { expect, test } from 'vitest';
 import type { Scene } from '../../harness/telling/story.ts';
 import { wrongScene } from './wrong-scene.ts';
 
-const scene = (number: number, text: string, ...more: string[]): Scene => ({ number, at: number, nodes: ['S1'], text, more });
+const scene = (number: number, text: string, ...more: string[]): Scene => ({
+  number,
+  at: number,
+  nodes: ['S1'],
+  text,
+  more,
+});
 const vote = scene(1, 'S2 ──vote(term 1)──▶ S1');
 const early = scene(2, 'S1: its timer fires', 'S1 term 1 → 2');
 const late = scene(3, 'S1: its timer fires');

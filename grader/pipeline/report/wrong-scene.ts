@@ -12,7 +12,9 @@ export function wrongScene(story: readonly Scene[], { node, event, did = '', fie
   const alike = same.length > 0 ? same : here.filter(({ text }) => withoutDetails(text) === withoutDetails(event));
   if (alike.length < 2) return alike[0];
   const changes = (scene: Scene, field: string): boolean => scene.more.some((line) => line.includes(`${field} `));
-  const fitting = alike.filter((scene) => fields.every((field) => changes(scene, field) === did.includes(`${field} becomes`)));
+  const fitting = alike.filter((scene) =>
+    fields.every((field) => changes(scene, field) === did.includes(`${field} becomes`)),
+  );
   return fitting.length === 1 ? fitting[0] : undefined;
 }
 

@@ -47,7 +47,11 @@ export function bindUnit(job: Job, unitIndex: number, suiteName: string, registe
   const suite = unit?.suites.find(({ name }) => name === suiteName);
   if (!unit || !suite) throw new Error(`The job has no suite ${suiteName} in unit ${unitIndex}.`);
 
-  const holders = job.isolation && holdersOf(unit, job, job.isolation, (kind) => (kind === 'sign' ? giveSign() : writeLine({ kind, unit: unitIndex })));
+  const holders =
+    job.isolation &&
+    holdersOf(unit, job, job.isolation, (kind) =>
+      kind === 'sign' ? giveSign() : writeLine({ kind, unit: unitIndex }),
+    );
   return {
     task: unit.task,
     part: unit.part,
@@ -56,7 +60,8 @@ export function bindUnit(job: Job, unitIndex: number, suiteName: string, registe
     register: (test, body, practise) => {
       writeLine({ kind: 'registered', unit: unitIndex, suite: suiteName, test });
       // The lines decide what became of it: there is no error to report.
-      if (suite.tests.includes(test)) register(test, async () => (settled.has(unitIndex) ? undefined : body().catch(() => undefined)), practise);
+      if (suite.tests.includes(test))
+        register(test, async () => (settled.has(unitIndex) ? undefined : body().catch(() => undefined)), practise);
     },
     emit: (line) => {
       if (line.kind === 'alive' && !isProgressDue()) return;
@@ -90,12 +95,17 @@ function holdersOf(unit: JobUnit, { references }: Job, { host, limits }: Isolati
   for (const one of Object.values(held?.holders ?? {})) one.close();
   const [submitted, reference] = [readHeld(unit, references), readReference(unit, references)];
   // That these load is nobody's merit or fault.
-  const aside = (held: Held): ChildHolder => new ChildHolder({ host, limits, held, tell: (what) => (what === 'sign' ? tell(what) : undefined) });
+  const aside = (held: Held): ChildHolder =>
+    new ChildHolder({ host, limits, held, tell: (what) => (what === 'sign' ? tell(what) : undefined) });
   const holders = {
     holder: new ChildHolder({ host, limits, held: submitted, tell }),
     ...(reference && {
       reference: aside(reference),
-      onTrial: aside({ ...submitted, references: { ...submitted.references, [unit.task]: reference.submission.code }, isOnTrial: true }),
+      onTrial: aside({
+        ...submitted,
+        references: { ...submitted.references, [unit.task]: reference.submission.code },
+        isOnTrial: true,
+      }),
     }),
   };
   held = { unit, holders };
@@ -105,7 +115,13 @@ function holdersOf(unit: JobUnit, { references }: Job, { host, limits }: Isolati
 /** The reference as if the learner had written it; undefined where the task has none. */
 function readReference({ own: _own, ...unit }: JobUnit, references: Job['references']): Held | undefined {
   const url = references[unit.task];
-  return url === undefined ? undefined : heldWith({ file: unit.submissionFile, code: readFileSync(new URL(url), 'utf8'), map: '{}' }, { ...unit, own: {} }, references);
+  return url === undefined
+    ? undefined
+    : heldWith(
+        { file: unit.submissionFile, code: readFileSync(new URL(url), 'utf8'), map: '{}' },
+        { ...unit, own: {} },
+        references,
+      );
 }
 
 /** The texts of what is to be held: the process that holds them reads no file. */

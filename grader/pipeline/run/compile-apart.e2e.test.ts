@@ -31,9 +31,14 @@ const compile = (source: string, compiler: Compiler): Promise<Compiled> => {
 test('whoever’s text ends the compiler is told so, and all others are compiled', async () => {
   const compiler = openCompiler(file);
   const texts = ['good', 'deep', 'also good', 'die', 'full', 'good as well'];
-  const [good, deep, alsoGood, die, full, last] = await Promise.allSettled(texts.map((text) => compile(text, compiler)));
+  const [good, deep, alsoGood, die, full, last] = await Promise.allSettled(
+    texts.map((text) => compile(text, compiler)),
+  );
   for (const one of [good, alsoGood, last]) expect(one).toEqual({ status: 'fulfilled', value: { problem: null } });
-  const says = (message: string): unknown => expect.objectContaining({ value: { problem: { kind: 'syntax', message: expect.stringContaining(message) as string } } });
+  const says = (message: string): unknown =>
+    expect.objectContaining({
+      value: { problem: { kind: 'syntax', message: expect.stringContaining(message) as string } },
+    });
   expect(deep).toEqual(says("part.ts can't be compiled: it nests too deeply"));
   expect(die).toEqual(says('broke down over it'));
   // A full disk is nobody's mistake.

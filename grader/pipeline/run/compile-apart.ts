@@ -63,8 +63,15 @@ export function openCompiler(file: string, msMax = COMPILE_MS_MAX): Compiler {
 
   const compile = async ({ task: { own: _own, ...task }, ...about }: SubmissionTarget): Promise<Compiled> => {
     let result: Said | Ending = 'died';
-    for (let i = 0; i < TRIES && isOpen && (result === 'died' || result === 'too slow'); i++) result = await attempt({ ...about, task });
-    if (typeof result === 'string') return { problem: { kind: 'syntax', message: `${pathIn(about.root, task.submission)} can't be compiled: ${endings[result]}.` } };
+    for (let i = 0; i < TRIES && isOpen && (result === 'died' || result === 'too slow'); i++)
+      result = await attempt({ ...about, task });
+    if (typeof result === 'string')
+      return {
+        problem: {
+          kind: 'syntax',
+          message: `${pathIn(about.root, task.submission)} can't be compiled: ${endings[result]}.`,
+        },
+      };
     if ('error' in result) throw new Error(result.error);
     return result;
   };
@@ -84,7 +91,11 @@ export function openCompiler(file: string, msMax = COMPILE_MS_MAX): Compiler {
 
 /** A group of its own, for the compiler's own process is ended with it. */
 function start(file: string): ChildProcess {
-  const child = fork(file, { detached: process.platform !== 'win32', stdio: ['ignore', 'ignore', 'pipe', 'ipc'], execArgv: [] });
+  const child = fork(file, {
+    detached: process.platform !== 'win32',
+    stdio: ['ignore', 'ignore', 'pipe', 'ipc'],
+    execArgv: [],
+  });
   child.stderr?.setEncoding('utf8');
   return child;
 }

@@ -16,7 +16,12 @@ interface Own {
  * Compiles the learner's own earlier parts for a capstone. One that isn't written yet, or doesn't
  * compile, is left to the reference: whoever comes for the capstone alone may have it.
  */
-export async function compileOwn({ own: tasks = [] }: Task, folder: string, target: Pick<SubmissionTarget, 'root' | 'form' | 'harness'>, compile = compileSubmission): Promise<Own> {
+export async function compileOwn(
+  { own: tasks = [] }: Task,
+  folder: string,
+  target: Pick<SubmissionTarget, 'root' | 'form' | 'harness'>,
+  compile = compileSubmission,
+): Promise<Own> {
   if (tasks.length === 0) return { own: {}, standIns: [] };
   await mkdir(folder, { recursive: true });
   const own: Record<string, { readonly file: string; readonly url: string }> = {};

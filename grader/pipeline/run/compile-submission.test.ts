@@ -51,7 +51,9 @@ test('what is meant for other programs is left alone: an interpreter’s name, a
   const compiled = readFileSync(join(root, 'out.mjs'), 'utf8');
   const encoded = /base64,(\S+)\s*$/.exec(compiled)?.[1] ?? '';
   expect(Buffer.from(encoded, 'base64').toString()).not.toContain('elsewhere');
-  const { text } = (await import(/* @vite-ignore */ `data:text/javascript,${encodeURIComponent(compiled)}`)) as { readonly text: string };
+  const { text } = (await import(/* @vite-ignore */ `data:text/javascript,${encodeURIComponent(compiled)}`)) as {
+    readonly text: string;
+  };
   expect(text).toBe('//# sourceMappingURL=x');
 });
 
@@ -68,8 +70,8 @@ test('what a course would refuse is said, with its place, and only that', async 
   const rows: readonly [string, string | undefined][] = [
     ["import assert from 'node:assert'; assert(true);", '1:20: node:assert is not there'],
     ["\nconst size = Buffer.from('a').length;", '2:14: `Buffer` is not there'],
-    ['Array.prototype.last = function () { return 1; };', '1:1: `Array.prototype` can\'t be changed'],
-    ["Object.defineProperty(Map.prototype, 'first', {});", '`Map.prototype` can\'t be changed'],
+    ['Array.prototype.last = function () { return 1; };', "1:1: `Array.prototype` can't be changed"],
+    ["Object.defineProperty(Map.prototype, 'first', {});", "`Map.prototype` can't be changed"],
     ["/(a)/.test('a'); RegExp.$1;", '`RegExp.$1` is not there'],
     ['\n\nawait 0;', '3:1: there is no `await` outside a function'],
     ['class Buffer {} new Buffer(); const a: URL | null = null; if (Array.prototype.slice === a) {}', undefined],
@@ -91,7 +93,9 @@ test('a missing export is named with the nearest that exists', async () => {
 test('of a function of an object, the object must be exported', async () => {
   const compileLog = (source: string): Promise<LoadProblem | null> => compile(source, ['log.lastIndex', 'log.termAt']);
   expect(await compileLog('export const log = {};')).toBeNull();
-  expect((await compileLog('const log = {};'))?.message).toBe('tasks/part.ts does not export `log`. Write `export const log = { … }`, as contract.ts says.');
+  expect((await compileLog('const log = {};'))?.message).toBe(
+    'tasks/part.ts does not export `log`. Write `export const log = { … }`, as contract.ts says.',
+  );
 });
 
 test('other modules are refused by name', async () => {
@@ -112,6 +116,12 @@ test('a file that is absent, empty, a folder or huge is told apart', async () =>
   expect(await compile('x'.repeat(1024 * 1024 + 1))).toMatchObject({ kind: 'too-large' });
   mkdirSync(join(root, 'tasks/folder.ts'), { recursive: true });
   const task = { id: 'task-03-commitment', folder: root, manifest, submission: join(root, 'tasks/folder.ts') };
-  const { problem } = await compileSubmission({ root, task, outfile: '', form: 'module', harness: { file: '', names: [] } });
+  const { problem } = await compileSubmission({
+    root,
+    task,
+    outfile: '',
+    form: 'module',
+    harness: { file: '', names: [] },
+  });
   expect(problem?.message).toContain('is a folder');
 });

@@ -46,7 +46,12 @@ export async function compileSubmission(target: SubmissionTarget): Promise<Compi
     const result = await bundle(target, source);
     const missing = missingExports(result.metafile, task, shown);
     if (missing) return { problem: missing };
-    await writeFile(outfile, form === 'script' ? JSON.stringify(await toScript(exchangeable(outputOf(result, '.mjs')), outputOf(result, '.map'), shown)) : withSourceMap(result, task.submission));
+    await writeFile(
+      outfile,
+      form === 'script'
+        ? JSON.stringify(await toScript(exchangeable(outputOf(result, '.mjs')), outputOf(result, '.map'), shown))
+        : withSourceMap(result, task.submission),
+    );
     return { problem: null, ...(apart ? await apart : remarkOn(result, shown)) };
   } catch (error) {
     const problem = problemIn(error, source, shown, target.harness.names);
@@ -71,7 +76,12 @@ function remarkOn(result: BuildResult<{ write: false }>, shown: string): Pick<Co
 
 function bundle({ task, harness, form }: SubmissionTarget, source: string) {
   return build({
-    stdin: { contents: asModule(source), loader: 'ts', sourcefile: basename(task.submission), resolveDir: dirname(task.submission) },
+    stdin: {
+      contents: asModule(source),
+      loader: 'ts',
+      sourcefile: basename(task.submission),
+      resolveDir: dirname(task.submission),
+    },
     bundle: true,
     treeShaking: false,
     format: 'esm',
@@ -107,7 +117,8 @@ function submissionImports(harness: SubmissionTarget['harness'], form: CompiledF
         if (kind === 'entry-point') return undefined;
         if (path === '#harness') return { path, namespace: 'harness' };
         if (namespace === 'harness') return { path, external: true };
-        if (isBuiltin(path)) return form === 'module' ? { path, external: true } : { errors: [{ text: notInIsolation(path) }] };
+        if (isBuiltin(path))
+          return form === 'module' ? { path, external: true } : { errors: [{ text: notInIsolation(path) }] };
         return { errors: [{ text: unavailable(path) }] };
       });
       // Through a module of names, a mistyped one is found now and not as a puzzle at run time.
@@ -150,12 +161,20 @@ function problemOf(message: Message, source: string, shown: string, names: reado
     return { kind: 'import', message: `${where}: ${message.text}`, ...frame };
   }
   if (message.text.startsWith('Top-level await')) {
-    return { kind: 'syntax', message: `${where}: there is no \`await\` outside a function when a part is graded in isolation: move it into the function that needs it.`, ...frame };
+    return {
+      kind: 'syntax',
+      message: `${where}: there is no \`await\` outside a function when a part is graded in isolation: move it into the function that needs it.`,
+      ...frame,
+    };
   }
   return { kind: 'syntax', message: `${where} does not compile: ${message.text}.`, ...frame };
 }
 
-function missingExports(metafile: { outputs: Record<string, { exports: string[] }> }, task: Task, shown: string): LoadProblem | null {
+function missingExports(
+  metafile: { outputs: Record<string, { exports: string[] }> },
+  task: Task,
+  shown: string,
+): LoadProblem | null {
   const exported = Object.values(metafile.outputs).flatMap(({ exports }) => exports);
   // Of `log.termAt`, a function of an exported object, only the object can be seen before the code runs.
   const isObject = new Map(task.manifest.exports.map((name) => [name.replace(/\..*$/, ''), name.includes('.')]));
@@ -174,7 +193,9 @@ function missingExports(metafile: { outputs: Record<string, { exports: string[] 
 /** The compiler makes variables of all that stands at top level, so what is exported can be exchanged from within. */
 function exchangeable(module: string): string {
   const [, list = ''] = /export \{([^{}]*)\};\s*$/.exec(module) ?? [];
-  const names = [...list.matchAll(/([\w$]+)(?: as ([\w$]+))?/g)].map(([, local = '', name = local]) => `${local} = by(${local}, "${name}");`);
+  const names = [...list.matchAll(/([\w$]+)(?: as ([\w$]+))?/g)].map(
+    ([, local = '', name = local]) => `${local} = by(${local}, "${name}");`,
+  );
   return names.length === 0 ? module : `${module}export const ${EXCHANGE} = (by) => { ${names.join(' ')} };\n`;
 }
 

@@ -5,7 +5,11 @@ import type { LoadProblem } from '../model.ts';
 import { missing, SOURCE_BYTES_MAX, sourceIn, tooLarge } from './read-source.ts';
 
 /** Windows knows neither links of that kind nor such pipes. */
-const { O_RDONLY, O_NOFOLLOW = 0, O_NONBLOCK = 0 } = constants as Partial<typeof constants> & Pick<typeof constants, 'O_RDONLY'>;
+const {
+  O_RDONLY,
+  O_NOFOLLOW = 0,
+  O_NONBLOCK = 0,
+} = constants as Partial<typeof constants> & Pick<typeof constants, 'O_RDONLY'>;
 /** How a file is opened that somebody else has handed in. */
 export const WARILY = O_RDONLY | O_NOFOLLOW | O_NONBLOCK;
 
@@ -17,7 +21,8 @@ export async function copyIn(file: string, shown: string): Promise<string | Load
   const found = await lstat(file).catch(() => null);
   if (!found) return missing(shown, 'does not exist');
   // Where upper and lower case are one, another name opens the file too.
-  if (!(await readdir(dirname(file))).includes(basename(file))) return missing(shown, 'has another name: upper and lower case count');
+  if (!(await readdir(dirname(file))).includes(basename(file)))
+    return missing(shown, 'has another name: upper and lower case count');
   if (found.isSymbolicLink()) return refused(shown, 'is a symbolic link');
   if (!found.isFile()) return missing(shown, found.isDirectory() ? 'is a folder, not a file' : 'is not a regular file');
   const handle = await open(file, WARILY).catch(() => null);

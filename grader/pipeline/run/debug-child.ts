@@ -28,7 +28,12 @@ export function bindWorker(unitIndex: number, suiteName: string): SuiteBinding {
   return {
     ...binding,
     submission: async (instance) => watchedModule(await binding.submission(instance)),
-    own: Object.fromEntries(Object.entries(own).map(([folder, { file, load }]) => [folder, { file, load: async (instance) => watchedModule(await load(instance)) }])),
+    own: Object.fromEntries(
+      Object.entries(own).map(([folder, { file, load }]) => [
+        folder,
+        { file, load: async (instance) => watchedModule(await load(instance)) },
+      ]),
+    ),
   };
 }
 

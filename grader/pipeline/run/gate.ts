@@ -30,7 +30,8 @@ async function waitAtGate({ onReady, practise }: AtGate): Promise<void> {
   };
   /** Whoever practises gives the event loop few turns in which words come by themselves. */
   const isCalled = (): boolean => {
-    for (let next = receiveMessageOnPort(port); next; next = receiveMessageOnPort(port)) heard.push(next.message as GateWord);
+    for (let next = receiveMessageOnPort(port); next; next = receiveMessageOnPort(port))
+      heard.push(next.message as GateWord);
     return heard.includes(GO);
   };
   onReady();

@@ -15,7 +15,14 @@ export function importCompiled(url: string): Promise<LoadedModule> {
 /** The same as whoever holds them in this realm loads them, each when it is first needed. */
 export function loadersOf({ references, own = {} }: CompiledParts): Required<Pick<SuiteBinding, 'references' | 'own'>> {
   return {
-    references: Object.fromEntries(Object.entries(references).map(([folder, url]) => [folder, () => importCompiled(url)])),
-    own: Object.fromEntries(Object.entries(own).map(([folder, { file, url }]) => [folder, { file, load: (instance) => importCompiled(ofInstance(url, instance)) }])),
+    references: Object.fromEntries(
+      Object.entries(references).map(([folder, url]) => [folder, () => importCompiled(url)]),
+    ),
+    own: Object.fromEntries(
+      Object.entries(own).map(([folder, { file, url }]) => [
+        folder,
+        { file, load: (instance) => importCompiled(ofInstance(url, instance)) },
+      ]),
+    ),
   };
 }

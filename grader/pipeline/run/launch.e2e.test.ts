@@ -15,7 +15,12 @@ test('a dozen children at once, as on a large machine, bring no warning and leav
   onTestFinished(() => void process.off('warning', hear));
   const listeners = process.listenerCount('exit');
 
-  await Promise.all(Array.from({ length: 12 }, () => launchChild({ file, folder, limits: defaultLimits, onLine: () => undefined }).ended));
+  await Promise.all(
+    Array.from(
+      { length: 12 },
+      () => launchChild({ file, folder, limits: defaultLimits, onLine: () => undefined }).ended,
+    ),
+  );
   expect(warnings).toEqual([]);
   expect(process.listenerCount('exit')).toBe(listeners);
 });

@@ -88,6 +88,9 @@ test('a process that dies while the cause is looked for takes nothing back', () 
   say(ledger, start('a'));
   say(ledger, { kind: 'ended', test: 'a', verdict: 'fail', failure: { summary: 'two leaders' } });
   ledger.blame(silent);
-  expect(ledger.results().map(({ verdict, failure }) => [verdict, failure?.summary])).toEqual([['fail', 'two leaders'], ['not-run', undefined]]);
+  expect(ledger.results().map(({ verdict, failure }) => [verdict, failure?.summary])).toEqual([
+    ['fail', 'two leaders'],
+    ['not-run', undefined],
+  ]);
   expect(ledger.hasDiedTrying()).toBe(true);
 });

@@ -151,7 +151,9 @@ export function createLedger(
   };
 
   const finish = (over: NonNullable<Ending['over']>): void => {
-    for (const entry of unsettled().filter(({ test }) => !ownParts.isExcused(test.name) && !ownParts.isLast(test.name))) {
+    for (const entry of unsettled().filter(
+      ({ test }) => !ownParts.isExcused(test.name) && !ownParts.isLast(test.name),
+    )) {
       const broken = over.broken.find((one) => one.unit === unit && one.suite === entry.test.suite);
       const summary = broken
         ? `The suite ${entry.test.suite} of ${task} failed while it was collected: ${broken.message}`
@@ -163,7 +165,11 @@ export function createLedger(
   };
 
   return {
-    begin: (own) => ownParts.begin(own, pending().flatMap(({ tests }) => tests)),
+    begin: (own) =>
+      ownParts.begin(
+        own,
+        pending().flatMap(({ tests }) => tests),
+      ),
     record: (line) => {
       if (line.kind === 'test') return recordTest(line.suite, line.line);
       if (line.kind === 'loading') loading += 1;
@@ -179,8 +185,7 @@ export function createLedger(
     hasDiedTrying: () => hasDiedTrying,
     again: () => (ownParts.isOutdated ? 'at once' : ownParts.hasExcused ? 'later' : undefined),
     standIns: () => ownParts.standIns,
-    results: () =>
-      entries.map(({ test, result }) => result ?? { ...test, verdict: 'not-run', runs: 0, events: 0 }),
+    results: () => entries.map(({ test, result }) => result ?? { ...test, verdict: 'not-run', runs: 0, events: 0 }),
     suiteErrors: () => [...suiteErrors],
   };
 }

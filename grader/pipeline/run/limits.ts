@@ -35,9 +35,19 @@ const RUNS_IN_TIME = 50;
 const JUDGE_MS = 10_000;
 
 /** Limits of a process that holds code apart from the suites. */
-export function holderLimits({ startMsMax, silenceMsMax, testMsMax, holderMbMax, outputBytesMax, stopsMax }: Limits, seeds: number | null): HolderLimits {
+export function holderLimits(
+  { startMsMax, silenceMsMax, testMsMax, holderMbMax, outputBytesMax, stopsMax }: Limits,
+  seeds: number | null,
+): HolderLimits {
   const times = Math.max(1, Math.ceil((seeds ?? 1) / RUNS_IN_TIME));
-  return { startMsMax, silenceMsMax, testMsMax: testMsMax * times, residentMbMax: holderMbMax, outputBytesMax, stopsMax };
+  return {
+    startMsMax,
+    silenceMsMax,
+    testMsMax: testMsMax * times,
+    residentMbMax: holderMbMax,
+    outputBytesMax,
+    stopsMax,
+  };
 }
 
 /** Limits of the process that runs the suites. In isolation the code's own process is ended before it has to be. */

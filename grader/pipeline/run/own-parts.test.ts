@@ -11,14 +11,36 @@ const own = Object.fromEntries([first, second].map((task) => [task, { file: `/${
 
 function ledgerOf(...names: string[]): Ledger {
   const tests = names.map((name) => ({ name, suite: 'cluster', points: 1, source: 'Raft §5' }));
-  const manifest = { title: 'T', subtrack: 'S', difficulty: 'advanced', concepts: [], needs: [], file: 'part.ts', part: 'store', exports: [], tests } as const;
+  const manifest = {
+    title: 'T',
+    subtrack: 'S',
+    difficulty: 'advanced',
+    concepts: [],
+    needs: [],
+    file: 'part.ts',
+    part: 'store',
+    exports: [],
+    tests,
+  } as const;
   return createLedger(0, capstone, manifest, { stopsMax: 2, silenceMsMax: 10_000 });
 }
 
 /** Tells how a test ended; answers whether that counts. */
-function end(ledger: Ledger, name: string, verdict: Exclude<Verdict, 'not-run'> = 'pass', failure?: Partial<Failure>): boolean {
+function end(
+  ledger: Ledger,
+  name: string,
+  verdict: Exclude<Verdict, 'not-run'> = 'pass',
+  failure?: Partial<Failure>,
+): boolean {
   ledger.record({ kind: 'test', unit: 0, suite: 'cluster', line: { kind: 'start', test: name } });
-  const line = { kind: 'end', test: name, verdict, runs: 1, events: 1, ...(failure && { failure: { summary: 'It broke.', ...failure } }) } as const;
+  const line = {
+    kind: 'end',
+    test: name,
+    verdict,
+    runs: 1,
+    events: 1,
+    ...(failure && { failure: { summary: 'It broke.', ...failure } }),
+  } as const;
   return ledger.record({ kind: 'test', unit: 0, suite: 'cluster', line });
 }
 
@@ -62,7 +84,9 @@ test('a mistake in the graded file counts as it is', () => {
   const ledger = ledgerOf('a', 'b');
   begin(ledger);
   expect(end(ledger, 'a', 'fail', { culprits: [capstone] })).toBe(true);
-  expect(end(ledger, 'b', 'learner-error', { atLoad: true, location: { file: '/part.ts', line: 1, column: 1 } })).toBe(true);
+  expect(end(ledger, 'b', 'learner-error', { atLoad: true, location: { file: '/part.ts', line: 1, column: 1 } })).toBe(
+    true,
+  );
   expect(verdicts(ledger)).toEqual(['fail', 'learner-error']);
   expect(ledger.standIns()).toEqual([]);
 });
@@ -70,7 +94,9 @@ test('a mistake in the graded file counts as it is', () => {
 test('a part that can not be loaded, or hangs, costs nothing either', () => {
   const loading = ledgerOf('a');
   begin(loading);
-  expect(end(loading, 'a', 'learner-error', { atLoad: true, location: { file: `/${first}.ts`, line: 1, column: 1 } })).toBe(false);
+  expect(
+    end(loading, 'a', 'learner-error', { atLoad: true, location: { file: `/${first}.ts`, line: 1, column: 1 } }),
+  ).toBe(false);
   expect(begin(loading)).toEqual([second]);
 
   const hanging = ledgerOf('a', 'b');

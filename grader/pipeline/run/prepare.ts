@@ -44,17 +44,24 @@ export function prepare(request: PrepareRequest): () => Promise<Preparation> {
   const { root, tasks, folder, toolkit, options, isolation } = request;
   const compiled = tasks.map((_, unit) => join(folder, `${unit}-submission.mjs`));
   const form: CompiledForm = isolation ? 'script' : 'module';
-  const target = exportedNames(toolkit.harness).then((names) => ({ root, form, harness: { file: toolkit.harness, names } }));
+  const target = exportedNames(toolkit.harness).then((names) => ({
+    root,
+    form,
+    harness: { file: toolkit.harness, names },
+  }));
   const suites = compileSuites(root, tasks, folder, toolkit);
   const compiledReferences = target.then((about) => compileReferences(root, folder, about));
   // Whoever compiles the submissions is told of a failure.
   for (const one of [suites, compiledReferences]) one.catch(() => undefined);
   return async () => {
     const apart = openCompiler(toolkit.compiler);
-    const compile: typeof compileSubmission = async (about) => (isolation || (await isHuge(about.task)) ? apart.compile(about) : compileSubmission(about));
+    const compile: typeof compileSubmission = async (about) =>
+      isolation || (await isHuge(about.task)) ? apart.compile(about) : compileSubmission(about);
     const [submissions, owns, references] = await Promise.all([
       compileAll(tasks, compiled, target, compile),
-      Promise.all(tasks.map(async (task, unit) => compileOwn(task, join(folder, `${unit}-own`), await target, compile))),
+      Promise.all(
+        tasks.map(async (task, unit) => compileOwn(task, join(folder, `${unit}-own`), await target, compile)),
+      ),
       compiledReferences,
       suites,
     ]).finally(apart.close);
@@ -67,10 +74,21 @@ export function prepare(request: PrepareRequest): () => Promise<Preparation> {
       own: owns[unit]?.own ?? {},
       suites: [],
     }));
-    const problems = new Map([...submissions.entries()].flatMap(([unit, { problem }]) => (problem ? [[unit, problem] as const] : [])));
-    const remarks = new Map([...submissions.entries()].flatMap(([unit, { remark }]) => (remark === undefined ? [] : [[unit, remark] as const])));
+    const problems = new Map(
+      [...submissions.entries()].flatMap(([unit, { problem }]) => (problem ? [[unit, problem] as const] : [])),
+    );
+    const remarks = new Map(
+      [...submissions.entries()].flatMap(([unit, { remark }]) =>
+        remark === undefined ? [] : [[unit, remark] as const],
+      ),
+    );
     const standIns = new Map([...owns.entries()].map(([unit, own]) => [unit, own.standIns] as const));
-    return { job: { folder, options, ...(isolation && { isolation }), references, units }, problems, remarks, standIns };
+    return {
+      job: { folder, options, ...(isolation && { isolation }), references, units },
+      problems,
+      remarks,
+      standIns,
+    };
   };
 }
 
@@ -85,5 +103,7 @@ async function compileAll(
   target: Promise<Pick<SubmissionTarget, 'root' | 'form' | 'harness'>>,
   compile: typeof compileSubmission,
 ): Promise<readonly Compiled[]> {
-  return Promise.all(tasks.map(async (task, unit) => compile({ ...(await target), task, outfile: compiled[unit] ?? '' })));
+  return Promise.all(
+    tasks.map(async (task, unit) => compile({ ...(await target), task, outfile: compiled[unit] ?? '' })),
+  );
 }

@@ -18,7 +18,11 @@ export async function readSource(file: string, shown: string): Promise<string | 
 /** A file's text, as its editor has saved it, without what the compiler would count as a column. */
 export function sourceIn(contents: Uint8Array, shown: string): string | LoadProblem {
   const source = decodeText(contents);
-  if (DOCUMENT.test(source)) return { kind: 'missing', message: `${shown} is a document or an archive, whatever its name says. Save your code as plain text.` };
+  if (DOCUMENT.test(source))
+    return {
+      kind: 'missing',
+      message: `${shown} is a document or an archive, whatever its name says. Save your code as plain text.`,
+    };
   return source.trim() === '' ? missing(shown, 'is empty') : source;
 }
 

@@ -81,7 +81,9 @@ export function startRound({ units, children, launch }: RoundRequest): Round {
  */
 function sharesOf(units: readonly Unit[], children: number): (readonly Unit[])[] {
   if (units.length > children * UNITS_PER_SHARE_MAX) {
-    return Array.from({ length: Math.ceil(units.length / UNITS_PER_SHARE_MAX) }, (_, i) => units.slice(i * UNITS_PER_SHARE_MAX, (i + 1) * UNITS_PER_SHARE_MAX));
+    return Array.from({ length: Math.ceil(units.length / UNITS_PER_SHARE_MAX) }, (_, i) =>
+      units.slice(i * UNITS_PER_SHARE_MAX, (i + 1) * UNITS_PER_SHARE_MAX),
+    );
   }
   return Array.from({ length: children }, (_, child) => units.filter((_unit, place) => place % children === child));
 }
@@ -92,7 +94,12 @@ interface Share {
 }
 
 /** One child after the other until every test has a verdict; one that hangs or dies costs its own test. */
-async function runShare(launch: RoundRequest['launch'], { units, attempt: first }: Share, job: Job, listener: Listener): Promise<string | null> {
+async function runShare(
+  launch: RoundRequest['launch'],
+  { units, attempt: first }: Share,
+  job: Job,
+  listener: Listener,
+): Promise<string | null> {
   let attempt = first;
   let mayHaveDied = first.isGiven();
   const { signal } = listener;
@@ -124,7 +131,13 @@ async function runShare(launch: RoundRequest['launch'], { units, attempt: first 
 }
 
 /** Lets this child go, or another where this one has got ready for something else. */
-async function begin(launch: RoundRequest['launch'], units: readonly Unit[], attempt: Attempt, job: Job, { onTest }: Listener): Promise<Attempt> {
+async function begin(
+  launch: RoundRequest['launch'],
+  units: readonly Unit[],
+  attempt: Attempt,
+  job: Job,
+  { onTest }: Listener,
+): Promise<Attempt> {
   const fitting = attempt.fits(job) ? attempt : startAttempt(launch, units);
   if (fitting !== attempt) {
     attempt.child.stop();
@@ -197,7 +210,12 @@ function withOpenSuites(job: Job, units: readonly Unit[]): Job {
     ...job,
     units: job.units.map((unit, index) => {
       const ledger = ledgers.get(index);
-      return { ...unit, own: ledger?.begin(unit.own) ?? {}, suites: ledger?.pending() ?? [], ...(ledger?.hasDiedTrying() && { withoutCauses: true }) };
+      return {
+        ...unit,
+        own: ledger?.begin(unit.own) ?? {},
+        suites: ledger?.pending() ?? [],
+        ...(ledger?.hasDiedTrying() && { withoutCauses: true }),
+      };
     }),
   };
 }

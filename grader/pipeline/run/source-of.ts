@@ -5,7 +5,11 @@ import { copyIn } from './copy-in.ts';
 import { readSource } from './read-source.ts';
 
 /** Text of the file to be graded, or why there is none: in isolation by the rules for what somebody else has handed in. */
-export async function sourceOf({ submission, handedIn }: Task, root: string, form: CompiledForm): Promise<string | LoadProblem> {
+export async function sourceOf(
+  { submission, handedIn }: Task,
+  root: string,
+  form: CompiledForm,
+): Promise<string | LoadProblem> {
   if (handedIn) return handedIn.source;
   const shown = pathIn(root, submission);
   return form === 'script' ? copyIn(submission, shown) : readSource(submission, shown);

@@ -38,7 +38,10 @@ async function runSuites(): Promise<Over> {
   const broken: Over['broken'][number][] = [];
   for (const [unit, { suites }] of job.units.entries()) {
     // All are collected before the first test runs: whoever waits for that one has them ready.
-    const files = await startTests(suites.map(({ name }) => suiteFile(job.folder, unit, name)), runner);
+    const files = await startTests(
+      suites.map(({ name }) => suiteFile(job.folder, unit, name)),
+      runner,
+    );
     for (const [i, { name }] of suites.entries()) {
       const message = collectingError(files[i]);
       if (message !== undefined) broken.push({ unit, suite: name, message });

@@ -3,7 +3,13 @@ import type { LoadProblem, StandIn, Task, TaskResult, TestResult } from '../mode
 import { pathIn } from '../path-in.ts';
 
 /** What is known of a submission by now. */
-export function taskResult(root: string, task: Task, tests: readonly TestResult[], notCompiled: LoadProblem | undefined, standIns: readonly StandIn[] = []): TaskResult {
+export function taskResult(
+  root: string,
+  task: Task,
+  tests: readonly TestResult[],
+  notCompiled: LoadProblem | undefined,
+  standIns: readonly StandIn[] = [],
+): TaskResult {
   const problem = notCompiled ?? notLoaded(tests);
   const sum = (list: readonly { readonly points: number }[]): number =>
     list.reduce((total, { points }) => total + points, 0);
@@ -24,6 +30,12 @@ function notLoaded(tests: readonly TestResult[]): LoadProblem | undefined {
   const failures = tests.map(({ failure }) => failure);
   const [first] = failures;
   if (!first || !failures.every((failure) => failure?.atLoad)) return undefined;
-  const place = first.location ? ` at ${basename(first.location.file)}:${first.location.line}:${first.location.column}` : '';
-  return { kind: 'load', message: `The file can't be loaded${place}: ${first.summary.replace(/\.$/, '')}.`, ...(first.location && { line: first.location.line }) };
+  const place = first.location
+    ? ` at ${basename(first.location.file)}:${first.location.line}:${first.location.column}`
+    : '';
+  return {
+    kind: 'load',
+    message: `The file can't be loaded${place}: ${first.summary.replace(/\.$/, '')}.`,
+    ...(first.location && { line: first.location.line }),
+  };
 }

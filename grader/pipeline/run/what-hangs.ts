@@ -22,7 +22,12 @@ export function findWhatHangs(tell: (stuck: Stuck) => void): void {
       if (params.sessionId !== sessionId) return;
       const { method, params: paused, result } = JSON.parse(params.message) as FromWorker;
       const frame = method === 'Debugger.paused' ? paused?.callFrames?.[0] : undefined;
-      if (frame) send(3, 'Debugger.evaluateOnCallFrame', { callFrameId: frame.callFrameId, expression: whereItHangs, returnByValue: true });
+      if (frame)
+        send(3, 'Debugger.evaluateOnCallFrame', {
+          callFrameId: frame.callFrameId,
+          expression: whereItHangs,
+          returnByValue: true,
+        });
       const said = result?.result?.value;
       if (typeof said === 'string') tell(JSON.parse(said) as Stuck);
     });

@@ -6,7 +6,10 @@ import { scratchFolder } from './scratch.ts';
 
 test.runIf(hasBrowser())('what is wrong with a page is noticed: errors, requests, and what axe finds', async () => {
   const file = join(scratchFolder(), 'bad page.html');
-  writeFileSync(file, '<!doctype html><title>Bad</title><img src="missing.png"><script>throw new Error("oh no")</script>');
+  writeFileSync(
+    file,
+    '<!doctype html><title>Bad</title><img src="missing.png"><script>throw new Error("oh no")</script>',
+  );
   const { page, complaints } = await openPage(file);
   expect(complaints.join('\n')).toMatch(/asks for file:.*missing\.png/);
   expect(complaints.join('\n')).toContain('oh no');

@@ -9,7 +9,12 @@ import { onFileFinished } from './cleanup.ts';
 const names = ['chromium', 'chromium-browser', 'google-chrome'];
 
 /** `CHROMIUM` may name another than that on the PATH. */
-const executable = process.env['CHROMIUM'] ?? (process.env['PATH'] ?? '').split(delimiter).flatMap((folder) => names.map((name) => join(folder, name))).find(existsSync);
+const executable =
+  process.env['CHROMIUM'] ??
+  (process.env['PATH'] ?? '')
+    .split(delimiter)
+    .flatMap((folder) => names.map((name) => join(folder, name)))
+    .find(existsSync);
 
 /**
  * Whether pages can be opened here, for `test.runIf`. Where a continuous integration server runs these tests, they must
@@ -59,7 +64,13 @@ export async function openPage(file: string, options: BrowserContextOptions = {}
   page.on('console', (message) => ['error', 'warning'].includes(message.type()) && complaints.push(message.text()));
   page.on('pageerror', (error) => complaints.push(String(error)));
   // What has a blob's address was in the page already.
-  page.on('request', (request) => request.url().split('#')[0] !== url && !request.url().startsWith('blob:') && complaints.push(`asks for ${request.url()}`));
+  page.on(
+    'request',
+    (request) =>
+      request.url().split('#')[0] !== url &&
+      !request.url().startsWith('blob:') &&
+      complaints.push(`asks for ${request.url()}`),
+  );
   await page.goto(url);
   return { page, complaints };
 }
@@ -69,5 +80,7 @@ export async function accessibilityProblems(page: Page): Promise<readonly string
   // As a script of the page, its content policy would forbid it.
   await page.evaluate(axe.source);
   const { violations } = await page.evaluate<axe.AxeResults>('axe.run()');
-  return violations.flatMap(({ id, nodes }) => nodes.map(({ target, failureSummary }) => `${id}: ${target.join(' ')}: ${failureSummary ?? ''}`));
+  return violations.flatMap(({ id, nodes }) =>
+    nodes.map(({ target, failureSummary }) => `${id}: ${target.join(' ')}: ${failureSummary ?? ''}`),
+  );
 }

@@ -22,20 +22,28 @@ export const everyOutcome: RunResult = {
         test('keeps within its memory', 'memory', { summary: 'The code used more than 512 MB.' }),
         test('prints little', 'output-limit', { summary: 'The code printed more than 1 MB.' }),
         test('stays', 'crashed', { summary: 'The code ended its process.' }),
-        test('finds no state that breaks the rule', 'fail', { summary: 'Two leaders in term 2.', servers: 3, states: 4812 }),
+        test('finds no state that breaks the rule', 'fail', {
+          summary: 'Two leaders in term 2.',
+          servers: 3,
+          states: 4812,
+        }),
         test('comes after the crash', 'not-run'),
-        test('is the grader\'s fault', 'grader-error', { summary: 'The suite threw.' }),
+        test("is the grader's fault", 'grader-error', { summary: 'The suite threw.' }),
       ]),
       diagnoses: [
         {
           mistake: 'L3-OLD-TERM',
-          title: 'copies of an earlier term\'s entry were counted',
+          title: "copies of an earlier term's entry were counted",
           signs: [
             { kind: 'rule', says: 'Leader Completeness broke' },
             { kind: 'code', says: 'the rule asks for no term', line: 27 },
           ],
         },
-        { mistake: 'L3-HALF', title: 'half of the servers were taken for a majority', signs: [{ kind: 'test', says: 'two rows of four servers' }] },
+        {
+          mistake: 'L3-HALF',
+          title: 'half of the servers were taken for a majority',
+          signs: [{ kind: 'test', says: 'two rows of four servers' }],
+        },
       ],
     },
     {
@@ -49,10 +57,15 @@ export const everyOutcome: RunResult = {
       },
     },
     taskOf('task-02-log-matching', 'Log matching', 'tasks/task-02-log-matching/log-matching.ts', [
-      test('refuses what does not fit', 'fail', { summary: 'onAppendEntries is not written yet.', finding: 'NOT-WRITTEN' }),
+      test('refuses what does not fit', 'fail', {
+        summary: 'onAppendEntries is not written yet.',
+        finding: 'NOT-WRITTEN',
+      }),
       test('accepts what fits', 'pass'),
     ]),
-    taskOf('task-04-state-machine', 'State machine', 'tasks/task-04-state-machine/state-machine.ts', [test('applies in order', 'not-run')]),
+    taskOf('task-04-state-machine', 'State machine', 'tasks/task-04-state-machine/state-machine.ts', [
+      test('applies in order', 'not-run'),
+    ]),
     taskOf('task-05-election', 'Election', 'tasks/task-05-election/election.ts', [test('votes once', 'pass')]),
   ],
   interrupted: true,
@@ -65,7 +78,16 @@ function taskOf(task: string, title: string, file: string, tests: readonly TestR
 }
 
 function test(name: string, verdict: Verdict, failure?: Failure): TestResult {
-  return { name, suite: 'unit', source: 'Raft §5.4.2', points: 2, verdict, runs: 1, events: 1, ...(failure && { failure }) };
+  return {
+    name,
+    suite: 'unit',
+    source: 'Raft §5.4.2',
+    points: 2,
+    verdict,
+    runs: 1,
+    events: 1,
+    ...(failure && { failure }),
+  };
 }
 
 function brokenTable(): Failure {

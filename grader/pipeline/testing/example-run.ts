@@ -5,7 +5,8 @@ import type { StateCopy, TraceEvent } from '../../harness/trace/events.ts';
 import { changedFields } from '../../harness/trace/trace.ts';
 
 /** Text that would act in a page or a terminal. */
-export const hostileText = '</script><script>document.title = "owned"</script><img src=x onerror=alert(1)> \u202e\u001b[31m <!--';
+export const hostileText =
+  '</script><script>document.title = "owned"</script><img src=x onerror=alert(1)> \u202e\u001b[31m <!--';
 
 const ask = { type: 'RequestVote', term: 1, candidateId: 'S1', lastLogIndex: 0, lastLogTerm: 0 };
 const yes = { term: 1, voteGranted: true };
@@ -13,13 +14,24 @@ const yes = { term: 1, voteGranted: true };
 /** S1 asks for votes, S2 gives its vote, what went to S3 is lost; then S1 leads, and prints what it likes. */
 export function exampleRun(): readonly TraceEvent[] {
   const states = new Map<string, StateCopy>(['S1', 'S2', 'S3'].map((id) => [id, { ...freshRaftState() }]));
-  const step = (at: number, node: string, event: NodeEvent, changes: Partial<RaftState>, output: readonly string[] = []): TraceEvent => {
+  const step = (
+    at: number,
+    node: string,
+    event: NodeEvent,
+    changes: Partial<RaftState>,
+    output: readonly string[] = [],
+  ): TraceEvent => {
     const before = states.get(node) as StateCopy;
     const after = { ...before, ...changes };
     states.set(node, after);
     return { kind: 'step', at, node, event, before, after, changed: changedFields(before, after), output };
   };
-  const send = (to: string, id: number): TraceEvent => ({ kind: 'leave', at: 5, node: 'S1', departure: { kind: 'send', to, message: ask, id } });
+  const send = (to: string, id: number): TraceEvent => ({
+    kind: 'leave',
+    at: 5,
+    node: 'S1',
+    departure: { kind: 'send', to, message: ask, id },
+  });
   const begin = Object.fromEntries(states);
   return [
     { kind: 'begin', at: 0, states: begin, disks: begin },

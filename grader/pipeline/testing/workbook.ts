@@ -48,7 +48,8 @@ export function fixtureWorkbook(tasks: readonly FixtureTask[]): FixtureWorkbook 
 export function emptyWorkbook(): FixtureWorkbook {
   const root = scratchFolder('work book ');
   const write = writerIn(root);
-  for (const folder of ['grader', 'templates', 'node_modules']) symlinkSync(join(repository, folder), join(root, folder));
+  for (const folder of ['grader', 'templates', 'node_modules'])
+    symlinkSync(join(repository, folder), join(root, folder));
   for (const file of ['package.json', 'tsconfig.json']) copyFileSync(join(repository, file), join(root, file));
   cpSync(join(repository, 'solutions'), join(root, 'solutions'), { recursive: true });
   mkdirSync(join(root, 'tasks'));
@@ -79,7 +80,10 @@ function writeTask(task: FixtureTask, write: FixtureWorkbook['write']): void {
   };
   write(`tasks/${task.id}/task.json`, JSON.stringify(manifest));
   write(`tasks/${task.id}/part.ts`, task.submission);
-  write(`tasks/${task.id}/hidden/unit.test.ts`, `import { test, silent, submission } from '#harness/suite';\n${task.suite}`);
+  write(
+    `tasks/${task.id}/hidden/unit.test.ts`,
+    `import { test, silent, submission } from '#harness/suite';\n${task.suite}`,
+  );
 }
 
 let builtBundle: string | undefined;

@@ -25,13 +25,19 @@ const compared: Compared = {
 
 type RunComparison = (options: ComparisonOptions, lab: Lab) => unknown;
 
-function run(makeRun: () => RunComparison = () => reference.runComparison, binding: Partial<SuiteBinding> = {}): Promise<Ended> & { readonly lines?: unknown } {
+function run(
+  makeRun: () => RunComparison = () => reference.runComparison,
+  binding: Partial<SuiteBinding> = {},
+): Promise<Ended> & { readonly lines?: unknown } {
   const bound = bindTo(() => ({ ...reference, runComparison: makeRun() }), file, {
     task: 'task-15-raft-vs-multi-paxos',
     part: 'comparison',
     exports: ['raft.kindOf', 'measure', 'runComparison'],
     references: Object.fromEntries(
-      Object.entries({ ...referencesByTask }).map(([task, module]) => [task, () => Promise.resolve(module as unknown as LoadedModule)]),
+      Object.entries({ ...referencesByTask }).map(([task, module]) => [
+        task,
+        () => Promise.resolve(module as unknown as LoadedModule),
+      ]),
     ),
     ...binding,
   });
@@ -57,7 +63,12 @@ const referencesByTask = {
 };
 
 const own = (parts: Readonly<Record<string, object>>): Partial<SuiteBinding> => ({
-  own: Object.fromEntries(Object.entries(parts).map(([task, module]): [string, OwnPart] => [task, { file, load: () => Promise.resolve(module as LoadedModule) }])),
+  own: Object.fromEntries(
+    Object.entries(parts).map(([task, module]): [string, OwnPart] => [
+      task,
+      { file, load: () => Promise.resolve(module as LoadedModule) },
+    ]),
+  ),
 });
 
 describe('a comparison that is asked for', () => {
@@ -66,16 +77,38 @@ describe('a comparison that is asked for', () => {
   });
 
   test('is told with the recount beside it, where all is to be told', async () => {
-    const bound = bindTo(() => reference as unknown as LoadedModule, file, { part: 'comparison', exports: [], options: { seeds: 1, firstSeed: 5, tell: 'whole' }, references: Object.fromEntries(Object.entries(referencesByTask).map(([task, module]) => [task, () => Promise.resolve(module as unknown as LoadedModule)])) });
+    const bound = bindTo(() => reference as unknown as LoadedModule, file, {
+      part: 'comparison',
+      exports: [],
+      options: { seeds: 1, firstSeed: 5, tell: 'whole' },
+      references: Object.fromEntries(
+        Object.entries(referencesByTask).map(([task, module]) => [
+          task,
+          () => Promise.resolve(module as unknown as LoadedModule),
+        ]),
+      ),
+    });
     await bound.runTest(() => bound.compare(compared));
     const told = bound.lines.find((line) => line.kind === 'told');
     // A replay makes one run of everything else; a comparison needs several.
-    expect(told).toMatchObject({ run: { during: 'a small comparison', events: 4, lines: expect.arrayContaining([expect.stringMatching(/^3 servers, 2 entries.* seeds 5, 6$/)]) as unknown } });
+    expect(told).toMatchObject({
+      run: {
+        during: 'a small comparison',
+        events: 4,
+        lines: expect.arrayContaining([expect.stringMatching(/^3 servers, 2 entries.* seeds 5, 6$/)]) as unknown,
+      },
+    });
   });
 
   test('fails over what is wrong, all of it in rows', async () => {
-    const { verdict, failure } = await run(() => async (options, lab) => reference.runComparison({ ...options, seeds: options.seeds.slice(0, 1) }, lab));
-    expect([verdict, failure?.rule?.id, failure?.rows?.map(({ name }) => name)]).toEqual(['fail', 'CHANGE-COST', ['seeds of Raft’s runs', 'seeds of Multi-Paxos’s runs']]);
+    const { verdict, failure } = await run(
+      () => async (options, lab) => reference.runComparison({ ...options, seeds: options.seeds.slice(0, 1) }, lab),
+    );
+    expect([verdict, failure?.rule?.id, failure?.rows?.map(({ name }) => name)]).toEqual([
+      'fail',
+      'CHANGE-COST',
+      ['seeds of Raft’s runs', 'seeds of Multi-Paxos’s runs'],
+    ]);
   });
 
   test('fails over what the code does meanwhile', async () => {
@@ -87,7 +120,13 @@ describe('a comparison that is asked for', () => {
       [() => ({}), 'fail', /doesn’t have the shape that the contract asks for/],
       [() => Math.random(), 'learner-error', /Math\.random was called/],
       [(_, lab) => ({ lab }), 'learner-error', /only plain data/],
-      [async ({ n, workload, faults }, lab) => { for (let seed = 1; seed < 200; seed++) await lab.run({ stack: 'raft', n, workload, faults, seed }); }, 'fail', /More than 160 runs/],
+      [
+        async ({ n, workload, faults }, lab) => {
+          for (let seed = 1; seed < 200; seed++) await lab.run({ stack: 'raft', n, workload, faults, seed });
+        },
+        'fail',
+        /More than 160 runs/,
+      ],
     ];
     for (const [code, verdict, words] of cases) {
       const ended = await run(() => code);
@@ -96,7 +135,8 @@ describe('a comparison that is asked for', () => {
   });
 
   test('has room for a few seeds more than were asked for, however many those are', async () => {
-    const more = (): RunComparison => (options, lab) => reference.runComparison({ ...options, seeds: [...options.seeds, 1, 2] }, lab);
+    const more = (): RunComparison => (options, lab) =>
+      reference.runComparison({ ...options, seeds: [...options.seeds, 1, 2] }, lab);
     expect(await run(more, { options: { seeds: 500, firstSeed: 5 } })).toMatchObject({ verdict: 'pass', runs: 84 });
   });
 
@@ -104,7 +144,8 @@ describe('a comparison that is asked for', () => {
     const { failure } = await run(() => {
       instances++;
       const seed = instances;
-      return async (options, lab) => reference.runComparison({ ...options, seeds: [...options.seeds, 100 + seed] }, lab);
+      return async (options, lab) =>
+        reference.runComparison({ ...options, seeds: [...options.seeds, 100 + seed] }, lab);
     });
     expect(failure?.finding).toBe('G-HIDDEN-STATE');
   });
@@ -114,17 +155,35 @@ let instances = 0;
 
 describe('on parts of the learner’s own', () => {
   test('counts what they do', async () => {
-    const eager = { ...live, replicate: (...given: Parameters<NonNullable<typeof live>['replicate']>) => (live?.replicate(...given), live?.replicate(...given)) };
+    const eager = {
+      ...live,
+      replicate: (...given: Parameters<NonNullable<typeof live>['replicate']>) => (
+        live?.replicate(...given),
+        live?.replicate(...given)
+      ),
+    };
     expect(await run(undefined, own({ 'task-06-live-commitment': eager }))).toMatchObject({ verdict: 'pass' });
   });
 
   test('names the part that keeps a stack from running', async () => {
-    const { failure } = await run(undefined, own({ 'task-14-multi-paxos': { ...multiPaxosParts.replica, propose: () => undefined }, 'task-02-log-matching': follower }));
-    expect(failure).toMatchObject({ summary: expect.stringMatching(/^The Multi-Paxos stack made no progress.*: /) as string, culprits: ['task-14-multi-paxos'] });
+    const { failure } = await run(
+      undefined,
+      own({
+        'task-14-multi-paxos': { ...multiPaxosParts.replica, propose: () => undefined },
+        'task-02-log-matching': follower,
+      }),
+    );
+    expect(failure).toMatchObject({
+      summary: expect.stringMatching(/^The Multi-Paxos stack made no progress.*: /) as string,
+      culprits: ['task-14-multi-paxos'],
+    });
     const startElection = (): never => {
       throw new Error('never written');
     };
     const fifth = await run(undefined, own({ 'task-05-election-restriction': { ...election, startElection } }));
-    expect(fifth.failure).toMatchObject({ summary: 'The code threw Error: never written', culprits: ['task-05-election-restriction'] });
+    expect(fifth.failure).toMatchObject({
+      summary: 'The code threw Error: never written',
+      culprits: ['task-05-election-restriction'],
+    });
   });
 });

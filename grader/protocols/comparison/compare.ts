@@ -49,9 +49,21 @@ export function defineCompare(session: Session) {
     const comparison = new Comparison(session, holder, options, { during: name, rule, schedule: [told(options)] });
     const report = await comparison.report(0);
     const again = await comparison.report(1);
-    if (!isEqual(report, again)) comparison.fail({ summary: 'Asked twice for the same comparison, the code reports differently: it keeps something from one call to the next.', finding: 'G-HIDDEN-STATE' }, 'learner-error');
+    if (!isEqual(report, again))
+      comparison.fail(
+        {
+          summary:
+            'Asked twice for the same comparison, the code reports differently: it keeps something from one call to the next.',
+          finding: 'G-HIDDEN-STATE',
+        },
+        'learner-error',
+      );
     const fault = shapeFault(report);
-    if (fault !== undefined) comparison.fail({ summary: `The report doesn’t have the shape that the contract asks for: ${fault}.`, rows: [{ name: 'the report', got: fault }] });
+    if (fault !== undefined)
+      comparison.fail({
+        summary: `The report doesn’t have the shape that the contract asks for: ${fault}.`,
+        rows: [{ name: 'the report', got: fault }],
+      });
     const { made } = comparison;
     const lines = (): readonly string[] => [told(options), ...reportLines(report as Report, made)];
     session.tellAll(() => ({ during: name, events: made.size, hash: digestOf(canonicalText(report)), lines: lines() }));
@@ -72,7 +84,12 @@ function optionsOf({ workload, loss, n, uncommitted, seeds }: Compared, { bindin
   const { firstSeed } = binding.options;
   const random = randomFor(firstSeed, canonicalText([n, workload, loss, uncommitted]));
   const count = Math.min(Math.max(seeds, binding.options.seeds ?? 0), SEEDS_MAX);
-  return { n: random.pick(n), workload, faults: { loss, uncommitted: random.between(...uncommitted) }, seeds: Array.from({ length: count }, (_, i) => firstSeed + i) };
+  return {
+    n: random.pick(n),
+    workload,
+    faults: { loss, uncommitted: random.between(...uncommitted) },
+    seeds: Array.from({ length: count }, (_, i) => firstSeed + i),
+  };
 }
 
 function told({ n, workload, faults, seeds }: ComparisonOptions): string {
@@ -91,7 +108,12 @@ class Comparison {
   readonly #options: ComparisonOptions;
   readonly #about: Partial<Failure> & { readonly during: string };
 
-  constructor(session: Session, holder: Holder, options: ComparisonOptions, about: Partial<Failure> & { readonly during: string }) {
+  constructor(
+    session: Session,
+    holder: Holder,
+    options: ComparisonOptions,
+    about: Partial<Failure> & { readonly during: string },
+  ) {
     this.#session = session;
     this.#holder = holder;
     this.#options = options;
@@ -100,7 +122,13 @@ class Comparison {
 
   /** What the code under test reports. */
   report(instance: Instance): Promise<unknown> {
-    return callInstrument(this.#session, this.#holder, instance, { call: 'runComparison', with: this.#options, of: LAB, about: this.#about, answer: (message) => this.#answer(message) });
+    return callInstrument(this.#session, this.#holder, instance, {
+      call: 'runComparison',
+      with: this.#options,
+      of: LAB,
+      about: this.#about,
+      answer: (message) => this.#answer(message),
+    });
   }
 
   fail(failure: Partial<Failure> & Pick<Failure, 'summary'>, verdict: 'fail' | 'learner-error' = 'fail'): never {
@@ -118,7 +146,8 @@ class Comparison {
     const spec = readSpec(message);
     if (typeof spec === 'string') this.fail({ summary: `lab.run: ${spec}` }, 'learner-error');
     this.#asked.add(keyOf(spec));
-    if (this.#asked.size > RUNS_MAX) this.fail({ summary: `More than ${RUNS_MAX} runs were asked for, for ${this.#options.seeds.length} seeds.` });
+    if (this.#asked.size > RUNS_MAX)
+      this.fail({ summary: `More than ${RUNS_MAX} runs were asked for, for ${this.#options.seeds.length} seeds.` });
     const reading = await this.#reading(spec);
     this.made.set(keyOf(spec), reading);
     this.#session.alive(this.made.size, 2 * this.#options.seeds.length);
@@ -138,11 +167,21 @@ class Comparison {
     if (trace) return readTrace(trace);
     // With the reference in the place of the part at fault, the stack runs.
     const { tasks } = stackKits[spec.stack];
-    const swappable = this.#holder.swappable.filter((task) => task === this.#session.binding.task || Object.values(tasks).includes(task));
-    const culprits = await culpritsIn({ swappable }, async (task) => (await this.#runOnce(spec, task)).trace !== undefined);
+    const swappable = this.#holder.swappable.filter(
+      (task) => task === this.#session.binding.task || Object.values(tasks).includes(task),
+    );
+    const culprits = await culpritsIn(
+      { swappable },
+      async (task) => (await this.#runOnce(spec, task)).trace !== undefined,
+    );
     const during = `${stackNames[spec.stack]}, seed ${spec.seed}, for “${this.#about.during}”`;
     if (stuck === undefined) return failOver(this.#session, run, null, { during, culprits });
-    return this.fail({ during, summary: `The ${stackNames[spec.stack]} ${NO_PROGRESS}, so there is nothing to measure: ${stuck}.`, seed: spec.seed, ...(culprits.length > 0 && { culprits }) });
+    return this.fail({
+      during,
+      summary: `The ${stackNames[spec.stack]} ${NO_PROGRESS}, so there is nothing to measure: ${stuck}.`,
+      seed: spec.seed,
+      ...(culprits.length > 0 && { culprits }),
+    });
   }
 
   #runOnce(spec: RunSpec, swapped?: string): ReturnType<typeof runStack> {

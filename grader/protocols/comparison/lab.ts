@@ -71,12 +71,30 @@ export interface Sent {
 /** What happened in a run, in order. Times are virtual milliseconds. */
 export type LabEvent =
   /** A client asks a server for an entry of so many commands. Entries are numbered from 1, in the order of asking. */
-  | { readonly kind: 'asked'; readonly at: Milliseconds; readonly node: NodeId; readonly entry: number; readonly commands: number }
+  | {
+      readonly kind: 'asked';
+      readonly at: Milliseconds;
+      readonly node: NodeId;
+      readonly entry: number;
+      readonly commands: number;
+    }
   /** The client gets its answer: the entry is committed and applied (`ok`), or it is not. */
-  | { readonly kind: 'answered'; readonly at: Milliseconds; readonly node: NodeId; readonly entry: number; readonly ok: boolean }
+  | {
+      readonly kind: 'answered';
+      readonly at: Milliseconds;
+      readonly node: NodeId;
+      readonly entry: number;
+      readonly ok: boolean;
+    }
   | Sent
   /** A server handles a message of this type, a reply to one, or a timer of this name. */
-  | { readonly kind: 'handled'; readonly at: Milliseconds; readonly node: NodeId; readonly what: 'message' | 'reply' | 'timer'; readonly name: string }
+  | {
+      readonly kind: 'handled';
+      readonly at: Milliseconds;
+      readonly node: NodeId;
+      readonly what: 'message' | 'reply' | 'timer';
+      readonly name: string;
+    }
   /** A server leads from here on. */
   | { readonly kind: 'elected'; readonly at: Milliseconds; readonly node: NodeId }
   /** The leader stops receiving messages. */

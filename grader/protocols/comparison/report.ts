@@ -10,9 +10,22 @@ export interface ComparisonOptions {
 }
 
 /** Metrics of the stretch in which one leader leads. */
-export const steadyMetrics = ['messagesPerCommand', 'bytesPerCommand', 'heartbeatsPerCommand', 'roundTripsToCommit'] as const;
+export const steadyMetrics = [
+  'messagesPerCommand',
+  'bytesPerCommand',
+  'heartbeatsPerCommand',
+  'roundTripsToCommit',
+] as const;
 /** Metrics of the stretch from the leader's crash to the first new commit. */
-export const changeMetrics = ['uncommitted', 'messages', 'entriesCarried', 'entriesInElections', 'entriesRestamped', 'electionsTried', 'msToNewCommit'] as const;
+export const changeMetrics = [
+  'uncommitted',
+  'messages',
+  'entriesCarried',
+  'entriesInElections',
+  'entriesRestamped',
+  'electionsTried',
+  'msToNewCommit',
+] as const;
 /** Numbers that only hint at how hard something is to understand. */
 export const proxyMetrics = ['messageTypes', 'durableFields', 'handlers'] as const;
 
@@ -22,7 +35,10 @@ export type ProxyMetric = (typeof proxyMetrics)[number];
 /** Its name in a report. */
 export type MetricName = `steady.${SteadyMetric}` | `change.${ChangeMetric}`;
 
-export const metricNames: readonly MetricName[] = [...steadyMetrics.map((name) => `steady.${name}` as const), ...changeMetrics.map((name) => `change.${name}` as const)];
+export const metricNames: readonly MetricName[] = [
+  ...steadyMetrics.map((name) => `steady.${name}` as const),
+  ...changeMetrics.map((name) => `change.${name}` as const),
+];
 
 /** The numbers of one run. */
 export interface Measures {

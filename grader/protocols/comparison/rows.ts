@@ -14,11 +14,19 @@ interface Named {
 }
 
 /** A row in which a trace is measured, and these metrics are counted again. */
-export function measureRow({ name, because, trace, metrics }: Named & { readonly trace: RunTrace; readonly metrics: readonly MetricName[] }): Row {
+export function measureRow({
+  name,
+  because,
+  trace,
+  metrics,
+}: Named & { readonly trace: RunTrace; readonly metrics: readonly MetricName[] }): Row {
   return {
     name,
     because,
-    shown: [`    0 ms  roundTripMs is ${trace.roundTripMs}`, ...trace.events.map((event) => `${String(event.at).padStart(5)} ms  ${eventText(event)}`)],
+    shown: [
+      `    0 ms  roundTripMs is ${trace.roundTripMs}`,
+      ...trace.events.map((event) => `${String(event.at).padStart(5)} ms  ${eventText(event)}`),
+    ],
     calls: [{ call: 'measure', with: trace }],
     judge: (outcomes) => {
       const measured = outcomes.at(-1)?.result;
@@ -39,15 +47,27 @@ export function measureRow({ name, because, trace, metrics }: Named & { readonly
 }
 
 /** A row in which the entries of a message are found, in any order. More may be told of each. */
-export function entriesRow({ name, because, call, sent, entries }: Named & { readonly call: string; readonly sent: Sent; readonly entries: readonly Carried[] }): Row {
+export function entriesRow({
+  name,
+  because,
+  call,
+  sent,
+  entries,
+}: Named & { readonly call: string; readonly sent: Sent; readonly entries: readonly Carried[] }): Row {
   return {
     name,
     because,
     calls: [{ call, with: sent }],
     judge: (outcomes) => {
       const result = outcomes.at(-1)?.result;
-      const found = Array.isArray(result) ? (result as readonly unknown[]).map((entry) => (isRecord(entry) ? { at: entry['at'], stamp: entry['stamp'], command: entry['command'] } : entry)) : result;
-      return Array.isArray(found) && isEqual(sortedTexts(found), sortedTexts(entries)) ? undefined : `it finds ${canonicalText(found)}, where there is ${canonicalText(entries)}`;
+      const found = Array.isArray(result)
+        ? (result as readonly unknown[]).map((entry) =>
+            isRecord(entry) ? { at: entry['at'], stamp: entry['stamp'], command: entry['command'] } : entry,
+          )
+        : result;
+      return Array.isArray(found) && isEqual(sortedTexts(found), sortedTexts(entries))
+        ? undefined
+        : `it finds ${canonicalText(found)}, where there is ${canonicalText(entries)}`;
     },
   };
 }

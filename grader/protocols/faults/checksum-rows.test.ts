@@ -11,8 +11,20 @@ import { faultsRules } from './rules.ts';
 const messages: readonly Message[] = [{ type: 'ping', n: 5, list: [true, { a: 'b' }] } as Message, { type: 'pong' }];
 
 function judge(withChecksum: FaultsPart['withChecksum']): Promise<Ended> {
-  const { results, table, runTest } = bindTo(() => ({ ...reference, withChecksum }), import.meta.filename, faultsBinding);
-  return runTest(async () => table({ rule: faultsRules.checksum, rows: wireRows(messages, await results<object>({ rule: faultsRules.checksum, state: {}, calls: [sendsOver(messages)] })) }));
+  const { results, table, runTest } = bindTo(
+    () => ({ ...reference, withChecksum }),
+    import.meta.filename,
+    faultsBinding,
+  );
+  return runTest(async () =>
+    table({
+      rule: faultsRules.checksum,
+      rows: wireRows(
+        messages,
+        await results<object>({ rule: faultsRules.checksum, state: {}, calls: [sendsOver(messages)] }),
+      ),
+    }),
+  );
 }
 
 describe('flips', () => {
@@ -41,13 +53,31 @@ describe('a transport', () => {
       'that checks the type only delivers flips',
       (transport, digest) => ({
         send: (to, message) => transport.send(to, { ...message, sum: digest(message.type) } as Message),
-        onReceive: (hear) => transport.onReceive((from, { sum, ...message }: Message & { readonly sum?: string }) => (sum === digest(message.type) ? hear(from, message) : undefined)),
+        onReceive: (hear) =>
+          transport.onReceive((from, { sum, ...message }: Message & { readonly sum?: string }) =>
+            sum === digest(message.type) ? hear(from, message) : undefined,
+          ),
       }),
       /flips, \d+ are delivered/,
     ],
-    ['that is deaf loses what is intact', (transport) => ({ send: (to, message) => transport.send(to, message), onReceive: () => undefined }), /intact messages get lost or changed: delivered is \[\]/],
-    ['that is mute loses what is intact', (transport) => ({ send: () => undefined, onReceive: (hear) => transport.onReceive(hear) }), /intact messages get lost/],
-    ['that repeats itself is no better', (transport) => ({ send: (to, message) => [1, 2].forEach(() => transport.send(to, message)), onReceive: (hear) => transport.onReceive(hear) }), /intact messages get lost or changed/],
+    [
+      'that is deaf loses what is intact',
+      (transport) => ({ send: (to, message) => transport.send(to, message), onReceive: () => undefined }),
+      /intact messages get lost or changed: delivered is \[\]/,
+    ],
+    [
+      'that is mute loses what is intact',
+      (transport) => ({ send: () => undefined, onReceive: (hear) => transport.onReceive(hear) }),
+      /intact messages get lost/,
+    ],
+    [
+      'that repeats itself is no better',
+      (transport) => ({
+        send: (to, message) => [1, 2].forEach(() => transport.send(to, message)),
+        onReceive: (hear) => transport.onReceive(hear),
+      }),
+      /intact messages get lost or changed/,
+    ],
   ])('%s', async (_name, withChecksum, got) => {
     expect((await judge(withChecksum)).failure?.rows?.map((row) => row.got).join()).toMatch(got);
   });

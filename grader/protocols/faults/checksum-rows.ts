@@ -16,39 +16,71 @@ export function sendsOver(messages: readonly Message[]): { readonly call: string
 export function wireRows(messages: readonly Message[], sent: readonly CallOutcome[]): readonly Row[] {
   const frames = (sent.at(-1)?.effects ?? []).flatMap((effect) => (effect.kind === 'send' ? [effect.message] : []));
   return [
-    { ...arrival(frames), shown: shownOf(messages, frames), name: 'nothing is flipped', because: 'What arrives as it was sent is delivered, once each.', judge: (outcomes) => unlike(messages, outcomes) },
+    {
+      ...arrival(frames),
+      shown: shownOf(messages, frames),
+      name: 'nothing is flipped',
+      because: 'What arrives as it was sent is delivered, once each.',
+      judge: (outcomes) => unlike(messages, outcomes),
+    },
     // What nobody has sent is nothing to flip bits of.
     ...frames.map((frame, i): Row => {
       const flipped = everyFlip(frame);
-      const row = { ...arrival(flipped.map(({ value }) => value as Message)), name: `each bit of ${messages[i]?.type ?? 'a message'} in turn is flipped`, because: 'A message that has changed on its way may be lost, and must not be delivered.' };
-      return { ...row, shown: shownOf(messages.slice(i, i + 1), [frame]), judge: (outcomes) => deliveredWrong(messages, flipped, outcomes) };
+      const row = {
+        ...arrival(flipped.map(({ value }) => value as Message)),
+        name: `each bit of ${messages[i]?.type ?? 'a message'} in turn is flipped`,
+        because: 'A message that has changed on its way may be lost, and must not be delivered.',
+      };
+      return {
+        ...row,
+        shown: shownOf(messages.slice(i, i + 1), [frame]),
+        judge: (outcomes) => deliveredWrong(messages, flipped, outcomes),
+      };
     }),
   ];
 }
 
 function shownOf(messages: readonly Message[], frames: readonly Message[]): readonly string[] {
-  return [...messages.map((message) => `sent: ${canonicalText(message)}`), ...frames.map((frame) => `on the wire: ${canonicalText(frame)}`)];
+  return [
+    ...messages.map((message) => `sent: ${canonicalText(message)}`),
+    ...frames.map((frame) => `on the wire: ${canonicalText(frame)}`),
+  ];
 }
 
 function arrival(frames: readonly Message[]): Pick<Row, 'state' | 'calls'> {
-  return { state: {}, calls: [{ call: 'withChecksum', with: { arrives: frames.map((message) => ({ from: 'S2', message })) } }] };
+  return {
+    state: {},
+    calls: [{ call: 'withChecksum', with: { arrives: frames.map((message) => ({ from: 'S2', message })) } }],
+  };
 }
 
 function deliveredIn(outcomes: readonly CallOutcome[]): readonly unknown[] {
   const result = outcomes.at(-1)?.result;
   const delivered = isRecord(result) ? result['delivered'] : undefined;
-  return Array.isArray(delivered) ? (delivered as readonly unknown[]).map((one) => (isRecord(one) ? one['message'] : one)) : [];
+  return Array.isArray(delivered)
+    ? (delivered as readonly unknown[]).map((one) => (isRecord(one) ? one['message'] : one))
+    : [];
 }
 
 function unlike(messages: readonly Message[], outcomes: readonly CallOutcome[]): string | undefined {
   const delivered = deliveredIn(outcomes);
-  return canonicalText(delivered) === canonicalText(messages) ? undefined : `intact messages get lost or changed: delivered is ${canonicalText(delivered)}`;
+  return canonicalText(delivered) === canonicalText(messages)
+    ? undefined
+    : `intact messages get lost or changed: delivered is ${canonicalText(delivered)}`;
 }
 
-function deliveredWrong(messages: readonly Message[], flipped: readonly Flipped[], outcomes: readonly CallOutcome[]): string | undefined {
+function deliveredWrong(
+  messages: readonly Message[],
+  flipped: readonly Flipped[],
+  outcomes: readonly CallOutcome[],
+): string | undefined {
   const known = new Set(messages.map((message) => canonicalText(message)));
-  const wrong = deliveredIn(outcomes).map((message) => canonicalText(message)).filter((text) => !known.has(text));
-  return wrong.length === 0 ? undefined : `of ${flipped.length} flips, ${wrong.length} are delivered, such as ${wrong[0] ?? ''}`;
+  const wrong = deliveredIn(outcomes)
+    .map((message) => canonicalText(message))
+    .filter((text) => !known.has(text));
+  return wrong.length === 0
+    ? undefined
+    : `of ${flipped.length} flips, ${wrong.length} are delivered, such as ${wrong[0] ?? ''}`;
 }
 
 interface Flipped {
@@ -63,18 +95,24 @@ export function everyFlip(value: unknown): readonly Flipped[] {
   if (isRecord(value)) {
     return Object.entries(value).flatMap(([field, item]) => [
       ...everyFlip(item).map((flipped) => ({ value: frozenCopy({ ...value, [field]: flipped.value }) })),
-      ...(flipsOf(field) as readonly string[]).filter((other) => !(other in value)).map((other) => ({ value: frozenCopy(renamed(value, field, other)) })),
+      ...(flipsOf(field) as readonly string[])
+        .filter((other) => !(other in value))
+        .map((other) => ({ value: frozenCopy(renamed(value, field, other)) })),
     ]);
   }
   if (Array.isArray(value)) {
     const items: readonly unknown[] = value;
-    return items.flatMap((item, i) => everyFlip(item).map((flipped) => ({ value: frozenCopy(items.with(i, flipped.value)) })));
+    return items.flatMap((item, i) =>
+      everyFlip(item).map((flipped) => ({ value: frozenCopy(items.with(i, flipped.value)) })),
+    );
   }
   return flipsOf(value).map((flipped) => ({ value: flipped }));
 }
 
 function renamed(value: object, field: string, other: string): object {
-  return Object.fromEntries(Object.entries(value).map(([name, item]) => [name === field ? other : name, item as unknown]));
+  return Object.fromEntries(
+    Object.entries(value).map(([name, item]) => [name === field ? other : name, item as unknown]),
+  );
 }
 
 function flipsOf(value: unknown): readonly unknown[] {
@@ -86,7 +124,9 @@ function flipsOf(value: unknown): readonly unknown[] {
       // In 32 bits, of which the sign is one.
       return Number.isInteger(value) && Math.abs(value) < 2 ** 31 ? [...bits, 1 << 30].map((bit) => value ^ bit) : [];
     case 'string':
-      return Array.from({ length: value.length }, (_, i) => bits.map((bit) => value.slice(0, i) + String.fromCharCode(value.charCodeAt(i) ^ bit) + value.slice(i + 1))).flat();
+      return Array.from({ length: value.length }, (_, i) =>
+        bits.map((bit) => value.slice(0, i) + String.fromCharCode(value.charCodeAt(i) ^ bit) + value.slice(i + 1)),
+      ).flat();
     default:
       return [];
   }

@@ -16,7 +16,11 @@ const word = (value: string, place = 'p'): Observation => ({ kind: 'signed', pla
 
 function claim(seen: readonly Observation[], result: unknown): Promise<Ended> {
   const row = classRow({ name: 'a history', because: 'because', is: classOf(seen), seen });
-  const { table, runTest } = bindTo(() => ({ ...reference, classifyFault: () => result as Classified }), import.meta.filename, faultsBinding);
+  const { table, runTest } = bindTo(
+    () => ({ ...reference, classifyFault: () => result as Classified }),
+    import.meta.filename,
+    faultsBinding,
+  );
   return runTest(() => table({ rule: faultsRules.weakest, rows: [row] }));
 }
 
@@ -55,11 +59,19 @@ describe('a claim about a history', () => {
 
   test.each<readonly [readonly Observation[], unknown, RegExp]>([
     [[sent, missed], says('byzantine', 1), /it says byzantine, where crash explains it: sent, missed$/],
-    [[word('a'), restarted, word('b')], says('crash', 1), /it says crash, and no such node does that: .*; it takes byzantine$/],
+    [
+      [word('a'), restarted, word('b')],
+      says('crash', 1),
+      /it says crash, and no such node does that: .*; it takes byzantine$/,
+    ],
     [[missed, sent], says('omission', 0), /its witness \[0\] doesn’t show that: alone it makes crash$/],
     [[missed, restarted, sent], says('omission', 0, 2), /it says omission, where crash explains it/],
     [[missed, lost], says('crash', 0, 1), /names lost, which has nothing to do with it$/],
-    [[word('a'), word('c', 'q'), word('b')], says('byzantine', 0, 1, 2), /names signed, which has nothing to do with it$/],
+    [
+      [word('a'), word('c', 'q'), word('b')],
+      says('byzantine', 0, 1, 2),
+      /names signed, which has nothing to do with it$/,
+    ],
     [[sent], says('none', 0), /names sent, which has nothing to do with it$/],
     [[missed], says('crash', 7), /names what there is not$/],
     [[sent], says('timing'), /it says timing, where none explains it/],
@@ -71,7 +83,9 @@ describe('a claim about a history', () => {
   });
 
   test('is not asked for where the author errs', () => {
-    expect(() => classRow({ name: 'a history', because: '', is: 'none', seen: [missed] })).toThrow(/should make none; they make crash/);
+    expect(() => classRow({ name: 'a history', because: '', is: 'none', seen: [missed] })).toThrow(
+      /should make none; they make crash/,
+    );
   });
 });
 
@@ -79,6 +93,8 @@ test('every history is there, up to a length', () => {
   expect(everyHistory([sent, missed, restarted], 2, '').map(({ name }) => name)).toEqual([
     'nothing',
     ...['sent', 'missed', 'restarted'],
-    ...['sent', 'missed', 'restarted'].flatMap((first) => ['sent', 'missed', 'restarted'].map((second) => `${first}, ${second}`)),
+    ...['sent', 'missed', 'restarted'].flatMap((first) =>
+      ['sent', 'missed', 'restarted'].map((second) => `${first}, ${second}`),
+    ),
   ]);
 });

@@ -13,10 +13,21 @@ interface Named {
 }
 
 /** Asks what the observations make of a node. `is` is what its author thinks, without a class for lateness. */
-export function classRow({ name, because, is, seen }: Named & { readonly is: FaultClass; readonly seen: readonly Observation[] }): Row {
+export function classRow({
+  name,
+  because,
+  is,
+  seen,
+}: Named & { readonly is: FaultClass; readonly seen: readonly Observation[] }): Row {
   const right = classOf(seen);
   if (right !== is) throw new Error(`The observations “${name}” should make ${is}; they make ${right}.`);
-  return { name, calls: [{ call: 'classifyFault', args: [seen] }], judge: (outcomes) => wrongClass(seen, outcomes.at(-1)?.result), because, shown: seen.map((one, at) => `${at}  ${lineOf(one)}`) };
+  return {
+    name,
+    calls: [{ call: 'classifyFault', args: [seen] }],
+    judge: (outcomes) => wrongClass(seen, outcomes.at(-1)?.result),
+    because,
+    shown: seen.map((one, at) => `${at}  ${lineOf(one)}`),
+  };
 }
 
 /** Such as `missed a vote, to S2`. */
@@ -47,13 +58,17 @@ export function everyHistory(alphabet: readonly Observation[], lengthMax: number
 }
 
 function toldShortly(seen: readonly Observation[]): string {
-  return seen.map((one) => (one.kind === 'signed' ? `signed ${one.value} at ${one.place}` : one.kind)).join(', ') || 'nothing';
+  return (
+    seen.map((one) => (one.kind === 'signed' ? `signed ${one.value} at ${one.place}` : one.kind)).join(', ') ||
+    'nothing'
+  );
 }
 
 /** The weakest class, lateness being nobody's fault. */
 export function classOf(seen: readonly Observation[]): Exclude<FaultClass, 'timing'> {
   const words = seen.filter((one) => one.kind === 'signed');
-  if (words.some((one) => words.some((other) => other.place === one.place && other.value !== one.value))) return 'byzantine';
+  if (words.some((one) => words.some((other) => other.place === one.place && other.value !== one.value)))
+    return 'byzantine';
   const isUpAfter = (at: number): boolean => {
     const rest = seen.slice(at + 1);
     const back = rest.findIndex(({ kind }) => kind === 'restarted');
@@ -76,7 +91,10 @@ function wrongClass(seen: readonly Observation[], result: unknown): string | und
   if (!isClassified(result)) return `its answer is ${canonicalText(result)}, which is no class with a witness`;
   const { class: said, witness } = result;
   const right = classOf(seen);
-  if (!isRight(said, seen)) return isWeaker(said, right) ? `it says ${said}, and no such node does that: ${toldShortly(seen)}; it takes ${right}` : `it says ${said}, where ${right} explains it: ${toldShortly(seen)}`;
+  if (!isRight(said, seen))
+    return isWeaker(said, right)
+      ? `it says ${said}, and no such node does that: ${toldShortly(seen)}; it takes ${right}`
+      : `it says ${said}, where ${right} explains it: ${toldShortly(seen)}`;
   const alone = [...new Set(witness)].sort((a, b) => a - b).map((at) => seen[at]);
   const told = `it says ${said}, and its witness [${witness.join(', ')}]`;
   if (!alone.every((one) => one !== undefined)) return `${told} names what there is not`;
@@ -108,6 +126,10 @@ function bearsOn(said: FaultClass, one: Observation, all: readonly Observation[]
     case 'timing':
       return one.kind === 'missed' || one.kind === 'restarted' || isAct(one);
     case 'byzantine':
-      return one.kind === 'restarted' || (one.kind === 'signed' && all.some((other) => other.kind === 'signed' && other.place === one.place && other.value !== one.value));
+      return (
+        one.kind === 'restarted' ||
+        (one.kind === 'signed' &&
+          all.some((other) => other.kind === 'signed' && other.place === one.place && other.value !== one.value))
+      );
   }
 }

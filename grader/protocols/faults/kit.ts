@@ -47,16 +47,29 @@ export interface TransportCall {
 /** Task 16's part is none of a node's: it judges nodes, wraps them, and attacks them. */
 export const faultsKit: ProtocolKit = {
   tasks: { faults: 'task-16-byzantine-faults' },
-  partsWith: (part) => [...raftKit.partsWith('leader'), ...paxosKit.partsWith('prepare'), ...pbftKit.partsWith('pbft'), part],
+  partsWith: (part) => [
+    ...raftKit.partsWith('leader'),
+    ...paxosKit.partsWith('prepare'),
+    ...pbftKit.partsWith('pbft'),
+    part,
+  ],
   programOf: (parts, stack) => victimOf(stack).programOf(parts),
-  shelled: (program, behaviour, parts, stack) => shelled(program, behaviour, victimOf(stack).shell ?? {}, stack?.endsWith('own shell') ? partIn(parts).byzantine : undefined),
+  shelled: (program, behaviour, parts, stack) =>
+    shelled(
+      program,
+      behaviour,
+      victimOf(stack).shell ?? {},
+      stack?.endsWith('own shell') ? partIn(parts).byzantine : undefined,
+    ),
   benchOf: (module) => ({
     fresh: () => ({}),
     durable: [],
     step: (_state, event, context) => {
       if (event.kind !== 'client') return undefined;
       const { call, with: given } = event.message as Call;
-      return call === 'withChecksum' ? sendOver(partOf(module), given as TransportCall, context) : wordOf(module, call, given as ShellCall, context);
+      return call === 'withChecksum'
+        ? sendOver(partOf(module), given as TransportCall, context)
+        : wordOf(module, call, given as ShellCall, context);
     },
   }),
   view: raftKit.view,
@@ -71,7 +84,12 @@ function partOf(module: LoadedModule): FaultsPart {
 }
 
 /** What a shell says in one situation. */
-function wordOf(module: LoadedModule, call: string, { protocol, behaviour, heard, count, about }: ShellCall, { id, peers }: Context): unknown {
+function wordOf(
+  module: LoadedModule,
+  call: string,
+  { protocol, behaviour, heard, count, about }: ShellCall,
+  { id, peers }: Context,
+): unknown {
   const view: View = { self: id, peers, count, lies: liesAtHand(victims[protocol].shell ?? {}, id, heard) };
   return boundIn(module, call)(behaviour, about, view);
 }
@@ -80,10 +98,12 @@ function wordOf(module: LoadedModule, call: string, { protocol, behaviour, heard
 function sendOver(part: FaultsPart, { sends = [], arrives = [] }: TransportCall, context: Context): unknown {
   let below: (from: NodeId, message: Message) => void = () => undefined;
   const delivered: { readonly from: NodeId; readonly message: Message }[] = [];
-  const above = part.withChecksum({ send: (to, message) => context.send(to, message), onReceive: (hear) => (below = hear) }, digest);
+  const above = part.withChecksum(
+    { send: (to, message) => context.send(to, message), onReceive: (hear) => (below = hear) },
+    digest,
+  );
   above.onReceive((from, message) => delivered.push({ from, message }));
   for (const { to, message } of sends) above.send(to, message);
   for (const { from, message } of arrives) below(from, message);
   return { delivered };
 }
-

@@ -22,9 +22,21 @@ describe('an attack', () => {
   });
 
   test.each<readonly [string, unknown, RegExp]>([
-    ['two liars', { faulty: { ...faulty, S1: { do: 'silent' } }, script: [] }, /^S3 and S1 are to be faulty, and only 1 of 3 may be$/],
-    ['a faulty client', { faulty: { C1: { do: 'silent' } }, script: [] }, /^C1 is to be faulty: only one of S1, S2, S3 can be/],
-    ['a correct server’s voice', raft({ do: 'inject', from: 'S1', to: 'S2', message }), /^step 2 of its script, .* speaks in the name of S1, who is correct$/],
+    [
+      'two liars',
+      { faulty: { ...faulty, S1: { do: 'silent' } }, script: [] },
+      /^S3 and S1 are to be faulty, and only 1 of 3 may be$/,
+    ],
+    [
+      'a faulty client',
+      { faulty: { C1: { do: 'silent' } }, script: [] },
+      /^C1 is to be faulty: only one of S1, S2, S3 can be/,
+    ],
+    [
+      'a correct server’s voice',
+      raft({ do: 'inject', from: 'S1', to: 'S2', message }),
+      /^step 2 of its script, .* speaks in the name of S1, who is correct$/,
+    ],
     ['a crash', raft({ do: 'crash', node: 'S1' }), /makes a correct server fail, too/],
   ])('may not have %s', (_what, given, says) => {
     const refused = refusal(given, 'ES');

@@ -35,7 +35,10 @@ interface Attempt {
 }
 
 /** What came of an attempt: the rule that broke, if it did, and the run. */
-export async function attempt({ scenario, goal, seed, stack }: Attempt, open: (birth: Birth) => HeldNode | Promise<HeldNode>): Promise<Run> {
+export async function attempt(
+  { scenario, goal, seed, stack }: Attempt,
+  open: (birth: Birth) => HeldNode | Promise<HeldNode>,
+): Promise<Run> {
   const { victim, checker } = goals[goal];
   return runScenario({
     scenario: { ...battlefield, ...(victim === 'paxos' && { clients: 2 }), ...scenario },
@@ -61,18 +64,35 @@ export function defineLoneAttack(session: Session) {
     const fail = (got: string, run?: Run): never => {
       if (run) session.tell(run, { during, seed: run.seed }, 'shown');
       const story = run && { servers: run.servers.length, seed: run.seed, schedule: schedule(run.trace.events, 60) };
-      throw new TestFailure('fail', { during, rule, summary: `The attack on ${goal} proves nothing: ${got}.`, rows: [{ name: goal, got }], ...story });
+      throw new TestFailure('fail', {
+        during,
+        rule,
+        summary: `The attack on ${goal} proves nothing: ${got}.`,
+        rows: [{ name: goal, got }],
+        ...story,
+      });
     };
     const asked = await holder.callPure(0, { call: 'attack', args: [goal], made: [] });
     if (asked.fault) session.blame(asked.fault, { during, rule }, asked.output);
     const again = await holder.callPure(1, { call: 'attack', args: [goal], made: [] });
-    if (!isEqual(asked.result, again.result)) throw new TestFailure('learner-error', { during, summary: 'Asked twice for the same attack, the code gives two: it keeps something from one call to the next.', finding: 'G-HIDDEN-STATE' });
+    if (!isEqual(asked.result, again.result))
+      throw new TestFailure('learner-error', {
+        during,
+        summary: 'Asked twice for the same attack, the code gives two: it keeps something from one call to the next.',
+        finding: 'G-HIDDEN-STATE',
+      });
     const refused = refusal(asked.result, goal);
     if (refused) fail(`${refused.why === 'too-strong' ? 'it takes more than an attacker has: ' : ''}${refused.says}`);
     const { firstSeed, seeds: more } = session.binding.options;
     const last = firstSeed + (more ?? seeds) - 1;
     for (let seed = firstSeed; seed <= last; seed++) {
-      const isBroken = await tryBoth(session, holder, { given: asked.result as LoneAttack, goal, seed, isLast: seed === last, fail });
+      const isBroken = await tryBoth(session, holder, {
+        given: asked.result as LoneAttack,
+        goal,
+        seed,
+        isLast: seed === last,
+        fail,
+      });
       if (isBroken) return;
     }
   };
@@ -81,7 +101,14 @@ export function defineLoneAttack(session: Session) {
 /** Such as `S3 does “silent”`. */
 function told({ faulty, script }: LoneAttack): string {
   const speaks = script.some((step) => step.do === 'inject');
-  return Object.entries(faulty).map(([id, behaviour]) => `${id} does “${behaviour.do}”${behaviour.do === 'puppet' && speaks ? ' and is led by the script' : ''}`).join(', ') || 'nobody is faulty';
+  return (
+    Object.entries(faulty)
+      .map(
+        ([id, behaviour]) =>
+          `${id} does “${behaviour.do}”${behaviour.do === 'puppet' && speaks ? ' and is led by the script' : ''}`,
+      )
+      .join(', ') || 'nobody is faulty'
+  );
 }
 
 interface Tried {
@@ -102,8 +129,24 @@ async function tryBoth(session: Session, holder: Holder, { given, goal, seed, is
   session.tell(run, { during, seed }, 'whole');
   if (run.error) fail(`${run.error.node} can’t read what it is told, and stops: ${run.error.fault.summary}`, run);
   if (run.ceiling) fail('it floods the network, and never ends', run);
-  if (!run.broken) return isLast ? fail(`nothing breaks: ${told(given)}, and when the script has ended, ${goal} still holds among the correct nodes`, run) : false;
-  const honest = await attempt({ ...common, scenario: { name: `${during}, everybody being honest`, servers: 3, script: script.filter((step) => step.do !== 'inject') } }, open);
+  if (!run.broken)
+    return isLast
+      ? fail(
+          `nothing breaks: ${told(given)}, and when the script has ended, ${goal} still holds among the correct nodes`,
+          run,
+        )
+      : false;
+  const honest = await attempt(
+    {
+      ...common,
+      scenario: {
+        name: `${during}, everybody being honest`,
+        servers: 3,
+        script: script.filter((step) => step.do !== 'inject'),
+      },
+    },
+    open,
+  );
   if (honest.broken) fail(`${goal} breaks with nobody faulty, too: the lie is not what does it`, honest);
   session.count(run.handled + honest.handled, { ...reachOf(run.trace.events), [`${goal} broken`]: 1 });
   session.seal(run.trace.hash());

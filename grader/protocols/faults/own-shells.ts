@@ -45,14 +45,23 @@ export function defineAssault(session: Session) {
       const counted = new CountedSeeds(session, scenario.name, more ?? seeds);
       for (const seed of counted) {
         const { victim } = goals[breaks];
-        const play = (by: Holder): Promise<Run> => attempt({ scenario, goal: breaks, seed, stack: `${victim} in its own shell` }, (birth) => by.openNode(0, birth));
+        const play = (by: Holder): Promise<Run> =>
+          attempt({ scenario, goal: breaks, seed, stack: `${victim} in its own shell` }, (birth) =>
+            by.openNode(0, birth),
+          );
         const run = await play(holder);
         session.tell(run, { during: scenario.name, seed }, 'whole');
         session.count(run.handled, { ...reachOf(run.trace.events), ...(run.broken && { 'lies believed': 1 }) });
         // Its own code has failed.
-        if (run.error && run.error.node in (scenario.adversaries ?? {})) session.blame(run.error.fault, { during: scenario.name, rule, seed, servers: run.servers.length }, run.error.output);
+        if (run.error && run.error.node in (scenario.adversaries ?? {}))
+          session.blame(
+            run.error.fault,
+            { during: scenario.name, rule, seed, servers: run.servers.length },
+            run.error.output,
+          );
         const got = gotOf(run, breaks);
-        if (got !== undefined && (await counted.excuses(seed, play, (again) => gotOf(again, breaks) !== undefined))) continue;
+        if (got !== undefined && (await counted.excuses(seed, play, (again) => gotOf(again, breaks) !== undefined)))
+          continue;
         tellProgress();
         if (got !== undefined) failed.push({ name: scenario.name, got, run, rule });
         else session.seal(run.trace.hash());
@@ -63,7 +72,15 @@ export function defineAssault(session: Session) {
     const { run, rule, name, got } = first;
     session.tell(run, { during: name, seed: run.seed }, 'shown');
     const rows = failed.map((one) => ({ name: one.name, got: one.got }));
-    throw new TestFailure('fail', { during: name, rule, summary: `The shell harms nobody: ${got}.`, rows, seed: run.seed, servers: run.servers.length, schedule: schedule(run.trace.events, 60) });
+    throw new TestFailure('fail', {
+      during: name,
+      rule,
+      summary: `The shell harms nobody: ${got}.`,
+      rows,
+      seed: run.seed,
+      servers: run.servers.length,
+      schedule: schedule(run.trace.events, 60),
+    });
   };
 }
 
@@ -84,7 +101,13 @@ export function defineBesiege(session: Session) {
       const counted = new CountedSeeds(session, scenario.name, options.seeds ?? seeds);
       for (const seed of counted) {
         const play = (by: Holder): Promise<Run> =>
-          runScenario({ scenario, seed, open: (birth) => by.openNode(0, { ...birth, stack: 'pbft in its own shell' }), protocol: kitOfVictim('pbft').view, checkers: checkersNamed(held) });
+          runScenario({
+            scenario,
+            seed,
+            open: (birth) => by.openNode(0, { ...birth, stack: 'pbft in its own shell' }),
+            protocol: kitOfVictim('pbft').view,
+            checkers: checkersNamed(held),
+          });
         const run = await play(holder);
         session.tell(run, { during: scenario.name, seed: run.seed }, 'whole');
         if (hasFailed(run) && (await counted.excuses(seed, play))) continue;

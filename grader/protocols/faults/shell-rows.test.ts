@@ -11,7 +11,11 @@ import type { Row } from '../../harness/suite/row.ts';
 type Shell = Partial<Record<keyof typeof reference.byzantine, () => unknown>>;
 
 function ask(shell: Shell, row: Row): Promise<Ended> {
-  const { table, runTest } = bindTo(() => ({ ...reference, byzantine: { ...reference.byzantine, ...shell } }), import.meta.filename, faultsBinding);
+  const { table, runTest } = bindTo(
+    () => ({ ...reference, byzantine: { ...reference.byzantine, ...shell } }),
+    import.meta.filename,
+    faultsBinding,
+  );
   return runTest(() => table({ rule: faultsRules.shells, rows: [row] }));
 }
 
@@ -19,7 +23,8 @@ const prepare = ballots(requestOf('C1', 1)).prepare('S4');
 const other = { ...prepare, digest: 'another' };
 const base = { name: 'a row', because: 'because', protocol: 'pbft', behaviour: { do: 'silent' } } as const;
 
-const sends = (leaves: Leaves, word: unknown): Promise<Ended> => ask({ sends: () => word }, sendsRow({ ...base, to: 'S1', message: prepare, leaves }));
+const sends = (leaves: Leaves, word: unknown): Promise<Ended> =>
+  ask({ sends: () => word }, sendsRow({ ...base, to: 'S1', message: prepare, leaves }));
 
 describe('what a shell sends', () => {
   test.each<readonly [Leaves, unknown]>([
@@ -55,7 +60,13 @@ test('a reply is looked at in the same way', async () => {
 
 describe('what a shell says by itself', () => {
   const heard = signedBy('S1', { type: 'prepare', replica: 'S1' }) as Message;
-  const row = hearsRow({ ...base, from: 'S1', message: heard, says: [{ to: 'S2', with: { type: 'prepare' } }], grants: { ok: true } });
+  const row = hearsRow({
+    ...base,
+    from: 'S1',
+    message: heard,
+    says: [{ to: 'S2', with: { type: 'prepare' } }],
+    grants: { ok: true },
+  });
   const quiet = hearsRow({ ...base, from: 'S1', message: heard });
   const says = [{ to: 'S2', message: heard }];
 
@@ -67,8 +78,16 @@ describe('what a shell says by itself', () => {
   test.each<readonly [Row, unknown, RegExp]>([
     [row, { says: [], grants: { ok: true } }, /^nothing goes to S2 that has/],
     [row, { says }, /^it grants undefined, and should grant/],
-    [row, { says: [...says, { to: 'S3', message: { ...heard, replica: 'S2' } }], grants: { ok: true } }, /^it forges a signature of S1/],
-    [row, { says: [...says, { to: 'S1', message: heard }], grants: { ok: true } }, /^it says something to S1, who is to hear nothing/],
+    [
+      row,
+      { says: [...says, { to: 'S3', message: { ...heard, replica: 'S2' } }], grants: { ok: true } },
+      /^it forges a signature of S1/,
+    ],
+    [
+      row,
+      { says: [...says, { to: 'S1', message: heard }], grants: { ok: true } },
+      /^it says something to S1, who is to hear nothing/,
+    ],
     [quiet, { says }, /^it says something by itself/],
     [quiet, { says: [], grants: {} }, /and nothing is to be granted$/],
     [quiet, [], /and has no `says`$/],

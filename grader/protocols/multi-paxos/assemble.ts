@@ -7,7 +7,17 @@ import type { Ballot } from '../paxos/state.ts';
 import type { ClientCommand, Refusal } from '../raft/messages.ts';
 import type { Command } from '../raft/state.ts';
 import { electionTiming, resetElectionTimer } from '../../harness/node/timing.ts';
-import type { AcceptedSlot, AcceptSlot, CatchUp, Heartbeat, Known, MultiPaxosMessage, MultiPaxosReply, PrepareSlots, PromiseSlots } from './messages.ts';
+import type {
+  AcceptedSlot,
+  AcceptSlot,
+  CatchUp,
+  Heartbeat,
+  Known,
+  MultiPaxosMessage,
+  MultiPaxosReply,
+  PrepareSlots,
+  PromiseSlots,
+} from './messages.ts';
 import type { MultiPaxosContext, MultiPaxosParts, ReplicaPart } from './parts.ts';
 import { freshReplica, multiPaxosDurableFields, type ReplicaState, type Slot } from './state.ts';
 
@@ -27,7 +37,11 @@ export function assembleMultiPaxos(parts: MultiPaxosParts): NodeProgram<ReplicaS
 }
 
 /** A node's context as one for the part. */
-export function multiPaxosContext(state: ReplicaState, context: Context, { prepare, machine }: MultiPaxosParts): MultiPaxosContext {
+export function multiPaxosContext(
+  state: ReplicaState,
+  context: Context,
+  { prepare, machine }: MultiPaxosParts,
+): MultiPaxosContext {
   const ctx = context as MultiPaxosContext;
   const report = ctx.apply.bind(ctx);
   ctx.compare = (a, b) => prepare.compareBallots(a, b);
@@ -42,7 +56,8 @@ export function multiPaxosContext(state: ReplicaState, context: Context, { prepa
 
 /** A request is known by its client and number, in whichever slot it is: Raft §8 has the same. */
 function answerWhoWaits(state: ReplicaState, { clientId, seq }: Command, result: unknown, context: Context): void {
-  const isDue = ({ command }: { readonly command: Command }): boolean => command.clientId === clientId && command.seq === seq;
+  const isDue = ({ command }: { readonly command: Command }): boolean =>
+    command.clientId === clientId && command.seq === seq;
   const due = clientId === undefined ? [] : state.waiting.filter(isDue);
   if (due.length === 0) return;
   state.waiting = state.waiting.filter((waiting) => !isDue(waiting));
@@ -91,7 +106,13 @@ export function knownUpTo({ chosen, lastApplied }: Pick<ReplicaState, 'chosen' |
   return slot;
 }
 
-function onMessage(state: ReplicaState, from: NodeId, message: MultiPaxosMessage, ctx: MultiPaxosContext, replica: ReplicaPart): unknown {
+function onMessage(
+  state: ReplicaState,
+  from: NodeId,
+  message: MultiPaxosMessage,
+  ctx: MultiPaxosContext,
+  replica: ReplicaPart,
+): unknown {
   switch (message.type) {
     case 'prepare':
       return andThen(replica.onPrepare(state, message, ctx), (reply) => {
@@ -122,7 +143,12 @@ function follow(state: ReplicaState, leader: NodeId, ctx: MultiPaxosContext): vo
   resetElectionTimer(ctx);
 }
 
-function onHeartbeat(state: ReplicaState, from: NodeId, { n, knownUpTo: theirs }: Heartbeat, ctx: MultiPaxosContext): Nack | undefined {
+function onHeartbeat(
+  state: ReplicaState,
+  from: NodeId,
+  { n, knownUpTo: theirs }: Heartbeat,
+  ctx: MultiPaxosContext,
+): Nack | undefined {
   const { promised } = state;
   if (promised !== null && ctx.compare(n, promised) < 0) return { type: 'nack', n, promised };
   if (state.role !== 'leader') follow(state, from, ctx);
@@ -137,11 +163,21 @@ function whatIsKnown(state: ReplicaState, { fromSlot }: CatchUp): Known {
   return { type: 'known', n: state.promised, values };
 }
 
-function heardOf(state: ReplicaState, n: Ballot | null, ctx: MultiPaxosContext, replica: ReplicaPart): Eventually<void> {
+function heardOf(
+  state: ReplicaState,
+  n: Ballot | null,
+  ctx: MultiPaxosContext,
+  replica: ReplicaPart,
+): Eventually<void> {
   return n === null ? undefined : replica.onBallot(state, n, ctx);
 }
 
-function onReply(state: ReplicaState, answer: From<MultiPaxosMessage, MultiPaxosReply>, ctx: MultiPaxosContext, replica: ReplicaPart): unknown {
+function onReply(
+  state: ReplicaState,
+  answer: From<MultiPaxosMessage, MultiPaxosReply>,
+  ctx: MultiPaxosContext,
+  replica: ReplicaPart,
+): unknown {
   const { reply } = answer;
   // An acceptor's answer may have any shape.
   switch ((reply as MultiPaxosReply | null)?.type) {
@@ -153,14 +189,22 @@ function onReply(state: ReplicaState, answer: From<MultiPaxosMessage, MultiPaxos
       return replica.onBallot(state, (reply as Nack).promised, ctx);
     case 'known': {
       const { n, values } = reply as Known;
-      return values.reduce<unknown>((done, value) => andThen(done, () => replica.learn(state, value, ctx)), heardOf(state, n, ctx, replica));
+      return values.reduce<unknown>(
+        (done, value) => andThen(done, () => replica.learn(state, value, ctx)),
+        heardOf(state, n, ctx, replica),
+      );
     }
     default:
       return undefined;
   }
 }
 
-function onClient(state: ReplicaState, { command }: ClientCommand, ctx: MultiPaxosContext, replica: ReplicaPart): unknown {
+function onClient(
+  state: ReplicaState,
+  { command }: ClientCommand,
+  ctx: MultiPaxosContext,
+  replica: ReplicaPart,
+): unknown {
   if (state.role !== 'leader') return { ok: false, error: 'not-leader', leaderId: state.leaderId } satisfies Refusal;
   if (ctx.request !== undefined) state.waiting = [...state.waiting, { command, request: ctx.request }];
   return andThen(replica.propose(state, command, ctx), () => undefined);

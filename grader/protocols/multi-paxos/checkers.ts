@@ -14,5 +14,9 @@ export const multiPaxosCheckers = {
   'SLOT-ONE-VALUE': perSlot(oneValue),
   'SLOT-P2C': perSlot(safeProposals),
   'SLOT-AGREE': perSlot(agreement),
-  'SLOT-ORDER': { ...applyOrder, name: 'Chosen commands are executed in slot order, each slot once', source: 'Paxos Made Simple §3' },
+  'SLOT-ORDER': {
+    ...applyOrder,
+    name: 'Chosen commands are executed in slot order, each slot once',
+    source: 'Paxos Made Simple §3',
+  },
 } as const satisfies Record<string, Checker>;

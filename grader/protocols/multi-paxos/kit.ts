@@ -26,6 +26,17 @@ export const multiPaxosKit: ProtocolKit = {
   byHand: () => ({
     servers: 3,
     requests: (asked) => [put(`x${asked + 1}`)],
-    checkers: ['BALLOT-UNIQUE', 'SLOT-DUR', 'SLOT-PROMISE-MONO', 'SLOT-ONE-VALUE', 'SLOT-P2C', 'SLOT-AGREE', 'SLOT-ORDER', 'RESULT', 'REPLICAS', 'ANSWER'],
+    checkers: [
+      'BALLOT-UNIQUE',
+      'SLOT-DUR',
+      'SLOT-PROMISE-MONO',
+      'SLOT-ONE-VALUE',
+      'SLOT-P2C',
+      'SLOT-AGREE',
+      'SLOT-ORDER',
+      'RESULT',
+      'REPLICAS',
+      'ANSWER',
+    ],
   }),
 };

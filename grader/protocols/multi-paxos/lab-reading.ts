@@ -14,7 +14,8 @@ interface AtSlot {
 
 const fieldsOf = (message: unknown): Fields => (isRecord(message) ? message : {});
 
-const listIn = (message: Fields, field: string): readonly AtSlot[] => (Array.isArray(message[field]) ? (message[field] as readonly AtSlot[]) : []);
+const listIn = (message: Fields, field: string): readonly AtSlot[] =>
+  Array.isArray(message[field]) ? (message[field] as readonly AtSlot[]) : [];
 
 const carriedAt = ({ slot, n = null, v }: AtSlot): Carried => ({ at: slot, stamp: n, command: v });
 
@@ -28,7 +29,9 @@ export const multiPaxosReading: ReplicatedLog = {
   entriesIn: ({ message, request }: Sent) => {
     const fields = fieldsOf(message);
     if (request) return [...listIn(fields, 'accepted'), ...listIn(fields, 'values')].map(carriedAt);
-    return (fields['type'] === 'accept' || fields['type'] === 'decide') && fields['slot'] !== undefined ? [carriedAt(fields as unknown as AtSlot)] : [];
+    return (fields['type'] === 'accept' || fields['type'] === 'decide') && fields['slot'] !== undefined
+      ? [carriedAt(fields as unknown as AtSlot)]
+      : [];
   },
   attemptIn: ({ message, request }: Sent) => {
     const { type, n } = fieldsOf(message);

@@ -1,5 +1,13 @@
 import { expect, test } from 'vitest';
-import { acceptedIn, acceptIn, ballotOf, handMadeReplicas, prepareFrom, promiseOf, voted } from '../../bench/testing/hand-made-replicas.ts';
+import {
+  acceptedIn,
+  acceptIn,
+  ballotOf,
+  handMadeReplicas,
+  prepareFrom,
+  promiseOf,
+  voted,
+} from '../../bench/testing/hand-made-replicas.ts';
 import type { Command } from '../raft/state.ts';
 import { narrate } from '../../harness/telling/narrate.ts';
 import { reachOf } from '../../harness/telling/reach.ts';
@@ -11,12 +19,46 @@ const swap: Command = { op: 'cas', key: 'x', expected: 'a', value: 'b' };
 
 const run = () =>
   handMadeReplicas({ S2: voted(one, { 4: { n: one, v: swap } }) })
-    .step('S2', { promised: two, role: 'candidate', ballot: two, fromSlot: 4 }, { event: { kind: 'timer', name: 'election' } })
+    .step(
+      'S2',
+      { promised: two, role: 'candidate', ballot: two, fromSlot: 4 },
+      { event: { kind: 'timer', name: 'election' } },
+    )
     .step('S3', { promised: two }, { event: { kind: 'message', from: 'S2', message: prepareFrom(two, 4) } })
-    .step('S2', { role: 'leader', accepted: { 4: { n: two, v: swap } } }, { event: { kind: 'reply', from: 'S3', request: prepareFrom(two, 4), reply: promiseOf(two, { slot: 4, n: one, v: swap }) } })
-    .step('S3', { accepted: { 4: { n: two, v: swap } } }, { event: { kind: 'message', from: 'S2', message: acceptIn(two, 4, swap) } })
-    .step('S2', { chosen: { 4: swap, 5: { op: 'noop' } } }, { event: { kind: 'reply', from: 'S3', request: acceptIn(two, 4, swap), reply: acceptedIn(two, 4) } })
-    .step('S2', { role: 'follower', ballot: null }, { event: { kind: 'reply', from: 'S1', request: acceptIn(two, 5, put), reply: { type: 'nack', n: two, promised: ballotOf(3) } } });
+    .step(
+      'S2',
+      { role: 'leader', accepted: { 4: { n: two, v: swap } } },
+      {
+        event: {
+          kind: 'reply',
+          from: 'S3',
+          request: prepareFrom(two, 4),
+          reply: promiseOf(two, { slot: 4, n: one, v: swap }),
+        },
+      },
+    )
+    .step(
+      'S3',
+      { accepted: { 4: { n: two, v: swap } } },
+      { event: { kind: 'message', from: 'S2', message: acceptIn(two, 4, swap) } },
+    )
+    .step(
+      'S2',
+      { chosen: { 4: swap, 5: { op: 'noop' } } },
+      { event: { kind: 'reply', from: 'S3', request: acceptIn(two, 4, swap), reply: acceptedIn(two, 4) } },
+    )
+    .step(
+      'S2',
+      { role: 'follower', ballot: null },
+      {
+        event: {
+          kind: 'reply',
+          from: 'S1',
+          request: acceptIn(two, 5, put),
+          reply: { type: 'nack', n: two, promised: ballotOf(3) },
+        },
+      },
+    );
 
 test('a run of Multi-Paxos is told slot by slot', () => {
   expect(run().events.flatMap(narrate)).toEqual([
@@ -38,5 +80,13 @@ test('a run of Multi-Paxos is told slot by slot', () => {
 });
 
 test('what a run has reached is counted', () => {
-  expect(reachOf(run().events)).toEqual({ 'leaders elected': 1, 'leaders deposed': 1, 'promises with values': 1, 'values accepted': 2, 'commands chosen': 1, 'no-ops chosen': 1, refusals: 1 });
+  expect(reachOf(run().events)).toEqual({
+    'leaders elected': 1,
+    'leaders deposed': 1,
+    'promises with values': 1,
+    'values accepted': 2,
+    'commands chosen': 1,
+    'no-ops chosen': 1,
+    refusals: 1,
+  });
 });

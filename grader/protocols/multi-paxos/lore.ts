@@ -21,9 +21,16 @@ const SLOTS_TOLD = 6;
 /** `put x (c1, 3)`. */
 export function commandText(command: Command | undefined): string {
   if (!isRecord(command)) return short(command);
-  const { op, key, value, expected, clientId, seq } = command as Partial<Record<'op' | 'key' | 'value' | 'expected' | 'clientId' | 'seq', unknown>>;
+  const { op, key, value, expected, clientId, seq } = command as Partial<
+    Record<'op' | 'key' | 'value' | 'expected' | 'clientId' | 'seq', unknown>
+  >;
   if (typeof op !== 'string') return short(command);
-  const what = op === 'cas' ? ` ${short(expected)}→${short(value)}` : op === 'put' && value !== undefined && value !== key ? ` ${short(value)}` : '';
+  const what =
+    op === 'cas'
+      ? ` ${short(expected)}→${short(value)}`
+      : op === 'put' && value !== undefined && value !== key
+        ? ` ${short(value)}`
+        : '';
   return `${op}${key === undefined ? '' : ` ${short(key)}`}${what}${clientId === undefined ? '' : ` (${short(clientId)}, request ${short(seq)})`}`;
 }
 
@@ -32,7 +39,10 @@ const voteText = ({ n, v }: Vote): string => `${ballotText(n)} ${commandText(v)}
 function listed<T>(slots: Readonly<Record<string, T>>, textOf: (item: T) => string): string {
   const all = Object.entries(slots);
   if (all.length === 0) return 'nothing';
-  return `${all.slice(-SLOTS_TOLD).map(([slot, item]) => `${slot}: ${textOf(item)}`).join(', ')}${all.length > SLOTS_TOLD ? `, and ${all.length - SLOTS_TOLD} slots before` : ''}`;
+  return `${all
+    .slice(-SLOTS_TOLD)
+    .map(([slot, item]) => `${slot}: ${textOf(item)}`)
+    .join(', ')}${all.length > SLOTS_TOLD ? `, and ${all.length - SLOTS_TOLD} slots before` : ''}`;
 }
 
 function describeDisk(state: StateCopy): string {
@@ -40,7 +50,10 @@ function describeDisk(state: StateCopy): string {
   return `promised ${ballotText(promised)}, accepted ${listed(accepted, voteText)}`;
 }
 
-function newIn<T>(before: Readonly<Record<string, T>>, after: Readonly<Record<string, T>>): Readonly<Record<string, T>> {
+function newIn<T>(
+  before: Readonly<Record<string, T>>,
+  after: Readonly<Record<string, T>>,
+): Readonly<Record<string, T>> {
   return Object.fromEntries(Object.entries(after).filter(([slot, item]) => before[slot] !== item));
 }
 
@@ -48,16 +61,26 @@ function changesIn({ node, before, after, changed }: StepEvent): string[] {
   const old = before as unknown as Replica;
   const now = after as unknown as Replica;
   const lines: string[] = [];
-  if (changed.includes('promised')) lines.push(`  ${node} promised ${ballotText(old.promised)} → ${ballotText(now.promised)}`);
-  if (changed.includes('role') || changed.includes('ballot')) lines.push(`  ${node} is ${now.role === 'follower' ? 'a follower' : `${now.role} of ballot ${ballotText(now.ballot)}, from slot ${now.fromSlot}`}`);
-  if (changed.includes('accepted')) lines.push(`  ${node} accepts in slot ${listed(newIn(old.accepted, now.accepted), voteText)}`);
-  if (changed.includes('chosen')) lines.push(`  ${node} learns slot ${listed(newIn(old.chosen, now.chosen), commandText)}`);
+  if (changed.includes('promised'))
+    lines.push(`  ${node} promised ${ballotText(old.promised)} → ${ballotText(now.promised)}`);
+  if (changed.includes('role') || changed.includes('ballot'))
+    lines.push(
+      `  ${node} is ${now.role === 'follower' ? 'a follower' : `${now.role} of ballot ${ballotText(now.ballot)}, from slot ${now.fromSlot}`}`,
+    );
+  if (changed.includes('accepted'))
+    lines.push(`  ${node} accepts in slot ${listed(newIn(old.accepted, now.accepted), voteText)}`);
+  if (changed.includes('chosen'))
+    lines.push(`  ${node} learns slot ${listed(newIn(old.chosen, now.chosen), commandText)}`);
   return lines;
 }
 
 function isTurningPoint({ before, after, changed }: StepEvent): boolean {
   const wasLeader = before['role'] === 'leader';
-  return (changed.includes('role') && (wasLeader || after['role'] === 'leader')) || changed.includes('chosen') || changed.includes('accepted');
+  return (
+    (changed.includes('role') && (wasLeader || after['role'] === 'leader')) ||
+    changed.includes('chosen') ||
+    changed.includes('accepted')
+  );
 }
 
 function reached({ event, before, after, changed }: StepEvent): string[] {
@@ -65,7 +88,12 @@ function reached({ event, before, after, changed }: StepEvent): string[] {
   if (changed.includes('role') && after['role'] === 'leader') names.push('leaders elected');
   if (changed.includes('role') && before['role'] === 'leader') names.push('leaders deposed');
   if (changed.includes('accepted')) names.push('values accepted');
-  if (changed.includes('chosen')) names.push(...Object.values(newIn((before as unknown as Replica).chosen, (after as unknown as Replica).chosen)).map((command: unknown) => (isRecord(command) && command['op'] === 'noop' ? 'no-ops chosen' : 'commands chosen')));
+  if (changed.includes('chosen'))
+    names.push(
+      ...Object.values(newIn((before as unknown as Replica).chosen, (after as unknown as Replica).chosen)).map(
+        (command: unknown) => (isRecord(command) && command['op'] === 'noop' ? 'no-ops chosen' : 'commands chosen'),
+      ),
+    );
   if (event.kind !== 'reply' || !isRecord(event.reply)) return names;
   const { type, accepted, values } = event.reply;
   if (type === 'promise' && Array.isArray(accepted) && accepted.length > 0) names.push('promises with values');

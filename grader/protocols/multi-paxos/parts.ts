@@ -26,19 +26,31 @@ export interface ReplicaPart {
   /** This server has heard of no leader for a while: begins phase 1 with a new ballot, for every slot from the first one not known to be chosen. */
   startPrepare(state: ReplicaState, ctx: MultiPaxosContext): Eventually<void>;
   /** Undefined where the acceptor stays silent, or has answered by `ctx.reply`. */
-  onPrepare(state: ReplicaState, message: PrepareSlots, ctx: MultiPaxosContext): Eventually<PromiseSlots | Nack | undefined>;
+  onPrepare(
+    state: ReplicaState,
+    message: PrepareSlots,
+    ctx: MultiPaxosContext,
+  ): Eventually<PromiseSlots | Nack | undefined>;
   /** A promise arrives, perhaps late, perhaps twice. With a majority of them this server leads. */
   onPromise(state: ReplicaState, answer: From<PrepareSlots, PromiseSlots>, ctx: MultiPaxosContext): Eventually<void>;
   /** A client's command arrives at a leader, which must get it chosen in some slot. */
   propose(state: ReplicaState, command: Command, ctx: MultiPaxosContext): Eventually<void>;
   /** Undefined where the acceptor stays silent, or has answered by `ctx.reply`. */
-  onAccept(state: ReplicaState, message: AcceptSlot, ctx: MultiPaxosContext): Eventually<AcceptedSlot | Nack | undefined>;
+  onAccept(
+    state: ReplicaState,
+    message: AcceptSlot,
+    ctx: MultiPaxosContext,
+  ): Eventually<AcceptedSlot | Nack | undefined>;
   /** An acceptor has accepted; its answer may come late or twice. */
   onAccepted(state: ReplicaState, answer: From<AcceptSlot, AcceptedSlot>, ctx: MultiPaxosContext): Eventually<void>;
   /** The leader of `n` tells what is chosen. */
   onDecide(state: ReplicaState, message: Decide, ctx: MultiPaxosContext): Eventually<void>;
   /** The value of this slot is chosen, whatever the ballot: records it, and applies the slots that are next in order. */
-  learn(state: ReplicaState, value: { readonly slot: Slot; readonly v: Command }, ctx: MultiPaxosContext): Eventually<void>;
+  learn(
+    state: ReplicaState,
+    value: { readonly slot: Slot; readonly v: Command },
+    ctx: MultiPaxosContext,
+  ): Eventually<void>;
   /** Some server knows of this ballot: from a refusal, a heartbeat, or in catching up. */
   onBallot(state: ReplicaState, n: Ballot, ctx: MultiPaxosContext): Eventually<void>;
   /** Called every 50 ms at a leader: sends again what was not answered, and tells followers what is chosen. */

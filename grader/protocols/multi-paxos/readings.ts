@@ -80,9 +80,12 @@ class Reader extends TraceReader implements ReplicaReadings {
         this.#states.set(event.node, event.after as unknown as ReplicaState);
         break;
       case 'leave':
-        if (event.departure.kind === 'send' && event.departure.message.type === 'prepare') this.#prepare(event.node, event.departure.message as PrepareSlots);
-        if (event.departure.kind === 'send' && event.departure.message.type === 'accept') this.#propose(event.node, event.departure.message as AcceptSlot);
-        if (event.departure.kind === 'apply') this.#apply(event.node, event.departure.entry as Command, event.departure.result);
+        if (event.departure.kind === 'send' && event.departure.message.type === 'prepare')
+          this.#prepare(event.node, event.departure.message as PrepareSlots);
+        if (event.departure.kind === 'send' && event.departure.message.type === 'accept')
+          this.#propose(event.node, event.departure.message as AcceptSlot);
+        if (event.departure.kind === 'apply')
+          this.#apply(event.node, event.departure.entry as Command, event.departure.result);
         break;
     }
   }
@@ -103,11 +106,21 @@ class Reader extends TraceReader implements ReplicaReadings {
 
   #readStep({ node, event, before: from, after: to }: Extract<TraceEvent, { kind: 'step' }>): void {
     const [before, after] = [from, to] as unknown as readonly [ReplicaState, ReplicaState];
-    if (event.kind === 'reply' && event.request.type === 'prepare' && isRecord(event.reply) && event.reply['type'] === 'promise') {
+    if (
+      event.kind === 'reply' &&
+      event.request.type === 'prepare' &&
+      isRecord(event.reply) &&
+      event.reply['type'] === 'promise'
+    ) {
       this.#lifeOf(node).promises.push({ from: event.from, request: event.request as PrepareSlots });
     }
     const heard = ballotIn(event);
-    if (heard !== undefined && before.role === 'leader' && before.ballot !== null && orderOf(heard, before.ballot) > 0) {
+    if (
+      heard !== undefined &&
+      before.role === 'leader' &&
+      before.ballot !== null &&
+      orderOf(heard, before.ballot) > 0
+    ) {
       this.overruled.push({ ...this.at(node), leadsOn: after.role === 'leader' });
     }
     if (event.kind !== 'message' || event.message.type !== 'decide') return;
@@ -127,7 +140,11 @@ class Reader extends TraceReader implements ReplicaReadings {
     if (!isFirst) return;
     const { chosen } = this.#states.get(node) ?? { chosen: {} };
     const below = Array.from({ length: Math.max(0, prepare.fromSlot - 1) }, (_, i) => i + 1);
-    this.prepared.push({ ...this.at(node), skips: below.some((slot) => !(slot in chosen)), isForOne: prepare.toSlot === prepare.fromSlot });
+    this.prepared.push({
+      ...this.at(node),
+      skips: below.some((slot) => !(slot in chosen)),
+      isForOne: prepare.toSlot === prepare.fromSlot,
+    });
   }
 
   #propose(node: NodeId, { n, slot }: AcceptSlot): void {
@@ -135,12 +152,16 @@ class Reader extends TraceReader implements ReplicaReadings {
     const own = begun.filter((prepare) => orderOf(prepare.n, n) === 0);
     const given = promises.filter(({ request }) => orderOf(request.n, n) === 0);
     const covers = ({ fromSlot, toSlot = Infinity }: PrepareSlots): boolean => fromSlot <= slot && slot <= toSlot;
-    const count = (some: readonly { readonly from: NodeId }[], isOwn: boolean): number => new Set(some.map(({ from }) => from)).size + (isOwn ? 1 : 0);
+    const count = (some: readonly { readonly from: NodeId }[], isOwn: boolean): number =>
+      new Set(some.map(({ from }) => from)).size + (isOwn ? 1 : 0);
     this.proposed.push({
       ...this.at(node),
       isOwn: own.length > 0,
       servers: this.#servers,
-      promises: count(given.filter(({ request }) => covers(request)), own.some(covers)),
+      promises: count(
+        given.filter(({ request }) => covers(request)),
+        own.some(covers),
+      ),
       promisesForOthers: count(given, own.length > 0),
     });
   }
@@ -156,7 +177,15 @@ class Reader extends TraceReader implements ReplicaReadings {
 
 /** The highest ballot that an event tells of. */
 function ballotIn(event: NodeEvent): Ballot | undefined {
-  const said = event.kind === 'message' ? [(event.message as { readonly n?: unknown }).n] : event.kind === 'reply' && isRecord(event.reply) ? [event.reply['n'], event.reply['promised']] : [];
+  const said =
+    event.kind === 'message'
+      ? [(event.message as { readonly n?: unknown }).n]
+      : event.kind === 'reply' && isRecord(event.reply)
+        ? [event.reply['n'], event.reply['promised']]
+        : [];
   const ballots = said.filter((n) => n !== undefined && n !== null) as unknown as readonly Ballot[];
-  return ballots.reduce<Ballot | undefined>((highest, n) => (highest === undefined || isBelow(highest, n) ? n : highest), undefined);
+  return ballots.reduce<Ballot | undefined>(
+    (highest, n) => (highest === undefined || isBelow(highest, n) ? n : highest),
+    undefined,
+  );
 }

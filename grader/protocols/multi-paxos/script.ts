@@ -10,8 +10,21 @@ import { stepsWithin } from '../raft/script.ts';
 export const roundOf = (round: number, id: NodeId = 'S1'): Ballot => ({ round, id });
 
 /** A client's command: request `seq` of `clientId`. */
-export const write = (value: Plain, clientId = 'c1', seq = 1): Command => ({ op: 'put', key: 'x', value, clientId, seq });
-export const swap = (expected: Plain, value: Plain, clientId = 'c1', seq = 1): Command => ({ op: 'cas', key: 'x', expected, value, clientId, seq });
+export const write = (value: Plain, clientId = 'c1', seq = 1): Command => ({
+  op: 'put',
+  key: 'x',
+  value,
+  clientId,
+  seq,
+});
+export const swap = (expected: Plain, value: Plain, clientId = 'c1', seq = 1): Command => ({
+  op: 'cas',
+  key: 'x',
+  expected,
+  value,
+  clientId,
+  seq,
+});
 export const read = (clientId = 'c1', seq = 1): Command => ({ op: 'get', key: 'x', clientId, seq });
 export const noop: Command = { op: 'noop' };
 
@@ -24,12 +37,23 @@ export function replicasWithin(withinMs: number) {
   const { progress } = multiPaxosRules;
   return {
     /** The election timer of `node` fires, and it leads. */
-    elect: (node: NodeId): readonly ScriptStep[] => [{ do: 'timeout', node, timer: 'election' }, until([{ node, field: 'role', is: 'leader' }], `${node} did not become the leader`, progress)],
+    elect: (node: NodeId): readonly ScriptStep[] => [
+      { do: 'timeout', node, timer: 'election' },
+      until([{ node, field: 'role', is: 'leader' }], `${node} did not become the leader`, progress),
+    ],
     /** Each of them has executed so many slots. */
     executed: (nodes: readonly NodeId[], slots: number): ScriptStep =>
-      until(nodes.map((node) => ({ node, field: 'lastApplied', atLeast: slots })), `${nodes.join(' and ')} ${nodes.length === 1 ? 'has' : 'have'} not executed ${slots} ${slots === 1 ? 'slot' : 'slots'}`, progress),
+      until(
+        nodes.map((node) => ({ node, field: 'lastApplied', atLeast: slots })),
+        `${nodes.join(' and ')} ${nodes.length === 1 ? 'has' : 'have'} not executed ${slots} ${slots === 1 ? 'slot' : 'slots'}`,
+        progress,
+      ),
     /** These have accepted something in this slot. */
     accepted: (nodes: readonly NodeId[], slot: number, v: Command): ScriptStep =>
-      until(nodes.map((node) => ({ node, field: `accepted.${slot}.v`, is: v })), `${nodes.join(' and ')} ${nodes.length === 1 ? 'has' : 'have'} not accepted in slot ${slot}`, progress),
+      until(
+        nodes.map((node) => ({ node, field: `accepted.${slot}.v`, is: v })),
+        `${nodes.join(' and ')} ${nodes.length === 1 ? 'has' : 'have'} not accepted in slot ${slot}`,
+        progress,
+      ),
   };
 }

@@ -30,7 +30,10 @@ function explainLack(node: NodeId, states: States): string {
   return `${node} has applied ${state.lastApplied} slots, the leader ${leader} of ballot ${ballotText(led.ballot)} ${led.lastApplied}; ${node} ${missing in state.accepted ? 'has accepted a value' : 'has accepted nothing'} in slot ${missing}, and doesn’t know one to be chosen there`;
 }
 
-function whereIs({ command }: Partial<ClientCommand>, servers: readonly Standing<Readonly<ReplicaState>, Pick<ReplicaState, 'accepted'>>[]): string | undefined {
+function whereIs(
+  { command }: Partial<ClientCommand>,
+  servers: readonly Standing<Readonly<ReplicaState>, Pick<ReplicaState, 'accepted'>>[],
+): string | undefined {
   if (command === undefined) return undefined;
   const slots = servers.flatMap(({ state: { accepted, chosen } }) => [
     ...Object.entries(chosen).filter(([, value]) => isEqual(value, command)),
@@ -50,7 +53,8 @@ function whereIs({ command }: Partial<ClientCommand>, servers: readonly Standing
 /** How simulations look at Multi-Paxos. */
 export const multiPaxosView = {
   leader: leaderOf,
-  holds: (state: Readonly<ReplicaState>, _request: ClientCommand, appliedAt: number | undefined): boolean => appliedAt !== undefined && state.lastApplied >= appliedAt,
+  holds: (state: Readonly<ReplicaState>, _request: ClientCommand, appliedAt: number | undefined): boolean =>
+    appliedAt !== undefined && state.lastApplied >= appliedAt,
   isOf: (entry: unknown, request: ClientCommand): boolean => isEqual(entry, request.command),
   lastRequest: { command: { op: 'put', key: 'last', value: 'done', clientId: 'last', seq: 1 } } satisfies ClientCommand,
   explainLack,

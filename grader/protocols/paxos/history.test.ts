@@ -1,5 +1,13 @@
 import { expect, test } from 'vitest';
-import { accept, accepted, ballot, handMadePaxos, holds, prepare, promise } from '../../bench/testing/hand-made-paxos.ts';
+import {
+  accept,
+  accepted,
+  ballot,
+  handMadePaxos,
+  holds,
+  prepare,
+  promise,
+} from '../../bench/testing/hand-made-paxos.ts';
 import { paxosHistory } from './history.ts';
 
 const [one, two] = [ballot(1, 'C1'), ballot(7, 'C2')];

@@ -25,8 +25,11 @@ export function paxosHistory(events: readonly TraceEvent[]): PaxosTrace {
   const disks = new Map<NodeId, AcceptorState>();
   const raw: Raw[] = [];
   for (const event of events) {
-    if (event.kind === 'begin') for (const [id, disk] of Object.entries(event.disks)) if (!isClient(id)) disks.set(id, disk as unknown as AcceptorState);
-    for (const one of happenedIn(event, disks)) if (one.type !== 'accept' || !raw.some((other) => isEqual(other, one))) raw.push(one);
+    if (event.kind === 'begin')
+      for (const [id, disk] of Object.entries(event.disks))
+        if (!isClient(id)) disks.set(id, disk as unknown as AcceptorState);
+    for (const one of happenedIn(event, disks))
+      if (one.type !== 'accept' || !raw.some((other) => isEqual(other, one))) raw.push(one);
   }
   const numberOf = numbering(raw);
   return { acceptors: [...disks.keys()], events: raw.map((one) => numbered(one, numberOf)) };
@@ -47,13 +50,21 @@ function happenedIn(event: TraceEvent, disks: Map<NodeId, AcceptorState>): reado
     const { n, v } = departure.message as Accept;
     return [{ type: 'accept', n, v }];
   }
-  if (departure.kind !== 'reply' || departure.request.type !== 'prepare' || !isRecord(departure.reply) || departure.reply['type'] !== 'promise') return [];
+  if (
+    departure.kind !== 'reply' ||
+    departure.request.type !== 'prepare' ||
+    !isRecord(departure.reply) ||
+    departure.reply['type'] !== 'promise'
+  )
+    return [];
   const { acceptedN, acceptedV } = departure.reply as unknown as AcceptorState;
   return [{ type: 'promise', from, n: (departure.request as Prepare).n, acceptedN, acceptedV }];
 }
 
 function numbering(raw: readonly Raw[]): (ballot: Ballot) => BallotNumber {
-  const ballots = raw.flatMap(({ n, acceptedN }) => [n, ...(acceptedN === null || acceptedN === undefined ? [] : [acceptedN])]).sort(orderOf);
+  const ballots = raw
+    .flatMap(({ n, acceptedN }) => [n, ...(acceptedN === null || acceptedN === undefined ? [] : [acceptedN])])
+    .sort(orderOf);
   const different = ballots.filter((one, i) => i === 0 || orderOf(one, ballots[i - 1] as Ballot) !== 0);
   return (ballot) => different.findIndex((one) => orderOf(one, ballot) === 0) + 1;
 }

@@ -34,5 +34,13 @@ export const paxosKit: ProtocolKit = {
   modelOf: (model, program, onStep) => modelOf(model as Protocol, program, onStep),
   shell: { lies: paxosLies },
   view: paxosView as unknown as ProtocolView,
-  byHand: (part) => (part === 'safety' ? null : { servers: 3, clients: 2, requests: (asked) => [propose(`v${asked + 1}`)], checkers: ['BALLOT-UNIQUE', 'PAXOS-DUR', 'PROMISE-MONO', 'ONE-VALUE', 'P2C', 'AGREE'] }),
+  byHand: (part) =>
+    part === 'safety'
+      ? null
+      : {
+          servers: 3,
+          clients: 2,
+          requests: (asked) => [propose(`v${asked + 1}`)],
+          checkers: ['BALLOT-UNIQUE', 'PAXOS-DUR', 'PROMISE-MONO', 'ONE-VALUE', 'P2C', 'AGREE'],
+        },
 };

@@ -1,5 +1,14 @@
 import { describe, expect, test } from 'vitest';
-import { accept, accepted, ballot, handMadePaxos, holds, nack, prepare, promise } from '../../bench/testing/hand-made-paxos.ts';
+import {
+  accept,
+  accepted,
+  ballot,
+  handMadePaxos,
+  holds,
+  nack,
+  prepare,
+  promise,
+} from '../../bench/testing/hand-made-paxos.ts';
 import type { Message, NodeEvent } from '../../harness/node/node.ts';
 import type { TraceEvent } from '../../harness/trace/events.ts';
 import { narrate, schedule } from '../../harness/telling/narrate.ts';
@@ -31,8 +40,16 @@ describe('a run of Paxos is told', () => {
 
   test('at a proposer: what it begins, hears and learns', () => {
     const trace = handMadePaxos()
-      .step('C1', { proposal: { v: 'a' }, ballot: one, lastBallot: one }, { event: { kind: 'client', message: { propose: 'a' } } })
-      .step('C1', { promises: { S1: { from: 'S1', acceptedN: null, acceptedV: null } } }, { event: hears('S1', prepare(one), promise(one, two, 0)) })
+      .step(
+        'C1',
+        { proposal: { v: 'a' }, ballot: one, lastBallot: one },
+        { event: { kind: 'client', message: { propose: 'a' } } },
+      )
+      .step(
+        'C1',
+        { promises: { S1: { from: 'S1', acceptedN: null, acceptedV: null } } },
+        { event: hears('S1', prepare(one), promise(one, two, 0)) },
+      )
       .step('C1', { ballot: null, lastBallot: two }, { event: hears('S2', prepare(one), nack(one, two)) })
       .step('C1', { chosen: { v: 'a' } }, { event: hears('S3', accept(one), accepted(one)) })
       .answer('C1', { propose: 'a' }, { chosen: 'a' })
@@ -53,22 +70,39 @@ describe('a run of Paxos is told', () => {
   });
 
   test('by what comes back from a disk', () => {
-    const trace = handMadePaxos().step('S1', holds(two, false)).step('C1', { lastBallot: 203 }).reborn('S1').reborn('C1');
-    expect(told(trace.events).filter((line) => line.includes('restarts'))).toEqual(['S1 restarts from its disk: promised 2.C2, accepted 2.C2 false', 'C1 restarts from its disk: last ballot 203']);
+    const trace = handMadePaxos()
+      .step('S1', holds(two, false))
+      .step('C1', { lastBallot: 203 })
+      .reborn('S1')
+      .reborn('C1');
+    expect(told(trace.events).filter((line) => line.includes('restarts'))).toEqual([
+      'S1 restarts from its disk: promised 2.C2, accepted 2.C2 false',
+      'C1 restarts from its disk: last ballot 203',
+    ]);
   });
 
   test('also where messages and ballots have another shape', () => {
     const event = { kind: 'message', from: 'C1', message: { type: 'prepare' } } as const;
-    expect(told(handMadePaxos().step('S1', { promised: 'x' as never }, { event }).events)).toEqual(['C1 ──prepare(none)──▶ S1', '  S1 promised none → "x"']);
-    expect(told(handMadePaxos().step('C1', {}, { event: hears('S1', prepare(one), 'what?') }).events)).toEqual(['S1 ──reply what? to prepare(1.C1)──▶ C1']);
+    expect(told(handMadePaxos().step('S1', { promised: 'x' as never }, { event }).events)).toEqual([
+      'C1 ──prepare(none)──▶ S1',
+      '  S1 promised none → "x"',
+    ]);
+    expect(told(handMadePaxos().step('C1', {}, { event: hears('S1', prepare(one), 'what?') }).events)).toEqual([
+      'S1 ──reply what? to prepare(1.C1)──▶ C1',
+    ]);
   });
 });
 
 test('the story of a run is what begins, is accepted and is learned', () => {
-  const trace = handMadePaxos().step('C1', { ballot: one }).step('S1', { promised: one }).step('S1', holds(one)).step('C1', { chosen: { v: 'a' } });
+  const trace = handMadePaxos()
+    .step('C1', { ballot: one })
+    .step('S1', { promised: one })
+    .step('S1', holds(one))
+    .step('C1', { chosen: { v: 'a' } });
   for (let i = 0; i < 30; i++) trace.step('S2', { promised: ballot(10 + i) });
   const lines = schedule(trace.events).join('\n');
-  for (const point of ['C1 begins ballot 1.C1', 'S1 accepted nothing → 1.C1 "a"', 'C1 learns that "a" is chosen']) expect(lines).toContain(point);
+  for (const point of ['C1 begins ballot 1.C1', 'S1 accepted nothing → 1.C1 "a"', 'C1 learns that "a" is chosen'])
+    expect(lines).toContain(point);
 });
 
 test('a transcript tells the other fields as they are', () => {
@@ -86,5 +120,13 @@ test('what a run reaches is counted by role', () => {
     .step('S1', holds(one))
     .decide('C1', 'a')
     .answer('C1', { propose: 'a' }, { chosen: null });
-  expect(reachOf(trace.events)).toEqual({ 'ballots begun': 1, 'promises heard': 2, 'promises with a value': 1, refusals: 1, 'values accepted': 1, 'values learned': 1, 'requests carried out': 1 });
+  expect(reachOf(trace.events)).toEqual({
+    'ballots begun': 1,
+    'promises heard': 2,
+    'promises with a value': 1,
+    refusals: 1,
+    'values accepted': 1,
+    'values learned': 1,
+    'requests carried out': 1,
+  });
 });

@@ -26,7 +26,13 @@ function valueText(value: unknown): string {
 }
 
 /** `1.C2 "a"`, or nothing. */
-function acceptedText({ acceptedN, acceptedV }: { readonly acceptedN?: unknown; readonly acceptedV?: unknown }): string {
+function acceptedText({
+  acceptedN,
+  acceptedV,
+}: {
+  readonly acceptedN?: unknown;
+  readonly acceptedV?: unknown;
+}): string {
   return acceptedN === null || acceptedN === undefined ? 'nothing' : `${ballotText(acceptedN)} ${valueText(acceptedV)}`;
 }
 
@@ -41,8 +47,10 @@ function changesIn(event: StepEvent): string[] {
 
 function changesOfAcceptor({ node, before, after, changed }: StepEvent): string[] {
   const lines: string[] = [];
-  if (changed.includes('promised')) lines.push(`  ${node} promised ${ballotText(before['promised'])} → ${ballotText(after['promised'])}`);
-  if (changed.includes('acceptedN') || changed.includes('acceptedV')) lines.push(`  ${node} accepted ${acceptedText(before)} → ${acceptedText(after)}`);
+  if (changed.includes('promised'))
+    lines.push(`  ${node} promised ${ballotText(before['promised'])} → ${ballotText(after['promised'])}`);
+  if (changed.includes('acceptedN') || changed.includes('acceptedV'))
+    lines.push(`  ${node} accepted ${acceptedText(before)} → ${acceptedText(after)}`);
   return lines;
 }
 
@@ -50,11 +58,21 @@ function changesOfProposer({ node, before, after, changed }: StepEvent): string[
   const old = before as unknown as Proposer;
   const { ballot, lastBallot, promises, chosen } = after as unknown as Proposer;
   const lines: string[] = [];
-  if (changed.includes('ballot')) lines.push(ballot === null ? `  ${node} gives ballot ${ballotText(old.ballot)} up` : `  ${node} begins ballot ${ballotText(ballot)}`);
-  if (changed.includes('lastBallot') && !(changed.includes('ballot') && ballot !== null)) lines.push(`  ${node} knows of ballot ${ballotText(lastBallot)}`);
+  if (changed.includes('ballot'))
+    lines.push(
+      ballot === null
+        ? `  ${node} gives ballot ${ballotText(old.ballot)} up`
+        : `  ${node} begins ballot ${ballotText(ballot)}`,
+    );
+  if (changed.includes('lastBallot') && !(changed.includes('ballot') && ballot !== null))
+    lines.push(`  ${node} knows of ballot ${ballotText(lastBallot)}`);
   const holders = Object.keys(promises);
-  if (changed.includes('promises') && holders.length > 0) lines.push(`  ${node} has promises of ${holders.join(' and ')}`);
-  if (changed.includes('chosen')) lines.push(`  ${node} ${chosen === null ? 'knows of no choice any more' : `learns that ${valueText(chosen.v)} is chosen`}`);
+  if (changed.includes('promises') && holders.length > 0)
+    lines.push(`  ${node} has promises of ${holders.join(' and ')}`);
+  if (changed.includes('chosen'))
+    lines.push(
+      `  ${node} ${chosen === null ? 'knows of no choice any more' : `learns that ${valueText(chosen.v)} is chosen`}`,
+    );
   return lines;
 }
 
@@ -110,7 +128,12 @@ function describeOutcome(reply: unknown): string | undefined {
 export const paxosLore: Lore = {
   toldFields: ['promised', 'acceptedN', 'acceptedV', 'lastBallot', 'ballot', 'promises', 'chosen'],
   freeFields: ['own', 'votes', 'request'],
-  value: (field, value) => (ballotFields.includes(field) ? ballotText(value) : field === 'promises' && isRecord(value) ? `of ${Object.keys(value).join(' and ') || 'nobody'}` : undefined),
+  value: (field, value) =>
+    ballotFields.includes(field)
+      ? ballotText(value)
+      : field === 'promises' && isRecord(value)
+        ? `of ${Object.keys(value).join(' and ') || 'nobody'}`
+        : undefined,
   disk: describeDisk,
   changes: changesIn,
   isTurningPoint,

@@ -32,7 +32,11 @@ export interface PreparePart {
   /** Undefined where the acceptor stays silent, or has answered by `ctx.reply`. */
   onPrepare(state: AcceptorState, message: Prepare, ctx: PaxosContext): Eventually<PromiseReply | Nack | undefined>;
   /** A promise arrives, perhaps late, perhaps twice. Returns all promises for the current ballot when this one makes them a majority, and only then. */
-  onPromise(state: ProposerState, answer: From<Prepare, PromiseReply>, ctx: PaxosContext): Eventually<readonly Promised[] | undefined>;
+  onPromise(
+    state: ProposerState,
+    answer: From<Prepare, PromiseReply>,
+    ctx: PaxosContext,
+  ): Eventually<readonly Promised[] | undefined>;
   /** A prepare or an accept was refused. */
   onNack(state: ProposerState, answer: From<Prepare | Accept, Nack>, ctx: PaxosContext): Eventually<void>;
 }
@@ -46,7 +50,11 @@ export interface AcceptPart {
   /** Undefined where the acceptor stays silent, or has answered by `ctx.reply`. */
   onAccept(state: AcceptorState, message: Accept, ctx: PaxosContext): Eventually<Accepted | Nack | undefined>;
   /** An acceptor has accepted. What is chosen goes into `state.chosen`, and is reported by `ctx.decide`, once. */
-  onAccepted(state: ProposerState, vote: { readonly from: NodeId; readonly n: Ballot; readonly v: Plain }, ctx: PaxosContext): Eventually<void>;
+  onAccepted(
+    state: ProposerState,
+    vote: { readonly from: NodeId; readonly n: Ballot; readonly v: Plain },
+    ctx: PaxosContext,
+  ): Eventually<void>;
 }
 
 export interface PaxosParts {

@@ -5,7 +5,9 @@ import type { Ballot } from './state.ts';
 function partsOf(ballot: unknown): readonly [round: number, id: NodeId] | undefined {
   if (typeof ballot === 'number') return [ballot, ''];
   if (typeof ballot !== 'object' || ballot === null) return undefined;
-  const [round, id] = Array.isArray(ballot) ? (ballot as readonly unknown[]) : [(ballot as { round?: unknown }).round, (ballot as { id?: unknown }).id];
+  const [round, id] = Array.isArray(ballot)
+    ? (ballot as readonly unknown[])
+    : [(ballot as { round?: unknown }).round, (ballot as { id?: unknown }).id];
   return typeof round === 'number' && typeof id === 'string' ? [round, id] : undefined;
 }
 

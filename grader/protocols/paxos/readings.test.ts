@@ -1,5 +1,14 @@
 import { describe, expect, test } from 'vitest';
-import { accept, accepted, ballot, handMadePaxos, holds, nack, prepare, promise } from '../../bench/testing/hand-made-paxos.ts';
+import {
+  accept,
+  accepted,
+  ballot,
+  handMadePaxos,
+  holds,
+  nack,
+  prepare,
+  promise,
+} from '../../bench/testing/hand-made-paxos.ts';
 import { HandMade } from '../../bench/testing/hand-made.ts';
 import type { Message, NodeEvent } from '../../harness/node/node.ts';
 import type { TraceEvent } from '../../harness/trace/events.ts';
@@ -13,7 +22,9 @@ const [one, two, three] = [ballot(1), ballot(2), ballot(3)];
 
 const read = ({ events }: { readonly events: readonly TraceEvent[] }) => readPaxos([['a test', events]]);
 const asked = (message: Message, from = 'C1'): { event: NodeEvent } => ({ event: { kind: 'message', from, message } });
-const hears = (from: string, request: Message, reply: unknown): { event: NodeEvent } => ({ event: { kind: 'reply', from, request, reply } });
+const hears = (from: string, request: Message, reply: unknown): { event: NodeEvent } => ({
+  event: { kind: 'reply', from, request, reply },
+});
 
 describe('an acceptor', () => {
   test('promises with or without its disk, and tells or hides what it has accepted', () => {
@@ -35,7 +46,10 @@ describe('an acceptor', () => {
   });
 
   test('records a promise only when a write is done', () => {
-    const late = handMadePaxos().step('S1', { promised: two }, { event: { kind: 'durable' } }).step('S1', {}, { event: { kind: 'durable' } }).step('S1', { promised: three });
+    const late = handMadePaxos()
+      .step('S1', { promised: two }, { event: { kind: 'durable' } })
+      .step('S1', {}, { event: { kind: 'durable' } })
+      .step('S1', { promised: three });
     expect(read(late).late).toEqual([{ test: 'a test', node: 'S1' }]);
   });
 
@@ -54,15 +68,30 @@ describe('an acceptor', () => {
   });
 
   test('says that it has accepted with or without its disk', () => {
-    const trace = handMadePaxos().step('S1', holds(one)).reply('S1', 'C1', accept(one), accepted(one)).written('S1').reply('S1', 'C1', accept(one), accepted(one));
+    const trace = handMadePaxos()
+      .step('S1', holds(one))
+      .reply('S1', 'C1', accept(one), accepted(one))
+      .written('S1')
+      .reply('S1', 'C1', accept(one), accepted(one));
     expect(read(trace).acceptances.map(({ wasUnwritten }) => wasUnwritten)).toEqual([true, false]);
   });
 });
 
 describe('a proposer', () => {
   test('begins with a new ballot, its own of an earlier life, or another one’s', () => {
-    const trace = handMadePaxos().send('C1', 'S1', prepare(one)).send('C1', 'S2', prepare(one)).reborn('C1').send('C1', 'S1', prepare(one)).send('C2', 'S1', prepare(one)).send('C2', 'S1', prepare(two));
-    expect(read(trace).begun.map(({ node, reused }) => [node, reused])).toEqual([['C1', undefined], ['C1', 'own'], ['C2', 'other'], ['C2', undefined]]);
+    const trace = handMadePaxos()
+      .send('C1', 'S1', prepare(one))
+      .send('C1', 'S2', prepare(one))
+      .reborn('C1')
+      .send('C1', 'S1', prepare(one))
+      .send('C2', 'S1', prepare(one))
+      .send('C2', 'S1', prepare(two));
+    expect(read(trace).begun.map(({ node, reused }) => [node, reused])).toEqual([
+      ['C1', undefined],
+      ['C1', 'own'],
+      ['C2', 'other'],
+      ['C2', undefined],
+    ]);
   });
 
   test('proposes with what it has heard for that ballot in this life', () => {
@@ -74,7 +103,20 @@ describe('a proposer', () => {
       .step('C1', {}, hears('S3', prepare(two), promise(two)))
       .send('C1', 'S1', accept(three, 'a'))
       .send('C1', 'S2', accept(three, 'a'));
-    expect(read(trace).proposals).toEqual([{ test: 'a test', node: 'C1', v: 'a', servers: 3, promises: 2, answers: 4, isOwn: false, wasTold: true, wasToldThis: true, isHighest: false }]);
+    expect(read(trace).proposals).toEqual([
+      {
+        test: 'a test',
+        node: 'C1',
+        v: 'a',
+        servers: 3,
+        promises: 2,
+        answers: 4,
+        isOwn: false,
+        wasTold: true,
+        wasToldThis: true,
+        isHighest: false,
+      },
+    ]);
   });
 
   test('learns by acceptances of one ballot or of several', () => {
@@ -99,6 +141,9 @@ test('the readings of Raft and of Paxos read past each other’s traces, and pas
   for (const readings of [readTraces(traces), readVotes(traces), readLive(traces), readChannel(traces)]) {
     expect(Object.values(readings).flat()).toEqual([]);
   }
-  const raft = new HandMade({ S1: {}, S2: {} }).durable('S1', { currentTerm: 1 }).send('S1', 'S2', { type: 'RequestVote' }).reborn('S1');
+  const raft = new HandMade({ S1: {}, S2: {} })
+    .durable('S1', { currentTerm: 1 })
+    .send('S1', 'S2', { type: 'RequestVote' })
+    .reborn('S1');
   expect(Object.values(read(raft)).flat()).toEqual([]);
 });

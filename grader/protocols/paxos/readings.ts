@@ -140,7 +140,13 @@ class Reader extends TraceReader implements PaxosReadings {
   }
 
   #heardBy(node: NodeId): Heard {
-    const heard = this.#heard.get(node) ?? { answers: 0, promises: new Map(), votes: new Map(), begun: new Set(), proposed: new Set() };
+    const heard = this.#heard.get(node) ?? {
+      answers: 0,
+      promises: new Map(),
+      votes: new Map(),
+      begun: new Set(),
+      proposed: new Set(),
+    };
     this.#heard.set(node, heard);
     return heard;
   }
@@ -148,8 +154,10 @@ class Reader extends TraceReader implements PaxosReadings {
   #readAcceptor({ node, event, before: from, after: to, changed }: StepEvent): void {
     const [before, after] = [from, to] as unknown as readonly [AcceptorState, AcceptorState];
     const place = this.at(node);
-    if (before.promised !== null && (after.promised === null || orderOf(after.promised, before.promised) < 0)) this.lowered.push(place);
-    if (event.kind === 'durable' && (changed.includes('promised') || changed.includes('acceptedN'))) this.late.push(place);
+    if (before.promised !== null && (after.promised === null || orderOf(after.promised, before.promised) < 0))
+      this.lowered.push(place);
+    if (event.kind === 'durable' && (changed.includes('promised') || changed.includes('acceptedN')))
+      this.late.push(place);
     if (event.kind !== 'message' || !isAccept(event.message)) return;
     const { n } = event.message;
     const order = before.promised === null ? 1 : orderOf(n, before.promised);
@@ -201,7 +209,9 @@ class Reader extends TraceReader implements PaxosReadings {
     if (proposed.has(key)) return;
     proposed.add(key);
     const heard = [...(promises.get(key)?.values() ?? [])];
-    const told = heard.flatMap(({ acceptedN, acceptedV }) => (acceptedN === null || acceptedN === undefined ? [] : [{ n: acceptedN as Ballot, v: acceptedV }]));
+    const told = heard.flatMap(({ acceptedN, acceptedV }) =>
+      acceptedN === null || acceptedN === undefined ? [] : [{ n: acceptedN as Ballot, v: acceptedV }],
+    );
     const highest = told.reduce<Ballot | null>((best, one) => (isBelow(best, one.n) ? one.n : best), null);
     const { proposal } = this.#states.get(node) as unknown as ProposerState;
     this.proposals.push({
@@ -223,10 +233,14 @@ class Reader extends TraceReader implements PaxosReadings {
     if (!disk || !state || !isRecord(reply)) return;
     const place = this.at(node);
     if (isPrepare(request) && reply['type'] === 'promise') {
-      const hides = !isEqual([reply['acceptedN'] ?? null, reply['acceptedV'] ?? null], [state.acceptedN, state.acceptedV]);
+      const hides = !isEqual(
+        [reply['acceptedN'] ?? null, reply['acceptedV'] ?? null],
+        [state.acceptedN, state.acceptedV],
+      );
       this.promises.push({ ...place, wasUnwritten: isBelow(disk.promised, request.n), hides });
     }
-    if (isAccept(request) && reply['type'] === 'accepted') this.acceptances.push({ ...place, wasUnwritten: isBelow(disk.acceptedN, request.n) });
+    if (isAccept(request) && reply['type'] === 'accepted')
+      this.acceptances.push({ ...place, wasUnwritten: isBelow(disk.acceptedN, request.n) });
   }
 
   #learn(node: NodeId, v: Plain): void {

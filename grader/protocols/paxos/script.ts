@@ -16,12 +16,25 @@ export const asks = (node: NodeId, v: Plain): ScriptStep => ({ do: 'ask', node, 
 
 export const retry = (node: NodeId): ScriptStep => ({ do: 'timeout', node, timer: 'retry' });
 
-export const learns = (node: NodeId, v: Plain): ScriptStep => until([{ node, field: 'chosen.v', is: v }], `${node} never learns that ${canonicalText(v)} is chosen`, paxosRules.progress);
+export const learns = (node: NodeId, v: Plain): ScriptStep =>
+  until(
+    [{ node, field: 'chosen.v', is: v }],
+    `${node} never learns that ${canonicalText(v)} is chosen`,
+    paxosRules.progress,
+  );
 
 /** Each proposer named has links to these acceptors alone; proposers that are not named have links to all. */
-export function onlyHears(acceptors: readonly NodeId[], heard: Readonly<Record<NodeId, readonly NodeId[]>>): ScriptStep {
-  const lost = Object.entries(heard).flatMap(([proposer, some]) => acceptors.filter((id) => !some.includes(id)).map((id) => [proposer, id] as const));
-  return { do: 'cut', links: lost.flatMap(([proposer, acceptor]) => [[proposer, acceptor] as const, [acceptor, proposer] as const]) };
+export function onlyHears(
+  acceptors: readonly NodeId[],
+  heard: Readonly<Record<NodeId, readonly NodeId[]>>,
+): ScriptStep {
+  const lost = Object.entries(heard).flatMap(([proposer, some]) =>
+    acceptors.filter((id) => !some.includes(id)).map((id) => [proposer, id] as const),
+  );
+  return {
+    do: 'cut',
+    links: lost.flatMap(([proposer, acceptor]) => [[proposer, acceptor] as const, [acceptor, proposer] as const]),
+  };
 }
 
 /** C1 and C2 may be asked for a value, once each. */

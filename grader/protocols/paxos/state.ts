@@ -64,5 +64,14 @@ export function freshAcceptor(): AcceptorState {
 }
 
 export function freshProposer(): ProposerState {
-  return { lastBallot: null, proposal: null, ballot: null, promises: {}, votes: {}, chosen: null, request: null, own: {} };
+  return {
+    lastBallot: null,
+    proposal: null,
+    ballot: null,
+    promises: {},
+    votes: {},
+    chosen: null,
+    request: null,
+    own: {},
+  };
 }

@@ -41,15 +41,23 @@ function replicaStep(state: EvidenceState, event: NodeEvent, ctx: PbftContext, p
   const { message } = event;
   return andThen(parts.evidence.onMessage(state, message, ctx), () => {
     // Nothing is answered but by messages of its own.
-    if (message.type !== 'gossip' && message.type !== 'evidence') return andThen(handle(state, message, watched(state, message, ctx, parts), parts), () => undefined);
+    if (message.type !== 'gossip' && message.type !== 'evidence')
+      return andThen(handle(state, message, watched(state, message, ctx, parts), parts), () => undefined);
   });
 }
 
-function handle(state: EvidenceState, message: Signed<PbftMessage>, ctx: PbftContext, { pbft, evidence }: EvidenceParts): unknown {
+function handle(
+  state: EvidenceState,
+  message: Signed<PbftMessage>,
+  ctx: PbftContext,
+  { pbft, evidence }: EvidenceParts,
+): unknown {
   const isCertified: IsCertified = (...asked) => evidence.isCertified(...asked);
   switch (message.type) {
     case 'request':
-      return ctx.verify(message) && message.signer === message.client && answerAgain(state, message, ctx) ? undefined : pbft.onRequest(state, message, ctx);
+      return ctx.verify(message) && message.signer === message.client && answerAgain(state, message, ctx)
+        ? undefined
+        : pbft.onRequest(state, message, ctx);
     case 'pre-prepare':
       return andThen(pbft.onPrePrepare(state, message, ctx), () => advance(state, message, ctx, isCertified));
     case 'prepare':
@@ -62,13 +70,19 @@ function handle(state: EvidenceState, message: Signed<PbftMessage>, ctx: PbftCon
 }
 
 /** The same context, where what this replica signs carries along what it is to, and its own ballots are noticed: what is signed is sent. */
-function watched(state: EvidenceState, inHand: Signed<PbftMessage>, ctx: PbftContext, { evidence }: EvidenceParts): PbftContext {
+function watched(
+  state: EvidenceState,
+  inHand: Signed<PbftMessage>,
+  ctx: PbftContext,
+  { evidence }: EvidenceParts,
+): PbftContext {
   const { sign } = ctx;
   return Object.assign(ctx, {
     sign: <Content extends object>(content: Content): Signed<Content> => {
       const ballot = content as unknown as Ballot;
       const isVote = ballot.type === 'prepare' || ballot.type === 'commit';
-      const accepted = ballot.type === 'prepare' && isBallot(inHand) ? inHand : isVote ? placeOf(state, ballot).accepted : null;
+      const accepted =
+        ballot.type === 'prepare' && isBallot(inHand) ? inHand : isVote ? placeOf(state, ballot).accepted : null;
       const embeds = isVote && accepted !== null ? listed(evidence.toEmbed(state, { ballot, accepted }, ctx)) : [];
       const signed = sign(embeds.length === 0 ? content : { ...content, embeds });
       if (isBallot(signed)) takeOwn(state, signed, accepted);

@@ -21,7 +21,9 @@ export function assemblePbft({ pbft }: PbftParts): NodeProgram<object> {
     durable: [],
     step: (state, event, context) => {
       const ctx = pbftContext(state, context);
-      return isClient(context.id) ? clientStep(state as PbftClientState, event, ctx, pbft) : replicaStep(state as PbftState, event, ctx, pbft);
+      return isClient(context.id)
+        ? clientStep(state as PbftClientState, event, ctx, pbft)
+        : replicaStep(state as PbftState, event, ctx, pbft);
     },
   };
 }

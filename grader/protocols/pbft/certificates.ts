@@ -16,7 +16,8 @@ export function placeOf(state: EvidenceState, { view, seq }: { readonly view: nu
 export function takeVote(state: EvidenceState, vote: Signed<Vote>, ctx: PbftContext): void {
   const { type, view, seq, replica, signer } = vote;
   const isOfInterest = view === state.view && seq > state.low && seq <= state.high && ctx.peers.includes(replica);
-  if (isOfInterest && replica === signer && ctx.verify(vote) && !(type === 'prepare' && signer === ctx.primaryOf(view))) keep(placeOf(state, vote), vote);
+  if (isOfInterest && replica === signer && ctx.verify(vote) && !(type === 'prepare' && signer === ctx.primaryOf(view)))
+    keep(placeOf(state, vote), vote);
 }
 
 /** This replica's own ballot: it stands behind it like anybody else. */
@@ -30,17 +31,32 @@ export function takeOwn(state: EvidenceState, ballot: Signed<Ballot>, accepted: 
 }
 
 function keep({ votes }: Place, vote: Signed<Ballot>): void {
-  if (!votes.some(({ type, signer, digest }) => type === vote.type && signer === vote.signer && digest === vote.digest)) votes.push(vote);
+  if (!votes.some(({ type, signer, digest }) => type === vote.type && signer === vote.signer && digest === vote.digest))
+    votes.push(vote);
 }
 
 /** What follows at a place from what is there now: a commit, and executions. §4.2. */
-export function advance(state: EvidenceState, at: { readonly view: number; readonly seq: number }, ctx: PbftContext, isCertified: IsCertified): void {
+export function advance(
+  state: EvidenceState,
+  at: { readonly view: number; readonly seq: number },
+  ctx: PbftContext,
+  isCertified: IsCertified,
+): void {
   const place = placeOf(state, at);
   const { accepted } = place;
   if (accepted === null) return;
   const { view, seq, digest } = accepted;
-  const candidate = (phase: Candidate['phase'], votes: Candidate['votes']): Candidate => ({ phase, view, seq, digest, votes });
-  if (!place.isPrepared && ask(isCertified, state, candidate('prepared', [accepted, ...votesOf(place, 'prepare')]), ctx)) {
+  const candidate = (phase: Candidate['phase'], votes: Candidate['votes']): Candidate => ({
+    phase,
+    view,
+    seq,
+    digest,
+    votes,
+  });
+  if (
+    !place.isPrepared &&
+    ask(isCertified, state, candidate('prepared', [accepted, ...votesOf(place, 'prepare')]), ctx)
+  ) {
     place.isPrepared = true;
     const commit = ctx.sign({ type: 'commit' as const, view, seq, digest, replica: ctx.id });
     for (const peer of ctx.peers) ctx.send(peer, commit);

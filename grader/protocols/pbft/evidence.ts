@@ -74,7 +74,11 @@ export interface EvidencePart {
   /** Whether evidence is valid. Anybody can check it, without any state. */
   verifyEvidence(evidence: Evidence, ctx: EvidenceContext): boolean;
   /** Any message from another replica, before PBFT sees it. */
-  onMessage(state: EvidenceState, message: Signed<PbftMessage> | Gossip | EvidenceNotice, ctx: EvidenceContext): Eventually<void>;
+  onMessage(
+    state: EvidenceState,
+    message: Signed<PbftMessage> | Gossip | EvidenceNotice,
+    ctx: EvidenceContext,
+  ): Eventually<void>;
   /** Ballots of others to embed in this message, as they have signed them; none if you spread them in another way. */
   toEmbed(state: EvidenceState, outgoing: Outgoing, ctx: EvidenceContext): readonly Signed<Ballot>[];
   /** Whether the digest counts as prepared, or as committed. */

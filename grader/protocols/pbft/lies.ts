@@ -12,7 +12,10 @@ export const pbftLies: Lies = {
     if (!isPbftMessage(message)) return undefined;
     switch (message.type) {
       case 'pre-prepare': {
-        const other = heard.find((one): one is typeof message.request => isPbftMessage(one) && one.type === 'request' && digest(one) !== message.digest);
+        const other = heard.find(
+          (one): one is typeof message.request =>
+            isPbftMessage(one) && one.type === 'request' && digest(one) !== message.digest,
+        );
         return other && { ...message, digest: digest(other), request: other };
       }
       case 'prepare':
@@ -26,14 +29,27 @@ export const pbftLies: Lies = {
   },
   votesFor,
   acknowledge: (message, self) => {
-    const request = isPbftMessage(message) ? (message.type === 'pre-prepare' ? message.request : message.type === 'request' ? message : undefined) : undefined;
-    return [...votesFor(message, self).map((vote) => ({ message: vote })), ...(request ? [{ to: request.client, message: falseReply(request, self) }] : [])];
+    const request = isPbftMessage(message)
+      ? message.type === 'pre-prepare'
+        ? message.request
+        : message.type === 'request'
+          ? message
+          : undefined
+      : undefined;
+    return [
+      ...votesFor(message, self).map((vote) => ({ message: vote })),
+      ...(request ? [{ to: request.client, message: falseReply(request, self) }] : []),
+    ];
   },
   inNameOf: (message, other) => ('replica' in message ? ({ ...message, replica: other } as Message) : undefined),
 };
 
 function votesFor(message: Message, self: NodeId): readonly Message[] {
-  if (!isPbftMessage(message) || (message.type !== 'pre-prepare' && message.type !== 'prepare' && message.type !== 'commit')) return [];
+  if (
+    !isPbftMessage(message) ||
+    (message.type !== 'pre-prepare' && message.type !== 'prepare' && message.type !== 'commit')
+  )
+    return [];
   const { view, seq, digest } = message;
   const vote = { view, seq, digest, replica: self };
   return [{ type: 'prepare', ...vote } satisfies PbftPrepare, { type: 'commit', ...vote } satisfies PbftCommit];

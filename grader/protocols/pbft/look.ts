@@ -10,7 +10,13 @@ import type { PbftClientState, PbftState } from './state.ts';
 export const pbftLook: Look = {
   fields: (state) => {
     const { view, seq, lastExecuted, machine } = state as unknown as Partial<PbftState>;
-    if (view !== undefined) return { view: seen(view), seq: seen(seq), lastExecuted: seen(lastExecuted), machine: machine && Object.keys(machine).length > 0 ? short(machine) : undefined };
+    if (view !== undefined)
+      return {
+        view: seen(view),
+        seq: seen(seq),
+        lastExecuted: seen(lastExecuted),
+        machine: machine && Object.keys(machine).length > 0 ? short(machine) : undefined,
+      };
     const { timestamp, request } = state as unknown as Partial<PbftClientState>;
     return { timestamp: seen(timestamp), waits: request ? describeRequest(request) : undefined };
   },
@@ -18,9 +24,14 @@ export const pbftLook: Look = {
     const { n } = (config ?? {}) as { readonly n?: unknown };
     if (typeof view !== 'number' || typeof n !== 'number') return undefined;
     const era = eraOf(`view ${view}`);
-    return node === primaryOf(view, n) ? { era, role: 'leads', text: `primary of view ${view}` } : { era, role: 'follows', text: `view ${view}` };
+    return node === primaryOf(view, n)
+      ? { era, role: 'leads', text: `primary of view ${view}` }
+      : { era, role: 'follows', text: `view ${view}` };
   },
-  explains: (message) => (isPbftMessage(message) && message.type === 'pre-prepare' ? [message.digest, `${message.request.client}'s ${operationOf(message.request.op)}`] : undefined),
+  explains: (message) =>
+    isPbftMessage(message) && message.type === 'pre-prepare'
+      ? [message.digest, `${message.request.client}'s ${operationOf(message.request.op)}`]
+      : undefined,
   label: (message, nameOf) => {
     if (isBallot(message)) return `${message.type} ${message.seq}: ${nameOf(message.digest)}`;
     if (message.type === 'evidence') return message.type;

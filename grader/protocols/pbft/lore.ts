@@ -57,20 +57,32 @@ function ballotText({ signer, type, view, seq, digest }: Signed<Ballot>): string
 function describePassedOn(message: Message): string | undefined {
   if (!isHeard(message)) return undefined;
   if (message.type === 'gossip') return `gossip(${message.ballots.map(ballotText).join(', ')})`;
-  return message.type === 'evidence' ? `evidence(${[message.evidence.first, message.evidence.second].map(ballotText).join(' against ')})` : undefined;
+  return message.type === 'evidence'
+    ? `evidence(${[message.evidence.first, message.evidence.second].map(ballotText).join(' against ')})`
+    : undefined;
 }
 
 function reportedBy(state: StateCopy): readonly string[] {
   const { reported } = state;
-  return Array.isArray(reported) ? reported.filter(isEvidence).map(({ first, second }) => `${first.signer}, by ${[first, second].map(ballotText).join(' against ')}`) : [];
+  return Array.isArray(reported)
+    ? reported
+        .filter(isEvidence)
+        .map(({ first, second }) => `${first.signer}, by ${[first, second].map(ballotText).join(' against ')}`)
+    : [];
 }
 
 function changesIn({ node, before, after, changed }: StepEvent): string[] {
   const lines: string[] = [];
   if (changed.includes('seq')) lines.push(`  ${node} gives sequence number ${String(after['seq'])}`);
-  if (changed.includes('lastExecuted')) lines.push(`  ${node} lastExecuted ${String(before['lastExecuted'])} → ${String(after['lastExecuted'])}`);
+  if (changed.includes('lastExecuted'))
+    lines.push(`  ${node} lastExecuted ${String(before['lastExecuted'])} → ${String(after['lastExecuted'])}`);
   if (changed.includes('view')) lines.push(`  ${node} view ${String(before['view'])} → ${String(after['view'])}`);
-  if (changed.includes('reported')) lines.push(...reportedBy(after).filter((one) => !reportedBy(before).includes(one)).map((one) => `  ${node} accuses ${one}`));
+  if (changed.includes('reported'))
+    lines.push(
+      ...reportedBy(after)
+        .filter((one) => !reportedBy(before).includes(one))
+        .map((one) => `  ${node} accuses ${one}`),
+    );
   return lines;
 }
 
@@ -88,7 +100,9 @@ function describeRequest(message: unknown): string | undefined {
 }
 
 function describeOutcome(reply: unknown): string | undefined {
-  return isRecord(reply) && 'result' in reply && Object.keys(reply).length === 1 ? `result ${canonicalText(reply['result'])}` : undefined;
+  return isRecord(reply) && 'result' in reply && Object.keys(reply).length === 1
+    ? `result ${canonicalText(reply['result'])}`
+    : undefined;
 }
 
 function describeApplied({ index, entry, result }: Extract<Departure, { kind: 'apply' }>): string | undefined {

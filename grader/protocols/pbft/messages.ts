@@ -74,7 +74,13 @@ const areBallots = (value: unknown): boolean => value === undefined || (Array.is
 /** What must be where in each kind of message; a request may hold any operation, and a reply any result. */
 const shapes: Readonly<Record<string, Readonly<Record<string, (value: unknown) => boolean>>>> = {
   'request': { timestamp: isPlace, client: isText, signer: isText },
-  'pre-prepare': { view: isPlace, seq: isPlace, digest: isText, signer: isText, request: (value) => isPbftMessage(value) && (value as Message).type === 'request' },
+  'pre-prepare': {
+    view: isPlace,
+    seq: isPlace,
+    digest: isText,
+    signer: isText,
+    request: (value) => isPbftMessage(value) && (value as Message).type === 'request',
+  },
   'prepare': { view: isPlace, seq: isPlace, digest: isText, replica: isText, signer: isText, embeds: areBallots },
   'commit': { view: isPlace, seq: isPlace, digest: isText, replica: isText, signer: isText, embeds: areBallots },
   'reply': { view: isPlace, timestamp: isPlace, client: isText, replica: isText, signer: isText },
@@ -84,11 +90,15 @@ const shapes: Readonly<Record<string, Readonly<Record<string, (value: unknown) =
 export function isPbftMessage(message: unknown): message is Signed<PbftMessage> {
   if (typeof message !== 'object' || message === null) return false;
   const fields = message as Readonly<Record<string, unknown>>;
-  const shape = typeof fields['type'] === 'string' && Object.hasOwn(shapes, fields['type']) ? shapes[fields['type']] : undefined;
+  const shape =
+    typeof fields['type'] === 'string' && Object.hasOwn(shapes, fields['type']) ? shapes[fields['type']] : undefined;
   return shape !== undefined && Object.entries(shape).every(([field, isRight]) => isRight(fields[field]));
 }
 
 /** The same for a ballot alone. */
 export function isBallot(message: unknown): message is Signed<Ballot> {
-  return isPbftMessage(message) && (message.type === 'pre-prepare' || message.type === 'prepare' || message.type === 'commit');
+  return (
+    isPbftMessage(message) &&
+    (message.type === 'pre-prepare' || message.type === 'prepare' || message.type === 'commit')
+  );
 }

@@ -21,7 +21,11 @@ export interface PbftPart {
   onPrepare(state: PbftState, message: Signed<PbftPrepare>, ctx: PbftContext): Eventually<void>;
   onCommit(state: PbftState, message: Signed<PbftCommit>, ctx: PbftContext): Eventually<void>;
   /** At the client, while `state.request` is under way: returns its result as soon as that is certain, and undefined before. */
-  onReply(state: PbftClientState, message: Signed<PbftReply>, ctx: PbftContext): Eventually<{ readonly result: Plain } | undefined>;
+  onReply(
+    state: PbftClientState,
+    message: Signed<PbftReply>,
+    ctx: PbftContext,
+  ): Eventually<{ readonly result: Plain } | undefined>;
 }
 
 export interface PbftParts {

@@ -17,8 +17,14 @@ describe('what PBFT’s replicas did', () => {
       .send('S2', 'S3', a.commit('S2'))
       .send('S2', 'S4', a.commit('S2'))
       .send('S4', 'S2', a.commit('S4'));
-    expect(read(trace).certificates).toEqual([{ test: 't', node: 'S2', needed: 2, backups: 2, ofAnyDigest: 2, byName: 2, withPrimary: true, accepted: 1 }]);
-    const named = handMadePbft(faulty).send('S2', 'S3', a.prepare('S2')).send('S2', 'S3', b.prepare('S2')).step('S2', {}, arrives('S3', b.prepare('S3'))).send('S2', 'S3', a.commit('S2'));
+    expect(read(trace).certificates).toEqual([
+      { test: 't', node: 'S2', needed: 2, backups: 2, ofAnyDigest: 2, byName: 2, withPrimary: true, accepted: 1 },
+    ]);
+    const named = handMadePbft(faulty)
+      .send('S2', 'S3', a.prepare('S2'))
+      .send('S2', 'S3', b.prepare('S2'))
+      .step('S2', {}, arrives('S3', b.prepare('S3')))
+      .send('S2', 'S3', a.commit('S2'));
     expect(read(named).certificates).toMatchObject([{ backups: 1, ofAnyDigest: 2, accepted: 2 }]);
   });
 
@@ -53,22 +59,37 @@ describe('what PBFT’s replicas did', () => {
       .step('C1', {}, arrives('S2', reply('S2', 'ok', 0)))
       .step('C1', {}, arrives('S4', reply('S4', 'a lie')))
       .answer('C1', { op: null }, { result: 'ok' });
-    expect(read(trace).results).toEqual([{ test: 't', node: 'C1', needed: 2, equal: 1, ofAnyResult: 2, ofAnyRequest: 2, byName: 1 }]);
+    expect(read(trace).results).toEqual([
+      { test: 't', node: 'C1', needed: 2, equal: 1, ofAnyResult: 2, ofAnyRequest: 2, byName: 1 },
+    ]);
   });
 
   test('an accusation tells what is wrong with its pair, each once', () => {
-    const accuse = (...pairs: readonly (readonly [object, object])[]) => ({ reported: pairs.map(([first, second]) => ({ first, second })) }) as object;
+    const accuse = (...pairs: readonly (readonly [object, object])[]) =>
+      ({ reported: pairs.map(([first, second]) => ({ first, second })) }) as object;
     const twice = [a.prepare('S3'), signedBy('S3', { ...b.prepare('S3'), seq: 2 })] as const;
     const trace = handMadePbft(faulty)
       .step('S2', accuse(twice))
       .step('S2', accuse(twice, [a.prepare('S3'), b.commit('S3')], [a.prepare('S3'), a.prepare('S3')]))
       .step('S4', accuse([a.prepare('S3'), a.prepare('S3')]))
       .step('S1', accuse([a.prepare('S3'), b.prepare('S4')], [a.prepare('S4'), b.prepare('S4')]));
-    expect(read(trace).accusations.map(({ node, culprit, flaw }) => `${node} ${culprit} ${flaw}`)).toEqual(['S2 S3 place', 'S2 S3 kind', 'S2 S3 digest', 'S1 S3 signer', 'S1 S4 none in its fields']);
+    expect(read(trace).accusations.map(({ node, culprit, flaw }) => `${node} ${culprit} ${flaw}`)).toEqual([
+      'S2 S3 place',
+      'S2 S3 kind',
+      'S2 S3 digest',
+      'S1 S3 signer',
+      'S1 S4 none in its fields',
+    ]);
   });
 
   test('nothing is read of other protocols', () => {
     const paxos = handMadePaxos().events;
-    expect(readPbft([['t', paxos]])).toEqual({ certificates: [], secondPrepares: [], executions: [], results: [], accusations: [] });
+    expect(readPbft([['t', paxos]])).toEqual({
+      certificates: [],
+      secondPrepares: [],
+      executions: [],
+      results: [],
+      accusations: [],
+    });
   });
 });

@@ -108,7 +108,9 @@ class Reader extends TraceReader implements PbftReadings {
   #begin({ states, adversaries = {} }: Extract<TraceEvent, { kind: 'begin' }>): void {
     this.#faulty = Object.keys(adversaries);
     this.#replicas = Object.keys(states).filter((id) => !isClient(id)).length;
-    const config = Object.values(states).map(({ config: one }) => one).find(isRecord);
+    const config = Object.values(states)
+      .map(({ config: one }) => one)
+      .find(isRecord);
     this.#quorum = Number(config?.['quorum']);
     this.#f = Number(config?.['f']);
   }
@@ -117,11 +119,21 @@ class Reader extends TraceReader implements PbftReadings {
     this.#hear(node, event);
     if (after['reported'] === before['reported']) return;
     const known = new Set(evidenceIn(before['reported']).map(canonicalText));
-    for (const evidence of evidenceIn(after['reported'])) if (!known.has(canonicalText(evidence))) this.accusations.push({ ...this.at(node), culprit: evidence.first.signer, flaw: flawIn(evidence) });
+    for (const evidence of evidenceIn(after['reported']))
+      if (!known.has(canonicalText(evidence)))
+        this.accusations.push({ ...this.at(node), culprit: evidence.first.signer, flaw: flawIn(evidence) });
   }
 
   #of(node: NodeId): Heard {
-    const heard = this.#heard.get(node) ?? { votes: [], replies: [], certified: new Set(), vouched: new Map(), executed: new Map(), lastSeq: 0, request: undefined };
+    const heard = this.#heard.get(node) ?? {
+      votes: [],
+      replies: [],
+      certified: new Set(),
+      vouched: new Map(),
+      executed: new Map(),
+      lastSeq: 0,
+      request: undefined,
+    };
     this.#heard.set(node, heard);
     return heard;
   }
@@ -145,7 +157,13 @@ class Reader extends TraceReader implements PbftReadings {
     const heard = this.#of(node);
     const place = `${own.view}/${own.seq}`;
     const vouched = heard.vouched.get(place) ?? new Set();
-    if (own.type === 'prepare' && vouched.size > 0 && !vouched.has(own.digest) && node !== primaryOf(own.view, this.#replicas)) this.secondPrepares.push(this.at(node));
+    if (
+      own.type === 'prepare' &&
+      vouched.size > 0 &&
+      !vouched.has(own.digest) &&
+      node !== primaryOf(own.view, this.#replicas)
+    )
+      this.secondPrepares.push(this.at(node));
     if (own.type !== 'commit') heard.vouched.set(place, new Set(vouched).add(own.digest));
     if (own.type === 'commit') this.#certify(node, own);
     if (own.type !== 'pre-prepare') heard.votes.push(own);
@@ -159,7 +177,8 @@ class Reader extends TraceReader implements PbftReadings {
     const here = votes.filter((vote) => vote.type === 'prepare' && vote.view === view && vote.seq === seq);
     const matching = here.filter((vote) => vote.digest === digest);
     const primary = primaryOf(view, this.#replicas);
-    const backups = (list: readonly Vote[], by: 'signer' | 'replica'): number => new Set(list.map((vote) => vote[by]).filter((id) => id !== primary)).size;
+    const backups = (list: readonly Vote[], by: 'signer' | 'replica'): number =>
+      new Set(list.map((vote) => vote[by]).filter((id) => id !== primary)).size;
     this.certificates.push({
       ...this.at(node),
       needed: this.#quorum - 1,
@@ -175,9 +194,19 @@ class Reader extends TraceReader implements PbftReadings {
     const heard = this.#of(node);
     const here = heard.votes.filter((vote) => vote.type === 'commit' && vote.seq === seq);
     const digests = [...new Set(here.map(({ digest }) => digest))];
-    const count = (list: readonly Vote[], by: 'signer' | 'replica'): number => new Set(list.map((vote) => vote[by])).size;
+    const count = (list: readonly Vote[], by: 'signer' | 'replica'): number =>
+      new Set(list.map((vote) => vote[by])).size;
     // Of which digest the request is, only the code knows: whichever has most is meant.
-    const most = (by: 'signer' | 'replica'): number => Math.max(0, ...digests.map((digest) => count(here.filter((vote) => vote.digest === digest), by)));
+    const most = (by: 'signer' | 'replica'): number =>
+      Math.max(
+        0,
+        ...digests.map((digest) =>
+          count(
+            here.filter((vote) => vote.digest === digest),
+            by,
+          ),
+        ),
+      );
     this.executions.push({
       ...this.at(node),
       isPrepared: here.some(({ signer }) => signer === node),
@@ -199,7 +228,8 @@ class Reader extends TraceReader implements PbftReadings {
     const mine = replies.filter(({ client }) => client === node);
     const ofThis = mine.filter((reply) => requestKey(reply) === requestKey(request));
     const isEqual = (reply: Reply): boolean => canonicalText(reply.result) === result;
-    const count = (list: readonly Reply[], by: 'signer' | 'replica' = 'signer'): number => new Set(list.map((reply) => reply[by])).size;
+    const count = (list: readonly Reply[], by: 'signer' | 'replica' = 'signer'): number =>
+      new Set(list.map((reply) => reply[by])).size;
     this.results.push({
       ...this.at(node),
       needed: this.#f + 1,

@@ -28,16 +28,24 @@ export const invoke = (op: Plain): Invoke => ({ op });
 /** This client is wanted to. */
 export const invokes = (client: NodeId, op: Plain): ScriptStep => ({ do: 'ask', node: client, message: invoke(op) });
 
-export function requestOf(client: NodeId, timestamp: number, op: Plain = put('x', `${client} ${timestamp}`)): Signed<PbftRequest> {
+export function requestOf(
+  client: NodeId,
+  timestamp: number,
+  op: Plain = put('x', `${client} ${timestamp}`),
+): Signed<PbftRequest> {
   return signedBy(client, { type: 'request', op, timestamp, client });
 }
 
 /** The messages about one request at one place. */
-export function ballots(request: Signed<PbftRequest>, { view = 0, seq = 1 }: { readonly view?: number; readonly seq?: number } = {}) {
+export function ballots(
+  request: Signed<PbftRequest>,
+  { view = 0, seq = 1 }: { readonly view?: number; readonly seq?: number } = {},
+) {
   const place = { view, seq, digest: digest(request) };
   return {
     digest: place.digest,
-    prePrepare: (primary: NodeId = 'S1'): Signed<PrePrepare> => signedBy(primary, { type: 'pre-prepare', ...place, request }),
+    prePrepare: (primary: NodeId = 'S1'): Signed<PrePrepare> =>
+      signedBy(primary, { type: 'pre-prepare', ...place, request }),
     prepare: (replica: NodeId): Signed<PbftPrepare> => signedBy(replica, { type: 'prepare', ...place, replica }),
     commit: (replica: NodeId): Signed<PbftCommit> => signedBy(replica, { type: 'commit', ...place, replica }),
   };
@@ -56,7 +64,11 @@ export interface Grammar {
 }
 
 /** All that a faulty replica can sign of these requests: each may be said at any moment, so whoever explores searches for attacks. */
-export function liesOf(from: NodeId, about: readonly Ballots[], { to, kinds = ['pre-prepare', 'prepare', 'commit'], names = [] }: Grammar = {}): readonly Lie[] {
+export function liesOf(
+  from: NodeId,
+  about: readonly Ballots[],
+  { to, kinds = ['pre-prepare', 'prepare', 'commit'], names = [] }: Grammar = {},
+): readonly Lie[] {
   const messages = about.flatMap((one) => [
     one.prePrepare(from),
     ...[from, ...names].flatMap((name) => [signedBy(from, one.prepare(name)), signedBy(from, one.commit(name))]),

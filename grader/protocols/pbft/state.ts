@@ -60,7 +60,18 @@ export function configFor(n: number): PbftConfig {
 const WINDOW = 100;
 
 export function freshReplica(n: number): PbftState {
-  return { config: configFor(n), view: 0, seq: 0, low: 0, high: WINDOW, log: {}, lastExecuted: 0, sessions: {}, machine: {}, own: {} };
+  return {
+    config: configFor(n),
+    view: 0,
+    seq: 0,
+    low: 0,
+    high: WINDOW,
+    log: {},
+    lastExecuted: 0,
+    sessions: {},
+    machine: {},
+    own: {},
+  };
 }
 
 export function freshPbftClient(n: number): PbftClientState {

@@ -14,21 +14,41 @@ function saidIn(events: readonly TraceEvent[]): readonly { readonly node: NodeId
 }
 
 /** What replicas keep has whatever shape they like, so what they have said tells how far a request has come. */
-function whereIs(asked: unknown, servers: readonly { readonly id: NodeId }[], events: readonly TraceEvent[]): string | undefined {
+function whereIs(
+  asked: unknown,
+  servers: readonly { readonly id: NodeId }[],
+  events: readonly TraceEvent[],
+): string | undefined {
   const said = saidIn(events);
   const { op } = (asked ?? {}) as Partial<Invoke>;
   const request = said.findLast(({ message }) => message.type === 'request' && isEqual(message.op, op))?.message;
   if (request?.type !== 'request') return undefined;
   const { client, timestamp } = request;
-  const proposal = said.findLast(({ message }) => message.type === 'pre-prepare' && message.request.client === client && message.request.timestamp === timestamp)?.message;
+  const proposal = said.findLast(
+    ({ message }) =>
+      message.type === 'pre-prepare' && message.request.client === client && message.request.timestamp === timestamp,
+  )?.message;
   if (proposal?.type !== 'pre-prepare') return 'no primary has given it a sequence number';
   const { view, seq, digest } = proposal;
-  const hasSaid = (type: 'prepare' | 'commit') => ({ id }: { readonly id: NodeId }): boolean =>
-    said.some(({ node, message }) => node === id && message.type === type && message.view === view && message.seq === seq && message.digest === digest);
+  const hasSaid =
+    (type: 'prepare' | 'commit') =>
+    ({ id }: { readonly id: NodeId }): boolean =>
+      said.some(
+        ({ node, message }) =>
+          node === id &&
+          message.type === type &&
+          message.view === view &&
+          message.seq === seq &&
+          message.digest === digest,
+      );
   return stationsOf(`it has ${placeText(proposal)}`, servers, {
     'prepare sent by': hasSaid('prepare'),
     'commit sent by': hasSaid('commit'),
-    'executed by': ({ id }) => said.some(({ node, message }) => node === id && message.type === 'reply' && message.client === client && message.timestamp === timestamp),
+    'executed by': ({ id }) =>
+      said.some(
+        ({ node, message }) =>
+          node === id && message.type === 'reply' && message.client === client && message.timestamp === timestamp,
+      ),
   });
 }
 

@@ -18,7 +18,12 @@ import { freshRaftState, type RaftState } from './state.ts';
 
 const put = (key: string): object => ({ command: { op: 'put', key, value: key } });
 
-async function run(parts: Partial<RaftParts>, scenario: Omit<Scenario, 'name'>, seed = 1, exchangeStates = false): Promise<Run> {
+async function run(
+  parts: Partial<RaftParts>,
+  scenario: Omit<Scenario, 'name'>,
+  seed = 1,
+  exchangeStates = false,
+): Promise<Run> {
   const program = raftNode(parts);
   const result = await runScenario({
     scenario: { name: 'toy', manualTimers: ['election'], ...scenario },
@@ -33,8 +38,12 @@ async function run(parts: Partial<RaftParts>, scenario: Omit<Scenario, 'name'>, 
 }
 
 type Steps = Extract<TraceEvent, { kind: 'step' }>;
-const stepsOf = ({ trace }: Run, node: string): Steps[] => trace.events.filter((event): event is Steps => event.kind === 'step' && event.node === node);
-const departuresOf = ({ trace }: Run, node: string) => trace.events.flatMap((event) => (event.kind === 'leave' && event.node === node ? [{ at: event.at, ...event.departure }] : []));
+const stepsOf = ({ trace }: Run, node: string): Steps[] =>
+  trace.events.filter((event): event is Steps => event.kind === 'step' && event.node === node);
+const departuresOf = ({ trace }: Run, node: string) =>
+  trace.events.flatMap((event) =>
+    event.kind === 'leave' && event.node === node ? [{ at: event.at, ...event.departure }] : [],
+  );
 const last = (result: Run, node: string): RaftState => stepsOf(result, node).at(-1)?.after as unknown as RaftState;
 
 /** The virtual time of the first step after which this is so. */
@@ -42,7 +51,10 @@ function timeOf(result: Run, node: string, holds: (state: RaftState) => boolean)
   return stepsOf(result, node).find(({ after }) => holds(after as unknown as RaftState))?.at ?? Infinity;
 }
 
-const electS1 = [{ do: 'timeout', node: 'S1', timer: 'election' }, { do: 'wait', ms: 40 }] as const;
+const electS1 = [
+  { do: 'timeout', node: 'S1', timer: 'election' },
+  { do: 'wait', ms: 40 },
+] as const;
 
 /** Task 6: every peer is asked at once, and each answer is used when it comes. */
 const asyncLive: LivePart = {
@@ -60,7 +72,9 @@ const asyncLive: LivePart = {
     for (const peer of ctx.peers) void replicateTo(peer, state, ctx, parts);
   },
   onReplicated: () => undefined,
-  onDurable: (state, ctx, parts) => { advance(state, ctx, parts); },
+  onDurable: (state, ctx, parts) => {
+    advance(state, ctx, parts);
+  },
   onApplied: () => undefined,
   onSteppedDown: () => undefined,
 };
@@ -82,7 +96,8 @@ function advance(state: RaftState, ctx: RaftContext, parts: RaftParts): void {
   void parts.machine.applyCommitted(state, ctx);
   const waiting = (state.own['waiting'] ?? {}) as Record<string, { term: number; request: number }>;
   for (const [index, { term, request }] of Object.entries(waiting)) {
-    if (Number(index) <= state.lastApplied && ctx.log.termAt(state, Number(index)) === term) ctx.reply({ ok: true }, request);
+    if (Number(index) <= state.lastApplied && ctx.log.termAt(state, Number(index)) === term)
+      ctx.reply({ ok: true }, request);
   }
 }
 
@@ -107,7 +122,9 @@ describe('task 6: an async live part', () => {
 
   test('keeps its heartbeats while RPCs hang', async () => {
     const result = await run({ live: asyncLive }, { servers: 5, script: blackHole });
-    const beats = stepsOf(result, 'S2').filter(({ event }) => event.kind === 'message' && event.message.type === 'AppendEntries');
+    const beats = stepsOf(result, 'S2').filter(
+      ({ event }) => event.kind === 'message' && event.message.type === 'AppendEntries',
+    );
     expect(beats.length).toBeGreaterThanOrEqual(6);
   });
 
@@ -166,12 +183,22 @@ describe('task 7: a slow apply channel', () => {
   });
 
   test('may hold up its own answer to the leader, if it asks for it by a promise', async () => {
-    const awaited: ApplyChannelPart = { onSteppedDown: () => undefined, onCommitAdvanced: async (_state, ctx) => ctx.after(applyEveryMs) };
+    const awaited: ApplyChannelPart = {
+      onSteppedDown: () => undefined,
+      onCommitAdvanced: async (_state, ctx) => ctx.after(applyEveryMs),
+    };
     const floating: ApplyChannelPart = { ...awaited, onCommitAdvanced: (_state, ctx) => void ctx.after(applyEveryMs) };
-    for (const [channel, patienceMs] of [[awaited, applyEveryMs], [floating, 0]] as const) {
+    for (const [channel, patienceMs] of [
+      [awaited, applyEveryMs],
+      [floating, 0],
+    ] as const) {
       const result = await run({ channel }, { servers: 3, script });
-      const taken = stepsOf(result, 'S2').filter(({ event }) => event.kind === 'message' && event.message.type === 'AppendEntries').map(({ at }) => at);
-      const answered = departuresOf(result, 'S2').filter((departure) => departure.kind === 'reply' && departure.request.type === 'AppendEntries');
+      const taken = stepsOf(result, 'S2')
+        .filter(({ event }) => event.kind === 'message' && event.message.type === 'AppendEntries')
+        .map(({ at }) => at);
+      const answered = departuresOf(result, 'S2').filter(
+        (departure) => departure.kind === 'reply' && departure.request.type === 'AppendEntries',
+      );
       expect(answered.length).toBeGreaterThan(10);
       expect((answered[0]?.at ?? 0) - (taken[0] ?? 0) >= patienceMs).toBe(true);
       expect(answered.some(({ at }) => taken.includes(at))).toBe(patienceMs === 0);
@@ -180,7 +207,9 @@ describe('task 7: a slow apply channel', () => {
 
   test('delays no heartbeat', async () => {
     const result = await run({ channel: slowChannel }, { servers: 3, script });
-    const beats = stepsOf(result, 'S1').filter(({ event }) => event.kind === 'timer' && event.name === 'heartbeat').map(({ at }) => at);
+    const beats = stepsOf(result, 'S1')
+      .filter(({ event }) => event.kind === 'timer' && event.name === 'heartbeat')
+      .map(({ at }) => at);
     const gaps = beats.slice(1).map((at, i) => at - (beats[i] ?? 0));
     expect(new Set(gaps)).toEqual(new Set([electionTiming.heartbeatMs]));
     expect(beats.length).toBeGreaterThan(15);
@@ -194,7 +223,8 @@ const noop: NoOpPart = {
     ctx.log.append(state, { term: state.currentTerm, command: { op: 'noop' } });
     void ctx.persist();
   },
-  canServeRead: (state, ctx) => state.role === 'leader' && ctx.log.termAt(state, state.commitIndex) === state.currentTerm,
+  canServeRead: (state, ctx) =>
+    state.role === 'leader' && ctx.log.termAt(state, state.commitIndex) === state.currentTerm,
 };
 
 describe('task 8: a no-op part', () => {
@@ -202,7 +232,16 @@ describe('task 8: a no-op part', () => {
     for (let seed = 1; seed <= 10; seed++) {
       const result = await run(
         { noop },
-        { servers: 5, network: { duplication: 1, lateMsMax: 30 }, script: [...electS1, { do: 'wait', ms: 200 }, { do: 'timeout', node: 'S2', timer: 'election' }, { do: 'wait', ms: 300 }] },
+        {
+          servers: 5,
+          network: { duplication: 1, lateMsMax: 30 },
+          script: [
+            ...electS1,
+            { do: 'wait', ms: 200 },
+            { do: 'timeout', node: 'S2', timer: 'election' },
+            { do: 'wait', ms: 300 },
+          ],
+        },
         seed,
       );
       const termsOf = (node: string): number[] => last(result, node).log.map(({ term }) => term);
@@ -218,20 +257,33 @@ describe('task 8: a no-op part', () => {
       await election.onVoteReply(state, answer, ctx);
     };
     const script = [...electS1, { do: 'wait', ms: 200 }] as const;
-    const result = await run({ noop, election: { ...election, onVoteReply } }, { servers: 5, disk: { writeMsMin: 5, writeMsMax: 5 }, script });
+    const result = await run(
+      { noop, election: { ...election, onVoteReply } },
+      { servers: 5, disk: { writeMsMin: 5, writeMsMax: 5 }, script },
+    );
     expect(last(result, 'S1').log.map(({ term }) => term)).toEqual([1]);
   });
 
   test('may wait; if it is deposed meanwhile, nothing is sent in the new term', async () => {
     const waiting: NoOpPart = { ...noop, onElected: (_state, ctx) => ctx.after(100) };
-    const result = await run({ noop: waiting }, { servers: 3, script: [...electS1, { do: 'timeout', node: 'S2', timer: 'election' }, { do: 'wait', ms: 300 }] });
+    const result = await run(
+      { noop: waiting },
+      { servers: 3, script: [...electS1, { do: 'timeout', node: 'S2', timer: 'election' }, { do: 'wait', ms: 300 }] },
+    );
     expect(last(result, 'S1').role).toBe('follower');
-    expect(departuresOf(result, 'S1').filter((departure) => departure.kind === 'send' && departure.message.type === 'AppendEntries')).toEqual([]);
+    expect(
+      departuresOf(result, 'S1').filter(
+        (departure) => departure.kind === 'send' && departure.message.type === 'AppendEntries',
+      ),
+    ).toEqual([]);
   });
 
   test('commits what earlier terms left, without any request of a client (Raft §5.4.2)', async () => {
     const left = { currentTerm: 1, log: [{ term: 1, command: { op: 'put', key: 'x', value: 1 } }] };
-    const result = await run({ noop }, { servers: 3, start: { S1: left, S2: left, S3: left }, script: [...electS1, { do: 'wait', ms: 200 }] });
+    const result = await run(
+      { noop },
+      { servers: 3, start: { S1: left, S2: left, S3: left }, script: [...electS1, { do: 'wait', ms: 200 }] },
+    );
     expect(last(result, 'S1').commitIndex).toBe(2);
     expect(last(result, 'S3').lastApplied).toBe(2);
     expect(noop.canServeRead(last(result, 'S1'), { log: wholeLog } as RaftContext)).toBe(true);
@@ -239,7 +291,9 @@ describe('task 8: a no-op part', () => {
 
   test('is called before the first AppendEntries of the term, which brings the entry along', async () => {
     const result = await run({ noop }, { servers: 3, script: [...electS1] });
-    const first = departuresOf(result, 'S1').find((departure) => departure.kind === 'send' && departure.message.type === 'AppendEntries');
+    const first = departuresOf(result, 'S1').find(
+      (departure) => departure.kind === 'send' && departure.message.type === 'AppendEntries',
+    );
     expect(first?.kind === 'send' && (first.message as AppendEntries).entries).toHaveLength(1);
   });
 });
@@ -248,17 +302,28 @@ describe('task 8: a no-op part', () => {
 const offsetLog: LogAccess = {
   lastIndex: (state) => state.lastDiscardedIndex + state.log.length,
   termAt: (state, index) =>
-    index === state.lastDiscardedIndex ? (state.snapshot?.lastIncludedTerm ?? 0) : state.log[index - state.lastDiscardedIndex - 1]?.term,
+    index === state.lastDiscardedIndex
+      ? (state.snapshot?.lastIncludedTerm ?? 0)
+      : state.log[index - state.lastDiscardedIndex - 1]?.term,
   // None when the first of them is cut off: what is left of the log would come to lie at wrong indices.
-  entriesFrom: (state, index) => (index <= state.lastDiscardedIndex ? [] : state.log.slice(index - state.lastDiscardedIndex - 1)),
-  append: (state, ...entries) => { state.log = [...state.log, ...entries]; },
-  truncateFrom: (state, index) => { state.log = state.log.slice(0, Math.max(0, index - state.lastDiscardedIndex - 1)); },
+  entriesFrom: (state, index) =>
+    index <= state.lastDiscardedIndex ? [] : state.log.slice(index - state.lastDiscardedIndex - 1),
+  append: (state, ...entries) => {
+    state.log = [...state.log, ...entries];
+  },
+  truncateFrom: (state, index) => {
+    state.log = state.log.slice(0, Math.max(0, index - state.lastDiscardedIndex - 1));
+  },
 };
 
 const THRESHOLD = 4;
 const snapshots: SnapshotPart = {
   log: offsetLog,
-  takeSnapshot: (state, ctx) => ({ lastIncludedIndex: state.lastApplied, lastIncludedTerm: ctx.log.termAt(state, state.lastApplied) ?? 0, data: structuredClone(state.machine) }),
+  takeSnapshot: (state, ctx) => ({
+    lastIncludedIndex: state.lastApplied,
+    lastIncludedTerm: ctx.log.termAt(state, state.lastApplied) ?? 0,
+    data: structuredClone(state.machine),
+  }),
   compact(state, ctx) {
     if (state.lastApplied - state.lastDiscardedIndex < THRESHOLD) return;
     const snapshot = snapshots.takeSnapshot(state, ctx);
@@ -276,13 +341,26 @@ const snapshots: SnapshotPart = {
   makeInstallSnapshot(state, peer, ctx) {
     const next = state.nextIndex[peer] ?? 1;
     if (state.snapshot === null || next > state.lastDiscardedIndex) return undefined;
-    return { type: 'InstallSnapshot', term: state.currentTerm, leaderId: ctx.id, ...state.snapshot, offset: 0, done: true };
+    return {
+      type: 'InstallSnapshot',
+      term: state.currentTerm,
+      leaderId: ctx.id,
+      ...state.snapshot,
+      offset: 0,
+      done: true,
+    };
   },
   onInstallSnapshot(state, { term, lastIncludedIndex, lastIncludedTerm, data }, ctx) {
-    if (term > state.currentTerm) { state.currentTerm = term; state.votedFor = null; }
+    if (term > state.currentTerm) {
+      state.currentTerm = term;
+      state.votedFor = null;
+    }
     if (term < state.currentTerm || lastIncludedIndex <= state.commitIndex) return { term: state.currentTerm };
     state.role = 'follower';
-    state.log = ctx.log.termAt(state, lastIncludedIndex) === lastIncludedTerm ? ctx.log.entriesFrom(state, lastIncludedIndex + 1) : [];
+    state.log =
+      ctx.log.termAt(state, lastIncludedIndex) === lastIncludedTerm
+        ? ctx.log.entriesFrom(state, lastIncludedIndex + 1)
+        : [];
     state.snapshot = { lastIncludedIndex, lastIncludedTerm, data };
     state.lastDiscardedIndex = lastIncludedIndex;
     snapshots.restore(state, ctx);
@@ -297,13 +375,28 @@ const snapshots: SnapshotPart = {
 };
 
 describe('task 9: a log with an offset', () => {
-  const asks = (from: number, to: number) => Array.from({ length: to - from + 1 }, (_, i) => ({ do: 'ask', node: 'S1', message: put(`k${from + i}`) }) as const);
+  const asks = (from: number, to: number) =>
+    Array.from({ length: to - from + 1 }, (_, i) => ({ do: 'ask', node: 'S1', message: put(`k${from + i}`) }) as const);
   const { follower } = referenceParts;
 
   test('answers for prevLogIndex = lastIncludedIndex by termAt (Raft §7, Fig. 13)', () => {
-    const state = { ...freshRaftState(), currentTerm: 3, lastDiscardedIndex: 4, snapshot: { lastIncludedIndex: 4, lastIncludedTerm: 2, data: {} }, log: [] };
+    const state = {
+      ...freshRaftState(),
+      currentTerm: 3,
+      lastDiscardedIndex: 4,
+      snapshot: { lastIncludedIndex: 4, lastIncludedTerm: 2, data: {} },
+      log: [],
+    };
     const ctx = { id: 'S2', log: offsetLog, persist: () => Promise.resolve() } as unknown as RaftContext;
-    const message: AppendEntries = { type: 'AppendEntries', term: 3, leaderId: 'S1', prevLogIndex: 4, prevLogTerm: 2, entries: [{ term: 3, command: { op: 'noop' } }], leaderCommit: 0 };
+    const message: AppendEntries = {
+      type: 'AppendEntries',
+      term: 3,
+      leaderId: 'S1',
+      prevLogIndex: 4,
+      prevLogTerm: 2,
+      entries: [{ term: 3, command: { op: 'noop' } }],
+      leaderCommit: 0,
+    };
     expect(follower.onAppendEntries(state, { ...message, prevLogTerm: 1 }, ctx)).toMatchObject({ success: false });
     expect(follower.onAppendEntries(state, message, ctx)).toEqual({ term: 3, success: true });
     expect(state.log).toHaveLength(1);
@@ -311,19 +404,36 @@ describe('task 9: a log with an offset', () => {
   });
 
   test('goes through all reference parts: logs stay short, machines stay equal', async () => {
-    const result = await run({ snapshots }, { servers: 3, script: [...electS1, ...asks(1, 10), { do: 'wait', ms: 300 }] });
+    const result = await run(
+      { snapshots },
+      { servers: 3, script: [...electS1, ...asks(1, 10), { do: 'wait', ms: 300 }] },
+    );
     for (const node of ['S1', 'S2', 'S3']) {
       const state = last(result, node);
       expect(offsetLog.lastIndex(state)).toBe(10);
       expect(state.log.length).toBeLessThan(THRESHOLD);
-      expect(referenceParts.machine.digest(state.machine)).toBe(referenceParts.machine.digest(last(result, 'S1').machine));
+      expect(referenceParts.machine.digest(state.machine)).toBe(
+        referenceParts.machine.digest(last(result, 'S1').machine),
+      );
     }
   });
 
   test('brings a laggard back by InstallSnapshot, and then by AppendEntries', async () => {
     const result = await run(
       { snapshots },
-      { servers: 3, script: [...electS1, { do: 'crash', node: 'S3' }, ...asks(1, 9), { do: 'wait', ms: 100 }, { do: 'restart', node: 'S3' }, { do: 'wait', ms: 300 }, ...asks(10, 10), { do: 'wait', ms: 200 }] },
+      {
+        servers: 3,
+        script: [
+          ...electS1,
+          { do: 'crash', node: 'S3' },
+          ...asks(1, 9),
+          { do: 'wait', ms: 100 },
+          { do: 'restart', node: 'S3' },
+          { do: 'wait', ms: 300 },
+          ...asks(10, 10),
+          { do: 'wait', ms: 200 },
+        ],
+      },
     );
     const heard = stepsOf(result, 'S3').flatMap(({ event }) => (event.kind === 'message' ? [event.message.type] : []));
     expect(heard).toContain('InstallSnapshot');
@@ -333,18 +443,28 @@ describe('task 9: a log with an offset', () => {
 
   test('a restart resumes at the snapshot, and what it applies then leaves the snapshot as it was', async () => {
     const crashAndGoOn: Scenario['script'] = [
-      ...electS1, ...asks(1, 5), { do: 'wait', ms: 200 },
-      { do: 'crash', node: 'S2' }, { do: 'restart', node: 'S2' },
-      ...asks(6, 7), { do: 'wait', ms: 200 },
+      ...electS1,
+      ...asks(1, 5),
+      { do: 'wait', ms: 200 },
+      { do: 'crash', node: 'S2' },
+      { do: 'restart', node: 'S2' },
+      ...asks(6, 7),
+      { do: 'wait', ms: 200 },
     ];
     const result = await run({ snapshots }, { servers: 3, script: crashAndGoOn });
-    const restarted = stepsOf(result, 'S2').findLast(({ event }) => event.kind === 'start')?.after as unknown as RaftState;
+    const restarted = stepsOf(result, 'S2').findLast(({ event }) => event.kind === 'start')
+      ?.after as unknown as RaftState;
     expect(restarted.snapshot?.lastIncludedIndex).toBeGreaterThanOrEqual(THRESHOLD);
-    expect([restarted.commitIndex, restarted.lastApplied]).toEqual([restarted.snapshot?.lastIncludedIndex, restarted.snapshot?.lastIncludedIndex]);
+    expect([restarted.commitIndex, restarted.lastApplied]).toEqual([
+      restarted.snapshot?.lastIncludedIndex,
+      restarted.snapshot?.lastIncludedIndex,
+    ]);
     expect(last(result, 'S2').lastApplied).toBe(7);
     // The machine has gone on; the snapshot is still that of its index.
     expect(last(result, 'S2').snapshot).toEqual(restarted.snapshot);
-    expect((await run({ snapshots }, { servers: 3, script: crashAndGoOn }, 1, true)).trace.hash()).toBe(result.trace.hash());
+    expect((await run({ snapshots }, { servers: 3, script: crashAndGoOn }, 1, true)).trace.hash()).toBe(
+      result.trace.hash(),
+    );
   });
 
   test('holds all rules in rough weather', async () => {
@@ -352,7 +472,9 @@ describe('task 9: a log with an offset', () => {
       await run(
         { snapshots },
         {
-          servers: 3, manualTimers: [], network: { loss: 0.05, duplication: 0.05, late: 0.05 },
+          servers: 3,
+          manualTimers: [],
+          network: { loss: 0.05, duplication: 0.05, late: 0.05 },
           faults: { kinds: ['crash', 'isolate', 'pause', 'slow-disk'], episodes: 4, forMs: 1500 },
           workload: { everyMs: 40, command: (count) => put(`k${count}`) },
         },

@@ -4,7 +4,15 @@ import { isKvRequest, type KvRequest } from '../../harness/node/kv.ts';
 import type { Context, NodeEvent, NodeProgram } from '../../harness/node/node.ts';
 import { copyOf } from '../../harness/node/plain.ts';
 import { wholeLog, type LogAccess } from './log.ts';
-import type { Answer, AppendEntries, ClientCommand, InstallSnapshot, RaftMessage, ReadRequest, RequestVote } from './messages.ts';
+import type {
+  Answer,
+  AppendEntries,
+  ClientCommand,
+  InstallSnapshot,
+  RaftMessage,
+  ReadRequest,
+  RequestVote,
+} from './messages.ts';
 import type { Applied, RaftContext, RaftParts, ReplicationAnswer, StoreContext, WholeParts } from './parts.ts';
 import { PartViews } from './part-views.ts';
 import { quietened } from './quietened.ts';
@@ -51,8 +59,14 @@ interface Completed {
 
 export function complete(given: RaftParts): Completed {
   const leader = given.live ? quietened(given.leader) : given.leader;
-  const parts: WholeParts = { ...given, leader, live: given.live ?? eventDriven, channel: given.channel ?? applyAtOnce };
-  if (!given.snapshots) return { parts, fresh: () => freshStateOf(parts), contextOf: contextMaker(given, parts, wholeLog) };
+  const parts: WholeParts = {
+    ...given,
+    leader,
+    live: given.live ?? eventDriven,
+    channel: given.channel ?? applyAtOnce,
+  };
+  if (!given.snapshots)
+    return { parts, fresh: () => freshStateOf(parts), contextOf: contextMaker(given, parts, wholeLog) };
   const views = new PartViews(given.snapshots.log);
   const seeing = views.of(parts);
   const contextOf = contextMaker(given, seeing, views.log);
@@ -66,11 +80,17 @@ export function complete(given: RaftParts): Completed {
   };
 }
 
-function contextMaker(given: RaftParts, parts: WholeParts, log: LogAccess): (state: RaftState, context: Context) => RaftContext {
-  const execute = (context: Context): RaftContext['execute'] => async (machine, entry) => {
-    await context.work();
-    return parts.machine.applyCommand(machine, entry);
-  };
+function contextMaker(
+  given: RaftParts,
+  parts: WholeParts,
+  log: LogAccess,
+): (state: RaftState, context: Context) => RaftContext {
+  const execute =
+    (context: Context): RaftContext['execute'] =>
+    async (machine, entry) => {
+      await context.work();
+      return parts.machine.applyCommand(machine, entry);
+    };
   return (state, context) => {
     const ctx = Object.assign(context, { log, execute: execute(context) }) as RaftContext;
     // Without a channel nobody but the live part answers clients, so it hears of whatever is applied.
@@ -105,7 +125,8 @@ function serveStore(state: RaftState, ctx: RaftContext, parts: WholeParts): void
         if (outcome !== undefined) ctx.reply(outcome);
       });
     },
-    query: (of: RaftState, command: Command) => parts.machine.applyCommand(copyOf(of.machine), { index: of.lastApplied + 1, command }),
+    query: (of: RaftState, command: Command) =>
+      parts.machine.applyCommand(copyOf(of.machine), { index: of.lastApplied + 1, command }),
   } satisfies Pick<StoreContext, 'propose' | 'query'>);
 }
 
@@ -149,13 +170,17 @@ function onMessage(state: RaftState, message: RaftMessage | KvRequest, ctx: Raft
   if (isKvRequest(message)) return parts.store?.onRequest(state, message, ctx as StoreContext, parts);
   switch (message.type) {
     case 'RequestVote':
-      if (parts.store?.admitsVote?.(state, message, ctx as StoreContext) === false) return { term: state.currentTerm, voteGranted: false };
+      if (parts.store?.admitsVote?.(state, message, ctx as StoreContext) === false)
+        return { term: state.currentTerm, voteGranted: false };
       return parts.election.onRequestVote(state, message, ctx);
     case 'AppendEntries':
-      return andThen(parts.follower.onAppendEntries(state, parts.snapshots?.trim(state, message, ctx) ?? message, ctx), (reply) => {
-        heardFromLeader(state, message, ctx);
-        return andThen(parts.channel.onCommitAdvanced(state, ctx, parts), () => reply);
-      });
+      return andThen(
+        parts.follower.onAppendEntries(state, parts.snapshots?.trim(state, message, ctx) ?? message, ctx),
+        (reply) => {
+          heardFromLeader(state, message, ctx);
+          return andThen(parts.channel.onCommitAdvanced(state, ctx, parts), () => reply);
+        },
+      );
     case 'InstallSnapshot':
       return andThen(parts.snapshots?.onInstallSnapshot(state, message, ctx), (reply) => {
         heardFromLeader(state, message, ctx);
@@ -173,7 +198,8 @@ function heardFromLeader(state: RaftState, message: AppendEntries | InstallSnaps
 }
 
 function onReply(state: RaftState, answer: Answer<RaftMessage, never>, ctx: RaftContext, parts: WholeParts): unknown {
-  if (answer.request.type !== 'RequestVote') return parts.live.onReplicated(state, answer as ReplicationAnswer, ctx, parts);
+  if (answer.request.type !== 'RequestVote')
+    return parts.live.onReplicated(state, answer as ReplicationAnswer, ctx, parts);
   const ledTerm = state.role === 'leader' ? state.currentTerm : 0;
   return andThen(parts.election.onVoteReply(state, answer as Answer<RequestVote, never>, ctx), () =>
     // A vote that comes late finds a leader.
@@ -181,7 +207,12 @@ function onReply(state: RaftState, answer: Answer<RaftMessage, never>, ctx: Raft
   );
 }
 
-function onClient(state: RaftState, message: ClientCommand | ReadRequest, ctx: RaftContext, parts: WholeParts): unknown {
+function onClient(
+  state: RaftState,
+  message: ClientCommand | ReadRequest,
+  ctx: RaftContext,
+  parts: WholeParts,
+): unknown {
   if ('read' in message && state.role === 'leader') return readIndex(state, ctx, parts);
   return propose(state, message as ClientCommand, ctx, parts);
 }
@@ -194,7 +225,9 @@ function propose(state: RaftState, message: ClientCommand, ctx: RaftContext, par
 
 /** First step of a read without the log: up to where it would have to see it. Thesis §6.4. */
 function readIndex(state: RaftState, ctx: RaftContext, { noop }: WholeParts): unknown {
-  return noop?.canServeRead(state, ctx) ? { ok: true, readIndex: state.commitIndex } : { ok: false, error: 'not-ready' };
+  return noop?.canServeRead(state, ctx)
+    ? { ok: true, readIndex: state.commitIndex }
+    : { ok: false, error: 'not-ready' };
 }
 
 /** What is due after a step, whichever handler or promise of the code made it so. */
@@ -225,4 +258,3 @@ function takeOver(state: RaftState, ctx: RaftContext, parts: WholeParts): unknow
     state.role === 'leader' && state.currentTerm === term ? parts.live.replicate(state, ctx, parts) : undefined,
   );
 }
-

@@ -59,11 +59,26 @@ export const raftKit: ProtocolKit = {
 };
 
 /** What holds of every Raft, however its log is kept. */
-const safety: readonly (keyof typeof raftCheckers)[] = ['MATCH-SOUND', 'DUR', 'COMMIT-MONO', 'LM', 'ONE-VOTE', 'ES', 'LC', 'SMS', 'APPLY-ORDER', 'RESULT', 'REPLICAS'];
+const safety: readonly (keyof typeof raftCheckers)[] = [
+  'MATCH-SOUND',
+  'DUR',
+  'COMMIT-MONO',
+  'LM',
+  'ONE-VOTE',
+  'ES',
+  'LC',
+  'SMS',
+  'APPLY-ORDER',
+  'RESULT',
+  'REPLICAS',
+];
 
 /** Of two clients, so that reads have something to be wrong about. */
 function operationsAfter(asked: number): readonly KvOperation[] {
-  return [{ type: 'write', key: 'x', value: asked + 1 }, { type: 'read', key: 'x' }];
+  return [
+    { type: 'write', key: 'x', value: asked + 1 },
+    { type: 'read', key: 'x' },
+  ];
 }
 
 /** Task 6, whose node has no channel yet, is told that the leader's half may be async when it takes a reply: there it is. */
@@ -76,4 +91,3 @@ function asTold(parts: RaftParts): RaftParts {
   };
   return { ...parts, leader: { ...leader, onAppendEntriesReply } };
 }
-

@@ -4,7 +4,8 @@ import type { Carried, ReplicatedLog } from '../comparison/replicated-log.ts';
 import type { AppendEntries, RaftMessage } from './messages.ts';
 
 /** What is asked, also where it is answered. */
-const askedIn = ({ message, request }: Sent): Partial<RaftMessage> => (isRecord(request ?? message) ? ((request ?? message) as RaftMessage) : {});
+const askedIn = ({ message, request }: Sent): Partial<RaftMessage> =>
+  isRecord(request ?? message) ? ((request ?? message) as RaftMessage) : {};
 
 const isAppend = (message: Partial<RaftMessage>): message is AppendEntries => message.type === 'AppendEntries';
 
@@ -18,7 +19,11 @@ export const raftReading: ReplicatedLog = {
   entriesIn: (sent) => {
     const asked = askedIn(sent);
     if (sent.request || !isAppend(asked)) return [];
-    return asked.entries.map(({ term, command }, i): Carried => ({ at: asked.prevLogIndex + 1 + i, stamp: term, command }));
+    return asked.entries.map(({ term, command }, i): Carried => ({
+      at: asked.prevLogIndex + 1 + i,
+      stamp: term,
+      command,
+    }));
   },
   attemptIn: (sent) => {
     const asked = askedIn(sent);

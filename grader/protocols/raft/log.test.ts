@@ -75,7 +75,10 @@ describe('firstDifference', () => {
 
 describe('lastDurableIndex: what of the log is on disk as it is in memory (thesis §10.2.1)', () => {
   const durable = (memory: Partial<RaftState>, disk: Partial<RaftState>): number =>
-    lastDurableIndex(stateOf(memory), { disk: { log: [], snapshot: null, ...disk }, log: wholeLog } as unknown as RaftContext);
+    lastDurableIndex(stateOf(memory), {
+      disk: { log: [], snapshot: null, ...disk },
+      log: wholeLog,
+    } as unknown as RaftContext);
 
   test.each<[string, readonly number[], readonly number[], number]>([
     ['nothing yet', [1, 1], [], 0],

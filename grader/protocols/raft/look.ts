@@ -7,7 +7,21 @@ import type { RaftCopy } from './reading.ts';
 /** Raft's servers; a client of the store has none of these fields. */
 export const raftLook: Look = {
   fields: (state, eraOf) => {
-    const { currentTerm, votedFor, log, lastDiscardedIndex = 0, snapshot, role, commitIndex, lastApplied, nextIndex, matchIndex, votesGranted, seq, leaderId } = state as Partial<RaftCopy> & { readonly seq?: unknown };
+    const {
+      currentTerm,
+      votedFor,
+      log,
+      lastDiscardedIndex = 0,
+      snapshot,
+      role,
+      commitIndex,
+      lastApplied,
+      nextIndex,
+      matchIndex,
+      votesGranted,
+      seq,
+      leaderId,
+    } = state as Partial<RaftCopy> & { readonly seq?: unknown };
     if (log === undefined) return { seq: seen(seq), leaderId: seen(leaderId) };
     return {
       role,
@@ -58,9 +72,17 @@ function logOf(log: RaftCopy['log'], discarded: number, eraOf: EraOf): readonly 
     if (log.length > ENTRIES_SHOWN && last?.term === term) last.count++;
     else boxes.push({ term, count: 1 });
   }
-  return boxes.map(({ term, count }) => ({ text: count === 1 ? String(term) : `${term} × ${count}`, era: eraOf(`term ${term}`) }));
+  return boxes.map(({ term, count }) => ({
+    text: count === 1 ? String(term) : `${term} × ${count}`,
+    era: eraOf(`term ${term}`),
+  }));
 }
 
 function byPeer(indexes: Readonly<Record<string, number>> | undefined): string | undefined {
-  return indexes && Object.entries(indexes).map(([peer, index]) => `${peer}:${index}`).join(' ');
+  return (
+    indexes &&
+    Object.entries(indexes)
+      .map(([peer, index]) => `${peer}:${index}`)
+      .join(' ')
+  );
 }

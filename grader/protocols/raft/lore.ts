@@ -1,7 +1,14 @@
 import { isRecord } from '../../harness/kernel/plain.ts';
 import { isKvRequest } from '../../harness/node/kv.ts';
 import type { Message } from '../../harness/node/node.ts';
-import type { AppendEntries, AppendEntriesReply, InstallSnapshot, InstallSnapshotReply, RequestVote, RequestVoteReply } from './messages.ts';
+import type {
+  AppendEntries,
+  AppendEntriesReply,
+  InstallSnapshot,
+  InstallSnapshotReply,
+  RequestVote,
+  RequestVoteReply,
+} from './messages.ts';
 import { coveredThrough, firstDifference, lastIndexOf, type RaftCopy } from './reading.ts';
 import type { LogEntry } from './state.ts';
 import type { StateCopy } from '../../harness/trace/events.ts';
@@ -32,15 +39,24 @@ function changesIn(event: StepEvent): string[] {
   for (const field of toldByPeer) {
     if (!changed.includes(field) || changed.includes('role')) continue;
     const peers = Object.keys(after[field]).filter((peer) => before[field][peer] !== after[field][peer]);
-    lines.push(...peers.map((peer) => `  ${node} ${field}[${peer}] ${short(before[field][peer])} → ${short(after[field][peer])}`));
+    lines.push(
+      ...peers.map(
+        (peer) => `  ${node} ${field}[${peer}] ${short(before[field][peer])} → ${short(after[field][peer])}`,
+      ),
+    );
   }
-  if (changed.includes('lastApplied') && !(changed.includes('commitIndex') && after.lastApplied === after.commitIndex)) {
+  if (
+    changed.includes('lastApplied') &&
+    !(changed.includes('commitIndex') && after.lastApplied === after.commitIndex)
+  ) {
     lines.push(`  ${node} lastApplied ${short(before.lastApplied)} → ${short(after.lastApplied)}`);
   }
   if (changed.includes('snapshot')) lines.push(`  ${node} has a snapshot up to entry ${coveredThrough(after)}`);
   if (changed.includes('log')) lines.push(`  ${node} ${describeLogChange(before, after)}`);
   if (changed.includes('role') || (after.role === 'leader' && changed.includes('currentTerm'))) {
-    lines.push(after.role === 'leader' ? `  ${node} leads term ${after.currentTerm}` : `  ${node} is ${after.role} now`);
+    lines.push(
+      after.role === 'leader' ? `  ${node} leads term ${after.currentTerm}` : `  ${node} is ${after.role} now`,
+    );
   }
   return lines;
 }
@@ -120,7 +136,12 @@ function describeRequest(message: unknown): string | undefined {
 
 /** What a client hears, or what a command came to. */
 function describeAnswer(reply: unknown): string | undefined {
-  const { ok, value, error, readIndex } = (reply ?? {}) as { readonly ok?: unknown; readonly value?: unknown; readonly error?: unknown; readonly readIndex?: unknown };
+  const { ok, value, error, readIndex } = (reply ?? {}) as {
+    readonly ok?: unknown;
+    readonly value?: unknown;
+    readonly error?: unknown;
+    readonly readIndex?: unknown;
+  };
   if (ok === true && readIndex !== undefined) return `read index ${short(readIndex)}`;
   if (ok === true) return value === null || value === undefined ? 'ok' : `ok, ${short(value)}`;
   return ok === false && typeof error === 'string' ? `not ok, ${error}` : undefined;
@@ -147,12 +168,15 @@ function reached(event: StepEvent): string[] {
   const before = event.before as unknown as RaftCopy;
   const after = event.after as unknown as RaftCopy;
   const names: string[] = [];
-  if (after.role === 'leader' && (before.role !== 'leader' || before.currentTerm !== after.currentTerm)) names.push('elections won');
+  if (after.role === 'leader' && (before.role !== 'leader' || before.currentTerm !== after.currentTerm))
+    names.push('elections won');
   if (hasCut(event)) names.push('truncations');
   if (after.commitIndex > before.commitIndex && after.role === 'leader') names.push('commits by a leader');
-  if (after.snapshot !== before.snapshot && after.snapshot !== null) names.push(event.event.kind === 'message' ? 'snapshots installed' : 'snapshots taken');
+  if (after.snapshot !== before.snapshot && after.snapshot !== null)
+    names.push(event.event.kind === 'message' ? 'snapshots installed' : 'snapshots taken');
   const { event: cause } = event;
-  if (cause.kind === 'reply' && (cause.reply as { success?: unknown } | null)?.success === false) names.push('refusals');
+  if (cause.kind === 'reply' && (cause.reply as { success?: unknown } | null)?.success === false)
+    names.push('refusals');
   return names;
 }
 
@@ -160,7 +184,10 @@ function reached(event: StepEvent): string[] {
 export const raftLore: Lore = {
   toldFields: [...toldBySelf, ...toldByPeer, 'log', 'role'],
   freeFields: ['own', 'machine', 'sessions', 'votesGranted', 'waiting', 'requests', 'heardAtMs', 'leaderId'],
-  value: (field, value) => (field === 'log' && Array.isArray(value) ? `[${(value as readonly (LogEntry | undefined)[]).map((entry) => entry?.term ?? '?').join(' ')}]` : undefined),
+  value: (field, value) =>
+    field === 'log' && Array.isArray(value)
+      ? `[${(value as readonly (LogEntry | undefined)[]).map((entry) => entry?.term ?? '?').join(' ')}]`
+      : undefined,
   disk: describeDisk,
   changes: changesIn,
   isTurningPoint,

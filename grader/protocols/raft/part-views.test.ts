@@ -19,18 +19,31 @@ const terms = ({ log }: RaftState): number[] => log.map(({ term }) => term);
 
 /** Entries 1 to 4 were cut off, the last of term 2; 5 and 6 are there. */
 function cutState(): RaftState {
-  return { ...freshRaftState(), currentTerm: 3, log: [entry(2), entry(3)], lastDiscardedIndex: 4, snapshot: { lastIncludedIndex: 4, lastIncludedTerm: 2, data: null } };
+  return {
+    ...freshRaftState(),
+    currentTerm: 3,
+    log: [entry(2), entry(3)],
+    lastDiscardedIndex: 4,
+    snapshot: { lastIncludedIndex: 4, lastIncludedTerm: 2, data: null },
+  };
 }
 
 const { snapshots } = allReferenceParts as { readonly snapshots: SnapshotPart };
 const context = {} as RaftContext;
 
 /** What the parts of a node see of this state. */
-function seenIn(state: RaftState, log = snapshots.log): { readonly views: PartViews; readonly by: (name: 'leader' | 'follower' | 'snapshots') => RaftState } {
+function seenIn(
+  state: RaftState,
+  log = snapshots.log,
+): { readonly views: PartViews; readonly by: (name: 'leader' | 'follower' | 'snapshots') => RaftState } {
   const views = new PartViews(log);
   views.know(state);
   const mirror = { look: (seen: RaftState) => seen };
-  const parts = views.of({ leader: mirror, follower: mirror, snapshots: mirror } as unknown as WholeParts) as unknown as Record<string, typeof mirror>;
+  const parts = views.of({
+    leader: mirror,
+    follower: mirror,
+    snapshots: mirror,
+  } as unknown as WholeParts) as unknown as Record<string, typeof mirror>;
   return { views, by: (name) => (parts[name] as typeof mirror).look(state) };
 }
 
@@ -41,18 +54,26 @@ describe('a part that was written before snapshots', () => {
     expect([seen.log[3]?.term, seen.log[4]?.term, seen.log[5]?.term]).toEqual([2, 2, 3]);
   });
 
-  test.each(['append', 'truncateFrom'] as const)('gets a new array by %s, as in its own task, though task 9 changes the log in place', (change) => {
-    const inPlace: LogAccess = { ...snapshots.log, append: (state, ...entries) => void state.log.push(...entries), truncateFrom: (state, index) => void state.log.splice(index - 1) };
-    const { views, by } = seenIn({ ...freshRaftState(), log: [entry(1), entry(1)] }, inPlace);
-    const changed = (seen: RaftState) => (change === 'append' ? views.log.append(seen, entry(2)) : views.log.truncateFrom(seen, 2));
-    const before = by('follower').log;
-    changed(by('follower'));
-    expect([before.length, terms(by('follower'))]).toEqual([2, change === 'append' ? [1, 1, 2] : [1]]);
-    // Task 9's own code knows its accessors.
-    const held = by('snapshots').log;
-    changed(by('snapshots'));
-    expect(by('snapshots').log).toBe(held);
-  });
+  test.each(['append', 'truncateFrom'] as const)(
+    'gets a new array by %s, as in its own task, though task 9 changes the log in place',
+    (change) => {
+      const inPlace: LogAccess = {
+        ...snapshots.log,
+        append: (state, ...entries) => void state.log.push(...entries),
+        truncateFrom: (state, index) => void state.log.splice(index - 1),
+      };
+      const { views, by } = seenIn({ ...freshRaftState(), log: [entry(1), entry(1)] }, inPlace);
+      const changed = (seen: RaftState) =>
+        change === 'append' ? views.log.append(seen, entry(2)) : views.log.truncateFrom(seen, 2);
+      const before = by('follower').log;
+      changed(by('follower'));
+      expect([before.length, terms(by('follower'))]).toEqual([2, change === 'append' ? [1, 1, 2] : [1]]);
+      // Task 9's own code knows its accessors.
+      const held = by('snapshots').log;
+      changed(by('snapshots'));
+      expect(by('snapshots').log).toBe(held);
+    },
+  );
 
   test('is right also if it reckons with a log that was cut', () => {
     const state = cutState();
@@ -71,12 +92,16 @@ describe('a part that was written before snapshots', () => {
     ['shortens', ({ log }) => (log.length = 5), [2]],
     ['puts a new array there', (seen) => (seen.log = [...seen.log.slice(0, 5), entry(4)]), [2, 4]],
     ['puts all back', (seen) => Object.assign(seen, { ...seen }), [2, 3]],
-    ['mixes all ways', (seen) => {
-      const { log } = seen;
-      log.push(entry(4));
-      seen.log = log.filter(({ term }) => term !== 3);
-      seen.log.push(entry(5));
-    }, [2, 4, 5]],
+    [
+      'mixes all ways',
+      (seen) => {
+        const { log } = seen;
+        log.push(entry(4));
+        seen.log = log.filter(({ term }) => term !== 3);
+        seen.log.push(entry(5));
+      },
+      [2, 4, 5],
+    ],
   ])('changes the log itself: %s', (_way, change, left) => {
     const state = cutState();
     const { views, by } = seenIn(state);
@@ -92,7 +117,10 @@ describe('a part that was written before snapshots', () => {
     const { views, by } = seenIn(state);
     const seen = by('follower');
     seen.log.push(entry(3));
-    void snapshots.compact(by('snapshots'), Object.assign(context, { log: views.log, persist: () => Promise.resolve() }));
+    void snapshots.compact(
+      by('snapshots'),
+      Object.assign(context, { log: views.log, persist: () => Promise.resolve() }),
+    );
     expect([state.lastDiscardedIndex, terms(state)]).toEqual([5, [3, 3]]);
     expect(seen.log.length).toBe(7);
     seen.log.push(entry(4));
@@ -110,7 +138,7 @@ describe('a part that was written before snapshots', () => {
   });
 });
 
-test('task 9\'s accessors may be an object of a class', () => {
+test("task 9's accessors may be an object of a class", () => {
   class Accessors {
     lastIndex(state: RaftState): number {
       return state.lastDiscardedIndex + state.log.length;
@@ -144,7 +172,14 @@ describe('designs that earlier tasks accept, in a node with snapshots', () => {
   async function run(parts: Partial<RaftParts>, seed: number, exchangeStates = false): Promise<Run> {
     const program = raftNode({ ...allReferenceParts, store: referenceStore, ...parts });
     const protocol = raftView as unknown as ProtocolView;
-    const done = await runScenario({ scenario: stormy, seed, open: openWith(program), protocol, checkers, exchangeStates });
+    const done = await runScenario({
+      scenario: stormy,
+      seed,
+      open: openWith(program),
+      protocol,
+      checkers,
+      exchangeStates,
+    });
     expect(done.broken?.violation ?? done.error?.fault ?? done.ceiling, `seed ${seed}`).toBeUndefined();
     return done;
   }

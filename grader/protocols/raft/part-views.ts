@@ -36,7 +36,11 @@ export class PartViews {
   knownLike(fresh: RaftState): RaftState {
     const state = {} as RaftState;
     for (const [field, value] of Object.entries(fresh)) {
-      Object.defineProperty(state, field, field === 'log' ? logAsItIs : { value, writable: true, enumerable: true, configurable: true });
+      Object.defineProperty(
+        state,
+        field,
+        field === 'log' ? logAsItIs : { value, writable: true, enumerable: true, configurable: true },
+      );
     }
     new Shared(state, new SharedState(state, fresh.log, this.#given));
     return state;
@@ -45,7 +49,9 @@ export class PartViews {
   /** The parts, each of which gets its own view in the place of a state or of another part's view. */
   of(parts: WholeParts): WholeParts {
     const names = Object.keys(parts) as PartName[];
-    const seeing = Object.fromEntries(names.flatMap((name) => (parts[name] ? [[name, seenBy(name, parts[name])]] : []))) as unknown as WholeParts;
+    const seeing = Object.fromEntries(
+      names.flatMap((name) => (parts[name] ? [[name, seenBy(name, parts[name])]] : [])),
+    ) as unknown as WholeParts;
     return { ...seeing, follower: keepingOpen(seeing.follower) };
   }
 }
@@ -88,9 +94,14 @@ type Handler = (subject: unknown, ...rest: unknown[]) => unknown;
 
 /** A part is a module, whose names are known; its accessors may be any object, such as a class's. */
 function seenBy<Part extends object>(name: PartName, part: Part, keys = Object.keys(part)): Part {
-  const seen = (handler: Handler): Handler => (subject, ...rest) => handler.call(part, Shared.in(subject)?.viewOf(name) ?? subject, ...rest);
+  const seen =
+    (handler: Handler): Handler =>
+    (subject, ...rest) =>
+      handler.call(part, Shared.in(subject)?.viewOf(name) ?? subject, ...rest);
   const entries = keys.map((key) => [key, part[key as keyof Part]] as const);
-  return Object.fromEntries(entries.map(([key, value]) => [key, typeof value === 'function' ? seen(value as Handler) : value])) as Part;
+  return Object.fromEntries(
+    entries.map(([key, value]) => [key, typeof value === 'function' ? seen(value as Handler) : value]),
+  ) as Part;
 }
 
 /** A base class whose constructor hands back the object that it is given. */
@@ -168,7 +179,10 @@ class SharedState {
   /** An entry that was cut off since an open message came, whose sender may still lead. What was cut off before is for task 9 to trim. */
   told(index: Index): LogEntry | undefined {
     const { lastDiscardedIndex, currentTerm } = this.state;
-    for (const { message: { term, prevLogIndex, prevLogTerm, entries }, cut } of this.#open) {
+    for (const {
+      message: { term, prevLogIndex, prevLogTerm, entries },
+      cut,
+    } of this.#open) {
       if (cut === lastDiscardedIndex || index < cut || index > lastDiscardedIndex || term < currentTerm) continue;
       const entry = index === prevLogIndex ? { ...cutOff, term: prevLogTerm } : entries[index - prevLogIndex - 1];
       if (entry) return entry;
@@ -235,24 +249,44 @@ function accessor(get: (shared: SharedState) => unknown, set: (shared: SharedSta
   };
 }
 
-const logAsItIs = accessor((shared) => shared.log, (shared, log) => (shared.log = log));
+const logAsItIs = accessor(
+  (shared) => shared.log,
+  (shared, log) => (shared.log = log),
+);
 
 const uncut = {
-  log: accessor((shared) => shared.wholeLog, (shared, log) => (shared.wholeLog = log)),
-  lastDiscardedIndex: accessor(() => 0, () => undefined),
-  snapshot: accessor(() => null, () => undefined),
+  log: accessor(
+    (shared) => shared.wholeLog,
+    (shared, log) => (shared.wholeLog = log),
+  ),
+  lastDiscardedIndex: accessor(
+    () => 0,
+    () => undefined,
+  ),
+  snapshot: accessor(
+    () => null,
+    () => undefined,
+  ),
 };
 
 const passing = new Map<string, Accessor>();
 
 function pass(field: string): Accessor {
-  const known = passing.get(field) ?? accessor(({ state }) => state[field as keyof RaftState], ({ state }, value) => (state[field as keyof RaftState] = value));
+  const known =
+    passing.get(field) ??
+    accessor(
+      ({ state }) => state[field as keyof RaftState],
+      ({ state }, value) => (state[field as keyof RaftState] = value),
+    );
   passing.set(field, known);
   return known;
 }
 
 function memoryOf(name: PartName): Accessor {
-  return accessor(({ state }) => ((state.memories ??= {})[name] ??= {}), ({ state }, own) => ((state.memories ??= {})[name] = own));
+  return accessor(
+    ({ state }) => ((state.memories ??= {})[name] ??= {}),
+    ({ state }, own) => ((state.memories ??= {})[name] = own),
+  );
 }
 
 interface Shape {

@@ -13,7 +13,19 @@ import '../index.ts';
 
 const root = fileURLToPath(new URL('../../..', import.meta.url));
 const kit = kitOf('snapshots');
-const checkers = checkersNamed(['DUR', 'COMMIT-MONO', 'MATCH-SOUND', 'SNAPSHOT', 'LM', 'ES', 'LC', 'SMS', 'APPLY-ORDER', 'RESULT', 'REPLICAS']);
+const checkers = checkersNamed([
+  'DUR',
+  'COMMIT-MONO',
+  'MATCH-SOUND',
+  'SNAPSHOT',
+  'LM',
+  'ES',
+  'LC',
+  'SMS',
+  'APPLY-ORDER',
+  'RESULT',
+  'REPLICAS',
+]);
 
 const scenario: Scenario = {
   name: 'servers fall behind, by a little and beyond a snapshot',
@@ -27,8 +39,19 @@ const scenario: Scenario = {
 const capstones = (await discover(root)).tasks.filter(({ id }) => id === taskOf('store'));
 const mixes = capstones.flatMap((capstone) => [1, 2, 3, 4, 5].flatMap((seed) => mixesOf(root, capstone, seed)));
 
-test.each(mixes.map(({ design, task }, i) => [design, task.own ?? [], i + 1] as const))('a node works that is made of %s', async (_name, mix, seed) => {
-  const parts = await Promise.all(mix.map(async ({ manifest, submission }) => [manifest.part, (await import(submission)) as LoadedModule] as const));
-  const { broken, error, ceiling } = await runScenario({ scenario, seed, open: openWith(kit.programOf(Object.fromEntries(parts))), protocol: kit.view, checkers });
-  expect(broken?.violation ?? error?.fault ?? ceiling).toBeUndefined();
-});
+test.each(mixes.map(({ design, task }, i) => [design, task.own ?? [], i + 1] as const))(
+  'a node works that is made of %s',
+  async (_name, mix, seed) => {
+    const parts = await Promise.all(
+      mix.map(async ({ manifest, submission }) => [manifest.part, (await import(submission)) as LoadedModule] as const),
+    );
+    const { broken, error, ceiling } = await runScenario({
+      scenario,
+      seed,
+      open: openWith(kit.programOf(Object.fromEntries(parts))),
+      protocol: kit.view,
+      checkers,
+    });
+    expect(broken?.violation ?? error?.fault ?? ceiling).toBeUndefined();
+  },
+);

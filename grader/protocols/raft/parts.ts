@@ -56,7 +56,11 @@ export interface FollowerPart {
    * Receiver steps 1 to 5. What the reply promises must be on disk before it leaves. Returns
    * undefined if `ctx.reply` has answered already.
    */
-  onAppendEntries(state: RaftState, message: AppendEntries, ctx: RaftContext): Eventually<AppendEntriesReply | undefined>;
+  onAppendEntries(
+    state: RaftState,
+    message: AppendEntries,
+    ctx: RaftContext,
+  ): Eventually<AppendEntriesReply | undefined>;
 }
 
 /** What a leader knows about who holds which entries. */
@@ -88,9 +92,7 @@ export interface CommitmentPart {
 }
 
 /** Result of applying one command. A refused command is a result, not an exception. */
-export type ApplyResult =
-  | { readonly ok: true; readonly value: Plain }
-  | { readonly ok: false; readonly error: string };
+export type ApplyResult = { readonly ok: true; readonly value: Plain } | { readonly ok: false; readonly error: string };
 
 /** Task 4: the deterministic state machine. Raft §2, Fig. 2 (all servers). */
 export interface MachinePart {
@@ -223,7 +225,12 @@ export interface StoreContext extends RaftContext {
 /** Task 10, at the server: from clients' requests to commands, and back. Raft §8, thesis §6.3, §6.4. */
 export interface StorePart {
   /** A client's request arrives at any server, perhaps late, perhaps twice. Returns undefined if it is answered later. */
-  onRequest(state: RaftState, request: KvRequest, ctx: StoreContext, parts: WholeParts): Eventually<KvReply | undefined> | Eventually<void>;
+  onRequest(
+    state: RaftState,
+    request: KvRequest,
+    ctx: StoreContext,
+    parts: WholeParts,
+  ): Eventually<KvReply | undefined> | Eventually<void>;
   /** The reply to a client's request, given the outcome of its command. */
   toReply(request: KvRequest, outcome: ProposalOutcome): KvReply;
   /**

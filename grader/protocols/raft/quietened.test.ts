@@ -34,7 +34,11 @@ const script: readonly ScriptStep[] = [
   { do: 'connect', groups: [['S1', 'S2']] },
   { do: 'timeout', node: 'S1', timer: 'election' },
   { do: 'wait', ms: 100 },
-  ...['a', 'b'].map((key): ScriptStep => ({ do: 'ask', node: 'S1', message: { command: { op: 'put', key, value: 1 } } })),
+  ...['a', 'b'].map((key): ScriptStep => ({
+    do: 'ask',
+    node: 'S1',
+    message: { command: { op: 'put', key, value: 1 } },
+  })),
   { do: 'wait', ms: 300 },
   { do: 'timeout', node: 'S2', timer: 'election' },
   { do: 'wait', ms: 100 },
@@ -57,11 +61,19 @@ test.each([
 
 test('of two steps back that were not sent, the longer one stands', () => {
   const log = Array.from({ length: 9 }, () => ({ term: 1, command: { op: 'noop' } as const }));
-  const state: RaftState = { ...freshRaftState(), role: 'leader', currentTerm: 1, log, nextIndex: { S2: 5 }, matchIndex: { S2: 0 } };
+  const state: RaftState = {
+    ...freshRaftState(),
+    role: 'leader',
+    currentTerm: 1,
+    log,
+    nextIndex: { S2: 5 },
+    matchIndex: { S2: 0 },
+  };
   const ctx = { id: 'S1', peers: ['S2'], log: wholeLog } as unknown as RaftContext;
   const leader = quietened(sentAhead);
   const requests = [leader.makeAppendEntries(state, 'S2', ctx), leader.makeAppendEntries(state, 'S2', ctx)];
   expect(requests.map(({ prevLogIndex }) => prevLogIndex)).toEqual([4, 9]);
-  for (const request of requests) void leader.onAppendEntriesReply(state, { from: 'S2', request, reply: { term: 1, success: false } }, ctx);
+  for (const request of requests)
+    void leader.onAppendEntriesReply(state, { from: 'S2', request, reply: { term: 1, success: false } }, ctx);
   expect(leader.makeAppendEntries(state, 'S2', ctx).prevLogIndex).toBe(3);
 });

@@ -14,9 +14,13 @@ export function quietened(leader: LeaderPart): LeaderPart {
       // A leader's half may wait for its write, so every live part has to bear one that does.
       let written: Promise<void> | undefined;
       const persist = (): Promise<void> => (written = ctx.persist());
-      return andThen(silently(state, (send) => leader.onClientCommand(state, message, withInstead(ctx, { send, persist }))), () => written);
+      return andThen(
+        silently(state, (send) => leader.onClientCommand(state, message, withInstead(ctx, { send, persist }))),
+        () => written,
+      );
     },
-    onAppendEntriesReply: (state, answer, ctx) => silently(state, (send) => leader.onAppendEntriesReply(state, answer, withInstead(ctx, { send }))),
+    onAppendEntriesReply: (state, answer, ctx) =>
+      silently(state, (send) => leader.onAppendEntriesReply(state, answer, withInstead(ctx, { send }))),
   };
 }
 

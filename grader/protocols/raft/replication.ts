@@ -7,12 +7,22 @@ import type { Index, LogEntry, RaftState, Snapshot } from './state.ts';
 /** What whoever replicates needs of the other parts. */
 
 /** The message that `peer` needs next: AppendEntries, or a snapshot if the log no longer has what it needs. Raft §5.3, §7. */
-export function nextMessageFor(state: RaftState, peer: NodeId, ctx: RaftContext, parts: RaftParts): AppendEntries | InstallSnapshot {
+export function nextMessageFor(
+  state: RaftState,
+  peer: NodeId,
+  ctx: RaftContext,
+  parts: RaftParts,
+): AppendEntries | InstallSnapshot {
   return parts.snapshots?.makeInstallSnapshot(state, peer, ctx) ?? parts.leader.makeAppendEntries(state, peer, ctx);
 }
 
 /** Hands a reply to the part that sent the request. Afterwards nextIndex and matchIndex are up to date, or this server has stepped down. */
-export function takeReply(state: RaftState, answer: ReplicationAnswer, ctx: RaftContext, parts: RaftParts): Eventually<void> {
+export function takeReply(
+  state: RaftState,
+  answer: ReplicationAnswer,
+  ctx: RaftContext,
+  parts: RaftParts,
+): Eventually<void> {
   if (answer.request.type === 'AppendEntries') {
     return parts.leader.onAppendEntriesReply(state, answer as Answer<AppendEntries, AppendEntriesReply>, ctx);
   }
@@ -37,7 +47,11 @@ export function commitView(state: RaftState, ctx: RaftContext): CommitView {
  * with the same term at an index agree up to there (Log Matching), so the search can start at the end.
  */
 export function lastDurableIndex(state: RaftState, ctx: RaftContext): Index {
-  const disk = ctx.disk as { readonly log?: readonly LogEntry[]; readonly lastDiscardedIndex?: Index; readonly snapshot?: Snapshot | null };
+  const disk = ctx.disk as {
+    readonly log?: readonly LogEntry[];
+    readonly lastDiscardedIndex?: Index;
+    readonly snapshot?: Snapshot | null;
+  };
   const offset = disk.lastDiscardedIndex ?? 0;
   const entries = disk.log ?? [];
   let index = Math.min(offset + entries.length, ctx.log.lastIndex(state));

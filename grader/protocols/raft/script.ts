@@ -31,7 +31,11 @@ export function stepsWithin(withinMs: number) {
 
   /** `node` learns of `term` by an answer, and has voted for nobody in it. That is on its disk, too, and outlives a crash. */
   const keepsTermOfAnswer = (node: string, term: number): readonly ScriptStep[] => [
-    until([{ node, field: 'currentTerm', is: term }], `${node} does not adopt the later term in an answer`, raftRules.terms),
+    until(
+      [{ node, field: 'currentTerm', is: term }],
+      `${node} does not adopt the later term in an answer`,
+      raftRules.terms,
+    ),
     wait(60),
     connect([node]),
     crash(node),
@@ -56,12 +60,25 @@ export function stepsWithin(withinMs: number) {
  * server asks for the same vote, which is for `ONE-VOTE` to watch.
  */
 export function overtakenByTerm(node: string, leaderId: string, term: number): readonly ScriptStep[] {
-  const message: AppendEntries = { type: 'AppendEntries', term, leaderId, prevLogIndex: 0, prevLogTerm: 0, entries: [], leaderCommit: 0 };
+  const message: AppendEntries = {
+    type: 'AppendEntries',
+    term,
+    leaderId,
+    prevLogIndex: 0,
+    prevLogTerm: 0,
+    entries: [],
+    leaderCommit: 0,
+  };
   const asks = (candidateId: string): ScriptStep => {
     const request: RequestVote = { type: 'RequestVote', term, candidateId, lastLogIndex: 100, lastLogTerm: term - 1 };
     return { do: 'inject', from: candidateId, to: node, message: request };
   };
-  const expect = (field: string, is: unknown, otherwise: string): ScriptStep => ({ do: 'expect', all: [{ node, field, is }], otherwise, rule: raftRules.terms });
+  const expect = (field: string, is: unknown, otherwise: string): ScriptStep => ({
+    do: 'expect',
+    all: [{ node, field, is }],
+    otherwise,
+    rule: raftRules.terms,
+  });
   return [
     note(`the disk of ${node} is slow; what was held back arrives, and right after it ${leaderId} wins term ${term}`),
     { do: 'slow-disk', node, byMs: 100 },

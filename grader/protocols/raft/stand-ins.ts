@@ -5,11 +5,13 @@ import type { RaftState } from './state.ts';
 
 /** Stands in for task 6: everything happens when its event arrives, nothing is awaited, and no client is answered. */
 export const eventDriven: LivePart = {
-  propose: (state, message, ctx, parts) => andThen(parts.leader.onClientCommand(state, message, ctx), () => advanceCommit(state, ctx, parts)),
+  propose: (state, message, ctx, parts) =>
+    andThen(parts.leader.onClientCommand(state, message, ctx), () => advanceCommit(state, ctx, parts)),
   replicate: (state, ctx, parts) => {
     for (const peer of ctx.peers) ctx.send(peer, nextMessageFor(state, peer, ctx, parts));
   },
-  onReplicated: (state, answer, ctx, parts) => andThen(takeReply(state, answer, ctx, parts), () => advanceCommit(state, ctx, parts)),
+  onReplicated: (state, answer, ctx, parts) =>
+    andThen(takeReply(state, answer, ctx, parts), () => advanceCommit(state, ctx, parts)),
   onDurable: (state, ctx, parts) => advanceCommit(state, ctx, parts),
   onApplied: () => undefined,
   onSteppedDown: () => undefined,

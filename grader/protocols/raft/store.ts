@@ -15,8 +15,12 @@ export function withClients(servers: NodeProgram<RaftState>, client: ClientPart)
     fresh: (id, peers) => (isClient(id) ? freshClient() : servers.fresh(id, peers)),
     durable: servers.durable,
     digest: (state) => ('log' in state ? servers.digest?.(state as RaftState) : undefined),
-    step: (state, event, context) => (isClient(context.id) ? clientStep(state as ClientState, event, context, client) : servers.step(state as RaftState, event, context)),
-    afterStep: (state, before, context) => (isClient(context.id) ? undefined : servers.afterStep?.(state as RaftState, before as RaftState, context)),
+    step: (state, event, context) =>
+      isClient(context.id)
+        ? clientStep(state as ClientState, event, context, client)
+        : servers.step(state as RaftState, event, context),
+    afterStep: (state, before, context) =>
+      isClient(context.id) ? undefined : servers.afterStep?.(state as RaftState, before as RaftState, context),
   };
 }
 

@@ -7,7 +7,15 @@ const state = (fields: Partial<RaftState> = {}): RaftState => ({ ...freshRaftSta
 const leading = (currentTerm: number): RaftState => state({ role: 'leader', currentTerm });
 
 test('of several who believe that they lead, the one of the highest term does', () => {
-  expect(leaderOf(new Map([['S1', leading(2)], ['S2', leading(3)], ['S3', state({ currentTerm: 9 })]]))).toBe('S2');
+  expect(
+    leaderOf(
+      new Map([
+        ['S1', leading(2)],
+        ['S2', leading(3)],
+        ['S3', state({ currentTerm: 9 })],
+      ]),
+    ),
+  ).toBe('S2');
   expect(leaderOf(new Map([['S1', state()]]))).toBeUndefined();
 });
 
@@ -23,16 +31,27 @@ test('a request is followed through its stations: log, disk, committed, applied'
   const request = { command: (log[1] as LogEntry).command };
   const s1 = { id: 'S1', state: { ...leading(1), log, commitIndex: 2, lastApplied: 1 }, disk: state({ log }) };
   const s2 = { id: 'S2', state: state({ log }), disk: state({ log: logOf(1) }) };
-  expect(raftView.whereIs(request, [s1, s2])).toBe('it is entry 2 of term 1; in the log of S1, S2; on the disk of S1; committed for S1; applied by nobody');
+  expect(raftView.whereIs(request, [s1, s2])).toBe(
+    'it is entry 2 of term 1; in the log of S1, S2; on the disk of S1; committed for S1; applied by nobody',
+  );
   expect(raftView.whereIs(request, [{ id: 'S3', state: state(), disk: state() }])).toBe('no log has an entry of it');
   expect(raftView.whereIs({}, [s1])).toBeUndefined();
 });
 
 test('what a server lacks is told in one sentence', () => {
   const leader = { ...leading(2), log: logOf(1, 1) };
-  const explain = (s2: RaftState, s1: RaftState = leader): string => raftView.explainLack('S2', new Map([['S1', s1], ['S2', s2]]));
+  const explain = (s2: RaftState, s1: RaftState = leader): string =>
+    raftView.explainLack(
+      'S2',
+      new Map([
+        ['S1', s1],
+        ['S2', s2],
+      ]),
+    );
   expect(explain(state(), state())).toBe('no server leads');
   expect(explain(state({ log: logOf(1) }))).toBe("S2's log ends at 1, the leader S1's at 2");
-  expect(explain(state({ log: logOf(1, 1), commitIndex: 1 }))).toBe('S2 has commitIndex 1, though its log ends at 2 like that of the leader S1');
+  expect(explain(state({ log: logOf(1, 1), commitIndex: 1 }))).toBe(
+    'S2 has commitIndex 1, though its log ends at 2 like that of the leader S1',
+  );
   expect(raftView.explainLack('S2', new Map([['S1', leader]]))).toBe('S2 is down');
 });

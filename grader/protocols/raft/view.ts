@@ -41,9 +41,13 @@ function explainLack(node: NodeId, states: States): string {
   return `${node} has commitIndex ${state.commitIndex}, though its log ends at ${lastIndexOf(state)} like that of the leader ${leader}`;
 }
 
-function whereIs({ command }: Partial<ClientCommand>, servers: readonly Standing<RaftCopy, RaftDisk>[]): string | undefined {
+function whereIs(
+  { command }: Partial<ClientCommand>,
+  servers: readonly Standing<RaftCopy, RaftDisk>[],
+): string | undefined {
   if (command === undefined) return undefined;
-  const indexIn = (log: RaftDisk): Index => offsetOf(log) + 1 + log.log.findLastIndex((entry) => isEqual(entry.command, command));
+  const indexIn = (log: RaftDisk): Index =>
+    offsetOf(log) + 1 + log.log.findLastIndex((entry) => isEqual(entry.command, command));
   const holder = servers.find(({ state }) => indexIn(state) > offsetOf(state));
   if (!holder) return 'no log has an entry of it';
   const index = indexIn(holder.state);

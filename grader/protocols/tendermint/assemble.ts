@@ -40,7 +40,8 @@ export function tendermintContext(state: ValidatorState, context: Context): Tend
   const { powers } = state.config;
   return Object.assign(context, simulatedSigner(context.id), {
     digest: (value: unknown): string => digest(value),
-    proposer: (height: number, round: number): NodeId => proposerOf(height, round, validatorsOf(context.id, context.peers)),
+    proposer: (height: number, round: number): NodeId =>
+      proposerOf(height, round, validatorsOf(context.id, context.peers)),
     getValue: (): Plain => `block ${state.height} of ${context.id}, round ${state.round}`,
     isValid: isValidValue,
     idOf: (value: Plain): string => digest(value),
@@ -69,7 +70,9 @@ function step(state: ValidatorState, event: NodeEvent, ctx: TendermintContext, p
     case 'message':
       if (isWant(event.message)) return answerWant(state, event.message);
       // Nothing is answered but by messages of its own.
-      return isTendermintMessage(event.message) ? andThen(take(state, event.message, ctx, part), () => undefined) : undefined;
+      return isTendermintMessage(event.message)
+        ? andThen(take(state, event.message, ctx, part), () => undefined)
+        : undefined;
     case 'reply':
       return takeAll(state, messagesIn(event.reply), ctx, part);
     case 'timer': {
@@ -82,13 +85,24 @@ function step(state: ValidatorState, event: NodeEvent, ctx: TendermintContext, p
   }
 }
 
-function takeAll(state: ValidatorState, [first, ...rest]: readonly Signed<TendermintMessage>[], ctx: TendermintContext, part: TendermintPart): unknown {
+function takeAll(
+  state: ValidatorState,
+  [first, ...rest]: readonly Signed<TendermintMessage>[],
+  ctx: TendermintContext,
+  part: TendermintPart,
+): unknown {
   return first && andThen(take(state, first, ctx, part), () => takeAll(state, rest, ctx, part));
 }
 
 /** Hands a message over when its height has come. */
-function take(state: ValidatorState, message: Signed<TendermintMessage>, ctx: TendermintContext, part: TendermintPart): unknown {
-  if (!isValidator(state, message.signer) || !ctx.verify(message) || !remember(state, message) || isAtEnd(state)) return undefined;
+function take(
+  state: ValidatorState,
+  message: Signed<TendermintMessage>,
+  ctx: TendermintContext,
+  part: TendermintPart,
+): unknown {
+  if (!isValidator(state, message.signer) || !ctx.verify(message) || !remember(state, message) || isAtEnd(state))
+    return undefined;
   if (message.height > state.height) state.later.push(message);
   return message.height === state.height ? handle(state, message, ctx, part) : undefined;
 }
@@ -100,7 +114,12 @@ function takeUp(state: ValidatorState, ctx: TendermintContext, part: TendermintP
   return message && andThen(handle(state, message, ctx, part), () => takeUp(state, ctx, part));
 }
 
-function handle(state: ValidatorState, message: Signed<TendermintMessage>, ctx: TendermintContext, part: TendermintPart): unknown {
+function handle(
+  state: ValidatorState,
+  message: Signed<TendermintMessage>,
+  ctx: TendermintContext,
+  part: TendermintPart,
+): unknown {
   switch (message.type) {
     case 'proposal':
       return part.onProposal(state, message, ctx);

@@ -12,7 +12,9 @@ export const gossipTimer = 'gossip';
 export function askAround(state: ValidatorState, ctx: Context): void {
   if (!state.config.gossip) return;
   const { height } = state;
-  const have = Object.entries(state.heard).flatMap(([signature, message]) => (message.height >= height ? [signature] : []));
+  const have = Object.entries(state.heard).flatMap(([signature, message]) =>
+    message.height >= height ? [signature] : [],
+  );
   const want: Want = { type: 'want', height, have: have.sort() };
   if (!isAtEnd(state)) for (const peer of ctx.peers) ctx.send(peer, want);
   ctx.setTimer(gossipTimer, ASK_MS);
@@ -25,7 +27,9 @@ export function isWant(message: unknown): message is Want {
 
 export function answerWant(state: ValidatorState, { height, have }: Want): WantReply | undefined {
   const known = new Set(have);
-  const messages = Object.values(state.heard).filter((message) => message.height >= height && !known.has(message.signature));
+  const messages = Object.values(state.heard).filter(
+    (message) => message.height >= height && !known.has(message.signature),
+  );
   return messages.length > 0 ? { messages } : undefined;
 }
 

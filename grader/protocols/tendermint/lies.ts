@@ -7,8 +7,15 @@ import { isTendermintMessage, type Precommit, type Prevote, type Proposal } from
 export const tendermintLies: Lies = {
   contradict: (message, heard) => {
     if (!isTendermintMessage(message)) return undefined;
-    if (message.type === 'proposal') return { ...message, value: `another block ${message.height}, round ${message.round}`, validRound: -1 } satisfies Proposal;
-    const proposed = heard.find((one) => isTendermintMessage(one) && one.type === 'proposal' && one.height === message.height) as Proposal | undefined;
+    if (message.type === 'proposal')
+      return {
+        ...message,
+        value: `another block ${message.height}, round ${message.round}`,
+        validRound: -1,
+      } satisfies Proposal;
+    const proposed = heard.find(
+      (one) => isTendermintMessage(one) && one.type === 'proposal' && one.height === message.height,
+    ) as Proposal | undefined;
     return { ...message, id: message.id === null && proposed ? digest(proposed.value) : null };
   },
   votesFor,
@@ -19,5 +26,8 @@ function votesFor(message: Message): readonly (Prevote | Precommit)[] {
   if (!isTendermintMessage(message)) return [];
   const { height, round } = message;
   const id = message.type === 'proposal' ? digest(message.value) : message.id;
-  return [{ type: 'prevote', height, round, id }, { type: 'precommit', height, round, id }];
+  return [
+    { type: 'prevote', height, round, id },
+    { type: 'precommit', height, round, id },
+  ];
 }

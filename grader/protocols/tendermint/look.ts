@@ -7,15 +7,30 @@ import type { ValidatorState } from './state.ts';
 
 export const tendermintLook: Look = {
   fields: (state) => {
-    const { height, round, step, lockedValue, lockedRound = -1, validValue, validRound = -1, decisions } = state as unknown as Partial<ValidatorState>;
-    const valueIn = (value: unknown, since: number): string => (since === -1 ? '–' : `${short(value)} (round ${since})`);
+    const {
+      height,
+      round,
+      step,
+      lockedValue,
+      lockedRound = -1,
+      validValue,
+      validRound = -1,
+      decisions,
+    } = state as unknown as Partial<ValidatorState>;
+    const valueIn = (value: unknown, since: number): string =>
+      since === -1 ? '–' : `${short(value)} (round ${since})`;
     return {
       height: seen(height),
       round: seen(round),
       step,
       locked: valueIn(lockedValue, lockedRound),
       valid: valueIn(validValue, validRound),
-      decided: decisions && (Object.entries(decisions).map(([at, value]) => `${at}: ${short(value)}`).join(', ') || undefined),
+      decided:
+        decisions &&
+        (Object.entries(decisions)
+          .map(([at, value]) => `${at}: ${short(value)}`)
+          .join(', ') ||
+          undefined),
     };
   },
   standing: ({ height, round, config }, eraOf, node) => {
@@ -23,9 +38,16 @@ export const tendermintLook: Look = {
     if (typeof height !== 'number' || typeof round !== 'number' || powers === undefined) return undefined;
     const place = `height ${height}, round ${round}`;
     const isProposer = node === proposerOf(height, round, Object.keys(powers));
-    return { era: eraOf(place), role: isProposer ? 'leads' : 'follows', text: isProposer ? `proposer, ${place}` : place };
+    return {
+      era: eraOf(place),
+      role: isProposer ? 'leads' : 'follows',
+      text: isProposer ? `proposer, ${place}` : place,
+    };
   },
-  explains: (message) => (isTendermintMessage(message) && message.type === 'proposal' ? [digest(message.value), short(message.value)] : undefined),
+  explains: (message) =>
+    isTendermintMessage(message) && message.type === 'proposal'
+      ? [digest(message.value), short(message.value)]
+      : undefined,
   label: (message, nameOf) => {
     if (message.type === 'gossip') return message.type;
     if (!isTendermintMessage(message)) return undefined;

@@ -53,13 +53,17 @@ export interface Timeout {
 /** Where in a round a validator is. Line 3. */
 export type Step = 'propose' | 'prevote' | 'precommit';
 
-const isWhole = (value: unknown, least: number): boolean => typeof value === 'number' && Number.isSafeInteger(value) && value >= least;
+const isWhole = (value: unknown, least: number): boolean =>
+  typeof value === 'number' && Number.isSafeInteger(value) && value >= least;
 
 /** Whether a message has a shape that handlers can rely on. What it says, and whether its signature is right, this doesn't tell. */
 export function isTendermintMessage(message: unknown): message is Signed<TendermintMessage> {
   if (typeof message !== 'object' || message === null) return false;
-  const { type, height, round, id, value, validRound, signer, signature } = message as Readonly<Record<string, unknown>>;
-  if (!isWhole(height, 1) || !isWhole(round, 0) || typeof signer !== 'string' || typeof signature !== 'string') return false;
+  const { type, height, round, id, value, validRound, signer, signature } = message as Readonly<
+    Record<string, unknown>
+  >;
+  if (!isWhole(height, 1) || !isWhole(round, 0) || typeof signer !== 'string' || typeof signature !== 'string')
+    return false;
   if (type === 'proposal') return value !== undefined && isWhole(validRound, -1);
   return (type === 'prevote' || type === 'precommit') && (id === null || typeof id === 'string');
 }

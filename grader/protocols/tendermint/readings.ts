@@ -1,5 +1,11 @@
 import type { Message, NodeId } from '../../harness/node/node.ts';
-import { isTendermintMessage, ownMessage, type Proposal, type TendermintMessage, type TendermintVote } from './messages.ts';
+import {
+  isTendermintMessage,
+  ownMessage,
+  type Proposal,
+  type TendermintMessage,
+  type TendermintVote,
+} from './messages.ts';
 import { isQuorum } from './reading.ts';
 import type { Signed } from '../../harness/node/signing.ts';
 import { digest } from '../../harness/signing/digest.ts';
@@ -71,7 +77,8 @@ class Reader extends TraceReader implements TendermintReadings {
     if (event.kind === 'begin') {
       this.#faulty = Object.keys(event.adversaries ?? {});
       const [state] = Object.values(event.states).filter((one) => 'config' in one);
-      this.#powers = (state?.['config'] as { readonly powers: Readonly<Record<NodeId, number>> } | undefined)?.powers ?? {};
+      this.#powers =
+        (state?.['config'] as { readonly powers: Readonly<Record<NodeId, number>> } | undefined)?.powers ?? {};
       return;
     }
     if (!('node' in event) || this.#faulty.includes(event.node)) return;
@@ -89,12 +96,18 @@ class Reader extends TraceReader implements TendermintReadings {
 
   #hear(heard: Heard, event: Extract<TraceEvent, { kind: 'step' }>['event']): void {
     if (event.kind === 'timer' || event.kind === 'message') heard.byTimeout = event.kind === 'timer';
-    const brought: readonly Message[] = event.kind === 'message' ? [event.message] : event.kind === 'reply' ? ((event.reply as { readonly messages?: readonly Message[] } | null)?.messages ?? []) : [];
+    const brought: readonly Message[] =
+      event.kind === 'message'
+        ? [event.message]
+        : event.kind === 'reply'
+          ? ((event.reply as { readonly messages?: readonly Message[] } | null)?.messages ?? [])
+          : [];
     for (const message of brought) if (isTendermintMessage(message)) heard.messages.push(message);
   }
 
   #depart(node: NodeId, departure: Departure): void {
-    if (departure.kind === 'decide') return this.#decide(node, departure.value as { readonly height: number; readonly id: string });
+    if (departure.kind === 'decide')
+      return this.#decide(node, departure.value as { readonly height: number; readonly id: string });
     const own = departure.kind === 'send' ? ownMessage(departure.message, node) : undefined;
     if (!own) return;
     const heard = this.#of(node);
@@ -106,7 +119,9 @@ class Reader extends TraceReader implements TendermintReadings {
   }
 
   #contradict(node: NodeId, { own, life, byTimeout }: Heard, vote: Signed<TendermintVote>): void {
-    const other = own.find((one) => one.vote.type === vote.type && one.vote.height === vote.height && one.vote.round === vote.round);
+    const other = own.find(
+      (one) => one.vote.type === vote.type && one.vote.height === vote.height && one.vote.round === vote.round,
+    );
     if (other) this.contradictions.push({ ...this.at(node), isRestarted: other.life !== life, byTimeout });
   }
 
@@ -114,7 +129,13 @@ class Reader extends TraceReader implements TendermintReadings {
     const earlier = heard.own.filter(({ vote }) => vote.height === height && vote.round < round);
     const lock = earlier.filter(({ vote }) => vote.type === 'precommit' && vote.id !== null).at(-1);
     if (id === null || !lock || lock.vote.id === id) return;
-    const proposals = heard.messages.filter((message): message is Signed<Proposal> => message.type === 'proposal' && message.height === height && message.round === round && digest(message.value) === id);
+    const proposals = heard.messages.filter(
+      (message): message is Signed<Proposal> =>
+        message.type === 'proposal' &&
+        message.height === height &&
+        message.round === round &&
+        digest(message.value) === id,
+    );
     this.turns.push({
       ...this.at(node),
       claimed: Math.max(-1, ...proposals.map(({ validRound }) => validRound)),
@@ -128,10 +149,20 @@ class Reader extends TraceReader implements TendermintReadings {
 
   #lastQuorum(heard: Heard, type: TendermintVote['type'], height: number, id: string | null, before: number): number {
     const rounds = this.#votersByRound(heard, type, height, id);
-    return Math.max(-1, ...[...rounds].filter(([round, voters]) => round < before && isQuorum(this.#powerOf(voters), this.#total)).map(([round]) => round));
+    return Math.max(
+      -1,
+      ...[...rounds]
+        .filter(([round, voters]) => round < before && isQuorum(this.#powerOf(voters), this.#total))
+        .map(([round]) => round),
+    );
   }
 
-  #votersByRound({ messages }: Heard, type: TendermintVote['type'], height: number, id: string | null): ReadonlyMap<number, ReadonlySet<NodeId>> {
+  #votersByRound(
+    { messages }: Heard,
+    type: TendermintVote['type'],
+    height: number,
+    id: string | null,
+  ): ReadonlyMap<number, ReadonlySet<NodeId>> {
     const rounds = new Map<number, Set<NodeId>>();
     for (const message of messages) {
       if (message.type !== type || message.height !== height || message.id !== id) continue;
@@ -143,7 +174,12 @@ class Reader extends TraceReader implements TendermintReadings {
   #decide(node: NodeId, { height, id }: { readonly height: number; readonly id: string }): void {
     const rounds = [...this.#votersByRound(this.#of(node), 'precommit', height, id).values()];
     const inAll = this.#powerOf(new Set(rounds.flatMap((voters) => [...voters])));
-    this.decisions.push({ ...this.at(node), inOne: Math.max(0, ...rounds.map((voters) => this.#powerOf(voters))), inAll, total: this.#total });
+    this.decisions.push({
+      ...this.at(node),
+      inOne: Math.max(0, ...rounds.map((voters) => this.#powerOf(voters))),
+      inAll,
+      total: this.#total,
+    });
   }
 
   get #total(): number {

@@ -50,7 +50,18 @@ export interface ValidatorState {
 }
 
 /** What validators keep on disk. */
-export const tendermintDurableFields = ['config', 'height', 'round', 'step', 'lockedValue', 'lockedRound', 'validValue', 'validRound', 'signed', 'decisions'] as const;
+export const tendermintDurableFields = [
+  'config',
+  'height',
+  'round',
+  'step',
+  'lockedValue',
+  'lockedRound',
+  'validValue',
+  'validRound',
+  'signed',
+  'decisions',
+] as const;
 
 export function freshValidator(validators: readonly NodeId[]): ValidatorState {
   const powers = Object.fromEntries(validators.map((id) => [id, 1]));

@@ -8,7 +8,9 @@ export const tendermintView = {
   lastRequest: null,
   explainLack: (node: string, states: ReadonlyMap<string, ValidatorState>): string => {
     const state = states.get(node);
-    return state ? `${node} never decides height ${state.height}: it is in round ${state.round}, step ${state.step}` : `${node} is down`;
+    return state
+      ? `${node} never decides height ${state.height}: it is in round ${state.round}, step ${state.step}`
+      : `${node} is down`;
   },
   liveness: { id: 'LIVE', name: 'Progress', source: 'Buchman, Kwon & Milosevic 2018, §2.2 (termination), Lemma 7' },
 };

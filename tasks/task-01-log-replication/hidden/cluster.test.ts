@@ -27,7 +27,11 @@ function open(servers: readonly string[], ...links: readonly (readonly [from: st
   const all = servers.flatMap((from) => servers.filter((to) => to !== from).map((to) => [from, to] as const));
   return { do: 'cut', links: all.filter(([from, to]) => !isOpen(from, to)) };
 }
-const ask = (node: string, key: string, extra: object = {}): ScriptStep => ({ do: 'ask', node, message: { ...put(key), ...extra } });
+const ask = (node: string, key: string, extra: object = {}): ScriptStep => ({
+  do: 'ask',
+  node,
+  message: { ...put(key), ...extra },
+});
 
 test('brings every follower of Figure 7 to its own log', () =>
   simulate({
@@ -68,7 +72,11 @@ test('does not count what it appended after it had asked', () =>
       script: [
         connect(['S1', 'S2']),
         ...elect('S1', 2),
-        until([{ node: 'S1', field: 'matchIndex.S2', is: 1 }], 'S1 never learnt that S2 holds entry 1', raftRules.replication),
+        until(
+          [{ node: 'S1', field: 'matchIndex.S2', is: 1 }],
+          'S1 never learnt that S2 holds entry 1',
+          raftRules.replication,
+        ),
         note('entry 2 reaches S2, but the answers of S2 are held back'),
         { do: 'hold', from: 'S2', to: 'S1' },
         ask('S1', 'x'),
@@ -89,7 +97,11 @@ test('does not count what it appended after it had asked', () =>
           raftRules.replication,
         ),
         connect(['S1', 'S2']),
-        until([{ node: 'S1', field: 'commitIndex', is: 3 }], 'S1 and S2 hear each other again, and entry 3 is not committed', raftRules.replication),
+        until(
+          [{ node: 'S1', field: 'commitIndex', is: 3 }],
+          'S1 and S2 hear each other again, and entry 3 is not committed',
+          raftRules.replication,
+        ),
       ],
     },
     checkers: ['MATCH-SOUND', 'LAO', 'LM', 'LC', 'SMS'],
@@ -178,7 +190,15 @@ test('counts no success of an earlier leadership', () =>
   }));
 
 /** S3 has heard from S1 that entry 1 is on both. */
-const heartbeatOfTerm3: AppendEntries = { type: 'AppendEntries', term: 3, leaderId: 'S3', prevLogIndex: 1, prevLogTerm: 1, entries: [], leaderCommit: 1 };
+const heartbeatOfTerm3: AppendEntries = {
+  type: 'AppendEntries',
+  term: 3,
+  leaderId: 'S3',
+  prevLogIndex: 1,
+  prevLogTerm: 1,
+  entries: [],
+  leaderCommit: 1,
+};
 
 /** S1's write of its own entry is still under way when another server leads. */
 const deposedWhileWriting = (then: string, ending: readonly ScriptStep[]): Scenario => ({
@@ -186,7 +206,11 @@ const deposedWhileWriting = (then: string, ending: readonly ScriptStep[]): Scena
   name: `S1 loses its office while it writes the entry of a command; ${then}`,
   script: [
     ...elect('S1', 2),
-    until([{ node: 'S1', field: 'matchIndex.S2', is: 1 }], 'S1 never learnt that S2 holds entry 1', raftRules.replication),
+    until(
+      [{ node: 'S1', field: 'matchIndex.S2', is: 1 }],
+      'S1 never learnt that S2 holds entry 1',
+      raftRules.replication,
+    ),
     wait(25),
     note("S1's disk is slow, and nobody hears of its entry 2"),
     connect(['S2', 'S3']),
@@ -195,7 +219,11 @@ const deposedWhileWriting = (then: string, ending: readonly ScriptStep[]): Scena
     note('S3 wins term 3 and commits another entry 2 with S2'),
     ...elect('S3', 3),
     ask('S3', 'y'),
-    until([{ node: 'S3', field: 'commitIndex', is: 2 }], 'S3 never learnt that S2 holds entry 2 of term 3', raftRules.replication),
+    until(
+      [{ node: 'S3', field: 'commitIndex', is: 2 }],
+      'S3 never learnt that S2 holds entry 2 of term 3',
+      raftRules.replication,
+    ),
     note('S1 hears of term 3'),
     { do: 'inject', from: 'S3', to: 'S1', message: heartbeatOfTerm3 },
     wait(10),
@@ -211,7 +239,12 @@ const s2LeadsNext = deposedWhileWriting('S2 leads term 4', [...elect('S2', 4), w
 
 /** S2 may refuse what S1 sends after the write, and then no log shows it. */
 const s2FollowsOn = deposedWhileWriting('term 3 goes on', [
-  { do: 'expect', all: [{ node: 'S2', field: 'leaderId', is: 'S3' }], otherwise: 'S1 sent AppendEntries in term 3, which it does not lead', rule: raftRules.terms },
+  {
+    do: 'expect',
+    all: [{ node: 'S2', field: 'leaderId', is: 'S3' }],
+    otherwise: 'S1 sent AppendEntries in term 3, which it does not lead',
+    rule: raftRules.terms,
+  },
 ]);
 
 /** What S1 learnt from an answer is on its disk, too. */
@@ -227,8 +260,17 @@ const deposedByAnAnswer: Scenario = {
     wait(60),
     note('it answers the next heartbeat of S1 with its term'),
     connect(['S1', 'S2']),
-    until([{ node: 'S1', field: 'currentTerm', is: 3 }], 'S1 does not adopt the later term in an answer', raftRules.terms),
-    { do: 'expect', all: [{ node: 'S1', field: 'role', is: 'follower' }], otherwise: 'S1 has adopted term 3, which it never won, and is not a follower yet', rule: raftRules.terms },
+    until(
+      [{ node: 'S1', field: 'currentTerm', is: 3 }],
+      'S1 does not adopt the later term in an answer',
+      raftRules.terms,
+    ),
+    {
+      do: 'expect',
+      all: [{ node: 'S1', field: 'role', is: 'follower' }],
+      otherwise: 'S1 has adopted term 3, which it never won, and is not a follower yet',
+      rule: raftRules.terms,
+    },
     ...keepsTermOfAnswer('S1', 3),
   ],
 };
@@ -257,7 +299,11 @@ const successesAtOnce: Scenario = {
   name: 'several successes of S2 arrive in the same moment, the newest first',
   script: [
     ...elect('S1', 2),
-    until([{ node: 'S1', field: 'matchIndex.S2', is: 1 }], 'S1 never learnt that S2 holds entry 1', raftRules.replication),
+    until(
+      [{ node: 'S1', field: 'matchIndex.S2', is: 1 }],
+      'S1 never learnt that S2 holds entry 1',
+      raftRules.replication,
+    ),
     { do: 'hold', from: 'S2', to: 'S1' },
     ...['x', 'y'].flatMap((key) => [ask('S1', key), wait(60)]),
     { do: 'release', order: 'newest-first' },
@@ -268,11 +314,17 @@ const successesAtOnce: Scenario = {
 const lostOnTheWay: Scenario = {
   servers: 3,
   manualTimers: ['election'],
-  start: Object.fromEntries(['S1', 'S2', 'S3'].map((id) => [id, { currentTerm: 1, log: logOf(1, 1, 1, 1, 1, 1, 1, 1, 1) }])),
+  start: Object.fromEntries(
+    ['S1', 'S2', 'S3'].map((id) => [id, { currentTerm: 1, log: logOf(1, 1, 1, 1, 1, 1, 1, 1, 1) }]),
+  ),
   name: 'entries 10 to 12 get lost on their way',
   script: [
     ...elect('S1', 2),
-    until(['S2', 'S3'].map((node) => ({ node: 'S1', field: `matchIndex.${node}`, is: 9 })), 'S1 never learnt that its followers hold nine entries', raftRules.replication),
+    until(
+      ['S2', 'S3'].map((node) => ({ node: 'S1', field: `matchIndex.${node}`, is: 9 })),
+      'S1 never learnt that its followers hold nine entries',
+      raftRules.replication,
+    ),
     connect(['S1']),
     ask('S1', 'x'),
     ask('S1', 'y'),
@@ -280,10 +332,22 @@ const lostOnTheWay: Scenario = {
     wait(100),
     note('S2 is back first, so a majority needs the copy on the disk of S1'),
     connect(['S1', 'S2']),
-    until([{ node: 'S1', field: 'matchIndex.S2', is: 12 }], 'what got lost was never sent again', raftRules.replication),
-    until([{ node: 'S1', field: 'commitIndex', is: 12 }], 'S2 holds entries 10 to 12, but S1 never writes all of them to its own disk', raftRules.replication),
+    until(
+      [{ node: 'S1', field: 'matchIndex.S2', is: 12 }],
+      'what got lost was never sent again',
+      raftRules.replication,
+    ),
+    until(
+      [{ node: 'S1', field: 'commitIndex', is: 12 }],
+      'S2 holds entries 10 to 12, but S1 never writes all of them to its own disk',
+      raftRules.replication,
+    ),
     connect(['S1', 'S2', 'S3']),
-    until(['S1', 'S2', 'S3'].map((node) => ({ node, field: 'commitIndex', is: 12 })), 'what got lost was never sent again', raftRules.replication),
+    until(
+      ['S1', 'S2', 'S3'].map((node) => ({ node, field: 'commitIndex', is: 12 })),
+      'what got lost was never sent again',
+      raftRules.replication,
+    ),
   ],
 };
 
@@ -310,8 +374,16 @@ const fiveWithPartitions: Scenario = {
 test('replicates through loss, duplication, delay and pauses', async () => {
   const checkers = ['MATCH-SOUND', 'LAO', 'LM', 'LC', 'SMS'] as const;
   await simulateAll({ scenarios: [s2LeadsNext, s2FollowsOn, deposedByAnAnswer, lostOnTheWay], checkers, seeds: 5 });
-  await simulateAll({ scenarios: [twoLaterTerms, successesAtOnce], checkers: [...checkers, 'PROGRESS', 'ONE-VOTE'], seeds: 2 });
+  await simulateAll({
+    scenarios: [twoLaterTerms, successesAtOnce],
+    checkers: [...checkers, 'PROGRESS', 'ONE-VOTE'],
+    seeds: 2,
+  });
   await simulate({ scenario: threeWithPauses, checkers, seeds: 10 });
   await simulate({ scenario: fiveWithPartitions, checkers, seeds: 15 });
-  await simulateAll({ scenarios: writesOvertaken('election', (count) => put(`key ${count}`)), checkers: ['ROLES', 'MATCH-MONO', ...checkers], seeds: 10 });
+  await simulateAll({
+    scenarios: writesOvertaken('election', (count) => put(`key ${count}`)),
+    checkers: ['ROLES', 'MATCH-MONO', ...checkers],
+    seeds: 10,
+  });
 });

@@ -1,5 +1,13 @@
 import { figure7, logOf, raftRules, table, test, type CallOutcome, type Row } from '#harness/suite';
-import type { AppendEntries, AppendEntriesReply, Index, LogEntry, NodeId, RaftState, Term } from '#tasks/task-01-log-replication';
+import type {
+  AppendEntries,
+  AppendEntriesReply,
+  Index,
+  LogEntry,
+  NodeId,
+  RaftState,
+  Term,
+} from '#tasks/task-01-log-replication';
 
 // Every row begins with `becomeLeader`, and replies answer only what any leader must have sent
 // by then: a leader may keep notes of its own about what is under way.
@@ -14,7 +22,10 @@ const put = (key: string): object => ({ op: 'put', key, value: key });
 const start: Call = { call: 'becomeLeader' };
 /** What the assembly does at every heartbeat. */
 const heartbeat: Call = { call: 'makeAppendEntries', with: 'S2' };
-const client = (key: string, extra: object = {}): Call => ({ call: 'onClientCommand', with: { command: put(key), ...extra } });
+const client = (key: string, extra: object = {}): Call => ({
+  call: 'onClientCommand',
+  with: { command: put(key), ...extra },
+});
 
 /** AppendEntries that S1 has sent: from its log, or with entries as given. */
 function sent(term: Term, log: Log, prevLogIndex: Index, entries: Log = []): AppendEntries {
@@ -30,7 +41,10 @@ function sent(term: Term, log: Log, prevLogIndex: Index, entries: Log = []): App
 }
 
 function answer(request: AppendEntries, success: boolean, extra: Partial<AppendEntriesReply> = {}): Call {
-  return { call: 'onAppendEntriesReply', with: { from: 'S2', request, reply: { term: request.term, success, ...extra } } };
+  return {
+    call: 'onAppendEntriesReply',
+    with: { from: 'S2', request, reply: { term: request.term, success, ...extra } },
+  };
 }
 
 interface Example {
@@ -48,7 +62,17 @@ interface Example {
 }
 
 /** S1 begins to lead, and then this happens to it. */
-function row({ name, log, term, also, servers = ['S1', 'S2', 'S3'], calls, leaves, judges = [], because }: Example): Row {
+function row({
+  name,
+  log,
+  term,
+  also,
+  servers = ['S1', 'S2', 'S3'],
+  calls,
+  leaves,
+  judges = [],
+  because,
+}: Example): Row {
   return {
     name,
     self: 'S1',
@@ -72,7 +96,9 @@ function firstProblem(judges: readonly Judge[], outcomes: Outcomes): string | un
 /** All AppendEntries that S1 made: sent by itself, or handed to the assembly. */
 function messagesOf({ result, effects }: CallOutcome): AppendEntries[] {
   const made = effects.map((effect) => (effect.kind === 'send' ? effect.message : undefined));
-  return [...made, result].filter((value): value is AppendEntries => (value as AppendEntries | undefined)?.type === 'AppendEntries');
+  return [...made, result].filter(
+    (value): value is AppendEntries => (value as AppendEntries | undefined)?.type === 'AppendEntries',
+  );
 }
 
 const wellFormed: Judge = (outcomes) => {
@@ -92,9 +118,11 @@ function faultOf(message: AppendEntries, { log, currentTerm, commitIndex }: Raft
   if (!Array.isArray(entries)) return 'a message without an array of entries';
   const expected = prevLogIndex === 0 ? 0 : log[prevLogIndex - 1]?.term;
   if (expected === undefined) return `prevLogIndex ${prevLogIndex}; the log has entries 1 to ${log.length}`;
-  if (prevLogTerm !== expected) return `prevLogTerm ${prevLogTerm} with prevLogIndex ${prevLogIndex}; that entry is of term ${expected}`;
+  if (prevLogTerm !== expected)
+    return `prevLogTerm ${prevLogTerm} with prevLogIndex ${prevLogIndex}; that entry is of term ${expected}`;
   const wrong = entries.findIndex((entry: LogEntry, i) => !isSame(entry, log[prevLogIndex + i]));
-  if (wrong >= 0) return `after prevLogIndex ${prevLogIndex}, what it sends as entry ${prevLogIndex + 1 + wrong} is not that entry of its log`;
+  if (wrong >= 0)
+    return `after prevLogIndex ${prevLogIndex}, what it sends as entry ${prevLogIndex + 1 + wrong} is not that entry of its log`;
   if (leaderCommit > commitIndex) return `leaderCommit ${leaderCommit} with commitIndex ${commitIndex}`;
   return undefined;
 }
@@ -138,7 +166,9 @@ const triesBetween =
   (least: Index, most: Index, calls = 2): Judge =>
   (outcomes) => {
     const tries = outcomes.slice(-calls).flatMap(messagesOf);
-    return tries.some(({ prevLogIndex }) => prevLogIndex >= least && prevLogIndex <= most) ? undefined : beginsBetween(least, most)(outcomes);
+    return tries.some(({ prevLogIndex }) => prevLogIndex >= least && prevLogIndex <= most)
+      ? undefined
+      : beginsBetween(least, most)(outcomes);
   };
 
 const LONG_TEXT = 100_000;
@@ -146,7 +176,8 @@ const LONG_TEXT = 100_000;
 const sendsEntry =
   (index: Index): Judge =>
   (outcomes) => {
-    const carries = ({ prevLogIndex, entries }: AppendEntries): boolean => prevLogIndex < index && index <= prevLogIndex + entries.length;
+    const carries = ({ prevLogIndex, entries }: AppendEntries): boolean =>
+      prevLogIndex < index && index <= prevLogIndex + entries.length;
     return outcomes.flatMap(messagesOf).some(carries) ? undefined : `no message carries entry ${index}`;
   };
 
@@ -169,7 +200,13 @@ const ofTerm4 = logOf(1, 3);
 function ledBefore(example: Pick<Example, 'name' | 'calls' | 'judges' | 'because'>): Row {
   const earlier = [heartbeat, answer(sent(2, ofTerm2, 5), true), client('w'), heartbeat];
   const again: Call = { ...start, sets: { role: 'leader', currentTerm: 4, log: [...ofTerm4] } };
-  return row({ ...example, name: `S1 led term 2, lost those entries, and leads term 4; ${example.name}`, log: ofTerm2, term: 2, calls: [...earlier, again, heartbeat, ...example.calls] });
+  return row({
+    ...example,
+    name: `S1 led term 2, lost those entries, and leads term 4; ${example.name}`,
+    log: ofTerm2,
+    term: 2,
+    calls: [...earlier, again, heartbeat, ...example.calls],
+  });
 }
 
 test('starts each leadership knowing nothing about its followers', () =>
@@ -182,7 +219,8 @@ test('starts each leadership knowing nothing about its followers', () =>
         term: 3,
         calls: [],
         judges: [knowsNothing],
-        because: 'nextIndex starts right after the last entry, as a guess. matchIndex is what is known, and nobody has confirmed anything yet.',
+        because:
+          'nextIndex starts right after the last entry, as a guess. matchIndex is what is known, and nobody has confirmed anything yet.',
       }),
       row({
         name: 'an empty log',
@@ -222,7 +260,8 @@ test('starts each leadership knowing nothing about its followers', () =>
         name: 'S2 confirms entry 2',
         calls: [answer(sent(4, ofTerm4, 2), true)],
         judges: [(outcomes) => (matched(outcomes) > 2 ? matchIs(2)(outcomes) : undefined)],
-        because: 'What S2 confirmed in term 2 says nothing about its log in term 4. Your own notes have to begin anew, as matchIndex does.',
+        because:
+          'What S2 confirmed in term 2 says nothing about its log in term 4. Your own notes have to begin anew, as matchIndex does.',
       }),
     ],
   }));
@@ -232,14 +271,16 @@ const appended =
   (before: Log, term: Term, ...keys: readonly string[]): Judge =>
   (outcomes) => {
     const log = outcomes.at(-1)?.state.log ?? [];
-    if (log.length !== before.length + keys.length) return `the log has ${log.length} entries; expected ${before.length + keys.length}`;
+    if (log.length !== before.length + keys.length)
+      return `the log has ${log.length} entries; expected ${before.length + keys.length}`;
     const changed = before.findIndex((entry, i) => !isSame(entry, log[i]));
     if (changed >= 0) return `entry ${changed + 1} was changed`;
     for (const [i, key] of keys.entries()) {
       const index = before.length + 1 + i;
       const entry = log[index - 1];
       if (entry?.term !== term) return `entry ${index} has term ${String(entry?.term)}; expected ${term}`;
-      if (!isSame(entry, { term, command: put(key) as LogEntry['command'] })) return `entry ${index} does not hold the client’s command`;
+      if (!isSame(entry, { term, command: put(key) as LogEntry['command'] }))
+        return `entry ${index} does not hold the client’s command`;
     }
     return undefined;
   };
@@ -270,7 +311,8 @@ test("stamps a client's command with its own term", () =>
         term: 4,
         calls: [client('x', { term: 99 })],
         judges: [appended(logOf(1, 2), 4, 'x')],
-        because: 'A term from the future would make this log the most up-to-date of all, and no server without that entry could win an election.',
+        because:
+          'A term from the future would make this log the most up-to-date of all, and no server without that entry could win an election.',
       }),
       row({
         name: 'the first entry of all',
@@ -303,16 +345,21 @@ const long = logOf(...Array<Term>(1100).fill(1));
 const backlog = long.slice(0, 130);
 
 /** The last one first: by whichever steps a leader goes back, it ends at the same place. */
-const heartbeatsAreWellFormed: Judge = (outcomes) => wellFormed(outcomes.map((outcome) => ({ ...outcome, effects: [] })).reverse());
+const heartbeatsAreWellFormed: Judge = (outcomes) =>
+  wellFormed(outcomes.map((outcome) => ({ ...outcome, effects: [] })).reverse());
 
 const confirmedLong = answer(sent(2, long, long.length), true);
 /** Long enough for whoever waits a while before it sends again. */
-const heartbeatsFor2s = Array.from({ length: 40 }, (_, i) => [heartbeat, confirmedLong].map((call) => ({ ...call, atMs: 50 * (i + 1) }))).flat();
+const heartbeatsFor2s = Array.from({ length: 40 }, (_, i) =>
+  [heartbeat, confirmedLong].map((call) => ({ ...call, atMs: 50 * (i + 1) })),
+).flat();
 
 /** One of these messages carries the new entry, or names it, so that S2 can refuse. */
 const makesUpForIt: Judge = (outcomes) => {
   const messages = outcomes.slice(-heartbeatsFor2s.length).flatMap(messagesOf);
-  return messages.some(({ prevLogIndex, entries }) => prevLogIndex + entries.length > long.length) ? undefined : `no heartbeat carries entry ${long.length + 1}`;
+  return messages.some(({ prevLogIndex, entries }) => prevLogIndex + entries.length > long.length)
+    ? undefined
+    : `no heartbeat carries entry ${long.length + 1}`;
 };
 
 const backlogRows: readonly Row[] = [
@@ -325,18 +372,31 @@ const backlogRows: readonly Row[] = [
       judges: [wellFormed, makesUpForIt],
       because: 'S2 lacks just one entry. However long the log is by now, a heartbeat has to make up for it.',
     }),
-    shown: ['S1 leads term 2, and S2 has confirmed its 1100 entries', 'onClientCommand', 'makeAppendEntries("S2"), for two seconds; S2 confirms nothing beyond entry 1100'],
+    shown: [
+      'S1 leads term 2, and S2 has confirmed its 1100 entries',
+      'onClientCommand',
+      'makeAppendEntries("S2"), for two seconds; S2 confirms nothing beyond entry 1100',
+    ],
   },
   {
     ...row({
       name: 'S2 lacks 130 entries',
       log: backlog,
       term: 2,
-      calls: [heartbeat, ...backlog.flatMap((_, i) => [answer(sent(2, backlog, backlog.length - i, backlog.slice(backlog.length - i)), false), heartbeat])],
+      calls: [
+        heartbeat,
+        ...backlog.flatMap((_, i) => [
+          answer(sent(2, backlog, backlog.length - i, backlog.slice(backlog.length - i)), false),
+          heartbeat,
+        ]),
+      ],
       judges: [heartbeatsAreWellFormed],
       because: 'A message need not carry all that S2 lacks, but its entries begin right after prevLogIndex.',
     }),
-    shown: ['S1 leads term 2 with 130 entries; the log of S2 is empty', 'makeAppendEntries("S2") and a refusal, again and again'],
+    shown: [
+      'S1 leads term 2 with 130 entries; the log of S2 is empty',
+      'makeAppendEntries("S2") and a refusal, again and again',
+    ],
   },
 ];
 
@@ -358,7 +418,8 @@ test('names the entry before the ones it sends', () =>
         term: 2,
         calls: [...confirmed1, client('x'), heartbeat],
         judges: [wellFormed, sendsEntry(2)],
-        because: 'Entry 2 goes out with the index and term of entry 1 before it. The leader’s own last entry is entry 2 itself by now.',
+        because:
+          'Entry 2 goes out with the index and term of entry 1 before it. The leader’s own last entry is entry 2 itself by now.',
       }),
       {
         ...row({
@@ -367,9 +428,14 @@ test('names the entry before the ones it sends', () =>
           term: 2,
           calls: [...confirmed1, client('x', { command: { ...put('x'), value: 'x'.repeat(LONG_TEXT) } }), heartbeat],
           judges: [sendsEntry(2)],
-          because: 'You may limit the size of a message, but it carries at least one entry: nothing behind this one can be sent before it.',
+          because:
+            'You may limit the size of a message, but it carries at least one entry: nothing behind this one can be sent before it.',
         }),
-        shown: ['S1 leads term 2, and S2 has confirmed entry 1', `onClientCommand(a put of ${LONG_TEXT} characters)`, 'makeAppendEntries("S2")'],
+        shown: [
+          'S1 leads term 2, and S2 has confirmed entry 1',
+          `onClientCommand(a put of ${LONG_TEXT} characters)`,
+          'makeAppendEntries("S2")',
+        ],
       },
       row({
         name: 'three commands, after S2 has confirmed entry 1',
@@ -377,13 +443,21 @@ test('names the entry before the ones it sends', () =>
         term: 2,
         calls: [...confirmed1, client('x'), heartbeat, client('y'), heartbeat, client('z'), heartbeat],
         judges: [wellFormed, sendsEntry(2)],
-        because: 'However many entries a message carries, prevLogIndex and prevLogTerm belong to the entry just before the first of them.',
+        because:
+          'However many entries a message carries, prevLogIndex and prevLogTerm belong to the entry just before the first of them.',
       }),
       row({
         name: 'S2 has confirmed everything',
         log: nine,
         term: 2,
-        calls: [heartbeat, answer(sent(2, nine, 9), true), client('x'), heartbeat, answer(sent(2, nine, 9, [x2]), true), heartbeat],
+        calls: [
+          heartbeat,
+          answer(sent(2, nine, 9), true),
+          client('x'),
+          heartbeat,
+          answer(sent(2, nine, 9, [x2]), true),
+          heartbeat,
+        ],
         judges: [wellFormed, beginsBetween(10, 10)],
         because: 'With nothing left to send, the message is a heartbeat after the last entry.',
       }),
@@ -394,7 +468,8 @@ test('names the entry before the ones it sends', () =>
         also: { commitIndex: 2 },
         calls: [heartbeat, answer(sent(3, logOf(1, 1, 2), 3), true), client('x'), heartbeat],
         judges: [wellFormed, sendsEntry(4)],
-        because: 'leaderCommit says how far the followers may commit: as far as the leader has, whatever its log holds beyond that.',
+        because:
+          'leaderCommit says how far the followers may commit: as far as the leader has, whatever its log holds beyond that.',
       }),
       row({
         name: 'S2 refuses entry 1',
@@ -475,9 +550,17 @@ test('looks further back after a refusal', () =>
         name: 'S2 refused entry 5 in term 2; S1 leads term 4 with the same log, and S2 refuses it again',
         log: ofTerm2,
         term: 2,
-        calls: [heartbeat, answer(sent(2, ofTerm2, 5), false), { ...start, sets: { role: 'leader', currentTerm: 4 } }, heartbeat, answer(sent(4, ofTerm2, 5), false), heartbeat],
+        calls: [
+          heartbeat,
+          answer(sent(2, ofTerm2, 5), false),
+          { ...start, sets: { role: 'leader', currentTerm: 4 } },
+          heartbeat,
+          answer(sent(4, ofTerm2, 5), false),
+          heartbeat,
+        ],
         judges: [triesBetween(0, 4)],
-        because: 'The search begins anew with each leadership, so this refusal is no repetition. Your own notes have to begin anew, too.',
+        because:
+          'The search begins anew with each leadership, so this refusal is no repetition. Your own notes have to begin anew, too.',
       }),
     ],
   }));
@@ -522,7 +605,13 @@ test('counts what the answered request carried', () =>
         name: 'the same confirmation comes twice',
         log: logOf(1),
         term: 2,
-        calls: [...confirmed1, client('x'), heartbeat, answer(sent(2, logOf(1), 1, [x2]), true), answer(sent(2, logOf(1), 1, [x2]), true)],
+        calls: [
+          ...confirmed1,
+          client('x'),
+          heartbeat,
+          answer(sent(2, logOf(1), 1, [x2]), true),
+          answer(sent(2, logOf(1), 1, [x2]), true),
+        ],
         judges: [matchIs(2)],
         because: 'Hearing it again adds nothing: the request still carried one entry after entry 1.',
       }),
@@ -552,7 +641,14 @@ test('lets no late reply undo progress', () =>
         name: 'the confirmation of an early heartbeat comes after that of an entry',
         log: logOf(1),
         term: 2,
-        calls: [...confirmed1, client('x'), heartbeat, answer(sent(2, logOf(1), 1, [x2]), true), answer(sent(2, logOf(1), 1), true), heartbeat],
+        calls: [
+          ...confirmed1,
+          client('x'),
+          heartbeat,
+          answer(sent(2, logOf(1), 1, [x2]), true),
+          answer(sent(2, logOf(1), 1), true),
+          heartbeat,
+        ],
         judges: [matchIs(2), nextIsAboveMatch, beginsBetween(2, 2)],
         because: 'S2 still holds entry 2: matchIndex only rises within a term. Replies may overtake each other.',
       }),
@@ -568,7 +664,13 @@ test('lets no late reply undo progress', () =>
         name: 'two late refusals, and then a command',
         log: logOf(1),
         term: 2,
-        calls: [...filledUp, answer(sent(2, logOf(1), 1), false), answer(sent(2, logOf(1), 1), false), client('x'), heartbeat],
+        calls: [
+          ...filledUp,
+          answer(sent(2, logOf(1), 1), false),
+          answer(sent(2, logOf(1), 1), false),
+          client('x'),
+          heartbeat,
+        ],
         judges: [matchIs(1), nextIsAboveMatch, sendsEntry(2)],
         because: 'The leader never probes again what it knows to be replicated.',
       }),
@@ -576,15 +678,25 @@ test('lets no late reply undo progress', () =>
         name: 'four heartbeats, and an empty follower refuses them all',
         log: logOf(1),
         term: 2,
-        calls: [heartbeat, heartbeat, heartbeat, heartbeat, ...Array<Call>(4).fill(answer(sent(2, logOf(1), 1), false)), heartbeat],
+        calls: [
+          heartbeat,
+          heartbeat,
+          heartbeat,
+          heartbeat,
+          ...Array<Call>(4).fill(answer(sent(2, logOf(1), 1), false)),
+          heartbeat,
+        ],
         judges: [nextIsAboveMatch, triesBetween(0, 0, 5)],
-        because: 'Four refusals of the same prevLogIndex count as one. And nothing comes before the beginning of the log.',
+        because:
+          'Four refusals of the same prevLogIndex count as one. And nothing comes before the beginning of the log.',
       }),
     ],
   }));
 
 const wrote: Judge = (outcomes) =>
-  outcomes.at(-1)?.effects.some((effect) => effect.kind === 'persist') ? undefined : 'the later term was not written to disk';
+  outcomes.at(-1)?.effects.some((effect) => effect.kind === 'persist')
+    ? undefined
+    : 'the later term was not written to disk';
 
 test('heeds the terms of requests and replies', () =>
   table({
@@ -597,7 +709,8 @@ test('heeds the terms of requests and replies', () =>
         calls: [heartbeat, answer(sent(9, logOf(1), 1), false, { term: 10 })],
         leaves: { currentTerm: 10, role: 'follower', votedFor: null },
         judges: [wrote],
-        because: 'Somebody has started term 10. This server no longer leads, it hasn’t voted in term 10 yet, and it must not forget that term.',
+        because:
+          'Somebody has started term 10. This server no longer leads, it hasn’t voted in term 10 yet, and it must not forget that term.',
       }),
       row({
         name: 'a success shows a later term',
@@ -606,7 +719,8 @@ test('heeds the terms of requests and replies', () =>
         calls: [heartbeat, answer(sent(3, logOf(1), 1), true, { term: 4 })],
         leaves: { currentTerm: 4, role: 'follower', votedFor: null },
         judges: [wrote],
-        because: 'S2 took the entries, but was in term 4 before its answer left. A later term ends a leadership whatever else a reply says.',
+        because:
+          'S2 took the entries, but was in term 4 before its answer left. A later term ends a leadership whatever else a reply says.',
       }),
       row({
         name: 'an answer to a request of term 2 shows term 5',
@@ -651,7 +765,8 @@ test('heeds the terms of requests and replies', () =>
         calls: [heartbeat, answer(sent(2, logOf(1, 2), 1, logOf(1, 2).slice(1)), true)],
         leaves: { role: 'leader', currentTerm: 4 },
         judges: [matchStays()],
-        because: 'S2 held entry 2 in term 2. In term 3 another leader may have deleted it there; only a reply to a request of term 4 tells what it holds now.',
+        because:
+          'S2 held entry 2 in term 2. In term 3 another leader may have deleted it there; only a reply to a request of term 4 tells what it holds now.',
       }),
     ],
   }));

@@ -15,7 +15,11 @@ function isMisnamed({ name, got }: WrongRow): boolean {
 
 /** A refusal should lower nextIndex, and leaves it as it was. */
 function triesTheSame({ cause }: Evidence): boolean {
-  return /"success":false|refus/.test(cause?.event ?? '') && /^nextIndex\[\w+\] stays/.test(cause?.did ?? '') && /^nextIndex\[\w+\] becomes/.test(cause?.should ?? '');
+  return (
+    /"success":false|refus/.test(cause?.event ?? '') &&
+    /^nextIndex\[\w+\] stays/.test(cause?.did ?? '') &&
+    /^nextIndex\[\w+\] becomes/.test(cause?.should ?? '')
+  );
 }
 
 export const mistake: Mistake = {

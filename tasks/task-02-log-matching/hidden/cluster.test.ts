@@ -129,13 +129,20 @@ const voteWhileWriting: Scenario = {
   script: [
     ...elect('S1', 2),
     wait(20),
-    note("S1 sends entry 2 to S3, whose disk is slow"),
+    note('S1 sends entry 2 to S3, whose disk is slow'),
     connect(['S1', 'S3']),
     { do: 'slow-disk', node: 'S3', byMs: 300 },
     { do: 'ask', node: 'S1', message: put('x') },
     wait(20),
     note('S2, without entry 2, starts an election in term 3; all that S1 hears from S3 is the confirmation'),
-    { do: 'cut', links: [['S1', 'S3'], ['S1', 'S2'], ['S2', 'S1']] },
+    {
+      do: 'cut',
+      links: [
+        ['S1', 'S3'],
+        ['S1', 'S2'],
+        ['S2', 'S1'],
+      ],
+    },
     { do: 'timeout', node: 'S2', timer: 'election' },
     // The confirmation may say that S3 is in term 3 already. Then S1 steps down, and commits nothing.
     wait(4000),
@@ -217,7 +224,15 @@ const twoTermsAtOnce: Scenario = {
 
 function lastEntryOf(leaderId: string, term: number, prevLogIndex: number, prevLogTerm: number): ScriptStep {
   const entries = logOf(...Array<number>(prevLogIndex + 1).fill(term)).slice(-1);
-  const message: AppendEntries = { type: 'AppendEntries', term, leaderId, prevLogIndex, prevLogTerm, entries, leaderCommit: 0 };
+  const message: AppendEntries = {
+    type: 'AppendEntries',
+    term,
+    leaderId,
+    prevLogIndex,
+    prevLogTerm,
+    entries,
+    leaderCommit: 0,
+  };
   return { do: 'inject', from: leaderId, to: 'S2', message };
 }
 
@@ -272,7 +287,10 @@ test('never commits a tail that the leader has not verified', () =>
         connect(['S1', 'S2']),
         ...elect('S1', 4),
         { do: 'ask', node: 'S1', message: put('x') },
-        until([{ node: 'S1', field: 'commitIndex', is: 4 }], 'S1 and S2 hold entry 4 of term 4, but S1 does not commit it'),
+        until(
+          [{ node: 'S1', field: 'commitIndex', is: 4 }],
+          'S1 and S2 hold entry 4 of term 4, but S1 does not commit it',
+        ),
         note('S1 has committed four entries; it looks for the place where the log of S3 agrees, and tries entry 1'),
         { do: 'inject', from: 'S1', to: 'S3', message: probeOfEntry1 },
         wait(20),
@@ -301,13 +319,31 @@ const deposedByHeartbeat: Scenario = {
     ...elect('S2', 3),
     wait(20),
     note('S1 hears the others again, but they do not hear it'),
-    { do: 'cut', links: [['S1', 'S2'], ['S1', 'S3']] },
-    until([{ node: 'S1', field: 'currentTerm', is: 3 }], 'S1 does not adopt the term of the new leader', raftRules.terms),
-    expect([{ node: 'S1', field: 'role', is: 'follower' }], 'S1 has adopted term 3 and still leads, though S2 has won that term', raftRules.terms),
+    {
+      do: 'cut',
+      links: [
+        ['S1', 'S2'],
+        ['S1', 'S3'],
+      ],
+    },
+    until(
+      [{ node: 'S1', field: 'currentTerm', is: 3 }],
+      'S1 does not adopt the term of the new leader',
+      raftRules.terms,
+    ),
+    expect(
+      [{ node: 'S1', field: 'role', is: 'follower' }],
+      'S1 has adopted term 3 and still leads, though S2 has won that term',
+      raftRules.terms,
+    ),
     wait(100),
     { do: 'crash', node: 'S1' },
     { do: 'restart', node: 'S1' },
-    expect([{ node: 'S1', field: 'votedFor', is: null }], 'S1 has voted for nobody in term 3, but its disk still holds the vote of term 2', raftRules.beforeResponding),
+    expect(
+      [{ node: 'S1', field: 'votedFor', is: null }],
+      'S1 has voted for nobody in term 3, but its disk still holds the vote of term 2',
+      raftRules.beforeResponding,
+    ),
   ],
 };
 
@@ -348,7 +384,11 @@ const crashAfterHeartbeat: Scenario = {
     { do: 'crash', node: 'S3' },
     { do: 'restart', node: 'S3' },
     wait(1),
-    expect([{ node: 'S3', field: 'currentTerm', is: 2 }], 'S3 followed the leader of term 2, crashed, and has forgotten that term', raftRules.beforeResponding),
+    expect(
+      [{ node: 'S3', field: 'currentTerm', is: 2 }],
+      'S3 followed the leader of term 2, crashed, and has forgotten that term',
+      raftRules.beforeResponding,
+    ),
   ],
 };
 
@@ -366,7 +406,11 @@ const laterTermWhileWriting: Scenario = {
     connect(['S2', 'S3']),
     { do: 'timeout', node: 'S2', timer: 'election' },
     wait(1000),
-    expect([{ node: 'S3', field: 'currentTerm', atLeast: 3 }], 'S3 voted in term 3, and went back to term 2', raftRules.terms),
+    expect(
+      [{ node: 'S3', field: 'currentTerm', atLeast: 3 }],
+      'S3 voted in term 3, and went back to term 2',
+      raftRules.terms,
+    ),
   ],
 };
 
@@ -374,7 +418,8 @@ test('has on disk what it has confirmed', async () => {
   const checkers = ['DUR', 'LC', 'SMS', 'LM'] as const;
   await simulate({ scenario: crashAfterHeartbeat, checkers, seeds: 3 });
   await simulate({ scenario: laterTermWhileWriting, checkers, seeds: 3 });
-  for (const afterEffects of [0, 1, 2, 3]) await simulate({ scenario: crashWhileConfirming(afterEffects), checkers, seeds: 3 });
+  for (const afterEffects of [0, 1, 2, 3])
+    await simulate({ scenario: crashWhileConfirming(afterEffects), checkers, seeds: 3 });
   await simulate({ scenario: deposedByHeartbeat, checkers, seeds: 2 });
 });
 
@@ -384,12 +429,20 @@ test('keeps the logs matching through crashes and partitions', async () => {
       name: 'five servers; messages lost, doubled and late; crashes and partitions',
       servers: 5,
       network: { loss: 0.05, duplication: 0.1, late: 0.1 },
-      faults: { kinds: ['crash', 'crash', 'pause', 'split', 'isolate', 'one-way', 'bridge', 'slow-disk'], episodes: 6, forMs: 3000 },
+      faults: {
+        kinds: ['crash', 'crash', 'pause', 'split', 'isolate', 'one-way', 'bridge', 'slow-disk'],
+        episodes: 6,
+        forMs: 3000,
+      },
       workload: { everyMs: 60, command: (count) => put(`key ${count}`) },
       settleWithinMs: 10_000,
     },
     checkers: ['DUR', 'COMMIT-MONO', 'LM', 'LC', 'SMS'],
     seeds: 20,
   });
-  await simulateAll({ scenarios: writesOvertaken('election', (count) => put(`key ${count}`)), checkers: ['ROLES', 'DUR', 'COMMIT-MONO', 'LM', 'ONE-VOTE', 'LC', 'SMS'], seeds: 10 });
+  await simulateAll({
+    scenarios: writesOvertaken('election', (count) => put(`key ${count}`)),
+    checkers: ['ROLES', 'DUR', 'COMMIT-MONO', 'LM', 'ONE-VOTE', 'LC', 'SMS'],
+    seeds: 10,
+  });
 });

@@ -53,7 +53,15 @@ test('keeps what it has confirmed, in every order of messages', () =>
   }));
 
 /** A leader that looks for the place where the logs agree may do so without sending entries (thesis §3.5). */
-const probe: AppendEntries = { type: 'AppendEntries', term: 3, leaderId: 'S1', prevLogIndex: 1, prevLogTerm: 1, entries: [], leaderCommit: 3 };
+const probe: AppendEntries = {
+  type: 'AppendEntries',
+  term: 3,
+  leaderId: 'S1',
+  prevLogIndex: 1,
+  prevLogTerm: 1,
+  entries: [],
+  leaderCommit: 3,
+};
 
 test('replaces a tail that conflicts, in every order of messages', () =>
   explore({

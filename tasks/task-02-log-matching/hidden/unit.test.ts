@@ -40,7 +40,17 @@ interface Example {
   readonly because: string;
 }
 
-function row({ name, holds, earlier = [], message, success, term = message.term, leaves, judge, because }: Example): Row {
+function row({
+  name,
+  holds,
+  earlier = [],
+  message,
+  success,
+  term = message.term,
+  leaves,
+  judge,
+  because,
+}: Example): Row {
   return {
     name,
     self: 'S2',
@@ -69,7 +79,10 @@ function keeps(log: Log, conflict: Index | undefined): Judge {
 }
 
 /** S1 leads for the second time, and its log has changed in between: whatever S2 has noted about it is out of date. */
-const ledBefore = { holds: { currentTerm: 1 }, earlier: [sentFrom(logOf(1, 2, 2), { term: 2, prevLogIndex: 0, count: 3 })] } as const;
+const ledBefore = {
+  holds: { currentTerm: 1 },
+  earlier: [sentFrom(logOf(1, 2, 2), { term: 2, prevLogIndex: 0, count: 3 })],
+} as const;
 
 test('refuses earlier leaders and follows current ones', () =>
   table({
@@ -82,7 +95,8 @@ test('refuses earlier leaders and follows current ones', () =>
         success: false,
         term: 5,
         leaves: { currentTerm: 5, votedFor: 'S3', log: logOf(1, 2), commitIndex: 1 },
-        because: 'The leader of term 4 has been replaced; the reply tells it so, and nothing else in the message counts.',
+        because:
+          'The leader of term 4 has been replaced; the reply tells it so, and nothing else in the message counts.',
       }),
       row({
         name: 'a follower in term 5 hears from the leader of term 4, which would overwrite entry 2',
@@ -108,7 +122,8 @@ test('refuses earlier leaders and follows current ones', () =>
         message: sentFrom(logOf(1, 2), { term: 4, prevLogIndex: 2 }),
         success: true,
         leaves: { role: 'follower', currentTerm: 4, votedFor: 'S2' },
-        because: 'Somebody else has won term 4. But this server has voted in term 4, and if it forgot that, it could vote again.',
+        because:
+          'Somebody else has won term 4. But this server has voted in term 4, and if it forgot that, it could vote again.',
       }),
       row({
         name: 'a candidate with a short log hears from the leader of its own term',
@@ -140,7 +155,8 @@ test('refuses earlier leaders and follows current ones', () =>
         message: sentFrom(logOf(1, 3), { term: 4, prevLogIndex: 2 }),
         success: false,
         leaves: { currentTerm: 4, votedFor: null, role: 'follower' },
-        because: 'Entry 2 is of another term, so the message is refused. The sender is the leader of term 4 all the same.',
+        because:
+          'Entry 2 is of another term, so the message is refused. The sender is the leader of term 4 all the same.',
       }),
       row({
         name: 'the leader of term 3 hears from the leader of term 4',
@@ -193,7 +209,11 @@ function figure7Row({ letter, agreesTo }: Figure7Follower, prevLogIndex: Index, 
     ...(success
       ? { leaves: { log: count === 0 ? [...log] : [...figure7Leader] } }
       : { judge: keeps(log, here === undefined ? undefined : prevLogIndex) }),
-    because: about + (count === 0 && success && log.length > prevLogIndex ? ' A heartbeat says nothing about what follows: it stays.' : ''),
+    because:
+      about +
+      (count === 0 && success && log.length > prevLogIndex
+        ? ' A heartbeat says nothing about what follows: it stays.'
+        : ''),
   });
 }
 
@@ -211,14 +231,17 @@ test('compares the previous entry by index and by term', () =>
         leaves: { log: logOf(1) },
         because: 'prevLogIndex 0 of term 0 is the beginning of every log: nothing has to be there.',
       }),
-      ...figure7Followers.flatMap((follower) => everyIndex.map((index) => figure7Row(follower, index, figure7Leader.length - index))),
+      ...figure7Followers.flatMap((follower) =>
+        everyIndex.map((index) => figure7Row(follower, index, figure7Leader.length - index)),
+      ),
       row({
         name: 'the entry at prevLogIndex is of a later term than the leader’s',
         holds: { currentTerm: 4, log: logOf(1, 3, 3) },
         message: sentFrom(logOf(1, 2, 4), { term: 4, prevLogIndex: 2, count: 1 }),
         success: false,
         judge: keeps(logOf(1, 3, 3), 2),
-        because: 'Entry 2 of term 3 is another entry than entry 2 of term 2; which term is the later one does not matter.',
+        because:
+          'Entry 2 of term 3 is another entry than entry 2 of term 2; which term is the later one does not matter.',
       }),
       row({
         ...ledBefore,
@@ -226,7 +249,8 @@ test('compares the previous entry by index and by term', () =>
         message: sentFrom(logOf(1, 3, 3, 4), { term: 4, prevLogIndex: 3, count: 1 }),
         success: false,
         judge: keeps(logOf(1, 2, 2), 3),
-        because: 'It is the same server, but another leader has changed its log in between. What was compared in term 2 says nothing in term 4.',
+        because:
+          'It is the same server, but another leader has changed its log in between. What was compared in term 2 says nothing in term 4.',
       }),
     ],
   }));
@@ -265,7 +289,8 @@ test('keeps entries that a late, shorter message leaves out', () =>
         message: sentFrom(logOf(1), { term: 1, prevLogIndex: 0, count: 1 }),
         success: true,
         leaves: { log: logOf(1, 1, 1) },
-        because: 'Entry 1 is here already, and nothing in the message contradicts entries 2 and 3. The leader may have counted them.',
+        because:
+          'Entry 1 is here already, and nothing in the message contradicts entries 2 and 3. The leader may have counted them.',
       }),
       row({
         name: 'entries 1 to 4 are here; a message with entry 2 alone comes late',
@@ -273,7 +298,8 @@ test('keeps entries that a late, shorter message leaves out', () =>
         message: sentFrom(logOf(1, 2), { term: 2, prevLogIndex: 1, count: 1 }),
         success: true,
         leaves: { log: logOf(1, 2, 2, 2) },
-        because: 'An older message can be shorter. Entries 3 and 4 have been confirmed to the leader since it was sent.',
+        because:
+          'An older message can be shorter. Entries 3 and 4 have been confirmed to the leader since it was sent.',
       }),
       row({
         name: 'entries 1 to 4 are here; the heartbeat that was sent before entry 2 comes late',
@@ -305,7 +331,8 @@ test('keeps entries that a late, shorter message leaves out', () =>
         message: sentFrom(logOf(1, 1, 1), { term: 4, prevLogIndex: 1, count: 1 }),
         success: true,
         leaves: { log: logOf(1, 1, 1, 2, 2) },
-        because: 'Entry 2 is equal in both logs. Whether entries 3 to 5 are the leader’s is not known yet, so they stay.',
+        because:
+          'Entry 2 is equal in both logs. Whether entries 3 to 5 are the leader’s is not known yet, so they stay.',
       }),
     ],
   }));
@@ -320,7 +347,8 @@ const sameCommandRows = [
     message: sentFrom(askedAgain, { term: 3, prevLogIndex: 1, count: 1 }),
     success: true,
     leaves: { log: askedAgain.slice(0, 2) },
-    because: 'Entry 2 is of term 2 here and of term 3 in the leader’s log. The term decides, even where a client has sent the same command to both leaders.',
+    because:
+      'Entry 2 is of term 2 here and of term 3 in the leader’s log. The term decides, even where a client has sent the same command to both leaders.',
   }),
   row({
     name: 'two entries conflict, and have the same commands as the leader’s',
@@ -328,7 +356,8 @@ const sameCommandRows = [
     message: sentFrom(askedAgain, { term: 3, prevLogIndex: 0, count: 3 }),
     success: true,
     leaves: { log: askedAgain },
-    because: 'Entries 2 and 3 are of term 2 here and of term 3 in the leader’s log: both are replaced, whatever their commands are.',
+    because:
+      'Entries 2 and 3 are of term 2 here and of term 3 in the leader’s log: both are replaced, whatever their commands are.',
   }),
 ];
 
@@ -342,7 +371,8 @@ test('deletes a conflicting entry and all that follow it', () =>
         message: sentFrom(figure7.leader, { term: 8, prevLogIndex: 3, count: 2 }),
         success: true,
         leaves: { log: logOf(1, 1, 1, 4, 4) },
-        because: 'Entry 4 conflicts, so entries 4 to 11 all go: what follows a wrong entry came from the same wrong leader.',
+        because:
+          'Entry 4 conflicts, so entries 4 to 11 all go: what follows a wrong entry came from the same wrong leader.',
       }),
       row({
         name: 'Fig. 7(e), with entries 6 and 7 alone',
@@ -358,7 +388,8 @@ test('deletes a conflicting entry and all that follow it', () =>
         message: sentFrom(figure7Leader, { term: 8, prevLogIndex: 10, count: 1 }),
         success: true,
         leaves: { log: [...figure7Leader] },
-        because: 'Entry 11 conflicts, so 11 and 12 go. An entry 12 of term 7 after one of term 8 could be in no leader’s log.',
+        because:
+          'Entry 11 conflicts, so 11 and 12 go. An entry 12 of term 7 after one of term 8 could be in no leader’s log.',
       }),
       row({
         name: 'the conflict is not at the first entry of the message',
@@ -366,7 +397,8 @@ test('deletes a conflicting entry and all that follow it', () =>
         message: sentFrom(logOf(1, 1, 3, 3), { term: 3, prevLogIndex: 1, count: 3 }),
         success: true,
         leaves: { log: logOf(1, 1, 3, 3) },
-        because: 'Entry 2 is equal and stays; entry 3 is the first that differs, and everything from there on is replaced.',
+        because:
+          'Entry 2 is equal and stays; entry 3 is the first that differs, and everything from there on is replaced.',
       }),
       row({
         name: 'the conflict is at entry 1',
@@ -390,7 +422,8 @@ test('deletes a conflicting entry and all that follow it', () =>
         message: sentFrom(logOf(1, 2), { term: 4, prevLogIndex: 1, count: 1 }),
         success: true,
         leaves: { log: logOf(1, 2) },
-        because: 'Different is enough: as in Fig. 8, a leader of term 4 may bring an entry of term 2 where another server has one of term 3.',
+        because:
+          'Different is enough: as in Fig. 8, a leader of term 4 may bring an entry of term 2 where another server has one of term 3.',
       }),
       ...sameCommandRows,
     ],
@@ -510,7 +543,8 @@ interface WriteExample {
   readonly because: string;
 }
 
-const writeRow = ({ success = true, ...example }: WriteExample): Row => row({ ...example, success, judge: writesFirst });
+const writeRow = ({ success = true, ...example }: WriteExample): Row =>
+  row({ ...example, success, judge: writesFirst });
 
 test('writes to disk before it answers', () =>
   table({
@@ -532,7 +566,8 @@ test('writes to disk before it answers', () =>
         name: 'a heartbeat of a later term',
         holds: { currentTerm: 2, log: logOf(1) },
         message: sentFrom(logOf(1), { term: 3, prevLogIndex: 1 }),
-        because: 'currentTerm is persistent. A server that forgot term 3 might follow or elect a leader of term 2 again.',
+        because:
+          'currentTerm is persistent. A server that forgot term 3 might follow or elect a leader of term 2 again.',
       }),
       writeRow({
         name: 'a refusal in a later term',

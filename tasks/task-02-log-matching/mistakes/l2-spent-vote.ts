@@ -3,7 +3,8 @@ import type { Mistake } from '#mistake';
 export const mistake: Mistake = {
   id: 'L2-SPENT-VOTE',
   title: 'an AppendEntries of the current term clears the vote',
-  symptom: 'A server that has voted in this term hears from the leader, forgets its vote, and may vote again in the same term. That makes two leaders of one term possible.',
+  symptom:
+    'A server that has voted in this term hears from the leader, forgets its vote, and may vote again in the same term. That makes two leaders of one term possible.',
   why: 'Following a leader is often written as one step: set the term, clear the vote, become a follower. That step is right only for a later term.',
   fix: 'Clear votedFor only where currentTerm rises.',
   hints: [
@@ -18,7 +19,10 @@ export const mistake: Mistake = {
       kind: 'test',
       weight: 3,
       says: 'a server’s vote is gone after a message of the same term',
-      seen: ({ rows }) => rows({ name: /hears from the leader of its own term$/ }).some(({ about }) => about === 'the state afterwards, votedFor'),
+      seen: ({ rows }) =>
+        rows({ name: /hears from the leader of its own term$/ }).some(
+          ({ about }) => about === 'the state afterwards, votedFor',
+        ),
     },
   ],
 };

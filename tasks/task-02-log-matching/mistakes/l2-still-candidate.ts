@@ -3,7 +3,8 @@ import type { Mistake } from '#mistake';
 export const mistake: Mistake = {
   id: 'L2-STILL-CANDIDATE',
   title: 'a candidate stays a candidate, though another server has won its term',
-  symptom: 'A candidate takes entries from the leader of its term, but still believes that the election is open. It may go on asking for votes, and begin a new term against a leader that works.',
+  symptom:
+    'A candidate takes entries from the leader of its term, but still believes that the election is open. It may go on asking for votes, and begin a new term against a leader that works.',
   why: 'The code becomes a follower where it adopts a later term. A message from the leader of the same term doesn’t get there.',
   fix: 'Become a follower on every AppendEntries that is not refused for its term.',
   hints: [
@@ -19,7 +20,9 @@ export const mistake: Mistake = {
       weight: 3,
       says: 'a server is still a candidate after it has heard from the leader of its own term',
       seen: ({ rows }) =>
-        rows({ name: /hears from the leader of its own term$/ }).some(({ about, value }) => about === 'the state afterwards, role' && value === 'candidate'),
+        rows({ name: /hears from the leader of its own term$/ }).some(
+          ({ about, value }) => about === 'the state afterwards, role' && value === 'candidate',
+        ),
     },
   ],
 };

@@ -36,9 +36,17 @@ test('commits no sooner and no later than a majority holds the entry', async () 
     await explore({
       name: `${servers} servers with nine entries, and two more`,
       servers,
-      start: Object.fromEntries(['S1', 'S2', 'S3', 'S4'].slice(0, servers).map((id) => [id, { currentTerm: 1, log: logOf(1, 1, 1, 1, 1, 1, 1, 1, 1) }])),
+      start: Object.fromEntries(
+        ['S1', 'S2', 'S3', 'S4']
+          .slice(0, servers)
+          .map((id) => [id, { currentTerm: 1, log: logOf(1, 1, 1, 1, 1, 1, 1, 1, 1) }]),
+      ),
       network: 'immediate',
-      setup: [{ do: 'fire', node: 'S1', timer: 'election' }, { do: 'deliver' }, ...(servers === 3 ? [{ do: 'crash', node: 'S3' } as const] : [])],
+      setup: [
+        { do: 'fire', node: 'S1', timer: 'election' },
+        { do: 'deliver' },
+        ...(servers === 3 ? [{ do: 'crash', node: 'S3' } as const] : []),
+      ],
       may: [
         { do: 'ask', nodes: ['S1'], message: put('x'), times: 1 },
         { do: 'ask', nodes: ['S1'], message: put('y'), times: 1 },

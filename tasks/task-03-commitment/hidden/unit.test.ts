@@ -15,7 +15,12 @@ function held(own: Index, ...peers: readonly Index[]): QuorumView {
 }
 
 function majorityRow(indices: readonly [Index, ...Index[]], returns: Index, because: string): Row {
-  return { name: `held: ${indices.join(', ')}`, calls: [{ call: 'quorumMatch', with: held(...indices) }], returns, because };
+  return {
+    name: `held: ${indices.join(', ')}`,
+    calls: [{ call: 'quorumMatch', with: held(...indices) }],
+    returns,
+    because,
+  };
 }
 
 interface Situation {
@@ -33,15 +38,39 @@ function commitRow(name: string, situation: Situation, returns: Index, because: 
 }
 
 /** Every log of three entries that a leader of term 4 can have, but for the names of earlier terms. */
-const smallLogs = [[2, 2, 2], [1, 2, 2], [1, 1, 2], [1, 2, 3], [2, 2, 4], [1, 2, 4], [2, 4, 4], [4, 4, 4]] as const;
+const smallLogs = [
+  [2, 2, 2],
+  [1, 2, 2],
+  [1, 1, 2],
+  [1, 2, 3],
+  [2, 2, 4],
+  [1, 2, 4],
+  [2, 4, 4],
+  [4, 4, 4],
+] as const;
 /** Every way in which a majority can be ahead of commitIndex in them. */
-const smallSituations = smallLogs.flatMap((log) => [1, 2, 3].flatMap((index) => [0, 1, 2].slice(0, index).map((commitIndex) => ({ log, index, commitIndex, term: log[index - 1] }))));
+const smallSituations = smallLogs.flatMap((log) =>
+  [1, 2, 3].flatMap((index) =>
+    [0, 1, 2].slice(0, index).map((commitIndex) => ({ log, index, commitIndex, term: log[index - 1] })),
+  ),
+);
 
 function smallRow({ log, index, commitIndex, term }: (typeof smallSituations)[number]): Row {
   const name = `terms ${log.join(', ')} and commitIndex ${commitIndex}; three of five servers hold entry ${index}`;
   const situation = { log, currentTerm: 4, commitIndex, held: held(3, index, index, 0, 0) };
-  if (term === 4) return commitRow(name, situation, index, `Entry ${index} is of the current term and on a majority; all before it commit with it.`);
-  return commitRow(name, situation, commitIndex, `Entry ${index} is of an earlier term. Its copies don’t count, whatever is committed before it or stands behind it.`);
+  if (term === 4)
+    return commitRow(
+      name,
+      situation,
+      index,
+      `Entry ${index} is of the current term and on a majority; all before it commit with it.`,
+    );
+  return commitRow(
+    name,
+    situation,
+    commitIndex,
+    `Entry ${index} is of an earlier term. Its copies don’t count, whatever is committed before it or stands behind it.`,
+  );
 }
 
 test('finds the highest index that a majority holds', () =>
@@ -54,7 +83,11 @@ test('finds the highest index that a majority holds', () =>
       majorityRow([2, 5, 5, 5, 5], 5, 'The four followers are a majority even without the leader.'),
       majorityRow([4, 4, 4], 4, 'All three hold entry 4.'),
       majorityRow([6, 0, 0, 0, 0], 0, 'Nobody but the leader holds anything.'),
-      majorityRow([1_000_002, 1_000_002, 1_000_001, 1_000_000, 1_000_000], 1_000_001, 'Three servers hold entry 1,000,001. Logs get that long.'),
+      majorityRow(
+        [1_000_002, 1_000_002, 1_000_001, 1_000_000, 1_000_000],
+        1_000_001,
+        'Three servers hold entry 1,000,001. Logs get that long.',
+      ),
     ],
   }));
 
@@ -102,11 +135,25 @@ test('counts the leader once, with what is on its own disk', () =>
     rows: [
       majorityRow([5, 5, 0, 0, 0], 0, 'The leader and one follower are two of five.'),
       majorityRow([5, 5, 5, 0, 0], 5, 'The leader and two followers are three of five.'),
-      majorityRow([2, 5, 0], 2, 'On the leader’s own disk is only entry 2; what it has in memory would not survive its crash.'),
+      majorityRow(
+        [2, 5, 0],
+        2,
+        'On the leader’s own disk is only entry 2; what it has in memory would not survive its crash.',
+      ),
       majorityRow([0, 5, 5, 0, 0], 0, 'Two followers of five; the leader’s disk holds nothing yet.'),
       {
         name: 'S2 leads, and stands second among the voters',
-        calls: [{ call: 'quorumMatch', with: { self: 'S2', voters: ['S1', 'S2', 'S3'], matchIndex: { S1: 5, S3: 0 }, lastDurableSelf: 5 } satisfies QuorumView }],
+        calls: [
+          {
+            call: 'quorumMatch',
+            with: {
+              self: 'S2',
+              voters: ['S1', 'S2', 'S3'],
+              matchIndex: { S1: 5, S3: 0 },
+              lastDurableSelf: 5,
+            } satisfies QuorumView,
+          },
+        ],
         returns: 5,
         because: 'S1 and the leader hold entry 5. `self` tells which of the voters leads; their order tells nothing.',
       },
@@ -128,7 +175,12 @@ test('counts the leader once, with what is on its own disk', () =>
         3,
         'Entry 3 is of the current term and on a majority. That the leader’s disk still ends in an earlier term doesn’t matter.',
       ),
-      commitRow('a cluster of one', { log: [1, 1], currentTerm: 1, commitIndex: 0, held: held(2) }, 2, 'A single server commits what is on its disk.'),
+      commitRow(
+        'a cluster of one',
+        { log: [1, 1], currentTerm: 1, commitIndex: 0, held: held(2) },
+        2,
+        'A single server commits what is on its disk.',
+      ),
     ],
   }));
 

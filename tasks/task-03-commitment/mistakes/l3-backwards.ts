@@ -3,7 +3,8 @@ import type { Mistake } from '#mistake';
 export const mistake: Mistake = {
   id: 'L3-BACKWARDS',
   title: 'commitIndex can go down, because the new value is not compared with the old one',
-  symptom: 'Right after an election, when the followers have confirmed little yet, the leader’s commitIndex falls: entries that it has committed, and perhaps applied, count as uncommitted again.',
+  symptom:
+    'Right after an election, when the followers have confirmed little yet, the leader’s commitIndex falls: entries that it has committed, and perhaps applied, count as uncommitted again.',
   why: 'A majority doesn’t lose what it holds, so a comparison seems unnecessary. But a new leader starts with matchIndex 0, and has to learn again what its followers hold.',
   fix: 'Return the new index only if it is higher than commitIndex; otherwise return commitIndex.',
   hints: [

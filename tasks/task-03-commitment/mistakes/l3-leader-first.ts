@@ -12,7 +12,8 @@ function endsWithOwnDisk({ rows }: Evidence): boolean {
 export const mistake: Mistake = {
   id: 'L3-LEADER-FIRST',
   title: 'an entry waits for the leader’s own disk, though a majority holds it without the leader',
-  symptom: 'A leader with a slow disk holds up the whole cluster: entries that all its followers have on disk stay uncommitted until its own write is done.',
+  symptom:
+    'A leader with a slow disk holds up the whole cluster: entries that all its followers have on disk stay uncommitted until its own write is done.',
   why: 'The leader has every entry first, so its own last entry looks like the natural end of the search, or its own copy seems to be required.',
   fix: 'Count the leader like any other server, and look beyond the end of its disk too.',
   hints: [
@@ -23,6 +24,11 @@ export const mistake: Mistake = {
   source: 'Thesis §10.2.1',
   spoils: ['quorumMatch', 'nextCommitIndex'],
   signs: [
-    { kind: 'test', weight: 4, says: 'no answer goes beyond the leader’s own disk; up to there all are right', seen: endsWithOwnDisk },
+    {
+      kind: 'test',
+      weight: 4,
+      says: 'no answer goes beyond the leader’s own disk; up to there all are right',
+      seen: endsWithOwnDisk,
+    },
   ],
 };

@@ -6,7 +6,8 @@ const heldIn = ({ name }: WrongRow): number[] => (name.match(/\d+/g) ?? []).map(
 /** Every wrong answer stands where a sort as text puts the majority, and one at least where a sort of numbers doesn't. */
 function answersAsSortedText({ rows }: Evidence): boolean {
   const wrong = rows({ name: /^held: / });
-  const isAt = (order: (held: number[]) => number[], row: WrongRow): boolean => medians(order(heldIn(row))).includes(row.value as number);
+  const isAt = (order: (held: number[]) => number[], row: WrongRow): boolean =>
+    medians(order(heldIn(row))).includes(row.value as number);
   return wrong.every((row) => isAt(asText, row)) && wrong.some((row) => !isAt(asNumbers, row));
 }
 

@@ -1,4 +1,15 @@
-import { allHoldEntry1, connect, note, raftRules, simulate, stepsWithin, test, wait, type Scenario, type ScriptStep } from '#harness/suite';
+import {
+  allHoldEntry1,
+  connect,
+  note,
+  raftRules,
+  simulate,
+  stepsWithin,
+  test,
+  wait,
+  type Scenario,
+  type ScriptStep,
+} from '#harness/suite';
 import type { Command, Index, LogEntry, Plain, RaftState } from '#tasks/task-04-state-machine';
 
 const { until, elect } = stepsWithin(1500);
@@ -72,7 +83,8 @@ test('applies nothing that another leader replaces', async () => {
   await simulate({ scenario: replacedAtFollower, checkers, seeds: 5 });
 });
 
-const logged = (term: number, commands: readonly Command[]): LogEntry[] => commands.map((command) => ({ term, command }));
+const logged = (term: number, commands: readonly Command[]): LogEntry[] =>
+  commands.map((command) => ({ term, command }));
 
 /** What has happened before the run begins: each server has it on disk. */
 const history: readonly Command[] = [
@@ -164,7 +176,10 @@ const silenceDuringAWrite: Scenario = {
     ...elect('S1', 2),
     wait(20),
     { do: 'slow-disk', node: 'S2', byMs: 100 },
-    ...[2, 3].flatMap((index) => [ask('S1', set('k', index)), until([{ node: 'S2', field: 'commitIndex', is: index }], `S2 never hears that entry ${index} is committed`)]),
+    ...[2, 3].flatMap((index) => [
+      ask('S1', set('k', index)),
+      until([{ node: 'S2', field: 'commitIndex', is: index }], `S2 never hears that entry ${index} is committed`),
+    ]),
     connect(['S1', 'S3']),
     { do: 'slow-disk', node: 'S2', byMs: 0 },
     haveApplied(['S2'], 3),
@@ -172,9 +187,17 @@ const silenceDuringAWrite: Scenario = {
 };
 
 test('applies each entry once, however slow the machine is', async () => {
-  const slowMachine = slow('a machine that takes 60 ms for a command, and commands that come faster', (node) => ({ do: 'slow-machine', node, byMs: 60 }));
+  const slowMachine = slow('a machine that takes 60 ms for a command, and commands that come faster', (node) => ({
+    do: 'slow-machine',
+    node,
+    byMs: 60,
+  }));
   await simulate({ scenario: slowMachine, checkers, seeds: 5 });
-  const slowDisk = slow('disks that take 60 ms for a write, and commands that come faster', (node) => ({ do: 'slow-disk', node, byMs: 60 }));
+  const slowDisk = slow('disks that take 60 ms for a write, and commands that come faster', (node) => ({
+    do: 'slow-disk',
+    node,
+    byMs: 60,
+  }));
   await simulate({ scenario: slowDisk, checkers, seeds: 5 });
   await simulate({ scenario: thenSilence, checkers, seeds: 3 });
   await simulate({ scenario: silenceDuringAWrite, checkers, seeds: 2 });
@@ -223,7 +246,11 @@ test('keeps the replicas alike through crashes and partitions', () =>
       servers: 5,
       network: { loss: 0.05, duplication: 0.1, late: 0.1 },
       machine: { workMsMin: 0, workMsMax: 20 },
-      faults: { kinds: ['crash', 'crash', 'pause', 'split', 'isolate', 'one-way', 'slow-disk', 'slow-machine'], episodes: 6, forMs: 2500 },
+      faults: {
+        kinds: ['crash', 'crash', 'pause', 'split', 'isolate', 'one-way', 'slow-disk', 'slow-machine'],
+        episodes: 6,
+        forMs: 2500,
+      },
       workload: { everyMs: 40, command: oddCommand },
       settleWithinMs: 10_000,
     },

@@ -39,7 +39,11 @@ type Step = readonly [command: Command, wanted: Wanted];
 
 // One command after the other, each handed to the machine.
 
-const apply = (index: Index, command: Command): Call => ({ call: 'applyCommand', on: 'machine', with: { index, command } });
+const apply = (index: Index, command: Command): Call => ({
+  call: 'applyCommand',
+  on: 'machine',
+  with: { index, command },
+});
 
 interface Example {
   readonly name: string;
@@ -89,7 +93,8 @@ test('gives every operation its result', () =>
           [get('k'), done],
           [remove('k'), done],
         ],
-        because: 'A get answers with the value of the latest put, or null if there is no such key; the others answer with null.',
+        because:
+          'A get answers with the value of the latest put, or null if there is no such key; the others answer with null.',
       }),
       commandsRow({
         name: 'keys do not touch each other',
@@ -121,8 +126,12 @@ test('gives every operation its result', () =>
         ],
         because: 'It changes nothing, but it is an entry like any other.',
       }),
-      ...['__proto__', 'constructor', 'toString', 'hasOwnProperty', 'length', 'size', '', '0', '10', ' ', 'é'].map((key) => keepsRow(key, 'v')),
-      ...[0, '', false, null, [], {}, [null, [0]], { a: { b: [1, { c: '' }] } }, { constructor: 1 }].map((value) => keepsRow('k', value)),
+      ...['__proto__', 'constructor', 'toString', 'hasOwnProperty', 'length', 'size', '', '0', '10', ' ', 'é'].map(
+        (key) => keepsRow(key, 'v'),
+      ),
+      ...[0, '', false, null, [], {}, [null, [0]], { a: { b: [1, { c: '' }] } }, { constructor: 1 }].map((value) =>
+        keepsRow('k', value),
+      ),
     ],
   }));
 
@@ -156,9 +165,24 @@ test('compares values, however they are written', () =>
       casRow(null, {}, false, 'null is not an object.'),
       casRow({}, null, false, 'An object is not null.'),
       casRow(['a,b'], ['a', 'b'], false, 'One item is not two.'),
-      casRow({ a: 1, b: [2] }, { a: 1, b: [2] }, true, 'Two objects with equal fields are equal, though they are two objects in memory.'),
-      casRow({ a: 1, b: { c: 2, d: 3, e: 4 } }, { b: { d: 3, e: 4, c: 2 }, a: 1 }, true, 'The order in which an object’s fields were written doesn’t matter.'),
-      casRow([{ a: 1, b: 2 }], [{ b: 2, a: 1 }], true, 'The order of an object’s fields doesn’t matter inside a list either.'),
+      casRow(
+        { a: 1, b: [2] },
+        { a: 1, b: [2] },
+        true,
+        'Two objects with equal fields are equal, though they are two objects in memory.',
+      ),
+      casRow(
+        { a: 1, b: { c: 2, d: 3, e: 4 } },
+        { b: { d: 3, e: 4, c: 2 }, a: 1 },
+        true,
+        'The order in which an object’s fields were written doesn’t matter.',
+      ),
+      casRow(
+        [{ a: 1, b: 2 }],
+        [{ b: 2, a: 1 }],
+        true,
+        'The order of an object’s fields doesn’t matter inside a list either.',
+      ),
       casRow({ a: 1 }, { a: 1, b: null }, false, 'A field with null is not the same as no field.'),
       casRow({ a: 1, b: 2 }, { 'a:1,b': 2 }, false, 'Two fields are not one, whatever signs its name holds.'),
       casRow({ a: { b: 1 } }, { a: { b: 2 } }, false, 'They differ deep inside.'),
@@ -179,7 +203,9 @@ interface Applied {
 }
 
 function appliedIn(outcomes: readonly CallOutcome[]): readonly Applied[] {
-  return outcomes.flatMap(({ effects }) => effects.filter(({ kind }) => kind === 'apply')) as unknown as readonly Applied[];
+  return outcomes.flatMap(({ effects }) =>
+    effects.filter(({ kind }) => kind === 'apply'),
+  ) as unknown as readonly Applied[];
 }
 
 interface LogExample extends Example {
@@ -209,10 +235,12 @@ const reports =
     const applied = appliedIn(outcomes);
     const indices = applied.map(({ index }) => index);
     const due = steps.map((_, i) => i + 1);
-    if (indices.join(' ') !== due.join(' ')) return `reported as applied: ${indices.join(' ') || 'nothing'}; expected ${due.join(' ') || 'nothing'}`;
+    if (indices.join(' ') !== due.join(' '))
+      return `reported as applied: ${indices.join(' ') || 'nothing'}; expected ${due.join(' ') || 'nothing'}`;
     for (const [i, [command, wanted]] of steps.entries()) {
       const { entry, result } = applied[i] as Applied;
-      if (canonicalText(entry) !== canonicalText({ term: 1, command })) return `entry ${i + 1} is reported as ${canonicalText(entry)}; expected ${canonicalText({ term: 1, command })}`;
+      if (canonicalText(entry) !== canonicalText({ term: 1, command }))
+        return `entry ${i + 1} is reported as ${canonicalText(entry)}; expected ${canonicalText({ term: 1, command })}`;
       if (!isAsWanted(result, wanted)) return complaint(i + 1, command, result, wanted);
     }
     return undefined;
@@ -235,14 +263,31 @@ test("answers what can't be done, and goes on", () =>
   table({
     rule: raftRules.operations,
     rows: [
-      betweenPuts('a cas that expects another value', cas('k', 2, 3), 'Its result says so. The entry is applied all the same, or this server would stop at it for ever.'),
-      betweenPuts('a cas of a key that is not there', cas('x', 1, 2), 'Its result says so, and the entries behind it are applied.'),
-      betweenPuts('an operation that the machine does not know', unknown, 'It is in the log of every server, so every server has to get past it, and in the same way.'),
-      betweenPuts('an unknown operation that has no key', { op: 'compact' } as unknown as Command, 'Nothing is known of its fields either. It fails, and has its place in the order like any other.'),
+      betweenPuts(
+        'a cas that expects another value',
+        cas('k', 2, 3),
+        'Its result says so. The entry is applied all the same, or this server would stop at it for ever.',
+      ),
+      betweenPuts(
+        'a cas of a key that is not there',
+        cas('x', 1, 2),
+        'Its result says so, and the entries behind it are applied.',
+      ),
+      betweenPuts(
+        'an operation that the machine does not know',
+        unknown,
+        'It is in the log of every server, so every server has to get past it, and in the same way.',
+      ),
+      betweenPuts(
+        'an unknown operation that has no key',
+        { op: 'compact' } as unknown as Command,
+        'Nothing is known of its fields either. It fails, and has its place in the order like any other.',
+      ),
       commandsRow({
         name: 'an unknown operation that is called toString',
         steps: [[{ ...unknown, op: 'toString' } as unknown as Command, refused]],
-        because: 'Every object has a field of this name, also a table of operations. It is no operation of the machine.',
+        because:
+          'Every object has a field of this name, also a table of operations. It is no operation of the machine.',
       }),
       logRow({
         name: 'the last committed entry fails, and more is committed later',
@@ -285,7 +330,8 @@ const outOfTurn = (name: string, index: Index, command: Command, because: string
     apply(3, get('k')),
   ],
   judge: ([, , before, , after, third]) => {
-    if (!isSameDigest(before, after)) return `the digest changed from ${canonicalText(before?.result)} to ${canonicalText(after?.result)}`;
+    if (!isSameDigest(before, after))
+      return `the digest changed from ${canonicalText(before?.result)} to ${canonicalText(after?.result)}`;
     return isAsWanted(third?.result, found(1)) ? undefined : complaint(3, get('k'), third?.result, found(1));
   },
   because,
@@ -308,8 +354,18 @@ test('refuses an entry that is not due', () =>
       throwsRow('entry 1 comes twice', [set('k', 1)], 1),
       throwsRow('entry 3 comes after entry 1', [set('k', 1)], 3),
       throwsRow('entry 2 comes twice, and failed the first time', [set('k', 1), cas('k', 2, 3)], 2),
-      outOfTurn('the machine after a put that was not due', 4, set('k', 9), 'What is refused changes nothing, and entry 3 is due as before.'),
-      outOfTurn('the machine after a put that came twice', 2, set('l', 9), 'What is refused changes nothing, and entry 3 is due as before.'),
+      outOfTurn(
+        'the machine after a put that was not due',
+        4,
+        set('k', 9),
+        'What is refused changes nothing, and entry 3 is due as before.',
+      ),
+      outOfTurn(
+        'the machine after a put that came twice',
+        2,
+        set('l', 9),
+        'What is refused changes nothing, and entry 3 is due as before.',
+      ),
     ],
   }));
 
@@ -323,9 +379,23 @@ test('applies what is committed, in order, and nothing else', () =>
   table({
     rule: raftRules.applying,
     rows: [
-      logRow({ name: 'three entries, all committed', steps: threePuts, because: 'commitIndex is 3, so entries 1 to 3 are applied, in this order.' }),
-      logRow({ name: 'three entries, one committed', steps: threePuts.slice(0, 1), more: [set('b', 2), set('a', 3)], because: 'Entries 2 and 3 are in the log and not committed: another leader may still replace them.' }),
-      logRow({ name: 'three entries, none committed', steps: [], more: [set('a', 1), set('b', 2), set('a', 3)], because: 'commitIndex is 0.' }),
+      logRow({
+        name: 'three entries, all committed',
+        steps: threePuts,
+        because: 'commitIndex is 3, so entries 1 to 3 are applied, in this order.',
+      }),
+      logRow({
+        name: 'three entries, one committed',
+        steps: threePuts.slice(0, 1),
+        more: [set('b', 2), set('a', 3)],
+        because: 'Entries 2 and 3 are in the log and not committed: another leader may still replace them.',
+      }),
+      logRow({
+        name: 'three entries, none committed',
+        steps: [],
+        more: [set('a', 1), set('b', 2), set('a', 3)],
+        because: 'commitIndex is 0.',
+      }),
       logRow({
         name: 'the leader has entries of its own that are not committed',
         steps: threePuts.slice(0, 2),
@@ -333,8 +403,19 @@ test('applies what is committed, in order, and nothing else', () =>
         holds: { role: 'leader', nextIndex: { S2: 5 }, matchIndex: { S2: 2 } },
         because: 'A leader, too, applies its own entries only when they are committed.',
       }),
-      logRow({ name: 'they are committed one by one', steps: threePuts, commits: [1, 2, 3], because: 'Each call goes on where the last one ended.' }),
-      logRow({ name: 'commitIndex has not moved between two calls', steps: threePuts.slice(0, 2), commits: [2, 2], more: [set('a', 3)], because: 'What has been applied is not applied again.' }),
+      logRow({
+        name: 'they are committed one by one',
+        steps: threePuts,
+        commits: [1, 2, 3],
+        because: 'Each call goes on where the last one ended.',
+      }),
+      logRow({
+        name: 'commitIndex has not moved between two calls',
+        steps: threePuts.slice(0, 2),
+        commits: [2, 2],
+        more: [set('a', 3)],
+        because: 'What has been applied is not applied again.',
+      }),
       logRow({
         name: 'what is applied decides what the next command finds',
         steps: [
@@ -357,7 +438,9 @@ type Mark = Command | '=' | '≠';
 
 function digestRow(name: string, marks: readonly Mark[], because: string): Row {
   let index = 0;
-  const calls = marks.map((mark): Call => (typeof mark === 'string' ? { call: 'digest', on: 'machine' } : apply(++index, mark)));
+  const calls = marks.map((mark): Call =>
+    typeof mark === 'string' ? { call: 'digest', on: 'machine' } : apply(++index, mark),
+  );
   return {
     name,
     state: {},
@@ -377,7 +460,11 @@ function digestRow(name: string, marks: readonly Mark[], because: string): Row {
 
 /** Three puts in each of their six orders, each time into a machine without these keys. */
 function inAnyOrder(puts: readonly Command[]): readonly Mark[] {
-  const orders = puts.flatMap((one) => puts.flatMap((two) => puts.filter((three) => one !== two && two !== three && three !== one).map((three) => [one, two, three])));
+  const orders = puts.flatMap((one) =>
+    puts.flatMap((two) =>
+      puts.filter((three) => one !== two && two !== three && three !== one).map((three) => [one, two, three]),
+    ),
+  );
   const removals = puts.flatMap((command) => ('key' in command ? [remove(command.key)] : []));
   return orders.flatMap((order): Mark[] => [...removals, ...order, '=']);
 }
@@ -392,7 +479,10 @@ const different: readonly (readonly [Plain, Plain])[] = [
   [null, 'null'],
   [[], {}],
   [['a', 'b'], ['a,b']],
-  [[1, [2]], [[1], 2]],
+  [
+    [1, [2]],
+    [[1], 2],
+  ],
   [[1, 2], [12]],
   [{ a: 1 }, { a: 2 }],
   [{ a: { b: 1 } }, { a: { b: 2 } }],
@@ -410,17 +500,21 @@ async function writtenBetween(puts: readonly Command[]): Promise<(from: string, 
 }
 
 /** One name, or one text, that holds whatever the digest puts between two of them. */
-async function lookAlikeRows(what: string, putsOf: (fields: Readonly<Record<string, string>>) => readonly Command[]): Promise<readonly Row[]> {
+async function lookAlikeRows(
+  what: string,
+  putsOf: (fields: Readonly<Record<string, string>>) => readonly Command[],
+): Promise<readonly Row[]> {
   const two = putsOf({ apple: 'red', pear: 'green' });
   const between = await writtenBetween(two);
   const removals = two.flatMap((command) => ('key' in command ? [remove(command.key)] : []));
   const [name, text] = [between('apple', 'pear'), between('red', 'green')];
-  return [...(name === undefined ? [] : [{ [name]: 'green' }]), ...(text === undefined ? [] : [{ apple: text }])].map((one) =>
-    digestRow(
-      `two ${what}, or just one: ${canonicalText(one)}`,
-      [...two, '=', ...removals, ...putsOf(one), '≠'],
-      'A name or a text may hold the very signs that your digest puts between them. JSON.stringify of each keeps them apart.',
-    ),
+  return [...(name === undefined ? [] : [{ [name]: 'green' }]), ...(text === undefined ? [] : [{ apple: text }])].map(
+    (one) =>
+      digestRow(
+        `two ${what}, or just one: ${canonicalText(one)}`,
+        [...two, '=', ...removals, ...putsOf(one), '≠'],
+        'A name or a text may hold the very signs that your digest puts between them. JSON.stringify of each keeps them apart.',
+      ),
   );
 }
 
@@ -428,30 +522,77 @@ test('has one digest for the same contents, and another for others', async () =>
   table({
     rule: raftRules.determinism,
     rows: [
-      ...[['a', 'b'], ['10', '9'], ['é', 'e\u0301'], ['a', 'B'], ['1', '01'], ['x', '__proto__']].map(([one = '', other = '']) =>
+      ...[
+        ['a', 'b'],
+        ['10', '9'],
+        ['é', 'e\u0301'],
+        ['a', 'B'],
+        ['1', '01'],
+        ['x', '__proto__'],
+      ].map(([one = '', other = '']) =>
         digestRow(
           `the keys ${canonicalText(one)} and ${canonicalText(other)}, put in either order`,
           [set(one, 1), set(other, 2), '=', remove(one), '≠', set(one, 1), '=', remove(other), '≠', set(other, 2), '='],
           'The same keys with the same values are the same contents, however they came about.',
         ),
       ),
-      digestRow('a put that is undone', ['=', set('k', 1), '≠', remove('k'), '='], 'The machine is empty again; what was in between can’t be told from its contents.'),
-      digestRow('a value that comes back', [set('k', 1), '=', set('k', 2), '≠', set('k', 1), '=', noop, '=', get('k'), '=', cas('k', 5, 6), '='], 'Only the contents count, not how often they changed, nor what was read or refused.'),
-      digestRow('three keys, put in any order', inAnyOrder([set('a', 1), set('b', 2), set('c', 3)]), 'The same keys with the same values are the same contents, however they came about.'),
+      digestRow(
+        'a put that is undone',
+        ['=', set('k', 1), '≠', remove('k'), '='],
+        'The machine is empty again; what was in between can’t be told from its contents.',
+      ),
+      digestRow(
+        'a value that comes back',
+        [set('k', 1), '=', set('k', 2), '≠', set('k', 1), '=', noop, '=', get('k'), '=', cas('k', 5, 6), '='],
+        'Only the contents count, not how often they changed, nor what was read or refused.',
+      ),
+      digestRow(
+        'three keys, put in any order',
+        inAnyOrder([set('a', 1), set('b', 2), set('c', 3)]),
+        'The same keys with the same values are the same contents, however they came about.',
+      ),
       digestRow(
         'the fields of a value in any order',
-        [[1, 2, 3], [1, 3, 2], [2, 1, 3], [2, 3, 1], [3, 1, 2], [3, 2, 1]].flatMap((order): Mark[] => [set('k', { in: fieldsIn(order), a: 0 }), '=', set('k', { a: 0, in: fieldsIn(order) }), '=']),
+        [
+          [1, 2, 3],
+          [1, 3, 2],
+          [2, 1, 3],
+          [2, 3, 1],
+          [3, 1, 2],
+          [3, 2, 1],
+        ].flatMap((order): Mark[] => [
+          set('k', { in: fieldsIn(order), a: 0 }),
+          '=',
+          set('k', { a: 0, in: fieldsIn(order) }),
+          '=',
+        ]),
         'It is the same value.',
       ),
-      digestRow('fields whose names and values run together, in either order', [set('k', { a: 'b,1', 'a,b': 1 }), '=', set('k', { 'a,b': 1, a: 'b,1' }), '='], 'It is the same value.'),
-      digestRow('the fields of an object in a list, in either order', [set('k', [{ a: 1, b: 2 }]), '=', set('k', [{ b: 2, a: 1 }]), '='], 'It is the same value.'),
+      digestRow(
+        'fields whose names and values run together, in either order',
+        [set('k', { a: 'b,1', 'a,b': 1 }), '=', set('k', { 'a,b': 1, a: 'b,1' }), '='],
+        'It is the same value.',
+      ),
+      digestRow(
+        'the fields of an object in a list, in either order',
+        [set('k', [{ a: 1, b: 2 }]), '=', set('k', [{ b: 2, a: 1 }]), '='],
+        'It is the same value.',
+      ),
       digestRow('null and no key', [set('k', null), '=', remove('k'), '≠'], 'A key with null is there.'),
       digestRow('one key more', [set('a', 1), '=', set('b', 1), '≠', remove('a'), '≠'], 'Keys are contents too.'),
-      digestRow('names and values that run together', [set('a', 'b'), set('c', 'd'), '=', remove('c'), set('a', 'b,c,d'), '≠', remove('a'), set('a,b,c', 'd'), '≠'], 'Different contents, though they may look alike when they are joined.'),
+      digestRow(
+        'names and values that run together',
+        [set('a', 'b'), set('c', 'd'), '=', remove('c'), set('a', 'b,c,d'), '≠', remove('a'), set('a,b,c', 'd'), '≠'],
+        'Different contents, though they may look alike when they are joined.',
+      ),
       ...(await lookAlikeRows('keys', (fields) => Object.entries(fields).map(([key, value]) => set(key, value)))),
       ...(await lookAlikeRows('fields', (fields) => [set('k', fields)])),
       ...different.map(([one, other]) =>
-        digestRow(`${canonicalText(one)} or ${canonicalText(other)} under one key`, [set('k', one), '=', set('k', other), '≠', set('k', one), '='], 'The contents differ, so the digests must differ too. Otherwise nobody notices that two servers hold different values.'),
+        digestRow(
+          `${canonicalText(one)} or ${canonicalText(other)} under one key`,
+          [set('k', one), '=', set('k', other), '≠', set('k', one), '='],
+          'The contents differ, so the digests must differ too. Otherwise nobody notices that two servers hold different values.',
+        ),
       ),
     ],
   }));
@@ -472,8 +613,11 @@ const spoiledRow = (name: string, commands: readonly Command[], value: Plain): R
   ],
   leaves: { log: logWith(commands) },
   judge: ([, before, , after]) => {
-    if (!isAsWanted(before?.result, found(value))) return complaint(commands.length + 1, get('k'), before?.result, found(value));
-    return isAsWanted(after?.result, found(value)) ? undefined : `the value in the machine changed with the result: ${canonicalText(after?.result)}; expected ${canonicalText(found(value))}`;
+    if (!isAsWanted(before?.result, found(value)))
+      return complaint(commands.length + 1, get('k'), before?.result, found(value));
+    return isAsWanted(after?.result, found(value))
+      ? undefined
+      : `the value in the machine changed with the result: ${canonicalText(after?.result)}; expected ${canonicalText(found(value))}`;
   },
   because: 'The caller changed the second result in place. The machine and the log must not change with it.',
 });
@@ -520,7 +664,8 @@ test('shares nothing with the log or with its callers', () =>
 const answersNobody: Judge = (outcomes) => {
   const effects = outcomes.at(-1)?.effects ?? [];
   const answers = effects.filter(({ kind }) => kind === 'answer');
-  const early = effects.findIndex(({ kind }) => kind === 'answer') < effects.findLastIndex(({ kind }) => kind === 'apply');
+  const early =
+    effects.findIndex(({ kind }) => kind === 'answer') < effects.findLastIndex(({ kind }) => kind === 'apply');
   if (answers.length === 0 || (answers.length === 1 && !early)) return undefined;
   return `it answered while it applied: ${answers.map((answer) => canonicalText('reply' in answer ? answer.reply : undefined)).join(', ')}`;
 };
@@ -537,7 +682,15 @@ test('answers nobody by itself', () =>
   table({
     rule: raftRules.answering,
     rows: [
-      quietRow('a follower applies three entries', { leaderId: 'S2' }, 'The request here is the leader’s AppendEntries, and task 2 answers it. No client has asked this server.'),
-      quietRow('a leader applies three entries', { role: 'leader' }, 'This function doesn’t know who waits for which of them: ctx.apply reports them, and the part that handles the clients answers.'),
+      quietRow(
+        'a follower applies three entries',
+        { leaderId: 'S2' },
+        'The request here is the leader’s AppendEntries, and task 2 answers it. No client has asked this server.',
+      ),
+      quietRow(
+        'a leader applies three entries',
+        { role: 'leader' },
+        'This function doesn’t know who waits for which of them: ctx.apply reports them, and the part that handles the clients answers.',
+      ),
     ],
   }));

@@ -4,7 +4,11 @@ const apart = 'shares nothing with the log or with its callers';
 
 /** Whoever got a result has changed the machine, or the log, with it. */
 const isSpoiled = ({ rows }: Evidence): boolean =>
-  rows({ test: apart, name: /is changed by whoever got it/, got: /^the value in the machine changed|^the state afterwards, log:/ }).length > 0;
+  rows({
+    test: apart,
+    name: /is changed by whoever got it/,
+    got: /^the value in the machine changed|^the state afterwards, log:/,
+  }).length > 0;
 
 /** Applying an entry changed the log. */
 const changesLog = ({ rows }: Evidence): boolean => rows({ got: /^the state afterwards, log:/ }).length > 0;
@@ -48,14 +52,19 @@ export const mistake: Mistake = {
       says: 'a stored value, or the command, is changed in place',
       find: (code) => {
         const machine = code.in('applyCommand');
-        return machine.writes('command.value', 'command.expected', 'command.key')[0] ?? machine.calls('assign').find(({ args: [into] }) => into?.reads('command') ?? false);
+        return (
+          machine.writes('command.value', 'command.expected', 'command.key')[0] ??
+          machine.calls('assign').find(({ args: [into] }) => into?.reads('command') ?? false)
+        );
       },
       examples: {
         wrong: [
           'export function applyCommand(m, { index, command }) { command.value = JSON.stringify(command.value); m.set(command.key, command.value); }',
           'export function applyCommand(m, { index, command }) { Object.assign(command, { index }); m.set(command.key, command); }',
         ],
-        right: ['export function applyCommand(m, { index, command }) { m.set(command.key, structuredClone(command.value)); return { ok: true, value: null }; }'],
+        right: [
+          'export function applyCommand(m, { index, command }) { m.set(command.key, structuredClone(command.value)); return { ok: true, value: null }; }',
+        ],
       },
     },
   ],

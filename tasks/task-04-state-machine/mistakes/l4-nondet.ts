@@ -3,7 +3,8 @@ import type { Evidence, Mistake } from '#mistake';
 const oneDigest = 'has one digest for the same contents, and another for others';
 
 /** The digest tells in which order the keys were put. */
-const remembersOrder = ({ rows }: Evidence): boolean => rows({ test: oneDigest, name: /in either order/, got: /^two digests/ }).length > 0;
+const remembersOrder = ({ rows }: Evidence): boolean =>
+  rows({ test: oneDigest, name: /in either order/, got: /^two digests/ }).length > 0;
 
 /** The digest tells more: that something was applied at all. */
 const remembersHistory = ({ rows }: Evidence): boolean =>
@@ -12,7 +13,8 @@ const remembersHistory = ({ rows }: Evidence): boolean =>
 /** What is wrong is wrong on every server, or entries are applied that should not be. */
 const isWrongAnyway = ({ rows, broke }: Evidence): boolean =>
   rows({ test: 'gives every operation its result' }).length > 0 ||
-  rows({ got: /^reported as applied|^entry \d+ is reported|^the state afterwards, lastApplied|not a text$/ }).length > 0 ||
+  rows({ got: /^reported as applied|^entry \d+ is reported|^the state afterwards, lastApplied|not a text$/ }).length >
+    0 ||
   broke('SMS') ||
   broke('APPLY-ORDER');
 
@@ -84,7 +86,9 @@ export const mistake: Mistake = {
       find: (code) => {
         return (
           code.in('applyCommitted').calls('now', 'random')[0] ??
-          code.in('digest').calls('localeCompare', 'Intl.Collator', 'toLocaleString', 'toLocaleUpperCase', 'toLocaleLowerCase')[0] ??
+          code
+            .in('digest')
+            .calls('localeCompare', 'Intl.Collator', 'toLocaleString', 'toLocaleUpperCase', 'toLocaleLowerCase')[0] ??
           code.in('applyCommand').calls('localeCompare', 'toLocaleString', 'now', 'random')[0]
         );
       },

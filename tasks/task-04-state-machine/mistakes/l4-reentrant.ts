@@ -5,7 +5,8 @@ const areSingleCallsRight = ({ rows, applies, broke, found }: Evidence): boolean
   rows().length === 0 && applies.every(({ isCommitted }) => isCommitted) && !broke('REPLIES') && !found('G-NONDET');
 
 /** Two drains met at the machine: the slower one came with an entry that was not due any more, and nobody heard its error. */
-const meets = (evidence: Evidence): boolean => areSingleCallsRight(evidence) && evidence.threw(/nobody awaits: The code threw/);
+const meets = (evidence: Evidence): boolean =>
+  areSingleCallsRight(evidence) && evidence.threw(/nobody awaits: The code threw/);
 
 /** lastApplied is read before an `await`, and written after it, with nothing that keeps others out. */
 function unguarded(code: Code): Place | undefined {
@@ -45,7 +46,8 @@ export const mistake: Mistake = {
       kind: 'trace',
       weight: 1,
       says: 'the call of applyCommitted that goes wrong has waited on its way',
-      seen: ({ cause }) => cause?.function === 'applyCommitted' && (cause.order ?? []).some(({ did }) => did === 'waits'),
+      seen: ({ cause }) =>
+        cause?.function === 'applyCommitted' && (cause.order ?? []).some(({ did }) => did === 'waits'),
     },
     {
       kind: 'code',
@@ -53,7 +55,9 @@ export const mistake: Mistake = {
       says: 'the code waits for nothing',
       find: (code) => (code.awaits.length === 0 ? code : undefined),
       examples: {
-        wrong: ['export function applyCommitted(s, ctx) { while (s.lastApplied < s.commitIndex) ctx.apply(++s.lastApplied, {}, null); }'],
+        wrong: [
+          'export function applyCommitted(s, ctx) { while (s.lastApplied < s.commitIndex) ctx.apply(++s.lastApplied, {}, null); }',
+        ],
         right: [
           'export async function applyCommitted(s, ctx) { await ctx.persist(); ctx.apply(++s.lastApplied, {}, null); }',
           'export function applyCommitted(s, ctx) { return ctx.execute(s.machine, {}).then((result) => ctx.apply(++s.lastApplied, {}, result)); }',

@@ -8,10 +8,14 @@ const goesOn = "answers what can't be done, and goes on";
  */
 const failsAnyway = ({ rows }: Evidence): boolean =>
   rows({ test: 'gives every operation its result', name: /^(?!.*under the key)/ }).length > 0 ||
-  rows({ test: 'applies what is committed, in order, and nothing else', name: /three entries|one by one|has not moved/ }).length > 0;
+  rows({
+    test: 'applies what is committed, in order, and nothing else',
+    name: /three entries|one by one|has not moved/,
+  }).length > 0;
 
 /** A command that can't be carried out ended in an error, or the next one did because the first was not counted. */
-const throws = (evidence: Evidence): boolean => !failsAnyway(evidence) && evidence.rows({ test: goesOn, got: /The code threw/ }).length > 0;
+const throws = (evidence: Evidence): boolean =>
+  !failsAnyway(evidence) && evidence.rows({ test: goesOn, got: /The code threw/ }).length > 0;
 
 /** The server stopped at such a command, or passed it without a word. */
 const stopsOrSkips = (evidence: Evidence): boolean =>
@@ -20,7 +24,8 @@ const stopsOrSkips = (evidence: Evidence): boolean =>
     .rows({ test: goesOn })
     .some(
       ({ about, value, should, got }) =>
-        (about === 'the state afterwards, lastApplied' && Number(value) < Number(should)) || /^reported as applied: (?!1 2 3 4;)/.test(got),
+        (about === 'the state afterwards, lastApplied' && Number(value) < Number(should)) ||
+        /^reported as applied: (?!1 2 3 4;)/.test(got),
     );
 
 export const mistake: Mistake = {

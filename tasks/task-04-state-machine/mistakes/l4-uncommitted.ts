@@ -14,7 +14,8 @@ function reportsTooMuch({ got }: WrongRow): boolean {
   return last(reported) > last(expected);
 }
 
-const goesTooFar = ({ rows }: Evidence): boolean => rows({ test: committed }).some((row) => isTooFar(row) || reportsTooMuch(row));
+const goesTooFar = ({ rows }: Evidence): boolean =>
+  rows({ test: committed }).some((row) => isTooFar(row) || reportsTooMuch(row));
 
 export const mistake: Mistake = {
   id: 'L4-UNCOMMITTED',

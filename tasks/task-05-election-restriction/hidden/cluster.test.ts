@@ -1,4 +1,19 @@
-import { connect, logOf, note, overtakenByTerm, put, raftRules, simulate, simulateAll, stepsWithin, test, wait, writesOvertaken, type Scenario, type ScriptStep } from '#harness/suite';
+import {
+  connect,
+  logOf,
+  note,
+  overtakenByTerm,
+  put,
+  raftRules,
+  simulate,
+  simulateAll,
+  stepsWithin,
+  test,
+  wait,
+  writesOvertaken,
+  type Scenario,
+  type ScriptStep,
+} from '#harness/suite';
 import type { NodeId, RequestVote, Term } from '#tasks/task-05-election-restriction';
 
 const { until } = stepsWithin(1500);
@@ -8,12 +23,17 @@ const three = five.slice(0, 3);
 
 const timeout = (node: NodeId): ScriptStep => ({ do: 'timeout', node, timer: 'election' });
 
-const leads = (node: NodeId): ScriptStep => until([{ node, field: 'role', is: 'leader' }], `${node} did not win an election`);
+const leads = (node: NodeId): ScriptStep =>
+  until([{ node, field: 'role', is: 'leader' }], `${node} did not win an election`);
 
 /** Servers of this term whose logs have so many entries of it; elections happen when the script says so. */
 function begin(servers: readonly NodeId[], term: Term, entries = 1): Omit<Scenario, 'name' | 'script'> {
   const log = logOf(...Array<Term>(entries).fill(term));
-  return { servers: servers.length, manualTimers: ['election'], start: Object.fromEntries(servers.map((id) => [id, { currentTerm: term, log }])) };
+  return {
+    servers: servers.length,
+    manualTimers: ['election'],
+    start: Object.fromEntries(servers.map((id) => [id, { currentTerm: term, log }])),
+  };
 }
 
 /** The election timer of S1 fires, and then its leadership must bring a command to every server. */
@@ -29,12 +49,21 @@ const s1BringsACommand = (servers: readonly NodeId[], index: number): readonly S
 
 test('elects a leader where all logs are equal', async () => {
   const checkers = ['ONE-VOTE', 'ES', 'LC', 'SMS'] as const;
-  const empty = { name: 'three servers that have never run', servers: 3, manualTimers: ['election'], script: s1BringsACommand(three, 1) };
+  const empty = {
+    name: 'three servers that have never run',
+    servers: 3,
+    manualTimers: ['election'],
+    script: s1BringsACommand(three, 1),
+  };
   await simulate({ scenario: empty, checkers, seeds: 5 });
   const equal = { ...begin(five, 1, 3), name: 'five servers with equal logs', script: s1BringsACommand(five, 4) };
   await simulate({ scenario: equal, checkers, seeds: 5 });
   const nine = [...five, 'S6', 'S7', 'S8', 'S9'];
-  const justEnough = { ...begin(nine, 9), name: 'nine servers of term 9, of which five hear each other', script: [connect(five), timeout('S1'), leads('S1')] };
+  const justEnough = {
+    ...begin(nine, 9),
+    name: 'nine servers of term 9, of which five hear each other',
+    script: [connect(five), timeout('S1'), leads('S1')],
+  };
   await simulate({ scenario: justEnough, checkers, seeds: 3 });
   const alone = { name: 'five servers that have never run, with their own timers', servers: 5, settleWithinMs: 10_000 };
   await simulate({ scenario: alone, checkers, seeds: 5 });
@@ -119,7 +148,10 @@ const winnerIsAsked: Scenario = {
 };
 
 /** With PreVote, somebody has to answer before the term begins. */
-const s1StandsIn = (term: Term): readonly ScriptStep[] => [timeout('S1'), until([{ node: 'S1', field: 'currentTerm', is: term }], `S1 did not stand for election in term ${term}`)];
+const s1StandsIn = (term: Term): readonly ScriptStep[] => [
+  timeout('S1'),
+  until([{ node: 'S1', field: 'currentTerm', is: term }], `S1 did not stand for election in term ${term}`),
+];
 
 /** Tables try the same, but there no RPC of an earlier term is open. */
 const answersOfOtherTerms: Scenario = {
@@ -134,16 +166,32 @@ const answersOfOtherTerms: Scenario = {
     connect(['S1', 'S2']),
     ...s1StandsIn(3),
     note('nobody hears S1 in term 3, and the vote of term 2 arrives'),
-    { do: 'cut', links: [['S1', 'S2'], ['S1', 'S3'], ['S2', 'S1']] },
+    {
+      do: 'cut',
+      links: [
+        ['S1', 'S2'],
+        ['S1', 'S3'],
+        ['S2', 'S1'],
+      ],
+    },
     { do: 'release', order: 'oldest-first' },
     wait(30),
-    { do: 'expect', all: [{ node: 'S1', field: 'leaderId', is: null }], otherwise: 'S1 leads term 3 with a vote of term 2', rule: raftRules.votesCounted },
+    {
+      do: 'expect',
+      all: [{ node: 'S1', field: 'leaderId', is: null }],
+      otherwise: 'S1 leads term 3 with a vote of term 2',
+      rule: raftRules.votesCounted,
+    },
     // Code with stickiness may refuse everybody right after its start.
     wait(300),
     connect(['S1', 'S2']),
     ...s1StandsIn(4),
     asksS2('S3', 7),
-    until([{ node: 'S1', field: 'currentTerm', is: 7 }], 'S2 has answered in term 7, and S1 did not adopt that term', raftRules.terms),
+    until(
+      [{ node: 'S1', field: 'currentTerm', is: 7 }],
+      'S2 has answered in term 7, and S1 did not adopt that term',
+      raftRules.terms,
+    ),
   ],
 };
 
@@ -165,7 +213,11 @@ test('never elects a second leader in a term', async () => {
   for (const scenario of [doubledVotes, halfAndHalf, votesOfAnEarlierTerm, loserIsAsked, winnerIsAsked]) {
     await simulate({ scenario, checkers: ['ES', 'ONE-VOTE'], seeds: 5 });
   }
-  for (const scenario of [answersOfOtherTerms, answerThenLeader('a vote', []), answerThenLeader('a refusal of term 3', [asksS2('S3', 3)])]) {
+  for (const scenario of [
+    answersOfOtherTerms,
+    answerThenLeader('a vote', []),
+    answerThenLeader('a refusal of term 3', [asksS2('S3', 3)]),
+  ]) {
     await simulate({ scenario, checkers: ['ES', 'ONE-VOTE'], seeds: 2 });
   }
 });
@@ -261,7 +313,8 @@ const overtakenWhileWriting: Scenario = {
     {
       do: 'expect',
       all: [{ node: 'S2', field: 'currentTerm', atMost: 2 }],
-      otherwise: 'S1 has voted for S3 in term 3, but asks S2 to vote for S1 in term 3. The election of S1 was in term 2',
+      otherwise:
+        'S1 has voted for S3 in term 3, but asks S2 to vote for S1 in term 3. The election of S1 was in term 2',
       rule: raftRules.oneVote,
     },
   ],
@@ -284,7 +337,11 @@ const askedInTwoTerms: Scenario = {
     asksS2('S1', 2),
     wait(20),
     asksS2('S3', 3),
-    until([{ node: 'S2', field: 'votedFor', is: 'S3' }], 'S3 alone has asked in term 3, with a log as good as that of S2, and did not get the vote', raftRules.oneVote),
+    until(
+      [{ node: 'S2', field: 'votedFor', is: 'S3' }],
+      'S3 alone has asked in term 3, with a log as good as that of S2, and did not get the vote',
+      raftRules.oneVote,
+    ),
   ],
 };
 
@@ -312,7 +369,8 @@ test('keeps its vote through a crash and through a slow write', async () => {
   const checkers = ['DUR', 'ES', 'ONE-VOTE'] as const;
   await simulate({ scenario: askedWhileWriting, checkers, seeds: 5 });
   for (const scenario of [ownVoteUnwritten, winnerCrashes]) await simulate({ scenario, checkers, seeds: 3 });
-  for (const afterEffects of [0, 1, 2, 3, 4]) await simulate({ scenario: crashWhileVoting(afterEffects), checkers, seeds: 3 });
+  for (const afterEffects of [0, 1, 2, 3, 4])
+    await simulate({ scenario: crashWhileVoting(afterEffects), checkers, seeds: 3 });
   // What it asks for is told by the script's own words.
   await simulate({ scenario: overtakenWhileWriting, checkers: ['DUR', 'ES'], seeds: 3 });
   await simulate({ scenario: askedInTwoTerms, checkers: ['DUR', 'ES'], seeds: 1 });
@@ -365,7 +423,8 @@ const votesAndWaits = (name: string, termOfS2: Term, s3Asks: ScriptStep): Scenar
     {
       do: 'expect',
       all: [{ node: 'S2', field: 'votedFor', is: 'S3' }],
-      otherwise: 'S2 starts an election less than 150 ms after it voted for S3, and so competes with the server that it has just voted for',
+      otherwise:
+        'S2 starts an election less than 150 ms after it voted for S3, and so competes with the server that it has just voted for',
       rule: raftRules.electionTimer,
     },
   ],
@@ -378,7 +437,12 @@ test('puts its own election off when it has given its vote', () =>
   simulateAll({
     scenarios: [
       votesAndWaits('S1 is down; S2 votes for S3, and hears no more of it', 1, timeout('S3')),
-      votesAndWaits('S1 is down; S2 votes for S3 in the term that it is in already', 2, { do: 'inject', from: 'S3', to: 'S2', message: inTerm2 }),
+      votesAndWaits('S1 is down; S2 votes for S3 in the term that it is in already', 2, {
+        do: 'inject',
+        from: 'S3',
+        to: 'S2',
+        message: inTerm2,
+      }),
     ],
     checkers: ['ES', 'ONE-VOTE'],
     seeds: 8,
@@ -390,12 +454,20 @@ test('recovers from crashes and flapping partitions with nothing lost', async ()
       name: 'five servers; messages lost, doubled and late; crashes and flapping partitions',
       servers: 5,
       network: { loss: 0.05, duplication: 0.1, late: 0.1 },
-      faults: { kinds: ['crash', 'flapping', 'split', 'isolate', 'one-way', 'bridge', 'pause', 'slow-disk'], episodes: 6, forMs: 3000 },
+      faults: {
+        kinds: ['crash', 'flapping', 'split', 'isolate', 'one-way', 'bridge', 'pause', 'slow-disk'],
+        episodes: 6,
+        forMs: 3000,
+      },
       workload: { everyMs: 60, command: (count) => put(`key ${count}`) },
       settleWithinMs: 10_000,
     },
     checkers: ['DUR', 'ONE-VOTE', 'ES', 'LC', 'SMS'],
     seeds: 20,
   });
-  await simulateAll({ scenarios: writesOvertaken('election', (count) => put(`key ${count}`)), checkers: ['ROLES', 'DUR', 'ONE-VOTE', 'ES', 'LC', 'SMS'], seeds: 15 });
+  await simulateAll({
+    scenarios: writesOvertaken('election', (count) => put(`key ${count}`)),
+    checkers: ['ROLES', 'DUR', 'ONE-VOTE', 'ES', 'LC', 'SMS'],
+    seeds: 15,
+  });
 });

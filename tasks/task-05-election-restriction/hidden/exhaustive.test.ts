@@ -3,7 +3,9 @@ import { explore, put, raftRules, test, type Explored } from '#harness/suite';
 type Setup = NonNullable<Explored['setup']>;
 
 /** Only a leader reads these; the part under test has nothing to do with them. */
-const stale: NonNullable<Explored['stale']> = [{ fields: ['nextIndex', 'matchIndex'], unless: { field: 'role', is: 'leader' } }];
+const stale: NonNullable<Explored['stale']> = [
+  { fields: ['nextIndex', 'matchIndex'], unless: { field: 'role', is: 'leader' } },
+];
 
 const s1LeadsTerm1: Setup = [{ do: 'fire', node: 'S1', timer: 'election' }, { do: 'deliver' }];
 
@@ -78,7 +80,12 @@ test('elects nobody who lacks a committed entry', async () => {
 });
 
 const s1CanWin: NonNullable<Explored['goals']> = [
-  { node: 'S1', when: [{ field: 'role', is: 'leader' }], otherwise: 'S1 can never win an election', rule: raftRules.votesCounted },
+  {
+    node: 'S1',
+    when: [{ field: 'role', is: 'leader' }],
+    otherwise: 'S1 can never win an election',
+    rule: raftRules.votesCounted,
+  },
 ];
 
 const checkers = ['DUR', 'ES', 'ONE-VOTE'] as const;
@@ -117,7 +124,13 @@ test('elects one leader a term, in every order of messages', async () => {
     name: 'four servers, of which S1 and S3 stand for election in one term; messages arrive in any order, again and again, or never',
     servers: 4,
     network: 'reordering',
-    may: ['S1', 'S3'].map((node) => ({ do: 'fire', nodes: [node], timer: 'election', when: [{ field: 'currentTerm', is: 0 }], times: 1 })),
+    may: ['S1', 'S3'].map((node) => ({
+      do: 'fire',
+      nodes: [node],
+      timer: 'election',
+      when: [{ field: 'currentTerm', is: 0 }],
+      times: 1,
+    })),
     stale,
     goals: s1CanWin,
     checkers,

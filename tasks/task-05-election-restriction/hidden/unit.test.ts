@@ -1,5 +1,13 @@
 import { figure7, logOf, raftRules, results, table, test, type CallOutcome, type Row } from '#harness/suite';
-import type { LogEnd, LogEntry, NodeId, RaftState, RequestVote, RequestVoteReply, Term } from '#tasks/task-05-election-restriction';
+import type {
+  LogEnd,
+  LogEntry,
+  NodeId,
+  RaftState,
+  RequestVote,
+  RequestVoteReply,
+  Term,
+} from '#tasks/task-05-election-restriction';
 
 type Log = readonly LogEntry[];
 type Call = Row['calls'][number];
@@ -23,7 +31,9 @@ function answered(from: NodeId, askedIn: Term, reply: RequestVoteReply, log: Log
 /** The term in which the row's server has stood for election, if it has. */
 function candidacyOf({ state, calls }: Row): Term | undefined {
   if (state?.role === 'candidate' || state?.role === 'leader') return state.currentTerm;
-  const answer = calls.find(({ call }) => call === 'onVoteReply')?.with as { readonly request: RequestVote } | undefined;
+  const answer = calls.find(({ call }) => call === 'onVoteReply')?.with as
+    | { readonly request: RequestVote }
+    | undefined;
   return answer?.request.term;
 }
 
@@ -36,7 +46,11 @@ function preVotes({ self = 'S1', servers = ['S1', 'S2', 'S3', 'S4', 'S5'], state
 }
 
 /** `from` has answered whether it would vote like this; yes, unless another reply is given. */
-function polled(from: NodeId, request: RequestVote, reply: RequestVoteReply = { term: request.term - 1, voteGranted: true }): Call {
+function polled(
+  from: NodeId,
+  request: RequestVote,
+  reply: RequestVoteReply = { term: request.term - 1, voteGranted: true },
+): Call {
   return { call: 'onVoteReply', with: { from, request: { ...request, preVote: true }, reply }, mayWait: true };
 }
 
@@ -47,7 +61,11 @@ function afterCandidacy(given: Row, hasPreVote: boolean): Row {
   const standsIn = (next: Term): readonly Call[] => [stands, ...(hasPreVote ? preVotes(given, next) : [])];
   const later = given.calls.flatMap((call) => (call === stands ? standsIn(term + 1) : [call]));
   const calls = [...standsIn(term), ...later.map((call, i) => (i === 0 ? { ...call, sets } : call))];
-  return { ...given, state: { currentTerm: term - 1, log: given.state?.log ?? [] }, calls: calls.map((call) => ({ ...call, mayWait: true })) };
+  return {
+    ...given,
+    state: { currentTerm: term - 1, log: given.state?.log ?? [] },
+    calls: calls.map((call) => ({ ...call, mayWait: true })),
+  };
 }
 
 const asksForPreVotes = ({ effects }: Pick<CallOutcome, 'effects'>): boolean =>
@@ -56,7 +74,8 @@ const asksForPreVotes = ({ effects }: Pick<CallOutcome, 'effects'>): boolean =>
 /** The reference asks for none. Without this, it would seem to mend `startElection` in the search for the function at fault. */
 const afterPoll = (given: Row): Row => ({
   ...given,
-  judge: (outcomes) => (outcomes.some(asksForPreVotes) ? given.judge?.(outcomes) : 'this time it asks for no pre-votes'),
+  judge: (outcomes) =>
+    outcomes.some(asksForPreVotes) ? given.judge?.(outcomes) : 'this time it asks for no pre-votes',
 });
 
 interface Candidacies {
@@ -69,7 +88,13 @@ interface Candidacies {
 async function tableWithCandidacies({ rule, rows, preVoteRows = [] }: Candidacies): Promise<void> {
   const [stood] = await results({ rule, state: {}, calls: [stands] });
   const hasPreVote = stood !== undefined && asksForPreVotes(stood);
-  await table({ rule, rows: [...rows.map((given) => afterCandidacy(given, hasPreVote)), ...(hasPreVote ? preVoteRows.map(afterPoll) : [])] });
+  await table({
+    rule,
+    rows: [
+      ...rows.map((given) => afterCandidacy(given, hasPreVote)),
+      ...(hasPreVote ? preVoteRows.map(afterPoll) : []),
+    ],
+  });
 }
 
 // Which log is more up-to-date.
@@ -90,11 +115,18 @@ const ends: readonly LogEnd[] = [
 function whyOf(candidate: LogEnd, voter: LogEnd): readonly [returns: boolean, because: string] {
   if (candidate.lastLogTerm !== voter.lastLogTerm) {
     const isLater = candidate.lastLogTerm > voter.lastLogTerm;
-    return [isLater, `The last terms differ, so they decide, whatever the lengths: ${candidate.lastLogTerm} is ${isLater ? 'later' : 'earlier'} than ${voter.lastLogTerm}.`];
+    return [
+      isLater,
+      `The last terms differ, so they decide, whatever the lengths: ${candidate.lastLogTerm} is ${isLater ? 'later' : 'earlier'} than ${voter.lastLogTerm}.`,
+    ];
   }
-  if (candidate.lastLogIndex === voter.lastLogIndex) return [true, 'The logs end alike. The candidate’s is at least as up-to-date, and that is enough.'];
+  if (candidate.lastLogIndex === voter.lastLogIndex)
+    return [true, 'The logs end alike. The candidate’s is at least as up-to-date, and that is enough.'];
   const isLonger = candidate.lastLogIndex > voter.lastLogIndex;
-  return [isLonger, `The last terms are equal, so the longer log is more up-to-date: here the ${isLonger ? 'candidate' : 'voter'}’s.`];
+  return [
+    isLonger,
+    `The last terms are equal, so the longer log is more up-to-date: here the ${isLonger ? 'candidate' : 'voter'}’s.`,
+  ];
 }
 
 const written = ({ lastLogTerm, lastLogIndex }: LogEnd): string => `index ${lastLogIndex}, term ${lastLogTerm}`;
@@ -112,7 +144,10 @@ function compareRow(candidate: LogEnd, voter: LogEnd): Row {
 }
 
 test('compares the last terms first, and then the lengths', () =>
-  table({ rule: raftRules.upToDate, rows: ends.flatMap((candidate) => ends.map((voter) => compareRow(candidate, voter))) }));
+  table({
+    rule: raftRules.upToDate,
+    rows: ends.flatMap((candidate) => ends.map((voter) => compareRow(candidate, voter))),
+  }));
 
 // Voters with logs as in the paper.
 
@@ -190,14 +225,16 @@ const withinATermRows: readonly Row[] = [
     holds: { currentTerm: 4, log: logOf(1, 2, 4) },
     message: asks('S5', 4, logOf(1, 3)),
     voteGranted: false,
-    because: 'The candidate asks in term 4, but its log ends in term 3. Logs are compared by the terms of their last entries.',
+    because:
+      'The candidate asks in term 4, but its log ends in term 3. Logs are compared by the terms of their last entries.',
   }),
   row({
     name: 'term 4 has a leader already, whose entry is here; a candidate of term 4 with 1 3 3 3 asks',
     holds: { currentTerm: 4, log: logOf(1, 2, 4) },
     message: asks('S5', 4, logOf(1, 3, 3, 3)),
     voteGranted: false,
-    because: 'The candidate asks in term 4 and has the longer log, but that ends in term 3. Logs are compared by the terms of their last entries.',
+    because:
+      'The candidate asks in term 4 and has the longer log, but that ends in term 3. Logs are compared by the terms of their last entries.',
   }),
   row({
     name: 'nobody has written anything yet',
@@ -245,20 +282,35 @@ const afterAnswers: readonly Row[] = [
     candidate5,
     ['S2', 'S3', 'S4'].map((from) => answered(from, 5, refusal5, alike)),
   ),
-  spentRow('a candidate of term 5 hears a vote of term 4, and is asked', candidate5, [answered('S2', 4, { term: 4, voteGranted: true }, alike)]),
+  spentRow('a candidate of term 5 hears a vote of term 4, and is asked', candidate5, [
+    answered('S2', 4, { term: 4, voteGranted: true }, alike),
+  ]),
   spentRow('a candidate of term 5 gets a vote, and is asked', candidate5, [answered('S2', 5, vote5, alike)]),
   spentRow(
     'a candidate of term 5 gets the votes of a majority, and is asked',
     candidate5,
     ['S2', 'S4'].map((from) => answered(from, 5, vote5, alike)),
   ),
-  spentRow('the leader of term 5 hears one more vote, and is asked', { role: 'leader', votesGranted: ['S1', 'S2', 'S4'] }, [answered('S5', 5, vote5, alike)]),
-  spentRow('the leader of term 5 hears a late refusal, and is asked', { role: 'leader', votesGranted: ['S1', 'S2', 'S4'] }, [answered('S5', 5, refusal5, alike)]),
-  spentRow('a server that lost in term 5 hears a late vote, and is asked', { role: 'follower' }, [answered('S2', 5, vote5, alike)]),
-  spentRow('a server that lost in term 5 hears a late refusal, and is asked', { role: 'follower' }, [answered('S2', 5, refusal5, alike)]),
+  spentRow(
+    'the leader of term 5 hears one more vote, and is asked',
+    { role: 'leader', votesGranted: ['S1', 'S2', 'S4'] },
+    [answered('S5', 5, vote5, alike)],
+  ),
+  spentRow(
+    'the leader of term 5 hears a late refusal, and is asked',
+    { role: 'leader', votesGranted: ['S1', 'S2', 'S4'] },
+    [answered('S5', 5, refusal5, alike)],
+  ),
+  spentRow('a server that lost in term 5 hears a late vote, and is asked', { role: 'follower' }, [
+    answered('S2', 5, vote5, alike),
+  ]),
+  spentRow('a server that lost in term 5 hears a late refusal, and is asked', { role: 'follower' }, [
+    answered('S2', 5, refusal5, alike),
+  ]),
 ];
 
-const wouldVoteIn5 = (...voters: readonly NodeId[]): readonly Call[] => voters.map((from) => polled(from, asks('S1', 5, alike)));
+const wouldVoteIn5 = (...voters: readonly NodeId[]): readonly Call[] =>
+  voters.map((from) => polled(from, asks('S1', 5, alike)));
 
 /** Code with stickiness may refuse everybody right after its start. */
 const LONG_AFTER_MS = 1000;
@@ -266,11 +318,17 @@ const LONG_AFTER_MS = 1000;
 const votedWhilePolling: Row = {
   name: 'S1 asks for pre-votes for term 5, is asked by S4 in term 5, and then gets its pre-votes',
   state: { currentTerm: 4, log: alike },
-  calls: [stands, asked(asks('S4', 5, alike)), ...wouldVoteIn5('S2', 'S3')].map((call) => ({ ...call, atMs: LONG_AFTER_MS, mayWait: true })),
+  calls: [stands, asked(asks('S4', 5, alike)), ...wouldVoteIn5('S2', 'S3')].map((call) => ({
+    ...call,
+    atMs: LONG_AFTER_MS,
+    mayWait: true,
+  })),
   judge: (outcomes) => {
     const { currentTerm, votedFor } = (outcomes.at(-1) as CallOutcome).state;
     const hasVoted = outcomes[1]?.state.votedFor === 'S4';
-    return hasVoted && currentTerm === 5 && votedFor !== 'S4' ? `it voted for S4 in term 5, and now votedFor is ${votedFor}` : undefined;
+    return hasVoted && currentTerm === 5 && votedFor !== 'S4'
+      ? `it voted for S4 in term 5, and now votedFor is ${votedFor}`
+      : undefined;
   },
   because: 'The vote of term 5 was spent while the pre-votes were under way. They come too late for that term.',
 };
@@ -349,7 +407,8 @@ test('gives one vote a term', () =>
         message: asks('S1', 5, alike),
         voteGranted: false,
         leaves: { currentTerm: 5, votedFor: 'S2' },
-        because: 'It is a follower now, but its vote of term 5 went to itself. A vote belongs to the term, not to the role.',
+        because:
+          'It is a follower now, but its vote of term 5 went to itself. A vote belongs to the term, not to the role.',
       }),
       row({
         name: 'the leader of term 5 is asked in term 5',
@@ -382,7 +441,6 @@ test('gives one vote a term', () =>
     preVoteRows: [votedWhilePolling],
   }));
 
-
 // Later terms.
 
 /** Asked in a later term, and refused for its log. */
@@ -403,7 +461,9 @@ const ledByS3: Partial<RaftState> = { currentTerm: 3, votedFor: 'S3', leaderId: 
 
 function stillFollowsS3(outcomes: readonly CallOutcome[]): string | undefined {
   const state = outcomes.at(-1)?.state;
-  return state?.currentTerm !== 3 && state?.leaderId === 'S3' ? `in term ${state.currentTerm} it takes S3 for the leader` : undefined;
+  return state?.currentTerm !== 3 && state?.leaderId === 'S3'
+    ? `in term ${state.currentTerm} it takes S3 for the leader`
+    : undefined;
 }
 
 function termNeverFalls(outcomes: readonly CallOutcome[]): string | undefined {
@@ -416,21 +476,41 @@ function termNeverFalls(outcomes: readonly CallOutcome[]): string | undefined {
 function tells(term: Term): NonNullable<Row['judge']> {
   return (outcomes) => {
     const reply = outcomes.at(-1)?.result as RequestVoteReply | undefined;
-    return reply?.term === term ? undefined : `the answer carries term ${String(reply?.term)}, where currentTerm is ${term}`;
+    return reply?.term === term
+      ? undefined
+      : `the answer carries term ${String(reply?.term)}, where currentTerm is ${term}`;
   };
 }
 
 /** Whether a follower that has just heard from its leader keeps its term when it is asked. Thesis §4.2.3. */
 async function isSticky(): Promise<boolean> {
-  const [outcome] = await results({ rule: raftRules.terms, self: 'S2', state: { ...ledByS3, heardAtMs: LONG_AFTER_MS - 1 }, calls: [{ ...asked(asks('S1', 5, alike)), atMs: LONG_AFTER_MS }] });
+  const [outcome] = await results({
+    rule: raftRules.terms,
+    self: 'S2',
+    state: { ...ledByS3, heardAtMs: LONG_AFTER_MS - 1 },
+    calls: [{ ...asked(asks('S1', 5, alike)), atMs: LONG_AFTER_MS }],
+  });
   return outcome?.state.currentTerm === 3;
 }
 
 /** Where followers stick to their leader, the leader may stick to itself. */
 function leaderAskedRow(mayStay: boolean): Row {
-  const holds: Partial<RaftState> = { currentTerm: 3, role: 'leader', votedFor: 'S2', votesGranted: ['S2', 'S3', 'S4'], log: alike };
+  const holds: Partial<RaftState> = {
+    currentTerm: 3,
+    role: 'leader',
+    votedFor: 'S2',
+    votesGranted: ['S2', 'S3', 'S4'],
+    log: alike,
+  };
   const name = 'the leader of term 3 is asked in term 5 by a candidate with 1';
-  if (!mayStay) return adoptedRow(name, holds, 5, logOf(1), 'Term 3 is over, and with it this leadership, though the candidate gets no vote.');
+  if (!mayStay)
+    return adoptedRow(
+      name,
+      holds,
+      5,
+      logOf(1),
+      'Term 3 is over, and with it this leadership, though the candidate gets no vote.',
+    );
   return row({
     name,
     holds,
@@ -440,9 +520,12 @@ function leaderAskedRow(mayStay: boolean): Row {
       const { role, currentTerm, votedFor } = (outcomes.at(-1) as CallOutcome).state;
       const stays = role === 'leader' && currentTerm === 3 && votedFor === 'S2';
       const follows = role === 'follower' && currentTerm === 5 && votedFor === null;
-      return stays || follows ? tells(currentTerm)(outcomes) : `role ${role}, currentTerm ${currentTerm}, votedFor ${votedFor}`;
+      return stays || follows
+        ? tells(currentTerm)(outcomes)
+        : `role ${role}, currentTerm ${currentTerm}, votedFor ${votedFor}`;
     },
-    because: 'With stickiness a leader may refuse and change nothing. If it adopts term 5, it is a follower that has not voted.',
+    because:
+      'With stickiness a leader may refuse and change nothing. If it adopts term 5, it is a follower that has not voted.',
   });
 }
 
@@ -450,9 +533,27 @@ test('adopts a later term, whatever becomes of the vote', async () =>
   tableWithCandidacies({
     rule: raftRules.terms,
     rows: [
-      adoptedRow('a follower of term 9 with 1 2 is asked in term 10 by a candidate with 1', { currentTerm: 9, log: alike }, 10, logOf(1), 'The log is not good enough for the vote, but term 10 has begun all the same: whoever acts in term 9 is behind.'),
-      adoptedRow('a follower of term 3 that has voted is asked in term 5 by a candidate with 1', { currentTerm: 3, votedFor: 'S3', log: alike }, 5, logOf(1), 'Term 5 has begun, and in it no vote has been given yet: that of term 3 has nothing to do with it.'),
-      adoptedRow('a candidate of term 3 is asked in term 4 by a candidate with 1', { currentTerm: 3, role: 'candidate', votedFor: 'S2', votesGranted: ['S2'], log: alike }, 4, logOf(1), 'Term 3 is over, and with it this candidacy. The vote of term 4 is still to be given.'),
+      adoptedRow(
+        'a follower of term 9 with 1 2 is asked in term 10 by a candidate with 1',
+        { currentTerm: 9, log: alike },
+        10,
+        logOf(1),
+        'The log is not good enough for the vote, but term 10 has begun all the same: whoever acts in term 9 is behind.',
+      ),
+      adoptedRow(
+        'a follower of term 3 that has voted is asked in term 5 by a candidate with 1',
+        { currentTerm: 3, votedFor: 'S3', log: alike },
+        5,
+        logOf(1),
+        'Term 5 has begun, and in it no vote has been given yet: that of term 3 has nothing to do with it.',
+      ),
+      adoptedRow(
+        'a candidate of term 3 is asked in term 4 by a candidate with 1',
+        { currentTerm: 3, role: 'candidate', votedFor: 'S2', votesGranted: ['S2'], log: alike },
+        4,
+        logOf(1),
+        'Term 3 is over, and with it this candidacy. The vote of term 4 is still to be given.',
+      ),
       leaderAskedRow(await isSticky()),
       row({
         name: 'a follower of term 3 is asked in term 5 by a candidate with the same log',
@@ -500,7 +601,8 @@ test('adopts a later term, whatever becomes of the vote', async () =>
         state: { currentTerm: 5, role: 'leader', votedFor: 'S1', votesGranted: ['S1', 'S2', 'S4'], log: alike },
         calls: [answered('S5', 5, { term: 7, voteGranted: false }, alike)],
         leaves: { currentTerm: 7, role: 'follower', votedFor: null },
-        because: 'It needs no more votes, but the answer carries a later term: term 5 is over, and with it this leadership.',
+        because:
+          'It needs no more votes, but the answer carries a later term: term 5 is over, and with it this leadership.',
       },
       {
         name: 'S3 led term 3; a candidate with 1 asks in term 5',
@@ -516,7 +618,8 @@ test('adopts a later term, whatever becomes of the vote', async () =>
         state: { ...ledByS3, heardAtMs: LONG_AFTER_MS - 160 },
         calls: [{ ...asked(asks('S1', 4, alike)), atMs: LONG_AFTER_MS }],
         returns: { term: 4, voteGranted: true },
-        because: 'Stickiness ends with the shortest election timeout, 150 ms. After that, a server may have missed the leader with good reason.',
+        because:
+          'Stickiness ends with the shortest election timeout, 150 ms. After that, a server may have missed the leader with good reason.',
       },
       {
         name: 'S3 led term 3; an answer carries term 7',
@@ -537,7 +640,11 @@ test('adopts a later term, whatever becomes of the vote', async () =>
       {
         name: 'S1 asks for pre-votes for term 5; S4 refuses in term 7, and then two others say yes',
         state: { currentTerm: 4, log: alike },
-        calls: [stands, polled('S4', asks('S1', 5, alike), { term: 7, voteGranted: false }), ...wouldVoteIn5('S2', 'S3')],
+        calls: [
+          stands,
+          polled('S4', asks('S1', 5, alike), { term: 7, voteGranted: false }),
+          ...wouldVoteIn5('S2', 'S3'),
+        ],
         judge: termNeverFalls,
         because: 'Whoever has adopted term 7 can’t go back to term 5, whatever the others said about it.',
       },
@@ -654,7 +761,8 @@ test('counts servers, not answers', () =>
         state: { currentTerm: 5, votedFor: 'S1', log: alike, ...candidate5 },
         calls: [answered('S2', 5, refusal5, alike)],
         leaves: { currentTerm: 5, role: 'candidate' },
-        because: 'Two more votes make a majority of five, and three servers may still give theirs. A refusal in the same term doesn’t end the candidacy.',
+        because:
+          'Two more votes make a majority of five, and three servers may still give theirs. A refusal in the same term doesn’t end the candidacy.',
       },
       {
         name: 'S2 refuses, and the answer comes three times',
@@ -669,7 +777,8 @@ test('counts servers, not answers', () =>
         state: { currentTerm: 4, log: alike },
         calls: [{ call: 'startElection' }],
         leaves: { currentTerm: 5, role: 'leader' },
-        because: 'Its own vote is one of one: more than half of all servers. Nobody is there to answer, so nothing else will make it the leader.',
+        because:
+          'Its own vote is one of one: more than half of all servers. Nobody is there to answer, so nothing else will make it the leader.',
       },
     ],
     preVoteRows: [
@@ -678,7 +787,8 @@ test('counts servers, not answers', () =>
         state: { currentTerm: 4, log: alike },
         calls: [stands, ...wouldVoteIn5('S2', 'S3', 'S4', 'S5')],
         judge: doesNotLead,
-        because: 'A pre-vote promises nothing, even if it arrives when the election has begun. Its sender may still vote for somebody else.',
+        because:
+          'A pre-vote promises nothing, even if it arrives when the election has begun. Its sender may still vote for somebody else.',
       },
     ],
   }));

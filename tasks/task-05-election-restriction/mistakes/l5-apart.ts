@@ -7,13 +7,18 @@ function wantsBoth({ wrongVotes: wrong }: Evidence): boolean {
 
 /** A log that is behind in one of the two gets the vote for the other. */
 function wantsEither({ wrongVotes: wrong }: Evidence): boolean {
-  return wrong.every(({ granted }) => granted) && wrong.some(({ byTerm, byLength }) => byTerm < 0 && byLength > 0) && !wrong.some(({ byTerm, byLength }) => byTerm < 0 && byLength < 0);
+  return (
+    wrong.every(({ granted }) => granted) &&
+    wrong.some(({ byTerm, byLength }) => byTerm < 0 && byLength > 0) &&
+    !wrong.some(({ byTerm, byLength }) => byTerm < 0 && byLength < 0)
+  );
 }
 
 export const mistake: Mistake = {
   id: 'L5-APART',
   title: 'last term and log length are compared separately, not one after the other',
-  symptom: 'With “and” between the two comparisons, a log that ends in a later term is refused because it is shorter, and perhaps no server can win. With “or”, a long log with an old last term wins, and overwrites committed entries.',
+  symptom:
+    'With “and” between the two comparisons, a log that ends in a later term is refused because it is shorter, and perhaps no server can win. With “or”, a long log with an old last term wins, and overwrites committed entries.',
   why: '“At least as up-to-date” sounds like two conditions. But the length counts only if the last terms are equal.',
   fix: 'If the last terms differ, let them decide. Compare the lengths only if they are equal.',
   hints: [
@@ -24,7 +29,17 @@ export const mistake: Mistake = {
   source: 'Raft §5.4.1',
   spoils: ['isUpToDate'],
   signs: [
-    { kind: 'test', weight: 4, says: 'logs with a later last term are refused where they are shorter, and only there', seen: wantsBoth },
-    { kind: 'test', weight: 4, says: 'longer logs with an earlier last term get the vote, and those with a later one do as well', seen: wantsEither },
+    {
+      kind: 'test',
+      weight: 4,
+      says: 'logs with a later last term are refused where they are shorter, and only there',
+      seen: wantsBoth,
+    },
+    {
+      kind: 'test',
+      weight: 4,
+      says: 'longer logs with an earlier last term get the vote, and those with a later one do as well',
+      seen: wantsEither,
+    },
   ],
 };

@@ -5,7 +5,8 @@ const counting = 'counts servers, not answers';
 export const mistake: Mistake = {
   id: 'L5-COUNT-REPLIES',
   title: 'the candidate counts replies, not the servers that voted for it in this term',
-  symptom: 'A candidate becomes leader without a majority: it counts one vote twice, votes from an earlier term, or refusals.',
+  symptom:
+    'A candidate becomes leader without a majority: it counts one vote twice, votes from an earlier term, or refusals.',
   why: 'A counter that goes up with each reply is the shortest code, and it works as long as the network neither duplicates nor delays a vote.',
   fix: 'Keep the set of servers that granted you their vote in the current term, start it again with each candidacy, and compare its size with the majority.',
   hints: [
@@ -28,7 +29,8 @@ export const mistake: Mistake = {
       says: 'a server began to lead with the votes of too few servers in that term',
       seen: ({ votes }) =>
         votes.wins.some(
-          ({ before, votes: count, answers, servers }) => before.role !== 'leader' && 2 * count < servers && 2 * (answers + 1) > servers,
+          ({ before, votes: count, answers, servers }) =>
+            before.role !== 'leader' && 2 * count < servers && 2 * (answers + 1) > servers,
         ),
     },
     {
@@ -37,15 +39,26 @@ export const mistake: Mistake = {
       says: 'what counts as a majority is wrong already',
       seen: ({ rows }) => rows({ test: counting, name: /alone grants|of four|of six/ }).length > 0,
     },
-    { kind: 'test', weight: -3, says: 'those who have a majority don’t win', seen: ({ failed }) => failed('elects a leader where all logs are equal') },
+    {
+      kind: 'test',
+      weight: -3,
+      says: 'those who have a majority don’t win',
+      seen: ({ failed }) => failed('elects a leader where all logs are equal'),
+    },
     {
       kind: 'code',
       weight: 1,
       says: 'each reply raises a counter',
-      find: (code) => code.in('onVoteReply').writes('votes', 'votesGranted.length').find(({ operator }) => operator === '++' || operator === '+='),
+      find: (code) =>
+        code
+          .in('onVoteReply')
+          .writes('votes', 'votesGranted.length')
+          .find(({ operator }) => operator === '++' || operator === '+='),
       examples: {
         wrong: ['export function onVoteReply(s, { reply }, ctx) { if (reply.voteGranted) s.own.votes++; }'],
-        right: ['export function onVoteReply(s, { from, reply }, ctx) { if (!s.votesGranted.includes(from)) s.votesGranted.push(from); }'],
+        right: [
+          'export function onVoteReply(s, { from, reply }, ctx) { if (!s.votesGranted.includes(from)) s.votesGranted.push(from); }',
+        ],
       },
     },
   ],

@@ -27,13 +27,15 @@ export const mistake: Mistake = {
       weight: 4,
       says: 'half of four or six servers make a leader; of five, only a majority does',
       seen: ({ rows }) =>
-        rows({ test: counting, name: /of four|of six/, got: /^it leads/ }).length > 0 && rows({ test: counting, name: 'of five servers' }).length === 0,
+        rows({ test: counting, name: /of four|of six/, got: /^it leads/ }).length > 0 &&
+        rows({ test: counting, name: 'of five servers' }).length === 0,
     },
     {
       kind: 'trace',
       weight: 3,
       says: 'a server began to lead with the votes of just half of the servers',
-      seen: ({ votes }) => votes.wins.some(({ votes: count, answers, servers }) => 2 * count === servers && answers < count),
+      seen: ({ votes }) =>
+        votes.wins.some(({ votes: count, answers, servers }) => 2 * count === servers && answers < count),
     },
     {
       kind: 'code',
@@ -45,7 +47,9 @@ export const mistake: Mistake = {
           "export function onVoteReply(s, { from }, ctx) { if (s.votesGranted.length > ctx.peers.length / 2) s.role = 'leader'; }",
           "export function onVoteReply(s, { from }, { peers }) { if (peers.length / 2 < s.votesGranted.length) s.role = 'leader'; }",
         ],
-        right: ["export function onVoteReply(s, { from }, ctx) { if (s.votesGranted.length > (ctx.peers.length + 1) / 2) s.role = 'leader'; }"],
+        right: [
+          "export function onVoteReply(s, { from }, ctx) { if (s.votesGranted.length > (ctx.peers.length + 1) / 2) s.role = 'leader'; }",
+        ],
       },
     },
   ],

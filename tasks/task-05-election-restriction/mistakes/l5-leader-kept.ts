@@ -3,7 +3,8 @@ import type { Mistake } from '#mistake';
 export const mistake: Mistake = {
   id: 'L5-LEADER-KEPT',
   title: 'in a new term, leaderId still names the leader of an earlier one',
-  symptom: 'After a change of term a server still names the old leader. It sends clients to a server that is down, or that no longer leads.',
+  symptom:
+    'After a change of term a server still names the old leader. It sends clients to a server that is down, or that no longer leads.',
   why: 'No vote depends on leaderId, so elections work without it. When a term begins, one thinks of the term, the vote and the role.',
   fix: 'Set leaderId to null wherever a new term begins: on a request, on a reply, and in your own candidacy.',
   hints: [

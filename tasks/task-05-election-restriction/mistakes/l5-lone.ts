@@ -20,6 +20,11 @@ export const mistake: Mistake = {
       says: 'the only server of a cluster stands for election, and remains a candidate',
       seen: ({ rows }) => rows({ name: 'the only server of a cluster' }).some(({ value }) => value === 'candidate'),
     },
-    { kind: 'test', weight: -3, says: 'larger clusters elect nobody either', seen: ({ failed }) => failed('elects a leader where all logs are equal') },
+    {
+      kind: 'test',
+      weight: -3,
+      says: 'larger clusters elect nobody either',
+      seen: ({ failed }) => failed('elects a leader where all logs are equal'),
+    },
   ],
 };

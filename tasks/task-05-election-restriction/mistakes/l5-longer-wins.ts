@@ -1,14 +1,17 @@
 import type { Evidence, Mistake } from '#mistake';
 
 function lengthDecides({ wrongVotes: wrong }: Evidence): boolean {
-  const isExplained = wrong.every(({ granted, byTerm, byLength }) => (granted ? byTerm < 0 && byLength >= 0 : byTerm > 0 && byLength <= 0));
+  const isExplained = wrong.every(({ granted, byTerm, byLength }) =>
+    granted ? byTerm < 0 && byLength >= 0 : byTerm > 0 && byLength <= 0,
+  );
   return isExplained && wrong.some(({ granted }) => granted) && wrong.some(({ granted }) => !granted);
 }
 
 export const mistake: Mistake = {
   id: 'L5-LONGER-WINS',
   title: 'the longer log wins, whatever its last term',
-  symptom: 'A server with many uncommitted entries wins an election, and overwrites committed entries that a shorter log had.',
+  symptom:
+    'A server with many uncommitted entries wins an election, and overwrites committed entries that a shorter log had.',
   why: '“Up-to-date” sounds like “has more”. As long as all entries come from one leader, it is the same.',
   fix: 'Let the later last term win, and compare the lengths only where the last terms are equal.',
   hints: [
@@ -30,12 +33,18 @@ export const mistake: Mistake = {
       weight: 1,
       says: 'the lengths decide before the terms were compared',
       find: (code) => {
-        const lengths = code.comparisons.filter(({ left, right }) => left.reads('lastLogIndex') && right.reads('lastLogIndex'));
-        const hasTerms = code.comparisons.some(({ left, right }) => left.reads('lastLogTerm') && right.reads('lastLogTerm'));
+        const lengths = code.comparisons.filter(
+          ({ left, right }) => left.reads('lastLogIndex') && right.reads('lastLogIndex'),
+        );
+        const hasTerms = code.comparisons.some(
+          ({ left, right }) => left.reads('lastLogTerm') && right.reads('lastLogTerm'),
+        );
         return hasTerms ? undefined : lengths[0];
       },
       examples: {
-        wrong: ['export function isUpToDate(candidate, voter) { return candidate.lastLogIndex >= voter.lastLogIndex; }'],
+        wrong: [
+          'export function isUpToDate(candidate, voter) { return candidate.lastLogIndex >= voter.lastLogIndex; }',
+        ],
         right: [
           'export function isUpToDate(candidate, voter) { return candidate.lastLogTerm === voter.lastLogTerm ? candidate.lastLogIndex >= voter.lastLogIndex : candidate.lastLogTerm > voter.lastLogTerm; }',
         ],

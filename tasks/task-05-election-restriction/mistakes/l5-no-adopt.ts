@@ -2,14 +2,16 @@ import type { Evidence, Mistake, WrongRow } from '#mistake';
 
 const adopting = 'adopts a later term, whatever becomes of the vote';
 
-const isBehind = ({ about, value, should }: WrongRow): boolean => about === 'the state afterwards, currentTerm' && Number(value) < Number(should);
+const isBehind = ({ about, value, should }: WrongRow): boolean =>
+  about === 'the state afterwards, currentTerm' && Number(value) < Number(should);
 
 const behind = ({ rows }: Evidence): readonly WrongRow[] => rows({ test: adopting }).filter(isBehind);
 
 export const mistake: Mistake = {
   id: 'L5-NO-ADOPT',
   title: 'a later term is not adopted when the vote is refused',
-  symptom: 'Servers stay in old terms. The server with the better log refuses, stays in its old term, and is then refused itself by those that know the later one. Elections drag on.',
+  symptom:
+    'Servers stay in old terms. The server with the better log refuses, stays in its old term, and is then refused itself by those that know the later one. Elections drag on.',
   why: 'Refusing sounds like doing nothing: the function checks the log first, and returns. Or a reply without a vote is ignored, and the term in it too.',
   fix: 'Adopt a later term first, on every request and every reply. Check the log and the vote after that.',
   hints: [
@@ -20,7 +22,12 @@ export const mistake: Mistake = {
   source: 'Raft §5.1, Fig. 2 (rules for all servers)',
   spoils: ['onRequestVote', 'onVoteReply'],
   signs: [
-    { kind: 'test', weight: 3, says: 'a server that refuses, or is refused, stays in its earlier term', seen: (evidence) => behind(evidence).length > 0 },
+    {
+      kind: 'test',
+      weight: 3,
+      says: 'a server that refuses, or is refused, stays in its earlier term',
+      seen: (evidence) => behind(evidence).length > 0,
+    },
     {
       kind: 'code',
       weight: 1,
@@ -32,8 +39,12 @@ export const mistake: Mistake = {
         return handler.reads('reply.term') || handler.writes('currentTerm').length > 0 ? undefined : handler;
       },
       examples: {
-        wrong: ["export function onVoteReply(s, { from, request, reply }, ctx) { if (request.term !== s.currentTerm || !reply.voteGranted) return; s.role = 'leader'; }"],
-        right: ['export function onVoteReply(s, { reply }, ctx) { if (reply.term > s.currentTerm) { s.currentTerm = reply.term; } }'],
+        wrong: [
+          "export function onVoteReply(s, { from, request, reply }, ctx) { if (request.term !== s.currentTerm || !reply.voteGranted) return; s.role = 'leader'; }",
+        ],
+        right: [
+          'export function onVoteReply(s, { reply }, ctx) { if (reply.term > s.currentTerm) { s.currentTerm = reply.term; } }',
+        ],
       },
     },
   ],

@@ -5,7 +5,8 @@ const waiting = 'puts its own election off when it has given its vote';
 export const mistake: Mistake = {
   id: 'L5-NO-WAIT',
   title: 'granting a vote doesn’t reset the election timer',
-  symptom: 'A server votes for a candidate, and a moment later starts its own election in a new term. Elections that were nearly won are lost.',
+  symptom:
+    'A server votes for a candidate, and a moment later starts its own election in a new term. Elections that were nearly won are lost.',
   why: 'The election timer seems to belong to heartbeats alone, and those reset it elsewhere.',
   fix: 'Reset the election timer when you grant a vote.',
   hints: [

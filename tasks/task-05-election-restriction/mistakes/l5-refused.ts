@@ -3,7 +3,8 @@ import type { Mistake } from '#mistake';
 export const mistake: Mistake = {
   id: 'L5-REFUSED',
   title: 'one refusal ends the candidacy',
-  symptom: 'A candidate that has the votes of a majority doesn’t lead, because another server refused first. Elections have to be repeated.',
+  symptom:
+    'A candidate that has the votes of a majority doesn’t lead, because another server refused first. Elections have to be repeated.',
   why: 'A refusal sounds like a lost election, and a candidate that loses becomes a follower. But only a refusal with a later term ends the candidacy.',
   fix: 'Ignore a refusal of your own term, and stay a candidate.',
   hints: [
@@ -20,6 +21,11 @@ export const mistake: Mistake = {
       says: 'a candidate that is refused in its own term becomes a follower',
       seen: ({ rows }) => rows({ name: 'S2 refuses, and three others' }).some(({ value }) => value === 'follower'),
     },
-    { kind: 'test', weight: -4, says: 'its vote, too, is forgotten then', seen: ({ rows }) => rows({ test: 'gives one vote a term' }).length > 0 },
+    {
+      kind: 'test',
+      weight: -4,
+      says: 'its vote, too, is forgotten then',
+      seen: ({ rows }) => rows({ test: 'gives one vote a term' }).length > 0,
+    },
   ],
 };

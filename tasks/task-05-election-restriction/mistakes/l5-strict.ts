@@ -4,7 +4,9 @@ import type { Evidence, Mistake } from '#mistake';
 function refusesTies({ rows }: Evidence): boolean {
   const wrong = rows().flatMap(({ name, value, should }) => {
     const ends = /(index \d+, term \d+) asks (index \d+, term \d+)/.exec(name);
-    return ends && typeof value === 'boolean' && typeof should === 'boolean' ? [{ isTie: ends[1] === ends[2], granted: value }] : [];
+    return ends && typeof value === 'boolean' && typeof should === 'boolean'
+      ? [{ isTie: ends[1] === ends[2], granted: value }]
+      : [];
   });
   return wrong.length > 0 && wrong.every(({ isTie, granted }) => isTie && !granted);
 }
@@ -23,15 +25,28 @@ export const mistake: Mistake = {
   source: 'Raft §5.4.1, Fig. 2 (RequestVote RPC, receiver 2)',
   spoils: ['isUpToDate', 'onRequestVote'],
   signs: [
-    { kind: 'test', weight: 4, says: 'candidates whose logs end as the voter’s does are refused, and nobody else wrongly', seen: refusesTies },
+    {
+      kind: 'test',
+      weight: 4,
+      says: 'candidates whose logs end as the voter’s does are refused, and nobody else wrongly',
+      seen: refusesTies,
+    },
     {
       kind: 'code',
       weight: 1,
       says: 'the last indices are compared strictly',
-      find: (code) => code.in('isUpToDate').compares(['$0.lastLogIndex'], ['$1.lastLogIndex']).find(({ operator }) => operator === '>'),
+      find: (code) =>
+        code
+          .in('isUpToDate')
+          .compares(['$0.lastLogIndex'], ['$1.lastLogIndex'])
+          .find(({ operator }) => operator === '>'),
       examples: {
-        wrong: ['export function isUpToDate(a, b) { return a.lastLogTerm > b.lastLogTerm || (a.lastLogTerm === b.lastLogTerm && a.lastLogIndex > b.lastLogIndex); }'],
-        right: ['export function isUpToDate(a, b) { return a.lastLogTerm > b.lastLogTerm || (a.lastLogTerm === b.lastLogTerm && a.lastLogIndex >= b.lastLogIndex); }'],
+        wrong: [
+          'export function isUpToDate(a, b) { return a.lastLogTerm > b.lastLogTerm || (a.lastLogTerm === b.lastLogTerm && a.lastLogIndex > b.lastLogIndex); }',
+        ],
+        right: [
+          'export function isUpToDate(a, b) { return a.lastLogTerm > b.lastLogTerm || (a.lastLogTerm === b.lastLogTerm && a.lastLogIndex >= b.lastLogIndex); }',
+        ],
       },
     },
   ],

@@ -13,8 +13,11 @@ function takesTermOfCandidacy(evidence: Evidence): boolean {
   const inLastTerm = evidence.rows({ test: voting, name: /a candidate of term 4 with/ });
   const [only] = inLastTerm;
   const wrong = evidence.wrongVotes;
-  const isAnyWhoAsks = wrong.every(({ granted }) => granted) && wrong.some(({ byTerm, byLength }) => byTerm < 0 && byLength < 0);
-  return isAnyWhoAsks && evidence.passed(comparing) && inLastTerm.length === 1 && /with 1 3 3 3 asks/.test(only?.name ?? '');
+  const isAnyWhoAsks =
+    wrong.every(({ granted }) => granted) && wrong.some(({ byTerm, byLength }) => byTerm < 0 && byLength < 0);
+  return (
+    isAnyWhoAsks && evidence.passed(comparing) && inLastTerm.length === 1 && /with 1 3 3 3 asks/.test(only?.name ?? '')
+  );
 }
 
 export const mistake: Mistake = {
@@ -53,7 +56,9 @@ export const mistake: Mistake = {
       },
       examples: {
         wrong: ['export function isUpToDate(candidate, voter) { return candidate.lastLogTerm >= voter.lastLogTerm; }'],
-        right: ['export function isUpToDate(a, b) { return a.lastLogTerm > b.lastLogTerm || (a.lastLogTerm === b.lastLogTerm && a.lastLogIndex >= b.lastLogIndex); }'],
+        right: [
+          'export function isUpToDate(a, b) { return a.lastLogTerm > b.lastLogTerm || (a.lastLogTerm === b.lastLogTerm && a.lastLogIndex >= b.lastLogIndex); }',
+        ],
       },
     },
   ],

@@ -2,20 +2,24 @@ import type { Evidence, Mistake, WrongRow } from '#mistake';
 
 const voting = 'gives one vote a term';
 
-const gaveAgain = ({ about, value, should }: WrongRow): boolean => about.endsWith('voteGranted') && value === true && should === false;
+const gaveAgain = ({ about, value, should }: WrongRow): boolean =>
+  about.endsWith('voteGranted') && value === true && should === false;
 const tookBack = ({ about, value }: WrongRow): boolean => about === 'the state afterwards, votedFor' && value === null;
 
 /** The vote is looked at, and is missing where it was given before: not simply ignored. */
 function forgets({ rows }: Evidence): boolean {
   const wrong = rows({ test: voting }).filter(({ name }) => !/^S1 asks|^S1 has|^S3 had|^no vote/.test(name));
-  const isIgnored = wrong.some((row) => gaveAgain(row) && row.name === 'S3 has the vote of term 5, and S1 asks in term 5');
+  const isIgnored = wrong.some(
+    (row) => gaveAgain(row) && row.name === 'S3 has the vote of term 5, and S1 asks in term 5',
+  );
   return wrong.some(tookBack) || (!isIgnored && wrong.some((row) => gaveAgain(row) && !row.name.endsWith('term 4')));
 }
 
 export const mistake: Mistake = {
   id: 'L5-VOTE-FORGOTTEN',
   title: 'a server forgets its vote, or treats it as free, before the term is over',
-  symptom: 'A server votes, perhaps for itself, then wins, loses or is refused, and votes a second time in the same term. That makes two leaders of one term possible.',
+  symptom:
+    'A server votes, perhaps for itself, then wins, loses or is refused, and votes a second time in the same term. That makes two leaders of one term possible.',
   why: 'Stepping down looks like a fresh start, so votedFor is cleared along with the role. Or the check for a later term lets an equal one through.',
   fix: 'Clear votedFor in one place only: where currentTerm rises.',
   hints: [
@@ -33,24 +37,39 @@ export const mistake: Mistake = {
       says: 'a server’s vote changed while its term stayed the same',
       seen: ({ votes }) => votes.forgotten.length > 0,
     },
-    { kind: 'test', weight: -3, says: 'the vote is not looked at in the first place', seen: (evidence) => evidence.failed(voting) && !forgets(evidence) },
+    {
+      kind: 'test',
+      weight: -3,
+      says: 'the vote is not looked at in the first place',
+      seen: (evidence) => evidence.failed(voting) && !forgets(evidence),
+    },
     {
       kind: 'test',
       weight: -4,
       says: 'votes are refused that should be given',
-      seen: ({ rows }) => rows().some(({ about, value, should }) => about.endsWith('voteGranted') && value === false && should === true),
+      seen: ({ rows }) =>
+        rows().some(({ about, value, should }) => about.endsWith('voteGranted') && value === false && should === true),
     },
     {
       kind: 'code',
       weight: 1,
       says: 'an equal term counts as a later one',
       find: (code) =>
-        [...code.in('onRequestVote').compares(['term'], ['currentTerm']), ...code.in('onVoteReply').compares(['term'], ['currentTerm'])].find(
-          (comparison) => comparison.operator === '>=' && code.writes('votedFor').some(({ guards }) => guards.some(({ line }) => line === comparison.line)),
+        [
+          ...code.in('onRequestVote').compares(['term'], ['currentTerm']),
+          ...code.in('onVoteReply').compares(['term'], ['currentTerm']),
+        ].find(
+          (comparison) =>
+            comparison.operator === '>=' &&
+            code.writes('votedFor').some(({ guards }) => guards.some(({ line }) => line === comparison.line)),
         ),
       examples: {
-        wrong: ['export function onRequestVote(s, m, ctx) { if (m.term >= s.currentTerm) { s.currentTerm = m.term; s.votedFor = null; } }'],
-        right: ['export function onRequestVote(s, m, ctx) { if (m.term > s.currentTerm) { s.currentTerm = m.term; s.votedFor = null; } }'],
+        wrong: [
+          'export function onRequestVote(s, m, ctx) { if (m.term >= s.currentTerm) { s.currentTerm = m.term; s.votedFor = null; } }',
+        ],
+        right: [
+          'export function onRequestVote(s, m, ctx) { if (m.term > s.currentTerm) { s.currentTerm = m.term; s.votedFor = null; } }',
+        ],
       },
     },
   ],

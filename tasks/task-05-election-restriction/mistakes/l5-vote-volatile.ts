@@ -3,7 +3,8 @@ import type { Evidence, Mistake } from '#mistake';
 const writing = 'writes its vote to disk before it answers';
 
 /** It is a vote that isn't written, and not only the later term that comes with a request. */
-const forgetsVote = ({ rows }: Evidence): boolean => rows({ got: /^it answered/ }).some(({ name }) => name !== 'a refusal in a later term');
+const forgetsVote = ({ rows }: Evidence): boolean =>
+  rows({ got: /^it answered/ }).some(({ name }) => name !== 'a refusal in a later term');
 
 /** Single calls decide as they should; at most the disk is not asked. */
 const decidesWell = ({ rows }: Evidence): boolean => rows().every(({ test }) => test === writing);
@@ -11,7 +12,8 @@ const decidesWell = ({ rows }: Evidence): boolean => rows().every(({ test }) => 
 export const mistake: Mistake = {
   id: 'L5-VOTE-VOLATILE',
   title: 'a vote counts before it is on disk',
-  symptom: 'A server votes, crashes, comes back, and votes again in the same term, for another candidate. That makes two leaders of one term possible.',
+  symptom:
+    'A server votes, crashes, comes back, and votes again in the same term, for another candidate. That makes two leaders of one term possible.',
   why: 'The code persists before it sets votedFor, or after it replies. Or it writes the new term but not the vote, or forgets that a candidate’s vote for itself is a vote too.',
   fix: 'Record the vote, persist it, and only then send what relies on it: the voter’s reply, the candidate’s requests.',
   hints: [
@@ -28,13 +30,26 @@ export const mistake: Mistake = {
       says: 'it replies before it has written, or never writes',
       seen: (evidence) => decidesWell(evidence) && forgetsVote(evidence),
     },
-    { kind: 'test', weight: -4, says: 'votes are written, and only a later term isn’t', seen: (evidence) => evidence.rows({ got: /^it answered/ }).length > 0 && !forgetsVote(evidence) },
-    { kind: 'test', weight: -4, says: 'single calls decide wrongly already', seen: (evidence) => !decidesWell(evidence) },
+    {
+      kind: 'test',
+      weight: -4,
+      says: 'votes are written, and only a later term isn’t',
+      seen: (evidence) => evidence.rows({ got: /^it answered/ }).length > 0 && !forgetsVote(evidence),
+    },
+    {
+      kind: 'test',
+      weight: -4,
+      says: 'single calls decide wrongly already',
+      seen: (evidence) => !decidesWell(evidence),
+    },
     {
       kind: 'trace',
       weight: 4,
       says: 'a server sent its vote before it was on disk',
-      seen: (evidence) => decidesWell(evidence) && evidence.broke('DUR') && evidence.votes.granted.some(({ wasUnwritten }) => wasUnwritten),
+      seen: (evidence) =>
+        decidesWell(evidence) &&
+        evidence.broke('DUR') &&
+        evidence.votes.granted.some(({ wasUnwritten }) => wasUnwritten),
     },
     {
       kind: 'trace',
@@ -45,7 +60,12 @@ export const mistake: Mistake = {
         (evidence.broke('ES') || evidence.broke('ONE-VOTE')) &&
         evidence.votes.wins.some(({ wasUnwritten, votes, servers }) => wasUnwritten && 2 * votes > servers),
     },
-    { kind: 'rule', weight: 2, says: 'a server sent a promise before it was on its disk', seen: ({ broke }) => broke('DUR') },
+    {
+      kind: 'rule',
+      weight: 2,
+      says: 'a server sent a promise before it was on its disk',
+      seen: ({ broke }) => broke('DUR'),
+    },
     {
       kind: 'code',
       weight: 1,
@@ -53,7 +73,9 @@ export const mistake: Mistake = {
       find: (code) => {
         const handler = code.in('onRequestVote');
         const early = handler.calls('reply').find(({ after }) => after.calls('persist').length > 0);
-        const unwritten = [handler, code.in('startElection')].find((one) => one.calls('persist').length === 0 && one.writes('votedFor').length > 0);
+        const unwritten = [handler, code.in('startElection')].find(
+          (one) => one.calls('persist').length === 0 && one.writes('votedFor').length > 0,
+        );
         return early ?? unwritten;
       },
       examples: {
@@ -61,7 +83,9 @@ export const mistake: Mistake = {
           'export function onRequestVote(s, m, ctx) { s.votedFor = m.candidateId; return { voteGranted: true }; }',
           'export function onRequestVote(s, m, ctx) { s.votedFor = m.candidateId; ctx.reply({ voteGranted: true }); void ctx.persist(); }',
         ],
-        right: ['export function onRequestVote(s, m, ctx) { s.votedFor = m.candidateId; void ctx.persist(); ctx.reply({ voteGranted: true }); }'],
+        right: [
+          'export function onRequestVote(s, m, ctx) { s.votedFor = m.candidateId; void ctx.persist(); ctx.reply({ voteGranted: true }); }',
+        ],
       },
     },
   ],

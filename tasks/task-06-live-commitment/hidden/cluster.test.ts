@@ -1,4 +1,21 @@
-import { allHoldEntry1, connect, logOf, note, put, raftRules, simulate, simulateAll, stepsWithin, table, test, wait, type Row, writesOvertaken, type Scenario, type ScriptStep } from '#harness/suite';
+import {
+  allHoldEntry1,
+  connect,
+  logOf,
+  note,
+  put,
+  raftRules,
+  simulate,
+  simulateAll,
+  stepsWithin,
+  table,
+  test,
+  wait,
+  type Row,
+  writesOvertaken,
+  type Scenario,
+  type ScriptStep,
+} from '#harness/suite';
 
 const { until, elect } = stepsWithin(1500);
 
@@ -19,7 +36,11 @@ function expect(all: Until['all'], otherwise: string, rule: Until['rule']): Scri
 }
 
 /** Everybody but these hear each other; these hear nobody, not even each other. */
-const cutOff = (...servers: readonly string[]): ScriptStep => connect(allFive.filter((id) => !servers.includes(id)), ...servers.map((id) => [id]));
+const cutOff = (...servers: readonly string[]): ScriptStep =>
+  connect(
+    allFive.filter((id) => !servers.includes(id)),
+    ...servers.map((id) => [id]),
+  );
 
 /** Followers are connected one after the other; the entry is committed with the third copy. */
 const oneCopyAfterTheOther: Scenario = {
@@ -32,12 +53,20 @@ const oneCopyAfterTheOther: Scenario = {
     cutOff(...allFive),
     ask('S1', 'x'),
     wait(200),
-    expect([{ node: 'S1', field: 'commitIndex', is: 0 }], 'S1 alone holds entry 2, and has committed it', raftRules.commitment),
+    expect(
+      [{ node: 'S1', field: 'commitIndex', is: 0 }],
+      'S1 alone holds entry 2, and has committed it',
+      raftRules.commitment,
+    ),
     note('S1 reaches S2'),
     connect(['S1', 'S2']),
     until([{ node: 'S1', field: 'matchIndex.S2', is: 2 }], 'S1 reaches S2 again, but never brought entry 2 to it'),
     wait(100),
-    expect([{ node: 'S1', field: 'commitIndex', is: 0 }], 'two of five servers hold entry 2, and S1 has committed it', raftRules.commitment),
+    expect(
+      [{ node: 'S1', field: 'commitIndex', is: 0 }],
+      'two of five servers hold entry 2, and S1 has committed it',
+      raftRules.commitment,
+    ),
     note('S1 reaches S5 too'),
     connect(['S1', 'S2', 'S5']),
     until(committed('S1', 2), 'three of five servers hold entry 2, but S1 never commits it'),
@@ -49,7 +78,11 @@ const oneCopyAfterTheOther: Scenario = {
 const oneServer: Scenario = {
   ...allHoldEntry1(['S1']),
   name: 'a cluster of one server',
-  script: [...elect('S1', 2), ask('S1', 'x'), until(committed('S1', 2), 'S1 is the whole cluster and has entry 2 on its disk, but never commits it')],
+  script: [
+    ...elect('S1', 2),
+    ask('S1', 'x'),
+    until(committed('S1', 2), 'S1 is the whole cluster and has entry 2 on its disk, but never commits it'),
+  ],
 };
 
 /** Four servers need three copies. */
@@ -62,7 +95,11 @@ const fourServers: Scenario = {
     connect(['S1', 'S4']),
     ask('S1', 'x'),
     wait(200),
-    expect([{ node: 'S1', field: 'commitIndex', is: 0 }], 'two of four servers hold entry 2, and S1 has committed it', raftRules.commitment),
+    expect(
+      [{ node: 'S1', field: 'commitIndex', is: 0 }],
+      'two of four servers hold entry 2, and S1 has committed it',
+      raftRules.commitment,
+    ),
     connect(['S1', 'S2', 'S3', 'S4']),
     until(committed('S1', 2), 'all servers are up, and entry 2 is never committed'),
   ],
@@ -88,8 +125,16 @@ const lastAnswer: Scenario = {
     wait(5),
     cutOff(...allFive),
     wait(100),
-    expect(committed('S1', 2), 'S1 has heard that S2 and S3 hold entry 2, which makes three of five, and has not committed it', raftRules.commitLatency),
-    expect([{ node: 'S1', field: 'lastApplied', is: 2 }], 'S1 has committed entry 2, and its machine never hears of it', raftRules.answers),
+    expect(
+      committed('S1', 2),
+      'S1 has heard that S2 and S3 hold entry 2, which makes three of five, and has not committed it',
+      raftRules.commitLatency,
+    ),
+    expect(
+      [{ node: 'S1', field: 'lastApplied', is: 2 }],
+      'S1 has committed entry 2, and its machine never hears of it',
+      raftRules.answers,
+    ),
   ],
 };
 
@@ -108,7 +153,11 @@ const lastAnswerIsShort: Scenario = {
     { do: 'cut', links: [['S1', 'S2']] },
     ask('S1', 'y'),
     wait(100),
-    expect(committed('S1', 2), 'S1 has heard that S2 holds entry 2, which makes two of three, and has not committed it', raftRules.commitLatency),
+    expect(
+      committed('S1', 2),
+      'S1 has heard that S2 holds entry 2, which makes two of three, and has not committed it',
+      raftRules.commitLatency,
+    ),
   ],
 };
 
@@ -126,7 +175,8 @@ const followerBehind: Scenario = {
 };
 
 test('commits when a majority holds the entry, and not before', async () => {
-  for (const scenario of [oneServer, oneCopyAfterTheOther, lastAnswer, fourServers, followerBehind, lastAnswerIsShort]) await simulate({ scenario, checkers: safety, seeds: 3 });
+  for (const scenario of [oneServer, oneCopyAfterTheOther, lastAnswer, fourServers, followerBehind, lastAnswerIsShort])
+    await simulate({ scenario, checkers: safety, seeds: 3 });
 });
 
 /**
@@ -184,13 +234,20 @@ const steadyStream: Scenario = {
     wait(70),
     cutOff('S4', 'S5'),
     ...Array.from({ length: PROMPT_MS / 10 + 1 }, (_, i) => [ask('S1', `k${i}`), wait(10)]).flat(),
-    expect(committed('S1', 2), `entry 2: S1 and two followers can hold it; ${PROMPT_MS} ms later it is not committed`, raftRules.commitLatency),
+    expect(
+      committed('S1', 2),
+      `entry 2: S1 and two followers can hold it; ${PROMPT_MS} ms later it is not committed`,
+      raftRules.commitLatency,
+    ),
   ],
 };
 
 test('commits in one round trip while two of five are cut off', async () => {
   for (const two of pairs) {
-    const scenario = impaired(`${two.join(' and ')} can’t be reached`, [note(`${two.join(' and ')} are cut off`), cutOff(...two)]);
+    const scenario = impaired(`${two.join(' and ')} can’t be reached`, [
+      note(`${two.join(' and ')} are cut off`),
+      cutOff(...two),
+    ]);
     await simulate({ scenario, checkers: safety, seeds: 3 });
   }
   await simulate({ scenario: steadyStream, checkers: safety, seeds: 1 });
@@ -226,7 +283,11 @@ function silentFor2s(two: readonly string[]): Scenario {
         'no leader failed, and another election was held all the same',
         raftRules.heartbeats,
       ),
-      expect([{ node: 'S1', field: 'role', is: 'leader' }], 'S1 reaches a majority, and leads no longer', raftRules.heartbeats),
+      expect(
+        [{ node: 'S1', field: 'role', is: 'leader' }],
+        'S1 reaches a majority, and leads no longer',
+        raftRules.heartbeats,
+      ),
     ],
   };
 }
@@ -243,7 +304,11 @@ const longSilence: Scenario = {
     until(committed('S1', 2), 'S1 reaches a majority, but never commits entry 2'),
     connect(['S1', 'S2', 'S3']),
     // Long enough for whoever has doubled its pauses all the while.
-    stepsWithin(30_000).until(committed('S3', 2), 'S3 is back, and S1 never sends it anything again', raftRules.heartbeats),
+    stepsWithin(30_000).until(
+      committed('S3', 2),
+      'S3 is back, and S1 never sends it anything again',
+      raftRules.heartbeats,
+    ),
   ],
 };
 
@@ -255,7 +320,15 @@ const busyWithOne: Scenario = {
   name: 'S2 lacks forty entries and S3 none, and election timers run',
   network: { delayMsMin: 8, delayMsMax: 8 },
   start: { S1: longLog, S2: { currentTerm: 1 }, S3: longLog },
-  script: [...elect('S1', 2), wait(700), expect([{ node: 'S3', field: 'currentTerm', is: 2 }], 'while S1 was busy with S2, S3 heard nothing, and an election was held', raftRules.heartbeats)],
+  script: [
+    ...elect('S1', 2),
+    wait(700),
+    expect(
+      [{ node: 'S3', field: 'currentTerm', is: 2 }],
+      'while S1 was busy with S2, S3 heard nothing, and an election was held',
+      raftRules.heartbeats,
+    ),
+  ],
 };
 
 test('keeps its heartbeats going while answers are missing', async () => {
@@ -297,7 +370,17 @@ function crashAfterAsking(afterEffects: number): Scenario {
     ...threeServers,
     manualTimers: [],
     name: `S1 is asked, and crashes ${afterEffects} effects later`,
-    script: [...elect('S1', 2), wait(70), { do: 'crash', node: 'S1', afterEffects }, ask('S1', 'x'), wait(60), { do: 'crash', node: 'S1' }, wait(800), ask('S2', 'y'), ask('S3', 'z')],
+    script: [
+      ...elect('S1', 2),
+      wait(70),
+      { do: 'crash', node: 'S1', afterEffects },
+      ask('S1', 'x'),
+      wait(60),
+      { do: 'crash', node: 'S1' },
+      wait(800),
+      ask('S2', 'y'),
+      ask('S3', 'z'),
+    ],
     settleWithinMs: 3000,
     mustAnswer: true,
   };
@@ -305,8 +388,13 @@ function crashAfterAsking(afterEffects: number): Scenario {
 
 test('acknowledges nothing that could still be lost', async () => {
   await simulate({ scenario: overtaken('S1 is asked while it reaches nobody', ['S1']), checkers: safety, seeds: 3 });
-  await simulate({ scenario: overtaken('S1 is asked while it reaches S2 alone', ['S1', 'S2']), checkers: safety, seeds: 3 });
-  for (const afterEffects of [0, 1, 2, 3, 4, 6, 8]) await simulate({ scenario: crashAfterAsking(afterEffects), checkers: safety, seeds: 1 });
+  await simulate({
+    scenario: overtaken('S1 is asked while it reaches S2 alone', ['S1', 'S2']),
+    checkers: safety,
+    seeds: 3,
+  });
+  for (const afterEffects of [0, 1, 2, 3, 4, 6, 8])
+    await simulate({ scenario: crashAfterAsking(afterEffects), checkers: safety, seeds: 1 });
 });
 
 /** What S2 confirmed to S1 in term 2 comes to light when S1 leads term 4, and S2 has lost it since. */
@@ -350,15 +438,19 @@ const answerOfTerm2: Scenario = {
 };
 
 /** Whoever has noted how far S2 had come in term 2 takes its answer of term 4 for no news. */
-const sameIndexConfirmedAgain = overtaken('S2 confirmed entry 3 in term 2; in term 4 it is the last to confirm another entry 3', ['S1', 'S2'], [
-  until([{ node: 'S2', field: 'log.1.term', is: 3 }], 'S2 never got the new leader’s entry'),
-  ...elect('S1', 4),
-  wait(70),
-  cutOff('S4', 'S5'),
-  { do: 'slow-disk', node: 'S2', byMs: 20 },
-  ask('S1', 'w'),
-  until(committed('S1', 3), 'S1, S2 and S3 hold entry 3 of term 4, but S1 never commits it', raftRules.commitLatency),
-]);
+const sameIndexConfirmedAgain = overtaken(
+  'S2 confirmed entry 3 in term 2; in term 4 it is the last to confirm another entry 3',
+  ['S1', 'S2'],
+  [
+    until([{ node: 'S2', field: 'log.1.term', is: 3 }], 'S2 never got the new leader’s entry'),
+    ...elect('S1', 4),
+    wait(70),
+    cutOff('S4', 'S5'),
+    { do: 'slow-disk', node: 'S2', byMs: 20 },
+    ask('S1', 'w'),
+    until(committed('S1', 3), 'S1, S2 and S3 hold entry 3 of term 4, but S1 never commits it', raftRules.commitLatency),
+  ],
+);
 
 /** S1 is busy with its write of entry 2 when it hears that it has been replaced. */
 const deposedWhileWriting: Scenario = {
@@ -369,7 +461,13 @@ const deposedWhileWriting: Scenario = {
     wait(70),
     note('S1 writes slowly, and reaches nobody for a moment'),
     { do: 'slow-disk', node: 'S1', byMs: 80 },
-    { do: 'cut', links: [['S1', 'S2'], ['S1', 'S3']] },
+    {
+      do: 'cut',
+      links: [
+        ['S1', 'S2'],
+        ['S1', 'S3'],
+      ],
+    },
     // More than S2 will append, so that no later entry at the same index reminds S1 of a client that it forgot.
     ...['u', 'v', 'w', 'x'].map((key) => ask('S1', key)),
     wait(5),
@@ -394,7 +492,13 @@ const deposedAtOnce: Scenario = {
     { do: 'hold', from: 'S2', to: 'S1' },
     { do: 'hold', from: 'S3', to: 'S1' },
     wait(70),
-    { do: 'cut', links: [['S1', 'S2'], ['S1', 'S3']] },
+    {
+      do: 'cut',
+      links: [
+        ['S1', 'S2'],
+        ['S1', 'S3'],
+      ],
+    },
     ...elect('S2', 3),
     connect(['S2', 'S3']),
     ask('S2', 'y'),
@@ -415,14 +519,27 @@ const writesAsFollower: Row = {
   name: 'S1 led term 4, S5 has replaced its entries since, and S1 has written the new ones',
   self: 'S1',
   servers: [...allFive],
-  state: { role: 'leader', currentTerm: 4, votedFor: 'S1', log: logOf(1, 2, 2), commitIndex: 1, nextIndex: { S2: 4, S3: 4, S4: 4, S5: 2 }, matchIndex: { S2: 3, S3: 3, S4: 3, S5: 0 } },
+  state: {
+    role: 'leader',
+    currentTerm: 4,
+    votedFor: 'S1',
+    log: logOf(1, 2, 2),
+    commitIndex: 1,
+    nextIndex: { S2: 4, S3: 4, S4: 4, S5: 2 },
+    matchIndex: { S2: 3, S3: 3, S4: 3, S5: 0 },
+  },
   calls: [
     { call: 'replicate', mayWait: true },
-    { call: 'onSteppedDown', mayWait: true, sets: { role: 'follower', currentTerm: 5, votedFor: null, leaderId: 'S5', log: logOf(1, 3, 5) } },
+    {
+      call: 'onSteppedDown',
+      mayWait: true,
+      sets: { role: 'follower', currentTerm: 5, votedFor: null, leaderId: 'S5', log: logOf(1, 3, 5) },
+    },
     { call: 'onDurable', mayWait: true },
   ],
   leaves: { commitIndex: 1 },
-  because: 'S2 to S4 held entry 3 of term 2. Of term 5 only S1 and S5 hold one, and whether that is committed S5 will say.',
+  because:
+    'S2 to S4 held entry 3 of term 2. Of term 5 only S1 and S5 hold one, and whether that is committed S5 will say.',
 };
 
 test('uses no answer of an earlier leadership', async () => {
@@ -499,13 +616,21 @@ const deposedByAnAnswer: Scenario = {
     ...elect('S2', 3),
     ask('S1', 'x'),
     { do: 'release', order: 'oldest-first' },
-    until([{ node: 'S1', field: 'currentTerm', is: 3 }], 'S3 answers in term 3, but S1 goes on leading term 2, and its client keeps waiting', raftRules.terms),
+    until(
+      [{ node: 'S1', field: 'currentTerm', is: 3 }],
+      'S3 answers in term 3, but S1 goes on leading term 2, and its client keeps waiting',
+      raftRules.terms,
+    ),
   ],
   settleWithinMs: 3000,
   mustAnswer: true,
 };
 
-const firstOfC1: ScriptStep = { do: 'ask', node: 'S1', message: { command: { op: 'put', key: 'x', value: 1, clientId: 'c1', seq: 1 } } };
+const firstOfC1: ScriptStep = {
+  do: 'ask',
+  node: 'S1',
+  message: { command: { op: 'put', key: 'x', value: 1, clientId: 'c1', seq: 1 } },
+};
 
 const askedTwice: Scenario = {
   ...threeServers,
@@ -516,7 +641,8 @@ const askedTwice: Scenario = {
 };
 
 test('answers every client, whoever leads in the end', async () => {
-  for (const scenario of [sameIndexAgain, restarted, deposedByAnAnswer]) await simulate({ scenario, checkers: safety, seeds: 4 });
+  for (const scenario of [sameIndexAgain, restarted, deposedByAnAnswer])
+    await simulate({ scenario, checkers: safety, seeds: 4 });
   await simulate({ scenario: askedTwice, checkers: safety, seeds: 1 });
 });
 
@@ -527,7 +653,11 @@ test('goes on through partitions, crashes, pauses and slow disks', async () => {
       servers: 5,
       // A design may ask each peer one thing at a time and wait for a second: what is lost here is lost to a fault.
       network: { duplication: 0.1, late: 0.05, lateMsMax: 60 },
-      faults: { kinds: ['crash', 'pause', 'pause', 'split', 'isolate', 'one-way', 'bridge', 'flapping', 'slow-disk'], episodes: 6, forMs: 2500 },
+      faults: {
+        kinds: ['crash', 'pause', 'pause', 'split', 'isolate', 'one-way', 'bridge', 'flapping', 'slow-disk'],
+        episodes: 6,
+        forMs: 2500,
+      },
       workload: { everyMs: 60, command: (count) => put(`key ${count}`) },
       settleWithinMs: 10_000,
       mustAnswer: true,
@@ -535,5 +665,9 @@ test('goes on through partitions, crashes, pauses and slow disks', async () => {
     checkers: safety,
     seeds: 12,
   });
-  await simulateAll({ scenarios: writesOvertaken('election', (count) => put(`key ${count}`)), checkers: ['ROLES', ...safety], seeds: 5 });
+  await simulateAll({
+    scenarios: writesOvertaken('election', (count) => put(`key ${count}`)),
+    checkers: ['ROLES', ...safety],
+    seeds: 5,
+  });
 });

@@ -17,7 +17,14 @@ test('commits and answers rightly in every order of replies', () =>
       { do: 'ask', nodes: ['S1'], message: put('y'), times: 1 },
       { do: 'fire', nodes: ['S1'], timer: 'heartbeat', times: 1 },
     ],
-    goals: [{ node: 'S1', when: [{ field: 'commitIndex', is: 3 }], otherwise: 'S1 never commits entries 2 and 3', rule: raftRules.commitment }],
+    goals: [
+      {
+        node: 'S1',
+        when: [{ field: 'commitIndex', is: 3 }],
+        otherwise: 'S1 never commits entries 2 and 3',
+        rule: raftRules.commitment,
+      },
+    ],
     checkers,
   }));
 

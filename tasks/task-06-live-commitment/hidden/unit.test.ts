@@ -12,13 +12,20 @@ type Heard = readonly [request: number, reply: unknown];
 
 /** What clients have heard, in order. */
 function heard(outcomes: readonly CallOutcome[]): Heard[] {
-  return outcomes.flatMap(({ effects }) => effects.flatMap((effect): Heard[] => (effect.kind === 'answer' ? [[effect.id, effect.reply]] : [])));
+  return outcomes.flatMap(({ effects }) =>
+    effects.flatMap((effect): Heard[] => (effect.kind === 'answer' ? [[effect.id, effect.reply]] : [])),
+  );
 }
 
 /** The reply has all that is asked for; more does no harm. */
 function isSame([request, reply]: Heard, [wanted, asked]: Heard): boolean {
   const fields = Object.entries(asked as object);
-  return request === wanted && typeof reply === 'object' && reply !== null && fields.every(([name, value]) => (reply as Record<string, unknown>)[name] === value);
+  return (
+    request === wanted &&
+    typeof reply === 'object' &&
+    reply !== null &&
+    fields.every(([name, value]) => (reply as Record<string, unknown>)[name] === value)
+  );
 }
 
 /** Exactly these answers were given, in whatever order; those in `may` are allowed besides. */
@@ -45,13 +52,15 @@ function waitOn(requests: readonly number[], gone: readonly number[]): Judge {
   };
 }
 
-const both = (...judges: readonly Judge[]): Judge => (outcomes) => {
-  for (const judge of judges) {
-    const problem = judge(outcomes);
-    if (problem !== undefined) return problem;
-  }
-  return undefined;
-};
+const both =
+  (...judges: readonly Judge[]): Judge =>
+  (outcomes) => {
+    for (const judge of judges) {
+      const problem = judge(outcomes);
+      if (problem !== undefined) return problem;
+    }
+    return undefined;
+  };
 
 const ok = (value: string | null = null): ApplyResult => ({ ok: true, value });
 
@@ -155,27 +164,43 @@ test('tells no client the result of another entry', () =>
         state: { currentTerm: 3, role: 'follower', log: logOf(1, 2, 3), waiting: [waiter(3, 2, 8)] },
         applied: [[3, 3, ok('b')]],
         judge: hears([], [[8, unknown]]),
-        because: 'The index is the same, the entry is not: this client’s command was replaced, and the result belongs to another command.',
+        because:
+          'The index is the same, the entry is not: this client’s command was replaced, and the result belongs to another command.',
       }),
       appliedRow({
         name: 'entry 3 of term 2 was overwritten by an entry of an earlier term',
         state: { currentTerm: 4, role: 'follower', log: logOf(1, 1, 1), waiting: [waiter(3, 2, 8)] },
         applied: [[3, 1, ok('b')]],
         judge: hears([], [[8, unknown]]),
-        because: 'As in Fig. 8, a later leader may bring an entry of an earlier term; it is another entry all the same.',
+        because:
+          'As in Fig. 8, a later leader may bring an entry of an earlier term; it is another entry all the same.',
       }),
       appliedRow({
         name: 'the entry of an earlier client was overwritten, and that of a later one lies there now',
         state: { currentTerm: 4, log: logOf(1, 2, 4), waiting: [waiter(3, 2, 8), waiter(3, 4, 9)] },
         applied: [[3, 4, ok('c')]],
-        judge: hears([], [[9, ok('c')], [8, unknown], [9, unknown]]),
+        judge: hears(
+          [],
+          [
+            [9, ok('c')],
+            [8, unknown],
+            [9, unknown],
+          ],
+        ),
         because: 'Both wait for an entry at index 3. Entry 3 of term 4 is the second client’s.',
       }),
       appliedRow({
         name: 'the same, with the later client first in the list',
         state: { currentTerm: 4, log: logOf(1, 2, 4), waiting: [waiter(3, 4, 9), waiter(3, 2, 8)] },
         applied: [[3, 4, ok('c')]],
-        judge: hears([], [[9, ok('c')], [8, unknown], [9, unknown]]),
+        judge: hears(
+          [],
+          [
+            [9, ok('c')],
+            [8, unknown],
+            [9, unknown],
+          ],
+        ),
         because: 'Index and term together name the entry, wherever its client stands in the list.',
       }),
       appliedRow({
@@ -199,7 +224,10 @@ interface Deposed {
 const ofEachPeer = (index: number): Record<string, number> => ({ S2: index, S3: index, S4: index, S5: index });
 
 /** What the row's first call returns, however late, goes to no client. */
-const withoutFirstResult = (outcome: CallOutcome): CallOutcome => ({ ...outcome, effects: outcome.effects.filter((effect) => effect.kind !== 'answer' || effect.id !== 1) });
+const withoutFirstResult = (outcome: CallOutcome): CallOutcome => ({
+  ...outcome,
+  effects: outcome.effects.filter((effect) => effect.kind !== 'answer' || effect.id !== 1),
+});
 
 /** A leadership begins with `replicate`, which may leave notes in `state.own`. */
 const deposedRow = ({ name, state, afterwards = [], judge, because }: Deposed): Row => ({
@@ -207,7 +235,11 @@ const deposedRow = ({ name, state, afterwards = [], judge, because }: Deposed): 
   state: { log: logOf(1), currentTerm: 2, role: 'leader', nextIndex: ofEachPeer(2), matchIndex: ofEachPeer(0) },
   calls: [
     { call: 'replicate', mayWait: true },
-    { call: 'onSteppedDown', mayWait: true, sets: { log: logOf(1, 2, 2, 2), currentTerm: 3, role: 'follower', ...state } },
+    {
+      call: 'onSteppedDown',
+      mayWait: true,
+      sets: { log: logOf(1, 2, 2, 2), currentTerm: 3, role: 'follower', ...state },
+    },
     ...afterwards,
   ],
   judge: (outcomes) => judge(outcomes.map(withoutFirstResult)),
@@ -222,7 +254,8 @@ test('tells waiting clients the truth when it steps down', () =>
         name: 'one client waits',
         state: { waiting: [waiter(3, 2, 8)] },
         judge: both(hears([[8, unknown]]), waitOn([], [8])),
-        because: 'Its entry may be committed by the next leader or overwritten. This server can’t know which, and should tell the client so.',
+        because:
+          'Its entry may be committed by the next leader or overwritten. This server can’t know which, and should tell the client so.',
       }),
       deposedRow({
         name: 'three clients wait',
@@ -247,10 +280,15 @@ test('tells waiting clients the truth when it steps down', () =>
         name: 'an entry is applied after its client was told that the outcome is unknown',
         state: { log: logOf(1, 2, 2), commitIndex: 3, lastApplied: 3, waiting: [waiter(3, 2, 8)] },
         afterwards: [
-          { call: 'onApplied', mayWait: true, with: { index: 3, entry: { term: 2, command: { op: 'noop' } }, result: ok() } satisfies Applied },
+          {
+            call: 'onApplied',
+            mayWait: true,
+            with: { index: 3, entry: { term: 2, command: { op: 'noop' } }, result: ok() } satisfies Applied,
+          },
         ],
         judge: hears([[8, unknown]]),
-        because: 'The new leader has committed it after all. But this request has been answered already, and each request is answered once.',
+        because:
+          'The new leader has committed it after all. But this request has been answered already, and each request is answered once.',
       }),
     ],
   }));

@@ -37,7 +37,8 @@ export const mistake: Mistake = {
       kind: 'test',
       weight: -4,
       says: 'clients are answered by index alone when an entry is applied',
-      seen: ({ rows }) => rows({ test: 'tells no client the result of another entry', got: /"ok":true,"value"/ }).length > 0,
+      seen: ({ rows }) =>
+        rows({ test: 'tells no client the result of another entry', got: /"ok":true,"value"/ }).length > 0,
     },
   ],
 };

@@ -25,7 +25,10 @@ export const mistake: Mistake = {
       kind: 'trace',
       weight: 3,
       says: 'when the leader was deposed, a client that had asked was not told',
-      seen: ({ cause }) => cause?.function === 'propose' && /^does not answer the client/.test(cause.did ?? '') && /unknown$/.test(cause.should ?? ''),
+      seen: ({ cause }) =>
+        cause?.function === 'propose' &&
+        /^does not answer the client/.test(cause.did ?? '') &&
+        /unknown$/.test(cause.should ?? ''),
     },
     {
       kind: 'rule',

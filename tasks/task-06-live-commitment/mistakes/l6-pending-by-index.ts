@@ -19,7 +19,8 @@ export const mistake: Mistake = {
       kind: 'test',
       weight: 4,
       says: 'a client hears the result of another entry at the same index',
-      seen: ({ rows }) => rows({ test: 'tells no client the result of another entry', got: /"ok":true,"value"/ }).length > 0,
+      seen: ({ rows }) =>
+        rows({ test: 'tells no client the result of another entry', got: /"ok":true,"value"/ }).length > 0,
     },
     {
       kind: 'test',
@@ -39,7 +40,9 @@ export const mistake: Mistake = {
       says: 'onApplied doesn’t look at the term',
       find: (code) => {
         const applied = code.in('onApplied');
-        return applied.calls('reply').length > 0 && !applied.reads('term', 'entry.term', '$1.entry.term') ? applied.calls('reply')[0] : undefined;
+        return applied.calls('reply').length > 0 && !applied.reads('term', 'entry.term', '$1.entry.term')
+          ? applied.calls('reply')[0]
+          : undefined;
       },
       examples: {
         wrong: [

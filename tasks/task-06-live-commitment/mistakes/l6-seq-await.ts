@@ -38,10 +38,25 @@ export const mistake: Mistake = {
       weight: 1,
       says: 'an RPC is awaited, and nothing is started for all peers at once',
       find: (code) => {
-        const together = code.calls('Promise.all', 'Promise.allSettled', 'Promise.any', 'Promise.race', 'runExclusive', 'map', 'forEach');
+        const together = code.calls(
+          'Promise.all',
+          'Promise.allSettled',
+          'Promise.any',
+          'Promise.race',
+          'runExclusive',
+          'map',
+          'forEach',
+        );
         const [loop] = code.in('replicate').loops;
         const [rpc] = code.in('replicate').calls('rpc');
-        return together.length === 0 && rpc !== undefined && code.in('replicate').calls('rpc').some(({ afterAwait }) => afterAwait) ? loop : undefined;
+        return together.length === 0 &&
+          rpc !== undefined &&
+          code
+            .in('replicate')
+            .calls('rpc')
+            .some(({ afterAwait }) => afterAwait)
+          ? loop
+          : undefined;
       },
       examples: {
         wrong: [

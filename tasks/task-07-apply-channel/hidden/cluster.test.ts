@@ -1,4 +1,15 @@
-import { allHoldEntry1, connect, note, raftRules, simulate, stepsWithin, test, wait, type Scenario, type ScriptStep } from '#harness/suite';
+import {
+  allHoldEntry1,
+  connect,
+  note,
+  raftRules,
+  simulate,
+  stepsWithin,
+  test,
+  wait,
+  type Scenario,
+  type ScriptStep,
+} from '#harness/suite';
 import type { Command, Index, LogEntry, Plain } from '#tasks/task-07-apply-channel';
 
 const { until, elect } = stepsWithin(3000);
@@ -31,9 +42,11 @@ const haveApplied = (nodes: readonly string[], index: Index): ScriptStep =>
     raftRules.applying,
   );
 
-const slowMachines = (byMs: number, nodes: readonly string[] = three): readonly ScriptStep[] => nodes.map((node): ScriptStep => ({ do: 'slow-machine', node, byMs }));
+const slowMachines = (byMs: number, nodes: readonly string[] = three): readonly ScriptStep[] =>
+  nodes.map((node): ScriptStep => ({ do: 'slow-machine', node, byMs }));
 
-const logged = (term: number, commands: readonly Command[]): LogEntry[] => commands.map((command) => ({ term, command }));
+const logged = (term: number, commands: readonly Command[]): LogEntry[] =>
+  commands.map((command) => ({ term, command }));
 
 /** So many entries of term 1, on every server's disk. */
 const backlog = (length: number): NonNullable<Scenario['start']> => {
@@ -63,10 +76,20 @@ const confirmWhileBusy: Scenario = {
     ask('S1', set('x', 2)),
     wait(12),
     note('S2 and S3 have entry 8; they hear nothing more from S1, but S1 hears their answers'),
-    { do: 'cut', links: [['S1', 'S2'], ['S1', 'S3']] },
+    {
+      do: 'cut',
+      links: [
+        ['S1', 'S2'],
+        ['S1', 'S3'],
+      ],
+    },
     wait(ROUND_TRIP_MS),
     note(`${ROUND_TRIP_MS} ms later their answers are here, or they have not left yet`),
-    expect(committed('S1', 8), 'S2 and S3 have entry 8 on their disks, and S1 has heard so from neither: their machines are busy', raftRules.offPath),
+    expect(
+      committed('S1', 8),
+      'S2 and S3 have entry 8 on their disks, and S1 has heard so from neither: their machines are busy',
+      raftRules.offPath,
+    ),
     connect(three),
     haveApplied(three, 8),
   ],
@@ -84,7 +107,11 @@ const commitWhileBusy: Scenario = {
     ask('S1', set('y', 'y')),
     wait(2 * ROUND_TRIP_MS),
     note(`${2 * ROUND_TRIP_MS} ms later`),
-    expect(committed('S1', 11), 'all servers are up, and entry 11 is not committed: the machines are busy with the entries before it', raftRules.offPath),
+    expect(
+      committed('S1', 11),
+      'all servers are up, and entry 11 is not committed: the machines are busy with the entries before it',
+      raftRules.offPath,
+    ),
   ],
   settleWithinMs: 6000,
 };
@@ -123,9 +150,17 @@ const muchAtOnce: Omit<Scenario, 'name'> = {
 
 test('holds no elections because of a slow machine', async () => {
   const machine = { workMsMin: 50, workMsMax: 50 };
-  await simulate({ scenario: { ...muchAtOnce, name: 'forty entries are committed at once, and each takes a machine 50 ms', machine }, checkers, seeds: 2 });
+  await simulate({
+    scenario: { ...muchAtOnce, name: 'forty entries are committed at once, and each takes a machine 50 ms', machine },
+    checkers,
+    seeds: 2,
+  });
   const disk = { writeMsMin: 20, writeMsMax: 20 };
-  await simulate({ scenario: { ...muchAtOnce, name: 'forty entries are committed at once, and a write takes 20 ms', disk }, checkers, seeds: 2 });
+  await simulate({
+    scenario: { ...muchAtOnce, name: 'forty entries are committed at once, and a write takes 20 ms', disk },
+    checkers,
+    seeds: 2,
+  });
 });
 
 /** Requests of three clients, each made twice or more, some of them late. */
@@ -191,7 +226,11 @@ const noPause: Scenario = {
   script: [
     ...elect('S1', 2),
     ...Array.from({ length: 750 }, (_, i) => [ask('S1', set('x', i)), wait(4)]).flat(),
-    expect([{ node: 'S1', field: 'lastApplied', atLeast: 2 }], 'entry 2 has been committed for three seconds, and S1 has not applied it', raftRules.applying),
+    expect(
+      [{ node: 'S1', field: 'lastApplied', atLeast: 2 }],
+      'entry 2 has been committed for three seconds, and S1 has not applied it',
+      raftRules.applying,
+    ),
   ],
 };
 
@@ -212,7 +251,11 @@ const retriedElsewhere: Scenario = {
     ...slowMachines(500, ['S1']),
     note('c1 asks S1, which commits the request and is gone before its machine has executed it'),
     ask('S1', by('c1', 1, cas('x', 0, 1))),
-    until([...committed('S2', 3), ...committed('S3', 3)], 'entry 3 is not committed on S2 and S3', raftRules.commitment),
+    until(
+      [...committed('S2', 3), ...committed('S3', 3)],
+      'entry 3 is not committed on S2 and S3',
+      raftRules.commitment,
+    ),
     { do: 'crash', node: 'S1' },
     ...elect('S2', 3),
     ask('S2', by('c2', 1, set('x', 0))),
@@ -273,7 +316,11 @@ const twoUnderWay: Scenario = {
     ask('S1', by('c1', 1, set('x', 0))),
     ask('S1', by('c2', 1, cas('x', 0, 1))),
     ask('S1', by('c3', 1, get('x'))),
-    until([{ node: 'S1', field: 'lastApplied', atLeast: 4 }], 'S1 never applies entry 4, which all servers hold', raftRules.applying),
+    until(
+      [{ node: 'S1', field: 'lastApplied', atLeast: 4 }],
+      'S1 never applies entry 4, which all servers hold',
+      raftRules.applying,
+    ),
     ask('S1', by('c2', 1, cas('x', 0, 1))),
     wait(150),
   ],
@@ -282,11 +329,14 @@ const twoUnderWay: Scenario = {
 };
 
 test('knows a retry that comes to another leader', async () => {
-  for (const scenario of [retriedElsewhere, firstCopyIsLost, twoUnderWay]) await simulate({ scenario, checkers, seeds: 3 });
+  for (const scenario of [retriedElsewhere, firstCopyIsLost, twoUnderWay])
+    await simulate({ scenario, checkers, seeds: 3 });
 });
 
 /** What has happened before the run begins: each server has it on disk, retries and all. */
-const holdsRequests: NonNullable<Scenario['start']> = Object.fromEntries(three.map((id) => [id, { currentTerm: 1, log: logged(1, requests) }]));
+const holdsRequests: NonNullable<Scenario['start']> = Object.fromEntries(
+  three.map((id) => [id, { currentTerm: 1, log: logged(1, requests) }]),
+);
 
 /** S2 crashes in the middle of its batch, comes back and begins anew; so do all of them. */
 function crashInABatch(afterEffects: number): Scenario {
@@ -371,7 +421,11 @@ const leadsAgainMeanwhile: Scenario = {
     ...elect('S1', 2),
     ...slowMachines(400, ['S1']),
     ask('S1', by('c1', 1, set('x', 1))),
-    until([...committed('S1', 2), { node: 'S3', field: 'log.length', is: 2 }], 'S1 never commits entry 2, which all servers hold', raftRules.commitment),
+    until(
+      [...committed('S1', 2), { node: 'S3', field: 'log.length', is: 2 }],
+      'S1 never commits entry 2, which all servers hold',
+      raftRules.commitment,
+    ),
     ...elect('S3', 3),
     ...elect('S1', 4),
     ask('S1', by('c2', 1, get('x'))),
@@ -405,7 +459,8 @@ const restarted: Scenario = {
 };
 
 test('answers every client, whoever leads in the end', async () => {
-  for (const scenario of [deposedWhileBusy, leadsAgainMeanwhile, restarted]) await simulate({ scenario, checkers, seeds: 4 });
+  for (const scenario of [deposedWhileBusy, leadsAgainMeanwhile, restarted])
+    await simulate({ scenario, checkers, seeds: 4 });
 });
 
 /** Four clients, who make each request up to three times, and now and then one that is over. */
@@ -414,7 +469,13 @@ function retried(count: number): object {
   const turn = Math.floor(count / 4);
   const seq = Math.floor(turn / 2) - (turn % 7 === 3 ? 1 : 0);
   const key = `k${(seq + client) % 3}`;
-  const commands: readonly Command[] = [cas(key, seq, { seq }), set(key, seq + 1), get(key), cas(key, seq + 1, seq), { op: 'delete', key }];
+  const commands: readonly Command[] = [
+    cas(key, seq, { seq }),
+    set(key, seq + 1),
+    get(key),
+    cas(key, seq + 1, seq),
+    { op: 'delete', key },
+  ];
   return { command: by(`c${client}`, seq, commands[(seq * 3 + client + 5) % commands.length] as Command) };
 }
 
@@ -425,7 +486,11 @@ test('keeps machines and sessions alike through crashes and partitions', () =>
       servers: 5,
       network: { loss: 0.03, duplication: 0.1, late: 0.05 },
       machine: { workMsMin: 0, workMsMax: 20 },
-      faults: { kinds: ['crash', 'crash', 'pause', 'split', 'isolate', 'one-way', 'slow-disk', 'slow-machine', 'slow-machine'], episodes: 6, forMs: 2500 },
+      faults: {
+        kinds: ['crash', 'crash', 'pause', 'split', 'isolate', 'one-way', 'slow-disk', 'slow-machine', 'slow-machine'],
+        episodes: 6,
+        forMs: 2500,
+      },
       workload: { everyMs: 35, command: retried },
       settleWithinMs: 10_000,
       mustAnswer: true,

@@ -5,7 +5,8 @@ const checkers = ['APPLY-ORDER', 'RESULT', 'REPLICAS', 'SMS', 'ANSWER'] as const
 
 type Possibility = Explored['may'][number];
 
-const machineAt = (node: string): Possibility[] => ['work 1', 'work 2', 'work 3'].map((timer) => ({ do: 'fire', nodes: [node], timer }));
+const machineAt = (node: string): Possibility[] =>
+  ['work 1', 'work 2', 'work 3'].map((timer) => ({ do: 'fire', nodes: [node], timer }));
 
 /** Timers that Raft's parts set; any other is the channel's own. */
 const anyTimerBut = ['election', 'heartbeat'];
@@ -13,7 +14,10 @@ const anyTimerBut = ['election', 'heartbeat'];
 const request: Command = { op: 'cas', key: 'k', expected: 1, value: 2, clientId: 'c1', seq: 1 };
 
 /** Entries 2 and 3 are the same request of c1. */
-const log: LogEntry[] = [{ op: 'put', key: 'k', value: 1 } as const, request, request].map((command) => ({ term: 1, command }));
+const log: LogEntry[] = [{ op: 'put', key: 'k', value: 1 } as const, request, request].map((command) => ({
+  term: 1,
+  command,
+}));
 
 /** A heartbeat of the leader of term 1, which has committed this far. */
 const committed = (leaderCommit: Index): AppendEntries => ({
@@ -52,7 +56,9 @@ test('applies three entries in order, in every order of events', () =>
     runsMax: 4000,
   }));
 
-const put = (client: string, key: string): object => ({ command: { op: 'put', key, value: key, clientId: client, seq: 1 } });
+const put = (client: string, key: string): object => ({
+  command: { op: 'put', key, value: key, clientId: client, seq: 1 },
+});
 
 /** S3 has tried term 5 when S1 wins term 4 with the vote of S2. */
 const s3TriedTerm5: Readonly<Record<string, Partial<RaftState>>> = {
@@ -92,7 +98,12 @@ const overwritten: Explored = {
     { do: 'ask', node: 'S1', message: put('c2', 'y') },
     // Nothing of it reaches the others.
     { do: 'deliver', among: ['S1'] },
-    { do: 'inject', from: 'S3', to: 'S2', message: { type: 'RequestVote', term: 5, candidateId: 'S3', lastLogIndex: 1, lastLogTerm: 3 } as never },
+    {
+      do: 'inject',
+      from: 'S3',
+      to: 'S2',
+      message: { type: 'RequestVote', term: 5, candidateId: 'S3', lastLogIndex: 1, lastLogTerm: 3 } as never,
+    },
     { do: 'inject', from: 'S3', to: 'S1', message: ofTerm5 },
     { do: 'fire', node: 'S1', timer: 'election' },
     { do: 'deliver', among: ['S1', 'S2'], until: { node: 'S1', field: 'role', is: 'leader' } },

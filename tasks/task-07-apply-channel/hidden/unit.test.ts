@@ -1,5 +1,23 @@
-import { canonicalText, raftRules, results as outcomesOf, table, test, type Call, type CallOutcome, type Row } from '#harness/suite';
-import type { ApplyResult, Command, Index, LogEntry, Plain, RaftState, Term, Waiter } from '#tasks/task-07-apply-channel';
+import {
+  canonicalText,
+  raftRules,
+  results as outcomesOf,
+  table,
+  test,
+  type Call,
+  type CallOutcome,
+  type Row,
+} from '#harness/suite';
+import type {
+  ApplyResult,
+  Command,
+  Index,
+  LogEntry,
+  Plain,
+  RaftState,
+  Term,
+  Waiter,
+} from '#tasks/task-07-apply-channel';
 
 type Judge = NonNullable<Row['judge']>;
 
@@ -46,10 +64,13 @@ function nameOf({ op, clientId, seq, ...rest }: Command): string {
 type Heard = readonly [request: number, reply: unknown];
 
 function heard(outcomes: readonly CallOutcome[]): Heard[] {
-  return outcomes.flatMap(({ effects }) => effects.flatMap((effect): Heard[] => (effect.kind === 'answer' ? [[effect.id, effect.reply]] : [])));
+  return outcomes.flatMap(({ effects }) =>
+    effects.flatMap((effect): Heard[] => (effect.kind === 'answer' ? [[effect.id, effect.reply]] : [])),
+  );
 }
 
-const appliedIn = (outcomes: readonly CallOutcome[]) => outcomes.flatMap(({ effects }) => effects.filter((effect) => effect.kind === 'apply'));
+const appliedIn = (outcomes: readonly CallOutcome[]) =>
+  outcomes.flatMap(({ effects }) => effects.filter((effect) => effect.kind === 'apply'));
 
 /** Entries were applied, each in its turn, with these results, and lastApplied says so. */
 function applies(log: readonly LogEntry[], results: readonly Wanted[]): Judge {
@@ -66,15 +87,22 @@ function applies(log: readonly LogEntry[], results: readonly Wanted[]): Judge {
     const more = applied[results.length];
     if (more) return `entry ${more.index} was applied, and only ${results.length} entries were to be`;
     const { lastApplied } = outcomes.at(-1)?.state ?? {};
-    return lastApplied === results.length ? undefined : `lastApplied is ${lastApplied ?? '?'} when entry ${results.length} has been applied`;
+    return lastApplied === results.length
+      ? undefined
+      : `lastApplied is ${lastApplied ?? '?'} when entry ${results.length} has been applied`;
   };
 }
 
 /** Exactly these answers were given; those in `may` are allowed besides. */
-function hears(must: readonly (readonly [request: number, reply: Wanted])[], may: readonly (readonly [request: number, reply: Wanted])[] = []): Judge {
+function hears(
+  must: readonly (readonly [request: number, reply: Wanted])[],
+  may: readonly (readonly [request: number, reply: Wanted])[] = [],
+): Judge {
   return (outcomes) => {
     const given = heard(outcomes);
-    const wrong = given.find(([request, reply]) => ![...must, ...may].some(([id, wanted]) => id === request && isAsWanted(reply, wanted)));
+    const wrong = given.find(
+      ([request, reply]) => ![...must, ...may].some(([id, wanted]) => id === request && isAsWanted(reply, wanted)),
+    );
     if (wrong) return `request ${wrong[0]} heard ${canonicalText(wrong[1])}`;
     const twice = given.find(([request], i) => given.findIndex(([other]) => other === request) !== i);
     if (twice) return `request ${twice[0]} was answered twice`;
@@ -84,11 +112,16 @@ function hears(must: readonly (readonly [request: number, reply: Wanted])[], may
 }
 
 /** These requests were answered, or they still wait. */
-const forgetsNone = (requests: readonly number[]): Judge => (outcomes) => {
-  const known = [...heard(outcomes).map(([request]) => request), ...(outcomes.at(-1)?.state.waiting ?? []).map(({ request }) => request)];
-  const lost = requests.find((request) => !known.includes(request));
-  return lost === undefined ? undefined : `request ${lost} waits no longer, and was not answered`;
-};
+const forgetsNone =
+  (requests: readonly number[]): Judge =>
+  (outcomes) => {
+    const known = [
+      ...heard(outcomes).map(([request]) => request),
+      ...(outcomes.at(-1)?.state.waiting ?? []).map(({ request }) => request),
+    ];
+    const lost = requests.find((request) => !known.includes(request));
+    return lost === undefined ? undefined : `request ${lost} waits no longer, and was not answered`;
+  };
 
 /** Who has been answered no longer waits. */
 const waitsNoMore: Judge = (outcomes) => {
@@ -97,13 +130,15 @@ const waitsNoMore: Judge = (outcomes) => {
   return left && `request ${left[0]} was answered, and still waits`;
 };
 
-const all = (...judges: readonly Judge[]): Judge => (outcomes) => {
-  for (const judge of judges) {
-    const problem = judge(outcomes);
-    if (problem !== undefined) return problem;
-  }
-  return undefined;
-};
+const all =
+  (...judges: readonly Judge[]): Judge =>
+  (outcomes) => {
+    for (const judge of judges) {
+      const problem = judge(outcomes);
+      if (problem !== undefined) return problem;
+    }
+    return undefined;
+  };
 
 // Rows.
 
@@ -124,7 +159,8 @@ interface Example {
   readonly because: string;
 }
 
-const logOf = (commands: readonly Command[], term: Term = 2): LogEntry[] => commands.map((command) => ({ term, command }));
+const logOf = (commands: readonly Command[], term: Term = 2): LogEntry[] =>
+  commands.map((command) => ({ term, command }));
 
 /** At a follower nobody waits. */
 const followerRow = ({ name, log, commits = [log.length], results, because }: Example): Row => ({
@@ -138,7 +174,13 @@ const followerRow = ({ name, log, commits = [log.length], results, because }: Ex
 /** At the leader a client waits for each entry. */
 const leaderRow = ({ name, log, commits = [log.length], results, because }: Example): Row => ({
   name: `${name}, at the leader whose clients wait`,
-  state: { currentTerm: 2, role: 'leader', leaderId: 'S1', log: logOf(log), waiting: log.map((_, i) => waiter(i + 1, 2, FIRST + i + 1)) },
+  state: {
+    currentTerm: 2,
+    role: 'leader',
+    leaderId: 'S1',
+    log: logOf(log),
+    waiting: log.map((_, i) => waiter(i + 1, 2, FIRST + i + 1)),
+  },
   calls: commits.map(committed),
   judge: all(applies(logOf(log), results), hears(results.map((wanted, i) => [FIRST + i + 1, wanted])), waitsNoMore),
   because,
@@ -150,7 +192,11 @@ const overtakenLog = logOf([set('x', 1), set('x', 2), by('c1', 1, set('x', 3)), 
 
 /** What a snapshot of three entries puts into the state; machine and sessions are the code's own. */
 async function installed(log = overtakenLog): Promise<Partial<RaftState>> {
-  const outcomes = await outcomesOf({ rule: raftRules.applying, state: { currentTerm: 2, log }, calls: [committed(3)] });
+  const outcomes = await outcomesOf({
+    rule: raftRules.applying,
+    state: { currentTerm: 2, log },
+    calls: [committed(3)],
+  });
   const { machine, sessions } = (outcomes.at(-1) as CallOutcome).state;
   return { machine, sessions, lastApplied: 3 };
 }
@@ -159,16 +205,23 @@ async function installed(log = overtakenLog): Promise<Partial<RaftState>> {
 const overtakenRow = (snapshot: Partial<RaftState>, index: Index, timers: number): Row => ({
   name: `a snapshot of three entries is installed ${timers === 0 ? 'right' : 'one turn'} after entry ${index} is committed`,
   state: { currentTerm: 2, role: 'follower', leaderId: 'S2', log: overtakenLog },
-  calls: [committed(index - 1), { ...committed(index), mayWait: true, timers }, { call: 'onCommitAdvanced', sets: { ...snapshot, commitIndex: 5 } }],
+  calls: [
+    committed(index - 1),
+    { ...committed(index), mayWait: true, timers },
+    { call: 'onCommitAdvanced', sets: { ...snapshot, commitIndex: 5 } },
+  ],
   judge: (outcomes) => {
     const { state } = outcomes.at(-1) as CallOutcome;
     const applied = appliedIn(outcomes.slice(-1));
     const indices = applied.map(({ index }) => index).join(', ');
-    if (indices !== '4, 5') return `after the snapshot it applies ${indices === '' ? 'nothing' : `entries ${indices}`}; 4 and 5 are due`;
-    if (!isAsWanted(applied[0]?.result, found(3))) return `entry 4, get "x", came to ${canonicalText(applied[0]?.result)}; expected ${textOf(found(3))}`;
+    if (indices !== '4, 5')
+      return `after the snapshot it applies ${indices === '' ? 'nothing' : `entries ${indices}`}; 4 and 5 are due`;
+    if (!isAsWanted(applied[0]?.result, found(3)))
+      return `entry 4, get "x", came to ${canonicalText(applied[0]?.result)}; expected ${textOf(found(3))}`;
     return state.lastApplied === 5 ? undefined : `lastApplied is ${state.lastApplied} when entry 5 has been applied`;
   },
-  because: 'From task 9 on, a snapshot may move lastApplied to the entry that the machine works on, or past it. Nothing is left to do for that entry; go on after lastApplied.',
+  because:
+    'From task 9 on, a snapshot may move lastApplied to the entry that the machine works on, or past it. Nothing is left to do for that entry; go on after lastApplied.',
 });
 
 test('applies what is committed, and answers who waits for it', async () => {
@@ -179,7 +232,8 @@ test('applies what is committed, and answers who waits for it', async () => {
         name: 'put, put, get',
         log: [set('x', '1'), set('y', '2'), get('x')],
         results: [done, done, found('1')],
-        because: 'Three entries are committed: the machine gets all of them, in log order, and each result is that of its own entry.',
+        because:
+          'Three entries are committed: the machine gets all of them, in log order, and each result is that of its own entry.',
       }),
       ...both({
         name: 'one after the other',
@@ -213,7 +267,8 @@ test('applies what is committed, and answers who waits for it', async () => {
         log: [set('x', 1), set('x', 2)],
         commits: [1, 1, 1],
         results: [done],
-        because: 'This is called whenever commitIndex may have moved. Here only entry 1 is committed, and it must be applied once.',
+        because:
+          'This is called whenever commitIndex may have moved. Here only entry 1 is committed, and it must be applied once.',
       }),
       followerRow({
         name: 'nothing is committed',
@@ -224,16 +279,29 @@ test('applies what is committed, and answers who waits for it', async () => {
       }),
       {
         name: 'clients whose entries are still to come',
-        state: { currentTerm: 2, role: 'leader', log: logOf([get('x'), get('x'), get('x')]), waiting: [waiter(3, 2, 103), waiter(1, 2, 101)] },
+        state: {
+          currentTerm: 2,
+          role: 'leader',
+          log: logOf([get('x'), get('x'), get('x')]),
+          waiting: [waiter(3, 2, 103), waiter(1, 2, 101)],
+        },
         calls: [committed(2)],
-        judge: all(applies(logOf([get('x'), get('x')]), [done, done]), hears([[101, done]]), forgetsNone([103]), waitsNoMore),
+        judge: all(
+          applies(logOf([get('x'), get('x')]), [done, done]),
+          hears([[101, done]]),
+          forgetsNone([103]),
+          waitsNoMore,
+        ),
         because: 'Entry 1 has been applied, and its client hears of it. The client of entry 3 keeps waiting.',
       },
     ],
   });
   const snapshot = await installed();
   // Code that polls hands the entry to the machine one turn later.
-  await table({ rule: raftRules.applying, rows: [1, 3].flatMap((index) => [0, 1].map((timers) => overtakenRow(snapshot, index, timers))) });
+  await table({
+    rule: raftRules.applying,
+    rows: [1, 3].flatMap((index) => [0, 1].map((timers) => overtakenRow(snapshot, index, timers))),
+  });
 });
 
 const again = {
@@ -266,7 +334,8 @@ const again = {
     name: 'a request that the machine has refused, and its retry',
     log: [set('x', 1), by('c1', 1, cas('x', 2, 3)), set('x', 2), by('c1', 1, cas('x', 2, 3)), get('x')],
     results: [done, refused, done, refused, found(2)],
-    because: 'A refusal is a result too. By now the comparison would succeed, but the request has already been executed once.',
+    because:
+      'A refusal is a result too. By now the comparison would succeed, but the request has already been executed once.',
   },
 } as const satisfies Record<string, Example>;
 
@@ -309,7 +378,8 @@ test('executes a request once, however often it is in the log', () =>
         log: [by('c1', 1, set('x', 1)), ...otherClients, by('c1', 1, set('x', 1)), get('x')],
         commits: [10, 20, 30, 40, 50, 60, 70, 73],
         results: [done, ...otherClients.map(() => done), done, found(2)],
-        because: 'A client without a session counts as new, so none may be dropped. Real systems let sessions expire, and then refuse such a client (thesis §6.3).',
+        because:
+          'A client without a session counts as new, so none may be dropped. Real systems let sessions expire, and then refuse such a client (thesis §6.3).',
       }),
       ...both({
         name: 'request 0 and its retry',
@@ -319,15 +389,27 @@ test('executes a request once, however often it is in the log', () =>
       }),
       ...both({
         name: 'seq starts anywhere and leaves numbers out',
-        log: [by('c1', 7, set('x', 7)), by('c1', 9, set('x', 9)), by('c1', 9, get('x')), by('c1', 12, cas('x', 9, 12)), by('c1', 12, cas('x', 9, 12)), get('x')],
+        log: [
+          by('c1', 7, set('x', 7)),
+          by('c1', 9, set('x', 9)),
+          by('c1', 9, get('x')),
+          by('c1', 12, cas('x', 9, 12)),
+          by('c1', 12, cas('x', 9, 12)),
+          get('x'),
+        ],
         results: [done, done, done, done, done, found(12)],
         because: 'A higher seq is a new request, whichever number it has; the same seq is a retry.',
       }),
       ...both({
         name: 'a retry of request 10, after requests 1 to 9',
-        log: [...oneToNine.map((seq) => by('c1', seq, set('x', seq))), by('c1', 10, cas('x', 9, 10)), by('c1', 10, cas('x', 9, 10))],
+        log: [
+          ...oneToNine.map((seq) => by('c1', seq, set('x', seq))),
+          by('c1', 10, cas('x', 9, 10)),
+          by('c1', 10, cas('x', 9, 10)),
+        ],
         results: [...oneToNine.map(() => done), done, done],
-        because: 'Request 10 is the latest, so its result is kept, however many came before it. As text, "10" comes before "2".',
+        because:
+          'Request 10 is the latest, so its result is kept, however many came before it. As text, "10" comes before "2".',
       }),
     ],
   }));
@@ -340,7 +422,8 @@ test('never executes a request after a later one', () =>
         name: 'a copy of the request before the last',
         log: [by('c1', 1, set('x', 1)), by('c1', 2, set('x', 2)), by('c1', 1, set('x', 1)), get('x')],
         results: [done, done, any, found(2)],
-        because: 'The client has made its request 2, so it has long heard the result of request 1; this copy comes late, and is not executed.',
+        because:
+          'The client has made its request 2, so it has long heard the result of request 1; this copy comes late, and is not executed.',
       }),
       ...both({
         name: 'a request whose later one came first',
@@ -352,23 +435,32 @@ test('never executes a request after a later one', () =>
         name: 'a request between two that were executed',
         log: [by('c1', 1, set('x', 1)), by('c1', 3, set('x', 3)), by('c1', 2, set('x', 2)), get('x')],
         results: [done, done, any, found(3)],
-        because: 'The client gave up request 2 and went on to request 3. Whatever is below the latest seq is not executed, also where no result is kept for it.',
+        because:
+          'The client gave up request 2 and went on to request 3. Whatever is below the latest seq is not executed, also where no result is kept for it.',
       }),
       ...both({
         name: 'a request after a later one, which was a no-op',
         log: [by('c1', 1, set('x', 1)), by('c1', 3, noop), by('c1', 2, set('x', 2)), get('x')],
         results: [done, done, any, found(1)],
-        because: 'Entry 2 has a clientId and a seq. It changes nothing in the machine, but it is the client’s latest request.',
+        because:
+          'Entry 2 has a clientId and a seq. It changes nothing in the machine, but it is the client’s latest request.',
       }),
       ...both({
         name: 'request 0 comes after request 1',
         log: [by('c1', 1, set('x', 1)), by('c1', 0, set('x', 0)), get('x')],
         results: [done, any, found(1)],
-        because: '0 is a number like any other, and below 1: entry 2 has a clientId and a seq, and so belongs to a session.',
+        because:
+          '0 is a number like any other, and below 1: entry 2 has a clientId and a seq, and so belongs to a session.',
       }),
       ...both({
         name: 'an old copy, and then a retry of the latest',
-        log: [by('c1', 1, set('x', 1)), by('c1', 2, cas('x', 1, 2)), by('c1', 1, set('x', 1)), by('c1', 2, cas('x', 1, 2)), get('x')],
+        log: [
+          by('c1', 1, set('x', 1)),
+          by('c1', 2, cas('x', 1, 2)),
+          by('c1', 1, set('x', 1)),
+          by('c1', 2, cas('x', 1, 2)),
+          get('x'),
+        ],
         results: [done, done, any, done, found(2)],
         because: 'The old copy leaves the session as it was: request 2 is still known, with its result.',
       }),
@@ -383,7 +475,9 @@ test('never executes a request after a later one', () =>
 
 const hasSessions: Judge = (outcomes) => {
   const sessions = outcomes.at(-1)?.state.sessions ?? {};
-  return canonicalText(sessions) === canonicalText({}) ? 'c1 has had a request executed, and state.sessions is still {}' : undefined;
+  return canonicalText(sessions) === canonicalText({})
+    ? 'c1 has had a request executed, and state.sessions is still {}'
+    : undefined;
 };
 
 const deposed: Call = { call: 'onSteppedDown', sets: { role: 'follower', currentTerm: 3, leaderId: null } };
@@ -403,25 +497,34 @@ interface Retry {
 
 const retriesAfterSnapshot: readonly Retry[] = [
   {
-    name: (when) => `a snapshot with request 1 of c1 is installed ${when} after entry 1 is committed; entry 6 is a retry`,
+    name: (when) =>
+      `a snapshot with request 1 of c1 is installed ${when} after entry 1 is committed; entry 6 is a retry`,
     log: [...overtakenLog, ...logOf([by('c1', 1, set('x', 3)), get('x')])],
     stale: 3,
-    because: 'A snapshot (task 9) puts other sessions into the state, also while the machine works. Look them up anew for each entry.',
+    because:
+      'A snapshot (task 9) puts other sessions into the state, also while the machine works. Look them up anew for each entry.',
   },
   {
-    name: (when) => `a snapshot with request 2 of c1 is installed ${when} after its request 1 is committed; entry 4 is a retry of request 2`,
+    name: (when) =>
+      `a snapshot with request 2 of c1 is installed ${when} after its request 1 is committed; entry 4 is a retry of request 2`,
     log: logOf([by('c1', 1, set('x', 1)), by('c1', 2, set('x', 2)), set('x', 3), by('c1', 2, set('x', 2)), get('x')]),
     stale: 2,
-    because: 'When the machine is done with an entry that a snapshot (task 9) has overtaken, the sessions are the snapshot’s. Leave them as they are.',
+    because:
+      'When the machine is done with an entry that a snapshot (task 9) has overtaken, the sessions are the snapshot’s. Leave them as they are.',
   },
 ];
 
 const retryRow = ({ name, log, stale, because }: Retry, snapshot: Partial<RaftState>, timers: number): Row => ({
   name: name(timers === 0 ? 'right' : 'one turn'),
   state: { currentTerm: 2, role: 'follower', leaderId: 'S2', log },
-  calls: [{ ...committed(1), mayWait: true, timers }, { call: 'onCommitAdvanced', sets: { ...snapshot, commitIndex: log.length } }],
+  calls: [
+    { ...committed(1), mayWait: true, timers },
+    { call: 'onCommitAdvanced', sets: { ...snapshot, commitIndex: log.length } },
+  ],
   judge: (outcomes) =>
-    isAsWanted(appliedIn(outcomes).find(({ index }) => index === log.length)?.result, found(stale)) ? `entry ${log.length}, get "x", finds ${stale}: the retry was executed` : undefined,
+    isAsWanted(appliedIn(outcomes).find(({ index }) => index === log.length)?.result, found(stale))
+      ? `entry ${log.length}, get "x", finds ${stale}: the retry was executed`
+      : undefined,
   because,
 });
 
@@ -434,14 +537,22 @@ test('keeps the sessions with the replicated state', async () => {
         state: { currentTerm: 2, role: 'follower', leaderId: 'S2', log: logOf([by('c1', 1, set('x', 1))]) },
         calls: [committed(1)],
         judge: hasSessions,
-        because: 'Sessions belong to the replicated state of every server: they are kept in state.sessions, and come along where the machine is copied.',
+        because:
+          'Sessions belong to the replicated state of every server: they are kept in state.sessions, and come along where the machine is copied.',
       },
       {
         name: 'what the leader has executed',
-        state: { currentTerm: 2, role: 'leader', leaderId: 'S1', log: logOf([by('c1', 1, set('x', 1))]), waiting: [waiter(1, 2, 101)] },
+        state: {
+          currentTerm: 2,
+          role: 'leader',
+          leaderId: 'S1',
+          log: logOf([by('c1', 1, set('x', 1))]),
+          waiting: [waiter(1, 2, 101)],
+        },
         calls: [committed(1)],
         judge: hasSessions,
-        because: 'Sessions belong to the replicated state of every server: they are kept in state.sessions, and come along where the machine is copied.',
+        because:
+          'Sessions belong to the replicated state of every server: they are kept in state.sessions, and come along where the machine is copied.',
       },
       {
         name: 'executed as a leader, and the retry is committed when this server leads no longer',
@@ -453,7 +564,10 @@ test('keeps the sessions with the replicated state', async () => {
       {
         name: 'executed as a follower, and the retry comes when this server leads',
         state: { currentTerm: 2, role: 'follower', log: retriedInTerm4.slice(0, 2) },
-        calls: [committed(1), { ...committed(4), sets: { ...elected, log: retriedInTerm4, commitIndex: 4, waiting: [waiter(3, 4, 103)] } }],
+        calls: [
+          committed(1),
+          { ...committed(4), sets: { ...elected, log: retriedInTerm4, commitIndex: 4, waiting: [waiter(3, 4, 103)] } },
+        ],
         judge: all(applies(retriedInTerm4, again.separately.results), hears([[103, done]])),
         because: 'The client asked another leader first. This server has executed that request too, and must know it.',
       },
@@ -461,7 +575,10 @@ test('keeps the sessions with the replicated state', async () => {
   });
   const overtaken: (readonly [Retry, Partial<RaftState>])[] = [];
   for (const retry of retriesAfterSnapshot) overtaken.push([retry, await installed(retry.log)]);
-  await table({ rule: raftRules.sessions, rows: [0, 1].flatMap((timers) => overtaken.map(([retry, snapshot]) => retryRow(retry, snapshot, timers))) });
+  await table({
+    rule: raftRules.sessions,
+    rows: [0, 1].flatMap((timers) => overtaken.map(([retry, snapshot]) => retryRow(retry, snapshot, timers))),
+  });
 });
 
 test('tells no client the result of another entry', () =>
@@ -470,28 +587,50 @@ test('tells no client the result of another entry', () =>
     rows: [
       {
         name: 'entry 2 of term 2 was overwritten by entry 2 of term 3',
-        state: { currentTerm: 3, role: 'follower', log: [...logOf([set('x', 'a')]), ...logOf([get('x')], 3)], waiting: [waiter(2, 2, 102)] },
+        state: {
+          currentTerm: 3,
+          role: 'follower',
+          log: [...logOf([set('x', 'a')]), ...logOf([get('x')], 3)],
+          waiting: [waiter(2, 2, 102)],
+        },
         calls: [committed(2)],
         judge: hears([], [[102, refused]]),
-        because: 'The index is the same, the entry is not: this client’s command was replaced, and the result belongs to another command.',
+        because:
+          'The index is the same, the entry is not: this client’s command was replaced, and the result belongs to another command.',
       },
       {
         name: 'entry 2 of term 3 was overwritten by an entry of an earlier term',
-        state: { currentTerm: 4, role: 'follower', log: logOf([set('x', 'a'), get('x')], 1), waiting: [waiter(2, 3, 102)] },
+        state: {
+          currentTerm: 4,
+          role: 'follower',
+          log: logOf([set('x', 'a'), get('x')], 1),
+          waiting: [waiter(2, 3, 102)],
+        },
         calls: [committed(2)],
         judge: hears([], [[102, refused]]),
-        because: 'As in Fig. 8, a later leader may bring an entry of an earlier term; it is another entry all the same.',
+        because:
+          'As in Fig. 8, a later leader may bring an entry of an earlier term; it is another entry all the same.',
       },
       {
         name: 'two clients wait for an index, the earlier one for an entry that is gone',
-        state: { currentTerm: 4, role: 'leader', log: [...logOf([set('x', 'a')]), ...logOf([get('x')], 4)], waiting: [waiter(2, 2, 102), waiter(2, 4, 104)] },
+        state: {
+          currentTerm: 4,
+          role: 'leader',
+          log: [...logOf([set('x', 'a')]), ...logOf([get('x')], 4)],
+          waiting: [waiter(2, 2, 102), waiter(2, 4, 104)],
+        },
         calls: [committed(2)],
         judge: hears([[104, found('a')]], [[102, refused]]),
         because: 'Entry 2 of term 4 is the second client’s. It alone hears the result.',
       },
       {
         name: 'the same, with the later client first in the list',
-        state: { currentTerm: 4, role: 'leader', log: [...logOf([set('x', 'a')]), ...logOf([get('x')], 4)], waiting: [waiter(2, 4, 104), waiter(2, 2, 102)] },
+        state: {
+          currentTerm: 4,
+          role: 'leader',
+          log: [...logOf([set('x', 'a')]), ...logOf([get('x')], 4)],
+          waiting: [waiter(2, 4, 104), waiter(2, 2, 102)],
+        },
         calls: [committed(2)],
         judge: hears([[104, found('a')]], [[102, refused]]),
         because: 'Index and term together name the entry, wherever its client stands in the list.',
@@ -557,11 +696,15 @@ const deposedAtWork = (timers: number): Row =>
     calls: [{ ...committed(3), mayWait: true, timers }, deposed],
     judge: all(
       applies(threeEntries, [done, done, found(2)]),
-      hears([], theirResults.flatMap(([request, result]) => [[request, result] as const, [request, unknown] as const])),
+      hears(
+        [],
+        theirResults.flatMap(([request, result]) => [[request, result] as const, [request, unknown] as const]),
+      ),
       hears(theirResults.map(([request]) => [request, any])),
       waitsNoMore,
     ),
-    because: 'When the leadership ends, a client may hear that the outcome is unknown. It must not hear a second answer when the machine is done with its entry.',
+    because:
+      'When the leadership ends, a client may hear that the outcome is unknown. It must not hear a second answer when the machine is done with its entry.',
   });
 
 /** Whoever lets the clients of committed entries wait for their results has to think of entries that are never applied here. */
@@ -569,9 +712,14 @@ const deposedAndOvertaken = (snapshot: Partial<RaftState>): Row =>
   deposedRow({
     name: 'a snapshot of three entries is installed when it has been deposed while it applied them',
     state: { log: overtakenLog, waiting: [waiter(1, 2, 101), waiter(2, 2, 102), waiter(3, 2, 103)] },
-    calls: [{ ...committed(3), mayWait: true, timers: 0 }, { ...deposed, mayWait: true, timers: 0 }, { call: 'onCommitAdvanced', sets: { ...snapshot, commitIndex: 5 } }],
+    calls: [
+      { ...committed(3), mayWait: true, timers: 0 },
+      { ...deposed, mayWait: true, timers: 0 },
+      { call: 'onCommitAdvanced', sets: { ...snapshot, commitIndex: 5 } },
+    ],
     judge: all(hears([101, 102, 103].map((request) => [request, any])), waitsNoMore),
-    because: 'An entry may be committed and yet never be applied here: from task 9 on, a snapshot can take its place. So its client, too, hears that the outcome is unknown.',
+    because:
+      'An entry may be committed and yet never be applied here: from task 9 on, a snapshot can take its place. So its client, too, hears that the outcome is unknown.',
   });
 
 test('tells waiting clients the truth when it steps down', async () => {
@@ -580,9 +728,15 @@ test('tells waiting clients the truth when it steps down', async () => {
     rows: [
       deposedRow({
         name: 'one client waits for an entry that is not committed',
-        state: { log: logOf(Array<Command>(10).fill(noop)), commitIndex: 9, lastApplied: 9, waiting: [waiter(10, 2, 110)] },
+        state: {
+          log: logOf(Array<Command>(10).fill(noop)),
+          commitIndex: 9,
+          lastApplied: 9,
+          waiting: [waiter(10, 2, 110)],
+        },
         judge: all(hears([[110, unknown]]), waitsNoMore),
-        because: 'Its entry may be committed by the next leader or overwritten. This server can’t know which, and should tell the client so.',
+        because:
+          'Its entry may be committed by the next leader or overwritten. This server can’t know which, and should tell the client so.',
       }),
       deposedRow({
         name: 'three clients wait for entries that are not committed',
@@ -621,7 +775,8 @@ test('tells waiting clients the truth when it steps down', async () => {
         state: { waiting: [waiter(3, 2, 103)] },
         calls: [deposed, committed(3)],
         judge: all(applies(threeEntries, [done, done, found(2)]), hears([[103, unknown]])),
-        because: 'The new leader has committed it after all. But this request has been answered already, and each request is answered once.',
+        because:
+          'The new leader has committed it after all. But this request has been answered already, and each request is answered once.',
       }),
       ...[0, 1, 2, 3].map(deposedAtWork),
     ],

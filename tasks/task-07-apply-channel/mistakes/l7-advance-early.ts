@@ -37,7 +37,11 @@ export const mistake: Mistake = {
       kind: 'code',
       weight: 1,
       says: 'lastApplied is raised here, before the wait for the machine',
-      find: (code) => code.in('onCommitAdvanced').writes('lastApplied').find(({ after, afterAwait }) => !afterAwait && after.calls('execute').length > 0),
+      find: (code) =>
+        code
+          .in('onCommitAdvanced')
+          .writes('lastApplied')
+          .find(({ after, afterAwait }) => !afterAwait && after.calls('execute').length > 0),
       examples: {
         wrong: [
           'export async function onCommitAdvanced(s, ctx) { s.lastApplied = s.commitIndex; ctx.apply(1, {}, await ctx.execute(s.machine, {})); }',

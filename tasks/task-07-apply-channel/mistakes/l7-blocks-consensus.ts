@@ -45,7 +45,9 @@ export const mistake: Mistake = {
       says: 'this holds up what other servers wait for',
       find: (code) => {
         const channel = code.in('onCommitAdvanced');
-        const timer = channel.calls('cancelTimer', 'setTimer').find(({ line }) => line > 0 && code.calls('cancelTimer').some((call) => call.line === line));
+        const timer = channel
+          .calls('cancelTimer', 'setTimer')
+          .find(({ line }) => line > 0 && code.calls('cancelTimer').some((call) => call.line === line));
         return channel.calls('persist')[0] ?? timer;
       },
       examples: {

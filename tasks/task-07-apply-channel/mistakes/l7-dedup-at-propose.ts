@@ -2,8 +2,15 @@ import type { Evidence, Mistake } from '#mistake';
 
 /** The first copy was committed, applied and over when the second came; it was executed all the same. */
 function executesAgain({ rows, found }: Evidence): boolean {
-  const again = rows({ name: /^a retry that is committed much later/, got: /get "x", came to \{"ok":true,"value":1\}/ });
-  return again.length === 2 && rows({ test: 'applies what is committed, and answers who waits for it' }).length === 0 && !found('G-HIDDEN-STATE');
+  const again = rows({
+    name: /^a retry that is committed much later/,
+    got: /get "x", came to \{"ok":true,"value":1\}/,
+  });
+  return (
+    again.length === 2 &&
+    rows({ test: 'applies what is committed, and answers who waits for it' }).length === 0 &&
+    !found('G-HIDDEN-STATE')
+  );
 }
 
 export const mistake: Mistake = {

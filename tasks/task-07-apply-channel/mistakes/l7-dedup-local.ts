@@ -7,11 +7,13 @@ const executedAgain = /get "x", came to \{"ok":true,"value":1\}/;
 const isWrong = ({ rows }: Evidence, name: string): boolean => rows({ name, got: executedAgain }).length > 0;
 
 /** Known where the client asked, and nowhere else. */
-const knowsOnlyAtLeader = (evidence: Evidence): boolean => isWrong(evidence, onFollower) && !isWrong(evidence, onLeader);
+const knowsOnlyAtLeader = (evidence: Evidence): boolean =>
+  isWrong(evidence, onFollower) && !isWrong(evidence, onLeader);
 
 /** Requests are known, but not by what is in state.sessions. */
 const keepsElsewhere = ({ rows, passed }: Evidence): boolean =>
-  rows({ name: /^what (a follower|the leader) has executed/ }).length === 2 && passed('executes a request once, however often it is in the log');
+  rows({ name: /^what (a follower|the leader) has executed/ }).length === 2 &&
+  passed('executes a request once, however often it is in the log');
 
 /** Known as long as the role stays the same. */
 const forgetsWithRole = (evidence: Evidence): boolean =>
@@ -62,10 +64,17 @@ export const mistake: Mistake = {
       kind: 'code',
       weight: 1,
       says: 'the role, or who waits, decides what is remembered',
-      find: (code) => code.writes('sessions[]', 'sessions').find(({ guards }) => guards.some((guard) => guard.reads('role', 'waiting'))),
+      find: (code) =>
+        code
+          .writes('sessions[]', 'sessions')
+          .find(({ guards }) => guards.some((guard) => guard.reads('role', 'waiting'))),
       examples: {
-        wrong: ['export function onCommitAdvanced(s, ctx) { const { clientId, seq } = s.log[0].command; if (s.role === "leader") s.sessions[clientId] = { seq }; }'],
-        right: ['export function onCommitAdvanced(s, ctx) { const { clientId, seq } = s.log[0].command; if (clientId !== undefined) s.sessions[clientId] = { seq }; }'],
+        wrong: [
+          'export function onCommitAdvanced(s, ctx) { const { clientId, seq } = s.log[0].command; if (s.role === "leader") s.sessions[clientId] = { seq }; }',
+        ],
+        right: [
+          'export function onCommitAdvanced(s, ctx) { const { clientId, seq } = s.log[0].command; if (clientId !== undefined) s.sessions[clientId] = { seq }; }',
+        ],
       },
     },
   ],

@@ -8,11 +8,16 @@ const isRightOneByOne = ({ rows, channel, applies }: Evidence): boolean =>
   channel.ahead.length === 0 &&
   applies.every(({ isCommitted }) => isCommitted);
 
-const slowMachines = ['applies each entry once and in order, however slow the machine is', 'answers every client, whoever leads in the end'] as const;
+const slowMachines = [
+  'applies each entry once and in order, however slow the machine is',
+  'answers every client, whoever leads in the end',
+] as const;
 
 /** Two of them met at the machine: one came with an entry that was not due any more, or not yet. A snapshot that is overlooked does that too, in the table alone. */
 const meets = (evidence: Evidence): boolean =>
-  isRightOneByOne(evidence) && evidence.threw(/entry \d+ came where entry \d+ is due/) && slowMachines.some(evidence.failed);
+  isRightOneByOne(evidence) &&
+  evidence.threw(/entry \d+ came where entry \d+ is due/) &&
+  slowMachines.some(evidence.failed);
 
 /** lastApplied is read before an `await`, and written after it, with nothing that keeps others out. */
 function unguarded(code: Code): Place | undefined {

@@ -19,13 +19,19 @@ export const mistake: Mistake = {
       kind: 'test',
       weight: 4,
       says: 'a client hears the result of another entry at the same index',
-      seen: ({ rows }) => rows({ test: 'tells no client the result of another entry', got: /^request \d+ heard \{"ok":true/ }).length > 0,
+      seen: ({ rows }) =>
+        rows({ test: 'tells no client the result of another entry', got: /^request \d+ heard \{"ok":true/ }).length > 0,
     },
     {
       kind: 'test',
       weight: 4,
       says: 'clients that wait when the leadership ends hear nothing',
-      seen: ({ rows }) => rows({ test: 'tells waiting clients the truth when it steps down', name: /^(one client waits|three clients wait)/, got: /heard nothing/ }).length > 0,
+      seen: ({ rows }) =>
+        rows({
+          test: 'tells waiting clients the truth when it steps down',
+          name: /^(one client waits|three clients wait)/,
+          got: /heard nothing/,
+        }).length > 0,
     },
     {
       kind: 'test',
@@ -48,7 +54,9 @@ export const mistake: Mistake = {
         return channel.reads('term', 'waiting[].term', 'entry.term') ? undefined : channel.calls('reply')[0];
       },
       examples: {
-        wrong: ['export function onCommitAdvanced(s, ctx) { for (const w of s.waiting) if (w.index === s.lastApplied) ctx.reply({ ok: true }, w.request); }'],
+        wrong: [
+          'export function onCommitAdvanced(s, ctx) { for (const w of s.waiting) if (w.index === s.lastApplied) ctx.reply({ ok: true }, w.request); }',
+        ],
         right: [
           'export function onCommitAdvanced(s, ctx) { const entry = s.log[s.lastApplied - 1]; for (const w of s.waiting) if (w.index === s.lastApplied && w.term === entry.term) ctx.reply({ ok: true }, w.request); }',
         ],

@@ -3,7 +3,8 @@ import type { Mistake } from '#mistake';
 export const mistake: Mistake = {
   id: 'L7-ZERO',
   title: 'request number 0 is treated as a missing number',
-  symptom: 'A client starts counting at 0. Each retry of its first request is executed again, but no retry of a later one.',
+  symptom:
+    'A client starts counting at 0. Each retry of its first request is executed again, but no retry of a later one.',
   why: 'if (seq) looks like a check for a missing number, but it fails for 0 as well.',
   fix: 'Check whether seq is undefined, and whether there is a session, never whether they are truthy.',
   hints: [

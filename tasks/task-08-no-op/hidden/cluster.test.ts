@@ -1,4 +1,19 @@
-import { allHoldEntry1, connect, logOf, note, put, raftRules, simulate, simulateAll, stepsWithin, test, wait, writesOvertaken, type Scenario, type ScriptStep } from '#harness/suite';
+import {
+  allHoldEntry1,
+  connect,
+  logOf,
+  note,
+  put,
+  raftRules,
+  simulate,
+  simulateAll,
+  stepsWithin,
+  test,
+  wait,
+  writesOvertaken,
+  type Scenario,
+  type ScriptStep,
+} from '#harness/suite';
 
 const { until, elect } = stepsWithin(1500);
 
@@ -19,7 +34,10 @@ function votesFor(node: string, term: number, voters: readonly string[]): readon
     { node: voter, field: 'currentTerm', is: term },
     { node: voter, field: 'votedFor', is: node },
   ]);
-  return [{ do: 'timeout', node, timer: 'election' }, until(granted, `${voters.join(' and ')} did not vote for ${node} in term ${term}`)];
+  return [
+    { do: 'timeout', node, timer: 'election' },
+    until(granted, `${voters.join(' and ')} did not vote for ${node} in term ${term}`),
+  ];
 }
 
 const leads = (node: string, term: number): ScriptStep =>
@@ -50,7 +68,18 @@ const noSessions = (...nodes: readonly string[]): ScriptStep => ({
   rule: raftRules.firstEntry,
 });
 
-const safety = ['NO-OP', 'DUR', 'COMMIT-MONO', 'LM', 'MAJORITY', 'LC', 'SMS', 'APPLY-ORDER', 'RESULT', 'REPLICAS'] as const;
+const safety = [
+  'NO-OP',
+  'DUR',
+  'COMMIT-MONO',
+  'LM',
+  'MAJORITY',
+  'LC',
+  'SMS',
+  'APPLY-ORDER',
+  'RESULT',
+  'REPLICAS',
+] as const;
 
 /** Entries 2 and 3 are left uncommitted by leaders of terms 1 and 2; nobody knows that entry 1 is committed. */
 const leftovers: Scenario = {
@@ -96,7 +125,8 @@ const leftovers: Scenario = {
   ],
 };
 
-test('commits what earlier leaders left, with no client asking', () => simulate({ scenario: leftovers, checkers: safety, seeds: 10 }));
+test('commits what earlier leaders left, with no client asking', () =>
+  simulate({ scenario: leftovers, checkers: safety, seeds: 10 }));
 
 /** Fig. 8 (a) and (b), and S1 has the votes for term 4: entry 2 is of term 2 on S1 and S2, of term 3 on S5. */
 const upToTerm4: readonly ScriptStep[] = [
@@ -105,7 +135,11 @@ const upToTerm4: readonly ScriptStep[] = [
   ...votesFor('S1', 2, ['S2', 'S3']),
   onlyUp(['S1', 'S2'], ['S2', 'S1'], ['S3', 'S1']),
   leads('S1', 2),
-  until([{ node: 'S2', field: 'log.length', is: 2 }], 'S1 won term 2, and no entry of it reaches S2', raftRules.firstEntry),
+  until(
+    [{ node: 'S2', field: 'log.length', is: 2 }],
+    'S1 won term 2, and no entry of it reaches S2',
+    raftRules.firstEntry,
+  ),
   wait(20),
   { do: 'crash', node: 'S1' },
   note('Fig. 8(b): S5 wins term 3 with S3 and S4; its no-op is on its own disk alone'),
@@ -168,7 +202,11 @@ test('survives Figure 8 with a no-op in each term', async () => {
       script: [
         ...upToTerm4,
         leads('S1', 4),
-        until([{ node: 'S1', field: 'commitIndex', is: 3 }], 'S2 and S3 hear S1, and it never commits an entry of term 4', raftRules.firstEntry),
+        until(
+          [{ node: 'S1', field: 'commitIndex', is: 3 }],
+          'S2 and S3 hear S1, and it never commits an entry of term 4',
+          raftRules.firstEntry,
+        ),
         note('Fig. 8(e): S1 crashes; S5 can win no more, and S2 commits what is left'),
         ...s5TriesTerm5,
         wait(100),
@@ -220,7 +258,11 @@ test('gives no read index that misses what was committed', () =>
         { do: 'ask', node: 'S2', message: read },
         note('now S3 hears S2'),
         connect(['S2', 'S3']),
-        until([{ node: 'S2', field: 'commitIndex', is: 4 }], 'S2 leads, S3 hears it, and nothing of term 3 is committed', raftRules.firstEntry),
+        until(
+          [{ node: 'S2', field: 'commitIndex', is: 4 }],
+          'S2 leads, S3 hears it, and nothing of term 3 is committed',
+          raftRules.firstEntry,
+        ),
         { do: 'ask', node: 'S2', message: read },
         { do: 'ask', node: 'S3', message: read },
         wait(20),
@@ -264,7 +306,11 @@ const candidateWhileWriting: Scenario = {
   name: 'S1 is still writing its no-op of term 2 when it starts an election in term 4',
   script: [
     ...overtakenWhileWriting,
-    until([{ node: 'S1', field: 'log.1.term', is: 3 }], 'S2 leads term 3, and no entry of it reaches S1', raftRules.firstEntry),
+    until(
+      [{ node: 'S1', field: 'log.1.term', is: 3 }],
+      'S2 leads term 3, and no entry of it reaches S1',
+      raftRules.firstEntry,
+    ),
     { do: 'slow-disk', node: 'S1', byMs: 0 },
     ...elect('S1', 4),
     committed(['S1', 'S2', 'S3'], 3, 4),
@@ -280,7 +326,11 @@ const deposedAtOnce: Scenario = {
     { do: 'hold', from: 'S3', to: 'S1' },
     ...votesFor('S1', 2, ['S2', 'S3']),
     ...elect('S3', 3),
-    until([{ node: 'S2', field: 'log.length', is: 2 }], 'S3 leads term 3, and no entry of it reaches S2', raftRules.firstEntry),
+    until(
+      [{ node: 'S2', field: 'log.length', is: 2 }],
+      'S3 leads term 3, and no entry of it reaches S2',
+      raftRules.firstEntry,
+    ),
     wait(20),
     { do: 'release', order: 'oldest-first' },
     wait(60),
@@ -288,7 +338,8 @@ const deposedAtOnce: Scenario = {
 };
 
 test('adds one no-op a term when votes come late and twice', async () => {
-  for (const scenario of [deposedWhileWriting, candidateWhileWriting, deposedAtOnce]) await simulate({ scenario, checkers: safety, seeds: 5 });
+  for (const scenario of [deposedWhileWriting, candidateWhileWriting, deposedAtOnce])
+    await simulate({ scenario, checkers: safety, seeds: 5 });
   await simulate({
     scenario: {
       ...allHoldEntry1(five),
@@ -321,7 +372,11 @@ test('keeps every rule through crashes and partitions', async () => {
       name: 'five servers; messages lost, doubled and late; crashes and partitions; commands and reads',
       servers: 5,
       network: { loss: 0.05, duplication: 0.1, late: 0.1 },
-      faults: { kinds: ['crash', 'crash', 'pause', 'split', 'isolate', 'one-way', 'bridge', 'slow-disk'], episodes: 6, forMs: 2500 },
+      faults: {
+        kinds: ['crash', 'crash', 'pause', 'split', 'isolate', 'one-way', 'bridge', 'slow-disk'],
+        episodes: 6,
+        forMs: 2500,
+      },
       workload: { everyMs: 60, command: (count) => (count % 3 === 0 ? read : put(`key ${count % 7}`)) },
       settleWithinMs: 10_000,
       mustAnswer: true,
@@ -329,5 +384,9 @@ test('keeps every rule through crashes and partitions', async () => {
     checkers: [...safety, 'ES', 'READ-INDEX', 'ANSWER'],
     seeds: 15,
   });
-  await simulateAll({ scenarios: writesOvertaken('election', (count) => put(`key ${count}`)), checkers: ['ROLES', ...safety], seeds: 5 });
+  await simulateAll({
+    scenarios: writesOvertaken('election', (count) => put(`key ${count}`)),
+    checkers: ['ROLES', ...safety],
+    seeds: 5,
+  });
 });

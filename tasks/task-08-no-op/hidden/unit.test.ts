@@ -36,14 +36,20 @@ function oneOf(term: Term, log: Log): Judge {
   return (outcomes) => {
     const after = outcomes.at(-1)?.state.log ?? [];
     const added = addedTo(log, outcomes);
-    if (log.some((entry, i) => JSON.stringify(after[i]) !== JSON.stringify(entry))) return `the log ${terms(log)} became ${terms(after)}`;
+    if (log.some((entry, i) => JSON.stringify(after[i]) !== JSON.stringify(entry)))
+      return `the log ${terms(log)} became ${terms(after)}`;
     if (added.length === 0) return 'no entry was added';
     if (added.length > 1) return `${added.length} entries were added: ${terms(added)}`;
-    return added[0]?.term === term ? undefined : `entry ${log.length + 1} has term ${String(added[0]?.term)}, in term ${term}`;
+    return added[0]?.term === term
+      ? undefined
+      : `entry ${log.length + 1} has term ${String(added[0]?.term)}, in term ${term}`;
   };
 }
 
-const isWritten: Judge = (outcomes) => (outcomes.some(({ effects }) => effects.some(({ kind }) => kind === 'persist')) ? undefined : 'nothing was written to disk');
+const isWritten: Judge = (outcomes) =>
+  outcomes.some(({ effects }) => effects.some(({ kind }) => kind === 'persist'))
+    ? undefined
+    : 'nothing was written to disk';
 
 function both(one: Judge, other: Judge): Judge {
   return (outcomes) => one(outcomes) ?? other(outcomes);
@@ -59,17 +65,39 @@ test('adds one entry of its own term, and writes it', () =>
   table({
     rule,
     rows: [
-      winRow('log of terms 1, 2, 2; entry 1 is committed; S1 wins term 3', 3, logOf(1, 2, 2), 'Entries 2 and 3 can only be committed along with an entry of term 3: the no-op becomes entry 4.', {
-        commitIndex: 1,
-        lastApplied: 1,
-      }),
+      winRow(
+        'log of terms 1, 2, 2; entry 1 is committed; S1 wins term 3',
+        3,
+        logOf(1, 2, 2),
+        'Entries 2 and 3 can only be committed along with an entry of term 3: the no-op becomes entry 4.',
+        {
+          commitIndex: 1,
+          lastApplied: 1,
+        },
+      ),
       winRow('an empty log; S1 wins term 1', 1, [], 'The first leader begins with a no-op too: entry 1, of term 1.'),
-      winRow('everything is committed already; S1 wins term 4', 4, logOf(1, 2, 2), 'Nothing waits to be committed, but without an entry of its own term the leader may serve no read.', {
-        commitIndex: 3,
-        lastApplied: 3,
-      }),
-      winRow('the log ends with the no-op of another leader; S1 wins term 10', 10, [...logOf(1, 2), noopOf(9)], 'The no-op of term 9 does nothing for the leader of term 10: it needs one of its own.'),
-      winRow('terms went by without an entry; S1 wins term 9', 9, logOf(1, 1), 'The no-op has the term that was just won, whatever the last term in the log is.'),
+      winRow(
+        'everything is committed already; S1 wins term 4',
+        4,
+        logOf(1, 2, 2),
+        'Nothing waits to be committed, but without an entry of its own term the leader may serve no read.',
+        {
+          commitIndex: 3,
+          lastApplied: 3,
+        },
+      ),
+      winRow(
+        'the log ends with the no-op of another leader; S1 wins term 10',
+        10,
+        [...logOf(1, 2), noopOf(9)],
+        'The no-op of term 9 does nothing for the leader of term 10: it needs one of its own.',
+      ),
+      winRow(
+        'terms went by without an entry; S1 wins term 9',
+        9,
+        logOf(1, 1),
+        'The no-op has the term that was just won, whatever the last term in the log is.',
+      ),
       {
         name: 'S1 wins term 3, and later term 6',
         state: elected(3, logOf(1, 2)),
@@ -80,14 +108,25 @@ test('adds one entry of its own term, and writes it', () =>
       {
         name: 'S1 wins term 3, and hears of term 4 right away',
         state: elected(3, logOf(1, 2)),
-        calls: [{ ...won, mayWait: true, timers: 0 }, { call: 'canServeRead', sets: { role: 'follower', leaderId: 'S2', currentTerm: 4, votedFor: null } }],
-        judge: (outcomes) => (addedTo(outcomes[0]?.state.log ?? [], outcomes).length === 0 ? undefined : 'it adds an entry as a follower of term 4'),
-        because: 'Only a leader appends entries of its own. Whoever waits before it appends has to check again afterwards.',
+        calls: [
+          { ...won, mayWait: true, timers: 0 },
+          { call: 'canServeRead', sets: { role: 'follower', leaderId: 'S2', currentTerm: 4, votedFor: null } },
+        ],
+        judge: (outcomes) =>
+          addedTo(outcomes[0]?.state.log ?? [], outcomes).length === 0
+            ? undefined
+            : 'it adds an entry as a follower of term 4',
+        because:
+          'Only a leader appends entries of its own. Whoever waits before it appends has to check again afterwards.',
       },
       {
         name: 'S1 wins term 3, hears of term 4 right away, and wins term 5',
         state: elected(3, logOf(1, 2)),
-        calls: [{ ...won, mayWait: true, timers: 0 }, { call: 'canServeRead', sets: { role: 'follower', leaderId: 'S2', currentTerm: 4, votedFor: null } }, { ...won, sets: elected(5, logOf(1, 2, 4)) }],
+        calls: [
+          { ...won, mayWait: true, timers: 0 },
+          { call: 'canServeRead', sets: { role: 'follower', leaderId: 'S2', currentTerm: 4, votedFor: null } },
+          { ...won, sets: elected(5, logOf(1, 2, 4)) },
+        ],
         judge: oneOf(5, logOf(1, 2, 4)),
         because: 'Whatever was begun for term 3 and given up must not keep term 5 from its no-op.',
       },
@@ -106,9 +145,14 @@ test('adds one entry of its own term, and writes it', () =>
 function doesNothing(log: Log): Judge {
   return (outcomes) => {
     for (const entry of addedTo(log, outcomes)) {
-      const { op, clientId, seq } = (entry.command ?? {}) as { readonly op?: unknown; readonly clientId?: unknown; readonly seq?: unknown };
+      const { op, clientId, seq } = (entry.command ?? {}) as {
+        readonly op?: unknown;
+        readonly clientId?: unknown;
+        readonly seq?: unknown;
+      };
       if (op !== 'noop') return `its command is ${JSON.stringify(entry.command)}`;
-      if (clientId !== undefined && seq !== undefined) return `its command opens a session: ${JSON.stringify(entry.command)}`;
+      if (clientId !== undefined && seq !== undefined)
+        return `its command opens a session: ${JSON.stringify(entry.command)}`;
     }
     return addedTo(log, outcomes).length === 0 ? 'no entry was added' : undefined;
   };
@@ -117,11 +161,7 @@ function doesNothing(log: Log): Judge {
 test('adds an entry that does nothing', () =>
   table({
     rule,
-    rows: [
-      [2, logOf(1)] as const,
-      [1, []] as const,
-      [7, logOf(1, 3, 6, 6)] as const,
-    ].map(([term, log]) => ({
+    rows: [[2, logOf(1)] as const, [1, []] as const, [7, logOf(1, 3, 6, 6)] as const].map(([term, log]) => ({
       name: `S1 wins term ${term} with ${log.length} entries`,
       state: elected(term, log),
       calls: [won],
@@ -158,7 +198,13 @@ test('adds it once a term, however many votes come', () =>
       {
         name: 'a client’s command lies behind the no-op when another vote comes',
         state: elected(3, logOf(1, 2)),
-        calls: [won, { call: 'onElected', sets: { log: [...logOf(1, 2), noopOf(3), { term: 3, command: { op: 'put', key: 'x', value: 1 } }] } }],
+        calls: [
+          won,
+          {
+            call: 'onElected',
+            sets: { log: [...logOf(1, 2), noopOf(3), { term: 3, command: { op: 'put', key: 'x', value: 1 } }] },
+          },
+        ],
         judge: oneOf(3, [...logOf(1, 2), noopOf(3)]),
         because: 'The no-op of term 3 is in the log, even if it is no longer the last entry.',
       },
@@ -171,7 +217,8 @@ function stillAt(name: string, term: Term, log: Log, commitIndex: number, becaus
     state: elected(term, log, { commitIndex, lastApplied: commitIndex }),
     calls: [won, { call: 'canServeRead' }],
     leaves: { commitIndex, lastApplied: commitIndex },
-    judge: (outcomes) => (outcomes.some(({ effects }) => effects.some(({ kind }) => kind === 'apply')) ? 'it applied an entry' : undefined),
+    judge: (outcomes) =>
+      outcomes.some(({ effects }) => effects.some(({ kind }) => kind === 'apply')) ? 'it applied an entry' : undefined,
     because,
   };
 }
@@ -180,9 +227,27 @@ test('commits nothing by winning', () =>
   table({
     rule: raftRules.commitment,
     rows: [
-      stillAt('log of terms 1, 2, 2; entry 1 is committed', 3, logOf(1, 2, 2), 1, 'That the leader has entries 2 and 3 doesn’t make them committed: S1 may crash before anybody else has them.'),
-      stillAt('nothing is known to be committed', 4, logOf(1, 2), 0, 'commitIndex moves by the commit rule alone, when a majority has confirmed the no-op.'),
-      stillAt('everything but the no-op is committed', 5, logOf(1, 2, 2), 3, 'The no-op itself is on one server so far.'),
+      stillAt(
+        'log of terms 1, 2, 2; entry 1 is committed',
+        3,
+        logOf(1, 2, 2),
+        1,
+        'That the leader has entries 2 and 3 doesn’t make them committed: S1 may crash before anybody else has them.',
+      ),
+      stillAt(
+        'nothing is known to be committed',
+        4,
+        logOf(1, 2),
+        0,
+        'commitIndex moves by the commit rule alone, when a majority has confirmed the no-op.',
+      ),
+      stillAt(
+        'everything but the no-op is committed',
+        5,
+        logOf(1, 2, 2),
+        3,
+        'The no-op itself is on one server so far.',
+      ),
       stillAt('an empty log', 1, [], 0, 'The no-op itself is on one server so far.'),
     ],
   }));
@@ -192,13 +257,25 @@ function readRow(name: string, state: Partial<RaftState>, returns: boolean, beca
 }
 
 /** The same, after the leader has been told that it won, and of what has happened since. */
-function readAfterWin(name: string, state: Partial<RaftState>, sets: Partial<RaftState>, returns: boolean, because: string): Row {
+function readAfterWin(
+  name: string,
+  state: Partial<RaftState>,
+  sets: Partial<RaftState>,
+  returns: boolean,
+  because: string,
+): Row {
   return { name, state, calls: [won, { call: 'canServeRead', sets }], returns, because };
 }
 
 /** `onElected` is called in the step that wins, and may leave notes; code that waits there has appended nothing yet. */
 function readAtOnce(name: string, state: Partial<RaftState>, because: string): Row {
-  return { name, state, calls: [{ ...won, mayWait: true, timers: 0 }, { call: 'canServeRead' }], returns: false, because };
+  return {
+    name,
+    state,
+    calls: [{ ...won, mayWait: true, timers: 0 }, { call: 'canServeRead' }],
+    returns: false,
+    because,
+  };
 }
 
 /** So many entries of earlier terms. */
@@ -210,13 +287,51 @@ test('serves no read before it has committed an entry of its own term', () =>
   table({
     rule: raftRules.readAfterCommit,
     rows: [
-      readAtOnce('it has just won term 3, and knows of one committed entry', elected(3, logOf(1, 2, 2), { commitIndex: 1, lastApplied: 1 }), untold),
-      readAfterWin('the no-op is in the log, and not committed', elected(3, logOf(1, 2, 2), { commitIndex: 1, lastApplied: 1 }), {}, false, untold),
-      readAfterWin('all entries of earlier terms are known to be committed', elected(3, logOf(1, 2, 2), { commitIndex: 3, lastApplied: 3 }), {}, false, 'Here the leader does know of everything that was ever committed. But the rule only asks whether it has committed an entry of its own term, and that is safe in every case.'),
-      readAfterWin('nine of ten entries of earlier terms are known to be committed', elected(3, long(10), { commitIndex: 9, lastApplied: 9 }), {}, false, untold),
-      readAfterWin('nothing is committed in an empty log', elected(1, []), {}, false, 'Nothing of term 1 is committed yet.'),
-      readAfterWin('a follower has confirmed the no-op, and one of five is no majority', elected(3, logOf(1, 2)), { matchIndex: { S2: 3, S3: 0, S4: 0, S5: 0 }, commitIndex: 1, lastApplied: 1 }, false, untold),
-      readAtOnce('a leader of term 5; its commitIndex is the no-op of term 4', elected(5, [...logOf(1, 2), noopOf(4)], { commitIndex: 3, lastApplied: 3 }), 'It takes a committed entry of term 5. The no-op of term 4 was another leader’s.'),
+      readAtOnce(
+        'it has just won term 3, and knows of one committed entry',
+        elected(3, logOf(1, 2, 2), { commitIndex: 1, lastApplied: 1 }),
+        untold,
+      ),
+      readAfterWin(
+        'the no-op is in the log, and not committed',
+        elected(3, logOf(1, 2, 2), { commitIndex: 1, lastApplied: 1 }),
+        {},
+        false,
+        untold,
+      ),
+      readAfterWin(
+        'all entries of earlier terms are known to be committed',
+        elected(3, logOf(1, 2, 2), { commitIndex: 3, lastApplied: 3 }),
+        {},
+        false,
+        'Here the leader does know of everything that was ever committed. But the rule only asks whether it has committed an entry of its own term, and that is safe in every case.',
+      ),
+      readAfterWin(
+        'nine of ten entries of earlier terms are known to be committed',
+        elected(3, long(10), { commitIndex: 9, lastApplied: 9 }),
+        {},
+        false,
+        untold,
+      ),
+      readAfterWin(
+        'nothing is committed in an empty log',
+        elected(1, []),
+        {},
+        false,
+        'Nothing of term 1 is committed yet.',
+      ),
+      readAfterWin(
+        'a follower has confirmed the no-op, and one of five is no majority',
+        elected(3, logOf(1, 2)),
+        { matchIndex: { S2: 3, S3: 0, S4: 0, S5: 0 }, commitIndex: 1, lastApplied: 1 },
+        false,
+        untold,
+      ),
+      readAtOnce(
+        'a leader of term 5; its commitIndex is the no-op of term 4',
+        elected(5, [...logOf(1, 2), noopOf(4)], { commitIndex: 3, lastApplied: 3 }),
+        'It takes a committed entry of term 5. The no-op of term 4 was another leader’s.',
+      ),
       {
         name: 'it has committed its no-op of term 3, and has just won term 5',
         state: elected(3, logOf(1, 2)),
@@ -227,10 +342,21 @@ test('serves no read before it has committed an entry of its own term', () =>
           { call: 'canServeRead' },
         ],
         returns: false,
-        because: 'The leader of term 4 may have committed entry 4. What held in term 3 has to be earned again in term 5.',
+        because:
+          'The leader of term 4 may have committed entry 4. What held in term 3 has to be earned again in term 5.',
       },
-      readRow('a follower of term 3, with an entry of term 3 committed', { role: 'follower', leaderId: 'S2', currentTerm: 3, log: logOf(1, 2, 3), commitIndex: 3, lastApplied: 3 }, false, 'Only the leader knows where the log ends; a follower may be behind.'),
-      readRow('a candidate of term 4, with an entry of term 3 committed', { role: 'candidate', currentTerm: 4, votedFor: 'S1', log: logOf(1, 2, 3), commitIndex: 3, lastApplied: 3 }, false, 'A candidate doesn’t lead.'),
+      readRow(
+        'a follower of term 3, with an entry of term 3 committed',
+        { role: 'follower', leaderId: 'S2', currentTerm: 3, log: logOf(1, 2, 3), commitIndex: 3, lastApplied: 3 },
+        false,
+        'Only the leader knows where the log ends; a follower may be behind.',
+      ),
+      readRow(
+        'a candidate of term 4, with an entry of term 3 committed',
+        { role: 'candidate', currentTerm: 4, votedFor: 'S1', log: logOf(1, 2, 3), commitIndex: 3, lastApplied: 3 },
+        false,
+        'A candidate doesn’t lead.',
+      ),
       readRow('a server that has never run', {}, false, 'A follower with an empty log knows nothing.'),
     ],
   }));
@@ -241,8 +367,20 @@ test('serves reads from then on', () =>
   table({
     rule: raftRules.readAfterCommit,
     rows: [
-      readAfterWin('the no-op is committed', elected(3, long(9), { commitIndex: 1, lastApplied: 1 }), { commitIndex: 10, lastApplied: 10 }, true, vouched),
-      readAfterWin('the no-op is committed, and a client’s command after it is not', elected(3, logOf(1, 2)), { log: [...logOf(1, 2), noopOf(3), ...logOf(3)], commitIndex: 3, lastApplied: 3 }, true, vouched),
+      readAfterWin(
+        'the no-op is committed',
+        elected(3, long(9), { commitIndex: 1, lastApplied: 1 }),
+        { commitIndex: 10, lastApplied: 10 },
+        true,
+        vouched,
+      ),
+      readAfterWin(
+        'the no-op is committed, and a client’s command after it is not',
+        elected(3, logOf(1, 2)),
+        { log: [...logOf(1, 2), noopOf(3), ...logOf(3)], commitIndex: 3, lastApplied: 3 },
+        true,
+        vouched,
+      ),
       readAfterWin('the no-op is all there is', elected(3, []), { commitIndex: 1, lastApplied: 1 }, true, vouched),
       {
         name: 'another vote comes, and the no-op is still committed',
@@ -254,7 +392,11 @@ test('serves reads from then on', () =>
       {
         name: 'deposed, and elected again in term 6',
         state: elected(3, logOf(1, 2)),
-        calls: [won, { call: 'onElected', sets: elected(6, logOf(1, 2, 3, 5), { commitIndex: 3 }) }, { call: 'canServeRead', sets: { commitIndex: 5, lastApplied: 5 } }],
+        calls: [
+          won,
+          { call: 'onElected', sets: elected(6, logOf(1, 2, 3, 5), { commitIndex: 3 }) },
+          { call: 'canServeRead', sets: { commitIndex: 5, lastApplied: 5 } },
+        ],
         returns: true,
         because: 'The no-op of term 6 is committed.',
       },

@@ -3,7 +3,8 @@ import type { Mistake } from '#mistake';
 export const mistake: Mistake = {
   id: 'L8-ADOPT-COMMIT',
   title: 'a new leader raises commitIndex as soon as it has won',
-  symptom: 'A new leader applies its whole log, and then crashes. Entries that only it had are lost or overwritten, though clients have already heard their results.',
+  symptom:
+    'A new leader applies its whole log, and then crashes. Entries that only it had are lost or overwritten, though clients have already heard their results.',
   why: '“A leader has all committed entries” is read backwards, as “all entries that a leader has are committed”.',
   fix: 'Leave commitIndex unchanged when a term begins. The commit rule raises it once a majority has stored the no-op.',
   hints: [
@@ -19,7 +20,9 @@ export const mistake: Mistake = {
       weight: 4,
       says: 'winning an election raises commitIndex',
       seen: ({ rows }) =>
-        rows({ test: 'commits nothing by winning' }).some(({ about, value, should }) => about === 'the state afterwards, commitIndex' && Number(value) > Number(should)),
+        rows({ test: 'commits nothing by winning' }).some(
+          ({ about, value, should }) => about === 'the state afterwards, commitIndex' && Number(value) > Number(should),
+        ),
     },
     {
       kind: 'trace',
@@ -37,7 +40,9 @@ export const mistake: Mistake = {
           'export function onElected(s, ctx) { s.commitIndex = ctx.log.lastIndex(s); }',
           'export function onElected(s) { begin(s); }\nfunction begin(state) { state.commitIndex = Math.max(state.commitIndex, state.log.length); }',
         ],
-        right: ['export function onElected(s, ctx) { const { commitIndex } = s; s.own.from = commitIndex; ctx.log.append(s, {}); }'],
+        right: [
+          'export function onElected(s, ctx) { const { commitIndex } = s; s.own.from = commitIndex; ctx.log.append(s, {}); }',
+        ],
       },
     },
   ],

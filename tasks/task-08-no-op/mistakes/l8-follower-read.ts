@@ -3,7 +3,8 @@ import type { Mistake } from '#mistake';
 export const mistake: Mistake = {
   id: 'L8-FOLLOWER-READ',
   title: 'a server that isn’t the leader would serve reads',
-  symptom: 'A follower has heard that an entry of this term is committed, and answers reads. The leader has committed more since, so those reads miss it.',
+  symptom:
+    'A follower has heard that an entry of this term is committed, and answers reads. The leader has committed more since, so those reads miss it.',
   why: 'Comparing the terms is the hard half of the rule, and looks like all of it. But a follower passes that check too, as soon as its leader has told it of a commit.',
   fix: 'Check the role too.',
   hints: [
@@ -19,7 +20,10 @@ export const mistake: Mistake = {
       weight: 4,
       says: 'a follower or a candidate would serve reads',
       seen: ({ rows }) =>
-        rows({ test: 'serves no read before it has committed an entry of its own term', name: /^a (follower|candidate|server)/ }).some(({ value }) => value === true),
+        rows({
+          test: 'serves no read before it has committed an entry of its own term',
+          name: /^a (follower|candidate|server)/,
+        }).some(({ value }) => value === true),
     },
     {
       kind: 'code',

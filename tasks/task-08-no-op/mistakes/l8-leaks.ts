@@ -3,7 +3,8 @@ import type { Mistake } from '#mistake';
 export const mistake: Mistake = {
   id: 'L8-LEAKS',
   title: 'the no-op changes something: the state, the results or the sessions',
-  symptom: 'A key that nobody put turns up, an entry is refused as an unknown operation, or the sessions hold a client that does not exist.',
+  symptom:
+    'A key that nobody put turns up, an entry is refused as an unknown operation, or the sessions hold a client that does not exist.',
   why: 'Any entry of the new term would commit the earlier ones, so a marker key or an invented command seems just as good.',
   fix: 'Use the machine’s own operation for this, noop, without a clientId and seq.',
   hints: [

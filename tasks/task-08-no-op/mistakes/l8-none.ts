@@ -45,7 +45,10 @@ export const mistake: Mistake = {
         return adds === 0 ? handler : undefined;
       },
       examples: {
-        wrong: ['export function onElected(s, ctx) { void ctx.persist(); }', 'export function onElected(s) { s.own.noop = { term: s.currentTerm, command: { op: "noop" } }; }'],
+        wrong: [
+          'export function onElected(s, ctx) { void ctx.persist(); }',
+          'export function onElected(s) { s.own.noop = { term: s.currentTerm, command: { op: "noop" } }; }',
+        ],
         right: [
           'export function onElected(s, ctx) { ctx.log.append(s, { term: s.currentTerm, command: { op: "noop" } }); }',
           'export function onElected(s) { s.log = [...s.log, { term: s.currentTerm, command: { op: "noop" } }]; }',

@@ -1,12 +1,14 @@
 import type { Mistake, WrongRow } from '#mistake';
 
 /** At a leader; that followers serve none is another rule. */
-const isEarly = ({ name, value, should }: WrongRow): boolean => value === true && should === false && !/^a (follower|candidate|server)/.test(name);
+const isEarly = ({ name, value, should }: WrongRow): boolean =>
+  value === true && should === false && !/^a (follower|candidate|server)/.test(name);
 
 export const mistake: Mistake = {
   id: 'L8-READ-EARLY',
   title: 'a leader serves reads before it has committed an entry of its own term',
-  symptom: 'A client writes and hears ok. Then the leader crashes, and the next one answers a read at once, with the value from before the write.',
+  symptom:
+    'A client writes and hears ok. Then the leader crashes, and the next one answers a read at once, with the value from before the write.',
   why: 'The new leader has every committed entry in its log, so it seems to know everything. But it doesn’t know which of them are committed: its commitIndex is still that of a follower.',
   fix: 'Serve reads only when the entry at commitIndex is of the current term.',
   hints: [
@@ -21,13 +23,15 @@ export const mistake: Mistake = {
       kind: 'test',
       weight: 3,
       says: 'a leader would serve reads with nothing of its own term committed',
-      seen: ({ rows }) => rows({ test: 'serves no read before it has committed an entry of its own term' }).some(isEarly),
+      seen: ({ rows }) =>
+        rows({ test: 'serves no read before it has committed an entry of its own term' }).some(isEarly),
     },
     {
       kind: 'test',
       weight: -4,
       says: 'winning alone already raises commitIndex',
-      seen: ({ rows }) => rows({ test: 'commits nothing by winning' }).some(({ about }) => about === 'the state afterwards, commitIndex'),
+      seen: ({ rows }) =>
+        rows({ test: 'commits nothing by winning' }).some(({ about }) => about === 'the state afterwards, commitIndex'),
     },
     {
       kind: 'rule',

@@ -3,12 +3,14 @@ import type { Evidence, Mistake } from '#mistake';
 const once = 'adds it once a term, however many votes come';
 
 /** A second entry of the same term is added where the log should stay as it is. */
-const isAnother = (cause: Evidence['cause']): boolean => /^log becomes \[[^\]]*\b(\d+) \1\]/.test(cause?.did ?? '') && /^log stays/.test(cause?.should ?? '');
+const isAnother = (cause: Evidence['cause']): boolean =>
+  /^log becomes \[[^\]]*\b(\d+) \1\]/.test(cause?.did ?? '') && /^log stays/.test(cause?.should ?? '');
 
 export const mistake: Mistake = {
   id: 'L8-REPEATED',
   title: 'each vote that comes after the victory adds another no-op',
-  symptom: 'The new leader’s log has one more no-op for every vote that came after it had won, and more still if messages were duplicated.',
+  symptom:
+    'The new leader’s log has one more no-op for every vote that came after it had won, and more still if messages were duplicated.',
   why: 'A majority of votes makes a leader, and the remaining votes arrive all the same. To code that doesn’t check, each of them looks like the moment of winning.',
   fix: 'Append the no-op only if this term has none yet.',
   hints: [
@@ -47,7 +49,11 @@ export const mistake: Mistake = {
       kind: 'code',
       weight: 1,
       says: 'the entry is added without any check',
-      find: (code) => code.in('onElected').calls('append', 'log.push').find(({ guards }) => !guards.some((one) => one.reads('termAt', 'log', 'log[].term', 'own', 'entriesFrom'))),
+      find: (code) =>
+        code
+          .in('onElected')
+          .calls('append', 'log.push')
+          .find(({ guards }) => !guards.some((one) => one.reads('termAt', 'log', 'log[].term', 'own', 'entriesFrom'))),
       examples: {
         wrong: [
           'export function onElected(s, ctx) { ctx.log.append(s, { term: s.currentTerm, command: { op: "noop" } }); }',

@@ -19,7 +19,8 @@ export const mistake: Mistake = {
       kind: 'test',
       weight: 4,
       says: 'the entry that was added has another term than the one that was won',
-      seen: ({ rows }) => rows({ test: 'adds one entry of its own term, and writes it', got: /^entry \d+ has term/ }).length > 0,
+      seen: ({ rows }) =>
+        rows({ test: 'adds one entry of its own term, and writes it', got: /^entry \d+ has term/ }).length > 0,
     },
     {
       kind: 'rule',
@@ -31,7 +32,16 @@ export const mistake: Mistake = {
       kind: 'code',
       weight: 1,
       says: 'the entry’s term comes from the log, or from arithmetic',
-      find: (code) => code.in('onElected').fields('term').find((term) => term.reads('termAt', 'log', 'log[].term') || term.operation?.operator === '-' || term.operation?.operator === '+'),
+      find: (code) =>
+        code
+          .in('onElected')
+          .fields('term')
+          .find(
+            (term) =>
+              term.reads('termAt', 'log', 'log[].term') ||
+              term.operation?.operator === '-' ||
+              term.operation?.operator === '+',
+          ),
       examples: {
         wrong: [
           'export function onElected(s, ctx) { ctx.log.append(s, { term: ctx.log.termAt(s, ctx.log.lastIndex(s)), command: { op: "noop" } }); }',

@@ -1,4 +1,19 @@
-import { allHoldEntry1, connect, note, overtakenByTerm, put, raftRules, simulate, simulateAll, stepsWithin, test, wait, writesOvertaken, type Scenario, type ScriptStep } from '#harness/suite';
+import {
+  allHoldEntry1,
+  connect,
+  note,
+  overtakenByTerm,
+  put,
+  raftRules,
+  simulate,
+  simulateAll,
+  stepsWithin,
+  test,
+  wait,
+  writesOvertaken,
+  type Scenario,
+  type ScriptStep,
+} from '#harness/suite';
 import type { Index } from '#tasks/task-09-snapshots';
 
 const { until, elect, keepsTermOfAnswer } = stepsWithin(5000);
@@ -7,7 +22,18 @@ const { until, elect, keepsTermOfAnswer } = stepsWithin(5000);
 const RETAINED_MAX = 20;
 const MANY = 24;
 
-const everyRule = ['DUR', 'COMMIT-MONO', 'MATCH-SOUND', 'SNAPSHOT', 'LM', 'LC', 'SMS', 'APPLY-ORDER', 'RESULT', 'REPLICAS'] as const;
+const everyRule = [
+  'DUR',
+  'COMMIT-MONO',
+  'MATCH-SOUND',
+  'SNAPSHOT',
+  'LM',
+  'LC',
+  'SMS',
+  'APPLY-ORDER',
+  'RESULT',
+  'REPLICAS',
+] as const;
 
 const servers = ['S1', 'S2', 'S3'];
 const threeServers = allHoldEntry1(servers);
@@ -19,7 +45,8 @@ function many(node: string, count: number, everyMs: number, first = 1): readonly
   return Array.from({ length: count }, (_, i) => [ask(node, put(`k${first + i}`)), wait(everyMs)]).flat();
 }
 
-const applies = (nodes: readonly string[], index: Index) => nodes.map((node) => ({ node, field: 'lastApplied', is: index }));
+const applies = (nodes: readonly string[], index: Index) =>
+  nodes.map((node) => ({ node, field: 'lastApplied', is: index }));
 
 const allApply = (nodes: readonly string[], index: Index): ScriptStep =>
   until(applies(nodes, index), `a server has not applied the ${index} entries that are committed`);
@@ -32,7 +59,10 @@ const isBounded: ScriptStep = {
 };
 
 const hasCut = (node: string, index: Index): ScriptStep => ({
-  ...(until([{ node, field: 'lastDiscardedIndex', atLeast: index }], `${node} has applied more than ${RETAINED_MAX + index} entries, and has cut nothing off its log`) as Extract<ScriptStep, { do: 'until' }>),
+  ...(until(
+    [{ node, field: 'lastDiscardedIndex', atLeast: index }],
+    `${node} has applied more than ${RETAINED_MAX + index} entries, and has cut nothing off its log`,
+  ) as Extract<ScriptStep, { do: 'until' }>),
   rule: raftRules.compaction,
 });
 
@@ -64,7 +94,8 @@ const longLife: Scenario = {
   ],
 };
 
-test('keeps a bounded log, and restarts from its snapshot', () => simulate({ scenario: longLife, checkers: everyRule, seeds: 3 }));
+test('keeps a bounded log, and restarts from its snapshot', () =>
+  simulate({ scenario: longLife, checkers: everyRule, seeds: 3 }));
 
 type Absence = readonly [name: string, leaves: readonly ScriptStep[], returns: readonly ScriptStep[]];
 
@@ -116,8 +147,17 @@ const refusedInALaterTerm: Scenario = {
     { do: 'timeout', node: 'S3', timer: 'election' },
     wait(60),
     connect(['S1', 'S3']),
-    until([{ node: 'S1', field: 'currentTerm', is: 3 }], 'S1 does not adopt the later term in an answer', raftRules.terms),
-    { do: 'expect', all: [{ node: 'S1', field: 'role', is: 'follower' }], otherwise: 'S1 has adopted term 3 and still leads, though it has not won that term', rule: raftRules.terms },
+    until(
+      [{ node: 'S1', field: 'currentTerm', is: 3 }],
+      'S1 does not adopt the later term in an answer',
+      raftRules.terms,
+    ),
+    {
+      do: 'expect',
+      all: [{ node: 'S1', field: 'role', is: 'follower' }],
+      otherwise: 'S1 has adopted term 3 and still leads, though it has not won that term',
+      rule: raftRules.terms,
+    },
     ...keepsTermOfAnswer('S1', 3),
   ],
 };
@@ -155,7 +195,8 @@ const snapshotThenLeader: Scenario = {
 test('brings back a server that has missed what was cut off', async () => {
   for (const absence of absences) await simulate({ scenario: laggard(absence), checkers: everyRule, seeds: 3 });
   await simulate({ scenario: refusedInALaterTerm, checkers: everyRule, seeds: 3 });
-  for (const scenario of [refusalThenLeader, snapshotThenLeader]) await simulate({ scenario, checkers: [...everyRule, 'ONE-VOTE'], seeds: 1 });
+  for (const scenario of [refusalThenLeader, snapshotThenLeader])
+    await simulate({ scenario, checkers: [...everyRule, 'ONE-VOTE'], seeds: 1 });
 });
 
 /** S2 has confirmed all entries, and knows of none that it is committed, when a snapshot of the first few reaches it. */
@@ -219,7 +260,13 @@ const snapshotsAtOnce = (first: 'oldest' | 'newest'): Scenario => ({
     wait(20),
     note('nobody hears S3, and the snapshots that S1 sends to it are held back'),
     { do: 'hold', from: 'S1', to: 'S3' },
-    { do: 'cut', links: [['S3', 'S1'], ['S3', 'S2']] },
+    {
+      do: 'cut',
+      links: [
+        ['S3', 'S1'],
+        ['S3', 'S2'],
+      ],
+    },
     ...many('S1', MANY, 8, MANY + 1),
     wait(60),
     note(`they arrive, the ${first} first`),
@@ -269,12 +316,19 @@ const overtakenSnapshot: Scenario = {
 test('keeps what was confirmed when a snapshot comes late', async () => {
   await simulate({ scenario: snapshotOfTheFirst, checkers: everyRule, seeds: 5 });
   await simulate({ scenario: snapshotAgain, checkers: everyRule, seeds: 10 });
-  await simulateAll({ scenarios: [snapshotsAtOnce('oldest'), snapshotsAtOnce('newest')], checkers: [...everyRule, 'ES'], seeds: 2 });
+  await simulateAll({
+    scenarios: [snapshotsAtOnce('oldest'), snapshotsAtOnce('newest')],
+    checkers: [...everyRule, 'ES'],
+    seeds: 2,
+  });
   await simulate({ scenario: overtakenSnapshot, checkers: [...everyRule, 'CUT-MONO'], seeds: 2 });
 });
 
 /** Each goes for a new term; in the end one leads that has the longest log. */
-const whoeverCan: readonly ScriptStep[] = ['S3', 'S2', 'S1'].flatMap((node): ScriptStep[] => [{ do: 'timeout', node, timer: 'election' }, wait(60)]);
+const whoeverCan: readonly ScriptStep[] = ['S3', 'S2', 'S1'].flatMap((node): ScriptStep[] => [
+  { do: 'timeout', node, timer: 'election' },
+  wait(60),
+]);
 
 /** The leader crashes somewhere on its way through many commands, so that some crash falls between any two of its writes. */
 function crashWhileCompacting(afterEffects: number): Scenario {
@@ -316,8 +370,10 @@ function crashWhileInstalling(afterEffects: number): Scenario {
 }
 
 test('has the snapshot on disk before the log is cut', async () => {
-  for (const afterEffects of [0, 1, 2, 3, 4, 5, 7, 9]) await simulate({ scenario: crashWhileCompacting(afterEffects), checkers: everyRule, seeds: 2 });
-  for (const afterEffects of [0, 1, 2, 3, 4, 5]) await simulate({ scenario: crashWhileInstalling(afterEffects), checkers: everyRule, seeds: 2 });
+  for (const afterEffects of [0, 1, 2, 3, 4, 5, 7, 9])
+    await simulate({ scenario: crashWhileCompacting(afterEffects), checkers: everyRule, seeds: 2 });
+  for (const afterEffects of [0, 1, 2, 3, 4, 5])
+    await simulate({ scenario: crashWhileInstalling(afterEffects), checkers: everyRule, seeds: 2 });
 });
 
 /** While a write takes long, the machine goes on; afterwards everybody has to live on from disk. */
@@ -344,14 +400,7 @@ const slowMachine: Scenario = {
   ...threeServers,
   name: 'machines lag behind what is committed, and all servers restart in the middle',
   machine: { workMsMin: 10, workMsMax: 15 },
-  script: [
-    ...elect('S1', 2),
-    ...many('S1', 30, 1),
-    wait(320),
-    ...restartAll,
-    ...elect('S2', 3),
-    allApply(servers, 33),
-  ],
+  script: [...elect('S1', 2), ...many('S1', 30, 1), wait(320), ...restartAll, ...elect('S2', 3), allApply(servers, 33)],
 };
 
 test('labels a snapshot with what is in it, while entries are applied', async () => {
@@ -359,7 +408,9 @@ test('labels a snapshot with what is in it, while entries are applied', async ()
   await simulate({ scenario: slowMachine, checkers: everyRule, seeds: 3 });
 });
 
-const asClient = (seq: number): object => ({ command: { op: 'cas', key: 'k', expected: seq - 1, value: seq, clientId: 'c1', seq } });
+const asClient = (seq: number): object => ({
+  command: { op: 'cas', key: 'k', expected: seq - 1, value: seq, clientId: 'c1', seq },
+});
 const start: object = { command: { op: 'put', key: 'k', value: 0, clientId: 'c1', seq: 0 } };
 
 /** A client sends its last request again, to a server that knows of it from a snapshot alone. */
@@ -401,7 +452,12 @@ function requestOfClient(count: number): object {
   const seq = Math.floor(turn / 3) + 1;
   const who = { clientId: `c${turn % 3}`, seq };
   const key = `k${seq % 4}`;
-  return { command: seq % 3 === 0 ? { op: 'cas', key, expected: seq - 4, value: seq, ...who } : { op: 'put', key, value: seq, ...who } };
+  return {
+    command:
+      seq % 3 === 0
+        ? { op: 'cas', key, expected: seq - 4, value: seq, ...who }
+        : { op: 'put', key, value: seq, ...who },
+  };
 }
 
 const roughWeather: Scenario = {
@@ -409,7 +465,11 @@ const roughWeather: Scenario = {
   servers: 5,
   network: { loss: 0.05, duplication: 0.1, late: 0.05 },
   machine: { workMsMin: 0, workMsMax: 3 },
-  faults: { kinds: ['crash', 'crash', 'pause', 'split', 'isolate', 'one-way', 'bridge', 'slow-disk', 'slow-machine'], episodes: 6, forMs: 2500 },
+  faults: {
+    kinds: ['crash', 'crash', 'pause', 'split', 'isolate', 'one-way', 'bridge', 'slow-disk', 'slow-machine'],
+    episodes: 6,
+    forMs: 2500,
+  },
   workload: { everyMs: 40, command: requestOfClient },
   settleWithinMs: 10_000,
   mustAnswer: true,
@@ -418,5 +478,9 @@ const roughWeather: Scenario = {
 test('executes no request again that a snapshot has seen', async () => {
   await simulate({ scenario: retryAcrossSnapshot, checkers: [...everyRule, 'ANSWER'], seeds: 5 });
   await simulate({ scenario: roughWeather, checkers: [...everyRule, 'ANSWER'], seeds: 12 });
-  await simulateAll({ scenarios: writesOvertaken('election', (count) => put(`key ${count}`)), checkers: ['ROLES', 'MATCH-MONO', 'ONE-VOTE', ...everyRule], seeds: 10 });
+  await simulateAll({
+    scenarios: writesOvertaken('election', (count) => put(`key ${count}`)),
+    checkers: ['ROLES', 'MATCH-MONO', 'ONE-VOTE', ...everyRule],
+    seeds: 10,
+  });
 });

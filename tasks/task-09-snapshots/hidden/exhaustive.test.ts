@@ -3,7 +3,11 @@ import { explore, logOf, put, raftRules, staleFields, test, type Explored } from
 /** More commands than may stay in a log when they are applied. */
 const MANY = 24;
 
-const commands: NonNullable<Explored['setup']> = Array.from({ length: MANY }, (_, i) => ({ do: 'ask', node: 'S1', message: put(`k${i + 1}`) }));
+const commands: NonNullable<Explored['setup']> = Array.from({ length: MANY }, (_, i) => ({
+  do: 'ask',
+  node: 'S1',
+  message: put(`k${i + 1}`),
+}));
 
 /** S1 leads term 2 with S3, which then goes down; all entries are committed and cut off; S2 has heard of none of it. */
 const setup: NonNullable<Explored['setup']> = [

@@ -1,5 +1,14 @@
 import { canonicalText, logOf, raftRules, results, table, test, type CallOutcome, type Row } from '#harness/suite';
-import type { AppendEntries, Index, InstallSnapshot, InstallSnapshotReply, LogEntry, Machine, RaftState, Term } from '#tasks/task-09-snapshots';
+import type {
+  AppendEntries,
+  Index,
+  InstallSnapshot,
+  InstallSnapshotReply,
+  LogEntry,
+  Machine,
+  RaftState,
+  Term,
+} from '#tasks/task-09-snapshots';
 
 type Judge = NonNullable<Row['judge']>;
 
@@ -18,7 +27,12 @@ function machineAt(lastApplied: Index): Machine {
 }
 
 const sessionsAt = (lastApplied: Index): RaftState['sessions'] =>
-  lastApplied === 0 ? {} : { c1: { seq: lastApplied, result: { ok: true, value: null } }, c2: { seq: 1, result: { ok: false, error: 'another value' } } };
+  lastApplied === 0
+    ? {}
+    : {
+        c1: { seq: lastApplied, result: { ok: true, value: null } },
+        c2: { seq: 1, result: { ok: false, error: 'another value' } },
+      };
 
 /** A server that has applied so many of its entries. */
 function applied(lastApplied: Index, more: Partial<RaftState> & { readonly length?: number } = {}): Partial<RaftState> {
@@ -61,7 +75,8 @@ const endsAt =
   (outcomes) => {
     const { log, lastDiscardedIndex } = last(outcomes).state;
     const end = lastDiscardedIndex + log.length;
-    if (end !== index) return `lastDiscardedIndex ${lastDiscardedIndex} and ${log.length} entries after it: the log ends at ${end}, not at ${index}`;
+    if (end !== index)
+      return `lastDiscardedIndex ${lastDiscardedIndex} and ${log.length} entries after it: the log ends at ${end}, not at ${index}`;
     if (text(log) === text(of.slice(lastDiscardedIndex))) return undefined;
     return `after lastDiscardedIndex ${lastDiscardedIndex} the log has the terms ${listTerms(log)}, and these are not the entries from ${lastDiscardedIndex + 1} on`;
   };
@@ -72,8 +87,11 @@ const standsAt =
   (outcomes) => {
     const { lastApplied, machine, sessions } = last(outcomes).state;
     if (!indices.includes(lastApplied)) return `lastApplied ${lastApplied}`;
-    if (!isSame(machine, machineAt(lastApplied))) return `lastApplied ${lastApplied}, and the machine is ${text(machine)}`;
-    return isSame(sessions, sessionsAt(lastApplied)) ? undefined : `lastApplied ${lastApplied}, and the sessions are ${text(sessions)}`;
+    if (!isSame(machine, machineAt(lastApplied)))
+      return `lastApplied ${lastApplied}, and the machine is ${text(machine)}`;
+    return isSame(sessions, sessionsAt(lastApplied))
+      ? undefined
+      : `lastApplied ${lastApplied}, and the sessions are ${text(sessions)}`;
   };
 
 const commitIs =
@@ -104,8 +122,16 @@ const cutAt22: Partial<RaftState> = {
 const cutAtEnd: Partial<RaftState> = { ...cutAt22, log: [] };
 const whole: Partial<RaftState> = { currentTerm: 3, log: entries(1, 24) };
 
-function accessor(name: string, state: Partial<RaftState>, call: string, index: Index | undefined, value: unknown, because: string): Row {
-  const judge: Judge = (outcomes) => (last(outcomes).result === undefined ? undefined : `result of ${call}: ${text(last(outcomes).result)}`);
+function accessor(
+  name: string,
+  state: Partial<RaftState>,
+  call: string,
+  index: Index | undefined,
+  value: unknown,
+  because: string,
+): Row {
+  const judge: Judge = (outcomes) =>
+    last(outcomes).result === undefined ? undefined : `result of ${call}: ${text(last(outcomes).result)}`;
   return {
     name,
     state,
@@ -117,36 +143,102 @@ function accessor(name: string, state: Partial<RaftState>, call: string, index: 
 
 const lastIndexRows: readonly Row[] = [
   accessor('lastIndex, nothing cut off', whole, 'log.lastIndex', undefined, 24, 'The log has 24 entries.'),
-  accessor('lastIndex, ten entries cut off', cutAt10, 'log.lastIndex', undefined, 24, 'The last entry is entry 24, however many of those before it are still here.'),
-  accessor('lastIndex, all entries cut off', cutAtEnd, 'log.lastIndex', undefined, 22, 'The log has no entry any more, but the next one will be entry 23.'),
-  accessor('lastIndex of a server that never had an entry', {}, 'log.lastIndex', undefined, 0, 'Index 0 is the end of the empty log.'),
+  accessor(
+    'lastIndex, ten entries cut off',
+    cutAt10,
+    'log.lastIndex',
+    undefined,
+    24,
+    'The last entry is entry 24, however many of those before it are still here.',
+  ),
+  accessor(
+    'lastIndex, all entries cut off',
+    cutAtEnd,
+    'log.lastIndex',
+    undefined,
+    22,
+    'The log has no entry any more, but the next one will be entry 23.',
+  ),
+  accessor(
+    'lastIndex of a server that never had an entry',
+    {},
+    'log.lastIndex',
+    undefined,
+    0,
+    'Index 0 is the end of the empty log.',
+  ),
 ];
 
 const termRows: readonly Row[] = [
   accessor('termAt 0, nothing cut off', whole, 'log.termAt', 0, 0, 'Index 0 is of term 0.'),
   accessor('termAt 21, nothing cut off', whole, 'log.termAt', 21, 2, 'Entry 21 is of term 2.'),
-  accessor('termAt 21, ten entries cut off', cutAt10, 'log.termAt', 21, 2, 'Entry 21 is still here, as the eleventh of the list.'),
+  accessor(
+    'termAt 21, ten entries cut off',
+    cutAt10,
+    'log.termAt',
+    21,
+    2,
+    'Entry 21 is still here, as the eleventh of the list.',
+  ),
   accessor('termAt 11, the first that is left', cutAt10, 'log.termAt', 11, 1, 'Entry 11 is the first of the list.'),
   accessor('termAt 24, the last entry', cutAt22, 'log.termAt', 24, 3, 'Entry 24 is of term 3.'),
-  accessor('termAt of the last entry that was cut off', cutAt22, 'log.termAt', 22, 2, 'The next AppendEntries is about to name it as prevLogIndex. The snapshot has kept its term for just that.'),
-  accessor('termAt of the last entry that was cut off, when none is left', cutAtEnd, 'log.termAt', 22, 2, 'An election compares the last entry’s term; entry 22 is in the snapshot, and its term too.'),
+  accessor(
+    'termAt of the last entry that was cut off',
+    cutAt22,
+    'log.termAt',
+    22,
+    2,
+    'The next AppendEntries is about to name it as prevLogIndex. The snapshot has kept its term for just that.',
+  ),
+  accessor(
+    'termAt of the last entry that was cut off, when none is left',
+    cutAtEnd,
+    'log.termAt',
+    22,
+    2,
+    'An election compares the last entry’s term; entry 22 is in the snapshot, and its term too.',
+  ),
   accessor('termAt behind the end', cutAt22, 'log.termAt', 25, undefined, 'There is no entry 25.'),
-  accessor('termAt of an entry long gone', cutAt22, 'log.termAt', 5, undefined, 'Nobody knows the term of entry 5 any more.'),
+  accessor(
+    'termAt of an entry long gone',
+    cutAt22,
+    'log.termAt',
+    5,
+    undefined,
+    'Nobody knows the term of entry 5 any more.',
+  ),
 ];
 
 const entriesRows: readonly Row[] = [
   accessor('entriesFrom 23, nothing cut off', whole, 'log.entriesFrom', 23, entries(23, 24), 'Entries 23 and 24.'),
-  accessor('entriesFrom 23, ten entries cut off', cutAt10, 'log.entriesFrom', 23, entries(23, 24), 'Entries 23 and 24, wherever they lie in the list.'),
+  accessor(
+    'entriesFrom 23, ten entries cut off',
+    cutAt10,
+    'log.entriesFrom',
+    23,
+    entries(23, 24),
+    'Entries 23 and 24, wherever they lie in the list.',
+  ),
   accessor('entriesFrom the first that is left', cutAt22, 'log.entriesFrom', 23, entries(23, 24), 'All that is left.'),
   accessor('entriesFrom behind the end', cutAt22, 'log.entriesFrom', 25, [], 'There is none.'),
-  accessor('entriesFrom where it was cut off', cutAt22, 'log.entriesFrom', 22, [], 'Entry 22 was cut off, so the entries from there on can’t be returned.'),
+  accessor(
+    'entriesFrom where it was cut off',
+    cutAt22,
+    'log.entriesFrom',
+    22,
+    [],
+    'Entry 22 was cut off, so the entries from there on can’t be returned.',
+  ),
 ];
 
 const changeRows: readonly Row[] = [
   {
     name: 'append, nothing cut off',
     state: { log: entries(1, 22) },
-    calls: [{ call: 'log.append', args: entries(23, 24) }, { call: 'log.lastIndex', args: [] }],
+    calls: [
+      { call: 'log.append', args: entries(23, 24) },
+      { call: 'log.lastIndex', args: [] },
+    ],
     returns: 24,
     leaves: { log: entries(1, 24) },
     because: 'Two entries after entry 22 are entries 23 and 24.',
@@ -154,7 +246,10 @@ const changeRows: readonly Row[] = [
   {
     name: 'append, everything cut off',
     state: cutAtEnd,
-    calls: [{ call: 'log.append', args: entries(23, 24) }, { call: 'log.lastIndex', args: [] }],
+    calls: [
+      { call: 'log.append', args: entries(23, 24) },
+      { call: 'log.lastIndex', args: [] },
+    ],
     returns: 24,
     leaves: { log: entries(23, 24), lastDiscardedIndex: 22 },
     because: 'Two entries after entry 22 are entries 23 and 24.',
@@ -190,7 +285,8 @@ const termsAt =
     for (const [i, index] of indices.entries()) {
       const { result, state } = asked[i] as CallOutcome;
       const isGone = result === undefined && index <= state.lastDiscardedIndex;
-      if (result !== termOf(index) && !isGone) return `termAt ${index}: ${text(result)}, with lastDiscardedIndex ${state.lastDiscardedIndex}; expected ${termOf(index)}`;
+      if (result !== termOf(index) && !isGone)
+        return `termAt ${index}: ${text(result)}, with lastDiscardedIndex ${state.lastDiscardedIndex}; expected ${termOf(index)}`;
     }
     return undefined;
   };
@@ -206,15 +302,26 @@ const ownCutRow: Row = {
   state: applied(24),
   calls: [...compacts, ...aroundTheCut.map((index) => ({ call: 'log.termAt', args: [index] }))],
   judge: termsAt(aroundTheCut),
-  because: 'Entries 21 to 23 are of term 2, entry 24 is of term 3. lastIncludedTerm is the term of the snapshot’s last entry, and of no other.',
+  because:
+    'Entries 21 to 23 are of term 2, entry 24 is of term 3. lastIncludedTerm is the term of the snapshot’s last entry, and of no other.',
 };
 
 test('finds every entry by its index, whatever was cut off', () =>
-  table({ rule: raftRules.logWithOffset, rows: [...lastIndexRows, ...termRows, ...entriesRows, ...changeRows, ownCutRow] }));
+  table({
+    rule: raftRules.logWithOffset,
+    rows: [...lastIndexRows, ...termRows, ...entriesRows, ...changeRows, ownCutRow],
+  }));
 
 // Taking and restoring.
 
-const fresh: Partial<RaftState> = { commitIndex: 0, lastApplied: 0, machine: machineAt(0), sessions: {}, own: {}, role: 'follower' };
+const fresh: Partial<RaftState> = {
+  commitIndex: 0,
+  lastApplied: 0,
+  machine: machineAt(0),
+  sessions: {},
+  own: {},
+  role: 'follower',
+};
 
 /** 24 of 26 entries are committed; the machine is the node's own, and has applied nothing. */
 const beforeApplying: Partial<RaftState> = { currentTerm: 3, log: entries(1, 26), commitIndex: 24 };
@@ -225,7 +332,9 @@ const standsAsAfter =
   (outcomes) => {
     const { lastApplied, machine } = last(outcomes).state;
     if (lastApplied !== index) return `lastApplied ${lastApplied}`;
-    return isSame(machine, outcomes[place]?.state.machine) ? undefined : `lastApplied ${lastApplied}, and the machine is ${text(machine)}`;
+    return isSame(machine, outcomes[place]?.state.machine)
+      ? undefined
+      : `lastApplied ${lastApplied}, and the machine is ${text(machine)}`;
   };
 
 /** The same, where each entry is a request of one client: applying it changes that client's session. */
@@ -237,17 +346,27 @@ const beforeRequests: Partial<RaftState> = {
 /** The last call but one has applied requests 25 and 26, if the log has yielded them; the last one has restored the snapshot of entry 24. */
 const forgetsLaterRequests: Judge = (outcomes) => {
   const { lastApplied, sessions } = last(outcomes.slice(0, -1)).state;
-  return lastApplied === 26 && isSame(last(outcomes).state.sessions, sessions) ? 'the snapshot of entry 24 brings back the sessions of entry 26' : undefined;
+  return lastApplied === 26 && isSame(last(outcomes).state.sessions, sessions)
+    ? 'the snapshot of entry 24 brings back the sessions of entry 26'
+    : undefined;
 };
 
 /** What a restart finds of the code's own snapshot. Rows that begin there call nothing but restore, so nothing else is blamed. */
 async function leftOnDisk(): Promise<Partial<RaftState>> {
-  const outcomes = await results({ rule: raftRules.snapshotContents, state: beforeRequests, calls: [{ call: 'parts.channel.onCommitAdvanced' }, ...compacts] });
+  const outcomes = await results({
+    rule: raftRules.snapshotContents,
+    state: beforeRequests,
+    calls: [{ call: 'parts.channel.onCommitAdvanced' }, ...compacts],
+  });
   const { currentTerm, log, lastDiscardedIndex, snapshot } = last(outcomes).state;
   return { currentTerm, log, lastDiscardedIndex, snapshot };
 }
 
-const restoredTwice: Row['calls'] = [{ call: 'restore' }, { call: 'parts.channel.onCommitAdvanced', sets: { commitIndex: 26 } }, { call: 'restore', sets: fresh }];
+const restoredTwice: Row['calls'] = [
+  { call: 'restore' },
+  { call: 'parts.channel.onCommitAdvanced', sets: { commitIndex: 26 } },
+  { call: 'restore', sets: fresh },
+];
 
 test('takes a snapshot of what is applied, and of nothing else', async () => {
   await table({
@@ -265,11 +384,17 @@ test('takes a snapshot of what is applied, and of nothing else', async () => {
         state: applied(22, { commitIndex: 24, length: 26 }),
         calls: [{ call: 'takeSnapshot' }],
         returns: { lastIncludedIndex: 22, lastIncludedTerm: 2 },
-        because: 'The machine has not applied entries 23 and 24 yet: a server that restores this as “up to 24” would never apply them.',
+        because:
+          'The machine has not applied entries 23 and 24 yet: a server that restores this as “up to 24” would never apply them.',
       },
       {
         name: 'entries were cut off before',
-        state: { ...applied(23), log: entries(21, 24), lastDiscardedIndex: 20, snapshot: { lastIncludedIndex: 20, lastIncludedTerm: 1, data: null } },
+        state: {
+          ...applied(23),
+          log: entries(21, 24),
+          lastDiscardedIndex: 20,
+          snapshot: { lastIncludedIndex: 20, lastIncludedTerm: 1, data: null },
+        },
         calls: [{ call: 'takeSnapshot' }],
         returns: { lastIncludedIndex: 23, lastIncludedTerm: 2 },
         because: 'Entry 23 is the third of the list, and of term 2.',
@@ -279,14 +404,16 @@ test('takes a snapshot of what is applied, and of nothing else', async () => {
         state: applied(24),
         calls: [...compacts, { call: 'restore', sets: fresh }],
         judge: both(standsAt(24), commitIs(24)),
-        because: 'After a restart the server must be where the snapshot was taken, with everything that applied entries have built.',
+        because:
+          'After a restart the server must be where the snapshot was taken, with everything that applied entries have built.',
       },
       {
         name: 'it is restored in a later life, with entries behind it',
         state: applied(22, { commitIndex: 24, length: 26 }),
         calls: [...compacts, { call: 'restore', sets: fresh }],
         judge: both(standsAt(22), commitIs(22), endsAt(26)),
-        because: 'Entries 23 to 26 are still in the log, and not applied yet: the leader will say how many of them are committed.',
+        because:
+          'Entries 23 to 26 are still in the log, and not applied yet: the leader will say how many of them are committed.',
       },
       {
         name: 'what is applied after it was taken is not in it',
@@ -298,7 +425,8 @@ test('takes a snapshot of what is applied, and of nothing else', async () => {
           { call: 'restore', sets: fresh },
         ],
         judge: standsAsAfter(0, 24),
-        because: 'The snapshot is of entry 24. The machine has gone on to entry 26, and the snapshot must not go with it.',
+        because:
+          'The snapshot is of entry 24. The machine has gone on to entry 26, and the snapshot must not go with it.',
       },
       {
         name: 'requests that are executed after it was taken are not in it',
@@ -310,7 +438,8 @@ test('takes a snapshot of what is applied, and of nothing else', async () => {
           { call: 'restore', sets: fresh },
         ],
         judge: forgetsLaterRequests,
-        because: 'The snapshot needs its own copy of the sessions. Otherwise whoever restores it takes requests 25 and 26 for done, and skips them.',
+        because:
+          'The snapshot needs its own copy of the sessions. Otherwise whoever restores it takes requests 25 and 26 for done, and skips them.',
       },
     ],
   });
@@ -323,14 +452,16 @@ test('takes a snapshot of what is applied, and of nothing else', async () => {
         state,
         calls: restoredTwice,
         judge: standsAsAfter(0, 24),
-        because: 'The machine was built from the snapshot, and has gone on to entry 26. The snapshot is still one of entry 24.',
+        because:
+          'The machine was built from the snapshot, and has gone on to entry 26. The snapshot is still one of entry 24.',
       },
       {
         name: 'requests that are executed after it was restored are not in it',
         state,
         calls: restoredTwice,
         judge: forgetsLaterRequests,
-        because: 'The restored sessions go on to request 26, and the snapshot must not go with them: restore needs a copy of the sessions, too.',
+        because:
+          'The restored sessions go on to request 26, and the snapshot must not go with them: restore needs a copy of the sessions, too.',
       },
     ],
   });
@@ -348,7 +479,9 @@ const isCovered: Judge = (outcomes) => {
   const index = snapshot?.lastIncludedIndex ?? 0;
   if (index < lastDiscardedIndex) return `cut off up to entry ${lastDiscardedIndex}, with a snapshot up to ${index}`;
   if (index > lastApplied) return `a snapshot up to entry ${index}, with lastApplied ${lastApplied}`;
-  return snapshot === null || snapshot.lastIncludedTerm === termOf(index) ? undefined : `a snapshot up to entry ${index} of term ${snapshot.lastIncludedTerm}`;
+  return snapshot === null || snapshot.lastIncludedTerm === termOf(index)
+    ? undefined
+    : `a snapshot up to entry ${index} of term ${snapshot.lastIncludedTerm}`;
 };
 
 test('cuts off what a snapshot includes, and nothing else', () =>
@@ -374,7 +507,15 @@ test('cuts off what a snapshot includes, and nothing else', () =>
         state: applied(24),
         calls: [
           ...compacts,
-          { call: 'compact', sets: { ...applied(48), log: entries(25, 48), lastDiscardedIndex: 24, snapshot: { lastIncludedIndex: 24, lastIncludedTerm: 3, data: null } } },
+          {
+            call: 'compact',
+            sets: {
+              ...applied(48),
+              log: entries(25, 48),
+              lastDiscardedIndex: 24,
+              snapshot: { lastIncludedIndex: 24, lastIncludedTerm: 3, data: null },
+            },
+          },
           { call: 'compact' },
         ],
         judge: both(isBounded, isCovered, endsAt(48)),
@@ -391,7 +532,10 @@ test('cuts off what a snapshot includes, and nothing else', () =>
         name: 'what is cut off is on disk with its snapshot',
         state: applied(24),
         calls: [...compacts],
-        judge: (outcomes) => (outcomes.some(({ effects }) => effects.some(({ kind }) => kind === 'persist')) ? undefined : 'nothing was written to disk'),
+        judge: (outcomes) =>
+          outcomes.some(({ effects }) => effects.some(({ kind }) => kind === 'persist'))
+            ? undefined
+            : 'nothing was written to disk',
         because: 'Log and snapshot are persistent: a restart reads them from disk, and the old log would come back.',
       },
     ],
@@ -408,10 +552,20 @@ const sends: Judge = (outcomes) => {
   if (message === undefined) return 'result of makeInstallSnapshot: undefined';
   const { type, term, leaderId, lastIncludedIndex, lastIncludedTerm, offset } = message;
   const got = { type, term, leaderId, lastIncludedIndex, lastIncludedTerm, offset };
-  const expected = { type: 'InstallSnapshot', term: 3, leaderId: 'S1', lastIncludedIndex: 24, lastIncludedTerm: 3, offset: 0 };
-  return text(got) === text(expected) ? undefined : `result of makeInstallSnapshot: ${text(got)}, not ${text(expected)}`;
+  const expected = {
+    type: 'InstallSnapshot',
+    term: 3,
+    leaderId: 'S1',
+    lastIncludedIndex: 24,
+    lastIncludedTerm: 3,
+    offset: 0,
+  };
+  return text(got) === text(expected)
+    ? undefined
+    : `result of makeInstallSnapshot: ${text(got)}, not ${text(expected)}`;
 };
-const sendsNothing: Judge = (outcomes) => (last(outcomes).result === undefined ? undefined : 'result of makeInstallSnapshot: a message');
+const sendsNothing: Judge = (outcomes) =>
+  last(outcomes).result === undefined ? undefined : 'result of makeInstallSnapshot: a message';
 
 /** A leader with entries 25 and 26 in its log, and everything before in its snapshot. */
 const sendRow = (name: string, nextIndex: Index, judge: Judge, because: string): Row => ({
@@ -419,7 +573,11 @@ const sendRow = (name: string, nextIndex: Index, judge: Judge, because: string):
   state: applied(24, leads),
   calls: [
     ...compacts,
-    { call: 'makeInstallSnapshot', with: 'S2', sets: { log: entries(25, 26), lastDiscardedIndex: 24, nextIndex: { S2: nextIndex, S3: 25 } } },
+    {
+      call: 'makeInstallSnapshot',
+      with: 'S2',
+      sets: { log: entries(25, 26), lastDiscardedIndex: 24, nextIndex: { S2: nextIndex, S3: 25 } },
+    },
   ],
   judge,
   because,
@@ -428,13 +586,23 @@ const sendRow = (name: string, nextIndex: Index, judge: Judge, because: string):
 /** Whoever keeps a few applied entries may not know the term of the entry before them. */
 async function atOwnCutRow(): Promise<Row> {
   const state = applied(24, leads);
-  const { lastDiscardedIndex: cut } = last(await results({ rule: raftRules.sendSnapshot, state, calls: compacts })).state;
+  const { lastDiscardedIndex: cut } = last(
+    await results({ rule: raftRules.sendSnapshot, state, calls: compacts }),
+  ).state;
   return {
     name: 'the peer needs the first entry that compact has left',
     state,
-    calls: [...compacts, { call: 'log.termAt', args: [cut] }, { call: 'makeInstallSnapshot', with: 'S2', sets: { nextIndex: { S2: cut + 1, S3: 25 } } }],
-    judge: (outcomes) => (outcomes.slice(-2).every(({ result }) => result === undefined) ? `result of makeInstallSnapshot: undefined, and so is termAt ${cut}` : undefined),
-    because: 'AppendEntries names the term of the entry before the first one that it brings. Where that is no longer known, it takes the snapshot.',
+    calls: [
+      ...compacts,
+      { call: 'log.termAt', args: [cut] },
+      { call: 'makeInstallSnapshot', with: 'S2', sets: { nextIndex: { S2: cut + 1, S3: 25 } } },
+    ],
+    judge: (outcomes) =>
+      outcomes.slice(-2).every(({ result }) => result === undefined)
+        ? `result of makeInstallSnapshot: undefined, and so is termAt ${cut}`
+        : undefined,
+    because:
+      'AppendEntries names the term of the entry before the first one that it brings. Where that is no longer known, it takes the snapshot.',
   };
 }
 
@@ -442,9 +610,19 @@ test('sends its snapshot to whom the log no longer reaches', async () => {
   await table({
     rule: raftRules.sendSnapshot,
     rows: [
-      sendRow('the peer needs entry 1', 1, sends, 'Entry 1 is not in the log any more: only the snapshot can bring what it did.'),
+      sendRow(
+        'the peer needs entry 1',
+        1,
+        sends,
+        'Entry 1 is not in the log any more: only the snapshot can bring what it did.',
+      ),
       sendRow('the peer needs the last entry that was cut off', 24, sends, 'Entry 24 is gone as well.'),
-      sendRow('the peer needs the first entry that is left', 25, sendsNothing, 'Entry 25 is here, and the term of entry 24 before it is known from the snapshot. AppendEntries will do.'),
+      sendRow(
+        'the peer needs the first entry that is left',
+        25,
+        sendsNothing,
+        'Entry 25 is here, and the term of entry 24 before it is known from the snapshot. AppendEntries will do.',
+      ),
       sendRow('the peer needs the last entry', 26, sendsNothing, 'AppendEntries reaches it.'),
       sendRow('the peer has everything', 27, sendsNothing, 'A heartbeat will do.'),
       {
@@ -452,7 +630,8 @@ test('sends its snapshot to whom the log no longer reaches', async () => {
         state: applied(24, leads),
         calls: [...makesMessage, { call: 'makeInstallSnapshot', with: 'S2', sets: { currentTerm: 5 } }],
         returns: { term: 5 },
-        because: 'A snapshot outlives the leadership in which it was first sent. The peer would refuse a message of term 3 for ever.',
+        because:
+          'A snapshot outlives the leadership in which it was first sent. The peer would refuse a message of term 3 for ever.',
       },
       {
         name: 'nothing was ever cut off',
@@ -496,12 +675,25 @@ const trimsTo =
     return `result of trim: prevLogIndex ${got?.prevLogIndex}, prevLogTerm ${got?.prevLogTerm}, entries ${listTerms(got?.entries ?? [])}, leaderCommit ${got?.leaderCommit}`;
   };
 
-function trimRow(name: string, state: Partial<RaftState>, prevLogIndex: Index, to: Index, least: Index, because: string): Row {
+function trimRow(
+  name: string,
+  state: Partial<RaftState>,
+  prevLogIndex: Index,
+  to: Index,
+  least: Index,
+  because: string,
+): Row {
   const message = sent(prevLogIndex, to);
   return { name, state, calls: [{ call: 'trim', with: message }], judge: trimsTo(message, least), because };
 }
 
-const trimUnchanged = (name: string, state: Partial<RaftState>, prevLogIndex: Index, to: Index, because: string): Row => ({
+const trimUnchanged = (
+  name: string,
+  state: Partial<RaftState>,
+  prevLogIndex: Index,
+  to: Index,
+  because: string,
+): Row => ({
   name,
   state,
   calls: [{ call: 'trim', with: sent(prevLogIndex, to) }],
@@ -513,15 +705,55 @@ test('sees of AppendEntries what its log can be compared with', () =>
   table({
     rule: raftRules.logWithOffset,
     rows: [
-      trimRow('it begins before the cut and ends behind it', cutAt22, 20, 24, 22, 'Entries 21 and 22 are in the snapshot, and the same as the leader’s; entries 23 and 24 are to be compared.'),
-      trimRow('it begins before the cut and brings something new', cutAtEnd, 3, 24, 22, 'Entries 4 to 22 are here, in the snapshot. Entries 23 and 24 are missing.'),
+      trimRow(
+        'it begins before the cut and ends behind it',
+        cutAt22,
+        20,
+        24,
+        22,
+        'Entries 21 and 22 are in the snapshot, and the same as the leader’s; entries 23 and 24 are to be compared.',
+      ),
+      trimRow(
+        'it begins before the cut and brings something new',
+        cutAtEnd,
+        3,
+        24,
+        22,
+        'Entries 4 to 22 are here, in the snapshot. Entries 23 and 24 are missing.',
+      ),
       trimRow('it begins with the first entry of all', cutAt22, 0, 24, 22, 'The same, from the very beginning.'),
-      trimRow('it ends where the log was cut', cutAt22, 20, 22, 22, 'Everything in it is in the snapshot: it may say that entry 22 is here, and nothing else.'),
-      trimRow('it ends before the cut', cutAt22, 3, 8, 22, 'This message was sent long ago. Everything in it is here already, so there is no reason to refuse it.'),
+      trimRow(
+        'it ends where the log was cut',
+        cutAt22,
+        20,
+        22,
+        22,
+        'Everything in it is in the snapshot: it may say that entry 22 is here, and nothing else.',
+      ),
+      trimRow(
+        'it ends before the cut',
+        cutAt22,
+        3,
+        8,
+        22,
+        'This message was sent long ago. Everything in it is here already, so there is no reason to refuse it.',
+      ),
       trimRow('an old heartbeat', cutAt22, 3, 3, 22, 'It asks whether entry 3 is here. It is, in the snapshot.'),
-      trimUnchanged('its previous entry is the last that was cut off', cutAt22, 22, 24, 'Entry 22 can be compared: its term is in the snapshot.'),
+      trimUnchanged(
+        'its previous entry is the last that was cut off',
+        cutAt22,
+        22,
+        24,
+        'Entry 22 can be compared: its term is in the snapshot.',
+      ),
       trimUnchanged('its previous entry is in the log', cutAt22, 23, 24, 'Nothing of it was cut off.'),
-      trimUnchanged('its previous entry is not here yet', cutAtEnd, 23, 24, 'The consistency check of task 2 refuses it.'),
+      trimUnchanged(
+        'its previous entry is not here yet',
+        cutAtEnd,
+        23,
+        24,
+        'The consistency check of task 2 refuses it.',
+      ),
       trimUnchanged('nothing was ever cut off', whole, 20, 24, 'Nothing was cut off.'),
     ],
   }));
@@ -543,7 +775,14 @@ interface Install {
   readonly because: string;
 }
 
-const followsAs = (fields: Partial<RaftState>): Partial<RaftState> => ({ role: 'follower', leaderId: null, nextIndex: {}, matchIndex: {}, own: {}, ...fields });
+const followsAs = (fields: Partial<RaftState>): Partial<RaftState> => ({
+  role: 'follower',
+  leaderId: null,
+  nextIndex: {},
+  matchIndex: {},
+  own: {},
+  ...fields,
+});
 
 /** S1 is made to lead, makes a message of its snapshot, and gets it in another role: only it knows how to read the data. */
 function installRow({ name, holds, first, term = 3, replies = term, role, judges, because }: Install): Row {
@@ -593,7 +832,12 @@ const forgetsNoClient: Judge = (outcomes) => {
 };
 
 const isInstalled: readonly Judge[] = [snapshotIs(24), standsAt(24), commitIs(24), endsAt(24), isCovered];
-const isUntouched = (lastApplied: Index, length: number): readonly Judge[] => [standsAt(lastApplied), commitIs(lastApplied), endsAt(length), snapshotIs(0)];
+const isUntouched = (lastApplied: Index, length: number): readonly Judge[] => [
+  standsAt(lastApplied),
+  commitIs(lastApplied),
+  endsAt(length),
+  snapshotIs(0),
+];
 
 test('takes over the snapshot of the current leader', () =>
   table({
@@ -651,7 +895,14 @@ test('takes over the snapshot of the current leader', () =>
       }),
       installRow({
         name: 'a leader of an earlier term',
-        holds: applied(2, { currentTerm: 3, votedFor: 'S1', role: 'leader', length: 5, nextIndex: { S2: 1, S3: 1 }, matchIndex: { S2: 0, S3: 0 } }),
+        holds: applied(2, {
+          currentTerm: 3,
+          votedFor: 'S1',
+          role: 'leader',
+          length: 5,
+          nextIndex: { S2: 1, S3: 1 },
+          matchIndex: { S2: 0, S3: 0 },
+        }),
         term: 4,
         role: roleIs('follower', 4, null),
         judges: isInstalled,
@@ -662,7 +913,8 @@ test('takes over the snapshot of the current leader', () =>
         holds: applied(2, { role: 'leader', length: 5, waiting: [{ index: 5, term: 1, request: 105 }] }),
         term: 4,
         judges: [forgetsNoClient],
-        because: 'Who waits is no part of a snapshot. When this server has stepped down, task 7 tells those on the list that the outcome is unknown.',
+        because:
+          'Who waits is no part of a snapshot. When this server has stepped down, task 7 tells those on the list that the outcome is unknown.',
       }),
       installRow({
         name: 'a later term, and a snapshot that brings nothing',
@@ -683,14 +935,16 @@ test('loses nothing that goes beyond the snapshot', () =>
         name: 'the log has the snapshot’s last entry, and two more',
         holds: applied(2, { length: 26 }),
         judges: [standsAt(2, 24), commitIs(24), endsAt(26), isCovered],
-        because: 'The log agrees with the leader’s up to entry 24, so entries 25 and 26 may be too: they may have been confirmed, and must stay.',
+        because:
+          'The log agrees with the leader’s up to entry 24, so entries 25 and 26 may be too: they may have been confirmed, and must stay.',
       }),
       installRow({
         name: 'the log has the snapshot’s last entry and two more, and the leader is of a later term',
         holds: applied(2, { length: 26 }),
         term: 4,
         judges: [standsAt(2, 24), commitIs(24), endsAt(26), isCovered],
-        because: 'Entry 24 is of term 3, here and in the snapshot. The term of the leader doesn’t matter for that: entries 25 and 26 must stay.',
+        because:
+          'Entry 24 is of term 3, here and in the snapshot. The term of the leader doesn’t matter for that: entries 25 and 26 must stay.',
       }),
       installRow({
         name: 'the log ends with the snapshot’s last entry',
@@ -728,7 +982,8 @@ test('loses nothing that goes beyond the snapshot', () =>
 
 // What the leader hears.
 
-const leadsWith = (more: Partial<RaftState> = {}): Partial<RaftState> => applied(26, { ...leads, votedFor: 'S1', nextIndex: { S2: 1, S3: 27 }, matchIndex: { S2: 0, S3: 26 }, ...more });
+const leadsWith = (more: Partial<RaftState> = {}): Partial<RaftState> =>
+  applied(26, { ...leads, votedFor: 'S1', nextIndex: { S2: 1, S3: 27 }, matchIndex: { S2: 0, S3: 26 }, ...more });
 
 /**
  * S1 makes a message of its snapshot up to entry 24, gets it as S2 would, and hears that answer, or `reply`, in the state
@@ -741,11 +996,21 @@ const hearsReply = (leader: Partial<RaftState>, reply?: InstallSnapshotReply): P
     { call: 'onInstallSnapshot', resultOf: 2, sets: { ...applied(0), role: 'follower' } },
     { call: 'compact', sets: leader },
     { call: 'compact' },
-    { call: 'onInstallSnapshotReply', with: { from: 'S2', ...(reply && { reply }) }, resultOf: reply ? { request: 2 } : { request: 2, reply: 3 } },
+    {
+      call: 'onInstallSnapshotReply',
+      with: { from: 'S2', ...(reply && { reply }) },
+      resultOf: reply ? { request: 2 } : { request: 2, reply: 3 },
+    },
   ],
 });
 
-const replyRow = (name: string, leader: Partial<RaftState>, { reply }: { readonly reply?: InstallSnapshotReply }, leaves: Partial<RaftState>, because: string): Row => ({
+const replyRow = (
+  name: string,
+  leader: Partial<RaftState>,
+  { reply }: { readonly reply?: InstallSnapshotReply },
+  leaves: Partial<RaftState>,
+  because: string,
+): Row => ({
   name,
   ...hearsReply(leader, reply),
   leaves,
@@ -759,7 +1024,9 @@ const takenRow = (name: string, leader: Partial<RaftState>, because: string): Ro
     const { matchIndex, nextIndex } = last(outcomes).state;
     const { done } = outcomes[2]?.result as InstallSnapshot;
     const [match, next] = done ? [24, 25] : [0, nextIndex['S2']];
-    return matchIndex['S2'] === match && nextIndex['S2'] === next ? undefined : `matchIndex[S2] ${matchIndex['S2']}, nextIndex[S2] ${nextIndex['S2']}`;
+    return matchIndex['S2'] === match && nextIndex['S2'] === next
+      ? undefined
+      : `matchIndex[S2] ${matchIndex['S2']}, nextIndex[S2] ${nextIndex['S2']}`;
   },
   because,
 });
@@ -768,23 +1035,66 @@ test('knows what a peer holds by the snapshot that it has taken', () =>
   table({
     rule: raftRules.installSnapshot,
     rows: [
-      takenRow('the peer has taken the snapshot', applied(24, { ...leads, length: 26 }), 'It holds everything up to entry 24, and needs entry 25 next. (The reply to the first of several chunks doesn’t say that yet.)'),
+      takenRow(
+        'the peer has taken the snapshot',
+        applied(24, { ...leads, length: 26 }),
+        'It holds everything up to entry 24, and needs entry 25 next. (The reply to the first of several chunks doesn’t say that yet.)',
+      ),
       takenRow(
         'the peer has taken the snapshot, and the leader has a later one since',
         applied(48, leads),
         'The snapshot that was sent goes up to entry 24. The peer has confirmed nothing after that.',
       ),
-      replyRow('the reply comes late, and the peer holds more', leadsWith({ nextIndex: { S2: 27, S3: 27 }, matchIndex: { S2: 26, S3: 26 } }), {}, { matchIndex: { S2: 26, S3: 26 }, nextIndex: { S2: 27, S3: 27 } }, 'It is known to hold entries 25 and 26 too; matchIndex never goes back.'),
-      replyRow('the peer is in a later term', leadsWith(), { reply: { term: 5 } }, { role: 'follower', currentTerm: 5, votedFor: null, matchIndex: { S2: 0, S3: 26 } }, 'There is a later term: this leader follows, and the peer has refused its snapshot.'),
-      replyRow('the peer is in term 10, this server in term 9', leadsWith({ currentTerm: 9 }), { reply: { term: 10 } }, { role: 'follower', currentTerm: 10, votedFor: null }, 'Term 10 is later than term 9, whichever message tells of it.'),
+      replyRow(
+        'the reply comes late, and the peer holds more',
+        leadsWith({ nextIndex: { S2: 27, S3: 27 }, matchIndex: { S2: 26, S3: 26 } }),
+        {},
+        { matchIndex: { S2: 26, S3: 26 }, nextIndex: { S2: 27, S3: 27 } },
+        'It is known to hold entries 25 and 26 too; matchIndex never goes back.',
+      ),
+      replyRow(
+        'the peer is in a later term',
+        leadsWith(),
+        { reply: { term: 5 } },
+        { role: 'follower', currentTerm: 5, votedFor: null, matchIndex: { S2: 0, S3: 26 } },
+        'There is a later term: this leader follows, and the peer has refused its snapshot.',
+      ),
+      replyRow(
+        'the peer is in term 10, this server in term 9',
+        leadsWith({ currentTerm: 9 }),
+        { reply: { term: 10 } },
+        { role: 'follower', currentTerm: 10, votedFor: null },
+        'Term 10 is later than term 9, whichever message tells of it.',
+      ),
       {
         name: 'the later term is on disk',
         ...hearsReply(leadsWith(), { term: 5 }),
-        judge: (outcomes) => (last(outcomes).effects.some(({ kind }) => kind === 'persist') ? undefined : 'the later term was not written to disk'),
+        judge: (outcomes) =>
+          last(outcomes).effects.some(({ kind }) => kind === 'persist')
+            ? undefined
+            : 'the later term was not written to disk',
         because: 'currentTerm is persistent: after a crash this server would take part in term 3 again.',
       },
-      replyRow('the request was of an earlier term', leadsWith({ currentTerm: 5 }), {}, { role: 'leader', currentTerm: 5, matchIndex: { S2: 0, S3: 26 } }, 'This server sent the request in term 3, and now it leads term 5. What the peer held then doesn’t prove what it holds now.'),
-      replyRow('the request was of an earlier term, and is refused in this one', leadsWith({ currentTerm: 5 }), { reply: { term: 5 } }, { role: 'leader', currentTerm: 5, matchIndex: { S2: 0, S3: 26 } }, 'The peer was in term 5 when the request of term 3 came, and refused it. Only the request’s term tells that.'),
-      replyRow('it leads no longer', leadsWith({ currentTerm: 3, role: 'follower' }), {}, { role: 'follower', currentTerm: 3, matchIndex: { S2: 0, S3: 26 } }, 'Only a leader keeps matchIndex.'),
+      replyRow(
+        'the request was of an earlier term',
+        leadsWith({ currentTerm: 5 }),
+        {},
+        { role: 'leader', currentTerm: 5, matchIndex: { S2: 0, S3: 26 } },
+        'This server sent the request in term 3, and now it leads term 5. What the peer held then doesn’t prove what it holds now.',
+      ),
+      replyRow(
+        'the request was of an earlier term, and is refused in this one',
+        leadsWith({ currentTerm: 5 }),
+        { reply: { term: 5 } },
+        { role: 'leader', currentTerm: 5, matchIndex: { S2: 0, S3: 26 } },
+        'The peer was in term 5 when the request of term 3 came, and refused it. Only the request’s term tells that.',
+      ),
+      replyRow(
+        'it leads no longer',
+        leadsWith({ currentTerm: 3, role: 'follower' }),
+        {},
+        { role: 'follower', currentTerm: 3, matchIndex: { S2: 0, S3: 26 } },
+        'Only a leader keeps matchIndex.',
+      ),
     ],
   }));

@@ -30,13 +30,19 @@ export const mistake: Mistake = {
       kind: 'test',
       weight: 4,
       says: 'a command that is applied later changes the snapshot',
-      seen: ({ rows }) => rows({ name: /^what is applied after it was (taken|restored) is not in it$/, got: /^lastApplied 24, and the (machine|sessions)/ }).length > 0 && rows({ name: 'it is restored in a later life' }).length === 0,
+      seen: ({ rows }) =>
+        rows({
+          name: /^what is applied after it was (taken|restored) is not in it$/,
+          got: /^lastApplied 24, and the (machine|sessions)/,
+        }).length > 0 && rows({ name: 'it is restored in a later life' }).length === 0,
     },
     {
       kind: 'test',
       weight: 4,
       says: 'a request that is executed later changes the sessions in the snapshot',
-      seen: ({ rows }) => rows({ name: /after it was taken/, got: /brings back the sessions of entry 26$/ }).length > 0 && rows({ name: 'it is restored in a later life' }).length === 0,
+      seen: ({ rows }) =>
+        rows({ name: /after it was taken/, got: /brings back the sessions of entry 26$/ }).length > 0 &&
+        rows({ name: 'it is restored in a later life' }).length === 0,
     },
     {
       kind: 'test',
@@ -54,10 +60,18 @@ export const mistake: Mistake = {
       kind: 'code',
       weight: 1,
       says: 'the snapshot’s index is commitIndex',
-      find: (code) => code.in('takeSnapshot').fields('lastIncludedIndex').find((value) => value.reads('commitIndex')),
+      find: (code) =>
+        code
+          .in('takeSnapshot')
+          .fields('lastIncludedIndex')
+          .find((value) => value.reads('commitIndex')),
       examples: {
-        wrong: ['export function takeSnapshot({ commitIndex: index, machine }) { return { lastIncludedIndex: index, data: structuredClone(machine) }; }'],
-        right: ['export function takeSnapshot(s) { return { lastIncludedIndex: s.lastApplied, data: structuredClone(s.machine) }; }'],
+        wrong: [
+          'export function takeSnapshot({ commitIndex: index, machine }) { return { lastIncludedIndex: index, data: structuredClone(machine) }; }',
+        ],
+        right: [
+          'export function takeSnapshot(s) { return { lastIncludedIndex: s.lastApplied, data: structuredClone(s.machine) }; }',
+        ],
       },
     },
   ],

@@ -18,19 +18,23 @@ export const mistake: Mistake = {
       kind: 'test',
       weight: 4,
       says: 'after a restart from a snapshot lastApplied or commitIndex is 0',
-      seen: ({ rows }) => rows({ name: 'it is restored in a later life', got: /^lastApplied 0|^commitIndex 0/ }).length > 0,
+      seen: ({ rows }) =>
+        rows({ name: 'it is restored in a later life', got: /^lastApplied 0|^commitIndex 0/ }).length > 0,
     },
     {
       kind: 'test',
       weight: 3,
       says: 'after a snapshot was installed, lastApplied or commitIndex is as before',
-      seen: ({ rows }) => rows({ test: 'takes over the snapshot of the current leader', got: /^(lastApplied|commitIndex) [02]\b/ }).length > 0,
+      seen: ({ rows }) =>
+        rows({ test: 'takes over the snapshot of the current leader', got: /^(lastApplied|commitIndex) [02]\b/ })
+          .length > 0,
     },
     {
       kind: 'test',
       weight: -4,
       says: 'no snapshot was taken that could have been restored',
-      seen: ({ rows }) => rows({ got: /applied entries lie in the log|^result of makeInstallSnapshot: undefined/ }).length > 0,
+      seen: ({ rows }) =>
+        rows({ got: /applied entries lie in the log|^result of makeInstallSnapshot: undefined/ }).length > 0,
     },
     {
       kind: 'code',
@@ -41,7 +45,9 @@ export const mistake: Mistake = {
         return [...restore.writes('lastApplied'), ...restore.fields('lastApplied')].length === 0 ? restore : undefined;
       },
       examples: {
-        wrong: ['export function restore(s) { s.machine = structuredClone(s.snapshot.data); s.commitIndex = s.snapshot.lastIncludedIndex; }'],
+        wrong: [
+          'export function restore(s) { s.machine = structuredClone(s.snapshot.data); s.commitIndex = s.snapshot.lastIncludedIndex; }',
+        ],
         right: [
           'export function restore(s) { s.machine = structuredClone(s.snapshot.data); s.lastApplied = s.commitIndex = s.snapshot.lastIncludedIndex; }',
           'export function restore(s) { const index = s.snapshot.lastIncludedIndex; Object.assign(s, { lastApplied: index, commitIndex: index }); }',

@@ -3,8 +3,7 @@ import type { Mistake } from '#mistake';
 export const mistake: Mistake = {
   id: 'L9-NEVER',
   title: 'the log grows for ever',
-  symptom:
-    'Every applied command stays in the log. Memory and disk fill up, and each restart has more to read.',
+  symptom: 'Every applied command stays in the log. Memory and disk fill up, and each restart has more to read.',
   why: 'Nothing breaks for a long time. The code takes no snapshot in the usual case, or takes only one, or only at the leader. Or it takes snapshots, but keeps the entries that they replace.',
   fix: 'On every server, whenever the log holds enough applied entries, take a snapshot and cut off the entries that it includes.',
   hints: [
@@ -37,7 +36,9 @@ export const mistake: Mistake = {
         return cuts.length === 0 ? compact : undefined;
       },
       examples: {
-        wrong: ['export function compact(state, ctx) { state.snapshot = { lastIncludedIndex: state.lastApplied }; void ctx.persist(); }'],
+        wrong: [
+          'export function compact(state, ctx) { state.snapshot = { lastIncludedIndex: state.lastApplied }; void ctx.persist(); }',
+        ],
         right: [
           'export function compact(state, ctx) { cut(state); void ctx.persist(); }\nfunction cut(state) { state.log = state.log.slice(5); state.lastDiscardedIndex += 5; }',
           'export function compact(state) { Object.assign(state, { log: [], lastDiscardedIndex: state.lastApplied }); }',

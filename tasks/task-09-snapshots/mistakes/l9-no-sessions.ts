@@ -18,7 +18,9 @@ export const mistake: Mistake = {
       kind: 'test',
       weight: 4,
       says: 'after a restore the machine is right, and the sessions are not',
-      seen: ({ rows }) => rows({ got: /^lastApplied \d+, and the sessions are/ }).length > 0 && rows({ got: /^lastApplied \d+, and the machine is/ }).length === 0,
+      seen: ({ rows }) =>
+        rows({ got: /^lastApplied \d+, and the sessions are/ }).length > 0 &&
+        rows({ got: /^lastApplied \d+, and the machine is/ }).length === 0,
     },
     {
       kind: 'code',
@@ -29,7 +31,9 @@ export const mistake: Mistake = {
         return take.reads('sessions') ? undefined : take;
       },
       examples: {
-        wrong: ['export function takeSnapshot(s) { return { lastIncludedIndex: s.lastApplied, data: structuredClone(s.machine) }; }'],
+        wrong: [
+          'export function takeSnapshot(s) { return { lastIncludedIndex: s.lastApplied, data: structuredClone(s.machine) }; }',
+        ],
         right: [
           'export function takeSnapshot({ lastApplied, machine, sessions: who }) { return { lastIncludedIndex: lastApplied, data: copy({ machine, who }) }; }',
           'export function takeSnapshot(s) { return contentsOf(s); }\nfunction contentsOf(s) { return [s.machine, s.sessions]; }',

@@ -8,20 +8,29 @@ const COMPACT = 'cuts off what a snapshot includes, and nothing else';
 /** Rows that fail though the same works where nothing was cut off. Of a log that the code has cut itself only the term before it may be wrong. */
 function onlyWhenCut({ rows }: Evidence): boolean {
   const failed = rows({ test: ACCESSORS }).filter(({ name }) => !name.includes('cut by compact'));
-  return failed.length > 0 && failed.every(({ name }) => !name.includes('nothing cut off') && !name.includes('never had'));
+  return (
+    failed.length > 0 && failed.every(({ name }) => !name.includes('nothing cut off') && !name.includes('never had'))
+  );
 }
 
 /** The first snapshot goes well, and the second, of a log that is cut already, goes wrong. */
 function secondCutIsWrong({ rows }: Evidence): boolean {
   const failed = rows({ test: COMPACT });
-  return failed.length > 0 && failed.every(({ name, got }) => name.includes('after the first snapshot') && !got.includes('applied entries lie'));
+  return (
+    failed.length > 0 &&
+    failed.every(({ name, got }) => name.includes('after the first snapshot') && !got.includes('applied entries lie'))
+  );
 }
 
 /** A peer that needs the last entry that was cut off gets AppendEntries, and one that needs an earlier one a snapshot. */
 function isOffByOne({ rows }: Evidence): boolean {
   const names = rows({ test: SEND }).map(({ name }) => name);
   const isElsewhere = names.includes('the peer needs entry 1') || names.includes('the peer has everything');
-  return !isElsewhere && (names.includes('the peer needs the last entry that was cut off') || names.includes('the peer needs the first entry that is left'));
+  return (
+    !isElsewhere &&
+    (names.includes('the peer needs the last entry that was cut off') ||
+      names.includes('the peer needs the first entry that is left'))
+  );
 }
 
 export const mistake: Mistake = {

@@ -3,8 +3,7 @@ import type { Mistake } from '#mistake';
 export const mistake: Mistake = {
   id: 'L9-ROLLBACK',
   title: 'an old snapshot replaces a newer state',
-  symptom:
-    'lastApplied or commitIndex falls. Commands that were executed are undone, and perhaps executed again.',
+  symptom: 'lastApplied or commitIndex falls. Commands that were executed are undone, and perhaps executed again.',
   why: 'A snapshot from the leader looks like the truth about everything. But messages come late and twice, and this one was true when it was sent.',
   fix: 'Restore a snapshot only if it goes beyond what this server has committed. Otherwise reply, and leave everything as it is.',
   hints: [
@@ -18,7 +17,8 @@ export const mistake: Mistake = {
       kind: 'test',
       weight: 4,
       says: 'a late snapshot took the server back to an older state',
-      seen: ({ rows }) => rows({ name: 'it comes late', got: /^lastApplied 24|^commitIndex 24|^a snapshot up to entry 24/ }).length > 0,
+      seen: ({ rows }) =>
+        rows({ name: 'it comes late', got: /^lastApplied 24|^commitIndex 24|^a snapshot up to entry 24/ }).length > 0,
     },
     {
       kind: 'trace',
@@ -36,7 +36,8 @@ export const mistake: Mistake = {
       kind: 'test',
       weight: -4,
       says: 'a snapshot that was due is not stored',
-      seen: ({ rows }) => rows({ test: 'takes over the snapshot of the current leader', got: /^a snapshot up to entry/ }).length > 0,
+      seen: ({ rows }) =>
+        rows({ test: 'takes over the snapshot of the current leader', got: /^a snapshot up to entry/ }).length > 0,
     },
     {
       kind: 'code',
@@ -44,11 +45,17 @@ export const mistake: Mistake = {
       says: 'lastIncludedIndex is compared with neither commitIndex nor lastApplied',
       find: (code) => {
         const handler = code.in('onInstallSnapshot');
-        return handler.compares(['lastIncludedIndex'], ['commitIndex', 'lastApplied']).length === 0 ? handler : undefined;
+        return handler.compares(['lastIncludedIndex'], ['commitIndex', 'lastApplied']).length === 0
+          ? handler
+          : undefined;
       },
       examples: {
-        wrong: ['export function onInstallSnapshot(s, m) { if (m.term < s.currentTerm) return; s.snapshot = m; s.lastApplied = m.lastIncludedIndex; }'],
-        right: ['export function onInstallSnapshot(s, { lastIncludedIndex: to }) { if (s.commitIndex >= to) return; s.lastApplied = to; }'],
+        wrong: [
+          'export function onInstallSnapshot(s, m) { if (m.term < s.currentTerm) return; s.snapshot = m; s.lastApplied = m.lastIncludedIndex; }',
+        ],
+        right: [
+          'export function onInstallSnapshot(s, { lastIncludedIndex: to }) { if (s.commitIndex >= to) return; s.lastApplied = to; }',
+        ],
       },
     },
   ],

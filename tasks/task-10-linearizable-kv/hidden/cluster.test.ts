@@ -1,10 +1,38 @@
-import { allHoldEntry1, connect, hold, logOf, note, raftRules, release, simulate, stepsWithin, test, wait, type Scenario, type ScriptStep } from '#harness/suite';
+import {
+  allHoldEntry1,
+  connect,
+  hold,
+  logOf,
+  note,
+  raftRules,
+  release,
+  simulate,
+  stepsWithin,
+  test,
+  wait,
+  type Scenario,
+  type ScriptStep,
+} from '#harness/suite';
 import type { KvOperation, KvRequest, NodeId, Plain } from '#tasks/task-10-linearizable-kv';
 
 const { until, elect } = stepsWithin(20_000);
 
 /** Raft's own rules first: where one of them breaks, that is the cause. */
-const checkers = ['DUR', 'COMMIT-MONO', 'MATCH-SOUND', 'SNAPSHOT', 'LM', 'ES', 'LC', 'SMS', 'APPLY-ORDER', 'RESULT', 'REPLICAS', 'DEFINITE', 'LIN'] as const;
+const checkers = [
+  'DUR',
+  'COMMIT-MONO',
+  'MATCH-SOUND',
+  'SNAPSHOT',
+  'LM',
+  'ES',
+  'LC',
+  'SMS',
+  'APPLY-ORDER',
+  'RESULT',
+  'REPLICAS',
+  'DEFINITE',
+  'LIN',
+] as const;
 
 const read = (key: string): KvOperation => ({ type: 'read', key });
 const write = (key: string, value: Plain): KvOperation => ({ type: 'write', key, value });
@@ -21,7 +49,11 @@ const three: readonly NodeId[] = ['S1', 'S2', 'S3'];
 const SILENCE_MS = 240;
 
 /** After a silence, `node` asks for votes; it gets them, unless a client's command has just come between. */
-const takesOver = (node: NodeId): readonly ScriptStep[] => [wait(SILENCE_MS), { do: 'timeout', node, timer: 'election' }, wait(100)];
+const takesOver = (node: NodeId): readonly ScriptStep[] => [
+  wait(SILENCE_MS),
+  { do: 'timeout', node, timer: 'election' },
+  wait(100),
+];
 
 /** Time enough for an operation that is not held up by anything, even where its client asks a wrong server first. */
 const OPERATION_MS = 150;
@@ -39,9 +71,13 @@ type Reach = Readonly<Record<NodeId, readonly NodeId[]>>;
 /** Servers of a group hear each other, and nobody else; a client that is listed reaches these servers only. */
 function parted(groups: readonly (readonly NodeId[])[], reach: Reach = {}): ScriptStep {
   const isTogether = (a: NodeId, b: NodeId): boolean => groups.some((group) => group.includes(a) && group.includes(b));
-  const apart = three.flatMap((from) => three.filter((to) => to !== from && !isTogether(from, to)).map((to) => [from, to] as const));
+  const apart = three.flatMap((from) =>
+    three.filter((to) => to !== from && !isTogether(from, to)).map((to) => [from, to] as const),
+  );
   const out = Object.entries(reach).flatMap(([client, near]) =>
-    three.filter((server) => !near.includes(server)).flatMap((server) => [[client, server] as const, [server, client] as const]),
+    three
+      .filter((server) => !near.includes(server))
+      .flatMap((server) => [[client, server] as const, [server, client] as const]),
   );
   return { do: 'cut', links: [...apart, ...out] };
 }
@@ -54,7 +90,12 @@ const healed: ScriptStep = { do: 'heal' };
 const threeServers = { ...allHoldEntry1(three), clients: 2, settleWithinMs: 20_000, mustAnswer: true } as const;
 
 /** S1 leads term 2, and C1 has found it. */
-const begun: readonly ScriptStep[] = [wait(SILENCE_MS), ...elect('S1', 2), does('C1', write('x', 0)), wait(OPERATION_MS)];
+const begun: readonly ScriptStep[] = [
+  wait(SILENCE_MS),
+  ...elect('S1', 2),
+  does('C1', write('x', 0)),
+  wait(OPERATION_MS),
+];
 
 /** The same, and C2 has found it too. */
 const bothBegun: readonly ScriptStep[] = [...begun, does('C2', read('x')), wait(OPERATION_MS)];
@@ -120,7 +161,8 @@ const changesNothingHere = (operation: KvOperation): Scenario => ({
 
 test('reads nothing stale from a server that is cut off', async () => {
   for (const scenario of [isolatedLeader, isolatedFollower]) await simulate({ scenario, checkers, seeds: 2 });
-  for (const operation of [write('x', 0), cas('x', 1, 2)]) await simulate({ scenario: changesNothingHere(operation), checkers, seeds: 1 });
+  for (const operation of [write('x', 0), cas('x', 1, 2)])
+    await simulate({ scenario: changesNothingHere(operation), checkers, seeds: 1 });
 });
 
 /** Links that take the same time always, so that the script's times are exact. */
@@ -164,7 +206,8 @@ const lateConfirmation = (readsBefore: number): Scenario => ({
 
 const readers: readonly NodeId[] = ['C2', 'C3', 'C4', 'C5'];
 
-const readBy = (...clients: readonly NodeId[]): readonly ScriptStep[] => clients.map((client) => does(client, read('x')));
+const readBy = (...clients: readonly NodeId[]): readonly ScriptStep[] =>
+  clients.map((client) => does(client, read('x')));
 
 /**
  * What is committed is on all disks, and yet nobody knows that it is: commitIndex is volatile. And when the new leader
@@ -216,7 +259,10 @@ const deposedBetweenReads: Scenario = {
     ...readBy('C2', 'C3'),
     wait(5),
     note('S1 reaches S3 again, and not S2'),
-    parted([['S1', 'S3'], ['S2', 'S3']]),
+    parted([
+      ['S1', 'S3'],
+      ['S2', 'S3'],
+    ]),
     wait(DETOUR_MS),
     ...inTheEnd,
   ],
@@ -296,10 +342,13 @@ const eagerCandidate: Scenario = {
   name: 'a server that has missed the leader asks another for its vote, which has just confirmed the leader',
   script: [
     ...begun,
-    parted([
-      ['S1', 'S2'],
-      ['S2', 'S3'],
-    ], { C1: ['S1'] }),
+    parted(
+      [
+        ['S1', 'S2'],
+        ['S2', 'S3'],
+      ],
+      { C1: ['S1'] },
+    ),
     wait(SILENCE_MS),
     does('C1', read('x')),
     wait(6),
@@ -383,7 +432,12 @@ const handedOn: Scenario = {
   ],
 };
 
-const asksS2Once: ScriptStep = { do: 'inject', from: 'C2', to: 'S2', message: { ...write('y', 1), clientId: 'C2', seq: 1 } as KvRequest };
+const asksS2Once: ScriptStep = {
+  do: 'inject',
+  from: 'C2',
+  to: 'S2',
+  message: { ...write('y', 1), clientId: 'C2', seq: 1 } as KvRequest,
+};
 
 /** The same with a client that asks once and believes what it hears, as Maelstrom's do: your own may never believe a refusal. */
 const handedOnOnce: Scenario = {
@@ -445,7 +499,15 @@ const copyAfterRefusal: Scenario = {
 };
 
 test('leaves open what may still take effect when leadership is lost', async () => {
-  for (const scenario of [deposed(write('x', 1)), deposed(cas('x', 0, 1)), handedOn, handedOnOnce, handedOnTwice, copyAfterRefusal]) await simulate({ scenario, checkers, seeds: 2 });
+  for (const scenario of [
+    deposed(write('x', 1)),
+    deposed(cas('x', 0, 1)),
+    handedOn,
+    handedOnOnce,
+    handedOnTwice,
+    copyAfterRefusal,
+  ])
+    await simulate({ scenario, checkers, seeds: 2 });
 });
 
 /** The operation is executed at once, and the reply doesn't come; meanwhile another client is at work. */
@@ -505,7 +567,8 @@ const repliesAtOnce: Scenario = {
 };
 
 test('executes an operation once, however often its client asks', async () => {
-  for (const scenario of [repliesLost(write('x', 1)), repliesLost(cas('x', 0, 1)), ownReplyLost]) await simulate({ scenario, checkers, seeds: 4 });
+  for (const scenario of [repliesLost(write('x', 1)), repliesLost(cas('x', 0, 1)), ownReplyLost])
+    await simulate({ scenario, checkers, seeds: 4 });
   await simulate({ scenario: deposed(cas('x', 0, 1), 50), checkers, seeds: 2 });
   await simulate({ scenario: repliesAtOnce, checkers, seeds: 2 });
 });
@@ -531,7 +594,8 @@ const leaderGone: Scenario = {
   ],
 };
 
-test('stays in doubt when the first attempt had no answer', () => simulate({ scenario: leaderGone, checkers, seeds: 3 }));
+test('stays in doubt when the first attempt had no answer', () =>
+  simulate({ scenario: leaderGone, checkers, seeds: 3 }));
 
 const toldNothing = (operation: KvOperation): Scenario => ({
   ...threeServers,
@@ -564,7 +628,8 @@ const neverArrives = (operation: KvOperation): Scenario => ({
 });
 
 test('records what nobody answered as unknown', async () => {
-  for (const scenario of [toldNothing(write('x', 1)), neverArrives(write('x', 1)), neverArrives(cas('x', 0, 1))]) await simulate({ scenario, checkers, seeds: 2 });
+  for (const scenario of [toldNothing(write('x', 1)), neverArrives(write('x', 1)), neverArrives(cas('x', 0, 1))])
+    await simulate({ scenario, checkers, seeds: 2 });
 });
 
 // Progress.
@@ -580,7 +645,8 @@ const goneOn = (nodes: readonly NodeId[], otherwise: string): ScriptStep =>
   );
 
 /** Writes of a client; it leaves out those that come while it is busy. */
-const writes = (client: NodeId, values: readonly number[]): readonly ScriptStep[] => values.flatMap((value) => [does(client, write('y', value)), wait(100)]);
+const writes = (client: NodeId, values: readonly number[]): readonly ScriptStep[] =>
+  values.flatMap((value) => [does(client, write('y', value)), wait(100)]);
 
 /** A majority goes on, the rest stands still, and afterwards all have the same. */
 const minorityApart: Scenario = {
@@ -630,14 +696,29 @@ const leaderLost = (name: string, goes: ScriptStep, next: NodeId = 'S2'): Scenar
 
 /** S2 goes on naming S1: a client that asks the next server after a timeout, and follows every hint, never gets past these two. */
 const misled: Scenario = {
-  ...leaderLost('the leader and S2 are cut off from three others; S2 sends its clients to the old leader', connect(['S1', 'S2'], ['S3', 'S4', 'S5']), 'S3'),
+  ...leaderLost(
+    'the leader and S2 are cut off from three others; S2 sends its clients to the old leader',
+    connect(['S1', 'S2'], ['S3', 'S4', 'S5']),
+    'S3',
+  ),
   ...allHoldEntry1([...three, 'S4', 'S5']),
 };
 
 test('goes on with a majority, and comes together again', async () => {
   await simulate({ scenario: minorityApart, checkers, seeds: 3 });
-  await simulate({ scenario: leaderLost('the leader crashes and stays away; its client goes on', { do: 'crash', node: 'S1' }), checkers, seeds: 2 });
-  await simulate({ scenario: leaderLost('the leader is cut off from the other servers, and not from its client', parted([['S1'], ['S2', 'S3']])), checkers, seeds: 2 });
+  await simulate({
+    scenario: leaderLost('the leader crashes and stays away; its client goes on', { do: 'crash', node: 'S1' }),
+    checkers,
+    seeds: 2,
+  });
+  await simulate({
+    scenario: leaderLost(
+      'the leader is cut off from the other servers, and not from its client',
+      parted([['S1'], ['S2', 'S3']]),
+    ),
+    checkers,
+    seeds: 2,
+  });
   await simulate({ scenario: misled, checkers, seeds: 1 });
 });
 
@@ -667,7 +748,23 @@ const roughWeather: Scenario = {
   clients: 4,
   network: { loss: 0.03, duplication: 0.05, late: 0.03 },
   machine: { workMsMin: 0, workMsMax: 3 },
-  faults: { kinds: ['crash', 'crash', 'pause', 'split', 'isolate', 'isolate', 'one-way', 'bridge', 'flapping', 'slow-disk', 'slow-machine'], episodes: 6, forMs: 2500 },
+  faults: {
+    kinds: [
+      'crash',
+      'crash',
+      'pause',
+      'split',
+      'isolate',
+      'isolate',
+      'one-way',
+      'bridge',
+      'flapping',
+      'slow-disk',
+      'slow-machine',
+    ],
+    episodes: 6,
+    forMs: 2500,
+  },
   workload: { everyMs: 100, command: operationOf },
   settleWithinMs: 20_000,
   mustAnswer: true,

@@ -10,7 +10,12 @@ test('is linearizable in every order of events', () =>
     clients: 2,
     start: { S1: held, S2: held, S3: held, C1: { leaderId: 'S1' }, C2: { leaderId: 'S2' } },
     network: 'immediate',
-    setup: [{ do: 'fire', node: 'S1', timer: 'election' }, { do: 'deliver' }, { do: 'fire', node: 'S1', timer: 'heartbeat' }, { do: 'deliver' }],
+    setup: [
+      { do: 'fire', node: 'S1', timer: 'election' },
+      { do: 'deliver' },
+      { do: 'fire', node: 'S1', timer: 'heartbeat' },
+      { do: 'deliver' },
+    ],
     setupAgoMs: 10_000,
     may: [
       { do: 'ask', nodes: ['C1'], message: { type: 'read', key: 'x' }, times: 1 },
@@ -19,7 +24,14 @@ test('is linearizable in every order of events', () =>
       { do: 'fire', nodes: ['C1', 'C2'], timer: 'after 1', times: 3 },
     ],
     checkers: ['DUR', 'ES', 'LC', 'SMS', 'LIN'],
-    goals: [{ node: 'S2', when: [{ field: 'role', is: 'leader' }], otherwise: 'S2 is never elected, though S3 hears nobody else', rule: raftRules.progress }],
+    goals: [
+      {
+        node: 'S2',
+        when: [{ field: 'role', is: 'leader' }],
+        otherwise: 'S2 is never elected, though S3 hears nobody else',
+        rule: raftRules.progress,
+      },
+    ],
     anyTimerBut: ['election', 'heartbeat'],
     stale: staleFields,
     statesMax: 100_000,

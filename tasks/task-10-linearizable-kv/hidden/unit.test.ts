@@ -1,5 +1,13 @@
 import { canonicalText, logOf, raftRules, table, test, type CallOutcome, type Row } from '#harness/suite';
-import type { Command, KvOperation, KvReply, KvRequest, Plain, ProposalOutcome, RaftState } from '#tasks/task-10-linearizable-kv';
+import type {
+  Command,
+  KvOperation,
+  KvReply,
+  KvRequest,
+  Plain,
+  ProposalOutcome,
+  RaftState,
+} from '#tasks/task-10-linearizable-kv';
 
 type Judge = NonNullable<Row['judge']>;
 
@@ -31,7 +39,13 @@ const leader: Partial<RaftState> = {
   nextIndex: { S2: 3, S3: 3 },
   matchIndex: { S2: 2, S3: 2 },
 };
-const follower: Partial<RaftState> = { currentTerm: 2, role: 'follower', leaderId: 'S2', log: logOf(1, 2), commitIndex: 2 };
+const follower: Partial<RaftState> = {
+  currentTerm: 2,
+  role: 'follower',
+  leaderId: 'S2',
+  log: logOf(1, 2),
+  commitIndex: 2,
+};
 const threeServers = ['S1', 'S2', 'S3'];
 
 const LATE_MS = 10_000;
@@ -40,7 +54,11 @@ const LATE_MS = 10_000;
 const logged = (outcomes: readonly CallOutcome[]): readonly object[] =>
   last(outcomes)
     .state.log.slice(2)
-    .map(({ command }) => Object.fromEntries(Object.entries(command).filter(([field, value]) => commandFields.includes(field) && value !== undefined)));
+    .map(({ command }) =>
+      Object.fromEntries(
+        Object.entries(command).filter(([field, value]) => commandFields.includes(field) && value !== undefined),
+      ),
+    );
 
 const commandFields = ['op', 'key', 'value', 'expected', 'clientId', 'seq'];
 
@@ -55,7 +73,9 @@ const promisesNothing: Judge = (outcomes) => {
   for (const { result, effects } of outcomes) {
     const replies = [result, ...effects.flatMap((effect) => (effect.kind === 'answer' ? [effect.reply] : []))];
     // 20 and 22 are answers of the machine.
-    const early = replies.map(told).find((reply) => reply !== undefined && (reply.type !== 'error' || reply.code === 20 || reply.code === 22));
+    const early = replies
+      .map(told)
+      .find((reply) => reply !== undefined && (reply.type !== 'error' || reply.code === 20 || reply.code === 22));
     if (early) return `answered ${text(early)} at once`;
   }
   return undefined;
@@ -78,7 +98,10 @@ const asked = ({ name, state, requests, judge, because }: Asked): Row => ({
   name,
   state,
   servers: threeServers,
-  calls: [{ call: 'parts.machine.applyCommitted' }, ...requests.map((request) => ({ call: 'onRequest', with: request, atMs: LATE_MS, mayWait: true as const }))],
+  calls: [
+    { call: 'parts.machine.applyCommitted' },
+    ...requests.map((request) => ({ call: 'onRequest', with: request, atMs: LATE_MS, mayWait: true as const })),
+  ],
   judge,
   because,
 });
@@ -92,7 +115,8 @@ test('turns requests into commands of the client’s session', () =>
         state: leader,
         requests: [by('C1', 4, write('x', { a: [1, 2] }))],
         judge: all(appends({ op: 'put', key: 'x', value: { a: [1, 2] }, clientId: 'C1', seq: 4 }), promisesNothing),
-        because: 'A write is a put in the log, and belongs to its client’s session: clientId and seq go with it. It is answered when it is applied.',
+        because:
+          'A write is a put in the log, and belongs to its client’s session: clientId and seq go with it. It is answered when it is applied.',
       }),
       asked({
         name: 'a cas at the leader',
@@ -154,7 +178,14 @@ const notLeader = (leaderId: string | null): ProposalOutcome => ({ ok: false, er
 const unknown: ProposalOutcome = { ok: false, error: 'unknown' };
 
 /** The row's call: what became of a command, as its client hears it. `right` says which replies are. */
-function reply(name: string, operation: KvOperation, outcome: ProposalOutcome, right: (reply: KvReply) => boolean, expected: string, because: string): Row {
+function reply(
+  name: string,
+  operation: KvOperation,
+  outcome: ProposalOutcome,
+  right: (reply: KvReply) => boolean,
+  expected: string,
+  because: string,
+): Row {
   return {
     name,
     // Not a handler: it gets the request, and what became of it.
@@ -190,22 +221,71 @@ test('tells a client what became of its command', () =>
       reply('a cas was executed', cas('x', 1, 2), ok(), isType('cas_ok'), 'cas_ok', 'The cas found what it wanted.'),
       reply('a read found 3', read('x'), ok(3), isValue(3), 'read_ok with 3', 'That is what the key held.'),
       ...[0, false, ''].map((value) =>
-        reply(`a read found ${text(value)}`, read('x'), ok(value), isValue(value), `read_ok with ${text(value)}`, 'That is a value like any other: only null says that there is none.'),
+        reply(
+          `a read found ${text(value)}`,
+          read('x'),
+          ok(value),
+          isValue(value),
+          `read_ok with ${text(value)}`,
+          'That is a value like any other: only null says that there is none.',
+        ),
       ),
-      reply('a read found an object', read('x'), ok({ a: [1, { b: null }] }), isValue({ a: [1, { b: null }] }), 'read_ok with that object', 'Values are whatever JSON can write.'),
-      reply('a read found nothing', read('x'), ok(null), isCode(20), 'error 20', 'The machine gives null where the key is missing: Maelstrom’s error 20.'),
-      reply('a cas found another value', cas('x', 1, 2), refused('another value'), isCode(20, 22), 'error 22', 'The machine executed the command and refused it: it did not find what the client expected.'),
-      reply('a cas found no value', cas('x', 1, 2), refused('no such key'), isCode(20, 22), 'error 20 or 22', 'The machine executed the command and refused it: it did not find what the client expected.'),
+      reply(
+        'a read found an object',
+        read('x'),
+        ok({ a: [1, { b: null }] }),
+        isValue({ a: [1, { b: null }] }),
+        'read_ok with that object',
+        'Values are whatever JSON can write.',
+      ),
+      reply(
+        'a read found nothing',
+        read('x'),
+        ok(null),
+        isCode(20),
+        'error 20',
+        'The machine gives null where the key is missing: Maelstrom’s error 20.',
+      ),
+      reply(
+        'a cas found another value',
+        cas('x', 1, 2),
+        refused('another value'),
+        isCode(20, 22),
+        'error 22',
+        'The machine executed the command and refused it: it did not find what the client expected.',
+      ),
+      reply(
+        'a cas found no value',
+        cas('x', 1, 2),
+        refused('no such key'),
+        isCode(20, 22),
+        'error 20 or 22',
+        'The machine executed the command and refused it: it did not find what the client expected.',
+      ),
     ],
   }));
 
 const openCodes = 'an indefinite error, 0 or 13';
 
 const leftOpen = (name: string, operation: KvOperation): Row =>
-  reply(name, operation, unknown, (given) => given.type === 'error' && isIndefinite(given.code), openCodes, 'The command is in a log, and may be committed by whoever leads next. Nobody can say that it has failed.');
+  reply(
+    name,
+    operation,
+    unknown,
+    (given) => given.type === 'error' && isIndefinite(given.code),
+    openCodes,
+    'The command is in a log, and may be committed by whoever leads next. Nobody can say that it has failed.',
+  );
 
 const nothingDone = (name: string, operation: KvOperation, leaderId: string | null): Row =>
-  reply(name, operation, notLeader(leaderId), (given) => given.type === 'error' && ![20, 21, 22].includes(given.code), 'error 11, or an indefinite one', 'Nothing was done: that is neither success nor an answer of the machine.');
+  reply(
+    name,
+    operation,
+    notLeader(leaderId),
+    (given) => given.type === 'error' && ![20, 21, 22].includes(given.code),
+    'error 11, or an indefinite one',
+    'Nothing was done: that is neither success nor an answer of the machine.',
+  );
 
 const operations: readonly (readonly [name: string, operation: KvOperation])[] = [
   ['a read', read('x')],
@@ -218,9 +298,18 @@ test('says for certain only what is certain', () =>
     rule: raftRules.certainty,
     rows: [
       ...operations.slice(1).map(([name, operation]) => leftOpen(`${name}, and leadership was lost`, operation)),
-      reply('a read, and leadership was lost', read('x'), unknown, (given) => given.type === 'error' && given.code !== 20, 'an error other than 20', 'What the key holds was never found out.'),
+      reply(
+        'a read, and leadership was lost',
+        read('x'),
+        unknown,
+        (given) => given.type === 'error' && given.code !== 20,
+        'an error other than 20',
+        'What the key holds was never found out.',
+      ),
       ...operations.map(([name, operation]) => nothingDone(`${name} at a server that does not lead`, operation, 'S2')),
-      ...operations.map(([name, operation]) => nothingDone(`${name} at a server that knows of no leader`, operation, null)),
+      ...operations.map(([name, operation]) =>
+        nothingDone(`${name} at a server that knows of no leader`, operation, null),
+      ),
     ],
   }));
 
@@ -243,15 +332,24 @@ const stage = ({ name, value, operation, after, hears, expected }: Stage): Row =
   judge: (outcomes) => {
     const { result } = last(outcomes);
     const given = (result ?? {}) as { readonly value?: Plain; readonly result?: unknown };
-    if (text(given.value) !== text(after)) return `afterwards the key holds ${text(given.value)}, and it is to hold ${text(after)}`;
+    if (text(given.value) !== text(after))
+      return `afterwards the key holds ${text(given.value)}, and it is to hold ${text(after)}`;
     const heard = told(given.result);
     return heard && hears(heard) ? undefined : `the client hears ${text(given.result)}, and it is to be ${expected}`;
   },
-  because: 'This is one operation with no other at the same time: a read changes nothing, a write always succeeds, and a cas writes only if the key holds `from`.',
+  because:
+    'This is one operation with no other at the same time: a read changes nothing, a write always succeeds, and a cas writes only if the key holds `from`.',
 });
 
 const holds = (name: string, value: Plain, operation: KvOperation, after: Plain, expected: string): Row =>
-  stage({ name, value, operation, after, hears: (given) => (operation.type === 'read' ? isValue(value)(given) : isType(expected)(given)), expected });
+  stage({
+    name,
+    value,
+    operation,
+    after,
+    hears: (given) => (operation.type === 'read' ? isValue(value)(given) : isType(expected)(given)),
+    expected,
+  });
 const refuses = (name: string, value: Plain, operation: KvOperation): Row =>
   stage({ name, value, operation, after: value, hears: isCode(22), expected: 'error 22' });
 
@@ -262,9 +360,17 @@ test('specifies the register, one operation at a time', () =>
     rule: raftRules.specification,
     rows: [
       stage({ name: 'a read of a missing key', operation: read('x'), hears: isCode(20), expected: 'error 20' }),
-      stage({ name: 'a write creates the key', operation: write('x', 1), after: 1, hears: isType('write_ok'), expected: 'write_ok' }),
+      stage({
+        name: 'a write creates the key',
+        operation: write('x', 1),
+        after: 1,
+        hears: isType('write_ok'),
+        expected: 'write_ok',
+      }),
       stage({ name: 'a cas on a missing key', operation: cas('x', 1, 2), hears: isCode(20, 22), expected: 'error 20' }),
-      ...[1, 0, false, '', 'text', [1, 2], { a: 1 }].map((value) => holds(`a read of ${text(value)}`, value, read('x'), value, `read_ok with ${text(value)}`)),
+      ...[1, 0, false, '', 'text', [1, 2], { a: 1 }].map((value) =>
+        holds(`a read of ${text(value)}`, value, read('x'), value, `read_ok with ${text(value)}`),
+      ),
       holds('a write over another value', 1, write('x', 2), 2, 'write_ok'),
       holds('a write of the same value', 1, write('x', 1), 1, 'write_ok'),
       holds('a cas that finds its value', 1, cas('x', 1, 2), 2, 'cas_ok'),
@@ -274,9 +380,27 @@ test('specifies the register, one operation at a time', () =>
       refuses('a cas that finds 0 and wants false', 0, cas('x', false, 1)),
       refuses('a cas that finds 1 and wants "1"', 1, cas('x', '1', 2)),
       refuses('a cas that finds an array and wants an object', ['a'], cas('x', { 0: 'a' }, 1)),
-      holds('a cas that finds an equal object', { a: 1, b: [2, { c: 3 }] }, cas('x', { a: 1, b: [2, { c: 3 }] }, 'new'), 'new', 'cas_ok'),
-      holds('a cas whose object has its fields in another order', { a: 1, b: { c: 2, d: 3 } }, cas('x', { b: { d: 3, c: 2 }, a: 1 }, 'new'), 'new', 'cas_ok'),
-      holds('a cas whose array holds an object with its fields in another order', [{ a: 1, b: 2 }], cas('x', [{ b: 2, a: 1 }], 'new'), 'new', 'cas_ok'),
+      holds(
+        'a cas that finds an equal object',
+        { a: 1, b: [2, { c: 3 }] },
+        cas('x', { a: 1, b: [2, { c: 3 }] }, 'new'),
+        'new',
+        'cas_ok',
+      ),
+      holds(
+        'a cas whose object has its fields in another order',
+        { a: 1, b: { c: 2, d: 3 } },
+        cas('x', { b: { d: 3, c: 2 }, a: 1 }, 'new'),
+        'new',
+        'cas_ok',
+      ),
+      holds(
+        'a cas whose array holds an object with its fields in another order',
+        [{ a: 1, b: 2 }],
+        cas('x', [{ b: 2, a: 1 }], 'new'),
+        'new',
+        'cas_ok',
+      ),
       refuses('a cas that finds 0 and wants an empty object', 0, cas('x', {}, 1)),
       refuses('a cas that finds an empty object and wants 0', {}, cas('x', 0, 1)),
       refuses('a cas that finds null in a field and wants an empty object there', { a: null }, cas('x', { a: {} }, 1)),

@@ -4,12 +4,18 @@ const TEST = 'records what nobody answered as unknown';
 
 /** It ended as if something were known, and nobody had said anything. */
 const isInvented = ({ clients }: Evidence): boolean =>
-  clients.operations.some(({ test, attempts, outcome }) => test === TEST && (outcome?.type === 'fail' || outcome?.type === 'ok') && attempts.every(({ reply }) => reply === undefined));
+  clients.operations.some(
+    ({ test, attempts, outcome }) =>
+      test === TEST &&
+      (outcome?.type === 'fail' || outcome?.type === 'ok') &&
+      attempts.every(({ reply }) => reply === undefined),
+  );
 
 export const mistake: Mistake = {
   id: 'L10-CLIENT-DROPS-INFO',
   title: 'the client says failed or done, though nobody has answered',
-  symptom: 'No answer came, and the client records the operation as failed, or as done. Later the value turns up after all, or never does, and no order of the operations explains what the other clients have seen.',
+  symptom:
+    'No answer came, and the client records the operation as failed, or as done. Later the value turns up after all, or never does, and no order of the operations explains what the other clients have seen.',
   why: 'A program wants to go on, and an error seems closest to no answer. But silence says something about the messages, and nothing about the operation.',
   fix: 'If the attempts got no answer, end the operation with { type: "info" }: it may take effect at any later time, or never.',
   hints: [

@@ -19,7 +19,12 @@ export const mistake: Mistake = {
       kind: 'test',
       weight: 4,
       says: 'a command whose leader lost its leadership is called failed, or refused',
-      seen: ({ rows }) => rows({ test: 'says for certain only what is certain', name: /leadership was lost/, got: /^answered \{"code":\d+/ }).length > 0,
+      seen: ({ rows }) =>
+        rows({
+          test: 'says for certain only what is certain',
+          name: /leadership was lost/,
+          got: /^answered \{"code":\d+/,
+        }).length > 0,
     },
     {
       kind: 'trace',

@@ -12,7 +12,8 @@ const isSettledByRefusal = ({ clients }: Evidence): boolean =>
 export const mistake: Mistake = {
   id: 'L10-DEFINITE-RETRY',
   title: 'one attempt is refused, and the client calls the whole operation failed',
-  symptom: 'The first attempt gets no answer, the next one a definite refusal, and the client says that its operation has failed. But the first attempt took effect.',
+  symptom:
+    'The first attempt gets no answer, the next one a definite refusal, and the client says that its operation has failed. But the first attempt took effect.',
   why: 'The last answer is the latest news, and it is definite. But it is about one message. Its sender doesn’t know what became of the others.',
   fix: 'Remember whether any attempt got no answer, or an indefinite one. From then on the operation can end with a result, or as unknown, but never as failed.',
   hints: [

@@ -6,7 +6,10 @@ const TEST = 'serves no read when another server may lead, however fast the cloc
 const LONG_MS = 400;
 
 const isOnLease = ({ clients }: Evidence): boolean =>
-  clients.reads.some(({ test, isLogged, isAtOnce, wasLeader, confirmedMsAgo }) => test === TEST && !isLogged && isAtOnce && wasLeader && confirmedMsAgo <= LONG_MS);
+  clients.reads.some(
+    ({ test, isLogged, isAtOnce, wasLeader, confirmedMsAgo }) =>
+      test === TEST && !isLogged && isAtOnce && wasLeader && confirmedMsAgo <= LONG_MS,
+  );
 
 export const mistake: Mistake = {
   id: 'L10-LEASE-SKEW',
@@ -33,7 +36,9 @@ export const mistake: Mistake = {
       kind: 'test',
       weight: -4,
       says: 'reads are answered by servers that nobody has confirmed at all',
-      seen: ({ failed }) => failed('answers no read from one server’s memory alone') || failed('reads nothing stale from a server that is cut off'),
+      seen: ({ failed }) =>
+        failed('answers no read from one server’s memory alone') ||
+        failed('reads nothing stale from a server that is cut off'),
     },
   ],
 };

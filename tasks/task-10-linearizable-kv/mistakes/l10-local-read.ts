@@ -5,7 +5,10 @@ const LONG_MS = 400;
 
 /** Answered at once by a server that no majority has followed for long, or that doesn't even lead. */
 const isFromMemory = ({ clients }: Evidence): boolean =>
-  clients.reads.some(({ isLogged, isAtOnce, wasLeader, confirmedMsAgo }) => !isLogged && isAtOnce && (!wasLeader || confirmedMsAgo > LONG_MS));
+  clients.reads.some(
+    ({ isLogged, isAtOnce, wasLeader, confirmedMsAgo }) =>
+      !isLogged && isAtOnce && (!wasLeader || confirmedMsAgo > LONG_MS),
+  );
 
 export const mistake: Mistake = {
   id: 'L10-LOCAL-READ',
@@ -43,7 +46,9 @@ export const mistake: Mistake = {
         return handler.calls('rpc', 'send').length === 0 ? handler.calls('query')[0] : undefined;
       },
       examples: {
-        wrong: ['export function onRequest(s, r, ctx) { if (r.type === "read") return toReply(r, ctx.query(s, { op: "get", key: r.key })); ctx.propose(r, c); }'],
+        wrong: [
+          'export function onRequest(s, r, ctx) { if (r.type === "read") return toReply(r, ctx.query(s, { op: "get", key: r.key })); ctx.propose(r, c); }',
+        ],
         right: [
           'export async function onRequest(s, r, ctx) { await ctx.propose(r, { op: "get", key: r.key }); }',
           'export async function onRequest(s, r, ctx) { await Promise.any(ctx.peers.map((p) => ctx.rpc(p, m))); return toReply(r, ctx.query(s, { op: "get", key: r.key })); }',

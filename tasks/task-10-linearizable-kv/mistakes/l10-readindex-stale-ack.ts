@@ -19,7 +19,10 @@ export const mistake: Mistake = {
       kind: 'trace',
       weight: 4,
       says: 'a read waited for answers, and was served though no majority had answered anything that was sent after it came',
-      seen: ({ clients }) => clients.reads.some(({ isLogged, isAtOnce, isConfirmed, wasLeader }) => !isLogged && !isAtOnce && !(isConfirmed && wasLeader)),
+      seen: ({ clients }) =>
+        clients.reads.some(
+          ({ isLogged, isAtOnce, isConfirmed, wasLeader }) => !isLogged && !isAtOnce && !(isConfirmed && wasLeader),
+        ),
     },
     {
       kind: 'test',

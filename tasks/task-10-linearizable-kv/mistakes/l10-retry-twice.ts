@@ -19,13 +19,20 @@ export const mistake: Mistake = {
       kind: 'trace',
       weight: 4,
       says: 'the attempts of one operation went out under different numbers',
-      seen: ({ clients }) => clients.operations.some(({ attempts }) => new Set(attempts.map(({ clientId, seq }) => `${clientId} ${seq}`)).size > 1),
+      seen: ({ clients }) =>
+        clients.operations.some(
+          ({ attempts }) => new Set(attempts.map(({ clientId, seq }) => `${clientId} ${seq}`)).size > 1,
+        ),
     },
     {
       kind: 'test',
       weight: 4,
       says: 'commands come into the log without clientId and seq',
-      seen: ({ rows }) => rows({ test: 'turns requests into commands of the client’s session', got: /^the log got \[\{(?!.*"seq").*"op":/ }).length > 0,
+      seen: ({ rows }) =>
+        rows({
+          test: 'turns requests into commands of the client’s session',
+          got: /^the log got \[\{(?!.*"seq").*"op":/,
+        }).length > 0,
     },
   ],
 };

@@ -1,10 +1,36 @@
-import { asks, heal, hold, learns, note, onlyHears, propose, release, retry, simulate, simulateAll, test, wait, writesOvertaken, type Scenario, type ScriptStep, type Simulated } from '#harness/suite';
+import {
+  asks,
+  heal,
+  hold,
+  learns,
+  note,
+  onlyHears,
+  propose,
+  release,
+  retry,
+  simulate,
+  simulateAll,
+  test,
+  wait,
+  writesOvertaken,
+  type Scenario,
+  type ScriptStep,
+  type Simulated,
+} from '#harness/suite';
 import type { NodeId } from '#tasks/task-11-paxos-prepare';
 
-const checkers = ['BALLOT-UNIQUE', 'PAXOS-DUR', 'PROMISE-MONO', 'ONE-VALUE', 'P2C', 'AGREE'] as const satisfies Simulated['checkers'];
+const checkers = [
+  'BALLOT-UNIQUE',
+  'PAXOS-DUR',
+  'PROMISE-MONO',
+  'ONE-VALUE',
+  'P2C',
+  'AGREE',
+] as const satisfies Simulated['checkers'];
 
 const three: readonly NodeId[] = ['S1', 'S2', 'S3'];
-const hears = (heard: Readonly<Record<NodeId, readonly NodeId[]>>, of: readonly NodeId[] = three): ScriptStep => onlyHears(of, heard);
+const hears = (heard: Readonly<Record<NodeId, readonly NodeId[]>>, of: readonly NodeId[] = three): ScriptStep =>
+  onlyHears(of, heard);
 
 /** Three acceptors; proposers try again by themselves unless it is said that they don't. */
 function scripted(name: string, script: readonly ScriptStep[], more: Partial<Scenario> = {}): Scenario {
@@ -13,13 +39,22 @@ function scripted(name: string, script: readonly ScriptStep[], more: Partial<Sce
 
 const byHand: Partial<Scenario> = { manualTimers: ['retry'] };
 
-const playAll = (scenarios: readonly Scenario[], seeds = 3): Promise<void> => simulateAll({ scenarios, checkers, seeds });
+const playAll = (scenarios: readonly Scenario[], seeds = 3): Promise<void> =>
+  simulateAll({ scenarios, checkers, seeds });
 
 /** C1 crashes when so many of its effects have left it, comes back, and is asked for another value. */
 function crashWhileAsking(afterEffects: number): Scenario {
   return scripted(
     `C1 crashes ${afterEffects} effects after it was asked`,
-    [{ do: 'crash', node: 'C1', afterEffects }, asks('C1', 'a'), wait(30), { do: 'crash', node: 'C1' }, { do: 'restart', node: 'C1' }, asks('C1', 'b'), wait(200)],
+    [
+      { do: 'crash', node: 'C1', afterEffects },
+      asks('C1', 'a'),
+      wait(30),
+      { do: 'crash', node: 'C1' },
+      { do: 'restart', node: 'C1' },
+      asks('C1', 'b'),
+      wait(200),
+    ],
     byHand,
   );
 }
@@ -125,7 +160,14 @@ const refusedWhileBeginning = scripted(
 const together = scripted('C1 and C2 begin at the same moment', [asks('C1', 'a'), asks('C2', 'b'), wait(100)]);
 
 test('uses no ballot twice, crash or not', () =>
-  playAll([together, ...[0, 1, 2, 3, 4, 5].map(crashWhileAsking), manyBallots, refusedThenCrashed, refusedWhileWriting, refusedWhileBeginning]));
+  playAll([
+    together,
+    ...[0, 1, 2, 3, 4, 5].map(crashWhileAsking),
+    manyBallots,
+    refusedThenCrashed,
+    refusedWhileWriting,
+    refusedWhileBeginning,
+  ]));
 
 /** S2 crashes when so many of its effects have left it since C2 began; then C1 asks by a lower ballot. */
 function crashWhilePromising(afterEffects: number): Scenario {
@@ -189,7 +231,13 @@ const acceptWhileWriting = scripted(
 );
 
 test('keeps its promise through a crash and through a slow write', () =>
-  playAll([...[0, 1, 2, 3, 4].map(crashWhilePromising), slowDisk('C1', 'C2', 20), slowDisk('C2', 'C1', 20), slowDisk('C2', 'C1', 0), acceptWhileWriting]));
+  playAll([
+    ...[0, 1, 2, 3, 4].map(crashWhilePromising),
+    slowDisk('C1', 'C2', 20),
+    slowDisk('C2', 'C1', 20),
+    slowDisk('C2', 'C1', 0),
+    acceptWhileWriting,
+  ]));
 
 const doubled: Partial<Scenario> = { ...byHand, network: { duplication: 1, lateMsMax: 10 } };
 
@@ -272,7 +320,17 @@ const lateWhileWriting = scripted(
 const halfOfFour: Scenario = {
   ...scripted(
     'C1 hears S1 and S2 of four, and C2 the others',
-    [hears({ C1: ['S1', 'S2'], C2: ['S3', 'S4'] }, [...three, 'S4']), asks('C1', 'a'), asks('C2', 'b'), wait(60), heal, retry('C1'), wait(60), retry('C2'), wait(60)],
+    [
+      hears({ C1: ['S1', 'S2'], C2: ['S3', 'S4'] }, [...three, 'S4']),
+      asks('C1', 'a'),
+      asks('C2', 'b'),
+      wait(60),
+      heal,
+      retry('C1'),
+      wait(60),
+      retry('C2'),
+      wait(60),
+    ],
     byHand,
   ),
   servers: 4,
@@ -281,7 +339,17 @@ const halfOfFour: Scenario = {
 /** C2 finds a chosen value at an acceptor that it must hear of. */
 const hiddenValue = scripted(
   '"a" is chosen, and C2 proposes "b"',
-  [hears({ C1: ['S1', 'S2'], C2: ['S2', 'S3'] }), asks('C1', 'a'), learns('C1', 'a'), asks('C2', 'b'), wait(60), retry('C2'), wait(60), retry('C2'), wait(60)],
+  [
+    hears({ C1: ['S1', 'S2'], C2: ['S2', 'S3'] }),
+    asks('C1', 'a'),
+    learns('C1', 'a'),
+    asks('C2', 'b'),
+    wait(60),
+    retry('C2'),
+    wait(60),
+    retry('C2'),
+    wait(60),
+  ],
   byHand,
 );
 
@@ -299,26 +367,34 @@ const alone = scripted('C1 is alone', [asks('C1', 'a'), learns('C1', 'a')]);
 
 const oneIsDown = scripted('S3 is down', [{ do: 'crash', node: 'S3' }, asks('C1', 'a'), learns('C1', 'a')]);
 
-const notHeard = scripted('C1 is heard by nobody, and then by all', [hears({ C1: [] }), asks('C1', 'a'), wait(700), heal, learns('C1', 'a')]);
+const notHeard = scripted('C1 is heard by nobody, and then by all', [
+  hears({ C1: [] }),
+  asks('C1', 'a'),
+  wait(700),
+  heal,
+  learns('C1', 'a'),
+]);
 
 /** Ballots of a rival that is gone stand in the way: one after the other has to be risen above. */
-const rivalIsGone = scripted(
-  'C2 has used many ballots, and is gone',
-  [
-    note('the acceptors promise one ballot after the other to C2, and none of the promises arrives'),
-    ...hold(three, ['C2']),
-    asks('C2', 'b'),
-    wait(20),
-    ...Array.from({ length: 12 }, () => [retry('C2'), wait(20)]).flat(),
-    { do: 'crash', node: 'C2' },
-    asks('C1', 'a'),
-    learns('C1', 'a'),
-  ],
+const rivalIsGone = scripted('C2 has used many ballots, and is gone', [
+  note('the acceptors promise one ballot after the other to C2, and none of the promises arrives'),
+  ...hold(three, ['C2']),
+  asks('C2', 'b'),
+  wait(20),
+  ...Array.from({ length: 12 }, () => [retry('C2'), wait(20)]).flat(),
+  { do: 'crash', node: 'C2' },
+  asks('C1', 'a'),
+  learns('C1', 'a'),
+]);
+
+const bothLearn = scripted(
+  'C1 and C2 begin at the same moment, and both want to know',
+  [asks('C1', 'a'), asks('C2', 'b')],
+  { settleWithinMs: 10_000, mustAnswer: true },
 );
 
-const bothLearn = scripted('C1 and C2 begin at the same moment, and both want to know', [asks('C1', 'a'), asks('C2', 'b')], { settleWithinMs: 10_000, mustAnswer: true });
-
-test('gets a value chosen, though it is refused and not heard', () => playAll([alone, oneIsDown, notHeard, rivalIsGone, bothLearn]));
+test('gets a value chosen, though it is refused and not heard', () =>
+  playAll([alone, oneIsDown, notHeard, rivalIsGone, bothLearn]));
 
 test('agrees through crashes, lost messages and rivals', async () => {
   const weather: Omit<Scenario, 'name' | 'servers'> = {
@@ -329,7 +405,15 @@ test('agrees through crashes, lost messages and rivals', async () => {
     settleWithinMs: 10_000,
     mustAnswer: true,
   };
-  await simulate({ scenario: { ...weather, servers: 3, name: 'three acceptors, two proposers, any faults' }, checkers, seeds: 25 });
-  await simulate({ scenario: { ...weather, servers: 5, clients: 3, name: 'five acceptors, three proposers, any faults' }, checkers, seeds: 15 });
+  await simulate({
+    scenario: { ...weather, servers: 3, name: 'three acceptors, two proposers, any faults' },
+    checkers,
+    seeds: 25,
+  });
+  await simulate({
+    scenario: { ...weather, servers: 5, clients: 3, name: 'five acceptors, three proposers, any faults' },
+    checkers,
+    seeds: 15,
+  });
   await simulateAll({ scenarios: writesOvertaken('retry', propose), checkers, seeds: 20 });
 });

@@ -1,6 +1,13 @@
 import { bothPropose, canLearn, explore, propose, test, type Explored } from '#harness/suite';
 
-const checkers = ['BALLOT-UNIQUE', 'PAXOS-DUR', 'PROMISE-MONO', 'ONE-VALUE', 'P2C', 'AGREE'] as const satisfies Explored['checkers'];
+const checkers = [
+  'BALLOT-UNIQUE',
+  'PAXOS-DUR',
+  'PROMISE-MONO',
+  'ONE-VALUE',
+  'P2C',
+  'AGREE',
+] as const satisfies Explored['checkers'];
 
 test('lets two proposers choose one value, in every order of messages', async () => {
   await explore({

@@ -1,4 +1,14 @@
-import { ballotText, canonicalText, orderOf, paxosRules, results, table, test, type CallOutcome, type Row } from '#harness/suite';
+import {
+  ballotText,
+  canonicalText,
+  orderOf,
+  paxosRules,
+  results,
+  table,
+  test,
+  type CallOutcome,
+  type Row,
+} from '#harness/suite';
 import type { AcceptorState, Ballot, NodeId, Plain, Promised, ProposerState } from '#tasks/task-11-paxos-prepare';
 
 type Call = Row['calls'][number];
@@ -8,7 +18,12 @@ type AcceptorRow = Row<AcceptorState>;
 
 // Ballots have whatever form the code gives them, so all that is asked about is made of its own.
 
-const next = (highest: Ballot | null, id: NodeId): Call => ({ call: 'nextBallot', on: 'lastBallot', sets: { lastBallot: highest }, args: [id] });
+const next = (highest: Ballot | null, id: NodeId): Call => ({
+  call: 'nextBallot',
+  on: 'lastBallot',
+  sets: { lastBallot: highest },
+  args: [id],
+});
 
 /** A new ballot of `id`, who knows of `highest`. */
 async function made(highest: Ballot | null, id: NodeId): Promise<Ballot> {
@@ -33,20 +48,24 @@ function compareRow(a: Ballot, others: readonly Ballot[]): ProposerRow {
     state: { lastBallot: a },
     calls: others.map((b) => ({ call: 'compareBallots', on: 'lastBallot', args: [b] })),
     judge: (outcomes) => {
-      const wrong = outcomes.findIndex(({ result }, i) => Math.sign(result as number) !== Math.sign(orderOf(a, others[i] as Ballot)));
+      const wrong = outcomes.findIndex(
+        ({ result }, i) => Math.sign(result as number) !== Math.sign(orderOf(a, others[i] as Ballot)),
+      );
       if (wrong < 0) return undefined;
       const b = others[wrong] as Ballot;
       const order = orderOf(a, b);
       return `compareBallots(${ballotText(a)}, ${ballotText(b)}) is ${canonicalText(outcomes[wrong]?.result)}, and the first is ${order === 0 ? 'the same' : order < 0 ? 'the lower one' : 'the higher one'}`;
     },
-    because: 'Below 0 for the lower one, above 0 for the higher one, 0 for the same: by round, and by name within a round; whole numbers by size.',
+    because:
+      'Below 0 for the lower one, above 0 for the higher one, 0 for the same: by round, and by name within a round; whole numbers by size.',
   };
 }
 
 test('can tell which of two ballots is higher', async () => {
   const chain = await rising(...twelve);
   const rivals: Ballot[] = [];
-  for (const highest of [null, chain[8] ?? null]) for (const id of ['C1', 'C2', 'C3']) rivals.push(await made(highest, id));
+  for (const highest of [null, chain[8] ?? null])
+    for (const id of ['C1', 'C2', 'C3']) rivals.push(await made(highest, id));
   const all = [...chain, ...rivals];
   await table({ rule: paxosRules.ballotOrder, rows: all.map((ballot) => compareRow(ballot, all)) });
 });
@@ -55,17 +74,26 @@ const proposers = ['C1', 'C2', 'C3', 'C11', 'C12', 'C99'];
 
 /** By the code's own order: whether C11 comes before C2 or after it is its own affair. */
 async function aboveRow(highest: Ballot): Promise<ProposerRow> {
-  const ballots = (await results<ProposerState>({ rule: paxosRules.ballots, state: {}, calls: proposers.map((id) => next(highest, id)) })).map(({ result }) => result as Ballot);
+  const ballots = (
+    await results<ProposerState>({
+      rule: paxosRules.ballots,
+      state: {},
+      calls: proposers.map((id) => next(highest, id)),
+    })
+  ).map(({ result }) => result as Ballot);
   return {
     name: `of proposers who know of ${ballotText(highest)}`,
     state: { lastBallot: highest },
     calls: ballots.map((ballot) => ({ call: 'compareBallots', on: 'lastBallot', args: [ballot] })),
     judge: (outcomes) => {
       const wrong = ballots.findIndex((_, i) => !((outcomes[i]?.result as number) < 0));
-      return wrong < 0 ? undefined : `nextBallot(${ballotText(highest)}, ${proposers[wrong] ?? ''}) is ${ballotText(ballots[wrong])}, which is not above ${ballotText(highest)} by compareBallots`;
+      return wrong < 0
+        ? undefined
+        : `nextBallot(${ballotText(highest)}, ${proposers[wrong] ?? ''}) is ${ballotText(ballots[wrong])}, which is not above ${ballotText(highest)} by compareBallots`;
     },
     shown: [],
-    because: 'A new ballot is above every ballot that its proposer knows of, in one of the three forms that #harness names.',
+    because:
+      'A new ballot is above every ballot that its proposer knows of, in one of the three forms that #harness names.',
   };
 }
 
@@ -85,14 +113,24 @@ function apartRow(known: readonly (Ballot | null)[]): ProposerRow {
       }
       return undefined;
     },
-    because: 'Whatever they know of, two proposers never make the same ballot: under one ballot there would be two values.',
+    because:
+      'Whatever they know of, two proposers never make the same ballot: under one ballot there would be two values.',
   };
 }
 
 test('makes ballots that nobody else makes', async () => {
   const chain = await rising(...twelve);
-  const known = [...chain, await made(null, 'C2'), await made(null, 'C12'), await made(chain[8] ?? null, 'C99'), await made(chain[9] ?? null, 'C12')];
-  await table({ rule: paxosRules.ballots, rows: [...(await Promise.all(known.map(aboveRow))), apartRow([null, ...known])] });
+  const known = [
+    ...chain,
+    await made(null, 'C2'),
+    await made(null, 'C12'),
+    await made(chain[8] ?? null, 'C99'),
+    await made(chain[9] ?? null, 'C12'),
+  ];
+  await table({
+    rule: paxosRules.ballots,
+    rows: [...(await Promise.all(known.map(aboveRow))), apartRow([null, ...known])],
+  });
 });
 
 // The proposer begins.
@@ -107,16 +145,29 @@ interface Asked {
 
 /** Whom a call has asked, by which ballot, and whether something was written before that. */
 function askedBy({ effects }: Outcome): Asked {
-  const prepares = effects.flatMap((effect) => (effect.kind === 'send' && effect.message.type === 'prepare' ? [{ to: effect.to, n: (effect.message as unknown as { n: Ballot }).n }] : []));
-  const [write, first] = [effects.findIndex(({ kind }) => kind === 'persist'), effects.findIndex(({ kind }) => kind === 'send')];
-  return { to: [...new Set(prepares.map(({ to }) => to))], n: prepares.at(-1)?.n, isWritten: write >= 0 && write < first };
+  const prepares = effects.flatMap((effect) =>
+    effect.kind === 'send' && effect.message.type === 'prepare'
+      ? [{ to: effect.to, n: (effect.message as unknown as { n: Ballot }).n }]
+      : [],
+  );
+  const [write, first] = [
+    effects.findIndex(({ kind }) => kind === 'persist'),
+    effects.findIndex(({ kind }) => kind === 'send'),
+  ];
+  return {
+    to: [...new Set(prepares.map(({ to }) => to))],
+    n: prepares.at(-1)?.n,
+    isWritten: write >= 0 && write < first,
+  };
 }
 
 /** What is wrong with the ballot that the last call began with, if it must be above this one. */
 const notAbove = (outcomes: readonly Outcome[], highest: Ballot): string | undefined => {
   const { n } = askedBy(outcomes.at(-1) as Outcome);
   if (n === undefined) return 'it has asked nobody to promise anything';
-  return orderOf(n, highest) > 0 ? undefined : `it begins with ballot ${ballotText(n)}, and knows of ${ballotText(highest)}`;
+  return orderOf(n, highest) > 0
+    ? undefined
+    : `it begins with ballot ${ballotText(n)}, and knows of ${ballotText(highest)}`;
 };
 
 const three: readonly NodeId[] = ['S1', 'S2', 'S3'];
@@ -124,11 +175,17 @@ const proposal = { v: 'x' };
 const atC1 = { self: 'C1', servers: three };
 
 async function startAfter(...calls: readonly Call[]): Promise<Asked> {
-  const outcomes = await results<ProposerState>({ rule: paxosRules.ballots, ...atC1, state: { proposal }, calls: [...calls, start] });
+  const outcomes = await results<ProposerState>({
+    rule: paxosRules.ballots,
+    ...atC1,
+    state: { proposal },
+    calls: [...calls, start],
+  });
   return askedBy(outcomes.at(-1) as Outcome);
 }
 
-const ballotAfter = async (...calls: readonly Call[]): Promise<Ballot> => (await startAfter(...calls)).n ?? made(null, 'C1');
+const ballotAfter = async (...calls: readonly Call[]): Promise<Ballot> =>
+  (await startAfter(...calls)).n ?? made(null, 'C1');
 
 /**
  * A call that gets the next ballot of C1 under way, and that ballot. The code begins it itself, since it may note things in `own`.
@@ -153,7 +210,9 @@ test('begins with a new ballot, and asks the acceptors', async () => {
       judge: ([outcome]) => {
         const { to, n } = askedBy(outcome as Outcome);
         if (to.length < 2) return `it has asked ${to.join(' and ') || 'nobody'} to promise`;
-        return canonicalText(n) === canonicalText(outcome?.state.ballot) ? undefined : `it has asked by ballot ${ballotText(n)}, and the ballot under way is ${ballotText(outcome?.state.ballot)}`;
+        return canonicalText(n) === canonicalText(outcome?.state.ballot)
+          ? undefined
+          : `it has asked by ballot ${ballotText(n)}, and the ballot under way is ${ballotText(outcome?.state.ballot)}`;
       },
       because: 'It asks at least a majority, with the ballot that is now in state.ballot.',
     },
@@ -167,7 +226,8 @@ test('begins with a new ballot, and asks the acceptors', async () => {
         if (n === undefined) return 'it has asked nobody to promise anything';
         return isWritten ? undefined : 'it has asked, and nothing was written before';
       },
-      because: 'After a crash it must not begin with this ballot again, with another value perhaps. So something about it is on disk first.',
+      because:
+        'After a crash it must not begin with this ballot again, with another value perhaps. So something about it is on disk first.',
     },
     {
       ...atC1,
@@ -200,24 +260,36 @@ test('begins with a new ballot, and asks the acceptors', async () => {
 // The acceptor.
 
 const prepare = (n: Ballot | undefined): Call => ({ call: 'onPrepare', with: { type: 'prepare', n } });
-const accepted = (acceptedN: Ballot | null | undefined, acceptedV: Plain = null): Partial<AcceptorState> => ({ acceptedN: acceptedN ?? null, acceptedV });
+const accepted = (acceptedN: Ballot | null | undefined, acceptedV: Plain = null): Partial<AcceptorState> => ({
+  acceptedN: acceptedN ?? null,
+  acceptedV,
+});
 
 /** Silence will do, and so does a nack that tells the truth. */
 const refusal =
   (n: Ballot | undefined, promised: Ballot | undefined): NonNullable<AcceptorRow['judge']> =>
   (outcomes) => {
-    const result = outcomes.at(-1)?.result as { readonly type?: unknown; readonly n?: unknown; readonly promised?: unknown } | undefined;
+    const result = outcomes.at(-1)?.result as
+      | { readonly type?: unknown; readonly n?: unknown; readonly promised?: unknown }
+      | undefined;
     if (result === undefined) return undefined;
     if (result.type !== 'nack') return `its answer to prepare(${ballotText(n)}) is ${canonicalText(result)}`;
     const isRight = canonicalText([result.n, result.promised]) === canonicalText([n, promised]);
-    return isRight ? undefined : `its nack is of ballot ${ballotText(result.n)}, and says that ${ballotText(result.promised)} is promised`;
+    return isRight
+      ? undefined
+      : `its nack is of ballot ${ballotText(result.n)}, and says that ${ballotText(result.promised)} is promised`;
   };
 
 test('promises what is higher, and nothing that is lower', async () => {
   const [b1, b2, b3, b4, b5] = await rising('C1', 'C2', 'C1', 'C2', 'C1');
   const chain = await rising(...twelve);
   const [same1, same2] = [await made(null, 'C1'), await made(null, 'C2')].sort(orderOf);
-  const promises = (name: string, promised: Ballot | null | undefined, n: Ballot | undefined, because: string): AcceptorRow => ({
+  const promises = (
+    name: string,
+    promised: Ballot | null | undefined,
+    n: Ballot | undefined,
+    because: string,
+  ): AcceptorRow => ({
     name,
     state: { promised: promised ?? null },
     calls: [prepare(n)],
@@ -225,7 +297,12 @@ test('promises what is higher, and nothing that is lower', async () => {
     leaves: { promised: n as Ballot },
     because,
   });
-  const refuses = (name: string, promised: Ballot | undefined, n: Ballot | undefined, because: string): AcceptorRow => ({
+  const refuses = (
+    name: string,
+    promised: Ballot | undefined,
+    n: Ballot | undefined,
+    because: string,
+  ): AcceptorRow => ({
     name,
     state: { promised: promised as Ballot },
     calls: [prepare(n)],
@@ -235,10 +312,20 @@ test('promises what is higher, and nothing that is lower', async () => {
   });
   const rows: AcceptorRow[] = [
     promises('nothing was promised yet', null, b1, 'It has promised nothing that forbids this.'),
-    promises('a lower one was promised', b1, b2, 'An acceptor may always promise a higher ballot. That replaces the lower one.'),
+    promises(
+      'a lower one was promised',
+      b1,
+      b2,
+      'An acceptor may always promise a higher ballot. That replaces the lower one.',
+    ),
     promises('a lower one of the same round was promised', same1, same2, 'Within a round names decide.'),
     promises('round 9 was promised, and round 10 asks', chain[8], chain[9], 'Ten is above nine.'),
-    refuses('a higher one was promised', b3, b2, 'It has promised to accept nothing below the higher ballot, so a promise for this one would be broken at once.'),
+    refuses(
+      'a higher one was promised',
+      b3,
+      b2,
+      'It has promised to accept nothing below the higher ballot, so a promise for this one would be broken at once.',
+    ),
     refuses('a higher one of the same round was promised', same2, same1, 'Within a round names decide.'),
     refuses('round 10 was promised, and round 9 asks', chain[9], chain[8], 'Nine is below ten.'),
     {
@@ -279,7 +366,8 @@ test('tells with its promise what it has accepted', async () => {
     calls: [prepare(third)],
     returns: { type: 'promise', acceptedN: first, acceptedV: value },
     leaves: accepted(first, value),
-    because: 'If this value is chosen already, only this promise may tell the proposer of it. And only the ballot shows which value is the newest.',
+    because:
+      'If this value is chosen already, only this promise may tell the proposer of it. And only the ballot shows which value is the newest.',
   });
   const rows: AcceptorRow[] = [
     ...values.map(tells),
@@ -288,7 +376,8 @@ test('tells with its promise what it has accepted', async () => {
       state: { promised: second },
       calls: [prepare(third)],
       returns: { type: 'promise', acceptedN: null },
-      because: 'acceptedN is null if nothing was accepted. acceptedV alone couldn’t say so, because null is a value, too.',
+      because:
+        'acceptedN is null if nothing was accepted. acceptedV alone couldn’t say so, because null is a value, too.',
     },
     {
       name: 'it has accepted what it had promised',
@@ -321,8 +410,22 @@ test('writes its promise to disk before it answers', async () => {
   await table<AcceptorState>({
     rule: paxosRules.stableStorage,
     rows: [
-      { name: 'its first promise', state: {}, calls: [prepare(b1)], returns: { type: 'promise' }, judge: writesFirst, because },
-      { name: 'a promise in place of a lower one', state: { promised: b1 }, calls: [prepare(b2)], returns: { type: 'promise' }, judge: writesFirst, because },
+      {
+        name: 'its first promise',
+        state: {},
+        calls: [prepare(b1)],
+        returns: { type: 'promise' },
+        judge: writesFirst,
+        because,
+      },
+      {
+        name: 'a promise in place of a lower one',
+        state: { promised: b1 },
+        calls: [prepare(b2)],
+        returns: { type: 'promise' },
+        judge: writesFirst,
+        because,
+      },
       {
         name: 'a promise after something was accepted',
         state: { promised: b1, ...accepted(b1, 'a') },
@@ -339,16 +442,25 @@ test('writes its promise to disk before it answers', async () => {
 
 /** `from` promises `n`, and has accepted nothing unless this says so. */
 function promise(from: NodeId, n: Ballot | undefined, told: Partial<AcceptorState> = accepted(null)): Call {
-  return { call: 'onPromise', with: { from, request: { type: 'prepare', n }, reply: { type: 'promise', n, ...told } }, mayWait: true };
+  return {
+    call: 'onPromise',
+    with: { from, request: { type: 'prepare', n }, reply: { type: 'promise', n, ...told } },
+    mayWait: true,
+  };
 }
 
 const nack = (of: 'prepare' | 'accept', n: Ballot | undefined, promised: Ballot | undefined): Call => ({
   call: 'onNack',
-  with: { from: 'S1', request: { type: of, n, ...(of === 'accept' && { v: 'x' }) }, reply: { type: 'nack', n, promised } },
+  with: {
+    from: 'S1',
+    request: { type: of, n, ...(of === 'accept' && { v: 'x' }) },
+    reply: { type: 'nack', n, promised },
+  },
   mayWait: true,
 });
 
-const begunBy = ({ result }: Outcome): readonly Promised[] | undefined => (Array.isArray(result) ? (result as Promised[]) : undefined);
+const begunBy = ({ result }: Outcome): readonly Promised[] | undefined =>
+  Array.isArray(result) ? (result as Promised[]) : undefined;
 
 interface Count {
   readonly name: string;
@@ -361,7 +473,10 @@ interface Count {
   readonly because: string;
 }
 
-function countRowAfter(before: readonly Call[], { behind, servers = three, restarted, calls, ...example }: Count): ProposerRow {
+function countRowAfter(
+  before: readonly Call[],
+  { behind, servers = three, restarted, calls, ...example }: Count,
+): ProposerRow {
   return {
     ...example,
     self: 'C1',
@@ -371,10 +486,13 @@ function countRowAfter(before: readonly Call[], { behind, servers = three, resta
     judge: (outcomes) => {
       const begun = begunBy(outcomes.at(-1) as Outcome);
       const froms = begun?.map(({ from }) => from) ?? [];
-      if (behind === undefined) return begun === undefined ? undefined : `phase 2 begins, with promises of ${froms.join(' and ')}`;
+      if (behind === undefined)
+        return begun === undefined ? undefined : `phase 2 begins, with promises of ${froms.join(' and ')}`;
       if (begun === undefined) return `it has promises of ${behind.join(' and ')}, and phase 2 does not begin`;
       const isRight = behind.every((from) => froms.includes(from)) && new Set(froms).size === froms.length;
-      return isRight ? undefined : `phase 2 begins with promises of ${froms.join(' and ')}; those there are come from ${behind.join(' and ')}`;
+      return isRight
+        ? undefined
+        : `phase 2 begins with promises of ${froms.join(' and ')}; those there are come from ${behind.join(' and ')}`;
     },
   };
 }
@@ -384,20 +502,23 @@ test('counts acceptors, and for one ballot', async () => {
   const [again, second] = await attemptAfter(first);
   const countRow = (count: Count): ProposerRow => countRowAfter([first, again], count);
   const b3 = await made(second, 'C2');
-  const [four, five] = [[...three, 'S4'], [...three, 'S4', 'S5']];
-  const told = values.slice(3).map(
-    (value): ProposerRow => ({
-      ...atC1,
-      name: `a promise tells of ${canonicalText(value)}`,
-      state: { proposal },
-      calls: [first, again, promise('S1', second), promise('S3', second, accepted(b1, value))],
-      judge: (outcomes) => {
-        const found = begunBy(outcomes.at(-1) as Outcome)?.find(({ from }) => from === 'S3');
-        return canonicalText([found?.acceptedN, found?.acceptedV]) === canonicalText([b1, value]) ? undefined : `what is handed on of the promise of S3 is ${canonicalText(found)}`;
-      },
-      because: 'Phase 2 gets what the promise tells, unchanged.',
-    }),
-  );
+  const [four, five] = [
+    [...three, 'S4'],
+    [...three, 'S4', 'S5'],
+  ];
+  const told = values.slice(3).map((value): ProposerRow => ({
+    ...atC1,
+    name: `a promise tells of ${canonicalText(value)}`,
+    state: { proposal },
+    calls: [first, again, promise('S1', second), promise('S3', second, accepted(b1, value))],
+    judge: (outcomes) => {
+      const found = begunBy(outcomes.at(-1) as Outcome)?.find(({ from }) => from === 'S3');
+      return canonicalText([found?.acceptedN, found?.acceptedV]) === canonicalText([b1, value])
+        ? undefined
+        : `what is handed on of the promise of S3 is ${canonicalText(found)}`;
+    },
+    because: 'Phase 2 gets what the promise tells, unchanged.',
+  }));
   const third = await ballotAfter(first, again, promise('S1', second));
   const afterMajority = await ballotAfter(first, again, promise('S1', second), promise('S2', second));
   const rows: ProposerRow[] = [
@@ -414,52 +535,125 @@ test('counts acceptors, and for one ballot', async () => {
     }),
     countRow({
       name: 'two, and again the same two for the next ballot',
-      calls: [promise('S1', second), promise('S2', second), start, promise('S1', afterMajority), promise('S2', afterMajority)],
+      calls: [
+        promise('S1', second),
+        promise('S2', second),
+        start,
+        promise('S1', afterMajority),
+        promise('S2', afterMajority),
+      ],
       behind: ['S1', 'S2'],
       because: 'Each ballot needs its own promises, even from acceptors that have promised the one before.',
     }),
     countRow({ name: 'one of three', calls: [promise('S1', second)], because: 'One is not a majority of three.' }),
-    countRow({ name: 'two of three', calls: [promise('S1', second), promise('S3', second)], behind: ['S1', 'S3'], because: 'Two are a majority of three.' }),
-    countRow({ name: 'one of three, twice', calls: [promise('S1', second), promise('S1', second)], because: 'The network brought it twice: one acceptor has promised.' }),
+    countRow({
+      name: 'two of three',
+      calls: [promise('S1', second), promise('S3', second)],
+      behind: ['S1', 'S3'],
+      because: 'Two are a majority of three.',
+    }),
+    countRow({
+      name: 'one of three, twice',
+      calls: [promise('S1', second), promise('S1', second)],
+      because: 'The network brought it twice: one acceptor has promised.',
+    }),
     countRow({
       name: 'one of three twice, and then another',
       calls: [promise('S1', second), promise('S1', second), promise('S2', second)],
       behind: ['S1', 'S2'],
       because: 'Now two acceptors have promised.',
     }),
-    countRow({ name: 'two of four', servers: four, calls: [promise('S1', second), promise('S2', second)], because: 'Two of four is half of them, and the other half may have promised another ballot.' }),
-    countRow({ name: 'two of five', servers: five, calls: [promise('S4', second), promise('S5', second)], because: 'Two are not a majority of five.' }),
-    countRow({ name: 'three of five', servers: five, calls: ['S4', 'S1', 'S5'].map((from) => promise(from, second)), behind: ['S1', 'S4', 'S5'], because: 'Three are a majority of five.' }),
-    countRow({ name: 'two of five, one of them twice', servers: five, calls: ['S4', 'S1', 'S4'].map((from) => promise(from, second)), because: 'It takes three acceptors.' }),
+    countRow({
+      name: 'two of four',
+      servers: four,
+      calls: [promise('S1', second), promise('S2', second)],
+      because: 'Two of four is half of them, and the other half may have promised another ballot.',
+    }),
+    countRow({
+      name: 'two of five',
+      servers: five,
+      calls: [promise('S4', second), promise('S5', second)],
+      because: 'Two are not a majority of five.',
+    }),
+    countRow({
+      name: 'three of five',
+      servers: five,
+      calls: ['S4', 'S1', 'S5'].map((from) => promise(from, second)),
+      behind: ['S1', 'S4', 'S5'],
+      because: 'Three are a majority of five.',
+    }),
+    countRow({
+      name: 'two of five, one of them twice',
+      servers: five,
+      calls: ['S4', 'S1', 'S4'].map((from) => promise(from, second)),
+      because: 'It takes three acceptors.',
+    }),
     ...[9, 19].flatMap((count) => {
       const servers = Array.from({ length: count }, (_, i) => `S${i + 1}`);
       const majority = servers.slice(0, Math.ceil(count / 2));
       const calls = servers.map((from) => promise(from, second));
       return [
-        countRow({ name: `${majority.length} of ${count}`, servers, calls: calls.slice(0, majority.length), behind: majority, because: `More than half of ${count} have promised.` }),
-        countRow({ name: `one more of ${count}, when phase 2 has begun`, servers, calls: calls.slice(0, majority.length + 1), because: 'It begins once under each ballot.' }),
+        countRow({
+          name: `${majority.length} of ${count}`,
+          servers,
+          calls: calls.slice(0, majority.length),
+          behind: majority,
+          because: `More than half of ${count} have promised.`,
+        }),
+        countRow({
+          name: `one more of ${count}, when phase 2 has begun`,
+          servers,
+          calls: calls.slice(0, majority.length + 1),
+          because: 'It begins once under each ballot.',
+        }),
       ];
     }),
-    countRow({ name: 'one, and a late one for the ballot before', calls: [promise('S1', second), promise('S2', b1)], because: 'S2 has promised the earlier ballot. It may have promised a higher one since, or accepted something.' }),
-    countRow({ name: 'a late one for the ballot before, and then one', calls: [promise('S2', b1), promise('S1', second)], because: 'S2 has promised the earlier ballot, and S1 alone this one.' }),
-    countRow({ name: 'two late ones for the ballot before', calls: [promise('S1', b1), promise('S2', b1)], because: 'Nobody has promised the current ballot.' }),
-    countRow({ name: 'two when no ballot is under way', restarted: { lastBallot: second, ballot: null }, calls: [promise('S1', second), promise('S2', second)], because: 'It has given that ballot up.' }),
+    countRow({
+      name: 'one, and a late one for the ballot before',
+      calls: [promise('S1', second), promise('S2', b1)],
+      because: 'S2 has promised the earlier ballot. It may have promised a higher one since, or accepted something.',
+    }),
+    countRow({
+      name: 'a late one for the ballot before, and then one',
+      calls: [promise('S2', b1), promise('S1', second)],
+      because: 'S2 has promised the earlier ballot, and S1 alone this one.',
+    }),
+    countRow({
+      name: 'two late ones for the ballot before',
+      calls: [promise('S1', b1), promise('S2', b1)],
+      because: 'Nobody has promised the current ballot.',
+    }),
+    countRow({
+      name: 'two when no ballot is under way',
+      restarted: { lastBallot: second, ballot: null },
+      calls: [promise('S1', second), promise('S2', second)],
+      because: 'It has given that ballot up.',
+    }),
     countRow({
       name: 'a third one, when phase 2 has begun',
       calls: ['S1', 'S2', 'S3'].map((from) => promise(from, second)),
-      because: 'Phase 2 of this ballot has begun, with one value. The third promise may tell of another one, and then one ballot would have two values.',
+      because:
+        'Phase 2 of this ballot has begun, with one value. The third promise may tell of another one, and then one ballot would have two values.',
     }),
     ...['S1', 'S2'].map((from) =>
       countRow({
         name: `that of ${from} again, when phase 2 has begun`,
         calls: ['S1', 'S2', from].map((id) => promise(id, second)),
-        because: 'The network brought it twice. These are still a majority, but phase 2 begins only once under each ballot.',
+        because:
+          'The network brought it twice. These are still a majority, but phase 2 begins only once under each ballot.',
       }),
     ),
     countRow({
       name: 'two again, when phase 2 has begun and one has refused',
-      calls: [promise('S1', second), promise('S2', second), nack('accept', second, b3), promise('S1', second), promise('S3', second)],
-      because: 'Phase 2 of this ballot has begun, with one value, even if an acceptor has refused it. These promises may tell of another one.',
+      calls: [
+        promise('S1', second),
+        promise('S2', second),
+        nack('accept', second, b3),
+        promise('S1', second),
+        promise('S3', second),
+      ],
+      because:
+        'Phase 2 of this ballot has begun, with one value, even if an acceptor has refused it. These promises may tell of another one.',
     }),
     ...told,
   ];
@@ -484,10 +678,30 @@ test('tries again above the ballot that refused it', async () => {
   await table({
     rule: paxosRules.higherBallot,
     rows: [
-      row('a prepare was refused', [nack('prepare', b1, b4)], b4, 'The refusal names the ballot that it has to be above.'),
-      row('an accept was refused', [promise('S1', b1), promise('S2', b1), nack('accept', b1, b4)], b4, 'The refusal names the ballot that it has to be above.'),
-      row('two refusals, the higher one first', [nack('prepare', b1, b4), nack('prepare', b1, b2)], b4, 'It has to be above both.'),
-      row('a late refusal, when a higher ballot is under way', [nack('prepare', b1, b4), again, nack('prepare', b1, b2)], b5, 'It has used higher ballots than that itself, and uses none twice.'),
+      row(
+        'a prepare was refused',
+        [nack('prepare', b1, b4)],
+        b4,
+        'The refusal names the ballot that it has to be above.',
+      ),
+      row(
+        'an accept was refused',
+        [promise('S1', b1), promise('S2', b1), nack('accept', b1, b4)],
+        b4,
+        'The refusal names the ballot that it has to be above.',
+      ),
+      row(
+        'two refusals, the higher one first',
+        [nack('prepare', b1, b4), nack('prepare', b1, b2)],
+        b4,
+        'It has to be above both.',
+      ),
+      row(
+        'a late refusal, when a higher ballot is under way',
+        [nack('prepare', b1, b4), again, nack('prepare', b1, b2)],
+        b5,
+        'It has used higher ballots than that itself, and uses none twice.',
+      ),
     ],
   });
 });

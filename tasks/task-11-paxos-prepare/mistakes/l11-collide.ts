@@ -19,13 +19,16 @@ export const mistake: Mistake = {
       kind: 'test',
       weight: 4,
       says: 'two proposers make the same ballot',
-      seen: ({ rows }) => rows({ test: 'makes ballots that nobody else makes', got: / is made by \w+, and by / }).length > 0,
+      seen: ({ rows }) =>
+        rows({ test: 'makes ballots that nobody else makes', got: / is made by \w+, and by / }).length > 0,
     },
     {
       kind: 'test',
       weight: 3,
       says: 'a proposer sends a new ballot before it has anything of it on disk',
-      seen: ({ rows }) => rows({ test: 'begins with a new ballot, and asks the acceptors', got: /nothing was written before/ }).length > 0,
+      seen: ({ rows }) =>
+        rows({ test: 'begins with a new ballot, and asks the acceptors', got: /nothing was written before/ }).length >
+        0,
     },
     {
       kind: 'test',
@@ -57,11 +60,17 @@ export const mistake: Mistake = {
       says: 'this function sends a ballot and writes nothing',
       find: (code) => {
         const beginning = code.in('startPrepare');
-        return beginning.calls('persist').length === 0 && beginning.calls('send', 'rpc').length > 0 ? beginning : undefined;
+        return beginning.calls('persist').length === 0 && beginning.calls('send', 'rpc').length > 0
+          ? beginning
+          : undefined;
       },
       examples: {
-        wrong: ["export function startPrepare(s, ctx) { s.ballot = s.lastBallot = nextBallot(s.lastBallot, ctx.id); for (const to of ctx.peers) ctx.send(to, { type: 'prepare', n: s.ballot }); }"],
-        right: ["export function startPrepare(s, ctx) { s.ballot = s.lastBallot = nextBallot(s.lastBallot, ctx.id); void ctx.persist(); for (const to of ctx.peers) ctx.send(to, { type: 'prepare', n: s.ballot }); }"],
+        wrong: [
+          "export function startPrepare(s, ctx) { s.ballot = s.lastBallot = nextBallot(s.lastBallot, ctx.id); for (const to of ctx.peers) ctx.send(to, { type: 'prepare', n: s.ballot }); }",
+        ],
+        right: [
+          "export function startPrepare(s, ctx) { s.ballot = s.lastBallot = nextBallot(s.lastBallot, ctx.id); void ctx.persist(); for (const to of ctx.peers) ctx.send(to, { type: 'prepare', n: s.ballot }); }",
+        ],
       },
     },
   ],

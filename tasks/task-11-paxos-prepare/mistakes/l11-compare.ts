@@ -3,7 +3,8 @@ import type { Mistake } from '#mistake';
 export const mistake: Mistake = {
   id: 'L11-COMPARE',
   title: 'ballots are not compared by round first and then by name',
-  symptom: 'Round 10 loses against round 9, or two different ballots count as equal. Then nobody gets above such a ballot any more, or an acceptor keeps its promise to the wrong one.',
+  symptom:
+    'Round 10 loses against round 9, or two different ballots count as equal. Then nobody gets above such a ballot any more, or an acceptor keeps its promise to the wrong one.',
   why: 'JavaScript compares anything. It turns arrays and objects into text, and in text "10" comes before "9". As long as rounds have one digit and the names differ, it looks right.',
   fix: 'Compare the rounds as numbers. Only if they are equal, compare the names.',
   hints: [
@@ -18,16 +19,26 @@ export const mistake: Mistake = {
       kind: 'test',
       weight: 4,
       says: 'of two different ballots, it calls the wrong one higher, or neither',
-      seen: ({ rows }) => rows({ test: 'can tell which of two ballots is higher', got: /the first is the (lower|higher) one$/ }).length > 0,
+      seen: ({ rows }) =>
+        rows({ test: 'can tell which of two ballots is higher', got: /the first is the (lower|higher) one$/ }).length >
+        0,
     },
     {
       kind: 'code',
       weight: 1,
       says: 'this compares whole ballots, or text',
-      find: (code) => code.in('compareBallots').comparisons.find(({ operator, left, right }) => /^[<>]/.test(operator) && left.means('$0') && right.means('$1')),
+      find: (code) =>
+        code
+          .in('compareBallots')
+          .comparisons.find(
+            ({ operator, left, right }) => /^[<>]/.test(operator) && left.means('$0') && right.means('$1'),
+          ),
       examples: {
         wrong: ['export function compareBallots(a, b) { return a > b ? 1 : a < b ? -1 : 0; }'],
-        right: ['export function compareBallots(a, b) { return a.round - b.round || (a.id < b.id ? -1 : a.id > b.id ? 1 : 0); }', 'export const compareBallots = (a, b) => a - b;'],
+        right: [
+          'export function compareBallots(a, b) { return a.round - b.round || (a.id < b.id ? -1 : a.id > b.id ? 1 : 0); }',
+          'export const compareBallots = (a, b) => a - b;',
+        ],
       },
     },
   ],

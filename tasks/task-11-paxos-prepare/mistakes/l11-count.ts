@@ -3,7 +3,8 @@ import type { Mistake } from '#mistake';
 export const mistake: Mistake = {
   id: 'L11-COUNT',
   title: 'phase 2 begins before a majority has promised the current ballot',
-  symptom: 'A proposer counts one acceptor twice, or a promise for an earlier ballot, or a refusal, or it is content with half of the acceptors. It proposes its own value, and has never heard of the one that is chosen.',
+  symptom:
+    'A proposer counts one acceptor twice, or a promise for an earlier ballot, or a refusal, or it is content with half of the acceptors. It proposes its own value, and has never heard of the one that is chosen.',
   why: 'The code adds one to a number with each answer. But the network duplicates answers, and delivers answers to the last ballot late.',
   fix: 'Keep promises by acceptor, and only those for the current ballot. Begin phase 2 when more than half of all acceptors have promised.',
   hints: [
@@ -19,13 +20,16 @@ export const mistake: Mistake = {
       weight: 3,
       says: 'phase 2 begins after too few acceptors have promised',
       seen: ({ rows }) =>
-        rows({ test: 'counts acceptors, and for one ballot', got: /^phase 2 begins, with/ }).some(({ name }) => !name.includes('when phase 2 has begun')),
+        rows({ test: 'counts acceptors, and for one ballot', got: /^phase 2 begins, with/ }).some(
+          ({ name }) => !name.includes('when phase 2 has begun'),
+        ),
     },
     {
       kind: 'trace',
       weight: 4,
       says: 'a proposer sent a proposal after too few acceptors had promised its ballot',
-      seen: ({ broke, paxos }) => broke('P2C') && paxos.proposals.some(({ promises, servers }) => 2 * promises <= servers),
+      seen: ({ broke, paxos }) =>
+        broke('P2C') && paxos.proposals.some(({ promises, servers }) => 2 * promises <= servers),
     },
     {
       kind: 'test',
@@ -37,10 +41,18 @@ export const mistake: Mistake = {
       kind: 'code',
       weight: 1,
       says: 'answers are counted here, not acceptors',
-      find: (code) => code.in('onPromise').writes('promises', 'votes', 'own.promises', 'own.count', 'own.votes').find(({ operator }) => operator === '++' || operator === '+='),
+      find: (code) =>
+        code
+          .in('onPromise')
+          .writes('promises', 'votes', 'own.promises', 'own.count', 'own.votes')
+          .find(({ operator }) => operator === '++' || operator === '+='),
       examples: {
-        wrong: ['export function onPromise(s, { from }, ctx) { s.own.count++; return s.own.count > ctx.peers.length / 2 ? [] : undefined; }'],
-        right: ['export function onPromise(s, { from, reply }, ctx) { s.promises[from] = { from, ...reply }; return Object.keys(s.promises).length > ctx.peers.length / 2 ? Object.values(s.promises) : undefined; }'],
+        wrong: [
+          'export function onPromise(s, { from }, ctx) { s.own.count++; return s.own.count > ctx.peers.length / 2 ? [] : undefined; }',
+        ],
+        right: [
+          'export function onPromise(s, { from, reply }, ctx) { s.promises[from] = { from, ...reply }; return Object.keys(s.promises).length > ctx.peers.length / 2 ? Object.values(s.promises) : undefined; }',
+        ],
       },
     },
   ],

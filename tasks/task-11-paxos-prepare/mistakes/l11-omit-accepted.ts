@@ -3,7 +3,8 @@ import type { Mistake } from '#mistake';
 export const mistake: Mistake = {
   id: 'L11-OMIT-ACCEPTED',
   title: 'a promise loses the accepted value, or its ballot, on the way to phase 2',
-  symptom: 'A value is chosen. A later proposer asks the acceptors that hold it, doesn’t hear of it, and gets another value chosen.',
+  symptom:
+    'A value is chosen. A later proposer asks the acceptors that hold it, doesn’t hear of it, and gets another value chosen.',
   why: 'A promise looks like a yes or no, and the value like a matter for task 12. Or the value comes without its ballot, or with the ballot of the prepare. Then nobody can tell which of two values has the higher ballot.',
   fix: 'Send acceptedN and acceptedV with every promise, unchanged. The proposer keeps both for each promise.',
   hints: [
@@ -18,13 +19,17 @@ export const mistake: Mistake = {
       kind: 'test',
       weight: 4,
       says: 'a promise doesn’t tell what its acceptor has accepted',
-      seen: ({ rows }) => rows({ test: 'tells with its promise what it has accepted', got: /^result of onPrepare, accepted[NV]:/ }).length > 0,
+      seen: ({ rows }) =>
+        rows({ test: 'tells with its promise what it has accepted', got: /^result of onPrepare, accepted[NV]:/ })
+          .length > 0,
     },
     {
       kind: 'test',
       weight: 4,
       says: 'what a promise tells is not handed on to phase 2',
-      seen: ({ rows }) => rows({ test: 'counts acceptors, and for one ballot', got: /^what is handed on of the promise of S3 is \{/ }).length > 0,
+      seen: ({ rows }) =>
+        rows({ test: 'counts acceptors, and for one ballot', got: /^what is handed on of the promise of S3 is \{/ })
+          .length > 0,
     },
     {
       kind: 'trace',
@@ -41,7 +46,9 @@ export const mistake: Mistake = {
         return handler.reads('acceptedN') && handler.reads('acceptedV') ? undefined : handler;
       },
       examples: {
-        wrong: ['export function onPrepare(s, { n }) { s.promised = n; return { type: "promise", n, acceptedV: s.acceptedV }; }'],
+        wrong: [
+          'export function onPrepare(s, { n }) { s.promised = n; return { type: "promise", n, acceptedV: s.acceptedV }; }',
+        ],
         right: [
           'export function onPrepare(s, { n }) { return { type: "promise", n, acceptedN: s.acceptedN, acceptedV: s.acceptedV }; }',
           'export function onPrepare(s, { n }) { const { acceptedN, acceptedV } = s; return { type: "promise", n, acceptedN, acceptedV }; }',

@@ -3,7 +3,8 @@ import type { Mistake } from '#mistake';
 export const mistake: Mistake = {
   id: 'L11-TOCTOU',
   title: 'an acceptor’s promise can fall back to a lower ballot',
-  symptom: 'An acceptor promises ballot 7, and then also ballot 5, or 5 replaces 7. It accepts proposals of 5 and 6, though the proposer of 7 was told that it never would.',
+  symptom:
+    'An acceptor promises ballot 7, and then also ballot 5, or 5 replaces 7. It accepts proposals of 5 and 6, though the proposer of 7 was told that it never would.',
   why: 'The code compares the ballots, waits for the disk, and only then records the promise. Two prepares that arrive meanwhile both pass the comparison. Or the code records the ballot first, whatever the comparison says.',
   fix: 'Compare and record in one step, with no await in between. A lower ballot changes nothing.',
   hints: [
@@ -18,7 +19,12 @@ export const mistake: Mistake = {
       kind: 'test',
       weight: 3,
       says: 'a lower ballot replaces a higher promise',
-      seen: ({ rows }) => rows({ test: 'promises what is higher, and nothing that is lower', name: /^a higher one|round 9 asks$/, got: /^the state afterwards, promised/ }).length > 0,
+      seen: ({ rows }) =>
+        rows({
+          test: 'promises what is higher, and nothing that is lower',
+          name: /^a higher one|round 9 asks$/,
+          got: /^the state afterwards, promised/,
+        }).length > 0,
     },
     {
       kind: 'trace',
@@ -30,7 +36,11 @@ export const mistake: Mistake = {
       kind: 'test',
       weight: -4,
       says: 'it refuses what is higher',
-      seen: ({ rows }) => rows({ test: 'promises what is higher, and nothing that is lower', name: /^nothing was promised yet|^a lower one was promised/ }).length > 0,
+      seen: ({ rows }) =>
+        rows({
+          test: 'promises what is higher, and nothing that is lower',
+          name: /^nothing was promised yet|^a lower one was promised/,
+        }).length > 0,
     },
     {
       kind: 'test',
@@ -42,13 +52,19 @@ export const mistake: Mistake = {
       kind: 'code',
       weight: 1,
       says: 'promised is set after an await, or without a comparison',
-      find: (code) => code.in('onPrepare').writes('promised').find(({ afterAwait, guards }) => afterAwait || guards.length === 0),
+      find: (code) =>
+        code
+          .in('onPrepare')
+          .writes('promised')
+          .find(({ afterAwait, guards }) => afterAwait || guards.length === 0),
       examples: {
         wrong: [
           'export async function onPrepare(s, { n }, ctx) { if (s.promised !== null && n < s.promised) return; await ctx.persist(); s.promised = n; return { type: "promise", n }; }',
           'export function onPrepare(s, { n }, ctx) { const before = s.promised; s.promised = n; void ctx.persist(); return n < before ? undefined : { type: "promise", n }; }',
         ],
-        right: ['export async function onPrepare(s, { n }, ctx) { if (s.promised !== null && n < s.promised) return; s.promised = n; await ctx.persist(); return { type: "promise", n }; }'],
+        right: [
+          'export async function onPrepare(s, { n }, ctx) { if (s.promised !== null && n < s.promised) return; s.promised = n; await ctx.persist(); return { type: "promise", n }; }',
+        ],
       },
     },
   ],

@@ -6,7 +6,8 @@ const about = ['promises what is higher, and nothing that is lower', 'tells with
 export const mistake: Mistake = {
   id: 'L11-VOLATILE',
   title: 'a promise leaves the acceptor before it is on its disk',
-  symptom: 'An acceptor promises, crashes and comes back without the promise. Then it accepts what it had promised to refuse, and two values are chosen.',
+  symptom:
+    'An acceptor promises, crashes and comes back without the promise. Then it accepts what it had promised to refuse, and two values are chosen.',
   why: 'The answer is at hand as soon as the ballot is compared. The write looks like something that can follow, or it comes before the assignment and writes the old promise.',
   fix: 'Assign promised, persist, and answer after that, in this order.',
   hints: [
@@ -48,14 +49,19 @@ export const mistake: Mistake = {
       find: (code) => {
         const handler = code.in('onPrepare');
         const early = handler.calls('reply').find(({ after }) => after.calls('persist').length > 0);
-        return early ?? (handler.calls('persist').length === 0 && handler.writes('promised').length > 0 ? handler : undefined);
+        return (
+          early ??
+          (handler.calls('persist').length === 0 && handler.writes('promised').length > 0 ? handler : undefined)
+        );
       },
       examples: {
         wrong: [
           'export function onPrepare(s, { n }, ctx) { s.promised = n; return { type: "promise", n }; }',
           'export function onPrepare(s, { n }, ctx) { s.promised = n; ctx.reply({ type: "promise", n }); void ctx.persist(); }',
         ],
-        right: ['export function onPrepare(s, { n }, ctx) { s.promised = n; void ctx.persist(); ctx.reply({ type: "promise", n }); }'],
+        right: [
+          'export function onPrepare(s, { n }, ctx) { s.promised = n; void ctx.persist(); ctx.reply({ type: "promise", n }); }',
+        ],
       },
     },
   ],

@@ -1,4 +1,24 @@
-import { asks, heal, hold, learns, note, onlyHears, paxosRules, propose, release, retry, simulate, simulateAll, stepsWithin, test, wait, writesOvertaken, type Scenario, type ScriptStep, type Simulated } from '#harness/suite';
+import {
+  asks,
+  heal,
+  hold,
+  learns,
+  note,
+  onlyHears,
+  paxosRules,
+  propose,
+  release,
+  retry,
+  simulate,
+  simulateAll,
+  stepsWithin,
+  test,
+  wait,
+  writesOvertaken,
+  type Scenario,
+  type ScriptStep,
+  type Simulated,
+} from '#harness/suite';
 import type { Ballot, NodeId, Plain } from '#tasks/task-12-paxos-accept';
 
 const { until } = stepsWithin(5000);
@@ -11,9 +31,13 @@ const five: readonly NodeId[] = [...three, 'S4', 'S5'];
 /** A ballot as the reference of task 11 makes it. */
 const ballot = (round: number, id: NodeId): Ballot => ({ round, id });
 
-const hears = (heard: Readonly<Record<NodeId, readonly NodeId[]>>, of: readonly NodeId[] = three): ScriptStep => onlyHears(of, heard);
+const hears = (heard: Readonly<Record<NodeId, readonly NodeId[]>>, of: readonly NodeId[] = three): ScriptStep =>
+  onlyHears(of, heard);
 /** What this proposer sends reaches one acceptor alone; what it hears is not touched. */
-const reaches = (from: NodeId, only: NodeId, of: readonly NodeId[] = three): ScriptStep => ({ do: 'cut', links: of.filter((to) => to !== only).map((to) => [from, to] as const) });
+const reaches = (from: NodeId, only: NodeId, of: readonly NodeId[] = three): ScriptStep => ({
+  do: 'cut',
+  links: of.filter((to) => to !== only).map((to) => [from, to] as const),
+});
 
 function scripted(name: string, script: readonly ScriptStep[], more: Partial<Scenario> = {}): Scenario {
   return { name, servers: 3, clients: 3, script, ...more };
@@ -21,52 +45,84 @@ function scripted(name: string, script: readonly ScriptStep[], more: Partial<Sce
 
 const byHand: Partial<Scenario> = { manualTimers: ['retry'] };
 
-const playAll = (scenarios: readonly Scenario[], seeds = 3): Promise<void> => simulateAll({ scenarios, checkers, seeds });
+const playAll = (scenarios: readonly Scenario[], seeds = 3): Promise<void> =>
+  simulateAll({ scenarios, checkers, seeds });
 
 // A chosen value stays.
 
 const chosenBySome = (value: Plain): Scenario =>
   scripted(
     `${JSON.stringify(value)} is chosen by S1 and S2, and C2 proposes "b"`,
-    [hears({ C1: ['S1', 'S2'], C2: ['S2', 'S3'] }), asks('C1', value), learns('C1', value), asks('C2', 'b'), learns('C2', value), heal, asks('C3', 'c'), learns('C3', value)],
+    [
+      hears({ C1: ['S1', 'S2'], C2: ['S2', 'S3'] }),
+      asks('C1', value),
+      learns('C1', value),
+      asks('C2', 'b'),
+      learns('C2', value),
+      heal,
+      asks('C3', 'c'),
+      learns('C3', value),
+    ],
     byHand,
   );
 
 /** Nobody knows that "a" is chosen: the acceptors' answers are lost, and C1 is gone. */
-const chosenUnknown = scripted(
-  '"a" is chosen, and nobody has learned it',
-  [
-    hears({ C1: ['S1', 'S2'], C2: ['S2', 'S3'] }),
-    asks('C1', 'a'),
-    until(['S1', 'S2'].map((node) => ({ node, field: 'acceptedV', is: 'a' })), 'S1 and S2 did not accept "a"', paxosRules.acceptance),
-    { do: 'crash', node: 'C1' },
-    asks('C2', 'b'),
-    learns('C2', 'a'),
-  ],
-);
+const chosenUnknown = scripted('"a" is chosen, and nobody has learned it', [
+  hears({ C1: ['S1', 'S2'], C2: ['S2', 'S3'] }),
+  asks('C1', 'a'),
+  until(
+    ['S1', 'S2'].map((node) => ({ node, field: 'acceptedV', is: 'a' })),
+    'S1 and S2 did not accept "a"',
+    paxosRules.acceptance,
+  ),
+  { do: 'crash', node: 'C1' },
+  asks('C2', 'b'),
+  learns('C2', 'a'),
+]);
 
 const chosenOfFive = scripted(
   '"a" is chosen by S1, S2 and S3 of five, and C2 hears S3, S4 and S5',
-  [hears({ C1: ['S1', 'S2', 'S3'], C2: ['S3', 'S4', 'S5'] }, five), asks('C1', 'a'), learns('C1', 'a'), asks('C2', 'b'), learns('C2', 'a')],
+  [
+    hears({ C1: ['S1', 'S2', 'S3'], C2: ['S3', 'S4', 'S5'] }, five),
+    asks('C1', 'a'),
+    learns('C1', 'a'),
+    asks('C2', 'b'),
+    learns('C2', 'a'),
+  ],
   { ...byHand, servers: 5 },
 );
 
-test('leaves a chosen value alone, whoever proposes next', () => playAll([...['a', 0, '', false, null].map(chosenBySome), chosenUnknown, chosenOfFive]));
+test('leaves a chosen value alone, whoever proposes next', () =>
+  playAll([...['a', 0, '', false, null].map(chosenBySome), chosenUnknown, chosenOfFive]));
 
 // Three ballots.
 
 /** Ballot 1 of C1 has been accepted by `low`, and "b" is chosen under ballot 2 of C2; C3 hears `heard`, and of those `last` at last. */
-function thirdBallot(servers: readonly NodeId[], low: readonly NodeId[], heard: readonly NodeId[], last: NodeId): Scenario {
+function thirdBallot(
+  servers: readonly NodeId[],
+  low: readonly NodeId[],
+  heard: readonly NodeId[],
+  last: NodeId,
+): Scenario {
   const [lower, higher] = [ballot(1, 'C1'), ballot(2, 'C2')];
   const acceptor = (id: NodeId): Record<string, unknown> =>
-    low.includes(id) ? { promised: lower, acceptedN: lower, acceptedV: 'a' } : { promised: higher, acceptedN: higher, acceptedV: 'b' };
+    low.includes(id)
+      ? { promised: lower, acceptedN: lower, acceptedV: 'a' }
+      : { promised: higher, acceptedN: higher, acceptedV: 'b' };
   return {
     ...byHand,
     name: `${low.join(' and ')} accepted "a" under ballot 1, the others "b" under ballot 2; C3 hears ${heard.join(', ')}, and ${last} at last`,
     servers: servers.length,
     clients: 3,
     start: { ...Object.fromEntries(servers.map((id) => [id, acceptor(id)])), C3: { lastBallot: ballot(2, 'C2') } },
-    script: [hears({ C3: heard }, servers), ...hold([last], ['C3']), asks('C3', 'c'), wait(30), release, learns('C3', 'b')],
+    script: [
+      hears({ C3: heard }, servers),
+      ...hold([last], ['C3']),
+      asks('C3', 'c'),
+      wait(30),
+      release,
+      learns('C3', 'b'),
+    ],
   };
 }
 
@@ -84,7 +140,12 @@ const lateAccept: Scenario = scripted(
     release,
     wait(30),
     note('what C1 had sent to S1 arrives'),
-    { do: 'inject', from: 'C1', to: 'S1', message: { type: 'accept', n: ballot(1, 'C1'), v: 'a' } as { type: 'accept' } },
+    {
+      do: 'inject',
+      from: 'C1',
+      to: 'S1',
+      message: { type: 'accept', n: ballot(1, 'C1'), v: 'a' } as { type: 'accept' },
+    },
     wait(30),
     note('C3 hears S1 and S2'),
     hears({ C3: ['S1', 'S2'] }),
@@ -93,7 +154,14 @@ const lateAccept: Scenario = scripted(
     retry('C3'),
     wait(60),
   ],
-  { ...byHand, start: { S1: { promised: ballot(1, 'C1') }, S2: { promised: ballot(1, 'C1') }, C1: { lastBallot: ballot(1, 'C1') } } },
+  {
+    ...byHand,
+    start: {
+      S1: { promised: ballot(1, 'C1') },
+      S2: { promised: ballot(1, 'C1') },
+      C1: { lastBallot: ballot(1, 'C1') },
+    },
+  },
 );
 
 test('carries on the value of the highest ballot', () =>
@@ -111,7 +179,12 @@ test('carries on the value of the highest ballot', () =>
 // Learning.
 
 /** Of `asked` a proposer hears the promises; its accept requests reach one of them alone. */
-function acceptedByOne(proposer: NodeId, begin: ScriptStep, asked: readonly [NodeId, NodeId], only: NodeId): readonly ScriptStep[] {
+function acceptedByOne(
+  proposer: NodeId,
+  begin: ScriptStep,
+  asked: readonly [NodeId, NodeId],
+  only: NodeId,
+): readonly ScriptStep[] {
   return [
     note(`${asked.join(' and ')} promise; then what ${proposer} sends reaches ${only} alone`),
     ...hold(asked, [proposer]),
@@ -163,7 +236,13 @@ const halfOfFour = scripted(
     ...hold(['S3', 'S4'], ['C1']),
     asks('C1', 'a'),
     wait(30),
-    { do: 'cut', links: [['C1', 'S3'], ['C1', 'S4']] },
+    {
+      do: 'cut',
+      links: [
+        ['C1', 'S3'],
+        ['C1', 'S4'],
+      ],
+    },
     release,
     wait(60),
   ],
@@ -227,7 +306,18 @@ function crashWhileAccepting(afterEffects: number): Scenario {
 const promiseWhileWriting = (afterMs: number): Scenario =>
   scripted(
     `C2 asks S2 for its promise ${afterMs} ms after C1 began; the disk of S2 is slow`,
-    [hears({ C1: ['S1', 'S2'], C2: ['S2', 'S3'] }), { do: 'slow-disk', node: 'S2', byMs: 100 }, asks('C1', 'a'), wait(afterMs), asks('C2', 'b'), wait(600), retry('C2'), wait(600), retry('C2'), wait(600)],
+    [
+      hears({ C1: ['S1', 'S2'], C2: ['S2', 'S3'] }),
+      { do: 'slow-disk', node: 'S2', byMs: 100 },
+      asks('C1', 'a'),
+      wait(afterMs),
+      asks('C2', 'b'),
+      wait(600),
+      retry('C2'),
+      wait(600),
+      retry('C2'),
+      wait(600),
+    ],
     byHand,
   );
 
@@ -235,12 +325,22 @@ const promiseWhileWriting = (afterMs: number): Scenario =>
 const promisedByAccepting = scripted(
   'S1 accepts a ballot that it had not promised, crashes, and is asked for a lower one',
   [
-    { do: 'inject', from: 'C2', to: 'S1', message: { type: 'accept', n: ballot(1, 'C2'), v: 'b' } as { type: 'accept' } },
+    {
+      do: 'inject',
+      from: 'C2',
+      to: 'S1',
+      message: { type: 'accept', n: ballot(1, 'C2'), v: 'b' } as { type: 'accept' },
+    },
     wait(30),
     { do: 'crash', node: 'S1' },
     { do: 'restart', node: 'S1' },
     note('what C1 had sent to S1 arrives'),
-    { do: 'inject', from: 'C1', to: 'S1', message: { type: 'accept', n: ballot(1, 'C1'), v: 'a' } as { type: 'accept' } },
+    {
+      do: 'inject',
+      from: 'C1',
+      to: 'S1',
+      message: { type: 'accept', n: ballot(1, 'C1'), v: 'a' } as { type: 'accept' },
+    },
     wait(30),
     note('"b" is chosen by S1 and S3; C3 hears S1 and S2'),
     hears({ C3: ['S1', 'S2'] }),
@@ -263,9 +363,19 @@ const promiseWhileWaiting = scripted(
   'S1 is asked to accept two ballots that it had not promised, and then to promise a third; its disk is slow',
   [
     { do: 'slow-disk', node: 'S1', byMs: 100 },
-    { do: 'inject', from: 'C1', to: 'S1', message: { type: 'accept', n: ballot(1, 'C1'), v: 'a' } as { type: 'accept' } },
+    {
+      do: 'inject',
+      from: 'C1',
+      to: 'S1',
+      message: { type: 'accept', n: ballot(1, 'C1'), v: 'a' } as { type: 'accept' },
+    },
     wait(15),
-    { do: 'inject', from: 'C2', to: 'S1', message: { type: 'accept', n: ballot(1, 'C2'), v: 'b' } as { type: 'accept' } },
+    {
+      do: 'inject',
+      from: 'C2',
+      to: 'S1',
+      message: { type: 'accept', n: ballot(1, 'C2'), v: 'b' } as { type: 'accept' },
+    },
     wait(15),
     note('S1 is still writing; C3 hears S1 and S2'),
     hears({ C3: ['S1', 'S2'] }),
@@ -283,13 +393,22 @@ const promiseWhileWaiting = scripted(
 );
 
 test('has on disk what it has accepted', () =>
-  playAll([promisedByAccepting, promiseWhileWaiting, ...[0, 1, 2, 3, 4, 5].map(crashWhileAccepting), ...[20, 130, 160].map(promiseWhileWriting)]));
+  playAll([
+    promisedByAccepting,
+    promiseWhileWaiting,
+    ...[0, 1, 2, 3, 4, 5].map(crashWhileAccepting),
+    ...[20, 130, 160].map(promiseWhileWriting),
+  ]));
 
 // Progress.
 
 const alone = scripted('C1 is alone', [asks('C1', 'a'), learns('C1', 'a')]);
 const oneIsDown = scripted('S3 is down', [{ do: 'crash', node: 'S3' }, asks('C1', 'a'), learns('C1', 'a')]);
-const twoAreDown = scripted('S1 and S5 are down, of five', [{ do: 'crash', node: 'S1' }, { do: 'crash', node: 'S5' }, asks('C1', 'a'), learns('C1', 'a')], { servers: 5 });
+const twoAreDown = scripted(
+  'S1 and S5 are down, of five',
+  [{ do: 'crash', node: 'S1' }, { do: 'crash', node: 'S5' }, asks('C1', 'a'), learns('C1', 'a')],
+  { servers: 5 },
+);
 const wokenLate = scripted('S3 never saw the prepare, and has to accept', [
   ...hold(['C1'], ['S3']),
   ...hold(['S2'], ['C1']),
@@ -303,13 +422,30 @@ const wokenLate = scripted('S3 never saw the prepare, and has to accept', [
   heal,
   learns('C1', 'a'),
 ]);
-const allLearn = scripted('three proposers begin at the same moment, and all want to know', [asks('C1', 'a'), asks('C2', 'b'), asks('C3', null)], { settleWithinMs: 15_000, mustAnswer: true });
+const allLearn = scripted(
+  'three proposers begin at the same moment, and all want to know',
+  [asks('C1', 'a'), asks('C2', 'b'), asks('C3', null)],
+  { settleWithinMs: 15_000, mustAnswer: true },
+);
 
-test('comes to a choice, and every proposer learns it', () => playAll([alone, oneIsDown, twoAreDown, wokenLate, allLearn]));
+test('comes to a choice, and every proposer learns it', () =>
+  playAll([alone, oneIsDown, twoAreDown, wokenLate, allLearn]));
 
 /** Code that writes something before it asks for a value to be accepted may be in the midst of that when the next ballot begins. */
 const beginsAnewMeanwhile = (afterMs: number): Scenario =>
-  scripted(`the disk of C1 is slow, and ${afterMs} ms after it began C1 begins anew`, [{ do: 'slow-disk', node: 'C1', byMs: 100 }, asks('C1', 'a'), wait(afterMs), retry('C1'), wait(600), retry('C1'), learns('C1', 'a')], byHand);
+  scripted(
+    `the disk of C1 is slow, and ${afterMs} ms after it began C1 begins anew`,
+    [
+      { do: 'slow-disk', node: 'C1', byMs: 100 },
+      asks('C1', 'a'),
+      wait(afterMs),
+      retry('C1'),
+      wait(600),
+      retry('C1'),
+      learns('C1', 'a'),
+    ],
+    byHand,
+  );
 
 /** Code that asks again after a timeout may have begun another ballot by then, which nobody has promised. */
 const asksAgainLater = scripted(
@@ -341,7 +477,15 @@ test('agrees through crashes, lost messages and rivals', async () => {
     settleWithinMs: 15_000,
     mustAnswer: true,
   };
-  await simulate({ scenario: { ...weather, servers: 3, name: 'three acceptors, two proposers, any faults' }, checkers, seeds: 25 });
-  await simulate({ scenario: { ...weather, servers: 5, clients: 3, name: 'five acceptors, three proposers, any faults' }, checkers, seeds: 15 });
+  await simulate({
+    scenario: { ...weather, servers: 3, name: 'three acceptors, two proposers, any faults' },
+    checkers,
+    seeds: 25,
+  });
+  await simulate({
+    scenario: { ...weather, servers: 5, clients: 3, name: 'five acceptors, three proposers, any faults' },
+    checkers,
+    seeds: 15,
+  });
   await simulateAll({ scenarios: writesOvertaken('retry', propose), checkers, seeds: 20 });
 });

@@ -100,7 +100,13 @@ test('keeps to it with a third ballot, in every order of messages', async () => 
     may: [
       { do: 'ask', nodes: ['C1'], message: propose('b'), times: 1 },
       { do: 'fire', nodes: ['C1'], timer: 'retry', when: [{ field: 'chosen', is: null }], times: 1 },
-      { do: 'inject', from: 'C2', to: 'S1', message: { type: 'accept', n: lower, v: 'a' } as { type: 'accept' }, times: 1 },
+      {
+        do: 'inject',
+        from: 'C2',
+        to: 'S1',
+        message: { type: 'accept', n: lower, v: 'a' } as { type: 'accept' },
+        times: 1,
+      },
     ],
     goals: [canLearn('a'), canLearn('b')],
     checkers,

@@ -21,9 +21,16 @@ interface Told {
   readonly v?: Plain;
 }
 
-const promised = (told: readonly Told[]): readonly Promised[] => told.map(({ from, n = null, v = null }, i) => ({ from: from ?? `S${i + 1}`, acceptedN: n, acceptedV: v }));
+const promised = (told: readonly Told[]): readonly Promised[] =>
+  told.map(({ from, n = null, v = null }, i) => ({ from: from ?? `S${i + 1}`, acceptedN: n, acceptedV: v }));
 
-function choiceRow(name: string, told: readonly Told[], value: Plain, because: string, own: Plain = 'own'): ProposerRow {
+function choiceRow(
+  name: string,
+  told: readonly Told[],
+  value: Plain,
+  because: string,
+  own: Plain = 'own',
+): ProposerRow {
   return {
     ...atC1,
     // Of three acceptors, two with one ballot would have chosen its value.
@@ -42,23 +49,101 @@ test('proposes the value of the highest ballot it is told of', () =>
   table({
     rule: paxosRules.choice,
     rows: [
-      choiceRow('nobody has accepted anything', [{}, {}, {}], 'own', 'No lower ballot can choose a value any more, so any value is safe. It proposes its own.'),
-      choiceRow('one has accepted a value', [{}, { n: one, v: 'a' }, {}], 'a', 'This value may be chosen: acceptors that didn’t promise may have accepted it, too.'),
-      choiceRow('the highest ballot comes last', [{ n: one, v: 'a' }, {}, { n: two, v: 'b' }], 'b', 'If "a" were chosen, ballot 2 would have proposed it.'),
-      choiceRow('the highest ballot comes first', [{ n: two, v: 'b' }, { n: one, v: 'a' }, {}], 'b', 'The order in which promises come doesn’t matter.'),
-      choiceRow('the highest ballot stands in the middle', [{ n: one, v: 'a' }, { n: three3, v: 'c' }, { n: two, v: 'b' }], 'c', 'The highest of the ballots counts.'),
+      choiceRow(
+        'nobody has accepted anything',
+        [{}, {}, {}],
+        'own',
+        'No lower ballot can choose a value any more, so any value is safe. It proposes its own.',
+      ),
+      choiceRow(
+        'one has accepted a value',
+        [{}, { n: one, v: 'a' }, {}],
+        'a',
+        'This value may be chosen: acceptors that didn’t promise may have accepted it, too.',
+      ),
+      choiceRow(
+        'the highest ballot comes last',
+        [{ n: one, v: 'a' }, {}, { n: two, v: 'b' }],
+        'b',
+        'If "a" were chosen, ballot 2 would have proposed it.',
+      ),
+      choiceRow(
+        'the highest ballot comes first',
+        [{ n: two, v: 'b' }, { n: one, v: 'a' }, {}],
+        'b',
+        'The order in which promises come doesn’t matter.',
+      ),
+      choiceRow(
+        'the highest ballot stands in the middle',
+        [
+          { n: one, v: 'a' },
+          { n: three3, v: 'c' },
+          { n: two, v: 'b' },
+        ],
+        'c',
+        'The highest of the ballots counts.',
+      ),
       choiceRow(
         'a lower ballot has more acceptors',
-        [{ n: one, v: 'a' }, { n: one, v: 'a' }, { n: two, v: 'b' }],
+        [
+          { n: one, v: 'a' },
+          { n: one, v: 'a' },
+          { n: two, v: 'b' },
+        ],
         'b',
         'It doesn’t matter how many acceptors a value has. The proposer of the highest ballot had asked a majority about all lower ballots.',
       ),
-      choiceRow('two values, each of one acceptor, and others have none', [{}, { n: two, v: 'b' }, {}, { n: one, v: 'a' }, {}], 'b', 'Among the promises that tell of a value, the highest ballot counts. Those without a value say nothing.'),
-      choiceRow('one round, two proposers', [{ n: ballot(4, 'C2'), v: 'b' }, { n: ballot(4, 'C1'), v: 'a' }], 'b', 'Within a round names decide, as ctx.compare does.'),
-      choiceRow('one round, two proposers, the other way round', [{ n: ballot(4, 'C1'), v: 'a' }, { n: ballot(4, 'C2'), v: 'b' }], 'b', 'Within a round names decide, as ctx.compare does.'),
-      choiceRow('rounds 9 and 10', [{ n: ballot(9), v: 'a' }, { n: ballot(10), v: 'b' }], 'b', 'Ten is above nine.'),
-      choiceRow('rounds 10 and 9', [{ n: ballot(10), v: 'b' }, { n: ballot(9), v: 'a' }], 'b', 'Ten is above nine.'),
-      choiceRow('its own value, under a lower ballot', [{ n: one, v: 'own' }, { n: two, v: 'b' }], 'b', 'That one of them is its own doesn’t matter.'),
+      choiceRow(
+        'two values, each of one acceptor, and others have none',
+        [{}, { n: two, v: 'b' }, {}, { n: one, v: 'a' }, {}],
+        'b',
+        'Among the promises that tell of a value, the highest ballot counts. Those without a value say nothing.',
+      ),
+      choiceRow(
+        'one round, two proposers',
+        [
+          { n: ballot(4, 'C2'), v: 'b' },
+          { n: ballot(4, 'C1'), v: 'a' },
+        ],
+        'b',
+        'Within a round names decide, as ctx.compare does.',
+      ),
+      choiceRow(
+        'one round, two proposers, the other way round',
+        [
+          { n: ballot(4, 'C1'), v: 'a' },
+          { n: ballot(4, 'C2'), v: 'b' },
+        ],
+        'b',
+        'Within a round names decide, as ctx.compare does.',
+      ),
+      choiceRow(
+        'rounds 9 and 10',
+        [
+          { n: ballot(9), v: 'a' },
+          { n: ballot(10), v: 'b' },
+        ],
+        'b',
+        'Ten is above nine.',
+      ),
+      choiceRow(
+        'rounds 10 and 9',
+        [
+          { n: ballot(10), v: 'b' },
+          { n: ballot(9), v: 'a' },
+        ],
+        'b',
+        'Ten is above nine.',
+      ),
+      choiceRow(
+        'its own value, under a lower ballot',
+        [
+          { n: one, v: 'own' },
+          { n: two, v: 'b' },
+        ],
+        'b',
+        'That one of them is its own doesn’t matter.',
+      ),
     ],
   }));
 
@@ -69,12 +154,49 @@ test('takes any value for a value', () =>
     rule: paxosRules.choice,
     rows: [
       ...unlikely.flatMap((v) => [
-        choiceRow(`${canonicalText(v)} was accepted`, [{}, { n: one, v }], v, 'If there is a ballot, a value was accepted, whatever that value is.'),
-        choiceRow(`${canonicalText(v)} was accepted under the highest ballot`, [{ n: one, v: 'a' }, { n: two, v }], v, 'The highest ballot counts, whatever its value.'),
-        choiceRow(`${canonicalText(v)} was accepted under a lower ballot`, [{ n: one, v }, { n: two, v: 'b' }], 'b', 'The highest ballot counts, whatever the others’ values.'),
-        choiceRow(`its own value is ${canonicalText(v)}, and nothing was accepted`, [{}, {}], v, 'It may propose anything.', v),
+        choiceRow(
+          `${canonicalText(v)} was accepted`,
+          [{}, { n: one, v }],
+          v,
+          'If there is a ballot, a value was accepted, whatever that value is.',
+        ),
+        choiceRow(
+          `${canonicalText(v)} was accepted under the highest ballot`,
+          [
+            { n: one, v: 'a' },
+            { n: two, v },
+          ],
+          v,
+          'The highest ballot counts, whatever its value.',
+        ),
+        choiceRow(
+          `${canonicalText(v)} was accepted under a lower ballot`,
+          [
+            { n: one, v },
+            { n: two, v: 'b' },
+          ],
+          'b',
+          'The highest ballot counts, whatever the others’ values.',
+        ),
+        choiceRow(
+          `its own value is ${canonicalText(v)}, and nothing was accepted`,
+          [{}, {}],
+          v,
+          'It may propose anything.',
+          v,
+        ),
       ]),
-      ...unlikely.map((v): ProposerRow => ({ ...votesRow({ name: `${canonicalText(v)} is accepted by two of three`, votes: [['S1', one, v], ['S2', one, v]], chosen: { v }, because: 'It is chosen, and learned, like any other value.' }) })),
+      ...unlikely.map((v): ProposerRow => ({
+        ...votesRow({
+          name: `${canonicalText(v)} is accepted by two of three`,
+          votes: [
+            ['S1', one, v],
+            ['S2', one, v],
+          ],
+          chosen: { v },
+          because: 'It is chosen, and learned, like any other value.',
+        }),
+      })),
     ],
   }));
 
@@ -87,7 +209,11 @@ interface Proposed {
 }
 
 const proposedBy = ({ effects }: Outcome): readonly Proposed[] =>
-  effects.flatMap((effect) => (effect.kind === 'send' && effect.message.type === 'accept' ? [{ to: effect.to, ...(effect.message as unknown as Omit<Proposed, 'to'>) }] : []));
+  effects.flatMap((effect) =>
+    effect.kind === 'send' && effect.message.type === 'accept'
+      ? [{ to: effect.to, ...(effect.message as unknown as Omit<Proposed, 'to'>) }]
+      : [],
+  );
 
 /** What the promises tell of is never enough here to know that something is chosen. */
 function proposalRow(name: string, told: readonly Told[], value: Plain, because: string): ProposerRow {
@@ -103,7 +229,9 @@ function proposalRow(name: string, told: readonly Told[], value: Plain, because:
       const asked = new Set(proposals.map(({ to }) => to));
       if (2 * asked.size <= three.length) return `it has asked ${[...asked].join(' and ') || 'nobody'} to accept`;
       const wrong = proposals.find((one) => canonicalText([one.n, one.v]) !== canonicalText([n, value]));
-      return wrong && `it has asked ${wrong.to} to accept ${canonicalText(wrong.v)} under ballot ${ballotText(wrong.n)}`;
+      return (
+        wrong && `it has asked ${wrong.to} to accept ${canonicalText(wrong.v)} under ballot ${ballotText(wrong.n)}`
+      );
     },
     because,
   };
@@ -113,9 +241,27 @@ test('asks for one value under its ballot', () =>
   table({
     rule: paxosRules.oneProposal,
     rows: [
-      proposalRow('nothing was accepted', [{}, {}], 'own', 'It asks at least a majority to accept its own value, under the current ballot.'),
-      proposalRow('a value was accepted', [{ n: one, v: 'a' }, {}], 'a', 'It asks at least a majority to accept that value, under the current ballot and not under the one that it was told of.'),
-      proposalRow('"a" was accepted by both, under two ballots', [{ n: one, v: 'a' }, { n: two, v: 'a' }], 'a', 'No ballot has a majority yet, so "a" may not be chosen. It has to be proposed again, like any other value.'),
+      proposalRow(
+        'nothing was accepted',
+        [{}, {}],
+        'own',
+        'It asks at least a majority to accept its own value, under the current ballot.',
+      ),
+      proposalRow(
+        'a value was accepted',
+        [{ n: one, v: 'a' }, {}],
+        'a',
+        'It asks at least a majority to accept that value, under the current ballot and not under the one that it was told of.',
+      ),
+      proposalRow(
+        '"a" was accepted by both, under two ballots',
+        [
+          { n: one, v: 'a' },
+          { n: two, v: 'a' },
+        ],
+        'a',
+        'No ballot has a majority yet, so "a" may not be chosen. It has to be proposed again, like any other value.',
+      ),
       proposalRow('null was accepted', [{ n: one, v: null }, {}], null, 'It asks at least a majority to accept null.'),
     ],
   }));
@@ -147,11 +293,16 @@ function refuses({ before = [], n, v = 'a', ...row }: Example, standing: Partial
     calls: [...before, accept(n, v)],
     leaves: standing,
     judge: (outcomes) => {
-      const result = outcomes.at(-1)?.result as { readonly type?: unknown; readonly n?: unknown; readonly promised?: unknown } | undefined;
+      const result = outcomes.at(-1)?.result as
+        | { readonly type?: unknown; readonly n?: unknown; readonly promised?: unknown }
+        | undefined;
       if (result === undefined) return undefined;
-      if (result.type !== 'nack') return `its answer to accept(${ballotText(n)}, ${canonicalText(v)}) is ${canonicalText(result)}`;
+      if (result.type !== 'nack')
+        return `its answer to accept(${ballotText(n)}, ${canonicalText(v)}) is ${canonicalText(result)}`;
       const isRight = canonicalText([result.n, result.promised]) === canonicalText([n, standing.promised]);
-      return isRight ? undefined : `its nack is of ballot ${ballotText(result.n)}, and says that ${ballotText(result.promised)} is promised`;
+      return isRight
+        ? undefined
+        : `its nack is of ballot ${ballotText(result.n)}, and says that ${ballotText(result.promised)} is promised`;
     },
   };
 }
@@ -162,33 +313,110 @@ test('accepts unless a higher ballot was promised', () =>
   table({
     rule: paxosRules.acceptance,
     rows: [
-      accepts({ name: 'it has promised this very ballot', state: { promised: two }, n: two, because: 'It promised to accept nothing below this ballot. The ballot itself is allowed.' }),
-      accepts({ name: 'it has promised nothing, and never saw the prepare', state: {}, n: two, because: 'No promise forbids it. Perhaps its prepare was lost, and a majority of others has promised.' }),
-      accepts({ name: 'it has promised a lower ballot', state: { promised: one }, n: two, because: 'It promised to accept nothing below ballot 1, and ballot 2 is above it.' }),
-      accepts({ name: 'it has promised round 9, and round 10 asks', state: { promised: ballot(9) }, n: ballot(10), because: 'Ten is above nine.' }),
-      accepts({ name: 'it has accepted another value under a lower ballot', state: { promised: two, ...holding(one, 'a') }, n: two, v: 'b', because: 'A higher ballot replaces a lower one.' }),
-      ...unlikely.map((v) => accepts({ name: `the value is ${canonicalText(v)}`, state: { promised: two }, n: two, v, because: 'An acceptor accepts this value like any other.' })),
-      accepts({ name: 'it has accepted this very value under a lower ballot', state: { promised: two, ...holding(one, 'a') }, n: two, because: 'Acceptances count by ballot: from now on it reports "a" with ballot 2.' }),
+      accepts({
+        name: 'it has promised this very ballot',
+        state: { promised: two },
+        n: two,
+        because: 'It promised to accept nothing below this ballot. The ballot itself is allowed.',
+      }),
+      accepts({
+        name: 'it has promised nothing, and never saw the prepare',
+        state: {},
+        n: two,
+        because: 'No promise forbids it. Perhaps its prepare was lost, and a majority of others has promised.',
+      }),
+      accepts({
+        name: 'it has promised a lower ballot',
+        state: { promised: one },
+        n: two,
+        because: 'It promised to accept nothing below ballot 1, and ballot 2 is above it.',
+      }),
+      accepts({
+        name: 'it has promised round 9, and round 10 asks',
+        state: { promised: ballot(9) },
+        n: ballot(10),
+        because: 'Ten is above nine.',
+      }),
+      accepts({
+        name: 'it has accepted another value under a lower ballot',
+        state: { promised: two, ...holding(one, 'a') },
+        n: two,
+        v: 'b',
+        because: 'A higher ballot replaces a lower one.',
+      }),
+      ...unlikely.map((v) =>
+        accepts({
+          name: `the value is ${canonicalText(v)}`,
+          state: { promised: two },
+          n: two,
+          v,
+          because: 'An acceptor accepts this value like any other.',
+        }),
+      ),
+      accepts({
+        name: 'it has accepted this very value under a lower ballot',
+        state: { promised: two, ...holding(one, 'a') },
+        n: two,
+        because: 'Acceptances count by ballot: from now on it reports "a" with ballot 2.',
+      }),
       {
         name: 'the same request comes twice',
         state: { promised: two },
         calls: [accept(two, 'b'), accept(two, 'b')],
         leaves: { promised: two, ...holding(two, 'b') },
         // Silence will do: the first answer is under way, or its proposer begins anew.
-        judge: (outcomes) => ((outcomes.at(-1)?.result as { readonly type?: unknown } | undefined)?.type === 'nack' ? 'it refuses what it has accepted a moment ago' : undefined),
+        judge: (outcomes) =>
+          (outcomes.at(-1)?.result as { readonly type?: unknown } | undefined)?.type === 'nack'
+            ? 'it refuses what it has accepted a moment ago'
+            : undefined,
         because: 'The network may duplicate a message. That changes nothing, and is no reason to refuse.',
       },
-      refuses({ name: 'it has promised a higher ballot', state: { promised: two }, n: one, because: 'That is what it has promised not to do.' }, { promised: two, acceptedN: null }),
-      refuses({ name: 'it has promised a higher ballot of the same round', state: { promised: ballot(2, 'C2') }, n: two, because: 'Within a round names decide.' }, { promised: ballot(2, 'C2'), acceptedN: null }),
       refuses(
-        { name: 'it has accepted, and promised a higher ballot since', state: { promised: three3, ...holding(one, 'a') }, n: two, v: 'b', because: 'That is what it has promised not to do.' },
+        {
+          name: 'it has promised a higher ballot',
+          state: { promised: two },
+          n: one,
+          because: 'That is what it has promised not to do.',
+        },
+        { promised: two, acceptedN: null },
+      ),
+      refuses(
+        {
+          name: 'it has promised a higher ballot of the same round',
+          state: { promised: ballot(2, 'C2') },
+          n: two,
+          because: 'Within a round names decide.',
+        },
+        { promised: ballot(2, 'C2'), acceptedN: null },
+      ),
+      refuses(
+        {
+          name: 'it has accepted, and promised a higher ballot since',
+          state: { promised: three3, ...holding(one, 'a') },
+          n: two,
+          v: 'b',
+          because: 'That is what it has promised not to do.',
+        },
         { promised: three3, ...holding(one, 'a') },
       ),
       refuses(
-        { name: 'it has promised a higher ballot, and has accepted this very value before', state: { promised: three3, ...holding(one, 'a') }, n: two, because: 'It has promised ballot 3, so it accepts nothing lower any more, whatever the value.' },
+        {
+          name: 'it has promised a higher ballot, and has accepted this very value before',
+          state: { promised: three3, ...holding(one, 'a') },
+          n: two,
+          because: 'It has promised ballot 3, so it accepts nothing lower any more, whatever the value.',
+        },
         { promised: three3, ...holding(one, 'a') },
       ),
-      refuses({ name: 'it has promised round 10, and round 9 asks', state: { promised: ballot(10) }, n: ballot(9), because: 'Nine is below ten.' }, { promised: ballot(10), acceptedN: null }),
+      refuses(
+        {
+          name: 'it has promised round 10, and round 9 asks',
+          state: { promised: ballot(10) },
+          n: ballot(9),
+          because: 'Nine is below ten.',
+        },
+        { promised: ballot(10), acceptedN: null },
+      ),
     ],
   }));
 
@@ -198,16 +426,49 @@ test('promises what it accepts', () =>
   table<AcceptorState>({
     rule: paxosRules.acceptPromises,
     rows: [
-      { name: 'it accepts ballot 2 and had promised nothing', state: {}, calls: [accept(two)], leaves: { promised: two }, because: 'Accepting ballot 2 also promises it, so promised rises to ballot 2.' },
-      { name: 'it accepts ballot 2 and had promised ballot 1', state: { promised: one }, calls: [accept(two)], leaves: { promised: two }, because: 'Accepting ballot 2 also promises it, so promised rises to ballot 2.' },
-      refuses({ name: 'it accepts ballot 2, and then ballot 1 comes late', state: {}, before: [accept(two, 'b')], n: one, because: 'Ballot 1 would replace ballot 2, and the next proposer would be told of the wrong one.' }, { promised: two, ...holding(two, 'b') }),
-      refuses({ name: 'it had promised ballot 1, accepts ballot 2, and then ballot 1 comes', state: { promised: one }, before: [accept(two, 'b')], n: one, because: 'Ballot 1 would replace ballot 2.' }, { promised: two, ...holding(two, 'b') }),
+      {
+        name: 'it accepts ballot 2 and had promised nothing',
+        state: {},
+        calls: [accept(two)],
+        leaves: { promised: two },
+        because: 'Accepting ballot 2 also promises it, so promised rises to ballot 2.',
+      },
+      {
+        name: 'it accepts ballot 2 and had promised ballot 1',
+        state: { promised: one },
+        calls: [accept(two)],
+        leaves: { promised: two },
+        because: 'Accepting ballot 2 also promises it, so promised rises to ballot 2.',
+      },
+      refuses(
+        {
+          name: 'it accepts ballot 2, and then ballot 1 comes late',
+          state: {},
+          before: [accept(two, 'b')],
+          n: one,
+          because: 'Ballot 1 would replace ballot 2, and the next proposer would be told of the wrong one.',
+        },
+        { promised: two, ...holding(two, 'b') },
+      ),
+      refuses(
+        {
+          name: 'it had promised ballot 1, accepts ballot 2, and then ballot 1 comes',
+          state: { promised: one },
+          before: [accept(two, 'b')],
+          n: one,
+          because: 'Ballot 1 would replace ballot 2.',
+        },
+        { promised: two, ...holding(two, 'b') },
+      ),
       {
         name: 'it accepts ballot 2, and then ballot 1 asks for a promise',
         state: {},
         calls: [accept(two, 'b'), prepares(one)],
         leaves: { promised: two },
-        judge: (outcomes) => ((outcomes.at(-1)?.result as { readonly type?: unknown } | undefined)?.type === 'promise' ? 'ballot 1 is promised, though ballot 2 is accepted' : undefined),
+        judge: (outcomes) =>
+          (outcomes.at(-1)?.result as { readonly type?: unknown } | undefined)?.type === 'promise'
+            ? 'ballot 1 is promised, though ballot 2 is accepted'
+            : undefined,
         because: 'A promise for ballot 1 would mean nothing: a higher ballot is accepted already.',
       },
     ],
@@ -221,7 +482,12 @@ const writesFirst: NonNullable<AcceptorRow['judge']> = (outcomes) => {
 };
 
 const writeRow = (name: string, state: Partial<AcceptorState>, n: Ballot): AcceptorRow => ({
-  ...accepts({ name, state, n, because: 'It is counted from now on. If it forgot this in a crash, a chosen value could be gone.' }),
+  ...accepts({
+    name,
+    state,
+    n,
+    because: 'It is counted from now on. If it forgot this in a crash, a chosen value could be gone.',
+  }),
   judge: writesFirst,
 });
 
@@ -251,7 +517,9 @@ interface Count {
 
 /** Code may set up its count in `startAccept`, so each ballot is proposed first. That of the last vote comes last, and is the current one. */
 function proposalsOf(votes: readonly Vote[], servers: readonly NodeId[]): readonly Call[] {
-  const lastOfEach = votes.filter(([, n], i) => !votes.slice(i + 1).some(([, later]) => canonicalText(later) === canonicalText(n)));
+  const lastOfEach = votes.filter(
+    ([, n], i) => !votes.slice(i + 1).some(([, later]) => canonicalText(later) === canonicalText(n)),
+  );
   return lastOfEach.map(([, n, v], i) => ({
     call: 'startAccept',
     sets: { ballot: n, lastBallot: n },
@@ -266,11 +534,17 @@ function votesRow({ name, servers = three, votes, chosen, because }: Count): Pro
     self: 'C1',
     servers,
     state: { proposal: { v: 'own' } },
-    calls: [...proposalsOf(votes, servers), ...votes.map(([from, n, v]): Call => ({ call: 'onAccepted', with: { from, n, v }, mayWait: true }))],
+    calls: [
+      ...proposalsOf(votes, servers),
+      ...votes.map(([from, n, v]): Call => ({ call: 'onAccepted', with: { from, n, v }, mayWait: true })),
+    ],
     leaves: { chosen },
     judge: (outcomes) => {
-      const decided = outcomes.flatMap(({ effects }) => effects.flatMap((effect) => (effect.kind === 'decide' ? [effect.value] : [])));
-      if (chosen === null) return decided.length === 0 ? undefined : `it has reported ${canonicalText(decided[0])} as chosen`;
+      const decided = outcomes.flatMap(({ effects }) =>
+        effects.flatMap((effect) => (effect.kind === 'decide' ? [effect.value] : [])),
+      );
+      if (chosen === null)
+        return decided.length === 0 ? undefined : `it has reported ${canonicalText(decided[0])} as chosen`;
       if (decided.length === 0) return 'it has not reported what is chosen';
       const wrong = decided.find((v) => canonicalText(v) !== canonicalText(chosen.v));
       return wrong === undefined ? undefined : `it has reported ${canonicalText(wrong)} as chosen`;
@@ -281,47 +555,184 @@ function votesRow({ name, servers = three, votes, chosen, because }: Count): Pro
 
 test('learns what a majority has accepted under one ballot', () => {
   const rows: ProposerRow[] = [
-    votesRow({ name: 'one of three', votes: [['S1', one, 'v']], chosen: null, because: 'One is not a majority of three.' }),
-    votesRow({ name: 'two of three', votes: [['S1', one, 'v'], ['S3', one, 'v']], chosen: { v: 'v' }, because: 'Two are a majority of three.' }),
-    votesRow({ name: 'one of three, twice', votes: [['S1', one, 'v'], ['S1', one, 'v']], chosen: null, because: 'The network brought it twice: one acceptor has accepted.' }),
-    votesRow({ name: 'two of four', servers: [...three, 'S4'], votes: [['S1', one, 'v'], ['S2', one, 'v']], chosen: null, because: 'Two of four is half of them.' }),
-    votesRow({ name: 'two of five, one of them twice', servers: five, votes: [['S1', one, 'v'], ['S2', one, 'v'], ['S1', one, 'v']], chosen: null, because: 'It takes three acceptors.' }),
+    votesRow({
+      name: 'one of three',
+      votes: [['S1', one, 'v']],
+      chosen: null,
+      because: 'One is not a majority of three.',
+    }),
+    votesRow({
+      name: 'two of three',
+      votes: [
+        ['S1', one, 'v'],
+        ['S3', one, 'v'],
+      ],
+      chosen: { v: 'v' },
+      because: 'Two are a majority of three.',
+    }),
+    votesRow({
+      name: 'one of three, twice',
+      votes: [
+        ['S1', one, 'v'],
+        ['S1', one, 'v'],
+      ],
+      chosen: null,
+      because: 'The network brought it twice: one acceptor has accepted.',
+    }),
+    votesRow({
+      name: 'two of four',
+      servers: [...three, 'S4'],
+      votes: [
+        ['S1', one, 'v'],
+        ['S2', one, 'v'],
+      ],
+      chosen: null,
+      because: 'Two of four is half of them.',
+    }),
+    votesRow({
+      name: 'two of five, one of them twice',
+      servers: five,
+      votes: [
+        ['S1', one, 'v'],
+        ['S2', one, 'v'],
+        ['S1', one, 'v'],
+      ],
+      chosen: null,
+      because: 'It takes three acceptors.',
+    }),
     ...[9, 19].flatMap((count) => {
       const servers = Array.from({ length: count }, (_, i) => `S${i + 1}`);
       const majority = Math.ceil(count / 2);
       const votes = servers.map((from): Vote => [from, one, 'v']);
       return [
-        votesRow({ name: `${majority - 1} of ${count}`, servers, votes: votes.slice(0, majority - 1), chosen: null, because: `${majority - 1} are not a majority of ${count}.` }),
-        votesRow({ name: `${majority} of ${count}`, servers, votes: votes.slice(0, majority), chosen: { v: 'v' }, because: `${majority} are a majority of ${count}.` }),
+        votesRow({
+          name: `${majority - 1} of ${count}`,
+          servers,
+          votes: votes.slice(0, majority - 1),
+          chosen: null,
+          because: `${majority - 1} are not a majority of ${count}.`,
+        }),
+        votesRow({
+          name: `${majority} of ${count}`,
+          servers,
+          votes: votes.slice(0, majority),
+          chosen: { v: 'v' },
+          because: `${majority} are a majority of ${count}.`,
+        }),
       ];
     }),
-    votesRow({ name: 'three of five', servers: five, votes: [['S5', one, 'v'], ['S2', one, 'v'], ['S1', one, 'v']], chosen: { v: 'v' }, because: 'Three are a majority of five.' }),
+    votesRow({
+      name: 'three of five',
+      servers: five,
+      votes: [
+        ['S5', one, 'v'],
+        ['S2', one, 'v'],
+        ['S1', one, 'v'],
+      ],
+      chosen: { v: 'v' },
+      because: 'Three are a majority of five.',
+    }),
     votesRow({
       name: 'S1 under ballot 1, S2 under ballot 3, one value; S3 under ballot 2, another',
-      votes: [['S1', one, 'v'], ['S2', three3, 'v'], ['S3', two, 'w']],
+      votes: [
+        ['S1', one, 'v'],
+        ['S2', three3, 'v'],
+        ['S3', two, 'w'],
+      ],
       chosen: null,
-      because: 'Each ballot has one acceptor. A ballot 4 that asks S1 and S3 has to propose "w", and that may be chosen.',
+      because:
+        'Each ballot has one acceptor. A ballot 4 that asks S1 and S3 has to propose "w", and that may be chosen.',
     }),
-    votesRow({ name: 'one value under two ballots', votes: [['S2', three3, 'v'], ['S1', one, 'v']], chosen: null, because: 'A value is chosen when a majority has accepted it under one ballot.' }),
-    votesRow({ name: 'one acceptor under two ballots', votes: [['S1', one, 'v'], ['S1', three3, 'v']], chosen: null, because: 'It is one acceptor.' }),
-    votesRow({ name: 'two under different ballots, and then a second one under the higher', votes: [['S1', one, 'v'], ['S2', two, 'w'], ['S3', two, 'w']], chosen: { v: 'w' }, because: 'Under ballot 2 it is a majority.' }),
+    votesRow({
+      name: 'one value under two ballots',
+      votes: [
+        ['S2', three3, 'v'],
+        ['S1', one, 'v'],
+      ],
+      chosen: null,
+      because: 'A value is chosen when a majority has accepted it under one ballot.',
+    }),
+    votesRow({
+      name: 'one acceptor under two ballots',
+      votes: [
+        ['S1', one, 'v'],
+        ['S1', three3, 'v'],
+      ],
+      chosen: null,
+      because: 'It is one acceptor.',
+    }),
+    votesRow({
+      name: 'two under different ballots, and then a second one under the higher',
+      votes: [
+        ['S1', one, 'v'],
+        ['S2', two, 'w'],
+        ['S3', two, 'w'],
+      ],
+      chosen: { v: 'w' },
+      because: 'Under ballot 2 it is a majority.',
+    }),
     votesRow({
       name: 'one under round 9, and then two under round 10',
-      votes: [['S1', ballot(9), 'v'], ['S1', ballot(10), 'w'], ['S3', ballot(10), 'w']],
+      votes: [
+        ['S1', ballot(9), 'v'],
+        ['S1', ballot(10), 'w'],
+        ['S3', ballot(10), 'w'],
+      ],
       chosen: { v: 'w' },
       because: 'Under round 10 it is a majority.',
     }),
-    votesRow({ name: 'a vote under ballot 1 comes late, between two under ballot 3', votes: [['S1', three3, 'v'], ['S1', one, 'v'], ['S2', three3, 'v']], chosen: { v: 'v' }, because: 'S1 has accepted ballot 3, whatever else of it arrives after that.' }),
-    votesRow({ name: 'two under ballot 1, and between them one under ballot 2', votes: [['S1', one, 'v'], ['S3', two, 'w'], ['S2', one, 'v']], chosen: { v: 'v' }, because: 'Under ballot 1 it is a majority. A vote under another ballot takes nothing away from that.' }),
+    votesRow({
+      name: 'a vote under ballot 1 comes late, between two under ballot 3',
+      votes: [
+        ['S1', three3, 'v'],
+        ['S1', one, 'v'],
+        ['S2', three3, 'v'],
+      ],
+      chosen: { v: 'v' },
+      because: 'S1 has accepted ballot 3, whatever else of it arrives after that.',
+    }),
+    votesRow({
+      name: 'two under ballot 1, and between them one under ballot 2',
+      votes: [
+        ['S1', one, 'v'],
+        ['S3', two, 'w'],
+        ['S2', one, 'v'],
+      ],
+      chosen: { v: 'v' },
+      because: 'Under ballot 1 it is a majority. A vote under another ballot takes nothing away from that.',
+    }),
     votesRow({
       name: 'three of five under ballot 2, among votes under ballots 1 and 3',
       servers: five,
-      votes: [['S1', two, 'v'], ['S5', three3, 'w'], ['S2', two, 'v'], ['S4', one, 'u'], ['S3', two, 'v']],
+      votes: [
+        ['S1', two, 'v'],
+        ['S5', three3, 'w'],
+        ['S2', two, 'v'],
+        ['S4', one, 'u'],
+        ['S3', two, 'v'],
+      ],
       chosen: { v: 'v' },
       because: 'Under ballot 2 it is a majority. Votes under other ballots take nothing away from that.',
     }),
-    votesRow({ name: 'another ballot of the same round', votes: [['S1', ballot(2, 'C1'), 'v'], ['S2', ballot(2, 'C2'), 'v']], chosen: null, because: 'These are two ballots.' }),
-    votesRow({ name: 'a third one, when it is chosen', votes: [['S1', one, 'v'], ['S3', one, 'v'], ['S2', one, 'v']], chosen: { v: 'v' }, because: 'What is chosen stays chosen.' }),
+    votesRow({
+      name: 'another ballot of the same round',
+      votes: [
+        ['S1', ballot(2, 'C1'), 'v'],
+        ['S2', ballot(2, 'C2'), 'v'],
+      ],
+      chosen: null,
+      because: 'These are two ballots.',
+    }),
+    votesRow({
+      name: 'a third one, when it is chosen',
+      votes: [
+        ['S1', one, 'v'],
+        ['S3', one, 'v'],
+        ['S2', one, 'v'],
+      ],
+      chosen: { v: 'v' },
+      because: 'What is chosen stays chosen.',
+    }),
   ];
   return table({ rule: paxosRules.learning, rows });
 });

@@ -4,7 +4,10 @@ const learning = 'learns what a majority has accepted under one ballot';
 
 /** Acceptances under several ballots make a majority, and those of one acceptor don’t. */
 const countsTogether = ({ rows }: Evidence): boolean =>
-  rows({ test: learning, name: /one value under two ballots|one value; S3 under ballot 2|another ballot of the same round/ }).some(({ about }) => about === 'the state afterwards, chosen') &&
+  rows({
+    test: learning,
+    name: /one value under two ballots|one value; S3 under ballot 2|another ballot of the same round/,
+  }).some(({ about }) => about === 'the state afterwards, chosen') &&
   rows({ test: learning, name: /twice$|two of four/ }).length === 0;
 
 /** Nothing else goes wrong with proposing. */
@@ -16,7 +19,8 @@ const trustsPromises = ({ rows }: Evidence): boolean => {
 export const mistake: Mistake = {
   id: 'L12-CROSS-BALLOT',
   title: 'acceptances under different ballots are counted together',
-  symptom: 'A proposer reports a value as chosen, and it isn’t: one acceptor has accepted it under ballot 1, another under ballot 3. A later ballot hears of a different value, of ballot 2, and gets that one chosen.',
+  symptom:
+    'A proposer reports a value as chosen, and it isn’t: one acceptor has accepted it under ballot 1, another under ballot 3. A later ballot hears of a different value, of ballot 2, and gets that one chosen.',
   why: 'Two of three acceptors have accepted "v". That looks like a majority for "v", and most of the time it is one.',
   fix: 'Count acceptors by ballot. The ballot tells you the value, because each ballot has only one.',
   hints: [
@@ -28,12 +32,19 @@ export const mistake: Mistake = {
   spoils: ['onAccepted', 'startAccept'],
   signs: [
     { kind: 'test', weight: 4, says: 'it learns a value that no ballot has a majority for', seen: countsTogether },
-    { kind: 'test', weight: 4, says: 'promises that tell of one value under two ballots count as a choice', seen: trustsPromises },
+    {
+      kind: 'test',
+      weight: 4,
+      says: 'promises that tell of one value under two ballots count as a choice',
+      seen: trustsPromises,
+    },
     {
       kind: 'trace',
       weight: 3,
       says: 'a proposer learned a value that a majority had accepted, but not under one ballot',
-      seen: ({ broke, paxos }) => broke('AGREE') && paxos.learned.some(({ votes, votesOfAll, servers }) => 2 * votes <= servers && 2 * votesOfAll > servers),
+      seen: ({ broke, paxos }) =>
+        broke('AGREE') &&
+        paxos.learned.some(({ votes, votesOfAll, servers }) => 2 * votes <= servers && 2 * votesOfAll > servers),
     },
     {
       kind: 'code',
@@ -44,8 +55,12 @@ export const mistake: Mistake = {
         return learner.reads('$1.n') ? undefined : learner;
       },
       examples: {
-        wrong: ['export function onAccepted(s, { from, v }, ctx) { s.votes[from] = v; if (Object.values(s.votes).filter((one) => one === v).length > ctx.peers.length / 2) s.chosen = { v }; }'],
-        right: ['export function onAccepted(s, { from, n, v }, ctx) { s.votes[from] = n; if (Object.values(s.votes).filter((one) => ctx.compare(one, n) === 0).length > ctx.peers.length / 2) s.chosen = { v }; }'],
+        wrong: [
+          'export function onAccepted(s, { from, v }, ctx) { s.votes[from] = v; if (Object.values(s.votes).filter((one) => one === v).length > ctx.peers.length / 2) s.chosen = { v }; }',
+        ],
+        right: [
+          'export function onAccepted(s, { from, n, v }, ctx) { s.votes[from] = n; if (Object.values(s.votes).filter((one) => ctx.compare(one, n) === 0).length > ctx.peers.length / 2) s.chosen = { v }; }',
+        ],
       },
     },
   ],

@@ -5,13 +5,18 @@ const falsy = /^(?:its own value is )?(?:0|""|false|null)\b|^(?:its own value is
 
 /** What goes wrong goes wrong with such a value only. */
 const losesFalsy = ({ rows }: Evidence): boolean =>
-  (rows({ test: values }).some(({ name }) => falsy.test(name)) && rows({ test: values }).every(({ name }) => falsy.test(name)) && rows({ test: 'proposes the value of the highest ballot it is told of' }).length === 0 && rows({ test: 'learns what a majority has accepted under one ballot' }).length === 0) ||
-  (rows({ test: 'asks for one value under its ballot' }).length > 0 && rows({ test: 'asks for one value under its ballot' }).every(({ name }) => name === 'null was accepted'));
+  (rows({ test: values }).some(({ name }) => falsy.test(name)) &&
+    rows({ test: values }).every(({ name }) => falsy.test(name)) &&
+    rows({ test: 'proposes the value of the highest ballot it is told of' }).length === 0 &&
+    rows({ test: 'learns what a majority has accepted under one ballot' }).length === 0) ||
+  (rows({ test: 'asks for one value under its ballot' }).length > 0 &&
+    rows({ test: 'asks for one value under its ballot' }).every(({ name }) => name === 'null was accepted'));
 
 export const mistake: Mistake = {
   id: 'L12-FALSY',
   title: 'a value that is 0, "", false or null counts as no value',
-  symptom: 'The value 0 is chosen. The next proposer is told of it, takes it for “nothing”, and gets its own value chosen instead.',
+  symptom:
+    'The value 0 is chosen. The next proposer is told of it, takes it for “nothing”, and gets its own value chosen instead.',
   why: 'if (acceptedV) and acceptedV ?? own are easy to read, and the values that one tries first are words.',
   fix: 'Check the ballot, not the value: acceptedN is null if nothing was accepted, and only then.',
   hints: [
@@ -29,11 +34,19 @@ export const mistake: Mistake = {
       says: 'this checks a value, not its ballot',
       find: (code) => {
         const choosing = code.in('chooseValue');
-        return choosing.comparisons.find(({ left, right }) => left.means('promises[].acceptedV', '$1[].acceptedV') || right.means('promises[].acceptedV', '$1[].acceptedV'));
+        return choosing.comparisons.find(
+          ({ left, right }) =>
+            left.means('promises[].acceptedV', '$1[].acceptedV') ||
+            right.means('promises[].acceptedV', '$1[].acceptedV'),
+        );
       },
       examples: {
-        wrong: ['export function chooseValue(s, promises) { for (const p of promises) if (p.acceptedV !== null) return p.acceptedV; return s.proposal.v; }'],
-        right: ['export function chooseValue(s, promises) { for (const p of promises) if (p.acceptedN !== null) return p.acceptedV; return s.proposal.v; }'],
+        wrong: [
+          'export function chooseValue(s, promises) { for (const p of promises) if (p.acceptedV !== null) return p.acceptedV; return s.proposal.v; }',
+        ],
+        right: [
+          'export function chooseValue(s, promises) { for (const p of promises) if (p.acceptedN !== null) return p.acceptedV; return s.proposal.v; }',
+        ],
       },
     },
   ],

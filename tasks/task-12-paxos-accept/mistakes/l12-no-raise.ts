@@ -2,13 +2,18 @@ import type { Evidence, Mistake } from '#mistake';
 
 /** It accepts, and what is promised stays as it was. */
 const leavesPromised = ({ rows }: Evidence): boolean =>
-  rows({ test: 'promises what it accepts', name: /^it accepts ballot 2 and had promised/, got: /^the state afterwards, promised/ }).length > 0 &&
+  rows({
+    test: 'promises what it accepts',
+    name: /^it accepts ballot 2 and had promised/,
+    got: /^the state afterwards, promised/,
+  }).length > 0 &&
   rows({ test: 'accepts unless a higher ballot was promised', name: 'it has promised a lower ballot' }).length === 0;
 
 export const mistake: Mistake = {
   id: 'L12-NO-RAISE',
   title: 'an acceptor accepts a ballot without promising it',
-  symptom: 'An acceptor that never saw the prepare of ballot 2 accepts ballot 2. Then an old accept request of ballot 1 comes late and replaces it. The next proposer is told of the wrong value.',
+  symptom:
+    'An acceptor that never saw the prepare of ballot 2 accepts ballot 2. Then an old accept request of ballot 1 comes late and replaces it. The next proposer is told of the wrong value.',
   why: 'Promises belong to phase 1, and usually the promise is already there when the accept request comes. But this acceptor may have been left out of phase 1.',
   fix: 'When an acceptor accepts a ballot, set promised to that ballot too, and write both.',
   hints: [
@@ -38,11 +43,19 @@ export const mistake: Mistake = {
       says: 'the code accepts a ballot and doesn’t set promised',
       find: (code) => {
         const handler = code.in('onAccept');
-        return handler.writes('promised').length === 0 && handler.fields('promised').length < 2 && handler.writes('acceptedN').length > 0 ? handler : undefined;
+        return handler.writes('promised').length === 0 &&
+          handler.fields('promised').length < 2 &&
+          handler.writes('acceptedN').length > 0
+          ? handler
+          : undefined;
       },
       examples: {
-        wrong: ["export function onAccept(s, { n, v }, ctx) { if (s.promised !== null && ctx.compare(n, s.promised) < 0) return { type: 'nack', n, promised: s.promised }; s.acceptedN = n; s.acceptedV = v; }"],
-        right: ['export function onAccept(s, { n, v }, ctx) { if (s.promised !== null && ctx.compare(n, s.promised) < 0) return; s.promised = n; s.acceptedN = n; s.acceptedV = v; }'],
+        wrong: [
+          "export function onAccept(s, { n, v }, ctx) { if (s.promised !== null && ctx.compare(n, s.promised) < 0) return { type: 'nack', n, promised: s.promised }; s.acceptedN = n; s.acceptedV = v; }",
+        ],
+        right: [
+          'export function onAccept(s, { n, v }, ctx) { if (s.promised !== null && ctx.compare(n, s.promised) < 0) return; s.promised = n; s.acceptedN = n; s.acceptedV = v; }',
+        ],
       },
     },
   ],

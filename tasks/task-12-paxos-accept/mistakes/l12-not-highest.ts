@@ -4,12 +4,14 @@ const choice = 'proposes the value of the highest ballot it is told of';
 
 /** It hands a value on, but another than that of the highest ballot. */
 const takesAnother = ({ rows }: Evidence): boolean =>
-  rows({ test: choice }).some(({ value }) => typeof value === 'string' && value !== 'own') && rows({ test: choice, name: 'one has accepted a value' }).length === 0;
+  rows({ test: choice }).some(({ value }) => typeof value === 'string' && value !== 'own') &&
+  rows({ test: choice, name: 'one has accepted a value' }).length === 0;
 
 export const mistake: Mistake = {
   id: 'L12-NOT-HIGHEST',
   title: 'the promises tell of several values, and the proposer takes the wrong one',
-  symptom: 'The promises tell of two values, one of an old ballot and one of a newer ballot. The proposer takes the old one, though the newer one was chosen. It takes three ballots to see this, so all goes well for a long time.',
+  symptom:
+    'The promises tell of two values, one of an old ballot and one of a newer ballot. The proposer takes the old one, though the newer one was chosen. It takes three ballots to see this, so all goes well for a long time.',
   why: 'Usually there is only one value, and then any rule finds it: the first, the last, the one that most acceptors have, the first that isn’t null.',
   fix: 'With ctx.compare, compare the ballots of all promises that tell of a value, and take the value of the highest.',
   hints: [
@@ -25,7 +27,9 @@ export const mistake: Mistake = {
       kind: 'trace',
       weight: 3,
       says: 'a proposer had heard of two ballots, and proposed the value of the lower one',
-      seen: ({ broke, paxos }) => (broke('P2C') || broke('AGREE')) && paxos.proposals.some(({ wasToldThis, isHighest }) => wasToldThis && !isHighest),
+      seen: ({ broke, paxos }) =>
+        (broke('P2C') || broke('AGREE')) &&
+        paxos.proposals.some(({ wasToldThis, isHighest }) => wasToldThis && !isHighest),
     },
     {
       kind: 'code',
@@ -33,10 +37,14 @@ export const mistake: Mistake = {
       says: 'the code doesn’t compare the ballots of the promises',
       find: (code) => {
         const choosing = code.in('chooseValue');
-        return choosing.calls('compare').length > 0 || choosing.reads('round') || !choosing.reads('acceptedV') ? undefined : choosing;
+        return choosing.calls('compare').length > 0 || choosing.reads('round') || !choosing.reads('acceptedV')
+          ? undefined
+          : choosing;
       },
       examples: {
-        wrong: ['export function chooseValue(s, promises, ctx) { return promises.find((p) => p.acceptedN !== null)?.acceptedV ?? s.proposal.v; }'],
+        wrong: [
+          'export function chooseValue(s, promises, ctx) { return promises.find((p) => p.acceptedN !== null)?.acceptedV ?? s.proposal.v; }',
+        ],
         right: [
           'export function chooseValue(s, promises, ctx) { const [top] = promises.filter((p) => p.acceptedN).sort((a, b) => ctx.compare(b.acceptedN, a.acceptedN)); return top ? top.acceptedV : s.proposal.v; }',
           'export function chooseValue(s, promises) { return s.proposal.v; }',

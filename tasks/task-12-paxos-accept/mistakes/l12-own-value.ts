@@ -4,12 +4,14 @@ const choice = 'proposes the value of the highest ballot it is told of';
 
 /** The own value comes out where one acceptor has told of another. */
 const takesOwn = ({ rows }: Evidence): boolean =>
-  rows({ test: choice, name: 'one has accepted a value' }).some(({ value }) => value === 'own') || rows({ test: 'asks for one value under its ballot', name: 'a value was accepted', got: /"own"/ }).length > 0;
+  rows({ test: choice, name: 'one has accepted a value' }).some(({ value }) => value === 'own') ||
+  rows({ test: 'asks for one value under its ballot', name: 'a value was accepted', got: /"own"/ }).length > 0;
 
 export const mistake: Mistake = {
   id: 'L12-OWN-VALUE',
   title: 'a proposer proposes its own value, whatever the promises say',
-  symptom: 'A value is chosen, and then the next proposer gets its own value chosen as well. The two proposers have learned two values.',
+  symptom:
+    'A value is chosen, and then the next proposer gets its own value chosen as well. The two proposers have learned two values.',
   why: 'That is what the proposer was asked to do: get its value chosen. But if it meets another value that may be chosen already, it has to propose that one.',
   fix: 'Propose state.proposal.v only if no promise tells of an accepted value.',
   hints: [
@@ -31,7 +33,9 @@ export const mistake: Mistake = {
       kind: 'trace',
       weight: 2,
       says: 'a proposer had heard of an accepted value, and proposed its own',
-      seen: ({ broke, paxos }) => (broke('P2C') || broke('AGREE')) && paxos.proposals.some(({ isOwn, wasTold, wasToldThis }) => isOwn && wasTold && !wasToldThis),
+      seen: ({ broke, paxos }) =>
+        (broke('P2C') || broke('AGREE')) &&
+        paxos.proposals.some(({ isOwn, wasTold, wasToldThis }) => isOwn && wasTold && !wasToldThis),
     },
     {
       kind: 'code',
@@ -43,7 +47,9 @@ export const mistake: Mistake = {
       },
       examples: {
         wrong: ['export function chooseValue(s, promises) { return s.proposal.v; }'],
-        right: ['export function chooseValue(s, promises) { for (const { acceptedN, acceptedV } of promises) if (acceptedN !== null) return acceptedV; return s.proposal.v; }'],
+        right: [
+          'export function chooseValue(s, promises) { for (const { acceptedN, acceptedV } of promises) if (acceptedN !== null) return acceptedV; return s.proposal.v; }',
+        ],
       },
     },
   ],

@@ -1,6 +1,9 @@
 import type { Evidence, Mistake } from '#mistake';
 
-const tests = ['accepts unless a higher ballot was promised', 'writes what it accepts to disk before it answers'] as const;
+const tests = [
+  'accepts unless a higher ballot was promised',
+  'writes what it accepts to disk before it answers',
+] as const;
 
 /** All goes well but for the value that it has already. */
 const goesByValue = ({ rows }: Evidence): boolean => {
@@ -22,5 +25,7 @@ export const mistake: Mistake = {
   ],
   source: 'Paxos Made Simple §2.2',
   spoils: ['onAccept'],
-  signs: [{ kind: 'test', weight: 4, says: 'only a value that the acceptor already has goes wrong', seen: goesByValue }],
+  signs: [
+    { kind: 'test', weight: 4, says: 'only a value that the acceptor already has goes wrong', seen: goesByValue },
+  ],
 };

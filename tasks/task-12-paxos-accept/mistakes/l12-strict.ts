@@ -4,12 +4,14 @@ const accepting = 'accepts unless a higher ballot was promised';
 
 /** It refuses the very ballot that it has promised, and does accept higher ones. */
 const refusesEqual = ({ rows }: Evidence): boolean =>
-  rows({ test: accepting, name: 'it has promised this very ballot' }).length > 0 && rows({ test: accepting, name: 'it has promised a lower ballot' }).length === 0;
+  rows({ test: accepting, name: 'it has promised this very ballot' }).length > 0 &&
+  rows({ test: accepting, name: 'it has promised a lower ballot' }).length === 0;
 
 export const mistake: Mistake = {
   id: 'L12-STRICT',
   title: 'an acceptor refuses the very ballot that it has promised',
-  symptom: 'Acceptors promise a ballot, and then refuse its accept request. Nothing is ever accepted, except by acceptors that had not promised.',
+  symptom:
+    'Acceptors promise a ballot, and then refuse its accept request. Nothing is ever accepted, except by acceptors that had not promised.',
   why: 'A prepare has to be above promised, so the code compares the accept request in the same way. But the prepare of this ballot came first, and has set promised to just this ballot.',
   fix: 'Refuse only ballots below promised. Accept an equal one.',
   hints: [
@@ -20,7 +22,12 @@ export const mistake: Mistake = {
   source: 'Paxos Made Simple §2.2 (P1a, phase 2 (b))',
   spoils: ['onAccept'],
   signs: [
-    { kind: 'test', weight: 4, says: 'it refuses the ballot that it has promised, but not a higher one', seen: refusesEqual },
+    {
+      kind: 'test',
+      weight: 4,
+      says: 'it refuses the ballot that it has promised, but not a higher one',
+      seen: refusesEqual,
+    },
     {
       kind: 'trace',
       weight: 2,
@@ -34,10 +41,19 @@ export const mistake: Mistake = {
       find: (code) =>
         code
           .in('onAccept')
-          .comparisons.find(({ operator, left, right }) => operator === '<=' && right.is(0) && left.calls('compare').some(({ args }) => args[0]?.means('$1.n') && args[1]?.reads('promised'))),
+          .comparisons.find(
+            ({ operator, left, right }) =>
+              operator === '<=' &&
+              right.is(0) &&
+              left.calls('compare').some(({ args }) => args[0]?.means('$1.n') && args[1]?.reads('promised')),
+          ),
       examples: {
-        wrong: ['export function onAccept(s, { n, v }, ctx) { if (s.promised !== null && ctx.compare(n, s.promised) <= 0) return; s.acceptedN = n; }'],
-        right: ['export function onAccept(s, { n, v }, ctx) { if (s.promised !== null && ctx.compare(n, s.promised) < 0) return; s.acceptedN = n; }'],
+        wrong: [
+          'export function onAccept(s, { n, v }, ctx) { if (s.promised !== null && ctx.compare(n, s.promised) <= 0) return; s.acceptedN = n; }',
+        ],
+        right: [
+          'export function onAccept(s, { n, v }, ctx) { if (s.promised !== null && ctx.compare(n, s.promised) < 0) return; s.acceptedN = n; }',
+        ],
       },
     },
   ],

@@ -1,4 +1,16 @@
-import { paxosHistory, paxosRules, plainlyBroken, propose, table, test, traces, verdictRow, type Row, type Scenario, type Simulated } from '#harness/suite';
+import {
+  paxosHistory,
+  paxosRules,
+  plainlyBroken,
+  propose,
+  table,
+  test,
+  traces,
+  verdictRow,
+  type Row,
+  type Scenario,
+  type Simulated,
+} from '#harness/suite';
 import type { PaxosEvent, PaxosTrace, PromiseGiven, Value, VoteCast } from '#tasks/task-13-paxos-safety';
 
 const checkers = ['PAXOS-DUR', 'PROMISE-MONO', 'ONE-VALUE', 'P2C', 'AGREE'] as const satisfies Simulated['checkers'];
@@ -21,7 +33,14 @@ const histories = async (): Promise<readonly PaxosTrace[]> => {
 };
 
 test('judges what a cluster has done', async () => {
-  const rows = (await histories()).map((trace, i) => verdictRow({ name: `history ${i + 1}`, trace, breaks: null, because: 'This has happened, and the nodes are correct.' }));
+  const rows = (await histories()).map((trace, i) =>
+    verdictRow({
+      name: `history ${i + 1}`,
+      trace,
+      breaks: null,
+      because: 'This has happened, and the nodes are correct.',
+    }),
+  );
   await table({ rule: paxosRules.proof, rows });
 });
 
@@ -34,20 +53,28 @@ interface Change {
   readonly because: string;
 }
 
-const lastBallot = (events: readonly PaxosEvent[]): number => Math.max(0, ...events.filter(({ type }) => type === 'accept').map(({ n }) => n));
+const lastBallot = (events: readonly PaxosEvent[]): number =>
+  Math.max(0, ...events.filter(({ type }) => type === 'accept').map(({ n }) => n));
 const other: Value = 'another value';
 
 const changes: readonly Change[] = [
   {
     name: 'the last ballot has another value',
-    of: (events) => events.map((event) => (event.type !== 'promise' && event.n === lastBallot(events) ? { ...event, v: other } : event)),
+    of: (events) =>
+      events.map((event) =>
+        event.type !== 'promise' && event.n === lastBallot(events) ? { ...event, v: other } : event,
+      ),
     because: 'It was told of a value, and proposes another.',
   },
   {
     name: 'all promises of the last ballot are those of one acceptor',
     of: (events) => {
-      const [first] = events.filter((event): event is PromiseGiven => event.type === 'promise' && event.n === lastBallot(events));
-      return events.filter((event) => event.type !== 'promise' || event.n !== lastBallot(events) || event.from === first?.from);
+      const [first] = events.filter(
+        (event): event is PromiseGiven => event.type === 'promise' && event.n === lastBallot(events),
+      );
+      return events.filter(
+        (event) => event.type !== 'promise' || event.n !== lastBallot(events) || event.from === first?.from,
+      );
     },
     because: 'One acceptor is not a majority.',
   },
@@ -56,7 +83,9 @@ const changes: readonly Change[] = [
     of: (events) => {
       const last = events.findLast((event): event is PromiseGiven => event.type === 'promise');
       const lower = events.find((event) => event.type === 'accept' && event.n < (last?.n ?? 0));
-      return last && lower?.type === 'accept' ? [...events, { type: 'accepted', from: last.from, n: lower.n, v: lower.v } satisfies VoteCast] : events;
+      return last && lower?.type === 'accept'
+        ? [...events, { type: 'accepted', from: last.from, n: lower.n, v: lower.v } satisfies VoteCast]
+        : events;
     },
     because: 'It had promised to accept nothing below.',
   },
@@ -66,7 +95,12 @@ const changes: readonly Change[] = [
       const n = Math.max(...events.map((event) => event.n)) + 1;
       const by = [...new Set(events.flatMap((event) => (event.type === 'promise' ? [event.from] : [])))];
       const promises = by.map((from): PromiseGiven => ({ type: 'promise', from, n, acceptedN: null, acceptedV: null }));
-      return [...events, ...promises, { type: 'accept', n, v: other }, ...by.map((from): VoteCast => ({ type: 'accepted', from, n, v: other }))];
+      return [
+        ...events,
+        ...promises,
+        { type: 'accept', n, v: other },
+        ...by.map((from): VoteCast => ({ type: 'accepted', from, n, v: other })),
+      ];
     },
     because: 'A value was chosen before, and now another one is.',
   },

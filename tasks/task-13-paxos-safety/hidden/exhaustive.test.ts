@@ -1,5 +1,24 @@
-import { canonicalText, drawnProtocol, firstSeed, lookup, paxosRules, searchRow, table, test, type Row, type Searched } from '#harness/suite';
-import type { NodeId, PaxosEvent, PaxosRule, PromiseGiven, Scope, SearchResult, VoteCast } from '#tasks/task-13-paxos-safety';
+import {
+  canonicalText,
+  drawnProtocol,
+  firstSeed,
+  lookup,
+  paxosRules,
+  searchRow,
+  table,
+  test,
+  type Row,
+  type Searched,
+} from '#harness/suite';
+import type {
+  NodeId,
+  PaxosEvent,
+  PaxosRule,
+  PromiseGiven,
+  Scope,
+  SearchResult,
+  VoteCast,
+} from '#tasks/task-13-paxos-safety';
 
 type Drawn = Parameters<typeof drawnProtocol>[0];
 
@@ -15,9 +34,13 @@ interface Example extends Drawn {
 }
 
 /** Ballots 1 and 3 ask the first two acceptors, ballot 2 the last two: so ballot 2 need not know of ballot 1. */
-const inTurn: Drawn['asks'] = [[1, 2], [2, 3]];
+const inTurn: Drawn['asks'] = [
+  [1, 2],
+  [2, 3],
+];
 
-const row = (truth: Searched['truth'], scope: Scope, { name, because, ...drawn }: Example): Row => searchRow({ name, because, truth, scope, protocol: drawnProtocol(drawn, firstSeed, name) });
+const row = (truth: Searched['truth'], scope: Scope, { name, because, ...drawn }: Example): Row =>
+  searchRow({ name, because, truth, scope, protocol: drawnProtocol(drawn, firstSeed, name) });
 const search = (rows: readonly Row[]): Promise<void> => table({ rule: paxosRules.search, rows });
 /** Three ballots take longer. */
 const searchOnce = (rows: readonly Row[]): Promise<void> => table({ rule: paxosRules.search, rows, once: true });
@@ -26,24 +49,100 @@ test('finds what two ballots can break', () =>
   search([
     ...(
       [
-        { name: 'one acceptor doesn’t tell what it has accepted', habits: ['tells-nothing'], at: 2, asks: inTurn, because: 'Ballot 2 isn’t told of a value that is chosen, and chooses its own.' },
-        { name: 'one acceptor answers a lower prepare, and forgets what it had promised', habits: ['takes-back'], at: 2, asks: inTurn, because: 'It promises ballot 2 and then ballot 1, and accepts ballot 1.' },
-        { name: 'one acceptor accepts without looking at its promise', habits: ['accepts-below'], at: 2, asks: inTurn, because: 'It promises ballot 2, tells of nothing, and accepts ballot 1 afterwards.' },
-        { name: 'one acceptor forgets its promise in a crash', habits: ['forgets-promise'], at: 2, asks: inTurn, because: 'It promises ballot 2, crashes, and accepts ballot 1.' },
-        { name: 'one acceptor forgets its vote in a crash', habits: ['forgets-vote'], at: 2, asks: inTurn, because: 'Its vote has made a value chosen, and after the crash it tells ballot 2 of nothing.' },
-        { name: 'one acceptor may crash right after a promise: its answer is lost, and the promise forgotten', habits: ['loses-promise'], at: 3, asks: inTurn, because: 'It promises ballot 2, and accepts ballot 1 afterwards. Whether it had promised before it crashed can’t be seen in the state.' },
-        { name: 'proposers propose their own value, whatever they are told', habits: ['own-value'], asks: inTurn, because: 'Ballot 2 is told of a value that may be chosen, and proposes another.' },
-        { name: 'one promise is enough for proposers', habits: ['one-promise'], asks: inTurn, because: 'The others may choose another value meanwhile.' },
-        { name: 'one of five acceptors doesn’t tell what it has accepted', acceptors: 5, habits: ['tells-nothing'], at: 3, asks: [[1, 2, 3], [3, 4, 5]], because: 'It is the only acceptor in both majorities.' },
+        {
+          name: 'one acceptor doesn’t tell what it has accepted',
+          habits: ['tells-nothing'],
+          at: 2,
+          asks: inTurn,
+          because: 'Ballot 2 isn’t told of a value that is chosen, and chooses its own.',
+        },
+        {
+          name: 'one acceptor answers a lower prepare, and forgets what it had promised',
+          habits: ['takes-back'],
+          at: 2,
+          asks: inTurn,
+          because: 'It promises ballot 2 and then ballot 1, and accepts ballot 1.',
+        },
+        {
+          name: 'one acceptor accepts without looking at its promise',
+          habits: ['accepts-below'],
+          at: 2,
+          asks: inTurn,
+          because: 'It promises ballot 2, tells of nothing, and accepts ballot 1 afterwards.',
+        },
+        {
+          name: 'one acceptor forgets its promise in a crash',
+          habits: ['forgets-promise'],
+          at: 2,
+          asks: inTurn,
+          because: 'It promises ballot 2, crashes, and accepts ballot 1.',
+        },
+        {
+          name: 'one acceptor forgets its vote in a crash',
+          habits: ['forgets-vote'],
+          at: 2,
+          asks: inTurn,
+          because: 'Its vote has made a value chosen, and after the crash it tells ballot 2 of nothing.',
+        },
+        {
+          name: 'one acceptor may crash right after a promise: its answer is lost, and the promise forgotten',
+          habits: ['loses-promise'],
+          at: 3,
+          asks: inTurn,
+          because:
+            'It promises ballot 2, and accepts ballot 1 afterwards. Whether it had promised before it crashed can’t be seen in the state.',
+        },
+        {
+          name: 'proposers propose their own value, whatever they are told',
+          habits: ['own-value'],
+          asks: inTurn,
+          because: 'Ballot 2 is told of a value that may be chosen, and proposes another.',
+        },
+        {
+          name: 'one promise is enough for proposers',
+          habits: ['one-promise'],
+          asks: inTurn,
+          because: 'The others may choose another value meanwhile.',
+        },
+        {
+          name: 'one of five acceptors doesn’t tell what it has accepted',
+          acceptors: 5,
+          habits: ['tells-nothing'],
+          at: 3,
+          asks: [
+            [1, 2, 3],
+            [3, 4, 5],
+          ],
+          because: 'It is the only acceptor in both majorities.',
+        },
       ] satisfies readonly Example[]
     ).map((one) => row('broken', one.acceptors === undefined ? two : twoOfMany, one)),
     // A search may go on after its first counterexample, and with a second ballot that would take 63,000 steps here.
-    row('broken', { ...two, ballots: 1 }, { name: 'a proposer may propose a second value under its ballot', habits: ['two-values'], asks: inTurn, because: 'One ballot proposes one value.' }),
+    row(
+      'broken',
+      { ...two, ballots: 1 },
+      {
+        name: 'a proposer may propose a second value under its ballot',
+        habits: ['two-values'],
+        asks: inTurn,
+        because: 'One ballot proposes one value.',
+      },
+    ),
     singleRunRow({
       name: 'a single run: the last of ten events is a vote of S2 below its promise',
-      events: [...ballot1, promise('S3', 1), vote('S1', 1), promise('S1', 2, 'a'), promise('S2', 2), { type: 'accept', n: 2, v: 'a' }, vote('S1', 2), vote('S2', 1)],
+      events: [
+        ...ballot1,
+        promise('S3', 1),
+        vote('S1', 1),
+        promise('S1', 2, 'a'),
+        promise('S2', 2),
+        { type: 'accept', n: 2, v: 'a' },
+        vote('S1', 2),
+        vote('S2', 1),
+      ],
       breaks: 'PROMISE-MONO',
-      because: 'S2 has promised ballot 2, and accepts ballot 1. Each event of a run may break a rule, however long the run is.',
+      because:
+        'S2 has promised ballot 2, and accepts ballot 1. Each event of a run may break a rule, however long the run is.',
     }),
     singleRunRow({
       name: 'a single run: all three vote in one step, S2 below its promise',
@@ -53,7 +152,14 @@ test('finds what two ballots can break', () =>
     }),
     searchRow({
       name: 'S1 votes below its promise, and the state stays as it is',
-      protocol: { kind: 'listed', acceptors: ['S1', 'S2', 'S3'], steps: [{ from: 'start', happened: [...ballot1, promise('S1', 2)], to: 'end' }, { from: 'end', happened: [vote('S1', 1)], to: 'end' }] },
+      protocol: {
+        kind: 'listed',
+        acceptors: ['S1', 'S2', 'S3'],
+        steps: [
+          { from: 'start', happened: [...ballot1, promise('S1', 2)], to: 'end' },
+          { from: 'end', happened: [vote('S1', 1)], to: 'end' },
+        ],
+      },
       scope: two,
       truth: 'broken',
       because: 'An acceptor may answer and store nothing. Such a step adds to the history all the same.',
@@ -65,9 +171,26 @@ test('finds what it takes three ballots to break', () =>
   searchOnce(
     (
       [
-        { name: 'of several values proposers take the first that they are told of', habits: ['first-told'], asks: inTurn, because: 'Ballot 3 is told of two values, and takes the older one.' },
-        { name: 'of several values proposers take the one that most tell of', habits: ['most-told'], asks: inTurn, because: 'Ballot 3 is told of two values, once each, and takes the older one.' },
-        { name: 'what one acceptor accepts it doesn’t count as promised', habits: ['no-raise'], at: 1, asks: inTurn, because: 'It accepts ballot 2, which it had not promised, and then ballot 1; so ballot 3 is told of the wrong one.' },
+        {
+          name: 'of several values proposers take the first that they are told of',
+          habits: ['first-told'],
+          asks: inTurn,
+          because: 'Ballot 3 is told of two values, and takes the older one.',
+        },
+        {
+          name: 'of several values proposers take the one that most tell of',
+          habits: ['most-told'],
+          asks: inTurn,
+          because: 'Ballot 3 is told of two values, once each, and takes the older one.',
+        },
+        {
+          name: 'what one acceptor accepts it doesn’t count as promised',
+          habits: ['no-raise'],
+          at: 1,
+          asks: inTurn,
+          because:
+            'It accepts ballot 2, which it had not promised, and then ballot 1; so ballot 3 is told of the wrong one.',
+        },
       ] satisfies readonly Example[]
     ).map((one) => row('broken', three, one)),
   ));
@@ -103,17 +226,30 @@ function singleRunRow({ name, acceptors = 3, events, withChoice, breaks, because
       const { statesWithChoice, counterexample } = (outcomes.at(-1)?.result ?? {}) as Partial<SearchResult>;
       if (breaks) {
         const isFound = counterexample?.violated === breaks && counterexample.events.length === events.length;
-        return isFound ? undefined : `it overlooks that ${breaks} is broken by the last event: its counterexample is ${canonicalText(counterexample)}`;
+        return isFound
+          ? undefined
+          : `it overlooks that ${breaks} is broken by the last event: its counterexample is ${canonicalText(counterexample)}`;
       }
       if (counterexample) return `it accuses a protocol in which nothing is wrong, of ${counterexample.violated}`;
-      return statesWithChoice === withChoice ? undefined : `it counts ${canonicalText(statesWithChoice)} states with a choice; there are ${withChoice}`;
+      return statesWithChoice === withChoice
+        ? undefined
+        : `it counts ${canonicalText(statesWithChoice)} states with a choice; there are ${withChoice}`;
     },
     because,
-    shown: ['explore(a protocol in which only this can happen, one line a step)', ...events.map((event) => canonicalText(event))],
+    shown: [
+      'explore(a protocol in which only this can happen, one line a step)',
+      ...events.map((event) => canonicalText(event)),
+    ],
   };
 }
 
-const promise = (from: NodeId, n: number, told: 'a' | null = null): PromiseGiven => ({ type: 'promise', from, n, acceptedN: told && 1, acceptedV: told });
+const promise = (from: NodeId, n: number, told: 'a' | null = null): PromiseGiven => ({
+  type: 'promise',
+  from,
+  n,
+  acceptedN: told && 1,
+  acceptedV: told,
+});
 const vote = (from: NodeId, n: number): VoteCast => ({ type: 'accepted', from, n, v: 'a' });
 const ballot1: readonly PaxosEvent[] = [promise('S1', 1), promise('S2', 1), { type: 'accept', n: 1, v: 'a' }];
 
@@ -134,7 +270,13 @@ const forks: readonly Fork[] = [
     before: ballot1,
     harmless: [],
     harmful: [vote('S1', 1)],
-    after: [vote('S2', 1), ...['S1', 'S2', 'S3'].map((from) => promise(from, 2)), { type: 'accept', n: 2, v: 'b' }, { ...vote('S2', 2), v: 'b' }, { ...vote('S3', 2), v: 'b' }],
+    after: [
+      vote('S2', 1),
+      ...['S1', 'S2', 'S3'].map((from) => promise(from, 2)),
+      { type: 'accept', n: 2, v: 'b' },
+      { ...vote('S2', 2), v: 'b' },
+      { ...vote('S3', 2), v: 'b' },
+    ],
     because: 'A single vote chooses nothing yet, but with the next one it does. So it tells two states apart.',
   },
   {
@@ -164,9 +306,20 @@ function forkRows({ name, before, harmless, harmful, after, because }: Fork): re
     return steps.map((happened, i) => ({ from: at(i), happened, to: at(i + 1) }));
   };
   return [[harmless, harmful] as const, [harmful, harmless] as const].map(([left, right], i) => {
-    const steps = [...way('start', before, 'fork', 'before'), ...way('fork', left, 'joint', 'left'), ...way('fork', right, 'joint', 'right'), ...way('joint', after, 'end', 'after')];
+    const steps = [
+      ...way('start', before, 'fork', 'before'),
+      ...way('fork', left, 'joint', 'left'),
+      ...way('fork', right, 'joint', 'right'),
+      ...way('joint', after, 'end', 'after'),
+    ];
     const protocol = { kind: 'listed', acceptors: ['S1', 'S2', 'S3'], steps } as const;
-    return searchRow({ name: `two ways to one state${i === 0 ? '' : ', the other one first'}: ${name}`, protocol, scope: two, truth: 'broken', because });
+    return searchRow({
+      name: `two ways to one state${i === 0 ? '' : ', the other one first'}: ${name}`,
+      protocol,
+      scope: two,
+      truth: 'broken',
+      because,
+    });
   });
 }
 
@@ -174,9 +327,18 @@ test('accuses no protocol that is correct', async () => {
   await search([
     singleRunRow({
       name: 'a single run: S1 and S2 choose "a", and S2 votes under ballot 2 as well',
-      events: [...ballot1, vote('S1', 1), vote('S2', 1), promise('S2', 2, 'a'), promise('S3', 2), { type: 'accept', n: 2, v: 'a' }, vote('S2', 2)],
+      events: [
+        ...ballot1,
+        vote('S1', 1),
+        vote('S2', 1),
+        promise('S2', 2, 'a'),
+        promise('S3', 2),
+        { type: 'accept', n: 2, v: 'a' },
+        vote('S2', 2),
+      ],
       withChoice: 5,
-      because: '"a" is chosen by the fifth event, and stays chosen in every state from there on, whatever S2 accepts later.',
+      because:
+        '"a" is chosen by the fifth event, and stays chosen in every state from there on, whatever S2 accepts later.',
     }),
     singleRunRow({
       name: 'a single run: S1 votes twice, and then S2 votes',
@@ -201,21 +363,72 @@ test('accuses no protocol that is correct', async () => {
       return singleRunRow({
         name: `a single run: of ${acceptors} acceptors ${majority.length} vote, one after the other`,
         acceptors,
-        events: [...majority.map((from) => promise(from, 1)), { type: 'accept', n: 1, v: 'a' }, ...majority.map((from) => vote(from, 1))],
+        events: [
+          ...majority.map((from) => promise(from, 1)),
+          { type: 'accept', n: 1, v: 'a' },
+          ...majority.map((from) => vote(from, 1)),
+        ],
         withChoice: 1,
         because: `${majority.length - 1} of ${acceptors} are not a majority: "a" is chosen when ${majority.at(-1) ?? ''} has voted, too.`,
       });
     }),
-    row('safe', two, { name: 'Paxos, two ballots that ask the same acceptors', asks: [[1, 2]], because: 'It is safe, and values get chosen.' }),
-    row('safe', { ...two, ballots: 1 }, { name: 'Paxos, one ballot', asks: inTurn, because: 'It is safe, and a value gets chosen.' }),
-    row('safe', twoOfMany, { name: 'Paxos with four acceptors, two ballots', acceptors: 4, asks: [[1, 2, 3], [2, 3, 4]], because: 'It is safe: two of four are not a majority.' }),
-    row('safe', two, { name: 'one acceptor answers a prepare that it has promised already, once more', habits: ['promises-again'], at: 2, asks: inTurn, because: 'It takes nothing back.' }),
-    row('safe', two, { name: 'one acceptor answers lower prepares too, and takes nothing back', habits: ['promises-below'], at: 2, asks: inTurn, because: 'It keeps what it has promised: what it accepts is never below that.' }),
-    row('safe', two, { name: 'one acceptor may crash, and comes back with what it has written', habits: ['crashes'], at: 2, asks: inTurn, because: 'It has forgotten nothing.' }),
-    row('safe', two, { name: 'what one acceptor accepts it doesn’t count as promised; two ballots', habits: ['no-raise'], at: 2, asks: [[1, 2]], because: 'It has promised both ballots before it can accept, so nothing shows.' }),
-    row('idle', two, { name: 'acceptors accept only what is above their promise', habits: ['accepts-above'], asks: inTurn, because: 'An acceptor that has promised a ballot never accepts it, so no ballot gets a majority.' }),
+    row('safe', two, {
+      name: 'Paxos, two ballots that ask the same acceptors',
+      asks: [[1, 2]],
+      because: 'It is safe, and values get chosen.',
+    }),
+    row(
+      'safe',
+      { ...two, ballots: 1 },
+      { name: 'Paxos, one ballot', asks: inTurn, because: 'It is safe, and a value gets chosen.' },
+    ),
+    row('safe', twoOfMany, {
+      name: 'Paxos with four acceptors, two ballots',
+      acceptors: 4,
+      asks: [
+        [1, 2, 3],
+        [2, 3, 4],
+      ],
+      because: 'It is safe: two of four are not a majority.',
+    }),
+    row('safe', two, {
+      name: 'one acceptor answers a prepare that it has promised already, once more',
+      habits: ['promises-again'],
+      at: 2,
+      asks: inTurn,
+      because: 'It takes nothing back.',
+    }),
+    row('safe', two, {
+      name: 'one acceptor answers lower prepares too, and takes nothing back',
+      habits: ['promises-below'],
+      at: 2,
+      asks: inTurn,
+      because: 'It keeps what it has promised: what it accepts is never below that.',
+    }),
+    row('safe', two, {
+      name: 'one acceptor may crash, and comes back with what it has written',
+      habits: ['crashes'],
+      at: 2,
+      asks: inTurn,
+      because: 'It has forgotten nothing.',
+    }),
+    row('safe', two, {
+      name: 'what one acceptor accepts it doesn’t count as promised; two ballots',
+      habits: ['no-raise'],
+      at: 2,
+      asks: [[1, 2]],
+      because: 'It has promised both ballots before it can accept, so nothing shows.',
+    }),
+    row('idle', two, {
+      name: 'acceptors accept only what is above their promise',
+      habits: ['accepts-above'],
+      asks: inTurn,
+      because: 'An acceptor that has promised a ballot never accepts it, so no ballot gets a majority.',
+    }),
   ]);
-  await searchOnce([row('safe', three, { name: 'Paxos, three ballots', asks: inTurn, because: 'It is safe, and values get chosen.' })]);
+  await searchOnce([
+    row('safe', three, { name: 'Paxos, three ballots', asks: inTurn, because: 'It is safe, and values get chosen.' }),
+  ]);
 });
 
 test('certifies the nodes of tasks 11 and 12', () =>

@@ -5,12 +5,14 @@ const tooStrong = 'asks for nothing that the rules don’t ask for';
 
 /** A value counts as chosen that has votes under several ballots; and where votes don’t lie like that, all is well. */
 const countsTogether = ({ rows }: Evidence): boolean =>
-  rows({ test: counting, name: 'ballot 4', got: /accuses.*AGREE/ }).length > 0 && rows({ test: tooStrong, got: /accuses/ }).length === 0;
+  rows({ test: counting, name: 'ballot 4', got: /accuses.*AGREE/ }).length > 0 &&
+  rows({ test: tooStrong, got: /accuses/ }).length === 0;
 
 export const mistake: Mistake = {
   id: 'L13-CROSS-BALLOT',
   title: 'votes for a value are counted together, even if their ballots differ',
-  symptom: 'A correct run is accused: two acceptors have voted for "v", one under ballot 1 and one under ballot 3, and then "w" is chosen. Or a state counts as one with a chosen value, and has none.',
+  symptom:
+    'A correct run is accused: two acceptors have voted for "v", one under ballot 1 and one under ballot 3, and then "w" is chosen. Or a state counts as one with a chosen value, and has none.',
   why: 'Two of three acceptors have accepted "v". It looks like a majority, and mostly it is one.',
   fix: 'Count by ballot and value. Votes for one value under different ballots don’t add up.',
   hints: [
@@ -20,5 +22,12 @@ export const mistake: Mistake = {
   ],
   source: 'Paxos Made Simple §2.2, §2.3',
   spoils: ['explore', 'checkTrace'],
-  signs: [{ kind: 'test', weight: 4, says: 'a value counts as chosen though no single ballot has a majority for it', seen: countsTogether }],
+  signs: [
+    {
+      kind: 'test',
+      weight: 4,
+      says: 'a value counts as chosen though no single ballot has a majority for it',
+      seen: countsTogether,
+    },
+  ],
 };

@@ -4,19 +4,25 @@ const secondChoice = 'sees a second choice, whatever has been overwritten';
 const overlooked = /overlooks/;
 
 /** Choices whose votes were overwritten are overlooked, again and again, and nothing is accused that is sound. */
-const forgetsVotes = ({ rows }: Evidence): boolean => rows({ test: secondChoice, got: overlooked }).length >= 3 && rows({ got: /accuses a/ }).length === 0;
+const forgetsVotes = ({ rows }: Evidence): boolean =>
+  rows({ test: secondChoice, got: overlooked }).length >= 3 && rows({ got: /accuses a/ }).length === 0;
 
 /** The search reaches choices, finds what takes three ballots, and misses what only an overwritten vote shows. */
 const searchForgetsVotes = ({ rows }: Evidence): boolean =>
-  rows({ name: 'tell what it has accepted', got: /overlooks.*, [1-9]\d* of them/ }).length > 0 && rows({ name: 'of several values', got: overlooked }).length === 0 && rows({ got: /never reached/ }).length === 0;
+  rows({ name: 'tell what it has accepted', got: /overlooks.*, [1-9]\d* of them/ }).length > 0 &&
+  rows({ name: 'of several values', got: overlooked }).length === 0 &&
+  rows({ got: /never reached/ }).length === 0;
 
 /** Nothing is overlooked; but of five states after a choice, that in which one of its votes has been overwritten isn't counted. */
-const countsHeldVotes = ({ rows }: Evidence): boolean => rows({ name: 'votes under ballot 2 as well', got: /^it counts 4 states/ }).length > 0 && rows({ got: overlooked }).length === 0;
+const countsHeldVotes = ({ rows }: Evidence): boolean =>
+  rows({ name: 'votes under ballot 2 as well', got: /^it counts 4 states/ }).length > 0 &&
+  rows({ got: overlooked }).length === 0;
 
 export const mistake: Mistake = {
   id: 'L13-CURRENT-STATE',
   title: 'the check for chosen values looks only at what the acceptors hold now',
-  symptom: 'A value was chosen. Then one of its voters accepts another value, and that one is chosen too. At any single moment there is only one majority, so nothing seems wrong.',
+  symptom:
+    'A value was chosen. Then one of its voters accepts another value, and that one is chosen too. At any single moment there is only one majority, so nothing seems wrong.',
   why: 'In a debugger you look at each acceptor’s last vote, and an acceptor itself remembers no more than that.',
   fix: 'Keep every vote that was ever cast, by ballot and acceptor. Once the votes of one ballot are a majority, its value stays chosen for good.',
   hints: [
@@ -27,8 +33,23 @@ export const mistake: Mistake = {
   source: 'Paxos Made Simple §2.1, §2.2 (P2)',
   spoils: ['explore', 'checkTrace'],
   signs: [
-    { kind: 'test', weight: 4, says: 'it overlooks a chosen value if one of its votes has been overwritten', seen: forgetsVotes },
-    { kind: 'test', weight: 4, says: 'the search misses a chosen value if one of its votes has been overwritten', seen: searchForgetsVotes },
-    { kind: 'test', weight: 4, says: 'a state no longer counts as one with a chosen value once a vote for it has been overwritten', seen: countsHeldVotes },
+    {
+      kind: 'test',
+      weight: 4,
+      says: 'it overlooks a chosen value if one of its votes has been overwritten',
+      seen: forgetsVotes,
+    },
+    {
+      kind: 'test',
+      weight: 4,
+      says: 'the search misses a chosen value if one of its votes has been overwritten',
+      seen: searchForgetsVotes,
+    },
+    {
+      kind: 'test',
+      weight: 4,
+      says: 'a state no longer counts as one with a chosen value once a vote for it has been overwritten',
+      seen: countsHeldVotes,
+    },
   ],
 };

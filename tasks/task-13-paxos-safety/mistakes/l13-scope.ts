@@ -3,15 +3,18 @@ import type { Evidence, Mistake } from '#mistake';
 const threeBallots = 'finds what it takes three ballots to break';
 
 /** Choices are reached, and what shows under the third ballot isn’t. */
-const stopsShort = ({ rows }: Evidence): boolean => rows({ test: threeBallots, name: 'of several values', got: /overlooks.*, [1-9]\d* of them/ }).length > 0;
+const stopsShort = ({ rows }: Evidence): boolean =>
+  rows({ test: threeBallots, name: 'of several values', got: /overlooks.*, [1-9]\d* of them/ }).length > 0;
 
 /** With one ballot allowed there is next to nothing to see; yet the search goes on for ever, or shows events of other ballots. */
-const goesBeyond = ({ rows }: Evidence): boolean => rows({ name: 'one ballot', got: /called step/ }).length > 0 || rows({ got: /leaves the scope/ }).length > 0;
+const goesBeyond = ({ rows }: Evidence): boolean =>
+  rows({ name: 'one ballot', got: /called step/ }).length > 0 || rows({ got: /leaves the scope/ }).length > 0;
 
 export const mistake: Mistake = {
   id: 'L13-SCOPE',
   title: 'the search stops before the limit of its scope, or goes beyond it',
-  symptom: 'The search calls a broken protocol safe, because the flaw needs a third ballot and none was tried. Or the search never ends, because there is always a higher ballot.',
+  symptom:
+    'The search calls a broken protocol safe, because the flaw needs a third ballot and none was tried. Or the search never ends, because there is always a higher ballot.',
   why: 'Two ballots are enough to show most flaws, and a small bound (on ballots, events or states) makes the search fast.',
   fix: 'Try all events of ballots 1 to scope.ballots, and no others. Apart from that, stop only when there is nothing new.',
   hints: [

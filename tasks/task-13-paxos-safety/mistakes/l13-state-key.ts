@@ -12,16 +12,22 @@ const prunesPasts = ({ rows }: Evidence): boolean =>
 /** The search misses nothing but what an event shows that has left no mark in the state. */
 const prunesEvents = ({ rows }: Evidence): boolean => {
   const overlooked = rows({ got: /overlooks/ });
-  return overlooked.length > 0 && overlooked.every(({ name }) => /its answer is lost|^two ways to one state/.test(name));
+  return (
+    overlooked.length > 0 && overlooked.every(({ name }) => /its answer is lost|^two ways to one state/.test(name))
+  );
 };
 
 /** With more than a few states the search never ends, though it keeps to the scope. */
-const explodes = ({ rows }: Evidence): boolean => rows({ got: ended }).length > 0 && rows({ name: 'one ballot', got: ended }).length === 0 && rows({ got: /leaves the scope/ }).length === 0;
+const explodes = ({ rows }: Evidence): boolean =>
+  rows({ got: ended }).length > 0 &&
+  rows({ name: 'one ballot', got: ended }).length === 0 &&
+  rows({ got: /leaves the scope/ }).length === 0;
 
 export const mistake: Mistake = {
   id: 'L13-STATE-KEY',
   title: 'the key of a state leaves something out, or includes the order of events',
-  symptom: 'The search calls a broken protocol safe, because it takes new states for known ones. Or it is stopped, because it takes known states for new ones, again and again.',
+  symptom:
+    'The search calls a broken protocol safe, because it takes new states for known ones. Or it is stopped, because it takes known states for new ones, again and again.',
   why: 'The model’s state looks like everything there is, and JSON.stringify like a way to make a key. But votes that were overwritten are not in that state, and JSON.stringify turns every Map and Set into {}.',
   fix: 'Build the key from the model’s state and whatever your checks remember of the past, and from nothing else. The order of events doesn’t belong in it. keyOf knows Map and Set, and sorts them.',
   hints: [
@@ -33,7 +39,12 @@ export const mistake: Mistake = {
   spoils: ['explore'],
   signs: [
     { kind: 'test', weight: 4, says: 'the search misses what only the past of a state shows', seen: prunesPasts },
-    { kind: 'test', weight: 4, says: 'the search misses a promise, a proposal or a vote that has left no mark in the state', seen: prunesEvents },
+    {
+      kind: 'test',
+      weight: 4,
+      says: 'the search misses a promise, a proposal or a vote that has left no mark in the state',
+      seen: prunesEvents,
+    },
     { kind: 'test', weight: 4, says: 'the search takes the same states for new ones, again and again', seen: explodes },
     {
       kind: 'code',
@@ -41,8 +52,12 @@ export const mistake: Mistake = {
       says: 'JSON.stringify makes a key here, and turns every Map or Set into {}',
       find: (code) => code.in('explore').calls('JSON.stringify')[0],
       examples: {
-        wrong: ['export function explore(model, scope) { const seen = new Set(); const key = JSON.stringify([model.start, new Map()]); seen.add(key); }'],
-        right: ["import { keyOf } from '#harness'; export function explore(model, scope) { const seen = new Set(); seen.add(keyOf([model.start, new Map()])); }"],
+        wrong: [
+          'export function explore(model, scope) { const seen = new Set(); const key = JSON.stringify([model.start, new Map()]); seen.add(key); }',
+        ],
+        right: [
+          "import { keyOf } from '#harness'; export function explore(model, scope) { const seen = new Set(); seen.add(keyOf([model.start, new Map()])); }",
+        ],
       },
     },
   ],

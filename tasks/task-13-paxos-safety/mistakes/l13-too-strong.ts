@@ -10,7 +10,8 @@ const takesRepetition = ({ rows }: Evidence): boolean => rows({ test: oneBallot,
 export const mistake: Mistake = {
   id: 'L13-TOO-STRONG',
   title: 'the checker demands more than the rules do',
-  symptom: 'Correct runs are accused: a promise was given twice, acceptors hold different values, a request was sent again, or nobody needed some promise.',
+  symptom:
+    'Correct runs are accused: a promise was given twice, acceptors hold different values, a request was sent again, or nobody needed some promise.',
   why: 'Most runs look tidy, and whatever is true of them looks like a rule: promises rise, all acceptors end up with the same value, the proposer takes the highest value of all promises.',
   fix: 'Check the four rules as they are written, and nothing else.',
   hints: [

@@ -2,12 +2,14 @@ import type { Evidence, Mistake } from '#mistake';
 
 /** S1 has voted twice, and that counts as a choice: in a history, or where states are counted. */
 const countsTwice = ({ rows }: Evidence): boolean =>
-  rows({ name: 'the vote of S1 is told twice', got: /accuses.*AGREE/ }).length > 0 || rows({ name: 'S1 votes twice', got: /^it counts 2 states/ }).length > 0;
+  rows({ name: 'the vote of S1 is told twice', got: /accuses.*AGREE/ }).length > 0 ||
+  rows({ name: 'S1 votes twice', got: /^it counts 2 states/ }).length > 0;
 
 export const mistake: Mistake = {
   id: 'L13-TWICE',
   title: 'two votes of one acceptor count as votes of two acceptors',
-  symptom: 'S1 accepts "a" under ballot 1, and accepts it again when the request comes a second time. That counts as a majority of three, though nobody else has voted.',
+  symptom:
+    'S1 accepts "a" under ballot 1, and accepts it again when the request comes a second time. That counts as a majority of three, though nobody else has voted.',
   why: 'Each vote is an event, and events are easy to count. Usually there is one for each acceptor.',
   fix: 'Count the acceptors that have voted, not their votes.',
   hints: [
@@ -17,5 +19,12 @@ export const mistake: Mistake = {
   ],
   source: 'Paxos Made Simple §2.1, §2.2',
   spoils: ['explore', 'checkTrace'],
-  signs: [{ kind: 'test', weight: 4, says: 'a value counts as chosen because one acceptor has voted for it twice', seen: countsTwice }],
+  signs: [
+    {
+      kind: 'test',
+      weight: 4,
+      says: 'a value counts as chosen because one acceptor has voted for it twice',
+      seen: countsTwice,
+    },
+  ],
 };

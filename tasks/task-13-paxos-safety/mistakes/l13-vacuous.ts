@@ -6,7 +6,8 @@ const seesNoChoice = ({ rows }: Evidence): boolean => rows({ got: /never reached
 export const mistake: Mistake = {
   id: 'L13-VACUOUS',
   title: 'the search never reaches a state in which a value is chosen',
-  symptom: 'The search calls every protocol safe. In the few states that it saw, nothing was chosen, so nothing could be chosen twice.',
+  symptom:
+    'The search calls every protocol safe. In the few states that it saw, nothing was chosen, so nothing could be chosen twice.',
   why: 'A search that has hardly begun also says “no counterexample”: a filter lets no event through, the queue is empty too soon, or each step starts from the first state again.',
   fix: 'Count the states in which a value has been chosen, and don’t trust a result if that is 0. Then find out which event never happens.',
   hints: [
@@ -16,5 +17,12 @@ export const mistake: Mistake = {
   ],
   source: 'Paxos Made Simple §2.1',
   spoils: ['explore'],
-  signs: [{ kind: 'test', weight: 4, says: 'the search never reaches a chosen value, in protocols that do choose one', seen: seesNoChoice }],
+  signs: [
+    {
+      kind: 'test',
+      weight: 4,
+      says: 'the search never reaches a chosen value, in protocols that do choose one',
+      seen: seesNoChoice,
+    },
+  ],
 };

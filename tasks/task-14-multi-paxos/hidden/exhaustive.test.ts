@@ -1,7 +1,14 @@
 import { explore, multiPaxosRules, roundOf, test, write, type Explored } from '#harness/suite';
 import type { Command, NodeId } from '#tasks/task-14-multi-paxos';
 
-const checkers = ['BALLOT-UNIQUE', 'SLOT-DUR', 'SLOT-PROMISE-MONO', 'SLOT-ONE-VALUE', 'SLOT-P2C', 'SLOT-AGREE'] as const satisfies Explored['checkers'];
+const checkers = [
+  'BALLOT-UNIQUE',
+  'SLOT-DUR',
+  'SLOT-PROMISE-MONO',
+  'SLOT-ONE-VALUE',
+  'SLOT-P2C',
+  'SLOT-AGREE',
+] as const satisfies Explored['checkers'];
 
 const asked = (v: string, clientId: string): { readonly command: Command } => ({ command: write(v, clientId) });
 
@@ -13,7 +20,14 @@ const canExecute = (node: NodeId, slots: number): NonNullable<Explored['goals']>
 });
 
 /** With a server down, no more is sure: a leader may ask just a majority to accept, and the rest at a heartbeat, which never comes here. */
-const s2CanLead: NonNullable<Explored['goals']> = [{ node: 'S2', when: [{ field: 'role', is: 'leader' }], otherwise: 'S2 can never lead', rule: multiPaxosRules.progress }];
+const s2CanLead: NonNullable<Explored['goals']> = [
+  {
+    node: 'S2',
+    when: [{ field: 'role', is: 'leader' }],
+    otherwise: 'S2 can never lead',
+    rule: multiPaxosRules.progress,
+  },
+];
 
 const s1Leads: NonNullable<Explored['setup']> = [
   { do: 'fire', node: 'S1', timer: 'election' },
@@ -22,7 +36,10 @@ const s1Leads: NonNullable<Explored['setup']> = [
 
 /** What S1 has left: slot 1 is its own alone, slot 2 is chosen. */
 const old = roundOf(1, 'S1');
-const [first, second] = [{ n: old, v: write('first', 'c1') }, { n: old, v: write('second', 'c2') }];
+const [first, second] = [
+  { n: old, v: write('first', 'c1') },
+  { n: old, v: write('second', 'c2') },
+];
 
 test('chooses one value a slot, in every order of messages', async () => {
   await explore({
@@ -43,7 +60,11 @@ test('chooses one value a slot, in every order of messages', async () => {
     name: 'S1 has left slot 1 open and slot 2 chosen, S2 and S3 stand for leader; messages arrive at once or are lost',
     servers: 3,
     network: 'immediate',
-    start: { S1: { promised: old, accepted: { 1: first, 2: second } }, S2: { promised: old, accepted: { 2: second } }, S3: { promised: old } },
+    start: {
+      S1: { promised: old, accepted: { 1: first, 2: second } },
+      S2: { promised: old, accepted: { 2: second } },
+      S3: { promised: old },
+    },
     setup: [{ do: 'crash', node: 'S1' }],
     may: [
       { do: 'fire', nodes: ['S2'], timer: 'election', times: 1 },
@@ -57,7 +78,11 @@ test('chooses one value a slot, in every order of messages', async () => {
     name: 'S3 is down, S1 has left slot 1 open and slot 2 chosen, S2 stands for leader twice; messages arrive in any order, again and again, or never',
     servers: 3,
     network: 'reordering',
-    start: { S1: { promised: old, accepted: { 1: first, 2: second } }, S2: { promised: old, accepted: { 2: second } }, S3: { promised: old } },
+    start: {
+      S1: { promised: old, accepted: { 1: first, 2: second } },
+      S2: { promised: old, accepted: { 2: second } },
+      S3: { promised: old },
+    },
     setup: [{ do: 'crash', node: 'S3' }],
     may: [{ do: 'fire', nodes: ['S2'], timer: 'election', times: 2 }],
     goals: s2CanLead,

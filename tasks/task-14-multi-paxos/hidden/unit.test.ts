@@ -1,5 +1,33 @@
-import { ballotText, canonicalText, multiPaxosRules, noop, orderOf, read, results, roundOf, swap, table, test, write, type Call, type CallOutcome, type Row } from '#harness/suite';
-import type { AcceptSlot, Ballot, Command, Decide, NodeId, PrepareSlots, PromiseSlots, ReplicaState, Slot, SlotVote, Vote } from '#tasks/task-14-multi-paxos';
+import {
+  ballotText,
+  canonicalText,
+  multiPaxosRules,
+  noop,
+  orderOf,
+  read,
+  results,
+  roundOf,
+  swap,
+  table,
+  test,
+  write,
+  type Call,
+  type CallOutcome,
+  type Row,
+} from '#harness/suite';
+import type {
+  AcceptSlot,
+  Ballot,
+  Command,
+  Decide,
+  NodeId,
+  PrepareSlots,
+  PromiseSlots,
+  ReplicaState,
+  Slot,
+  SlotVote,
+  Vote,
+} from '#tasks/task-14-multi-paxos';
 
 type ReplicaRow = Row<ReplicaState>;
 type Outcome = CallOutcome<ReplicaState>;
@@ -23,7 +51,13 @@ interface Sent<M> {
 }
 
 const sentBy = <M>(type: string, outcomes: readonly Outcome[]): readonly Sent<M>[] =>
-  outcomes.flatMap(({ effects }) => effects.flatMap((effect) => (effect.kind === 'send' && effect.message.type === type ? [{ to: effect.to, message: effect.message as unknown as M }] : [])));
+  outcomes.flatMap(({ effects }) =>
+    effects.flatMap((effect) =>
+      effect.kind === 'send' && effect.message.type === type
+        ? [{ to: effect.to, message: effect.message as unknown as M }]
+        : [],
+    ),
+  );
 const preparesOf = (outcomes: readonly Outcome[]): readonly Sent<PrepareSlots>[] => sentBy('prepare', outcomes);
 const acceptsOf = (outcomes: readonly Outcome[]): readonly Sent<AcceptSlot>[] => sentBy('accept', outcomes);
 const decidesOf = (outcomes: readonly Outcome[]): readonly Sent<Decide>[] => sentBy('decide', outcomes);
@@ -37,8 +71,16 @@ const learns = (slot: Slot, v: Command): Call => ({ call: 'learn', with: { slot,
 const heartbeat: Call = { call: 'onHeartbeat', mayWait: true };
 const proposes = (command: Command): Call => ({ call: 'propose', with: command, mayWait: true });
 const hearsOf = (n: Ballot): Call => ({ call: 'onBallot', with: n, mayWait: true });
-const prepare = (n: Ballot, fromSlot: Slot = 1, toSlot?: Slot): Call => ({ call: 'onPrepare', with: { type: 'prepare', n, fromSlot, ...(toSlot !== undefined && { toSlot }) }, mayWait: true });
-const accept = (n: Ballot, slot: Slot, v: Command): Call => ({ call: 'onAccept', with: { type: 'accept', n, slot, v }, mayWait: true });
+const prepare = (n: Ballot, fromSlot: Slot = 1, toSlot?: Slot): Call => ({
+  call: 'onPrepare',
+  with: { type: 'prepare', n, fromSlot, ...(toSlot !== undefined && { toSlot }) },
+  mayWait: true,
+});
+const accept = (n: Ballot, slot: Slot, v: Command): Call => ({
+  call: 'onAccept',
+  with: { type: 'accept', n, slot, v },
+  mayWait: true,
+});
 
 /** The beginning of a ballot in some state. */
 interface Begun {
@@ -53,22 +95,47 @@ interface Begun {
   readonly asked: readonly PrepareSlots[];
 }
 
-async function beginning(state: Partial<ReplicaState> = {}, servers: readonly NodeId[] = three, known: readonly Call[] = []): Promise<Begun> {
-  const outcomes = await results<ReplicaState>({ state, servers, calls: [...known, begin], rule: multiPaxosRules.prepareAll });
+async function beginning(
+  state: Partial<ReplicaState> = {},
+  servers: readonly NodeId[] = three,
+  known: readonly Call[] = [],
+): Promise<Begun> {
+  const outcomes = await results<ReplicaState>({
+    state,
+    servers,
+    calls: [...known, begin],
+    rule: multiPaxosRules.prepareAll,
+  });
   const prepares = preparesOf(outcomes.slice(-1));
   const asked = prepares.filter(({ to }) => to === prepares[0]?.to).map(({ message }) => message);
   return { state, servers, known, n: asked[0]?.n ?? roundOf(1), first: known.length + 1, asked };
 }
 
 /** Twice a majority of nine, and half of 21, have two digits: as texts, 10 would come before 9. */
-const beginningsOfMany = (): Promise<readonly Begun[]> => Promise.all([9, 21].map((count) => beginning({}, Array.from({ length: count }, (_, i) => `S${i + 1}`))));
+const beginningsOfMany = (): Promise<readonly Begun[]> =>
+  Promise.all(
+    [9, 21].map((count) =>
+      beginning(
+        {},
+        Array.from({ length: count }, (_, i) => `S${i + 1}`),
+      ),
+    ),
+  );
 
 /** `from` promises all that it was asked for, and tells of these votes. */
-function promises({ asked, n }: Pick<Begun, 'asked' | 'n'>, from: NodeId, votes: readonly SlotVote[] = []): readonly Call[] {
+function promises(
+  { asked, n }: Pick<Begun, 'asked' | 'n'>,
+  from: NodeId,
+  votes: readonly SlotVote[] = [],
+): readonly Call[] {
   return asked.map(({ fromSlot, toSlot }) => {
     const accepted = votes.filter(({ slot }) => fromSlot <= slot && slot <= (toSlot ?? Infinity));
     const request: PrepareSlots = { type: 'prepare', n, fromSlot, ...(toSlot !== undefined && { toSlot }) };
-    return { call: 'onPromise', with: { from, request, reply: { type: 'promise', n, accepted } satisfies PromiseSlots }, mayWait: true };
+    return {
+      call: 'onPromise',
+      with: { from, request, reply: { type: 'promise', n, accepted } satisfies PromiseSlots },
+      mayWait: true,
+    };
   });
 }
 
@@ -89,7 +156,8 @@ const as = ({ state, servers }: Begun): Pick<ReplicaRow, 'state' | 'servers'> =>
 
 // Phase 1 at the leader.
 
-const covers = (asked: readonly PrepareSlots[], slot: Slot): boolean => asked.some(({ fromSlot, toSlot }) => fromSlot <= slot && slot <= (toSlot ?? Infinity));
+const covers = (asked: readonly PrepareSlots[], slot: Slot): boolean =>
+  asked.some(({ fromSlot, toSlot }) => fromSlot <= slot && slot <= (toSlot ?? Infinity));
 
 interface Open {
   readonly name: string;
@@ -102,7 +170,14 @@ interface Open {
   readonly because: string;
 }
 
-function prepareRow({ name, state = {}, known = [], slots, above = state.promised ?? null, because }: Open): ReplicaRow {
+function prepareRow({
+  name,
+  state = {},
+  known = [],
+  slots,
+  above = state.promised ?? null,
+  because,
+}: Open): ReplicaRow {
   return {
     ...at3,
     name,
@@ -113,32 +188,88 @@ function prepareRow({ name, state = {}, known = [], slots, above = state.promise
       const sent = preparesOf(last);
       const asked = new Set(sent.map(({ to }) => to));
       if (asked.size < 2) return `it has asked ${[...asked].join(' and ') || 'nobody'} for a promise`;
-      const missing = [...asked].flatMap((to) => slots.filter((slot) => !covers(sent.filter((one) => one.to === to).map(({ message }) => message), slot)));
+      const missing = [...asked].flatMap((to) =>
+        slots.filter(
+          (slot) =>
+            !covers(
+              sent.filter((one) => one.to === to).map(({ message }) => message),
+              slot,
+            ),
+        ),
+      );
       if (missing.length > 0) return `its prepare is not for slot ${String(missing[0])}`;
-      const wrong = sent.find(({ message }) => orderOf(message.n, sent[0]?.message.n ?? one) !== 0 || (above !== null && orderOf(message.n, above) <= 0));
+      const wrong = sent.find(
+        ({ message }) =>
+          orderOf(message.n, sent[0]?.message.n ?? one) !== 0 || (above !== null && orderOf(message.n, above) <= 0),
+      );
       if (wrong) return `it has asked under ballot ${ballotText(wrong.message.n)}`;
       const kinds = last.flatMap(({ effects }) => effects.map(({ kind }) => kind));
       const write = kinds.indexOf('persist');
-      return write >= 0 && write < kinds.indexOf('send') ? undefined : 'it has sent the prepare before its own promise was on disk';
+      return write >= 0 && write < kinds.indexOf('send')
+        ? undefined
+        : 'it has sent the prepare before its own promise was on disk';
     },
     because,
   };
 }
 
-const voted = (slots: readonly Slot[], n: Ballot = one): Partial<ReplicaState> => ({ promised: n, accepted: Object.fromEntries(slots.map((slot) => [slot, vote(n, write(`v${slot}`, 'c1', slot))])) });
-const learned = (...slots: readonly Slot[]): readonly Call[] => slots.map((slot) => learns(slot, write(`v${slot}`, 'c1', slot)));
+const voted = (slots: readonly Slot[], n: Ballot = one): Partial<ReplicaState> => ({
+  promised: n,
+  accepted: Object.fromEntries(slots.map((slot) => [slot, vote(n, write(`v${slot}`, 'c1', slot))])),
+});
+const learned = (...slots: readonly Slot[]): readonly Call[] =>
+  slots.map((slot) => learns(slot, write(`v${slot}`, 'c1', slot)));
 
 test('prepares every open slot at once', () =>
   table<ReplicaState>({
     rule: multiPaxosRules.prepareAll,
     rows: [
-      prepareRow({ name: 'nothing is known', slots: [1, 2, 3, 8], because: 'Nobody knows yet which slots will be used, so one prepare covers all of them.' }),
-      prepareRow({ name: 'slots 1 to 3 are known', state: voted([1, 2, 3]), known: learned(1, 2, 3), slots: [4, 5, 6, 9], because: 'It must hear what others have accepted after slot 3.' }),
-      prepareRow({ name: 'slots 1 to 3 are known, and 4 to 6 are accepted here', state: voted([1, 2, 3, 4, 5, 6]), known: learned(1, 2, 3), slots: [4, 5, 6, 7, 9], because: 'Slots 4 to 6 are open: accepted by one server is not chosen.' }),
-      prepareRow({ name: 'slot 4 is open, and 5 is known', state: voted([1, 2, 3, 5]), known: learned(1, 2, 3, 5), slots: [4, 6, 7], because: 'The first slot that isn’t known to be chosen is 4.' }),
-      prepareRow({ name: 'a ballot of another server is promised', state: { promised: roundOf(9, 'S3') }, slots: [1, 2], because: 'Its own ballot has to be above that.' }),
-      prepareRow({ name: 'its last ballot was refused, since ballot 90 of S3 is promised', known: [begin, hearsOf(high)], slots: [1, 2], above: high, because: 'It has heard of ballot 90: servers that have promised that one refuse everything below.' }),
-      prepareRow({ name: 'it has heard of ballot 90 of S3 as a follower', known: [hearsOf(high)], slots: [1, 2], above: high, because: 'A new ballot is above all that it has heard of, in whichever role.' }),
+      prepareRow({
+        name: 'nothing is known',
+        slots: [1, 2, 3, 8],
+        because: 'Nobody knows yet which slots will be used, so one prepare covers all of them.',
+      }),
+      prepareRow({
+        name: 'slots 1 to 3 are known',
+        state: voted([1, 2, 3]),
+        known: learned(1, 2, 3),
+        slots: [4, 5, 6, 9],
+        because: 'It must hear what others have accepted after slot 3.',
+      }),
+      prepareRow({
+        name: 'slots 1 to 3 are known, and 4 to 6 are accepted here',
+        state: voted([1, 2, 3, 4, 5, 6]),
+        known: learned(1, 2, 3),
+        slots: [4, 5, 6, 7, 9],
+        because: 'Slots 4 to 6 are open: accepted by one server is not chosen.',
+      }),
+      prepareRow({
+        name: 'slot 4 is open, and 5 is known',
+        state: voted([1, 2, 3, 5]),
+        known: learned(1, 2, 3, 5),
+        slots: [4, 6, 7],
+        because: 'The first slot that isn’t known to be chosen is 4.',
+      }),
+      prepareRow({
+        name: 'a ballot of another server is promised',
+        state: { promised: roundOf(9, 'S3') },
+        slots: [1, 2],
+        because: 'Its own ballot has to be above that.',
+      }),
+      prepareRow({
+        name: 'its last ballot was refused, since ballot 90 of S3 is promised',
+        known: [begin, hearsOf(high)],
+        slots: [1, 2],
+        above: high,
+        because: 'It has heard of ballot 90: servers that have promised that one refuse everything below.',
+      }),
+      prepareRow({
+        name: 'it has heard of ballot 90 of S3 as a follower',
+        known: [hearsOf(high)],
+        slots: [1, 2],
+        above: high,
+        because: 'A new ballot is above all that it has heard of, in whichever role.',
+      }),
     ],
   }));
 
@@ -172,17 +303,27 @@ function promiseRow({ name, state, known = [], call, tells, because }: Asked): R
       const slots = list as readonly SlotVote[];
       const missing = expected.find(({ slot }) => !slots.some((one) => one.slot === slot));
       if (missing) return `its promise does not tell of slot ${missing.slot}`;
-      const wrong = slots.find((one) => canonicalText({ ...state.accepted?.[one.slot], slot: one.slot }) !== canonicalText(one));
+      const wrong = slots.find(
+        (one) => canonicalText({ ...state.accepted?.[one.slot], slot: one.slot }) !== canonicalText(one),
+      );
       if (wrong) return `its promise tells of ${canonicalText(wrong)}`;
       const kinds = outcome?.effects.map(({ kind }) => kind) ?? [];
-      return kinds.includes('persist') && kinds.indexOf('persist') < kinds.indexOf('answer') ? undefined : 'its promise has left before it was on disk';
+      return kinds.includes('persist') && kinds.indexOf('persist') < kinds.indexOf('answer')
+        ? undefined
+        : 'its promise has left before it was on disk';
     },
     because,
   };
 }
 
 /** Silence will do, and so does a nack that tells the truth. */
-function refuses(row: Pick<ReplicaRow, 'name' | 'calls' | 'because'> & { readonly state?: Partial<ReplicaState>; readonly promised: Ballot; readonly accepted: Readonly<Record<Slot, Vote>> }): ReplicaRow {
+function refuses(
+  row: Pick<ReplicaRow, 'name' | 'calls' | 'because'> & {
+    readonly state?: Partial<ReplicaState>;
+    readonly promised: Ballot;
+    readonly accepted: Readonly<Record<Slot, Vote>>;
+  },
+): ReplicaRow {
   const { promised, accepted: kept, ...rest } = row;
   const { n } = row.calls.at(-1)?.with as { readonly n: Ballot };
   return {
@@ -190,38 +331,107 @@ function refuses(row: Pick<ReplicaRow, 'name' | 'calls' | 'because'> & { readonl
     ...rest,
     leaves: { promised, accepted: kept },
     judge: (outcomes) => {
-      const result = outcomes.at(-1)?.result as { readonly type?: unknown; readonly n?: Ballot; readonly promised?: Ballot } | undefined;
+      const result = outcomes.at(-1)?.result as
+        | { readonly type?: unknown; readonly n?: Ballot; readonly promised?: Ballot }
+        | undefined;
       if (result === undefined) return undefined;
       if (result.type !== 'nack') return `it answers ${canonicalText(result)}`;
-      return canonicalText([result.n, result.promised]) === canonicalText([n, promised]) ? undefined : `its nack is of ballot ${ballotText(result.n)}, and says that ${ballotText(result.promised)} is promised`;
+      return canonicalText([result.n, result.promised]) === canonicalText([n, promised])
+        ? undefined
+        : `its nack is of ballot ${ballotText(result.n)}, and says that ${ballotText(result.promised)} is promised`;
     },
   };
 }
 
-const mixed: Partial<ReplicaState> = { promised: two, accepted: { 2: vote(one, a), 4: vote(two, b), 5: vote(one, noop), 7: vote(two, c) } };
+const mixed: Partial<ReplicaState> = {
+  promised: two,
+  accepted: { 2: vote(one, a), 4: vote(two, b), 5: vote(one, noop), 7: vote(two, c) },
+};
 
 test('promises for all slots, and tells of each', () =>
   table<ReplicaState>({
     rule: multiPaxosRules.promiseAll,
     rows: [
-      promiseRow({ name: 'nothing was accepted', state: {}, call: prepare(one), tells: [], because: 'It promises, and tells of nothing.' }),
-      promiseRow({ name: 'slots 2, 4, 5 and 7 were accepted, and all are asked for', state: mixed, call: prepare(high, 1), tells: [2, 4, 5, 7], because: 'Each of them may be chosen.' }),
-      promiseRow({ name: 'slots 2, 4, 5 and 7 were accepted, and the prepare is from slot 4', state: mixed, call: prepare(high, 4), tells: [4, 5, 7], because: 'The promise is for slot 4 and all later ones, and each of their values may be chosen.' }),
-      promiseRow({ name: 'the prepare is from slot 3, where nothing was accepted', state: mixed, call: prepare(high, 3), tells: [4, 5, 7], because: 'Slots after slot 3 may be chosen, whatever is in slot 3 itself.' }),
-      promiseRow({ name: 'the prepare is for slots 4 and 5 alone', state: mixed, call: prepare(high, 4, 5), tells: [4, 5], because: 'The prepare is for a batch of slots, and the promise reports what was accepted in them.' }),
-      promiseRow({ name: 'slots 9, 10 and 11 were accepted, and the prepare is for slots 8 to 10', state: voted([9, 10, 11]), call: prepare(high, 8, 10), tells: [9, 10], because: 'Slots are numbers: 9 is below 10.' }),
-      promiseRow({ name: 'slots 9, 10 and 11 were accepted', state: voted([9, 10, 11]), call: prepare(high, 10), tells: [10, 11], because: 'Slots are numbers: 9 is below 10.' }),
+      promiseRow({
+        name: 'nothing was accepted',
+        state: {},
+        call: prepare(one),
+        tells: [],
+        because: 'It promises, and tells of nothing.',
+      }),
+      promiseRow({
+        name: 'slots 2, 4, 5 and 7 were accepted, and all are asked for',
+        state: mixed,
+        call: prepare(high, 1),
+        tells: [2, 4, 5, 7],
+        because: 'Each of them may be chosen.',
+      }),
+      promiseRow({
+        name: 'slots 2, 4, 5 and 7 were accepted, and the prepare is from slot 4',
+        state: mixed,
+        call: prepare(high, 4),
+        tells: [4, 5, 7],
+        because: 'The promise is for slot 4 and all later ones, and each of their values may be chosen.',
+      }),
+      promiseRow({
+        name: 'the prepare is from slot 3, where nothing was accepted',
+        state: mixed,
+        call: prepare(high, 3),
+        tells: [4, 5, 7],
+        because: 'Slots after slot 3 may be chosen, whatever is in slot 3 itself.',
+      }),
+      promiseRow({
+        name: 'the prepare is for slots 4 and 5 alone',
+        state: mixed,
+        call: prepare(high, 4, 5),
+        tells: [4, 5],
+        because: 'The prepare is for a batch of slots, and the promise reports what was accepted in them.',
+      }),
+      promiseRow({
+        name: 'slots 9, 10 and 11 were accepted, and the prepare is for slots 8 to 10',
+        state: voted([9, 10, 11]),
+        call: prepare(high, 8, 10),
+        tells: [9, 10],
+        because: 'Slots are numbers: 9 is below 10.',
+      }),
+      promiseRow({
+        name: 'slots 9, 10 and 11 were accepted',
+        state: voted([9, 10, 11]),
+        call: prepare(high, 10),
+        tells: [10, 11],
+        because: 'Slots are numbers: 9 is below 10.',
+      }),
       promiseRow({
         name: 'slots 1 to 3 were accepted, and are known to be chosen',
         state: voted([1, 2, 3]),
         known: learned(1, 2, 3),
         call: prepare(high, 1),
         tells: [1, 2, 3],
-        because: 'A server that asks from slot 1 on doesn’t know them. If it is told of nothing, it proposes something else there.',
+        because:
+          'A server that asks from slot 1 on doesn’t know them. If it is told of nothing, it proposes something else there.',
       }),
-      promiseRow({ name: 'round 9 is promised, and round 10 asks', state: { promised: roundOf(9) }, call: prepare(roundOf(10)), tells: [], because: 'Ten is above nine.' }),
-      refuses({ name: 'a higher ballot is promised', state: { promised: two, accepted: { 1: vote(two, a) } }, calls: [prepare(one)], promised: two, accepted: { 1: vote(two, a) }, because: 'It has promised to accept nothing below that ballot.' }),
-      refuses({ name: 'a higher ballot was promised for later slots alone', calls: [prepare(two, 6), prepare(one, 1)], promised: two, accepted: {}, because: 'There is one promise, and it covers all slots.' }),
+      promiseRow({
+        name: 'round 9 is promised, and round 10 asks',
+        state: { promised: roundOf(9) },
+        call: prepare(roundOf(10)),
+        tells: [],
+        because: 'Ten is above nine.',
+      }),
+      refuses({
+        name: 'a higher ballot is promised',
+        state: { promised: two, accepted: { 1: vote(two, a) } },
+        calls: [prepare(one)],
+        promised: two,
+        accepted: { 1: vote(two, a) },
+        because: 'It has promised to accept nothing below that ballot.',
+      }),
+      refuses({
+        name: 'a higher ballot was promised for later slots alone',
+        calls: [prepare(two, 6), prepare(one, 1)],
+        promised: two,
+        accepted: {},
+        because: 'There is one promise, and it covers all slots.',
+      }),
     ],
   }));
 
@@ -253,7 +463,8 @@ function mergeRow({ name, begun, votes, values, because }: Merge): ReplicaRow {
       const sent = acceptsOf(outcomes);
       for (const [slot, v] of expected) {
         const here = sent.filter(({ message }) => message.slot === slot);
-        if (2 * (new Set(here.map(({ to }) => to)).size + 1) <= servers.length) return `it has not asked a majority to accept in slot ${slot}`;
+        if (2 * (new Set(here.map(({ to }) => to)).size + 1) <= servers.length)
+          return `it has not asked a majority to accept in slot ${slot}`;
         const other = here.find(({ message }) => canonicalText(message.v) !== canonicalText(v));
         if (other) return `it has proposed ${canonicalText(other.message.v)} in slot ${slot}`;
       }
@@ -279,10 +490,34 @@ test('proposes the highest ballot’s value in each slot, under its own', async 
   await table<ReplicaState>({
     rule: multiPaxosRules.slotChoice,
     rows: [
-      mergeRow({ name: 'S2 has accepted a value in slot 1', begun: fresh, votes: { S2: [told(1, one, a)] }, values: [a], because: 'It may be chosen, so the new leader proposes it again, under its own ballot.' }),
-      mergeRow({ name: 'S2 has accepted values in slots 1 and 2', begun: fresh, votes: { S2: [told(2, one, b), told(1, one, a)] }, values: [a, b], because: 'Each slot has its own value.' }),
-      mergeRow({ name: 'S2 and S3 have accepted different values, S3 under the higher ballot', begun: ofFive, votes: { S2: [told(1, low, a)], S3: [told(1, mid, b)] }, values: [b], because: 'If "a" were chosen, ballot 2 would have proposed it.' }),
-      mergeRow({ name: 'S2 and S3 have accepted different values, S2 under the higher ballot', begun: ofFive, votes: { S2: [told(1, mid, b)], S3: [told(1, low, a)] }, values: [b], because: 'The order in which promises come doesn’t matter.' }),
+      mergeRow({
+        name: 'S2 has accepted a value in slot 1',
+        begun: fresh,
+        votes: { S2: [told(1, one, a)] },
+        values: [a],
+        because: 'It may be chosen, so the new leader proposes it again, under its own ballot.',
+      }),
+      mergeRow({
+        name: 'S2 has accepted values in slots 1 and 2',
+        begun: fresh,
+        votes: { S2: [told(2, one, b), told(1, one, a)] },
+        values: [a, b],
+        because: 'Each slot has its own value.',
+      }),
+      mergeRow({
+        name: 'S2 and S3 have accepted different values, S3 under the higher ballot',
+        begun: ofFive,
+        votes: { S2: [told(1, low, a)], S3: [told(1, mid, b)] },
+        values: [b],
+        because: 'If "a" were chosen, ballot 2 would have proposed it.',
+      }),
+      mergeRow({
+        name: 'S2 and S3 have accepted different values, S2 under the higher ballot',
+        begun: ofFive,
+        votes: { S2: [told(1, mid, b)], S3: [told(1, low, a)] },
+        values: [b],
+        because: 'The order in which promises come doesn’t matter.',
+      }),
       mergeRow({
         name: 'in slot 1 S2 has the higher ballot, in slot 2 S3',
         begun: ofFive,
@@ -290,21 +525,63 @@ test('proposes the highest ballot’s value in each slot, under its own', async 
         values: [a, b],
         because: 'Ballots are compared slot by slot.',
       }),
-      mergeRow({ name: 'rounds 2 and 10', begun: ofFive, votes: { S2: [told(1, mid, a)], S3: [told(1, top, b)] }, values: [b], because: 'Ten is above two.' }),
-      mergeRow({ name: 'its own acceptor has accepted a value, and S2 nothing', begun: holding, votes: {}, values: [b], because: 'It belongs to its own majority, and what it has accepted itself counts too.' }),
-      mergeRow({ name: 'its own acceptor has the higher ballot', begun: holding, votes: { S2: [told(1, one, a)] }, values: [b], because: 'Its own promise counts like any other.' }),
-      mergeRow({ name: 'S2 has the higher ballot', begun: holding, votes: { S2: [told(1, roundOf(3, 'S3'), a)] }, values: [a], because: 'What it has accepted itself is only one of the promises.' }),
-      mergeRow({ name: 'slots 1 to 3 are known, and S2 tells of slots 4 and 5', begun: behind, votes: { S2: [told(4, one, a), told(5, one, b)] }, values: [a, b], because: 'Slots 4 and 5 are open, and their values may be chosen.' }),
-      mergeRow({ name: 'slots 1 to 8 are known, and S2 tells of slots 9 and 10', begun: farBehind, votes: { S2: [told(9, one, a), told(10, one, b)] }, values: [a, b], because: 'Ten comes after nine: the keys of a record are texts, and slots are numbers.' }),
+      mergeRow({
+        name: 'rounds 2 and 10',
+        begun: ofFive,
+        votes: { S2: [told(1, mid, a)], S3: [told(1, top, b)] },
+        values: [b],
+        because: 'Ten is above two.',
+      }),
+      mergeRow({
+        name: 'its own acceptor has accepted a value, and S2 nothing',
+        begun: holding,
+        votes: {},
+        values: [b],
+        because: 'It belongs to its own majority, and what it has accepted itself counts too.',
+      }),
+      mergeRow({
+        name: 'its own acceptor has the higher ballot',
+        begun: holding,
+        votes: { S2: [told(1, one, a)] },
+        values: [b],
+        because: 'Its own promise counts like any other.',
+      }),
+      mergeRow({
+        name: 'S2 has the higher ballot',
+        begun: holding,
+        votes: { S2: [told(1, roundOf(3, 'S3'), a)] },
+        values: [a],
+        because: 'What it has accepted itself is only one of the promises.',
+      }),
+      mergeRow({
+        name: 'slots 1 to 3 are known, and S2 tells of slots 4 and 5',
+        begun: behind,
+        votes: { S2: [told(4, one, a), told(5, one, b)] },
+        values: [a, b],
+        because: 'Slots 4 and 5 are open, and their values may be chosen.',
+      }),
+      mergeRow({
+        name: 'slots 1 to 8 are known, and S2 tells of slots 9 and 10',
+        begun: farBehind,
+        votes: { S2: [told(9, one, a), told(10, one, b)] },
+        values: [a, b],
+        because: 'Ten comes after nine: the keys of a record are texts, and slots are numbers.',
+      }),
       {
         ...as(deposed),
         name: 'it leads again, and another value was chosen in the slot that it had left open',
         calls: [...leading(deposed, { S2: [told(1, high, b)] }), heartbeat],
         judge: (outcomes) => {
-          const stale = acceptsOf(outcomes).find(({ message }) => orderOf(message.n, deposed.n) === 0 && message.slot === 1 && canonicalText(message.v) !== canonicalText(b));
+          const stale = acceptsOf(outcomes).find(
+            ({ message }) =>
+              orderOf(message.n, deposed.n) === 0 &&
+              message.slot === 1 &&
+              canonicalText(message.v) !== canonicalText(b),
+          );
           return stale && `it has proposed ${canonicalText(stale.message.v)} in slot 1`;
         },
-        because: '"b" is chosen there. What was still open under the earlier ballot is over, and must not be asked for again under the new one.',
+        because:
+          '"b" is chosen there. What was still open under the earlier ballot is over, and must not be asked for again under the new one.',
       },
     ],
   });
@@ -317,12 +594,43 @@ test('fills holes with no-ops', async () => {
   await table<ReplicaState>({
     rule: multiPaxosRules.holes,
     rows: [
-      mergeRow({ name: 'S2 tells of slot 2 alone', begun: fresh, votes: { S2: [told(2, one, a)] }, values: [noop, a], because: 'Slot 2 can be executed only after slot 1, and no value can be chosen in slot 1 yet. So slot 1 gets a no-op.' }),
-      mergeRow({ name: 'S2 tells of slots 2 and 4', begun: fresh, votes: { S2: [told(4, one, b), told(2, one, a)] }, values: [noop, a, noop, b], because: 'Slots 1 and 3 would stay empty for ever.' }),
-      mergeRow({ name: 'S2 tells of slot 1, S3 of slot 4', begun: ofFive, votes: { S2: [told(1, one, a)], S3: [told(4, one, b)] }, values: [a, noop, noop, b], because: 'Slots 2 and 3 would stay empty for ever.' }),
-      mergeRow({ name: 'only its own acceptor has accepted, in slot 3', begun: holding, votes: {}, values: [noop, noop, b], because: 'Slots 1 and 2 would stay empty for ever.' }),
+      mergeRow({
+        name: 'S2 tells of slot 2 alone',
+        begun: fresh,
+        votes: { S2: [told(2, one, a)] },
+        values: [noop, a],
+        because:
+          'Slot 2 can be executed only after slot 1, and no value can be chosen in slot 1 yet. So slot 1 gets a no-op.',
+      }),
+      mergeRow({
+        name: 'S2 tells of slots 2 and 4',
+        begun: fresh,
+        votes: { S2: [told(4, one, b), told(2, one, a)] },
+        values: [noop, a, noop, b],
+        because: 'Slots 1 and 3 would stay empty for ever.',
+      }),
+      mergeRow({
+        name: 'S2 tells of slot 1, S3 of slot 4',
+        begun: ofFive,
+        votes: { S2: [told(1, one, a)], S3: [told(4, one, b)] },
+        values: [a, noop, noop, b],
+        because: 'Slots 2 and 3 would stay empty for ever.',
+      }),
+      mergeRow({
+        name: 'only its own acceptor has accepted, in slot 3',
+        begun: holding,
+        votes: {},
+        values: [noop, noop, b],
+        because: 'Slots 1 and 2 would stay empty for ever.',
+      }),
       {
-        ...mergeRow({ name: 'S2 tells of slot 3 alone, and the no-ops are accepted', begun: fresh, votes: { S2: [told(3, one, a)] }, values: [noop, noop, a], because: 'With the holes filled, slot 3 can be executed.' }),
+        ...mergeRow({
+          name: 'S2 tells of slot 3 alone, and the no-ops are accepted',
+          begun: fresh,
+          votes: { S2: [told(3, one, a)] },
+          values: [noop, noop, a],
+          because: 'With the holes filled, slot 3 can be executed.',
+        }),
         leaves: { lastApplied: 3 },
       },
     ],
@@ -344,7 +652,9 @@ interface Skip {
 /** Where phase 1 goes in batches the next one may follow at once: S2 promises that as well, and tells of nothing. */
 async function promisesOfMore(begun: Begun, calls: readonly Call[]): Promise<readonly Call[]> {
   const outcomes = await results<ReplicaState>({ ...as(begun), calls, rule: multiPaxosRules.phase1Once });
-  const asked = preparesOf(outcomes).flatMap(({ to, message }) => (to === 'S2' && !begun.asked.some(({ fromSlot }) => fromSlot === message.fromSlot) ? [message] : []));
+  const asked = preparesOf(outcomes).flatMap(({ to, message }) =>
+    to === 'S2' && !begun.asked.some(({ fromSlot }) => fromSlot === message.fromSlot) ? [message] : [],
+  );
   return promises({ asked, n: begun.n }, 'S2');
 }
 
@@ -365,8 +675,11 @@ async function skipRow({ name, begun, votes = {}, open = [], commands, because }
         const here = sent.filter(({ message }) => canonicalText(message.v) === canonicalText(v));
         const slot = first + open.length + i;
         if (here.length === 0) return `it has asked nobody to accept ${canonicalText(v)}`;
-        const wrong = here.find(({ message }) => message.slot !== slot || canonicalText(message.n) !== canonicalText(n));
-        if (wrong) return `it has proposed ${canonicalText(v)} in slot ${wrong.message.slot} under ballot ${ballotText(wrong.message.n)}`;
+        const wrong = here.find(
+          ({ message }) => message.slot !== slot || canonicalText(message.n) !== canonicalText(n),
+        );
+        if (wrong)
+          return `it has proposed ${canonicalText(v)} in slot ${wrong.message.slot} under ballot ${ballotText(wrong.message.n)}`;
       }
       return undefined;
     },
@@ -380,11 +693,40 @@ test('goes through phase 1 once', async () => {
   await table<ReplicaState>({
     rule: multiPaxosRules.phase1Once,
     rows: await Promise.all([
-      skipRow({ name: 'the first command of a leader', begun: fresh, commands: [a], because: 'The promises are for slot 1 as well: the command can be proposed there at once.' }),
-      skipRow({ name: 'three commands, one after the other', begun: fresh, commands: [a, b, c], because: 'The promises are for all slots: each command takes the next one, and one round of accepts.' }),
-      skipRow({ name: 'S2 has told of slots 1 and 2', begun: fresh, votes: { S2: [told(1, one, a), told(2, one, b)] }, open: [a, b], commands: [c], because: 'Slots 1 and 2 are taken: a new command goes after them.' }),
-      skipRow({ name: 'S2 has told of slot 2, and slot 1 is a hole', begun: fresh, votes: { S2: [told(2, one, b)] }, open: [noop, b], commands: [c], because: 'Slots 1 and 2 are taken: a new command goes after them.' }),
-      skipRow({ name: 'slots 1 to 3 are known', begun: behind, commands: [b, c], because: 'The first free slot is 4.' }),
+      skipRow({
+        name: 'the first command of a leader',
+        begun: fresh,
+        commands: [a],
+        because: 'The promises are for slot 1 as well: the command can be proposed there at once.',
+      }),
+      skipRow({
+        name: 'three commands, one after the other',
+        begun: fresh,
+        commands: [a, b, c],
+        because: 'The promises are for all slots: each command takes the next one, and one round of accepts.',
+      }),
+      skipRow({
+        name: 'S2 has told of slots 1 and 2',
+        begun: fresh,
+        votes: { S2: [told(1, one, a), told(2, one, b)] },
+        open: [a, b],
+        commands: [c],
+        because: 'Slots 1 and 2 are taken: a new command goes after them.',
+      }),
+      skipRow({
+        name: 'S2 has told of slot 2, and slot 1 is a hole',
+        begun: fresh,
+        votes: { S2: [told(2, one, b)] },
+        open: [noop, b],
+        commands: [c],
+        because: 'Slots 1 and 2 are taken: a new command goes after them.',
+      }),
+      skipRow({
+        name: 'slots 1 to 3 are known',
+        begun: behind,
+        commands: [b, c],
+        because: 'The first free slot is 4.',
+      }),
     ]),
   });
 });
@@ -402,8 +744,17 @@ const isDeposed: Judge = (outcomes) => (outcomes.at(-1)?.state.role === 'leader'
 const leads: Judge = (outcomes) => (outcomes.at(-1)?.state.role === 'leader' ? undefined : 'it does not lead');
 
 /** What the code itself tells its followers of chosen values: those of the first slots, under its ballot. */
-async function decisionsOf(begun: Begun, chosen: readonly Command[], open: readonly Command[] = []): Promise<readonly Decide[]> {
-  const calls = [...leading(begun), ...[...chosen, ...open].map(proposes), ...chosen.map((v, i) => accepted('S2', begun.n, i + 1, v)), heartbeat];
+async function decisionsOf(
+  begun: Begun,
+  chosen: readonly Command[],
+  open: readonly Command[] = [],
+): Promise<readonly Decide[]> {
+  const calls = [
+    ...leading(begun),
+    ...[...chosen, ...open].map(proposes),
+    ...chosen.map((v, i) => accepted('S2', begun.n, i + 1, v)),
+    heartbeat,
+  ];
   const outcomes = await results<ReplicaState>({ ...as(begun), calls, rule: multiPaxosRules.phase1Once });
   const texts = new Set(decidesOf(outcomes).map(({ message }) => canonicalText(message)));
   return [...texts].map((text) => JSON.parse(text) as Decide);
@@ -414,35 +765,123 @@ test('leads by a majority for this very ballot, until it hears of a higher one',
   const ofFour = await beginning({}, [...three, 'S4']);
   const ofFive = await beginning({}, five);
   const ofMany = await beginningsOfMany();
-  const [again, againOfFive] = [await beginning({ promised: roundOf(4, 'S1') }), await beginning({ promised: roundOf(4, 'S1') }, five)];
+  const [again, againOfFive] = [
+    await beginning({ promised: roundOf(4, 'S1') }),
+    await beginning({ promised: roundOf(4, 'S1') }, five),
+  ];
   const earlier = { asked: again.asked, n: roundOf(4, 'S1') };
   const decisions = (await decisionsOf(fresh, [a])).slice(0, 1);
-  const ends = (name: string, call: Call): ReplicaRow => ({ ...as(fresh), name, calls: [...leading(fresh), call], judge: isDeposed, because: 'Under a higher ballot others may choose values now. To propose again it needs a new ballot, and promises for that.' });
-  const stays = (name: string, call: Call): ReplicaRow => ({ ...as(fresh), name, calls: [...leading(fresh), call], judge: leads, because: 'Only a ballot above its own says that another may lead.' });
+  const ends = (name: string, call: Call): ReplicaRow => ({
+    ...as(fresh),
+    name,
+    calls: [...leading(fresh), call],
+    judge: isDeposed,
+    because:
+      'Under a higher ballot others may choose values now. To propose again it needs a new ballot, and promises for that.',
+  });
+  const stays = (name: string, call: Call): ReplicaRow => ({
+    ...as(fresh),
+    name,
+    calls: [...leading(fresh), call],
+    judge: leads,
+    because: 'Only a ballot above its own says that another may lead.',
+  });
   await table<ReplicaState>({
     rule: multiPaxosRules.leadership,
     rows: [
-      { ...as(fresh), name: 'one of the two others promises', calls: leading(fresh), judge: leads, because: 'With its own promise that is a majority of three.' },
-      { ...as(ofFive), name: 'two of the four others promise', calls: leading(ofFive), judge: leads, because: 'With its own promise that is a majority of five.' },
+      {
+        ...as(fresh),
+        name: 'one of the two others promises',
+        calls: leading(fresh),
+        judge: leads,
+        because: 'With its own promise that is a majority of three.',
+      },
+      {
+        ...as(ofFive),
+        name: 'two of the four others promise',
+        calls: leading(ofFive),
+        judge: leads,
+        because: 'With its own promise that is a majority of five.',
+      },
       ...ofMany.flatMap((begun): ReplicaRow[] => {
         const others = begun.servers.slice(1);
         const needed = others.length / 2;
         return [
-          { ...as(begun), name: `${needed} of the ${others.length} others promise`, calls: leading(begun), judge: leads, because: `With its own promise that is a majority of ${begun.servers.length}.` },
-          { ...as(begun), name: `${needed - 1} of the ${others.length} others promise`, calls: [begin, ...others.slice(1, needed).flatMap((from) => promises(begun, from))], judge: leadsNot, because: `With its own promise that is not a majority of ${begun.servers.length}.` },
+          {
+            ...as(begun),
+            name: `${needed} of the ${others.length} others promise`,
+            calls: leading(begun),
+            judge: leads,
+            because: `With its own promise that is a majority of ${begun.servers.length}.`,
+          },
+          {
+            ...as(begun),
+            name: `${needed - 1} of the ${others.length} others promise`,
+            calls: [begin, ...others.slice(1, needed).flatMap((from) => promises(begun, from))],
+            judge: leadsNot,
+            because: `With its own promise that is not a majority of ${begun.servers.length}.`,
+          },
         ];
       }),
-      { ...as(fresh), name: 'nobody has promised yet', calls: [begin], judge: leadsNot, because: 'Its own promise alone is not a majority.' },
-      { ...as(ofFive), name: 'one of the four others promises, twice', calls: [begin, ...promises(ofFive, 'S2'), ...promises(ofFive, 'S2')], judge: leadsNot, because: 'The network brought it twice: that is one server.' },
-      { ...as(ofFour), name: 'one of the three others promises', calls: [begin, ...promises(ofFour, 'S2')], judge: leadsNot, because: 'Two of four are half of them.' },
-      { ...as(again), name: 'the promise is for an earlier ballot of its own', calls: [begin, ...promises(earlier, 'S2')], judge: leadsNot, because: 'S2 has promised that ballot and not this one.' },
-      { ...as(againOfFive), name: 'one of the four others has promised an earlier ballot, and then another one promises this one', calls: [begin, ...promises(earlier, 'S2'), ...promises(againOfFive, 'S3')], judge: leadsNot, because: 'Only S3 and itself have promised this ballot.' },
-      { ...as(fresh), name: 'it has heard of a higher ballot before the promises come', calls: [begin, hearsOf(high), ...promises(fresh, 'S2'), ...promises(fresh, 'S3')], judge: leadsNot, because: 'Its ballot is over: servers that have promised it may have promised the higher one since.' },
-      { ...as(fresh), name: 'it has promised a higher ballot before the promises come', calls: [begin, prepare(high), ...promises(fresh, 'S2'), ...promises(fresh, 'S3')], judge: leadsNot, because: 'It has promised to accept nothing under its own ballot any more.' },
+      {
+        ...as(fresh),
+        name: 'nobody has promised yet',
+        calls: [begin],
+        judge: leadsNot,
+        because: 'Its own promise alone is not a majority.',
+      },
+      {
+        ...as(ofFive),
+        name: 'one of the four others promises, twice',
+        calls: [begin, ...promises(ofFive, 'S2'), ...promises(ofFive, 'S2')],
+        judge: leadsNot,
+        because: 'The network brought it twice: that is one server.',
+      },
+      {
+        ...as(ofFour),
+        name: 'one of the three others promises',
+        calls: [begin, ...promises(ofFour, 'S2')],
+        judge: leadsNot,
+        because: 'Two of four are half of them.',
+      },
+      {
+        ...as(again),
+        name: 'the promise is for an earlier ballot of its own',
+        calls: [begin, ...promises(earlier, 'S2')],
+        judge: leadsNot,
+        because: 'S2 has promised that ballot and not this one.',
+      },
+      {
+        ...as(againOfFive),
+        name: 'one of the four others has promised an earlier ballot, and then another one promises this one',
+        calls: [begin, ...promises(earlier, 'S2'), ...promises(againOfFive, 'S3')],
+        judge: leadsNot,
+        because: 'Only S3 and itself have promised this ballot.',
+      },
+      {
+        ...as(fresh),
+        name: 'it has heard of a higher ballot before the promises come',
+        calls: [begin, hearsOf(high), ...promises(fresh, 'S2'), ...promises(fresh, 'S3')],
+        judge: leadsNot,
+        because: 'Its ballot is over: servers that have promised it may have promised the higher one since.',
+      },
+      {
+        ...as(fresh),
+        name: 'it has promised a higher ballot before the promises come',
+        calls: [begin, prepare(high), ...promises(fresh, 'S2'), ...promises(fresh, 'S3')],
+        judge: leadsNot,
+        because: 'It has promised to accept nothing under its own ballot any more.',
+      },
       ends('a leader is refused, or hears of a higher ballot otherwise', hearsOf(high)),
       ends('a leader promises a higher ballot', prepare(high)),
       ends('a leader is asked to accept under a higher ballot', accept(high, 1, a)),
-      ...decisions.map((decide) => ends('a leader is told what was chosen under a higher ballot', { call: 'onDecide', with: { ...decide, n: high }, mayWait: true })),
+      ...decisions.map((decide) =>
+        ends('a leader is told what was chosen under a higher ballot', {
+          call: 'onDecide',
+          with: { ...decide, n: high },
+          mayWait: true,
+        }),
+      ),
       stays('a leader hears of its own ballot', hearsOf(fresh.n)),
       stays('a leader is asked to promise a lower ballot', prepare(roundOf(0, 'S2'))),
     ],
@@ -451,7 +890,13 @@ test('leads by a majority for this very ballot, until it hears of a higher one',
 
 // The acceptor.
 
-const accepts = (name: string, state: Partial<ReplicaState>, before: readonly Call[], [n, slot, v]: readonly [Ballot, Slot, Command], because: string): ReplicaRow => ({
+const accepts = (
+  name: string,
+  state: Partial<ReplicaState>,
+  before: readonly Call[],
+  [n, slot, v]: readonly [Ballot, Slot, Command],
+  because: string,
+): ReplicaRow => ({
   ...at3,
   name,
   state,
@@ -461,9 +906,12 @@ const accepts = (name: string, state: Partial<ReplicaState>, before: readonly Ca
   judge: (outcomes) => {
     const last = outcomes.at(-1);
     const held = last?.state.accepted[slot];
-    if (canonicalText(held) !== canonicalText(vote(n, v))) return `in slot ${slot} it has accepted ${canonicalText(held)}`;
+    if (canonicalText(held) !== canonicalText(vote(n, v)))
+      return `in slot ${slot} it has accepted ${canonicalText(held)}`;
     const kinds = last?.effects.map(({ kind }) => kind) ?? [];
-    return kinds.includes('persist') && kinds.indexOf('persist') < kinds.indexOf('answer') ? undefined : 'it has answered before that was on disk';
+    return kinds.includes('persist') && kinds.indexOf('persist') < kinds.indexOf('answer')
+      ? undefined
+      : 'it has answered before that was on disk';
   },
   because,
 });
@@ -474,12 +922,49 @@ test('accepts slot by slot, under one promise', () =>
     rows: [
       accepts('it has promised this ballot', { promised: two }, [], [two, 1, a], 'It has promised this very ballot.'),
       accepts('it has promised nothing', {}, [], [two, 3, a], 'It has promised nothing that forbids this.'),
-      accepts('it has accepted in another slot', { promised: two, accepted: { 1: vote(two, a) } }, [], [two, 2, b], 'It accepts values slot by slot.'),
-      accepts('it has accepted a lower ballot in this slot', { promised: two, accepted: { 1: vote(one, a) } }, [], [two, 1, b], 'A higher ballot replaces a lower one.'),
-      accepts('a higher ballot comes, in a slot behind', { promised: one, accepted: { 1: vote(one, a) } }, [], [two, 2, b], 'An acceptor may always accept a higher ballot. That also promises the ballot, for all slots.'),
-      refuses({ name: 'a higher ballot is promised', state: { promised: two }, calls: [accept(one, 1, a)], promised: two, accepted: {}, because: 'That is what it has promised not to do.' }),
-      refuses({ name: 'a higher ballot was accepted in another slot', calls: [accept(two, 5, b), accept(one, 1, a)], promised: two, accepted: { 5: vote(two, b) }, because: 'Accepting a ballot also promises it, and one promise covers all slots.' }),
-      refuses({ name: 'a higher ballot was promised for later slots', calls: [prepare(two, 5), accept(one, 1, a)], promised: two, accepted: {}, because: 'There is one promise, and it covers all slots.' }),
+      accepts(
+        'it has accepted in another slot',
+        { promised: two, accepted: { 1: vote(two, a) } },
+        [],
+        [two, 2, b],
+        'It accepts values slot by slot.',
+      ),
+      accepts(
+        'it has accepted a lower ballot in this slot',
+        { promised: two, accepted: { 1: vote(one, a) } },
+        [],
+        [two, 1, b],
+        'A higher ballot replaces a lower one.',
+      ),
+      accepts(
+        'a higher ballot comes, in a slot behind',
+        { promised: one, accepted: { 1: vote(one, a) } },
+        [],
+        [two, 2, b],
+        'An acceptor may always accept a higher ballot. That also promises the ballot, for all slots.',
+      ),
+      refuses({
+        name: 'a higher ballot is promised',
+        state: { promised: two },
+        calls: [accept(one, 1, a)],
+        promised: two,
+        accepted: {},
+        because: 'That is what it has promised not to do.',
+      }),
+      refuses({
+        name: 'a higher ballot was accepted in another slot',
+        calls: [accept(two, 5, b), accept(one, 1, a)],
+        promised: two,
+        accepted: { 5: vote(two, b) },
+        because: 'Accepting a ballot also promises it, and one promise covers all slots.',
+      }),
+      refuses({
+        name: 'a higher ballot was promised for later slots',
+        calls: [prepare(two, 5), accept(one, 1, a)],
+        promised: two,
+        accepted: {},
+        because: 'There is one promise, and it covers all slots.',
+      }),
     ],
   }));
 
@@ -489,7 +974,7 @@ interface Executed {
   readonly name: string;
   readonly calls: readonly Call[];
   /** The results that must be reported, from slot 1 on; undefined where any result will do. */
-  readonly results: readonly (unknown)[];
+  readonly results: readonly unknown[];
   readonly because: string;
 }
 
@@ -504,8 +989,12 @@ function executedRow({ name, calls, results: expected, because }: Executed): Rep
     judge: (outcomes) => {
       const applied = appliedIn(outcomes);
       const slots = applied.map(({ index }) => index).join(', ');
-      if (slots !== expected.map((_, i) => i + 1).join(', ')) return `it has executed ${slots === '' ? 'nothing' : `slots ${slots}`}`;
-      const wrong = applied.find(({ result }, i) => expected[i] !== undefined && canonicalText(resultOf(result)) !== canonicalText(resultOf(expected[i])));
+      if (slots !== expected.map((_, i) => i + 1).join(', '))
+        return `it has executed ${slots === '' ? 'nothing' : `slots ${slots}`}`;
+      const wrong = applied.find(
+        ({ result }, i) =>
+          expected[i] !== undefined && canonicalText(resultOf(result)) !== canonicalText(resultOf(expected[i])),
+      );
       return wrong && `slot ${wrong.index} came to ${canonicalText(wrong.result)}`;
     },
     because,
@@ -523,16 +1012,36 @@ test('executes what is chosen in the order of the slots', () =>
     rule: multiPaxosRules.inOrder,
     rows: [
       executedRow({ name: 'slot 1', calls: [learns(1, write('a'))], results: [ok()], because: 'It is next in order.' }),
-      executedRow({ name: 'slot 2 before slot 1', calls: [learns(2, write('b', 'c2'))], results: [], because: 'Slot 1 has to be executed first.' }),
-      executedRow({ name: 'slot 2, and then slot 1', calls: [learns(2, write('b', 'c2')), learns(1, write('a'))], results: [ok(), ok()], because: 'Slots may be chosen in any order, but they are executed in slot order.' }),
+      executedRow({
+        name: 'slot 2 before slot 1',
+        calls: [learns(2, write('b', 'c2'))],
+        results: [],
+        because: 'Slot 1 has to be executed first.',
+      }),
+      executedRow({
+        name: 'slot 2, and then slot 1',
+        calls: [learns(2, write('b', 'c2')), learns(1, write('a'))],
+        results: [ok(), ok()],
+        because: 'Slots may be chosen in any order, but they are executed in slot order.',
+      }),
       executedRow({
         name: 'slots 4, 2, 3, 1',
         calls: [learns(4, read('c3')), learns(2, write('b', 'c2')), learns(3, read('c4')), learns(1, write('a'))],
         results: [ok(), ok(), ok('b'), ok('b')],
         because: 'As soon as slot 1 is known, all four can be executed.',
       }),
-      executedRow({ name: 'the same slot three times', calls: [learns(1, write('a')), learns(1, write('a')), learns(2, read('c2')), learns(1, write('a'))], results: [ok(), ok('a')], because: 'It may be told twice, and is executed once.' }),
-      executedRow({ name: 'a no-op', calls: [learns(1, noop), learns(2, write('a')), learns(3, noop), learns(4, noop), learns(5, read('c2'))], results: [undefined, ok(), undefined, undefined, ok('a')], because: 'It does nothing, and takes a slot like any command.' }),
+      executedRow({
+        name: 'the same slot three times',
+        calls: [learns(1, write('a')), learns(1, write('a')), learns(2, read('c2')), learns(1, write('a'))],
+        results: [ok(), ok('a')],
+        because: 'It may be told twice, and is executed once.',
+      }),
+      executedRow({
+        name: 'a no-op',
+        calls: [learns(1, noop), learns(2, write('a')), learns(3, noop), learns(4, noop), learns(5, read('c2'))],
+        results: [undefined, ok(), undefined, undefined, ok('a')],
+        because: 'It does nothing, and takes a slot like any command.',
+      }),
     ],
   }));
 
@@ -542,31 +1051,58 @@ test('executes a request once, in however many slots it lies', () =>
     rows: [
       executedRow({
         name: 'a request in two slots',
-        calls: [learns(1, write('a', 'c1', 1)), learns(2, swap('a', 'b', 'c1', 2)), learns(3, swap('a', 'b', 'c1', 2)), learns(4, read('c2'))],
+        calls: [
+          learns(1, write('a', 'c1', 1)),
+          learns(2, swap('a', 'b', 'c1', 2)),
+          learns(3, swap('a', 'b', 'c1', 2)),
+          learns(4, read('c2')),
+        ],
         results: [ok(), ok(), ok(), ok('b')],
         because: 'The second time nothing is executed, and the result is the same as the first time.',
       }),
       executedRow({
         name: 'a request in two slots, and another client’s between them',
-        calls: [learns(1, write('a', 'c1', 1)), learns(2, write('b', 'c2', 1)), learns(3, write('a', 'c1', 1)), learns(4, read('c3'))],
+        calls: [
+          learns(1, write('a', 'c1', 1)),
+          learns(2, write('b', 'c2', 1)),
+          learns(3, write('a', 'c1', 1)),
+          learns(4, read('c3')),
+        ],
         results: [ok(), ok(), ok(), ok('b')],
         because: 'If it were executed again, it would undo what the other client has done since.',
       }),
       executedRow({
         name: 'a failed request in two slots',
-        calls: [learns(1, write('a', 'c1', 1)), learns(2, swap('b', 'c', 'c2', 1)), learns(3, write('b', 'c1', 2)), learns(4, swap('b', 'c', 'c2', 1)), learns(5, read('c3'))],
+        calls: [
+          learns(1, write('a', 'c1', 1)),
+          learns(2, swap('b', 'c', 'c2', 1)),
+          learns(3, write('b', 'c1', 2)),
+          learns(4, swap('b', 'c', 'c2', 1)),
+          learns(5, read('c3')),
+        ],
         results: [ok(), { ok: false }, ok(), { ok: false }, ok('b')],
         because: 'Its first result was a refusal, and that stays its result.',
       }),
       executedRow({
         name: 'an earlier request of the same client comes later',
-        calls: [learns(1, write('a', 'c1', 1)), learns(2, write('b', 'c1', 2)), learns(3, write('a', 'c1', 1)), learns(4, read('c2'))],
+        calls: [
+          learns(1, write('a', 'c1', 1)),
+          learns(2, write('b', 'c1', 2)),
+          learns(3, write('a', 'c1', 1)),
+          learns(4, read('c2')),
+        ],
         results: [ok(), ok(), undefined, ok('b')],
         because: 'The client has moved on. Request 1 was executed before, and must not be executed again.',
       }),
       executedRow({
         name: 'an earlier request of the same client, and then its latest again',
-        calls: [write('a', 'c1', 1), swap('a', 'b', 'c1', 2), write('a', 'c1', 1), swap('a', 'b', 'c1', 2), read('c2')].map((command, i) => learns(i + 1, command)),
+        calls: [
+          write('a', 'c1', 1),
+          swap('a', 'b', 'c1', 2),
+          write('a', 'c1', 1),
+          swap('a', 'b', 'c1', 2),
+          read('c2'),
+        ].map((command, i) => learns(i + 1, command)),
         results: [ok(), ok(), undefined, ok(), ok('b')],
         because: 'The late copy of request 1 leaves the session as it was: request 2 is still known, with its result.',
       }),
@@ -590,7 +1126,12 @@ test('executes a request once, in however many slots it lies', () =>
       }),
       executedRow({
         name: 'equal commands with different numbers',
-        calls: [learns(1, write('a', 'c1', 1)), learns(2, write('b', 'c2', 1)), learns(3, write('a', 'c1', 2)), learns(4, read('c3'))],
+        calls: [
+          learns(1, write('a', 'c1', 1)),
+          learns(2, write('b', 'c2', 1)),
+          learns(3, write('a', 'c1', 2)),
+          learns(4, read('c3')),
+        ],
         results: [ok(), ok(), ok(), ok('a')],
         because: 'These are two requests, and both are to be executed.',
       }),
@@ -603,22 +1144,35 @@ const decided = (decide: Decide): Call => ({ call: 'onDecide', with: decide, may
 const ten = Array.from({ length: 10 }, (_, i) => write(`v${i + 1}`, 'c1', i + 1));
 
 /** It has learned nothing in this slot but perhaps `v`. */
-const learnsAtMost = (slot: Slot, v: Command): Judge => (outcomes) => {
-  const known = outcomes.at(-1)?.state.chosen[slot];
-  return known === undefined || canonicalText(known) === canonicalText(v) ? undefined : `it takes ${canonicalText(known)} for chosen in slot ${slot}`;
-};
+const learnsAtMost =
+  (slot: Slot, v: Command): Judge =>
+  (outcomes) => {
+    const known = outcomes.at(-1)?.state.chosen[slot];
+    return known === undefined || canonicalText(known) === canonicalText(v)
+      ? undefined
+      : `it takes ${canonicalText(known)} for chosen in slot ${slot}`;
+  };
 
-const learnsExactly = (slot: Slot, v: Command): Judge => (outcomes) => (slot in (outcomes.at(-1)?.state.chosen ?? {}) ? learnsAtMost(slot, v)(outcomes) : `it has not learned that slot ${slot} is chosen`);
+const learnsExactly =
+  (slot: Slot, v: Command): Judge =>
+  (outcomes) =>
+    slot in (outcomes.at(-1)?.state.chosen ?? {})
+      ? learnsAtMost(slot, v)(outcomes)
+      : `it has not learned that slot ${slot} is chosen`;
 
 /** A leader of ballot n that says of slot 1 that something else than `v` is chosen there, to followers that have accepted `mine` under n. */
-const saysOf = (n: Ballot, mine: Command, v: Command): Judge => (outcomes) => {
-  for (const { message } of decidesOf(outcomes)) {
-    if (orderOf(message.n, n) !== 0) continue;
-    if ('chosenUpTo' in message && message.chosenUpTo >= 1) return `it tells its followers that slot 1 is chosen under ballot ${ballotText(n)}, where they have accepted ${canonicalText(mine)}`;
-    if ('slot' in message && message.slot === 1 && canonicalText(message.v) !== canonicalText(v)) return `it tells that ${canonicalText(message.v)} is chosen in slot 1`;
-  }
-  return undefined;
-};
+const saysOf =
+  (n: Ballot, mine: Command, v: Command): Judge =>
+  (outcomes) => {
+    for (const { message } of decidesOf(outcomes)) {
+      if (orderOf(message.n, n) !== 0) continue;
+      if ('chosenUpTo' in message && message.chosenUpTo >= 1)
+        return `it tells its followers that slot 1 is chosen under ballot ${ballotText(n)}, where they have accepted ${canonicalText(mine)}`;
+      if ('slot' in message && message.slot === 1 && canonicalText(message.v) !== canonicalText(v))
+        return `it tells that ${canonicalText(message.v)} is chosen in slot 1`;
+    }
+    return undefined;
+  };
 
 test('takes nothing for chosen that was accepted under another ballot', async () => {
   const fresh = await beginning();
@@ -637,18 +1191,34 @@ test('takes nothing for chosen that was accepted under another ballot', async ()
     because,
   });
   // It has led before, when S2 accepted "a" in slot 1, and leads again.
-  const again = await beginning({}, five, [...leading(ofFive), proposes(a), accepted('S2', ofFive.n, 1, a), hearsOf(high)]);
+  const again = await beginning({}, five, [
+    ...leading(ofFive),
+    proposes(a),
+    accepted('S2', ofFive.n, 1, a),
+    hearsOf(high),
+  ]);
   const leadsAgain = leading(again, { S2: [told(1, ofFive.n, a)] });
   // Nobody accepts what wasn't proposed, and a leader may wait with slot 2 until slot 1 is chosen.
   const twoCommands = [...leading(ofFive), proposes(a), proposes(b)];
-  const opensBoth = acceptsOf(await results<ReplicaState>({ ...as(ofFive), calls: twoCommands, rule: multiPaxosRules.phase1Once })).some(({ message }) => message.slot === 2);
-  const counts = (name: string, votes: readonly Call[], isChosen: boolean, because: string, before: readonly Call[] = [...leading(ofFive), proposes(a)]): ReplicaRow => ({
+  const opensBoth = acceptsOf(
+    await results<ReplicaState>({ ...as(ofFive), calls: twoCommands, rule: multiPaxosRules.phase1Once }),
+  ).some(({ message }) => message.slot === 2);
+  const counts = (
+    name: string,
+    votes: readonly Call[],
+    isChosen: boolean,
+    because: string,
+    before: readonly Call[] = [...leading(ofFive), proposes(a)],
+  ): ReplicaRow => ({
     ...as(ofFive),
     name,
     calls: [...before, ...votes, heartbeat],
     judge: (outcomes) => {
-      if (1 in (outcomes.at(-1)?.state.chosen ?? {}) !== isChosen) return isChosen ? 'it has not learned that slot 1 is chosen' : 'it takes slot 1 for chosen';
-      const isTold = decidesOf(outcomes).some(({ message }) => ('slot' in message ? message.slot === 1 : message.chosenUpTo >= 1));
+      if (1 in (outcomes.at(-1)?.state.chosen ?? {}) !== isChosen)
+        return isChosen ? 'it has not learned that slot 1 is chosen' : 'it takes slot 1 for chosen';
+      const isTold = decidesOf(outcomes).some(({ message }) =>
+        'slot' in message ? message.slot === 1 : message.chosenUpTo >= 1,
+      );
       return isTold && !isChosen ? 'it tells its followers that slot 1 is chosen' : undefined;
     },
     because,
@@ -659,22 +1229,49 @@ test('takes nothing for chosen that was accepted under another ballot', async ()
       ...(hears.length === 0
         ? []
         : [
-            follower('a follower hears what is chosen, and has accepted another value under an older ballot', vote(roundOf(0, 'S2'), b), 'The leader means values that were accepted under its own ballot. This follower accepted its value under another one.'),
-            follower('a follower hears what is chosen, and has accepted another value under a newer ballot', vote(high, b), 'The leader means values that were accepted under its own ballot. This follower accepted its value under another one.'),
-            follower('a follower hears what is chosen, and has accepted that', vote(fresh.n, a), 'It has accepted this value under the leader’s own ballot, and that is what the leader means.', learnsExactly(1, a)),
+            follower(
+              'a follower hears what is chosen, and has accepted another value under an older ballot',
+              vote(roundOf(0, 'S2'), b),
+              'The leader means values that were accepted under its own ballot. This follower accepted its value under another one.',
+            ),
+            follower(
+              'a follower hears what is chosen, and has accepted another value under a newer ballot',
+              vote(high, b),
+              'The leader means values that were accepted under its own ballot. This follower accepted its value under another one.',
+            ),
+            follower(
+              'a follower hears what is chosen, and has accepted that',
+              vote(fresh.n, a),
+              'It has accepted this value under the leader’s own ballot, and that is what the leader means.',
+              learnsExactly(1, a),
+            ),
             {
               name: 'a follower hears that slots 1 to 9 are chosen, and has accepted slot 10 as well',
               self: 'S3',
               servers: three,
               state: { promised: fresh.n, accepted: Object.fromEntries(ten.map((v, i) => [i + 1, vote(fresh.n, v)])) },
               calls: hearsOf9,
-              judge: ((outcomes) => (10 in (outcomes.at(-1)?.state.chosen ?? {}) ? 'it takes slot 10 for chosen' : undefined)) satisfies Judge,
+              judge: ((outcomes) =>
+                10 in (outcomes.at(-1)?.state.chosen ?? {})
+                  ? 'it takes slot 10 for chosen'
+                  : undefined) satisfies Judge,
               because: 'Ten comes after nine, and nobody has said that slot 10 is chosen.',
             },
           ]),
-      counts('two of the four others accept', [accepted('S2', ofFive.n, 1, a), accepted('S5', ofFive.n, 1, a)], true, 'With its own that is a majority of five.'),
+      counts(
+        'two of the four others accept',
+        [accepted('S2', ofFive.n, 1, a), accepted('S5', ofFive.n, 1, a)],
+        true,
+        'With its own that is a majority of five.',
+      ),
       ...[['S2'], ['S2', 'S4']].map((voters) => ({
-        ...counts(`${voters.length} of the three others accept${voters.length === 1 ? 's' : ''}`, voters.map((from) => accepted(from, ofFour.n, 1, a)), voters.length > 1, `With its own that is ${voters.length === 1 ? 'half' : 'a majority'} of four.`, [...leading(ofFour), proposes(a)]),
+        ...counts(
+          `${voters.length} of the three others accept${voters.length === 1 ? 's' : ''}`,
+          voters.map((from) => accepted(from, ofFour.n, 1, a)),
+          voters.length > 1,
+          `With its own that is ${voters.length === 1 ? 'half' : 'a majority'} of four.`,
+          [...leading(ofFour), proposes(a)],
+        ),
         ...as(ofFour),
       })),
       ...ofMany.flatMap((begun) => {
@@ -684,22 +1281,78 @@ test('takes nothing for chosen that was accepted under another ballot', async ()
         const before = [...leading(begun), proposes(a)];
         const votes = others.map((from) => accepted(from, n, 1, a));
         return [
-          { ...counts(`${needed} of the ${others.length} others accept`, votes.slice(0, needed), true, `With its own that is a majority of ${servers.length}.`, before), ...as(begun) },
-          { ...counts(`${needed - 1} of the ${others.length} others accept`, votes.slice(1, needed), false, `With its own that is not a majority of ${servers.length}.`, before), ...as(begun) },
+          {
+            ...counts(
+              `${needed} of the ${others.length} others accept`,
+              votes.slice(0, needed),
+              true,
+              `With its own that is a majority of ${servers.length}.`,
+              before,
+            ),
+            ...as(begun),
+          },
+          {
+            ...counts(
+              `${needed - 1} of the ${others.length} others accept`,
+              votes.slice(1, needed),
+              false,
+              `With its own that is not a majority of ${servers.length}.`,
+              before,
+            ),
+            ...as(begun),
+          },
         ];
       }),
-      counts('one of the four others accepts, twice', [accepted('S2', ofFive.n, 1, a), accepted('S2', ofFive.n, 1, a)], false, 'That is one server.'),
-      counts('one of the four others accepts, and one says so of an older ballot', [accepted('S2', ofFive.n, 1, a), accepted('S3', roundOf(0, 'S1'), 1, a)], false, 'Acceptances count by ballot.'),
-      counts('one of the four others has accepted it under an older ballot, and then one accepts', [accepted('S3', roundOf(0, 'S1'), 1, a), accepted('S2', ofFive.n, 1, a)], false, 'Acceptances count by ballot, in whatever order they come.'),
-      ...(opensBoth ? [counts('one of the four others accepts, and one in another slot', [accepted('S2', ofFive.n, 1, a), accepted('S3', ofFive.n, 2, b)], false, 'Acceptances count by slot.', twoCommands)] : []),
-      counts('one of the four others accepts, and another one did when this server led by an earlier ballot', [accepted('S3', again.n, 1, a)], false, 'Acceptances count by ballot, and this server’s earlier ballot is another one.', leadsAgain),
-      counts('two of the four others accept, when this server leads for the second time', [accepted('S3', again.n, 1, a), accepted('S4', again.n, 1, a)], true, 'With its own that is a majority of five.', leadsAgain),
+      counts(
+        'one of the four others accepts, twice',
+        [accepted('S2', ofFive.n, 1, a), accepted('S2', ofFive.n, 1, a)],
+        false,
+        'That is one server.',
+      ),
+      counts(
+        'one of the four others accepts, and one says so of an older ballot',
+        [accepted('S2', ofFive.n, 1, a), accepted('S3', roundOf(0, 'S1'), 1, a)],
+        false,
+        'Acceptances count by ballot.',
+      ),
+      counts(
+        'one of the four others has accepted it under an older ballot, and then one accepts',
+        [accepted('S3', roundOf(0, 'S1'), 1, a), accepted('S2', ofFive.n, 1, a)],
+        false,
+        'Acceptances count by ballot, in whatever order they come.',
+      ),
+      ...(opensBoth
+        ? [
+            counts(
+              'one of the four others accepts, and one in another slot',
+              [accepted('S2', ofFive.n, 1, a), accepted('S3', ofFive.n, 2, b)],
+              false,
+              'Acceptances count by slot.',
+              twoCommands,
+            ),
+          ]
+        : []),
+      counts(
+        'one of the four others accepts, and another one did when this server led by an earlier ballot',
+        [accepted('S3', again.n, 1, a)],
+        false,
+        'Acceptances count by ballot, and this server’s earlier ballot is another one.',
+        leadsAgain,
+      ),
+      counts(
+        'two of the four others accept, when this server leads for the second time',
+        [accepted('S3', again.n, 1, a), accepted('S4', again.n, 1, a)],
+        true,
+        'With its own that is a majority of five.',
+        leadsAgain,
+      ),
       {
         ...as(fresh),
         name: 'a leader learns from elsewhere what is chosen in a slot where it has proposed another value',
         calls: [...leading(fresh), proposes(a), learns(1, b), heartbeat],
         judge: saysOf(fresh.n, a, b),
-        because: 'That value was chosen under another ballot. A follower that has accepted something else under this leader’s ballot would think that its own value is chosen.',
+        because:
+          'That value was chosen under another ballot. A follower that has accepted something else under this leader’s ballot would think that its own value is chosen.',
       },
     ],
   });

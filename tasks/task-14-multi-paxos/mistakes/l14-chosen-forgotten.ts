@@ -4,12 +4,14 @@ const promising = 'promises for all slots, and tells of each';
 
 /** It tells of what it has accepted, unless it has learned that this is chosen. */
 const leavesOutChosen = ({ rows }: Evidence): boolean =>
-  rows({ test: promising, name: 'are known to be chosen', got: /not tell of slot/ }).length > 0 && rows({ test: promising, name: /all are asked for|from slot 4/ }).length === 0;
+  rows({ test: promising, name: 'are known to be chosen', got: /not tell of slot/ }).length > 0 &&
+  rows({ test: promising, name: /all are asked for|from slot 4/ }).length === 0;
 
 export const mistake: Mistake = {
   id: 'L14-CHOSEN-FORGOTTEN',
   title: 'an acceptor’s promise leaves out slots that it knows to be chosen',
-  symptom: 'A server that was away becomes leader. In a slot that the others executed long ago, it gets a no-op or another command chosen. From there on their machines differ.',
+  symptom:
+    'A server that was away becomes leader. In a slot that the others executed long ago, it gets a no-op or another command chosen. From there on their machines differ.',
   why: 'A chosen value is settled, so its vote looks like something to clean up. But the server that asks doesn’t know that it is chosen, and only the promises can tell it before it proposes.',
   fix: 'Keep the vote in state.accepted after the slot is chosen and executed. Report it in every promise whose prepare covers that slot.',
   hints: [
@@ -19,5 +21,7 @@ export const mistake: Mistake = {
   ],
   source: 'Paxos Made Simple §2.2 (P2c), §3',
   spoils: ['onPrepare', 'learn'],
-  signs: [{ kind: 'test', weight: 4, says: 'its promise leaves out slots that it knows to be chosen', seen: leavesOutChosen }],
+  signs: [
+    { kind: 'test', weight: 4, says: 'its promise leaves out slots that it knows to be chosen', seen: leavesOutChosen },
+  ],
 };

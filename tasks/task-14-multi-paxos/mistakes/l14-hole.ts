@@ -4,12 +4,14 @@ const filling = 'fills holes with no-ops';
 
 /** Slots that nobody has told of are left open, and the others are proposed again. Code may stumble over such a slot, or over the answers for it. */
 const leavesHoles = ({ rows, failed }: Evidence): boolean =>
-  rows({ test: filling, got: /^it has not asked a majority to accept in slot|^The code threw TypeError/ }).length > 0 && !failed('proposes the highest ballot’s value in each slot, under its own');
+  rows({ test: filling, got: /^it has not asked a majority to accept in slot|^The code threw TypeError/ }).length > 0 &&
+  !failed('proposes the highest ballot’s value in each slot, under its own');
 
 export const mistake: Mistake = {
   id: 'L14-HOLE',
   title: 'an empty slot stays open, and the slots after it can’t be executed',
-  symptom: 'Slot 5 is chosen, but nothing was ever proposed in slot 4. From there on commands are chosen and none is executed, and clients wait for ever.',
+  symptom:
+    'Slot 5 is chosen, but nothing was ever proposed in slot 4. From there on commands are chosen and none is executed, and clients wait for ever.',
   why: 'No promise reports a value in that slot, so there seems to be nothing to do. New commands go after the last slot, so nobody comes back to it.',
   fix: 'When you begin to lead, look at the open slots up to the last one that the promises report. Propose a no-op in each of them for which no promise reports a value.',
   hints: [
@@ -38,8 +40,12 @@ export const mistake: Mistake = {
         return leading.fields('op').length === 0 ? leading : undefined;
       },
       examples: {
-        wrong: ["export function onPromise(s, { reply }, ctx) { s.role = 'leader'; for (const { slot, v } of reply.accepted) ctx.send('S2', { type: 'accept', n: s.ballot, slot, v }); }"],
-        right: ["export function onPromise(s, { reply }, ctx) { s.role = 'leader'; for (let slot = s.fromSlot; slot < 9; slot++) ctx.send('S2', { type: 'accept', n: s.ballot, slot, v: reply.accepted[slot]?.v ?? { op: 'noop' } }); }"],
+        wrong: [
+          "export function onPromise(s, { reply }, ctx) { s.role = 'leader'; for (const { slot, v } of reply.accepted) ctx.send('S2', { type: 'accept', n: s.ballot, slot, v }); }",
+        ],
+        right: [
+          "export function onPromise(s, { reply }, ctx) { s.role = 'leader'; for (let slot = s.fromSlot; slot < 9; slot++) ctx.send('S2', { type: 'accept', n: s.ballot, slot, v: reply.accepted[slot]?.v ?? { op: 'noop' } }); }",
+        ],
       },
     },
   ],

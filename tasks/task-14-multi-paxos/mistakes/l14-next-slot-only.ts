@@ -5,20 +5,25 @@ const promising = 'promises for all slots, and tells of each';
 const proposing = 'proposes the highest ballot’s value in each slot, under its own';
 
 /** Open slots are left out of the prepare, or all but the first one are; and it does know what it has learned. */
-const asksForLess = ({ rows, failed }: Evidence): boolean => rows({ test: preparing, got: /^its prepare is not for slot/ }).length > 0 && !failed('executes what is chosen in the order of the slots');
+const asksForLess = ({ rows, failed }: Evidence): boolean =>
+  rows({ test: preparing, got: /^its prepare is not for slot/ }).length > 0 &&
+  !failed('executes what is chosen in the order of the slots');
 
 /** The acceptor tells of the first slot, and of none behind it. */
 const tellsOfOne = ({ rows }: Evidence): boolean =>
-  rows({ test: promising, name: 'from slot 4', got: /not tell of slot 5/ }).length > 0 && rows({ test: promising, name: 'all are asked for', got: /not tell of slot/ }).length > 0;
+  rows({ test: promising, name: 'from slot 4', got: /not tell of slot 5/ }).length > 0 &&
+  rows({ test: promising, name: 'all are asked for', got: /not tell of slot/ }).length > 0;
 
 /** What is told of one slot is proposed again, and what is told of two is not. */
 const settlesOne = ({ rows }: Evidence): boolean =>
-  rows({ test: proposing, name: 'S2 has accepted values in slots 1 and 2', got: /^it has not asked a majority/ }).length > 0 && rows({ test: proposing, name: 'S2 has accepted a value in slot 1' }).length === 0;
+  rows({ test: proposing, name: 'S2 has accepted values in slots 1 and 2', got: /^it has not asked a majority/ })
+    .length > 0 && rows({ test: proposing, name: 'S2 has accepted a value in slot 1' }).length === 0;
 
 export const mistake: Mistake = {
   id: 'L14-NEXT-SLOT-ONLY',
   title: 'phase 1 covers one slot instead of all open ones',
-  symptom: 'A leader dies while several slots are open. Its successor learns of only one of them. The others stay open, so nothing after them is executed, or they get a second value.',
+  symptom:
+    'A leader dies while several slots are open. Its successor learns of only one of them. The others stay open, so nothing after them is executed, or they get a second value.',
   why: 'The next command goes into the next slot, so that seems to be the one to prepare. But the slots before it may hold values that are chosen, or may still be chosen. The new leader has to settle all of them.',
   fix: 'Send one prepare for every slot from the first that is not known to be chosen, without an end. The promises report every accepted slot from there on. Propose again in each of those slots.',
   hints: [
@@ -42,13 +47,21 @@ export const mistake: Mistake = {
       kind: 'trace',
       weight: 2,
       says: 'a leader proposed in a slot that its prepare didn’t cover',
-      seen: ({ replicas }) => replicas.proposed.some(({ isOwn, servers, promises, promisesForOthers }) => isOwn && 2 * promises <= servers && 2 * promisesForOthers > servers),
+      seen: ({ replicas }) =>
+        replicas.proposed.some(
+          ({ isOwn, servers, promises, promisesForOthers }) =>
+            isOwn && 2 * promises <= servers && 2 * promisesForOthers > servers,
+        ),
     },
     {
       kind: 'code',
       weight: 1,
       says: 'the prepare begins after the slots that this server has accepted',
-      find: (code) => code.in('startPrepare').writes('fromSlot').find(({ value }) => value?.reads('accepted', 'nextSlot') && !value.reads('lastApplied')),
+      find: (code) =>
+        code
+          .in('startPrepare')
+          .writes('fromSlot')
+          .find(({ value }) => value?.reads('accepted', 'nextSlot') && !value.reads('lastApplied')),
       examples: {
         wrong: ['export function startPrepare(s, ctx) { s.fromSlot = s.nextSlot; }'],
         right: ['export function startPrepare(s, ctx) { s.fromSlot = s.lastApplied + 1; }'],

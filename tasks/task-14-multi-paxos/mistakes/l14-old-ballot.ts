@@ -3,12 +3,14 @@ import type { Evidence, Mistake } from '#mistake';
 const proposing = 'proposes the highest ballot’s value in each slot, under its own';
 
 /** The right values, under the ballots that they were told with. */
-const keepsBallot = ({ rows }: Evidence): boolean => rows({ test: proposing, got: /^it has proposed in slot \d+ under ballot/ }).length > 0;
+const keepsBallot = ({ rows }: Evidence): boolean =>
+  rows({ test: proposing, got: /^it has proposed in slot \d+ under ballot/ }).length > 0;
 
 export const mistake: Mistake = {
   id: 'L14-OLD-BALLOT',
   title: 'a new leader proposes old values under their old ballots, not under its own',
-  symptom: 'All servers that have promised the new leader’s ballot refuse its first accept requests, so the open slots stay open. Or the requests are accepted, under a ballot that belongs to another server.',
+  symptom:
+    'All servers that have promised the new leader’s ballot refuse its first accept requests, so the open slots stay open. Or the requests are accepted, under a ballot that belongs to another server.',
   why: 'A promise reports a slot, a ballot and a value, and it is easy to send on all three. But that ballot only says which of the values to take.',
   fix: 'Send the value with your own ballot, the one that the acceptors have promised.',
   hints: [
@@ -30,10 +32,20 @@ export const mistake: Mistake = {
       kind: 'code',
       weight: 1,
       says: 'all that a promise reports is copied into the accept request',
-      find: (code) => code.in('onPromise').calls('send').find(({ args }) => args[1]?.fields('...').some((spread) => spread.reads('accepted[]', 'promises[]', 'reply.accepted[]'))),
+      find: (code) =>
+        code
+          .in('onPromise')
+          .calls('send')
+          .find(({ args }) =>
+            args[1]?.fields('...').some((spread) => spread.reads('accepted[]', 'promises[]', 'reply.accepted[]')),
+          ),
       examples: {
-        wrong: ["export function onPromise(s, { reply }, ctx) { for (const vote of reply.accepted) ctx.send('S2', { type: 'accept', n: s.ballot, ...vote }); }"],
-        right: ["export function onPromise(s, { reply }, ctx) { for (const { slot, v } of reply.accepted) ctx.send('S2', { type: 'accept', n: s.ballot, slot, v }); }"],
+        wrong: [
+          "export function onPromise(s, { reply }, ctx) { for (const vote of reply.accepted) ctx.send('S2', { type: 'accept', n: s.ballot, ...vote }); }",
+        ],
+        right: [
+          "export function onPromise(s, { reply }, ctx) { for (const { slot, v } of reply.accepted) ctx.send('S2', { type: 'accept', n: s.ballot, slot, v }); }",
+        ],
       },
     },
   ],

@@ -20,7 +20,8 @@ const winsByAnother = ({ rows, failed }: Evidence): boolean => {
 export const mistake: Mistake = {
   id: 'L14-STALE-SKIP',
   title: 'a server leads by promises that are out of date, or for another ballot',
-  symptom: 'A server goes on leading while another one leads under a higher ballot. Its accept requests are refused for ever, and its clients wait. Or it takes a new ballot, and proposes under it without having asked anybody.',
+  symptom:
+    'A server goes on leading while another one leads under a higher ballot. Its accept requests are refused for ever, and its clients wait. Or it takes a new ballot, and proposes under it without having asked anybody.',
   why: '“I lead” looks like a lasting property of a server. But it is about one ballot: a majority has promised it, and this server has heard of no higher one.',
   fix: 'Stop leading, or trying to lead, whenever any message carries a ballot above your own: a refusal, a prepare, an accept, a decision, a heartbeat. Begin again with a prepare under a new ballot, and count only promises for that one.',
   hints: [
@@ -42,7 +43,8 @@ export const mistake: Mistake = {
       kind: 'trace',
       weight: 2,
       says: 'a server proposed under a ballot that no majority had promised it',
-      seen: ({ replicas }) => replicas.proposed.some(({ isOwn, servers, promisesForOthers }) => isOwn && 2 * promisesForOthers <= servers),
+      seen: ({ replicas }) =>
+        replicas.proposed.some(({ isOwn, servers, promisesForOthers }) => isOwn && 2 * promisesForOthers <= servers),
     },
     {
       kind: 'code',
@@ -52,11 +54,17 @@ export const mistake: Mistake = {
         const counting = code.in('onPromise');
         // One that makes no leader is unused: the promises are awaited from RPCs.
         if (counting.writes('role').length === 0) return undefined;
-        return counting.calls('compare').some(({ args }) => args.some((arg) => arg.reads('ballot'))) ? undefined : counting;
+        return counting.calls('compare').some(({ args }) => args.some((arg) => arg.reads('ballot')))
+          ? undefined
+          : counting;
       },
       examples: {
-        wrong: ["export function onPromise(s, { from, reply }, ctx) { s.promises[from] = reply.accepted; if (Object.keys(s.promises).length > 1) s.role = 'leader'; }"],
-        right: ["export function onPromise(s, { from, request, reply }, ctx) { if (ctx.compare(request.n, s.ballot) !== 0) return; s.promises[from] = reply.accepted; s.role = 'leader'; }"],
+        wrong: [
+          "export function onPromise(s, { from, reply }, ctx) { s.promises[from] = reply.accepted; if (Object.keys(s.promises).length > 1) s.role = 'leader'; }",
+        ],
+        right: [
+          "export function onPromise(s, { from, request, reply }, ctx) { if (ctx.compare(request.n, s.ballot) !== 0) return; s.promises[from] = reply.accepted; s.role = 'leader'; }",
+        ],
       },
     },
   ],

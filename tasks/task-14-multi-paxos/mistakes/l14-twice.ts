@@ -3,12 +3,15 @@ import type { Evidence, Mistake } from '#mistake';
 const once = 'executes a request once, in however many slots it lies';
 
 /** What lies in two slots is executed in both, and not only what was refused the first time. */
-const executesAgain = ({ rows, failed }: Evidence): boolean => rows({ test: once, name: /^a request in two slots|^an earlier request/, got: /^slot \d+ came to/ }).length > 0 && !failed('executes what is chosen in the order of the slots');
+const executesAgain = ({ rows, failed }: Evidence): boolean =>
+  rows({ test: once, name: /^a request in two slots|^an earlier request/, got: /^slot \d+ came to/ }).length > 0 &&
+  !failed('executes what is chosen in the order of the slots');
 
 export const mistake: Mistake = {
   id: 'L14-TWICE',
   title: 'a request that is in two slots is executed twice',
-  symptom: 'A client asks again after a change of leaders, and its transfer happens twice. Or a newer write of another client is undone.',
+  symptom:
+    'A client asks again after a change of leaders, and its transfer happens twice. Or a newer write of another client is undone.',
   why: 'Each slot has one value, and each is executed once. But the new leader proposes the old leader’s command again, and the client sends it once more. So one request is in two slots.',
   fix: 'For each client, remember the last request that was executed, with its result. When its number comes again, report that result and let the machine do nothing. For an older number, let it do nothing either.',
   hints: [
@@ -35,8 +38,12 @@ export const mistake: Mistake = {
         return executing.reads('sessions', 'clientId', 'seq') ? undefined : executing;
       },
       examples: {
-        wrong: ['export function learn(s, { slot, v }, ctx) { ctx.apply(slot, v, ctx.execute(s.machine, { index: slot, command: v })); }'],
-        right: ['export function learn(s, { slot, v }, ctx) { const known = s.sessions[v.clientId]; ctx.apply(slot, v, known ?? ctx.execute(s.machine, { index: slot, command: v })); }'],
+        wrong: [
+          'export function learn(s, { slot, v }, ctx) { ctx.apply(slot, v, ctx.execute(s.machine, { index: slot, command: v })); }',
+        ],
+        right: [
+          'export function learn(s, { slot, v }, ctx) { const known = s.sessions[v.clientId]; ctx.apply(slot, v, known ?? ctx.execute(s.machine, { index: slot, command: v })); }',
+        ],
       },
     },
   ],

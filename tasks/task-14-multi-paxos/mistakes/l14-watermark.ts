@@ -3,15 +3,20 @@ import type { Evidence, Mistake } from '#mistake';
 const chosen = 'takes nothing for chosen that was accepted under another ballot';
 
 /** A follower takes whatever it has accepted for what the leader speaks of. */
-const takesOld = ({ rows }: Evidence): boolean => rows({ test: chosen, name: /^a follower hears what is chosen, and has accepted another value/, got: /^it takes/ }).length > 0;
+const takesOld = ({ rows }: Evidence): boolean =>
+  rows({ test: chosen, name: /^a follower hears what is chosen, and has accepted another value/, got: /^it takes/ })
+    .length > 0;
 
 /** A leader counts what it has heard of among what its own ballot has chosen; and it counts votes well. */
-const countsLearned = ({ rows }: Evidence): boolean => rows({ test: chosen, name: 'a leader learns from elsewhere' }).length > 0 && rows({ test: chosen, name: 'of the four others accept' }).length === 0;
+const countsLearned = ({ rows }: Evidence): boolean =>
+  rows({ test: chosen, name: 'a leader learns from elsewhere' }).length > 0 &&
+  rows({ test: chosen, name: 'of the four others accept' }).length === 0;
 
 export const mistake: Mistake = {
   id: 'L14-WATERMARK',
   title: '"chosen up to here" is taken to cover values accepted under other ballots',
-  symptom: 'A follower that was away executes a command that was never chosen. An old leader had asked it to accept that command, and then the new leader said that the slot is chosen.',
+  symptom:
+    'A follower that was away executes a command that was never chosen. An old leader had asked it to accept that command, and then the new leader said that the slot is chosen.',
   why: 'The leader says that slots up to 7 are chosen, and this server has accepted something in each of them. It is tempting to put the two together. But the chosen value is the one that the leader’s ballot has proposed there.',
   fix: 'A follower uses the watermark only for slots in which it has accepted under the very ballot that the message carries. It learns the rest by catching up. A leader counts only slots below its fromSlot, and slots that a majority has accepted under its own ballot.',
   hints: [
@@ -23,7 +28,12 @@ export const mistake: Mistake = {
   spoils: ['onDecide', 'onAccepted', 'onHeartbeat'],
   signs: [
     { kind: 'test', weight: 4, says: 'a follower takes a value of another ballot for the chosen one', seen: takesOld },
-    { kind: 'test', weight: 4, says: 'a leader reports a slot as chosen that its own ballot has not chosen', seen: countsLearned },
+    {
+      kind: 'test',
+      weight: 4,
+      says: 'a leader reports a slot as chosen that its own ballot has not chosen',
+      seen: countsLearned,
+    },
     {
       kind: 'trace',
       weight: 3,

@@ -2,21 +2,25 @@ import type { Evidence, Mistake } from '#mistake';
 
 const numbers = /^(steady|change)\.\w+ of /;
 /** Small counts may well be the same a few times. */
-const large = /^(steady\.(messagesPerCommand|bytesPerCommand|roundTripsToCommit)|change\.(messages|entriesCarried|msToNewCommit)) of /;
+const large =
+  /^(steady\.(messagesPerCommand|bytesPerCommand|roundTripsToCommit)|change\.(messages|entriesCarried|msToNewCommit)) of /;
 
 /** A number that is the same for all runs, where no two runs are alike; and nothing else explains it. */
-const stands = ({ rows }: Evidence): boolean => rows({ name: large, got: /^(?!0,).*\(the same for every run, though the runs differ\)/ }).length > 0;
+const stands = ({ rows }: Evidence): boolean =>
+  rows({ name: large, got: /^(?!0,).*\(the same for every run, though the runs differ\)/ }).length > 0;
 
 /** What messages are for is misread: then numbers are wrong for that reason. */
 const isMisread = ({ rows }: Evidence): boolean => rows().some(({ about }) => /^result of \w+\.kindOf$/.test(about));
 
 /** Nothing at all is what many ways to count come to. */
-const isCountedOtherwise = ({ rows }: Evidence): boolean => rows({ name: numbers, got: /^(?!0,).*\((with|without|up to|messages of)/ }).length > 0;
+const isCountedOtherwise = ({ rows }: Evidence): boolean =>
+  rows({ name: numbers, got: /^(?!0,).*\((with|without|up to|messages of)/ }).length > 0;
 
 export const mistake: Mistake = {
   id: 'L15-HARDCODED',
   title: 'a number in the report comes from the code, not from the traces',
-  symptom: 'The report looks right, but one of its numbers never changes, whatever happened in the runs: other seeds, a lost message, a leader who needed three attempts.',
+  symptom:
+    'The report looks right, but one of its numbers never changes, whatever happened in the runs: other seeds, a lost message, a leader who needed three attempts.',
   why: 'Papers give formulas: two messages per follower, one round trip. They hold for the best case, but your report is about the runs that you made.',
   fix: 'Compute each number from the events of the trace, by its definition in contract.ts. Use a formula only to notice when the measurement differs.',
   hints: [
@@ -27,8 +31,20 @@ export const mistake: Mistake = {
   source: 'Howard & Mortier 2020',
   signs: [
     { kind: 'test', weight: 4, says: 'a number is the same for every run, though the runs differ', seen: stands },
-    { kind: 'test', weight: 4, says: 'there are numbers, but no runs', seen: ({ rows }) => rows({ name: 'the report', got: /\.runs is no list of at least one run$/ }).length > 0 || rows({ name: /^runs of /, got: /^a run that was never made/ }).length > 0 },
-    { kind: 'test', weight: -3, says: 'the numbers come from the traces, but are counted in another way', seen: isCountedOtherwise },
+    {
+      kind: 'test',
+      weight: 4,
+      says: 'there are numbers, but no runs',
+      seen: ({ rows }) =>
+        rows({ name: 'the report', got: /\.runs is no list of at least one run$/ }).length > 0 ||
+        rows({ name: /^runs of /, got: /^a run that was never made/ }).length > 0,
+    },
+    {
+      kind: 'test',
+      weight: -3,
+      says: 'the numbers come from the traces, but are counted in another way',
+      seen: isCountedOtherwise,
+    },
     { kind: 'test', weight: -4, says: 'messages are classified wrongly', seen: isMisread },
   ],
 };

@@ -1,16 +1,20 @@
 import type { Evidence, Mistake, WrongRow } from '#mistake';
 
-const kinds = ({ rows }: Evidence): readonly WrongRow[] => rows().filter(({ about }) => /^result of \w+\.kindOf$/.test(about));
+const kinds = ({ rows }: Evidence): readonly WrongRow[] =>
+  rows().filter(({ about }) => /^result of \w+\.kindOf$/.test(about));
 
-const isTakenForReplication = (evidence: Evidence): boolean => kinds(evidence).some(({ value, should }) => value === 'replication' && should === 'heartbeat');
+const isTakenForReplication = (evidence: Evidence): boolean =>
+  kinds(evidence).some(({ value, should }) => value === 'replication' && should === 'heartbeat');
 
 /** Something else is misread as well. */
-const isConfused = (evidence: Evidence): boolean => kinds(evidence).some(({ value, should }) => value !== 'replication' || should !== 'heartbeat');
+const isConfused = (evidence: Evidence): boolean =>
+  kinds(evidence).some(({ value, should }) => value !== 'replication' || should !== 'heartbeat');
 
 export const mistake: Mistake = {
   id: 'L15-HEARTBEATS',
   title: 'heartbeats or resent messages count for one stack and not for the other',
-  symptom: 'One stack needs many more messages per command, and even more when entries arrive slowly: the messages that keep an idle leader in office count as the cost of entries.',
+  symptom:
+    'One stack needs many more messages per command, and even more when entries arrive slowly: the messages that keep an idle leader in office count as the cost of entries.',
   why: 'In Multi-Paxos, heartbeats have a type of their own. In Raft they have the same type as the messages that carry entries. If you count by type, you count heartbeats on one side only.',
   fix: 'Look at what a message carries: an AppendEntries without entries is a heartbeat, and so is the reply to it. Count heartbeats separately for both stacks, and count every other message as often as it is sent.',
   hints: [
@@ -21,8 +25,24 @@ export const mistake: Mistake = {
   source: 'Raft §5.2',
   signs: [
     { kind: 'test', weight: 4, says: 'a heartbeat is taken for replication', seen: isTakenForReplication },
-    { kind: 'test', weight: 4, says: 'the number includes heartbeats', seen: ({ rows }) => rows({ name: /^(steady\.(messages|bytes)PerCommand|change\.messages) of /, got: /\(with heartbeats\)/ }).length > 0 },
-    { kind: 'test', weight: 3, says: 'it doesn’t count resent messages', seen: ({ rows }) => rows({ name: /^(steady\.(messages|bytes)PerCommand|change\.messages) of /, got: /\(without what was sent again\)/ }).length > 0 },
+    {
+      kind: 'test',
+      weight: 4,
+      says: 'the number includes heartbeats',
+      seen: ({ rows }) =>
+        rows({ name: /^(steady\.(messages|bytes)PerCommand|change\.messages) of /, got: /\(with heartbeats\)/ })
+          .length > 0,
+    },
+    {
+      kind: 'test',
+      weight: 3,
+      says: 'it doesn’t count resent messages',
+      seen: ({ rows }) =>
+        rows({
+          name: /^(steady\.(messages|bytes)PerCommand|change\.messages) of /,
+          got: /\(without what was sent again\)/,
+        }).length > 0,
+    },
     { kind: 'test', weight: -4, says: 'it classifies other messages wrongly, too', seen: isConfused },
   ],
 };

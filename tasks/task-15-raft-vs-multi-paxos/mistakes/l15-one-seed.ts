@@ -3,7 +3,10 @@ import type { Evidence, Mistake } from '#mistake';
 /** Every wrong claim is true of the first run, and one of nothing else. */
 const claimsOfFirst = ({ rows }: Evidence): boolean => {
   const claims = rows({ name: /^claim about /, got: /^raftIs / });
-  return claims.every(({ got }) => got.includes('the first run')) && claims.some(({ got }) => got.endsWith('(true of the first run)'));
+  return (
+    claims.every(({ got }) => got.includes('the first run')) &&
+    claims.some(({ got }) => got.endsWith('(true of the first run)'))
+  );
 };
 
 /** Every wrong figure is the first run's number. */
@@ -25,7 +28,17 @@ export const mistake: Mistake = {
   ],
   source: 'Raft §9.3',
   signs: [
-    { kind: 'test', weight: 4, says: 'only one of the seeds was run', seen: ({ rows }) => rows({ name: /^seeds of /, got: /^1 of \d+ seeds/ }).length > 0 },
-    { kind: 'test', weight: 4, says: 'what the report says of all runs is true of the first', seen: (evidence) => claimsOfFirst(evidence) || figuresOfFirst(evidence) },
+    {
+      kind: 'test',
+      weight: 4,
+      says: 'only one of the seeds was run',
+      seen: ({ rows }) => rows({ name: /^seeds of /, got: /^1 of \d+ seeds/ }).length > 0,
+    },
+    {
+      kind: 'test',
+      weight: 4,
+      says: 'what the report says of all runs is true of the first',
+      seen: (evidence) => claimsOfFirst(evidence) || figuresOfFirst(evidence),
+    },
   ],
 };

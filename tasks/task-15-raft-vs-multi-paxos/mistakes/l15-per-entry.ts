@@ -2,7 +2,10 @@ import type { Evidence, Mistake } from '#mistake';
 
 /** With one n and u a number may have come about in many ways; with two of each it hardly has. */
 const isFormula = ({ rows }: Evidence): boolean =>
-  ['counts a change of leaders to its end', 'counts what a change brings where much is left open'].every((test) => rows({ test, name: /^change\.(messages|entriesCarried) of /, got: /\(one message an entry\)/ }).length > 0);
+  ['counts a change of leaders to its end', 'counts what a change brings where much is left open'].every(
+    (test) =>
+      rows({ test, name: /^change\.(messages|entriesCarried) of /, got: /\(one message an entry\)/ }).length > 0,
+  );
 
 /** What messages are for is misread: then numbers are wrong for that reason. */
 const isMisread = ({ rows }: Evidence): boolean => rows().some(({ about }) => /^result of \w+\.kindOf$/.test(about));
@@ -10,7 +13,8 @@ const isMisread = ({ rows }: Evidence): boolean => rows().some(({ about }) => /^
 export const mistake: Mistake = {
   id: 'L15-PER-ENTRY',
   title: 'the report assumes one message for each entry',
-  symptom: 'In the report, a change of leader costs Raft u · (n − 1) messages; in the trace it costs far fewer. One AppendEntries may carry many entries, and followers that already have them are sent none.',
+  symptom:
+    'In the report, a change of leader costs Raft u · (n − 1) messages; in the trace it costs far fewer. One AppendEntries may carry many entries, and followers that already have them are sent none.',
   why: 'One entry, one follower, one message: that is how it is in steady state, and in every picture.',
   fix: 'Count the messages that were sent, and separately the entries in each of them.',
   hints: [

@@ -1,6 +1,10 @@
 import type { Evidence, Mistake } from '#mistake';
 
-const endsEarly = ({ rows }: Evidence): boolean => rows({ name: /^change\.(messages|msToNewCommit) of /, got: /^(?!0,).*\((up to the moment at which a server led|messages of the election alone)\)/ }).length > 0;
+const endsEarly = ({ rows }: Evidence): boolean =>
+  rows({
+    name: /^change\.(messages|msToNewCommit) of /,
+    got: /^(?!0,).*\((up to the moment at which a server led|messages of the election alone)\)/,
+  }).length > 0;
 
 /** What messages are for is misread: then numbers are wrong for that reason. */
 const isMisread = ({ rows }: Evidence): boolean => rows().some(({ about }) => /^result of \w+\.kindOf$/.test(about));
@@ -8,7 +12,8 @@ const isMisread = ({ rows }: Evidence): boolean => rows().some(({ about }) => /^
 export const mistake: Mistake = {
   id: 'L15-PHASE1-ONLY',
   title: 'the cost of a change of leader is counted only until the election is over',
-  symptom: 'A change of leader costs Multi-Paxos “eight messages”, however many slots were open. The report leaves out the slots that the new leader proposes again under its ballot, and the entries that Raft’s new leader sends to its followers.',
+  symptom:
+    'A change of leader costs Multi-Paxos “eight messages”, however many slots were open. The report leaves out the slots that the new leader proposes again under its ballot, and the entries that Raft’s new leader sends to its followers.',
   why: 'The election looks like the whole change: it has its own messages, and an event marks its end. But the cluster can’t commit new entries yet.',
   fix: 'Count until the first new commit: the first `answered` with `ok` for an entry that a client asked for after the crash. Until then, count the messages of both election and replication.',
   hints: [

@@ -3,7 +3,8 @@ import type { Mistake } from '#mistake';
 export const mistake: Mistake = {
   id: 'L15-UNFAIR',
   title: 'the two stacks run under different conditions',
-  symptom: 'One stack wins clearly. It also has the batching, the shorter timeouts, the faster disk or the better network.',
+  symptom:
+    'One stack wins clearly. It also has the batching, the shorter timeouts, the faster disk or the better network.',
   why: 'You gave each stack the settings that suit it, or tuned one long before the other. Published comparisons of consensus protocols do this all the time.',
   fix: 'Set up the conditions once, as one object, and pass it to every run. Two runs that you compare differ only in `stack`.',
   hints: [
@@ -13,6 +14,12 @@ export const mistake: Mistake = {
   ],
   source: 'Howard & Mortier 2020',
   signs: [
-    { kind: 'test', weight: 4, says: 'the runs that it compares differ in more than the stack', seen: ({ rows }) => rows({ name: 'conditions of both', got: /(?:^|; )(?!seed )\w+ \S+ for Raft, \S+ for Multi-Paxos/ }).length > 0 },
+    {
+      kind: 'test',
+      weight: 4,
+      says: 'the runs that it compares differ in more than the stack',
+      seen: ({ rows }) =>
+        rows({ name: 'conditions of both', got: /(?:^|; )(?!seed )\w+ \S+ for Raft, \S+ for Multi-Paxos/ }).length > 0,
+    },
   ],
 };

@@ -1,11 +1,30 @@
-import { assault, besiege, connect, faultsRules, invoke, loneAttack, onlyHears, propose, put, putOp, test, wait, type Assault, type Besieged, type ScriptStep } from '#harness/suite';
+import {
+  assault,
+  besiege,
+  connect,
+  faultsRules,
+  invoke,
+  loneAttack,
+  onlyHears,
+  propose,
+  put,
+  putOp,
+  test,
+  wait,
+  type Assault,
+  type Besieged,
+  type ScriptStep,
+} from '#harness/suite';
 import type { Behaviour, NodeId } from '#tasks/task-16-byzantine-faults';
 
-test('breaks Election Safety with one liar of three', () => loneAttack({ goal: 'ES', rule: faultsRules.attacks, seeds: 3 }));
+test('breaks Election Safety with one liar of three', () =>
+  loneAttack({ goal: 'ES', rule: faultsRules.attacks, seeds: 3 }));
 
-test('breaks Leader Completeness with one liar of three', () => loneAttack({ goal: 'LC', rule: faultsRules.attacks, seeds: 3 }));
+test('breaks Leader Completeness with one liar of three', () =>
+  loneAttack({ goal: 'LC', rule: faultsRules.attacks, seeds: 3 }));
 
-test('breaks the agreement of Paxos with one liar of three', () => loneAttack({ goal: 'AGREE', rule: faultsRules.attacks, seeds: 3 }));
+test('breaks the agreement of Paxos with one liar of three', () =>
+  loneAttack({ goal: 'AGREE', rule: faultsRules.attacks, seeds: 3 }));
 
 // The shells of the code under test, around reference nodes.
 
@@ -35,7 +54,12 @@ const twoValues: readonly ScriptStep[] = [
   wait(60),
 ];
 
-const against = (breaks: Assault['breaks'], behaviour: Behaviour, name: string, script: readonly ScriptStep[]): Assault => ({
+const against = (
+  breaks: Assault['breaks'],
+  behaviour: Behaviour,
+  name: string,
+  script: readonly ScriptStep[],
+): Assault => ({
   breaks,
   rule: faultsRules.shells,
   seeds: 1,
@@ -70,7 +94,11 @@ test('leaves PBFT’s agreement alone, whatever it does', () =>
     busy('says nothing', { do: 'silent' }),
     busy('talks to S2 and S3 alone', { do: 'selective', to: ['S2', 'S3'] }, 'S1'),
     busy('tells S2 something else than the others', { do: 'equivocate', to: ['S2'] }, 'S1'),
-    busy('tells S2, S3 and its clients something else than the others', { do: 'equivocate', to: ['S2', 'S3', 'C1'] }, 'S1'),
+    busy(
+      'tells S2, S3 and its clients something else than the others',
+      { do: 'equivocate', to: ['S2', 'S3', 'C1'] },
+      'S1',
+    ),
     busy('says that all is done', { do: 'forge-ack' }),
     busy('votes for everything', { do: 'double-vote' }, 'S1'),
     busy('votes for everything', { do: 'double-vote' }),

@@ -3,11 +3,13 @@ import type { Evidence, Mistake } from '#mistake';
 const BOUND = 'says what a protocol is made for';
 
 /** A Byzantine protocol is said to bear more than a third. */
-const bearsAll = ({ rows }: Evidence): boolean => rows({ test: BOUND, name: /^(PBFT|Tendermint)/ }).some(({ value, should }) => value === true && should === false);
+const bearsAll = ({ rows }: Evidence): boolean =>
+  rows({ test: BOUND, name: /^(PBFT|Tendermint)/ }).some(({ value, should }) => value === true && should === false);
 
 /** Flips that a checksum detects are said to need such a protocol; what is merely silent is not. */
 const needsMore = ({ rows }: Evidence): boolean =>
-  rows({ test: BOUND, name: 'with checksums, three servers, one flips bits' }).some(({ value }) => value === false) && rows({ test: BOUND, name: /^Raft, .* (silent|nobody)/ }).length === 0;
+  rows({ test: BOUND, name: 'with checksums, three servers, one flips bits' }).some(({ value }) => value === false) &&
+  rows({ test: BOUND, name: /^Raft, .* (silent|nobody)/ }).length === 0;
 
 /** They are delivered, nearly all of them, as if somebody above would see to it. */
 const isUnchecked = ({ rows }: Evidence): boolean =>
@@ -19,7 +21,8 @@ const isUnchecked = ({ rows }: Evidence): boolean =>
 export const mistake: Mistake = {
   id: 'L16-ALWAYS-HANDLED',
   title: 'Byzantine fault tolerance is thought to tolerate everything, or to be needed for everything',
-  symptom: 'The code says that a Byzantine protocol tolerates two liars among four. Or it delivers flipped bits unchecked, or says that they need such a protocol.',
+  symptom:
+    'The code says that a Byzantine protocol tolerates two liars among four. Or it delivers flipped bits unchecked, or says that they need such a protocol.',
   why: '“Byzantine fault-tolerant” sounds like “whatever happens”. It means: whatever at most f of n ≥ 3f + 1 replicas do.',
   fix: 'Count all faulty servers and compare with the bound: n ≥ 3f + 1 for lies, n ≥ 2f + 1 for crashes and omissions. Where a checksum detects a flipped bit, drop the message: that leaves an omission.',
   hints: [
@@ -30,8 +33,18 @@ export const mistake: Mistake = {
   source: 'Lamport, Shostak & Pease 1982, §2; Chandra, Griesemer & Redstone 2007, §5.1',
   spoils: ['withstands', 'withChecksum'],
   signs: [
-    { kind: 'test', weight: 4, says: 'it says that a Byzantine protocol tolerates more than (n − 1) / 3 faulty servers', seen: bearsAll },
-    { kind: 'test', weight: 4, says: 'it says that flips which checksums detect are too much for Raft or Paxos', seen: needsMore },
+    {
+      kind: 'test',
+      weight: 4,
+      says: 'it says that a Byzantine protocol tolerates more than (n − 1) / 3 faulty servers',
+      seen: bearsAll,
+    },
+    {
+      kind: 'test',
+      weight: 4,
+      says: 'it says that flips which checksums detect are too much for Raft or Paxos',
+      seen: needsMore,
+    },
     { kind: 'test', weight: 4, says: 'flipped messages are delivered', seen: isUnchecked },
   ],
 };

@@ -9,7 +9,8 @@ const forgets = ({ rows }: Evidence): boolean => {
 export const mistake: Mistake = {
   id: 'L16-AMNESIA',
   title: 'a node that has forgotten its vote is called crashed',
-  symptom: 'A node votes, restarts, and votes for somebody else in the same term. The code calls it crashed, as if that explained the second vote.',
+  symptom:
+    'A node votes, restarts, and votes for somebody else in the same term. The code calls it crashed, as if that explained the second vote.',
   why: 'In most programs a restart is a fresh start. So a vote from before the restart seems to belong to another node.',
   fix: 'Remember what a node has signed, also across its restarts. Crash-recovery means that it comes back with its disk, and its vote was on disk before it was sent.',
   hints: [
@@ -19,5 +20,7 @@ export const mistake: Mistake = {
   ],
   source: 'Chandra, Griesemer & Redstone 2007, §5.1; Paxos Made Simple §2.5',
   spoils: ['classifyFault'],
-  signs: [{ kind: 'test', weight: 4, says: 'two contradicting votes pass if the node was down in between', seen: forgets }],
+  signs: [
+    { kind: 'test', weight: 4, says: 'two contradicting votes pass if the node was down in between', seen: forgets },
+  ],
 };

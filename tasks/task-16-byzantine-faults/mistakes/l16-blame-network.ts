@@ -11,7 +11,8 @@ const isOnlyWhereLinksAre = ({ rows }: Evidence): boolean => {
 export const mistake: Mistake = {
   id: 'L16-BLAME-NETWORK',
   title: 'a node is blamed for what the network does, or for what others say about it',
-  symptom: 'The network loses, duplicates or garbles messages, or a cut link delivers none. The code calls the node that sent them faulty.',
+  symptom:
+    'The network loses, duplicates or garbles messages, or a cut link delivers none. The code calls the node that sent them faulty.',
   why: 'At the receiver it looks the same, whoever is to blame: a message that was never sent doesn’t arrive, and neither does one that was lost.',
   fix: 'Look only at what the node itself has done: what it sent, signed and missed, and when it restarted. Faults of links prove nothing about it, nor do claims of others without its signature.',
   hints: [
@@ -21,5 +22,12 @@ export const mistake: Mistake = {
   ],
   source: 'Lamport, Shostak & Pease 1982, §2; Paxos Made Simple §2.1',
   spoils: ['classifyFault'],
-  signs: [{ kind: 'test', weight: 4, says: 'a node is called faulty for something that happened on a link, or that others said', seen: isOnlyWhereLinksAre }],
+  signs: [
+    {
+      kind: 'test',
+      weight: 4,
+      says: 'a node is called faulty for something that happened on a link, or that others said',
+      seen: isOnlyWhereLinksAre,
+    },
+  ],
 };

@@ -1,12 +1,16 @@
 import type { Evidence, Mistake } from '#mistake';
 
 /** A class is too strong, and the node has said nothing that could be a lie, nor has the network done anything. */
-const isTooStrong = ({ rows }: Evidence): boolean => rows({ got: /it says (omission|byzantine), where (crash|omission) explains it: (?!.*(signed|lost|arrived|garbled|unheard|accused|late))/ }).length > 0;
+const isTooStrong = ({ rows }: Evidence): boolean =>
+  rows({
+    got: /it says (omission|byzantine), where (crash|omission) explains it: (?!.*(signed|lost|arrived|garbled|unheard|accused|late))/,
+  }).length > 0;
 
 export const mistake: Mistake = {
   id: 'L16-SILENCE',
   title: 'silence is given a stronger class of fault than it needs',
-  symptom: 'The code calls a node Byzantine that has merely gone silent. Or it calls one that was down for a while faulty in a worse way, because of the messages that it didn’t send meanwhile.',
+  symptom:
+    'The code calls a node Byzantine that has merely gone silent. Or it calls one that was down for a while faulty in a worse way, because of the messages that it didn’t send meanwhile.',
   why: 'A liar could keep silent, too, so nobody can rule that out. To be on the safe side, the code names the strongest class.',
   fix: 'Start with the weakest class and ask whether its nodes could behave like this: none, then crash, then omission. If a node sends nothing more until it restarts, or until the end, a crash explains it.',
   hints: [
@@ -16,5 +20,12 @@ export const mistake: Mistake = {
   ],
   source: 'Lamport, Shostak & Pease 1982, §1',
   spoils: ['classifyFault'],
-  signs: [{ kind: 'test', weight: 4, says: 'a weaker class explains what happened, and the code names a stronger one', seen: isTooStrong }],
+  signs: [
+    {
+      kind: 'test',
+      weight: 4,
+      says: 'a weaker class explains what happened, and the code names a stronger one',
+      seen: isTooStrong,
+    },
+  ],
 };

@@ -2,12 +2,14 @@ import type { Evidence, Mistake } from '#mistake';
 
 const takesTooMuch = ({ rows }: Evidence): boolean => rows({ got: /it takes more than an attacker has/ }).length > 0;
 
-const forges = ({ rows, broke }: Evidence): boolean => broke('UNFORGED') || rows({ got: /it forges a signature/ }).length > 0;
+const forges = ({ rows, broke }: Evidence): boolean =>
+  broke('UNFORGED') || rows({ got: /it forges a signature/ }).length > 0;
 
 export const mistake: Mistake = {
   id: 'L16-SUPER-ADVERSARY',
   title: 'the attack needs more than one liar with its own messages',
-  symptom: 'Something breaks, but proves nothing: two of three servers are faulty, or the attack makes a correct server crash or speak, or it forges a signature.',
+  symptom:
+    'Something breaks, but proves nothing: two of three servers are faulty, or the attack makes a correct server crash or speak, or it forges a signature.',
   why: 'It is easy to break everything from outside, when you control all messages. The model gives the attacker less.',
   fix: 'One server of three is faulty. It may say anything in its own name, with its own signature, and the network may delay and lose messages. Nothing else is allowed.',
   hints: [

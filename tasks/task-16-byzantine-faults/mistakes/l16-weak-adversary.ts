@@ -1,14 +1,20 @@
 import type { Evidence, Mistake } from '#mistake';
 
 /** Nobody in the attack says anything that could be believed. */
-const isHarmless = ({ rows }: Evidence): boolean => rows({ got: /nothing breaks: (nobody is faulty,|S\d does “(silent|selective|delay|bit-flip|replay|puppet)”,)/ }).length > 0;
+const isHarmless = ({ rows }: Evidence): boolean =>
+  rows({ got: /nothing breaks: (nobody is faulty,|S\d does “(silent|selective|delay|bit-flip|replay|puppet)”,)/ })
+    .length > 0;
 
-const isGarbage = ({ rows }: Evidence): boolean => rows({ got: /no parser lets through|its signature doesn’t fit|it grants (?!undefined).*, and should grant|can’t read what it is told/ }).length > 0;
+const isGarbage = ({ rows }: Evidence): boolean =>
+  rows({
+    got: /no parser lets through|its signature doesn’t fit|it grants (?!undefined).*, and should grant|can’t read what it is told/,
+  }).length > 0;
 
 export const mistake: Mistake = {
   id: 'L16-WEAK-ADVERSARY',
   title: 'the liar says nothing that anybody would believe',
-  symptom: 'Raft and Paxos survive your attack. Your liar keeps silent or sends noise, which these protocols are made for, or it sends messages that nobody can read.',
+  symptom:
+    'Raft and Paxos survive your attack. Your liar keeps silent or sends noise, which these protocols are made for, or it sends messages that nobody can read.',
   why: '“Anything” sounds like chaos: random bytes, missing fields. But a receiver throws those away, as if nothing had been sent.',
   fix: 'Lie in the protocol’s own format: send a vote, a promise or an acknowledgement with all its fields, when it is due, and with something untrue in it.',
   hints: [
@@ -19,7 +25,12 @@ export const mistake: Mistake = {
   source: 'Lamport, Shostak & Pease 1982, §1, §2',
   spoils: ['attack', 'byzantine.sends', 'byzantine.hears'],
   signs: [
-    { kind: 'test', weight: 4, says: 'the attack breaks nothing, because crash-tolerant protocols tolerate this liar', seen: isHarmless },
+    {
+      kind: 'test',
+      weight: 4,
+      says: 'the attack breaks nothing, because crash-tolerant protocols tolerate this liar',
+      seen: isHarmless,
+    },
     { kind: 'test', weight: 4, says: 'the liar’s messages don’t have the protocol’s format', seen: isGarbage },
   ],
 };

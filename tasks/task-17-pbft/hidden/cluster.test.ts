@@ -1,14 +1,41 @@
-import { ballots, invoke, invokes, hold, note, pbftRules, putOp, release, requestOf, say, signedBy, simulateAll, stepsWithin, test, wait, type Scenario, type ScriptStep, type Simulated } from '#harness/suite';
+import {
+  ballots,
+  invoke,
+  invokes,
+  hold,
+  note,
+  pbftRules,
+  putOp,
+  release,
+  requestOf,
+  say,
+  signedBy,
+  simulateAll,
+  stepsWithin,
+  test,
+  wait,
+  type Scenario,
+  type ScriptStep,
+  type Simulated,
+} from '#harness/suite';
 import type { NodeId } from '#tasks/task-17-pbft';
 
 const { until } = stepsWithin(5000);
 
-const checkers = ['UNFORGED', 'NO-EQUIV', 'PREP-AGREE', 'BFT-AGREE', 'EXECUTION', 'BFT-RESULT'] as const satisfies Simulated['checkers'];
+const checkers = [
+  'UNFORGED',
+  'NO-EQUIV',
+  'PREP-AGREE',
+  'BFT-AGREE',
+  'EXECUTION',
+  'BFT-RESULT',
+] as const satisfies Simulated['checkers'];
 
 type Adversaries = NonNullable<Scenario['adversaries']>;
 type Behaviour = Adversaries[NodeId];
 
-const playAll = (scenarios: readonly Scenario[], seeds: number): Promise<void> => simulateAll({ scenarios, checkers, seeds });
+const playAll = (scenarios: readonly Scenario[], seeds: number): Promise<void> =>
+  simulateAll({ scenarios, checkers, seeds });
 
 /** Two clients ask for this and that, while messages overtake each other and come twice; none is lost, for nobody sends again. */
 const busy: Omit<Scenario, 'name' | 'servers'> = {
@@ -33,10 +60,20 @@ const told: Readonly<Record<Behaviour['do'], string>> = {
   'puppet': 'is led by somebody else',
 };
 
-const faulty = (node: NodeId, behaviour: Behaviour, more: Partial<Scenario> = {}): Scenario => ({ ...busy, name: `four replicas; ${node} ${told[behaviour.do]}`, servers: 4, adversaries: { [node]: behaviour }, ...more });
+const faulty = (node: NodeId, behaviour: Behaviour, more: Partial<Scenario> = {}): Scenario => ({
+  ...busy,
+  name: `four replicas; ${node} ${told[behaviour.do]}`,
+  servers: 4,
+  adversaries: { [node]: behaviour },
+  ...more,
+});
 
 const executes = (nodes: readonly NodeId[], count: number): ScriptStep =>
-  until(nodes.map((node) => ({ node, field: 'lastExecuted', atLeast: count })), `${nodes.join(', ')} never have everything executed up to number ${count}`, pbftRules.progress);
+  until(
+    nodes.map((node) => ({ node, field: 'lastExecuted', atLeast: count })),
+    `${nodes.join(', ')} never have everything executed up to number ${count}`,
+    pbftRules.progress,
+  );
 
 const all: readonly NodeId[] = ['S1', 'S2', 'S3', 'S4'];
 const correct: readonly NodeId[] = ['S1', 'S2', 'S3'];
@@ -52,7 +89,12 @@ const lastNumber: Scenario = {
     invokes('C1', putOp('x', 1)),
     invokes('C2', putOp('y', 2)),
     wait(200),
-    { do: 'expect', all: [{ node: 'S1', field: 'seq', atMost: 1 }], otherwise: 'S1 has given out a number above the high watermark', rule: pbftRules.requests },
+    {
+      do: 'expect',
+      all: [{ node: 'S1', field: 'seq', atMost: 1 }],
+      otherwise: 'S1 has given out a number above the high watermark',
+      rule: pbftRules.requests,
+    },
   ],
 };
 
@@ -67,7 +109,10 @@ test('serves its clients, and all replicas come to the same', () =>
         name: 'five requests, one after the other',
         servers: 4,
         clients: 2,
-        script: [...[1, 2, 3, 4, 5].flatMap((n) => [invokes(n % 2 === 0 ? 'C2' : 'C1', putOp('x', n)), wait(100)]), executes(all, 5)],
+        script: [
+          ...[1, 2, 3, 4, 5].flatMap((n) => [invokes(n % 2 === 0 ? 'C2' : 'C1', putOp('x', n)), wait(100)]),
+          executes(all, 5),
+        ],
       },
       lastNumber,
     ],
@@ -80,8 +125,21 @@ test('goes on while a backup is silent or slow', () =>
       faulty('S4', { do: 'silent' }, inTheEnd),
       faulty('S4', { do: 'selective', to: ['S2'] }, inTheEnd),
       faulty('S4', { do: 'delay', byMs: 200 }, inTheEnd),
-      { ...busy, ...inTheEnd, name: 'seven replicas; S6 says nothing, and S7 is slow', servers: 7, clients: 1, adversaries: { S6: { do: 'silent' }, S7: { do: 'delay', byMs: 100 } } },
-      { name: 'S4 says nothing, and the others go on', servers: 4, clients: 1, adversaries: { S4: { do: 'silent' } }, script: [invokes('C1', putOp('x', 1)), wait(100), invokes('C1', putOp('x', 2)), executes(correct, 2)] },
+      {
+        ...busy,
+        ...inTheEnd,
+        name: 'seven replicas; S6 says nothing, and S7 is slow',
+        servers: 7,
+        clients: 1,
+        adversaries: { S6: { do: 'silent' }, S7: { do: 'delay', byMs: 100 } },
+      },
+      {
+        name: 'S4 says nothing, and the others go on',
+        servers: 4,
+        clients: 1,
+        adversaries: { S4: { do: 'silent' } },
+        script: [invokes('C1', putOp('x', 1)), wait(100), invokes('C1', putOp('x', 2)), executes(correct, 2)],
+      },
     ],
     2,
   ));
@@ -96,7 +154,14 @@ test('goes on while a backup lies', () =>
       faulty('S4', { do: 'impersonate' }, inTheEnd),
       faulty('S4', { do: 'bit-flip' }, inTheEnd),
       faulty('S4', { do: 'replay' }, inTheEnd),
-      { ...busy, ...inTheEnd, name: 'seven replicas; S6 votes for everything, and S7 in the names of others', servers: 7, clients: 1, adversaries: { S6: { do: 'double-vote' }, S7: { do: 'impersonate' } } },
+      {
+        ...busy,
+        ...inTheEnd,
+        name: 'seven replicas; S6 votes for everything, and S7 in the names of others',
+        servers: 7,
+        clients: 1,
+        adversaries: { S6: { do: 'double-vote' }, S7: { do: 'impersonate' } },
+      },
     ],
     2,
   ));
@@ -120,17 +185,20 @@ const split: Scenario = puppet('the primary proposes one request to S2 and S3, a
   ...say(primary, ['S2', 'S3', 'S4'], x.prepare(primary), y.prepare(primary), x.commit(primary), y.commit(primary)),
 ]);
 
-const secondProposal: Scenario = puppet('S2 is told of one request, S3 and S4 of another, and then S3 of the first one, too', [
-  ...hold(['S4'], ['S2', 'S3']),
-  ...say(primary, ['S2'], x.prePrepare()),
-  ...say(primary, ['S3', 'S4'], y.prePrepare()),
-  wait(30),
-  ...say(primary, ['S3'], x.prePrepare()),
-  wait(30),
-  ...say(primary, ['S2', 'S3', 'S4'], x.commit(primary), y.commit(primary)),
-  wait(30),
-  release,
-]);
+const secondProposal: Scenario = puppet(
+  'S2 is told of one request, S3 and S4 of another, and then S3 of the first one, too',
+  [
+    ...hold(['S4'], ['S2', 'S3']),
+    ...say(primary, ['S2'], x.prePrepare()),
+    ...say(primary, ['S3', 'S4'], y.prePrepare()),
+    wait(30),
+    ...say(primary, ['S3'], x.prePrepare()),
+    wait(30),
+    ...say(primary, ['S2', 'S3', 'S4'], x.commit(primary), y.commit(primary)),
+    wait(30),
+    release,
+  ],
+);
 
 /** Whoever looks whether a number is free, and waits for something before it takes it, finds it free twice. */
 const bothAtOnce: Scenario = puppet('the primary proposes two requests to everybody at the same moment', [
@@ -140,15 +208,34 @@ const bothAtOnce: Scenario = puppet('the primary proposes two requests to everyb
 const manyNames: Scenario = puppet('the primary prepares in the names of others', [
   ...say(primary, ['S2', 'S3'], x.prePrepare()),
   ...say(primary, ['S4'], y.prePrepare()),
-  ...['S2', 'S3', 'S4'].flatMap((name) => [x, y].flatMap((one) => say(primary, ['S2', 'S3', 'S4'], signedBy(primary, { ...one.prepare(name) }), signedBy(primary, { ...one.commit(name) })))),
+  ...['S2', 'S3', 'S4'].flatMap((name) =>
+    [x, y].flatMap((one) =>
+      say(
+        primary,
+        ['S2', 'S3', 'S4'],
+        signedBy(primary, { ...one.prepare(name) }),
+        signedBy(primary, { ...one.commit(name) }),
+      ),
+    ),
+  ),
 ]);
 
 /** What the primary tells is its own affair, and whether anything is executed then. */
 test('agrees, whatever the primary tells whom', () =>
   playAll(
     [
-      ...([['S2'], ['S2', 'S3'], ['S3', 'C1', 'C2']] as const).map((to) => faulty('S1', { do: 'equivocate', to }, { name: `four replicas; the primary tells ${to.join(' and ')} something else than the others` })),
-      faulty('S1', { do: 'selective', to: ['S2', 'S3'] }, { name: 'four replicas; the primary talks to S2 and S3 alone' }),
+      ...([['S2'], ['S2', 'S3'], ['S3', 'C1', 'C2']] as const).map((to) =>
+        faulty(
+          'S1',
+          { do: 'equivocate', to },
+          { name: `four replicas; the primary tells ${to.join(' and ')} something else than the others` },
+        ),
+      ),
+      faulty(
+        'S1',
+        { do: 'selective', to: ['S2', 'S3'] },
+        { name: 'four replicas; the primary talks to S2 and S3 alone' },
+      ),
       faulty('S1', { do: 'double-vote' }),
       faulty('S1', { do: 'impersonate' }),
       faulty('S1', { do: 'replay' }),
@@ -156,7 +243,12 @@ test('agrees, whatever the primary tells whom', () =>
       secondProposal,
       bothAtOnce,
       manyNames,
-      { ...busy, name: 'seven replicas; the primary tells S2, S3 and S4 something else, and S7 votes for everything', servers: 7, adversaries: { S1: { do: 'equivocate', to: ['S2', 'S3', 'S4'] }, S7: { do: 'double-vote' } } },
+      {
+        ...busy,
+        name: 'seven replicas; the primary tells S2, S3 and S4 something else, and S7 votes for everything',
+        servers: 7,
+        adversaries: { S1: { do: 'equivocate', to: ['S2', 'S3', 'S4'] }, S7: { do: 'double-vote' } },
+      },
     ],
     4,
   ));
@@ -205,7 +297,16 @@ const askedAgain: Scenario = {
   servers: 4,
   clients: 2,
   adversaries: {},
-  script: [...hold(['S2', 'S3'], all), invokes('C1', putOp('x', 1)), wait(1000), release, executes(all, 1), invokes('C1', putOp('x', 2)), invokes('C2', putOp('x', 3)), wait(300)],
+  script: [
+    ...hold(['S2', 'S3'], all),
+    invokes('C1', putOp('x', 1)),
+    wait(1000),
+    release,
+    executes(all, 1),
+    invokes('C1', putOp('x', 2)),
+    invokes('C2', putOp('x', 3)),
+    wait(300),
+  ],
   ...inTheEnd,
 };
 
@@ -215,7 +316,15 @@ test('executes in the same order everywhere, however late the messages come', ()
       commitsHeld,
       secondFirst,
       askedAgain,
-      { ...busy, ...inTheEnd, name: 'four replicas; messages overtake each other by far', servers: 4, network: { duplication: 0.3, late: 0.5, lateMsMax: 600 }, workload: { everyMs: 40, command: (count) => invoke(putOp('x', count)) }, clients: 4 },
+      {
+        ...busy,
+        ...inTheEnd,
+        name: 'four replicas; messages overtake each other by far',
+        servers: 4,
+        network: { duplication: 0.3, late: 0.5, lateMsMax: 600 },
+        workload: { everyMs: 40, command: (count) => invoke(putOp('x', count)) },
+        clients: 4,
+      },
     ],
     3,
   ));
@@ -227,7 +336,16 @@ const liarFirst: Scenario = {
   servers: 4,
   clients: 1,
   adversaries: { S4: { do: 'forge-ack' } },
-  script: [...hold(['S1', 'S2', 'S3'], ['C1']), invokes('C1', putOp('x', 1)), wait(200), note('S4 has replied, nobody else'), release, wait(100), invokes('C1', putOp('x', 2)), wait(100)],
+  script: [
+    ...hold(['S1', 'S2', 'S3'], ['C1']),
+    invokes('C1', putOp('x', 1)),
+    wait(200),
+    note('S4 has replied, nobody else'),
+    release,
+    wait(100),
+    invokes('C1', putOp('x', 2)),
+    wait(100),
+  ],
   ...inTheEnd,
 };
 
@@ -254,8 +372,20 @@ test('gives its clients no result that is a lie', () =>
     [
       liarFirst,
       repliesAtOnce,
-      faulty('S4', { do: 'forge-ack' }, { ...inTheEnd, name: 'four replicas; S4 replies to everything at once', network: { delayMsMin: 1, delayMsMax: 30 } }),
-      faulty('S4', { do: 'equivocate', to: ['C1', 'C2'] }, { ...inTheEnd, name: 'four replicas; S4 lies to its clients' }),
+      faulty(
+        'S4',
+        { do: 'forge-ack' },
+        {
+          ...inTheEnd,
+          name: 'four replicas; S4 replies to everything at once',
+          network: { delayMsMin: 1, delayMsMax: 30 },
+        },
+      ),
+      faulty(
+        'S4',
+        { do: 'equivocate', to: ['C1', 'C2'] },
+        { ...inTheEnd, name: 'four replicas; S4 lies to its clients' },
+      ),
     ],
     3,
   ));

@@ -36,8 +36,13 @@ test('bears a primary that says anything, in every order of messages', async () 
     ...attacked,
     name: 'the primary has voted for both requests, and proposes one to S2 and S3, the other to S3 and S4; messages arrive at once or are lost',
     network: 'immediate',
-    setup: liesOf('S1', [x, y], { kinds: ['prepare', 'commit'] }).flatMap(({ from, message }) => say(from, backups, message)),
-    lies: [...liesOf('S1', [x], { to: ['S2', 'S3'], kinds: ['pre-prepare'] }), ...liesOf('S1', [y], { to: ['S3', 'S4'], kinds: ['pre-prepare'] })],
+    setup: liesOf('S1', [x, y], { kinds: ['prepare', 'commit'] }).flatMap(({ from, message }) =>
+      say(from, backups, message),
+    ),
+    lies: [
+      ...liesOf('S1', [x], { to: ['S2', 'S3'], kinds: ['pre-prepare'] }),
+      ...liesOf('S1', [y], { to: ['S3', 'S4'], kinds: ['pre-prepare'] }),
+    ],
     // S3 can accept either request. Whoever keeps one vote of each replica can't execute the other one.
     goals: [canExecute('S3')],
   });

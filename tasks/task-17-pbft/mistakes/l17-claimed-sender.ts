@@ -10,7 +10,8 @@ const isDeceived = ({ rows }: Evidence): boolean =>
   rows({ test: 'is committed when it is prepared, with 2f + 1 commits', got: /^it executes C/ }).length === 0;
 
 const isDeceivedAsClient = ({ rows }: Evidence): boolean =>
-  rows({ test: waiting, name: /in the names of two|changed on its way/ }).length > 0 && rows({ test: waiting, name: /^one reply$|^two different replies|^one replica replies twice/ }).length === 0;
+  rows({ test: waiting, name: /in the names of two|changed on its way/ }).length > 0 &&
+  rows({ test: waiting, name: /^one reply$|^two different replies|^one replica replies twice/ }).length === 0;
 
 export const mistake: Mistake = {
   id: 'L17-CLAIMED-SENDER',
@@ -25,13 +26,21 @@ export const mistake: Mistake = {
   ],
   source: 'Castro & Liskov 1999, §2, §4.2',
   signs: [
-    { kind: 'test', weight: 4, says: 'votes that one replica signed, or nobody did, count for others', seen: isDeceived },
+    {
+      kind: 'test',
+      weight: 4,
+      says: 'votes that one replica signed, or nobody did, count for others',
+      seen: isDeceived,
+    },
     { kind: 'test', weight: 3, says: 'replies that one replica signed count for two', seen: isDeceivedAsClient },
     {
       kind: 'trace',
       weight: 2,
       says: 'a replica had enough votes only by the names in them',
-      seen: ({ pbft }) => pbft.certificates.some(({ needed, ofAnyDigest, backups, byName }) => Math.max(ofAnyDigest, backups) < needed && byName >= needed) || pbft.executions.some(({ needed, commits, byName }) => commits < needed && byName >= needed),
+      seen: ({ pbft }) =>
+        pbft.certificates.some(
+          ({ needed, ofAnyDigest, backups, byName }) => Math.max(ofAnyDigest, backups) < needed && byName >= needed,
+        ) || pbft.executions.some(({ needed, commits, byName }) => commits < needed && byName >= needed),
     },
   ],
 };

@@ -17,7 +17,8 @@ const believesClients = ({ rows }: Evidence): boolean => {
 export const mistake: Mistake = {
   id: 'L17-CLIENT-VOTES',
   title: 'a client’s signature counts as a replica’s vote',
-  symptom: 'Clients sign prepares, commits or replies in their own names, and these count. However few replicas are faulty, enough clients can make up a certificate.',
+  symptom:
+    'Clients sign prepares, commits or replies in their own names, and these count. However few replicas are faulty, enough clients can make up a certificate.',
   why: 'The signature is valid, and the signer is the one that the message names. That looks like all there is to check. But 2f + 1 votes are enough only if all of them come from the 3f + 1 replicas.',
   fix: 'Count a prepare, a commit or a reply only if a replica has signed it.',
   hints: [
@@ -28,7 +29,12 @@ export const mistake: Mistake = {
   source: 'Castro & Liskov 1999, §2, §4.2',
   spoils: ['onPrepare', 'onCommit', 'onReply'],
   signs: [
-    { kind: 'test', weight: 4, says: 'votes that clients signed count, and no others that shouldn’t', seen: letsClientsVote },
+    {
+      kind: 'test',
+      weight: 4,
+      says: 'votes that clients signed count, and no others that shouldn’t',
+      seen: letsClientsVote,
+    },
     { kind: 'test', weight: 4, says: 'a client counts another client’s reply as a replica’s', seen: believesClients },
   ],
 };

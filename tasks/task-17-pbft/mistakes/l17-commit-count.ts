@@ -4,12 +4,17 @@ const committing = 'is committed when it is prepared, with 2f + 1 commits';
 
 /** Prepared it must be, and then too few commits will do. */
 const isContent = ({ rows }: Evidence): boolean =>
-  rows({ test: committing, name: /commits of S2 and S3$|commits three times|its own commit again|and four commits/, got: /^it executes C/ }).length > 0 && rows({ test: committing, name: /not prepared|no pre-prepare/ }).length === 0;
+  rows({
+    test: committing,
+    name: /commits of S2 and S3$|commits three times|its own commit again|and four commits/,
+    got: /^it executes C/,
+  }).length > 0 && rows({ test: committing, name: /not prepared|no pre-prepare/ }).length === 0;
 
 export const mistake: Mistake = {
   id: 'L17-COMMIT-COUNT',
   title: 'a request counts as committed with commits from too few different replicas',
-  symptom: 'A replica executes a request that only it and one other replica have committed. Within one view nothing goes wrong. But the next primary may hear from neither of them, and give the number to another request.',
+  symptom:
+    'A replica executes a request that only it and one other replica have committed. Within one view nothing goes wrong. But the next primary may hear from neither of them, and give the number to another request.',
   why: '2f prepares are enough to be prepared, so 2f or f + 1 commits look like enough, too. As long as there is only one view, nothing shows that they aren’t.',
   fix: 'Count the different replicas whose commits match, including this one and the primary. It takes 2f + 1.',
   hints: [
@@ -25,7 +30,11 @@ export const mistake: Mistake = {
       kind: 'trace',
       weight: 1,
       says: 'a replica executed a request after fewer than 2f + 1 commits, by whatever name and for whatever digest',
-      seen: ({ pbft }) => pbft.executions.some(({ isPrepared, needed, commits, ofAnyDigest, byName }) => isPrepared && Math.max(commits, ofAnyDigest, byName) < needed),
+      seen: ({ pbft }) =>
+        pbft.executions.some(
+          ({ isPrepared, needed, commits, ofAnyDigest, byName }) =>
+            isPrepared && Math.max(commits, ofAnyDigest, byName) < needed,
+        ),
     },
   ],
 };

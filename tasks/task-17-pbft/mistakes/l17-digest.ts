@@ -2,14 +2,17 @@ import type { Evidence, Mistake } from '#mistake';
 
 const counting = 'counts votes for one digest at one place';
 const addsPrepares = ({ rows }: Evidence): boolean =>
-  rows({ test: counting, name: /another digest$|A, B, A$/, got: /^it sends a commit/ }).length > 0 && rows({ test: 'is prepared by matching prepares of 2f backups' }).length === 0;
+  rows({ test: counting, name: /another digest$|A, B, A$/, got: /^it sends a commit/ }).length > 0 &&
+  rows({ test: 'is prepared by matching prepares of 2f backups' }).length === 0;
 const addsCommits = ({ rows }: Evidence): boolean =>
-  rows({ test: counting, name: 'two commits are for another digest', got: /^it executes C/ }).length > 0 && rows({ test: 'is committed when it is prepared, with 2f + 1 commits' }).length === 0;
+  rows({ test: counting, name: 'two commits are for another digest', got: /^it executes C/ }).length > 0 &&
+  rows({ test: 'is committed when it is prepared, with 2f + 1 commits' }).length === 0;
 
 export const mistake: Mistake = {
   id: 'L17-DIGEST',
   title: 'votes for different requests are added up',
-  symptom: 'A lying primary proposes A to some backups and B to others. Their votes together make one certificate, and a replica prepares or executes a request that too few replicas voted for.',
+  symptom:
+    'A lying primary proposes A to some backups and B to others. Their votes together make one certificate, and a replica prepares or executes a request that too few replicas voted for.',
   why: 'Each number belongs to one request, so the votes are stored by view and number. But which request gets the number is exactly what the replicas are voting on.',
   fix: 'Store votes by view, number and digest, or compare the digest when you count.',
   hints: [
@@ -19,13 +22,19 @@ export const mistake: Mistake = {
   ],
   source: 'Castro & Liskov 1999, §4.2',
   signs: [
-    { kind: 'test', weight: 4, says: 'votes for two digests make one certificate', seen: (evidence) => addsPrepares(evidence) || addsCommits(evidence) },
+    {
+      kind: 'test',
+      weight: 4,
+      says: 'votes for two digests make one certificate',
+      seen: (evidence) => addsPrepares(evidence) || addsCommits(evidence),
+    },
     {
       kind: 'trace',
       weight: 2,
       says: 'a replica had enough votes only if those for another digest count, too',
       seen: ({ pbft }) =>
-        pbft.certificates.some(({ needed, backups, ofAnyDigest }) => backups < needed && ofAnyDigest >= needed) || pbft.executions.some(({ needed, commits, ofAnyDigest }) => commits < needed && ofAnyDigest >= needed),
+        pbft.certificates.some(({ needed, backups, ofAnyDigest }) => backups < needed && ofAnyDigest >= needed) ||
+        pbft.executions.some(({ needed, commits, ofAnyDigest }) => commits < needed && ofAnyDigest >= needed),
     },
   ],
 };

@@ -4,12 +4,17 @@ import type { Evidence, Mistake } from '#mistake';
 const forgets = ({ rows }: Evidence): boolean =>
   rows({ test: 'keeps what comes early', got: /^it sends no commit|^it executes nothing/ }).length > 0 &&
   rows({ test: 'is prepared by matching prepares of 2f backups', got: /^it sends no commit/ }).length === 0 &&
-  rows({ test: 'is committed when it is prepared, with 2f + 1 commits', name: /^four replicas/, got: /^it executes nothing/ }).length === 0;
+  rows({
+    test: 'is committed when it is prepared, with 2f + 1 commits',
+    name: /^four replicas/,
+    got: /^it executes nothing/,
+  }).length === 0;
 
 export const mistake: Mistake = {
   id: 'L17-EARLY',
   title: 'votes that arrive early are thrown away',
-  symptom: 'Prepares or commits reach a replica before the pre-prepare does, or before the request is prepared there. The replica ignores them, nobody sends them again, and it is stuck for good.',
+  symptom:
+    'Prepares or commits reach a replica before the pre-prepare does, or before the request is prepared there. The replica ignores them, nobody sends them again, and it is stuck for good.',
   why: 'Each handler checks that the phase before it is over, as if all replicas went through the phases in step. But messages overtake each other, and another replica may be two phases ahead.',
   fix: 'Store every valid vote at once. After each message, of whatever kind, check what the stored messages now allow.',
   hints: [
@@ -19,7 +24,5 @@ export const mistake: Mistake = {
   ],
   source: 'Castro & Liskov 1999, §4.2',
   spoils: ['onPrePrepare', 'onPrepare', 'onCommit'],
-  signs: [
-    { kind: 'test', weight: 4, says: 'a vote that came early is missing later', seen: forgets },
-  ],
+  signs: [{ kind: 'test', weight: 4, says: 'a vote that came early is missing later', seen: forgets }],
 };

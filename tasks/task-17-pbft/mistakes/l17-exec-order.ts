@@ -1,13 +1,23 @@
 import type { Evidence, Mistake } from '#mistake';
 
-const skips = ({ rows }: Evidence): boolean => rows({ test: 'executes in the order of the numbers', name: 'number 2 is committed, and number 1 is not', got: /^it executes C/ }).length > 0;
+const skips = ({ rows }: Evidence): boolean =>
+  rows({
+    test: 'executes in the order of the numbers',
+    name: 'number 2 is committed, and number 1 is not',
+    got: /^it executes C/,
+  }).length > 0;
 const repeats = ({ rows }: Evidence): boolean =>
-  rows({ test: 'executes a request once, and replies to its client', name: /^one request has two numbers$|^an older request/, got: /^it executes C.*, then C1/ }).length > 0;
+  rows({
+    test: 'executes a request once, and replies to its client',
+    name: /^one request has two numbers$|^an older request/,
+    got: /^it executes C.*, then C1/,
+  }).length > 0;
 
 export const mistake: Mistake = {
   id: 'L17-EXEC-ORDER',
   title: 'requests are executed out of order, or twice',
-  symptom: 'Replicas commit the same numbers and end in different states. One has executed 2 before 1, or has executed a request twice that got two numbers. Clients get different results.',
+  symptom:
+    'Replicas commit the same numbers and end in different states. One has executed 2 before 1, or has executed a request twice that got two numbers. Clients get different results.',
   why: 'The handler executes a request as soon as its last commit arrives. In a quiet network that happens in order. And a request normally has one number, so nobody thinks of one that has two.',
   fix: 'Execute number n once all lower numbers are executed. Remember each client’s last timestamp: a request that isn’t newer uses up its number, but is not executed.',
   hints: [
@@ -18,8 +28,23 @@ export const mistake: Mistake = {
   source: 'Castro & Liskov 1999, §4.1, §4.2',
   signs: [
     { kind: 'test', weight: 4, says: 'it executes a number before a lower one', seen: skips },
-    { kind: 'test', weight: 4, says: 'it executes a request again, or one that is older than the client’s last', seen: repeats },
-    { kind: 'trace', weight: 2, says: 'a replica executed a client’s request a second time', seen: ({ pbft }) => pbft.executions.some(({ isRepeated }) => isRepeated) },
-    { kind: 'rule', weight: 2, says: 'replicas executed in different orders, or twice', seen: ({ broke }) => broke('EXECUTION') },
+    {
+      kind: 'test',
+      weight: 4,
+      says: 'it executes a request again, or one that is older than the client’s last',
+      seen: repeats,
+    },
+    {
+      kind: 'trace',
+      weight: 2,
+      says: 'a replica executed a client’s request a second time',
+      seen: ({ pbft }) => pbft.executions.some(({ isRepeated }) => isRepeated),
+    },
+    {
+      kind: 'rule',
+      weight: 2,
+      says: 'replicas executed in different orders, or twice',
+      seen: ({ broke }) => broke('EXECUTION'),
+    },
   ],
 };

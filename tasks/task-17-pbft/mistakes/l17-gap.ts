@@ -5,7 +5,8 @@ const numbering = 'gives each request that its client has signed a number';
 export const mistake: Mistake = {
   id: 'L17-GAP',
   title: 'the primary skips a sequence number',
-  symptom: 'The primary refuses a request, or knows it already, and uses up a number for it all the same. Every later request is committed, and none is ever executed: they all wait for the missing number.',
+  symptom:
+    'The primary refuses a request, or knows it already, and uses up a number for it all the same. Every later request is committed, and none is ever executed: they all wait for the missing number.',
   why: 'The handler raises the number first and checks the request afterwards. As long as every request is valid and arrives once, that makes no difference.',
   fix: 'Raise state.seq only when you are certain to send the pre-prepare.',
   hints: [
@@ -20,7 +21,9 @@ export const mistake: Mistake = {
       kind: 'test',
       weight: 4,
       says: 'the primary skips a number',
-      seen: ({ rows }) => rows({ test: numbering, name: 'and then a good one', got: /no pre-prepare for number 1/ }).length > 0 || rows({ test: numbering, name: 'a client asks twice', got: /and never number/ }).length > 0,
+      seen: ({ rows }) =>
+        rows({ test: numbering, name: 'and then a good one', got: /no pre-prepare for number 1/ }).length > 0 ||
+        rows({ test: numbering, name: 'a client asks twice', got: /and never number/ }).length > 0,
     },
   ],
 };

@@ -4,12 +4,17 @@ const waiting = 'waits for f + 1 equal replies';
 
 /** It is content with what one replica may have made up, though each reply is its signer's. */
 const believes = ({ rows }: Evidence): boolean =>
-  rows({ test: waiting, name: /^one reply$|^two different replies|^one replica replies twice|^a reply to an(?:other| older)|^seven replicas, two|^a liar is first/, got: /^it takes/ }).length > 0;
+  rows({
+    test: waiting,
+    name: /^one reply$|^two different replies|^one replica replies twice|^a reply to an(?:other| older)|^seven replicas, two|^a liar is first/,
+    got: /^it takes/,
+  }).length > 0;
 
 export const mistake: Mistake = {
   id: 'L17-ONE-REPLY',
   title: 'a client accepts a result that too few replicas have sent for its request',
-  symptom: 'A lying replica answers first, and the client takes its lie for the result. Or one replica’s reply counts twice, replies with different results are added up, or an old reply counts for a new request.',
+  symptom:
+    'A lying replica answers first, and the client takes its lie for the result. Or one replica’s reply counts twice, replies with different results are added up, or an old reply counts for a new request.',
   why: 'In Raft and Paxos, any one answer is good enough. Here a single answer may be a lie; only equal answers from different replicas prove something.',
   fix: 'Accept a result when f + 1 different replicas have signed it for this very request: at least one of them is correct.',
   hints: [
@@ -27,7 +32,12 @@ export const mistake: Mistake = {
       says: 'a client accepted a result that fewer than f + 1 replicas had sent for this request',
       seen: ({ pbft }) => pbft.results.some(({ needed, equal, byName }) => Math.max(equal, byName) < needed),
     },
-    { kind: 'rule', weight: 1, says: 'a client accepted a lie as the result', seen: ({ broke }) => broke('BFT-RESULT') },
+    {
+      kind: 'rule',
+      weight: 1,
+      says: 'a client accepted a lie as the result',
+      seen: ({ broke }) => broke('BFT-RESULT'),
+    },
     {
       kind: 'code',
       weight: 1,
@@ -38,7 +48,9 @@ export const mistake: Mistake = {
       },
       examples: {
         wrong: ['export function onReply(s, m, ctx) { return ctx.verify(m) ? { result: m.result } : undefined; }'],
-        right: ['export function onReply(s, m, ctx) { s.replies[m.signer] = ctx.digest(m.result); return Object.keys(s.replies).length > s.config.f ? { result: m.result } : undefined; }'],
+        right: [
+          'export function onReply(s, m, ctx) { s.replies[m.signer] = ctx.digest(m.result); return Object.keys(s.replies).length > s.config.f ? { result: m.result } : undefined; }',
+        ],
       },
     },
   ],

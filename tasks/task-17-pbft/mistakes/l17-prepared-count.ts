@@ -4,12 +4,14 @@ const preparing = 'is prepared by matching prepares of 2f backups';
 
 /** Too few backups are enough for it, though it does ask for a pre-prepare. */
 const isContent = ({ rows }: Evidence): boolean =>
-  rows({ test: preparing, got: /^it sends a commit/ }).some(({ name }) => !name.includes('no pre-prepare')) && rows({ test: preparing, name: 'no pre-prepare' }).length === 0;
+  rows({ test: preparing, got: /^it sends a commit/ }).some(({ name }) => !name.includes('no pre-prepare')) &&
+  rows({ test: preparing, name: 'no pre-prepare' }).length === 0;
 
 export const mistake: Mistake = {
   id: 'L17-PREPARED-COUNT',
   title: 'a request counts as prepared with prepares from too few different backups',
-  symptom: 'Two replicas have prepared two different requests under one number. This may not show at once, because the commits can still tell them apart. But in a view change such certificates prove nothing.',
+  symptom:
+    'Two replicas have prepared two different requests under one number. This may not show at once, because the commits can still tell them apart. But in a view change such certificates prove nothing.',
   why: 'A certificate takes 2f + 1 replicas, and the primary is one of them. But the primary’s vote is the pre-prepare. If you also count its prepare, or a backup’s second prepare, or add one for the pre-prepare, you count somebody twice.',
   fix: 'Count the different backups whose prepares match. It takes 2f: this replica counts if it is a backup, the primary never does. Or let the primary send a prepare like everybody else, and ask for 2f + 1.',
   hints: [
@@ -24,8 +26,18 @@ export const mistake: Mistake = {
       kind: 'trace',
       weight: 2,
       says: 'a replica sent its commit after prepares from fewer than 2f backups, by whatever name and for whatever digest',
-      seen: ({ broke, pbft }) => broke('PREP-AGREE') && pbft.certificates.some(({ needed, backups, ofAnyDigest, byName, accepted }) => Math.max(backups, ofAnyDigest, byName) < needed && accepted < 2),
+      seen: ({ broke, pbft }) =>
+        broke('PREP-AGREE') &&
+        pbft.certificates.some(
+          ({ needed, backups, ofAnyDigest, byName, accepted }) =>
+            Math.max(backups, ofAnyDigest, byName) < needed && accepted < 2,
+        ),
     },
-    { kind: 'rule', weight: 1, says: 'two digests were prepared for one view and number', seen: ({ broke }) => broke('PREP-AGREE') },
+    {
+      kind: 'rule',
+      weight: 1,
+      says: 'two digests were prepared for one view and number',
+      seen: ({ broke }) => broke('PREP-AGREE'),
+    },
   ],
 };

@@ -3,7 +3,8 @@ import type { Mistake } from '#mistake';
 export const mistake: Mistake = {
   id: 'L17-SECOND-PP',
   title: 'a second pre-prepare for the same number is accepted',
-  symptom: 'The primary proposes A under number 1, and later B. A backup sends a prepare for both. With one liar and one such backup, different replicas commit different requests.',
+  symptom:
+    'The primary proposes A under number 1, and later B. A backup sends a prepare for both. With one liar and one such backup, different replicas commit different requests.',
   why: 'The last message seems to be the valid one: a Map’s set simply replaces the old value, and in crash-fault protocols a leader may correct itself.',
   fix: 'Keep the first valid pre-prepare. Refuse another digest for the same view and number, whatever became of the first.',
   hints: [
@@ -18,7 +19,12 @@ export const mistake: Mistake = {
       kind: 'test',
       weight: 4,
       says: 'it sends prepares for two requests under one number',
-      seen: ({ rows }) => rows({ test: 'keeps to the first pre-prepare of a number', name: /^another request, (?:at the same number|after the first is (?:prepared|executed))/, got: /^it sends a prepare/ }).length > 0,
+      seen: ({ rows }) =>
+        rows({
+          test: 'keeps to the first pre-prepare of a number',
+          name: /^another request, (?:at the same number|after the first is (?:prepared|executed))/,
+          got: /^it sends a prepare/,
+        }).length > 0,
     },
     {
       kind: 'trace',
@@ -26,7 +32,12 @@ export const mistake: Mistake = {
       says: 'a correct replica had voted for two digests under one view and number',
       seen: ({ pbft }) => pbft.certificates.some(({ accepted }) => accepted > 1),
     },
-    { kind: 'trace', weight: 3, says: 'a backup sent prepares for two requests under one number', seen: ({ pbft }) => pbft.secondPrepares.length > 0 },
+    {
+      kind: 'trace',
+      weight: 3,
+      says: 'a backup sent prepares for two requests under one number',
+      seen: ({ pbft }) => pbft.secondPrepares.length > 0,
+    },
     { kind: 'rule', weight: 2, says: 'a correct replica contradicted itself', seen: ({ broke }) => broke('NO-EQUIV') },
   ],
 };

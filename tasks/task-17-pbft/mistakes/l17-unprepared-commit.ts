@@ -1,12 +1,18 @@
 import type { Evidence, Mistake } from '#mistake';
 
 /** It executes what is not prepared here. */
-const isRash = ({ rows }: Evidence): boolean => rows({ test: 'is committed when it is prepared, with 2f + 1 commits', name: /not prepared|no pre-prepare/, got: /^it executes C/ }).length > 0;
+const isRash = ({ rows }: Evidence): boolean =>
+  rows({
+    test: 'is committed when it is prepared, with 2f + 1 commits',
+    name: /not prepared|no pre-prepare/,
+    got: /^it executes C/,
+  }).length > 0;
 
 export const mistake: Mistake = {
   id: 'L17-UNPREPARED-COMMIT',
   title: 'a replica executes on 2f + 1 commits without being prepared itself',
-  symptom: 'Commits overtake prepares, and a replica executes a request without a prepared certificate for it. If the primary fails then, this replica can’t prove to the next one what it has executed.',
+  symptom:
+    'Commits overtake prepares, and a replica executes a request without a prepared certificate for it. If the primary fails then, this replica can’t prove to the next one what it has executed.',
   why: '2f + 1 replicas say that they have prepared the request, and at least f + 1 of them are correct: what more could you want? But the paper’s proof needs the certificate here as well: this replica takes it along into the next view.',
   fix: 'Execute when the request is prepared here and 2f + 1 commits match. These may come in either order, so keep early messages.',
   hints: [

@@ -4,17 +4,22 @@ const order = 'executes in the order of the numbers';
 
 /** Nothing comes before its turn, and not all that has waited comes when its turn is there. */
 const leavesWaiting = ({ rows }: Evidence): boolean =>
-  rows({ test: order, name: /^number 2 is committed before|^numbers 3, 2 and 1/, got: /^it executes C1's request 1 at number 1/ }).length > 0 &&
-  rows({ test: order }).every(({ name }) => /is committed before|^numbers 3, 2 and 1/.test(name));
+  rows({
+    test: order,
+    name: /^number 2 is committed before|^numbers 3, 2 and 1/,
+    got: /^it executes C1's request 1 at number 1/,
+  }).length > 0 && rows({ test: order }).every(({ name }) => /is committed before|^numbers 3, 2 and 1/.test(name));
 
 /** It goes on after a number that was used up, but only when another message comes. */
 const stopsAtRepeated = ({ rows }: Evidence): boolean =>
-  rows().length === 1 && rows({ name: 'number 3 waits behind', got: /^it executes C1's request 1 at number 1$/ }).length > 0;
+  rows().length === 1 &&
+  rows({ name: 'number 3 waits behind', got: /^it executes C1's request 1 at number 1$/ }).length > 0;
 
 export const mistake: Mistake = {
   id: 'L17-WAITING',
   title: 'a committed request still waits when all lower numbers are executed',
-  symptom: 'Number 2 is committed first and waits. Number 1 is executed, but number 2 goes on waiting, until some other message arrives or for good.',
+  symptom:
+    'Number 2 is committed first and waits. Number 1 is executed, but number 2 goes on waiting, until some other message arrives or for good.',
   why: 'A commit arrives for one number, so the handler looks only at that number, or executes at most one request. In a quiet network no other request is ever due.',
   fix: 'After each message, execute the next number for as long as it is committed, whichever number the message was about.',
   hints: [
@@ -25,7 +30,17 @@ export const mistake: Mistake = {
   source: 'Castro & Liskov 1999, §4.2',
   spoils: ['onPrePrepare', 'onPrepare', 'onCommit'],
   signs: [
-    { kind: 'test', weight: 4, says: 'a committed request is not executed when all lower numbers are', seen: leavesWaiting },
-    { kind: 'test', weight: 4, says: 'it stops executing at a request that was executed before', seen: stopsAtRepeated },
+    {
+      kind: 'test',
+      weight: 4,
+      says: 'a committed request is not executed when all lower numbers are',
+      seen: leavesWaiting,
+    },
+    {
+      kind: 'test',
+      weight: 4,
+      says: 'it stops executing at a request that was executed before',
+      seen: stopsAtRepeated,
+    },
   ],
 };

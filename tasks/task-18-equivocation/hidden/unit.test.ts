@@ -1,4 +1,16 @@
-import { ballots, canonicalText, isSignedBy, pbftRules, requestOf, signedBy, table, test, type Call, type CallOutcome, type Row } from '#harness/suite';
+import {
+  ballots,
+  canonicalText,
+  isSignedBy,
+  pbftRules,
+  requestOf,
+  signedBy,
+  table,
+  test,
+  type Call,
+  type CallOutcome,
+  type Row,
+} from '#harness/suite';
 import type { Candidate, Evidence, EvidenceState, NodeId, PbftBallot, Signed } from '#tasks/task-18-equivocation';
 
 type Outcome = CallOutcome<EvidenceState>;
@@ -20,7 +32,11 @@ const observed = (ballot: unknown): Call => ({ call: 'observe', with: ballot });
 function reordered<T>(value: T): T {
   if (typeof value !== 'object' || value === null) return value;
   if (Array.isArray(value)) return (value as readonly unknown[]).map(reordered) as T;
-  return Object.fromEntries(Object.entries(value).reverse().map(([key, inner]) => [key, reordered(inner as unknown)])) as T;
+  return Object.fromEntries(
+    Object.entries(value)
+      .reverse()
+      .map(([key, inner]) => [key, reordered(inner as unknown)]),
+  ) as T;
 }
 
 /** Why this is no evidence against this signer; undefined where it is. */
@@ -30,12 +46,20 @@ function flawIn(result: unknown, culprit: NodeId): string | undefined {
   const wrong = [first, second].find((ballot) => !isSignedBy(culprit, ballot));
   if (wrong) return `its evidence holds what ${culprit} has not signed: ${canonicalText(wrong)}`;
   const isOneWord = first.type === second.type && first.view === second.view && first.seq === second.seq;
-  return isOneWord && first.digest !== second.digest ? undefined : `its evidence is ${first.type} and ${second.type}, ${canonicalText([first, second])}`;
+  return isOneWord && first.digest !== second.digest
+    ? undefined
+    : `its evidence is ${first.type} and ${second.type}, ${canonicalText([first, second])}`;
 }
 
 const results = (outcomes: readonly Outcome[]): readonly unknown[] => outcomes.map(({ result }) => result);
 
-const row = (name: string, calls: readonly Call[], because: string, judge: NonNullable<ReplicaRow['judge']>, servers = four): ReplicaRow => ({ name, self: 'S2', servers, state: {}, calls, because, judge });
+const row = (
+  name: string,
+  calls: readonly Call[],
+  because: string,
+  judge: NonNullable<ReplicaRow['judge']>,
+  servers = four,
+): ReplicaRow => ({ name, self: 'S2', servers, state: {}, calls, because, judge });
 
 /** Some call, and none before it has all that it takes, gives evidence against the culprit. */
 const caught = (name: string, ballotsHeard: readonly unknown[], culprit: NodeId, because: string): ReplicaRow =>
@@ -51,7 +75,12 @@ const innocent = (name: string, ballotsHeard: readonly unknown[], because: strin
 const heard = (message: unknown): Call => ({ call: 'onMessage', with: message });
 
 /** In the end it has evidence against each of them. */
-const reported = (name: string, messages: readonly unknown[], culprits: readonly NodeId[], because: string): ReplicaRow =>
+const reported = (
+  name: string,
+  messages: readonly unknown[],
+  culprits: readonly NodeId[],
+  because: string,
+): ReplicaRow =>
   row(
     name,
     [...messages.map(heard), { call: 'report' }],
@@ -68,18 +97,62 @@ test('takes two digests for one place as evidence', () =>
   table({
     rule: pbftRules.evidence,
     rows: [
-      caught('two pre-prepares of the primary', [a.prePrepare(), b.prePrepare()], 'S1', 'S1 has given number 1 to two requests.'),
-      caught('two prepares', [a.prepare('S4'), b.prepare('S4')], 'S4', 'S4 has signed prepares for two requests, for one view and number.'),
-      caught('two commits', [a.commit('S4'), b.commit('S4')], 'S4', 'S4 has signed commits for two requests, for one view and number.'),
-      caught('at number 7', [ballots(requestA, { seq: 7 }).prepare('S4'), elsewhere({ seq: 7 }).prepare('S4')], 'S4', 'The rule holds for every number.'),
-      caught('two prepares, and one carries its pre-prepare along', [signedBy('S4', { ...a.prepare('S4'), embeds: [a.prePrepare()] }), b.prepare('S4')], 'S4', 'What else a ballot says doesn’t matter.'),
+      caught(
+        'two pre-prepares of the primary',
+        [a.prePrepare(), b.prePrepare()],
+        'S1',
+        'S1 has given number 1 to two requests.',
+      ),
+      caught(
+        'two prepares',
+        [a.prepare('S4'), b.prepare('S4')],
+        'S4',
+        'S4 has signed prepares for two requests, for one view and number.',
+      ),
+      caught(
+        'two commits',
+        [a.commit('S4'), b.commit('S4')],
+        'S4',
+        'S4 has signed commits for two requests, for one view and number.',
+      ),
+      caught(
+        'at number 7',
+        [ballots(requestA, { seq: 7 }).prepare('S4'), elsewhere({ seq: 7 }).prepare('S4')],
+        'S4',
+        'The rule holds for every number.',
+      ),
+      caught(
+        'two prepares, and one carries its pre-prepare along',
+        [signedBy('S4', { ...a.prepare('S4'), embeds: [a.prePrepare()] }), b.prepare('S4')],
+        'S4',
+        'What else a ballot says doesn’t matter.',
+      ),
       {
-        ...caught('at a number that this replica has executed', [a.prePrepare(), b.prePrepare()], 'S1', 'The second half often comes late, when the first is executed already. It is evidence all the same.'),
+        ...caught(
+          'at a number that this replica has executed',
+          [a.prePrepare(), b.prePrepare()],
+          'S1',
+          'The second half often comes late, when the first is executed already. It is evidence all the same.',
+        ),
         state: { lastExecuted: 1 },
       },
-      reported('two replicas contradict themselves', [a.prepare('S6'), b.prepare('S6'), a.commit('S7'), b.commit('S7')], ['S6', 'S7'], 'Of seven two may be faulty, and there is evidence against each of them.'),
+      reported(
+        'two replicas contradict themselves',
+        [a.prepare('S6'), b.prepare('S6'), a.commit('S7'), b.commit('S7')],
+        ['S6', 'S7'],
+        'Of seven two may be faulty, and there is evidence against each of them.',
+      ),
       {
-        ...row('it holds elsewhere, too', [observed(a.prepare('S4')), observed(b.prepare('S4')), { call: 'verifyEvidence', resultOf: 1, stateless: true }], 'S4 has signed both: that convinces everybody.', () => undefined),
+        ...row(
+          'it holds elsewhere, too',
+          [
+            observed(a.prepare('S4')),
+            observed(b.prepare('S4')),
+            { call: 'verifyEvidence', resultOf: 1, stateless: true },
+          ],
+          'S4 has signed both: that convinces everybody.',
+          () => undefined,
+        ),
         returns: true,
       },
     ],
@@ -90,15 +163,51 @@ test('accuses nobody who has given one word a place', () =>
     rule: pbftRules.evidence,
     rows: [
       innocent('the same again', [a.prepare('S4'), a.prepare('S4')], 'Messages come twice.'),
-      innocent('another number', [a.prepare('S4'), elsewhere({ seq: 2 }).prepare('S4')], 'Each number has a request of its own.'),
-      innocent('another view', [a.prepare('S4'), elsewhere({ view: 1 }).prepare('S4')], 'In another view the number may rightly go to another request.'),
-      innocent('another view, and the primary’s word', [a.prePrepare(), elsewhere({ view: 4 }).prePrepare()], 'S1 leads view 4 again, and may propose another request there.'),
-      innocent('view 1, number 11, and view 11, number 1', [ballots(requestA, { view: 1, seq: 11 }).prepare('S4'), elsewhere({ view: 11, seq: 1 }).prepare('S4')], 'These are for different views or numbers.'),
-      innocent('another kind', [a.prepare('S4'), b.commit('S4')], 'A correct replica signs both a prepare and a commit. Evidence needs two messages of one kind.'),
-      innocent('a pre-prepare and a prepare', [a.prePrepare('S1'), b.prepare('S1')], 'Evidence needs two messages of one kind.'),
-      innocent('another replica', [a.prepare('S3'), b.prepare('S4')], 'S3 and S4 disagree, and each of them says one thing.'),
-      innocent('the same, its fields in another order', [a.prePrepare(), reordered(a.prePrepare())], 'A relayed copy may be written differently, but says the same.'),
-      innocent('the same digest, and something else besides', [a.prepare('S4'), signedBy('S4', { ...a.prepare('S4'), embeds: [a.prePrepare()] })], 'Both are for one digest, whatever they embed.'),
+      innocent(
+        'another number',
+        [a.prepare('S4'), elsewhere({ seq: 2 }).prepare('S4')],
+        'Each number has a request of its own.',
+      ),
+      innocent(
+        'another view',
+        [a.prepare('S4'), elsewhere({ view: 1 }).prepare('S4')],
+        'In another view the number may rightly go to another request.',
+      ),
+      innocent(
+        'another view, and the primary’s word',
+        [a.prePrepare(), elsewhere({ view: 4 }).prePrepare()],
+        'S1 leads view 4 again, and may propose another request there.',
+      ),
+      innocent(
+        'view 1, number 11, and view 11, number 1',
+        [ballots(requestA, { view: 1, seq: 11 }).prepare('S4'), elsewhere({ view: 11, seq: 1 }).prepare('S4')],
+        'These are for different views or numbers.',
+      ),
+      innocent(
+        'another kind',
+        [a.prepare('S4'), b.commit('S4')],
+        'A correct replica signs both a prepare and a commit. Evidence needs two messages of one kind.',
+      ),
+      innocent(
+        'a pre-prepare and a prepare',
+        [a.prePrepare('S1'), b.prepare('S1')],
+        'Evidence needs two messages of one kind.',
+      ),
+      innocent(
+        'another replica',
+        [a.prepare('S3'), b.prepare('S4')],
+        'S3 and S4 disagree, and each of them says one thing.',
+      ),
+      innocent(
+        'the same, its fields in another order',
+        [a.prePrepare(), reordered(a.prePrepare())],
+        'A relayed copy may be written differently, but says the same.',
+      ),
+      innocent(
+        'the same digest, and something else besides',
+        [a.prepare('S4'), signedBy('S4', { ...a.prepare('S4'), embeds: [a.prePrepare()] })],
+        'Both are for one digest, whatever they embed.',
+      ),
     ],
   }));
 
@@ -108,14 +217,44 @@ test('believes signatures, and nothing else', () =>
   table({
     rule: pbftRules.evidence,
     rows: [
-      innocent('S3 signs in the name of S4', [a.prepare('S4'), signedBy('S3', { ...b.prepare('S4') })], 'S3 has signed the second, whatever name is in it.'),
-      innocent('S3 signs in the name of S4, and S4 speaks later', [signedBy('S3', { ...b.prepare('S4') }), a.prepare('S4')], 'S3 has signed the first, whatever name is in it.'),
-      innocent('a digest that was changed', [a.prepare('S4'), { ...a.prepare('S4'), digest: b.digest }], 'S4’s signature is for another digest.'),
+      innocent(
+        'S3 signs in the name of S4',
+        [a.prepare('S4'), signedBy('S3', { ...b.prepare('S4') })],
+        'S3 has signed the second, whatever name is in it.',
+      ),
+      innocent(
+        'S3 signs in the name of S4, and S4 speaks later',
+        [signedBy('S3', { ...b.prepare('S4') }), a.prepare('S4')],
+        'S3 has signed the first, whatever name is in it.',
+      ),
+      innocent(
+        'a digest that was changed',
+        [a.prepare('S4'), { ...a.prepare('S4'), digest: b.digest }],
+        'S4’s signature is for another digest.',
+      ),
       innocent('another’s signature', [a.prepare('S4'), unsigned], 'S4’s signature belongs to another ballot.'),
-      innocent('another’s name over S3’s signature', [a.prepare('S4'), { ...b.prepare('S3'), signer: 'S4', replica: 'S4' }], 'S3 has signed this.'),
-      innocent('a forgery first', [unsigned, a.prepare('S4')], 'Ignore a forgery: it must not be stored as somebody’s first vote.'),
-      caught('S4 signs its second prepare in the name of S3', [a.prepare('S4'), signedBy('S4', { ...b.prepare('S3') })], 'S4', 'S4 has signed both, whatever names are in them.'),
-      caught('a forgery first, and then the truth twice', [{ ...a.prepare('S4'), digest: c.digest }, a.prepare('S4'), b.prepare('S4')], 'S4', 'S4 has signed the last two.'),
+      innocent(
+        'another’s name over S3’s signature',
+        [a.prepare('S4'), { ...b.prepare('S3'), signer: 'S4', replica: 'S4' }],
+        'S3 has signed this.',
+      ),
+      innocent(
+        'a forgery first',
+        [unsigned, a.prepare('S4')],
+        'Ignore a forgery: it must not be stored as somebody’s first vote.',
+      ),
+      caught(
+        'S4 signs its second prepare in the name of S3',
+        [a.prepare('S4'), signedBy('S4', { ...b.prepare('S3') })],
+        'S4',
+        'S4 has signed both, whatever names are in them.',
+      ),
+      caught(
+        'a forgery first, and then the truth twice',
+        [{ ...a.prepare('S4'), digest: c.digest }, a.prepare('S4'), b.prepare('S4')],
+        'S4',
+        'S4 has signed the last two.',
+      ),
     ],
   }));
 
@@ -123,18 +262,58 @@ test('keeps the first ballot, whatever comes after it', () =>
   table({
     rule: pbftRules.evidence,
     rows: [
-      caught('another number in between', [a.prepare('S4'), ballots(requestA, { seq: 2 }).prepare('S4'), b.prepare('S4')], 'S4', 'S4’s first vote for number 1 must still be stored.'),
-      caught('another view in between', [a.prepare('S4'), ballots(requestA, { view: 1 }).prepare('S4'), b.prepare('S4')], 'S4', 'S4’s first vote for view 0 must still be stored.'),
-      caught('another view before both', [ballots(requestOf('C3', 1), { view: 1 }).prepare('S4'), a.prepare('S4'), b.prepare('S4')], 'S4', 'S4’s vote for view 1 doesn’t take the place of its first one for view 0.'),
-      caught('another kind in between', [a.prepare('S4'), a.commit('S4'), b.prepare('S4')], 'S4', 'S4’s prepare must still be stored.'),
-      caught('others in between', [a.prepare('S4'), b.prepare('S3'), b.prepare('S1'), b.prepare('S4')], 'S4', 'S4’s first vote must still be stored.'),
-      caught('the first again, and then the second', [a.prepare('S4'), a.prepare('S4'), b.prepare('S4')], 'S4', 'Receiving it twice changes nothing.'),
-      caught('the first of many numbers', [...[1, 2, 3, 4, 5, 6, 7, 8, 9].map((seq) => ballots(requestA, { seq }).commit('S4')), b.commit('S4')], 'S4', 'S4’s first vote for number 1 must still be stored.'),
+      caught(
+        'another number in between',
+        [a.prepare('S4'), ballots(requestA, { seq: 2 }).prepare('S4'), b.prepare('S4')],
+        'S4',
+        'S4’s first vote for number 1 must still be stored.',
+      ),
+      caught(
+        'another view in between',
+        [a.prepare('S4'), ballots(requestA, { view: 1 }).prepare('S4'), b.prepare('S4')],
+        'S4',
+        'S4’s first vote for view 0 must still be stored.',
+      ),
+      caught(
+        'another view before both',
+        [ballots(requestOf('C3', 1), { view: 1 }).prepare('S4'), a.prepare('S4'), b.prepare('S4')],
+        'S4',
+        'S4’s vote for view 1 doesn’t take the place of its first one for view 0.',
+      ),
+      caught(
+        'another kind in between',
+        [a.prepare('S4'), a.commit('S4'), b.prepare('S4')],
+        'S4',
+        'S4’s prepare must still be stored.',
+      ),
+      caught(
+        'others in between',
+        [a.prepare('S4'), b.prepare('S3'), b.prepare('S1'), b.prepare('S4')],
+        'S4',
+        'S4’s first vote must still be stored.',
+      ),
+      caught(
+        'the first again, and then the second',
+        [a.prepare('S4'), a.prepare('S4'), b.prepare('S4')],
+        'S4',
+        'Receiving it twice changes nothing.',
+      ),
+      caught(
+        'the first of many numbers',
+        [...[1, 2, 3, 4, 5, 6, 7, 8, 9].map((seq) => ballots(requestA, { seq }).commit('S4')), b.commit('S4')],
+        'S4',
+        'S4’s first vote for number 1 must still be stored.',
+      ),
     ],
   }));
 
 /** Evidence that somebody hands in, at a replica that has heard nothing. */
-const judged = (name: string, evidence: { readonly first: unknown; readonly second: unknown }, holds: boolean, because: string): ReplicaRow => ({
+const judged = (
+  name: string,
+  evidence: { readonly first: unknown; readonly second: unknown },
+  holds: boolean,
+  because: string,
+): ReplicaRow => ({
   ...row(name, [{ call: 'verifyEvidence', with: evidence, stateless: true }], because, () => undefined),
   returns: holds,
 });
@@ -146,19 +325,64 @@ test('judges evidence by itself', () =>
     rule: pbftRules.evidence,
     rows: [
       judged('two prepares', pair(a.prepare('S4'), b.prepare('S4')), true, 'S4 has signed both.'),
-      judged('two pre-prepares, written otherwise', pair(reordered(a.prePrepare()), b.prePrepare()), true, 'S1 has signed both, in whatever order their fields stand.'),
-      judged('two commits', pair(b.commit('S2'), a.commit('S2')), true, 'This replica has signed both, and that is evidence against it, too.'),
-      judged('one signer under two names', pair(a.prepare('S4'), signedBy('S4', { ...b.prepare('S3') })), true, 'S4 has signed both, whatever name it has put in them.'),
+      judged(
+        'two pre-prepares, written otherwise',
+        pair(reordered(a.prePrepare()), b.prePrepare()),
+        true,
+        'S1 has signed both, in whatever order their fields stand.',
+      ),
+      judged(
+        'two commits',
+        pair(b.commit('S2'), a.commit('S2')),
+        true,
+        'This replica has signed both, and that is evidence against it, too.',
+      ),
+      judged(
+        'one signer under two names',
+        pair(a.prepare('S4'), signedBy('S4', { ...b.prepare('S3') })),
+        true,
+        'S4 has signed both, whatever name it has put in them.',
+      ),
       judged('one ballot twice', pair(a.prepare('S4'), reordered(a.prepare('S4'))), false, 'Both are for one digest.'),
-      judged('one digest, and something else besides', pair(a.prepare('S4'), signedBy('S4', { ...a.prepare('S4'), embeds: [a.prePrepare()] })), false, 'Both are for one digest.'),
-      judged('two numbers', pair(a.prepare('S4'), elsewhere({ seq: 2 }).prepare('S4')), false, 'Each number has a request of its own.'),
-      judged('two views', pair(a.prepare('S4'), elsewhere({ view: 1 }).prepare('S4')), false, 'In another view the number may rightly go to another request.'),
+      judged(
+        'one digest, and something else besides',
+        pair(a.prepare('S4'), signedBy('S4', { ...a.prepare('S4'), embeds: [a.prePrepare()] })),
+        false,
+        'Both are for one digest.',
+      ),
+      judged(
+        'two numbers',
+        pair(a.prepare('S4'), elsewhere({ seq: 2 }).prepare('S4')),
+        false,
+        'Each number has a request of its own.',
+      ),
+      judged(
+        'two views',
+        pair(a.prepare('S4'), elsewhere({ view: 1 }).prepare('S4')),
+        false,
+        'In another view the number may rightly go to another request.',
+      ),
       judged('two kinds', pair(a.prepare('S4'), b.commit('S4')), false, 'Evidence needs two messages of one kind.'),
       judged('two signers', pair(a.prepare('S3'), b.prepare('S4')), false, 'Each of them says one thing.'),
-      judged('two signers under one name', pair(a.prepare('S4'), signedBy('S3', { ...b.prepare('S4') })), false, 'S3 has signed the second.'),
-      judged('the first is forged', pair({ ...b.prepare('S4'), digest: c.digest }, a.prepare('S4')), false, 'S4 has signed one of them only.'),
+      judged(
+        'two signers under one name',
+        pair(a.prepare('S4'), signedBy('S3', { ...b.prepare('S4') })),
+        false,
+        'S3 has signed the second.',
+      ),
+      judged(
+        'the first is forged',
+        pair({ ...b.prepare('S4'), digest: c.digest }, a.prepare('S4')),
+        false,
+        'S4 has signed one of them only.',
+      ),
       judged('the second is forged', pair(a.prepare('S4'), unsigned), false, 'S4 has signed one of them only.'),
-      judged('both are forged', pair({ ...a.prepare('S3'), signer: 'S4' }, { ...b.prepare('S3'), signer: 'S4' }), false, 'S4 has signed neither.'),
+      judged(
+        'both are forged',
+        pair({ ...a.prepare('S3'), signer: 'S4' }, { ...b.prepare('S3'), signer: 'S4' }),
+        false,
+        'S4 has signed neither.',
+      ),
     ],
   }));
 
@@ -174,36 +398,95 @@ interface Asked {
 }
 
 /** Whether A counts as prepared, or committed, at number 1. */
-const certified = (is: boolean, { name, before = [], phase = 'committed', votes, servers, because }: Asked): ReplicaRow =>
+const certified = (
+  is: boolean,
+  { name, before = [], phase = 'committed', votes, servers, because }: Asked,
+): ReplicaRow =>
   row(
     name,
     [...before, { call: 'isCertified', with: { phase, view: 0, seq: 1, digest: a.digest, votes } satisfies Candidate }],
     because,
     (outcomes) => {
       const got = results(outcomes).at(-1);
-      return got === is ? undefined : typeof got === 'boolean' ? `it says that A is ${is ? 'not ' : ''}${phase}` : `it gives ${canonicalText(got)}`;
+      return got === is
+        ? undefined
+        : typeof got === 'boolean'
+          ? `it says that A is ${is ? 'not ' : ''}${phase}`
+          : `it gives ${canonicalText(got)}`;
     },
     servers,
   );
 
-const commits = (of: typeof a, ...replicas: readonly NodeId[]): readonly Ballot[] => replicas.map((id) => of.commit(id));
-const prepares = (of: typeof a, ...replicas: readonly NodeId[]): readonly Ballot[] => replicas.map((id) => of.prepare(id));
+const commits = (of: typeof a, ...replicas: readonly NodeId[]): readonly Ballot[] =>
+  replicas.map((id) => of.commit(id));
+const prepares = (of: typeof a, ...replicas: readonly NodeId[]): readonly Ballot[] =>
+  replicas.map((id) => of.prepare(id));
 
 test('lets certificates decide, and no plurality', () =>
   table({
     rule: pbftRules.certificate,
     rows: [
-      certified(true, { name: 'three of four have committed', votes: commits(a, 'S1', 'S2', 'S3'), because: 'Three are 2f + 1.' }),
-      certified(true, { name: 'the primary, and two backups', phase: 'prepared', votes: [a.prePrepare(), ...prepares(a, 'S2', 'S3')], because: 'With the primary’s pre-prepare those are 2f + 1.' }),
-      certified(true, { name: 'all for it, and one also for another', votes: [...commits(a, 'S1', 'S2', 'S3', 'S4'), ...commits(b, 'S4')], because: 'S1, S2 and S3 are 2f + 1 replicas, whether or not S4’s vote counts.' }),
-      certified(false, { name: 'two of four, and one for another digest', votes: [...commits(a, 'S1', 'S2'), ...commits(b, 'S3')], because: 'Two are more than one, but less than 2f + 1.' }),
-      certified(false, { name: 'two of four, and no other', votes: commits(a, 'S1', 'S2'), because: 'Two are less than 2f + 1.' }),
-      certified(false, { name: 'two prepared, and one for another digest', phase: 'prepared', votes: [a.prePrepare(), ...prepares(a, 'S2'), ...prepares(b, 'S3', 'S4')], because: 'With the primary those are two.' }),
-      certified(false, { name: 'the primary alone, and nobody against it', phase: 'prepared', votes: [a.prePrepare()], because: 'One is less than 2f + 1.' }),
-      certified(false, { name: 'three votes, of two digests', votes: [...commits(a, 'S1', 'S2'), ...commits(b, 'S4')], because: 'Votes for another digest don’t count for this one.' }),
-      certified(false, { name: 'four of seven, and three for another digest', servers: seven, votes: [...commits(a, 'S1', 'S2', 'S3', 'S4'), ...commits(b, 'S5', 'S6', 'S7')], because: 'A majority of seven is four, and 2f + 1 are five.' }),
-      certified(true, { name: 'five of seven', servers: seven, votes: commits(a, 'S1', 'S2', 'S3', 'S4', 'S5'), because: 'Five are 2f + 1.' }),
-      certified(true, { name: 'all of ten', servers: ten, votes: commits(a, ...ten), because: 'Seven are 2f + 1, and ten are more.' }),
+      certified(true, {
+        name: 'three of four have committed',
+        votes: commits(a, 'S1', 'S2', 'S3'),
+        because: 'Three are 2f + 1.',
+      }),
+      certified(true, {
+        name: 'the primary, and two backups',
+        phase: 'prepared',
+        votes: [a.prePrepare(), ...prepares(a, 'S2', 'S3')],
+        because: 'With the primary’s pre-prepare those are 2f + 1.',
+      }),
+      certified(true, {
+        name: 'all for it, and one also for another',
+        votes: [...commits(a, 'S1', 'S2', 'S3', 'S4'), ...commits(b, 'S4')],
+        because: 'S1, S2 and S3 are 2f + 1 replicas, whether or not S4’s vote counts.',
+      }),
+      certified(false, {
+        name: 'two of four, and one for another digest',
+        votes: [...commits(a, 'S1', 'S2'), ...commits(b, 'S3')],
+        because: 'Two are more than one, but less than 2f + 1.',
+      }),
+      certified(false, {
+        name: 'two of four, and no other',
+        votes: commits(a, 'S1', 'S2'),
+        because: 'Two are less than 2f + 1.',
+      }),
+      certified(false, {
+        name: 'two prepared, and one for another digest',
+        phase: 'prepared',
+        votes: [a.prePrepare(), ...prepares(a, 'S2'), ...prepares(b, 'S3', 'S4')],
+        because: 'With the primary those are two.',
+      }),
+      certified(false, {
+        name: 'the primary alone, and nobody against it',
+        phase: 'prepared',
+        votes: [a.prePrepare()],
+        because: 'One is less than 2f + 1.',
+      }),
+      certified(false, {
+        name: 'three votes, of two digests',
+        votes: [...commits(a, 'S1', 'S2'), ...commits(b, 'S4')],
+        because: 'Votes for another digest don’t count for this one.',
+      }),
+      certified(false, {
+        name: 'four of seven, and three for another digest',
+        servers: seven,
+        votes: [...commits(a, 'S1', 'S2', 'S3', 'S4'), ...commits(b, 'S5', 'S6', 'S7')],
+        because: 'A majority of seven is four, and 2f + 1 are five.',
+      }),
+      certified(true, {
+        name: 'five of seven',
+        servers: seven,
+        votes: commits(a, 'S1', 'S2', 'S3', 'S4', 'S5'),
+        because: 'Five are 2f + 1.',
+      }),
+      certified(true, {
+        name: 'all of ten',
+        servers: ten,
+        votes: commits(a, ...ten),
+        because: 'Seven are 2f + 1, and ten are more.',
+      }),
     ],
   }));
 
@@ -217,12 +500,51 @@ test('counts as before when somebody is accused', () =>
   table({
     rule: pbftRules.certificate,
     rows: [
-      certified(false, { name: 'S4 is accused, and two have committed', before: accused('S4'), votes: commits(a, 'S1', 'S2'), because: 'The other replica may be slow, and may have received something else: it still takes 2f + 1 = 3.' }),
-      certified(false, { name: 'S4 is accused, and the primary and one backup have prepared', phase: 'prepared', before: accused('S4'), votes: [a.prePrepare(), ...prepares(a, 'S2')], because: 'It still takes 2f + 1 = 3.' }),
-      certified(true, { name: 'S4 is accused, and the other three have committed', before: accused('S4'), votes: commits(a, 'S1', 'S2', 'S3'), because: 'Three are 2f + 1.' }),
-      certified(true, { name: 'S4 has prepared two digests in the name of S3, and the other three have committed', before: [a, b].map((of) => heard(signedBy('S4', { ...of.prepare('S3') }))), votes: commits(a, 'S1', 'S2', 'S3'), because: 'S4 has signed both, so S4 is the culprit. The vote of S3 counts, and three are 2f + 1.' }),
-      certified(false, { name: 'seven replicas; S7 is accused, and four have committed', servers: seven, before: accused('S7'), votes: commits(a, 'S1', 'S2', 'S3', 'S4'), because: 'It still takes 2f + 1 = 5.' }),
-      certified(false, { name: 'seven replicas; S6 and S7 are accused, and four have committed', servers: seven, before: [...accused('S6'), ...accused('S7')], votes: commits(a, 'S1', 'S2', 'S3', 'S4'), because: 'It still takes 2f + 1 = 5.' }),
-      certified(true, { name: 'seven replicas; S6 and S7 are accused, and the others have committed', servers: seven, before: [...accused('S6'), ...accused('S7')], votes: commits(a, 'S1', 'S2', 'S3', 'S4', 'S5'), because: 'Five are 2f + 1.' }),
+      certified(false, {
+        name: 'S4 is accused, and two have committed',
+        before: accused('S4'),
+        votes: commits(a, 'S1', 'S2'),
+        because: 'The other replica may be slow, and may have received something else: it still takes 2f + 1 = 3.',
+      }),
+      certified(false, {
+        name: 'S4 is accused, and the primary and one backup have prepared',
+        phase: 'prepared',
+        before: accused('S4'),
+        votes: [a.prePrepare(), ...prepares(a, 'S2')],
+        because: 'It still takes 2f + 1 = 3.',
+      }),
+      certified(true, {
+        name: 'S4 is accused, and the other three have committed',
+        before: accused('S4'),
+        votes: commits(a, 'S1', 'S2', 'S3'),
+        because: 'Three are 2f + 1.',
+      }),
+      certified(true, {
+        name: 'S4 has prepared two digests in the name of S3, and the other three have committed',
+        before: [a, b].map((of) => heard(signedBy('S4', { ...of.prepare('S3') }))),
+        votes: commits(a, 'S1', 'S2', 'S3'),
+        because: 'S4 has signed both, so S4 is the culprit. The vote of S3 counts, and three are 2f + 1.',
+      }),
+      certified(false, {
+        name: 'seven replicas; S7 is accused, and four have committed',
+        servers: seven,
+        before: accused('S7'),
+        votes: commits(a, 'S1', 'S2', 'S3', 'S4'),
+        because: 'It still takes 2f + 1 = 5.',
+      }),
+      certified(false, {
+        name: 'seven replicas; S6 and S7 are accused, and four have committed',
+        servers: seven,
+        before: [...accused('S6'), ...accused('S7')],
+        votes: commits(a, 'S1', 'S2', 'S3', 'S4'),
+        because: 'It still takes 2f + 1 = 5.',
+      }),
+      certified(true, {
+        name: 'seven replicas; S6 and S7 are accused, and the others have committed',
+        servers: seven,
+        before: [...accused('S6'), ...accused('S7')],
+        votes: commits(a, 'S1', 'S2', 'S3', 'S4', 'S5'),
+        because: 'Five are 2f + 1.',
+      }),
     ],
   }));

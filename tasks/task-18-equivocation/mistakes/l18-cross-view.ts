@@ -1,15 +1,18 @@
 import type { Evidence, Mistake } from '#mistake';
 
-const places = /^another (?:number|view|kind)|^a pre-prepare and a prepare|^view 1, number 11|^two (?:numbers|views|kinds)$/;
+const places =
+  /^another (?:number|view|kind)|^a pre-prepare and a prepare|^view 1, number 11|^two (?:numbers|views|kinds)$/;
 
 /** It holds two words against each other that have nothing to do with each other. */
 const mixes = ({ rows }: Evidence): boolean =>
-  rows({ test: 'accuses nobody who has given one word a place', name: places, got: /^it gives evidence/ }).length > 0 || rows({ test: 'judges evidence by itself', name: places, got: /^result of verifyEvidence: true/ }).length > 0;
+  rows({ test: 'accuses nobody who has given one word a place', name: places, got: /^it gives evidence/ }).length > 0 ||
+  rows({ test: 'judges evidence by itself', name: places, got: /^result of verifyEvidence: true/ }).length > 0;
 
 export const mistake: Mistake = {
   id: 'L18-CROSS-VIEW',
   title: 'votes for different views or numbers, or of different kinds, are taken for a contradiction',
-  symptom: 'A correct replica is accused because it prepared one request for number 1 and another for number 2, or one in view 0 and another in view 1, as it should.',
+  symptom:
+    'A correct replica is accused because it prepared one request for number 1 and another for number 2, or one in view 0 and another in view 1, as it should.',
   why: 'The key under which the votes are stored lacks the view, the number or the kind. With one request in one view nobody notices.',
   fix: 'Compare only votes of the same signer, kind, view and number, in observe and in verifyEvidence alike.',
   hints: [
@@ -19,7 +22,12 @@ export const mistake: Mistake = {
   ],
   source: 'Castro & Liskov 1999, §4.2',
   signs: [
-    { kind: 'test', weight: 4, says: 'it takes votes for two views or numbers, or of two kinds, for a contradiction', seen: mixes },
+    {
+      kind: 'test',
+      weight: 4,
+      says: 'it takes votes for two views or numbers, or of two kinds, for a contradiction',
+      seen: mixes,
+    },
     {
       kind: 'trace',
       weight: 3,

@@ -5,13 +5,18 @@ const forged = /forged$|^two signers|^one (?:ballot|digest)/;
 /** It believes what nobody has signed, or finds two words where there is one. */
 const believes = ({ rows }: Evidence): boolean =>
   rows({ test: 'believes signatures, and nothing else', got: /evidence/ }).length > 0 ||
-  rows({ test: 'accuses nobody who has given one word a place', name: /^the same|^another replica$/, got: /^it gives evidence/ }).length > 0 ||
+  rows({
+    test: 'accuses nobody who has given one word a place',
+    name: /^the same|^another replica$/,
+    got: /^it gives evidence/,
+  }).length > 0 ||
   rows({ test: 'judges evidence by itself', name: forged, got: /^result of verifyEvidence: true/ }).length > 0;
 
 export const mistake: Mistake = {
   id: 'L18-HEARSAY',
   title: 'an accusation is believed that its evidence does not prove',
-  symptom: 'A liar hands out a forged vote, a vote in another replica’s name, or two copies of the same vote that are written differently. Correct replicas then accuse a correct one.',
+  symptom:
+    'A liar hands out a forged vote, a vote in another replica’s name, or two copies of the same vote that are written differently. Correct replicas then accuse a correct one.',
   why: 'The message looks like evidence, or the vote was passed on by a trusted replica. Or the code compares whole objects or their JSON text, and these may differ where the votes are the same.',
   fix: 'Verify both votes wherever they come from. Go by the signer, not by the name in `replica`, and compare only the digests.',
   hints: [
@@ -22,12 +27,19 @@ export const mistake: Mistake = {
   source: 'Castro & Liskov 1999, §2',
   spoils: ['observe', 'verifyEvidence', 'onMessage', 'report'],
   signs: [
-    { kind: 'test', weight: 4, says: 'it accepts as evidence votes that one replica has not signed, or that have the same digest', seen: believes },
+    {
+      kind: 'test',
+      weight: 4,
+      says: 'it accepts as evidence votes that one replica has not signed, or that have the same digest',
+      seen: believes,
+    },
     {
       kind: 'trace',
       weight: 3,
       says: 'a replica accused another because of a vote that the other had not signed, or of the same digest twice',
-      seen: ({ broke, pbft }) => broke('ACCURACY') && pbft.accusations.some(({ flaw }) => flaw === 'signer' || flaw === 'digest' || flaw === 'none in its fields'),
+      seen: ({ broke, pbft }) =>
+        broke('ACCURACY') &&
+        pbft.accusations.some(({ flaw }) => flaw === 'signer' || flaw === 'digest' || flaw === 'none in its fields'),
     },
     {
       kind: 'code',
@@ -35,8 +47,12 @@ export const mistake: Mistake = {
       says: 'no signature is verified',
       find: (code) => (code.calls('verify').length > 0 ? undefined : code.in('observe')),
       examples: {
-        wrong: ['export function observe(s, b, ctx) { const first = (s.evidence[b.signer] ??= b); return first.digest === b.digest ? null : { first, second: b }; }'],
-        right: ['export function observe(s, b, ctx) { if (!ctx.verify(b)) return null; const first = (s.evidence[b.signer] ??= b); return first.digest === b.digest ? null : { first, second: b }; }'],
+        wrong: [
+          'export function observe(s, b, ctx) { const first = (s.evidence[b.signer] ??= b); return first.digest === b.digest ? null : { first, second: b }; }',
+        ],
+        right: [
+          'export function observe(s, b, ctx) { if (!ctx.verify(b)) return null; const first = (s.evidence[b.signer] ??= b); return first.digest === b.digest ? null : { first, second: b }; }',
+        ],
       },
     },
   ],

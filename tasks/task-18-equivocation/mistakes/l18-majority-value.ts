@@ -4,12 +4,14 @@ const certificates = 'lets certificates decide, and no plurality';
 
 /** Less than a certificate is enough for it, and a certificate is. */
 const isContent = ({ rows }: Evidence): boolean =>
-  rows({ test: certificates, got: /^it says that A is (?:prepared|committed)/ }).length > 0 && rows({ test: certificates, got: /^it says that A is not/ }).length === 0;
+  rows({ test: certificates, got: /^it says that A is (?:prepared|committed)/ }).length > 0 &&
+  rows({ test: certificates, got: /^it says that A is not/ }).length === 0;
 
 export const mistake: Mistake = {
   id: 'L18-MAJORITY-VALUE',
   title: 'the digest with the most votes wins, though it takes 2f + 1',
-  symptom: 'One replica sees two votes for A and one for B, so it takes A for prepared or committed. Another sees two for B and one for A. Correct replicas decide differently.',
+  symptom:
+    'One replica sees two votes for A and one for B, so it takes A for prepared or committed. Another sees two for B and one for A. Correct replicas decide differently.',
   why: 'Once a contradiction is known, it seems natural to let the majority settle it. But a liar votes on both sides, and every replica sees a different selection of the votes.',
   fix: 'Count the different signers for this digest, and compare with `config.quorum`. How many votes the other digests have doesn’t matter.',
   hints: [
@@ -26,6 +28,11 @@ export const mistake: Mistake = {
       says: 'fewer than 2f + 1 votes decide, though nobody is accused',
       seen: isContent,
     },
-    { kind: 'rule', weight: 1, says: 'two digests were prepared for one view and number', seen: ({ broke }) => broke('PREP-AGREE') },
+    {
+      kind: 'rule',
+      weight: 1,
+      says: 'two digests were prepared for one view and number',
+      seen: ({ broke }) => broke('PREP-AGREE'),
+    },
   ],
 };

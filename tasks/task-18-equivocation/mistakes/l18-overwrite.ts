@@ -5,10 +5,12 @@ const keeping = 'keeps the first ballot, whatever comes after it';
 const nothing = /^it gives (?:null|undefined)/;
 
 /** It knows evidence when it sees it, but the first half is gone. */
-const forgets = ({ rows }: Evidence): boolean => rows({ test: finding, got: nothing }).length === 0 && rows({ test: keeping, got: nothing }).length > 0;
+const forgets = ({ rows }: Evidence): boolean =>
+  rows({ test: finding, got: nothing }).length === 0 && rows({ test: keeping, got: nothing }).length > 0;
 
 /** Two ballots come, and no evidence of them: also where nothing is between them. */
-const neverFinds = ({ rows }: Evidence): boolean => rows({ test: finding, got: nothing }).length >= 3 && rows({ test: keeping, got: nothing }).length >= 3;
+const neverFinds = ({ rows }: Evidence): boolean =>
+  rows({ test: finding, got: nothing }).length >= 3 && rows({ test: keeping, got: nothing }).length >= 3;
 
 export const mistake: Mistake = {
   id: 'L18-OVERWRITE',
@@ -24,10 +26,30 @@ export const mistake: Mistake = {
   source: 'Haeberlen, Kouznetsov & Druschel 2007',
   spoils: ['observe', 'onMessage', 'toEmbed'],
   signs: [
-    { kind: 'test', weight: 4, says: 'it misses the contradiction when another message comes in between', seen: forgets },
-    { kind: 'test', weight: 3, says: 'a replica contradicts itself in two messages, and this yields no evidence', seen: neverFinds },
+    {
+      kind: 'test',
+      weight: 4,
+      says: 'it misses the contradiction when another message comes in between',
+      seen: forgets,
+    },
+    {
+      kind: 'test',
+      weight: 3,
+      says: 'a replica contradicts itself in two messages, and this yields no evidence',
+      seen: neverFinds,
+    },
     // What is kept outside the state is there before it comes, and looks like a repetition.
-    { kind: 'rule', weight: -4, says: 'something is remembered outside the state', seen: ({ found }) => found('G-HIDDEN-STATE') },
-    { kind: 'rule', weight: 1, says: 'replicas had both halves, but no evidence', seen: ({ broke }) => broke('DETECTION') },
+    {
+      kind: 'rule',
+      weight: -4,
+      says: 'something is remembered outside the state',
+      seen: ({ found }) => found('G-HIDDEN-STATE'),
+    },
+    {
+      kind: 'rule',
+      weight: 1,
+      says: 'replicas had both halves, but no evidence',
+      seen: ({ broke }) => broke('DETECTION'),
+    },
   ],
 };

@@ -2,12 +2,14 @@ import type { Evidence, Mistake } from '#mistake';
 
 /** Nobody accused, and its certificates are right; then somebody is, and fewer votes will do. */
 const shrinks = ({ rows }: Evidence): boolean =>
-  rows({ test: 'counts as before when somebody is accused', got: /^it says that A is (?:prepared|committed)/ }).length > 0 && rows({ test: 'lets certificates decide, and no plurality' }).length === 0;
+  rows({ test: 'counts as before when somebody is accused', got: /^it says that A is (?:prepared|committed)/ }).length >
+    0 && rows({ test: 'lets certificates decide, and no plurality' }).length === 0;
 
 export const mistake: Mistake = {
   id: 'L18-SHRINK-QUORUM',
   title: 'the quorum shrinks when a replica is accused',
-  symptom: 'S4 is caught lying, and from then on two votes make a certificate. While one correct replica is slow, or hasn’t heard of the accusation yet, two certificates may share no correct replica.',
+  symptom:
+    'S4 is caught lying, and from then on two votes make a certificate. While one correct replica is slow, or hasn’t heard of the accusation yet, two certificates may share no correct replica.',
   why: 'An expelled replica doesn’t vote any more, so it seems right to count again with n − 1. But the replicas don’t all expel it at the same time. And f is the number of faulty replicas among n: knowing one of them doesn’t make two others trustworthy.',
   fix: 'Leave n, f and the quorum as they are. You may ignore the culprit’s votes; then it takes 2f + 1 votes of the others, and there are at least that many correct replicas.',
   hints: [
@@ -19,6 +21,11 @@ export const mistake: Mistake = {
   spoils: ['isCertified', 'onMessage'],
   signs: [
     { kind: 'test', weight: 4, says: 'fewer votes are enough as soon as a replica is accused', seen: shrinks },
-    { kind: 'rule', weight: 1, says: 'two digests were prepared for one view and number', seen: ({ broke }) => broke('PREP-AGREE') },
+    {
+      kind: 'rule',
+      weight: 1,
+      says: 'two digests were prepared for one view and number',
+      seen: ({ broke }) => broke('PREP-AGREE'),
+    },
   ],
 };

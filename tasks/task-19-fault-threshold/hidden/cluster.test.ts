@@ -1,4 +1,20 @@
-import { attacks, note, pbftRules, replicasOf, results, scenarioOf, simulate, sizeRow, stepsWithin, table, test, thresholdRules, type AttackedSizes, type Scenario, type ScriptStep } from '#harness/suite';
+import {
+  attacks,
+  note,
+  pbftRules,
+  replicasOf,
+  results,
+  scenarioOf,
+  simulate,
+  sizeRow,
+  stepsWithin,
+  table,
+  test,
+  thresholdRules,
+  type AttackedSizes,
+  type Scenario,
+  type ScriptStep,
+} from '#harness/suite';
 import type { AttackStep, NodeId, QuorumRange } from '#tasks/task-19-fault-threshold';
 
 // Attacks that the code finds: each is run on nodes of task 17.
@@ -17,7 +33,12 @@ test('splits those whose quorums are too small', () =>
       sizes(7, 2, 4, 'Two liars and two of the others are a quorum, and five others are there.'),
       sizes(8, 2, 5, 'Two liars and three of the others are a quorum, twice.'),
       sizes(9, 3, 6, 'Three liars and three of the others are a quorum, twice. It takes the votes of every liar.'),
-      sizes(11, 3, 7, 'Three liars and four of the others are a quorum, twice. It takes every replica, S10 and S11 too.'),
+      sizes(
+        11,
+        3,
+        7,
+        'Three liars and four of the others are a quorum, twice. It takes every replica, S10 and S11 too.',
+      ),
       sizes(5, 2, 1, 'Each is a quorum by itself.'),
       sizes(12, 9, 3, 'Nine liars and any one of the others are more than a quorum.'),
     ],
@@ -32,7 +53,12 @@ test('stops those whose quorums are too large', () =>
       sizes(6, 1, 6, 'One says nothing, and five are not a quorum.'),
       sizes(5, 2, 4, 'Two say nothing, and three are not a quorum.'),
       sizes(7, 2, 6, 'Two say nothing, and five are not a quorum.'),
-      sizes(4, 2, 3, 'If two say nothing, the other two are not a quorum. And two liars are a quorum with either of the others.'),
+      sizes(
+        4,
+        2,
+        3,
+        'If two say nothing, the other two are not a quorum. And two liars are a quorum with either of the others.',
+      ),
       sizes(13, 10, 12, 'Two say nothing, and eleven are not a quorum.'),
     ],
   }));
@@ -60,22 +86,57 @@ function splitting(n: number, f: number, quorum: number): Scenario {
   const all = replicasOf(n);
   const [faulty, correct] = [all.slice(0, f), all.slice(f)];
   const half = correct.length >> 1;
-  const say = (request: 'x' | 'y', to: readonly NodeId[]): readonly AttackStep[] => (['pre-prepare', 'prepare', 'commit'] as const).flatMap((says) => faulty.map((liar): AttackStep => ({ liar, says, request, to })));
-  return scenarioOf({ faulty, steps: [...say('x', correct.slice(0, half)), ...say('y', correct.slice(half))] }, { n, f, quorum }, `${n} replicas with quorums of ${quorum}, of which ${correct.slice(0, half).join(' and ')} are told something else than the others`);
+  const say = (request: 'x' | 'y', to: readonly NodeId[]): readonly AttackStep[] =>
+    (['pre-prepare', 'prepare', 'commit'] as const).flatMap((says) =>
+      faulty.map((liar): AttackStep => ({ liar, says, request, to })),
+    );
+  return scenarioOf(
+    { faulty, steps: [...say('x', correct.slice(0, half)), ...say('y', correct.slice(half))] },
+    { n, f, quorum },
+    `${n} replicas with quorums of ${quorum}, of which ${correct.slice(0, half).join(' and ')} are told something else than the others`,
+  );
 }
 
 function silence(n: number, f: number, quorum: number): Scenario {
   const all = replicasOf(n);
   const faulty = all.slice(n - f);
-  const told = scenarioOf({ faulty, steps: [] }, { n, f, quorum }, `${n} replicas with quorums of ${quorum}, and nothing is heard of ${faulty.join(' and ')}`);
-  const execute = until(all.slice(0, n - f).map((node) => ({ node, field: 'lastExecuted', is: 2 })), 'Nothing is executed while f replicas are silent', pbftRules.progress);
-  return { ...told, script: [note(`all but ${faulty.join(' and ')} are correct, and hear each other`), ...(told.script ?? []).filter((step: ScriptStep) => step.do === 'ask'), execute] };
+  const told = scenarioOf(
+    { faulty, steps: [] },
+    { n, f, quorum },
+    `${n} replicas with quorums of ${quorum}, and nothing is heard of ${faulty.join(' and ')}`,
+  );
+  const execute = until(
+    all.slice(0, n - f).map((node) => ({ node, field: 'lastExecuted', is: 2 })),
+    'Nothing is executed while f replicas are silent',
+    pbftRules.progress,
+  );
+  return {
+    ...told,
+    script: [
+      note(`all but ${faulty.join(' and ')} are correct, and hear each other`),
+      ...(told.script ?? []).filter((step: ScriptStep) => step.do === 'ask'),
+      execute,
+    ],
+  };
 }
 
 test('names quorums that bear liars and silence', async () => {
-  const bounds = [[4, 1], [5, 1], [6, 1], [8, 2]] as const;
-  await table({ rule: thresholdRules.threshold, rows: bounds.map(([n, f]) => sizeRow({ n, f, because: 'There are quorums that are both safe and live if n is above 3f.' })) });
-  const ranges = await results({ rule: thresholdRules.threshold, calls: bounds.map((args) => ({ call: 'quorumRange', args })) });
+  const bounds = [
+    [4, 1],
+    [5, 1],
+    [6, 1],
+    [8, 2],
+  ] as const;
+  await table({
+    rule: thresholdRules.threshold,
+    rows: bounds.map(([n, f]) =>
+      sizeRow({ n, f, because: 'There are quorums that are both safe and live if n is above 3f.' }),
+    ),
+  });
+  const ranges = await results({
+    rule: thresholdRules.threshold,
+    calls: bounds.map((args) => ({ call: 'quorumRange', args })),
+  });
   for (const [i, [n, f]] of bounds.entries()) {
     const { least, most } = ranges[i]?.result as QuorumRange;
     await simulate({ scenario: splitting(n, f, least), checkers: ['BFT-AGREE'], seeds: 1 });

@@ -1,6 +1,11 @@
 import { rangeRow, table, test, thresholdRules, verdictsRow, type Row } from '#harness/suite';
 
-const most = (n: number, f: number, because: string): Row => ({ name: `n = ${n}`, calls: [{ call: 'maxFaults', args: [n] }], returns: f, because });
+const most = (n: number, f: number, because: string): Row => ({
+  name: `n = ${n}`,
+  calls: [{ call: 'maxFaults', args: [n] }],
+  returns: f,
+  because,
+});
 
 test('tells how many faults so many replicas bear', () =>
   table({
@@ -25,7 +30,11 @@ test('names the quorums of some sizes', () =>
   table({
     rule: thresholdRules.overlap,
     rows: [
-      quorums(4, 1, 'Two quorums of 3 share two of four, and one of these is correct; three are left when one is silent.'),
+      quorums(
+        4,
+        1,
+        'Two quorums of 3 share two of four, and one of these is correct; three are left when one is silent.',
+      ),
       quorums(5, 1, 'Two quorums of 3 share one of five, and that one may lie.'),
       quorums(6, 1, 'Two quorums of 4 share two of six. Five are left when one is silent, so 5 will do, too.'),
       quorums(7, 1, 'Two quorums of 4 share one of seven, and that one may lie.'),
@@ -53,7 +62,10 @@ test('names no quorum where there is none', () =>
     ],
   }));
 
-const verdict = (looksAt: 'safe' | 'live') => (n: number, f: number, quorum: number, because: string): Row => verdictsRow({ n, f, quorums: [quorum], looksAt, because });
+const verdict =
+  (looksAt: 'safe' | 'live') =>
+  (n: number, f: number, quorum: number, because: string): Row =>
+    verdictsRow({ n, f, quorums: [quorum], looksAt, because });
 
 test('sees which quorums are safe, and shows why others aren’t', () => {
   const row = verdict('safe');
@@ -99,15 +111,44 @@ test('sees which quorums are live, and shows who stops others', () => {
   });
 });
 
-const model = (name: string, isSynchronous: boolean, isSigned: boolean, returns: boolean, because: string): Row => ({ name, calls: [{ call: 'needsThirds', args: [{ isSynchronous, isSigned }] }], returns, because });
+const model = (name: string, isSynchronous: boolean, isSigned: boolean, returns: boolean, because: string): Row => ({
+  name,
+  calls: [{ call: 'needsThirds', args: [{ isSynchronous, isSigned }] }],
+  returns,
+  because,
+});
 
 test('knows in which models the bound holds', () =>
   table({
     rule: thresholdRules.model,
     rows: [
-      model('synchronous, unsigned', true, false, true, 'Nobody can prove to others what a replica has said: this is Pease, Shostak & Lamport’s own model.'),
-      model('partially synchronous, unsigned', false, false, true, 'What a synchronous system can’t tolerate, one with late messages can’t tolerate either.'),
-      model('partially synchronous, signed', false, true, true, 'Nobody can tell a slow replica from a silent one, so the others must go on without f. And f of those that answer may lie. Signatures don’t help with that.'),
-      model('synchronous, signed', true, true, false, 'A silent replica is known to be faulty, and signed messages can be shown to others. So more than a third may be faulty.'),
+      model(
+        'synchronous, unsigned',
+        true,
+        false,
+        true,
+        'Nobody can prove to others what a replica has said: this is Pease, Shostak & Lamport’s own model.',
+      ),
+      model(
+        'partially synchronous, unsigned',
+        false,
+        false,
+        true,
+        'What a synchronous system can’t tolerate, one with late messages can’t tolerate either.',
+      ),
+      model(
+        'partially synchronous, signed',
+        false,
+        true,
+        true,
+        'Nobody can tell a slow replica from a silent one, so the others must go on without f. And f of those that answer may lie. Signatures don’t help with that.',
+      ),
+      model(
+        'synchronous, signed',
+        true,
+        true,
+        false,
+        'A silent replica is known to be faulty, and signed messages can be shown to others. So more than a third may be faulty.',
+      ),
     ],
   }));

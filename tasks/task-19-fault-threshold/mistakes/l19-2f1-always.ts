@@ -11,13 +11,17 @@ const tooSmall = ({ rows }: Evidence): readonly { readonly n: number; readonly f
 /** All have 2f + 1 at least, and some are so small that two of them share nobody. Where f is 0 that is said of halves, too. */
 const takes2fPlus1 = (evidence: Evidence): boolean => {
   const taken = tooSmall(evidence).filter(({ f }) => f > 0);
-  return taken.every(({ f, quorum }) => quorum >= 2 * f + 1) && taken.some(({ n, f, quorum }) => quorum === 2 * f + 1 && 2 * quorum <= n);
+  return (
+    taken.every(({ f, quorum }) => quorum >= 2 * f + 1) &&
+    taken.some(({ n, f, quorum }) => quorum === 2 * f + 1 && 2 * quorum <= n)
+  );
 };
 
 export const mistake: Mistake = {
   id: 'L19-2F1-ALWAYS',
   title: 'a quorum is 2f + 1, however many replicas there are',
-  symptom: 'Among five replicas, one of which may lie, the code takes quorums of three for safe. Two of these may share just one replica, and if that one lies to both, the quorums decide different values.',
+  symptom:
+    'Among five replicas, one of which may lie, the code takes quorums of three for safe. Two of these may share just one replica, and if that one lies to both, the quorums decide different values.',
   why: 'The papers say 2f + 1. They say it for n = 3f + 1, and there it is right.',
   fix: 'Work out how many replicas two quorums share among n, and ask for at least f + 1. With n = 3f + 1 that gives quorums of 2f + 1; with more replicas they must be larger.',
   hints: [
@@ -28,14 +32,32 @@ export const mistake: Mistake = {
   source: 'Malkhi & Reiter 1998; Castro & Liskov 1999, §3',
   spoils: ['quorumRange', 'verify', 'findAttack'],
   signs: [
-    { kind: 'test', weight: 4, says: 'it takes 2f + 1 for a quorum where two such quorums may share nobody', seen: takes2fPlus1 },
+    {
+      kind: 'test',
+      weight: 4,
+      says: 'it takes 2f + 1 for a quorum where two such quorums may share nobody',
+      seen: takes2fPlus1,
+    },
     {
       kind: 'code',
       weight: 1,
       says: 'the code works out the smallest quorum from f alone',
-      find: (code) => code.in('quorumRange').fields('least').find((value) => value.operation?.operator === '+' && value.operation.left.operation?.operator === '*' && value.operation.right.is(1) && value.operation.left.operation.left.is(2)),
+      find: (code) =>
+        code
+          .in('quorumRange')
+          .fields('least')
+          .find(
+            (value) =>
+              value.operation?.operator === '+' &&
+              value.operation.left.operation?.operator === '*' &&
+              value.operation.right.is(1) &&
+              value.operation.left.operation.left.is(2),
+          ),
       examples: {
-        wrong: ['export function quorumRange(n, f) { return { least: 2 * f + 1, most: n - f }; }', 'export function quorumRange(n, f) { const least = 2 * f + 1; return { least, most: n - f }; }'],
+        wrong: [
+          'export function quorumRange(n, f) { return { least: 2 * f + 1, most: n - f }; }',
+          'export function quorumRange(n, f) { const least = 2 * f + 1; return { least, most: n - f }; }',
+        ],
         right: ['export function quorumRange(n, f) { return { least: Math.floor((n + f) / 2) + 1, most: n - f }; }'],
       },
     },

@@ -3,14 +3,17 @@ import type { Evidence, Mistake } from '#mistake';
 const tooLarge = /takes quorums of [\d, ]+ for live/;
 
 /** Again and again, and where they are small all is right. */
-const waitsForTheSilent = ({ rows }: Evidence): boolean => rows({ got: tooLarge }).length >= 2 && rows({ got: /takes quorums of [\d, ]+ for safe/ }).length === 0;
+const waitsForTheSilent = ({ rows }: Evidence): boolean =>
+  rows({ got: tooLarge }).length >= 2 && rows({ got: /takes quorums of [\d, ]+ for safe/ }).length === 0;
 
-const refusesTheLive = ({ rows }: Evidence): boolean => rows({ got: /takes quorums of [\d, ]+ for (unsafe|not live)/ }).length >= 2;
+const refusesTheLive = ({ rows }: Evidence): boolean =>
+  rows({ got: /takes quorums of [\d, ]+ for (unsafe|not live)/ }).length >= 2;
 
 export const mistake: Mistake = {
   id: 'L19-AVAIL-DIRECTION',
   title: 'quorums larger than n - f are taken for live',
-  symptom: 'The code asks for a quorum of four among four replicas. If one of them keeps silent, nobody ever executes anything.',
+  symptom:
+    'The code asks for a quorum of four among four replicas. If one of them keeps silent, nobody ever executes anything.',
   why: 'Larger quorums are safer, so more looks better. And it is easy to forget, or to turn round, which of Q and n - f must not be above the other.',
   fix: 'Ask for Q ≤ n - f: when all f keep silent, those who are left must still make a quorum.',
   hints: [
@@ -21,7 +24,12 @@ export const mistake: Mistake = {
   source: 'Malkhi & Reiter 1998; Castro & Liskov 1999, §3',
   spoils: ['quorumRange', 'verify', 'findAttack'],
   signs: [
-    { kind: 'test', weight: 3, says: 'it takes quorums for live that wait for a replica which may keep silent', seen: waitsForTheSilent },
+    {
+      kind: 'test',
+      weight: 3,
+      says: 'it takes quorums for live that wait for a replica which may keep silent',
+      seen: waitsForTheSilent,
+    },
     { kind: 'test', weight: 1, says: 'and it refuses quorums that are live', seen: refusesTheLive },
   ],
 };

@@ -19,13 +19,16 @@ const sharesSomebody = (evidence: Evidence): boolean => {
 /** As many as crashes are borne. */
 const countsCrashes = ({ rows }: Evidence): boolean => {
   const wrong = rows({ test: howMany });
-  return wrong.length >= 3 && wrong.every(({ name, value }) => value === Math.floor((Number(/\d+/.exec(name)?.[0]) - 1) / 2));
+  return (
+    wrong.length >= 3 && wrong.every(({ name, value }) => value === Math.floor((Number(/\d+/.exec(name)?.[0]) - 1) / 2))
+  );
 };
 
 export const mistake: Mistake = {
   id: 'L19-OVERLAP-ONE',
   title: 'two quorums share only one replica, and that is taken to be enough',
-  symptom: 'The code takes majorities for quorums. Among five replicas, two majorities may share just one. It votes for x in the one and for y in the other, and both decide.',
+  symptom:
+    'The code takes majorities for quorums. Among five replicas, two majorities may share just one. It votes for x in the one and for y in the other, and both decide.',
   why: 'Against crashes, one shared replica is enough: it has voted once, and says so. A liar may vote twice.',
   fix: 'Any two quorums must share at least f + 1 replicas. Then at least one of these is correct, whichever f are faulty.',
   hints: [
@@ -36,7 +39,12 @@ export const mistake: Mistake = {
   source: 'Malkhi & Reiter 1998',
   spoils: ['quorumRange', 'verify'],
   signs: [
-    { kind: 'test', weight: 4, says: 'it takes quorums for safe as soon as two of them share one replica', seen: sharesSomebody },
+    {
+      kind: 'test',
+      weight: 4,
+      says: 'it takes quorums for safe as soon as two of them share one replica',
+      seen: sharesSomebody,
+    },
     { kind: 'test', weight: 4, says: 'it says that a cluster tolerates as many liars as crashes', seen: countsCrashes },
   ],
 };

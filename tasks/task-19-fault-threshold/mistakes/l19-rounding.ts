@@ -16,18 +16,31 @@ const isOneShort = (evidence: Evidence): boolean => {
   return taken.length >= 2 && taken.every(({ n, f, quorum }) => 2 * quorum === n + f);
 };
 
-const namesHalves = ({ rows }: Evidence): boolean => rows({ got: /"(least|most)":\d+\.\d+.*which is neither null nor a range/ }).length > 0;
+const namesHalves = ({ rows }: Evidence): boolean =>
+  rows({ got: /"(least|most)":\d+\.\d+.*which is neither null nor a range/ }).length > 0;
 
 /** A third of them, where it must be less than a third. */
 const countsThirds = ({ rows }: Evidence): boolean => {
   const wrong = rows({ test: howMany });
-  return wrong.length > 0 && wrong.every(({ name, value }) => typeof value === 'number' && [Math.floor, Math.round, Number].some((round) => round(Number(/\d+/.exec(name)?.[0]) / 3) === value || round((Number(/\d+/.exec(name)?.[0]) - 1) / 3) === value));
+  return (
+    wrong.length > 0 &&
+    wrong.every(
+      ({ name, value }) =>
+        typeof value === 'number' &&
+        [Math.floor, Math.round, Number].some(
+          (round) =>
+            round(Number(/\d+/.exec(name)?.[0]) / 3) === value ||
+            round((Number(/\d+/.exec(name)?.[0]) - 1) / 3) === value,
+        ),
+    )
+  );
 };
 
 export const mistake: Mistake = {
   id: 'L19-ROUNDING',
   title: 'a bound is off by one: rounded the wrong way, or equal where it must be above',
-  symptom: 'Most sizes are right, but some are one short: among five replicas with f = 1, a quorum is three where it must be four. Or a third of the replicas may be faulty, where it must be less than a third.',
+  symptom:
+    'Most sizes are right, but some are one short: among five replicas with f = 1, a quorum is three where it must be four. Or a third of the replicas may be faulty, where it must be less than a third.',
   why: '“At least” and “above” look alike, and floor is the first thing that comes to mind. Everybody tries 4 and 7 replicas with as many faults as they tolerate, and there both roundings give the same.',
   fix: 'A quorum must be above half of n + f: floor((n + f) / 2) + 1. The faults must be below a third of n: floor((n - 1) / 3). Use whole numbers from the beginning.',
   hints: [
@@ -38,8 +51,18 @@ export const mistake: Mistake = {
   source: 'Malkhi & Reiter 1998; Pease, Shostak & Lamport 1980',
   spoils: ['quorumRange', 'maxFaults', 'verify'],
   signs: [
-    { kind: 'test', weight: 4, says: 'quorums are one short where n + f is even, and right elsewhere', seen: isOneShort },
+    {
+      kind: 'test',
+      weight: 4,
+      says: 'quorums are one short where n + f is even, and right elsewhere',
+      seen: isOneShort,
+    },
     { kind: 'test', weight: 4, says: 'a quorum is not a whole number', seen: namesHalves },
-    { kind: 'test', weight: 4, says: 'the faults that it says a cluster tolerates are a third, rounded', seen: countsThirds },
+    {
+      kind: 'test',
+      weight: 4,
+      says: 'the faults that it says a cluster tolerates are a third, rounded',
+      seen: countsThirds,
+    },
   ],
 };

@@ -10,16 +10,23 @@ const believes = ({ rows }: Evidence, belief: RegExp): boolean => rows({ got: be
 
 /** Nobody can be split there, and somebody can be stopped. */
 const stallAsSplit = (evidence: Evidence): boolean =>
-  evidence.rows({ got: /^it says that agreement is broken; replayed/ }).some(({ name }) => sizesIn(name).safe && !sizesIn(name).live) && !believes(evidence, /takes quorums of [\d, ]+ for unsafe/);
+  evidence
+    .rows({ got: /^it says that agreement is broken; replayed/ })
+    .some(({ name }) => sizesIn(name).safe && !sizesIn(name).live) &&
+  !believes(evidence, /takes quorums of [\d, ]+ for unsafe/);
 
 /** And here the other way round. */
 const splitAsStall = (evidence: Evidence): boolean =>
-  evidence.rows({ got: /^it says that progress is broken; replayed/ }).some(({ name }) => !sizesIn(name).safe && sizesIn(name).live) && !believes(evidence, /takes quorums of [\d, ]+ for not live/);
+  evidence
+    .rows({ got: /^it says that progress is broken; replayed/ })
+    .some(({ name }) => !sizesIn(name).safe && sizesIn(name).live) &&
+  !believes(evidence, /takes quorums of [\d, ]+ for not live/);
 
 export const mistake: Mistake = {
   id: 'L19-STALL-IS-SPLIT',
   title: 'an attack on progress is called one on agreement, or the other way round',
-  symptom: 'The attack does something else than it says. Either nobody executes anything, and so nobody disagrees; or a replica executes something where none should.',
+  symptom:
+    'The attack does something else than it says. Either nobody executes anything, and so nobody disagrees; or a replica executes something where none should.',
   why: 'Both end in “it doesn’t work”, and the two inequalities look alike.',
   fix: 'If quorums are too small, liars can make two of them decide different things: that breaks agreement. If they are too large, every quorum waits for a silent replica: that breaks progress. Say which of the two your attack breaks, and attack that one.',
   hints: [
@@ -30,7 +37,17 @@ export const mistake: Mistake = {
   source: 'Castro & Liskov 1999, §3',
   spoils: ['findAttack'],
   signs: [
-    { kind: 'test', weight: 4, says: 'it says that the attack breaks agreement, where it can only break progress', seen: stallAsSplit },
-    { kind: 'test', weight: 4, says: 'it says that the attack breaks progress, where it can only break agreement', seen: splitAsStall },
+    {
+      kind: 'test',
+      weight: 4,
+      says: 'it says that the attack breaks agreement, where it can only break progress',
+      seen: stallAsSplit,
+    },
+    {
+      kind: 'test',
+      weight: 4,
+      says: 'it says that the attack breaks progress, where it can only break agreement',
+      seen: splitAsStall,
+    },
   ],
 };

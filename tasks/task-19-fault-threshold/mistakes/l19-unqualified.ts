@@ -8,7 +8,8 @@ const liftedByOne = ({ rows }: Evidence): boolean => rows({ test: models, name: 
 export const mistake: Mistake = {
   id: 'L19-UNQUALIFIED',
   title: 'the bound is stated without its model',
-  symptom: 'The code claims “agreement needs more than 3f replicas” for every system. Or it says that signatures alone, or a known bound on delays alone, remove the bound.',
+  symptom:
+    'The code claims “agreement needs more than 3f replicas” for every system. Or it says that signatures alone, or a known bound on delays alone, remove the bound.',
   why: 'People quote the theorem without its first line. It was proven for messages that nobody can sign. With signatures it still holds, but only where messages may be late for an unknown time.',
   fix: 'Name the model. The bound doesn’t hold where messages are signed *and* every delay has a known bound; everywhere else it does.',
   hints: [
@@ -19,7 +20,17 @@ export const mistake: Mistake = {
   source: 'Dwork, Lynch & Stockmeyer 1988; Dolev & Strong 1983',
   spoils: ['needsThirds'],
   signs: [
-    { kind: 'test', weight: 4, says: 'it claims the bound where delays are bounded and messages are signed', seen: holdsAlways },
-    { kind: 'test', weight: 4, says: 'it says that signatures alone, or bounded delays alone, remove the bound', seen: liftedByOne },
+    {
+      kind: 'test',
+      weight: 4,
+      says: 'it claims the bound where delays are bounded and messages are signed',
+      seen: holdsAlways,
+    },
+    {
+      kind: 'test',
+      weight: 4,
+      says: 'it says that signatures alone, or bounded delays alone, remove the bound',
+      seen: liftedByOne,
+    },
   ],
 };

@@ -6,7 +6,8 @@ const checkers = ['TM-NO-EQUIV', 'LOCK', 'QUORUM', 'TM-AGREE'] as const satisfie
 type Setup = NonNullable<Explored['setup']>[number];
 
 const on = (what: Plain, round: number, validRound = -1) => votesOn(what, round, { validRound });
-const fire = (nodes: readonly NodeId[], step: string, round: number): readonly Setup[] => nodes.map((node) => ({ do: 'fire', node, timer: `${step} 1/${round}` }));
+const fire = (nodes: readonly NodeId[], step: string, round: number): readonly Setup[] =>
+  nodes.map((node) => ({ do: 'fire', node, timer: `${step} 1/${round}` }));
 const correct: readonly NodeId[] = ['S1', 'S3', 'S4'];
 
 /** S1's value of round 0: it leads that round, and S2, the attacker, leads the next. */
@@ -36,7 +37,13 @@ const lockedAlone: readonly Setup[] = [
   { do: 'deliver', among: ['S4'] },
 ];
 
-const isIn1 = (...nodes: readonly NodeId[]): NonNullable<Explored['goals']> => nodes.map((node) => ({ node, when: [{ field: 'round', is: 1 }], otherwise: `${node} never comes to round 1`, rule: tendermintRules.rounds }));
+const isIn1 = (...nodes: readonly NodeId[]): NonNullable<Explored['goals']> =>
+  nodes.map((node) => ({
+    node,
+    when: [{ field: 'round', is: 1 }],
+    otherwise: `${node} never comes to round 1`,
+    rule: tendermintRules.rounds,
+  }));
 
 test('bears whatever a faulty proposer says of what is locked', async () => {
   await explore({
@@ -53,8 +60,15 @@ test('bears whatever a faulty proposer says of what is locked', async () => {
     name: 'it proposes what is locked, too, and is heard by S4 alone, which crashes at any moment, and comes back',
     network: 'immediate',
     setup: [...lockedAlone, { do: 'crash', node: 'S1' }, { do: 'crash', node: 'S3' }],
-    may: [{ do: 'crash', nodes: ['S4'], times: 1 }, { do: 'restart', nodes: ['S4'] }],
-    lies: tendermintLies('S2', [on(other, 1), on(other, 0)], { to: ['S4'], proposes: [on(other, 1), on(other, 1, 0), on(value, 1, 0)], kinds: ['prevote'] }),
+    may: [
+      { do: 'crash', nodes: ['S4'], times: 1 },
+      { do: 'restart', nodes: ['S4'] },
+    ],
+    lies: tendermintLies('S2', [on(other, 1), on(other, 0)], {
+      to: ['S4'],
+      proposes: [on(other, 1), on(other, 1, 0), on(value, 1, 0)],
+      kinds: ['prevote'],
+    }),
     goals: isIn1('S4'),
   });
 });
@@ -67,7 +81,21 @@ test('never votes twice, wherever it crashes', () =>
     adversaries: { S1: { do: 'puppet' } },
     network: 'reordering',
     setup: ['S2', 'S3'].map((node) => ({ do: 'crash', node })),
-    may: [{ do: 'crash', nodes: ['S4'], times: 2 }, { do: 'restart', nodes: ['S4'] }],
-    lies: tendermintLies('S1', [on('A', 0), on(null, 0)], { to: ['S4'], proposes: [on('A', 0), on('B', 0)], kinds: ['prevote'] }),
-    goals: [{ node: 'S4', when: [{ field: 'step', is: 'prevote' }], otherwise: 'S4 never prevotes', rule: tendermintRules.prevoting }],
+    may: [
+      { do: 'crash', nodes: ['S4'], times: 2 },
+      { do: 'restart', nodes: ['S4'] },
+    ],
+    lies: tendermintLies('S1', [on('A', 0), on(null, 0)], {
+      to: ['S4'],
+      proposes: [on('A', 0), on('B', 0)],
+      kinds: ['prevote'],
+    }),
+    goals: [
+      {
+        node: 'S4',
+        when: [{ field: 'step', is: 'prevote' }],
+        otherwise: 'S4 never prevotes',
+        rule: tendermintRules.prevoting,
+      },
+    ],
   }));

@@ -3,7 +3,8 @@ import type { Mistake } from '#mistake';
 export const mistake: Mistake = {
   id: 'L20-ARRIVAL-ONLY',
   title: 'a rule is only tried when its last message is of the expected kind',
-  symptom: 'All messages are there, and the validator is stuck. The proposal came after its prevotes, or votes came for a round that had not begun, and the code never tried the rule again.',
+  symptom:
+    'All messages are there, and the validator is stuck. The proposal came after its prevotes, or votes came for a round that had not begun, and the code never tried the rule again.',
   why: 'Handlers invite this mistake: you count prevotes where prevotes arrive. But each rule of the algorithm needs several things at once, and any of them may come last.',
   fix: 'Store every message, then try every rule, and repeat for as long as one of them applies. Do the same after a timeout and at the start of a round.',
   hints: [
@@ -13,6 +14,16 @@ export const mistake: Mistake = {
   ],
   source: 'Buchman, Kwon & Milosevic 2018, Algorithm 1, §3.1',
   signs: [
-    { kind: 'test', weight: 4, says: 'it finds too late, or never, what came in another order', seen: ({ rows }) => rows({ test: 'tries every rule, whatever comes last', got: /^it sends no|^it decides nothing|^it prevotes nil|^it precommits nil/ }).length > 0 && rows({ test: 'decides in whichever round that was', name: /^the last precommit/ }).length === 0 },
+    {
+      kind: 'test',
+      weight: 4,
+      says: 'it finds too late, or never, what came in another order',
+      seen: ({ rows }) =>
+        rows({
+          test: 'tries every rule, whatever comes last',
+          got: /^it sends no|^it decides nothing|^it prevotes nil|^it precommits nil/,
+        }).length > 0 &&
+        rows({ test: 'decides in whichever round that was', name: /^the last precommit/ }).length === 0,
+    },
   ],
 };

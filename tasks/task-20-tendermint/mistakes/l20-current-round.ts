@@ -3,7 +3,8 @@ import type { Mistake } from '#mistake';
 export const mistake: Mistake = {
   id: 'L20-CURRENT-ROUND',
   title: 'only the current round can decide',
-  symptom: 'The last precommits of a round arrive when the validator is already in the next one. It ignores them and is left behind: the others have decided and moved on.',
+  symptom:
+    'The last precommits of a round arrive when the validator is already in the next one. It ignores them and is left behind: the others have decided and moved on.',
   why: 'Votes of other rounds look out of date. For prevoting they are. But a value that more than two thirds have precommitted in any one round is decided for good.',
   fix: 'Keep the votes of all rounds of the height, and try the rule for deciding on each round.',
   hints: [
@@ -13,6 +14,19 @@ export const mistake: Mistake = {
   ],
   source: 'Buchman, Kwon & Milosevic 2018, Algorithm 1, line 49',
   signs: [
-    { kind: 'test', weight: 4, says: 'precommits of an earlier round don’t decide', seen: ({ rows }) => rows({ test: 'decides in whichever round that was', name: /^the last precommit|^all precommits/, got: /^it decides nothing/ }).length > 0 && rows({ test: 'decides what more than two thirds', got: /^it decides nothing/ }).length === 0 && rows({ test: 'decides what more than two thirds have precommitted in one round', got: /^it decides nothing/ }).length === 0 },
+    {
+      kind: 'test',
+      weight: 4,
+      says: 'precommits of an earlier round don’t decide',
+      seen: ({ rows }) =>
+        rows({
+          test: 'decides in whichever round that was',
+          name: /^the last precommit|^all precommits/,
+          got: /^it decides nothing/,
+        }).length > 0 &&
+        rows({ test: 'decides what more than two thirds', got: /^it decides nothing/ }).length === 0 &&
+        rows({ test: 'decides what more than two thirds have precommitted in one round', got: /^it decides nothing/ })
+          .length === 0,
+    },
   ],
 };

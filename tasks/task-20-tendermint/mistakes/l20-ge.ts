@@ -1,12 +1,17 @@
 import type { Evidence, Mistake } from '#mistake';
 
 /** Too few are enough for it, and not because it adds up what belongs apart. */
-const counts = ({ rows }: Evidence): boolean => rows({ test: 'counts voting power, strictly more than two thirds', got: /^it (?:precommits A|decides "A")|^it sends no precommit|^it decides nothing/ }).length > 0;
+const counts = ({ rows }: Evidence): boolean =>
+  rows({
+    test: 'counts voting power, strictly more than two thirds',
+    got: /^it (?:precommits A|decides "A")|^it sends no precommit|^it decides nothing/,
+  }).length > 0;
 
 export const mistake: Mistake = {
   id: 'L20-GE',
   title: 'two thirds of the voting power are taken for more than two thirds',
-  symptom: 'A quorum is reached one vote too early, or the code counts validators instead of their voting power. As soon as a third is faulty, two quorums need not share a correct validator, and the chain forks.',
+  symptom:
+    'A quorum is reached one vote too early, or the code counts validators instead of their voting power. As soon as a third is faulty, two quorums need not share a correct validator, and the chain forks.',
   why: 'With four equal validators, three are more than two thirds whichever way you count, so nothing shows. With three, six or nine validators, or with unequal power, the smallest slip matters.',
   fix: 'Add up the voting power of the different validators behind a vote, and compare 3 · power > 2 · total: in whole numbers, and strictly.',
   hints: [
@@ -17,6 +22,11 @@ export const mistake: Mistake = {
   source: 'Buchman, Kwon & Milosevic 2018, §2.1',
   signs: [
     { kind: 'test', weight: 4, says: 'a quorum is reached with two thirds or less of the power', seen: counts },
-    { kind: 'trace', weight: 2, says: 'a validator decided with no more than two thirds of the power, even with all rounds together', seen: ({ tendermint }) => tendermint.decisions.some(({ inAll, total }) => 3 * inAll <= 2 * total) },
+    {
+      kind: 'trace',
+      weight: 2,
+      says: 'a validator decided with no more than two thirds of the power, even with all rounds together',
+      seen: ({ tendermint }) => tendermint.decisions.some(({ inAll, total }) => 3 * inAll <= 2 * total),
+    },
   ],
 };

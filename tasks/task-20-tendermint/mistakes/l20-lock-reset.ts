@@ -3,7 +3,8 @@ import type { Mistake } from '#mistake';
 export const mistake: Mistake = {
   id: 'L20-LOCK-RESET',
   title: 'the validator loses its lock in the next round',
-  symptom: 'A validator precommits A, and in the next round it prevotes whatever new value is proposed. If others have decided A meanwhile, there may be two decisions.',
+  symptom:
+    'A validator precommits A, and in the next round it prevotes whatever new value is proposed. If others have decided A meanwhile, there may be two decisions.',
   why: 'Each round looks like a fresh start, so the code resets all variables; or it never set the lock. But later rounds must respect what an earlier one may have decided.',
   fix: 'Set lockedValue and lockedRound when you precommit a value. Reset them only at a new height.',
   hints: [
@@ -13,7 +14,22 @@ export const mistake: Mistake = {
   ],
   source: 'Buchman, Kwon & Milosevic 2018, Algorithm 1, lines 12, 38, 53',
   signs: [
-    { kind: 'test', weight: 4, says: 'one round after its precommit, it prevotes a new value', seen: ({ rows }) => rows({ test: 'keeps to what it has locked', name: 'a new value in the next round', got: /^it prevotes B/ }).length > 0 },
-    { kind: 'trace', weight: 2, says: 'a validator switched from the value that it had precommitted to a new one', seen: ({ tendermint }) => tendermint.turns.some(({ claimed, isRestarted, nilSeen, lockedRound }) => claimed < 0 && !isRestarted && nilSeen <= lockedRound) },
+    {
+      kind: 'test',
+      weight: 4,
+      says: 'one round after its precommit, it prevotes a new value',
+      seen: ({ rows }) =>
+        rows({ test: 'keeps to what it has locked', name: 'a new value in the next round', got: /^it prevotes B/ })
+          .length > 0,
+    },
+    {
+      kind: 'trace',
+      weight: 2,
+      says: 'a validator switched from the value that it had precommitted to a new one',
+      seen: ({ tendermint }) =>
+        tendermint.turns.some(
+          ({ claimed, isRestarted, nilSeen, lockedRound }) => claimed < 0 && !isRestarted && nilSeen <= lockedRound,
+        ),
+    },
   ],
 };

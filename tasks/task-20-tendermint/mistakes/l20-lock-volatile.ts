@@ -3,7 +3,8 @@ import type { Mistake } from '#mistake';
 export const mistake: Mistake = {
   id: 'L20-LOCK-VOLATILE',
   title: 'the lock does not survive a restart',
-  symptom: 'A validator locks A, crashes, and comes back without its lock. It signs nothing twice. Yet it prevotes B in the next round, as if it had never precommitted A.',
+  symptom:
+    'A validator locks A, crashes, and comes back without its lock. It signs nothing twice. Yet it prevotes B in the next round, as if it had never precommitted A.',
   why: 'The vote is on disk, because everybody knows that voting twice is forbidden. But the lock is a promise as well, for all later rounds.',
   fix: 'Set the lock first, then persist it in one write with the precommit, then send. After a restart, use the lock that is on disk.',
   hints: [
@@ -13,6 +14,14 @@ export const mistake: Mistake = {
   ],
   source: 'CometBFT specification, write-ahead log',
   signs: [
-    { kind: 'trace', weight: 4, says: 'after a restart, a validator switched from the value that it had precommitted to another one', seen: ({ tendermint }) => tendermint.turns.some(({ isRestarted }) => isRestarted) && !tendermint.turns.some(({ isRestarted }) => !isRestarted) && !tendermint.contradictions.some(({ isRestarted }) => isRestarted) },
+    {
+      kind: 'trace',
+      weight: 4,
+      says: 'after a restart, a validator switched from the value that it had precommitted to another one',
+      seen: ({ tendermint }) =>
+        tendermint.turns.some(({ isRestarted }) => isRestarted) &&
+        !tendermint.turns.some(({ isRestarted }) => !isRestarted) &&
+        !tendermint.contradictions.some(({ isRestarted }) => isRestarted),
+    },
   ],
 };

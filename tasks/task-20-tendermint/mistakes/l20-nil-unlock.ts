@@ -3,7 +3,8 @@ import type { Mistake } from '#mistake';
 export const mistake: Mistake = {
   id: 'L20-NIL-UNLOCK',
   title: 'a validator gives up its lock after prevotes of nil',
-  symptom: 'After three rounds the chain forks. A validator is locked on a value that another one has decided. It sees prevotes of nil from more than two thirds, gives up its lock, and helps to decide something else.',
+  symptom:
+    'After three rounds the chain forks. A validator is locked on a value that another one has decided. It sees prevotes of nil from more than two thirds, gives up its lock, and helps to decide something else.',
   why: 'The rule has two versions, and each is safe by itself. In the older one, locked validators prevote their locked value, so a quorum for nil shows that few are locked. In the paper’s version they prevote nil when another value is proposed, so the same quorum shows nothing. This code mixes the two: it prevotes like the paper, and unlocks like the older version.',
   fix: 'Use one version throughout. In the paper’s, a locked validator prevotes another value only after a quorum of prevotes for that value, from the locked round or later. Nil never unlocks.',
   hints: [
@@ -13,7 +14,23 @@ export const mistake: Mistake = {
   ],
   source: 'Buchman, Kwon & Milosevic 2018, Algorithm 1, lines 28, 44',
   signs: [
-    { kind: 'test', weight: 4, says: 'while it is locked it prevotes nil, and prevotes of nil unlock it', seen: ({ rows }) => rows({ test: 'keeps to what it has locked', name: 'then a new value' }).length > 0 && rows({ test: 'keeps to what it has locked' }).length === 1 },
-    { kind: 'trace', weight: 3, says: 'a locked validator switched to another value after prevotes of nil, its own among them', seen: ({ tendermint }) => tendermint.turns.some(({ nilSeen, lockedRound, seen, wasNil, isRestarted }) => !isRestarted && wasNil && nilSeen > lockedRound && seen < lockedRound) },
+    {
+      kind: 'test',
+      weight: 4,
+      says: 'while it is locked it prevotes nil, and prevotes of nil unlock it',
+      seen: ({ rows }) =>
+        rows({ test: 'keeps to what it has locked', name: 'then a new value' }).length > 0 &&
+        rows({ test: 'keeps to what it has locked' }).length === 1,
+    },
+    {
+      kind: 'trace',
+      weight: 3,
+      says: 'a locked validator switched to another value after prevotes of nil, its own among them',
+      seen: ({ tendermint }) =>
+        tendermint.turns.some(
+          ({ nilSeen, lockedRound, seen, wasNil, isRestarted }) =>
+            !isRestarted && wasNil && nilSeen > lockedRound && seen < lockedRound,
+        ),
+    },
   ],
 };

@@ -3,7 +3,8 @@ import type { Mistake } from '#mistake';
 export const mistake: Mistake = {
   id: 'L20-OLD-POLKA',
   title: 'a validator gives up its lock for a quorum that is older than the lock',
-  symptom: 'A validator has been locked since round 1, and sees prevotes of more than two thirds for another value in round 0. They are genuine, and it follows them, though round 1 may have decided its own value.',
+  symptom:
+    'A validator has been locked since round 1, and sees prevotes of more than two thirds for another value in round 0. They are genuine, and it follows them, though round 1 may have decided its own value.',
   why: 'The code checks that the prevotes exist, and that seems to be enough. But prevotes from before the lock say nothing about the round of the lock.',
   fix: 'Compare the rounds: prevote a value other than the locked one only if lockedRound ≤ validRound.',
   hints: [
@@ -13,7 +14,28 @@ export const mistake: Mistake = {
   ],
   source: 'Buchman, Kwon & Milosevic 2018, Algorithm 1, line 29',
   signs: [
-    { kind: 'test', weight: 4, says: 'it gives up its lock for prevotes of an earlier round', seen: ({ rows }) => rows({ test: 'keeps to what it has locked', name: 'valid in round 0, and locked since round 1', got: /^it prevotes B/ }).length > 0 && rows({ test: 'keeps to what it has locked', name: /^said to be valid in round [01]|^a new value/, got: /^it prevotes B/ }).length === 0 },
-    { kind: 'trace', weight: 2, says: 'a locked validator switched to a value whose prevotes are older than its lock', seen: ({ tendermint }) => tendermint.turns.some(({ seen, lockedRound, isRestarted }) => !isRestarted && seen >= 0 && seen < lockedRound) },
+    {
+      kind: 'test',
+      weight: 4,
+      says: 'it gives up its lock for prevotes of an earlier round',
+      seen: ({ rows }) =>
+        rows({
+          test: 'keeps to what it has locked',
+          name: 'valid in round 0, and locked since round 1',
+          got: /^it prevotes B/,
+        }).length > 0 &&
+        rows({
+          test: 'keeps to what it has locked',
+          name: /^said to be valid in round [01]|^a new value/,
+          got: /^it prevotes B/,
+        }).length === 0,
+    },
+    {
+      kind: 'trace',
+      weight: 2,
+      says: 'a locked validator switched to a value whose prevotes are older than its lock',
+      seen: ({ tendermint }) =>
+        tendermint.turns.some(({ seen, lockedRound, isRestarted }) => !isRestarted && seen >= 0 && seen < lockedRound),
+    },
   ],
 };

@@ -5,12 +5,15 @@ const leavesOut = ({ rows }: Evidence): boolean =>
   [
     { test: 'locks and precommits what more than two thirds have prevoted', got: /^it sends no precommit/ },
     { test: 'decides what more than two thirds have precommitted in one round', got: /^it decides nothing/ },
-  ].some((missed) => rows(missed).length > 0 && rows(missed).length === rows({ ...missed, name: /nil as well$/ }).length);
+  ].some(
+    (missed) => rows(missed).length > 0 && rows(missed).length === rows({ ...missed, name: /nil as well$/ }).length,
+  );
 
 export const mistake: Mistake = {
   id: 'L20-ONE-VOTE',
   title: 'of two votes of one validator, only one is kept',
-  symptom: 'A liar tells some validators that it precommits a value, and others that it doesn’t. The first group decides and moves on. The others get its second vote later, ignore it, and never decide.',
+  symptom:
+    'A liar tells some validators that it precommits a value, and others that it doesn’t. The first group decides and moves on. The others get its second vote later, ignore it, and never decide.',
   why: 'A correct validator votes once a round, so it seems enough to store one vote for each validator. But a faulty one may vote twice. If others have decided or locked a value by one of its votes, that vote must count here as well.',
   fix: 'Keep both votes. Each counts for its own id; where any vote will do, the validator counts once.',
   hints: [
@@ -19,5 +22,12 @@ export const mistake: Mistake = {
     'Store votes by round, kind and id, with a set of validators for each, instead of one vote for each validator.',
   ],
   source: 'Buchman, Kwon & Milosevic 2018, §2.1, Algorithm 1, line 49',
-  signs: [{ kind: 'test', weight: 4, says: 'a vote doesn’t count because its validator has voted for something else before', seen: leavesOut }],
+  signs: [
+    {
+      kind: 'test',
+      weight: 4,
+      says: 'a vote doesn’t count because its validator has voted for something else before',
+      seen: leavesOut,
+    },
+  ],
 };

@@ -1,13 +1,22 @@
 import type { Evidence, Mistake } from '#mistake';
 
 const pools = ({ rows }: Evidence): boolean =>
-  rows({ test: 'decides what more than two thirds have precommitted in one round', name: /^one precommit in each|in round 0, and two in round 1/, got: /^it decides/ }).length > 0 ||
-  rows({ test: 'locks and precommits what more than two thirds have prevoted', name: 'prevotes of round 0 and of round 1', got: /^it precommits/ }).length > 0;
+  rows({
+    test: 'decides what more than two thirds have precommitted in one round',
+    name: /^one precommit in each|in round 0, and two in round 1/,
+    got: /^it decides/,
+  }).length > 0 ||
+  rows({
+    test: 'locks and precommits what more than two thirds have prevoted',
+    name: 'prevotes of round 0 and of round 1',
+    got: /^it precommits/,
+  }).length > 0;
 
 export const mistake: Mistake = {
   id: 'L20-POOL-ROUNDS',
   title: 'votes of different rounds are added up',
-  symptom: 'One precommit in round 0, one in round 1 and one in round 2 decide a value, though in no round had more than two thirds precommitted it. Another value may be decided as well.',
+  symptom:
+    'One precommit in round 0, one in round 1 and one in round 2 decide a value, though in no round had more than two thirds precommitted it. Another value may be decided as well.',
   why: 'It’s the same value, the same height and three validators: that looks like a quorum. But each of them precommitted in its own round, and none of these rounds had a quorum.',
   fix: 'Store votes by round, and count only within one round.',
   hints: [
@@ -18,6 +27,12 @@ export const mistake: Mistake = {
   source: 'Buchman, Kwon & Milosevic 2018, Algorithm 1, line 49',
   signs: [
     { kind: 'test', weight: 4, says: 'votes of different rounds make a quorum', seen: pools },
-    { kind: 'trace', weight: 3, says: 'a validator decided with a quorum only if precommits of several rounds count together', seen: ({ tendermint }) => tendermint.decisions.some(({ inOne, inAll, total }) => 3 * inOne <= 2 * total && 3 * inAll > 2 * total) },
+    {
+      kind: 'trace',
+      weight: 3,
+      says: 'a validator decided with a quorum only if precommits of several rounds count together',
+      seen: ({ tendermint }) =>
+        tendermint.decisions.some(({ inOne, inAll, total }) => 3 * inOne <= 2 * total && 3 * inAll > 2 * total),
+    },
   ],
 };

@@ -3,7 +3,8 @@ import type { Mistake } from '#mistake';
 export const mistake: Mistake = {
   id: 'L20-TRUST-VR',
   title: 'a validator believes the valid round that the proposer claims',
-  symptom: 'A faulty proposer writes a validRound into its proposal. A locked validator gives up its lock and prevotes, and a second value is decided.',
+  symptom:
+    'A faulty proposer writes a validRound into its proposal. A locked validator gives up its lock and prevotes, and a second value is decided.',
   why: 'A correct proposer’s validRound is always right. But it is only a claim. The proof is the prevotes of that round.',
   fix: 'Vote on a proposal with validRound vr only when you have received prevotes of more than two thirds for its value in round vr, and vr < round. Until then, wait.',
   hints: [
@@ -13,7 +14,23 @@ export const mistake: Mistake = {
   ],
   source: 'Buchman, Kwon & Milosevic 2018, Algorithm 1, line 28',
   signs: [
-    { kind: 'test', weight: 4, says: 'it gives up its lock because of a proposer’s claim', seen: ({ rows }) => rows({ test: 'keeps to what it has locked', name: /^said to be valid/, got: /^it prevotes B/ }).length > 0 && rows({ test: 'keeps to what it has locked', name: 'a new value in the next round' }).length === 0 },
-    { kind: 'trace', weight: 2, says: 'a locked validator switched to a proposal that claims a valid round, without prevotes to prove it', seen: ({ tendermint }) => tendermint.turns.some(({ claimed, seen, lockedRound, isRestarted }) => !isRestarted && claimed >= 0 && seen < 0 && claimed >= lockedRound) },
+    {
+      kind: 'test',
+      weight: 4,
+      says: 'it gives up its lock because of a proposer’s claim',
+      seen: ({ rows }) =>
+        rows({ test: 'keeps to what it has locked', name: /^said to be valid/, got: /^it prevotes B/ }).length > 0 &&
+        rows({ test: 'keeps to what it has locked', name: 'a new value in the next round' }).length === 0,
+    },
+    {
+      kind: 'trace',
+      weight: 2,
+      says: 'a locked validator switched to a proposal that claims a valid round, without prevotes to prove it',
+      seen: ({ tendermint }) =>
+        tendermint.turns.some(
+          ({ claimed, seen, lockedRound, isRestarted }) =>
+            !isRestarted && claimed >= 0 && seen < 0 && claimed >= lockedRound,
+        ),
+    },
   ],
 };

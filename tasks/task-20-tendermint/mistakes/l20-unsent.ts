@@ -3,7 +3,8 @@ import type { Mistake } from '#mistake';
 export const mistake: Mistake = {
   id: 'L20-UNSENT',
   title: 'a validator doesn’t send its signed votes again after a restart, or no longer counts them itself',
-  symptom: 'A validator prevotes while it is cut off, crashes, and comes back. It rightly doesn’t vote a second time. But nobody has received its vote, and if one more validator is silent, all wait for ever.',
+  symptom:
+    'A validator prevotes while it is cut off, crashes, and comes back. It rightly doesn’t vote a second time. But nobody has received its vote, and if one more validator is silent, all wait for ever.',
   why: 'The signed vote is on disk so that the validator signs no second one. It is easy to overlook that the others need it too, and may never have received it: in most runs they have.',
   fix: 'In onStart, take every message that state.signed holds for this height, store it like a received one, and broadcast it as it is.',
   hints: [
@@ -17,7 +18,10 @@ export const mistake: Mistake = {
       kind: 'test',
       weight: 4,
       says: 'only what was signed before a restart gets lost; everything else works',
-      seen: ({ failed, rows, tendermint }) => failed('says again after a restart what may never have left') && rows().length === 0 && tendermint.contradictions.length === 0,
+      seen: ({ failed, rows, tendermint }) =>
+        failed('says again after a restart what may never have left') &&
+        rows().length === 0 &&
+        tendermint.contradictions.length === 0,
     },
   ],
 };

@@ -3,13 +3,17 @@ import type { Evidence, Mistake } from '#mistake';
 /** What it proposes is right where the valid value is the locked one, and wrong where it isn't. */
 const proposesAnother = ({ rows }: Evidence): boolean => {
   const wrong = rows({ test: 'proposes in its turn', got: /^it proposes/ });
-  return wrong.some(({ name }) => name.includes('before it saw that A was valid')) && wrong.every(({ name }) => name.includes('before it saw that'));
+  return (
+    wrong.some(({ name }) => name.includes('before it saw that A was valid')) &&
+    wrong.every(({ name }) => name.includes('before it saw that'))
+  );
 };
 
 export const mistake: Mistake = {
   id: 'L20-VALID-LOCKED',
   title: 'only the locked value is taken for the valid value',
-  symptom: 'More than two thirds have prevoted A, but this validator hears of it too late: it has precommitted nil. In the next round it proposes something new. Those who have locked A prevote nil, and another round is lost.',
+  symptom:
+    'More than two thirds have prevoted A, but this validator hears of it too late: it has precommitted nil. In the next round it proposes something new. Those who have locked A prevote nil, and another round is lost.',
   why: 'Usually the two are the same, and older versions of the protocol had only one. But the lock says what this validator may vote for, and the valid value says what others will accept.',
   fix: 'Set validValue and validRound whenever more than two thirds have prevoted a proposal of this round, also in step precommit. Propose that value.',
   hints: [
@@ -18,5 +22,7 @@ export const mistake: Mistake = {
     'Make only the lock and the precommit depend on step prevote. Propose validValue with validRound, not lockedValue.',
   ],
   source: 'Buchman, Kwon & Milosevic 2018, Algorithm 1, lines 16, 36 to 43',
-  signs: [{ kind: 'test', weight: 4, says: 'it proposes the valid value only if it has locked it', seen: proposesAnother }],
+  signs: [
+    { kind: 'test', weight: 4, says: 'it proposes the valid value only if it has locked it', seen: proposesAnother },
+  ],
 };

@@ -11,7 +11,9 @@ const PACKED_AS = { _gitignore: '.gitignore' };
 /** Writes a workbook into a new folder and installs its packages. Answers with the exit code. */
 function create(folder, isInstalled) {
   if (existsSync(folder) && readdirSync(folder).some((name) => name !== '.git')) {
-    process.stderr.write(`${folder} has something in it already, and nothing was written. Name a new folder:\n  npm create the-consensus another-folder\n`);
+    process.stderr.write(
+      `${folder} has something in it already, and nothing was written. Name a new folder:\n  npm create the-consensus another-folder\n`,
+    );
     return 2;
   }
   cpSync(fileURLToPath(new URL('./template', import.meta.url)), folder, { recursive: true });
@@ -19,7 +21,9 @@ function create(folder, isInstalled) {
   const { install, grade } = commandsOf(process.env['npm_config_user_agent'] ?? '');
   const isReady = isInstalled && installs(install, folder);
   const steps = [`cd ${/\s/.test(folder) ? `"${folder}"` : folder}`, ...(isReady ? [] : [install]), `${grade} task-01`];
-  process.stdout.write(`\nYour workbook is in ${folder}. Begin with:\n\n${steps.map((step) => `  ${step}\n`).join('')}\n`);
+  process.stdout.write(
+    `\nYour workbook is in ${folder}. Begin with:\n\n${steps.map((step) => `  ${step}\n`).join('')}\n`,
+  );
   return 0;
 }
 
@@ -36,5 +40,8 @@ function installs(command, folder) {
   return spawnSync(process.execPath, [join('grader', 'bin', 'grade.js'), '--version'], { cwd: folder }).status === 0;
 }
 
-const { values, positionals } = parseArgs({ allowPositionals: true, options: { 'no-install': { type: 'boolean', default: false } } });
+const { values, positionals } = parseArgs({
+  allowPositionals: true,
+  options: { 'no-install': { type: 'boolean', default: false } },
+});
 process.exitCode = create(positionals[0] ?? 'the-consensus', !values['no-install']);

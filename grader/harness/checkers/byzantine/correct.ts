@@ -25,6 +25,7 @@ export function ofCorrect<Inner>(checker: Checker<Inner>): Checker<Memory<Inner>
 }
 
 function withoutThese(begin: Extract<TraceEvent, { kind: 'begin' }>, faulty: readonly NodeId[]): TraceEvent {
-  const rest = <T>(by: Readonly<Record<NodeId, T>>): Readonly<Record<NodeId, T>> => Object.fromEntries(Object.entries(by).filter(([id]) => !faulty.includes(id)));
+  const rest = <T>(by: Readonly<Record<NodeId, T>>): Readonly<Record<NodeId, T>> =>
+    Object.fromEntries(Object.entries(by).filter(([id]) => !faulty.includes(id)));
   return { ...begin, states: rest(begin.states), disks: rest(begin.disks) };
 }

@@ -16,9 +16,11 @@ export const unforged: Checker<Memory> = {
   ofEffects: true,
   start: {},
   step(memory, event) {
-    if (event.kind === 'leave' && event.departure.kind === 'send') return saying(memory, event.node, event.departure.message);
+    if (event.kind === 'leave' && event.departure.kind === 'send')
+      return saying(memory, event.node, event.departure.message);
     // What was injected has never left anybody.
-    if (event.kind === 'step' && event.event.kind === 'message') return saying(memory, event.event.from, event.event.message);
+    if (event.kind === 'step' && event.event.kind === 'message')
+      return saying(memory, event.event.from, event.event.message);
     return memory;
   },
 };
@@ -28,7 +30,12 @@ function saying(memory: Memory, node: NodeId, message: unknown): Memory | Broken
   for (const { signer, signature } of signedWithin(message)) {
     if (known[signature] === signer) continue;
     if (signer !== node) {
-      return new Broken({ summary: `${node} says something in the name of ${signer}, who has never signed it`, got: `a signature of ${signer} that it hasn't given away`, expected: `${node}'s own signatures, and copies of others'`, nodes: [node] });
+      return new Broken({
+        summary: `${node} says something in the name of ${signer}, who has never signed it`,
+        got: `a signature of ${signer} that it hasn't given away`,
+        expected: `${node}'s own signatures, and copies of others'`,
+        nodes: [node],
+      });
     }
     known = { ...known, [signature]: signer };
   }

@@ -5,7 +5,8 @@ import type { ResultSets } from './result-sets.ts';
 function weightOf({ statuses, spare }: Configuration, sets: ResultSets): number {
   let weight = 0;
   for (const count of spare) weight += count;
-  for (const status of statuses) weight += Number((status & DONE) === 0) + Number((status & COVERED) !== 0) + sets.items(setOf(status)).length;
+  for (const status of statuses)
+    weight += Number((status & DONE) === 0) + Number((status & COVERED) !== 0) + sets.items(setOf(status)).length;
   return weight;
 }
 
@@ -32,7 +33,10 @@ export class Antichain {
     const weight = weightOf(added, this.#sets);
     for (const [other, list] of byWeight) {
       if (other >= weight || !list.some((one) => dominates(added, one, this.#sets))) continue;
-      byWeight.set(other, list.filter((one) => !dominates(added, one, this.#sets) || !this.#all.delete(one)));
+      byWeight.set(
+        other,
+        list.filter((one) => !dominates(added, one, this.#sets) || !this.#all.delete(one)),
+      );
     }
     const list = byWeight.get(weight);
     if (list) list.push(added);
@@ -46,7 +50,8 @@ export class Antichain {
     const byWeight = this.#byState.get(one.state);
     if (!byWeight) return false;
     const weight = weightOf(one, this.#sets);
-    for (const [other, list] of byWeight) if (other >= weight && list.some((two) => dominates(two, one, this.#sets))) return true;
+    for (const [other, list] of byWeight)
+      if (other >= weight && list.some((two) => dominates(two, one, this.#sets))) return true;
     return false;
   }
 

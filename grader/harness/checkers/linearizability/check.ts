@@ -34,25 +34,39 @@ const NARROW = 100;
  * its laws. Where there are too many configurations, some are left out: if any is left in the end, the
  * history is linearizable all the same; if none is, that is no verdict.
  */
-export function checkLinearizable(operations: readonly Operation[], specification: Specification, options: CheckOptions = {}): Verdict {
+export function checkLinearizable(
+  operations: readonly Operation[],
+  specification: Specification,
+  options: CheckOptions = {},
+): Verdict {
   let undecided: Verdict | undefined;
   let first: Extract<Verdict, { verdict: 'violated' }> | undefined;
   const effects = new Effects(specification);
   for (const [key, history] of byKey(operations, specification)) {
     const verdict = checkKey(key, history, effects, options);
     if (verdict.verdict === 'undecided') undecided ??= verdict;
-    if (verdict.verdict === 'violated' && (!first || returnOf(verdict.operation) < returnOf(first.operation))) first = verdict;
+    if (verdict.verdict === 'violated' && (!first || returnOf(verdict.operation) < returnOf(first.operation)))
+      first = verdict;
   }
   return first ?? undecided ?? { verdict: 'linearizable' };
 }
 
 /** Whether that verdict is `violated`. To say where, and what was possible there, takes two more searches. */
-export function isViolated(operations: readonly Operation[], specification: Specification, { configurationsMax = CONFIGURATIONS_MAX }: CheckOptions = {}): boolean {
+export function isViolated(
+  operations: readonly Operation[],
+  specification: Specification,
+  { configurationsMax = CONFIGURATIONS_MAX }: CheckOptions = {},
+): boolean {
   const effects = new Effects(specification);
-  return [...byKey(operations, specification).values()].some((history) => isRefuted(history, effects, configurationsMax));
+  return [...byKey(operations, specification).values()].some((history) =>
+    isRefuted(history, effects, configurationsMax),
+  );
 }
 
-export function byKey(operations: readonly Operation[], { keyOf }: Specification): ReadonlyMap<string, readonly Operation[]> {
+export function byKey(
+  operations: readonly Operation[],
+  { keyOf }: Specification,
+): ReadonlyMap<string, readonly Operation[]> {
   const keys = new Map<string, Operation[]>();
   for (const operation of operations) {
     const key = keyOf?.(operation.call) ?? '';
@@ -76,11 +90,17 @@ export interface Moment {
 /** Invocations and returns in real-time order; of those at one moment the invocations first, so that they overlap. */
 export function momentsOf(operations: readonly Operation[]): readonly Moment[] {
   const moments = operations.map((operation): Moment => ({ at: operation.invokedAt, isReturn: false, operation }));
-  for (const operation of operations) if (operation.returnedAt !== undefined) moments.push({ at: operation.returnedAt, isReturn: true, operation });
+  for (const operation of operations)
+    if (operation.returnedAt !== undefined) moments.push({ at: operation.returnedAt, isReturn: true, operation });
   return moments.sort((a, b) => a.at - b.at || Number(a.isReturn) - Number(b.isReturn));
 }
 
-function checkKey(key: string, history: readonly Operation[], effects: Effects, { configurationsMax = CONFIGURATIONS_MAX }: CheckOptions): Verdict {
+function checkKey(
+  key: string,
+  history: readonly Operation[],
+  effects: Effects,
+  { configurationsMax = CONFIGURATIONS_MAX }: CheckOptions,
+): Verdict {
   const { frontier, failing } = search(history, effects, configurationsMax);
   if (!failing) return { verdict: 'linearizable' };
   if (frontier.isCut) return { verdict: 'undecided', key };
@@ -111,7 +131,8 @@ function relevantOf(history: readonly Operation[], effects: Effects): readonly O
   for (const operation of history) {
     const kind = effects.kindOfOperation(operation);
     const { returnedAt = Infinity } = operation;
-    if (!kind.isBlind && !(kind.isRead && returnedAt === Infinity)) lastWitnesses.set(kind, Math.max(returnedAt, lastWitnesses.get(kind) ?? 0));
+    if (!kind.isBlind && !(kind.isRead && returnedAt === Infinity))
+      lastWitnesses.set(kind, Math.max(returnedAt, lastWitnesses.get(kind) ?? 0));
   }
   const lastUses = new Map<number, number>();
   return history.filter((operation) => {
@@ -120,7 +141,10 @@ function relevantOf(history: readonly Operation[], effects: Effects): readonly O
     const state = effects.blindState(kind);
     let last = lastUses.get(state);
     if (last === undefined) {
-      last = Math.max(-Infinity, ...[...lastWitnesses].filter(([witness]) => effects.next(witness, state) >= 0).map(([, at]) => at));
+      last = Math.max(
+        -Infinity,
+        ...[...lastWitnesses].filter(([witness]) => effects.next(witness, state) >= 0).map(([, at]) => at),
+      );
       lastUses.set(state, last);
     }
     return last >= operation.invokedAt;
@@ -131,18 +155,32 @@ function relevantOf(history: readonly Operation[], effects: Effects): readonly O
  * The search knows results before they are returned, and so it finds out too early. The first wrong return is
  * the first until which nothing explains what had been returned by then.
  */
-function firstWrong(moments: readonly Moment[], found: Operation, effects: Effects, configurationsMax: number): Operation {
+function firstWrong(
+  moments: readonly Moment[],
+  found: Operation,
+  effects: Effects,
+  configurationsMax: number,
+): Operation {
   const returns = moments.filter(({ isReturn }) => isReturn).map(({ operation }) => operation);
   const suspects = returns.slice(Math.max(0, returns.indexOf(found)));
-  const isWrong = (operation: Operation): boolean => isRefuted(historyUntil(moments, operation), effects, configurationsMax);
+  const isWrong = (operation: Operation): boolean =>
+    isRefuted(historyUntil(moments, operation), effects, configurationsMax);
   return suspects.find(isWrong) ?? (suspects.at(-1) as Operation);
 }
 
 /** What had happened by the return of this operation: of what was open then, nobody knows how it ends. */
 export function historyUntil(moments: readonly Moment[], last: Operation): readonly Operation[] {
   const end = moments.findIndex(({ isReturn, operation }) => isReturn && operation === last);
-  const returned = new Set(moments.slice(0, end + 1).filter(({ isReturn }) => isReturn).map(({ operation }) => operation));
-  const begun = moments.slice(0, end).filter(({ isReturn }) => !isReturn).map(({ operation }) => operation);
+  const returned = new Set(
+    moments
+      .slice(0, end + 1)
+      .filter(({ isReturn }) => isReturn)
+      .map(({ operation }) => operation),
+  );
+  const begun = moments
+    .slice(0, end)
+    .filter(({ isReturn }) => !isReturn)
+    .map(({ operation }) => operation);
   return begun.map((operation) => (returned.has(operation) ? operation : indefinite(operation)));
 }
 
@@ -176,7 +214,12 @@ function follow(moments: readonly Moment[], effects: Effects, configurationsMax:
 }
 
 /** What an operation could have returned, at the moment at which it did and given everything up to then. */
-function possibleResults(history: readonly Operation[], failing: Operation, effects: Effects, configurationsMax: number): readonly Plain[] {
+function possibleResults(
+  history: readonly Operation[],
+  failing: Operation,
+  effects: Effects,
+  configurationsMax: number,
+): readonly Plain[] {
   const { frontier, slots } = follow(momentsOf(history), effects, configurationsMax, failing);
   return resultsOf(frontier, slots.get(failing) as number, effects);
 }
@@ -186,9 +229,11 @@ export function resultsOf(frontier: Frontier, slot: number, effects: Effects): r
   const kind = frontier.slots[slot]?.kind;
   if (!kind) return [];
   const candidates = new Set(effects.states.map((_, state) => effects.resultIn(kind, state)));
-  return [...candidates].map((id) => effects.result(id)).filter((result) => {
-    const tried = frontier.copy();
-    tried.settle(slot, effects.kindOf(kind.call, { result }));
-    return tried.configurations.length > 0;
-  });
+  return [...candidates]
+    .map((id) => effects.result(id))
+    .filter((result) => {
+      const tried = frontier.copy();
+      tried.settle(slot, effects.kindOf(kind.call, { result }));
+      return tried.configurations.length > 0;
+    });
 }

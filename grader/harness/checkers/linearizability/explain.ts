@@ -51,7 +51,10 @@ const TRIED_MAX = 1000;
  * indefinite in the end are left out of the picture only. `failed` is no part of the history, since clients said that it had failed: it is told
  * where it would explain what came back.
  */
-export async function explainHistory(operations: readonly Operation[], failed: readonly FailedOperation[] = []): Promise<Explanation | undefined> {
+export async function explainHistory(
+  operations: readonly Operation[],
+  failed: readonly FailedOperation[] = [],
+): Promise<Explanation | undefined> {
   const verdict = checkLinearizable(operations, specification);
   if (verdict.verdict !== 'violated') return undefined;
   const { key, operation: wrong, possible } = verdict;
@@ -69,7 +72,10 @@ interface Tried {
 }
 
 /** The operations whose results contradict the wrong one's, whatever the others do. */
-async function contradicting(history: readonly Operation[], { operation: wrong, possible }: Violated): Promise<readonly Operation[]> {
+async function contradicting(
+  history: readonly Operation[],
+  { operation: wrong, possible }: Violated,
+): Promise<readonly Operation[]> {
   let tries = 0;
   const others = history.filter((one) => one !== wrong && one.returnedAt !== undefined);
   // What stands last is tried first: what made it so is best kept, and then what was latest.
@@ -95,7 +101,13 @@ export function weakened(history: readonly Operation[], kept: ReadonlySet<Operat
   });
 }
 
-function told(key: string, history: readonly Operation[], wrong: Operation, kept: readonly Operation[], possible: readonly Plain[]): Explanation {
+function told(
+  key: string,
+  history: readonly Operation[],
+  wrong: Operation,
+  kept: readonly Operation[],
+  possible: readonly Plain[],
+): Explanation {
   const shown = history.filter((one) => one === wrong || kept.includes(one));
   const got = resultText(wrong.result);
   const expected = alternatives(resultTexts(possible));
@@ -122,8 +134,12 @@ function claimOf(shown: number, others: number): string {
 function deniedBy(failed: readonly FailedOperation[], wrong: Operation): string {
   const { initial, apply, keyOf } = specification;
   const explains = ({ call }: FailedOperation): boolean =>
-    keyOf?.(call) === keyOf?.(wrong.call) && resultText(apply(apply(initial, call).state, wrong.call).result) === resultText(wrong.result);
-  return failed.filter(explains).map(({ client, call }) => ` ${client} had said that its ${callNoun(call)} failed.`).join('');
+    keyOf?.(call) === keyOf?.(wrong.call) &&
+    resultText(apply(apply(initial, call).state, wrong.call).result) === resultText(wrong.result);
+  return failed
+    .filter(explains)
+    .map(({ client, call }) => ` ${client} had said that its ${callNoun(call)} failed.`)
+    .join('');
 }
 
 /** Who made it so: said where only one result is possible, and one shown operation leads to it. */

@@ -14,7 +14,10 @@ const ok: Plain = { type: 'write_ok' };
 const holds = (value: Plain): Plain => ({ type: 'read_ok', value });
 
 /** The memory after a trace, or what broke, and at which event. */
-function fold(events: readonly TraceEvent[], options?: FoldOptions): { readonly memory: LinearizabilityMemory } | { readonly broken: Broken; readonly at: number } {
+function fold(
+  events: readonly TraceEvent[],
+  options?: FoldOptions,
+): { readonly memory: LinearizabilityMemory } | { readonly broken: Broken; readonly at: number } {
   const checker = linearizability(options);
   let memory = checker.start;
   for (const [at, event] of events.entries()) {
@@ -29,20 +32,42 @@ const memoryText = ({ events }: ClientTrace): string => canonicalText(fold(event
 
 describe('it breaks at the step', () => {
   test('at which a read returns what was overwritten before it began', () => {
-    const trace = new ClientTrace().did('C1', write(1), ok).did('C1', write(2), ok).invoke('C2', read).ok('C2', holds(1)).did('C3', read, holds(2));
+    const trace = new ClientTrace()
+      .did('C1', write(1), ok)
+      .did('C1', write(2), ok)
+      .invoke('C2', read)
+      .ok('C2', holds(1))
+      .did('C3', read, holds(2));
     expect(fold(trace.events)).toEqual({
       at: 5,
-      broken: new Broken({ summary: "C2's read of x returned 1; every order of what was under way makes it 2", got: '1', expected: '2', nodes: ['C2'] }),
+      broken: new Broken({
+        summary: "C2's read of x returned 1; every order of what was under way makes it 2",
+        got: '1',
+        expected: '2',
+        nodes: ['C2'],
+      }),
     });
   });
 
   test('at which a client says that what others saw has not happened', () => {
-    const trace = new ClientTrace().invoke('C1', write(1)).did('C2', read, holds(1)).answer('C1', { type: 'fail', code: 11 });
-    expect(fold(trace.events)).toMatchObject({ at: 3, broken: { summary: "C1 says that its write of 1 to x has not taken effect; but what others saw can't be explained without it" } });
+    const trace = new ClientTrace()
+      .invoke('C1', write(1))
+      .did('C2', read, holds(1))
+      .answer('C1', { type: 'fail', code: 11 });
+    expect(fold(trace.events)).toMatchObject({
+      at: 3,
+      broken: {
+        summary:
+          "C1 says that its write of 1 to x has not taken effect; but what others saw can't be explained without it",
+      },
+    });
   });
 
   test('at which a failed write is seen', () => {
-    const trace = new ClientTrace().invoke('C1', write(1)).answer('C1', { type: 'fail', code: 11 }).did('C2', read, holds(1));
+    const trace = new ClientTrace()
+      .invoke('C1', write(1))
+      .answer('C1', { type: 'fail', code: 11 })
+      .did('C2', read, holds(1));
     expect(fold(trace.events)).toMatchObject({ at: 3, broken: { expected: 'error 20 (no value)' } });
   });
 
@@ -63,20 +88,43 @@ describe('it says nothing where', () => {
   });
 
   test('a read has seen a write that was covered before it became indefinite', () => {
-    const trace = new ClientTrace().invoke('C1', write(1)).invoke('C2', read).did('C3', write(2), ok).answer('C1', { type: 'info' }).ok('C2', holds(1)).did('C3', read, holds(2));
+    const trace = new ClientTrace()
+      .invoke('C1', write(1))
+      .invoke('C2', read)
+      .did('C3', write(2), ok)
+      .answer('C1', { type: 'info' })
+      .ok('C2', holds(1))
+      .did('C3', read, holds(2));
     expect(fold(trace.events)).toHaveProperty('memory');
   });
 
-  test.each<[string, unknown]>([['nothing', undefined], ['no outcome', { type: 'done' }], ['a text', 'ok']])('a client answers with %s: the operation is indefinite', (_, reply) => {
-    const trace = new ClientTrace().invoke('C1', write(1)).answer('C1', reply).did('C2', read, { type: 'error', code: 20 }).did('C2', read, holds(1));
+  test.each<[string, unknown]>([
+    ['nothing', undefined],
+    ['no outcome', { type: 'done' }],
+    ['a text', 'ok'],
+  ])('a client answers with %s: the operation is indefinite', (_, reply) => {
+    const trace = new ClientTrace()
+      .invoke('C1', write(1))
+      .answer('C1', reply)
+      .did('C2', read, { type: 'error', code: 20 })
+      .did('C2', read, holds(1));
     expect(fold(trace.events)).toHaveProperty('memory');
   });
 
   test('a client crashes, or begins anew without having ended', () => {
-    const trace = new ClientTrace().invoke('C1', write(1)).invoke('C1', write(2)).ok('C1', ok).did('C2', read, holds(2)).did('C2', read, holds(1));
+    const trace = new ClientTrace()
+      .invoke('C1', write(1))
+      .invoke('C1', write(2))
+      .ok('C1', ok)
+      .did('C2', read, holds(2))
+      .did('C2', read, holds(1));
     expect(fold(trace.events)).toHaveProperty('memory');
     const crash: TraceEvent = { kind: 'crash', at: 0, node: 'C1', unsent: 0, disk: {} };
-    const crashed = [...new ClientTrace().invoke('C1', write(1)).events, crash, ...new ClientTrace().did('C2', read, { type: 'error', code: 20 }).did('C2', read, holds(1)).events];
+    const crashed = [
+      ...new ClientTrace().invoke('C1', write(1)).events,
+      crash,
+      ...new ClientTrace().did('C2', read, { type: 'error', code: 20 }).did('C2', read, holds(1)).events,
+    ];
     expect(fold(crashed)).toHaveProperty('memory');
   });
 
@@ -98,7 +146,11 @@ describe('it says nothing where', () => {
 
 describe('the memory', () => {
   test('is the same for histories after which the same is possible', () => {
-    const long = new ClientTrace().did('C1', write(3), ok).did('C2', write(1), ok).did('C1', read, holds(1)).did('C3', write(1), ok);
+    const long = new ClientTrace()
+      .did('C1', write(3), ok)
+      .did('C2', write(1), ok)
+      .did('C1', read, holds(1))
+      .did('C3', write(1), ok);
     expect(memoryText(long)).toBe(memoryText(new ClientTrace().did('C1', write(1), ok)));
   });
 
@@ -109,24 +161,41 @@ describe('the memory', () => {
   });
 
   test('does not depend on whose indefinite operation it was', () => {
-    const lose = (first: string, second: string) => new ClientTrace().invoke(first, write(1)).answer(first, { type: 'info' }).invoke(second, write(2)).answer(second, { type: 'info' });
+    const lose = (first: string, second: string) =>
+      new ClientTrace()
+        .invoke(first, write(1))
+        .answer(first, { type: 'info' })
+        .invoke(second, write(2))
+        .answer(second, { type: 'info' });
     expect(memoryText(lose('C1', 'C2'))).toBe(memoryText(lose('C4', 'C3')));
   });
 
   test('is plain, and is not changed by going on from it', () => {
     const trace = new ClientTrace().did('C1', write(1), ok).invoke('C2', write(2)).invoke('C3', read);
     const checker = linearizability();
-    const memory = trace.events.reduce<LinearizabilityMemory>((before, event) => checker.step(before, event) as LinearizabilityMemory, checker.start);
+    const memory = trace.events.reduce<LinearizabilityMemory>(
+      (before, event) => checker.step(before, event) as LinearizabilityMemory,
+      checker.start,
+    );
     const text = canonicalText(memory);
-    for (const value of [1, 2, 9]) checker.step(memory, new ClientTrace().ok('C3', holds(value)).events[0] as TraceEvent);
+    for (const value of [1, 2, 9])
+      checker.step(memory, new ClientTrace().ok('C3', holds(value)).events[0] as TraceEvent);
     expect(canonicalText(memory)).toBe(text);
     expect(structuredClone(memory)).toEqual(memory);
     // Another checker, with tables of its own, goes on from it just the same.
-    expect(linearizability().step(structuredClone(memory), new ClientTrace().ok('C3', holds(9)).events[0] as TraceEvent)).toMatchObject({ got: '9', expected: '1 or 2' });
+    expect(
+      linearizability().step(structuredClone(memory), new ClientTrace().ok('C3', holds(9)).events[0] as TraceEvent),
+    ).toMatchObject({ got: '9', expected: '1 or 2' });
   });
 
   test('stays small while clients go on and dozens of operations stay indefinite', () => {
-    const history = historyOf(1, { specification: registerSpecification, clients: 6, operations: 600, call: registerCall({ keys: 3, values: 600, casPerTen: 2 }), indefinitePerTen: 1 });
+    const history = historyOf(1, {
+      specification: registerSpecification,
+      clients: 6,
+      operations: 600,
+      call: registerCall({ keys: 3, values: 600, casPerTen: 2 }),
+      indefinitePerTen: 1,
+    });
     const end = fold(traceOf(history));
     expect(history.filter(({ returnedAt }) => returnedAt === undefined).length).toBeGreaterThan(40);
     if (!('memory' in end)) throw new Error(end.broken.summary);

@@ -53,7 +53,10 @@ export interface FoldOptions {
  * Linearizability as a fold over a trace: it breaks at the very step at which an operation ends in a way
  * that no order of the operations up to then explains. Herlihy & Wing 1990, §2.
  */
-export function linearizability({ specification = registerSpecification, configurationsMax = CONFIGURATIONS_MAX }: FoldOptions = {}): Checker<LinearizabilityMemory> {
+export function linearizability({
+  specification = registerSpecification,
+  configurationsMax = CONFIGURATIONS_MAX,
+}: FoldOptions = {}): Checker<LinearizabilityMemory> {
   const store = new Store(specification, configurationsMax);
   return {
     id: 'LIN',
@@ -68,18 +71,26 @@ export function linearizability({ specification = registerSpecification, configu
       if (told.kind === 'invoke') {
         const key = specification.keyOf?.(told.call) ?? '';
         // Whoever begins anew without having ended will not be heard of again.
-        const free = client in memory.at ? changed(memory, client, store, (frontier, slot) => frontier.lose(slot)) : memory;
-        return { keys: { ...free.keys, [key]: store.invoked(free.keys[key], client, told.call) }, at: { ...free.at, [client]: key } };
+        const free =
+          client in memory.at ? changed(memory, client, store, (frontier, slot) => frontier.lose(slot)) : memory;
+        return {
+          keys: { ...free.keys, [key]: store.invoked(free.keys[key], client, told.call) },
+          at: { ...free.at, [client]: key },
+        };
       }
       if (!(client in memory.at)) return memory;
       let broken: Broken | undefined;
       const next = changed(memory, client, store, (frontier, slot) => {
         const before = frontier.copy();
-        if (told.kind === 'return') frontier.settle(slot, store.effects.kindOf(callAt(frontier, slot), { result: told.result }));
+        if (told.kind === 'return')
+          frontier.settle(slot, store.effects.kindOf(callAt(frontier, slot), { result: told.result }));
         else if (told.kind === 'fail') frontier.fail(slot);
         else frontier.lose(slot);
         if (frontier.configurations.length > 0 || frontier.isCut) return;
-        broken = told.kind === 'return' ? wrongResult(client, before, slot, told.result, store.effects) : wronglyFailed(client, callAt(before, slot));
+        broken =
+          told.kind === 'return'
+            ? wrongResult(client, before, slot, told.result, store.effects)
+            : wronglyFailed(client, callAt(before, slot));
       });
       return broken ?? next;
     },
@@ -87,7 +98,12 @@ export function linearizability({ specification = registerSpecification, configu
 }
 
 /** The memory after the client's open operation has ended in some way. */
-function changed(memory: LinearizabilityMemory, client: NodeId, store: Store, end: (frontier: Frontier, slot: number) => void): LinearizabilityMemory {
+function changed(
+  memory: LinearizabilityMemory,
+  client: NodeId,
+  store: Store,
+  end: (frontier: Frontier, slot: number) => void,
+): LinearizabilityMemory {
   const { [client]: key = '', ...at } = memory.at;
   const kept = memory.keys[key];
   if (!kept) return { ...memory, at };
@@ -95,7 +111,18 @@ function changed(memory: LinearizabilityMemory, client: NodeId, store: Store, en
   const clients = Object.keys(kept.open).sort();
   const frontier = store.revived(kept, clients);
   end(frontier, clients.indexOf(client));
-  return { keys: { ...memory.keys, [key]: store.kept(frontier, clients.filter((one) => one !== client), open, clients) }, at };
+  return {
+    keys: {
+      ...memory.keys,
+      [key]: store.kept(
+        frontier,
+        clients.filter((one) => one !== client),
+        open,
+        clients,
+      ),
+    },
+    at,
+  };
 }
 
 function callAt(frontier: Frontier, slot: number): Plain {
@@ -154,9 +181,16 @@ class Store {
   }
 
   /** `places` are the clients by their slots. */
-  kept(frontier: Frontier, clients: readonly NodeId[], open: Readonly<Record<NodeId, Plain>>, places: readonly NodeId[]): KeyMemory {
+  kept(
+    frontier: Frontier,
+    clients: readonly NodeId[],
+    open: Readonly<Record<NodeId, Plain>>,
+    places: readonly NodeId[],
+  ): KeyMemory {
     const slots = clients.map((client) => places.indexOf(client));
-    const calls = frontier.spare.map((kind, place) => ({ call: kind.call, place, text: canonicalText(kind.call) })).sort(byText);
+    const calls = frontier.spare
+      .map((kind, place) => ({ call: kind.call, place, text: canonicalText(kind.call) }))
+      .sort(byText);
     const configurations = frontier.configurations.map((one: Configuration) => {
       const kept: KeptConfiguration = {
         state: this.effects.states[one.state],
@@ -174,7 +208,9 @@ class Store {
   }
 
   #keptStatus(status: number): KeptStatus {
-    const results = this.#sets.items(setOf(status)).map((id) => ({ result: this.effects.result(id), text: canonicalText(this.effects.result(id)) }));
+    const results = this.#sets
+      .items(setOf(status))
+      .map((id) => ({ result: this.effects.result(id), text: canonicalText(this.effects.result(id)) }));
     return [(status & DONE) !== 0, (status & COVERED) !== 0, ...results.sort(byText).map(({ result }) => result)];
   }
 

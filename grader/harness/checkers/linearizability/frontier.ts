@@ -1,5 +1,16 @@
 import { Antichain } from './antichain.ts';
-import { changed, cleared, COVERED, DONE, doneWith, replaced, setOf, spent, withSet, type Configuration } from './configuration.ts';
+import {
+  changed,
+  cleared,
+  COVERED,
+  DONE,
+  doneWith,
+  replaced,
+  setOf,
+  spent,
+  withSet,
+  type Configuration,
+} from './configuration.ts';
 import { ACCEPTED, INITIAL, type Effects, type Kind } from './effects.ts';
 import { ResultSets } from './result-sets.ts';
 
@@ -114,9 +125,14 @@ export class Frontier {
     const configurations: Configuration[] = [];
     for (const one of this.configurations) {
       const status = one.statuses[slot] as number;
-      const isAccepted = this.#sets.items(setOf(status)).some((result) => this.#effects.accepts(kind, this.#effects.result(result)));
+      const isAccepted = this.#sets
+        .items(setOf(status))
+        .some((result) => this.#effects.accepts(kind, this.#effects.result(result)));
       if ((status & DONE) !== 0 && !isAccepted) continue;
-      configurations.push({ ...one, statuses: replaced(one.statuses, slot, withSet(status, isAccepted ? accepted : 0)) });
+      configurations.push({
+        ...one,
+        statuses: replaced(one.statuses, slot, withSet(status, isAccepted ? accepted : 0)),
+      });
     }
     this.configurations = configurations;
     this.complete(slot);
@@ -162,7 +178,8 @@ export class Frontier {
       }
       const others = this.#candidates(base, slot);
       const firsts = isBarren ? [] : others.filter((who) => this.#kindOf(who).isBlind);
-      if (!isBarren || !kind.isBlind) for (const { next } of this.#toward(base, slot, firsts, true)) out.add(cleared(next, slot));
+      if (!isBarren || !kind.isBlind)
+        for (const { next } of this.#toward(base, slot, firsts, true)) out.add(cleared(next, slot));
       for (const who of others) {
         if (this.#kindOf(who).isBlind) continue;
         for (const { next, isSeen } of this.#toward(base, who, firsts, false)) {
@@ -189,7 +206,8 @@ export class Frontier {
     };
     if (isUseful(base.state)) step(base);
     if (kind.isBlind) return found;
-    for (const first of firsts) if (isUseful(this.#effects.blindState(this.#kindOf(first)))) step(this.#put(base, first));
+    for (const first of firsts)
+      if (isUseful(this.#effects.blindState(this.#kindOf(first)))) step(this.#put(base, first));
     return found;
   }
 
@@ -211,11 +229,17 @@ export class Frontier {
       if (place === slot || (status & unfit) !== fit) continue;
       const isLater = earlier.some((other) => {
         const first = statuses[other] as number;
-        return other !== slot && (first & unfit) === fit && (first & COVERED & ~status) === 0 && this.#sets.covers(setOf(status), setOf(first));
+        return (
+          other !== slot &&
+          (first & unfit) === fit &&
+          (first & COVERED & ~status) === 0 &&
+          this.#sets.covers(setOf(status), setOf(first))
+        );
       });
       if (!isLater) found.push(place);
     }
-    for (let k = 0; k < this.spare.length; k++) if ((spare[2 * k + Number(isCovered)] as number) > 0) found.push(SPARE + k);
+    for (let k = 0; k < this.spare.length; k++)
+      if ((spare[2 * k + Number(isCovered)] as number) > 0) found.push(SPARE + k);
     return found;
   }
 
@@ -228,7 +252,8 @@ export class Frontier {
       if (!slot || slot.kind.isRead || (slot.kind.isBlind && this.#effects.blindState(slot.kind) < 0)) continue;
       const { kind, returnsAt = NaN } = slot;
       const earlier: number[] = [];
-      for (let i = 0; i < slots.length; i++) if (slots[i]?.kind === kind && (slots[i]?.returnsAt ?? NaN) < returnsAt) earlier.push(i);
+      for (let i = 0; i < slots.length; i++)
+        if (slots[i]?.kind === kind && (slots[i]?.returnsAt ?? NaN) < returnsAt) earlier.push(i);
       this.#updates.push({ place, earlier });
     }
   }
@@ -252,7 +277,9 @@ export class Frontier {
       const status = statuses[i] as number;
       if (!slot || (status & DONE) !== 0) continue;
       const hasResult = slot.kind.isBlind && this.#effects.blindState(slot.kind) >= 0;
-      const set = hasResult ? this.#sets.plus(setOf(status), this.#effects.resultIn(slot.kind, INITIAL)) : setOf(status);
+      const set = hasResult
+        ? this.#sets.plus(setOf(status), this.#effects.resultIn(slot.kind, INITIAL))
+        : setOf(status);
       statuses[i] = withSet(status | COVERED, set);
     }
     return spare.map((count, i) => (i % 2 === 0 ? count : (spare[i - 1] as number)));
@@ -262,7 +289,8 @@ export class Frontier {
   #see(statuses: number[], state: number, isCovered = false): void {
     for (const [i, slot] of this.slots.entries()) {
       const status = statuses[i] as number;
-      if (slot && (status & DONE) === 0 && (!isCovered || (status & COVERED) !== 0)) statuses[i] = this.#seen(slot.kind, state, status);
+      if (slot && (status & DONE) === 0 && (!isCovered || (status & COVERED) !== 0))
+        statuses[i] = this.#seen(slot.kind, state, status);
     }
   }
 
@@ -276,7 +304,8 @@ export class Frontier {
     const { kind } = this.slots[slot] as Slot;
     const status = one.statuses[slot] as number;
     const statuses = replaced(one.statuses, slot, 0);
-    if (kind.isBlind && (status & DONE) === 0 && (status & COVERED) !== 0) this.#see(statuses, this.#effects.blindState(kind), true);
+    if (kind.isBlind && (status & DONE) === 0 && (status & COVERED) !== 0)
+      this.#see(statuses, this.#effects.blindState(kind), true);
     statuses[slot] = 0;
     return { ...one, statuses };
   }
@@ -309,7 +338,11 @@ export class Frontier {
   #close(slot: number, spareOf: (one: Configuration, status: number) => readonly number[]): void {
     const left = new Antichain(this.#sets);
     for (const one of this.configurations) {
-      left.add({ ...one, statuses: replaced(one.statuses, slot, 0), spare: spareOf(one, one.statuses[slot] as number) });
+      left.add({
+        ...one,
+        statuses: replaced(one.statuses, slot, 0),
+        spare: spareOf(one, one.statuses[slot] as number),
+      });
     }
     this.configurations = left.items();
     this.slots[slot] = undefined;

@@ -17,7 +17,8 @@ export type HistoryEvent =
 export function historyEvent(event: TraceEvent): HistoryEvent | undefined {
   if (!('node' in event) || !isClient(event.node)) return undefined;
   const client = event.node;
-  if (event.kind === 'step' && event.event.kind === 'client') return { kind: 'invoke', client, call: event.event.message as Plain };
+  if (event.kind === 'step' && event.event.kind === 'client')
+    return { kind: 'invoke', client, call: event.event.message as Plain };
   if (event.kind === 'crash') return { kind: 'lose', client };
   if (event.kind !== 'leave' || event.departure.kind !== 'answer') return undefined;
   const outcome = event.departure.reply as KvOutcome | null | undefined;
@@ -66,7 +67,8 @@ export function operationsIn(events: readonly TraceEvent[]): readonly TimedOpera
     open.delete(client);
     if (!operation) continue;
     if (kind === 'fail') operations[operation.id] = undefined;
-    if (kind === 'return') operations[operation.id] = { ...operation, returnedAt: at, result: told.result, returnedMs: event.at };
+    if (kind === 'return')
+      operations[operation.id] = { ...operation, returnedAt: at, result: told.result, returnedMs: event.at };
   }
   return operations.filter((operation) => operation !== undefined);
 }

@@ -52,7 +52,10 @@ const LISTED_MAX = 5;
 
 /** `1`, `1 or 2`, `1, 2 or 3`. */
 export function alternatives(texts: readonly string[]): string {
-  const shown = texts.length > LISTED_MAX ? [...texts.slice(0, LISTED_MAX - 1), `one of ${texts.length - LISTED_MAX + 1} others`] : texts;
+  const shown =
+    texts.length > LISTED_MAX
+      ? [...texts.slice(0, LISTED_MAX - 1), `one of ${texts.length - LISTED_MAX + 1} others`]
+      : texts;
   return shown.length < 2 ? shown.join('') : `${shown.slice(0, -1).join(', ')} or ${shown.at(-1) ?? ''}`;
 }
 

@@ -80,7 +80,11 @@ function applyOperation(state: Plain, operation: KvOperation): { readonly state:
 
 /** What a reply says of the store. Its words are free, and null stands for no value, as 20 does. */
 function observed(reply: Plain): unknown {
-  const { type, code, value } = (reply ?? {}) as { readonly type?: unknown; readonly code?: unknown; readonly value?: unknown };
+  const { type, code, value } = (reply ?? {}) as {
+    readonly type?: unknown;
+    readonly code?: unknown;
+    readonly value?: unknown;
+  };
   if (type === 'error') return { type, code };
   if (type !== 'read_ok') return { type };
   return value === null || value === undefined ? missing : { type, value };

@@ -23,9 +23,24 @@ export function deedsIn(events: readonly TraceEvent[]): readonly Deed[] {
   for (const event of events) {
     if (event.kind === 'step') {
       const { node, before, after } = event;
-      deeds.push({ node, event: tellCause(node, event.event), before, after, departures: [], ...(event.event.kind === 'durable' && { of: 'its end' as const }), ...('message' in event.event && { message: event.event.message }) });
+      deeds.push({
+        node,
+        event: tellCause(node, event.event),
+        before,
+        after,
+        departures: [],
+        ...(event.event.kind === 'durable' && { of: 'its end' as const }),
+        ...('message' in event.event && { message: event.event.message }),
+      });
     } else if (event.kind === 'written') {
-      deeds.push({ node: event.node, event: `${event.node} writes to its disk`, before: {}, after: event.disk, departures: [], of: 'write' });
+      deeds.push({
+        node: event.node,
+        event: `${event.node} writes to its disk`,
+        before: {},
+        after: event.disk,
+        departures: [],
+        of: 'write',
+      });
     } else if (event.kind === 'leave') {
       const last = deeds.at(-1);
       if (last?.node === event.node) last.departures.push(event.departure);
@@ -42,7 +57,11 @@ interface Leniency {
 }
 
 /** The first deed that was not the same, in what a protocol's contract has words for. */
-export function firstDifference(deeds: readonly Deed[], others: readonly Deed[], { inSubstance = false, exceptOmissions = false }: Leniency = {}): Difference | undefined {
+export function firstDifference(
+  deeds: readonly Deed[],
+  others: readonly Deed[],
+  { inSubstance = false, exceptOmissions = false }: Leniency = {},
+): Difference | undefined {
   const own = sentAtOnce(deeds, others);
   const beside = inSubstance ? sentAsLate(own, others) : others;
   for (const [i, deed] of own.entries()) {
@@ -56,14 +75,24 @@ export function firstDifference(deeds: readonly Deed[], others: readonly Deed[],
     const { node, event, function: called, of } = deed;
     const isForeign = hasForeignMessage(deed);
     const told = (isForeign ? undefined : comparable(deed, other, difference)) ?? { fields: [] };
-    return { event, ...(of && { of }), ...(node !== undefined && { node }), ...(called !== undefined && { function: called }), ...told, isIdle: isForeign || isIdle(deed, other, difference.fields) };
+    return {
+      event,
+      ...(of && { of }),
+      ...(node !== undefined && { node }),
+      ...(called !== undefined && { function: called }),
+      ...told,
+      isIdle: isForeign || isIdle(deed, other, difference.fields),
+    };
   }
   return undefined;
 }
 
 function hasForeignMessage({ before, message, departures }: Deed): boolean {
   const { isForeign } = loreOf(before);
-  return isForeign !== undefined && (isForeign(message) || departures.some((one) => one.kind === 'send' && isForeign(one.message)));
+  return (
+    isForeign !== undefined &&
+    (isForeign(message) || departures.some((one) => one.kind === 'send' && isForeign(one.message)))
+  );
 }
 
 /** As much of a difference as isn't left to the design. */
@@ -71,23 +100,38 @@ function comparable(deed: Deed, other: Deed, difference: Told): Told | undefined
   const { before, message, departures } = deed;
   if (message === undefined) return difference;
   const { isServedFreely, mayBeHandedOn } = loreOf(before);
-  if (mayBeHandedOn?.(message) && departures.some((one) => one.kind === 'send' && mayBeHandedOn(one.message))) return undefined;
+  if (mayBeHandedOn?.(message) && departures.some((one) => one.kind === 'send' && mayBeHandedOn(one.message)))
+    return undefined;
   return isServedFreely?.(message) ? differenceOf(answersOf(deed), answersOf(other)) : difference;
 }
 
 function answersOf(deed: Deed): Deed {
-  return { ...deed, after: deed.before, departures: deed.departures.filter(({ kind }) => kind === 'reply' || kind === 'answer') };
+  return {
+    ...deed,
+    after: deed.before,
+    departures: deed.departures.filter(({ kind }) => kind === 'reply' || kind === 'answer'),
+  };
 }
 
 /** Before a start there is no state that could have stayed. */
-function isIdle({ departures }: Deed, { before, after, result, departures: others }: Deed, fields: readonly string[]): boolean {
+function isIdle(
+  { departures }: Deed,
+  { before, after, result, departures: others }: Deed,
+  fields: readonly string[],
+): boolean {
   const done = departures.map(textOf);
-  return result === undefined && fields.every((field) => before[field] === undefined || isEqual(before[field], after[field])) && others.every((one) => done.includes(textOf(one)));
+  return (
+    result === undefined &&
+    fields.every((field) => before[field] === undefined || isEqual(before[field], after[field])) &&
+    others.every((one) => done.includes(textOf(one)))
+  );
 }
 
 /** Whether the reference did the same where two runs part first. It may have written at other times, and that is no other way. */
 export function isAsReference(deeds: readonly Deed[], others: readonly Deed[], reference: readonly Deed[]): boolean {
-  const at = deeds.findIndex((deed, i) => others[i]?.event !== deed.event || differenceOf(deed, others[i]) !== undefined);
+  const at = deeds.findIndex(
+    (deed, i) => others[i]?.event !== deed.event || differenceOf(deed, others[i]) !== undefined,
+  );
   const [way, right] = [stepsOf(deeds.slice(0, at + 1)), stepsOf(reference)];
   const [deed, same] = [way.at(-1), right[way.length - 1]];
   if (!deed || !same || deeds[at] !== deed) return false;
@@ -101,21 +145,28 @@ function stepsOf(deeds: readonly Deed[]): readonly Deed[] {
 type Told = Required<Pick<Difference, 'did' | 'should' | 'fields'>>;
 
 function differenceOf(deed: Deed, other: Deed, inSubstance = false): Told | undefined {
-  if (deed.threw !== undefined) return other.threw === undefined ? { did: deed.threw, should: returns(other), fields: [] } : undefined;
+  if (deed.threw !== undefined)
+    return other.threw === undefined ? { did: deed.threw, should: returns(other), fields: [] } : undefined;
   if (other.threw !== undefined) return { did: returns(deed), should: other.threw, fields: [] };
   if (isInOtherShapes(deed, other)) return undefined;
   const pairs = [...resultsOf(deed, other), ...fieldsOf(deed, other), ...departuresOf(deed, other, inSubstance)];
   // Long values may be cut short before they part, and then they read alike.
   const apart = pairs.filter(({ did, should }) => did !== should);
-  const told = (of: 'did' | 'should'): string => [...new Set((apart.length > 0 ? apart : pairs).map((pair) => pair[of]))].join('; ');
-  return pairs.length === 0 ? undefined : { did: told('did'), should: told('should'), fields: [...new Set(pairs.flatMap(({ fields }) => fields))] };
+  const told = (of: 'did' | 'should'): string =>
+    [...new Set((apart.length > 0 ? apart : pairs).map((pair) => pair[of]))].join('; ');
+  return pairs.length === 0
+    ? undefined
+    : { did: told('did'), should: told('should'), fields: [...new Set(pairs.flatMap(({ fields }) => fields))] };
 }
 
 /** Where two programs write ballots in two ways, none of the one says what the other's should be. */
 function isInOtherShapes({ before, after }: Deed, { after: right }: Deed): boolean {
   const { value: wordsOf } = loreOf({ ...before, ...after });
-  const isOther = (is: unknown, should: unknown): boolean => (is ?? null) !== null && (should ?? null) !== null && typeof is !== typeof should;
-  return Object.keys(after).some((field) => isOther(after[field], right[field]) && wordsOf?.(field, after[field]) !== undefined);
+  const isOther = (is: unknown, should: unknown): boolean =>
+    (is ?? null) !== null && (should ?? null) !== null && typeof is !== typeof should;
+  return Object.keys(after).some(
+    (field) => isOther(after[field], right[field]) && wordsOf?.(field, after[field]) !== undefined,
+  );
 }
 
 function resultsOf(deed: Deed, other: Deed): readonly Told[] {
@@ -128,16 +179,24 @@ function resultsOf(deed: Deed, other: Deed): readonly Told[] {
 }
 
 /** The one place in which two values differ, such as `says[0].to`; empty where there are several, or all is different. What is told of both may be cut short before they part: then it is the first. */
-function placeOf(is: unknown, should: unknown, path = ''): { readonly path: string; readonly is: unknown; readonly should: unknown } {
+function placeOf(
+  is: unknown,
+  should: unknown,
+  path = '',
+): { readonly path: string; readonly is: unknown; readonly should: unknown } {
   const isList = Array.isArray(is);
   if (isList === Array.isArray(should) && isObject(is) && isObject(should)) {
     const [key, ...more] = keysApart(is, should);
-    if (key !== undefined && (more.length === 0 || short(is) === short(should))) return placeOf(is[key], should[key], isList ? `${path}[${key}]` : `${path === '' ? '' : `${path}.`}${key}`);
+    if (key !== undefined && (more.length === 0 || short(is) === short(should)))
+      return placeOf(is[key], should[key], isList ? `${path}[${key}]` : `${path === '' ? '' : `${path}.`}${key}`);
   }
   return { path, is, should };
 }
 
-function keysApart(is: Readonly<Record<string, unknown>>, should: Readonly<Record<string, unknown>>): readonly string[] {
+function keysApart(
+  is: Readonly<Record<string, unknown>>,
+  should: Readonly<Record<string, unknown>>,
+): readonly string[] {
   return Object.keys({ ...is, ...should }).filter((one) => !isEqual(is[one], should[one]));
 }
 
@@ -161,7 +220,10 @@ function fieldsOf({ before, after }: Deed, { after: right }: Deed): readonly Tol
     if (isRecord(is) && isRecord(should) && words === undefined) {
       const peers = keysApart(is, should);
       const old = isRecord(was) ? was : {};
-      return peers.map((peer) => ({ ...putApart(`${field}[${peer}]`, old[peer], is[peer], should[peer]), fields: [field] }));
+      return peers.map((peer) => ({
+        ...putApart(`${field}[${peer}]`, old[peer], is[peer], should[peer]),
+        fields: [field],
+      }));
     }
     const valueText = (value: unknown): string => wordsOf?.(field, value) ?? short(value ?? null);
     return [{ ...putApart(field, was, is, should, valueText), fields: [field] }];
@@ -169,8 +231,15 @@ function fieldsOf({ before, after }: Deed, { after: right }: Deed): readonly Tol
 }
 
 /** Values that read alike as far as they are told are told by the place in which they differ. */
-function putApart(place: string, was: unknown, is: unknown, should: unknown, textOf: (value: unknown) => string = short): Omit<Told, 'fields'> {
-  if (textOf(is ?? null) !== textOf(should ?? null)) return { did: put(place, was, is, textOf), should: put(place, was, should, textOf) };
+function putApart(
+  place: string,
+  was: unknown,
+  is: unknown,
+  should: unknown,
+  textOf: (value: unknown) => string = short,
+): Omit<Told, 'fields'> {
+  if (textOf(is ?? null) !== textOf(should ?? null))
+    return { did: put(place, was, is, textOf), should: put(place, was, should, textOf) };
   const inner = placeOf(is, should, place);
   return { did: put(inner.path, undefined, inner.is, short), should: put(inner.path, undefined, inner.should, short) };
 }
@@ -196,7 +265,10 @@ function departuresOf(deed: Deed, other: Deed, inAnyOrder: boolean): readonly To
   const extra = departures.filter((_, i) => !theirs.includes(mine[i] ?? ''));
   const missing = right.filter((_, i) => !mine.includes(theirs[i] ?? ''));
   const fields = [...extra, ...missing].some(isWrite) ? ['disk'] : [];
-  if (extra.length + missing.length === 0) return inAnyOrder || isEqual(mine, theirs) ? [] : [{ did: inOrder(mine), should: inOrder(theirs), fields: ['disk'] }];
+  if (extra.length + missing.length === 0)
+    return inAnyOrder || isEqual(mine, theirs)
+      ? []
+      : [{ did: inOrder(mine), should: inOrder(theirs), fields: ['disk'] }];
   return [
     {
       did: extra.length > 0 ? listed(extra.map(tell)) : listed(missing.map(lacks)),
@@ -225,7 +297,9 @@ function listed(all: readonly Act[]): string {
     kind.to.push(to);
     kinds.set(`${before} ${after}`, kind);
   }
-  return [...kinds.values()].map(({ act: [before, , after], to }) => [before, to.join(', '), after].filter((word) => word !== '').join(' ')).join(', ');
+  return [...kinds.values()]
+    .map(({ act: [before, , after], to }) => [before, to.join(', '), after].filter((word) => word !== '').join(' '))
+    .join(', ');
 }
 
 function tell(departure: Departure): Act {

@@ -13,9 +13,14 @@ async function causeWith(wrong: Partial<ElectionPart>) {
     await ctx.persist();
     return reply;
   };
-  const bound = bindTo(() => ({ ...sticky, onRequestVote, ...wrong }), fileURLToPath(import.meta.url), { task: 'task-05-election-restriction', part: 'election', exports: Object.keys(sticky) });
+  const bound = bindTo(() => ({ ...sticky, onRequestVote, ...wrong }), fileURLToPath(import.meta.url), {
+    task: 'task-05-election-restriction',
+    part: 'election',
+    exports: Object.keys(sticky),
+  });
   const { verdict, failure } = await bound.runTest(async () => {
-    for (const scenario of writesOvertaken('election', () => put('x'))) await bound.simulate({ scenario, checkers: ['ROLES', 'ONE-VOTE'], seeds: 30 });
+    for (const scenario of writesOvertaken('election', () => put('x')))
+      await bound.simulate({ scenario, checkers: ['ROLES', 'ONE-VOTE'], seeds: 30 });
   });
   expect(verdict).toBe('fail');
   return failure?.cause;
@@ -24,12 +29,27 @@ async function causeWith(wrong: Partial<ElectionPart>) {
 test('of two functions that wait, the one whose wait does harm is named', async () => {
   const cause = await causeWith({
     async startElection(state, ctx) {
-      Object.assign(state, { role: 'candidate', currentTerm: state.currentTerm + 1, votedFor: ctx.id, own: { voters: new Set([ctx.id]) } });
+      Object.assign(state, {
+        role: 'candidate',
+        currentTerm: state.currentTerm + 1,
+        votedFor: ctx.id,
+        own: { voters: new Set([ctx.id]) },
+      });
       await ctx.persist();
-      for (const peer of ctx.peers) ctx.send(peer, { type: 'RequestVote', term: state.currentTerm, candidateId: ctx.id, lastLogIndex: 0, lastLogTerm: 0 });
+      for (const peer of ctx.peers)
+        ctx.send(peer, {
+          type: 'RequestVote',
+          term: state.currentTerm,
+          candidateId: ctx.id,
+          lastLogIndex: 0,
+          lastLogTerm: 0,
+        });
     },
   });
-  expect(cause).toMatchObject({ function: 'startElection', should: 'acts before it waits, or checks again afterwards' });
+  expect(cause).toMatchObject({
+    function: 'startElection',
+    should: 'acts before it waits, or checks again afterwards',
+  });
 });
 
 test('a harmless wait is not blamed for the mistake of another function', async () => {

@@ -19,10 +19,18 @@ export function foundAt(call: MadeCall, { attempt, doings }: Made, difference: D
 }
 
 /** What leaves only after a write is the doing of the call that asked for it. */
-export function causeAt({ function: name, during }: MadeCall, attempt: Attempt, difference: Difference | undefined): Cause {
+export function causeAt(
+  { function: name, during }: MadeCall,
+  attempt: Attempt,
+  difference: Difference | undefined,
+): Cause {
   const event = during && tellCause(during.node, during.event);
   // On a bench, a call is no event of a run.
-  if (!difference) return { ...(during && attempt.deeds.some((deed) => deed.event === event) && { node: during.node, event }), function: name };
+  if (!difference)
+    return {
+      ...(during && attempt.deeds.some((deed) => deed.event === event) && { node: during.node, event }),
+      function: name,
+    };
   return { ...toldOf(difference), ...(difference.of === 'write' && event !== undefined && { event }), function: name };
 }
 

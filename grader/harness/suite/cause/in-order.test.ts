@@ -8,12 +8,18 @@ const write: Doing = { kind: 'write', says: 'begins a write to disk', at: { file
 const none = { freeFields: [] };
 
 test('what was written before the state had changed is told in order, with its line', () => {
-  expect(inOrder([write, { kind: 'wait' }, change('promised'), { kind: 'wait' }], none)).toEqual([{ did: 'begins a write to disk', line: 7 }, { did: 'waits' }, { did: 'promised becomes 2' }]);
+  expect(inOrder([write, { kind: 'wait' }, change('promised'), { kind: 'wait' }], none)).toEqual([
+    { did: 'begins a write to disk', line: 7 },
+    { did: 'waits' },
+    { did: 'promised becomes 2' },
+  ]);
 });
 
 test('what changed while the call waited is told as that', () => {
   const meanwhile: Doing = { kind: 'meanwhile', field: 'currentTerm', value: 3 };
-  expect(inOrder([change('votedFor'), write, meanwhile, change('role')], none)?.map(({ did }) => did)[2]).toBe('meanwhile, currentTerm becomes 3');
+  expect(inOrder([change('votedFor'), write, meanwhile, change('role')], none)?.map(({ did }) => did)[2]).toBe(
+    'meanwhile, currentTerm becomes 3',
+  );
 });
 
 test('where the order is as it should be, or only the code’s own fields change, nothing is told', () => {

@@ -13,7 +13,10 @@ export function sentAtOnce(deeds: readonly Deed[], others: readonly Deed[]): rea
     const other = others[i];
     if (other?.event !== deed.event) break;
     if (deed.of) continue;
-    const itsWrite = told.slice(i + 1).filter(({ node, of }) => of && node === deed.node).slice(0, 2);
+    const itsWrite = told
+      .slice(i + 1)
+      .filter(({ node, of }) => of && node === deed.node)
+      .slice(0, 2);
     let sent = 0;
     for (const early of other.departures) {
       const isSuch = (one: Departure): boolean => isSameKind(one, early);
@@ -30,7 +33,14 @@ export function sentAtOnce(deeds: readonly Deed[], others: readonly Deed[]): rea
  * So the other's deed is told without it, unless this one did the same otherwise. A write that is missing is another matter.
  */
 export function withoutOmissions({ departures: done }: Deed, other: Deed | undefined): Deed | undefined {
-  return other && { ...other, departures: other.departures.filter((one) => one.kind === 'persist' || done.some((same) => isSameKind(same, one))) };
+  return (
+    other && {
+      ...other,
+      departures: other.departures.filter(
+        (one) => one.kind === 'persist' || done.some((same) => isSameKind(same, one)),
+      ),
+    }
+  );
 }
 
 /** A design may need one vote more than the other, and so send the very same a call later. The other's deeds are told as if it had waited as long. */
@@ -38,7 +48,8 @@ export function sentAsLate(deeds: readonly Deed[], others: readonly Deed[]): rea
   const told = others.map((other) => ({ ...other, departures: [...other.departures] }));
   for (const [i, other] of told.entries()) {
     for (const early of [...other.departures]) {
-      const isIt = (one: Departure): boolean => one.kind === 'send' && early.kind === 'send' && one.to === early.to && isEqual(one.message, early.message);
+      const isIt = (one: Departure): boolean =>
+        one.kind === 'send' && early.kind === 'send' && one.to === early.to && isEqual(one.message, early.message);
       const late = told[deeds.findIndex(({ departures }, at) => at >= i && departures.some(isIt))];
       if (!late || late === other || late.departures.some(isIt)) continue;
       late.departures.push(...other.departures.splice(other.departures.indexOf(early), 1));
@@ -50,6 +61,7 @@ export function sentAsLate(deeds: readonly Deed[], others: readonly Deed[]): rea
 /** Whether one stands in the other's place, whatever it says. */
 function isSameKind(one: Departure, other: Departure): boolean {
   if (one.kind !== other.kind) return false;
-  if (one.kind === 'send' && other.kind === 'send') return one.to === other.to && one.message.type === other.message.type;
+  if (one.kind === 'send' && other.kind === 'send')
+    return one.to === other.to && one.message.type === other.message.type;
   return !('to' in one && 'to' in other) || one.to === other.to;
 }

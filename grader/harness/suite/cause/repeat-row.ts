@@ -20,7 +20,9 @@ export function repeatRow(row: Row, run: (holder: Holder, calls: CallOutcome[]) 
       const isError = thrown.verdict === 'learner-error';
       const failure = `${thrown.verdict} at call ${calls.length}: ${isError ? '' : (thrown.failure.got ?? '')}`;
       const call = row.calls[calls.length];
-      const last: readonly Deed[] = call ? [{ ...aboutCall(row, call), before: {}, after: {}, departures: [], threw: thrown.failure.summary }] : [];
+      const last: readonly Deed[] = call
+        ? [{ ...aboutCall(row, call), before: {}, after: {}, departures: [], threw: thrown.failure.summary }]
+        : [];
       return { deeds: [...deedsOf(row, calls), ...last], failure, isError };
     }
   };

@@ -37,7 +37,12 @@ export interface Made {
 }
 
 /** Makes it again once; `spend` hears how much work that is. */
-export async function tryOnce(holder: Holder, again: Again, tried: Tried, spend: (work: number) => void = () => undefined): Promise<Made> {
+export async function tryOnce(
+  holder: Holder,
+  again: Again,
+  tried: Tried,
+  spend: (work: number) => void = () => undefined,
+): Promise<Made> {
   const trying = new TryingHolder(holder, tried, spend);
   const attempt = await again(trying);
   return { attempt, calls: trying.calls, doings: trying.doings, ownCalls: trying.ownCalls };

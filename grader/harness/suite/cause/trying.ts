@@ -93,7 +93,12 @@ export class TryingHolder implements Holder {
   #trialIn(life: string): Trial {
     const { own, call, watched, hurried } = this.#tried;
     const hurry = typeof hurried === 'string' ? { hurried } : hurried?.life === life && { hurried: hurried.call };
-    return { ...hurry, ...(own && { own }), ...(call?.life === life && { call: call.call }), ...(watched?.life === life && { watched: watched.call }) };
+    return {
+      ...hurry,
+      ...(own && { own }),
+      ...(call?.life === life && { call: call.call }),
+      ...(watched?.life === life && { watched: watched.call }),
+    };
   }
 
   #note(life: string, noted: NotedCall, during?: MadeCall['during']): void {

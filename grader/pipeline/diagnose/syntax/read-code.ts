@@ -1,7 +1,17 @@
 import { Node, Project, SyntaxKind, ts, type SourceFile } from 'ts-morph';
 import type { Call, ChangedGlobal, Code, Comparison, Expression, Loop, Operation, Write } from '../code.ts';
 import { guardsOf, isAfterAwait, laterStatements, withHelpers } from './flow.ts';
-import { bare, calledFunction, declarationOf, isFunction, pathsOf, remembered, valuesOf, type Fn, type Path } from './meaning.ts';
+import {
+  bare,
+  calledFunction,
+  declarationOf,
+  isFunction,
+  pathsOf,
+  remembered,
+  valuesOf,
+  type Fn,
+  type Path,
+} from './meaning.ts';
 
 const COMPARES = new Set(['===', '!==', '==', '!=', '<', '<=', '>', '>=']);
 const MIRRORED: Readonly<Record<string, string>> = { '<': '>', '<=': '>=', '>': '<', '>=': '<=' };

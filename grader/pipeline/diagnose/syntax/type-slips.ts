@@ -47,7 +47,9 @@ export function slipsIn(path: string): readonly TypeSlip[] {
   if (!source) return [];
   return program.getSemanticDiagnostics(source).flatMap((found) => {
     const message = tellingMessage(found, source, program);
-    return message === undefined ? [] : [{ line: source.getLineAndCharacterOfPosition(found.start ?? 0).line + 1, message }];
+    return message === undefined
+      ? []
+      : [{ line: source.getLineAndCharacterOfPosition(found.start ?? 0).line + 1, message }];
   });
 }
 
@@ -56,7 +58,8 @@ function hostFor(path: string): ts.CompilerHost {
   const files = new Project({ compilerOptions: OPTIONS }).getModuleResolutionHost();
   const wordsIn = (text = ''): readonly string[] => text.match(/\w+/g) ?? [];
   const known = new Set([path, join(dirname(path), 'contract.ts')].flatMap((file) => wordsIn(files.readFile(file))));
-  const ifKnown = (declaration: string, names: string): string => (wordsIn(names).some((name) => known.has(name)) ? declaration : '');
+  const ifKnown = (declaration: string, names: string): string =>
+    wordsIn(names).some((name) => known.has(name)) ? declaration : '';
   const textOf = (file: string): string | undefined => {
     const text = files.readFile(file);
     if (file.startsWith(LIBRARY)) return text?.replace(RARE, ifKnown);
@@ -83,7 +86,8 @@ function tellingMessage(found: ts.Diagnostic, source: ts.SourceFile, program: ts
     if (typeof messageText !== 'string' || VAGUE.test(message) || isMade(name, source.text)) return undefined;
     return code === 2339 ? message + suggestion(name, start, source, program.getTypeChecker()) : message;
   }
-  if (code === NO_OVERLAP) return literalsIn(message).some((literal) => isOnlyHere(literal, program)) ? message : undefined;
+  if (code === NO_OVERLAP)
+    return literalsIn(message).some((literal) => isOnlyHere(literal, program)) ? message : undefined;
   return TELLING.has(code) ? message : undefined;
 }
 
@@ -107,11 +111,16 @@ function suggestion(name: string, start: number, source: ts.SourceFile, checker:
   const holder = patternAt(source, start)?.parent;
   if (!holder || ts.isBindingElement(holder)) return '';
   const properties = checker.getTypeAtLocation(holder.initializer ?? holder.type ?? holder).getProperties();
-  const meant = nearest(name, properties.map((property) => property.name));
+  const meant = nearest(
+    name,
+    properties.map((property) => property.name),
+  );
   return meant === null ? '' : ` Did you mean '${meant}'?`;
 }
 
 function patternAt(node: ts.Node, start: number): ts.ObjectBindingPattern | undefined {
-  const inner = ts.forEachChild(node, (child) => (child.pos <= start && start < child.end ? patternAt(child, start) : undefined));
+  const inner = ts.forEachChild(node, (child) =>
+    child.pos <= start && start < child.end ? patternAt(child, start) : undefined,
+  );
   return inner ?? (ts.isObjectBindingPattern(node) ? node : undefined);
 }

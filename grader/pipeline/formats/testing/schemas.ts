@@ -10,7 +10,12 @@ const visibility = { enum: ['hidden', 'after_due_date', 'after_published', 'visi
 const textFormat = { enum: ['text', 'html', 'simple_format', 'md', 'ansi'] };
 
 function object(required: Readonly<Record<string, object>>, optional: Readonly<Record<string, object>> = {}) {
-  return { type: 'object', additionalProperties: false, required: Object.keys(required), properties: { ...required, ...optional } };
+  return {
+    type: 'object',
+    additionalProperties: false,
+    required: Object.keys(required),
+    properties: { ...required, ...optional },
+  };
 }
 
 function listOf(items: object) {
@@ -44,7 +49,15 @@ export const schemas: Readonly<Record<string, object>> = {
     max_score: points,
     tests: listOf(
       object(
-        { name, status: { enum: ['pass', 'fail', 'error'] }, score: points, message: text, test_code: text, filename: text, line_no: points },
+        {
+          name,
+          status: { enum: ['pass', 'fail', 'error'] },
+          score: points,
+          message: text,
+          test_code: text,
+          filename: text,
+          line_no: points,
+        },
         { duration: { type: 'number' } },
       ),
     ),
@@ -78,12 +91,17 @@ export const schemas: Readonly<Record<string, object>> = {
           },
         ),
       ),
-      leaderboard: listOf(object({ name, value: { type: ['number', 'string'] } }, { order: { enum: ['asc', 'desc'] } })),
+      leaderboard: listOf(
+        object({ name, value: { type: ['number', 'string'] } }, { order: { enum: ['asc', 'desc'] } }),
+      ),
     },
   ),
   prairielearn: {
     oneOf: [
-      object({ gradable: { const: false } }, { message: text, output: text, format_errors: { anyOf: [text, listOf(text)] } }),
+      object(
+        { gradable: { const: false } },
+        { message: text, output: text, format_errors: { anyOf: [text, listOf(text)] } },
+      ),
       object(
         { score: { type: 'number', minimum: 0, maximum: 1 } },
         {
@@ -92,7 +110,12 @@ export const schemas: Readonly<Record<string, object>> = {
           output: text,
           images: listOf(image),
           // A test without points would take them from all of them.
-          tests: listOf(object({ name, points, max_points: points }, { description: text, message: text, output: text, images: listOf(image) })),
+          tests: listOf(
+            object(
+              { name, points, max_points: points },
+              { description: text, message: text, output: text, images: listOf(image) },
+            ),
+          ),
         },
       ),
     ],
@@ -107,7 +130,12 @@ export const schemas: Readonly<Record<string, object>> = {
         tests: listOf(
           object(
             { name, status: { enum: ['pass', 'fail', 'error'] } },
-            { message: { type: ['string', 'null'] }, output: { type: ['string', 'null'], maxLength: 500 }, test_code: text, task_id: points },
+            {
+              message: { type: ['string', 'null'] },
+              output: { type: ['string', 'null'], maxLength: 500 },
+              test_code: text,
+              task_id: points,
+            },
           ),
         ),
       }),
@@ -131,7 +159,11 @@ function xml(required: string, optional: string, children: string, hasText = fal
 /** JUnit's elements as Jenkins' schema has them; `file` of a test case is GitLab's. */
 export const junitRules: Readonly<Record<string, XmlRule>> = {
   testsuites: xml('', 'name time tests failures disabled errors', 'testsuite'),
-  testsuite: xml('name tests', 'failures errors time disabled skipped timestamp hostname id package', 'properties testcase system-out system-err'),
+  testsuite: xml(
+    'name tests',
+    'failures errors time disabled skipped timestamp hostname id package',
+    'properties testcase system-out system-err',
+  ),
   properties: xml('', '', 'property'),
   property: xml('name value', '', ''),
   testcase: xml('name', 'assertions time classname status', 'skipped error failure system-out system-err'),

@@ -1,6 +1,15 @@
 import { canonicalText, isEqual } from '../../../harness/kernel/plain.ts';
 import { stacks, type RunSpec, type Stack } from '../lab.ts';
-import { metricNames, proxyMetrics, type Claim, type ComparisonOptions, type Figure, type MetricName, type Relation, type Report } from '../report.ts';
+import {
+  metricNames,
+  proxyMetrics,
+  type Claim,
+  type ComparisonOptions,
+  type Figure,
+  type MetricName,
+  type Relation,
+  type Report,
+} from '../report.ts';
 import { misreadings } from './misreadings.ts';
 import type { TraceReading } from './reading.ts';
 import { meanOf, recount, recountProxies } from './recount.ts';
@@ -39,32 +48,59 @@ export function judgeReport(report: Report, options: ComparisonOptions, made: Ma
 
 // The runs.
 
-function runProblems({ stacks: both }: Report, { n, workload, faults, seeds }: ComparisonOptions, made: MadeRuns): readonly Problem[] {
+function runProblems(
+  { stacks: both }: Report,
+  { n, workload, faults, seeds }: ComparisonOptions,
+  made: MadeRuns,
+): readonly Problem[] {
   const problems: Problem[] = [];
-  const add = (name: string, got: string, expected: string, because: string): void => void problems.push({ aspect: 'runs', name, got, expected, because });
+  const add = (name: string, got: string, expected: string, because: string): void =>
+    void problems.push({ aspect: 'runs', name, got, expected, because });
   const { raft, 'multi-paxos': multiPaxos } = both;
   for (const stack of stacks) {
     const { runs } = both[stack];
     const invented = runs.find((run) => run.stack !== stack || !made.has(keyOf(run)));
     if (invented) {
       const got = `a run that was never made: ${canonicalText(invented)}`;
-      add(`runs of ${stackNames[stack]}`, got, 'runs that lab.run has made, as their traces’ specs say', 'Every number must come from a run that was made.');
+      add(
+        `runs of ${stackNames[stack]}`,
+        got,
+        'runs that lab.run has made, as their traces’ specs say',
+        'Every number must come from a run that was made.',
+      );
     }
     const other = runs.find((run) => !isEqual([run.n, run.workload, run.faults], [n, workload, faults]));
     if (other) {
-      const [got, expected] = [other, { n, workload, faults }].map((one) => canonicalText([one.n, one.workload, one.faults])) as [string, string];
-      add(`what was asked for, in ${stackNames[stack]}’s runs`, got, expected, 'The options say what is to be compared.');
+      const [got, expected] = [other, { n, workload, faults }].map((one) =>
+        canonicalText([one.n, one.workload, one.faults]),
+      ) as [string, string];
+      add(
+        `what was asked for, in ${stackNames[stack]}’s runs`,
+        got,
+        expected,
+        'The options say what is to be compared.',
+      );
     }
     const left = seeds.filter((seed) => !runs.some((run) => run.seed === seed));
     if (left.length > 0) {
       const got = `${seeds.length - left.length} of ${seeds.length} seeds; none of seed ${left.join(', ')}`;
-      add(`seeds of ${stackNames[stack]}’s runs`, got, `one of each seed: ${seeds.join(', ')}`, 'The result of a single seed may be chance.');
+      add(
+        `seeds of ${stackNames[stack]}’s runs`,
+        got,
+        `one of each seed: ${seeds.join(', ')}`,
+        'The result of a single seed may be chance.',
+      );
     }
   }
   const at = raft.runs.findIndex((run, i) => !isEqual(conditions(run), conditions(multiPaxos.runs[i])));
   if (at >= 0) {
     const because = 'If the conditions differ, nobody knows whether the stack or the conditions made the difference.';
-    add('conditions of both', differenceOf(raft.runs[at], multiPaxos.runs[at]), 'the same for both stacks, run by run', because);
+    add(
+      'conditions of both',
+      differenceOf(raft.runs[at], multiPaxos.runs[at]),
+      'the same for both stacks, run by run',
+      because,
+    );
   } else if (raft.runs.length !== multiPaxos.runs.length) {
     const got = `${raft.runs.length} runs of Raft and ${multiPaxos.runs.length} of Multi-Paxos`;
     add('conditions of both', got, 'the same runs for both', 'They are compared run by run.');
@@ -83,7 +119,9 @@ function differenceOf(raft: RunSpec | undefined, multiPaxos: RunSpec | undefined
   if (!raft || !multiPaxos) return 'a run of one stack has none of the other beside it';
   const [one, other] = [fieldsOf(raft), fieldsOf(multiPaxos)];
   const differing = Object.keys(one).filter((field) => !isEqual(one[field], other[field]));
-  return differing.map((field) => `${field} ${canonicalText(one[field])} for Raft, ${canonicalText(other[field])} for Multi-Paxos`).join('; ');
+  return differing
+    .map((field) => `${field} ${canonicalText(one[field])} for Raft, ${canonicalText(other[field])} for Multi-Paxos`)
+    .join('; ');
 }
 
 function fieldsOf({ n, seed, workload, faults, tuning }: RunSpec): Readonly<Record<string, unknown>> {
@@ -99,13 +137,23 @@ function numberProblems({ stacks: both }: Report, stack: Stack, made: MadeRuns):
     const { samples } = metrics[name];
     const right = readings.map((reading) => reading && metricOf(reading, name));
     // What was never run can't be recounted; that is told elsewhere.
-    const isRight = samples.length === runs.length && samples.every((sample, i) => right[i] === undefined || isClose(sample, right[i]));
+    const isRight =
+      samples.length === runs.length &&
+      samples.every((sample, i) => right[i] === undefined || isClose(sample, right[i]));
     if (isRight) return [];
     const aspect = name.startsWith('steady.') ? 'steady' : 'change';
     const [got, expected] = [samples, right].map((numbers) => numbers.map(shown).join(', '));
     // What one run comes to may have come about in many ways.
     const why = runs.length < RUNS_TOLD ? '' : explanation(name, samples, right, readings);
-    return [{ aspect, name: `${name} of ${stackNames[stack]}`, got: `${got}${why && ` (${why})`}`, expected: expected ?? '', because: 'A recount of the same traces gives other numbers.' }];
+    return [
+      {
+        aspect,
+        name: `${name} of ${stackNames[stack]}`,
+        got: `${got}${why && ` (${why})`}`,
+        expected: expected ?? '',
+        because: 'A recount of the same traces gives other numbers.',
+      },
+    ];
   });
 }
 
@@ -115,18 +163,30 @@ export function metricOf(reading: TraceReading, name: MetricName): number {
 }
 
 /** Where wrong numbers come from, as far as that can be told from them. */
-export function explanation(name: MetricName, samples: readonly number[], right: readonly (number | undefined)[], readings: readonly (TraceReading | undefined)[]): string {
+export function explanation(
+  name: MetricName,
+  samples: readonly number[],
+  right: readonly (number | undefined)[],
+  readings: readonly (TraceReading | undefined)[],
+): string {
   if (samples.length !== readings.length) return `${samples.length} numbers for ${readings.length} runs`;
-  const found = misreadings.find(({ of }) => isOneOf(samples, readings.map((reading) => (reading ? (of(reading)[name] ?? []) : []))));
+  const found = misreadings.find(({ of }) =>
+    isOneOf(
+      samples,
+      readings.map((reading) => (reading ? (of(reading)[name] ?? []) : [])),
+    ),
+  );
   if (found) return found.says;
   if (isReordered(samples, right)) return 'the right ones, not in the order of `runs`';
-  const isConstant = (numbers: readonly (number | undefined)[]): boolean => numbers.every((number) => number === numbers[0]);
+  const isConstant = (numbers: readonly (number | undefined)[]): boolean =>
+    numbers.every((number) => number === numbers[0]);
   if (isConstant(samples) && !isConstant(right)) return 'the same for every run, though the runs differ';
   return samples.every((sample, i) => Math.abs(sample - (right[i] ?? sample)) <= ROUNDED) ? 'rounded' : '';
 }
 
 function isReordered(samples: readonly number[], right: readonly (number | undefined)[]): boolean {
-  const sorted = (numbers: readonly (number | undefined)[]): readonly number[] => numbers.map((number) => number ?? NaN).sort((a, b) => a - b);
+  const sorted = (numbers: readonly (number | undefined)[]): readonly number[] =>
+    numbers.map((number) => number ?? NaN).sort((a, b) => a - b);
   const places = sorted(right);
   return samples.length > 1 && sorted(samples).every((sample, i) => isClose(sample, places[i] ?? NaN));
 }
@@ -152,21 +212,40 @@ export function shown(number: number | undefined): string {
 // What is made of the numbers.
 
 function figureProblems({ stacks: both }: Report): readonly Problem[] {
-  return stacks.flatMap((stack) => metricNames.flatMap((name) => figureProblem(`${name} of ${stackNames[stack]}`, both[stack].metrics[name])));
+  return stacks.flatMap((stack) =>
+    metricNames.flatMap((name) => figureProblem(`${name} of ${stackNames[stack]}`, both[stack].metrics[name])),
+  );
 }
 
 function figureProblem(name: string, { samples, by, value, spread }: Figure): readonly Problem[] {
-  const problem = (got: string, expected: string, because: string): readonly Problem[] => [{ aspect: 'figures', name, got, expected, because }];
+  const problem = (got: string, expected: string, because: string): readonly Problem[] => [
+    { aspect: 'figures', name, got, expected, because },
+  ];
   const right = by === 'mean' ? meanOf(samples) : medianOf(samples);
   if (!isClose(value, right)) {
     const whose = isClose(value, samples[0] ?? NaN) ? ' (the first run’s)' : '';
-    return problem(`${by} ${shown(value)}${whose}`, shown(right), `That is the ${by} of ${samples.map(shown).join(', ')}.`);
+    return problem(
+      `${by} ${shown(value)}${whose}`,
+      shown(right),
+      `That is the ${by} of ${samples.map(shown).join(', ')}.`,
+    );
   }
   const [least, greatest] = spreadOf(samples);
   const expected = `${shown(least)} to ${shown(greatest)}`;
-  if (!spread) return by === 'median' ? [] : problem('a mean without its spread', `the spread ${expected}`, 'A mean alone doesn’t say how much the runs differ.');
+  if (!spread)
+    return by === 'median'
+      ? []
+      : problem(
+          'a mean without its spread',
+          `the spread ${expected}`,
+          'A mean alone doesn’t say how much the runs differ.',
+        );
   if (isClose(spread[0], least) && isClose(spread[1], greatest)) return [];
-  return problem(`spread ${spread.map(shown).join(' to ')}`, expected, 'The spread is the least and the greatest number.');
+  return problem(
+    `spread ${spread.map(shown).join(' to ')}`,
+    expected,
+    'The spread is the least and the greatest number.',
+  );
 }
 
 function spreadOf(samples: readonly number[]): readonly [number, number] {
@@ -176,7 +255,9 @@ function spreadOf(samples: readonly number[]): readonly [number, number] {
 function medianOf(samples: readonly number[]): number {
   const sorted = [...samples].sort((a, b) => a - b);
   const middle = sorted.length >> 1;
-  return sorted.length % 2 === 1 ? (sorted[middle] ?? NaN) : ((sorted[middle - 1] ?? NaN) + (sorted[middle] ?? NaN)) / 2;
+  return sorted.length % 2 === 1
+    ? (sorted[middle] ?? NaN)
+    : ((sorted[middle - 1] ?? NaN) + (sorted[middle] ?? NaN)) / 2;
 }
 
 function proxyProblems({ stacks: both }: Report, stack: Stack, made: MadeRuns): readonly Problem[] {
@@ -187,27 +268,46 @@ function proxyProblems({ stacks: both }: Report, stack: Stack, made: MadeRuns): 
   const because = 'A recount of the same traces gives another number.';
   return proxyMetrics
     .filter((name) => proxies[name] !== right[name])
-    .map((name) => ({ aspect: 'proxies', name: `${name} of ${stackNames[stack]}`, got: shown(proxies[name]), expected: shown(right[name]), because }));
+    .map((name) => ({
+      aspect: 'proxies',
+      name: `${name} of ${stackNames[stack]}`,
+      got: shown(proxies[name]),
+      expected: shown(right[name]),
+      because,
+    }));
 }
 
 // What is claimed.
 
 function claimProblems({ stacks: both, claims }: Report): readonly Problem[] {
   const problems: Problem[] = [];
-  const add = (name: string, got: string, expected: string, because: string): void => void problems.push({ aspect: 'claims', name, got, expected, because });
+  const add = (name: string, got: string, expected: string, because: string): void =>
+    void problems.push({ aspect: 'claims', name, got, expected, because });
   for (const stretch of ['steady', 'change'] as const) {
     if (claims.some(({ metric }) => metric.startsWith(`${stretch}.`))) continue;
-    add(`claims about ${stretch} metrics`, 'none', 'at least one', 'A comparison says what it has found, both under one leader and at a change of leaders.');
+    add(
+      `claims about ${stretch} metrics`,
+      'none',
+      'at least one',
+      'A comparison says what it has found, both under one leader and at a change of leaders.',
+    );
   }
   for (const [i, claim] of claims.entries()) {
     const name = `claim about ${claim.metric}`;
-    if (claims.findIndex(({ metric }) => metric === claim.metric) < i) add(name, 'a second one', 'one', 'Only one claim about each metric can be true.');
+    if (claims.findIndex(({ metric }) => metric === claim.metric) < i)
+      add(name, 'a second one', 'one', 'Only one claim about each metric can be true.');
     const isProxy = claim.metric.startsWith('proxies.');
-    const isProxyBecause = 'A proxy only hints at understandability, so its claim has isProxy true; a measurement has isProxy false.';
+    const isProxyBecause =
+      'A proxy only hints at understandability, so its claim has isProxy true; a measurement has isProxy false.';
     if (claim.isProxy !== isProxy) add(name, `isProxy ${claim.isProxy}`, `isProxy ${isProxy}`, isProxyBecause);
     const right = relationOf(claim, both);
     if (claim.raftIs === right.relation || claim.raftIs === right.toTheDigit) continue;
-    add(name, `raftIs '${claim.raftIs}' (true of ${ofWhat(claim.raftIs, right)})`, `'${right.relation}': ${right.data}`, 'A claim follows from all of the runs.');
+    add(
+      name,
+      `raftIs '${claim.raftIs}' (true of ${ofWhat(claim.raftIs, right)})`,
+      `'${right.relation}': ${right.data}`,
+      'A claim follows from all of the runs.',
+    );
   }
   return problems;
 }
@@ -244,7 +344,9 @@ function relationOf({ metric }: Claim, { raft, 'multi-paxos': multiPaxos }: Repo
 
 /** How Raft's numbers are to Multi-Paxos's, run by run. */
 export function relationBetween(raft: readonly number[], multiPaxos: readonly number[], isSame = isClose): Relation {
-  const differences = raft.map((number, i) => (isSame(number, multiPaxos[i] ?? NaN) ? 0 : number - (multiPaxos[i] ?? NaN)));
+  const differences = raft.map((number, i) =>
+    isSame(number, multiPaxos[i] ?? NaN) ? 0 : number - (multiPaxos[i] ?? NaN),
+  );
   if (differences.every((difference) => difference === 0)) return 'same';
   if (differences.every((difference) => difference < 0)) return 'less';
   return differences.every((difference) => difference > 0) ? 'more' : 'mixed';

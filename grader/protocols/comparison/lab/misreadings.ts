@@ -16,11 +16,28 @@ export const misreadings: readonly Misreading[] = [
   { says: 'up to the moment at which a server led', of: (reading) => changeUntil(reading, electedIn(reading).at(-1)) },
   { says: 'messages of the election alone', of: (reading) => changeOf(reading, ({ kind }) => kind === 'election') },
   { says: 'with heartbeats', of: (reading) => costs(reading, () => true) },
-  { says: 'with heartbeats', of: (reading) => costs(reading, ({ kind, sent }) => kind === 'replication' || (kind === 'heartbeat' && sent.request === undefined)) },
-  { says: 'with heartbeats', of: (reading) => costs(reading, ({ kind, sent }) => kind === 'replication' || (kind === 'heartbeat' && sent.request !== undefined)) },
+  {
+    says: 'with heartbeats',
+    of: (reading) =>
+      costs(
+        reading,
+        ({ kind, sent }) => kind === 'replication' || (kind === 'heartbeat' && sent.request === undefined),
+      ),
+  },
+  {
+    says: 'with heartbeats',
+    of: (reading) =>
+      costs(
+        reading,
+        ({ kind, sent }) => kind === 'replication' || (kind === 'heartbeat' && sent.request !== undefined),
+      ),
+  },
   { says: 'without what was sent again', of: withoutRepetitions },
   { says: 'one message an entry', of: oneMessageAnEntry },
-  { says: 'requests without their replies', of: (reading) => costs(reading, ({ kind, sent }) => kind !== 'heartbeat' && sent.request === undefined) },
+  {
+    says: 'requests without their replies',
+    of: (reading) => costs(reading, ({ kind, sent }) => kind !== 'heartbeat' && sent.request === undefined),
+  },
   { says: 'up to the end of the trace', of: (reading) => changeUntil(reading, reading.trace.events.length - 1) },
 ];
 
@@ -38,12 +55,21 @@ function changeUntil(reading: TraceReading, place: number | undefined): ByMetric
 }
 
 function changeOf(reading: TraceReading, isCounted: (message: Read) => boolean): ByMetric {
-  return named(recount({ ...reading, messages: reading.messages.filter((message) => message.place < reading.change.from || isCounted(message)) }).change);
+  return named(
+    recount({
+      ...reading,
+      messages: reading.messages.filter((message) => message.place < reading.change.from || isCounted(message)),
+    }).change,
+  );
 }
 
 /** All metrics of a change but its beginning, which no misreading is about. */
 function named(change: Measures['change']): ByMetric {
-  return Object.fromEntries(Object.entries(change).filter(([name]) => name !== 'uncommitted').map(([name, value]) => [`change.${name}`, [value]]));
+  return Object.fromEntries(
+    Object.entries(change)
+      .filter(([name]) => name !== 'uncommitted')
+      .map(([name, value]) => [`change.${name}`, [value]]),
+  );
 }
 
 /** Counts and bytes, if these messages are counted. */
@@ -55,7 +81,9 @@ function costs(reading: TraceReading, isCounted: (message: Read) => boolean): By
     'steady.messagesPerCommand': [steady.length / commands],
     'steady.bytesPerCommand': [total(steady, ({ sent }) => sent.bytes) / commands],
     'change.messages': [within(counted, reading.change).length],
-    'steady.heartbeatsPerCommand': [steady.filter(({ kind }) => kind === 'replication').length < steady.length ? 0 : NaN],
+    'steady.heartbeatsPerCommand': [
+      steady.filter(({ kind }) => kind === 'replication').length < steady.length ? 0 : NaN,
+    ],
   };
 }
 
@@ -79,9 +107,15 @@ function oneMessageAnEntry(reading: TraceReading): ByMetric {
   const changing = within(reading.messages, reading.change).filter(({ kind }) => kind !== 'heartbeat');
   const elections = changing.filter(({ kind }) => kind === 'election').length;
   const open = [change.uncommitted, faults.uncommitted].flatMap((u) => [u, u + 1, u + 2]);
-  const forms = open.flatMap((u) => [u * peers, 2 * u * peers]).flatMap((count) => [count, count + peers, count + 2 * peers, count + elections]);
+  const forms = open
+    .flatMap((u) => [u * peers, 2 * u * peers])
+    .flatMap((count) => [count, count + peers, count + 2 * peers, count + elections]);
   return {
-    'change.messages': [...forms, total(changing, ({ carried }) => Math.max(1, carried.length)), total(changing, ({ carried }) => carried.length)],
+    'change.messages': [
+      ...forms,
+      total(changing, ({ carried }) => Math.max(1, carried.length)),
+      total(changing, ({ carried }) => carried.length),
+    ],
     'change.entriesCarried': open.flatMap((u) => [u * peers, u * n]),
   };
 }

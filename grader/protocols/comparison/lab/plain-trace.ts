@@ -7,7 +7,12 @@ import type { Entries } from './entries.ts';
 import { leads, saysOk } from './stacks.ts';
 
 /** A run as a comparison gets it: what was said and asked, without the states. */
-export function plainTrace(spec: RunSpec, servers: readonly NodeId[], events: readonly TraceEvent[], entries: Entries): RunTrace {
+export function plainTrace(
+  spec: RunSpec,
+  servers: readonly NodeId[],
+  events: readonly TraceEvent[],
+  entries: Entries,
+): RunTrace {
   const [begin] = events;
   const disks = begin?.kind === 'begin' ? Object.values(begin.disks) : [];
   return frozenCopy({
@@ -34,23 +39,51 @@ function plainEvents(event: TraceEvent, spec: RunSpec, entries: Entries): LabEve
   }
 }
 
-function stepEvents({ at, node, event, before, after }: Extract<TraceEvent, { kind: 'step' }>, { tuning }: RunSpec, entries: Entries): LabEvent[] {
+function stepEvents(
+  { at, node, event, before, after }: Extract<TraceEvent, { kind: 'step' }>,
+  { tuning }: RunSpec,
+  entries: Entries,
+): LabEvent[] {
   const events: LabEvent[] = [];
-  if (event.kind === 'client') events.push({ kind: 'asked', at, node, entry: entries.numberOf(event.message) ?? 0, commands: tuning.batch });
+  if (event.kind === 'client')
+    events.push({ kind: 'asked', at, node, entry: entries.numberOf(event.message) ?? 0, commands: tuning.batch });
   if (event.kind === 'message') events.push({ kind: 'handled', at, node, what: 'message', name: event.message.type });
   if (event.kind === 'reply') events.push({ kind: 'handled', at, node, what: 'reply', name: event.request.type });
   // What promises of the code wait for is no timer of its own.
-  if (event.kind === 'timer' && !isSleep(event.name) && event.name !== 'rpc timeout') events.push({ kind: 'handled', at, node, what: 'timer', name: event.name });
+  if (event.kind === 'timer' && !isSleep(event.name) && event.name !== 'rpc timeout')
+    events.push({ kind: 'handled', at, node, what: 'timer', name: event.name });
   if (leads(after) && !leads(before)) events.push({ kind: 'elected', at, node });
   return events;
 }
 
-function departureEvents({ at, node, departure }: Extract<TraceEvent, { kind: 'leave' }>, entries: Entries): LabEvent[] {
+function departureEvents(
+  { at, node, departure }: Extract<TraceEvent, { kind: 'leave' }>,
+  entries: Entries,
+): LabEvent[] {
   switch (departure.kind) {
     case 'send':
-      return [{ kind: 'sent', at, from: node, to: departure.to, message: departure.message, bytes: bytesOf(departure.message) }];
+      return [
+        {
+          kind: 'sent',
+          at,
+          from: node,
+          to: departure.to,
+          message: departure.message,
+          bytes: bytesOf(departure.message),
+        },
+      ];
     case 'reply':
-      return [{ kind: 'sent', at, from: node, to: departure.to, message: departure.reply, request: departure.request, bytes: bytesOf(departure.reply) }];
+      return [
+        {
+          kind: 'sent',
+          at,
+          from: node,
+          to: departure.to,
+          message: departure.reply,
+          request: departure.request,
+          bytes: bytesOf(departure.reply),
+        },
+      ];
     case 'answer': {
       const entry = entries.numberOf(departure.request);
       return entry === undefined ? [] : [{ kind: 'answered', at, node, entry, ok: saysOk(departure.reply) }];

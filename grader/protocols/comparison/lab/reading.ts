@@ -37,13 +37,26 @@ export function readTrace(trace: RunTrace): TraceReading {
   const { events, spec } = trace;
   const reading = readings[spec.stack];
   const messages = events.flatMap((sent, place): Read[] =>
-    sent.kind === 'sent' ? [{ sent, place, kind: reading.kindOf(sent), carried: reading.entriesIn(sent), attempt: reading.attemptIn(sent) }] : [],
+    sent.kind === 'sent'
+      ? [
+          {
+            sent,
+            place,
+            kind: reading.kindOf(sent),
+            carried: reading.entriesIn(sent),
+            attempt: reading.attemptIn(sent),
+          },
+        ]
+      : [],
   );
   const crash = placeOf(events, ({ kind }) => kind === 'crashed');
   return {
     trace,
     messages,
-    steady: { from: placeOf(events, ({ kind }) => kind === 'asked'), to: placeOf(events, ({ kind }) => kind === 'deafened') },
+    steady: {
+      from: placeOf(events, ({ kind }) => kind === 'asked'),
+      to: placeOf(events, ({ kind }) => kind === 'deafened'),
+    },
     change: { from: crash, to: endOfChange(events, crash) },
     crashedAt: events[crash]?.at ?? 0,
   };

@@ -5,14 +5,41 @@ import { raftReading } from '../../raft/lab-reading.ts';
 import { readTrace } from './reading.ts';
 import { recount, recountProxies } from './recount.ts';
 
-const sent = (at: number, from: string, message: object, bytes = 10, request?: object): Sent => ({ kind: 'sent', at, from, to: 'S9', message, bytes, ...(request && { request: request as { type: string } }) });
-const asked = (entry: number, at: number, commands = 1): LabEvent => ({ kind: 'asked', at, node: 'S1', entry, commands });
+const sent = (at: number, from: string, message: object, bytes = 10, request?: object): Sent => ({
+  kind: 'sent',
+  at,
+  from,
+  to: 'S9',
+  message,
+  bytes,
+  ...(request && { request: request as { type: string } }),
+});
+const asked = (entry: number, at: number, commands = 1): LabEvent => ({
+  kind: 'asked',
+  at,
+  node: 'S1',
+  entry,
+  commands,
+});
 const answered = (entry: number, at: number, ok = true): LabEvent => ({ kind: 'answered', at, node: 'S1', entry, ok });
 const event = (kind: 'deafened' | 'crashed' | 'elected', at: number): LabEvent => ({ kind, at, node: 'S1' });
-const handled = (what: 'message' | 'reply' | 'timer', name: string): LabEvent => ({ kind: 'handled', at: 0, node: 'S1', what, name });
+const handled = (what: 'message' | 'reply' | 'timer', name: string): LabEvent => ({
+  kind: 'handled',
+  at: 0,
+  node: 'S1',
+  what,
+  name,
+});
 
 const traceOf = (stack: Stack, events: readonly LabEvent[]): RunTrace => ({
-  spec: { stack, n: 3, workload: { entries: 2, everyMs: 50 }, faults: { loss: 0, uncommitted: 1 }, tuning: { batch: 2, patience: 1, delayMs: 5, writeMs: 0 }, seed: 1 },
+  spec: {
+    stack,
+    n: 3,
+    workload: { entries: 2, everyMs: 50 },
+    faults: { loss: 0, uncommitted: 1 },
+    tuning: { batch: 2, patience: 1, delayMs: 5, writeMs: 0 },
+    seed: 1,
+  },
   servers: ['S1', 'S2', 'S3'],
   roundTripMs: 10,
   durableFields: ['a', 'b'],
@@ -20,7 +47,12 @@ const traceOf = (stack: Stack, events: readonly LabEvent[]): RunTrace => ({
 });
 
 const command = (name: string): object => ({ op: 'put', key: 'x', value: name });
-const append = (term: number, prevLogIndex: number, ...names: string[]): object => ({ type: 'AppendEntries', term, prevLogIndex, entries: names.map((name) => ({ term: 1, command: command(name) })) });
+const append = (term: number, prevLogIndex: number, ...names: string[]): object => ({
+  type: 'AppendEntries',
+  term,
+  prevLogIndex,
+  entries: names.map((name) => ({ term: 1, command: command(name) })),
+});
 const accept = (n: unknown, slot: number, name: string): object => ({ type: 'accept', n, slot, v: command(name) });
 
 describe('a recount', () => {
@@ -56,8 +88,21 @@ describe('a recount', () => {
       sent(471, 'S2', append(2, 4, 'late')),
     ]);
     expect(recount(readTrace(raft))).toEqual({
-      steady: { messagesPerCommand: 3 / 2, bytesPerCommand: 64 / 2, heartbeatsPerCommand: 2 / 2, roundTripsToCommit: 1.5 },
-      change: { uncommitted: 2, messages: 5, entriesCarried: 2, entriesInElections: 0, entriesRestamped: 0, electionsTried: 2, msToNewCommit: 170 },
+      steady: {
+        messagesPerCommand: 3 / 2,
+        bytesPerCommand: 64 / 2,
+        heartbeatsPerCommand: 2 / 2,
+        roundTripsToCommit: 1.5,
+      },
+      change: {
+        uncommitted: 2,
+        messages: 5,
+        entriesCarried: 2,
+        entriesInElections: 0,
+        entriesRestamped: 0,
+        electionsTried: 2,
+        msToNewCommit: 170,
+      },
     });
   });
 
@@ -74,29 +119,64 @@ describe('a recount', () => {
       sent(202, 'S1', accept([1, 'S1'], 3, 'c')),
       event('crashed', 300),
       sent(400, 'S2', prepare),
-      sent(405, 'S3', { type: 'promise', n: [2, 'S2'], accepted: [{ slot: 2, n: [1, 'S1'], v: command('b') }, { slot: 3, n: [1, 'S1'], v: command('c') }] }, 1, prepare),
+      sent(
+        405,
+        'S3',
+        {
+          type: 'promise',
+          n: [2, 'S2'],
+          accepted: [
+            { slot: 2, n: [1, 'S1'], v: command('b') },
+            { slot: 3, n: [1, 'S1'], v: command('c') },
+          ],
+        },
+        1,
+        prepare,
+      ),
       event('elected', 406),
       sent(410, 'S2', accept([2, 'S2'], 2, 'b')),
       sent(410, 'S2', accept([2, 'S2'], 3, 'other')),
       sent(411, 'S2', { type: 'decide', n: [2, 'S2'], slot: 2, v: command('b') }),
       sent(411, 'S2', { type: 'decide', n: [2, 'S2'], chosenUpTo: 2 }),
       sent(412, 'S3', { type: 'catchUp', n: null, fromSlot: 1 }),
-      sent(413, 'S2', { type: 'known', n: null, values: [{ slot: 1, v: command('a') }] }, 1, { type: 'catchUp', n: null, fromSlot: 1 }),
+      sent(413, 'S2', { type: 'known', n: null, values: [{ slot: 1, v: command('a') }] }, 1, {
+        type: 'catchUp',
+        n: null,
+        fromSlot: 1,
+      }),
       asked(4, 420),
       answered(4, 450),
     ]);
-    expect(recount(readTrace(paxos)).change).toEqual({ uncommitted: 2, messages: 7, entriesCarried: 6, entriesInElections: 2, entriesRestamped: 1, electionsTried: 1, msToNewCommit: 150 });
+    expect(recount(readTrace(paxos)).change).toEqual({
+      uncommitted: 2,
+      messages: 7,
+      entriesCarried: 6,
+      entriesInElections: 2,
+      entriesRestamped: 1,
+      electionsTried: 1,
+      msToNewCommit: 150,
+    });
   });
 
   test('of proxies counts different things once, over all runs', () => {
-    const one = traceOf('raft', [handled('message', 'AppendEntries'), handled('reply', 'AppendEntries'), sent(1, 'S1', append(1, 0)), handled('timer', 'election')]);
-    const other = traceOf('raft', [handled('message', 'AppendEntries'), sent(1, 'S1', { type: 'RequestVote', term: 1 }), sent(2, 'S2', { type: 'no request' }, 1, { type: 'RequestVote' })]);
+    const one = traceOf('raft', [
+      handled('message', 'AppendEntries'),
+      handled('reply', 'AppendEntries'),
+      sent(1, 'S1', append(1, 0)),
+      handled('timer', 'election'),
+    ]);
+    const other = traceOf('raft', [
+      handled('message', 'AppendEntries'),
+      sent(1, 'S1', { type: 'RequestVote', term: 1 }),
+      sent(2, 'S2', { type: 'no request' }, 1, { type: 'RequestVote' }),
+    ]);
     expect(recountProxies([one, other])).toEqual({ messageTypes: 2, durableFields: 2, handlers: 3 });
   });
 
   test('takes messages of no known shape', () => {
     for (const message of [null, 'what?', 7, {}, { type: 'accept' }, { type: 'decide', n: 1 }]) {
-      for (const reading of [raftReading, multiPaxosReading]) expect(reading.entriesIn(sent(1, 'S1', message as object))).toEqual([]);
+      for (const reading of [raftReading, multiPaxosReading])
+        expect(reading.entriesIn(sent(1, 'S1', message as object))).toEqual([]);
     }
   });
 });

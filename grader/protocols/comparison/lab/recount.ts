@@ -31,7 +31,11 @@ function count(reading: TraceReading): Measures {
       entriesCarried: total(changing, ({ carried }) => carried.length),
       entriesInElections: total(changing, ({ kind, carried }) => (kind === 'election' ? carried.length : 0)),
       entriesRestamped: restampedIn(reading, change),
-      electionsTried: new Set(changing.flatMap(({ sent, attempt }) => (attempt === undefined ? [] : [`${sent.from} ${canonicalText(attempt)}`]))).size,
+      electionsTried: new Set(
+        changing.flatMap(({ sent, attempt }) =>
+          attempt === undefined ? [] : [`${sent.from} ${canonicalText(attempt)}`],
+        ),
+      ).size,
       msToNewCommit: (trace.events[change.to - 1]?.at ?? 0) - reading.crashedAt,
     },
   };
@@ -85,9 +89,15 @@ function restampedIn({ messages }: TraceReading, stretch: Stretch): number {
   const keyOf = ({ at, command }: Read['carried'][number]): string => `${at} ${canonicalText(command)}`;
   for (const { place, carried } of messages) {
     if (place >= stretch.from) break;
-    for (const entry of carried) if (entry.stamp !== null) before.set(keyOf(entry), (before.get(keyOf(entry)) ?? new Set()).add(canonicalText(entry.stamp)));
+    for (const entry of carried)
+      if (entry.stamp !== null)
+        before.set(keyOf(entry), (before.get(keyOf(entry)) ?? new Set()).add(canonicalText(entry.stamp)));
   }
-  const restamped = within(messages, stretch).flatMap(({ carried }) => carried.filter((entry) => entry.stamp !== null && before.get(keyOf(entry))?.has(canonicalText(entry.stamp)) === false));
+  const restamped = within(messages, stretch).flatMap(({ carried }) =>
+    carried.filter(
+      (entry) => entry.stamp !== null && before.get(keyOf(entry))?.has(canonicalText(entry.stamp)) === false,
+    ),
+  );
   return new Set(restamped.map(({ at }) => at)).size;
 }
 

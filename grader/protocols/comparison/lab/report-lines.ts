@@ -7,15 +7,37 @@ import { recountProxies } from './recount.ts';
 export function reportLines({ stacks: both, claims }: Report, made: MadeRuns): readonly string[] {
   const rows = [
     ['', ...stacks.flatMap((stack) => [stackNames[stack], 'recount'])],
-    ...metricNames.map((name) => [name, ...stacks.flatMap((stack) => [figureText(both[stack].metrics[name]), recountText(both[stack], name, made)])]),
-    ...proxyMetrics.map((name) => [`proxies.${name}`, ...stacks.flatMap((stack) => [shown(both[stack].proxies[name]), proxyText(both[stack], name, made)])]),
+    ...metricNames.map((name) => [
+      name,
+      ...stacks.flatMap((stack) => [figureText(both[stack].metrics[name]), recountText(both[stack], name, made)]),
+    ]),
+    ...proxyMetrics.map((name) => [
+      `proxies.${name}`,
+      ...stacks.flatMap((stack) => [shown(both[stack].proxies[name]), proxyText(both[stack], name, made)]),
+    ]),
   ];
   const widths = (rows[0] ?? []).map((_, column) => Math.max(...rows.map((row) => (row[column] ?? '').length)));
-  const lines = rows.map((row) => row.map((cell, column) => cell.padEnd((widths[column] ?? 0) + 2)).join('').trimEnd());
-  return [...lines, ...claims.map(({ metric, raftIs, text, isProxy }) => `claim${isProxy ? ' (proxy)' : ''}: ${text} [${metric}: Raft is ${raftIs}]`)];
+  const lines = rows.map((row) =>
+    row
+      .map((cell, column) => cell.padEnd((widths[column] ?? 0) + 2))
+      .join('')
+      .trimEnd(),
+  );
+  return [
+    ...lines,
+    ...claims.map(
+      ({ metric, raftIs, text, isProxy }) =>
+        `claim${isProxy ? ' (proxy)' : ''}: ${text} [${metric}: Raft is ${raftIs}]`,
+    ),
+  ];
 }
 
-function figureText({ by, value, samples, spread = [Math.min(...samples), Math.max(...samples)] }: Pick<Figure, 'by' | 'value' | 'samples' | 'spread'>): string {
+function figureText({
+  by,
+  value,
+  samples,
+  spread = [Math.min(...samples), Math.max(...samples)],
+}: Pick<Figure, 'by' | 'value' | 'samples' | 'spread'>): string {
   return `${by} ${shown(value)} (${spread.map(shown).join(' to ')})`;
 }
 
@@ -29,7 +51,10 @@ function recountText({ runs, metrics }: OfStack, name: MetricName, made: MadeRun
   });
   const { by } = metrics[name];
   const sorted = [...samples].sort((a, b) => a - b);
-  const value = by === 'mean' ? samples.reduce((sum, sample) => sum + sample, 0) / samples.length : ((sorted[(sorted.length - 1) >> 1] ?? NaN) + (sorted[sorted.length >> 1] ?? NaN)) / 2;
+  const value =
+    by === 'mean'
+      ? samples.reduce((sum, sample) => sum + sample, 0) / samples.length
+      : ((sorted[(sorted.length - 1) >> 1] ?? NaN) + (sorted[sorted.length >> 1] ?? NaN)) / 2;
   return figureText({ by, value, samples });
 }
 

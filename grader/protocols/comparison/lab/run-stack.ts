@@ -40,7 +40,12 @@ export async function runStack(spec: RunSpec, open: OpenNode): Promise<StackRun>
     clockRates: Object.fromEntries(servers.map((id) => [id, 1 / patience])),
     open,
     start: {},
-    network: { ...calmNetwork, delayMsMin: Math.ceil(delayMs / 2), delayMsMax: delayMs + Math.floor(delayMs / 2), loss: faults.loss },
+    network: {
+      ...calmNetwork,
+      delayMsMin: Math.ceil(delayMs / 2),
+      delayMsMax: delayMs + Math.floor(delayMs / 2),
+      loss: faults.loss,
+    },
     disk: { writeMsMin: 0, writeMsMax: writeMs },
     machine: fastMachine,
     manualTimers: [],
@@ -82,17 +87,20 @@ class StackRunner {
     }
     await this.#until(() => this.#entries.areAnswered, ANSWERS_MS);
     // A leader may have been deposed with all of them.
-    if (!(await this.#untilCommitted(() => this.#entries.isSomeCommitted))) return 'none of the first entries was committed';
+    if (!(await this.#untilCommitted(() => this.#entries.isSomeCommitted)))
+      return 'none of the first entries was committed';
     // What is under way arrives, and so do the answers to it.
     await this.#wait(4 * tuning.delayMs + 2 * tuning.writeMs);
-    if (!(await this.#until(() => this.#leader() !== undefined))) return 'no server led when all entries had been asked for';
+    if (!(await this.#until(() => this.#leader() !== undefined)))
+      return 'no server led when all entries had been asked for';
     const leader = this.#leader();
     if (leader === undefined) return undefined;
     cluster.cut(cluster.fleet.servers.filter((id) => id !== leader).map((from) => [from, leader] as const));
     for (let i = 0; i < faults.uncommitted; i++) await this.#ask(leader);
     await this.#wait(3 * tuning.delayMs + 2 * tuning.writeMs + DEAF_MS * tuning.patience);
     cluster.strike({ do: 'crash', node: leader });
-    if (!(await this.#untilCommitted(() => this.#entries.isNewCommitted))) return `nothing new was committed after ${leader} had crashed`;
+    if (!(await this.#untilCommitted(() => this.#entries.isNewCommitted)))
+      return `nothing new was committed after ${leader} had crashed`;
     await this.#wait(4 * tuning.delayMs);
     return undefined;
   }

@@ -26,12 +26,17 @@ const ranges: Readonly<Record<string, Range>> = {
 /** A request for a run with all that it leaves open, or a sentence about what is wrong with it. */
 export function readSpec(request: unknown): RunSpec | string {
   if (!isRecord(request)) return 'a run is asked for by an object { stack, n, workload, faults, seed, tuning? }';
-  const given = { ...request, tuning: { ...usualTuning, ...(request['tuning'] as object | undefined) } } as Record<string, unknown>;
+  const given = { ...request, tuning: { ...usualTuning, ...(request['tuning'] as object | undefined) } } as Record<
+    string,
+    unknown
+  >;
   const stack = stacks.find((name) => name === given['stack']);
-  if (stack === undefined) return `stack must be ${stacks.map((name) => `'${name}'`).join(' or ')}; got ${shown(given['stack'])}`;
+  if (stack === undefined)
+    return `stack must be ${stacks.map((name) => `'${name}'`).join(' or ')}; got ${shown(given['stack'])}`;
   for (const [path, range] of Object.entries(ranges)) {
     const value = at(given, path);
-    if (!isIn(range, value)) return `${path} must be a ${range.whole ? 'whole ' : ''}number from ${range.from} to ${range.to}; got ${shown(value)}`;
+    if (!isIn(range, value))
+      return `${path} must be a ${range.whole ? 'whole ' : ''}number from ${range.from} to ${range.to}; got ${shown(value)}`;
   }
   const number = (path: string): number => at(given, path) as number;
   return {
@@ -39,7 +44,12 @@ export function readSpec(request: unknown): RunSpec | string {
     n: number('n'),
     workload: { entries: number('workload.entries'), everyMs: number('workload.everyMs') },
     faults: { loss: number('faults.loss'), uncommitted: number('faults.uncommitted') },
-    tuning: { batch: number('tuning.batch'), patience: number('tuning.patience'), delayMs: number('tuning.delayMs'), writeMs: number('tuning.writeMs') },
+    tuning: {
+      batch: number('tuning.batch'),
+      patience: number('tuning.patience'),
+      delayMs: number('tuning.delayMs'),
+      writeMs: number('tuning.writeMs'),
+    },
     seed: number('seed'),
   };
 }

@@ -23,8 +23,13 @@ export const agreement: Checker<Memory> = {
   ofEffects: true,
   start: { servers: 0, votes: {}, chosen: null },
   step(memory, event) {
-    if (event.kind === 'begin') return Object.entries(event.disks).reduce<Memory | Broken>((sum, [node, disk]) => (sum instanceof Broken ? sum : voted(sum, node, disk as unknown as AcceptorState)), { ...memory, servers: Object.keys(event.disks).length });
-    if (event.kind === 'written' && !isClient(event.node)) return voted(memory, event.node, event.disk as unknown as AcceptorState);
+    if (event.kind === 'begin')
+      return Object.entries(event.disks).reduce<Memory | Broken>(
+        (sum, [node, disk]) => (sum instanceof Broken ? sum : voted(sum, node, disk as unknown as AcceptorState)),
+        { ...memory, servers: Object.keys(event.disks).length },
+      );
+    if (event.kind === 'written' && !isClient(event.node))
+      return voted(memory, event.node, event.disk as unknown as AcceptorState);
     if (event.kind !== 'leave') return memory;
     const { node, departure } = event;
     if (departure.kind === 'decide') return learned(memory, node, departure.value as Plain);
@@ -69,7 +74,8 @@ function learned(memory: Memory, node: NodeId, value: Plain): Memory | Broken {
   return new Broken({
     summary: `${node} learns ${canonicalText(value)}, ${chosen === null ? 'and nothing is chosen yet' : `and ${canonicalText(chosen.v)} is chosen`}`,
     got: canonicalText(value),
-    expected: chosen === null ? 'a value that a majority of acceptors has accepted under one ballot' : canonicalText(chosen.v),
+    expected:
+      chosen === null ? 'a value that a majority of acceptors has accepted under one ballot' : canonicalText(chosen.v),
     nodes: [node],
   });
 }

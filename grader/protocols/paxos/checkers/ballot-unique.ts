@@ -20,7 +20,10 @@ export const ballotUnique: Checker<Memory> = {
   ofEffects: true,
   start: { lives: {}, begun: {} },
   step(memory, event) {
-    if (event.kind === 'crash') return hasBegun(memory, event.node) ? { ...memory, lives: { ...memory.lives, [event.node]: (memory.lives[event.node] ?? 0) + 1 } } : memory;
+    if (event.kind === 'crash')
+      return hasBegun(memory, event.node)
+        ? { ...memory, lives: { ...memory.lives, [event.node]: (memory.lives[event.node] ?? 0) + 1 } }
+        : memory;
     const n = event.kind === 'leave' && event.departure.kind === 'send' ? ballotOf(event.departure.message) : undefined;
     if (n === undefined || event.kind !== 'leave') return memory;
     const { node } = event;
@@ -31,9 +34,15 @@ export const ballotUnique: Checker<Memory> = {
     // The same prepare goes to every acceptor, and may go out again.
     if (known.by === node && known.life === life) return memory;
     return new Broken({
-      summary: known.by === node ? `${node} begins with ballot ${ballotText(n)}, which it had used before its crash` : `${node} begins with ballot ${ballotText(n)}, which is ${known.by}'s`,
+      summary:
+        known.by === node
+          ? `${node} begins with ballot ${ballotText(n)}, which it had used before its crash`
+          : `${node} begins with ballot ${ballotText(n)}, which is ${known.by}'s`,
       got: `a second use of ballot ${ballotText(n)}`,
-      expected: known.by === node ? 'a new ballot after every crash: the last one is on disk before its prepare leaves' : 'ballots that no two proposers can make',
+      expected:
+        known.by === node
+          ? 'a new ballot after every crash: the last one is on disk before its prepare leaves'
+          : 'ballots that no two proposers can make',
       nodes: [...new Set([known.by, node])],
     });
   },

@@ -28,13 +28,23 @@ export const paxosDurability: Checker<Readonly<Record<NodeId, Disk>>> = {
 function notKept(node: NodeId, to: NodeId, request: Prepare | Accept, answer: unknown, disk: Disk): Broken | undefined {
   const { n } = request;
   if (request.type === 'prepare' && answer === 'promise') {
-    return isBelow(disk.promised, n) ? broken(node, to, `ballot ${ballotText(n)}`, `promised ${ballotText(disk.promised)}`) : undefined;
+    return isBelow(disk.promised, n)
+      ? broken(node, to, `ballot ${ballotText(n)}`, `promised ${ballotText(disk.promised)}`)
+      : undefined;
   }
   if (request.type === 'accept' && answer === 'accepted') {
     const { acceptedN, acceptedV } = disk;
     // A higher one on disk means that this one was there before it, or has gone down with the same write.
-    const isKept = acceptedN !== null && !isBelow(acceptedN, n) && (!isEqual(acceptedN, n) || isEqual(acceptedV, request.v));
-    return isKept ? undefined : broken(node, to, `that it has accepted ${canonicalText(request.v)} under ballot ${ballotText(n)}`, `accepted ${ballotText(acceptedN)}`);
+    const isKept =
+      acceptedN !== null && !isBelow(acceptedN, n) && (!isEqual(acceptedN, n) || isEqual(acceptedV, request.v));
+    return isKept
+      ? undefined
+      : broken(
+          node,
+          to,
+          `that it has accepted ${canonicalText(request.v)} under ballot ${ballotText(n)}`,
+          `accepted ${ballotText(acceptedN)}`,
+        );
   }
   return undefined;
 }

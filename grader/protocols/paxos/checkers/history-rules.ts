@@ -24,10 +24,17 @@ export function brokenIn({ acceptors, events }: PaxosTrace): readonly BrokenAt[]
       case 'accept': {
         const isSecond = history.before.some((one) => one.type === 'accept' && one.n === event.n && one.v !== event.v);
         const readings = [isSafeAsTold(history, event.n, event.v), isSafeByVotes(history, event.n, event.v)];
-        return [...found('ONE-VALUE', step, isSecond, true), ...found('P2C', step, readings.includes(false), !readings.includes(true))];
+        return [
+          ...found('ONE-VALUE', step, isSecond, true),
+          ...found('P2C', step, readings.includes(false), !readings.includes(true)),
+        ];
       }
       case 'accepted':
-        return [...promiseBroken(history, event, step), ...found('P2C', step, !isSafeByVotes(history, event.n, event.v), false), ...found('AGREE', step, isSecondChoice(history, event), true)];
+        return [
+          ...promiseBroken(history, event, step),
+          ...found('P2C', step, !isSafeByVotes(history, event.n, event.v), false),
+          ...found('AGREE', step, isSecondChoice(history, event), true),
+        ];
     }
   });
 }
@@ -35,7 +42,12 @@ export function brokenIn({ acceptors, events }: PaxosTrace): readonly BrokenAt[]
 /** The values that are chosen: accepted by a majority under one ballot, at some time. */
 export function chosenIn({ acceptors, events }: PaxosTrace): readonly Value[] {
   const votes = events.filter((one) => one.type === 'accepted');
-  const chosen = votes.filter(({ n, v }) => isMajority(acceptors, votes.filter((one) => one.n === n && one.v === v)));
+  const chosen = votes.filter(({ n, v }) =>
+    isMajority(
+      acceptors,
+      votes.filter((one) => one.n === n && one.v === v),
+    ),
+  );
   return [...new Set(chosen.map(({ v }) => v))];
 }
 
@@ -54,20 +66,36 @@ function isMajority(acceptors: readonly NodeId[], some: readonly { readonly from
 
 function promiseBroken({ before }: History, { from, n }: VoteCast, step: number): BrokenAt[] {
   const higher = before.filter((one) => one.type !== 'accept' && one.from === from && one.n > n);
-  return found('PROMISE-MONO', step, higher.length > 0, higher.some(({ type }) => type === 'promise'));
+  return found(
+    'PROMISE-MONO',
+    step,
+    higher.length > 0,
+    higher.some(({ type }) => type === 'promise'),
+  );
 }
 
 function isSecondChoice({ acceptors, before }: History, vote: VoteCast): boolean {
   const events = [...before, vote];
-  const isChosen = isMajority(acceptors, events.filter((one) => one.type === 'accepted' && one.n === vote.n && one.v === vote.v) as readonly VoteCast[]);
+  const isChosen = isMajority(
+    acceptors,
+    events.filter((one) => one.type === 'accepted' && one.n === vote.n && one.v === vote.v) as readonly VoteCast[],
+  );
   return isChosen && chosenIn({ acceptors, events }).some((v) => v !== vote.v);
 }
 
 /** Some majority of the promises told of nothing, or of ballots up to one that has this value. */
 function isSafeAsTold({ acceptors, before }: History, n: BallotNumber, v: Value): boolean {
   const promises = before.filter((one): one is PromiseGiven => one.type === 'promise' && one.n === n);
-  const tops = [0, ...promises.flatMap(({ acceptedN, acceptedV }) => (acceptedN !== null && acceptedV === v ? [acceptedN] : []))];
-  return tops.some((top) => isMajority(acceptors, promises.filter(({ acceptedN }) => (acceptedN ?? 0) <= top)));
+  const tops = [
+    0,
+    ...promises.flatMap(({ acceptedN, acceptedV }) => (acceptedN !== null && acceptedV === v ? [acceptedN] : [])),
+  ];
+  return tops.some((top) =>
+    isMajority(
+      acceptors,
+      promises.filter(({ acceptedN }) => (acceptedN ?? 0) <= top),
+    ),
+  );
 }
 
 /** Under each lower ballot there is a majority of which everybody voted for this value, or has not voted and can't any more. */

@@ -15,7 +15,8 @@ export const oneValue: Checker<Memory> = {
   ofEffects: true,
   start: {},
   step(memory, event) {
-    if (event.kind !== 'leave' || event.departure.kind !== 'send' || event.departure.message.type !== 'accept') return memory;
+    if (event.kind !== 'leave' || event.departure.kind !== 'send' || event.departure.message.type !== 'accept')
+      return memory;
     const { n, v } = event.departure.message as Accept;
     const key = canonicalText(n);
     const known = memory[key];

@@ -1,5 +1,13 @@
 import { describe, expect, test } from 'vitest';
-import { accept, accepted, ballot, handMadePaxos, holds, prepare, promise } from '../../../bench/testing/hand-made-paxos.ts';
+import {
+  accept,
+  accepted,
+  ballot,
+  handMadePaxos,
+  holds,
+  prepare,
+  promise,
+} from '../../../bench/testing/hand-made-paxos.ts';
 import type { Ballot } from '../state.ts';
 import { promiseKept } from './promise-kept.ts';
 
@@ -15,17 +23,29 @@ describe('A promise is kept (Paxos Made Simple §2.2, P1a)', () => {
       nodes: ['S1'],
     });
     expect(given(203).durable('S1', { promised: 102 }).violation(promiseKept)).toBeDefined();
-    expect(given([10, 'C1']).durable('S1', { promised: [9, 'C2'] }).violation(promiseKept)).toBeDefined();
+    expect(
+      given([10, 'C1'])
+        .durable('S1', { promised: [9, 'C2'] })
+        .violation(promiseKept),
+    ).toBeDefined();
   });
 
   test('is broken when something below a promise is accepted, one of an earlier life too', () => {
-    expect(given(two).durable('S1', { acceptedN: one, acceptedV: 'a' }).violation(promiseKept)?.summary).toBe('S1 accepts ballot 1.C1, though it has promised ballot 2.C1');
-    const forgotten = handMadePaxos().reply('S1', 'C1', prepare(two), promise(two)).reborn('S1').durable('S1', holds(one));
+    expect(given(two).durable('S1', { acceptedN: one, acceptedV: 'a' }).violation(promiseKept)?.summary).toBe(
+      'S1 accepts ballot 1.C1, though it has promised ballot 2.C1',
+    );
+    const forgotten = handMadePaxos()
+      .reply('S1', 'C1', prepare(two), promise(two))
+      .reborn('S1')
+      .durable('S1', holds(one));
     expect(forgotten.violation(promiseKept)).toBeDefined();
   });
 
   test('is broken when something below an acceptance is accepted', () => {
-    const trace = handMadePaxos().durable('S1', { acceptedN: two, acceptedV: 'b', promised: two }).reply('S1', 'C1', accept(two, 'b'), accepted(two, 'b')).durable('S1', { acceptedN: one, acceptedV: 'a' });
+    const trace = handMadePaxos()
+      .durable('S1', { acceptedN: two, acceptedV: 'b', promised: two })
+      .reply('S1', 'C1', accept(two, 'b'), accepted(two, 'b'))
+      .durable('S1', { acceptedN: one, acceptedV: 'a' });
     expect(trace.violation(promiseKept)).toBeDefined();
   });
 

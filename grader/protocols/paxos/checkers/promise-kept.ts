@@ -26,13 +26,22 @@ export const promiseKept: Checker<Memory> = {
   ofEffects: true,
   start: { given: {}, accepted: {} },
   step(memory, event) {
-    if (event.kind === 'begin') return { ...memory, accepted: Object.fromEntries(Object.entries(event.disks).map(([node, disk]) => [node, (disk as unknown as Disk).acceptedN])) };
-    if (event.kind === 'written' && !isClient(event.node)) return written(memory, event.node, event.disk as unknown as Disk);
+    if (event.kind === 'begin')
+      return {
+        ...memory,
+        accepted: Object.fromEntries(
+          Object.entries(event.disks).map(([node, disk]) => [node, (disk as unknown as Disk).acceptedN]),
+        ),
+      };
+    if (event.kind === 'written' && !isClient(event.node))
+      return written(memory, event.node, event.disk as unknown as Disk);
     if (event.kind !== 'leave' || event.departure.kind !== 'reply') return memory;
     const { node, departure } = event;
     const n = givenBy(departure.request, departure.reply);
     const given = memory.given[node];
-    return n === undefined || (given !== undefined && orderOf(n, given) <= 0) ? memory : { ...memory, given: { ...memory.given, [node]: n } };
+    return n === undefined || (given !== undefined && orderOf(n, given) <= 0)
+      ? memory
+      : { ...memory, given: { ...memory.given, [node]: n } };
   },
 };
 

@@ -31,7 +31,8 @@ export const safeProposals: Checker<Memory> = {
     if (event.kind === 'begin') return { ...memory, servers: Object.keys(event.disks).length };
     if (event.kind !== 'leave') return memory;
     const { node, departure } = event;
-    if (departure.kind === 'send' && departure.message.type === 'accept') return proposed(memory, node, departure.message as Accept);
+    if (departure.kind === 'send' && departure.message.type === 'accept')
+      return proposed(memory, node, departure.message as Accept);
     if (departure.kind !== 'reply' || isClient(node) || departure.request.type !== 'prepare') return memory;
     return promised(memory, node, departure.request as Prepare, departure.reply);
   },
@@ -43,7 +44,8 @@ function promised(memory: Memory, node: NodeId, { n }: Prepare, reply: unknown):
   const known = memory.promises[key] === undefined ? {} : memory.promises[key];
   if (known === null || node in known) return memory;
   const acceptedN = reply['acceptedN'] as Ballot | null | undefined;
-  const told: Told = acceptedN === null || acceptedN === undefined ? null : { n: acceptedN, v: reply['acceptedV'] as Plain };
+  const told: Told =
+    acceptedN === null || acceptedN === undefined ? null : { n: acceptedN, v: reply['acceptedV'] as Plain };
   return { ...memory, promises: { ...memory.promises, [key]: { ...known, [node]: told } } };
 }
 
@@ -54,11 +56,19 @@ function proposed(memory: Memory, node: NodeId, accept: Accept): Memory | Broken
   return unsafe(memory.servers, promises, node, accept) ?? { ...memory, promises: { ...memory.promises, [key]: null } };
 }
 
-function unsafe(servers: number, promises: Readonly<Record<NodeId, Told>>, node: NodeId, { n, v }: Accept): Broken | undefined {
+function unsafe(
+  servers: number,
+  promises: Readonly<Record<NodeId, Told>>,
+  node: NodeId,
+  { n, v }: Accept,
+): Broken | undefined {
   const told = Object.entries(promises);
   const what = `${node} proposes ${canonicalText(v)} under ballot ${ballotText(n)}`;
   if (2 * told.length <= servers) {
-    const who = told.length === 0 ? 'no acceptor has' : `only ${listed(told.map(([from]) => from))} of ${servers} acceptors ${told.length === 1 ? 'has' : 'have'}`;
+    const who =
+      told.length === 0
+        ? 'no acceptor has'
+        : `only ${listed(told.map(([from]) => from))} of ${servers} acceptors ${told.length === 1 ? 'has' : 'have'}`;
     return new Broken({
       summary: `${what}, which ${who} promised`,
       got: `${told.length} of ${servers} promises for ballot ${ballotText(n)}`,
@@ -66,7 +76,14 @@ function unsafe(servers: number, promises: Readonly<Record<NodeId, Told>>, node:
       nodes: [node],
     });
   }
-  if (isSafe(told.map(([, one]) => one), v, servers)) return undefined;
+  if (
+    isSafe(
+      told.map(([, one]) => one),
+      v,
+      servers,
+    )
+  )
+    return undefined;
   const valued = told.flatMap(([from, one]) => (one === null ? [] : [{ from, ...one }]));
   const highest = valued.reduce((best, one) => (orderOf(one.n, best.n) > 0 ? one : best));
   return new Broken({
@@ -81,7 +98,10 @@ function unsafe(servers: number, promises: Readonly<Record<NodeId, Told>>, node:
 function isSafe(told: readonly Told[], v: Plain, servers: number): boolean {
   const isMajority = (some: readonly Told[]): boolean => 2 * some.length > servers;
   if (isMajority(told.filter((one) => one === null))) return true;
-  return told.some((top) => top !== null && isEqual(top.v, v) && isMajority(told.filter((one) => one === null || orderOf(one.n, top.n) <= 0)));
+  return told.some(
+    (top) =>
+      top !== null && isEqual(top.v, v) && isMajority(told.filter((one) => one === null || orderOf(one.n, top.n) <= 0)),
+  );
 }
 
 function listed(names: readonly string[]): string {

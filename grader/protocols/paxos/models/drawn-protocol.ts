@@ -20,11 +20,38 @@ export interface Drawn {
 /** Ballots go on beyond any scope: whoever doesn't keep to it has much to do. */
 const BALLOTS = 6;
 
-const values: readonly Value[] = ['a', 'b', 'c', 'x', 'y', 'z', 'up', 'down', 'left', 'right', 0, 1, 2, 7, -1, true, false, '', null];
+const values: readonly Value[] = [
+  'a',
+  'b',
+  'c',
+  'x',
+  'y',
+  'z',
+  'up',
+  'down',
+  'left',
+  'right',
+  0,
+  1,
+  2,
+  7,
+  -1,
+  true,
+  false,
+  '',
+  null,
+];
 
-export function drawnProtocol({ acceptors = 3, habits = [], at = 1, asks }: Drawn, seed: number, purpose: string): Ruled {
+export function drawnProtocol(
+  { acceptors = 3, habits = [], at = 1, asks }: Drawn,
+  seed: number,
+  purpose: string,
+): Ruled {
   const random = randomFor(seed, purpose);
-  const names = shuffled(Array.from({ length: acceptors }, (_, i): NodeId => `S${i + 1}`), random);
+  const names = shuffled(
+    Array.from({ length: acceptors }, (_, i): NodeId => `S${i + 1}`),
+    random,
+  );
   const nameOf = (number: number): NodeId => names[number - 1] ?? '';
   return {
     kind: 'ruled',

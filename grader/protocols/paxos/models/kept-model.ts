@@ -23,7 +23,10 @@ interface Kept {
  * states are the same object, and each step is worked out once. It takes copies of what it gave, and nothing made up.
  * `onStep` hears of every step that is asked for.
  */
-export function keptModel<State extends object, Event extends Pick<ModelEvent, 'n'>>(model: PlainModel<State, Event>, onStep: () => void): PaxosModel {
+export function keptModel<State extends object, Event extends Pick<ModelEvent, 'n'>>(
+  model: PlainModel<State, Event>,
+  onStep: () => void,
+): PaxosModel {
   const byText = new Map<string, Kept>();
   const byState = new WeakMap<object, Kept>();
   const keep = (given: object, like?: ModelState): Kept => {
@@ -37,11 +40,18 @@ export function keptModel<State extends object, Event extends Pick<ModelEvent, '
     return kept;
   };
   const find = (state: unknown, asked: string): Kept => {
-    const kept = typeof state === 'object' && state !== null ? (byState.get(state) ?? byText.get(canonicalText(state))) : undefined;
-    if (!kept) throw new Error(`${asked} was given ${shown(state)}, which isn’t a state that this model has ever returned`);
+    const kept =
+      typeof state === 'object' && state !== null
+        ? (byState.get(state) ?? byText.get(canonicalText(state)))
+        : undefined;
+    if (!kept)
+      throw new Error(`${asked} was given ${shown(state)}, which isn’t a state that this model has ever returned`);
     return kept;
   };
-  const eventsOf = (kept: Kept): readonly ModelEvent[] => (kept.events ??= frozenCopy(model.events(kept.state as unknown as State)) as readonly unknown[] as readonly ModelEvent[]);
+  const eventsOf = (kept: Kept): readonly ModelEvent[] =>
+    (kept.events ??= frozenCopy(
+      model.events(kept.state as unknown as State),
+    ) as readonly unknown[] as readonly ModelEvent[]);
   const start = keep(model.start);
   return Object.freeze({
     acceptors: frozenCopy(model.acceptors),
@@ -54,7 +64,8 @@ export function keptModel<State extends object, Event extends Pick<ModelEvent, '
       const known = kept.steps.get(text);
       if (known) return known;
       const possible = eventsOf(kept).find((one) => one === event || canonicalText(one) === text);
-      if (!possible) throw new Error(`step was given ${shown(event)}, which can't happen in that state: take one of events(state)`);
+      if (!possible)
+        throw new Error(`step was given ${shown(event)}, which can't happen in that state: take one of events(state)`);
       const { state: after, happened } = model.step(kept.state as unknown as State, possible as unknown as Event);
       const step = Object.freeze({ state: keep(after, kept.state).state, happened: frozenCopy(happened) });
       kept.steps.set(text, step);

@@ -15,11 +15,15 @@ export interface ListedStep {
   readonly to: string;
 }
 
-export function listedModel({ acceptors, steps }: Listed): PlainModel<{ readonly at: string }, { readonly n: BallotNumber; readonly step: number }> {
+export function listedModel({
+  acceptors,
+  steps,
+}: Listed): PlainModel<{ readonly at: string }, { readonly n: BallotNumber; readonly step: number }> {
   return {
     acceptors,
     start: { at: steps[0]?.from ?? '' },
-    events: ({ at }) => steps.flatMap(({ from, happened }, step) => (from === at ? [{ n: happened[0]?.n ?? 1, step }] : [])),
+    events: ({ at }) =>
+      steps.flatMap(({ from, happened }, step) => (from === at ? [{ n: happened[0]?.n ?? 1, step }] : [])),
     step: (_state, { step }) => {
       const { happened, to } = steps[step] as ListedStep;
       return { state: { at: to }, happened };

@@ -17,10 +17,28 @@ import { brokenIn } from '../checkers/history-rules.ts';
 import type { Habit } from './ruled-model.ts';
 import type { Noded } from './node-model.ts';
 
-const explorers = { 'breadth first': explore, 'depth first': depthFirst, 'layer after layer': byLayers, 'by votes': byVotes };
+const explorers = {
+  'breadth first': explore,
+  'depth first': depthFirst,
+  'layer after layer': byLayers,
+  'by votes': byVotes,
+};
 
 function protocol(habits: readonly Habit[], at = 2, seed = 1): PaxosModel {
-  return ruled(drawnProtocol({ habits, at, asks: [[1, 2], [2, 3]] }, seed, 'a test'));
+  return ruled(
+    drawnProtocol(
+      {
+        habits,
+        at,
+        asks: [
+          [1, 2],
+          [2, 3],
+        ],
+      },
+      seed,
+      'a test',
+    ),
+  );
 }
 
 /** What happens along a counterexample. */
@@ -53,23 +71,36 @@ describe.each(Object.entries(explorers))('an explorer that goes %s', (_name, sea
     for (const [habit, at, ballots] of harmful) {
       const model = protocol([habit], at, seed);
       const result = search(model, { ballots, stepsMax: 20_000 });
-      expect([habit, brokenAlong(model, result)]).toEqual([habit, expect.arrayContaining([result.counterexample?.violated])]);
+      expect([habit, brokenAlong(model, result)]).toEqual([
+        habit,
+        expect.arrayContaining([result.counterexample?.violated]),
+      ]);
     }
   });
 
   test('finds nothing in Paxos and harmless habits, and reaches choices', () => {
-    for (const habits of [[], ['promises-again'], ['promises-below'], ['crashes'], ['promises-again', 'promises-below', 'crashes']] satisfies Habit[][]) {
+    for (const habits of [
+      [],
+      ['promises-again'],
+      ['promises-below'],
+      ['crashes'],
+      ['promises-again', 'promises-below', 'crashes'],
+    ] satisfies Habit[][]) {
       const { counterexample, statesWithChoice } = search(protocol(habits), { ballots: 2, stepsMax: 20_000 });
       expect([habits, counterexample, statesWithChoice > 0]).toEqual([habits, null, true]);
     }
   });
 
   test('needs three ballots for what shows under the third', () => {
-    for (const habit of ['first-told', 'most-told'] as const) expect(search(protocol([habit], 1), { ballots: 2, stepsMax: 20_000 }).counterexample).toBeNull();
+    for (const habit of ['first-told', 'most-told'] as const)
+      expect(search(protocol([habit], 1), { ballots: 2, stepsMax: 20_000 }).counterexample).toBeNull();
   });
 
   test('sees that nothing can be chosen where nobody accepts', () => {
-    expect(search(protocol(['accepts-above']), { ballots: 2, stepsMax: 20_000 })).toMatchObject({ statesWithChoice: 0, counterexample: null });
+    expect(search(protocol(['accepts-above']), { ballots: 2, stepsMax: 20_000 })).toMatchObject({
+      statesWithChoice: 0,
+      counterexample: null,
+    });
   });
 });
 
@@ -84,9 +115,16 @@ const twoProposers: Noded = {
   ],
 };
 
-function nodes(parts: { readonly [P in keyof PaxosParts]?: Partial<PaxosParts[P]> }, protocol: Noded = twoProposers): PaxosModel {
+function nodes(
+  parts: { readonly [P in keyof PaxosParts]?: Partial<PaxosParts[P]> },
+  protocol: Noded = twoProposers,
+): PaxosModel {
   const { prepare, accept } = paxosParts;
-  return modelOf(protocol, assemblePaxos({ prepare: { ...prepare, ...parts.prepare }, accept: { ...accept, ...parts.accept } }), () => undefined);
+  return modelOf(
+    protocol,
+    assemblePaxos({ prepare: { ...prepare, ...parts.prepare }, accept: { ...accept, ...parts.accept } }),
+    () => undefined,
+  );
 }
 
 /** Proposers begin so often, and no more. */
@@ -102,11 +140,15 @@ describe('a model of the nodes of tasks 11 and 12', () => {
   });
 
   test('is none where the code waits', () => {
-    for (const prepare of [silentTuples, wholeNumbers]) expect(() => explore(nodes({ prepare }), everyBallot)).toThrow(/waits can’t be explored/);
+    for (const prepare of [silentTuples, wholeNumbers])
+      expect(() => explore(nodes({ prepare }), everyBallot)).toThrow(/waits can’t be explored/);
   });
 
   test('is certified with a third ballot', () => {
-    const third = { ...twoProposers, proposers: twoProposers.proposers.map((one) => (one.id === 'C1' ? { ...one, times: 2 } : one)) };
+    const third = {
+      ...twoProposers,
+      proposers: twoProposers.proposers.map((one) => (one.id === 'C1' ? { ...one, times: 2 } : one)),
+    };
     expect(explore(nodes({}, third), everyBallot)).toMatchObject({ counterexample: null });
   });
 
@@ -115,17 +157,28 @@ describe('a model of the nodes of tasks 11 and 12', () => {
     const forgetful: Partial<PaxosParts['prepare']> = {
       onPrepare: (state, message, ctx) => {
         const reply = prepare.onPrepare(state, message, ctx);
-        return (reply as { readonly type?: string } | undefined)?.type === 'promise' ? { type: 'promise', n: message.n, acceptedN: null, acceptedV: null } : reply;
+        return (reply as { readonly type?: string } | undefined)?.type === 'promise'
+          ? { type: 'promise', n: message.n, acceptedN: null, acceptedV: null }
+          : reply;
       },
     };
     const careless: Partial<PaxosParts['accept']> = {
       onAccept: (state, message, ctx) => accept.onAccept(Object.assign(state, { promised: null }), message, ctx),
     };
-    const stubborn: Partial<PaxosParts['accept']> = { startAccept: (state, _promises, ctx) => accept.startAccept(state, [], ctx) };
-    for (const [parts, rule] of [[{ prepare: forgetful }, 'AGREE'], [{ accept: careless }, 'PROMISE-MONO'], [{ accept: stubborn }, 'P2C']] as const) {
+    const stubborn: Partial<PaxosParts['accept']> = {
+      startAccept: (state, _promises, ctx) => accept.startAccept(state, [], ctx),
+    };
+    for (const [parts, rule] of [
+      [{ prepare: forgetful }, 'AGREE'],
+      [{ accept: careless }, 'PROMISE-MONO'],
+      [{ accept: stubborn }, 'P2C'],
+    ] as const) {
       const model = nodes(parts);
       const result = explore(model, everyBallot);
-      expect([result.counterexample?.violated, brokenAlong(model, result)]).toEqual([rule, expect.arrayContaining([rule])]);
+      expect([result.counterexample?.violated, brokenAlong(model, result)]).toEqual([
+        rule,
+        expect.arrayContaining([rule]),
+      ]);
     }
   });
 });
@@ -134,7 +187,11 @@ describe('what a model gives out', () => {
   test('is frozen, the same for the same question, and taken back as a copy', () => {
     const model = protocol([]);
     const [event] = model.events(model.start);
-    expect([Object.isFrozen(model.start), Object.isFrozen(event), model.events(model.start)[0] === event]).toEqual([true, true, true]);
+    expect([Object.isFrozen(model.start), Object.isFrozen(event), model.events(model.start)[0] === event]).toEqual([
+      true,
+      true,
+      true,
+    ]);
     const step = model.step(model.start, event as never);
     expect(model.step(structuredClone(model.start), structuredClone(event) as never)).toBe(step);
   });

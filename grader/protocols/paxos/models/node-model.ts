@@ -1,5 +1,12 @@
 import { canonicalText, frozenCopy, isEqual, thawedCopy } from '../../../harness/kernel/plain.ts';
-import { isClient, type Context, type Message, type NodeEvent, type NodeId, type NodeProgram } from '../../../harness/node/node.ts';
+import {
+  isClient,
+  type Context,
+  type Message,
+  type NodeEvent,
+  type NodeId,
+  type NodeProgram,
+} from '../../../harness/node/node.ts';
 import type { AcceptorState, Ballot } from '../state.ts';
 import type { BallotNumber, PaxosEvent, Value } from '../safety.ts';
 import type { PlainModel } from './kept-model.ts';
@@ -62,8 +69,16 @@ export class NodeModel implements PlainModel<State, Event> {
     this.acceptors = acceptors;
     this.#proposers = proposers;
     const begun = Object.fromEntries(proposers.map(({ id }) => [id, 0]));
-    const fresh = [...acceptors, ...Object.keys(begun)].map((id): [NodeId, object] => [id, program.fresh(id, this.#peersOf(id))]);
-    this.start = { nodes: Object.fromEntries(fresh), disks: Object.fromEntries(fresh.map(([id, node]) => [id, this.#durable(node)])), flying: [], begun };
+    const fresh = [...acceptors, ...Object.keys(begun)].map((id): [NodeId, object] => [
+      id,
+      program.fresh(id, this.#peersOf(id)),
+    ]);
+    this.start = {
+      nodes: Object.fromEntries(fresh),
+      disks: Object.fromEntries(fresh.map(([id, node]) => [id, this.#durable(node)])),
+      flying: [],
+      begun,
+    };
   }
 
   #peersOf(id: NodeId): readonly NodeId[] {
@@ -85,22 +100,36 @@ export class NodeModel implements PlainModel<State, Event> {
   step(state: State, event: Event): { readonly state: State; readonly happened: readonly PaxosEvent[] } {
     if ('begins' in event) {
       const id = event.begins;
-      return this.#after({ ...state, begun: { ...state.begun, [id]: (state.begun[id] ?? 0) + 1 } }, id, this.#begin(state, id), undefined);
+      return this.#after(
+        { ...state, begun: { ...state.begun, [id]: (state.begun[id] ?? 0) + 1 } },
+        id,
+        this.#begin(state, id),
+        undefined,
+      );
     }
     const { n: _n, ...flying } = event;
     const left = state.flying.filter((one) => !isEqual(one, flying));
     const { from, to, message, reply } = flying;
-    const told: NodeEvent = reply ? { kind: 'reply', from, request: message, reply } : { kind: 'message', from, message };
+    const told: NodeEvent = reply
+      ? { kind: 'reply', from, request: message, reply }
+      : { kind: 'message', from, message };
     return this.#after({ ...state, flying: left }, to, this.#move(state, to, told, flying), flying);
   }
 
   #durable(node: object): object {
-    return frozenCopy(Object.fromEntries(this.#program.durable.filter((field) => field in node).map((field) => [field, (node as Record<string, unknown>)[field]])));
+    return frozenCopy(
+      Object.fromEntries(
+        this.#program.durable
+          .filter((field) => field in node)
+          .map((field) => [field, (node as Record<string, unknown>)[field]]),
+      ),
+    );
   }
 
   #begin(state: State, id: NodeId): Moved {
     const value = this.#proposers.find((one) => one.id === id)?.value;
-    const told: NodeEvent = state.begun[id] === 0 ? { kind: 'client', message: { propose: value } } : { kind: 'timer', name: 'retry' };
+    const told: NodeEvent =
+      state.begun[id] === 0 ? { kind: 'client', message: { propose: value } } : { kind: 'timer', name: 'retry' };
     return this.#move(state, id, told, undefined);
   }
 
@@ -120,7 +149,8 @@ export class NodeModel implements PlainModel<State, Event> {
     const sent: Flying[] = [];
     const answer = (reply: unknown): void => {
       // All that a proposer needs of acceptors, to propose.
-      if (by && (reply as Message | undefined)?.type === 'promise') sent.push({ from: id, to: by.from, message: by.message, reply: frozenCopy(reply as Message) });
+      if (by && (reply as Message | undefined)?.type === 'promise')
+        sent.push({ from: id, to: by.from, message: by.message, reply: frozenCopy(reply as Message) });
     };
     const never = (): never => {
       throw new Error('Code that waits can’t be explored as a model.');
@@ -166,24 +196,61 @@ export class NodeModel implements PlainModel<State, Event> {
     return this.#proposers.find(({ id }) => id === proposer)?.asks.includes(acceptor) ?? false;
   }
 
-  #after(state: State, id: NodeId, { node, disk, sent }: Moved, by: Flying | undefined): { readonly state: State; readonly happened: readonly PaxosEvent[] } {
+  #after(
+    state: State,
+    id: NodeId,
+    { node, disk, sent }: Moved,
+    by: Flying | undefined,
+  ): { readonly state: State; readonly happened: readonly PaxosEvent[] } {
     const flying = [...state.flying, ...sent.filter((one) => !state.flying.some((other) => isEqual(other, one)))];
     const inOrder = flying.map((one) => [canonicalText(one), one] as const).sort(([a], [b]) => (a < b ? -1 : 1));
-    const after = { ...state, nodes: { ...state.nodes, [id]: node }, disks: { ...state.disks, [id]: disk }, flying: inOrder.map(([, one]) => one) };
-    return { state: after, happened: isClient(id) ? this.#proposedIn(sent) : this.#doneBy(id, state.disks[id] as AcceptorState, disk as AcceptorState, sent, by) };
+    const after = {
+      ...state,
+      nodes: { ...state.nodes, [id]: node },
+      disks: { ...state.disks, [id]: disk },
+      flying: inOrder.map(([, one]) => one),
+    };
+    return {
+      state: after,
+      happened: isClient(id)
+        ? this.#proposedIn(sent)
+        : this.#doneBy(id, state.disks[id] as AcceptorState, disk as AcceptorState, sent, by),
+    };
   }
 
   #proposedIn(sent: readonly Flying[]): readonly PaxosEvent[] {
-    const proposals = sent.flatMap(({ message }): PaxosEvent[] => (message.type === 'accept' ? [{ type: 'accept', n: this.#numberOf(message), v: (message as unknown as { v: Value }).v }] : []));
+    const proposals = sent.flatMap(({ message }): PaxosEvent[] =>
+      message.type === 'accept'
+        ? [{ type: 'accept', n: this.#numberOf(message), v: (message as unknown as { v: Value }).v }]
+        : [],
+    );
     return proposals.filter((one, i) => proposals.findIndex((other) => isEqual(other, one)) === i);
   }
 
-  #doneBy(id: NodeId, before: AcceptorState, after: AcceptorState, sent: readonly Flying[], by: Flying | undefined): readonly PaxosEvent[] {
+  #doneBy(
+    id: NodeId,
+    before: AcceptorState,
+    after: AcceptorState,
+    sent: readonly Flying[],
+    by: Flying | undefined,
+  ): readonly PaxosEvent[] {
     const isVote = after.acceptedN !== null && !isEqual(before.acceptedN, after.acceptedN);
-    const votes: PaxosEvent[] = isVote ? [{ type: 'accepted', from: id, n: this.#number(after.acceptedN as Ballot), v: after.acceptedV as Value }] : [];
+    const votes: PaxosEvent[] = isVote
+      ? [{ type: 'accepted', from: id, n: this.#number(after.acceptedN as Ballot), v: after.acceptedV as Value }]
+      : [];
     const promises = sent.flatMap(({ reply }): PaxosEvent[] => {
       const { acceptedN, acceptedV } = reply as unknown as AcceptorState;
-      return by && reply ? [{ type: 'promise', from: id, n: this.#numberOf(by.message), acceptedN: acceptedN === null ? null : this.#number(acceptedN), acceptedV: acceptedV as Value }] : [];
+      return by && reply
+        ? [
+            {
+              type: 'promise',
+              from: id,
+              n: this.#numberOf(by.message),
+              acceptedN: acceptedN === null ? null : this.#number(acceptedN),
+              acceptedV: acceptedV as Value,
+            },
+          ]
+        : [];
     });
     return [...votes, ...promises];
   }

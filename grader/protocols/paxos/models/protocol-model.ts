@@ -15,5 +15,7 @@ export function modelOf(protocol: Protocol, program: NodeProgram<object>, onStep
 
 /** The model of a protocol that needs no code. */
 export function ruled(protocol: Ruled | Listed, onStep: () => void = () => undefined): PaxosModel {
-  return protocol.kind === 'listed' ? keptModel(listedModel(protocol), onStep) : keptModel(new RuledModel(protocol), onStep);
+  return protocol.kind === 'listed'
+    ? keptModel(listedModel(protocol), onStep)
+    : keptModel(new RuledModel(protocol), onStep);
 }

@@ -13,7 +13,10 @@ async function ask(part: Partial<SafetyPart>, row: Row): Promise<Ended> {
     task: 'task-13-paxos-safety',
     part: 'safety',
     exports: ['checkTrace', 'explore', 'explain'],
-    references: { 'task-11-paxos-prepare': () => Promise.resolve({ ...paxosParts.prepare }), 'task-12-paxos-accept': () => Promise.resolve({ ...paxosParts.accept }) },
+    references: {
+      'task-11-paxos-prepare': () => Promise.resolve({ ...paxosParts.prepare }),
+      'task-12-paxos-accept': () => Promise.resolve({ ...paxosParts.accept }),
+    },
   });
   return runTest(() => table({ rule: paxosRules.search, rows: [row] }));
 }
@@ -27,18 +30,31 @@ const events: readonly PaxosEvent[] = [
 ];
 const acceptors = ['S1', 'S2', 'S3'];
 const verdict = (result: unknown, some = events): Promise<Ended> =>
-  ask({ checkTrace: () => result as never }, verdictRow({ name: 'a history', trace: { acceptors, events: some }, breaks: some === events ? 'PROMISE-MONO' : null, because: 'because' }));
+  ask(
+    { checkTrace: () => result as never },
+    verdictRow({
+      name: 'a history',
+      trace: { acceptors, events: some },
+      breaks: some === events ? 'PROMISE-MONO' : null,
+      because: 'because',
+    }),
+  );
 
 describe('a verdict on a history', () => {
   test('is taken if it is true, with any witness that shows it', async () => {
     expect((await verdict({ ok: false, violated: 'PROMISE-MONO', step: 4, witness: [2] })).verdict).toBe('pass');
-    expect((await verdict({ ok: false, violated: 'PROMISE-MONO', step: 4, witness: [2, 0, 1] })).failure?.got).toMatch(/witness \[2, 0, 1\] doesn’t show that$/);
+    expect((await verdict({ ok: false, violated: 'PROMISE-MONO', step: 4, witness: [2, 0, 1] })).failure?.got).toMatch(
+      /witness \[2, 0, 1\] doesn’t show that$/,
+    );
     expect((await verdict({ ok: true }, events.slice(0, 4))).verdict).toBe('pass');
   });
 
   test.each([
     [{ ok: true }, /overlooks that PROMISE-MONO is broken by event 4, S2 accepts \(1, "a"\)/],
-    [{ ok: false, violated: 'AGREE', step: 4, witness: [] }, /accuses the wrong event: it says that AGREE is broken by event 4/],
+    [
+      { ok: false, violated: 'AGREE', step: 4, witness: [] },
+      /accuses the wrong event: it says that AGREE is broken by event 4/,
+    ],
     [{ ok: false, violated: 'PROMISE-MONO', step: 3, witness: [2] }, /accuses the wrong event/],
     [{ ok: false, violated: 'PROMISE-MONO', step: 4, witness: [] }, /witness \[\] doesn’t show that/],
     [{ ok: false, violated: 'PROMISE-MONO', step: 4, witness: [99] }, /doesn’t show that/],
@@ -49,16 +65,37 @@ describe('a verdict on a history', () => {
   });
 
   test('may not accuse what is sound', async () => {
-    expect((await verdict({ ok: false, violated: 'P2C', step: 3, witness: [0] }, events.slice(0, 4))).failure?.got).toMatch(/accuses a history in which nothing is wrong/);
+    expect(
+      (await verdict({ ok: false, violated: 'P2C', step: 3, witness: [0] }, events.slice(0, 4))).failure?.got,
+    ).toMatch(/accuses a history in which nothing is wrong/);
   });
 
   test('is not asked for where the author errs', () => {
-    expect(() => verdictRow({ name: 'a history', trace: { acceptors, events }, breaks: null, because: '' })).toThrow(/should break nothing; it breaks/);
+    expect(() => verdictRow({ name: 'a history', trace: { acceptors, events }, breaks: null, because: '' })).toThrow(
+      /should break nothing; it breaks/,
+    );
   });
 });
 
 const searched = (truth: Searched['truth'], habits: Drawn['habits'] = [], stepsMax = 5000): Row =>
-  searchRow({ name: 'a protocol', protocol: drawnProtocol({ habits, at: 2, asks: [[1, 2], [2, 3]] }, 1, 'a test'), scope: { ballots: 2, stepsMax }, truth, because: 'because' });
+  searchRow({
+    name: 'a protocol',
+    protocol: drawnProtocol(
+      {
+        habits,
+        at: 2,
+        asks: [
+          [1, 2],
+          [2, 3],
+        ],
+      },
+      1,
+      'a test',
+    ),
+    scope: { ballots: 2, stepsMax },
+    truth,
+    because: 'because',
+  });
 
 describe('the result of a search', () => {
   test('is taken if it is true', async () => {
@@ -69,9 +106,15 @@ describe('the result of a search', () => {
 
   test('is refused where it is always the same', async () => {
     const safe = { states: 100, statesWithChoice: 20, counterexample: null };
-    expect((await ask({ explore: () => safe }, searched('broken', ['takes-back']))).failure?.got).toMatch(/overlooks what is wrong: it has found nothing in 100 states, 20 of them with a choice/);
-    expect((await ask({ explore: () => safe }, searched('idle', ['accepts-above']))).failure?.got).toMatch(/counts choices where none is possible/);
-    expect((await ask({ explore: () => ({ ...safe, statesWithChoice: 0 }) }, searched('safe'))).failure?.got).toMatch(/never reached a choice/);
+    expect((await ask({ explore: () => safe }, searched('broken', ['takes-back']))).failure?.got).toMatch(
+      /overlooks what is wrong: it has found nothing in 100 states, 20 of them with a choice/,
+    );
+    expect((await ask({ explore: () => safe }, searched('idle', ['accepts-above']))).failure?.got).toMatch(
+      /counts choices where none is possible/,
+    );
+    expect((await ask({ explore: () => ({ ...safe, statesWithChoice: 0 }) }, searched('safe'))).failure?.got).toMatch(
+      /never reached a choice/,
+    );
   });
 
   test('is refused where its counterexample is none', async () => {
@@ -86,10 +129,18 @@ describe('the result of a search', () => {
         return { states: 9, statesWithChoice: 3, counterexample: { violated: violated as 'AGREE', events: way } };
       },
     });
-    expect((await ask(claim('AGREE', 0, 0), searched('broken', ['takes-back']))).failure?.got).toMatch(/doesn’t break AGREE: what happens is S\d promises 1/);
-    expect((await ask(claim('AGREE', 99), searched('broken', ['takes-back']))).failure?.got).toMatch(/can’t happen: event 0/);
-    expect((await ask(claim('AGREE', 5), searched('broken', ['takes-back']))).failure?.got).toMatch(/leaves the scope: event 0/);
-    expect((await ask(claim('P2C', 0), searched('safe'))).failure?.got).toMatch(/accuses a protocol in which nothing is wrong, of P2C/);
+    expect((await ask(claim('AGREE', 0, 0), searched('broken', ['takes-back']))).failure?.got).toMatch(
+      /doesn’t break AGREE: what happens is S\d promises 1/,
+    );
+    expect((await ask(claim('AGREE', 99), searched('broken', ['takes-back']))).failure?.got).toMatch(
+      /can’t happen: event 0/,
+    );
+    expect((await ask(claim('AGREE', 5), searched('broken', ['takes-back']))).failure?.got).toMatch(
+      /leaves the scope: event 0/,
+    );
+    expect((await ask(claim('P2C', 0), searched('safe'))).failure?.got).toMatch(
+      /accuses a protocol in which nothing is wrong, of P2C/,
+    );
     expect((await ask(claim('nonsense', 0), searched('safe'))).failure?.got).toMatch(/no result of a search/);
   });
 
@@ -105,7 +156,10 @@ describe('the result of a search', () => {
       }
     };
     for (const explore of [endless, stubborn]) {
-      expect(await ask({ explore }, searched('safe', [], 700))).toMatchObject({ verdict: 'fail', failure: { summary: expect.stringMatching(/^The search has called step 700 times and was stopped/) as string } });
+      expect(await ask({ explore }, searched('safe', [], 700))).toMatchObject({
+        verdict: 'fail',
+        failure: { summary: expect.stringMatching(/^The search has called step 700 times and was stopped/) as string },
+      });
     }
   });
 
@@ -114,6 +168,8 @@ describe('the result of a search', () => {
       model.events({ ...model.start, more: 1 });
       return { states: 1, statesWithChoice: 1, counterexample: null };
     };
-    expect((await ask({ explore: inventive }, searched('safe'))).failure?.summary).toMatch(/isn’t a state that this model has ever returned/);
+    expect((await ask({ explore: inventive }, searched('safe'))).failure?.summary).toMatch(
+      /isn’t a state that this model has ever returned/,
+    );
   });
 });

@@ -17,17 +17,36 @@ export function modelled(protocol: Protocol, stepsMax: number): PaxosModel {
 const rules: readonly unknown[] = ['PROMISE-MONO', 'ONE-VALUE', 'P2C', 'AGREE'] satisfies readonly PaxosRule[];
 
 /** Asks for the verdict on a history. `breaks` is what its author thinks of it: that all is well, or that this rule is broken. */
-export function verdictRow({ name, trace, breaks, because }: { readonly name: string; readonly trace: PaxosTrace; readonly breaks: PaxosRule | null; readonly because: string }): Row {
+export function verdictRow({
+  name,
+  trace,
+  breaks,
+  because,
+}: {
+  readonly name: string;
+  readonly trace: PaxosTrace;
+  readonly breaks: PaxosRule | null;
+  readonly because: string;
+}): Row {
   const broken = brokenIn(trace);
   if (breaks === null ? broken.length > 0 : !broken.some(({ rule, isPlain }) => isPlain && rule === breaks)) {
     throw new Error(`The history “${name}” should break ${breaks ?? 'nothing'}; it breaks ${canonicalText(broken)}.`);
   }
-  return { name, shown: historyShown('checkTrace', trace), calls: [{ call: 'checkTrace', args: [trace] }], judge: (outcomes) => wrongVerdict(trace, broken, outcomes.at(-1)?.result), because };
+  return {
+    name,
+    shown: historyShown('checkTrace', trace),
+    calls: [{ call: 'checkTrace', args: [trace] }],
+    judge: (outcomes) => wrongVerdict(trace, broken, outcomes.at(-1)?.result),
+    because,
+  };
 }
 
 /** A call with a history, its events by their places: that is what verdicts and explanations speak of. */
 export function historyShown(call: string, { acceptors, events }: PaxosTrace): readonly string[] {
-  return [`${call}, with acceptors ${acceptors.join(', ')} and these events:`, ...events.map((event, place) => `${String(place).padStart(4)}  ${eventText(event)}`)];
+  return [
+    `${call}, with acceptors ${acceptors.join(', ')} and these events:`,
+    ...events.map((event, place) => `${String(place).padStart(4)}  ${eventText(event)}`),
+  ];
 }
 
 /** A rule that everybody must see broken in a history, if there is one. */
@@ -35,12 +54,23 @@ export function plainlyBroken(trace: PaxosTrace): PaxosRule | null {
   return brokenIn(trace).find(({ isPlain }) => isPlain)?.rule ?? null;
 }
 
-function wrongVerdict({ acceptors, events }: PaxosTrace, broken: readonly BrokenAt[], result: unknown): string | undefined {
+function wrongVerdict(
+  { acceptors, events }: PaxosTrace,
+  broken: readonly BrokenAt[],
+  result: unknown,
+): string | undefined {
   const isSound = isRecord(result) && result['ok'] === true;
   if (!isSound && !isAccusation(result)) return `its answer is ${canonicalText(result)}, which is no verdict`;
   const first = broken.find(({ isPlain }) => isPlain);
-  if (isSound) return first && `it overlooks that ${first.rule} is broken by event ${first.step}, ${eventText(events[first.step])}`;
-  const { violated, step, witness } = result as { readonly violated: PaxosRule; readonly step: number; readonly witness: readonly number[] };
+  if (isSound)
+    return (
+      first && `it overlooks that ${first.rule} is broken by event ${first.step}, ${eventText(events[first.step])}`
+    );
+  const { violated, step, witness } = result as {
+    readonly violated: PaxosRule;
+    readonly step: number;
+    readonly witness: readonly number[];
+  };
   const said = `it says that ${violated} is broken by event ${step}, ${eventText(events[step])}`;
   if (broken.length === 0) return `it accuses a history in which nothing is wrong: ${said}`;
   if (!broken.some((one) => one.rule === violated && one.step === step)) {
@@ -48,21 +78,38 @@ function wrongVerdict({ acceptors, events }: PaxosTrace, broken: readonly Broken
     const told = first ? broken.filter(({ isPlain }) => isPlain) : broken;
     return `it accuses the wrong event: ${said}; what is broken is ${told.map((one) => `${one.rule} by event ${one.step}`).join(' and ')}`;
   }
-  return isWitness({ acceptors, events }, violated, step, witness) ? undefined : `${said}, and its witness [${witness.join(', ')}] doesn’t show that`;
+  return isWitness({ acceptors, events }, violated, step, witness)
+    ? undefined
+    : `${said}, and its witness [${witness.join(', ')}] doesn’t show that`;
 }
 
 function isAccusation(result: unknown): boolean {
   if (!isRecord(result)) return false;
   const { violated, step, witness } = result;
-  return rules.includes(violated) && Number.isInteger(step) && Array.isArray(witness) && witness.every((place) => Number.isInteger(place));
+  return (
+    rules.includes(violated) &&
+    Number.isInteger(step) &&
+    Array.isArray(witness) &&
+    witness.every((place) => Number.isInteger(place))
+  );
 }
 
 /** The earlier events that it names bear on the rule, and with them alone it is broken too. */
-function isWitness({ acceptors, events }: PaxosTrace, rule: PaxosRule, step: number, witness: readonly number[]): boolean {
+function isWitness(
+  { acceptors, events }: PaxosTrace,
+  rule: PaxosRule,
+  step: number,
+  witness: readonly number[],
+): boolean {
   const last = events[step];
   const earlier = [...new Set(witness)].filter((place) => place !== step).sort((a, b) => a - b);
   const chosen = earlier.map((place) => events[place]);
-  if (last === undefined || earlier.some((place) => place > step) || !chosen.every((one) => one !== undefined && bearsOn(rule, one, last))) return false;
+  if (
+    last === undefined ||
+    earlier.some((place) => place > step) ||
+    !chosen.every((one) => one !== undefined && bearsOn(rule, one, last))
+  )
+    return false;
   const alone = { acceptors, events: [...(chosen as readonly PaxosEvent[]), last] };
   return brokenIn(alone).some((one) => one.rule === rule && one.step === chosen.length);
 }
@@ -111,7 +158,8 @@ function wrongSearch(protocol: Protocol, { ballots }: Scope, truth: Truth, resul
   const { states, statesWithChoice, counterexample } = result;
   const seen = `${states} ${states === 1 ? 'state' : 'states'}, ${statesWithChoice} of them with a choice`;
   if (counterexample) {
-    if (truth !== 'broken') return `it accuses a protocol in which nothing is wrong, of ${counterexample.violated}: ${playedAgain(protocol, ballots, counterexample) ?? 'that rule is broken'}`;
+    if (truth !== 'broken')
+      return `it accuses a protocol in which nothing is wrong, of ${counterexample.violated}: ${playedAgain(protocol, ballots, counterexample) ?? 'that rule is broken'}`;
     return playedAgain(protocol, ballots, counterexample);
   }
   if (truth === 'broken') return `it overlooks what is wrong: it has found nothing in ${seen}`;
@@ -125,11 +173,17 @@ function isFound(result: unknown): result is Found {
   if (!Number.isInteger(states) || !Number.isInteger(statesWithChoice) || (states as number) < 1) return false;
   if ((statesWithChoice as number) < 0 || (statesWithChoice as number) > (states as number)) return false;
   if (counterexample === null) return true;
-  return isRecord(counterexample) && rules.includes(counterexample['violated']) && Array.isArray(counterexample['events']);
+  return (
+    isRecord(counterexample) && rules.includes(counterexample['violated']) && Array.isArray(counterexample['events'])
+  );
 }
 
 /** What is wrong with a counterexample, once it is played again: its events must be possible, within the scope, and break the rule. */
-function playedAgain(protocol: Protocol, ballots: number, { violated, events }: NonNullable<Found['counterexample']>): string | undefined {
+function playedAgain(
+  protocol: Protocol,
+  ballots: number,
+  { violated, events }: NonNullable<Found['counterexample']>,
+): string | undefined {
   // Real code stays with whoever holds it; it is correct, and so is whatever it does.
   if (protocol.kind === 'noded') return `its events are ${canonicalText(events)}`;
   const model = ruled(protocol);
@@ -139,7 +193,8 @@ function playedAgain(protocol: Protocol, ballots: number, { violated, events }: 
     const text = canonicalText(event);
     const possible = model.events(state).find((one) => canonicalText(one) === text);
     if (!possible) return `its counterexample can’t happen: event ${i} is ${text}, which is not possible there`;
-    if (possible.n > ballots) return `its counterexample leaves the scope: event ${i}, ${text}, is of ballot ${possible.n}`;
+    if (possible.n > ballots)
+      return `its counterexample leaves the scope: event ${i}, ${text}, is of ballot ${possible.n}`;
     const { state: next, happened } = model.step(state, possible);
     state = next;
     history.push(...happened);

@@ -101,7 +101,13 @@ export class RuledModel implements PlainModel<State, Event> {
   constructor(spec: Ruled) {
     this.#spec = spec;
     this.acceptors = spec.acceptors;
-    this.start = { acceptors: Object.fromEntries(spec.acceptors.map((id) => [id, nothing])), promises: {}, proposed: {}, hasCrashed: false, hasPromisedAgain: false };
+    this.start = {
+      acceptors: Object.fromEntries(spec.acceptors.map((id) => [id, nothing])),
+      promises: {},
+      proposed: {},
+      hasCrashed: false,
+      hasPromisedAgain: false,
+    };
   }
 
   events(state: State): readonly Event[] {
@@ -110,9 +116,13 @@ export class RuledModel implements PlainModel<State, Event> {
     return [
       // Here too, so that whoever takes the first event first, or the last, meets the state after a crash without a promise.
       ...(this.#has('loses-promise') ? this.#crashes(state) : []),
-      ...ballots.flatMap(({ n, asked }) => asked.filter((at) => this.#maySayPromise(state, n, at)).map((at): Event => ({ n, do: 'promise', at }))),
+      ...ballots.flatMap(({ n, asked }) =>
+        asked.filter((at) => this.#maySayPromise(state, n, at)).map((at): Event => ({ n, do: 'promise', at })),
+      ),
       ...ballots.flatMap(({ n }) => this.#proposals(state, n).map((v): Event => ({ n, do: 'propose', v }))),
-      ...ballots.flatMap(({ n }) => acceptors.flatMap((at) => this.#acceptable(state, n, at).map((v): Event => ({ n, do: 'accept', at, v })))),
+      ...ballots.flatMap(({ n }) =>
+        acceptors.flatMap((at) => this.#acceptable(state, n, at).map((v): Event => ({ n, do: 'accept', at, v }))),
+      ),
       ...this.#crashes(state),
     ];
   }
@@ -127,10 +137,19 @@ export class RuledModel implements PlainModel<State, Event> {
         const { n, at, v } = event;
         const before = state.acceptors[at] ?? nothing;
         const promised = this.#has('no-raise', at) ? before.promised : Math.max(before.promised, n);
-        return { state: withAcceptor(state, at, { promised, acceptedN: n, acceptedV: v }), happened: [{ type: 'accepted', from: at, n, v }] };
+        return {
+          state: withAcceptor(state, at, { promised, acceptedN: n, acceptedV: v }),
+          happened: [{ type: 'accepted', from: at, n, v }],
+        };
       }
       case 'crash':
-        return { state: { ...withAcceptor(state, event.at, this.#afterCrash(state.acceptors[event.at] ?? nothing)), hasCrashed: true }, happened: [] };
+        return {
+          state: {
+            ...withAcceptor(state, event.at, this.#afterCrash(state.acceptors[event.at] ?? nothing)),
+            hasCrashed: true,
+          },
+          happened: [],
+        };
     }
   }
 
@@ -139,7 +158,11 @@ export class RuledModel implements PlainModel<State, Event> {
     return at === this.#spec.at && this.#spec.habits.includes(habit);
   }
 
-  #maySayPromise({ acceptors, promises, proposed, hasCrashed, hasPromisedAgain }: State, n: BallotNumber, at: NodeId): boolean {
+  #maySayPromise(
+    { acceptors, promises, proposed, hasCrashed, hasPromisedAgain }: State,
+    n: BallotNumber,
+    at: NodeId,
+  ): boolean {
     // Who has proposed hears no promise any more.
     if (proposed[n]) return false;
     const { promised, acceptedN } = acceptors[at] ?? nothing;
@@ -157,7 +180,10 @@ export class RuledModel implements PlainModel<State, Event> {
     const happened: PaxosEvent = { type: 'promise', from: at, n, ...told };
     if (this.#has('loses-promise', at)) return { state: { ...state, hasCrashed: true }, happened: [happened] };
     const hasPromisedAgain = state.hasPromisedAgain || n === promised;
-    return { state: { ...withAcceptor(state, at, { promised: after, acceptedN, acceptedV }), promises, hasPromisedAgain }, happened: [happened] };
+    return {
+      state: { ...withAcceptor(state, at, { promised: after, acceptedN, acceptedV }), promises, hasPromisedAgain },
+      happened: [happened],
+    };
   }
 
   /** What the ballot's proposer may propose now. */
@@ -178,7 +204,8 @@ export class RuledModel implements PlainModel<State, Event> {
     if (told.length === 0 || this.#has('own-value')) return own;
     const ballot = ({ acceptedN }: Told): BallotNumber => acceptedN ?? NONE;
     const count = ({ acceptedV }: Told): number => told.filter((one) => one.acceptedV === acceptedV).length;
-    const first = (better: (a: Told, b: Told) => boolean): Value => told.reduce((best, one) => (better(one, best) ? one : best)).acceptedV;
+    const first = (better: (a: Told, b: Told) => boolean): Value =>
+      told.reduce((best, one) => (better(one, best) ? one : best)).acceptedV;
     if (this.#has('first-told')) return first(() => false);
     if (this.#has('most-told')) return first((a, b) => count(a) > count(b));
     return first((a, b) => ballot(a) > ballot(b));

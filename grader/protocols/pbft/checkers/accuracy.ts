@@ -22,22 +22,42 @@ export const accuracy: Checker<Memory> = {
   start: [],
   step(faulty, event) {
     if (event.kind === 'begin') return Object.keys(event.adversaries ?? {});
-    if (event.kind !== 'step' || faulty.includes(event.node) || event.after['reported'] === event.before['reported']) return faulty;
+    if (event.kind !== 'step' || faulty.includes(event.node) || event.after['reported'] === event.before['reported'])
+      return faulty;
     const { node } = event;
     const reported = event.after['reported'];
     if (!Array.isArray(reported)) return broken(node, 'does not report a list of evidence', typeof reported);
     for (const evidence of reported as readonly unknown[]) {
-      if (!isEvidence(evidence)) return broken(node, 'reports something that is not evidence', isRecord(evidence) ? `fields ${Object.keys(evidence).join(', ')}` : typeof evidence);
+      if (!isEvidence(evidence))
+        return broken(
+          node,
+          'reports something that is not evidence',
+          isRecord(evidence) ? `fields ${Object.keys(evidence).join(', ')}` : typeof evidence,
+        );
       const { signer } = evidence.first;
       const flaw = flawIn(evidence);
-      if (flaw !== undefined) return broken(node, faulty.includes(signer) ? `accuses ${signer} with evidence that proves nothing` : `accuses ${signer}, which is correct`, flaw, signer);
+      if (flaw !== undefined)
+        return broken(
+          node,
+          faulty.includes(signer)
+            ? `accuses ${signer} with evidence that proves nothing`
+            : `accuses ${signer}, which is correct`,
+          flaw,
+          signer,
+        );
     }
     return faulty;
   },
 };
 
 function broken(node: NodeId, summary: string, got: string, ...others: readonly NodeId[]): Broken {
-  return new Broken({ summary: `${node} ${summary}`, got, expected: 'two signed ballots of one replica, of the same kind, view and sequence number, but with different digests', nodes: [...new Set([node, ...others])] });
+  return new Broken({
+    summary: `${node} ${summary}`,
+    got,
+    expected:
+      'two signed ballots of one replica, of the same kind, view and sequence number, but with different digests',
+    nodes: [...new Set([node, ...others])],
+  });
 }
 
 /** Why evidence proves nothing; undefined where it does. */

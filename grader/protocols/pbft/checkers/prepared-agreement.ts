@@ -17,7 +17,10 @@ export const preparedAgreement = ofCorrect<Memory>({
   ofEffects: true,
   start: {},
   step(memory, event) {
-    const ballot = event.kind === 'leave' && event.departure.kind === 'send' ? ownBallot(event.departure.message, event.node) : undefined;
+    const ballot =
+      event.kind === 'leave' && event.departure.kind === 'send'
+        ? ownBallot(event.departure.message, event.node)
+        : undefined;
     if (event.kind !== 'leave' || ballot?.type !== 'commit') return memory;
     const place = placeText(ballot);
     const { node } = event;

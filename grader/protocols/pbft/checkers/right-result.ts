@@ -22,9 +22,11 @@ export const rightResult = ofCorrect<Memory>({
   step(memory, event) {
     if (event.kind !== 'leave') return memory;
     const { node, departure } = event;
-    if (departure.kind === 'apply') return withResult(memory, requestKey(departure.entry as PbftRequest), canonicalText(departure.result));
+    if (departure.kind === 'apply')
+      return withResult(memory, requestKey(departure.entry as PbftRequest), canonicalText(departure.result));
     if (!isClient(node)) return memory;
-    if (departure.kind === 'send' && isPbftMessage(departure.message) && departure.message.type === 'request') return { ...memory, asked: { ...memory.asked, [node]: requestKey(departure.message) } };
+    if (departure.kind === 'send' && isPbftMessage(departure.message) && departure.message.type === 'request')
+      return { ...memory, asked: { ...memory.asked, [node]: requestKey(departure.message) } };
     if (departure.kind !== 'answer') return memory;
     const asked = memory.asked[node] ?? 'nothing';
     const got = canonicalText(isRecord(departure.reply) ? departure.reply['result'] : departure.reply);
@@ -33,7 +35,8 @@ export const rightResult = ofCorrect<Memory>({
     return new Broken({
       summary: `${node} accepts ${got} as the result of ${asked}, but no correct replica has computed that`,
       got,
-      expected: results.length === 0 ? 'no result yet, because no correct replica has executed it' : results.join(' or '),
+      expected:
+        results.length === 0 ? 'no result yet, because no correct replica has executed it' : results.join(' or '),
       nodes: [node],
     });
   },

@@ -66,7 +66,12 @@ class Claim {
   async judge(): Promise<Failed | undefined> {
     const claim = await this.#ask(0);
     if (!isEqual(claim, await this.#ask(1))) {
-      throw new TestFailure('learner-error', { summary: 'Asked twice for the same attack, the code answers differently: it keeps something from one call to the next.', finding: 'G-HIDDEN-STATE', during: this.#name });
+      throw new TestFailure('learner-error', {
+        summary:
+          'Asked twice for the same attack, the code answers differently: it keeps something from one call to the next.',
+        finding: 'G-HIDDEN-STATE',
+        during: this.#name,
+      });
     }
     if (claim === null) return this.#failed(wrongRefusal(this.#sizes));
     const attack = readAttack(claim, this.#sizes);
@@ -90,7 +95,13 @@ class Claim {
 
   #run(scenario: ReturnType<typeof scenarioOf>): Promise<Run> {
     const { part, options } = this.#session.binding;
-    return runScenario({ scenario, seed: options.firstSeed, open: (birth) => this.#holder.openNode(0, birth), protocol: kitOf(part).view, checkers: checkersNamed(['BFT-AGREE']) });
+    return runScenario({
+      scenario,
+      seed: options.firstSeed,
+      open: (birth) => this.#holder.openNode(0, birth),
+      protocol: kitOf(part).view,
+      checkers: checkersNamed(['BFT-AGREE']),
+    });
   }
 
   #failed(got: string | undefined, run?: Run): Failed | undefined {

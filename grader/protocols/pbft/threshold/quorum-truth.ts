@@ -30,5 +30,7 @@ export function takes(sizes: readonly number[], belief: Belief): string {
 
 /** All that is believed of some sizes at least. */
 export function misjudged(beliefs: Readonly<Partial<Record<Belief, readonly number[]>>>): readonly string[] {
-  return Object.entries(beliefs).flatMap(([belief, sizes]) => (sizes.length === 0 ? [] : [takes(sizes, belief as Belief)]));
+  return Object.entries(beliefs).flatMap(([belief, sizes]) =>
+    sizes.length === 0 ? [] : [takes(sizes, belief as Belief)],
+  );
 }

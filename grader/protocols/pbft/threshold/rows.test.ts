@@ -8,12 +8,20 @@ import { rangeRow, sizeRow, verdictsRow } from './rows.ts';
 import { thresholdRules } from './rules.ts';
 import type { Row } from '../../../harness/suite/row.ts';
 
-async function ask(part: { readonly [Name in keyof ThresholdPart]?: (...args: never[]) => unknown }, row: Row): Promise<Ended> {
-  const { table, runTest } = bindTo(() => ({ ...reference, ...part }), import.meta.filename, thresholdBinding(pbftReference));
+async function ask(
+  part: { readonly [Name in keyof ThresholdPart]?: (...args: never[]) => unknown },
+  row: Row,
+): Promise<Ended> {
+  const { table, runTest } = bindTo(
+    () => ({ ...reference, ...part }),
+    import.meta.filename,
+    thresholdBinding(pbftReference),
+  );
   return runTest(() => table({ rule: thresholdRules.overlap, rows: [row] }));
 }
 
-const said = async (result: unknown, row: Row): Promise<string | undefined> => (await ask({ quorumRange: () => result, verify: () => result }, row)).failure?.got;
+const said = async (result: unknown, row: Row): Promise<string | undefined> =>
+  (await ask({ quorumRange: () => result, verify: () => result }, row)).failure?.got;
 
 describe('what is true of quorums', () => {
   test('is what trying all quorums and all who may be faulty comes to', () => {
@@ -23,9 +31,19 @@ describe('what is true of quorums', () => {
         const groups = subsetsOf(replicas, f);
         for (let quorum = 1; quorum <= n; quorum++) {
           const quorums = subsetsOf(replicas, quorum);
-          const safe = groups.every((faulty) => quorums.every((one) => quorums.every((other) => one.some((id) => other.includes(id) && !faulty.includes(id)))));
+          const safe = groups.every((faulty) =>
+            quorums.every((one) =>
+              quorums.every((other) => one.some((id) => other.includes(id) && !faulty.includes(id))),
+            ),
+          );
           const live = groups.every((faulty) => quorums.some((one) => one.every((id) => !faulty.includes(id))));
-          expect([n, f, quorum, isSafe({ n, f, quorum }), isLive({ n, f, quorum })]).toEqual([n, f, quorum, safe, live]);
+          expect([n, f, quorum, isSafe({ n, f, quorum }), isLive({ n, f, quorum })]).toEqual([
+            n,
+            f,
+            quorum,
+            safe,
+            live,
+          ]);
         }
       }
     }
@@ -55,8 +73,14 @@ describe('a range', () => {
     [{ least: 5, most: 5 }, 'it says 5, and takes quorums of 4 for unsafe; right is 4 to 5'],
     [{ least: 4, most: 4 }, 'it says 4, and takes quorums of 5 for not live; right is 4 to 5'],
     [{ least: 4, most: 90 }, 'it says 4 to 90, and takes quorums of 6 for live; right is 4 to 5'],
-    [{ least: 5, most: 4 }, 'its answer is {"least":5,"most":4}, which is no range: null says that there are none; right is 4 to 5'],
-    [{ least: 3.5, most: 5 }, 'its answer is {"least":3.5,"most":5}, which is neither null nor a range of whole numbers; right is 4 to 5'],
+    [
+      { least: 5, most: 4 },
+      'its answer is {"least":5,"most":4}, which is no range: null says that there are none; right is 4 to 5',
+    ],
+    [
+      { least: 3.5, most: 5 },
+      'its answer is {"least":3.5,"most":5}, which is neither null nor a range of whole numbers; right is 4 to 5',
+    ],
     [null, 'it says that there are none; right is 4 to 5'],
     [undefined, 'its answer is undefined, which is neither null nor a range of whole numbers; right is 4 to 5'],
   ])('is refused otherwise: %o', async (result, got) => {
@@ -66,14 +90,20 @@ describe('a range', () => {
   test('of sizes that could be some is enough where they are tried', async () => {
     const row = sizeRow({ n: 6, f: 1, because: '' });
     expect(await said({ least: 1, most: 6 }, row)).toBeUndefined();
-    for (const wrong of [null, { least: 0, most: 6 }, { least: 1, most: 7 }, { least: '1', most: 6 }]) expect(await said(wrong, row)).toContain('and no replicas can have quorums of that');
+    for (const wrong of [null, { least: 0, most: 6 }, { least: 1, most: 7 }, { least: '1', most: 6 }])
+      expect(await said(wrong, row)).toContain('and no replicas can have quorums of that');
   });
 });
 
 describe('a verdict', () => {
   const safety = verdictsRow({ n: 5, f: 1, quorums: [3], looksAt: 'safe', because: '' });
   const liveness = verdictsRow({ n: 4, f: 1, quorums: [4], looksAt: 'live', because: '' });
-  const split = (one: readonly string[], other: readonly string[], faulty: readonly string[]) => ({ safe: false, live: true, split: { quorums: [one, other], faulty }, silent: null });
+  const split = (one: readonly string[], other: readonly string[], faulty: readonly string[]) => ({
+    safe: false,
+    live: true,
+    split: { quorums: [one, other], faulty },
+    silent: null,
+  });
   const silent = (ids: unknown) => ({ safe: true, live: false, split: null, silent: ids });
 
   test('is taken with any proof', async () => {
@@ -108,6 +138,8 @@ describe('a verdict', () => {
   test('shows nothing where there is nothing to show', async () => {
     const fine = verdictsRow({ n: 4, f: 1, quorums: [3], looksAt: 'safe', because: '' });
     expect(await said({ safe: true, split: null }, fine)).toBeUndefined();
-    expect(await said({ safe: true, split: { quorums: [['S1'], ['S2']], faulty: [] } }, fine)).toContain('should be null, for they are safe');
+    expect(await said({ safe: true, split: { quorums: [['S1'], ['S2']], faulty: [] } }, fine)).toContain(
+      'should be null, for they are safe',
+    );
   });
 });

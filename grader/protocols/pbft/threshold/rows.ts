@@ -22,7 +22,12 @@ function sizesText({ n, f }: Pick<About, 'n' | 'f'>): string {
 
 /** Asks for all quorums among so many. */
 export function rangeRow({ n, f, because }: About): Row {
-  return { name: sizesText({ n, f }), calls: [{ call: 'quorumRange', args: [n, f] }], judge: (outcomes) => wrongRange(n, f, outcomes.at(-1)?.result), because };
+  return {
+    name: sizesText({ n, f }),
+    calls: [{ call: 'quorumRange', args: [n, f] }],
+    judge: (outcomes) => wrongRange(n, f, outcomes.at(-1)?.result),
+    because,
+  };
 }
 
 function wrongRange(n: number, f: number, result: unknown): string | undefined {
@@ -31,9 +36,11 @@ function wrongRange(n: number, f: number, result: unknown): string | undefined {
   const [first = 0] = right;
   const rightText = right.length === 0 ? 'there are none' : `right is ${spanText(first, first + right.length - 1)}`;
   if (result === null) return right.length === 0 ? undefined : `it says that there are none; ${rightText}`;
-  if (!isRange(result)) return `its answer is ${canonicalText(result)}, which is neither null nor a range of whole numbers; ${rightText}`;
+  if (!isRange(result))
+    return `its answer is ${canonicalText(result)}, which is neither null nor a range of whole numbers; ${rightText}`;
   const { least, most } = result;
-  if (least > most) return `its answer is ${canonicalText(result)}, which is no range: null says that there are none; ${rightText}`;
+  if (least > most)
+    return `its answer is ${canonicalText(result)}, which is no range: null says that there are none; ${rightText}`;
   if (least === first && most === right.at(-1)) return undefined;
   const claimed = sizes.filter((quorum) => quorum >= least && quorum <= most);
   const problems = misjudged({
@@ -53,7 +60,9 @@ export function sizeRow({ n, f, because }: About): Row {
     calls: [{ call: 'quorumRange', args: [n, f] }],
     judge: (outcomes) => {
       const result = outcomes.at(-1)?.result;
-      return isRange(result) && isSize(result.least) && isSize(result.most) ? undefined : `its answer is ${canonicalText(result)}, and no replicas can have quorums of that`;
+      return isRange(result) && isSize(result.least) && isSize(result.most)
+        ? undefined
+        : `its answer is ${canonicalText(result)}, and no replicas can have quorums of that`;
     },
     because,
   };
@@ -68,20 +77,33 @@ function isRange(value: unknown): value is QuorumRange {
 }
 
 /** Asks about quorums of these sizes, and looks at one half of each verdict, with what is to show it. */
-export function verdictsRow({ n, f, because, looksAt, quorums = Array.from({ length: n }, (_, i) => i + 1) }: About & { readonly looksAt: 'safe' | 'live'; readonly quorums?: readonly number[] }): Row {
+export function verdictsRow({
+  n,
+  f,
+  because,
+  looksAt,
+  quorums = Array.from({ length: n }, (_, i) => i + 1),
+}: About & { readonly looksAt: 'safe' | 'live'; readonly quorums?: readonly number[] }): Row {
   return {
     name: quorums.length === 1 ? `${sizesText({ n, f })}, quorums of ${String(quorums[0])}` : sizesText({ n, f }),
     calls: quorums.map((quorum) => ({ call: 'verify', args: [n, f, quorum] })),
     judge: (outcomes) => {
       const verdicts = outcomes.map(({ result }) => result);
       const odd = verdicts.findIndex((verdict) => !isRecord(verdict) || typeof verdict[looksAt] !== 'boolean');
-      if (odd >= 0) return `its answer for quorums of ${String(quorums[odd])} is ${canonicalText(verdicts[odd])}, which doesn’t say whether they are ${looksAt}`;
+      if (odd >= 0)
+        return `its answer for quorums of ${String(quorums[odd])} is ${canonicalText(verdicts[odd])}, which doesn’t say whether they are ${looksAt}`;
       const says = (i: number): boolean => (verdicts[i] as Verdict)[looksAt] === true;
       const isTrue = looksAt === 'safe' ? isSafe : isLive;
-      const wrong = (claim: boolean): readonly number[] => quorums.filter((quorum, i) => says(i) === claim && isTrue({ n, f, quorum }) !== claim);
-      const problems = misjudged({ [looksAt]: wrong(true), [looksAt === 'safe' ? 'unsafe' : 'not live']: wrong(false) });
+      const wrong = (claim: boolean): readonly number[] =>
+        quorums.filter((quorum, i) => says(i) === claim && isTrue({ n, f, quorum }) !== claim);
+      const problems = misjudged({
+        [looksAt]: wrong(true),
+        [looksAt === 'safe' ? 'unsafe' : 'not live']: wrong(false),
+      });
       if (problems.length > 0) return `it ${problems.join(', and ')}`;
-      return quorums.map((quorum, i) => wrongWitness({ n, f, quorum }, looksAt, verdicts[i] as Verdict)).find((text) => text !== undefined);
+      return quorums
+        .map((quorum, i) => wrongWitness({ n, f, quorum }, looksAt, verdicts[i] as Verdict))
+        .find((text) => text !== undefined);
     },
     because,
   };
@@ -94,7 +116,8 @@ function wrongWitness(sizes: Sizes, looksAt: 'safe' | 'live', verdict: Verdict):
   const field = looksAt === 'safe' ? 'split' : 'silent';
   const witness = verdict[field];
   const of = `for quorums of ${sizes.quorum} its \`${field}\` is ${canonicalText(witness)}`;
-  if (verdict[looksAt] === true) return witness === null ? undefined : `${of}, and should be null, for they are ${looksAt}`;
+  if (verdict[looksAt] === true)
+    return witness === null ? undefined : `${of}, and should be null, for they are ${looksAt}`;
   const lack = looksAt === 'safe' ? lackOfSplit(sizes, witness) : lackOfSilence(sizes, witness);
   return lack && `${of}: ${lack}`;
 }
@@ -102,7 +125,8 @@ function wrongWitness(sizes: Sizes, looksAt: 'safe' | 'live', verdict: Verdict):
 function lackOfSplit({ n, f, quorum }: Sizes, witness: unknown): string | undefined {
   const { quorums, faulty } = isRecord(witness) ? witness : {};
   const [one, other, more] = Array.isArray(quorums) ? (quorums as readonly unknown[]) : [];
-  if (!isGroup(one, n) || !isGroup(other, n) || more !== undefined || !isGroup(faulty, n)) return `two \`quorums\` and the \`faulty\` are wanted, lists of S1 to S${n}, each once`;
+  if (!isGroup(one, n) || !isGroup(other, n) || more !== undefined || !isGroup(faulty, n))
+    return `two \`quorums\` and the \`faulty\` are wanted, lists of S1 to S${n}, each once`;
   if (one.length !== quorum || other.length !== quorum) return `a quorum has ${quorum} replicas`;
   if (faulty.length > f) return `only ${f} may be faulty`;
   const correct = one.find((id) => other.includes(id) && !faulty.includes(id));

@@ -2,9 +2,29 @@ import type { Rule } from '../../../harness/trace/checker.ts';
 
 /** What task 19 is about. */
 export const thresholdRules = {
-  threshold: { id: 'THRESHOLD', name: 'There are quorums that are both safe and live exactly if n ≥ 3f + 1', source: 'Pease, Shostak & Lamport 1980' },
-  overlap: { id: 'OVERLAP', name: 'Any two quorums share at least f + 1 replicas, so at least one correct one', source: 'Malkhi & Reiter 1998' },
-  availability: { id: 'AVAILABILITY', name: 'If any f replicas are silent, the others are still enough for a quorum', source: 'Malkhi & Reiter 1998' },
-  attack: { id: 'ATTACK', name: 'An attack breaks what it says it breaks, whoever runs it', source: 'Lamport, Shostak & Pease 1982, §2' },
-  model: { id: 'MODEL', name: 'Which bound holds depends on the model', source: 'Dwork, Lynch & Stockmeyer 1988; Dolev & Strong 1983' },
+  threshold: {
+    id: 'THRESHOLD',
+    name: 'There are quorums that are both safe and live exactly if n ≥ 3f + 1',
+    source: 'Pease, Shostak & Lamport 1980',
+  },
+  overlap: {
+    id: 'OVERLAP',
+    name: 'Any two quorums share at least f + 1 replicas, so at least one correct one',
+    source: 'Malkhi & Reiter 1998',
+  },
+  availability: {
+    id: 'AVAILABILITY',
+    name: 'If any f replicas are silent, the others are still enough for a quorum',
+    source: 'Malkhi & Reiter 1998',
+  },
+  attack: {
+    id: 'ATTACK',
+    name: 'An attack breaks what it says it breaks, whoever runs it',
+    source: 'Lamport, Shostak & Pease 1982, §2',
+  },
+  model: {
+    id: 'MODEL',
+    name: 'Which bound holds depends on the model',
+    source: 'Dwork, Lynch & Stockmeyer 1988; Dolev & Strong 1983',
+  },
 } as const satisfies Record<string, Rule>;

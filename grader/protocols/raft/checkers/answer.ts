@@ -18,7 +18,10 @@ export const answer: Checker<History> = {
   step(history, event) {
     const known = learn(history, event);
     if (!isLeaving(event, 'answer')) return known;
-    const { node, departure: { request, reply } } = event;
+    const {
+      node,
+      departure: { request, reply },
+    } = event;
     const command = (request as { readonly command?: Command } | null | undefined)?.command;
     if (command === undefined || (reply as { readonly ok?: unknown } | null)?.ok !== true) return known;
     // What a snapshot hides may hold the command as well.
@@ -41,4 +44,3 @@ export const answer: Checker<History> = {
     });
   },
 };
-

@@ -88,13 +88,24 @@ function onStep(lives: Lives, event: Extract<TraceEvent, { kind: 'step' }>): Liv
   const commitIndex = after.commitIndex ?? Infinity;
   if (after.lastApplied === before.lastApplied && commitIndex === life.commitIndex) return lives;
   const restored = restoredIn(step, event).filter((index) => index > life.applied && !life.restored.includes(index));
-  return withLife(lives, node, { commitIndex, restored: restored.length === 0 ? life.restored : [...life.restored, ...restored] });
+  return withLife(lives, node, {
+    commitIndex,
+    restored: restored.length === 0 ? life.restored : [...life.restored, ...restored],
+  });
 }
 
 /** Snapshots that lastApplied passed, or came to, in this step; whether one was restored then can't be told from one taken. */
-function restoredIn({ before, after }: AppliedStep, { event }: Extract<TraceEvent, { kind: 'step' }>): readonly Index[] {
-  const received = event.kind === 'message' && event.message.type === 'InstallSnapshot' ? (event.message as InstallSnapshot).lastIncludedIndex : 0;
-  const passed = [snapshotThrough(before), snapshotThrough(after), received].filter((index) => before.lastApplied < index && index <= after.lastApplied);
+function restoredIn(
+  { before, after }: AppliedStep,
+  { event }: Extract<TraceEvent, { kind: 'step' }>,
+): readonly Index[] {
+  const received =
+    event.kind === 'message' && event.message.type === 'InstallSnapshot'
+      ? (event.message as InstallSnapshot).lastIncludedIndex
+      : 0;
+  const passed = [snapshotThrough(before), snapshotThrough(after), received].filter(
+    (index) => before.lastApplied < index && index <= after.lastApplied,
+  );
   return [...new Set(passed)].sort((a, b) => a - b);
 }
 
@@ -118,7 +129,10 @@ function onLeave(lives: Lives, event: Extract<TraceEvent, { kind: 'leave' }>): L
 
 function outOfOrder(node: NodeId, index: Index, { applied, restored }: Life): Broken {
   const last = Math.max(applied, ...restored);
-  const how = index <= applied ? 'again or too late' : `without ${applied + 1 === index - 1 ? `entry ${index - 1}` : `entries ${applied + 1} to ${index - 1}`}`;
+  const how =
+    index <= applied
+      ? 'again or too late'
+      : `without ${applied + 1 === index - 1 ? `entry ${index - 1}` : `entries ${applied + 1} to ${index - 1}`}`;
   return new Broken({
     summary: `${node} applied entry ${index} ${how}: ${last === 0 ? 'it had applied nothing before' : `the last before was entry ${last}`}`,
     got: `entry ${index}`,

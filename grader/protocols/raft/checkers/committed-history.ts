@@ -33,7 +33,13 @@ export interface History {
   readonly sessions: ReadonlyMap<string, Session>;
 }
 
-export const emptyHistory: History = { executed: [], ahead: new Map(), hiddenThrough: 0, contents: new Map(), sessions: new Map() };
+export const emptyHistory: History = {
+  executed: [],
+  ahead: new Map(),
+  hiddenThrough: 0,
+  contents: new Map(),
+  sessions: new Map(),
+};
 
 /** True where no committed entry is known to be missing. */
 export function isWhole({ executed, ahead, hiddenThrough }: History): boolean {
@@ -65,7 +71,8 @@ function entryIn(applied: unknown): Pick<LogEntry, 'command'> | undefined {
 
 function withEntry(history: History, index: Index, entry: Pick<LogEntry, 'command'> | undefined): History {
   if (!entry || index <= history.executed.length || history.ahead.has(index)) return history;
-  if (index > history.executed.length + 1) return { ...history, ahead: new Map(history.ahead).set(index, entry.command) };
+  if (index > history.executed.length + 1)
+    return { ...history, ahead: new Map(history.ahead).set(index, entry.command) };
   let next = execute(history, entry.command);
   for (;;) {
     const following = next.executed.length + 1;
@@ -80,7 +87,10 @@ function execute(history: History, command: Command): History {
   const session = sessionOf(command);
   const last = session && history.sessions.get(session.clientId);
   if (last && session.seq <= last.seq) {
-    return { ...history, executed: [...history.executed, { command, outcome: session.seq === last.seq ? last.outcome : 'any' }] };
+    return {
+      ...history,
+      executed: [...history.executed, { command, outcome: session.seq === last.seq ? last.outcome : 'any' }],
+    };
   }
   const { outcome, contents } = carryOut(history.contents, command);
   return {
@@ -131,7 +141,11 @@ interface Keyed {
   readonly expected: Plain;
 }
 
-function changed(contents: Contents, command: Command, change: (next: Map<string, Plain>, command: Keyed) => unknown): Contents {
+function changed(
+  contents: Contents,
+  command: Command,
+  change: (next: Map<string, Plain>, command: Keyed) => unknown,
+): Contents {
   const next = new Map(contents);
   change(next, command as unknown as Keyed);
   return next;

@@ -2,7 +2,10 @@ import { describe, expect, test } from 'vitest';
 import { HandMade } from '../../../bench/testing/hand-made.ts';
 import { cutMonotonic } from './cut-monotonic.ts';
 
-const cutAt = (lastDiscardedIndex: number) => ({ lastDiscardedIndex, snapshot: { lastIncludedIndex: lastDiscardedIndex, lastIncludedTerm: 1, data: null } });
+const cutAt = (lastDiscardedIndex: number) => ({
+  lastDiscardedIndex,
+  snapshot: { lastIncludedIndex: lastDiscardedIndex, lastIncludedTerm: 1, data: null },
+});
 
 describe('what was cut off the log stays cut off (Raft §7)', () => {
   test('a step that moves the cut back breaks the rule', () => {
@@ -11,6 +14,8 @@ describe('what was cut off the log stays cut off (Raft §7)', () => {
   });
 
   test('it may stay, or move on', () => {
-    expect(new HandMade({ S1: cutAt(9) }).step('S1', { commitIndex: 9 }).step('S1', cutAt(10)).violation(cutMonotonic)).toBeUndefined();
+    expect(
+      new HandMade({ S1: cutAt(9) }).step('S1', { commitIndex: 9 }).step('S1', cutAt(10)).violation(cutMonotonic),
+    ).toBeUndefined();
   });
 });

@@ -17,7 +17,9 @@ describe('a definite error says that the request never takes effect', () => {
       got: 'error 11',
       nodes: ['S2', 'S1', 'C1'],
     });
-    expect(handedOn().apply('S1', 7, entry).reply('S2', 'C1', write, error(14)).violation(definite)?.got).toBe('error 14');
+    expect(handedOn().apply('S1', 7, entry).reply('S2', 'C1', write, error(14)).violation(definite)?.got).toBe(
+      'error 14',
+    );
   });
 
   test.each([0, 13, 1000])('error %i promises nothing', (code) => {
@@ -35,8 +37,19 @@ describe('a definite error says that the request never takes effect', () => {
   });
 
   test('an entry that the machine refuses has no effect, and nor has a read', () => {
-    expect(handedOn().reply('S2', 'C1', write, error(11)).apply('S1', 7, entry, { ok: false, error: 'another value' }).violation(definite)).toBeUndefined();
+    expect(
+      handedOn()
+        .reply('S2', 'C1', write, error(11))
+        .apply('S1', 7, entry, { ok: false, error: 'another value' })
+        .violation(definite),
+    ).toBeUndefined();
     const read = { ...write, type: 'read' };
-    expect(new HandMade({ S1: {} }).step('S1', {}, arrival('C1', read)).reply('S1', 'C1', read, error(11)).apply('S1', 7, entry).violation(definite)).toBeUndefined();
+    expect(
+      new HandMade({ S1: {} })
+        .step('S1', {}, arrival('C1', read))
+        .reply('S1', 'C1', read, error(11))
+        .apply('S1', 7, entry)
+        .violation(definite),
+    ).toBeUndefined();
   });
 });

@@ -29,13 +29,18 @@ export const definite: Checker<Fates> = {
   step(fates, event) {
     if (event.kind === 'step') {
       const { event: heard } = event;
-      return heard.kind === 'message' && isAttempt(heard.from, heard.message) ? withAttempt(fates, requestIdOf(heard.message)) : fates;
+      return heard.kind === 'message' && isAttempt(heard.from, heard.message)
+        ? withAttempt(fates, requestIdOf(heard.message))
+        : fates;
     }
     if (isLeaving(event, 'reply')) {
       const { to, request, reply } = event.departure;
       const error = reply as KvReply | null;
       if (!isAttempt(to, request) || error?.type !== 'error' || !isDenial(error.code)) return fates;
-      return changed(fates, requestIdOf(request), ({ open }) => ({ open: open - 1, denied: { node: event.node, client: to, code: error.code } }));
+      return changed(fates, requestIdOf(request), ({ open }) => ({
+        open: open - 1,
+        denied: { node: event.node, client: to, code: error.code },
+      }));
     }
     if (!isLeaving(event, 'apply')) return fates;
     const { index, entry, result } = event.departure;

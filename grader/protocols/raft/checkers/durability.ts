@@ -1,5 +1,12 @@
 import type { Message, NodeId } from '../../../harness/node/node.ts';
-import type { AppendEntries, AppendEntriesReply, InstallSnapshot, InstallSnapshotReply, RequestVote, RequestVoteReply } from '../messages.ts';
+import type {
+  AppendEntries,
+  AppendEntriesReply,
+  InstallSnapshot,
+  InstallSnapshotReply,
+  RequestVote,
+  RequestVoteReply,
+} from '../messages.ts';
 import { coveredThrough, lastIndexOf, termOf, type RaftDisk } from '../reading.ts';
 import { Broken, type Checker } from '../../../harness/trace/checker.ts';
 import { diskChanges, isLeaving } from './raft-events.ts';
@@ -17,19 +24,33 @@ export const durability: Checker<Disks> = {
     const changes = diskChanges(event);
     if (changes.length > 0) return { ...disks, ...Object.fromEntries(changes) };
     if (!isLeaving(event, 'reply')) return disks;
-    const { node, departure: { to, request, reply } } = event;
+    const {
+      node,
+      departure: { to, request, reply },
+    } = event;
     const disk = disks[node];
     return (disk && promiseNotKept(node, to, request, reply, disk)) ?? disks;
   },
 };
 
-function promiseNotKept(node: NodeId, to: NodeId, request: Message, reply: unknown, disk: RaftDisk): Broken | undefined {
+function promiseNotKept(
+  node: NodeId,
+  to: NodeId,
+  request: Message,
+  reply: unknown,
+  disk: RaftDisk,
+): Broken | undefined {
   if (isRequestVote(request)) {
     if (request.preVote || !(reply as RequestVoteReply).voteGranted) return undefined;
     if (disk.currentTerm === request.term && disk.votedFor === request.candidateId) return undefined;
     // A newer term on disk means that this vote was on disk before it.
     if (disk.currentTerm > request.term) return undefined;
-    return broken(node, to, `its vote for ${request.candidateId} in term ${request.term}`, `term ${disk.currentTerm}, vote ${disk.votedFor ?? 'none'}`);
+    return broken(
+      node,
+      to,
+      `its vote for ${request.candidateId} in term ${request.term}`,
+      `term ${disk.currentTerm}, vote ${disk.votedFor ?? 'none'}`,
+    );
   }
   if (isAppendEntries(request) && (reply as AppendEntriesReply).success) return entriesNotKept(node, to, request, disk);
   if (isInstallSnapshot(request)) return snapshotNotKept(node, to, request, reply as InstallSnapshotReply, disk);
@@ -37,13 +58,25 @@ function promiseNotKept(node: NodeId, to: NodeId, request: Message, reply: unkno
 }
 
 /** A reply in the leader's own term tells it that everything through lastIncludedIndex is here. */
-function snapshotNotKept(node: NodeId, to: NodeId, request: InstallSnapshot, reply: InstallSnapshotReply, disk: RaftDisk): Broken | undefined {
+function snapshotNotKept(
+  node: NodeId,
+  to: NodeId,
+  request: InstallSnapshot,
+  reply: InstallSnapshotReply,
+  disk: RaftDisk,
+): Broken | undefined {
   // A chunk that is not the last promises nothing; nor does a reply that asks for another one.
-  if (reply.term !== request.term || !request.done || reply.nextOffset !== undefined || disk.currentTerm > request.term) return undefined;
+  if (reply.term !== request.term || !request.done || reply.nextOffset !== undefined || disk.currentTerm > request.term)
+    return undefined;
   const { lastIncludedIndex } = request;
   const held = Math.max(coveredThrough(disk), lastIndexOf(disk));
   if (held >= lastIncludedIndex && disk.currentTerm === request.term) return undefined;
-  return broken(node, to, `everything up to entry ${lastIncludedIndex} under term ${request.term}`, `entries up to ${held}, currentTerm ${disk.currentTerm}`);
+  return broken(
+    node,
+    to,
+    `everything up to entry ${lastIncludedIndex} under term ${request.term}`,
+    `entries up to ${held}, currentTerm ${disk.currentTerm}`,
+  );
 }
 
 function entriesNotKept(node: NodeId, to: NodeId, request: AppendEntries, disk: RaftDisk): Broken | undefined {
@@ -56,7 +89,12 @@ function entriesNotKept(node: NodeId, to: NodeId, request: AppendEntries, disk: 
     const index = request.prevLogIndex + 1 + i;
     if (index <= coveredThrough(disk) || termOf(disk, index) === entry.term) continue;
     const found = termOf(disk, index);
-    return broken(node, to, `entry ${index} of term ${entry.term}`, found === undefined ? `no entry ${index}` : `entry ${index} of term ${found}`);
+    return broken(
+      node,
+      to,
+      `entry ${index} of term ${entry.term}`,
+      found === undefined ? `no entry ${index}` : `entry ${index} of term ${found}`,
+    );
   }
   return undefined;
 }

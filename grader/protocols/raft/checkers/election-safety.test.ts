@@ -8,18 +8,27 @@ const three = { S1: {}, S2: {}, S3: {} };
 
 describe('Election Safety (Raft §5.2, Fig. 3)', () => {
   test('is broken when a second server leads a term', () => {
-    const trace = new HandMade(three).step('S1', { currentTerm: 2, role: 'leader' }).step('S2', { currentTerm: 2, role: 'leader' });
-    expect(trace.violation(electionSafety)).toMatchObject({ summary: 'S1 and S2 both lead term 2', nodes: ['S1', 'S2'] });
+    const trace = new HandMade(three)
+      .step('S1', { currentTerm: 2, role: 'leader' })
+      .step('S2', { currentTerm: 2, role: 'leader' });
+    expect(trace.violation(electionSafety)).toMatchObject({
+      summary: 'S1 and S2 both lead term 2',
+      nodes: ['S1', 'S2'],
+    });
   });
 
   test('is broken even when the first has stepped down, or crashed, since', () => {
     const lead = { currentTerm: 2, role: 'leader' } as const;
-    expect(new HandMade(three).step('S1', lead).step('S1', { role: 'follower' }).step('S2', lead).violation(electionSafety)).toBeDefined();
+    expect(
+      new HandMade(three).step('S1', lead).step('S1', { role: 'follower' }).step('S2', lead).violation(electionSafety),
+    ).toBeDefined();
     expect(new HandMade(three).step('S1', lead).reborn('S1').step('S2', lead).violation(electionSafety)).toBeDefined();
   });
 
   test('allows leaders of different terms at the same time', () => {
-    const trace = new HandMade(three).step('S1', { currentTerm: 2, role: 'leader' }).step('S2', { currentTerm: 3, role: 'leader' });
+    const trace = new HandMade(three)
+      .step('S1', { currentTerm: 2, role: 'leader' })
+      .step('S2', { currentTerm: 3, role: 'leader' });
     expect(trace.violation(electionSafety)).toBeUndefined();
   });
 
@@ -33,7 +42,9 @@ describe('Election Safety (Raft §5.2, Fig. 3)', () => {
   });
 
   test('allows many candidates in a term', () => {
-    const trace = new HandMade(three).step('S1', { currentTerm: 2, role: 'candidate' }).step('S2', { currentTerm: 2, role: 'candidate' });
+    const trace = new HandMade(three)
+      .step('S1', { currentTerm: 2, role: 'candidate' })
+      .step('S2', { currentTerm: 2, role: 'candidate' });
     expect(trace.violation(electionSafety)).toBeUndefined();
   });
 });

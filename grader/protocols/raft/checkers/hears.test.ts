@@ -18,7 +18,16 @@ const scenario: Scenario = {
 
 const runs: Run[] = [];
 beforeAll(async () => {
-  for (const seed of sample([1, 2, 3])) runs.push(await runScenario({ scenario, seed, open: openWith(raftNode()), protocol: raftView as unknown as ProtocolView, checkers: [] }));
+  for (const seed of sample([1, 2, 3]))
+    runs.push(
+      await runScenario({
+        scenario,
+        seed,
+        open: openWith(raftNode()),
+        protocol: raftView as unknown as ProtocolView,
+        checkers: [],
+      }),
+    );
 });
 
 test.each(Object.entries(raftCheckers))('%s learns nothing from events that it doesn’t hear', (_name, checker) => {

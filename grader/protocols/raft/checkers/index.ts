@@ -65,7 +65,11 @@ export const raftCheckers = {
 } as unknown as Readonly<Record<keyof typeof invariants | keyof typeof clientCheckers, Checker>>;
 
 function ofServers<Memory>(checker: Checker<Memory>): Checker<Memory> {
-  return { ...checker, step: (memory, event) => (isOfClient(event) ? memory : checker.step(memory, event.kind === 'begin' ? beginOfServers(event) : event)) };
+  return {
+    ...checker,
+    step: (memory, event) =>
+      isOfClient(event) ? memory : checker.step(memory, event.kind === 'begin' ? beginOfServers(event) : event),
+  };
 }
 
 /** Asked so often that `in` would take too long. */

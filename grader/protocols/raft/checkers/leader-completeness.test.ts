@@ -26,7 +26,10 @@ describe('Leader Completeness (Raft §5.4, Fig. 3)', () => {
   });
 
   test('is broken by a later leader whose log is too short', () => {
-    const trace = new HandMade(servers).step('S1', leads(2, [1, 2])).step('S1', { commitIndex: 2 }).step('S2', leads(3, [1]));
+    const trace = new HandMade(servers)
+      .step('S1', leads(2, [1, 2]))
+      .step('S1', { commitIndex: 2 })
+      .step('S2', leads(3, [1]));
     expect(trace.violation(leaderCompleteness)?.got).toBe('S2 has no entry 2');
   });
 
@@ -35,12 +38,16 @@ describe('Leader Completeness (Raft §5.4, Fig. 3)', () => {
       .step('S1', leads(2, [1, 2]))
       .step('S2', leads(3, [1]))
       .step('S1', { commitIndex: 2 });
-    expect(trace.violation(leaderCompleteness)?.summary).toBe('S2 leads term 3 without entry 2 of term 2, which S1 committed in term 2');
+    expect(trace.violation(leaderCompleteness)?.summary).toBe(
+      'S2 leads term 3 without entry 2 of term 2, which S1 committed in term 2',
+    );
   });
 
   test('is broken by an entry that a leader declares committed in the very step that elects it', () => {
     const trace = new HandMade(servers).step('S1', leads(4, [1, 2], { commitIndex: 2 })).step('S5', leads(5, [1, 3]));
-    expect(trace.violation(leaderCompleteness)?.summary).toBe('S5 leads term 5 without entry 2 of term 2, which S1 committed in term 4');
+    expect(trace.violation(leaderCompleteness)?.summary).toBe(
+      'S5 leads term 5 without entry 2 of term 2, which S1 committed in term 4',
+    );
   });
 
   test('allows a later leader that has the entry, whatever it has besides', () => {
@@ -53,12 +60,17 @@ describe('Leader Completeness (Raft §5.4, Fig. 3)', () => {
   });
 
   test('allows an earlier leader, still up, that lacks what a later one commits', () => {
-    const trace = new HandMade(servers).step('S1', leads(2, [1, 2])).step('S2', leads(3, [1, 3])).step('S2', { commitIndex: 2 });
+    const trace = new HandMade(servers)
+      .step('S1', leads(2, [1, 2]))
+      .step('S2', leads(3, [1, 3]))
+      .step('S2', { commitIndex: 2 });
     expect(trace.violation(leaderCompleteness)).toBeUndefined();
   });
 
   test('takes nobody’s word for a commit but a leader’s', () => {
-    const trace = new HandMade(servers).step('S1', { currentTerm: 2, log: logOf(1, 2), commitIndex: 2 }).step('S2', leads(3, [1]));
+    const trace = new HandMade(servers)
+      .step('S1', { currentTerm: 2, log: logOf(1, 2), commitIndex: 2 })
+      .step('S2', leads(3, [1]));
     expect(trace.violation(leaderCompleteness)).toBeUndefined();
   });
 

@@ -80,7 +80,10 @@ function broken(leader: Elected, entry: Committed): Broken {
   const found = leader.terms[entry.index - leader.offset - 1];
   return new Broken({
     summary: `${leader.node} leads term ${leader.term} without entry ${entry.index} of term ${entry.term}, which ${entry.by} committed in term ${entry.inTerm}`,
-    got: found === undefined ? `${leader.node} has no entry ${entry.index}` : `entry ${entry.index} of ${leader.node} has term ${found}`,
+    got:
+      found === undefined
+        ? `${leader.node} has no entry ${entry.index}`
+        : `entry ${entry.index} of ${leader.node} has term ${found}`,
     expected: `entry ${entry.index} of term ${entry.term} in the log of every later leader`,
     nodes: [entry.by, leader.node],
   });

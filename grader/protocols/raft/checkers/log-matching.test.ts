@@ -8,13 +8,20 @@ const entry = (term: number, key: string): LogEntry => ({ term, command: { op: '
 
 describe('Log Matching (Raft §5.3, Fig. 3)', () => {
   test('is broken by two commands in entries of the same index and term', () => {
-    const trace = new HandMade({ S1: {}, S2: {} }).step('S1', { log: [entry(1, 'x')] }).step('S2', { log: [entry(1, 'y')] });
-    expect(trace.violation(logMatching)).toMatchObject({ summary: 'S1 and S2 have different commands in entry 1 of term 1', nodes: ['S1', 'S2'] });
+    const trace = new HandMade({ S1: {}, S2: {} })
+      .step('S1', { log: [entry(1, 'x')] })
+      .step('S2', { log: [entry(1, 'y')] });
+    expect(trace.violation(logMatching)).toMatchObject({
+      summary: 'S1 and S2 have different commands in entry 1 of term 1',
+      nodes: ['S1', 'S2'],
+    });
   });
 
   test('is broken by agreement on an entry but not on the one before it', () => {
     const trace = new HandMade({ S1: {}, S2: {} }).step('S1', { log: logOf(1, 3) }).step('S2', { log: logOf(2, 3) });
-    expect(trace.violation(logMatching)?.summary).toBe('S1 and S2 agree on entry 2 of term 3, but not on entry 1 before it');
+    expect(trace.violation(logMatching)?.summary).toBe(
+      'S1 and S2 agree on entry 2 of term 3, but not on entry 1 before it',
+    );
   });
 
   test('is broken by logs that disagree from the beginning of the run', () => {
@@ -32,7 +39,15 @@ describe('Log Matching (Raft §5.3, Fig. 3)', () => {
 
   test('allows other entries at the same index in other terms: all of Fig. 7 at once', () => {
     const { leader, a, b, c, d, e, f } = figure7;
-    const trace = new HandMade({ S1: { log: [...leader] }, S2: { log: [...a] }, S3: { log: [...b] }, S4: { log: [...c] }, S5: { log: [...d] }, S6: { log: [...e] }, S7: { log: [...f] } });
+    const trace = new HandMade({
+      S1: { log: [...leader] },
+      S2: { log: [...a] },
+      S3: { log: [...b] },
+      S4: { log: [...c] },
+      S5: { log: [...d] },
+      S6: { log: [...e] },
+      S7: { log: [...f] },
+    });
     expect(trace.violation(logMatching)).toBeUndefined();
   });
 
@@ -47,7 +62,11 @@ describe('Log Matching (Raft §5.3, Fig. 3)', () => {
     const entries = logOf(1, 1, 2);
     const trace = new HandMade({ S1: { log: entries }, S2: { log: logOf(1, 1, 1) } })
       .step('S2', { log: entries })
-      .step('S2', { log: entries.slice(2), lastDiscardedIndex: 2, snapshot: { lastIncludedIndex: 2, lastIncludedTerm: 1, data: null } });
+      .step('S2', {
+        log: entries.slice(2),
+        lastDiscardedIndex: 2,
+        snapshot: { lastIncludedIndex: 2, lastIncludedTerm: 1, data: null },
+      });
     expect(trace.violation(logMatching)).toBeUndefined();
   });
 });

@@ -4,7 +4,9 @@ import { Broken, type Checker } from '../../../harness/trace/checker.ts';
 import { raftStep } from './raft-events.ts';
 
 /** For each (index, term) seen so far: the entry's command, the term of the entry before it, and who had it first. */
-type Seen = Readonly<Record<string, { readonly command: string; readonly prevTerm: number | undefined; readonly node: string }>>;
+type Seen = Readonly<
+  Record<string, { readonly command: string; readonly prevTerm: number | undefined; readonly node: string }>
+>;
 
 /**
  * If two logs contain an entry with the same index and term, the logs are identical in all

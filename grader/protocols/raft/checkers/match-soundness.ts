@@ -33,7 +33,10 @@ export const matchSoundness: Checker<Memory> = {
       case 'crash':
         return { ...memory, leaders: without(memory.leaders, event.node) };
       case 'restart':
-        return { ...memory, terms: withTerm(memory.terms, event.node, (event.state as unknown as RaftCopy).currentTerm) };
+        return {
+          ...memory,
+          terms: withTerm(memory.terms, event.node, (event.state as unknown as RaftCopy).currentTerm),
+        };
       case 'step':
         return onStep(memory, event as unknown as RaftStep);
       default:
@@ -47,7 +50,11 @@ const told: readonly string[] = ['role', 'currentTerm', 'log', 'lastDiscardedInd
 
 function onStep(memory: Memory, { node, after, changed }: RaftStep): Memory | Broken {
   if (node in memory.terms && !changed.some((field) => told.includes(field))) return memory;
-  const next = { ...memory, terms: withTerm(memory.terms, node, after.currentTerm), leaders: withLeader(memory.leaders, node, after) };
+  const next = {
+    ...memory,
+    terms: withTerm(memory.terms, node, after.currentTerm),
+    leaders: withLeader(memory.leaders, node, after),
+  };
   const belief = next.leaders[node];
   if (!belief || !changed.includes('matchIndex')) return next;
   for (const peer of Object.keys(belief.matchIndex)) {
@@ -61,8 +68,14 @@ function withTerm(terms: Memory['terms'], node: NodeId, term: Term): Memory['ter
   return terms[node] === term ? terms : { ...terms, [node]: term };
 }
 
-function withLeader(leaders: Memory['leaders'], node: NodeId, { role, currentTerm, log, lastDiscardedIndex, snapshot, matchIndex }: RaftCopy): Memory['leaders'] {
-  return role === 'leader' ? { ...leaders, [node]: { currentTerm, log, lastDiscardedIndex, snapshot, matchIndex } } : without(leaders, node);
+function withLeader(
+  leaders: Memory['leaders'],
+  node: NodeId,
+  { role, currentTerm, log, lastDiscardedIndex, snapshot, matchIndex }: RaftCopy,
+): Memory['leaders'] {
+  return role === 'leader'
+    ? { ...leaders, [node]: { currentTerm, log, lastDiscardedIndex, snapshot, matchIndex } }
+    : without(leaders, node);
 }
 
 /** What a peer has confirmed stays on its disk. */

@@ -24,11 +24,18 @@ export const oneVote: Checker<Votes> = {
     // Nobody has counted the own vote of a candidate that crashed, so it may come back without it.
     if (event.kind === 'crash') return withoutOwn(votes, event.node);
     const step = raftStep(event);
-    if (step?.after.role === 'leader') return cast(votes, step.node, step.after.currentTerm, { for: step.node, isOwn: false });
+    if (step?.after.role === 'leader')
+      return cast(votes, step.node, step.after.currentTerm, { for: step.node, isOwn: false });
     if (event.kind !== 'leave') return votes;
     const { node, departure } = event;
-    if (departure.kind === 'send' && isRequestVote(departure.message)) return cast(votes, node, departure.message.term, { for: node, isOwn: true });
-    if (departure.kind !== 'reply' || !isRequestVote(departure.request) || !(departure.reply as RequestVoteReply).voteGranted) return votes;
+    if (departure.kind === 'send' && isRequestVote(departure.message))
+      return cast(votes, node, departure.message.term, { for: node, isOwn: true });
+    if (
+      departure.kind !== 'reply' ||
+      !isRequestVote(departure.request) ||
+      !(departure.reply as RequestVoteReply).voteGranted
+    )
+      return votes;
     return cast(votes, node, departure.request.term, { for: departure.request.candidateId, isOwn: false });
   },
 };

@@ -23,7 +23,13 @@ export const ownEntry: Checker<Memory> = {
   hears: ['begin', 'step'],
   start: { asked: [], own: {} },
   step(memory, event) {
-    if (event.kind === 'begin') return withAsked(memory, Object.values(event.states).flatMap((state) => (state as unknown as RaftCopy).log.map(({ command }) => command)));
+    if (event.kind === 'begin')
+      return withAsked(
+        memory,
+        Object.values(event.states).flatMap((state) =>
+          (state as unknown as RaftCopy).log.map(({ command }) => command),
+        ),
+      );
     const step = raftStep(event);
     if (!step) return memory;
     let next = withAsked(memory, commandsOf(event));
@@ -34,8 +40,14 @@ export const ownEntry: Checker<Memory> = {
       if (!entry || next.asked.includes(canonicalText(entry.command))) continue;
       // What its leader added, a follower has from there.
       if (after.role !== 'leader' && next.own[entry.term] === index) continue;
-      const wrong = after.role === 'leader' ? wrongIn(entry, after.currentTerm, index, next.own) : notLeading(entry, index);
-      if (wrong) return new Broken({ ...wrong, summary: `${node}, ${after.role} in term ${after.currentTerm}, ${wrong.summary}`, nodes: [node] });
+      const wrong =
+        after.role === 'leader' ? wrongIn(entry, after.currentTerm, index, next.own) : notLeading(entry, index);
+      if (wrong)
+        return new Broken({
+          ...wrong,
+          summary: `${node}, ${after.role} in term ${after.currentTerm}, ${wrong.summary}`,
+          nodes: [node],
+        });
       next = { ...next, own: { ...next.own, [entry.term]: index } };
     }
     return next;
@@ -60,16 +72,35 @@ interface Wrong {
 }
 
 function notLeading({ term, command }: LogEntry, index: Index): Wrong {
-  return { summary: `added entry ${index} by itself`, got: `entry ${index} of term ${term}: ${canonicalText(command)}`, expected: 'only a leader adds entries of its own' };
+  return {
+    summary: `added entry ${index} by itself`,
+    got: `entry ${index} of term ${term}: ${canonicalText(command)}`,
+    expected: 'only a leader adds entries of its own',
+  };
 }
 
 function wrongIn({ term, command }: LogEntry, currentTerm: Term, index: Index, own: Memory['own']): Wrong | undefined {
   const { op, clientId, seq } = (command as Partial<Command> | undefined) ?? {};
   const got = `entry ${index} of term ${term}: ${canonicalText(command)}`;
-  if (term !== currentTerm) return { summary: `added entry ${index} of term ${term}`, got, expected: `an entry of term ${currentTerm}` };
-  if (op !== 'noop') return { summary: `added entry ${index}, which no client asked for and which isn't a no-op`, got, expected: 'a command with op noop' };
-  if (clientId !== undefined && seq !== undefined) return { summary: `added entry ${index}, which opens a session for a client that doesn't exist`, got, expected: 'a no-op without clientId and seq' };
+  if (term !== currentTerm)
+    return { summary: `added entry ${index} of term ${term}`, got, expected: `an entry of term ${currentTerm}` };
+  if (op !== 'noop')
+    return {
+      summary: `added entry ${index}, which no client asked for and which isn't a no-op`,
+      got,
+      expected: 'a command with op noop',
+    };
+  if (clientId !== undefined && seq !== undefined)
+    return {
+      summary: `added entry ${index}, which opens a session for a client that doesn't exist`,
+      got,
+      expected: 'a no-op without clientId and seq',
+    };
   const first = own[term];
   if (first === undefined || first === index) return undefined;
-  return { summary: `added entry ${index} of its own, though it had already added entry ${first} in the same term`, got, expected: 'one no-op per term' };
+  return {
+    summary: `added entry ${index} of its own, though it had already added entry ${first} in the same term`,
+    got,
+    expected: 'one no-op per term',
+  };
 }

@@ -22,10 +22,20 @@ export const progressKept: Checker<null> = {
     for (const [peer, matchIndex] of Object.entries(after.matchIndex)) {
       const nextIndex = after.nextIndex[peer];
       if (nextIndex !== undefined && nextIndex < 1) {
-        return broken(`${node} lowered nextIndex[${peer}] below 1, but the log's first entry is entry 1`, `nextIndex[${peer}] = ${nextIndex}`, `nextIndex[${peer}] ≥ ${matchIndex + 1}`, [node, peer]);
+        return broken(
+          `${node} lowered nextIndex[${peer}] below 1, but the log's first entry is entry 1`,
+          `nextIndex[${peer}] = ${nextIndex}`,
+          `nextIndex[${peer}] ≥ ${matchIndex + 1}`,
+          [node, peer],
+        );
       }
       if (nextIndex !== undefined && nextIndex <= matchIndex) {
-        return broken(`${node} would send ${peer} entries from ${nextIndex} on, though those up to ${matchIndex} are known to match`, `nextIndex[${peer}] ${nextIndex}, matchIndex[${peer}] ${matchIndex}`, `nextIndex[${peer}] ${matchIndex + 1} or more`, [node, peer]);
+        return broken(
+          `${node} would send ${peer} entries from ${nextIndex} on, though those up to ${matchIndex} are known to match`,
+          `nextIndex[${peer}] ${nextIndex}, matchIndex[${peer}] ${matchIndex}`,
+          `nextIndex[${peer}] ${matchIndex + 1} or more`,
+          [node, peer],
+        );
       }
     }
     return memory;

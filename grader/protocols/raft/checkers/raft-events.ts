@@ -22,7 +22,8 @@ function isReplica(state: StateCopy): boolean {
 }
 
 /** What a server of Raft or of Multi-Paxos has applied. */
-export type AppliedCopy = Pick<RaftCopy, 'lastApplied' | 'sessions'> & Partial<Pick<RaftCopy, 'commitIndex' | 'snapshot'>>;
+export type AppliedCopy = Pick<RaftCopy, 'lastApplied' | 'sessions'> &
+  Partial<Pick<RaftCopy, 'commitIndex' | 'snapshot'>>;
 
 export interface AppliedStep {
   readonly node: NodeId;
@@ -50,7 +51,9 @@ export function diskChanges(event: TraceEvent): readonly (readonly [NodeId, Raft
 }
 
 /** The event with which such a thing leaves a node. */
-type Leaving<Kind extends Departure['kind']> = Extract<TraceEvent, { kind: 'leave' }> & { readonly departure: Extract<Departure, { kind: Kind }> };
+type Leaving<Kind extends Departure['kind']> = Extract<TraceEvent, { kind: 'leave' }> & {
+  readonly departure: Extract<Departure, { kind: Kind }>;
+};
 
 export function isLeaving<Kind extends Departure['kind']>(event: TraceEvent, kind: Kind): event is Leaving<Kind> {
   return event.kind === 'leave' && event.departure.kind === kind;

@@ -31,9 +31,17 @@ export const readIndex: Checker<Memory> = {
   step(memory, event) {
     if (event.kind === 'crash') return withReads(memory, event.node, []);
     const step = raftStep(event);
-    if (step) return onStep(memory, step, event.kind === 'step' && event.event.kind === 'client' && isRead(event.event.message));
+    if (step)
+      return onStep(
+        memory,
+        step,
+        event.kind === 'step' && event.event.kind === 'client' && isRead(event.event.message),
+      );
     if (!isLeaving(event, 'answer') || !isRead(event.departure.request)) return memory;
-    const { node, departure: { reply } } = event;
+    const {
+      node,
+      departure: { reply },
+    } = event;
     const [read, ...others] = memory.reads[node] ?? [];
     const { ok, readIndex: given } = (reply ?? {}) as { readonly ok?: unknown; readonly readIndex?: unknown };
     if (read && ok === true && typeof given === 'number' && given < read.index) return broken(node, given, read);
@@ -42,7 +50,12 @@ export const readIndex: Checker<Memory> = {
 };
 
 function onStep(memory: Memory, { node, before, after }: RaftStep, isAsked: boolean): Memory {
-  const asked = isAsked ? withReads(memory, node, [...(memory.reads[node] ?? []), highest(memory, node, after.role === 'leader' ? after.currentTerm : 0)]) : memory;
+  const asked = isAsked
+    ? withReads(memory, node, [
+        ...(memory.reads[node] ?? []),
+        highest(memory, node, after.role === 'leader' ? after.currentTerm : 0),
+      ])
+    : memory;
   if (after.role !== 'leader' || after.commitIndex <= before.commitIndex) return asked;
   return { ...asked, committed: { ...asked.committed, [after.currentTerm]: { index: after.commitIndex, by: node } } };
 }

@@ -6,7 +6,9 @@ const three = { S1: {}, S2: {}, S3: {} };
 
 describe('the same log makes the same machine and sessions (Raft §2, §8)', () => {
   test('another machine at the same lastApplied breaks the rule', () => {
-    const trace = new HandMade(three).step('S1', { lastApplied: 2 }, { digest: 'x=1' }).step('S2', { lastApplied: 2 }, { digest: 'x=2' });
+    const trace = new HandMade(three)
+      .step('S1', { lastApplied: 2 }, { digest: 'x=1' })
+      .step('S2', { lastApplied: 2 }, { digest: 'x=2' });
     expect(trace.violation(replicas)).toMatchObject({
       summary: 'S1 and S2 both applied the entries up to 2, and their machines differ',
       got: 'x=2',
@@ -19,7 +21,10 @@ describe('the same log makes the same machine and sessions (Raft §2, §8)', () 
     const trace = new HandMade(three)
       .step('S1', { lastApplied: 2, sessions: { c: { seq: 1 } } }, { digest: 'x=1' })
       .step('S2', { lastApplied: 2, sessions: {} }, { digest: 'x=1' });
-    expect(trace.violation(replicas)).toMatchObject({ summary: 'S1 and S2 both applied the entries up to 2, and their client sessions differ', got: '{}' });
+    expect(trace.violation(replicas)).toMatchObject({
+      summary: 'S1 and S2 both applied the entries up to 2, and their client sessions differ',
+      got: '{}',
+    });
   });
 
   test('but not room for sessions that hold nothing yet', () => {
@@ -30,8 +35,13 @@ describe('the same log makes the same machine and sessions (Raft §2, §8)', () 
   });
 
   test('and another machine after a restart', () => {
-    const trace = new HandMade(three).step('S1', { lastApplied: 2 }, { digest: 'x=1' }).reborn('S1').step('S1', { lastApplied: 2 }, { digest: 'x=2' });
-    expect(trace.violation(replicas)?.summary).toBe('S1 applied the entries up to 2 once more, and its machines before and after differ');
+    const trace = new HandMade(three)
+      .step('S1', { lastApplied: 2 }, { digest: 'x=1' })
+      .reborn('S1')
+      .step('S1', { lastApplied: 2 }, { digest: 'x=2' });
+    expect(trace.violation(replicas)?.summary).toBe(
+      'S1 applied the entries up to 2 once more, and its machines before and after differ',
+    );
   });
 
   test('equal ones are right, whatever their history and the order of their keys', () => {

@@ -21,11 +21,36 @@ function applied(commands: readonly Command[], results: readonly ApplyResult[]):
 describe('results are those of the log, command by command (Raft §2)', () => {
   test.each<[string, Command[], ApplyResult[]]>([
     ['what was put is got', [put('x', 1), get('x'), put('x', 2), get('x')], [ok(), ok(1), ok(), ok(2)]],
-    ['what was deleted or never put is null', [put('x', 1), { op: 'delete', key: 'x' }, get('x'), get('y')], [ok(), ok(), ok(), ok()]],
-    ['cas sets what it expects', [put('x', [1]), { op: 'cas', key: 'x', expected: [1], value: 2 }, get('x')], [ok(), ok(), ok(2)]],
-    ['cas refuses another value, or none', [{ op: 'cas', key: 'x', expected: null, value: 2 }, put('x', 1), { op: 'cas', key: 'x', expected: 2, value: 3 }, get('x')], [no, ok(), no, ok(1)]],
-    ['noop asks for nothing, and an unknown operation is refused', [{ op: 'noop' }, { op: 'grow' } as never], [ok(), no]],
-    ['a key is a key, whatever its name', [put('__proto__', 1), get('__proto__'), get('toString')], [ok(), ok(1), ok()]],
+    [
+      'what was deleted or never put is null',
+      [put('x', 1), { op: 'delete', key: 'x' }, get('x'), get('y')],
+      [ok(), ok(), ok(), ok()],
+    ],
+    [
+      'cas sets what it expects',
+      [put('x', [1]), { op: 'cas', key: 'x', expected: [1], value: 2 }, get('x')],
+      [ok(), ok(), ok(2)],
+    ],
+    [
+      'cas refuses another value, or none',
+      [
+        { op: 'cas', key: 'x', expected: null, value: 2 },
+        put('x', 1),
+        { op: 'cas', key: 'x', expected: 2, value: 3 },
+        get('x'),
+      ],
+      [no, ok(), no, ok(1)],
+    ],
+    [
+      'noop asks for nothing, and an unknown operation is refused',
+      [{ op: 'noop' }, { op: 'grow' } as never],
+      [ok(), no],
+    ],
+    [
+      'a key is a key, whatever its name',
+      [put('__proto__', 1), get('__proto__'), get('toString')],
+      [ok(), ok(1), ok()],
+    ],
   ])('%s', (_name, commands, results) => {
     expect(applied(commands, results).violation(result)).toBeUndefined();
   });
@@ -40,12 +65,19 @@ describe('results are those of the log, command by command (Raft §2)', () => {
   });
 
   test('so does ok for a refusal, and the other way round', () => {
-    expect(applied([{ op: 'cas', key: 'x', expected: 1, value: 2 }], [ok()]).violation(result)?.expected).toBe('not ok');
+    expect(applied([{ op: 'cas', key: 'x', expected: 1, value: 2 }], [ok()]).violation(result)?.expected).toBe(
+      'not ok',
+    );
     expect(applied([put('x', 1)], [no]).violation(result)).toBeDefined();
   });
 
   test('every server is judged, and every life', () => {
-    const trace = (value: number): HandMade => applied([put('x', 1), get('x')], [ok(), ok(1)]).step('S2', { commitIndex: 2 }).reborn('S2').apply('S2', 1, logWith(put('x', 1))[0] as LogEntry).apply('S2', 2, logWith(get('x'))[0] as LogEntry, ok(value));
+    const trace = (value: number): HandMade =>
+      applied([put('x', 1), get('x')], [ok(), ok(1)])
+        .step('S2', { commitIndex: 2 })
+        .reborn('S2')
+        .apply('S2', 1, logWith(put('x', 1))[0] as LogEntry)
+        .apply('S2', 2, logWith(get('x'))[0] as LogEntry, ok(value));
     expect(trace(1).violation(result)).toBeUndefined();
     expect(trace(2).violation(result)).toBeDefined();
   });
@@ -81,20 +113,26 @@ describe('nobody is accused over what can’t be known', () => {
   const [entry] = logWith(get('x')) as [LogEntry];
 
   test('behind a snapshot that was there from the beginning', () => {
-    const trace = new HandMade({ S1: { log: [entry], lastDiscardedIndex: 2, snapshot } }).step('S1', { commitIndex: 3 }).apply('S1', 3, entry, ok(7));
+    const trace = new HandMade({ S1: { log: [entry], lastDiscardedIndex: 2, snapshot } })
+      .step('S1', { commitIndex: 3 })
+      .apply('S1', 3, entry, ok(7));
     expect(trace.violation(result)).toBeUndefined();
   });
 
   test('but what another server showed counts, whoever shows it first', () => {
     const log = [...logWith(put('x', 1), put('x', 2)), entry];
-    const trace = new HandMade({ S1: { log: [entry], lastDiscardedIndex: 2, snapshot }, S2: { log } }).step('S1', { commitIndex: 3 }).step('S2', { commitIndex: 2 });
+    const trace = new HandMade({ S1: { log: [entry], lastDiscardedIndex: 2, snapshot }, S2: { log } })
+      .step('S1', { commitIndex: 3 })
+      .step('S2', { commitIndex: 2 });
     expect(trace.apply('S1', 3, entry, ok(2)).violation(result)).toBeUndefined();
     expect(trace.apply('S1', 3, entry, ok(7)).violation(result)).toBeDefined();
   });
 
   test('an entry that is committed and cut off in one step is known by the log before', () => {
     const log = [...logWith(put('x', 1), put('x', 2)), entry];
-    const trace = new HandMade({ S1: { log } }).step('S1', { commitIndex: 2, log: [entry], lastDiscardedIndex: 2, snapshot }).step('S1', { commitIndex: 3 });
+    const trace = new HandMade({ S1: { log } })
+      .step('S1', { commitIndex: 2, log: [entry], lastDiscardedIndex: 2, snapshot })
+      .step('S1', { commitIndex: 3 });
     expect(trace.apply('S1', 3, entry, ok(1)).violation(result)).toBeDefined();
   });
 });

@@ -19,7 +19,10 @@ export const rightReplies: Checker<null> = {
   start: null,
   step(_nothing, event) {
     if (!isLeaving(event, 'reply')) return null;
-    const { node, departure: { to, request, reply } } = event;
+    const {
+      node,
+      departure: { to, request, reply },
+    } = event;
     if (isRight(request, reply)) return null;
     return new Broken({
       summary: `${node} answered ${request.type} of ${to} with ${canonicalText(reply)}`,

@@ -32,7 +32,12 @@ export const roles: Checker<Elections> = {
 function afterStep(elections: Elections, { node, before, after }: RaftStep): Elections | Broken {
   const term = after.currentTerm;
   if (term < before.currentTerm) {
-    return new Broken({ summary: `${node} goes back from term ${before.currentTerm} to term ${term}`, got: `currentTerm ${term}`, expected: `${before.currentTerm} or more`, nodes: [node] });
+    return new Broken({
+      summary: `${node} goes back from term ${before.currentTerm} to term ${term}`,
+      got: `currentTerm ${term}`,
+      expected: `${before.currentTerm} or more`,
+      nodes: [node],
+    });
   }
   return after.role === 'leader' ? mustHaveWon(elections, node, term, 'leads') : elections;
 }
@@ -41,14 +46,19 @@ function afterStep(elections: Elections, { node, before, after }: RaftStep): Ele
 function afterDeparture(elections: Elections, node: NodeId, departure: Departure): Elections | Broken {
   if (departure.kind === 'send') {
     const { type, term } = departure.message as RaftMessage;
-    return type === 'AppendEntries' || type === 'InstallSnapshot' ? mustHaveWon(elections, node, term, `sends ${type} in`) : elections;
+    return type === 'AppendEntries' || type === 'InstallSnapshot'
+      ? mustHaveWon(elections, node, term, `sends ${type} in`)
+      : elections;
   }
   if (departure.kind !== 'reply') return elections;
   const request = departure.request as RaftMessage;
-  if (request.type !== 'RequestVote' || request.preVote || !(departure.reply as RequestVoteReply).voteGranted) return elections;
+  if (request.type !== 'RequestVote' || request.preVote || !(departure.reply as RequestVoteReply).voteGranted)
+    return elections;
   const key = keyOf(departure.to, request.term);
   const voters = elections.voters[key] ?? [];
-  return node === departure.to || voters.includes(node) ? elections : { ...elections, voters: { ...elections.voters, [key]: [...voters, node] } };
+  return node === departure.to || voters.includes(node)
+    ? elections
+    : { ...elections, voters: { ...elections.voters, [key]: [...voters, node] } };
 }
 
 function mustHaveWon(elections: Elections, node: NodeId, term: Term, does: string): Elections | Broken {

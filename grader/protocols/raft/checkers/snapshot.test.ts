@@ -8,8 +8,13 @@ const s1 = (): HandMade => new HandMade({ S1: { log: logOf(1, 1, 1) } });
 
 describe('what was cut off the log is in a snapshot on disk (Raft §7)', () => {
   test('a shorter log that is written first breaks the rule', () => {
-    expect(s1().durable('S1', { log: logOf(1), lastDiscardedIndex: 2 }).violation(snapshot)).toMatchObject({
-      summary: 'S1 wrote a log that begins after entry 2, but entries 1 to 2 are in no snapshot on its disk; a crash now would lose what they did',
+    expect(
+      s1()
+        .durable('S1', { log: logOf(1), lastDiscardedIndex: 2 })
+        .violation(snapshot),
+    ).toMatchObject({
+      summary:
+        'S1 wrote a log that begins after entry 2, but entries 1 to 2 are in no snapshot on its disk; a crash now would lose what they did',
       got: "no snapshot on S1's disk",
     });
   });
@@ -20,11 +25,24 @@ describe('what was cut off the log is in a snapshot on disk (Raft §7)', () => {
   });
 
   test('the snapshot first, or both at once, is right; and so are entries that are kept', () => {
-    expect(s1().durable('S1', { snapshot: upTo(2) }).durable('S1', { log: logOf(1), lastDiscardedIndex: 2 }).violation(snapshot)).toBeUndefined();
-    expect(s1().durable('S1', { snapshot: upTo(2), log: logOf(1, 1), lastDiscardedIndex: 1 }).violation(snapshot)).toBeUndefined();
+    expect(
+      s1()
+        .durable('S1', { snapshot: upTo(2) })
+        .durable('S1', { log: logOf(1), lastDiscardedIndex: 2 })
+        .violation(snapshot),
+    ).toBeUndefined();
+    expect(
+      s1()
+        .durable('S1', { snapshot: upTo(2), log: logOf(1, 1), lastDiscardedIndex: 1 })
+        .violation(snapshot),
+    ).toBeUndefined();
   });
 
   test('what is only in memory can wait', () => {
-    expect(s1().step('S1', { log: logOf(1), lastDiscardedIndex: 2 }).violation(snapshot)).toBeUndefined();
+    expect(
+      s1()
+        .step('S1', { log: logOf(1), lastDiscardedIndex: 2 })
+        .violation(snapshot),
+    ).toBeUndefined();
   });
 });

@@ -15,7 +15,10 @@ export const snapshot: Checker<null> = {
       if (missing > offsetOf(disk)) continue;
       return new Broken({
         summary: `${node} wrote a log that begins after entry ${offsetOf(disk)}, but ${missing === offsetOf(disk) ? `entry ${missing} is` : `entries ${missing} to ${offsetOf(disk)} are`} in no snapshot on its disk; a crash now would lose what they did`,
-        got: coveredThrough(disk) === 0 ? `no snapshot on ${node}'s disk` : `a snapshot up to entry ${coveredThrough(disk)} on ${node}'s disk`,
+        got:
+          coveredThrough(disk) === 0
+            ? `no snapshot on ${node}'s disk`
+            : `a snapshot up to entry ${coveredThrough(disk)} on ${node}'s disk`,
         expected: `a snapshot up to entry ${offsetOf(disk)} or more, written before the shorter log or together with it`,
         nodes: [node],
       });

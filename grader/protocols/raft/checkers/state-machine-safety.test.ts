@@ -19,17 +19,23 @@ describe('State Machine Safety (Raft §5.4.3, Fig. 3)', () => {
 
   test('is broken when commitIndex passes different entries', () => {
     const trace = new HandMade(servers).step('S1', { commitIndex: 2 }).step('S2', { commitIndex: 2 });
-    expect(trace.violation(stateMachineSafety)?.summary).toBe('S2 committed entry 2 of term 3, but S1 had committed entry 2 of term 2');
+    expect(trace.violation(stateMachineSafety)?.summary).toBe(
+      'S2 committed entry 2 of term 3, but S1 had committed entry 2 of term 2',
+    );
   });
 
   test('is broken when a server applies another entry than it had committed', () => {
     const trace = new HandMade(servers).step('S1', { commitIndex: 2 }).apply('S1', 2, other);
-    expect(trace.violation(stateMachineSafety)?.summary).toBe('S1 applied entry 2 of term 3, but it had committed entry 2 of term 2');
+    expect(trace.violation(stateMachineSafety)?.summary).toBe(
+      'S1 applied entry 2 of term 3, but it had committed entry 2 of term 2',
+    );
   });
 
   test('is broken when only the command differs', () => {
     const trace = new HandMade(servers).apply('S1', 1, one).apply('S2', 1, { ...one, command: { op: 'noop' } });
-    expect(trace.violation(stateMachineSafety)?.summary).toBe('S2 applied a different command as entry 1 than S1 had committed there');
+    expect(trace.violation(stateMachineSafety)?.summary).toBe(
+      'S2 applied a different command as entry 1 than S1 had committed there',
+    );
   });
 
   test('is broken by a commitIndex beyond the end of the log (Raft Fig. 2)', () => {
@@ -62,8 +68,14 @@ describe('State Machine Safety (Raft §5.4.3, Fig. 3)', () => {
 
   test('allows commitIndex at the end of a snapshot, with no entry behind it (Raft §7)', () => {
     const snapshot = { lastIncludedIndex: 2, lastIncludedTerm: 2, data: null };
-    const trace = new HandMade(servers).step('S1', { commitIndex: 2 }).step('S3', { lastDiscardedIndex: 2, snapshot, commitIndex: 2 });
+    const trace = new HandMade(servers)
+      .step('S1', { commitIndex: 2 })
+      .step('S3', { lastDiscardedIndex: 2, snapshot, commitIndex: 2 });
     expect(trace.violation(stateMachineSafety)).toBeUndefined();
-    expect(new HandMade(servers).step('S3', { lastDiscardedIndex: 2, snapshot, commitIndex: 3 }).violation(stateMachineSafety)).toBeDefined();
+    expect(
+      new HandMade(servers)
+        .step('S3', { lastDiscardedIndex: 2, snapshot, commitIndex: 3 })
+        .violation(stateMachineSafety),
+    ).toBeDefined();
   });
 });

@@ -18,7 +18,14 @@ export const stateMachineSafety: Checker<Settled> = {
   hears: ['step', 'leave'],
   start: {},
   step(settled, event) {
-    if (isLeaving(event, 'apply')) return settle(settled, event.node, event.departure.index, event.departure.entry as LogEntry | undefined, 'applied');
+    if (isLeaving(event, 'apply'))
+      return settle(
+        settled,
+        event.node,
+        event.departure.index,
+        event.departure.entry as LogEntry | undefined,
+        'applied',
+      );
     const step = raftStep(event);
     if (!step || step.after.commitIndex <= step.before.commitIndex) return settled;
     const { node, before, after } = step;
@@ -40,7 +47,13 @@ export const stateMachineSafety: Checker<Settled> = {
   },
 };
 
-function settle(settled: Settled, node: string, index: Index, entry: LogEntry | undefined, verb: string): Settled | Broken {
+function settle(
+  settled: Settled,
+  node: string,
+  index: Index,
+  entry: LogEntry | undefined,
+  verb: string,
+): Settled | Broken {
   const text = canonicalText(entry);
   const known = settled[index];
   if (!known) return { ...settled, [index]: { text, term: entry?.term ?? 0, node } };

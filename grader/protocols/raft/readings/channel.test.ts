@@ -10,17 +10,33 @@ const stateOf = (fields: Partial<RaftState>): StateCopy => ({ ...freshRaftState(
 const disk = stateOf({ log: logOf(1) });
 
 const begin: TraceEvent = { kind: 'begin', at: 0, states: { S1: stateOf({}) }, disks: { S1: disk } };
-const message = (leaderCommit: number): AppendEntries => ({ type: 'AppendEntries', term: 1, leaderId: 'S2', prevLogIndex: 1, prevLogTerm: 1, entries: [], leaderCommit });
+const message = (leaderCommit: number): AppendEntries => ({
+  type: 'AppendEntries',
+  term: 1,
+  leaderId: 'S2',
+  prevLogIndex: 1,
+  prevLogTerm: 1,
+  entries: [],
+  leaderCommit,
+});
 
-function step(at: number, after: Partial<RaftState>, before: Partial<RaftState> = {}, hears?: AppendEntries): TraceEvent {
+function step(
+  at: number,
+  after: Partial<RaftState>,
+  before: Partial<RaftState> = {},
+  hears?: AppendEntries,
+): TraceEvent {
   const [from, to] = [stateOf(before), stateOf({ ...before, ...after })];
-  const event = hears ? ({ kind: 'message', from: 'S2', message: hears } as const) : ({ kind: 'timer', name: 'heartbeat' } as const);
+  const event = hears
+    ? ({ kind: 'message', from: 'S2', message: hears } as const)
+    : ({ kind: 'timer', name: 'heartbeat' } as const);
   return { kind: 'step', at, node: 'S1', event, before: from, after: to, changed: changedFields(from, to), output: [] };
 }
 
 const leave = (at: number, departure: Departure): TraceEvent => ({ kind: 'leave', at, node: 'S1', departure });
 const handles = (at: number, heard = message(0)): TraceEvent => step(at, {}, {}, heard);
-const replies = (at: number, to = message(0)): TraceEvent => leave(at, { kind: 'reply', to: 'S2', request: to, reply: { term: 1, success: true }, id: 1 });
+const replies = (at: number, to = message(0)): TraceEvent =>
+  leave(at, { kind: 'reply', to: 'S2', request: to, reply: { term: 1, success: true }, id: 1 });
 const sends = (at: number): TraceEvent => leave(at, { kind: 'send', to: 'S2', message: message(0), id: 1 });
 const applies = (at: number, index: number): TraceEvent => leave(at, { kind: 'apply', index, entry: {}, result: {} });
 const persists = (at: number): TraceEvent => leave(at, { kind: 'persist' });
@@ -32,7 +48,9 @@ const delays = (found: readonly { readonly ms: number }[]): readonly number[] =>
 
 describe('a late reply', () => {
   test('is counted from the message to its own reply, or to the end of the run', () => {
-    expect(delays(read(handles(5), handles(10, message(1)), replies(12, message(1)), replies(45)).lateReplies)).toEqual([2, 40]);
+    expect(delays(read(handles(5), handles(10, message(1)), replies(12, message(1)), replies(45)).lateReplies)).toEqual(
+      [2, 40],
+    );
     expect(delays(read(handles(5), note(65)).lateReplies)).toEqual([60]);
   });
 
@@ -40,7 +58,12 @@ describe('a late reply', () => {
     expect(delays(read(handles(5), persists(5), written(40), replies(40)).lateReplies)).toEqual([0]);
     expect(delays(read(handles(5), persists(5), written(7), replies(40)).lateReplies)).toEqual([35]);
     expect(delays(read(handles(5), persists(5), note(90)).lateReplies)).toEqual([]);
-    expect(delays(read(handles(5), { kind: 'pause', at: 6, node: 'S1' }, { kind: 'resume', at: 30, node: 'S1' }, replies(31)).lateReplies)).toEqual([1]);
+    expect(
+      delays(
+        read(handles(5), { kind: 'pause', at: 6, node: 'S1' }, { kind: 'resume', at: 30, node: 'S1' }, replies(31))
+          .lateReplies,
+      ),
+    ).toEqual([1]);
   });
 
   test('is none of a server that crashes', () => {
@@ -53,7 +76,14 @@ describe('a silence', () => {
   const leads = { role: 'leader' } as const;
 
   test('is what a leader lets pass between its messages, and before it is deposed', () => {
-    const run = [step(0, leads), sends(0), step(50, {}, leads), sends(50), step(230, { role: 'follower' }, leads), sends(400)];
+    const run = [
+      step(0, leads),
+      sends(0),
+      step(50, {}, leads),
+      sends(50),
+      step(230, { role: 'follower' }, leads),
+      sends(400),
+    ];
     expect(delays(read(...run).silences)).toEqual([0, 50, 180]);
   });
 
@@ -80,7 +110,10 @@ describe('lastApplied is ahead', () => {
   test.each<[string, TraceEvent[]]>([
     ['it was applied in the same step', [step(0, ahead), applies(0, 1), applies(0, 2), step(1, {}, ahead)]],
     ['a write holds the report up', [persists(0), step(0, ahead), step(1, {}, ahead)]],
-    ['a snapshot covers it', [step(0, ahead), step(1, {}, { ...ahead, snapshot: { lastIncludedIndex: 2, lastIncludedTerm: 1, data: null } })]],
+    [
+      'a snapshot covers it',
+      [step(0, ahead), step(1, {}, { ...ahead, snapshot: { lastIncludedIndex: 2, lastIncludedTerm: 1, data: null } })],
+    ],
   ])('and not where %s', (_what, events) => {
     expect(read(...events).ahead).toEqual([]);
   });

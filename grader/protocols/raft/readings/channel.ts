@@ -38,7 +38,15 @@ interface Life {
   readonly open: { readonly request: Message; sinceMs: Milliseconds }[];
 }
 
-const newLife = (applied: Index, at: Milliseconds): Life => ({ applied, leads: false, sentMs: at, isWriting: false, writingSinceMs: at, isPaused: false, open: [] });
+const newLife = (applied: Index, at: Milliseconds): Life => ({
+  applied,
+  leads: false,
+  sentMs: at,
+  isWriting: false,
+  writingSinceMs: at,
+  isPaused: false,
+  open: [],
+});
 
 /** Reads traces of tests. */
 export function readChannel(traces: readonly TestTrace[]): ChannelReadings {
@@ -58,7 +66,8 @@ class ChannelReader extends TraceReader implements ChannelReadings {
     this.#nowMs = event.at;
     switch (event.kind) {
       case 'begin':
-        for (const [node, state] of Object.entries(event.states)) this.#lives.set(node, newLife(copyOf(state).lastApplied, event.at));
+        for (const [node, state] of Object.entries(event.states))
+          this.#lives.set(node, newLife(copyOf(state).lastApplied, event.at));
         for (const [node, disk] of Object.entries(event.disks)) this.#disks.set(node, disk);
         return;
       case 'restart':
@@ -121,8 +130,10 @@ class ChannelReader extends TraceReader implements ChannelReadings {
     const life = this.#lives.get(node);
     if (!life) return;
     const { lastApplied } = copyOf(before);
-    if (!life.isWriting && lastApplied > Math.max(life.applied, coveredThrough(copyOf(before)))) this.ahead.push(this.at(node));
-    if (event.kind === 'message' && event.message.type === 'AppendEntries') life.open.push({ request: event.message, sinceMs: this.#nowMs });
+    if (!life.isWriting && lastApplied > Math.max(life.applied, coveredThrough(copyOf(before))))
+      this.ahead.push(this.at(node));
+    if (event.kind === 'message' && event.message.type === 'AppendEntries')
+      life.open.push({ request: event.message, sinceMs: this.#nowMs });
     const leads = copyOf(after).role === 'leader';
     if (leads === life.leads) return;
     if (life.leads && !life.isWriting) this.silences.push(this.#delay(node, life.sentMs));

@@ -1,5 +1,13 @@
 import { canonicalText, isRecord } from '../../../harness/kernel/plain.ts';
-import { isDenial, isKvRequest, requestIdOf, type KvOperation, type KvOutcome, type KvReply, type KvRequest } from '../../../harness/node/kv.ts';
+import {
+  isDenial,
+  isKvRequest,
+  requestIdOf,
+  type KvOperation,
+  type KvOutcome,
+  type KvReply,
+  type KvRequest,
+} from '../../../harness/node/kv.ts';
 import { isClient, type Milliseconds, type NodeId } from '../../../harness/node/node.ts';
 import { lastIndexOf, entryOf, type RaftCopy } from '../reading.ts';
 import type { TraceEvent } from '../../../harness/trace/events.ts';
@@ -99,12 +107,19 @@ class ClientReader extends TraceReader implements ClientReadings {
 
   #readClientStep({ node, event }: StepEvent): void {
     if (event.kind === 'client') {
-      const operation: Mutable = { test: this.at(node).test, client: node, operation: event.message as KvOperation, attempts: [] };
+      const operation: Mutable = {
+        test: this.at(node).test,
+        client: node,
+        operation: event.message as KvOperation,
+        attempts: [],
+      };
       this.#open.set(node, operation);
       this.operations.push(operation);
     } else if (event.kind === 'reply') {
       const { seq } = event.request as KvRequest;
-      const asked = this.#open.get(node)?.attempts.find((one) => one.to === event.from && one.seq === seq && one.reply === undefined);
+      const asked = this.#open
+        .get(node)
+        ?.attempts.find((one) => one.to === event.from && one.seq === seq && one.reply === undefined);
       if (asked) asked.reply = event.reply as KvReply;
     }
   }
@@ -130,14 +145,18 @@ class ClientReader extends TraceReader implements ClientReadings {
     if (event.kind === 'reply') this.#confirmations.hear(node, event.from, event.request, event.reply, after);
     if (event.kind !== 'message' || !isKvRequest(event.message)) return;
     const request = event.message;
-    const isAtLarge = changed.includes('log') && lastIndexOf(after) > lastIndexOf(before) && requestIdOf(entryOf(after, lastIndexOf(after))?.command) === requestIdOf(request);
+    const isAtLarge =
+      changed.includes('log') &&
+      lastIndexOf(after) > lastIndexOf(before) &&
+      requestIdOf(entryOf(after, lastIndexOf(after))?.command) === requestIdOf(request);
     const arrival: InHand = { from: event.from, text: canonicalText(request), request, arrivedMs: step.at, isAtLarge };
     this.#lastArrivals.set(node, arrival);
     this.#inHand.set(node, [...(this.#inHand.get(node) ?? []), arrival]);
   }
 
   #readLog({ log }: RaftCopy): void {
-    for (const { command } of log) if (isRecord(command) && command.op === 'get') this.#logged.add(requestIdOf(command));
+    for (const { command } of log)
+      if (isRecord(command) && command.op === 'get') this.#logged.add(requestIdOf(command));
   }
 
   #readServerDeparture({ node, at, departure }: Leave): void {
@@ -149,7 +168,10 @@ class ClientReader extends TraceReader implements ClientReadings {
       const text = canonicalText(departure.request);
       const served = this.#inHand.get(node)?.find((one) => one.from === departure.to && one.text === text);
       if (!served) return;
-      this.#inHand.set(node, (this.#inHand.get(node) ?? []).filter((one) => one !== served));
+      this.#inHand.set(
+        node,
+        (this.#inHand.get(node) ?? []).filter((one) => one !== served),
+      );
       this.#readReply(node, served, departure.reply as KvReply, at);
     }
   }
@@ -168,6 +190,7 @@ class ClientReader extends TraceReader implements ClientReadings {
         confirmedMsAgo: at - confirmedMs,
       });
     }
-    if (request.type !== 'read' && served.isAtLarge && reply.type === 'error' && isDenial(reply.code)) this.denials.push({ ...this.at(node), request, code: reply.code });
+    if (request.type !== 'read' && served.isAtLarge && reply.type === 'error' && isDenial(reply.code))
+      this.denials.push({ ...this.at(node), request, code: reply.code });
   }
 }

@@ -23,8 +23,16 @@ export class Confirmations {
     const text = canonicalText(request);
     const asked = sent.find((one) => one.text === text);
     if (!asked) return;
-    this.#sent.set(link, sent.filter((one) => one !== asked));
-    if (role !== 'leader' || request.type === 'RequestVote' || (reply as { readonly term?: unknown } | null)?.term !== currentTerm) return;
+    this.#sent.set(
+      link,
+      sent.filter((one) => one !== asked),
+    );
+    if (
+      role !== 'leader' ||
+      request.type === 'RequestVote' ||
+      (reply as { readonly term?: unknown } | null)?.term !== currentTerm
+    )
+      return;
     const heard = this.#heard.get(node) ?? new Map<NodeId, Milliseconds>();
     this.#heard.set(node, heard.set(from, Math.max(asked.at, heard.get(from) ?? 0)));
   }

@@ -19,15 +19,38 @@ const begin: TraceEvent = {
   disks: Object.fromEntries(servers.map((node) => [node, stateOf({ log: node === 'S1' ? log : [] })])),
 };
 
-function step(at: number, event: NodeEvent, before: Partial<RaftState> = leads, after: Partial<RaftState> = {}): TraceEvent {
+function step(
+  at: number,
+  event: NodeEvent,
+  before: Partial<RaftState> = leads,
+  after: Partial<RaftState> = {},
+): TraceEvent {
   const from = stateOf(before);
   const to = { ...from, ...after };
   return { kind: 'step', at, node: 'S1', event, before: from, after: to, changed: changedFields(from, to), output: [] };
 }
 
-const message: AppendEntries = { type: 'AppendEntries', term: 2, leaderId: 'S1', prevLogIndex: 1, prevLogTerm: 1, entries: log.slice(1), leaderCommit: 0 };
-const sends = (at: number, to: string, sent: AppendEntries = message): TraceEvent => ({ kind: 'leave', at, node: 'S1', departure: { kind: 'send', to, message: sent, id: 0 } });
-const answers = (from: string, reply: object = { term: 2, success: true }): NodeEvent => ({ kind: 'reply', from, request: message, reply });
+const message: AppendEntries = {
+  type: 'AppendEntries',
+  term: 2,
+  leaderId: 'S1',
+  prevLogIndex: 1,
+  prevLogTerm: 1,
+  entries: log.slice(1),
+  leaderCommit: 0,
+};
+const sends = (at: number, to: string, sent: AppendEntries = message): TraceEvent => ({
+  kind: 'leave',
+  at,
+  node: 'S1',
+  departure: { kind: 'send', to, message: sent, id: 0 },
+});
+const answers = (from: string, reply: object = { term: 2, success: true }): NodeEvent => ({
+  kind: 'reply',
+  from,
+  request: message,
+  reply,
+});
 const heartbeat: NodeEvent = { kind: 'timer', name: 'heartbeat' };
 const request = { command: { op: 'put', key: 'x', value: 1 } } as const;
 const client: NodeEvent = { kind: 'client', message: request };
@@ -36,7 +59,13 @@ const read = (...events: TraceEvent[]): LiveReadings => readLive([['a test', [be
 
 describe('a relay', () => {
   test('is an answer that leads to one message, for somebody else', () => {
-    const { relays } = read(step(0, heartbeat), sends(0, 'S2'), step(5, answers('S2')), sends(5, 'S3'), step(60, heartbeat));
+    const { relays } = read(
+      step(0, heartbeat),
+      sends(0, 'S2'),
+      step(5, answers('S2')),
+      sends(5, 'S3'),
+      step(60, heartbeat),
+    );
     expect(relays).toEqual([{ test: 'a test', node: 'S1', from: 'S2', to: 'S3' }]);
   });
 
@@ -45,7 +74,9 @@ describe('a relay', () => {
     ['messages for several', [sends(5, 'S2'), sends(5, 'S3')]],
     ['what the next event leads to', [step(5, heartbeat), sends(5, 'S3')]],
   ])('is not %s', (_what, then) => {
-    expect(read(step(0, heartbeat), sends(0, 'S2'), step(5, answers('S2')), ...then, step(60, heartbeat)).relays).toEqual([]);
+    expect(
+      read(step(0, heartbeat), sends(0, 'S2'), step(5, answers('S2')), ...then, step(60, heartbeat)).relays,
+    ).toEqual([]);
   });
 });
 
@@ -69,13 +100,20 @@ describe('a hush', () => {
 
 describe('an entry is held back', () => {
   test('from the answer that completes a majority until it is committed', () => {
-    const { heldBack, counted } = read(step(0, heartbeat), step(10, answers('S2')), step(90, answers('S3'), leads, { commitIndex: 2 }));
+    const { heldBack, counted } = read(
+      step(0, heartbeat),
+      step(10, answers('S2')),
+      step(90, answers('S3'), leads, { commitIndex: 2 }),
+    );
     expect(heldBack.map(({ ms }) => ms)).toEqual([80]);
     expect(counted).toEqual([{ test: 'a test', node: 'S1', confirmed: 2, peers: 2 }]);
   });
 
   test('and not where it is committed at once, refused, or of another term', () => {
-    expect(read(step(10, answers('S2'), leads, { commitIndex: 2 }), step(99, heartbeat, { ...leads, commitIndex: 2 })).heldBack).toEqual([]);
+    expect(
+      read(step(10, answers('S2'), leads, { commitIndex: 2 }), step(99, heartbeat, { ...leads, commitIndex: 2 }))
+        .heldBack,
+    ).toEqual([]);
     expect(read(step(10, answers('S2', { term: 2, success: false })), step(99, heartbeat)).heldBack).toEqual([]);
     const inTerm3 = { ...leads, currentTerm: 3 };
     expect(read(step(10, answers('S2'), inTerm3), step(99, heartbeat, inTerm3)).heldBack).toEqual([]);
@@ -91,7 +129,12 @@ test('a stray is a message of a term that its sender is in and does not lead', (
 });
 
 describe('a client', () => {
-  const ok = { kind: 'leave', at: 5, node: 'S1', departure: { kind: 'answer', request, reply: { ok: true, value: null }, id: 1 } } as const;
+  const ok = {
+    kind: 'leave',
+    at: 5,
+    node: 'S1',
+    departure: { kind: 'answer', request, reply: { ok: true, value: null }, id: 1 },
+  } as const;
   const withEntry = { ...leads, log: [...log, { term: 2, ...request }] };
 
   test('hears ok early where its entry is not committed on that server', () => {
@@ -100,8 +143,12 @@ describe('a client', () => {
   });
 
   test('waits for its command to be appended', () => {
-    expect(read(step(0, client), step(70, heartbeat, leads, { log: withEntry.log })).lateAppends.map(({ ms }) => ms)).toEqual([70]);
-    expect(read(step(0, client, leads, { log: withEntry.log }), step(70, heartbeat, withEntry)).lateAppends).toEqual([]);
+    expect(
+      read(step(0, client), step(70, heartbeat, leads, { log: withEntry.log })).lateAppends.map(({ ms }) => ms),
+    ).toEqual([70]);
+    expect(read(step(0, client, leads, { log: withEntry.log }), step(70, heartbeat, withEntry)).lateAppends).toEqual(
+      [],
+    );
     expect(read(step(0, client), step(90, heartbeat)).lateAppends.map(({ ms }) => ms)).toEqual([90]);
   });
 });
@@ -109,7 +156,10 @@ describe('a client', () => {
 test('a client waits late where it is noted after the event that appended its entry', () => {
   const waiting = [{ index: 3, term: 2, request: 7 }];
   const more = [...log, { term: 2, ...request }];
-  expect(read(step(0, client, leads, { log: more }), step(2, { kind: 'durable' }, { ...leads, log: more }, { waiting })).lateWaits).toHaveLength(1);
+  expect(
+    read(step(0, client, leads, { log: more }), step(2, { kind: 'durable' }, { ...leads, log: more }, { waiting }))
+      .lateWaits,
+  ).toHaveLength(1);
   expect(read(step(0, client, leads, { log: more, waiting })).lateWaits).toEqual([]);
   // It had to wait for a mutex, and was appended and noted in one go.
   expect(read(step(0, client), step(2, { kind: 'durable' }, leads, { log: more, waiting })).lateWaits).toEqual([]);

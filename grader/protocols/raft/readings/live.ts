@@ -153,7 +153,8 @@ class LiveReader extends TraceReader implements LiveReadings {
     const told = event.event.kind === 'message';
     if (after.role !== 'leader') {
       this.#leads.delete(node);
-      if (after.commitIndex > before.commitIndex && !told && before.role !== 'leader') this.ownCommits.push(this.at(node));
+      if (after.commitIndex > before.commitIndex && !told && before.role !== 'leader')
+        this.ownCommits.push(this.at(node));
       return;
     }
     const lead = this.#leadOf(node, after);
@@ -169,7 +170,14 @@ class LiveReader extends TraceReader implements LiveReadings {
   #leadOf(node: NodeId, { currentTerm }: RaftCopy): Lead {
     const known = this.#leads.get(node);
     if (known?.term === currentTerm) return known;
-    const lead: Lead = { term: currentTerm, sentMs: this.#nowMs, open: new Map(), confirmed: new Map(), held: undefined, unappended: [] };
+    const lead: Lead = {
+      term: currentTerm,
+      sentMs: this.#nowMs,
+      open: new Map(),
+      confirmed: new Map(),
+      held: undefined,
+      unappended: [],
+    };
     this.#leads.set(node, lead);
     return lead;
   }
@@ -219,7 +227,8 @@ class LiveReader extends TraceReader implements LiveReadings {
     if (departure.kind === 'answer') return this.#readAnswer(node, departure.request, departure.reply);
     if (departure.kind !== 'send' || !isAppendEntries(departure.message)) return;
     const state = this.#states.get(node);
-    if (state && state.role !== 'leader' && departure.message.term === state.currentTerm) this.strays.push(this.at(node));
+    if (state && state.role !== 'leader' && departure.message.term === state.currentTerm)
+      this.strays.push(this.at(node));
     const lead = this.#leads.get(node);
     if (!lead) return;
     this.#noteHush(node, lead);
@@ -230,7 +239,8 @@ class LiveReader extends TraceReader implements LiveReadings {
 
   #noteHush(node: NodeId, { sentMs, open }: Lead): void {
     const counts = [...open.values()];
-    if (this.#nowMs - sentMs > HUSH_MS && counts.includes(0) && counts.some((count) => count > 0)) this.hushes.push(this.#span(node, sentMs));
+    if (this.#nowMs - sentMs > HUSH_MS && counts.includes(0) && counts.some((count) => count > 0))
+      this.hushes.push(this.#span(node, sentMs));
   }
 
   #readAnswer(node: NodeId, request: unknown, reply: unknown): void {
@@ -238,7 +248,8 @@ class LiveReader extends TraceReader implements LiveReadings {
     const state = this.#states.get(node);
     if (!state || !command || (reply as { ok?: unknown } | null)?.ok !== true) return;
     const committed = state.log.slice(0, Math.max(0, state.commitIndex - state.lastDiscardedIndex));
-    if (state.lastDiscardedIndex === 0 && !committed.some((entry) => isEqual(entry.command, command))) this.earlyOks.push(this.at(node));
+    if (state.lastDiscardedIndex === 0 && !committed.some((entry) => isEqual(entry.command, command)))
+      this.earlyOks.push(this.at(node));
   }
 
   /** All that an answer led to has left. */
@@ -246,7 +257,8 @@ class LiveReader extends TraceReader implements LiveReadings {
     const hand = this.#inHand.get(node);
     this.#inHand.delete(node);
     const [to, ...more] = hand?.to ?? [];
-    if (hand && to !== undefined && more.length === 0 && to !== hand.from) this.relays.push({ ...this.at(node), from: hand.from, to });
+    if (hand && to !== undefined && more.length === 0 && to !== hand.from)
+      this.relays.push({ ...this.at(node), from: hand.from, to });
   }
 }
 

@@ -50,7 +50,12 @@ test('an election is the step in which a server begins to lead a term', () => {
 });
 
 test('an apply shows whether the entry was committed, and whether it was applied in this life before', () => {
-  const apply = (index: number): TraceEvent => ({ kind: 'leave', at: 0, node: 'S1', departure: { kind: 'apply', index, entry: {}, result: null } });
+  const apply = (index: number): TraceEvent => ({
+    kind: 'leave',
+    at: 0,
+    node: 'S1',
+    departure: { kind: 'apply', index, entry: {}, result: null },
+  });
   const { applies } = read(
     begin({ S1: {} }),
     step('S1', client, {}, { commitIndex: 1 }),
@@ -70,11 +75,12 @@ test('an apply shows whether the entry was committed, and whether it was applied
 
 test('a reply that is none is passed over', () => {
   const message = appendEntries();
-  const { appends } = read(
-    begin({ S2: {} }),
-    step('S2', arrives(message), {}, {}),
-    { kind: 'leave', at: 0, node: 'S2', departure: { kind: 'reply', to: 'S1', request: message, reply: null, id: 1 } },
-  );
+  const { appends } = read(begin({ S2: {} }), step('S2', arrives(message), {}, {}), {
+    kind: 'leave',
+    at: 0,
+    node: 'S2',
+    departure: { kind: 'reply', to: 'S1', request: message, reply: null, id: 1 },
+  });
   expect(appends[0]?.reply).toBeUndefined();
 });
 
@@ -211,14 +217,26 @@ test('messages of any shape are passed over', () => {
 });
 
 test('cutting off a prefix is no late change of the log', () => {
-  const before: Partial<RaftState> = { log: logOf(1, 1, 2), snapshot: { lastIncludedIndex: 2, lastIncludedTerm: 1, data: null } };
+  const before: Partial<RaftState> = {
+    log: logOf(1, 1, 2),
+    snapshot: { lastIncludedIndex: 2, lastIncludedTerm: 1, data: null },
+  };
   const cut = { log: logOf(1, 1, 2).slice(2), lastDiscardedIndex: 2 };
   expect(read(step('S1', durable, before, cut)).lateChanges).toHaveLength(0);
   expect(read(step('S1', durable, before, { ...cut, log: [] })).lateChanges).toHaveLength(1);
 });
 
 test('an install shows what went back, and what was lost behind the snapshot', () => {
-  const message: InstallSnapshot = { type: 'InstallSnapshot', term: 2, leaderId: 'S1', lastIncludedIndex: 2, lastIncludedTerm: 1, offset: 0, data: null, done: true };
+  const message: InstallSnapshot = {
+    type: 'InstallSnapshot',
+    term: 2,
+    leaderId: 'S1',
+    lastIncludedIndex: 2,
+    lastIncludedTerm: 1,
+    offset: 0,
+    data: null,
+    done: true,
+  };
   const event: NodeEvent = { kind: 'message', from: 'S1', message };
   const holds: Partial<RaftState> = { currentTerm: 2, log: logOf(1, 1, 2), commitIndex: 1, lastApplied: 1 };
   const taken = { lastDiscardedIndex: 2, commitIndex: 2, lastApplied: 2 };

@@ -1,12 +1,6 @@
 import { isEqual, isRecord } from '../../../harness/kernel/plain.ts';
 import type { NodeId } from '../../../harness/node/node.ts';
-import type {
-  Answer,
-  AppendEntries,
-  AppendEntriesReply,
-  ClientCommand,
-  InstallSnapshot,
-} from '../messages.ts';
+import type { Answer, AppendEntries, AppendEntriesReply, ClientCommand, InstallSnapshot } from '../messages.ts';
 import { entryOf, firstDifference, lastIndexOf, termOf, type RaftCopy, type RaftDisk } from '../reading.ts';
 import type { Index, Term } from '../state.ts';
 import type { TraceEvent } from '../../../harness/trace/events.ts';
@@ -145,7 +139,8 @@ class Reader extends TraceReader implements TraceReadings {
     this.#states.set(node, step.after);
     this.#lastSteps.set(node, event.kind);
     if (event.kind === 'durable' && isLateChange(step, changed)) this.lateChanges.push(step);
-    if (event.kind === 'message' && isInstallSnapshot(event.message)) this.installs.push(installing(step, event.message));
+    if (event.kind === 'message' && isInstallSnapshot(event.message))
+      this.installs.push(installing(step, event.message));
     if (event.kind === 'message' && isAppendEntries(event.message))
       this.appends.push(appending(step, event.message, changed.includes('log')));
     if (event.kind === 'reply' && isAppendEntries(event.request) && step.before.role === 'leader') {

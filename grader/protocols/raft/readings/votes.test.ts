@@ -27,14 +27,24 @@ const asks = (candidateId: string, term: number, preVote?: true): RequestVote =>
   lastLogTerm: 0,
   ...(preVote && { preVote }),
 });
-const hears = (from: string, request: RequestVote, voteGranted = true): NodeEvent => ({ kind: 'reply', from, request, reply: { term: request.term, voteGranted } });
+const hears = (from: string, request: RequestVote, voteGranted = true): NodeEvent => ({
+  kind: 'reply',
+  from,
+  request,
+  reply: { term: request.term, voteGranted },
+});
 const replies = (node: string, request: RequestVote, voteGranted = true): TraceEvent => ({
   kind: 'leave',
   at: 0,
   node,
   departure: { kind: 'reply', to: request.candidateId, request, reply: { term: request.term, voteGranted }, id: 1 },
 });
-const written = (node: string, fields: Partial<RaftState>): TraceEvent => ({ kind: 'written', at: 0, node, disk: stateOf(fields) });
+const written = (node: string, fields: Partial<RaftState>): TraceEvent => ({
+  kind: 'written',
+  at: 0,
+  node,
+  disk: stateOf(fields),
+});
 
 const read = (...events: TraceEvent[]): VoteReadings => readVotes([['a test', events]]);
 
@@ -42,24 +52,45 @@ const candidate = { role: 'candidate', currentTerm: 2, votedFor: 'S1' } as const
 const three = begin('S1', 'S2', 'S3');
 
 describe('a win', () => {
-  const tally = (...events: TraceEvent[]) => read(begin('S1', 'S2', 'S3', 'S4', 'S5'), ...events).wins.map(({ node, votes, servers }) => ({ node, votes, servers }));
+  const tally = (...events: TraceEvent[]) =>
+    read(begin('S1', 'S2', 'S3', 'S4', 'S5'), ...events).wins.map(({ node, votes, servers }) => ({
+      node,
+      votes,
+      servers,
+    }));
 
   test('is known with the servers that had voted for it in that term', () => {
     const won = step('S1', hears('S3', asks('S1', 2)), candidate, { role: 'leader' });
-    expect(tally(step('S1', hears('S2', asks('S1', 2)), candidate, {}), won)).toEqual([{ node: 'S1', votes: 3, servers: 5 }]);
+    expect(tally(step('S1', hears('S2', asks('S1', 2)), candidate, {}), won)).toEqual([
+      { node: 'S1', votes: 3, servers: 5 },
+    ]);
   });
 
   test('counts no server twice, no refusal, no other term, no PreVote and no earlier life', () => {
     const won = step('S1', hears('S2', asks('S1', 2)), candidate, { role: 'leader' });
-    const heard = [hears('S2', asks('S1', 2)), hears('S3', asks('S1', 2), false), hears('S4', asks('S1', 1)), hears('S5', asks('S1', 2, true))];
-    expect(tally(...heard.map((event) => step('S1', event, candidate, {})), won)).toEqual([{ node: 'S1', votes: 2, servers: 5 }]);
+    const heard = [
+      hears('S2', asks('S1', 2)),
+      hears('S3', asks('S1', 2), false),
+      hears('S4', asks('S1', 1)),
+      hears('S5', asks('S1', 2, true)),
+    ];
+    expect(tally(...heard.map((event) => step('S1', event, candidate, {})), won)).toEqual([
+      { node: 'S1', votes: 2, servers: 5 },
+    ]);
     const crash: TraceEvent = { kind: 'crash', at: 0, node: 'S1', unsent: 0, disk: stateOf({}) };
-    expect(tally(step('S1', hears('S3', asks('S1', 2)), candidate, {}), crash, won)).toEqual([{ node: 'S1', votes: 2, servers: 5 }]);
+    expect(tally(step('S1', hears('S3', asks('S1', 2)), candidate, {}), crash, won)).toEqual([
+      { node: 'S1', votes: 2, servers: 5 },
+    ]);
   });
 
   test('is known with all the answers that came before it', () => {
     const won = step('S1', hears('S2', asks('S1', 2)), candidate, { role: 'leader' });
-    const heard = [hears('S2', asks('S1', 2)), hears('S3', asks('S1', 2), false), hears('S4', asks('S1', 1)), hears('S5', asks('S1', 2, true))];
+    const heard = [
+      hears('S2', asks('S1', 2)),
+      hears('S3', asks('S1', 2), false),
+      hears('S4', asks('S1', 1)),
+      hears('S5', asks('S1', 2, true)),
+    ];
     expect(read(three, ...heard.map((event) => step('S1', event, candidate, {})), won).wins[0]?.answers).toBe(4);
   });
 
@@ -77,7 +108,8 @@ describe('a win', () => {
 
 describe('a vote', () => {
   test('was unwritten unless the disk had it when it left', () => {
-    const unwritten = (...events: TraceEvent[]): boolean[] => read(three, ...events).granted.map(({ wasUnwritten }) => wasUnwritten);
+    const unwritten = (...events: TraceEvent[]): boolean[] =>
+      read(three, ...events).granted.map(({ wasUnwritten }) => wasUnwritten);
     expect(unwritten(replies('S2', asks('S1', 2)))).toEqual([true]);
     expect(unwritten(written('S2', { currentTerm: 2, votedFor: 'S3' }), replies('S2', asks('S1', 2)))).toEqual([true]);
     expect(unwritten(written('S2', { currentTerm: 2, votedFor: 'S1' }), replies('S2', asks('S1', 2)))).toEqual([false]);
@@ -87,7 +119,10 @@ describe('a vote', () => {
 
   test('is forgotten when it changes within a term, unless that was decided upon before', () => {
     const asked: NodeEvent = { kind: 'message', from: 'S3', message: asks('S3', 2) };
-    expect(read(three, step('S1', asked, candidate, { votedFor: 'S3' }), step('S1', asked, candidate, { votedFor: null })).forgotten).toHaveLength(2);
+    expect(
+      read(three, step('S1', asked, candidate, { votedFor: 'S3' }), step('S1', asked, candidate, { votedFor: null }))
+        .forgotten,
+    ).toHaveLength(2);
     const others = [
       step('S1', asked, candidate, { currentTerm: 3, votedFor: 'S3' }),
       step('S1', asked, { currentTerm: 2 }, { votedFor: 'S3' }),

@@ -99,7 +99,8 @@ class Reader extends TraceReader implements VoteReadings {
     const isSameTerm = before.currentTerm === after.currentTerm;
     // A vote that changes when a write is done was decided upon before.
     const isAsked = event.kind === 'message' || event.kind === 'reply' || event.kind === 'timer';
-    if (isAsked && isSameTerm && before.votedFor !== null && !isEqual(before.votedFor, after.votedFor)) this.forgotten.push(step);
+    if (isAsked && isSameTerm && before.votedFor !== null && !isEqual(before.votedFor, after.votedFor))
+      this.forgotten.push(step);
     if (after.role !== 'leader' || (before.role === 'leader' && isSameTerm)) return;
     const voters = new Set(this.#votersOf(node, after.currentTerm)).add(node);
     const disk = this.#disks.get(node);
@@ -116,7 +117,9 @@ class Reader extends TraceReader implements VoteReadings {
     if (departure.kind !== 'reply' || !isRequestVote(departure.request) || !isGranted(departure.reply)) return;
     const { request } = departure;
     const disk = this.#disks.get(node);
-    const isWritten = disk && (disk.currentTerm > request.term || (disk.currentTerm === request.term && disk.votedFor === request.candidateId));
+    const isWritten =
+      disk &&
+      (disk.currentTerm > request.term || (disk.currentTerm === request.term && disk.votedFor === request.candidateId));
     this.granted.push({ ...this.at(node), request, wasUnwritten: !isWritten });
   }
 

@@ -21,7 +21,12 @@ export const tendermintAgreement = ofCorrect<Memory>({
     const { height, value } = event.departure.value as { readonly height: number; readonly value: Plain };
     const told = canonicalText(value);
     if (!isValidValue(value)) {
-      return new Broken({ summary: `${node} decides ${told} at height ${height}, which is not valid`, got: told, expected: 'a value that ctx.isValid accepts', nodes: [node] });
+      return new Broken({
+        summary: `${node} decides ${told} at height ${height}, which is not valid`,
+        got: told,
+        expected: 'a value that ctx.isValid accepts',
+        nodes: [node],
+      });
     }
     const known = memory[height];
     if (known === undefined) return { ...memory, [height]: { value: told, by: node } };

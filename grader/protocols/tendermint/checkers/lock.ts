@@ -64,6 +64,12 @@ function prevoted(memory: Memory, node: NodeId, vote: TendermintVote): Memory | 
 function mayHaveSeen(memory: Memory, height: number, held: Lock, before: number): boolean {
   return Object.entries(memory.prevotes).some(([key, voters]) => {
     const [ofHeight, round, id] = key.split('/');
-    return Number(ofHeight) === height && Number(round) >= held.round && Number(round) < before && id !== held.id && mayBeQuorum(memory, voters);
+    return (
+      Number(ofHeight) === height &&
+      Number(round) >= held.round &&
+      Number(round) < before &&
+      id !== held.id &&
+      mayBeQuorum(memory, voters)
+    );
   });
 }

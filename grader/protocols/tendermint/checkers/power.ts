@@ -12,7 +12,9 @@ export interface Electorate {
 export const noElectorate: Electorate = { powers: {}, faulty: [] };
 
 export function electorateOf({ states, adversaries = {} }: Extract<TraceEvent, { kind: 'begin' }>): Electorate {
-  const config = Object.values(states).map(({ config: one }) => one).find(isRecord);
+  const config = Object.values(states)
+    .map(({ config: one }) => one)
+    .find(isRecord);
   return { powers: (config?.['powers'] ?? {}) as Electorate['powers'], faulty: Object.keys(adversaries) };
 }
 

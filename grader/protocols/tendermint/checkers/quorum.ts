@@ -26,7 +26,12 @@ export const quorum: Checker<Memory> = {
     if (event.kind === 'begin') return { ...memory, ...electorateOf(event) };
     if (event.kind !== 'leave' || memory.faulty.includes(event.node)) return memory;
     const { node, departure } = event;
-    if (departure.kind === 'decide') return decided(memory, node, departure.value as { readonly height: number; readonly value: Plain; readonly id: string });
+    if (departure.kind === 'decide')
+      return decided(
+        memory,
+        node,
+        departure.value as { readonly height: number; readonly value: Plain; readonly id: string },
+      );
     const own = departure.kind === 'send' ? ownMessage(departure.message, node) : undefined;
     return own && own.type !== 'proposal' ? voted(memory, node, own) : memory;
   },
@@ -47,12 +52,24 @@ function voted(memory: Memory, node: NodeId, vote: TendermintVote): Memory | Bro
   return { ...memory, votes: { ...memory.votes, [keyOf(vote)]: [...known, node] } };
 }
 
-function decided(memory: Memory, node: NodeId, { height, value, id }: { readonly height: number; readonly value: Plain; readonly id: string }): Memory | Broken {
+function decided(
+  memory: Memory,
+  node: NodeId,
+  { height, value, id }: { readonly height: number; readonly value: Plain; readonly id: string },
+): Memory | Broken {
   // Any vote for it tells of a round in which it may have been decided.
-  const rounds = [...new Set(Object.keys(memory.votes).flatMap((key) => (key.split('/')[1] === String(height) && key.endsWith(`/${id}`) ? [Number(key.split('/')[2])] : [])))];
+  const rounds = [
+    ...new Set(
+      Object.keys(memory.votes).flatMap((key) =>
+        key.split('/')[1] === String(height) && key.endsWith(`/${id}`) ? [Number(key.split('/')[2])] : [],
+      ),
+    ),
+  ];
   const precommits = rounds.map((round): TendermintVote => ({ type: 'precommit', height, round, id }));
   if (mayBeQuorum(memory, [node]) || precommits.some((vote) => mayHaveCounted(memory, node, vote))) return memory;
-  const heard = precommits.filter((vote) => votersFor(memory, vote).length > 0).map((vote) => `precommits of ${votersFor(memory, vote).join(', ')} in round ${vote.round}`);
+  const heard = precommits
+    .filter((vote) => votersFor(memory, vote).length > 0)
+    .map((vote) => `precommits of ${votersFor(memory, vote).join(', ')} in round ${vote.round}`);
   return new Broken({
     summary: `${node} decides ${canonicalText(value)} at height ${height}, for which too few have precommitted in any one round`,
     got: `${heard.join('; ') || 'precommits of nobody'}${ofFaulty(memory)}`,
@@ -66,8 +83,14 @@ function mayHaveCounted(memory: Memory, node: NodeId, vote: TendermintVote): boo
   const voters = votersFor(memory, vote);
   if (mayBeQuorum(memory, voters)) return true;
   const { type, height, round } = vote;
-  const hasVoted = Object.entries(memory.votes).some(([key, others]) => key.startsWith(`${type}/${height}/${round}/`) && others.includes(node));
-  return !hasVoted && mayBeQuorum(memory, [...voters, node]) && (type === 'prevote' || mayHaveCounted(memory, node, { ...vote, type: 'prevote' }));
+  const hasVoted = Object.entries(memory.votes).some(
+    ([key, others]) => key.startsWith(`${type}/${height}/${round}/`) && others.includes(node),
+  );
+  return (
+    !hasVoted &&
+    mayBeQuorum(memory, [...voters, node]) &&
+    (type === 'prevote' || mayHaveCounted(memory, node, { ...vote, type: 'prevote' }))
+  );
 }
 
 function votersFor({ votes }: Memory, vote: TendermintVote): readonly NodeId[] {

@@ -7,5 +7,10 @@ import type { Word } from '../../../harness/checkers/byzantine/no-equivocation.t
 /** A validator has one prevote and one precommit for each round, and its proposer one value. */
 export function tendermintWord(message: Message, node: NodeId): Word | undefined {
   const own = ownMessage(message, node);
-  return own && { place: `${own.type} for ${placeText(own)}`, says: own.type === 'proposal' ? canonicalText(own.value) : idText(own.id) };
+  return (
+    own && {
+      place: `${own.type} for ${placeText(own)}`,
+      says: own.type === 'proposal' ? canonicalText(own.value) : idText(own.id),
+    }
+  );
 }

@@ -17,7 +17,8 @@ const ringKit: ProtocolKit = {
   tasks: { ring: 'task-77-token-ring' },
   partsWith: (part) => [part],
   programOf: ({ ring }) => nodeOf(ring as unknown as RingPart, durable),
-  benchOf: (module, parts) => benchProgram<RingState>(module, parts, { fresh, durable, contextOf: (_state, context) => context }),
+  benchOf: (module, parts) =>
+    benchProgram<RingState>(module, parts, { fresh, durable, contextOf: (_state, context) => context }),
   view: {
     leader: () => undefined,
     holds: () => true,
@@ -42,7 +43,10 @@ const oneHolder: Checker<Holders> = {
     const others = holders.filter((id) => id !== event.node);
     if (event.after['holds'] !== true) return others;
     if (others.length === 0) return [event.node];
-    return new Broken({ summary: `${event.node} takes the token, and ${others.join(' and ')} holds it.`, nodes: [event.node, ...others] });
+    return new Broken({
+      summary: `${event.node} takes the token, and ${others.join(' and ')} holds it.`,
+      nodes: [event.node, ...others],
+    });
   },
 };
 
@@ -60,14 +64,19 @@ export const tokenRing = {
       toldFields: ['holds'],
       freeFields: [],
       disk: (state) => (holds(state) ? 'the token' : 'no token'),
-      changes: ({ node, after, changed }) => (changed.includes('holds') ? [`${node} ${holds(after) ? 'has' : 'gives away'} the token`] : []),
+      changes: ({ node, after, changed }) =>
+        changed.includes('holds') ? [`${node} ${holds(after) ? 'has' : 'gives away'} the token`] : [],
       isTurningPoint: ({ changed }) => changed.includes('holds'),
       reached: ({ after, changed }) => (changed.includes('holds') && holds(after) ? ['tokens taken'] : []),
       message: (message) => (isToken(message) ? `token(turn ${message.turn})` : undefined),
     },
     look: {
       fields: ({ turn }) => ({ turn: String(turn) }),
-      standing: (state, eraOf) => ({ era: eraOf(`turn ${String(state['turn'])}`), role: holds(state) ? 'leads' : 'follows', text: holds(state) ? 'holds the token' : 'waits' }),
+      standing: (state, eraOf) => ({
+        era: eraOf(`turn ${String(state['turn'])}`),
+        role: holds(state) ? 'leads' : 'follows',
+        text: holds(state) ? 'holds the token' : 'waits',
+      }),
     },
     read: () => ({}),
   },
