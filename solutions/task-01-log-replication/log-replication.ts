@@ -1,4 +1,12 @@
-import type { Answer, AppendEntries, AppendEntriesReply, ClientCommand, NodeId, RaftContext, RaftState } from '#harness';
+import type {
+  Answer,
+  AppendEntries,
+  AppendEntriesReply,
+  ClientCommand,
+  NodeId,
+  RaftContext,
+  RaftState,
+} from '#harness';
 
 /**
  * Called once when this server wins an election. Raft Fig. 2 (volatile state on leaders):

@@ -4,10 +4,15 @@ export const mutants = [
     mistake: 'L1-MATCH-AT-REPLY',
     puzzle: {
       name: 'hasty-leader',
-      wrong: 'Whenever a follower confirms a message, the leader of this Raft takes for granted that it has the leader’s whole log.',
+      wrong:
+        'Whenever a follower confirms a message, the leader of this Raft takes for granted that it has the leader’s whole log.',
       goal: 'Elect a leader that lacks a committed entry.',
       breaks: 'LC',
-      setup: [{ do: 'fire', node: 'S1', timer: 'election' }, { do: 'deliver' }, { do: 'fire', node: 'S1', timer: 'heartbeat' }],
+      setup: [
+        { do: 'fire', node: 'S1', timer: 'election' },
+        { do: 'deliver' },
+        { do: 'fire', node: 'S1', timer: 'heartbeat' },
+      ],
     },
     edits: [
       {
@@ -21,7 +26,8 @@ export const mutants = [
     edits: [
       {
         find: 'state.matchIndex[from] = Math.max(matchIndex, request.prevLogIndex + request.entries.length);',
-        replace: 'state.matchIndex[from] = Math.max(matchIndex, (state.nextIndex[from] ?? 1) - 1 + request.entries.length);',
+        replace:
+          'state.matchIndex[from] = Math.max(matchIndex, (state.nextIndex[from] ?? 1) - 1 + request.entries.length);',
       },
     ],
   },
@@ -30,7 +36,8 @@ export const mutants = [
     edits: [
       {
         find: 'state.matchIndex[from] = Math.max(matchIndex, request.prevLogIndex + request.entries.length);',
-        replace: 'state.matchIndex[from] = Math.max(matchIndex, (state.nextIndex[from] ?? 1) - 1 + ctx.log.entriesFrom(state, state.nextIndex[from] ?? 1).length);',
+        replace:
+          'state.matchIndex[from] = Math.max(matchIndex, (state.nextIndex[from] ?? 1) - 1 + ctx.log.entriesFrom(state, state.nextIndex[from] ?? 1).length);',
       },
     ],
   },
@@ -39,7 +46,8 @@ export const mutants = [
     edits: [
       {
         find: 'state.matchIndex[from] = Math.max(matchIndex, request.prevLogIndex + request.entries.length);',
-        replace: 'state.matchIndex[from] = Math.max(matchIndex, request.entries.length > 0 ? ctx.log.lastIndex(state) : request.prevLogIndex);',
+        replace:
+          'state.matchIndex[from] = Math.max(matchIndex, request.entries.length > 0 ? ctx.log.lastIndex(state) : request.prevLogIndex);',
       },
     ],
   },
@@ -56,7 +64,8 @@ export const mutants = [
     mistake: 'L1-MATCH-INIT',
     puzzle: {
       name: 'trusting-leader',
-      wrong: 'A new leader of this Raft takes for granted that every follower has its log already, and the next entry too.',
+      wrong:
+        'A new leader of this Raft takes for granted that every follower has its log already, and the next entry too.',
       goal: 'Elect a leader that lacks a committed entry.',
       breaks: 'LC',
       setup: [{ do: 'fire', node: 'S1', timer: 'election' }, { do: 'deliver' }],
@@ -242,7 +251,8 @@ export const mutants = [
     edits: [
       {
         find: '{ term: state.currentTerm, command: message.command }',
-        replace: '{ term: ctx.log.termAt(state, ctx.log.lastIndex(state)) || state.currentTerm, command: message.command }',
+        replace:
+          '{ term: ctx.log.termAt(state, ctx.log.lastIndex(state)) || state.currentTerm, command: message.command }',
       },
     ],
   },
@@ -324,7 +334,8 @@ export const mutants = [
     mistake: 'L1-WRONG-PREV',
     puzzle: {
       name: 'wrong-place',
-      wrong: 'Whatever entries a leader of this Raft sends, it names the last but one of its log as the entry before them.',
+      wrong:
+        'Whatever entries a leader of this Raft sends, it names the last but one of its log as the entry before them.',
       goal: 'Give two servers the same entry, with different ones before it.',
       breaks: 'LM',
       setup: [{ do: 'fire', node: 'S1', timer: 'election' }, { do: 'deliver' }],
@@ -353,7 +364,10 @@ export const mutants = [
     mistake: 'G-HIDDEN-STATE',
     design: 'stop-and-wait',
     edits: [
-      { find: 'const MOST_ENTRIES = 2;', replace: 'const MOST_ENTRIES = 2;\nlet underWay: Record<NodeId, Index | undefined> = {};' },
+      {
+        find: 'const MOST_ENTRIES = 2;',
+        replace: 'const MOST_ENTRIES = 2;\nlet underWay: Record<NodeId, Index | undefined> = {};',
+      },
       { find: `  state.own['awaited'] = {};\n`, replace: '  underWay = {};\n' },
       { find: `return state.own['awaited'] as Record<NodeId, Index | undefined>;`, replace: 'return underWay;' },
     ],
@@ -361,7 +375,11 @@ export const mutants = [
   {
     mistake: 'G-STALE-AWAIT',
     edits: [
-      { find: 'export function onClientCommand(state: RaftState, message: ClientCommand, ctx: RaftContext): void {', replace: 'export async function onClientCommand(state: RaftState, message: ClientCommand, ctx: RaftContext): Promise<void> {' },
+      {
+        find: 'export function onClientCommand(state: RaftState, message: ClientCommand, ctx: RaftContext): void {',
+        replace:
+          'export async function onClientCommand(state: RaftState, message: ClientCommand, ctx: RaftContext): Promise<void> {',
+      },
       {
         find: `  for (const peer of ctx.peers) ctx.send(peer, makeAppendEntries(state, peer, ctx));
   void ctx.persist();`,
@@ -774,7 +792,8 @@ export function makeAppendEntries(`,
     edits: [
       {
         find: 'ctx));\n  void ctx.persist();',
-        replace: "ctx));\n  if (state.own['writing']) return;\n  state.own['writing'] = true;\n  void ctx.persist().then(() => (state.own['writing'] = false));",
+        replace:
+          "ctx));\n  if (state.own['writing']) return;\n  state.own['writing'] = true;\n  void ctx.persist().then(() => (state.own['writing'] = false));",
       },
     ],
   },
@@ -784,7 +803,8 @@ export function makeAppendEntries(`,
     edits: [
       {
         find: '  for (const peer of ctx.peers) ctx.send(peer, makeAppendEntries(state, peer, ctx));\n  void ctx.persist();',
-        replace: '  void ctx.persist().then(() => ctx.peers.forEach((peer) => ctx.send(peer, makeAppendEntries(state, peer, ctx))));',
+        replace:
+          '  void ctx.persist().then(() => ctx.peers.forEach((peer) => ctx.send(peer, makeAppendEntries(state, peer, ctx))));',
       },
     ],
   },
@@ -799,14 +819,20 @@ export function makeAppendEntries(`,
     about: 'reads matchIndex before a write, and raises it from there afterwards',
     edits: [
       { find: 'export function onAppendEntriesReply(', replace: 'export async function onAppendEntriesReply(' },
-      { find: 'state.matchIndex[from] = Math.max(', replace: 'await ctx.persist();\n    state.matchIndex[from] = Math.max(' },
+      {
+        find: 'state.matchIndex[from] = Math.max(',
+        replace: 'await ctx.persist();\n    state.matchIndex[from] = Math.max(',
+      },
     ],
   },
   {
     about: 'tries again after a write, in whatever term it is by then',
     edits: [
       { find: 'export function onAppendEntriesReply(', replace: 'export async function onAppendEntriesReply(' },
-      { find: 'state.nextIndex[from] = nextIndex - 1;', replace: 'await ctx.persist(); state.nextIndex[from] = nextIndex - 1;' },
+      {
+        find: 'state.nextIndex[from] = nextIndex - 1;',
+        replace: 'await ctx.persist(); state.nextIndex[from] = nextIndex - 1;',
+      },
     ],
   },
   {
@@ -823,29 +849,57 @@ export function makeAppendEntries(`,
   },
   {
     about: 'sends the newest entries where they are too many for one message',
-    edits: [{ find: 'ctx.log.entriesFrom(state, nextIndex)', replace: 'ctx.log.entriesFrom(state, nextIndex).slice(-64)' }],
+    edits: [
+      { find: 'ctx.log.entriesFrom(state, nextIndex)', replace: 'ctx.log.entriesFrom(state, nextIndex).slice(-64)' },
+    ],
   },
   {
     about: 'steps down when an old request is refused in the term that it leads',
-    edits: [{ find: 'if (reply.term > state.currentTerm) {', replace: 'if (reply.term > request.term && reply.term >= state.currentTerm) {' }],
+    edits: [
+      {
+        find: 'if (reply.term > state.currentTerm) {',
+        replace: 'if (reply.term > request.term && reply.term >= state.currentTerm) {',
+      },
+    ],
   },
   {
     about: 'raises matchIndex to what it noted in an earlier leadership',
-    edits: [{ find: 'Math.max(matchIndex, request.prevLogIndex + request.entries.length);', replace: 'Math.max(matchIndex, Number(state.own[from] ?? 0), request.prevLogIndex + request.entries.length);\n    state.own[from] = state.matchIndex[from];' }],
+    edits: [
+      {
+        find: 'Math.max(matchIndex, request.prevLogIndex + request.entries.length);',
+        replace:
+          'Math.max(matchIndex, Number(state.own[from] ?? 0), request.prevLogIndex + request.entries.length);\n    state.own[from] = state.matchIndex[from];',
+      },
+    ],
   },
   {
     about: 'takes a refusal for late by what it noted in an earlier leadership',
     edits: [
-      { find: 'state.matchIndex[from] + 1);', replace: 'state.matchIndex[from] + 1);\n    state.own[from] = state.matchIndex[from];' },
+      {
+        find: 'state.matchIndex[from] + 1);',
+        replace: 'state.matchIndex[from] + 1);\n    state.own[from] = state.matchIndex[from];',
+      },
       { find: 'request.prevLogIndex > matchIndex)', replace: 'request.prevLogIndex > Number(state.own[from] ?? 0))' },
     ],
   },
   {
     about: 'heeds each refusal once, also across leaderships',
-    edits: [{ find: '    state.nextIndex[from] = nextIndex - 1;\n', replace: '    if (state.own[`${from} refused ${request.prevLogIndex}`]) return;\n    state.own[`${from} refused ${request.prevLogIndex}`] = true;\n    state.nextIndex[from] = nextIndex - 1;\n' }],
+    edits: [
+      {
+        find: '    state.nextIndex[from] = nextIndex - 1;\n',
+        replace:
+          '    if (state.own[`${from} refused ${request.prevLogIndex}`]) return;\n    state.own[`${from} refused ${request.prevLogIndex}`] = true;\n    state.nextIndex[from] = nextIndex - 1;\n',
+      },
+    ],
   },
   {
     about: 'limits a message’s size, also where that leaves no entry',
-    edits: [{ find: '    entries: ctx.log.entriesFrom(state, nextIndex),', replace: '    entries: ctx.log.entriesFrom(state, nextIndex).filter((_, i, all) => JSON.stringify(all.slice(0, i + 1)).length < 16_384),' }],
+    edits: [
+      {
+        find: '    entries: ctx.log.entriesFrom(state, nextIndex),',
+        replace:
+          '    entries: ctx.log.entriesFrom(state, nextIndex).filter((_, i, all) => JSON.stringify(all.slice(0, i + 1)).length < 16_384),',
+      },
+    ],
   },
 ];

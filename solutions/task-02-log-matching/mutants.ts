@@ -4,10 +4,16 @@ export const mutants = [
     mistake: 'L2-TRUNC-STALE',
     puzzle: {
       name: 'late-message',
-      wrong: 'A follower of this Raft cuts off whatever stands behind the entries of an AppendEntries, whether or not anything conflicts.',
+      wrong:
+        'A follower of this Raft cuts off whatever stands behind the entries of an AppendEntries, whether or not anything conflicts.',
       goal: 'Elect a leader that lacks a committed entry.',
       breaks: 'LC',
-      setup: [{ do: 'fire', node: 'S1', timer: 'election' }, { do: 'deliver' }, { do: 'ask', node: 'S1' }, { do: 'ask', node: 'S1' }],
+      setup: [
+        { do: 'fire', node: 'S1', timer: 'election' },
+        { do: 'deliver' },
+        { do: 'ask', node: 'S1' },
+        { do: 'ask', node: 'S1' },
+      ],
     },
     edits: [
       {
@@ -149,7 +155,8 @@ export const mutants = [
     edits: [
       {
         find: 'state.commitIndex = Math.max(state.commitIndex, Math.min(message.leaderCommit, lastVerified));',
-        replace: 'state.commitIndex = Math.max(state.commitIndex, Math.min(message.leaderCommit, ctx.log.lastIndex(state)));',
+        replace:
+          'state.commitIndex = Math.max(state.commitIndex, Math.min(message.leaderCommit, ctx.log.lastIndex(state)));',
       },
     ],
   },
@@ -158,7 +165,8 @@ export const mutants = [
     edits: [
       {
         find: 'state.commitIndex = Math.max(state.commitIndex, Math.min(message.leaderCommit, lastVerified));',
-        replace: 'state.commitIndex = Math.max(state.commitIndex, Math.min(message.leaderCommit, entries.length > 0 ? lastVerified : ctx.log.lastIndex(state)));',
+        replace:
+          'state.commitIndex = Math.max(state.commitIndex, Math.min(message.leaderCommit, entries.length > 0 ? lastVerified : ctx.log.lastIndex(state)));',
       },
     ],
   },
@@ -286,10 +294,20 @@ export const mutants = [
     mistake: 'L2-LENGTH-ONLY',
     puzzle: {
       name: 'long-enough',
-      wrong: 'A follower of this Raft takes new entries wherever its log is long enough, whatever the term of the entry before them.',
+      wrong:
+        'A follower of this Raft takes new entries wherever its log is long enough, whatever the term of the entry before them.',
       goal: 'Give two servers the same entry, with different ones before it.',
       breaks: 'LM',
-      setup: [{ do: 'fire', node: 'S1', timer: 'election' }, { do: 'deliver' }, { do: 'ask', node: 'S1' }, { do: 'deliver', among: ['S1'] }, { do: 'fire', node: 'S2', timer: 'election' }, { do: 'deliver', among: ['S2', 'S3'] }, { do: 'ask', node: 'S2' }, { do: 'deliver', among: ['S2', 'S3'] }],
+      setup: [
+        { do: 'fire', node: 'S1', timer: 'election' },
+        { do: 'deliver' },
+        { do: 'ask', node: 'S1' },
+        { do: 'deliver', among: ['S1'] },
+        { do: 'fire', node: 'S2', timer: 'election' },
+        { do: 'deliver', among: ['S2', 'S3'] },
+        { do: 'ask', node: 'S2' },
+        { do: 'deliver', among: ['S2', 'S3'] },
+      ],
     },
     edits: [
       {
@@ -303,7 +321,8 @@ export const mutants = [
     edits: [
       {
         find: 'if (ctx.log.termAt(state, prevLogIndex) !== prevLogTerm) {',
-        replace: 'if (prevLogIndex > ctx.log.lastIndex(state) || (ctx.log.termAt(state, ctx.log.lastIndex(state)) ?? 0) < prevLogTerm) {',
+        replace:
+          'if (prevLogIndex > ctx.log.lastIndex(state) || (ctx.log.termAt(state, ctx.log.lastIndex(state)) ?? 0) < prevLogTerm) {',
       },
     ],
   },
@@ -311,10 +330,22 @@ export const mutants = [
     mistake: 'L2-HEARTBEAT-SKIP',
     puzzle: {
       name: 'blind-heartbeat',
-      wrong: 'When a heartbeat brings no entries, a follower of this Raft doesn’t compare the logs, and commits its own entries as far as the leader has committed.',
+      wrong:
+        'When a heartbeat brings no entries, a follower of this Raft doesn’t compare the logs, and commits its own entries as far as the leader has committed.',
       goal: 'Have two servers apply different commands at the same index.',
       breaks: 'SMS',
-      setup: [{ do: 'fire', node: 'S1', timer: 'election' }, { do: 'deliver' }, { do: 'ask', node: 'S1' }, { do: 'deliver', among: ['S1'] }, { do: 'fire', node: 'S2', timer: 'election' }, { do: 'deliver', among: ['S2', 'S3'] }, { do: 'ask', node: 'S2' }, { do: 'deliver', among: ['S2', 'S3'] }, { do: 'fire', node: 'S2', timer: 'heartbeat' }, { do: 'deliver', among: ['S2', 'S3'] }],
+      setup: [
+        { do: 'fire', node: 'S1', timer: 'election' },
+        { do: 'deliver' },
+        { do: 'ask', node: 'S1' },
+        { do: 'deliver', among: ['S1'] },
+        { do: 'fire', node: 'S2', timer: 'election' },
+        { do: 'deliver', among: ['S2', 'S3'] },
+        { do: 'ask', node: 'S2' },
+        { do: 'deliver', among: ['S2', 'S3'] },
+        { do: 'fire', node: 'S2', timer: 'heartbeat' },
+        { do: 'deliver', among: ['S2', 'S3'] },
+      ],
     },
     edits: [
       {
@@ -392,7 +423,10 @@ export const mutants = [
   {
     mistake: 'G-HIDDEN-STATE',
     edits: [
-      { find: '/** Where the leader may look next', replace: 'let highestTerm = 0;\n\n/** Where the leader may look next' },
+      {
+        find: '/** Where the leader may look next',
+        replace: 'let highestTerm = 0;\n\n/** Where the leader may look next',
+      },
       {
         find: 'if (message.term < state.currentTerm) return { term: state.currentTerm, success: false };',
         replace: `highestTerm = Math.max(highestTerm, message.term, state.currentTerm);
@@ -717,7 +751,8 @@ export const mutants = [
     edits: [
       {
         find: 'export function onAppendEntries(state: RaftState, message: AppendEntries, ctx: RaftContext): AppendEntriesReply {',
-        replace: 'export async function onAppendEntries(state: RaftState, message: AppendEntries, ctx: RaftContext): Promise<AppendEntriesReply> {',
+        replace:
+          'export async function onAppendEntries(state: RaftState, message: AppendEntries, ctx: RaftContext): Promise<AppendEntriesReply> {',
       },
       {
         find: `  if (message.term > state.currentTerm) {
@@ -779,7 +814,12 @@ function follow(state: RaftState, message: AppendEntries, ctx: RaftContext): App
     mistake: 'L2-SPENT-VOTE',
     design: 'async-persist',
     second: true,
-    edits: [{ find: "  state.role = 'follower';", replace: "  if (state.role !== 'follower') Object.assign(state, { role: 'follower', votedFor: null });" }],
+    edits: [
+      {
+        find: "  state.role = 'follower';",
+        replace: "  if (state.role !== 'follower') Object.assign(state, { role: 'follower', votedFor: null });",
+      },
+    ],
   },
   {
     mistake: 'L2-STILL-CANDIDATE',
@@ -802,17 +842,33 @@ function follow(state: RaftState, message: AppendEntries, ctx: RaftContext): App
   },
   {
     about: 'an entry conflicts where its command differs, not its term',
-    edits: [{ find: '(entry, i) => ctx.log.termAt(state, prevLogIndex + 1 + i) !== entry.term', replace: '(entry, i) => JSON.stringify(state.log[prevLogIndex + i]?.command) !== JSON.stringify(entry.command)' }],
+    edits: [
+      {
+        find: '(entry, i) => ctx.log.termAt(state, prevLogIndex + 1 + i) !== entry.term',
+        replace: '(entry, i) => JSON.stringify(state.log[prevLogIndex + i]?.command) !== JSON.stringify(entry.command)',
+      },
+    ],
   },
   {
     about: 'an entry conflicts only where both its term and its command differ',
     design: 'rebuilt-array',
-    edits: [{ find: '(entry, i) => log[prevLogIndex + i]?.term === entry.term', replace: '(entry, i) => log[prevLogIndex + i]?.term === entry.term || JSON.stringify(log[prevLogIndex + i]?.command) === JSON.stringify(entry.command)' }],
+    edits: [
+      {
+        find: '(entry, i) => log[prevLogIndex + i]?.term === entry.term',
+        replace:
+          '(entry, i) => log[prevLogIndex + i]?.term === entry.term || JSON.stringify(log[prevLogIndex + i]?.command) === JSON.stringify(entry.command)',
+      },
+    ],
   },
   {
     about: 'waits for the write of a later term, and does not compare the terms again',
     design: 'async-persist',
-    edits: [{ find: "  state.role = 'follower';", replace: "  state.role = 'follower';\n  if (isLater) await ctx.persist();" }],
+    edits: [
+      {
+        find: "  state.role = 'follower';",
+        replace: "  state.role = 'follower';\n  if (isLater) await ctx.persist();",
+      },
+    ],
   },
   {
     about: 'waits for the write of a later term, and leads on meanwhile',
@@ -820,20 +876,30 @@ function follow(state: RaftState, message: AppendEntries, ctx: RaftContext): App
     edits: [
       {
         find: "  state.role = 'follower';",
-        replace: "  if (isLater) await ctx.persist();\n  if (message.term < state.currentTerm) return { term: state.currentTerm, success: false };\n  state.role = 'follower';",
+        replace:
+          "  if (isLater) await ctx.persist();\n  if (message.term < state.currentTerm) return { term: state.currentTerm, success: false };\n  state.role = 'follower';",
       },
     ],
   },
   {
     about: 'writes a later term before it has cleared its vote',
-    edits: [{ find: '    state.votedFor = null;\n    mustPersist = true;', replace: '    void ctx.persist();\n    state.votedFor = null;' }],
+    edits: [
+      {
+        find: '    state.votedFor = null;\n    mustPersist = true;',
+        replace: '    void ctx.persist();\n    state.votedFor = null;',
+      },
+    ],
   },
   {
     about: 'checks the entry before the new ones, waits, and then appends',
     design: 'rebuilt-array',
     edits: [
       { find: 'export function onAppendEntries(', replace: 'export async function onAppendEntries(' },
-      { find: 'state.log = success ? merged(state.log, message) : state.log.slice(0, wrongFrom(state.log, message));', replace: 'await ctx.persist(); state.log = success ? merged(state.log, message) : state.log.slice(0, wrongFrom(state.log, message));' },
+      {
+        find: 'state.log = success ? merged(state.log, message) : state.log.slice(0, wrongFrom(state.log, message));',
+        replace:
+          'await ctx.persist(); state.log = success ? merged(state.log, message) : state.log.slice(0, wrongFrom(state.log, message));',
+      },
     ],
   },
   {
@@ -841,15 +907,24 @@ function follow(state: RaftState, message: AppendEntries, ctx: RaftContext): App
     edits: [
       {
         find: '  let mustPersist = false;\n',
-        replace: '  if ((ctx.log.termAt(state, message.prevLogIndex) ?? message.prevLogTerm) !== message.prevLogTerm) return { term: message.term, success: false };\n  let mustPersist = false;\n',
+        replace:
+          '  if ((ctx.log.termAt(state, message.prevLogIndex) ?? message.prevLogTerm) !== message.prevLogTerm) return { term: message.term, success: false };\n  let mustPersist = false;\n',
       },
     ],
   },
   {
     about: 'compares nothing again that the same server has verified, in whichever term',
     edits: [
-      { find: 'if (ctx.log.termAt(state, prevLogIndex) !== prevLogTerm) {', replace: 'if (state.own[message.leaderId] !== prevLogIndex && ctx.log.termAt(state, prevLogIndex) !== prevLogTerm) {' },
-      { find: '  const lastVerified = prevLogIndex + entries.length;\n', replace: '  const lastVerified = prevLogIndex + entries.length;\n  state.own[message.leaderId] = lastVerified;\n' },
+      {
+        find: 'if (ctx.log.termAt(state, prevLogIndex) !== prevLogTerm) {',
+        replace:
+          'if (state.own[message.leaderId] !== prevLogIndex && ctx.log.termAt(state, prevLogIndex) !== prevLogTerm) {',
+      },
+      {
+        find: '  const lastVerified = prevLogIndex + entries.length;\n',
+        replace:
+          '  const lastVerified = prevLogIndex + entries.length;\n  state.own[message.leaderId] = lastVerified;\n',
+      },
     ],
   },
 ];

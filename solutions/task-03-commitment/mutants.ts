@@ -10,7 +10,16 @@ export const mutants = [
       wrong: 'A leader of this Raft commits an entry of an earlier term as soon as a majority holds it.',
       goal: 'Commit one, and then elect a leader that lacks it.',
       breaks: 'LC',
-      setup: [{ do: 'fire', node: 'S1', timer: 'election' }, { do: 'deliver', among: ['S1', 'S2'] }, { do: 'ask', node: 'S1' }, { do: 'deliver', among: ['S1'] }, { do: 'fire', node: 'S2', timer: 'election' }, { do: 'deliver', among: ['S2', 'S3'] }, { do: 'ask', node: 'S2' }, { do: 'deliver', among: ['S2'] }],
+      setup: [
+        { do: 'fire', node: 'S1', timer: 'election' },
+        { do: 'deliver', among: ['S1', 'S2'] },
+        { do: 'ask', node: 'S1' },
+        { do: 'deliver', among: ['S1'] },
+        { do: 'fire', node: 'S2', timer: 'election' },
+        { do: 'deliver', among: ['S2', 'S3'] },
+        { do: 'ask', node: 'S2' },
+        { do: 'deliver', among: ['S2'] },
+      ],
     },
     edits: [{ find: ' && termAt(candidate) === currentTerm', replace: '' }],
   },
@@ -64,7 +73,12 @@ export const mutants = [
   {
     mistake: 'L3-BREAK-EARLY',
     design: 'ascending-scan',
-    edits: [{ find: 'if (view.termAt(index) === view.currentTerm) committed = index;', replace: 'if (view.termAt(index) !== view.currentTerm) break;\n    committed = index;' }],
+    edits: [
+      {
+        find: 'if (view.termAt(index) === view.currentTerm) committed = index;',
+        replace: 'if (view.termAt(index) !== view.currentTerm) break;\n    committed = index;',
+      },
+    ],
   },
   {
     mistake: 'L3-SELF-VOLATILE',
@@ -86,13 +100,25 @@ export const mutants = [
   },
   {
     mistake: 'G-ALIAS',
-    edits: [{ find: held, replace: '(Object.assign(matchIndex, { [self]: lastDurableSelf }), voters.map((voter) => matchIndex[voter] ?? 0))' }],
+    edits: [
+      {
+        find: held,
+        replace:
+          '(Object.assign(matchIndex, { [self]: lastDurableSelf }), voters.map((voter) => matchIndex[voter] ?? 0))',
+      },
+    ],
   },
   {
     mistake: 'G-HIDDEN-STATE',
     edits: [
-      { find: '/**\n * The leader\'s new commitIndex', replace: 'let highest = 0;\n\n/**\n * The leader\'s new commitIndex' },
-      { find: 'const candidate = quorumMatch(view);', replace: 'const candidate = (highest = Math.max(highest, quorumMatch(view)));' },
+      {
+        find: "/**\n * The leader's new commitIndex",
+        replace: "let highest = 0;\n\n/**\n * The leader's new commitIndex",
+      },
+      {
+        find: 'const candidate = quorumMatch(view);',
+        replace: 'const candidate = (highest = Math.max(highest, quorumMatch(view)));',
+      },
     ],
   },
   {
@@ -320,7 +346,12 @@ export const mutants = [
   },
   {
     mistake: 'L3-BACKWARDS',
-    edits: [{ find: 'candidate > commitIndex && termAt(candidate) === currentTerm', replace: 'termAt(candidate) === currentTerm' }],
+    edits: [
+      {
+        find: 'candidate > commitIndex && termAt(candidate) === currentTerm',
+        replace: 'termAt(candidate) === currentTerm',
+      },
+    ],
   },
   {
     mistake: 'L3-BACKWARDS',
@@ -330,13 +361,23 @@ export const mutants = [
   },
   {
     mistake: 'L3-LEADER-FIRST',
-    edits: [{ find: 'return held[majority - 1] ?? 0;', replace: 'return Math.min(held[majority - 1] ?? 0, lastDurableSelf);' }],
+    edits: [
+      {
+        find: 'return held[majority - 1] ?? 0;',
+        replace: 'return Math.min(held[majority - 1] ?? 0, lastDurableSelf);',
+      },
+    ],
   },
   {
     mistake: 'L3-LEADER-FIRST',
     design: 'descending-scan',
     second: true,
-    edits: [{ find: 'return Math.max(view.lastDurableSelf, ...Object.values(view.matchIndex));', replace: 'return view.lastDurableSelf;' }],
+    edits: [
+      {
+        find: 'return Math.max(view.lastDurableSelf, ...Object.values(view.matchIndex));',
+        replace: 'return view.lastDurableSelf;',
+      },
+    ],
   },
   {
     mistake: 'L3-SORT-LEX',
@@ -355,11 +396,21 @@ export const mutants = [
   {
     mistake: 'L3-OLD-TERM',
     second: true,
-    edits: [{ find: 'termAt(candidate) === currentTerm', replace: '(termAt(candidate) === currentTerm || termAt(candidate) === termAt(commitIndex))' }],
+    edits: [
+      {
+        find: 'termAt(candidate) === currentTerm',
+        replace: '(termAt(candidate) === currentTerm || termAt(candidate) === termAt(commitIndex))',
+      },
+    ],
   },
   {
     about: 'takes the first of the voters for the leader',
-    edits: [{ find: 'voters.map((voter) => (voter === self ?', replace: 'voters.map((voter) => (voter === (voters[0] ?? self) ?' }],
+    edits: [
+      {
+        find: 'voters.map((voter) => (voter === self ?',
+        replace: 'voters.map((voter) => (voter === (voters[0] ?? self) ?',
+      },
+    ],
   },
   {
     about: 'keeps indices in sixteen bits',
@@ -367,10 +418,21 @@ export const mutants = [
   },
   {
     about: 'looks for its own term on its own disk',
-    edits: [{ find: '  const candidate = quorumMatch(view);', replace: '  if (termAt(view.lastDurableSelf) !== currentTerm) return commitIndex;\n  const candidate = quorumMatch(view);' }],
+    edits: [
+      {
+        find: '  const candidate = quorumMatch(view);',
+        replace:
+          '  if (termAt(view.lastDurableSelf) !== currentTerm) return commitIndex;\n  const candidate = quorumMatch(view);',
+      },
+    ],
   },
   {
     about: 'looks at no more than 64 entries at a time',
-    edits: [{ find: '  const candidate = quorumMatch(view);', replace: '  const candidate = Math.min(quorumMatch(view), commitIndex + 64);' }],
+    edits: [
+      {
+        find: '  const candidate = quorumMatch(view);',
+        replace: '  const candidate = Math.min(quorumMatch(view), commitIndex + 64);',
+      },
+    ],
   },
 ];

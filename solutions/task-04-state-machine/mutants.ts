@@ -9,15 +9,30 @@ export const mutants = [
       breaks: 'SMS',
       setup: [{ do: 'fire', node: 'S1', timer: 'election' }, { do: 'deliver' }],
     },
-    edits: [{ find: 'while (state.lastApplied < state.commitIndex) {', replace: 'while (state.lastApplied < ctx.log.lastIndex(state)) {' }],
+    edits: [
+      {
+        find: 'while (state.lastApplied < state.commitIndex) {',
+        replace: 'while (state.lastApplied < ctx.log.lastIndex(state)) {',
+      },
+    ],
   },
   {
     mistake: 'L4-UNCOMMITTED',
-    edits: [{ find: 'while (state.lastApplied < state.commitIndex) {', replace: 'for (let left = state.log.length - state.lastApplied; left > 0; left--) {' }],
+    edits: [
+      {
+        find: 'while (state.lastApplied < state.commitIndex) {',
+        replace: 'for (let left = state.log.length - state.lastApplied; left > 0; left--) {',
+      },
+    ],
   },
   {
     mistake: 'L4-UNCOMMITTED',
-    edits: [{ find: 'while (state.lastApplied < state.commitIndex) {', replace: 'while (state.lastApplied <= state.commitIndex) {' }],
+    edits: [
+      {
+        find: 'while (state.lastApplied < state.commitIndex) {',
+        replace: 'while (state.lastApplied <= state.commitIndex) {',
+      },
+    ],
   },
   {
     mistake: 'L4-UNCOMMITTED',
@@ -50,7 +65,12 @@ export const mutants = [
     mistake: 'L4-UNCOMMITTED',
     design: 'one-by-one',
     second: true,
-    edits: [{ find: '    while (state.lastApplied < state.commitIndex) {', replace: '    while (ctx.log.termAt(state, state.lastApplied + 1) !== undefined) {' }],
+    edits: [
+      {
+        find: '    while (state.lastApplied < state.commitIndex) {',
+        replace: '    while (ctx.log.termAt(state, state.lastApplied + 1) !== undefined) {',
+      },
+    ],
   },
 
   {
@@ -59,7 +79,9 @@ export const mutants = [
   },
   {
     mistake: 'L4-THROW',
-    edits: [{ find: "return { ok: false, error: 'unknown operation' };", replace: "throw new Error('unknown operation');" }],
+    edits: [
+      { find: "return { ok: false, error: 'unknown operation' };", replace: "throw new Error('unknown operation');" },
+    ],
   },
   {
     mistake: 'L4-THROW',
@@ -105,7 +127,7 @@ export const mutants = [
     second: true,
     edits: [
       {
-        find: "  return operation?.(contents.table, command as never) ?? { ok: false, error: `cannot ${command.op}` };",
+        find: '  return operation?.(contents.table, command as never) ?? { ok: false, error: `cannot ${command.op}` };',
         replace: '  return operation!(contents.table, command as never);',
       },
     ],
@@ -148,8 +170,8 @@ export const mutants = [
     second: true,
     edits: [
       {
-        find: "    if (!(command.key in cells)) return { ok: false, error: `${command.key} is not there` };\n",
-        replace: "    if (!(command.key in cells)) throw new Error(`${command.key} is not there`);\n",
+        find: '    if (!(command.key in cells)) return { ok: false, error: `${command.key} is not there` };\n',
+        replace: '    if (!(command.key in cells)) throw new Error(`${command.key} is not there`);\n',
       },
     ],
   },
@@ -160,7 +182,12 @@ export const mutants = [
   },
   {
     mistake: 'L4-NONDET',
-    edits: [{ find: 'return textOf(Object.fromEntries(values));', replace: 'return textOf([...values].sort(([a], [b]) => a.localeCompare(b)));' }],
+    edits: [
+      {
+        find: 'return textOf(Object.fromEntries(values));',
+        replace: 'return textOf([...values].sort(([a], [b]) => a.localeCompare(b)));',
+      },
+    ],
   },
   {
     mistake: 'L4-NONDET',
@@ -209,15 +236,18 @@ export const mutants = [
     mistake: 'L4-NONDET',
     design: 'bare-object',
     second: true,
-    edits: [
-      { find: 'return fields.sort(([a], [b]) => (a < b ? -1 : 1));', replace: 'return fields;' },
-    ],
+    edits: [{ find: 'return fields.sort(([a], [b]) => (a < b ? -1 : 1));', replace: 'return fields;' }],
   },
   {
     mistake: 'L4-NONDET',
     design: 'single-drain',
     second: true,
-    edits: [{ find: 'const keys = [...table.keys()].sort();', replace: 'const keys = [...table.keys()].sort(new Intl.Collator().compare);' }],
+    edits: [
+      {
+        find: 'const keys = [...table.keys()].sort();',
+        replace: 'const keys = [...table.keys()].sort(new Intl.Collator().compare);',
+      },
+    ],
   },
   {
     mistake: 'L4-NONDET',
@@ -240,7 +270,10 @@ export const mutants = [
         find: 'export function applyCommitted(state: RaftState, ctx: RaftContext): void {',
         replace: 'export async function applyCommitted(state: RaftState, ctx: RaftContext): Promise<void> {',
       },
-      { find: 'const result = applyCommand(state.machine, {', replace: 'const result = await ctx.execute(state.machine, {' },
+      {
+        find: 'const result = applyCommand(state.machine, {',
+        replace: 'const result = await ctx.execute(state.machine, {',
+      },
     ],
   },
   {
@@ -250,7 +283,10 @@ export const mutants = [
         find: 'export function applyCommitted(state: RaftState, ctx: RaftContext): void {',
         replace: 'export async function applyCommitted(state: RaftState, ctx: RaftContext): Promise<void> {',
       },
-      { find: '    const result = applyCommand(state.machine, {', replace: '    await ctx.persist();\n    const result = applyCommand(state.machine, {' },
+      {
+        find: '    const result = applyCommand(state.machine, {',
+        replace: '    await ctx.persist();\n    const result = applyCommand(state.machine, {',
+      },
     ],
   },
   {
@@ -324,11 +360,14 @@ export const mutants = [
     second: true,
     edits: [
       { find: '  return ctx.runExclusive(async () => {', replace: '  return (async () => {' },
-      { find: `    }
+      {
+        find: `    }
   });
-}`, replace: `    }
+}`,
+        replace: `    }
   })();
-}` },
+}`,
+      },
     ],
   },
   {
@@ -375,13 +414,23 @@ export const mutants = [
   },
   {
     mistake: 'L4-ALIAS',
-    edits: [{ find: '  store.lastApplied = index;\n', replace: '  store.lastApplied = index;\n  Object.assign(command, { appliedAt: index });\n' }],
+    edits: [
+      {
+        find: '  store.lastApplied = index;\n',
+        replace: '  store.lastApplied = index;\n  Object.assign(command, { appliedAt: index });\n',
+      },
+    ],
   },
   {
     mistake: 'L4-ALIAS',
     design: 'bare-object',
     second: true,
-    edits: [{ find: 'const copy = <T>(value: T): T => structuredClone(value);', replace: 'const copy = <T>(value: T): T => value;' }],
+    edits: [
+      {
+        find: 'const copy = <T>(value: T): T => structuredClone(value);',
+        replace: 'const copy = <T>(value: T): T => value;',
+      },
+    ],
   },
   {
     mistake: 'L4-ALIAS',
@@ -416,24 +465,45 @@ export const mutants = [
 
   {
     mistake: 'L4-FOLLOWER-REPLY',
-    edits: [{ find: '    ctx.apply(index, entry, result);\n', replace: '    ctx.apply(index, entry, result);\n    ctx.reply(result);\n' }],
-  },
-  {
-    mistake: 'L4-FOLLOWER-REPLY',
-    edits: [{ find: '    ctx.apply(index, entry, result);\n', replace: '    ctx.apply(index, entry, result);\n    ctx.reply(result, index);\n' }],
+    edits: [
+      {
+        find: '    ctx.apply(index, entry, result);\n',
+        replace: '    ctx.apply(index, entry, result);\n    ctx.reply(result);\n',
+      },
+    ],
   },
   {
     mistake: 'L4-FOLLOWER-REPLY',
     edits: [
-      { find: '  while (state.lastApplied < state.commitIndex) {', replace: '  let last: ApplyResult | undefined;\n  while (state.lastApplied < state.commitIndex) {' },
-      { find: '    ctx.apply(index, entry, result);\n  }\n', replace: '    ctx.apply(index, entry, result);\n    last = result;\n  }\n  if (last) ctx.reply(last);\n' },
+      {
+        find: '    ctx.apply(index, entry, result);\n',
+        replace: '    ctx.apply(index, entry, result);\n    ctx.reply(result, index);\n',
+      },
+    ],
+  },
+  {
+    mistake: 'L4-FOLLOWER-REPLY',
+    edits: [
+      {
+        find: '  while (state.lastApplied < state.commitIndex) {',
+        replace: '  let last: ApplyResult | undefined;\n  while (state.lastApplied < state.commitIndex) {',
+      },
+      {
+        find: '    ctx.apply(index, entry, result);\n  }\n',
+        replace: '    ctx.apply(index, entry, result);\n    last = result;\n  }\n  if (last) ctx.reply(last);\n',
+      },
     ],
   },
   {
     mistake: 'L4-FOLLOWER-REPLY',
     design: 'single-drain',
     second: true,
-    edits: [{ find: '    ctx.apply(index, entry, result);\n', replace: '    ctx.apply(index, entry, result);\n    ctx.reply({ index, ...result });\n' }],
+    edits: [
+      {
+        find: '    ctx.apply(index, entry, result);\n',
+        replace: '    ctx.apply(index, entry, result);\n    ctx.reply({ index, ...result });\n',
+      },
+    ],
   },
   {
     mistake: 'L4-FOLLOWER-REPLY',
@@ -468,17 +538,24 @@ export const mutants = [
     mistake: 'G-NONDET',
     edits: [
       {
-        find: '      values.set(command.key, command.value);\n      return done;\n    case \'get\':',
-        replace: '      values.set(command.key, command.value ?? Date.now());\n      if (Date.now() < 0) values.clear();\n      return done;\n    case \'get\':',
+        find: "      values.set(command.key, command.value);\n      return done;\n    case 'get':",
+        replace:
+          "      values.set(command.key, command.value ?? Date.now());\n      if (Date.now() < 0) values.clear();\n      return done;\n    case 'get':",
       },
     ],
   },
   {
     mistake: 'G-HIDDEN-STATE',
     edits: [
-      { find: '/** An empty machine:', replace: 'const everything = new Map<string, Plain>();\n\n/** An empty machine:' },
+      {
+        find: '/** An empty machine:',
+        replace: 'const everything = new Map<string, Plain>();\n\n/** An empty machine:',
+      },
       { find: 'return execute(store.values, command);', replace: 'return execute(everything, command);' },
-      { find: '  const { values } = machine as unknown as Store;\n  return textOf(Object.fromEntries(values));', replace: '  return textOf([machine, Object.fromEntries(everything)]);' },
+      {
+        find: '  const { values } = machine as unknown as Store;\n  return textOf(Object.fromEntries(values));',
+        replace: '  return textOf([machine, Object.fromEntries(everything)]);',
+      },
     ],
   },
   {
@@ -488,7 +565,12 @@ export const mutants = [
   {
     about: 'deleting a key that is not there deletes the last one',
     design: 'copy-on-write',
-    edits: [{ find: 'table.filter((row) => row !== current)', replace: 'table.filter((row) => row !== (current ?? table.at(-1)))' }],
+    edits: [
+      {
+        find: 'table.filter((row) => row !== current)',
+        replace: 'table.filter((row) => row !== (current ?? table.at(-1)))',
+      },
+    ],
   },
   {
     about: 'still counts as busy during a write after its last entry',
@@ -512,10 +594,21 @@ export const mutants = [
   },
   {
     about: 'a command without a key is refused before it is counted',
-    edits: [{ find: '  store.lastApplied = index;\n  return execute(', replace: "  if (command.op !== 'noop' && !('key' in command)) return { ok: false, error: 'no key' };\n  store.lastApplied = index;\n  return execute(" }],
+    edits: [
+      {
+        find: '  store.lastApplied = index;\n  return execute(',
+        replace:
+          "  if (command.op !== 'noop' && !('key' in command)) return { ok: false, error: 'no key' };\n  store.lastApplied = index;\n  return execute(",
+      },
+    ],
   },
   {
     about: 'looks for operations in an object that has inherited names',
-    edits: [{ find: "      return { ok: false, error: 'unknown operation' };", replace: "      return (command as Command).op in {} ? done : { ok: false, error: 'unknown operation' };" }],
+    edits: [
+      {
+        find: "      return { ok: false, error: 'unknown operation' };",
+        replace: "      return (command as Command).op in {} ? done : { ok: false, error: 'unknown operation' };",
+      },
+    ],
   },
 ];

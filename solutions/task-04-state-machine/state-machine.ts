@@ -69,7 +69,9 @@ function textOf(value: Plain): string {
   if (typeof value !== 'object' || value === null) return Object.is(value, -0) ? '-0' : String(value);
   if (Array.isArray(value)) return `[${value.map(textOf).join(',')}]`;
   const record = value as Readonly<Record<string, Plain>>;
-  const fields = Object.keys(record).sort().map((key) => `${JSON.stringify(key)}:${textOf(record[key])}`);
+  const fields = Object.keys(record)
+    .sort()
+    .map((key) => `${JSON.stringify(key)}:${textOf(record[key])}`);
   return `{${fields.join(',')}}`;
 }
 

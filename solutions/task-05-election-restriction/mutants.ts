@@ -8,7 +8,14 @@ export const mutants = [
       wrong: 'For this Raft, the longer of two logs is the more up-to-date one, whatever its last term.',
       goal: 'Elect a leader that lacks a committed entry.',
       breaks: 'LC',
-      setup: [{ do: 'fire', node: 'S1', timer: 'election' }, { do: 'deliver' }, { do: 'ask', node: 'S1' }, { do: 'deliver', among: ['S1'] }, { do: 'ask', node: 'S1' }, { do: 'deliver', among: ['S1'] }],
+      setup: [
+        { do: 'fire', node: 'S1', timer: 'election' },
+        { do: 'deliver' },
+        { do: 'ask', node: 'S1' },
+        { do: 'deliver', among: ['S1'] },
+        { do: 'ask', node: 'S1' },
+        { do: 'deliver', among: ['S1'] },
+      ],
     },
     edits: [
       {
@@ -71,7 +78,12 @@ export const mutants = [
       wrong: 'Before it votes, this Raft compares the last terms of the two logs, and never their lengths.',
       goal: 'Elect a leader that lacks a committed entry.',
       breaks: 'LC',
-      setup: [{ do: 'fire', node: 'S1', timer: 'election' }, { do: 'deliver' }, { do: 'ask', node: 'S1' }, { do: 'deliver' }],
+      setup: [
+        { do: 'fire', node: 'S1', timer: 'election' },
+        { do: 'deliver' },
+        { do: 'ask', node: 'S1' },
+        { do: 'deliver' },
+      ],
     },
     edits: [
       {
@@ -121,7 +133,12 @@ export const mutants = [
   // L5-STRICT
   {
     mistake: 'L5-STRICT',
-    edits: [{ find: 'return candidate.lastLogIndex >= voter.lastLogIndex;', replace: 'return candidate.lastLogIndex > voter.lastLogIndex;' }],
+    edits: [
+      {
+        find: 'return candidate.lastLogIndex >= voter.lastLogIndex;',
+        replace: 'return candidate.lastLogIndex > voter.lastLogIndex;',
+      },
+    ],
   },
   {
     mistake: 'L5-STRICT',
@@ -136,7 +153,12 @@ export const mutants = [
     mistake: 'L5-STRICT',
     design: 'votes-by-term',
     second: true,
-    edits: [{ find: 'return a[0] === b[0] ? a[1] < b[1] : a[0] < b[0];', replace: 'return a[0] === b[0] ? a[1] <= b[1] : a[0] < b[0];' }],
+    edits: [
+      {
+        find: 'return a[0] === b[0] ? a[1] < b[1] : a[0] < b[0];',
+        replace: 'return a[0] === b[0] ? a[1] <= b[1] : a[0] < b[0];',
+      },
+    ],
   },
   {
     mistake: 'L5-STRICT',
@@ -193,7 +215,10 @@ export const mutants = [
     mistake: 'L5-VOTE-VOLATILE',
     edits: [
       { find: '  void ctx.persist();\n  for (const peer', replace: '  for (const peer' },
-      { find: '  }\n  countVotes(state, ctx);\n}\n\n/**\n * A reply to one', replace: '  }\n  void ctx.persist();\n  countVotes(state, ctx);\n}\n\n/**\n * A reply to one' },
+      {
+        find: '  }\n  countVotes(state, ctx);\n}\n\n/**\n * A reply to one',
+        replace: '  }\n  void ctx.persist();\n  countVotes(state, ctx);\n}\n\n/**\n * A reply to one',
+      },
     ],
   },
   {
@@ -205,7 +230,8 @@ export const mutants = [
     edits: [
       {
         find: 'export function onRequestVote(state: RaftState, message: RequestVote, ctx: RaftContext): RequestVoteReply {',
-        replace: 'export async function onRequestVote(state: RaftState, message: RequestVote, ctx: RaftContext): Promise<RequestVoteReply> {',
+        replace:
+          'export async function onRequestVote(state: RaftState, message: RequestVote, ctx: RaftContext): Promise<RequestVoteReply> {',
       },
       { find: '  if (voteGranted) {\n', replace: '  if (voteGranted) {\n    await ctx.persist();\n' },
       {
@@ -268,7 +294,10 @@ export const mutants = [
   if (voteGranted) state.votedFor = message.candidateId;
 `,
       },
-      { find: '  state.votedFor = message.candidateId;\n  resetElectionTimer(ctx);', replace: '  resetElectionTimer(ctx);' },
+      {
+        find: '  state.votedFor = message.candidateId;\n  resetElectionTimer(ctx);',
+        replace: '  resetElectionTimer(ctx);',
+      },
     ],
   },
 
@@ -278,7 +307,8 @@ export const mutants = [
     edits: [
       {
         find: '  if (message.term > state.currentTerm) adoptTerm(state, message.term);\n',
-        replace: '  const isGood = isUpToDate(message, logEnd(state, ctx));\n  if (message.term > state.currentTerm && isGood) adoptTerm(state, message.term);\n',
+        replace:
+          '  const isGood = isUpToDate(message, logEnd(state, ctx));\n  if (message.term > state.currentTerm && isGood) adoptTerm(state, message.term);\n',
       },
     ],
   },
@@ -287,7 +317,8 @@ export const mutants = [
     edits: [
       {
         find: '  // Whatever becomes of the vote',
-        replace: '  if (!isUpToDate(message, logEnd(state, ctx))) return { term: state.currentTerm, voteGranted: false };\n  // Whatever becomes of the vote',
+        replace:
+          '  if (!isUpToDate(message, logEnd(state, ctx))) return { term: state.currentTerm, voteGranted: false };\n  // Whatever becomes of the vote',
       },
     ],
   },
@@ -313,7 +344,8 @@ export const mutants = [
       { find: '  if (!isUpToDate(message, ownEnd(state, ctx))) return { term, voteGranted: false };\n', replace: '' },
       {
         find: 'if (term < state.currentTerm || hearsLeader(state, ctx)) return refused;',
-        replace: 'if (term < state.currentTerm || hearsLeader(state, ctx) || !isUpToDate(message, ownEnd(state, ctx))) return refused;',
+        replace:
+          'if (term < state.currentTerm || hearsLeader(state, ctx) || !isUpToDate(message, ownEnd(state, ctx))) return refused;',
       },
     ],
   },
@@ -322,14 +354,19 @@ export const mutants = [
     design: 'async-persist',
     second: true,
     edits: [
-      { find: '  if (message.term > state.currentTerm) adopt(state, message.term);\n  if ((state', replace: '  if ((state' },
+      {
+        find: '  if (message.term > state.currentTerm) adopt(state, message.term);\n  if ((state',
+        replace: '  if ((state',
+      },
       {
         find: '  state.votedFor = message.candidateId;\n  resetElectionTimer(ctx);',
-        replace: '  if (message.term > state.currentTerm) adopt(state, message.term);\n  state.votedFor = message.candidateId;\n  resetElectionTimer(ctx);',
+        replace:
+          '  if (message.term > state.currentTerm) adopt(state, message.term);\n  state.votedFor = message.candidateId;\n  resetElectionTimer(ctx);',
       },
       {
         find: 'if ((state.votedFor ?? message.candidateId) !== message.candidateId) return false;',
-        replace: 'if (message.term === state.currentTerm && (state.votedFor ?? message.candidateId) !== message.candidateId) return false;',
+        replace:
+          'if (message.term === state.currentTerm && (state.votedFor ?? message.candidateId) !== message.candidateId) return false;',
       },
     ],
   },
@@ -377,13 +414,19 @@ export const mutants = [
   state.own['votes'] = votes;
   if (votes * 2 > ctx.peers.length + 1) state.role = 'leader';`,
       },
-      { find: '  state.votesGranted = [ctx.id];\n', replace: "  state.votesGranted = [ctx.id];\n  state.own['votes'] = 1;\n" },
+      {
+        find: '  state.votesGranted = [ctx.id];\n',
+        replace: "  state.votesGranted = [ctx.id];\n  state.own['votes'] = 1;\n",
+      },
     ],
   },
   {
     mistake: 'L5-COUNT-REPLIES',
     edits: [
-      { find: '  state.votesGranted = [ctx.id];\n', replace: '  state.votesGranted = [...new Set([...state.votesGranted, ctx.id])];\n' },
+      {
+        find: '  state.votesGranted = [ctx.id];\n',
+        replace: '  state.votesGranted = [...new Set([...state.votesGranted, ctx.id])];\n',
+      },
     ],
   },
   {
@@ -412,15 +455,27 @@ export const mutants = [
     mistake: 'L5-COUNT-REPLIES',
     design: 'pre-vote',
     second: true,
-    edits: [{ find: '  if (!state.votesGranted.includes(from)) state.votesGranted.push(from);', replace: '  state.votesGranted.push(from);' }],
+    edits: [
+      {
+        find: '  if (!state.votesGranted.includes(from)) state.votesGranted.push(from);',
+        replace: '  state.votesGranted.push(from);',
+      },
+    ],
   },
   {
     mistake: 'L5-COUNT-REPLIES',
     design: 'async-persist',
     edits: [
-      { find: 'votesGranted: [ctx.id] });', replace: 'votesGranted: [...new Set([...state.votesGranted, ctx.id])] });' },
+      {
+        find: 'votesGranted: [ctx.id] });',
+        replace: 'votesGranted: [...new Set([...state.votesGranted, ctx.id])] });',
+      },
       // This wait does no harm, and must not be blamed.
-      { find: '  const voteGranted = judge(', replace: '  if (message.term > state.currentTerm) {\n    adopt(state, message.term);\n    await ctx.persist();\n  }\n  const voteGranted = judge(' },
+      {
+        find: '  const voteGranted = judge(',
+        replace:
+          '  if (message.term > state.currentTerm) {\n    adopt(state, message.term);\n    await ctx.persist();\n  }\n  const voteGranted = judge(',
+      },
     ],
   },
 
@@ -442,27 +497,39 @@ export const mutants = [
   },
   {
     mistake: 'L5-VOTE-FORGOTTEN',
-    edits: [{ find: '  if (reply.term > state.currentTerm) {', replace: '  if (reply.term > state.currentTerm || !reply.voteGranted) {' }],
+    edits: [
+      {
+        find: '  if (reply.term > state.currentTerm) {',
+        replace: '  if (reply.term > state.currentTerm || !reply.voteGranted) {',
+      },
+    ],
   },
   {
     mistake: 'L5-VOTE-FORGOTTEN',
     edits: [
       {
         find: 'const isFree = state.votedFor === null || state.votedFor === message.candidateId;',
-        replace: "const isFree = state.votedFor === null || state.votedFor === message.candidateId || (state.role === 'follower' && state.votedFor === ctx.id);",
+        replace:
+          "const isFree = state.votedFor === null || state.votedFor === message.candidateId || (state.role === 'follower' && state.votedFor === ctx.id);",
       },
     ],
   },
   {
     mistake: 'L5-VOTE-FORGOTTEN',
-    edits: [{ find: "servers) state.role = 'leader';", replace: "servers) Object.assign(state, { role: 'leader', votedFor: null });" }],
+    edits: [
+      {
+        find: "servers) state.role = 'leader';",
+        replace: "servers) Object.assign(state, { role: 'leader', votedFor: null });",
+      },
+    ],
   },
   {
     mistake: 'L5-VOTE-FORGOTTEN',
     edits: [
       {
         find: "  if (state.role !== 'candidate' || request.term",
-        replace: "  if (state.role === 'follower') state.votedFor = null;\n  if (state.role !== 'candidate' || request.term",
+        replace:
+          "  if (state.role === 'follower') state.votedFor = null;\n  if (state.role !== 'candidate' || request.term",
       },
     ],
   },
@@ -470,40 +537,65 @@ export const mutants = [
     mistake: 'L5-VOTE-FORGOTTEN',
     design: 'votes-by-term',
     second: true,
-    edits: [{ find: '  if (term <= state.currentTerm) return false;', replace: '  if (term < state.currentTerm) return false;' }],
+    edits: [
+      {
+        find: '  if (term <= state.currentTerm) return false;',
+        replace: '  if (term < state.currentTerm) return false;',
+      },
+    ],
   },
   {
     mistake: 'L5-VOTE-FORGOTTEN',
     design: 'sticky',
     second: true,
     edits: [
-      { find: '  if (term > state.currentTerm) {\n    stepDown(state, term);', replace: "  if (term > state.currentTerm || state.role === 'candidate') {\n    stepDown(state, term);" },
+      {
+        find: '  if (term > state.currentTerm) {\n    stepDown(state, term);',
+        replace: "  if (term > state.currentTerm || state.role === 'candidate') {\n    stepDown(state, term);",
+      },
     ],
   },
   {
     mistake: 'L5-VOTE-FORGOTTEN',
     design: 'asked-by-rpc',
     second: true,
-    edits: [{ find: "  if (!wasGranted) return;", replace: "  if (!wasGranted) {\n    if (state.role !== 'leader') leaveTerm(state, state.currentTerm);\n    return;\n  }" }],
+    edits: [
+      {
+        find: '  if (!wasGranted) return;',
+        replace:
+          "  if (!wasGranted) {\n    if (state.role !== 'leader') leaveTerm(state, state.currentTerm);\n    return;\n  }",
+      },
+    ],
   },
 
   // L5-TIMER
   {
     mistake: 'L5-TIMER',
     edits: [
-      { find: '    // Only a vote that was given is a reason to wait longer before standing for election oneself.\n    resetElectionTimer(ctx);\n  }\n', replace: '  }\n  resetElectionTimer(ctx);\n' },
+      {
+        find: '    // Only a vote that was given is a reason to wait longer before standing for election oneself.\n    resetElectionTimer(ctx);\n  }\n',
+        replace: '  }\n  resetElectionTimer(ctx);\n',
+      },
     ],
   },
   {
     mistake: 'L5-TIMER',
     edits: [
-      { find: '  if (message.term > state.currentTerm) adoptTerm(state, message.term);\n', replace: '  if (message.term > state.currentTerm) {\n    adoptTerm(state, message.term);\n    resetElectionTimer(ctx);\n  }\n' },
+      {
+        find: '  if (message.term > state.currentTerm) adoptTerm(state, message.term);\n',
+        replace:
+          '  if (message.term > state.currentTerm) {\n    adoptTerm(state, message.term);\n    resetElectionTimer(ctx);\n  }\n',
+      },
     ],
   },
   {
     mistake: 'L5-TIMER',
     edits: [
-      { find: '    resetElectionTimer(ctx);\n  }\n  if (state.currentTerm', replace: "  }\n  if (state.role !== 'leader') ctx.setTimer('election', 200 + Math.floor(100 * ctx.random()));\n  if (state.currentTerm" },
+      {
+        find: '    resetElectionTimer(ctx);\n  }\n  if (state.currentTerm',
+        replace:
+          "  }\n  if (state.role !== 'leader') ctx.setTimer('election', 200 + Math.floor(100 * ctx.random()));\n  if (state.currentTerm",
+      },
     ],
   },
   {
@@ -511,14 +603,23 @@ export const mutants = [
     design: 'sticky',
     second: true,
     edits: [
-      { find: '    stepDown(state, term);\n    void ctx.persist();\n  }\n  if (state.votedFor', replace: '    stepDown(state, term);\n    resetElectionTimer(ctx);\n    void ctx.persist();\n  }\n  if (state.votedFor' },
+      {
+        find: '    stepDown(state, term);\n    void ctx.persist();\n  }\n  if (state.votedFor',
+        replace:
+          '    stepDown(state, term);\n    resetElectionTimer(ctx);\n    void ctx.persist();\n  }\n  if (state.votedFor',
+      },
     ],
   },
   {
     mistake: 'L5-TIMER',
     design: 'asked-by-rpc',
     second: true,
-    edits: [{ find: '  if (voteGranted) resetElectionTimer(ctx);', replace: "  if (voteGranted || state.role === 'follower') resetElectionTimer(ctx);" }],
+    edits: [
+      {
+        find: '  if (voteGranted) resetElectionTimer(ctx);',
+        replace: "  if (voteGranted || state.role === 'follower') resetElectionTimer(ctx);",
+      },
+    ],
   },
 
   // L5-VOTE-VOLATILE
@@ -533,9 +634,13 @@ export const mutants = [
     edits: [
       {
         find: '  if (message.term > state.currentTerm) adoptTerm(state, message.term);\n',
-        replace: '  if (message.term > state.currentTerm) {\n    adoptTerm(state, message.term);\n    void ctx.persist();\n  }\n',
+        replace:
+          '  if (message.term > state.currentTerm) {\n    adoptTerm(state, message.term);\n    void ctx.persist();\n  }\n',
       },
-      { find: '  if (state.currentTerm !== before.term || state.votedFor !== before.vote) void ctx.persist();\n', replace: '' },
+      {
+        find: '  if (state.currentTerm !== before.term || state.votedFor !== before.vote) void ctx.persist();\n',
+        replace: '',
+      },
       { find: '  const before = { term: state.currentTerm, vote: state.votedFor };\n', replace: '' },
     ],
   },
@@ -557,7 +662,10 @@ export const mutants = [
   }
 `,
       },
-      { find: '  state.votedFor = message.candidateId;\n  resetElectionTimer(ctx);', replace: '  resetElectionTimer(ctx);' },
+      {
+        find: '  state.votedFor = message.candidateId;\n  resetElectionTimer(ctx);',
+        replace: '  resetElectionTimer(ctx);',
+      },
     ],
   },
   {
@@ -566,7 +674,8 @@ export const mutants = [
     edits: [
       {
         find: 'export function onRequestVote(state: RaftState, message: RequestVote, ctx: RaftContext): RequestVoteReply {',
-        replace: 'export async function onRequestVote(state: RaftState, message: RequestVote, ctx: RaftContext): Promise<RequestVoteReply> {',
+        replace:
+          'export async function onRequestVote(state: RaftState, message: RequestVote, ctx: RaftContext): Promise<RequestVoteReply> {',
       },
       { find: '  if (voteGranted) {\n', replace: '  if (voteGranted) {\n    await ctx.persist();\n' },
       {
@@ -578,8 +687,14 @@ export const mutants = [
   {
     mistake: 'G-HIDDEN-STATE',
     edits: [
-      { find: '/** More than half of all servers', replace: 'const voters = new Set<string>();\n\n/** More than half of all servers' },
-      { find: '  state.votesGranted = [ctx.id];\n', replace: '  state.votesGranted = [ctx.id];\n  voters.clear();\n  voters.add(ctx.id);\n' },
+      {
+        find: '/** More than half of all servers',
+        replace: 'const voters = new Set<string>();\n\n/** More than half of all servers',
+      },
+      {
+        find: '  state.votesGranted = [ctx.id];\n',
+        replace: '  state.votesGranted = [ctx.id];\n  voters.clear();\n  voters.add(ctx.id);\n',
+      },
       {
         find: '  if (!state.votesGranted.includes(from)) state.votesGranted = [...state.votesGranted, from];\n',
         replace: '  voters.add(from);\n  state.votesGranted = [...voters];\n',
@@ -591,7 +706,10 @@ export const mutants = [
     design: 'sticky',
     second: true,
     edits: [
-      { find: 'export function startElection', replace: 'const lastVotes: Record<string, string> = {};\n\nexport function startElection' },
+      {
+        find: 'export function startElection',
+        replace: 'const lastVotes: Record<string, string> = {};\n\nexport function startElection',
+      },
       {
         find: '  if (!isUpToDate(message, ownEnd(state, ctx))) return { term, voteGranted: false };\n',
         replace: `  if (!isUpToDate(message, ownEnd(state, ctx))) return { term, voteGranted: false };
@@ -608,7 +726,12 @@ export const mutants = [
   },
   {
     mistake: 'L5-HALF',
-    edits: [{ find: '  const servers = ctx.peers.length + 1;\n  if (state.votesGranted.length * 2 > servers)', replace: '  if (state.votesGranted.length > ctx.peers.length / 2)' }],
+    edits: [
+      {
+        find: '  const servers = ctx.peers.length + 1;\n  if (state.votesGranted.length * 2 > servers)',
+        replace: '  if (state.votesGranted.length > ctx.peers.length / 2)',
+      },
+    ],
   },
   {
     mistake: 'L5-HALF',
@@ -622,7 +745,8 @@ export const mutants = [
     edits: [
       {
         find: '  if (message.term > state.currentTerm) adoptTerm(state, message.term);\n',
-        replace: '  if (message.term <= state.currentTerm) return { term: state.currentTerm, voteGranted: false };\n  adoptTerm(state, message.term);\n',
+        replace:
+          '  if (message.term <= state.currentTerm) return { term: state.currentTerm, voteGranted: false };\n  adoptTerm(state, message.term);\n',
       },
     ],
   },
@@ -630,7 +754,12 @@ export const mutants = [
     mistake: 'L5-NEW-TERM-ONLY',
     design: 'async-persist',
     second: true,
-    edits: [{ find: '  if (message.term < state.currentTerm) return false;', replace: '  if (message.term <= state.currentTerm) return false;' }],
+    edits: [
+      {
+        find: '  if (message.term < state.currentTerm) return false;',
+        replace: '  if (message.term <= state.currentTerm) return false;',
+      },
+    ],
   },
 
   // L5-APART
@@ -658,19 +787,34 @@ export const mutants = [
     mistake: 'L5-APART',
     design: 'async-persist',
     second: true,
-    edits: [{ find: 'return isLater > 0 || (isLater === 0 && isLonger >= 0);', replace: 'return isLater >= 0 && isLonger >= 0;' }],
+    edits: [
+      {
+        find: 'return isLater > 0 || (isLater === 0 && isLonger >= 0);',
+        replace: 'return isLater >= 0 && isLonger >= 0;',
+      },
+    ],
   },
   {
     mistake: 'L5-APART',
     design: 'pre-vote',
     second: true,
-    edits: [{ find: '(candidate.lastLogTerm === voter.lastLogTerm && candidate.lastLogIndex >= voter.lastLogIndex)', replace: 'candidate.lastLogIndex >= voter.lastLogIndex' }],
+    edits: [
+      {
+        find: '(candidate.lastLogTerm === voter.lastLogTerm && candidate.lastLogIndex >= voter.lastLogIndex)',
+        replace: 'candidate.lastLogIndex >= voter.lastLogIndex',
+      },
+    ],
   },
 
   // L5-LONE
   {
     mistake: 'L5-LONE',
-    edits: [{ find: '  }\n  countVotes(state, ctx);\n}\n\n/**\n * A reply to one', replace: '  }\n}\n\n/**\n * A reply to one' }],
+    edits: [
+      {
+        find: '  }\n  countVotes(state, ctx);\n}\n\n/**\n * A reply to one',
+        replace: '  }\n}\n\n/**\n * A reply to one',
+      },
+    ],
   },
   {
     mistake: 'L5-LONE',
@@ -682,7 +826,12 @@ export const mutants = [
     mistake: 'L5-LONE',
     design: 'sticky',
     second: true,
-    edits: [{ find: "  const isAlone = ctx.peers.length === 0;\n  state.role = isAlone ? 'leader' : 'candidate';", replace: "  state.role = 'candidate';" }],
+    edits: [
+      {
+        find: "  const isAlone = ctx.peers.length === 0;\n  state.role = isAlone ? 'leader' : 'candidate';",
+        replace: "  state.role = 'candidate';",
+      },
+    ],
   },
 
   // L5-REFUSED
@@ -703,17 +852,27 @@ export const mutants = [
     mistake: 'L5-REFUSED',
     design: 'asked-by-rpc',
     second: true,
-    edits: [{ find: '  if (!wasGranted) return;', replace: "  if (!reply.voteGranted && state.role === 'candidate') state.role = 'follower';\n  if (!wasGranted) return;" }],
+    edits: [
+      {
+        find: '  if (!wasGranted) return;',
+        replace:
+          "  if (!reply.voteGranted && state.role === 'candidate') state.role = 'follower';\n  if (!wasGranted) return;",
+      },
+    ],
   },
 
   // L5-LEADER-KEPT
   {
     mistake: 'L5-LEADER-KEPT',
-    edits: [{ find: "  state.role = 'follower';\n  state.leaderId = null;\n", replace: "  state.role = 'follower';\n" }],
+    edits: [
+      { find: "  state.role = 'follower';\n  state.leaderId = null;\n", replace: "  state.role = 'follower';\n" },
+    ],
   },
   {
     mistake: 'L5-LEADER-KEPT',
-    edits: [{ find: "  state.role = 'candidate';\n  state.leaderId = null;\n", replace: "  state.role = 'candidate';\n" }],
+    edits: [
+      { find: "  state.role = 'candidate';\n  state.leaderId = null;\n", replace: "  state.role = 'candidate';\n" },
+    ],
   },
   {
     mistake: 'L5-LEADER-KEPT',
@@ -727,14 +886,22 @@ export const mutants = [
     mistake: 'L5-NO-WAIT',
     edits: [
       { find: '  resetElectionTimer,\n', replace: '' },
-      { find: '    // Only a vote that was given is a reason to wait longer before standing for election oneself.\n    resetElectionTimer(ctx);\n', replace: '' },
+      {
+        find: '    // Only a vote that was given is a reason to wait longer before standing for election oneself.\n    resetElectionTimer(ctx);\n',
+        replace: '',
+      },
     ],
   },
   {
     mistake: 'L5-NO-WAIT',
     design: 'async-persist',
     second: true,
-    edits: [{ find: '  state.votedFor = message.candidateId;\n  resetElectionTimer(ctx);', replace: '  state.votedFor = message.candidateId;' }],
+    edits: [
+      {
+        find: '  state.votedFor = message.candidateId;\n  resetElectionTimer(ctx);',
+        replace: '  state.votedFor = message.candidateId;',
+      },
+    ],
   },
 
   // Leaders that take no notice of later terms.
@@ -743,7 +910,8 @@ export const mutants = [
     edits: [
       {
         find: '  // Whatever becomes of the vote',
-        replace: "  if (state.role === 'leader') return { term: state.currentTerm, voteGranted: false };\n  // Whatever becomes of the vote",
+        replace:
+          "  if (state.role === 'leader') return { term: state.currentTerm, voteGranted: false };\n  // Whatever becomes of the vote",
       },
     ],
   },
@@ -751,7 +919,12 @@ export const mutants = [
     mistake: 'L5-NO-ADOPT',
     design: 'votes-by-term',
     second: true,
-    edits: [{ find: '  if (heardOf(state, answer.reply.term)) void ctx.persist();', replace: "  if (state.role === 'leader') return;\n  if (heardOf(state, answer.reply.term)) void ctx.persist();" }],
+    edits: [
+      {
+        find: '  if (heardOf(state, answer.reply.term)) void ctx.persist();',
+        replace: "  if (state.role === 'leader') return;\n  if (heardOf(state, answer.reply.term)) void ctx.persist();",
+      },
+    ],
   },
 
   // L5-TERM-AFTER-WAIT
@@ -759,7 +932,8 @@ export const mutants = [
     mistake: 'L5-TERM-AFTER-WAIT',
     puzzle: {
       name: 'late-question',
-      wrong: 'A candidate of this Raft waits for its disk before it asks for votes. Then it asks in whatever term it is by now.',
+      wrong:
+        'A candidate of this Raft waits for its disk before it asks for votes. Then it asks in whatever term it is by now.',
       goal: 'Have a server vote for two candidates in one term.',
       breaks: 'ONE-VOTE',
     },
@@ -777,7 +951,10 @@ export const mutants = [
     second: true,
     edits: [
       { find: "  if (state.currentTerm !== term || state.role !== 'candidate') return;\n", replace: '' },
-      { find: "type: 'RequestVote', term, candidateId", replace: "type: 'RequestVote', term: state.currentTerm, candidateId" },
+      {
+        find: "type: 'RequestVote', term, candidateId",
+        replace: "type: 'RequestVote', term: state.currentTerm, candidateId",
+      },
     ],
   },
   {
@@ -798,7 +975,11 @@ export const mutants = [
   },
   ...[
     { about: 'counts a vote of an earlier term', find: ' && request.term === state.currentTerm', replace: '' },
-    { about: 'overlooks a later term in an answer', find: 'reply.term > state.currentTerm', replace: 'reply.voteGranted && reply.term > state.currentTerm' },
+    {
+      about: 'overlooks a later term in an answer',
+      find: 'reply.term > state.currentTerm',
+      replace: 'reply.voteGranted && reply.term > state.currentTerm',
+    },
   ].map(({ about, ...edit }) => ({
     about: `takes its answers from RPCs alone, and ${about}`,
     design: 'asked-by-rpc',
@@ -851,19 +1032,41 @@ export const mutants = [
   {
     about: 'counts a pre-vote as a vote when the election has begun',
     design: 'pre-vote',
-    edits: [{ find: 'if (request.preVote === true) countPreVote(', replace: 'if (request.preVote === true && request.term > state.currentTerm) countPreVote(' }],
+    edits: [
+      {
+        find: 'if (request.preVote === true) countPreVote(',
+        replace: 'if (request.preVote === true && request.term > state.currentTerm) countPreVote(',
+      },
+    ],
   },
   {
     about: 'a vote resets the timer only where it comes with a new term',
-    edits: [{ find: '    resetElectionTimer(ctx);', replace: "    if (state.currentTerm !== ctx.disk['currentTerm']) resetElectionTimer(ctx);" }],
+    edits: [
+      {
+        find: '    resetElectionTimer(ctx);',
+        replace: "    if (state.currentTerm !== ctx.disk['currentTerm']) resetElectionTimer(ctx);",
+      },
+    ],
   },
   {
     about: 'gives up after three refusals, though they are copies of one',
-    edits: [{ find: '  // A vote counts in the term', replace: "  if (!reply.voteGranted && request.term === state.currentTerm && state.role === 'candidate') {\n    const key = `refusals ${request.term}`;\n    state.own[key] = Number(state.own[key] ?? 0) + 1;\n    if (Number(state.own[key]) * 2 > ctx.peers.length + 1) state.role = 'follower';\n  }\n  // A vote counts in the term" }],
+    edits: [
+      {
+        find: '  // A vote counts in the term',
+        replace:
+          "  if (!reply.voteGranted && request.term === state.currentTerm && state.role === 'candidate') {\n    const key = `refusals ${request.term}`;\n    state.own[key] = Number(state.own[key] ?? 0) + 1;\n    if (Number(state.own[key]) * 2 > ctx.peers.length + 1) state.role = 'follower';\n  }\n  // A vote counts in the term",
+      },
+    ],
   },
   {
     about: 'packs term and index into one number',
-    edits: [{ find: '  if (candidate.lastLogTerm !== voter.lastLogTerm) return candidate.lastLogTerm > voter.lastLogTerm;\n  return candidate.lastLogIndex >= voter.lastLogIndex;', replace: '  return candidate.lastLogTerm * 1000 + candidate.lastLogIndex >= voter.lastLogTerm * 1000 + voter.lastLogIndex;' }],
+    edits: [
+      {
+        find: '  if (candidate.lastLogTerm !== voter.lastLogTerm) return candidate.lastLogTerm > voter.lastLogTerm;\n  return candidate.lastLogIndex >= voter.lastLogIndex;',
+        replace:
+          '  return candidate.lastLogTerm * 1000 + candidate.lastLogIndex >= voter.lastLogTerm * 1000 + voter.lastLogIndex;',
+      },
+    ],
   },
   {
     about: 'sticks to its leader for the longest election timeout',

@@ -17,7 +17,12 @@ import {
  * the request, `ctx.request`, in `state.waiting` as `{ index, term, request }` until
  * it is answered. Raft §5.3, §8.
  */
-export async function propose(state: RaftState, message: ClientCommand, ctx: RaftContext, parts: WholeParts): Promise<void> {
+export async function propose(
+  state: RaftState,
+  message: ClientCommand,
+  ctx: RaftContext,
+  parts: WholeParts,
+): Promise<void> {
   const isAppended = parts.leader.onClientCommand(state, message, ctx);
   if (ctx.request !== undefined) {
     state.waiting.push({ index: ctx.log.lastIndex(state), term: state.currentTerm, request: ctx.request });
@@ -45,7 +50,12 @@ function sendNext(state: RaftState, peer: NodeId, ctx: RaftContext, parts: Whole
  * that you await by `ctx.rpc` don't come here. `takeReply(state, answer, ctx, parts)`, which may be
  * async, hands it to the part that keeps matchIndex and nextIndex. Raft §5.3, Fig. 2 (leaders).
  */
-export async function onReplicated(state: RaftState, answer: ReplicationAnswer, ctx: RaftContext, parts: WholeParts): Promise<void> {
+export async function onReplicated(
+  state: RaftState,
+  answer: ReplicationAnswer,
+  ctx: RaftContext,
+  parts: WholeParts,
+): Promise<void> {
   const { from } = answer;
   const nextIndex = state.nextIndex[from] ?? 0;
   await takeReply(state, answer, ctx, parts);
@@ -76,7 +86,8 @@ export function onApplied(state: RaftState, { index, entry, result }: Applied, c
   const due = state.waiting.filter((waiter) => waiter.index === index);
   if (due.length === 0) return;
   state.waiting = state.waiting.filter((waiter) => waiter.index !== index);
-  for (const { term, request } of due) ctx.reply(term === entry.term ? result : { ok: false, error: 'unknown' }, request);
+  for (const { term, request } of due)
+    ctx.reply(term === entry.term ? result : { ok: false, error: 'unknown' }, request);
 }
 
 /**

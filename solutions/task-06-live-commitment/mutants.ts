@@ -552,7 +552,12 @@ export function onDurable`,
       wrong: 'A server of this Raft knows its waiting clients by the index of their entry alone, and not by its term.',
       goal: 'Tell a client that its command succeeded, though it is lost.',
       breaks: 'ANSWER',
-      setup: [{ do: 'fire', node: 'S1', timer: 'election' }, { do: 'deliver' }, { do: 'ask', node: 'S1' }, { do: 'deliver', among: ['S1'] }],
+      setup: [
+        { do: 'fire', node: 'S1', timer: 'election' },
+        { do: 'deliver' },
+        { do: 'ask', node: 'S1' },
+        { do: 'deliver', among: ['S1'] },
+      ],
     },
     edits: [
       {
@@ -667,7 +672,12 @@ export function onDurable`,
   },
   {
     mistake: 'L6-LATE-WAITER',
-    edits: [{ find: 'const isAppended = parts.leader.onClientCommand(', replace: 'const isAppended = await parts.leader.onClientCommand(' }],
+    edits: [
+      {
+        find: 'const isAppended = parts.leader.onClientCommand(',
+        replace: 'const isAppended = await parts.leader.onClientCommand(',
+      },
+    ],
   },
   {
     mistake: 'L6-LATE-WAITER',
@@ -876,11 +886,21 @@ export function onReplicated(): void {`,
   },
   {
     about: 'nobody waits until the answer has been taken in',
-    edits: [{ find: '  await takeReply(state, answer, ctx, parts);', replace: '  void takeReply(state, answer, ctx, parts);' }],
+    edits: [
+      {
+        find: '  await takeReply(state, answer, ctx, parts);',
+        replace: '  void takeReply(state, answer, ctx, parts);',
+      },
+    ],
   },
   {
     mistake: 'L6-STALE-AWAIT',
-    edits: [{ find: '  replicate(state, ctx, parts);\n  await isAppended;', replace: '  await ctx.after(2);\n  replicate(state, ctx, parts);\n  await isAppended;' }],
+    edits: [
+      {
+        find: '  replicate(state, ctx, parts);\n  await isAppended;',
+        replace: '  await ctx.after(2);\n  replicate(state, ctx, parts);\n  await isAppended;',
+      },
+    ],
   },
   {
     about: 'the index is read before the wait for the mutex',
@@ -888,7 +908,8 @@ export function onReplicated(): void {`,
     edits: [
       {
         find: '  const refusal = await ctx.runExclusive(() => {',
-        replace: '  const index = ctx.log.lastIndex(state) + 1;\n  const refusal = await ctx.runExclusive(async () => {',
+        replace:
+          '  const index = ctx.log.lastIndex(state) + 1;\n  const refusal = await ctx.runExclusive(async () => {',
       },
       {
         find: 'index: ctx.log.lastIndex(state), term, request: ctx.request });',
@@ -901,57 +922,104 @@ export function onReplicated(): void {`,
     edits: [
       {
         find: '  if (ctx.request !== undefined) {\n    state.waiting.push({ index: ctx.log.lastIndex(state), term: state.currentTerm, request: ctx.request });',
-        replace: '  if (ctx.request !== undefined) {\n    const waiter = { index: ctx.log.lastIndex(state), term: state.currentTerm, request: ctx.request };\n    void Promise.resolve(isAppended).then(() => state.waiting.push(waiter));',
+        replace:
+          '  if (ctx.request !== undefined) {\n    const waiter = { index: ctx.log.lastIndex(state), term: state.currentTerm, request: ctx.request };\n    void Promise.resolve(isAppended).then(() => state.waiting.push(waiter));',
       },
     ],
   },
   {
     about: 'drops every answer of another term, a later one too',
     design: 'self-handling-branches',
-    edits: [{ find: "if (state.currentTerm !== term || state.role !== 'leader') return;", replace: "if (reply.term !== state.currentTerm || state.role !== 'leader') return;" }],
+    edits: [
+      {
+        find: "if (state.currentTerm !== term || state.role !== 'leader') return;",
+        replace: "if (reply.term !== state.currentTerm || state.role !== 'leader') return;",
+      },
+    ],
   },
   {
     about: 'hands on no refusal of its own term',
     edits: [
       {
         find: '  const { from } = answer;',
-        replace: "  const { from, reply } = answer;\n  if ('success' in reply && !reply.success && reply.term <= state.currentTerm) return;",
+        replace:
+          "  const { from, reply } = answer;\n  if ('success' in reply && !reply.success && reply.term <= state.currentTerm) return;",
       },
     ],
   },
   {
     about: 'waits five seconds for a reply, and then nobody catches the timeout',
     design: 'quorum-helper',
-    edits: [{ find: 'await ctx.rpc(peer, request, 400).catch(() => undefined)', replace: 'await ctx.rpc(peer, request, 5000)' }],
+    edits: [
+      {
+        find: 'await ctx.rpc(peer, request, 400).catch(() => undefined)',
+        replace: 'await ctx.rpc(peer, request, 5000)',
+      },
+    ],
   },
   {
     about: 'drops a confirmation when the log has grown since it was asked for',
-    edits: [{ find: '  const { from } = answer;\n', replace: "  const { from, request } = answer;\n  const isShort = request.type === 'AppendEntries' && request.prevLogIndex + request.entries.length < ctx.log.lastIndex(state);\n  if (isShort && 'success' in answer.reply && answer.reply.success) return;\n" }],
+    edits: [
+      {
+        find: '  const { from } = answer;\n',
+        replace:
+          "  const { from, request } = answer;\n  const isShort = request.type === 'AppendEntries' && request.prevLogIndex + request.entries.length < ctx.log.lastIndex(state);\n  if (isShort && 'success' in answer.reply && answer.reply.success) return;\n",
+      },
+    ],
   },
   {
     about: 'sends nothing more to a peer that owes it a hundred answers',
     edits: [
-      { find: '  ctx.send(peer, nextMessageFor(', replace: '  state.own[peer] = Number(state.own[peer] ?? 0) + 1;\n  if (Number(state.own[peer]) > 100) return;\n  ctx.send(peer, nextMessageFor(' },
+      {
+        find: '  ctx.send(peer, nextMessageFor(',
+        replace:
+          '  state.own[peer] = Number(state.own[peer] ?? 0) + 1;\n  if (Number(state.own[peer]) > 100) return;\n  ctx.send(peer, nextMessageFor(',
+      },
       { find: '  const { from } = answer;\n', replace: '  const { from } = answer;\n  state.own[from] = 0;\n' },
     ],
   },
   {
     about: 'lets a retry take the place of the request that waits',
-    edits: [{ find: '  const isAppended =', replace: '  const { clientId, seq } = message.command;\n  const commandAt = (index: number) => ctx.log.entriesFrom(state, index)[0]?.command;\n  if (clientId !== undefined) state.waiting = state.waiting.filter(({ index }) => commandAt(index)?.clientId !== clientId || commandAt(index)?.seq !== seq);\n  const isAppended =' }],
+    edits: [
+      {
+        find: '  const isAppended =',
+        replace:
+          '  const { clientId, seq } = message.command;\n  const commandAt = (index: number) => ctx.log.entriesFrom(state, index)[0]?.command;\n  if (clientId !== undefined) state.waiting = state.waiting.filter(({ index }) => commandAt(index)?.clientId !== clientId || commandAt(index)?.seq !== seq);\n  const isAppended =',
+      },
+    ],
   },
   {
     about: 'doesn’t try to commit after an answer that leaves its peer behind',
-    edits: [{ find: '< nextIndex) sendNext(state, from, ctx, parts);\n  advanceCommit(state, ctx, parts);', replace: '< nextIndex) sendNext(state, from, ctx, parts);\n  if ((state.matchIndex[from] ?? 0) < ctx.log.lastIndex(state)) return;\n  advanceCommit(state, ctx, parts);' }],
+    edits: [
+      {
+        find: '< nextIndex) sendNext(state, from, ctx, parts);\n  advanceCommit(state, ctx, parts);',
+        replace:
+          '< nextIndex) sendNext(state, from, ctx, parts);\n  if ((state.matchIndex[from] ?? 0) < ctx.log.lastIndex(state)) return;\n  advanceCommit(state, ctx, parts);',
+      },
+    ],
   },
   {
     about: 'tries to commit only where a peer passes a mark that outlives the leadership',
-    edits: [{ find: '< nextIndex) sendNext(state, from, ctx, parts);\n  advanceCommit(state, ctx, parts);', replace: '< nextIndex) sendNext(state, from, ctx, parts);\n  if ((state.matchIndex[from] ?? 0) <= Number(state.own[from] ?? 0)) return;\n  state.own[from] = state.matchIndex[from];\n  advanceCommit(state, ctx, parts);' }],
+    edits: [
+      {
+        find: '< nextIndex) sendNext(state, from, ctx, parts);\n  advanceCommit(state, ctx, parts);',
+        replace:
+          '< nextIndex) sendNext(state, from, ctx, parts);\n  if ((state.matchIndex[from] ?? 0) <= Number(state.own[from] ?? 0)) return;\n  state.own[from] = state.matchIndex[from];\n  advanceCommit(state, ctx, parts);',
+      },
+    ],
   },
   {
     about: 'leaves out a heartbeat for all when it has just sent something to one',
     edits: [
-      { find: '  for (const peer of ctx.peers) sendNext(', replace: "  if (ctx.now() - Number(state.own['resentAt'] ?? -100) < 25) return;\n  for (const peer of ctx.peers) sendNext(" },
-      { find: '< nextIndex) sendNext(state, from, ctx, parts);', replace: "< nextIndex) {\n    state.own['resentAt'] = ctx.now();\n    sendNext(state, from, ctx, parts);\n  }" },
+      {
+        find: '  for (const peer of ctx.peers) sendNext(',
+        replace:
+          "  if (ctx.now() - Number(state.own['resentAt'] ?? -100) < 25) return;\n  for (const peer of ctx.peers) sendNext(",
+      },
+      {
+        find: '< nextIndex) sendNext(state, from, ctx, parts);',
+        replace: "< nextIndex) {\n    state.own['resentAt'] = ctx.now();\n    sendNext(state, from, ctx, parts);\n  }",
+      },
     ],
   },
 ];

@@ -39,9 +39,12 @@ async function drain(state: RaftState, ctx: RaftContext): Promise<void> {
 async function outcomeOf(state: RaftState, index: Index, command: Command, ctx: RaftContext): Promise<ApplyResult> {
   const { seq } = command;
   const session = sessionOf(state, command);
-  if (session === undefined || seq === undefined || seq > session.seq) return ctx.execute(state.machine, { index, command });
+  if (session === undefined || seq === undefined || seq > session.seq)
+    return ctx.execute(state.machine, { index, command });
   await ctx.execute(state.machine, { index, command: { op: 'noop' } });
-  return seq === session.seq ? session.result : { ok: false, error: 'a later request of this client was executed already' };
+  return seq === session.seq
+    ? session.result
+    : { ok: false, error: 'a later request of this client was executed already' };
 }
 
 /** Keys that no name of a client can turn into something else, as `__proto__` would. */
@@ -63,7 +66,8 @@ function answer(state: RaftState, index: Index, entry: LogEntry, result: ApplyRe
   const due = state.waiting.filter((waiter) => waiter.index === index);
   if (due.length === 0) return;
   state.waiting = state.waiting.filter((waiter) => waiter.index !== index);
-  for (const { term, request } of due) ctx.reply(term === entry.term ? result : { ok: false, error: 'unknown' }, request);
+  for (const { term, request } of due)
+    ctx.reply(term === entry.term ? result : { ok: false, error: 'unknown' }, request);
 }
 
 /**

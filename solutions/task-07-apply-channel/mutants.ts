@@ -17,7 +17,10 @@ export const mutants = [
     mistake: 'L7-TWO-DRAINS',
     design: 'async-iterator',
     edits: [
-      { find: "  if (state.own['consumer'] === 'running') return;\n  state.own['consumer'] = 'running';\n", replace: '' },
+      {
+        find: "  if (state.own['consumer'] === 'running') return;\n  state.own['consumer'] = 'running';\n",
+        replace: '',
+      },
       { find: "  state.own['consumer'] = 'idle';\n", replace: '' },
     ],
   },
@@ -25,7 +28,10 @@ export const mutants = [
     mistake: 'L7-TWO-DRAINS',
     design: 'callback-push',
     edits: [
-      { find: 'void ctx.runExclusive(() => onCommitted(state, index, ctx));', replace: 'void onCommitted(state, index, ctx);' },
+      {
+        find: 'void ctx.runExclusive(() => onCommitted(state, index, ctx));',
+        replace: 'void onCommitted(state, index, ctx);',
+      },
       { find: '  if (index !== state.lastApplied + 1) return;\n', replace: '' },
     ],
   },
@@ -51,7 +57,9 @@ export const mutants = [
     mistake: 'L7-TWO-DRAINS',
     design: 'bounded-queue',
     second: true,
-    edits: [{ find: '  if (!channelOf(state).isOpen) void consume(state, ctx);', replace: '  void consume(state, ctx);' }],
+    edits: [
+      { find: '  if (!channelOf(state).isOpen) void consume(state, ctx);', replace: '  void consume(state, ctx);' },
+    ],
   },
   {
     mistake: 'L7-TWO-DRAINS',
@@ -109,7 +117,8 @@ function apply(`,
     edits: [
       {
         find: 'export function onCommitAdvanced(state: RaftState, ctx: RaftContext, _parts: WholeParts): void {',
-        replace: 'export async function onCommitAdvanced(state: RaftState, ctx: RaftContext, _parts: WholeParts): Promise<void> {',
+        replace:
+          'export async function onCommitAdvanced(state: RaftState, ctx: RaftContext, _parts: WholeParts): Promise<void> {',
       },
       { find: 'void ctx.runExclusive(', replace: 'await ctx.runExclusive(' },
     ],
@@ -117,7 +126,12 @@ function apply(`,
   {
     mistake: 'L7-BLOCKS-CONSENSUS',
     design: 'at-once',
-    edits: [{ find: '    ctx.apply(index, entry, result);\n', replace: '    void ctx.persist();\n    ctx.apply(index, entry, result);\n' }],
+    edits: [
+      {
+        find: '    ctx.apply(index, entry, result);\n',
+        replace: '    void ctx.persist();\n    ctx.apply(index, entry, result);\n',
+      },
+    ],
   },
   {
     mistake: 'L7-BLOCKS-CONSENSUS',
@@ -150,33 +164,55 @@ function apply(`,
     mistake: 'L7-BLOCKS-CONSENSUS',
     design: 'polled-queue',
     second: true,
-    edits: [{ find: '  state.lastApplied = index;\n  ctx.apply', replace: '  state.lastApplied = index;\n  void ctx.persist();\n  ctx.apply' }],
+    edits: [
+      {
+        find: '  state.lastApplied = index;\n  ctx.apply',
+        replace: '  state.lastApplied = index;\n  void ctx.persist();\n  ctx.apply',
+      },
+    ],
   },
   {
     mistake: 'L7-BLOCKS-CONSENSUS',
     second: true,
     edits: [
-      { find: "  state.own['isDraining'] = true;\n", replace: "  state.own['isDraining'] = true;\n  ctx.cancelTimer('heartbeat');\n" },
-      { find: "  state.own['isDraining'] = false;\n", replace: "  state.own['isDraining'] = false;\n  if (state.role === 'leader') ctx.setTimer('heartbeat', 50);\n" },
+      {
+        find: "  state.own['isDraining'] = true;\n",
+        replace: "  state.own['isDraining'] = true;\n  ctx.cancelTimer('heartbeat');\n",
+      },
+      {
+        find: "  state.own['isDraining'] = false;\n",
+        replace: "  state.own['isDraining'] = false;\n  if (state.role === 'leader') ctx.setTimer('heartbeat', 50);\n",
+      },
     ],
   },
 
   // A table that only some servers have, or have for a while.
   {
     mistake: 'L7-DEDUP-LOCAL',
-    edits: [{ find: '    remember(state, entry.command, result);\n', replace: "    if (state.role === 'leader') remember(state, entry.command, result);\n" }],
-  },
-  {
-    mistake: 'L7-DEDUP-LOCAL',
     edits: [
-      { find: '    remember(state, entry.command, result);\n', replace: '' },
-      { find: '  if (due.length === 0) return;\n', replace: '  if (due.length === 0) return;\n  remember(state, entry.command, result);\n' },
+      {
+        find: '    remember(state, entry.command, result);\n',
+        replace: "    if (state.role === 'leader') remember(state, entry.command, result);\n",
+      },
     ],
   },
   {
     mistake: 'L7-DEDUP-LOCAL',
     edits: [
-      { find: '(state.sessions[keyOf(clientId)] as Session | undefined)', replace: '(state.own[keyOf(clientId)] as Session | undefined)' },
+      { find: '    remember(state, entry.command, result);\n', replace: '' },
+      {
+        find: '  if (due.length === 0) return;\n',
+        replace: '  if (due.length === 0) return;\n  remember(state, entry.command, result);\n',
+      },
+    ],
+  },
+  {
+    mistake: 'L7-DEDUP-LOCAL',
+    edits: [
+      {
+        find: '(state.sessions[keyOf(clientId)] as Session | undefined)',
+        replace: '(state.own[keyOf(clientId)] as Session | undefined)',
+      },
       { find: 'state.sessions[keyOf(clientId)] = {', replace: 'state.own[keyOf(clientId)] = {' },
     ],
   },
@@ -247,7 +283,10 @@ function apply(`,
     design: 'at-once',
     second: true,
     edits: [
-      { find: 'if (seq === undefined || known === undefined || seq > known.seq) {', replace: 'if (seq === undefined || known === undefined || seq > 0) {' },
+      {
+        find: 'if (seq === undefined || known === undefined || seq > known.seq) {',
+        replace: 'if (seq === undefined || known === undefined || seq > 0) {',
+      },
       {
         find: 'export function onSteppedDown',
         replace: `export function onRequest(state: RaftState, { command }: { readonly command: Command }): ApplyResult | undefined {
@@ -276,7 +315,8 @@ export function onSteppedDown`,
     mistake: 'L7-ADVANCE-EARLY',
     puzzle: {
       name: 'hasty-mark',
-      wrong: 'A server of this Raft raises lastApplied as it hands an entry to its machine, and not once the machine has applied it.',
+      wrong:
+        'A server of this Raft raises lastApplied as it hands an entry to its machine, and not once the machine has applied it.',
       goal: 'Catch a server that says it has applied an entry, and hasn’t.',
       breaks: 'APPLY-ORDER',
       setup: [{ do: 'fire', node: 'S1', timer: 'election' }, { do: 'deliver' }],
@@ -317,7 +357,10 @@ export function onSteppedDown`,
       { find: '  if (index !== state.lastApplied + 1) return;\n', replace: '' },
       { find: '  if (state.lastApplied !== index - 1) return;\n', replace: '' },
       { find: '  state.lastApplied++;\n', replace: '' },
-      { find: '  for (let index = pushed + 1;', replace: '  state.lastApplied = state.commitIndex;\n  for (let index = pushed + 1;' },
+      {
+        find: '  for (let index = pushed + 1;',
+        replace: '  state.lastApplied = state.commitIndex;\n  for (let index = pushed + 1;',
+      },
     ],
   },
   {
@@ -328,14 +371,22 @@ export function onSteppedDown`,
       { find: '  if (index <= state.lastApplied) return;\n', replace: '' },
       { find: '  if (state.lastApplied !== index - 1) return;\n', replace: '' },
       { find: '  state.lastApplied = index;\n', replace: '' },
-      { find: '    queue.push({ index, entry });\n', replace: '    queue.push({ index, entry });\n    state.lastApplied = index;\n' },
+      {
+        find: '    queue.push({ index, entry });\n',
+        replace: '    queue.push({ index, entry });\n    state.lastApplied = index;\n',
+      },
     ],
   },
 
   // Who waits for what.
   {
     mistake: 'L7-WAITER-INDEX',
-    edits: [{ find: "ctx.reply(term === entry.term ? result : { ok: false, error: 'unknown' }, request);", replace: 'ctx.reply(result, request, term);' }],
+    edits: [
+      {
+        find: "ctx.reply(term === entry.term ? result : { ok: false, error: 'unknown' }, request);",
+        replace: 'ctx.reply(result, request, term);',
+      },
+    ],
   },
   {
     mistake: 'L7-WAITER-INDEX',
@@ -362,16 +413,27 @@ export function onSteppedDown`,
   {
     mistake: 'L7-WAITER-INDEX',
     design: 'bounded-queue',
-    edits: [{ find: "  for (const { request } of state.waiting) ctx.reply({ ok: false, error: 'unknown' }, request);\n", replace: '  void ctx;\n' }],
+    edits: [
+      {
+        find: "  for (const { request } of state.waiting) ctx.reply({ ok: false, error: 'unknown' }, request);\n",
+        replace: '  void ctx;\n',
+      },
+    ],
   },
   {
     mistake: 'L7-WAITER-INDEX',
     design: 'callback-push',
     second: true,
     edits: [
-      { find: "ctx.reply(waiter.term === term ? result : { ok: false, error: 'unknown' }, waiter.request);", replace: 'ctx.reply(result, waiter.request);' },
+      {
+        find: "ctx.reply(waiter.term === term ? result : { ok: false, error: 'unknown' }, waiter.request);",
+        replace: 'ctx.reply(result, waiter.request);',
+      },
       { find: '  state.waiting = [];\n', replace: '' },
-      { find: "  waiting.forEach(({ request }) => ctx.reply({ ok: false, error: 'unknown' }, request));\n", replace: '  void [waiting, ctx];\n' },
+      {
+        find: "  waiting.forEach(({ request }) => ctx.reply({ ok: false, error: 'unknown' }, request));\n",
+        replace: '  void [waiting, ctx];\n',
+      },
       { find: '{ term }: LogEntry', replace: '_entry: LogEntry' },
     ],
   },
@@ -379,7 +441,12 @@ export function onSteppedDown`,
     mistake: 'L7-WAITER-INDEX',
     design: 'polled-queue',
     second: true,
-    edits: [{ find: "ctx.reply(waiter.term === entry.term ? result : { ok: false, error: 'unknown' }, waiter.request);", replace: 'ctx.reply(result, waiter.request);' }],
+    edits: [
+      {
+        find: "ctx.reply(waiter.term === entry.term ? result : { ok: false, error: 'unknown' }, waiter.request);",
+        replace: 'ctx.reply(result, waiter.request);',
+      },
+    ],
   },
   {
     mistake: 'L7-WAITER-INDEX',
@@ -388,7 +455,8 @@ export function onSteppedDown`,
     edits: [
       {
         find: "  for (const { request } of state.waiting.splice(0)) ctx.reply({ ok: false, error: 'unknown' }, request);\n",
-        replace: "  if (state.leaderId !== null) for (const { request } of state.waiting.splice(0)) ctx.reply({ ok: false, error: 'unknown' }, request);\n",
+        replace:
+          "  if (state.leaderId !== null) for (const { request } of state.waiting.splice(0)) ctx.reply({ ok: false, error: 'unknown' }, request);\n",
       },
     ],
   },
@@ -412,12 +480,18 @@ export function onSteppedDown`,
     design: 'at-once',
     second: true,
     edits: [
-      { find: 'export function onCommitAdvanced', replace: 'const sessions: Record<string, Session> = {};\n\nexport function onCommitAdvanced' },
+      {
+        find: 'export function onCommitAdvanced',
+        replace: 'const sessions: Record<string, Session> = {};\n\nexport function onCommitAdvanced',
+      },
       {
         find: 'Object.hasOwn(state.sessions, `#${clientId}`) ? (state.sessions[`#${clientId}`] as Session) : undefined;',
         replace: 'sessions[`#${clientId}`];',
       },
-      { find: 'if (seq !== undefined) state.sessions[`#${clientId}`] =', replace: 'if (seq !== undefined) sessions[`#${clientId}`] =' },
+      {
+        find: 'if (seq !== undefined) state.sessions[`#${clientId}`] =',
+        replace: 'if (seq !== undefined) sessions[`#${clientId}`] =',
+      },
     ],
   },
 
@@ -435,13 +509,20 @@ export function onSteppedDown`,
     mistake: 'L7-ZERO',
     design: 'at-once',
     second: true,
-    edits: [{ find: 'if (seq === undefined || known === undefined || seq > known.seq) {', replace: 'if (!seq || known === undefined || seq > known.seq) {' }],
+    edits: [
+      {
+        find: 'if (seq === undefined || known === undefined || seq > known.seq) {',
+        replace: 'if (!seq || known === undefined || seq > known.seq) {',
+      },
+    ],
   },
   {
     mistake: 'L7-ZERO',
     design: 'polled-queue',
     second: true,
-    edits: [{ find: 'if (clientId === undefined || seq === undefined) return', replace: 'if (!clientId || !seq) return' }],
+    edits: [
+      { find: 'if (clientId === undefined || seq === undefined) return', replace: 'if (!clientId || !seq) return' },
+    ],
   },
 
   // Known by no name.
@@ -451,10 +532,14 @@ export function onSteppedDown`,
       { find: '  const due = state.waiting.filter((waiter) => waiter.index === index);\n', replace: '' },
       {
         find: '    const result = await outcomeOf(state, index, entry.command, ctx);\n',
-        replace: '    const due = state.waiting.filter((waiter) => waiter.index === index);\n    const result = await outcomeOf(state, index, entry.command, ctx);\n',
+        replace:
+          '    const due = state.waiting.filter((waiter) => waiter.index === index);\n    const result = await outcomeOf(state, index, entry.command, ctx);\n',
       },
       { find: '    answer(state, index, entry, result, ctx);', replace: '    answer(state, due, entry, result, ctx);' },
-      { find: 'function answer(state: RaftState, index: Index, entry', replace: "function answer(state: RaftState, due: RaftState['waiting'], entry" },
+      {
+        find: 'function answer(state: RaftState, index: Index, entry',
+        replace: "function answer(state: RaftState, due: RaftState['waiting'], entry",
+      },
       { find: '(waiter) => waiter.index !== index', replace: '(waiter) => waiter.index !== due[0]?.index' },
     ],
   },
@@ -462,8 +547,14 @@ export function onSteppedDown`,
     about: 'the list of those who wait is taken along to the machine, and all on it are answered when it is done',
     design: 'async-iterator',
     edits: [
-      { find: '  const known = knownResult(state, command);\n', replace: '  const known = knownResult(state, command);\n  const waiting = [...state.waiting];\n' },
-      { find: 'for (const waiter of state.waiting) if (waiter.index === index && waiter.term === term)', replace: 'for (const waiter of waiting) if (waiter.index === index && waiter.term === term)' },
+      {
+        find: '  const known = knownResult(state, command);\n',
+        replace: '  const known = knownResult(state, command);\n  const waiting = [...state.waiting];\n',
+      },
+      {
+        find: 'for (const waiter of state.waiting) if (waiter.index === index && waiter.term === term)',
+        replace: 'for (const waiter of waiting) if (waiter.index === index && waiter.term === term)',
+      },
     ],
   },
   {
@@ -472,49 +563,99 @@ export function onSteppedDown`,
   },
   {
     about: 'ends the consumer when a snapshot has overtaken the machine, and leaves its flag set',
-    edits: [{ find: 'if (state.lastApplied + 1 !== index) continue;', replace: 'if (state.lastApplied + 1 !== index) return;' }],
+    edits: [
+      {
+        find: 'if (state.lastApplied + 1 !== index) continue;',
+        replace: 'if (state.lastApplied + 1 !== index) return;',
+      },
+    ],
   },
   {
     about: 'takes the sessions once, before its loop, and so misses those of a snapshot',
     edits: [
-      { find: '  while (state.lastApplied < state.commitIndex) {', replace: '  const { sessions } = state;\n  while (state.lastApplied < state.commitIndex) {' },
+      {
+        find: '  while (state.lastApplied < state.commitIndex) {',
+        replace: '  const { sessions } = state;\n  while (state.lastApplied < state.commitIndex) {',
+      },
       { find: 'await outcomeOf(state, index,', replace: 'await outcomeOf({ ...state, sessions }, index,' },
     ],
   },
   {
     about: 'notes the session of an entry that a snapshot has overtaken',
     edits: [
-      { find: '    // While the machine worked, a', replace: '    if (isNew) state.sessions[keyOf(String(entry.command.clientId))] = { seq: entry.command.seq, result };\n    // While the machine worked, a' },
-      { find: '    const result = await outcomeOf(', replace: '    const isNew = (entry.command.seq ?? -1) > (sessionOf(state, entry.command)?.seq ?? -1);\n    const result = await outcomeOf(' },
+      {
+        find: '    // While the machine worked, a',
+        replace:
+          '    if (isNew) state.sessions[keyOf(String(entry.command.clientId))] = { seq: entry.command.seq, result };\n    // While the machine worked, a',
+      },
+      {
+        find: '    const result = await outcomeOf(',
+        replace:
+          '    const isNew = (entry.command.seq ?? -1) > (sessionOf(state, entry.command)?.seq ?? -1);\n    const result = await outcomeOf(',
+      },
     ],
   },
   {
     about: 'executes a request that falls into a gap between those that it knows',
     edits: [
-      { find: 'seq > session.seq) return ctx.execute', replace: 'seq > session.seq || isGap(state, command)) return ctx.execute' },
-      { find: 'function sessionOf(', replace: 'function isGap(state: RaftState, { clientId, seq = 0 }: Command): boolean {\n  const seqs = state.log.slice(0, state.lastApplied).flatMap(({ command }) => (command.clientId === clientId ? [command.seq ?? 0] : []));\n  return seq > (seqs[0] ?? seq) && !seqs.includes(seq);\n}\n\nfunction sessionOf(' },
+      {
+        find: 'seq > session.seq) return ctx.execute',
+        replace: 'seq > session.seq || isGap(state, command)) return ctx.execute',
+      },
+      {
+        find: 'function sessionOf(',
+        replace:
+          'function isGap(state: RaftState, { clientId, seq = 0 }: Command): boolean {\n  const seqs = state.log.slice(0, state.lastApplied).flatMap(({ command }) => (command.clientId === clientId ? [command.seq ?? 0] : []));\n  return seq > (seqs[0] ?? seq) && !seqs.includes(seq);\n}\n\nfunction sessionOf(',
+      },
     ],
   },
   {
     about: 'keeps the last few results, by numbers that are sorted as text',
     design: 'async-iterator',
-    edits: [{ find: '[...results, { seq, result }].slice(', replace: '[...results, { seq, result }].sort((a, b) => String(a.seq).localeCompare(String(b.seq))).slice(' }],
+    edits: [
+      {
+        find: '[...results, { seq, result }].slice(',
+        replace: '[...results, { seq, result }].sort((a, b) => String(a.seq).localeCompare(String(b.seq))).slice(',
+      },
+    ],
   },
   {
     about: 'keeps no session for a client’s no-op',
-    edits: [{ find: '  if (clientId === undefined || seq === undefined) return;', replace: "  if (clientId === undefined || seq === undefined || command.op === 'noop') return;" }],
+    edits: [
+      {
+        find: '  if (clientId === undefined || seq === undefined) return;',
+        replace: "  if (clientId === undefined || seq === undefined || command.op === 'noop') return;",
+      },
+    ],
   },
   {
     about: 'lets the clients of committed entries wait when it steps down',
-    edits: [{ find: "  for (const { request } of state.waiting) ctx.reply({ ok: false, error: 'unknown' }, request);\n  state.waiting = [];", replace: "  for (const { index, request } of state.waiting) if (index > state.commitIndex) ctx.reply({ ok: false, error: 'unknown' }, request);\n  state.waiting = state.waiting.filter(({ index }) => index <= state.commitIndex);" }],
+    edits: [
+      {
+        find: "  for (const { request } of state.waiting) ctx.reply({ ok: false, error: 'unknown' }, request);\n  state.waiting = [];",
+        replace:
+          "  for (const { index, request } of state.waiting) if (index > state.commitIndex) ctx.reply({ ok: false, error: 'unknown' }, request);\n  state.waiting = state.waiting.filter(({ index }) => index <= state.commitIndex);",
+      },
+    ],
   },
   {
     about: 'keeps the sessions of the last 32 clients',
-    edits: [{ find: '  const session = sessionOf(state, command);\n  if (session === undefined || seq > session.seq) state', replace: '  for (const key of Object.keys(state.sessions).slice(0, -32)) delete state.sessions[key];\n  const session = sessionOf(state, command);\n  if (session === undefined || seq > session.seq) state' }],
+    edits: [
+      {
+        find: '  const session = sessionOf(state, command);\n  if (session === undefined || seq > session.seq) state',
+        replace:
+          '  for (const key of Object.keys(state.sessions).slice(0, -32)) delete state.sessions[key];\n  const session = sessionOf(state, command);\n  if (session === undefined || seq > session.seq) state',
+      },
+    ],
   },
   {
     about: 'puts its timer off with each commit',
     design: 'polled-queue',
-    edits: [{ find: "  if (queue.length === 0 || state.own['isTicking'] === true) return;", replace: '  if (queue.length === 0) return;' }],
+    edits: [
+      {
+        find: "  if (queue.length === 0 || state.own['isTicking'] === true) return;",
+        replace: '  if (queue.length === 0) return;',
+      },
+    ],
   },
 ];

@@ -25,13 +25,20 @@ export const mutants = [
     mistake: 'L8-NONE',
     design: 'own-record',
     second: true,
-    edits: [{ find: 'if (recordOf(state)?.term === term) return;', replace: 'if (recordOf(state) !== undefined) return;' }],
+    edits: [
+      { find: 'if (recordOf(state)?.term === term) return;', replace: 'if (recordOf(state) !== undefined) return;' },
+    ],
   },
   {
     mistake: 'L8-NONE',
     design: 'zero-delay',
     second: true,
-    edits: [{ find: '  await ctx.after(0);\n', replace: '  await ctx.after(0);\n  if (ctx.log.lastIndex(state) <= state.commitIndex) return;\n' }],
+    edits: [
+      {
+        find: '  await ctx.after(0);\n',
+        replace: '  await ctx.after(0);\n  if (ctx.log.lastIndex(state) <= state.commitIndex) return;\n',
+      },
+    ],
   },
   {
     mistake: 'L8-NONE',
@@ -41,45 +48,80 @@ export const mutants = [
   },
   {
     mistake: 'L8-WRONG-TERM',
-    edits: [{ find: '{ term: state.currentTerm, command', replace: '{ term: ctx.log.termAt(state, ctx.log.lastIndex(state)) ?? 0, command' }],
+    edits: [
+      {
+        find: '{ term: state.currentTerm, command',
+        replace: '{ term: ctx.log.termAt(state, ctx.log.lastIndex(state)) ?? 0, command',
+      },
+    ],
   },
-  { mistake: 'L8-WRONG-TERM', edits: [{ find: '{ term: state.currentTerm, command', replace: '{ term: state.currentTerm - 1, command' }] },
-  { mistake: 'L8-WRONG-TERM', edits: [{ find: '{ term: state.currentTerm, command', replace: '{ term: state.currentTerm + 1, command' }] },
+  {
+    mistake: 'L8-WRONG-TERM',
+    edits: [{ find: '{ term: state.currentTerm, command', replace: '{ term: state.currentTerm - 1, command' }],
+  },
+  {
+    mistake: 'L8-WRONG-TERM',
+    edits: [{ find: '{ term: state.currentTerm, command', replace: '{ term: state.currentTerm + 1, command' }],
+  },
   {
     mistake: 'L8-WRONG-TERM',
     design: 'after-applying',
     second: true,
-    edits: [{ find: '{ term: state.currentTerm, command', replace: '{ term: state.log.at(-1)?.term ?? state.currentTerm, command' }],
+    edits: [
+      {
+        find: '{ term: state.currentTerm, command',
+        replace: '{ term: state.log.at(-1)?.term ?? state.currentTerm, command',
+      },
+    ],
   },
   {
     mistake: 'L8-WRONG-TERM',
     design: 'zero-delay',
     second: true,
-    edits: [{ find: 'ctx.log.append(state, { term, command', replace: 'const before = term - 1;\n  ctx.log.append(state, { term: before, command' }],
+    edits: [
+      {
+        find: 'ctx.log.append(state, { term, command',
+        replace: 'const before = term - 1;\n  ctx.log.append(state, { term: before, command',
+      },
+    ],
   },
   {
     mistake: 'L8-WRONG-TERM',
     design: 'own-record',
     second: true,
-    edits: [{ find: 'ctx.log.append(state, { term, command });', replace: 'ctx.log.append(state, { term: ctx.log.termAt(state, index - 1) ?? term, command });' }],
+    edits: [
+      {
+        find: 'ctx.log.append(state, { term, command });',
+        replace: 'ctx.log.append(state, { term: ctx.log.termAt(state, index - 1) ?? term, command });',
+      },
+    ],
   },
   { mistake: 'L8-REPEATED', edits: [{ find: guard, replace: '' }] },
   { mistake: 'L8-REPEATED', edits: [{ find: guard, replace: "  if (state.role !== 'leader') return;\n" }] },
   {
     mistake: 'L8-REPEATED',
-    edits: [{ find: guard, replace: '  if (ctx.log.termAt(state, state.commitIndex) === state.currentTerm) return;\n' }],
+    edits: [
+      { find: guard, replace: '  if (ctx.log.termAt(state, state.commitIndex) === state.currentTerm) return;\n' },
+    ],
   },
   {
     mistake: 'L8-REPEATED',
     design: 'own-record',
     second: true,
-    edits: [{ find: 'if (recordOf(state)?.term === term) return;', replace: 'if (recordOf(state)?.term === term && recordOf(state)?.index === ctx.log.lastIndex(state)) return;' }],
+    edits: [
+      {
+        find: 'if (recordOf(state)?.term === term) return;',
+        replace: 'if (recordOf(state)?.term === term && recordOf(state)?.index === ctx.log.lastIndex(state)) return;',
+      },
+    ],
   },
   {
     mistake: 'L8-REPEATED',
     design: 'zero-delay',
     second: true,
-    edits: [{ find: '  if (ctx.log.entriesFrom(state, 1).some((entry) => entry.term === term)) return;\n', replace: '' }],
+    edits: [
+      { find: '  if (ctx.log.entriesFrom(state, 1).some((entry) => entry.term === term)) return;\n', replace: '' },
+    ],
   },
   {
     mistake: 'L8-REPEATED',
@@ -88,15 +130,24 @@ export const mutants = [
     edits: [
       {
         find: '  if (firstOfTerm(state) !== undefined) return;\n',
-        replace: "  const last = state.log.at(-1);\n  if (last?.command.op === 'noop' && last.term === state.currentTerm) return;\n",
+        replace:
+          "  const last = state.log.at(-1);\n  if (last?.command.op === 'noop' && last.term === state.currentTerm) return;\n",
       },
     ],
   },
-  { mistake: 'L8-LEAKS', edits: [{ find: "command: { op: 'noop' }", replace: "command: { op: 'put', key: 'leader', value: ctx.id }" }] },
-  { mistake: 'L8-LEAKS', edits: [{ find: "command: { op: 'noop' }", replace: "command: { op: 'new-leader' } as never" }] },
   {
     mistake: 'L8-LEAKS',
-    edits: [{ find: "command: { op: 'noop' }", replace: "command: { op: 'noop', clientId: ctx.id, seq: state.currentTerm }" }],
+    edits: [{ find: "command: { op: 'noop' }", replace: "command: { op: 'put', key: 'leader', value: ctx.id }" }],
+  },
+  {
+    mistake: 'L8-LEAKS',
+    edits: [{ find: "command: { op: 'noop' }", replace: "command: { op: 'new-leader' } as never" }],
+  },
+  {
+    mistake: 'L8-LEAKS',
+    edits: [
+      { find: "command: { op: 'noop' }", replace: "command: { op: 'noop', clientId: ctx.id, seq: state.currentTerm }" },
+    ],
   },
   {
     mistake: 'L8-LEAKS',
@@ -117,10 +168,18 @@ export const mutants = [
     edits: [{ find: "{ op: 'noop' }", replace: "{ op: 'noop', clientId: 'leader', seq: state.currentTerm }" }],
   },
   { mistake: 'L8-READ-EARLY', edits: [{ find: read, replace: "return state.role === 'leader';" }] },
-  { mistake: 'L8-READ-EARLY', edits: [{ find: read, replace: "return state.role === 'leader' && state.commitIndex > 0;" }] },
   {
     mistake: 'L8-READ-EARLY',
-    edits: [{ find: 'ctx.log.termAt(state, state.commitIndex) === state.currentTerm;', replace: 'ctx.log.termAt(state, ctx.log.lastIndex(state)) === state.currentTerm;' }],
+    edits: [{ find: read, replace: "return state.role === 'leader' && state.commitIndex > 0;" }],
+  },
+  {
+    mistake: 'L8-READ-EARLY',
+    edits: [
+      {
+        find: 'ctx.log.termAt(state, state.commitIndex) === state.currentTerm;',
+        replace: 'ctx.log.termAt(state, ctx.log.lastIndex(state)) === state.currentTerm;',
+      },
+    ],
   },
   {
     mistake: 'L8-READ-EARLY',
@@ -141,7 +200,10 @@ export const mutants = [
     design: 'zero-delay',
     second: true,
     edits: [
-      { find: 'const committed = log.slice(0, commitIndex);', replace: 'const committed = log.slice(commitIndex - 1);' },
+      {
+        find: 'const committed = log.slice(0, commitIndex);',
+        replace: 'const committed = log.slice(commitIndex - 1);',
+      },
     ],
   },
   {
@@ -151,11 +213,30 @@ export const mutants = [
     edits: [{ find: 'first < state.lastApplied;', replace: 'first < state.log.length;' }],
   },
   { mistake: 'L8-FOLLOWER-READ', edits: [{ find: "state.role === 'leader' && ctx", replace: 'ctx' }] },
-  { mistake: 'L8-FOLLOWER-READ', edits: [{ find: "state.role === 'leader' &&", replace: "state.role !== 'candidate' &&" }] },
-  { mistake: 'L8-FOLLOWER-READ', design: 'zero-delay', second: true, edits: [{ find: "role === 'leader' && committed", replace: 'committed' }] },
-  { mistake: 'L8-FOLLOWER-READ', design: 'after-applying', second: true, edits: [{ find: "  if (state.role !== 'leader') return false;\n", replace: '' }] },
-  { mistake: 'L8-ADOPT-COMMIT', edits: [{ find: append, replace: `  state.commitIndex = ctx.log.lastIndex(state);\n${append}` }] },
-  { mistake: 'L8-ADOPT-COMMIT', edits: [{ find: append, replace: `${append}  state.commitIndex = ctx.log.lastIndex(state);\n` }] },
+  {
+    mistake: 'L8-FOLLOWER-READ',
+    edits: [{ find: "state.role === 'leader' &&", replace: "state.role !== 'candidate' &&" }],
+  },
+  {
+    mistake: 'L8-FOLLOWER-READ',
+    design: 'zero-delay',
+    second: true,
+    edits: [{ find: "role === 'leader' && committed", replace: 'committed' }],
+  },
+  {
+    mistake: 'L8-FOLLOWER-READ',
+    design: 'after-applying',
+    second: true,
+    edits: [{ find: "  if (state.role !== 'leader') return false;\n", replace: '' }],
+  },
+  {
+    mistake: 'L8-ADOPT-COMMIT',
+    edits: [{ find: append, replace: `  state.commitIndex = ctx.log.lastIndex(state);\n${append}` }],
+  },
+  {
+    mistake: 'L8-ADOPT-COMMIT',
+    edits: [{ find: append, replace: `${append}  state.commitIndex = ctx.log.lastIndex(state);\n` }],
+  },
   {
     mistake: 'L8-ADOPT-COMMIT',
     puzzle: {
@@ -163,27 +244,52 @@ export const mutants = [
       wrong: 'A new leader of this Raft commits whatever it finds in its log, at once.',
       goal: 'Elect a leader that lacks a committed entry.',
       breaks: 'LC',
-      setup: [{ do: 'fire', node: 'S1', timer: 'election' }, { do: 'deliver' }, { do: 'ask', node: 'S1' }, { do: 'deliver', among: ['S1'] }],
+      setup: [
+        { do: 'fire', node: 'S1', timer: 'election' },
+        { do: 'deliver' },
+        { do: 'ask', node: 'S1' },
+        { do: 'deliver', among: ['S1'] },
+      ],
     },
-    edits: [{ find: persist, replace: `${persist}  state.commitIndex = Math.max(state.commitIndex, ctx.log.lastIndex(state) - 1);\n` }],
+    edits: [
+      {
+        find: persist,
+        replace: `${persist}  state.commitIndex = Math.max(state.commitIndex, ctx.log.lastIndex(state) - 1);\n`,
+      },
+    ],
   },
   {
     mistake: 'L8-ADOPT-COMMIT',
     design: 'own-record',
     second: true,
-    edits: [{ find: '  void ctx.persist();\n', replace: '  void ctx.persist();\n  Object.assign(state, { commitIndex: index });\n' }],
+    edits: [
+      {
+        find: '  void ctx.persist();\n',
+        replace: '  void ctx.persist();\n  Object.assign(state, { commitIndex: index });\n',
+      },
+    ],
   },
   {
     mistake: 'L8-ADOPT-COMMIT',
     design: 'zero-delay',
     second: true,
-    edits: [{ find: '  await ctx.persist();\n', replace: '  await ctx.persist();\n  state.commitIndex = state.log.length;\n' }],
+    edits: [
+      {
+        find: '  await ctx.persist();\n',
+        replace: '  await ctx.persist();\n  state.commitIndex = state.log.length;\n',
+      },
+    ],
   },
   {
     mistake: 'L8-ADOPT-COMMIT',
     design: 'after-applying',
     second: true,
-    edits: [{ find: '  await ctx.persist();\n', replace: '  const winner = state;\n  winner.commitIndex = winner.log.length - 1;\n  await ctx.persist();\n' }],
+    edits: [
+      {
+        find: '  await ctx.persist();\n',
+        replace: '  const winner = state;\n  winner.commitIndex = winner.log.length - 1;\n  await ctx.persist();\n',
+      },
+    ],
   },
   {
     mistake: 'G-TOCTOU',
@@ -204,7 +310,10 @@ export const mutants = [
   {
     mistake: 'G-HIDDEN-STATE',
     edits: [
-      { find: "import type { RaftContext, RaftState } from '#harness';\n", replace: "import type { RaftContext, RaftState } from '#harness';\n\nlet wonTerm = 0;\n" },
+      {
+        find: "import type { RaftContext, RaftState } from '#harness';\n",
+        replace: "import type { RaftContext, RaftState } from '#harness';\n\nlet wonTerm = 0;\n",
+      },
       { find: guard, replace: '  if (wonTerm === state.currentTerm) return;\n  wonTerm = state.currentTerm;\n' },
     ],
   },
@@ -213,8 +322,15 @@ export const mutants = [
     design: 'own-record',
     second: true,
     edits: [
-      { find: '/** Another correct design: it keeps', replace: 'const records = new Map<string, Record>();\n\n/** Another correct design: it keeps' },
-      { find: '  const { currentTerm: term } = state;\n', replace: "  const { currentTerm: term } = state;\n  const known = records.get(ctx.id);\n  if (known) state.own['noop'] = known;\n" },
+      {
+        find: '/** Another correct design: it keeps',
+        replace: 'const records = new Map<string, Record>();\n\n/** Another correct design: it keeps',
+      },
+      {
+        find: '  const { currentTerm: term } = state;\n',
+        replace:
+          "  const { currentTerm: term } = state;\n  const known = records.get(ctx.id);\n  if (known) state.own['noop'] = known;\n",
+      },
       { find: '  const command = {', replace: '  records.set(ctx.id, { term, index });\n  const command = {' },
     ],
   },
@@ -235,19 +351,37 @@ export const mutants = [
   },
   {
     about: 'serves reads only while its whole log is committed',
-    edits: [{ find: "return state.role === 'leader' && ctx.log.termAt(", replace: "return state.role === 'leader' && state.commitIndex === ctx.log.lastIndex(state) && ctx.log.termAt(" }],
+    edits: [
+      {
+        find: "return state.role === 'leader' && ctx.log.termAt(",
+        replace: "return state.role === 'leader' && state.commitIndex === ctx.log.lastIndex(state) && ctx.log.termAt(",
+      },
+    ],
   },
   {
     about: 'goes by its note of an earlier leadership until it has appended the new no-op',
     design: 'zero-delay',
     edits: [
-      { find: '  ctx.log.append(state, { term,', replace: "  state.own['noop'] = ctx.log.lastIndex(state) + 1;\n  ctx.log.append(state, { term," },
+      {
+        find: '  ctx.log.append(state, { term,',
+        replace: "  state.own['noop'] = ctx.log.lastIndex(state) + 1;\n  ctx.log.append(state, { term,",
+      },
       { find: 'currentTerm }: RaftState', replace: 'currentTerm, own }: RaftState' },
-      { find: 'committed.some(({ term }) => term === currentTerm)', replace: "(committed.some(({ term }) => term === currentTerm) || commitIndex >= Number(own['noop'] ?? Infinity))" },
+      {
+        find: 'committed.some(({ term }) => term === currentTerm)',
+        replace:
+          "(committed.some(({ term }) => term === currentTerm) || commitIndex >= Number(own['noop'] ?? Infinity))",
+      },
     ],
   },
   {
     about: 'a flag stays set where it is deposed while it waits',
-    edits: [{ find: 'export function onElected(state: RaftState, ctx: RaftContext): void {', replace: "export async function onElected(state: RaftState, ctx: RaftContext): Promise<void> {\n  if (state.own['isWaiting']) return;\n  state.own['isWaiting'] = true;\n  await ctx.after(0);\n  if (state.role !== 'leader') return;\n  state.own['isWaiting'] = false;" }],
+    edits: [
+      {
+        find: 'export function onElected(state: RaftState, ctx: RaftContext): void {',
+        replace:
+          "export async function onElected(state: RaftState, ctx: RaftContext): Promise<void> {\n  if (state.own['isWaiting']) return;\n  state.own['isWaiting'] = true;\n  await ctx.after(0);\n  if (state.role !== 'leader') return;\n  state.own['isWaiting'] = false;",
+      },
+    ],
   },
 ];

@@ -697,7 +697,8 @@ export const mutants = [
     edits: [
       {
         find: '    adoptTerm(state, reply.term);\n    void ctx.persist();',
-        replace: "    state.currentTerm = reply.term;\n    state.votedFor = null;\n    void ctx.persist().then(() => { state.role = 'follower'; });",
+        replace:
+          "    state.currentTerm = reply.term;\n    state.votedFor = null;\n    void ctx.persist().then(() => { state.role = 'follower'; });",
       },
     ],
   },
@@ -705,9 +706,18 @@ export const mutants = [
     about: 'finds a snapshot new before it waits for the write of a later term, and installs it afterwards',
     edits: [
       { find: 'export function onInstallSnapshot(', replace: 'export async function onInstallSnapshot(' },
-      { find: '): InstallSnapshotReply {', replace: '): Promise<InstallSnapshotReply> {\n  const isNew = message.lastIncludedIndex > state.commitIndex;' },
-      { find: '    adoptTerm(state, message.term);\n    void ctx.persist();', replace: '    adoptTerm(state, message.term);\n    await ctx.persist();' },
-      { find: 'if (lastIncludedIndex > state.commitIndex) {', replace: 'if (isNew && message.term === state.currentTerm) {' },
+      {
+        find: '): InstallSnapshotReply {',
+        replace: '): Promise<InstallSnapshotReply> {\n  const isNew = message.lastIncludedIndex > state.commitIndex;',
+      },
+      {
+        find: '    adoptTerm(state, message.term);\n    void ctx.persist();',
+        replace: '    adoptTerm(state, message.term);\n    await ctx.persist();',
+      },
+      {
+        find: 'if (lastIncludedIndex > state.commitIndex) {',
+        replace: 'if (isNew && message.term === state.currentTerm) {',
+      },
     ],
   },
   {
@@ -737,7 +747,8 @@ export const mutants = [
     edits: [
       {
         find: '  await ctx.persist();\n  cut(state, ctx);',
-        replace: '  const index = state.lastApplied;\n  await ctx.persist();\n  state.log = state.log.slice(index - state.lastDiscardedIndex);\n  state.lastDiscardedIndex = index;',
+        replace:
+          '  const index = state.lastApplied;\n  await ctx.persist();\n  state.log = state.log.slice(index - state.lastDiscardedIndex);\n  state.lastDiscardedIndex = index;',
       },
     ],
   },
@@ -753,25 +764,43 @@ export const mutants = [
   {
     about: 'restores a copy of the machine, and the very sessions that are in the snapshot',
     design: 'two-writes',
-    edits: [{ find: 'state.sessions = sessions;', replace: 'state.sessions = (state.snapshot.data as unknown as [unknown, typeof sessions])[1];' }],
+    edits: [
+      {
+        find: 'state.sessions = sessions;',
+        replace: 'state.sessions = (state.snapshot.data as unknown as [unknown, typeof sessions])[1];',
+      },
+    ],
   },
   {
     about: 'restores a snapshot only after a write, and takes an older one for new meanwhile',
     design: 'trailing-entries',
     edits: [
-      { find: 'export function onInstallSnapshot(state: RaftState, message: InstallSnapshot, ctx: RaftContext): InstallSnapshotReply {', replace: 'export async function onInstallSnapshot(state: RaftState, message: InstallSnapshot, ctx: RaftContext): Promise<InstallSnapshotReply> {' },
+      {
+        find: 'export function onInstallSnapshot(state: RaftState, message: InstallSnapshot, ctx: RaftContext): InstallSnapshotReply {',
+        replace:
+          'export async function onInstallSnapshot(state: RaftState, message: InstallSnapshot, ctx: RaftContext): Promise<InstallSnapshotReply> {',
+      },
       { find: '    restore(state);', replace: '    await ctx.persist();\n    restore(state);' },
     ],
   },
   {
     about: 'takes the refusal of a snapshot of an earlier term for a confirmation',
-    edits: [{ find: "state.role !== 'leader' || request.term !== state.currentTerm", replace: "state.role !== 'leader' || reply.term !== state.currentTerm" }],
+    edits: [
+      {
+        find: "state.role !== 'leader' || request.term !== state.currentTerm",
+        replace: "state.role !== 'leader' || reply.term !== state.currentTerm",
+      },
+    ],
   },
   {
     about: 'cuts the log where its own snapshot ends, though the leader’s has come during the write',
     design: 'two-writes',
     edits: [
-      { find: '  state.snapshot = takeSnapshot(state, ctx);\n  await ctx.persist();\n  cut(state, ctx);', replace: '  state.snapshot = takeSnapshot(state, ctx);\n  const end = state.lastApplied;\n  await ctx.persist();\n  state.log = state.log.slice(end - state.lastDiscardedIndex);\n  state.lastDiscardedIndex = end;' },
+      {
+        find: '  state.snapshot = takeSnapshot(state, ctx);\n  await ctx.persist();\n  cut(state, ctx);',
+        replace:
+          '  state.snapshot = takeSnapshot(state, ctx);\n  const end = state.lastApplied;\n  await ctx.persist();\n  state.log = state.log.slice(end - state.lastDiscardedIndex);\n  state.lastDiscardedIndex = end;',
+      },
     ],
   },
   {
@@ -781,25 +810,49 @@ export const mutants = [
   },
   {
     about: 'compares its entry with the leader’s term, and not with that of the snapshot',
-    edits: [{ find: 'ctx.log.termAt(state, lastIncludedIndex) !== lastIncludedTerm) state.log = [];', replace: 'ctx.log.termAt(state, lastIncludedIndex) !== message.term) state.log = [];' }],
+    edits: [
+      {
+        find: 'ctx.log.termAt(state, lastIncludedIndex) !== lastIncludedTerm) state.log = [];',
+        replace: 'ctx.log.termAt(state, lastIncludedIndex) !== message.term) state.log = [];',
+      },
+    ],
   },
   {
     about: 'takes snapshots in chunks, and forgets its vote with each of them',
     design: 'chunks',
-    edits: [{ find: "  state.role = 'follower';\n  if (message.term >", replace: "  state.role = 'follower';\n  state.votedFor = null;\n  if (message.term >" }],
+    edits: [
+      {
+        find: "  state.role = 'follower';\n  if (message.term >",
+        replace: "  state.role = 'follower';\n  state.votedFor = null;\n  if (message.term >",
+      },
+    ],
   },
   {
     about: 'a message for the peer is made once for each snapshot',
-    edits: [{ find: "  return { type: 'InstallSnapshot', term: state.currentTerm,", replace: "  const term = Number((state.own[`term of ${state.snapshot.lastIncludedIndex}`] ??= state.currentTerm));\n  return { type: 'InstallSnapshot', term," }],
+    edits: [
+      {
+        find: "  return { type: 'InstallSnapshot', term: state.currentTerm,",
+        replace:
+          "  const term = Number((state.own[`term of ${state.snapshot.lastIncludedIndex}`] ??= state.currentTerm));\n  return { type: 'InstallSnapshot', term,",
+      },
+    ],
   },
   {
     about: 'restoring drops the clients that wait',
-    edits: [{ find: '  state.sessions = sessions;\n', replace: '  state.sessions = sessions;\n  state.waiting = [];\n' }],
+    edits: [
+      { find: '  state.sessions = sessions;\n', replace: '  state.sessions = sessions;\n  state.waiting = [];\n' },
+    ],
   },
   {
     about: 'takes no snapshot again after one that the leader’s has overtaken',
     design: 'two-writes',
-    edits: [{ find: "  await ctx.persist();\n  cut(state, ctx);\n  state.own['isWritingSnapshot'] = false;", replace: "  const { lastIncludedIndex } = state.snapshot;\n  await ctx.persist();\n  if (state.snapshot.lastIncludedIndex > lastIncludedIndex) return;\n  cut(state, ctx);\n  state.own['isWritingSnapshot'] = false;" }],
+    edits: [
+      {
+        find: "  await ctx.persist();\n  cut(state, ctx);\n  state.own['isWritingSnapshot'] = false;",
+        replace:
+          "  const { lastIncludedIndex } = state.snapshot;\n  await ctx.persist();\n  if (state.snapshot.lastIncludedIndex > lastIncludedIndex) return;\n  cut(state, ctx);\n  state.own['isWritingSnapshot'] = false;",
+      },
+    ],
   },
   {
     about: 'its text keeps Maps, and no Sets',

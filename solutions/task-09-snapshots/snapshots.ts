@@ -102,7 +102,14 @@ export function restore(state: RaftState, _ctx: RaftContext): void {
 export function makeInstallSnapshot(state: RaftState, peer: NodeId, ctx: RaftContext): InstallSnapshot | undefined {
   const nextIndex = state.nextIndex[peer] ?? ctx.log.lastIndex(state) + 1;
   if (state.snapshot === null || nextIndex > state.lastDiscardedIndex) return undefined;
-  return { type: 'InstallSnapshot', term: state.currentTerm, leaderId: ctx.id, ...state.snapshot, offset: 0, done: true };
+  return {
+    type: 'InstallSnapshot',
+    term: state.currentTerm,
+    leaderId: ctx.id,
+    ...state.snapshot,
+    offset: 0,
+    done: true,
+  };
 }
 
 /**
@@ -114,7 +121,12 @@ export function trim(state: RaftState, message: AppendEntries, ctx: RaftContext)
   const known = state.lastDiscardedIndex;
   const { prevLogIndex, entries } = message;
   if (prevLogIndex >= known) return message;
-  return { ...message, prevLogIndex: known, prevLogTerm: ctx.log.termAt(state, known) ?? 0, entries: entries.slice(known - prevLogIndex) };
+  return {
+    ...message,
+    prevLogIndex: known,
+    prevLogTerm: ctx.log.termAt(state, known) ?? 0,
+    entries: entries.slice(known - prevLogIndex),
+  };
 }
 
 /**

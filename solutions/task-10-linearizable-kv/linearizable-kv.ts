@@ -23,7 +23,12 @@ import {
  * the reply, or undefined if `ctx.propose` or `ctx.reply` gives it. Answer a read with a value that the key held
  * at some moment since the read began. Raft §8, thesis §6.3, §6.4.
  */
-export async function onRequest(_state: RaftState, request: KvRequest, ctx: StoreContext, _parts: WholeParts): Promise<KvReply | undefined> {
+export async function onRequest(
+  _state: RaftState,
+  request: KvRequest,
+  ctx: StoreContext,
+  _parts: WholeParts,
+): Promise<KvReply | undefined> {
   // Reads too: where its entry lies in the log, a read sees all that was committed before it.
   await ctx.propose(request, commandOf(request));
   return undefined;
@@ -49,7 +54,12 @@ export function toReply(request: KvRequest, outcome: ProposalOutcome): KvReply {
   if (outcome.ok) return success(request, outcome.value);
   switch (outcome.error) {
     case 'not-leader':
-      return { type: 'error', code: 11, text: 'another server leads', ...('leaderId' in outcome && { leaderId: outcome.leaderId }) };
+      return {
+        type: 'error',
+        code: 11,
+        text: 'another server leads',
+        ...('leaderId' in outcome && { leaderId: outcome.leaderId }),
+      };
     case 'unknown':
       return { type: 'error', code: 13, text: 'leadership was lost while the command was in the log' };
     default:
@@ -133,7 +143,10 @@ export function specify(value: Plain, operation: KvOperation): { readonly value:
 /** Whether two values are written alike in JSON, but for the order of an object's fields. */
 function isSame(a: Plain, b: Plain): boolean {
   if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return a === b;
-  const [some, others] = [a, b] as unknown as readonly [Readonly<Record<string, Plain>>, Readonly<Record<string, Plain>>];
+  const [some, others] = [a, b] as unknown as readonly [
+    Readonly<Record<string, Plain>>,
+    Readonly<Record<string, Plain>>,
+  ];
   const names = Object.keys(some);
   if (Array.isArray(a) !== Array.isArray(b) || names.length !== Object.keys(others).length) return false;
   return names.every((name) => Object.hasOwn(others, name) && isSame(some[name], others[name]));

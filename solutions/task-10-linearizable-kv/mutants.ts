@@ -39,7 +39,12 @@ export const mutants = [
     mistake: 'L10-LOCAL-READ',
     design: 'read-index',
     second: true,
-    edits: [{ find: 'const isConfirmed = await isFollowed(state, ctx, parts);', replace: `const isConfirmed = state.role === 'leader' && parts.noop?.canServeRead(state, ctx) === true;` }],
+    edits: [
+      {
+        find: 'const isConfirmed = await isFollowed(state, ctx, parts);',
+        replace: `const isConfirmed = state.role === 'leader' && parts.noop?.canServeRead(state, ctx) === true;`,
+      },
+    ],
   },
   {
     mistake: 'L10-LOCAL-READ',
@@ -56,9 +61,15 @@ export const mutants = [
   },
   {
     mistake: 'L10-DEFINITE-FAIL',
-    edits: [{ find: `    case 'not-leader':\n`, replace: `    case 'not-leader':\n    case 'unknown':\n` }, { find: `    case 'unknown':
+    edits: [
+      { find: `    case 'not-leader':\n`, replace: `    case 'not-leader':\n    case 'unknown':\n` },
+      {
+        find: `    case 'unknown':
       return { type: 'error', code: 13, text: 'leadership was lost while the command was in the log' };
-`, replace: '' }],
+`,
+        replace: '',
+      },
+    ],
   },
   {
     mistake: 'L10-DEFINITE-FAIL',
@@ -75,7 +86,7 @@ export const mutants = [
     mistake: 'L10-DEFINITE-FAIL',
     design: 'forwarding',
     second: true,
-    edits: [{ find: "code: 0, text: `${leaderId} was asked", replace: "code: 11, text: `${leaderId} was asked" }],
+    edits: [{ find: 'code: 0, text: `${leaderId} was asked', replace: 'code: 11, text: `${leaderId} was asked' }],
   },
   {
     mistake: 'L10-DEFINITE-FAIL',
@@ -93,7 +104,9 @@ export const mutants = [
     mistake: 'L10-DEFINITE-FAIL',
     design: 'event-client',
     second: true,
-    edits: [{ find: `code: 13, text: 'leadership was lost while`, replace: `code: 11, text: 'leadership was lost while` }],
+    edits: [
+      { find: `code: 13, text: 'leadership was lost while`, replace: `code: 11, text: 'leadership was lost while` },
+    ],
   },
   {
     mistake: 'L10-DEFINITE-RETRY',
@@ -113,7 +126,12 @@ export const mutants = [
     mistake: 'L10-DEFINITE-RETRY',
     design: 'event-client',
     second: true,
-    edits: [{ find: 'if (reply.code !== 11) underWay.mayTakeEffect = true;', replace: 'underWay.mayTakeEffect = reply.code !== 11;' }],
+    edits: [
+      {
+        find: 'if (reply.code !== 11) underWay.mayTakeEffect = true;',
+        replace: 'underWay.mayTakeEffect = reply.code !== 11;',
+      },
+    ],
   },
   {
     mistake: 'L10-DEFINITE-RETRY',
@@ -125,7 +143,10 @@ export const mutants = [
     mistake: 'L10-RETRY-TWICE',
     edits: [
       { find: 'seq: ++state.seq };\n  let mayTakeEffect', replace: 'seq: state.seq + 1 };\n  let mayTakeEffect' },
-      { find: 'const reply = await ask(server, request, ctx);', replace: 'const reply = await ask(server, { ...request, seq: ++state.seq }, ctx);' },
+      {
+        find: 'const reply = await ask(server, request, ctx);',
+        replace: 'const reply = await ask(server, { ...request, seq: ++state.seq }, ctx);',
+      },
     ],
   },
   {
@@ -135,7 +156,10 @@ export const mutants = [
         find: `      return { op: 'cas', key, expected: request.from, value: request.to, clientId, seq };`,
         replace: `      return { op: 'cas', key, expected: request.from, value: request.to };`,
       },
-      { find: `      return { op: 'put', key, value: request.value, clientId, seq };`, replace: `      return { op: 'put', key, value: request.value };` },
+      {
+        find: `      return { op: 'put', key, value: request.value, clientId, seq };`,
+        replace: `      return { op: 'put', key, value: request.value };`,
+      },
     ],
   },
   {
@@ -143,8 +167,14 @@ export const mutants = [
     design: 'event-client',
     second: true,
     edits: [
-      { find: '{ ...underWay.request, attempt: ++underWay.attempt }', replace: '{ ...underWay.request, seq: state.seq++, attempt: ++underWay.attempt }' },
-      { find: 'if (!underWay || request.seq !== underWay.request.seq) return;', replace: 'if (!underWay || request.seq < underWay.request.seq) return;' },
+      {
+        find: '{ ...underWay.request, attempt: ++underWay.attempt }',
+        replace: '{ ...underWay.request, seq: state.seq++, attempt: ++underWay.attempt }',
+      },
+      {
+        find: 'if (!underWay || request.seq !== underWay.request.seq) return;',
+        replace: 'if (!underWay || request.seq < underWay.request.seq) return;',
+      },
     ],
   },
   {
@@ -169,7 +199,12 @@ export const mutants = [
   {
     mistake: 'L10-READINDEX-STALE-ACK',
     design: 'read-index',
-    edits: [{ find: 'const round = rounds.begun + 1;', replace: 'const round = rounds.isUnderWay ? rounds.begun : rounds.begun + 1;' }],
+    edits: [
+      {
+        find: 'const round = rounds.begun + 1;',
+        replace: 'const round = rounds.isUnderWay ? rounds.begun : rounds.begun + 1;',
+      },
+    ],
   },
   {
     mistake: 'L10-READINDEX-STALE-ACK',
@@ -189,12 +224,22 @@ export const mutants = [
     mistake: 'L10-READINDEX-STALE-ACK',
     design: 'read-index',
     second: true,
-    edits: [{ find: `    return reply.term === term && state.currentTerm === term && state.role === 'leader';`, replace: '    return reply.term >= term;' }],
+    edits: [
+      {
+        find: `    return reply.term === term && state.currentTerm === term && state.role === 'leader';`,
+        replace: '    return reply.term >= term;',
+      },
+    ],
   },
   {
     mistake: 'L10-LEASE-SKEW',
     design: 'lease-reads',
-    edits: [{ find: 'Math.floor(raftTiming.electionTimeoutMsMin / clockDriftMax)', replace: 'raftTiming.electionTimeoutMsMin' }],
+    edits: [
+      {
+        find: 'Math.floor(raftTiming.electionTimeoutMsMin / clockDriftMax)',
+        replace: 'raftTiming.electionTimeoutMsMin',
+      },
+    ],
   },
   {
     mistake: 'L10-LEASE-SKEW',
@@ -205,17 +250,32 @@ export const mutants = [
     mistake: 'L10-LEASE-SKEW',
     design: 'lease-reads',
     second: true,
-    edits: [{ find: '  return ctx.now() - state.heardAtMs >= raftTiming.electionTimeoutMsMin;', replace: '  return _message.term > state.currentTerm || ctx.now() > state.heardAtMs;' }],
+    edits: [
+      {
+        find: '  return ctx.now() - state.heardAtMs >= raftTiming.electionTimeoutMsMin;',
+        replace: '  return _message.term > state.currentTerm || ctx.now() > state.heardAtMs;',
+      },
+    ],
   },
   {
     mistake: 'L10-LEASE-SKEW',
     design: 'lease-reads',
     second: true,
-    edits: [{ find: 'Math.floor(raftTiming.electionTimeoutMsMin / clockDriftMax)', replace: 'raftTiming.electionTimeoutMsMax / clockDriftMax' }],
+    edits: [
+      {
+        find: 'Math.floor(raftTiming.electionTimeoutMsMin / clockDriftMax)',
+        replace: 'raftTiming.electionTimeoutMsMax / clockDriftMax',
+      },
+    ],
   },
   {
     mistake: 'L10-CLIENT-DROPS-INFO',
-    edits: [{ find: `return mayTakeEffect ? { type: 'info' } : { type: 'fail', code: 11 };`, replace: `return { type: 'fail', code: mayTakeEffect ? 0 : 11 };` }],
+    edits: [
+      {
+        find: `return mayTakeEffect ? { type: 'info' } : { type: 'fail', code: 11 };`,
+        replace: `return { type: 'fail', code: mayTakeEffect ? 0 : 11 };`,
+      },
+    ],
   },
   {
     mistake: 'L10-CLIENT-DROPS-INFO',
@@ -231,7 +291,9 @@ export const mutants = [
     mistake: 'L10-CLIENT-DROPS-INFO',
     design: 'event-client',
     second: true,
-    edits: [{ find: '    underWay.mayTakeEffect = true;\n    state.leaderId = null;', replace: '    state.leaderId = null;' }],
+    edits: [
+      { find: '    underWay.mayTakeEffect = true;\n    state.leaderId = null;', replace: '    state.leaderId = null;' },
+    ],
   },
   {
     mistake: 'L10-CLIENT-DROPS-INFO',
@@ -247,17 +309,29 @@ export const mutants = [
   },
   {
     about: 'a client goes on asking a leader that doesn’t answer',
-    edits: [{ find: 'state.leaderId = error?.leaderId ?? null;', replace: 'if (error) state.leaderId = error.leaderId ?? null;' }],
+    edits: [
+      {
+        find: 'state.leaderId = error?.leaderId ?? null;',
+        replace: 'if (error) state.leaderId = error.leaderId ?? null;',
+      },
+    ],
   },
   {
     about: 'a client goes on asking a leader that doesn’t answer',
     design: 'event-client',
-    edits: [{ find: '    underWay.mayTakeEffect = true;\n    state.leaderId = null;', replace: '    underWay.mayTakeEffect = true;' }],
+    edits: [
+      {
+        find: '    underWay.mayTakeEffect = true;\n    state.leaderId = null;',
+        replace: '    underWay.mayTakeEffect = true;',
+      },
+    ],
   },
   {
     about: 'a client turns to another server only where it was refused',
     design: 'forwarding',
-    edits: [{ find: "state.own['place'] = place + 1;", replace: "if (reply !== undefined) state.own['place'] = place + 1;" }],
+    edits: [
+      { find: "state.own['place'] = place + 1;", replace: "if (reply !== undefined) state.own['place'] = place + 1;" },
+    ],
   },
   {
     about: 'a new leader serves reads before it has committed anything of its own term',
@@ -272,7 +346,10 @@ export const mutants = [
   {
     about: 'a read looks into the machine before that has applied what was committed',
     design: 'lease-reads',
-    edits: [{ find: '  while (state.lastApplied < index) await ctx.after(2);\n', replace: '' }, { find: '  const index = state.commitIndex;\n', replace: '' }],
+    edits: [
+      { find: '  while (state.lastApplied < index) await ctx.after(2);\n', replace: '' },
+      { find: '  const index = state.commitIndex;\n', replace: '' },
+    ],
   },
   {
     about: 'a deposed leader holds the next round of its reads, and sends its entries in another leader’s term',
@@ -287,7 +364,9 @@ export const mutants = [
   {
     about: 'takes a late reply to an earlier operation for that of the one under way',
     design: 'event-client',
-    edits: [{ find: 'if (!underWay || request.seq !== underWay.request.seq) return;', replace: 'if (!underWay) return;' }],
+    edits: [
+      { find: 'if (!underWay || request.seq !== underWay.request.seq) return;', replace: 'if (!underWay) return;' },
+    ],
   },
   {
     about: 'waits between a reply and the end of its operation, and so ends it twice',
@@ -303,7 +382,11 @@ export const mutants = [
     design: 'event-client',
     edits: [
       { find: 'const pauseMs = 20;', replace: 'const pauseMs = 100;' },
-      { find: '  if (reply.code !== 11) underWay.mayTakeEffect = true;', replace: '  if (reply.code !== 11) Object.assign(underWay, { mayTakeEffect: true, request: { ...underWay.request, seq: ++state.seq } });' },
+      {
+        find: '  if (reply.code !== 11) underWay.mayTakeEffect = true;',
+        replace:
+          '  if (reply.code !== 11) Object.assign(underWay, { mayTakeEffect: true, request: { ...underWay.request, seq: ++state.seq } });',
+      },
     ],
   },
   {
@@ -311,7 +394,10 @@ export const mutants = [
     design: 'forwarding',
     second: true,
     edits: [
-      { find: "return reply !== undefined && isResult(reply) ? reply :", replace: "return reply === undefined ? { type: 'error', code: 11 } : isResult(reply) ? reply :" },
+      {
+        find: 'return reply !== undefined && isResult(reply) ? reply :',
+        replace: "return reply === undefined ? { type: 'error', code: 11 } : isResult(reply) ? reply :",
+      },
       { find: 'isOpen ||= !isRefused;', replace: 'isOpen = true;' },
     ],
   },
@@ -328,11 +414,21 @@ export const mutants = [
     about: 'confirms a write of the value that its own machine holds without the log',
     edits: [
       { find: 'onRequest(_state: RaftState', replace: 'onRequest(state: RaftState' },
-      { find: '  // Reads too: where', replace: "  const here = ctx.query(state, { op: 'get', key: request.key });\n  if (request.type === 'write' && state.role === 'leader' && state.waiting.length === 0 && here.ok && here.value === request.value) return { type: 'write_ok' };\n  // Reads too: where" },
+      {
+        find: '  // Reads too: where',
+        replace:
+          "  const here = ctx.query(state, { op: 'get', key: request.key });\n  if (request.type === 'write' && state.role === 'leader' && state.waiting.length === 0 && here.ok && here.value === request.value) return { type: 'write_ok' };\n  // Reads too: where",
+      },
     ],
   },
   {
     about: 'asks the next server after a timeout, and follows every hint',
-    edits: [{ find: '    state.leaderId = error?.leaderId ?? null;', replace: '    state.leaderId = error?.leaderId ?? (ctx.peers[(ctx.peers.indexOf(server) + 1) % ctx.peers.length] as NodeId);' }],
+    edits: [
+      {
+        find: '    state.leaderId = error?.leaderId ?? null;',
+        replace:
+          '    state.leaderId = error?.leaderId ?? (ctx.peers[(ctx.peers.indexOf(server) + 1) % ctx.peers.length] as NodeId);',
+      },
+    ],
   },
 ];

@@ -31,7 +31,10 @@ export const mutants = [
   {
     mistake: 'L11-COLLIDE',
     edits: [
-      { find: '  state.lastBallot = n;\n  state.ballot = n;', replace: '  void ctx.persist();\n  state.lastBallot = n;\n  state.ballot = n;' },
+      {
+        find: '  state.lastBallot = n;\n  state.ballot = n;',
+        replace: '  void ctx.persist();\n  state.lastBallot = n;\n  state.ballot = n;',
+      },
       {
         find: '  // Before anybody hears of this ballot it is on disk: after a crash the next one will be above it.\n  void ctx.persist();\n',
         replace: '',
@@ -77,7 +80,8 @@ export const mutants = [
     edits: [
       {
         find: '  if (one.round !== other.round) return one.round - other.round;\n  return one.id < other.id ? -1 : one.id > other.id ? 1 : 0;',
-        replace: '  const [x, y] = [`${one.round}.${one.id}`, `${other.round}.${other.id}`];\n  return x < y ? -1 : x > y ? 1 : 0;',
+        replace:
+          '  const [x, y] = [`${one.round}.${one.id}`, `${other.round}.${other.id}`];\n  return x < y ? -1 : x > y ? 1 : 0;',
       },
     ],
   },
@@ -143,20 +147,30 @@ export const mutants = [
       wrong: 'An acceptor of this Paxos gives its promise without writing it to disk.',
       goal: 'Have one accept a ballot after it has promised a higher one.',
       breaks: 'PROMISE-MONO',
-      setup: [{ do: 'ask', node: 'C1' }, { do: 'deliver', until: { node: 'C1', field: 'promises.S2.from', is: 'S2' } }, { do: 'ask', node: 'C2' }],
+      setup: [
+        { do: 'ask', node: 'C1' },
+        { do: 'deliver', until: { node: 'C1', field: 'promises.S2.from', is: 'S2' } },
+        { do: 'ask', node: 'C2' },
+      ],
     },
     edits: [{ find: '  state.promised = n;\n  void ctx.persist();\n', replace: '  state.promised = n;\n' }],
   },
   {
     mistake: 'L11-VOLATILE',
-    edits: [{ find: '  state.promised = n;\n  void ctx.persist();\n', replace: '  void ctx.persist();\n  state.promised = n;\n' }],
+    edits: [
+      {
+        find: '  state.promised = n;\n  void ctx.persist();\n',
+        replace: '  void ctx.persist();\n  state.promised = n;\n',
+      },
+    ],
   },
   {
     mistake: 'L11-VOLATILE',
     edits: [
       {
         find: "  void ctx.persist();\n  return { type: 'promise', n, acceptedN: state.acceptedN, acceptedV: state.acceptedV };",
-        replace: "  ctx.reply({ type: 'promise', n, acceptedN: state.acceptedN, acceptedV: state.acceptedV });\n  void ctx.persist();\n  return undefined;",
+        replace:
+          "  ctx.reply({ type: 'promise', n, acceptedN: state.acceptedN, acceptedV: state.acceptedV });\n  void ctx.persist();\n  return undefined;",
       },
     ],
   },
@@ -173,13 +187,23 @@ export const mutants = [
     mistake: 'L11-VOLATILE',
     design: 'silent-tuples',
     second: true,
-    edits: [{ find: '  await ctx.persist();\n  return {', replace: '  if (acceptedN !== null) await ctx.persist();\n  return {' }],
+    edits: [
+      {
+        find: '  await ctx.persist();\n  return {',
+        replace: '  if (acceptedN !== null) await ctx.persist();\n  return {',
+      },
+    ],
   },
   {
     mistake: 'L11-VOLATILE',
     design: 'asked-by-rpc',
     second: true,
-    edits: [{ find: '    state.promised = n;\n    void ctx.persist();\n', replace: '    void ctx.persist();\n    Object.assign(state, { promised: n });\n' }],
+    edits: [
+      {
+        find: '    state.promised = n;\n    void ctx.persist();\n',
+        replace: '    void ctx.persist();\n    Object.assign(state, { promised: n });\n',
+      },
+    ],
   },
 
   // L11-TOCTOU
@@ -188,9 +212,13 @@ export const mutants = [
     edits: [
       {
         find: 'export function onPrepare(state: AcceptorState, { n }: Prepare, ctx: PaxosContext): PromiseReply | Nack | undefined {',
-        replace: 'export async function onPrepare(state: AcceptorState, { n }: Prepare, ctx: PaxosContext): Promise<PromiseReply | Nack | undefined> {',
+        replace:
+          'export async function onPrepare(state: AcceptorState, { n }: Prepare, ctx: PaxosContext): Promise<PromiseReply | Nack | undefined> {',
       },
-      { find: '  state.promised = n;\n  void ctx.persist();\n', replace: '  await ctx.persist();\n  state.promised = n;\n' },
+      {
+        find: '  state.promised = n;\n  void ctx.persist();\n',
+        replace: '  await ctx.persist();\n  state.promised = n;\n',
+      },
     ],
   },
   {
@@ -198,9 +226,13 @@ export const mutants = [
     edits: [
       {
         find: 'export function onPrepare(state: AcceptorState, { n }: Prepare, ctx: PaxosContext): PromiseReply | Nack | undefined {',
-        replace: 'export async function onPrepare(state: AcceptorState, { n }: Prepare, ctx: PaxosContext): Promise<PromiseReply | Nack | undefined> {',
+        replace:
+          'export async function onPrepare(state: AcceptorState, { n }: Prepare, ctx: PaxosContext): Promise<PromiseReply | Nack | undefined> {',
       },
-      { find: '  state.promised = n;\n  void ctx.persist();\n', replace: '  await ctx.persist();\n  state.promised = n;\n  await ctx.persist();\n' },
+      {
+        find: '  state.promised = n;\n  void ctx.persist();\n',
+        replace: '  await ctx.persist();\n  state.promised = n;\n  await ctx.persist();\n',
+      },
     ],
   },
   {
@@ -213,14 +245,20 @@ export const mutants = [
     },
     edits: [
       {
-        find: '  if (state.promised !== null && order < 0) return { type: \'nack\', n, promised: state.promised };',
-        replace: "  const before = state.promised;\n  state.promised = n;\n  if (before !== null && order < 0) return { type: 'nack', n, promised: before };",
+        find: "  if (state.promised !== null && order < 0) return { type: 'nack', n, promised: state.promised };",
+        replace:
+          "  const before = state.promised;\n  state.promised = n;\n  if (before !== null && order < 0) return { type: 'nack', n, promised: before };",
       },
     ],
   },
   {
     mistake: 'L11-TOCTOU',
-    edits: [{ find: "  if (state.promised !== null && order < 0) return { type: 'nack', n, promised: state.promised };\n", replace: '' }],
+    edits: [
+      {
+        find: "  if (state.promised !== null && order < 0) return { type: 'nack', n, promised: state.promised };\n",
+        replace: '',
+      },
+    ],
   },
   {
     mistake: 'L11-TOCTOU',
@@ -228,7 +266,10 @@ export const mutants = [
     second: true,
     edits: [
       { find: '  state.promised = message.n;\n  const {', replace: '  const {' },
-      { find: '  await ctx.persist();\n  return {', replace: '  await ctx.after(1);\n  state.promised = message.n;\n  await ctx.persist();\n  return {' },
+      {
+        find: '  await ctx.persist();\n  return {',
+        replace: '  await ctx.after(1);\n  state.promised = message.n;\n  await ctx.persist();\n  return {',
+      },
     ],
   },
   {
@@ -236,15 +277,28 @@ export const mutants = [
     design: 'whole-numbers',
     second: true,
     edits: [
-      { find: "  if (state.promised !== null && n < state.promised) return { type: 'nack', n, promised: state.promised };\n", replace: '' },
-      { find: '    void ctx.persist();\n  }', replace: '    void ctx.persist();\n  }\n  if (acceptedN !== null && n < acceptedN) return { type: \'nack\', n, promised: acceptedN };' },
+      {
+        find: "  if (state.promised !== null && n < state.promised) return { type: 'nack', n, promised: state.promised };\n",
+        replace: '',
+      },
+      {
+        find: '    void ctx.persist();\n  }',
+        replace:
+          "    void ctx.persist();\n  }\n  if (acceptedN !== null && n < acceptedN) return { type: 'nack', n, promised: acceptedN };",
+      },
     ],
   },
   {
     mistake: 'L11-TOCTOU',
     design: 'asked-by-rpc',
     second: true,
-    edits: [{ find: '  if (order > 0) {\n', replace: '  if (order !== 0) {\n' }, { find: "  if (state.promised !== null && order < 0) return { type: 'nack', n, promised: state.promised };\n", replace: '' }],
+    edits: [
+      { find: '  if (order > 0) {\n', replace: '  if (order !== 0) {\n' },
+      {
+        find: "  if (state.promised !== null && order < 0) return { type: 'nack', n, promised: state.promised };\n",
+        replace: '',
+      },
+    ],
   },
 
   // L11-OMIT-ACCEPTED
@@ -255,13 +309,26 @@ export const mutants = [
       wrong: 'The promises of this Paxos never tell what the acceptor has accepted.',
       goal: 'Have two values chosen.',
       breaks: 'AGREE',
-      setup: [{ do: 'ask', node: 'C1' }, { do: 'deliver', among: ['C1', 'S1', 'S2'] }],
+      setup: [
+        { do: 'ask', node: 'C1' },
+        { do: 'deliver', among: ['C1', 'S1', 'S2'] },
+      ],
     },
-    edits: [{ find: "return { type: 'promise', n, acceptedN: state.acceptedN, acceptedV: state.acceptedV };", replace: "return { type: 'promise', n, acceptedN: null, acceptedV: null };" }],
+    edits: [
+      {
+        find: "return { type: 'promise', n, acceptedN: state.acceptedN, acceptedV: state.acceptedV };",
+        replace: "return { type: 'promise', n, acceptedN: null, acceptedV: null };",
+      },
+    ],
   },
   {
     mistake: 'L11-OMIT-ACCEPTED',
-    edits: [{ find: 'n, acceptedN: state.acceptedN, acceptedV', replace: 'n, acceptedN: state.acceptedV === null ? null : n, acceptedV' }],
+    edits: [
+      {
+        find: 'n, acceptedN: state.acceptedN, acceptedV',
+        replace: 'n, acceptedN: state.acceptedV === null ? null : n, acceptedV',
+      },
+    ],
   },
   {
     mistake: 'L11-OMIT-ACCEPTED',
@@ -269,25 +336,46 @@ export const mutants = [
   },
   {
     mistake: 'L11-OMIT-ACCEPTED',
-    edits: [{ find: 'promises[from] = { from, acceptedN: reply.acceptedN, acceptedV: reply.acceptedV };', replace: 'promises[from] = { from, acceptedN: null, acceptedV: reply.acceptedV };' }],
+    edits: [
+      {
+        find: 'promises[from] = { from, acceptedN: reply.acceptedN, acceptedV: reply.acceptedV };',
+        replace: 'promises[from] = { from, acceptedN: null, acceptedV: reply.acceptedV };',
+      },
+    ],
   },
   {
     mistake: 'L11-OMIT-ACCEPTED',
     design: 'silent-tuples',
     second: true,
-    edits: [{ find: 'n: message.n, acceptedN, acceptedV };', replace: 'n: message.n, acceptedN: acceptedN && message.n, acceptedV };' }],
+    edits: [
+      {
+        find: 'n: message.n, acceptedN, acceptedV };',
+        replace: 'n: message.n, acceptedN: acceptedN && message.n, acceptedV };',
+      },
+    ],
   },
   {
     mistake: 'L11-OMIT-ACCEPTED',
     design: 'whole-numbers',
     second: true,
-    edits: [{ find: '  const { acceptedN, acceptedV } = state;\n', replace: '  const { acceptedN, acceptedV } = { acceptedN: state.promised === null ? null : state.acceptedN, acceptedV: n === state.promised ? state.acceptedV : null };\n' }],
+    edits: [
+      {
+        find: '  const { acceptedN, acceptedV } = state;\n',
+        replace:
+          '  const { acceptedN, acceptedV } = { acceptedN: state.promised === null ? null : state.acceptedN, acceptedV: n === state.promised ? state.acceptedV : null };\n',
+      },
+    ],
   },
   {
     mistake: 'L11-OMIT-ACCEPTED',
     design: 'asked-by-rpc',
     second: true,
-    edits: [{ find: '[from]: { from, acceptedN: reply.acceptedN, acceptedV: reply.acceptedV } };', replace: '[from]: { from, acceptedN: reply.acceptedN, acceptedV: reply.acceptedV ? reply.acceptedV : null } };' }],
+    edits: [
+      {
+        find: '[from]: { from, acceptedN: reply.acceptedN, acceptedV: reply.acceptedV } };',
+        replace: '[from]: { from, acceptedN: reply.acceptedN, acceptedV: reply.acceptedV ? reply.acceptedV : null } };',
+      },
+    ],
   },
 
   // L11-COUNT
@@ -297,7 +385,8 @@ export const mutants = [
       { find: '  if (promises[from] || Object.keys(promises).length === majority) return undefined;\n', replace: '' },
       {
         find: '  const all = Object.values(promises);\n  return all.length === majority ? all : undefined;',
-        replace: "  const count = (Number(state.own['count']) || 0) + 1;\n  state.own['count'] = count;\n  return count === majority ? Object.values(promises) : undefined;",
+        replace:
+          "  const count = (Number(state.own['count']) || 0) + 1;\n  state.own['count'] = count;\n  return count === majority ? Object.values(promises) : undefined;",
       },
       { find: '  state.promises = {};\n', replace: "  state.promises = {};\n  state.own['count'] = 0;\n" },
     ],
@@ -310,7 +399,12 @@ export const mutants = [
       goal: 'Have a value proposed that no majority’s promises make safe.',
       breaks: 'P2C',
     },
-    edits: [{ find: '  if (ballot === null || compareBallots(reply.n, ballot) !== 0) return undefined;\n', replace: '  if (ballot === null) return undefined;\n' }],
+    edits: [
+      {
+        find: '  if (ballot === null || compareBallots(reply.n, ballot) !== 0) return undefined;\n',
+        replace: '  if (ballot === null) return undefined;\n',
+      },
+    ],
   },
   {
     mistake: 'L11-COUNT',
@@ -324,13 +418,24 @@ export const mutants = [
     mistake: 'L11-COUNT',
     design: 'silent-tuples',
     second: true,
-    edits: [{ find: 'const isEnough = (count: number): boolean => 2 * count > ctx.peers.length;', replace: 'const isEnough = (count: number): boolean => 2 * count >= ctx.peers.length - 1;' }],
+    edits: [
+      {
+        find: 'const isEnough = (count: number): boolean => 2 * count > ctx.peers.length;',
+        replace: 'const isEnough = (count: number): boolean => 2 * count >= ctx.peers.length - 1;',
+      },
+    ],
   },
   {
     mistake: 'L11-COUNT',
     design: 'whole-numbers',
     second: true,
-    edits: [{ find: 'if (request.n !== state.ballot || state.promises[from] !== undefined) return undefined;', replace: 'if (state.ballot === null || state.promises[from] !== undefined) return undefined;' }, { find: 'return request.n === state.ballot ? Object', replace: 'return state.ballot !== null ? Object' }],
+    edits: [
+      {
+        find: 'if (request.n !== state.ballot || state.promises[from] !== undefined) return undefined;',
+        replace: 'if (state.ballot === null || state.promises[from] !== undefined) return undefined;',
+      },
+      { find: 'return request.n === state.ballot ? Object', replace: 'return state.ballot !== null ? Object' },
+    ],
   },
   {
     mistake: 'L11-COUNT',
@@ -348,7 +453,11 @@ export const mutants = [
     design: 'silent-tuples',
     second: true,
     edits: [
-      { find: '  if (!isCurrent || from in state.promises) return undefined;\n  const before = Object.keys(state.promises).length;', replace: "  if (!isCurrent) return undefined;\n  const before = (state.own['heard'] as string[]).length;\n  (state.own['heard'] as string[]).push(from);" },
+      {
+        find: '  if (!isCurrent || from in state.promises) return undefined;\n  const before = Object.keys(state.promises).length;',
+        replace:
+          "  if (!isCurrent) return undefined;\n  const before = (state.own['heard'] as string[]).length;\n  (state.own['heard'] as string[]).push(from);",
+      },
       { find: 'ballot: n, promises: {} });', replace: "ballot: n, promises: {} });\n  state.own['heard'] = [];" },
       { find: '  const isCurrent =', replace: "  state.own['heard'] ??= [];\n  const isCurrent =" },
     ],
@@ -358,13 +467,21 @@ export const mutants = [
   {
     mistake: 'L11-TWICE',
     edits: [
-      { find: 'if (promises[from] || Object.keys(promises).length === majority) return', replace: 'if (promises[from]) return' },
+      {
+        find: 'if (promises[from] || Object.keys(promises).length === majority) return',
+        replace: 'if (promises[from]) return',
+      },
       { find: 'all.length === majority ? all', replace: 'all.length >= majority ? all' },
     ],
   },
   {
     mistake: 'L11-TWICE',
-    edits: [{ find: '  state.lastBallot = reply.promised;\n', replace: '  state.lastBallot = reply.promised;\n  state.promises = {};\n' }],
+    edits: [
+      {
+        find: '  state.lastBallot = reply.promised;\n',
+        replace: '  state.lastBallot = reply.promised;\n  state.promises = {};\n',
+      },
+    ],
   },
   {
     mistake: 'L11-TWICE',
@@ -376,7 +493,13 @@ export const mutants = [
     mistake: 'L11-TWICE',
     design: 'silent-tuples',
     second: true,
-    edits: [{ find: '  if (!isBelow(reply.promised, state.lastBallot)) state.lastBallot = reply.promised;', replace: '  if (!isBelow(reply.promised, state.lastBallot)) Object.assign(state, { lastBallot: reply.promised, promises: {} });' }],
+    edits: [
+      {
+        find: '  if (!isBelow(reply.promised, state.lastBallot)) state.lastBallot = reply.promised;',
+        replace:
+          '  if (!isBelow(reply.promised, state.lastBallot)) Object.assign(state, { lastBallot: reply.promised, promises: {} });',
+      },
+    ],
   },
   {
     mistake: 'L11-TWICE',
@@ -386,13 +509,20 @@ export const mutants = [
   },
   {
     mistake: 'L11-TWICE',
-    edits: [{ find: '  if (promises[from] || Object.keys(promises).length === majority) return undefined;\n', replace: '' }],
+    edits: [
+      { find: '  if (promises[from] || Object.keys(promises).length === majority) return undefined;\n', replace: '' },
+    ],
   },
   {
     mistake: 'L11-TWICE',
     design: 'whole-numbers',
     second: true,
-    edits: [{ find: 'if (request.n !== state.ballot || state.promises[from] !== undefined) return', replace: 'if (request.n !== state.ballot) return' }],
+    edits: [
+      {
+        find: 'if (request.n !== state.ballot || state.promises[from] !== undefined) return',
+        replace: 'if (request.n !== state.ballot) return',
+      },
+    ],
   },
 
   // Shared mistakes.
@@ -402,7 +532,8 @@ export const mutants = [
       { find: '/**\n * A ballot above', replace: 'let lastRound = 0;\n\n/**\n * A ballot above' },
       {
         find: '  return { round: highest === null ? 1 : (highest as Round).round + 1, id };',
-        replace: '  lastRound = Math.max(lastRound, highest === null ? 0 : (highest as Round).round) + 1;\n  return { round: lastRound, id };',
+        replace:
+          '  lastRound = Math.max(lastRound, highest === null ? 0 : (highest as Round).round) + 1;\n  return { round: lastRound, id };',
       },
     ],
   },
@@ -411,14 +542,18 @@ export const mutants = [
     design: 'asked-by-rpc',
     second: true,
     edits: [
-      { find: 'export function onPrepare', replace: 'const kept = new Map<string, Ballot>();\n\nexport function onPrepare' },
+      {
+        find: 'export function onPrepare',
+        replace: 'const kept = new Map<string, Ballot>();\n\nexport function onPrepare',
+      },
       {
         find: '    state.promised = n;\n    void ctx.persist();\n',
-        replace: "    kept.set(ctx.id, n);\n    state.promised = n;\n    void ctx.persist();\n",
+        replace: '    kept.set(ctx.id, n);\n    state.promised = n;\n    void ctx.persist();\n',
       },
       {
         find: '  const order = state.promised === null ? 1 : compareBallots(n, state.promised);\n  if (state.promised',
-        replace: '  state.promised ??= kept.get(ctx.id) ?? null;\n  const order = state.promised === null ? 1 : compareBallots(n, state.promised);\n  if (state.promised',
+        replace:
+          '  state.promised ??= kept.get(ctx.id) ?? null;\n  const order = state.promised === null ? 1 : compareBallots(n, state.promised);\n  if (state.promised',
       },
     ],
   },
@@ -427,7 +562,8 @@ export const mutants = [
     edits: [
       {
         find: '  return { round: highest === null ? 1 : (highest as Round).round + 1, id };',
-        replace: '  if (highest === null) return { round: 1, id };\n  const known = highest as { round: number; id: string };\n  known.round += 1;\n  known.id = id;\n  return known;',
+        replace:
+          '  if (highest === null) return { round: 1, id };\n  const known = highest as { round: number; id: string };\n  known.round += 1;\n  known.id = id;\n  return known;',
       },
       {
         find: '  state.lastBallot = reply.promised;\n',
@@ -453,7 +589,8 @@ export const mutants = [
       { find: '  state.ballot = n;\n  state.promises = {};\n', replace: '  state.promises = {};\n' },
       {
         find: "  void ctx.persist();\n  for (const acceptor of ctx.peers) ctx.send(acceptor, { type: 'prepare', n });\n",
-        replace: "  void ctx.persist().then(() => {\n    state.ballot = n;\n    for (const acceptor of ctx.peers) ctx.send(acceptor, { type: 'prepare', n });\n  });\n",
+        replace:
+          "  void ctx.persist().then(() => {\n    state.ballot = n;\n    for (const acceptor of ctx.peers) ctx.send(acceptor, { type: 'prepare', n });\n  });\n",
       },
     ],
   },
@@ -471,7 +608,8 @@ export const mutants = [
     edits: [
       {
         find: 'export function onPrepare(',
-        replace: "export function onPrepare(state: AcceptorState, message: Prepare, ctx: PaxosContext): Promise<unknown> {\n  const { acceptedN, acceptedV } = state;\n  return ctx.runExclusive(async () => {\n    const reply = answer(state, message, ctx);\n    if (reply?.type !== 'promise') return reply;\n    await ctx.persist();\n    return { ...reply, acceptedN, acceptedV };\n  });\n}\n\nfunction answer(",
+        replace:
+          "export function onPrepare(state: AcceptorState, message: Prepare, ctx: PaxosContext): Promise<unknown> {\n  const { acceptedN, acceptedV } = state;\n  return ctx.runExclusive(async () => {\n    const reply = answer(state, message, ctx);\n    if (reply?.type !== 'promise') return reply;\n    await ctx.persist();\n    return { ...reply, acceptedN, acceptedV };\n  });\n}\n\nfunction answer(",
       },
     ],
   },
@@ -479,17 +617,29 @@ export const mutants = [
     about: 'counts a promise after a write, for whatever ballot is under way by then',
     design: 'whole-numbers',
     edits: [
-      { find: 'state.promises[from] = { from, acceptedN: reply.acceptedN, acceptedV: reply.acceptedV };', replace: 'await ctx.persist(); state.promises[from] = { from, acceptedN: reply.acceptedN, acceptedV: reply.acceptedV };' },
+      {
+        find: 'state.promises[from] = { from, acceptedN: reply.acceptedN, acceptedV: reply.acceptedV };',
+        replace:
+          'await ctx.persist(); state.promises[from] = { from, acceptedN: reply.acceptedN, acceptedV: reply.acceptedV };',
+      },
     ],
   },
   {
     mistake: 'L11-TWICE',
-    edits: [{ find: 'if (promises[from] || Object.keys(promises).length === majority) return', replace: 'if (!promises[from] && Object.keys(promises).length === majority) return' }],
+    edits: [
+      {
+        find: 'if (promises[from] || Object.keys(promises).length === majority) return',
+        replace: 'if (!promises[from] && Object.keys(promises).length === majority) return',
+      },
+    ],
   },
   {
     about: 'notes its new ballot only after a write, and so forgets a refusal that came meanwhile',
     edits: [
-      { find: 'export function startPrepare(state: ProposerState, ctx: PaxosContext): void {', replace: 'export async function startPrepare(state: ProposerState, ctx: PaxosContext): Promise<void> {' },
+      {
+        find: 'export function startPrepare(state: ProposerState, ctx: PaxosContext): void {',
+        replace: 'export async function startPrepare(state: ProposerState, ctx: PaxosContext): Promise<void> {',
+      },
       { find: '  state.lastBallot = n;', replace: '  await ctx.persist();\n  state.lastBallot = n;' },
     ],
   },

@@ -1,4 +1,15 @@
-import type { Accept, AcceptorState, Ballot, From, Nack, PaxosContext, Prepare, Promised, PromiseReply, ProposerState } from '#harness';
+import type {
+  Accept,
+  AcceptorState,
+  Ballot,
+  From,
+  Nack,
+  PaxosContext,
+  Prepare,
+  Promised,
+  PromiseReply,
+  ProposerState,
+} from '#harness';
 
 /** A ballot as this file makes them. */
 interface Round {
@@ -63,7 +74,11 @@ export function onPrepare(state: AcceptorState, { n }: Prepare, ctx: PaxosContex
  * current ballot, returns that ballot's promises, and phase 2 begins; otherwise returns undefined.
  * Paxos Made Simple §2.2 (phase 2 (a)).
  */
-export function onPromise(state: ProposerState, { from, reply }: From<Prepare, PromiseReply>, ctx: PaxosContext): readonly Promised[] | undefined {
+export function onPromise(
+  state: ProposerState,
+  { from, reply }: From<Prepare, PromiseReply>,
+  ctx: PaxosContext,
+): readonly Promised[] | undefined {
   const { ballot, promises } = state;
   const majority = Math.floor(ctx.peers.length / 2) + 1;
   if (ballot === null || compareBallots(reply.n, ballot) !== 0) return undefined;

@@ -3,7 +3,12 @@ export const mutants = [
   // L12-OWN-VALUE
   {
     mistake: 'L12-OWN-VALUE',
-    edits: [{ find: '    highest = acceptedN;\n    value = acceptedV;\n', replace: '    highest = acceptedN;\n    value ??= acceptedV;\n' }],
+    edits: [
+      {
+        find: '    highest = acceptedN;\n    value = acceptedV;\n',
+        replace: '    highest = acceptedN;\n    value ??= acceptedV;\n',
+      },
+    ],
   },
   {
     mistake: 'L12-OWN-VALUE',
@@ -12,16 +17,25 @@ export const mutants = [
       wrong: 'A proposer of this Paxos proposes its own value, whatever the promises tell it.',
       goal: 'Have two values chosen.',
       breaks: 'AGREE',
-      setup: [{ do: 'ask', node: 'C1' }, { do: 'deliver', among: ['C1', 'S1', 'S2'] }],
+      setup: [
+        { do: 'ask', node: 'C1' },
+        { do: 'deliver', among: ['C1', 'S1', 'S2'] },
+      ],
     },
-    edits: [{ find: '  const v = chooseValue(state, promises, ctx);', replace: '  const v = state.proposal ? state.proposal.v : chooseValue(state, promises, ctx);' }],
+    edits: [
+      {
+        find: '  const v = chooseValue(state, promises, ctx);',
+        replace: '  const v = state.proposal ? state.proposal.v : chooseValue(state, promises, ctx);',
+      },
+    ],
   },
   {
     mistake: 'L12-OWN-VALUE',
     edits: [
       {
         find: '  let highest: Ballot | null = null;\n',
-        replace: '  if (2 * promises.filter((one) => one.acceptedN !== null).length <= ctx.peers.length) return state.proposal?.v;\n  let highest: Ballot | null = null;\n',
+        replace:
+          '  if (2 * promises.filter((one) => one.acceptedN !== null).length <= ctx.peers.length) return state.proposal?.v;\n  let highest: Ballot | null = null;\n',
       },
     ],
   },
@@ -29,29 +43,54 @@ export const mutants = [
     mistake: 'L12-OWN-VALUE',
     design: 'asked-by-rpc',
     second: true,
-    edits: [{ find: 'return highest ? highest.acceptedV : state.proposal?.v;', replace: 'return state.proposal?.v ?? highest?.acceptedV;' }],
+    edits: [
+      {
+        find: 'return highest ? highest.acceptedV : state.proposal?.v;',
+        replace: 'return state.proposal?.v ?? highest?.acceptedV;',
+      },
+    ],
   },
   {
     mistake: 'L12-OWN-VALUE',
     design: 'only-promisers',
     second: true,
-    edits: [{ find: '  const v = chooseValue(state, promises, ctx);', replace: '  const v = (state.proposal as { readonly v: Plain }).v;' }],
+    edits: [
+      {
+        find: '  const v = chooseValue(state, promises, ctx);',
+        replace: '  const v = (state.proposal as { readonly v: Plain }).v;',
+      },
+    ],
   },
   {
     mistake: 'L12-OWN-VALUE',
     design: 'own-ballot-only',
     second: true,
-    edits: [{ find: 'return top === undefined ? state.proposal?.v : top.v;', replace: 'return told.length < promises.length ? state.proposal?.v : top?.v;' }],
+    edits: [
+      {
+        find: 'return top === undefined ? state.proposal?.v : top.v;',
+        replace: 'return told.length < promises.length ? state.proposal?.v : top?.v;',
+      },
+    ],
   },
 
   // L12-NOT-HIGHEST
   {
     mistake: 'L12-NOT-HIGHEST',
-    edits: [{ find: "if (acceptedN === null || (highest !== null && ctx.compare(acceptedN, highest) <= 0)) continue;", replace: 'if (acceptedN === null || highest !== null) continue;' }],
+    edits: [
+      {
+        find: 'if (acceptedN === null || (highest !== null && ctx.compare(acceptedN, highest) <= 0)) continue;',
+        replace: 'if (acceptedN === null || highest !== null) continue;',
+      },
+    ],
   },
   {
     mistake: 'L12-NOT-HIGHEST',
-    edits: [{ find: "if (acceptedN === null || (highest !== null && ctx.compare(acceptedN, highest) <= 0)) continue;", replace: 'if (acceptedN === null) continue;' }],
+    edits: [
+      {
+        find: 'if (acceptedN === null || (highest !== null && ctx.compare(acceptedN, highest) <= 0)) continue;',
+        replace: 'if (acceptedN === null) continue;',
+      },
+    ],
   },
   {
     mistake: 'L12-NOT-HIGHEST',
@@ -83,31 +122,58 @@ export const mutants = [
     mistake: 'L12-NOT-HIGHEST',
     design: 'asked-by-rpc',
     second: true,
-    edits: [{ find: '  const [highest] = accepted.sort((a, b) => ctx.compare(b.acceptedN as Ballot, a.acceptedN as Ballot));\n', replace: '  const highest = accepted.find(({ from }) => from !== ctx.id);\n' }],
+    edits: [
+      {
+        find: '  const [highest] = accepted.sort((a, b) => ctx.compare(b.acceptedN as Ballot, a.acceptedN as Ballot));\n',
+        replace: '  const highest = accepted.find(({ from }) => from !== ctx.id);\n',
+      },
+    ],
   },
   {
     mistake: 'L12-NOT-HIGHEST',
     design: 'asked-by-rpc',
     second: true,
-    edits: [{ find: 'ctx.compare(b.acceptedN as Ballot, a.acceptedN as Ballot)', replace: 'ctx.compare(a.acceptedN as Ballot, b.acceptedN as Ballot)' }],
+    edits: [
+      {
+        find: 'ctx.compare(b.acceptedN as Ballot, a.acceptedN as Ballot)',
+        replace: 'ctx.compare(a.acceptedN as Ballot, b.acceptedN as Ballot)',
+      },
+    ],
   },
   {
     mistake: 'L12-NOT-HIGHEST',
     design: 'own-ballot-only',
     second: true,
-    edits: [{ find: 'told.find((one) => told.every((other) => ctx.compare(one.n, other.n) >= 0));', replace: 'told.findLast((one) => told.some((other) => ctx.compare(one.n, other.n) >= 0));' }],
+    edits: [
+      {
+        find: 'told.find((one) => told.every((other) => ctx.compare(one.n, other.n) >= 0));',
+        replace: 'told.findLast((one) => told.some((other) => ctx.compare(one.n, other.n) >= 0));',
+      },
+    ],
   },
   {
     mistake: 'L12-NOT-HIGHEST',
     design: 'only-promisers',
     second: true,
-    edits: [{ find: '  return other === null || ctx.compare(n, other) > 0;', replace: "  return other === null || (n as { round: number }).round % 10 > (other as { round: number }).round % 10;" }, { find: 'if (state.promised !== null && isAbove(state.promised, n, ctx)) return undefined;', replace: 'if (state.promised !== null && ctx.compare(state.promised, n) > 0) return undefined;' }],
+    edits: [
+      {
+        find: '  return other === null || ctx.compare(n, other) > 0;',
+        replace:
+          '  return other === null || (n as { round: number }).round % 10 > (other as { round: number }).round % 10;',
+      },
+      {
+        find: 'if (state.promised !== null && isAbove(state.promised, n, ctx)) return undefined;',
+        replace: 'if (state.promised !== null && ctx.compare(state.promised, n) > 0) return undefined;',
+      },
+    ],
   },
 
   // L12-STRICT
   {
     mistake: 'L12-STRICT',
-    edits: [{ find: 'ctx.compare(n, state.promised) < 0) return', replace: 'ctx.compare(n, state.promised) <= 0) return' }],
+    edits: [
+      { find: 'ctx.compare(n, state.promised) < 0) return', replace: 'ctx.compare(n, state.promised) <= 0) return' },
+    ],
   },
   {
     mistake: 'L12-STRICT',
@@ -119,13 +185,23 @@ export const mutants = [
     mistake: 'L12-STRICT',
     design: 'only-promisers',
     second: true,
-    edits: [{ find: 'if (state.promised !== null && isAbove(state.promised, n, ctx)) return undefined;', replace: 'if (!isAbove(n, state.promised, ctx)) return undefined;' }],
+    edits: [
+      {
+        find: 'if (state.promised !== null && isAbove(state.promised, n, ctx)) return undefined;',
+        replace: 'if (!isAbove(n, state.promised, ctx)) return undefined;',
+      },
+    ],
   },
   {
     mistake: 'L12-STRICT',
     design: 'own-ballot-only',
     second: true,
-    edits: [{ find: 'ctx.compare(state.promised, n) > 0) return {', replace: 'ctx.compare(state.promised, n) >= 0) return {' }],
+    edits: [
+      {
+        find: 'ctx.compare(state.promised, n) > 0) return {',
+        replace: 'ctx.compare(state.promised, n) >= 0) return {',
+      },
+    ],
   },
 
   // L12-NO-RAISE
@@ -141,7 +217,12 @@ export const mutants = [
     mistake: 'L12-NO-RAISE',
     design: 'asked-by-rpc',
     second: true,
-    edits: [{ find: 'Object.assign(state, { promised: n, acceptedN: n, acceptedV: v });', replace: 'Object.assign(state, { acceptedN: n, acceptedV: v });' }],
+    edits: [
+      {
+        find: 'Object.assign(state, { promised: n, acceptedN: n, acceptedV: v });',
+        replace: 'Object.assign(state, { acceptedN: n, acceptedV: v });',
+      },
+    ],
   },
   {
     mistake: 'L12-NO-RAISE',
@@ -188,7 +269,8 @@ export const mutants = [
     edits: [
       {
         find: '  if (state.promised !== null && ctx.compare(n, state.promised) < 0) return {',
-        replace: "  if (state.acceptedN !== null && state.acceptedV === v) return { type: 'accepted', n, v };\n  if (state.promised !== null && ctx.compare(n, state.promised) < 0) return {",
+        replace:
+          "  if (state.acceptedN !== null && state.acceptedV === v) return { type: 'accepted', n, v };\n  if (state.promised !== null && ctx.compare(n, state.promised) < 0) return {",
       },
     ],
   },
@@ -196,13 +278,24 @@ export const mutants = [
     mistake: 'L12-SAME-VALUE',
     design: 'only-promisers',
     second: true,
-    edits: [{ find: 'state.acceptedN !== null && ctx.compare(state.acceptedN, n) === 0;', replace: 'state.acceptedN !== null && JSON.stringify(state.acceptedV) === JSON.stringify(v);' }],
+    edits: [
+      {
+        find: 'state.acceptedN !== null && ctx.compare(state.acceptedN, n) === 0;',
+        replace: 'state.acceptedN !== null && JSON.stringify(state.acceptedV) === JSON.stringify(v);',
+      },
+    ],
   },
   {
     mistake: 'L12-SAME-VALUE',
     design: 'own-ballot-only',
     second: true,
-    edits: [{ find: '  [state.acceptedN, state.acceptedV] = [n, v];', replace: '  if (state.acceptedN === null || state.acceptedV !== v) [state.acceptedN, state.acceptedV] = [n, v];' }],
+    edits: [
+      {
+        find: '  [state.acceptedN, state.acceptedV] = [n, v];',
+        replace:
+          '  if (state.acceptedN === null || state.acceptedV !== v) [state.acceptedN, state.acceptedV] = [n, v];',
+      },
+    ],
   },
 
   // L12-CROSS-BALLOT
@@ -223,14 +316,22 @@ export const mutants = [
   },
   {
     mistake: 'L12-CROSS-BALLOT',
-    edits: [{ find: 'Object.values(votes).filter((ballot) => ctx.compare(ballot, n) === 0);', replace: 'Object.values(votes).filter((ballot) => ctx.compare(ballot, n) >= 0 || n !== null);' }],
+    edits: [
+      {
+        find: 'Object.values(votes).filter((ballot) => ctx.compare(ballot, n) === 0);',
+        replace: 'Object.values(votes).filter((ballot) => ctx.compare(ballot, n) >= 0 || n !== null);',
+      },
+    ],
   },
   {
     mistake: 'L12-CROSS-BALLOT',
     design: 'only-promisers',
     second: true,
     edits: [
-      { find: 'let tally = tallies.find(({ n }) => ctx.compare(n, vote.n) === 0);', replace: 'let tally = tallies.find((one) => JSON.stringify(one.v) === JSON.stringify(vote.v));' },
+      {
+        find: 'let tally = tallies.find(({ n }) => ctx.compare(n, vote.n) === 0);',
+        replace: 'let tally = tallies.find((one) => JSON.stringify(one.v) === JSON.stringify(vote.v));',
+      },
       { find: '  readonly n: Ballot;\n  by', replace: '  readonly n: Ballot;\n  readonly v: Plain;\n  by' },
       { find: 'tally = { n: vote.n, by: [] };', replace: 'tally = { n: vote.n, v: vote.v, by: [] };' },
     ],
@@ -240,7 +341,10 @@ export const mutants = [
     design: 'own-ballot-only',
     second: true,
     edits: [
-      { find: '  if (state.ballot === null || ctx.compare(state.ballot, n) !== 0 || state.chosen) return;', replace: '  if (n === null || state.chosen) return;' },
+      {
+        find: '  if (state.ballot === null || ctx.compare(state.ballot, n) !== 0 || state.chosen) return;',
+        replace: '  if (n === null || state.chosen) return;',
+      },
       { find: '  state.votes = {};\n', replace: '' },
     ],
   },
@@ -248,7 +352,12 @@ export const mutants = [
     mistake: 'L12-CROSS-BALLOT',
     design: 'asked-by-rpc',
     second: true,
-    edits: [{ find: 'const known = tallies.find((tally) => ctx.compare(tally.n, n) === 0)?.by ?? [];', replace: 'const known = tallies.flatMap((tally) => tally.by);' }],
+    edits: [
+      {
+        find: 'const known = tallies.find((tally) => ctx.compare(tally.n, n) === 0)?.by ?? [];',
+        replace: 'const known = tallies.flatMap((tally) => tally.by);',
+      },
+    ],
   },
   {
     mistake: 'L12-CROSS-BALLOT',
@@ -285,13 +394,21 @@ export const mutants = [
     mistake: 'L12-CROSS-BALLOT',
     design: 'asked-by-rpc',
     second: true,
-    edits: [{ find: 'onAccepted(state, { from, n, v: request.v }, ctx);', replace: 'onAccepted(state, { from, n: state.ballot ?? n, v: request.v }, ctx);' }],
+    edits: [
+      {
+        find: 'onAccepted(state, { from, n, v: request.v }, ctx);',
+        replace: 'onAccepted(state, { from, n: state.ballot ?? n, v: request.v }, ctx);',
+      },
+    ],
   },
 
   // L12-FALSY
   {
     mistake: 'L12-FALSY',
-    edits: [{ find: 'if (acceptedN === null || (highest', replace: 'if (!acceptedV || (highest' }, { find: 'ctx.compare(acceptedN, highest) <= 0)', replace: 'ctx.compare(acceptedN as Ballot, highest) <= 0)' }],
+    edits: [
+      { find: 'if (acceptedN === null || (highest', replace: 'if (!acceptedV || (highest' },
+      { find: 'ctx.compare(acceptedN, highest) <= 0)', replace: 'ctx.compare(acceptedN as Ballot, highest) <= 0)' },
+    ],
   },
   {
     mistake: 'L12-FALSY',
@@ -305,13 +422,23 @@ export const mutants = [
     mistake: 'L12-FALSY',
     design: 'asked-by-rpc',
     second: true,
-    edits: [{ find: 'return highest ? highest.acceptedV : state.proposal?.v;', replace: 'return highest?.acceptedV || state.proposal?.v;' }],
+    edits: [
+      {
+        find: 'return highest ? highest.acceptedV : state.proposal?.v;',
+        replace: 'return highest?.acceptedV || state.proposal?.v;',
+      },
+    ],
   },
   {
     mistake: 'L12-FALSY',
     design: 'only-promisers',
     second: true,
-    edits: [{ find: '(one.acceptedN !== null && isAbove(one.acceptedN', replace: '(one.acceptedN !== null && one.acceptedV !== null && isAbove(one.acceptedN' }],
+    edits: [
+      {
+        find: '(one.acceptedN !== null && isAbove(one.acceptedN',
+        replace: '(one.acceptedN !== null && one.acceptedV !== null && isAbove(one.acceptedN',
+      },
+    ],
   },
   {
     mistake: 'L12-FALSY',
@@ -324,10 +451,14 @@ export const mutants = [
   {
     mistake: 'G-HIDDEN-STATE',
     edits: [
-      { find: '/**\n * The acceptor `from`', replace: 'const tallies = new Map<string, Set<NodeId>>();\n\n/**\n * The acceptor `from`' },
+      {
+        find: '/**\n * The acceptor `from`',
+        replace: 'const tallies = new Map<string, Set<NodeId>>();\n\n/**\n * The acceptor `from`',
+      },
       {
         find: '  const holders = Object.values(votes).filter((ballot) => ctx.compare(ballot, n) === 0);',
-        replace: '  const key = `${ctx.id} ${JSON.stringify(n)}`;\n  const holders = [...(tallies.get(key) ?? []), from];\n  tallies.set(key, new Set(holders));',
+        replace:
+          '  const key = `${ctx.id} ${JSON.stringify(n)}`;\n  const holders = [...(tallies.get(key) ?? []), from];\n  tallies.set(key, new Set(holders));',
       },
     ],
   },
@@ -344,20 +475,40 @@ export const mutants = [
   {
     mistake: 'G-ALIAS',
     design: 'asked-by-rpc',
-    edits: [{ find: 'const accepted = promises.filter(({ acceptedN }) => acceptedN !== null);', replace: 'const accepted = promises as Promised[];' }, { find: 'accepted.sort((a, b) => ctx.compare(b.acceptedN as Ballot, a.acceptedN as Ballot));', replace: 'accepted.sort((a, b) => (b.acceptedN === null ? -1 : a.acceptedN === null ? 1 : ctx.compare(b.acceptedN, a.acceptedN)));' }, { find: 'return highest ? highest', replace: 'return highest && highest.acceptedN !== null ? highest' }],
+    edits: [
+      {
+        find: 'const accepted = promises.filter(({ acceptedN }) => acceptedN !== null);',
+        replace: 'const accepted = promises as Promised[];',
+      },
+      {
+        find: 'accepted.sort((a, b) => ctx.compare(b.acceptedN as Ballot, a.acceptedN as Ballot));',
+        replace:
+          'accepted.sort((a, b) => (b.acceptedN === null ? -1 : a.acceptedN === null ? 1 : ctx.compare(b.acceptedN, a.acceptedN)));',
+      },
+      { find: 'return highest ? highest', replace: 'return highest && highest.acceptedN !== null ? highest' },
+    ],
   },
 
   // Known by no name.
   {
     about: 'votes for a ballot are forgotten when one for another ballot comes',
     design: 'asked-by-rpc',
-    edits: [{ find: '[...tallies.filter((tally) => ctx.compare(tally.n, n) !== 0), { n, by }]', replace: '[{ n, by }]' }],
+    edits: [
+      { find: '[...tallies.filter((tally) => ctx.compare(tally.n, n) !== 0), { n, by }]', replace: '[{ n, by }]' },
+    ],
   },
   {
     about: 'the value is chosen under one ballot, and asked for under the one that has begun meanwhile',
     edits: [
-      { find: 'export function startAccept(state: ProposerState, promises: readonly Promised[], ctx: PaxosContext): void {', replace: 'export async function startAccept(state: ProposerState, promises: readonly Promised[], ctx: PaxosContext): Promise<void> {' },
-      { find: '  const v = chooseValue(state, promises, ctx);\n', replace: '  const v = chooseValue(state, promises, ctx);\n  await ctx.persist();\n' },
+      {
+        find: 'export function startAccept(state: ProposerState, promises: readonly Promised[], ctx: PaxosContext): void {',
+        replace:
+          'export async function startAccept(state: ProposerState, promises: readonly Promised[], ctx: PaxosContext): Promise<void> {',
+      },
+      {
+        find: '  const v = chooseValue(state, promises, ctx);\n',
+        replace: '  const v = chooseValue(state, promises, ctx);\n  await ctx.persist();\n',
+      },
     ],
   },
   {
@@ -365,11 +516,20 @@ export const mutants = [
     edits: [
       { find: '): Accepted | Nack | undefined {', replace: '): Promise<Accepted> | Nack {' },
       { find: '  state.promised = n;', replace: '  return ctx.runExclusive(async () => {\n  state.promised = n;' },
-      { find: "  void ctx.persist();\n  return { type: 'accepted', n, v };", replace: "  await ctx.persist();\n  return { type: 'accepted', n, v };\n  });" },
+      {
+        find: "  void ctx.persist();\n  return { type: 'accepted', n, v };",
+        replace: "  await ctx.persist();\n  return { type: 'accepted', n, v };\n  });",
+      },
     ],
   },
   {
     about: 'asks again after a second, under the ballot that it has by then',
-    edits: [{ find: "{ type: 'accept', n: state.ballot, v });\n", replace: "{ type: 'accept', n: state.ballot, v });\n  void ctx.after(1000).then(() => {\n    for (const acceptor of ctx.peers) if (state.chosen === null && state.ballot !== null) ctx.send(acceptor, { type: 'accept', n: state.ballot, v });\n  });\n" }],
+    edits: [
+      {
+        find: "{ type: 'accept', n: state.ballot, v });\n",
+        replace:
+          "{ type: 'accept', n: state.ballot, v });\n  void ctx.after(1000).then(() => {\n    for (const acceptor of ctx.peers) if (state.chosen === null && state.ballot !== null) ctx.send(acceptor, { type: 'accept', n: state.ballot, v });\n  });\n",
+      },
+    ],
   },
 ];

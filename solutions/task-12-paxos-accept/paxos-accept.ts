@@ -1,4 +1,15 @@
-import type { Accept, Accepted, AcceptorState, Ballot, Nack, NodeId, PaxosContext, Plain, Promised, ProposerState } from '#harness';
+import type {
+  Accept,
+  Accepted,
+  AcceptorState,
+  Ballot,
+  Nack,
+  NodeId,
+  PaxosContext,
+  Plain,
+  Promised,
+  ProposerState,
+} from '#harness';
 
 /**
  * The value to propose under the current ballot, given the promises of a majority for it. If these allow any
@@ -30,7 +41,8 @@ export function startAccept(state: ProposerState, promises: readonly Promised[],
  * before the answer leaves; return undefined to give no answer. Paxos Made Simple §2.2 (P1a), §2.5.
  */
 export function onAccept(state: AcceptorState, { n, v }: Accept, ctx: PaxosContext): Accepted | Nack | undefined {
-  if (state.promised !== null && ctx.compare(n, state.promised) < 0) return { type: 'nack', n, promised: state.promised };
+  if (state.promised !== null && ctx.compare(n, state.promised) < 0)
+    return { type: 'nack', n, promised: state.promised };
   // To accept is to promise, too: nothing lower may take the place of this.
   state.promised = n;
   state.acceptedN = n;

@@ -6,7 +6,8 @@ export const mutants = [
     edits: [
       {
         find: "    if (event.type !== 'accepted') continue;\n",
-        replace: "    if (event.type !== 'accepted') continue;\n    if (events.findLast((one) => one.type === 'accepted' && one.from === event.from) !== event) continue;\n",
+        replace:
+          "    if (event.type !== 'accepted') continue;\n    if (events.findLast((one) => one.type === 'accepted' && one.from === event.from) !== event) continue;\n",
       },
     ],
   },
@@ -15,9 +16,14 @@ export const mutants = [
     edits: [
       {
         find: '  const votes = new Map<string, { readonly v: Value; readonly places: number[]; readonly by: Set<NodeId> }>();\n',
-        replace: '  const votes = new Map<string, { readonly v: Value; readonly places: number[]; readonly by: Set<NodeId> }>();\n  const highest = Math.max(0, ...events.map((event) => (event.type === \'accepted\' ? event.n : 0)));\n',
+        replace:
+          "  const votes = new Map<string, { readonly v: Value; readonly places: number[]; readonly by: Set<NodeId> }>();\n  const highest = Math.max(0, ...events.map((event) => (event.type === 'accepted' ? event.n : 0)));\n",
       },
-      { find: '  return [...votes.values()].filter(({ by }) => isMajority(acceptors, by));', replace: '  return [...votes.values()].filter(({ by, places }) => isMajority(acceptors, by) && events[places[0] ?? 0]?.n === highest);' },
+      {
+        find: '  return [...votes.values()].filter(({ by }) => isMajority(acceptors, by));',
+        replace:
+          '  return [...votes.values()].filter(({ by, places }) => isMajority(acceptors, by) && events[places[0] ?? 0]?.n === highest);',
+      },
     ],
   },
   {
@@ -27,7 +33,8 @@ export const mutants = [
     edits: [
       {
         find: "  const votes = events.filter((one) => one.type === 'accepted');\n  const isChosen",
-        replace: "  const all = events.filter((one) => one.type === 'accepted');\n  const votes = acceptors.flatMap((id) => all.filter(({ from }) => from === id).sort((a, b) => b.n - a.n).slice(0, 1));\n  const isChosen",
+        replace:
+          "  const all = events.filter((one) => one.type === 'accepted');\n  const votes = acceptors.flatMap((id) => all.filter(({ from }) => from === id).sort((a, b) => b.n - a.n).slice(0, 1));\n  const isChosen",
       },
     ],
   },
@@ -36,8 +43,16 @@ export const mutants = [
     design: 'depth-first',
     second: true,
     edits: [
-      { find: '    by.add(event.from);\n', replace: '    for (const others of Object.values(voters)) others.delete(event.from);\n    by.add(event.from);\n' },
-      { find: '    first ??= event;\n', replace: '    if (first && (voters[`${first.n} ${JSON.stringify(first.v)}`]?.size ?? 0) * 2 <= acceptors.length) first = undefined;\n    first ??= event;\n' },
+      {
+        find: '    by.add(event.from);\n',
+        replace:
+          '    for (const others of Object.values(voters)) others.delete(event.from);\n    by.add(event.from);\n',
+      },
+      {
+        find: '    first ??= event;\n',
+        replace:
+          '    if (first && (voters[`${first.n} ${JSON.stringify(first.v)}`]?.size ?? 0) * 2 <= acceptors.length) first = undefined;\n    first ??= event;\n',
+      },
     ],
   },
   // The history is judged rightly, and the search keeps the last votes only.
@@ -60,7 +75,8 @@ export const mutants = [
     edits: [
       {
         find: 'if (visit(next.state, [...events, ...next.happened])) return true;',
-        replace: "const voters = next.happened.map((one) => (one.type === 'accepted' ? one.from : ''));\n      if (visit(next.state, [...events.filter((one) => one.type !== 'accepted' || !voters.includes(one.from)), ...next.happened])) return true;",
+        replace:
+          "const voters = next.happened.map((one) => (one.type === 'accepted' ? one.from : ''));\n      if (visit(next.state, [...events.filter((one) => one.type !== 'accepted' || !voters.includes(one.from)), ...next.happened])) return true;",
       },
     ],
   },
@@ -103,7 +119,12 @@ export const mutants = [
   },
   {
     mistake: 'L13-TWICE',
-    edits: [{ find: 'filter(({ by }) => isMajority(acceptors, by))', replace: 'filter(({ places }) => 2 * places.length > acceptors.length)' }],
+    edits: [
+      {
+        find: 'filter(({ by }) => isMajority(acceptors, by))',
+        replace: 'filter(({ places }) => 2 * places.length > acceptors.length)',
+      },
+    ],
   },
   {
     mistake: 'L13-TWICE',
@@ -125,14 +146,23 @@ export const mutants = [
   {
     mistake: 'L13-CROSS-BALLOT',
     edits: [
-      { find: '  return [...votes.values()].filter(({ by }) => isMajority(acceptors, by));', replace: '  const all = [...votes.values()];\n  return all.filter(({ v }) => isMajority(acceptors, all.filter((one) => one.v === v).flatMap(({ by }) => [...by])));' },
+      {
+        find: '  return [...votes.values()].filter(({ by }) => isMajority(acceptors, by));',
+        replace:
+          '  const all = [...votes.values()];\n  return all.filter(({ v }) => isMajority(acceptors, all.filter((one) => one.v === v).flatMap(({ by }) => [...by])));',
+      },
     ],
   },
   {
     mistake: 'L13-CROSS-BALLOT',
     design: 'depth-first',
     second: true,
-    edits: [{ find: '(voters[`${event.n} ${JSON.stringify(event.v)}`] ??= new Set());', replace: '(voters[JSON.stringify(event.v)] ??= new Set());' }],
+    edits: [
+      {
+        find: '(voters[`${event.n} ${JSON.stringify(event.v)}`] ??= new Set());',
+        replace: '(voters[JSON.stringify(event.v)] ??= new Set());',
+      },
+    ],
   },
   {
     mistake: 'L13-CROSS-BALLOT',
@@ -144,7 +174,12 @@ export const mutants = [
   // L13-SCOPE
   {
     mistake: 'L13-SCOPE',
-    edits: [{ find: 'if (event.n > scope.ballots) continue;', replace: 'if (event.n > Math.min(scope.ballots, 2)) continue;' }],
+    edits: [
+      {
+        find: 'if (event.n > scope.ballots) continue;',
+        replace: 'if (event.n > Math.min(scope.ballots, 2)) continue;',
+      },
+    ],
   },
   {
     mistake: 'L13-SCOPE',
@@ -152,7 +187,12 @@ export const mutants = [
   },
   {
     mistake: 'L13-SCOPE',
-    edits: [{ find: 'if (event.n > scope.ballots) continue;', replace: 'if (event.n > scope.ballots || wayTo(visit).length >= 10) continue;' }],
+    edits: [
+      {
+        find: 'if (event.n > scope.ballots) continue;',
+        replace: 'if (event.n > scope.ballots || wayTo(visit).length >= 10) continue;',
+      },
+    ],
   },
   {
     mistake: 'L13-SCOPE',
@@ -170,20 +210,34 @@ export const mutants = [
     mistake: 'L13-SCOPE',
     design: 'layers',
     second: true,
-    edits: [{ find: '.filter((event) => event.n <= ballots)', replace: '.filter((event) => event.n <= model.acceptors.length + ballots)' }],
+    edits: [
+      {
+        find: '.filter((event) => event.n <= ballots)',
+        replace: '.filter((event) => event.n <= model.acceptors.length + ballots)',
+      },
+    ],
   },
   {
     mistake: 'L13-SCOPE',
     design: 'safe-votes',
     second: true,
-    edits: [{ find: 'if (event.n > scope.ballots) continue;', replace: 'if (event.n >= scope.ballots && event.n > 2) continue;' }],
+    edits: [
+      {
+        find: 'if (event.n > scope.ballots) continue;',
+        replace: 'if (event.n >= scope.ballots && event.n > 2) continue;',
+      },
+    ],
   },
   {
     mistake: 'L13-SCOPE',
     design: 'layers',
     second: true,
     edits: [
-      { find: 'for (let layer: readonly Place[] = [start]; layer.length > 0; ) {', replace: 'let depth = 0;\n  for (let layer: readonly Place[] = [start]; layer.length > 0 && depth < 10; depth++) {' },
+      {
+        find: 'for (let layer: readonly Place[] = [start]; layer.length > 0; ) {',
+        replace:
+          'let depth = 0;\n  for (let layer: readonly Place[] = [start]; layer.length > 0 && depth < 10; depth++) {',
+      },
     ],
   },
   {
@@ -200,15 +254,24 @@ export const mutants = [
   },
   {
     mistake: 'L13-STATE-KEY',
-    edits: [{ find: 'keyOf([visit.state, visit.past.map(keyOf).sort()])', replace: 'JSON.stringify([visit.state, new Set(visit.past.map(keyOf).sort())])' }],
+    edits: [
+      {
+        find: 'keyOf([visit.state, visit.past.map(keyOf).sort()])',
+        replace: 'JSON.stringify([visit.state, new Set(visit.past.map(keyOf).sort())])',
+      },
+    ],
   },
   {
     mistake: 'L13-STATE-KEY',
-    edits: [{ find: 'keyOf([visit.state, visit.past.map(keyOf).sort()])', replace: 'keyOf([visit.state, visit.past])' }],
+    edits: [
+      { find: 'keyOf([visit.state, visit.past.map(keyOf).sort()])', replace: 'keyOf([visit.state, visit.past])' },
+    ],
   },
   {
     mistake: 'L13-STATE-KEY',
-    edits: [{ find: 'keyOf([visit.state, visit.past.map(keyOf).sort()])', replace: 'keyOf(visit.past.map(keyOf).sort())' }],
+    edits: [
+      { find: 'keyOf([visit.state, visit.past.map(keyOf).sort()])', replace: 'keyOf(visit.past.map(keyOf).sort())' },
+    ],
   },
   {
     mistake: 'L13-STATE-KEY',
@@ -226,12 +289,17 @@ export const mutants = [
     mistake: 'L13-STATE-KEY',
     design: 'depth-first',
     second: true,
-    edits: [{ find: '[...new Set(events.map(keyOf))].sort().join(\' \')', replace: 'events.map(keyOf).join(\' \')' }],
+    edits: [{ find: "[...new Set(events.map(keyOf))].sort().join(' ')", replace: "events.map(keyOf).join(' ')" }],
   },
   // Of the past only votes are in the key.
   {
     mistake: 'L13-STATE-KEY',
-    edits: [{ find: 'visit.past.map(keyOf).sort()', replace: "visit.past.filter(({ type }) => type === 'accepted').map(keyOf).sort()" }],
+    edits: [
+      {
+        find: 'visit.past.map(keyOf).sort()',
+        replace: "visit.past.filter(({ type }) => type === 'accepted').map(keyOf).sort()",
+      },
+    ],
   },
   {
     mistake: 'L13-STATE-KEY',
@@ -243,19 +311,40 @@ export const mutants = [
   // L13-VACUOUS
   {
     mistake: 'L13-VACUOUS',
-    edits: [{ find: 'if (event.n > scope.ballots) continue;', replace: "if (!(Number(event['ballot']) <= scope.ballots)) continue;" }],
+    edits: [
+      {
+        find: 'if (event.n > scope.ballots) continue;',
+        replace: "if (!(Number(event['ballot']) <= scope.ballots)) continue;",
+      },
+    ],
   },
   {
     mistake: 'L13-VACUOUS',
-    edits: [{ find: 'model.step(visit.state, event);', replace: 'model.step(model.start, model.events(model.start).find(({ n }) => n === event.n) ?? event);' }],
+    edits: [
+      {
+        find: 'model.step(visit.state, event);',
+        replace: 'model.step(model.start, model.events(model.start).find(({ n }) => n === event.n) ?? event);',
+      },
+    ],
   },
   {
     mistake: 'L13-VACUOUS',
-    edits: [{ find: '      meet(next);\n', replace: "      if (happened.some(({ type }) => type === 'promise')) meet(next);\n" }],
+    edits: [
+      {
+        find: '      meet(next);\n',
+        replace: "      if (happened.some(({ type }) => type === 'promise')) meet(next);\n",
+      },
+    ],
   },
   {
     mistake: 'L13-VACUOUS',
-    edits: [{ find: 'if (choicesIn(model.acceptors, visit.past).length > 0) statesWithChoice++;', replace: "if (visit.past.length > 0 && visit.past.every(({ type }) => type === 'accepted')) statesWithChoice++;" }],
+    edits: [
+      {
+        find: 'if (choicesIn(model.acceptors, visit.past).length > 0) statesWithChoice++;',
+        replace:
+          "if (visit.past.length > 0 && visit.past.every(({ type }) => type === 'accepted')) statesWithChoice++;",
+      },
+    ],
   },
   {
     mistake: 'L13-VACUOUS',
@@ -267,13 +356,20 @@ export const mutants = [
     mistake: 'L13-VACUOUS',
     design: 'layers',
     second: true,
-    edits: [{ find: 'if (enter(reached, { from: place.key, by })) next.push(reached);', replace: 'if (!enter(reached, { from: place.key, by })) next.push(reached);' }],
+    edits: [
+      {
+        find: 'if (enter(reached, { from: place.key, by })) next.push(reached);',
+        replace: 'if (!enter(reached, { from: place.key, by })) next.push(reached);',
+      },
+    ],
   },
   {
     mistake: 'L13-VACUOUS',
     design: 'depth-first',
     second: true,
-    edits: [{ find: '.filter(({ n }) => n <= ballots)', replace: ".filter((event) => Number(event['round']) <= ballots)" }],
+    edits: [
+      { find: '.filter(({ n }) => n <= ballots)', replace: ".filter((event) => Number(event['round']) <= ballots)" },
+    ],
   },
 
   // L13-TOO-STRONG
@@ -299,14 +395,17 @@ export const mutants = [
   },
   {
     mistake: 'L13-TOO-STRONG',
-    edits: [{ find: "one.type === 'accept' && one.n === n && one.v !== v", replace: "one.type === 'accept' && one.n === n" }],
+    edits: [
+      { find: "one.type === 'accept' && one.n === n && one.v !== v", replace: "one.type === 'accept' && one.n === n" },
+    ],
   },
   {
     mistake: 'L13-TOO-STRONG',
     edits: [
       {
         find: '  const tops: (PromiseGiven | undefined)[]',
-        replace: '  const most = Math.max(0, ...promises.map((one) => one.acceptedN ?? 0));\n  if (promises.some((one) => one.acceptedN === most && one.acceptedV !== v)) return false;\n  const tops: (PromiseGiven | undefined)[]',
+        replace:
+          '  const most = Math.max(0, ...promises.map((one) => one.acceptedN ?? 0));\n  if (promises.some((one) => one.acceptedN === most && one.acceptedV !== v)) return false;\n  const tops: (PromiseGiven | undefined)[]',
       },
     ],
   },
@@ -315,7 +414,8 @@ export const mutants = [
     edits: [
       {
         find: '  const other = mine && choices.find(({ v }) => v !== mine.v);\n  if (!other) return undefined;\n',
-        replace: "  const vote = events[step];\n  const differing = vote?.type === 'accepted' ? placesOf(events, step, (one) => one.type === 'accepted' && one.v !== vote.v) : [];\n  if (differing.length > 0) return { ok: false, violated: 'AGREE', step, witness: differing };\n  const other = mine && choices.find(({ v }) => v !== mine.v);\n  if (!other) return undefined;\n",
+        replace:
+          "  const vote = events[step];\n  const differing = vote?.type === 'accepted' ? placesOf(events, step, (one) => one.type === 'accepted' && one.v !== vote.v) : [];\n  if (differing.length > 0) return { ok: false, violated: 'AGREE', step, witness: differing };\n  const other = mine && choices.find(({ v }) => v !== mine.v);\n  if (!other) return undefined;\n",
       },
     ],
   },
@@ -323,7 +423,13 @@ export const mutants = [
     mistake: 'L13-TOO-STRONG',
     design: 'safe-votes',
     second: true,
-    edits: [{ find: "  if (event.type === 'promise') return undefined;\n", replace: "  if (event.type === 'promise') return (ledger.promised[event.from] ?? 0) >= event.n ? 'PROMISE-MONO' : undefined;\n" }],
+    edits: [
+      {
+        find: "  if (event.type === 'promise') return undefined;\n",
+        replace:
+          "  if (event.type === 'promise') return (ledger.promised[event.from] ?? 0) >= event.n ? 'PROMISE-MONO' : undefined;\n",
+      },
+    ],
   },
   {
     mistake: 'L13-TOO-STRONG',
@@ -331,8 +437,9 @@ export const mutants = [
     second: true,
     edits: [
       {
-        find: "  const choices = choicesOf(acceptors, [...events, event]);\n",
-        replace: "  if (!events.some((one) => one.type === 'promise' && one.from === event.from && one.n === event.n)) return 'PROMISE-MONO';\n  const choices = choicesOf(acceptors, [...events, event]);\n",
+        find: '  const choices = choicesOf(acceptors, [...events, event]);\n',
+        replace:
+          "  if (!events.some((one) => one.type === 'promise' && one.from === event.from && one.n === event.n)) return 'PROMISE-MONO';\n  const choices = choicesOf(acceptors, [...events, event]);\n",
       },
     ],
   },
@@ -340,7 +447,12 @@ export const mutants = [
     mistake: 'L13-TOO-STRONG',
     design: 'depth-first',
     second: true,
-    edits: [{ find: "one.event.n === event.n && !Object.is(one.event.v, event.v));\n    if (other)", replace: "one.event.n === event.n);\n    if (other)" }],
+    edits: [
+      {
+        find: 'one.event.n === event.n && !Object.is(one.event.v, event.v));\n    if (other)',
+        replace: 'one.event.n === event.n);\n    if (other)',
+      },
+    ],
   },
 
   // Known by no name.
@@ -352,11 +464,19 @@ export const mutants = [
   {
     about: 'a second choice is seen only under a higher ballot than the first',
     design: 'depth-first',
-    edits: [{ find: 'if (Object.is(v, event.v)) continue;', replace: 'if (event.n <= n || Object.is(v, event.v)) continue;' }],
+    edits: [
+      { find: 'if (Object.is(v, event.v)) continue;', replace: 'if (event.n <= n || Object.is(v, event.v)) continue;' },
+    ],
   },
   {
     about: 'a value has to be the highest of all promises, not of some majority',
-    edits: [{ find: 'one.acceptedN !== null && one.acceptedV === v)', replace: 'one.acceptedN !== null && one.acceptedV === v && promises.every((other) => (other.acceptedN ?? 0) <= (one.acceptedN ?? 0)))' }],
+    edits: [
+      {
+        find: 'one.acceptedN !== null && one.acceptedV === v)',
+        replace:
+          'one.acceptedN !== null && one.acceptedV === v && promises.every((other) => (other.acceptedN ?? 0) <= (one.acceptedN ?? 0)))',
+      },
+    ],
   },
   {
     about: 'only the first event of a step gets into the history',
@@ -369,10 +489,22 @@ export const mutants = [
   },
   {
     about: 'the key of a state has what is chosen, and no single vote',
-    edits: [{ find: 'keyOf([visit.state, visit.past.map(keyOf).sort()]);', replace: "keyOf([visit.state, visit.past.filter(({ type }) => type !== 'accepted').map(keyOf).sort(), choicesIn(model.acceptors, visit.past).length]);" }],
+    edits: [
+      {
+        find: 'keyOf([visit.state, visit.past.map(keyOf).sort()]);',
+        replace:
+          "keyOf([visit.state, visit.past.filter(({ type }) => type !== 'accepted').map(keyOf).sort(), choicesIn(model.acceptors, visit.past).length]);",
+      },
+    ],
   },
   {
     about: 'the search leaves out steps that change no state',
-    edits: [{ find: '      const next: Visit = { state, past: withNew', replace: '      if (keyOf(state) === keyOf(visit.state)) continue;\n      const next: Visit = { state, past: withNew' }],
+    edits: [
+      {
+        find: '      const next: Visit = { state, past: withNew',
+        replace:
+          '      if (keyOf(state) === keyOf(visit.state)) continue;\n      const next: Visit = { state, past: withNew',
+      },
+    ],
   },
 ];

@@ -52,7 +52,11 @@ function violationAt(acceptors: readonly NodeId[], events: readonly PaxosEvent[]
   }
 }
 
-function placesOf(events: readonly PaxosEvent[], before: number, is: (event: PaxosEvent) => boolean): readonly number[] {
+function placesOf(
+  events: readonly PaxosEvent[],
+  before: number,
+  is: (event: PaxosEvent) => boolean,
+): readonly number[] {
   return [...events.keys()].filter((place) => place < before && is(events[place] as PaxosEvent));
 }
 
@@ -62,8 +66,16 @@ function isMajority(acceptors: readonly NodeId[], some: Iterable<NodeId>): boole
 
 /** Whether some majority of the promises leaves the value free, or has it under the highest ballot that it tells of. */
 function isSafe(acceptors: readonly NodeId[], promises: readonly PromiseGiven[], v: Value): boolean {
-  const tops: (PromiseGiven | undefined)[] = [undefined, ...promises.filter((one) => one.acceptedN !== null && one.acceptedV === v)];
-  return tops.some((top) => isMajority(acceptors, promises.filter((one) => (one.acceptedN ?? 0) <= (top?.acceptedN ?? 0)).map(({ from }) => from)));
+  const tops: (PromiseGiven | undefined)[] = [
+    undefined,
+    ...promises.filter((one) => one.acceptedN !== null && one.acceptedV === v),
+  ];
+  return tops.some((top) =>
+    isMajority(
+      acceptors,
+      promises.filter((one) => (one.acceptedN ?? 0) <= (top?.acceptedN ?? 0)).map(({ from }) => from),
+    ),
+  );
 }
 
 /** Whether the vote at `step` makes a second value chosen, whatever the acceptors hold by now. */
@@ -72,7 +84,12 @@ function secondChoice(acceptors: readonly NodeId[], events: readonly PaxosEvent[
   const mine = choices.find(({ places }) => places.includes(step));
   const other = mine && choices.find(({ v }) => v !== mine.v);
   if (!other) return undefined;
-  return { ok: false, violated: 'AGREE', step, witness: [...mine.places, ...other.places].filter((place) => place !== step).sort((a, b) => a - b) };
+  return {
+    ok: false,
+    violated: 'AGREE',
+    step,
+    witness: [...mine.places, ...other.places].filter((place) => place !== step).sort((a, b) => a - b),
+  };
 }
 
 interface Choice {
@@ -128,7 +145,12 @@ export function explore(model: PaxosModel, scope: Scope): SearchResult {
       const next: Visit = { state, past: withNew(visit.past, happened), by: { event, from: visit } };
       for (let step = visit.past.length; step < next.past.length; step++) {
         const found = violationAt(model.acceptors, next.past, step);
-        if (found) return { states: seen.size, statesWithChoice, counterexample: { violated: found.violated, events: wayTo(next) } };
+        if (found)
+          return {
+            states: seen.size,
+            statesWithChoice,
+            counterexample: { violated: found.violated, events: wayTo(next) },
+          };
       }
       meet(next);
     }
@@ -158,9 +180,13 @@ export function explain({ events }: PaxosTrace): readonly Explanation[] {
     if (event.type !== 'accept' || explained.has(event.n)) return [];
     const { n, v } = event;
     explained.add(n);
-    const promises = events.slice(0, step).filter((one): one is PromiseGiven => one.type === 'promise' && one.n === n && one.acceptedN !== null);
+    const promises = events
+      .slice(0, step)
+      .filter((one): one is PromiseGiven => one.type === 'promise' && one.n === n && one.acceptedN !== null);
     const highest = Math.max(0, ...promises.map(({ acceptedN }) => acceptedN ?? 0));
-    const forcedBy = promises.filter(({ acceptedN, acceptedV }) => acceptedN === highest && acceptedV === v).map(({ from }) => from);
+    const forcedBy = promises
+      .filter(({ acceptedN, acceptedV }) => acceptedN === highest && acceptedV === v)
+      .map(({ from }) => from);
     return [{ step, n, v, forcedBy: [...new Set(forcedBy)] }];
   });
 }

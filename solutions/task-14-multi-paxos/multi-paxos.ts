@@ -1,4 +1,20 @@
-import type { AcceptedSlot, AcceptSlot, ApplyResult, Ballot, Command, Decide, From, MultiPaxosContext, Nack, NodeId, PrepareSlots, PromiseSlots, ReplicaState, Slot, SlotVote } from '#harness';
+import type {
+  AcceptedSlot,
+  AcceptSlot,
+  ApplyResult,
+  Ballot,
+  Command,
+  Decide,
+  From,
+  MultiPaxosContext,
+  Nack,
+  NodeId,
+  PrepareSlots,
+  PromiseSlots,
+  ReplicaState,
+  Slot,
+  SlotVote,
+} from '#harness';
 
 /**
  * Phase 1 (a): this server has heard of no leader for a while, or its own attempt has failed. Begins a new ballot that
@@ -17,7 +33,9 @@ export function startPrepare(state: ReplicaState, ctx: MultiPaxosContext): void 
 
 /** What this acceptor has accepted in these slots. */
 function votesFrom({ accepted }: ReplicaState, fromSlot: Slot, toSlot = Infinity): SlotVote[] {
-  const slots = Object.keys(accepted).map(Number).filter((slot) => fromSlot <= slot && slot <= toSlot);
+  const slots = Object.keys(accepted)
+    .map(Number)
+    .filter((slot) => fromSlot <= slot && slot <= toSlot);
   return slots.map((slot) => ({ slot, ...(accepted[slot] as Omit<SlotVote, 'slot'>) }));
 }
 
@@ -25,8 +43,13 @@ function votesFrom({ accepted }: ReplicaState, fromSlot: Slot, toSlot = Infinity
  * Phase 1 (b), at an acceptor. What the answer promises must be on disk before the answer leaves; return undefined to
  * give no answer. Paxos Made Simple §2.2, §2.5, §3.
  */
-export function onPrepare(state: ReplicaState, { n, fromSlot, toSlot }: PrepareSlots, ctx: MultiPaxosContext): PromiseSlots | Nack {
-  if (state.promised !== null && ctx.compare(n, state.promised) < 0) return { type: 'nack', n, promised: state.promised };
+export function onPrepare(
+  state: ReplicaState,
+  { n, fromSlot, toSlot }: PrepareSlots,
+  ctx: MultiPaxosContext,
+): PromiseSlots | Nack {
+  if (state.promised !== null && ctx.compare(n, state.promised) < 0)
+    return { type: 'nack', n, promised: state.promised };
   onBallot(state, n, ctx);
   void ctx.persist();
   return { type: 'promise', n, accepted: votesFrom(state, fromSlot, toSlot) };
@@ -36,7 +59,11 @@ export function onPrepare(state: ReplicaState, { n, fromSlot, toSlot }: PrepareS
  * A promise arrives, perhaps late, perhaps twice. The first majority for the current ballot makes this server
  * the leader. Paxos Made Simple §3.
  */
-export function onPromise(state: ReplicaState, { from, request, reply }: From<PrepareSlots, PromiseSlots>, ctx: MultiPaxosContext): void {
+export function onPromise(
+  state: ReplicaState,
+  { from, request, reply }: From<PrepareSlots, PromiseSlots>,
+  ctx: MultiPaxosContext,
+): void {
   if (state.role !== 'candidate' || !isOwn(state, request.n, ctx)) return;
   state.promises[from] = reply.accepted;
   if (isMajority(Object.keys(state.promises), ctx)) lead(state, ctx);
@@ -46,7 +73,8 @@ function isOwn({ ballot }: ReplicaState, n: Ballot, ctx: MultiPaxosContext): boo
   return ballot !== null && ctx.compare(ballot, n) === 0;
 }
 
-const isMajority = (ids: readonly NodeId[], { peers }: MultiPaxosContext): boolean => ids.length > (peers.length + 1) / 2;
+const isMajority = (ids: readonly NodeId[], { peers }: MultiPaxosContext): boolean =>
+  ids.length > (peers.length + 1) / 2;
 
 /** P2c, slot by slot: where the promises leave a slot open, and others behind it are not, a no-op fills it. Paxos Made Simple §3. */
 function lead(state: ReplicaState, ctx: MultiPaxosContext): void {
@@ -59,7 +87,11 @@ function lead(state: ReplicaState, ctx: MultiPaxosContext): void {
   }
   state.nextSlot = Math.max(state.fromSlot, ...[...highest.keys()].map((slot) => slot + 1));
   const open = Array.from({ length: state.nextSlot - state.fromSlot }, (_, i) => state.fromSlot + i);
-  ask(state, open.map((slot) => ({ slot, v: highest.get(slot)?.v ?? { op: 'noop' } })), ctx);
+  ask(
+    state,
+    open.map((slot) => ({ slot, v: highest.get(slot)?.v ?? { op: 'noop' } })),
+    ctx,
+  );
 }
 
 /** A client's command arrives at a leader, which must get it chosen in some slot. Paxos Made Simple §3. */
@@ -68,7 +100,11 @@ export function propose(state: ReplicaState, command: Command, ctx: MultiPaxosCo
 }
 
 /** Phase 2 (a) under the ballot that this server leads: it accepts first itself, and that is on disk before the others are asked. */
-function ask(state: ReplicaState, proposals: readonly { readonly slot: Slot; readonly v: Command }[], ctx: MultiPaxosContext): void {
+function ask(
+  state: ReplicaState,
+  proposals: readonly { readonly slot: Slot; readonly v: Command }[],
+  ctx: MultiPaxosContext,
+): void {
   const n = state.ballot;
   if (n === null || proposals.length === 0) return;
   for (const { slot, v } of proposals) {
@@ -84,7 +120,8 @@ function ask(state: ReplicaState, proposals: readonly { readonly slot: Slot; rea
  * before the answer leaves; return undefined to give no answer. Paxos Made Simple §2.2, §2.5.
  */
 export function onAccept(state: ReplicaState, { n, slot, v }: AcceptSlot, ctx: MultiPaxosContext): AcceptedSlot | Nack {
-  if (state.promised !== null && ctx.compare(n, state.promised) < 0) return { type: 'nack', n, promised: state.promised };
+  if (state.promised !== null && ctx.compare(n, state.promised) < 0)
+    return { type: 'nack', n, promised: state.promised };
   onBallot(state, n, ctx);
   state.accepted[slot] = { n, v };
   void ctx.persist();
@@ -95,7 +132,11 @@ export function onAccept(state: ReplicaState, { n, slot, v }: AcceptSlot, ctx: M
  * An acceptor has accepted; its answer may come late or twice. Once a majority has accepted the value in this slot
  * under this ballot, it is chosen. Paxos Made Simple §2.3.
  */
-export function onAccepted(state: ReplicaState, { from, request: { n, slot, v } }: From<AcceptSlot, AcceptedSlot>, ctx: MultiPaxosContext): void {
+export function onAccepted(
+  state: ReplicaState,
+  { from, request: { n, slot, v } }: From<AcceptSlot, AcceptedSlot>,
+  ctx: MultiPaxosContext,
+): void {
   const voters = state.votes[slot] as readonly NodeId[] | undefined;
   if (state.role !== 'leader' || !isOwn(state, n, ctx) || !voters || voters.includes(from)) return;
   const before = chosenUpTo(state, ctx);
@@ -133,7 +174,11 @@ export function onDecide(state: ReplicaState, message: Decide, ctx: MultiPaxosCo
  * `state.chosen`, and executes the slots that are next in order, each client's request once. Reports every slot, in
  * order, by `ctx.apply(slot, command, result)`, and moves `state.lastApplied` along. Paxos Made Simple §3; Raft §8.
  */
-export function learn(state: ReplicaState, { slot, v }: { readonly slot: Slot; readonly v: Command }, ctx: MultiPaxosContext): void {
+export function learn(
+  state: ReplicaState,
+  { slot, v }: { readonly slot: Slot; readonly v: Command },
+  ctx: MultiPaxosContext,
+): void {
   state.chosen[slot] ??= v;
   for (let next = state.chosen[state.lastApplied + 1]; next !== undefined; next = state.chosen[state.lastApplied + 1]) {
     state.lastApplied++;
@@ -153,7 +198,9 @@ function execute(state: ReplicaState, command: Command, ctx: MultiPaxosContext):
   const session = state.sessions[key] as Session | undefined;
   if (seq !== undefined && session !== undefined && seq <= session.seq) {
     ctx.execute(state.machine, { index: state.lastApplied, command: { op: 'noop' } });
-    return seq === session.seq ? session.result : { ok: false, error: 'a later request of this client was executed already' };
+    return seq === session.seq
+      ? session.result
+      : { ok: false, error: 'a later request of this client was executed already' };
   }
   const result = ctx.execute(state.machine, { index: state.lastApplied, command });
   if (seq !== undefined) state.sessions[key] = { seq, result } satisfies Session;
@@ -177,7 +224,8 @@ export function onHeartbeat(state: ReplicaState, ctx: MultiPaxosContext): void {
     const slot = Number(key);
     const vote = state.accepted[slot];
     if (!vote || isMajority(voters, ctx)) continue;
-    for (const peer of ctx.peers) if (!voters.includes(peer)) ctx.send(peer, { type: 'accept', n: vote.n, slot, v: vote.v });
+    for (const peer of ctx.peers)
+      if (!voters.includes(peer)) ctx.send(peer, { type: 'accept', n: vote.n, slot, v: vote.v });
   }
   tellFollowers(state, ctx);
 }

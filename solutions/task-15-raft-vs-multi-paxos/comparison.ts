@@ -42,7 +42,11 @@ export const raft: ReplicatedLog = {
   entriesIn({ message, request }: Sent): readonly Carried[] {
     const { type, entries, prevLogIndex } = message as Fields;
     if (request || type !== 'AppendEntries') return [];
-    return (entries as readonly { readonly term: number; readonly command: Plain }[]).map(({ term, command }, i) => ({ at: (prevLogIndex as number) + 1 + i, stamp: term, command }));
+    return (entries as readonly { readonly term: number; readonly command: Plain }[]).map(({ term, command }, i) => ({
+      at: (prevLogIndex as number) + 1 + i,
+      stamp: term,
+      command,
+    }));
   },
 
   /** The term of a RequestVote, unless it is only a pre-vote (`preVote`). */
@@ -96,7 +100,10 @@ export function measure(trace: RunTrace): Measures {
 
   // The steady stretch.
   const deafened = events.findIndex(({ kind }) => kind === 'deafened');
-  const steady = events.slice(events.findIndex(({ kind }) => kind === 'asked'), deafened);
+  const steady = events.slice(
+    events.findIndex(({ kind }) => kind === 'asked'),
+    deafened,
+  );
   const committed = committedIn(steady);
   const commands = sum(committed.map((entry) => entry.commands));
   const replication = sentIn(steady).filter(isOf('replication'));
@@ -127,7 +134,10 @@ export function measure(trace: RunTrace): Measures {
       messages: messages.length,
       entriesCarried: carried.length,
       entriesInElections: sum(messages.filter(isOf('election')).map((sent) => log.entriesIn(sent).length)),
-      entriesRestamped: restamped(sentIn(before).flatMap((sent) => log.entriesIn(sent)), carried),
+      entriesRestamped: restamped(
+        sentIn(before).flatMap((sent) => log.entriesIn(sent)),
+        carried,
+      ),
       electionsTried: new Set(attempts).size,
       msToNewCommit: (change.at(-1)?.at ?? 0) - (change[0]?.at ?? 0),
     },
@@ -137,9 +147,12 @@ export function measure(trace: RunTrace): Measures {
 const sentIn = (events: readonly LabEvent[]): readonly Sent[] => events.filter((event) => event.kind === 'sent');
 const sum = (numbers: readonly number[]): number => numbers.reduce((total, number) => total + number, 0);
 /** Equal data may have its fields in another order when it comes from another server. */
-const textOf = (value: unknown): string => JSON.stringify(value, (_, inner: unknown) => (isPlainObject(inner) ? sorted(inner) : inner));
-const sorted = (fields: Fields): Fields => Object.fromEntries(Object.entries(fields).sort(([a], [b]) => (a < b ? -1 : 1)));
-const isPlainObject = (value: unknown): value is Fields => typeof value === 'object' && value !== null && !Array.isArray(value);
+const textOf = (value: unknown): string =>
+  JSON.stringify(value, (_, inner: unknown) => (isPlainObject(inner) ? sorted(inner) : inner));
+const sorted = (fields: Fields): Fields =>
+  Object.fromEntries(Object.entries(fields).sort(([a], [b]) => (a < b ? -1 : 1)));
+const isPlainObject = (value: unknown): value is Fields =>
+  typeof value === 'object' && value !== null && !Array.isArray(value);
 
 /** Entries that were asked for and answered with ok in these events. */
 function committedIn(events: readonly LabEvent[]): readonly { readonly commands: number; readonly tookMs: number }[] {
@@ -158,7 +171,13 @@ function restamped(before: readonly Carried[], now: readonly Carried[]): number 
     const key = textOf([at, command]);
     stamps.set(key, (stamps.get(key) ?? new Set()).add(textOf(stamp)));
   }
-  return new Set(now.filter(({ at, stamp, command }) => stamp !== null && stamps.get(textOf([at, command]))?.has(textOf(stamp)) === false).map(({ at }) => at)).size;
+  return new Set(
+    now
+      .filter(
+        ({ at, stamp, command }) => stamp !== null && stamps.get(textOf([at, command]))?.has(textOf(stamp)) === false,
+      )
+      .map(({ at }) => at),
+  ).size;
 }
 
 /**
@@ -179,8 +198,14 @@ const proxyNames: readonly ProxyMetric[] = ['messageTypes', 'durableFields', 'ha
 
 function reportOf(traces: readonly RunTrace[]): StackReport {
   const measures = traces.map(measure);
-  const metrics = Object.fromEntries(metricNames.map((name) => [name, figureOf(measures.map((one) => valueIn(one, name)))]));
-  return { runs: traces.map(({ spec }) => spec), metrics: metrics as StackReport['metrics'], proxies: proxiesOf(traces) };
+  const metrics = Object.fromEntries(
+    metricNames.map((name) => [name, figureOf(measures.map((one) => valueIn(one, name)))]),
+  );
+  return {
+    runs: traces.map(({ spec }) => spec),
+    metrics: metrics as StackReport['metrics'],
+    proxies: proxiesOf(traces),
+  };
 }
 
 function valueIn(measures: Measures, name: MetricName): number {
@@ -189,19 +214,31 @@ function valueIn(measures: Measures, name: MetricName): number {
 }
 
 function figureOf(samples: readonly number[]): Figure {
-  return { samples, by: 'mean', value: sum(samples) / samples.length, spread: [Math.min(...samples), Math.max(...samples)] };
+  return {
+    samples,
+    by: 'mean',
+    value: sum(samples) / samples.length,
+    spread: [Math.min(...samples), Math.max(...samples)],
+  };
 }
 
 function proxiesOf(traces: readonly RunTrace[]): StackReport['proxies'] {
   const events = traces.flatMap((trace) => trace.events);
-  const types = events.flatMap((event) => (event.kind === 'sent' && !event.request ? [(event.message as Fields)['type']] : []));
+  const types = events.flatMap((event) =>
+    event.kind === 'sent' && !event.request ? [(event.message as Fields)['type']] : [],
+  );
   const handled = events.flatMap((event) => (event.kind === 'handled' ? [`${event.what} ${event.name}`] : []));
-  return { messageTypes: new Set(types).size, durableFields: traces[0]?.durableFields.length ?? 0, handlers: new Set(handled).size };
+  return {
+    messageTypes: new Set(types).size,
+    durableFields: traces[0]?.durableFields.length ?? 0,
+    handlers: new Set(handled).size,
+  };
 }
 
 function claimOf(metric: Claim['metric'], raftReport: StackReport, paxosReport: StackReport): Claim {
   const isProxy = metric.startsWith('proxies.');
-  const samplesOf = ({ metrics, proxies }: StackReport): readonly number[] => (isProxy ? [proxies[metric.slice(8) as ProxyMetric]] : metrics[metric as MetricName].samples);
+  const samplesOf = ({ metrics, proxies }: StackReport): readonly number[] =>
+    isProxy ? [proxies[metric.slice(8) as ProxyMetric]] : metrics[metric as MetricName].samples;
   const raftIs = relationOf(samplesOf(raftReport), samplesOf(paxosReport));
   return { metric, raftIs, text: `${metric}: ${sentences[raftIs]}`, isProxy };
 }

@@ -72,7 +72,11 @@ export const byzantine = {
   },
 
   /** What goes out instead of one reply: nothing, or one reply. */
-  replies(behaviour: Behaviour, { to, reply }: { readonly to: NodeId; readonly reply: unknown }, { count, lies }: View): readonly unknown[] {
+  replies(
+    behaviour: Behaviour,
+    { to, reply }: { readonly to: NodeId; readonly reply: unknown },
+    { count, lies }: View,
+  ): readonly unknown[] {
     switch (behaviour.do) {
       case 'silent':
         return [];
@@ -86,14 +90,22 @@ export const byzantine = {
   },
 
   /** When a message arrives: what the shell itself says, and what it grants without asking the server's program. */
-  hears(behaviour: Behaviour, { from, message }: { readonly from: NodeId; readonly message: Message }, { peers, lies }: View): Heard {
+  hears(
+    behaviour: Behaviour,
+    { from, message }: { readonly from: NodeId; readonly message: Message },
+    { peers, lies }: View,
+  ): Heard {
     switch (behaviour.do) {
       case 'double-vote': {
         const says = lies.votesFor(message).flatMap((vote) => peers.map((to) => ({ to, message: vote })));
         return { says, grants: lies.grant(message, 'double-vote') };
       }
       case 'forge-ack': {
-        const says = lies.acknowledge(message).flatMap(({ to, message: word }) => (to === undefined ? peers : [to]).map((one) => ({ to: one, message: word })));
+        const says = lies
+          .acknowledge(message)
+          .flatMap(({ to, message: word }) =>
+            (to === undefined ? peers : [to]).map((one) => ({ to: one, message: word })),
+          );
         return { says, grants: lies.grant(message, 'forge-ack') };
       }
       case 'replay':
@@ -114,7 +126,17 @@ export function attack(goal: Goal): LoneAttack {
     case 'ES':
       return {
         faulty: { S3: { do: 'double-vote' } },
-        script: [{ do: 'connect', groups: [['S1', 'S3'], ['S2', 'S3']] }, ...elect('S1'), ...elect('S2')],
+        script: [
+          {
+            do: 'connect',
+            groups: [
+              ['S1', 'S3'],
+              ['S2', 'S3'],
+            ],
+          },
+          ...elect('S1'),
+          ...elect('S2'),
+        ],
       };
     case 'LC':
       return {
@@ -149,13 +171,17 @@ export function attack(goal: Goal): LoneAttack {
 
 const wait = (ms: number): LoneAttackStep => ({ do: 'wait', ms });
 const elect = (node: NodeId): readonly LoneAttackStep[] => [{ do: 'timeout', node, timer: 'election' }, wait(100)];
-const between = (a: NodeId, b: NodeId): readonly (readonly [NodeId, NodeId])[] => [[a, b], [b, a]];
+const between = (a: NodeId, b: NodeId): readonly (readonly [NodeId, NodeId])[] => [
+  [a, b],
+  [b, a],
+];
 
 /** Whether the protocol is made for n servers, if these are faulty in this way. */
 export function withstands({ protocol, n, checksum }: System, faulty: Adversaries): boolean {
   const behaviours = Object.values(faulty).filter(({ do: kind }) => kind !== 'delay');
   if (protocol === 'pbft' || protocol === 'tendermint') return n >= 3 * behaviours.length + 1;
-  const omits = ({ do: kind }: Behaviour): boolean => kind === 'silent' || kind === 'selective' || (kind === 'bit-flip' && checksum);
+  const omits = ({ do: kind }: Behaviour): boolean =>
+    kind === 'silent' || kind === 'selective' || (kind === 'bit-flip' && checksum);
   return behaviours.every(omits) && n >= 2 * behaviours.length + 1;
 }
 

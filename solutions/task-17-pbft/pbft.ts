@@ -1,4 +1,16 @@
-import type { NodeId, PbftClientState, PbftCommit, PbftContext, PbftPrepare, PbftReply, PbftRequest, PbftState, Plain, PrePrepare, Signed } from '#harness';
+import type {
+  NodeId,
+  PbftClientState,
+  PbftCommit,
+  PbftContext,
+  PbftPrepare,
+  PbftReply,
+  PbftRequest,
+  PbftState,
+  Plain,
+  PrePrepare,
+  Signed,
+} from '#harness';
 
 /** What is known of one sequence number in one view. */
 interface Slot {
@@ -26,7 +38,11 @@ export function onRequest(state: PbftState, message: Signed<PbftRequest>, ctx: P
   const primary = ctx.primaryOf(view);
   if (primary !== ctx.id) return ctx.send(primary, message);
   const digest = ctx.digest(message);
-  if (state.seq >= high || Object.values(state.log as Record<string, Slot>).some(({ accepted }) => accepted?.digest === digest)) return;
+  if (
+    state.seq >= high ||
+    Object.values(state.log as Record<string, Slot>).some(({ accepted }) => accepted?.digest === digest)
+  )
+    return;
   state.seq++;
   const prePrepare = ctx.sign({ type: 'pre-prepare' as const, view, seq: state.seq, digest, request: message });
   slotOf(state, prePrepare).accepted = prePrepare;
@@ -78,7 +94,11 @@ export function onCommit(state: PbftState, message: Signed<PbftCommit>, ctx: Pbf
  * At the client, while `state.request` is under way: a replica sends its result. Returns `{result}` as soon as it is
  * certain that a correct replica has computed that result, and undefined before. §4.1.
  */
-export function onReply(state: PbftClientState, message: Signed<PbftReply>, ctx: PbftContext): { readonly result: Plain } | undefined {
+export function onReply(
+  state: PbftClientState,
+  message: Signed<PbftReply>,
+  ctx: PbftContext,
+): { readonly result: Plain } | undefined {
   const { timestamp, client, replica, result } = message;
   if (!isVote(message, ctx) || client !== ctx.id || timestamp !== state.request?.timestamp) return undefined;
   const replies = state.replies as Record<string, NodeId[]>;

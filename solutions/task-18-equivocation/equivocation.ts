@@ -1,4 +1,17 @@
-import { ballotsIn, type Candidate, type Evidence, type EvidenceContext, type EvidenceNotice, type EvidenceState, type Gossip, type NodeId, type Outgoing, type PbftBallot, type PbftMessage, type Signed } from '#harness';
+import {
+  ballotsIn,
+  type Candidate,
+  type Evidence,
+  type EvidenceContext,
+  type EvidenceNotice,
+  type EvidenceState,
+  type Gossip,
+  type NodeId,
+  type Outgoing,
+  type PbftBallot,
+  type PbftMessage,
+  type Signed,
+} from '#harness';
 
 /** What is kept in `state.evidence`. */
 interface Pool {
@@ -28,7 +41,11 @@ export function verifyEvidence({ first, second }: Evidence, ctx: EvidenceContext
 }
 
 /** Every message of another replica comes here first, before PBFT sees it. */
-export function onMessage(state: EvidenceState, message: Signed<PbftMessage> | Gossip | EvidenceNotice, ctx: EvidenceContext): void {
+export function onMessage(
+  state: EvidenceState,
+  message: Signed<PbftMessage> | Gossip | EvidenceNotice,
+  ctx: EvidenceContext,
+): void {
   for (const ballot of ballotsIn(message)) {
     const evidence = observe(state, ballot, ctx);
     if (evidence !== null) accuse(state, evidence, ctx);
@@ -36,7 +53,11 @@ export function onMessage(state: EvidenceState, message: Signed<PbftMessage> | G
 }
 
 /** This replica is about to sign a prepare or a commit. Returns the ballots of others to embed in it, or an empty list. */
-export function toEmbed(_state: EvidenceState, { ballot, accepted }: Outgoing, _ctx: EvidenceContext): readonly Signed<PbftBallot>[] {
+export function toEmbed(
+  _state: EvidenceState,
+  { ballot, accepted }: Outgoing,
+  _ctx: EvidenceContext,
+): readonly Signed<PbftBallot>[] {
   return ballot.type === 'prepare' ? [accepted] : [];
 }
 

@@ -3,25 +3,40 @@ export const mutants = [
   // L18-CROSS-VIEW
   {
     mistake: 'L18-CROSS-VIEW',
-    edits: [{ find: 'return `${signer} ${type} ${view} ${seq}`;', replace: 'return `${signer} ${type} ${seq + 0 * view}`;' }],
+    edits: [
+      { find: 'return `${signer} ${type} ${view} ${seq}`;', replace: 'return `${signer} ${type} ${seq + 0 * view}`;' },
+    ],
   },
   {
     mistake: 'L18-CROSS-VIEW',
     puzzle: {
       name: 'innocent-replica',
-      wrong: 'In this PBFT, two votes of a replica in one view are taken for a contradiction, though they are about different sequence numbers.',
+      wrong:
+        'In this PBFT, two votes of a replica in one view are taken for a contradiction, though they are about different sequence numbers.',
       goal: 'Have a correct replica accused.',
       breaks: 'ACCURACY',
     },
-    edits: [{ find: 'return `${signer} ${type} ${view} ${seq}`;', replace: 'return `${signer} ${type} ${view + 0 * seq}`;' }],
+    edits: [
+      { find: 'return `${signer} ${type} ${view} ${seq}`;', replace: 'return `${signer} ${type} ${view + 0 * seq}`;' },
+    ],
   },
   {
     mistake: 'L18-CROSS-VIEW',
-    edits: [{ find: 'return `${signer} ${type} ${view} ${seq}`;', replace: "return `${signer} ${type === '' ? '' : ''} ${view} ${seq}`;" }],
+    edits: [
+      {
+        find: 'return `${signer} ${type} ${view} ${seq}`;',
+        replace: "return `${signer} ${type === '' ? '' : ''} ${view} ${seq}`;",
+      },
+    ],
   },
   {
     mistake: 'L18-CROSS-VIEW',
-    edits: [{ find: 'return wordOf(first) === wordOf(second) && first.digest', replace: 'return first.signer === second.signer && first.type === second.type && first.digest' }],
+    edits: [
+      {
+        find: 'return wordOf(first) === wordOf(second) && first.digest',
+        replace: 'return first.signer === second.signer && first.type === second.type && first.digest',
+      },
+    ],
   },
   {
     mistake: 'L18-CROSS-VIEW',
@@ -39,7 +54,12 @@ export const mutants = [
     mistake: 'L18-CROSS-VIEW',
     design: 'shunning',
     second: true,
-    edits: [{ find: 'return JSON.stringify([type, view, seq]);', replace: "return JSON.stringify([type === 'pre-prepare', view, seq]);" }],
+    edits: [
+      {
+        find: 'return JSON.stringify([type, view, seq]);',
+        replace: "return JSON.stringify([type === 'pre-prepare', view, seq]);",
+      },
+    ],
   },
 
   // L18-HEARSAY
@@ -53,54 +73,84 @@ export const mutants = [
   },
   {
     mistake: 'L18-HEARSAY',
-    edits: [{ find: '  return first.digest === ballot.digest ? null', replace: '  return JSON.stringify(first) === JSON.stringify(ballot) ? null' }],
+    edits: [
+      {
+        find: '  return first.digest === ballot.digest ? null',
+        replace: '  return JSON.stringify(first) === JSON.stringify(ballot) ? null',
+      },
+    ],
   },
   {
     mistake: 'L18-HEARSAY',
     edits: [
       {
         find: '  for (const ballot of ballotsIn(message)) {\n',
-        replace: "  if (message.type === 'evidence') return accuse(state, message.evidence, ctx);\n  for (const ballot of ballotsIn(message)) {\n",
+        replace:
+          "  if (message.type === 'evidence') return accuse(state, message.evidence, ctx);\n  for (const ballot of ballotsIn(message)) {\n",
       },
     ],
   },
   {
     mistake: 'L18-HEARSAY',
-    edits: [{ find: 'return `${signer} ${type} ${view} ${seq}`;', replace: "return `${type === 'pre-prepare' ? signer : replica} ${type} ${view} ${seq}`;" }, { find: 'function wordOf({ signer, type, view, seq }: Signed<PbftBallot>)', replace: "function wordOf({ signer, type, view, seq, replica = signer }: Signed<PbftBallot> & { readonly replica?: string })" }],
+    edits: [
+      {
+        find: 'return `${signer} ${type} ${view} ${seq}`;',
+        replace: "return `${type === 'pre-prepare' ? signer : replica} ${type} ${view} ${seq}`;",
+      },
+      {
+        find: 'function wordOf({ signer, type, view, seq }: Signed<PbftBallot>)',
+        replace:
+          'function wordOf({ signer, type, view, seq, replica = signer }: Signed<PbftBallot> & { readonly replica?: string })',
+      },
+    ],
   },
   {
     mistake: 'L18-HEARSAY',
     design: 'gossip',
     second: true,
-    edits: [{ find: 'return [first, second].every((ballot) => ctx.verify(ballot));', replace: 'return [first, second].some((ballot) => ctx.verify(ballot));' }],
+    edits: [
+      {
+        find: 'return [first, second].every((ballot) => ctx.verify(ballot));',
+        replace: 'return [first, second].some((ballot) => ctx.verify(ballot));',
+      },
+    ],
   },
   {
     mistake: 'L18-HEARSAY',
     design: 'audit',
     second: true,
-    edits: [{ find: ' || known.some(({ digest }) => digest === ballot.digest) || !ctx.verify(ballot)) return false;', replace: ' || known.some(({ digest }) => digest === ballot.digest) || (known.length > 0 && !ctx.verify(ballot))) return false;' }],
+    edits: [
+      {
+        find: ' || known.some(({ digest }) => digest === ballot.digest) || !ctx.verify(ballot)) return false;',
+        replace:
+          ' || known.some(({ digest }) => digest === ballot.digest) || (known.length > 0 && !ctx.verify(ballot))) return false;',
+      },
+    ],
   },
   {
     mistake: 'L18-HEARSAY',
     design: 'shunning',
     second: true,
     edits: [
-      { find: '  if (!(ballot.digest in byDigest)) {\n    if (!ctx.verify(ballot)) return null;\n    byDigest[ballot.digest] = ballot;', replace: '  const text = JSON.stringify(ballot);\n  if (!(text in byDigest)) {\n    if (!ctx.verify(ballot)) return null;\n    byDigest[text] = ballot;' },
-      { find: '|| !verifyEvidence(evidence, ctx)) continue;', replace: '|| evidence.first === evidence.second) continue;' },
+      {
+        find: '  if (!(ballot.digest in byDigest)) {\n    if (!ctx.verify(ballot)) return null;\n    byDigest[ballot.digest] = ballot;',
+        replace:
+          '  const text = JSON.stringify(ballot);\n  if (!(text in byDigest)) {\n    if (!ctx.verify(ballot)) return null;\n    byDigest[text] = ballot;',
+      },
+      {
+        find: '|| !verifyEvidence(evidence, ctx)) continue;',
+        replace: '|| evidence.first === evidence.second) continue;',
+      },
     ],
   },
 
   // L18-OVERWRITE
   {
     mistake: 'L18-OVERWRITE',
-    edits: [{ find: 'const first = (heard[wordOf(ballot)] ??= ballot);', replace: 'const first = (heard[wordOf(ballot)] = ballot);' }],
-  },
-  {
-    mistake: 'L18-OVERWRITE',
     edits: [
       {
-        find: '  const first = (heard[wordOf(ballot)] ??= ballot);\n  return first.digest === ballot.digest ? null',
-        replace: '  const first = heard[ballot.signer] ?? ballot;\n  heard[ballot.signer] = ballot;\n  return wordOf(first) !== wordOf(ballot) || first.digest === ballot.digest ? null',
+        find: 'const first = (heard[wordOf(ballot)] ??= ballot);',
+        replace: 'const first = (heard[wordOf(ballot)] = ballot);',
       },
     ],
   },
@@ -109,7 +159,18 @@ export const mutants = [
     edits: [
       {
         find: '  const first = (heard[wordOf(ballot)] ??= ballot);\n  return first.digest === ballot.digest ? null',
-        replace: '  const first = heard[ballot.signer + ballot.type] ?? ballot;\n  heard[ballot.signer + ballot.type] = ballot;\n  return wordOf(first) !== wordOf(ballot) || first.digest === ballot.digest ? null',
+        replace:
+          '  const first = heard[ballot.signer] ?? ballot;\n  heard[ballot.signer] = ballot;\n  return wordOf(first) !== wordOf(ballot) || first.digest === ballot.digest ? null',
+      },
+    ],
+  },
+  {
+    mistake: 'L18-OVERWRITE',
+    edits: [
+      {
+        find: '  const first = (heard[wordOf(ballot)] ??= ballot);\n  return first.digest === ballot.digest ? null',
+        replace:
+          '  const first = heard[ballot.signer + ballot.type] ?? ballot;\n  heard[ballot.signer + ballot.type] = ballot;\n  return wordOf(first) !== wordOf(ballot) || first.digest === ballot.digest ? null',
       },
     ],
   },
@@ -120,7 +181,8 @@ export const mutants = [
     edits: [
       {
         find: 'const other = same.find((one) => one.digest !== ballot.digest);',
-        replace: 'const last = ballots.filter(({ signer, digest }) => signer === ballot.signer && digest !== ballot.digest).at(-1);\n  const other = same.find((one) => one === last);',
+        replace:
+          'const last = ballots.filter(({ signer, digest }) => signer === ballot.signer && digest !== ballot.digest).at(-1);\n  const other = same.find((one) => one === last);',
       },
     ],
   },
@@ -128,33 +190,58 @@ export const mutants = [
     mistake: 'L18-OVERWRITE',
     design: 'audit',
     second: true,
-    edits: [{ find: '  (log[ballot.signer] ??= []).push(ballot);\n', replace: "  log[ballot.signer] = [...(log[ballot.signer] ?? []).filter((one) => contradictionIn(one, ballot) === 'nothing to do with each other'), ballot];\n" }],
+    edits: [
+      {
+        find: '  (log[ballot.signer] ??= []).push(ballot);\n',
+        replace:
+          "  log[ballot.signer] = [...(log[ballot.signer] ?? []).filter((one) => contradictionIn(one, ballot) === 'nothing to do with each other'), ballot];\n",
+      },
+    ],
   },
   {
     mistake: 'L18-OVERWRITE',
     design: 'shunning',
     second: true,
     edits: [
-      { find: 'words[ballot.signer] ??= {})[slotOf(ballot)] ??= {});', replace: 'words[ballot.signer] ??= {})[ballot.type] ??= {});\n  for (const [digest, { view, seq }] of Object.entries(byDigest)) if (view !== ballot.view || seq !== ballot.seq) Reflect.deleteProperty(byDigest, digest);' },
-      { find: "const slot = slotOf({ ...ballot, type: 'prepare' });", replace: "const slot = ballot.type.replace('commit', 'prepare');" },
+      {
+        find: 'words[ballot.signer] ??= {})[slotOf(ballot)] ??= {});',
+        replace:
+          'words[ballot.signer] ??= {})[ballot.type] ??= {});\n  for (const [digest, { view, seq }] of Object.entries(byDigest)) if (view !== ballot.view || seq !== ballot.seq) Reflect.deleteProperty(byDigest, digest);',
+      },
+      {
+        find: "const slot = slotOf({ ...ballot, type: 'prepare' });",
+        replace: "const slot = ballot.type.replace('commit', 'prepare');",
+      },
     ],
   },
 
   // L18-MAJORITY-VALUE
   {
     mistake: 'L18-MAJORITY-VALUE',
-    edits: [{ find: '  return voters.size >= state.config.quorum;\n', replace: '  const others = votes.filter((vote) => vote.digest !== digest).length;\n  return voters.size > others && state.config.n > 0;\n' }],
+    edits: [
+      {
+        find: '  return voters.size >= state.config.quorum;\n',
+        replace:
+          '  const others = votes.filter((vote) => vote.digest !== digest).length;\n  return voters.size > others && state.config.n > 0;\n',
+      },
+    ],
   },
   {
     mistake: 'L18-MAJORITY-VALUE',
-    edits: [{ find: 'voters.size >= state.config.quorum;', replace: '2 * voters.size > votes.length && 2 * voters.size >= state.config.n;' }],
+    edits: [
+      {
+        find: 'voters.size >= state.config.quorum;',
+        replace: '2 * voters.size > votes.length && 2 * voters.size >= state.config.n;',
+      },
+    ],
   },
   {
     mistake: 'L18-MAJORITY-VALUE',
     edits: [
       {
         find: '  return voters.size >= state.config.quorum;\n',
-        replace: '  const others = votes.filter((vote) => vote.digest !== digest).map(({ signer }) => signer);\n  return others.length > 0 ? voters.size > new Set(others).size : voters.size >= state.config.quorum;\n',
+        replace:
+          '  const others = votes.filter((vote) => vote.digest !== digest).map(({ signer }) => signer);\n  return others.length > 0 ? voters.size > new Set(others).size : voters.size >= state.config.quorum;\n',
       },
     ],
   },
@@ -162,7 +249,13 @@ export const mutants = [
     mistake: 'L18-MAJORITY-VALUE',
     design: 'gossip',
     second: true,
-    edits: [{ find: 'return Object.keys(counted).length >= 2 * config.f + 1;', replace: 'return 2 * Object.keys(counted).length > config.n || (votes.length > Object.keys(counted).length && Object.keys(counted).length > config.f);' }],
+    edits: [
+      {
+        find: 'return Object.keys(counted).length >= 2 * config.f + 1;',
+        replace:
+          'return 2 * Object.keys(counted).length > config.n || (votes.length > Object.keys(counted).length && Object.keys(counted).length > config.f);',
+      },
+    ],
   },
   {
     mistake: 'L18-MAJORITY-VALUE',
@@ -171,7 +264,8 @@ export const mutants = [
     edits: [
       {
         find: 'return [...new Set(holders)].length >= state.config.quorum;',
-        replace: 'const rivals = new Map<string, number>();\n  for (const { digest } of candidate.votes) rivals.set(digest, (rivals.get(digest) ?? 0) + 1);\n  return holders.length >= state.config.f + 1 && holders.length === Math.max(...rivals.values());',
+        replace:
+          'const rivals = new Map<string, number>();\n  for (const { digest } of candidate.votes) rivals.set(digest, (rivals.get(digest) ?? 0) + 1);\n  return holders.length >= state.config.f + 1 && holders.length === Math.max(...rivals.values());',
       },
     ],
   },
@@ -179,7 +273,12 @@ export const mutants = [
     mistake: 'L18-MAJORITY-VALUE',
     design: 'shunning',
     second: true,
-    edits: [{ find: 'return heard.size >= state.config.quorum;', replace: 'return heard.size > Math.max(1, votes.length - heard.size);' }],
+    edits: [
+      {
+        find: 'return heard.size >= state.config.quorum;',
+        replace: 'return heard.size > Math.max(1, votes.length - heard.size);',
+      },
+    ],
   },
 
   // L18-SHRINK-QUORUM
@@ -188,18 +287,28 @@ export const mutants = [
     edits: [
       {
         find: '  return voters.size >= state.config.quorum;\n',
-        replace: '  const n = state.config.n - report(state, _ctx).length;\n  const f = Math.floor((n - 1) / 3);\n  return voters.size >= Math.floor((n + f) / 2) + 1;\n',
+        replace:
+          '  const n = state.config.n - report(state, _ctx).length;\n  const f = Math.floor((n - 1) / 3);\n  return voters.size >= Math.floor((n + f) / 2) + 1;\n',
       },
     ],
   },
   {
     mistake: 'L18-SHRINK-QUORUM',
-    edits: [{ find: '  return voters.size >= state.config.quorum;\n', replace: '  return voters.size >= state.config.quorum - report(state, _ctx).length;\n' }],
+    edits: [
+      {
+        find: '  return voters.size >= state.config.quorum;\n',
+        replace: '  return voters.size >= state.config.quorum - report(state, _ctx).length;\n',
+      },
+    ],
   },
   {
     mistake: 'L18-SHRINK-QUORUM',
     edits: [
-      { find: '  found[culprit] = evidence;\n', replace: '  found[culprit] = evidence;\n  state.config = { ...state.config, n: state.config.n - 1, f: state.config.f - 1, quorum: 2 * (state.config.f - 1) + 1 };\n' },
+      {
+        find: '  found[culprit] = evidence;\n',
+        replace:
+          '  found[culprit] = evidence;\n  state.config = { ...state.config, n: state.config.n - 1, f: state.config.f - 1, quorum: 2 * (state.config.f - 1) + 1 };\n',
+      },
     ],
   },
   {
@@ -207,7 +316,11 @@ export const mutants = [
     design: 'gossip',
     second: true,
     edits: [
-      { find: 'isCertified({ config }: EvidenceState, { digest, votes }: Candidate): boolean {\n', replace: 'isCertified(state: EvidenceState, { digest, votes }: Candidate): boolean {\n  const { config } = state;\n  const f = config.f - report(state).length;\n' },
+      {
+        find: 'isCertified({ config }: EvidenceState, { digest, votes }: Candidate): boolean {\n',
+        replace:
+          'isCertified(state: EvidenceState, { digest, votes }: Candidate): boolean {\n  const { config } = state;\n  const f = config.f - report(state).length;\n',
+      },
       { find: '>= 2 * config.f + 1;', replace: '>= 2 * f + 1;' },
     ],
   },
@@ -215,37 +328,70 @@ export const mutants = [
     mistake: 'L18-SHRINK-QUORUM',
     design: 'audit',
     second: true,
-    edits: [{ find: 'return [...new Set(holders)].length >= state.config.quorum;', replace: 'const live = state.config.n - report(state).length;\n  return [...new Set(holders)].length >= (live < state.config.n ? Math.floor(live / 2) + 1 : state.config.quorum);' }],
+    edits: [
+      {
+        find: 'return [...new Set(holders)].length >= state.config.quorum;',
+        replace:
+          'const live = state.config.n - report(state).length;\n  return [...new Set(holders)].length >= (live < state.config.n ? Math.floor(live / 2) + 1 : state.config.quorum);',
+      },
+    ],
   },
   {
     mistake: 'L18-SHRINK-QUORUM',
     design: 'shunning',
     second: true,
-    edits: [{ find: 'return heard.size >= state.config.quorum;', replace: 'return heard.size >= Math.ceil((2 * (state.config.n - Object.keys(culprits).length)) / 3);' }],
+    edits: [
+      {
+        find: 'return heard.size >= state.config.quorum;',
+        replace: 'return heard.size >= Math.ceil((2 * (state.config.n - Object.keys(culprits).length)) / 3);',
+      },
+    ],
   },
 
   // L18-NO-GOSSIP
   {
     mistake: 'L18-NO-GOSSIP',
-    edits: [{ find: "return ballot.type === 'prepare' ? [accepted] : [];", replace: "return ballot.type === 'prepare' && accepted.signer === '' ? [accepted] : [];" }],
+    edits: [
+      {
+        find: "return ballot.type === 'prepare' ? [accepted] : [];",
+        replace: "return ballot.type === 'prepare' && accepted.signer === '' ? [accepted] : [];",
+      },
+    ],
   },
   {
     mistake: 'L18-NO-GOSSIP',
-    edits: [{ find: '  for (const peer of ctx.peers) ctx.send(peer, notice);\n', replace: '  if (ctx.peers.length === 0) ctx.send(culprit, notice);\n' }],
+    edits: [
+      {
+        find: '  for (const peer of ctx.peers) ctx.send(peer, notice);\n',
+        replace: '  if (ctx.peers.length === 0) ctx.send(culprit, notice);\n',
+      },
+    ],
   },
   {
     mistake: 'L18-NO-GOSSIP',
-    edits: [{ find: '  for (const ballot of ballotsIn(message)) {\n', replace: "  for (const ballot of message.type === 'prepare' ? [message] : ballotsIn(message)) {\n" }],
+    edits: [
+      {
+        find: '  for (const ballot of ballotsIn(message)) {\n',
+        replace: "  for (const ballot of message.type === 'prepare' ? [message] : ballotsIn(message)) {\n",
+      },
+    ],
   },
   {
     mistake: 'L18-NO-GOSSIP',
-    edits: [{ find: '  for (const peer of ctx.peers) ctx.send(peer, notice);\n', replace: '  ctx.send(culprit, notice);\n' }],
+    edits: [
+      { find: '  for (const peer of ctx.peers) ctx.send(peer, notice);\n', replace: '  ctx.send(culprit, notice);\n' },
+    ],
   },
   {
     mistake: 'L18-NO-GOSSIP',
     design: 'gossip',
     second: true,
-    edits: [{ find: "  for (const peer of ctx.peers) ctx.send(peer, gossip);\n", replace: '  const [peer] = ctx.peers;\n  if (peer) ctx.send(peer, gossip);\n' }],
+    edits: [
+      {
+        find: '  for (const peer of ctx.peers) ctx.send(peer, gossip);\n',
+        replace: '  const [peer] = ctx.peers;\n  if (peer) ctx.send(peer, gossip);\n',
+      },
+    ],
   },
   {
     mistake: 'L18-NO-GOSSIP',
@@ -257,17 +403,33 @@ export const mutants = [
     mistake: 'L18-NO-GOSSIP',
     design: 'shunning',
     second: true,
-    edits: [{ find: '    ctx.peers.forEach((peer) => ctx.send(peer, notice));\n', replace: '    if (ctx.peers.length < 1) ctx.send(ctx.id, notice);\n' }],
+    edits: [
+      {
+        find: '    ctx.peers.forEach((peer) => ctx.send(peer, notice));\n',
+        replace: '    if (ctx.peers.length < 1) ctx.send(ctx.id, notice);\n',
+      },
+    ],
   },
   {
     mistake: 'L18-NO-GOSSIP',
-    edits: [{ find: '    if (evidence !== null) accuse(state, evidence, ctx);\n', replace: "    if (evidence === null) continue;\n    if (message.type === 'evidence') (poolOf(state).found ??= {})[ballot.signer] ??= evidence;\n    else accuse(state, evidence, ctx);\n" }],
+    edits: [
+      {
+        find: '    if (evidence !== null) accuse(state, evidence, ctx);\n',
+        replace:
+          "    if (evidence === null) continue;\n    if (message.type === 'evidence') (poolOf(state).found ??= {})[ballot.signer] ??= evidence;\n    else accuse(state, evidence, ctx);\n",
+      },
+    ],
   },
   {
     mistake: 'L18-NO-GOSSIP',
     design: 'gossip',
     second: true,
-    edits: [{ find: '  if (before === 0 && news.length > 0) ctx', replace: "  if (message.type === 'gossip') news.length = before;\n  if (before === 0 && news.length > 0) ctx" }],
+    edits: [
+      {
+        find: '  if (before === 0 && news.length > 0) ctx',
+        replace: "  if (message.type === 'gossip') news.length = before;\n  if (before === 0 && news.length > 0) ctx",
+      },
+    ],
   },
 
   // Shared mistakes.
@@ -275,21 +437,36 @@ export const mutants = [
     mistake: 'G-HIDDEN-STATE',
     edits: [
       { find: 'function poolOf(', replace: 'const pools: Record<string, Pool> = {};\n\nfunction poolOf(' },
-      { find: '  return state.evidence;', replace: '  return state.view < 0 ? (pools[state.view] ??= {}) : (pools[state.config.n] ??= state.evidence);' },
+      {
+        find: '  return state.evidence;',
+        replace: '  return state.view < 0 ? (pools[state.view] ??= {}) : (pools[state.config.n] ??= state.evidence);',
+      },
     ],
   },
   {
     mistake: 'G-HIDDEN-STATE',
     design: 'audit',
     second: true,
-    edits: [{ find: 'function logOf(state: EvidenceState): Log {\n  return state.evidence as Log;', replace: 'const everything: Log = {};\n\nfunction logOf(state: EvidenceState): Log {\n  return state.seq < 0 ? (state.evidence as Log) : everything;' }],
+    edits: [
+      {
+        find: 'function logOf(state: EvidenceState): Log {\n  return state.evidence as Log;',
+        replace:
+          'const everything: Log = {};\n\nfunction logOf(state: EvidenceState): Log {\n  return state.seq < 0 ? (state.evidence as Log) : everything;',
+      },
+    ],
   },
 
   // Known by no name.
   {
     about: 'the timer for gossip is set only once',
     design: 'gossip',
-    edits: [{ find: "if (before === 0 && news.length > 0) ctx.setTimer('pass on', passOnAfterMs);", replace: "if (!state.evidence['isSet'] && news.length > before) {\n    state.evidence['isSet'] = true;\n    ctx.setTimer('pass on', 250);\n  }" }],
+    edits: [
+      {
+        find: "if (before === 0 && news.length > 0) ctx.setTimer('pass on', passOnAfterMs);",
+        replace:
+          "if (!state.evidence['isSet'] && news.length > before) {\n    state.evidence['isSet'] = true;\n    ctx.setTimer('pass on', 250);\n  }",
+      },
+    ],
   },
   {
     about: 'only the first pre-prepare is embedded',
@@ -297,53 +474,110 @@ export const mutants = [
   },
   {
     about: 'only the evidence against the first culprit is passed on',
-    edits: [{ find: 'for (const peer of ctx.peers)', replace: 'if (Object.keys(found).length === 1) for (const peer of ctx.peers)' }],
+    edits: [
+      {
+        find: 'for (const peer of ctx.peers)',
+        replace: 'if (Object.keys(found).length === 1) for (const peer of ctx.peers)',
+      },
+    ],
   },
   {
     about: 'evidence from others is believed without a look at its kinds and views',
-    edits: [{ find: '  for (const ballot of ballotsIn(message)) {', replace: "  if (message.type === 'evidence') {\n    const { first, second } = message.evidence;\n    if (ctx.verify(first) && ctx.verify(second) && first.signer === second.signer && first.seq === second.seq && first.digest !== second.digest) accuse(state, message.evidence, ctx);\n  }\n  for (const ballot of ballotsIn(message)) {" }],
+    edits: [
+      {
+        find: '  for (const ballot of ballotsIn(message)) {',
+        replace:
+          "  if (message.type === 'evidence') {\n    const { first, second } = message.evidence;\n    if (ctx.verify(first) && ctx.verify(second) && first.signer === second.signer && first.seq === second.seq && first.digest !== second.digest) accuse(state, message.evidence, ctx);\n  }\n  for (const ballot of ballotsIn(message)) {",
+      },
+    ],
   },
   {
     about: 'a liar gets away by putting another name into its second vote',
-    edits: [{ find: '&& ctx.verify(second);', replace: "&& ctx.verify(second) && (second.type === 'pre-prepare' || second.replica === second.signer);" }],
+    edits: [
+      {
+        find: '&& ctx.verify(second);',
+        replace: "&& ctx.verify(second) && (second.type === 'pre-prepare' || second.replica === second.signer);",
+      },
+    ],
   },
   {
     about: 'gossips a pre-prepare only if it is new, and not if it came as gossip',
     design: 'gossip',
-    edits: [{ find: '  if (before === 0 &&', replace: "  if (message.type === 'gossip' && proofs.length === 0) news.length = before;\n  if (before === 0 &&" }],
+    edits: [
+      {
+        find: '  if (before === 0 &&',
+        replace: "  if (message.type === 'gossip' && proofs.length === 0) news.length = before;\n  if (before === 0 &&",
+      },
+    ],
   },
   {
     about: 'ignores a vote that names another replica than its signer',
-    edits: [{ find: '  if (!ctx.verify(ballot)) return null;', replace: "  if (!ctx.verify(ballot) || ('replica' in ballot && ballot.replica !== ballot.signer)) return null;" }],
+    edits: [
+      {
+        find: '  if (!ctx.verify(ballot)) return null;',
+        replace: "  if (!ctx.verify(ballot) || ('replica' in ballot && ballot.replica !== ballot.signer)) return null;",
+      },
+    ],
   },
   {
     about: 'gossips each digest once, at whichever number',
     design: 'gossip',
-    edits: [{ find: "if (ballot.type === 'pre-prepare' || same.length > 0)", replace: "if ((ballot.type === 'pre-prepare' && !ballots.some((one) => one.seq < ballot.seq && one.digest === ballot.digest)) || same.length > 0)" }],
+    edits: [
+      {
+        find: "if (ballot.type === 'pre-prepare' || same.length > 0)",
+        replace:
+          "if ((ballot.type === 'pre-prepare' && !ballots.some((one) => one.seq < ballot.seq && one.digest === ballot.digest)) || same.length > 0)",
+      },
+    ],
   },
   {
     about: 'ignores the votes of whoever is named in the evidence, and not of who has signed it',
     design: 'timed-audit',
-    edits: [{ find: '.map(({ first }) => first.signer));', replace: ".map(({ first }) => ('replica' in first ? first.replica : first.signer)));" }],
+    edits: [
+      {
+        find: '.map(({ first }) => first.signer));',
+        replace: ".map(({ first }) => ('replica' in first ? first.replica : first.signer)));",
+      },
+    ],
   },
   {
     about: 'ignores ballots for numbers that it has executed',
-    edits: [{ find: '  if (!ctx.verify(ballot)) return null;', replace: '  if (ballot.seq <= state.lastExecuted || !ctx.verify(ballot)) return null;' }],
+    edits: [
+      {
+        find: '  if (!ctx.verify(ballot)) return null;',
+        replace: '  if (ballot.seq <= state.lastExecuted || !ctx.verify(ballot)) return null;',
+      },
+    ],
   },
   {
     about: 'keeps one ballot for a number, of whichever view came first',
-    edits: [{ find: '(heard[wordOf(ballot)] ??= ballot);\n  return first.digest === ballot.digest ?', replace: '(heard[`${ballot.signer} ${ballot.type} ${ballot.seq}`] ??= ballot);\n  return first.digest === ballot.digest || first.view !== ballot.view ?' }],
+    edits: [
+      {
+        find: '(heard[wordOf(ballot)] ??= ballot);\n  return first.digest === ballot.digest ?',
+        replace:
+          '(heard[`${ballot.signer} ${ballot.type} ${ballot.seq}`] ??= ballot);\n  return first.digest === ballot.digest || first.view !== ballot.view ?',
+      },
+    ],
   },
   {
     about: 'notes a pre-prepare as passed on before it has verified it',
     design: 'gossip',
     edits: [
-      { find: '  if (!ctx.verify(ballot)) return null;\n', replace: "  const key = `passed on ${ballot.view} ${ballot.seq} ${ballot.digest}`;\n  const isNew = ballot.type === 'pre-prepare' && state.evidence[key] === undefined;\n  if (isNew) state.evidence[key] = true;\n  if (!ctx.verify(ballot)) return null;\n" },
+      {
+        find: '  if (!ctx.verify(ballot)) return null;\n',
+        replace:
+          "  const key = `passed on ${ballot.view} ${ballot.seq} ${ballot.digest}`;\n  const isNew = ballot.type === 'pre-prepare' && state.evidence[key] === undefined;\n  if (isNew) state.evidence[key] = true;\n  if (!ctx.verify(ballot)) return null;\n",
+      },
       { find: "if (ballot.type === 'pre-prepare' || same.length > 0)", replace: 'if (isNew || same.length > 0)' },
     ],
   },
   {
     about: 'looks at no ballot of a number that is executed',
-    edits: [{ find: '    const evidence = observe(state, ballot, ctx);', replace: '    const evidence = ballot.seq > state.lastExecuted ? observe(state, ballot, ctx) : null;' }],
+    edits: [
+      {
+        find: '    const evidence = observe(state, ballot, ctx);',
+        replace: '    const evidence = ballot.seq > state.lastExecuted ? observe(state, ballot, ctx) : null;',
+      },
+    ],
   },
 ];

@@ -1,4 +1,14 @@
-import { replicasOf, subsetsOf, type Attack, type AttackStep, type NodeId, type QuorumRange, type QuorumVerdict, type SplitWitness, type SystemModel } from '#harness';
+import {
+  replicasOf,
+  subsetsOf,
+  type Attack,
+  type AttackStep,
+  type NodeId,
+  type QuorumRange,
+  type QuorumVerdict,
+  type SplitWitness,
+  type SystemModel,
+} from '#harness';
 
 /**
  * How many of n replicas may be faulty, at most, if the others must agree and make progress.
@@ -21,7 +31,8 @@ export function verify(n: number, f: number, quorum: number): QuorumVerdict {
   const replicas = replicasOf(n);
   const quorums = subsetsOf(replicas, quorum);
   const split = splitAmong(quorums, f);
-  const silent = subsetsOf(replicas, f).find((some) => quorums.every((one) => one.some((id) => some.includes(id)))) ?? null;
+  const silent =
+    subsetsOf(replicas, f).find((some) => quorums.every((one) => one.some((id) => some.includes(id)))) ?? null;
   return { safe: split === null, live: silent === null, split, silent };
 }
 
@@ -55,7 +66,11 @@ function splitBy(faulty: readonly NodeId[], correct: readonly NodeId[]): Attack 
     ...backups.map((liar): AttackStep => ({ liar, says: 'prepare', request, to })),
     ...faulty.map((liar): AttackStep => ({ liar, says: 'commit', request, to })),
   ];
-  return { breaks: 'agreement', faulty, steps: [...tell('x', correct.slice(0, half)), ...tell('y', correct.slice(half))] };
+  return {
+    breaks: 'agreement',
+    faulty,
+    steps: [...tell('x', correct.slice(0, half)), ...tell('y', correct.slice(half))],
+  };
 }
 
 /** Whether agreement needs n ≥ 3f + 1 in such a system. */

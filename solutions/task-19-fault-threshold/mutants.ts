@@ -18,7 +18,10 @@ export const mutants = [
     design: 'search',
     second: true,
     edits: [
-      { find: '  let least = 1;\n  while (least + least <= n + f) least++;\n  let most = n;\n  while (most > n - f) most--;\n  return least > most ? null : { least, most };', replace: '  const enough = 2 * f + 1;\n  return n > 3 * f ? { least: enough, most: enough } : null;' },
+      {
+        find: '  let least = 1;\n  while (least + least <= n + f) least++;\n  let most = n;\n  while (most > n - f) most--;\n  return least > most ? null : { least, most };',
+        replace: '  const enough = 2 * f + 1;\n  return n > 3 * f ? { least: enough, most: enough } : null;',
+      },
     ],
   },
 
@@ -26,7 +29,10 @@ export const mutants = [
   {
     mistake: 'L19-AVAIL-DIRECTION',
     edits: [
-      { find: '  const most = n - f;\n  return least <= most ? { least, most } : null;', replace: '  return { least: Math.max(least, n - f + 1), most: n };' },
+      {
+        find: '  const most = n - f;\n  return least <= most ? { least, most } : null;',
+        replace: '  return { least: Math.max(least, n - f + 1), most: n };',
+      },
     ],
   },
   {
@@ -59,7 +65,10 @@ export const mutants = [
     second: true,
     edits: [
       { find: 'return shared > f && n - f >= quorum;', replace: 'return shared > 0 && n - f >= quorum;' },
-      { find: 'const other = quorums.find((group) => (one & group & ~faulty) === 0);', replace: 'const other = quorums.find((group) => (one & group) === 0);' },
+      {
+        find: 'const other = quorums.find((group) => (one & group & ~faulty) === 0);',
+        replace: 'const other = quorums.find((group) => (one & group) === 0);',
+      },
     ],
   },
   {
@@ -72,7 +81,9 @@ export const mutants = [
   // L19-ROUNDING
   {
     mistake: 'L19-ROUNDING',
-    edits: [{ find: 'const least = Math.floor((n + f) / 2) + 1;', replace: 'const least = Math.floor((n + f + 1) / 2);' }],
+    edits: [
+      { find: 'const least = Math.floor((n + f) / 2) + 1;', replace: 'const least = Math.floor((n + f + 1) / 2);' },
+    ],
   },
   {
     mistake: 'L19-ROUNDING',
@@ -88,7 +99,10 @@ export const mutants = [
     second: true,
     edits: [
       { find: 'while (least + least <= n + f) least++;', replace: 'while (least + least < n + f) least++;' },
-      { find: 'filter((id) => one.includes(id)).length <= f);', replace: 'filter((id) => one.includes(id)).length < f);' },
+      {
+        find: 'filter((id) => one.includes(id)).length <= f);',
+        replace: 'filter((id) => one.includes(id)).length < f);',
+      },
     ],
   },
   {
@@ -105,19 +119,35 @@ export const mutants = [
   },
   {
     mistake: 'L19-STALL-IS-SPLIT',
-    edits: [{ find: 'if (!safe) return splitBy(replicas.slice(0, f), replicas.slice(f));', replace: "if (!safe) return { breaks: 'progress', faulty: replicas.slice(n - f), steps: [] };" }],
+    edits: [
+      {
+        find: 'if (!safe) return splitBy(replicas.slice(0, f), replicas.slice(f));',
+        replace: "if (!safe) return { breaks: 'progress', faulty: replicas.slice(n - f), steps: [] };",
+      },
+    ],
   },
   {
     mistake: 'L19-STALL-IS-SPLIT',
     design: 'enumeration',
     second: true,
-    edits: [{ find: "{ breaks: 'progress', faulty: everybody.filter((id) => id !== 'S1').slice(0, f), steps: [] }", replace: "{ breaks: 'agreement', faulty: everybody.slice(0, f), steps: everybody.slice(f).map((id, i) => ({ liar: 'S1', says: 'pre-prepare', request: i % 2 === 0 ? 'x' : 'y', to: [id] })) }" }],
+    edits: [
+      {
+        find: "{ breaks: 'progress', faulty: everybody.filter((id) => id !== 'S1').slice(0, f), steps: [] }",
+        replace:
+          "{ breaks: 'agreement', faulty: everybody.slice(0, f), steps: everybody.slice(f).map((id, i) => ({ liar: 'S1', says: 'pre-prepare', request: i % 2 === 0 ? 'x' : 'y', to: [id] })) }",
+      },
+    ],
   },
 
   // L19-UNQUALIFIED
   {
     mistake: 'L19-UNQUALIFIED',
-    edits: [{ find: 'export function needsThirds({ isSynchronous, isSigned }: SystemModel): boolean {\n  return !(isSynchronous && isSigned);', replace: 'export function needsThirds(_model: SystemModel): boolean {\n  return true;' }],
+    edits: [
+      {
+        find: 'export function needsThirds({ isSynchronous, isSigned }: SystemModel): boolean {\n  return !(isSynchronous && isSigned);',
+        replace: 'export function needsThirds(_model: SystemModel): boolean {\n  return true;',
+      },
+    ],
   },
   {
     mistake: 'L19-UNQUALIFIED',
@@ -137,10 +167,20 @@ export const mutants = [
   {
     about: 'finds who is in both quorums by comparing names as text',
     design: 'formula',
-    edits: [{ find: 'const shared = replicas.slice(n - quorum, quorum);', replace: "const shared = front.filter((id) => id >= (back[0] ?? ''));" }],
+    edits: [
+      {
+        find: 'const shared = replicas.slice(n - quorum, quorum);',
+        replace: "const shared = front.filter((id) => id >= (back[0] ?? ''));",
+      },
+    ],
   },
   {
     about: 'takes those for correct whose names come after the last liar’s, as texts',
-    edits: [{ find: 'splitBy(replicas.slice(0, f), replicas.slice(f))', replace: 'splitBy(replicas.slice(0, f), f < 9 ? replicas.filter((id) => id > `S${f}`) : replicas.slice(f))' }],
+    edits: [
+      {
+        find: 'splitBy(replicas.slice(0, f), replicas.slice(f))',
+        replace: 'splitBy(replicas.slice(0, f), f < 9 ? replicas.filter((id) => id > `S${f}`) : replicas.slice(f))',
+      },
+    ],
   },
 ];

@@ -1,4 +1,15 @@
-import type { NodeId, Precommit, Prevote, Proposal, Signed, Step, TendermintContext, TendermintMessage, Timeout, ValidatorState } from '#harness';
+import type {
+  NodeId,
+  Precommit,
+  Prevote,
+  Proposal,
+  Signed,
+  Step,
+  TendermintContext,
+  TendermintMessage,
+  Timeout,
+  ValidatorState,
+} from '#harness';
 
 /** What was heard in one round: votes by id, with nil under `nil`, each validator once. */
 interface Round {
@@ -78,7 +89,16 @@ function decide(state: ValidatorState, ctx: TendermintContext): boolean {
     for (const [id, { value }] of Object.entries(proposals)) {
       if (!isQuorum(precommits[id], ctx) || !ctx.isValid(value)) continue;
       ctx.commit(value);
-      Object.assign(state, { height: state.height + 1, lockedValue: null, lockedRound: -1, validValue: null, validRound: -1, log: {}, signed: {}, own: {} });
+      Object.assign(state, {
+        height: state.height + 1,
+        lockedValue: null,
+        lockedRound: -1,
+        validValue: null,
+        validRound: -1,
+        log: {},
+        signed: {},
+        own: {},
+      });
       startRound(state, 0, ctx);
       void ctx.persist();
       return true;
@@ -89,7 +109,9 @@ function decide(state: ValidatorState, ctx: TendermintContext): boolean {
 
 /** Line 55: more than one third are in a later round, so a correct one is. */
 function skipRounds(state: ValidatorState, ctx: TendermintContext): boolean {
-  const later = Object.keys(roundsOf(state)).map(Number).filter((round) => round > state.round && 3 * powerOf(votersIn(roundOf(state, round)), ctx) > ctx.totalPower);
+  const later = Object.keys(roundsOf(state))
+    .map(Number)
+    .filter((round) => round > state.round && 3 * powerOf(votersIn(roundOf(state, round)), ctx) > ctx.totalPower);
   if (later.length === 0) return false;
   startRound(state, Math.max(...later), ctx);
   return true;

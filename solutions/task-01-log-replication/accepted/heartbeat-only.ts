@@ -54,7 +54,11 @@ export function onAppendEntriesReply(
   if (confirmed > known) {
     state.matchIndex[from] = confirmed;
     state.nextIndex[from] = Math.max(state.nextIndex[from] ?? 1, confirmed + 1);
-  } else if (!reply.success && request.prevLogIndex > known && request.prevLogIndex === (state.nextIndex[from] ?? 1) - 1) {
+  } else if (
+    !reply.success &&
+    request.prevLogIndex > known &&
+    request.prevLogIndex === (state.nextIndex[from] ?? 1) - 1
+  ) {
     state.nextIndex[from] = known + 1 + Math.floor((request.prevLogIndex - known) / 2);
   }
 }

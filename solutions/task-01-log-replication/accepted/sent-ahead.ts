@@ -1,4 +1,12 @@
-import type { Answer, AppendEntries, AppendEntriesReply, ClientCommand, NodeId, RaftContext, RaftState } from '#harness';
+import type {
+  Answer,
+  AppendEntries,
+  AppendEntriesReply,
+  ClientCommand,
+  NodeId,
+  RaftContext,
+  RaftState,
+} from '#harness';
 
 /**
  * Another correct design: nextIndex says what has not been sent yet. It moves on with every message, even with the attempt that
@@ -31,7 +39,11 @@ export function makeAppendEntries(state: RaftState, peer: NodeId, ctx: RaftConte
   };
 }
 
-export function onAppendEntriesReply(state: RaftState, { from, request, reply }: Answer<AppendEntries, AppendEntriesReply>, ctx: RaftContext): void {
+export function onAppendEntriesReply(
+  state: RaftState,
+  { from, request, reply }: Answer<AppendEntries, AppendEntriesReply>,
+  ctx: RaftContext,
+): void {
   if (reply.term > state.currentTerm) {
     state.currentTerm = reply.term;
     state.votedFor = null;

@@ -4,7 +4,11 @@ import type { AppendEntries, AppendEntriesReply, RaftContext, RaftState } from '
  * Another correct design: one write on every path, and the answer is made when it is done. By then
  * this server may be in a later term, and says so: a leader that hears it steps down.
  */
-export async function onAppendEntries(state: RaftState, message: AppendEntries, ctx: RaftContext): Promise<AppendEntriesReply> {
+export async function onAppendEntries(
+  state: RaftState,
+  message: AppendEntries,
+  ctx: RaftContext,
+): Promise<AppendEntriesReply> {
   const success = takeOver(state, message, ctx);
   await ctx.persist();
   if (success) {
@@ -14,7 +18,11 @@ export async function onAppendEntries(state: RaftState, message: AppendEntries, 
   return { term: state.currentTerm, success };
 }
 
-function takeOver(state: RaftState, { term, prevLogIndex, prevLogTerm, entries }: AppendEntries, ctx: RaftContext): boolean {
+function takeOver(
+  state: RaftState,
+  { term, prevLogIndex, prevLogTerm, entries }: AppendEntries,
+  ctx: RaftContext,
+): boolean {
   if (term < state.currentTerm) return false;
   if (term > state.currentTerm) {
     state.currentTerm = term;

@@ -2,7 +2,9 @@ import type { CommitView, Index, QuorumView } from '#harness';
 
 /** How many voters hold an index. */
 function copies(view: QuorumView, index: Index): number {
-  return view.voters.filter((voter) => (voter === view.self ? view.lastDurableSelf : (view.matchIndex[voter] ?? 0)) >= index).length;
+  return view.voters.filter(
+    (voter) => (voter === view.self ? view.lastDurableSelf : (view.matchIndex[voter] ?? 0)) >= index,
+  ).length;
 }
 
 function isMajority(view: QuorumView, count: number): boolean {

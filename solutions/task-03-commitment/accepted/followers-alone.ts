@@ -13,7 +13,10 @@ function tally(view: QuorumView): number[] {
 /** The last index whose tally is a majority; the followers may make one without the leader. */
 export function quorumMatch(view: QuorumView): Index {
   const majority = (view.voters.length >> 1) + 1;
-  return Math.max(0, tally(view).findLastIndex((count) => count >= majority));
+  return Math.max(
+    0,
+    tally(view).findLastIndex((count) => count >= majority),
+  );
 }
 
 /** The rule of Fig. 2, read aloud. */

@@ -17,7 +17,10 @@ export function newMachine(): Machine {
   return { at: 0, cells: Object.create(null) as Record<string, Plain> };
 }
 
-export function applyCommand(machine: Machine, { index, command }: { readonly index: Index; readonly command: Command }): ApplyResult {
+export function applyCommand(
+  machine: Machine,
+  { index, command }: { readonly index: Index; readonly command: Command },
+): ApplyResult {
   const contents = machine as unknown as Contents;
   if (index !== contents.at + 1) throw new Error(`not due: ${index}`);
   contents.at += 1;
@@ -30,7 +33,8 @@ export function applyCommand(machine: Machine, { index, command }: { readonly in
   else {
     if (!(command.key in cells)) return { ok: false, error: `${command.key} is not there` };
     const current = cells[command.key];
-    if (!isSame(current, command.expected)) return { ok: false, error: `${command.key} holds ${JSON.stringify(current)}` };
+    if (!isSame(current, command.expected))
+      return { ok: false, error: `${command.key} holds ${JSON.stringify(current)}` };
     cells[command.key] = copy(command.value);
   }
   return { ok: true, value: null };
@@ -42,7 +46,10 @@ function isSame(a: Plain, b: Plain): boolean {
   if (Array.isArray(a) !== Array.isArray(b)) return false;
   const [left, right] = [Object.entries(a), Object.entries(b)];
   const others = new Map<string, Plain>(right as [string, Plain][]);
-  return left.length === right.length && left.every(([key, value]) => others.has(key) && isSame(value as Plain, others.get(key)));
+  return (
+    left.length === right.length &&
+    left.every(([key, value]) => others.has(key) && isSame(value as Plain, others.get(key)))
+  );
 }
 
 export function digest(machine: Machine): string {
@@ -62,6 +69,10 @@ export function applyCommitted(state: RaftState, ctx: RaftContext): void {
   const batch = ctx.log.entriesFrom(state, lastApplied + 1).slice(0, Math.max(0, commitIndex - lastApplied));
   for (const entry of batch) {
     state.lastApplied++;
-    ctx.apply(state.lastApplied, entry, applyCommand(state.machine, { index: state.lastApplied, command: entry.command }));
+    ctx.apply(
+      state.lastApplied,
+      entry,
+      applyCommand(state.machine, { index: state.lastApplied, command: entry.command }),
+    );
   }
 }

@@ -14,7 +14,10 @@ export function newMachine(): Machine {
   return contents as unknown as Machine;
 }
 
-export function applyCommand(machine: Machine, { index, command }: { readonly index: Index; readonly command: Command }): ApplyResult {
+export function applyCommand(
+  machine: Machine,
+  { index, command }: { readonly index: Index; readonly command: Command },
+): ApplyResult {
   const contents = machine as unknown as Contents;
   if (contents.applied !== index - 1) throw new RangeError(`${index} is not next after ${contents.applied}`);
   const [table, result] = next(contents.table, command);
@@ -39,7 +42,8 @@ function next(table: Table, command: Command): readonly [Table, ApplyResult] {
     case 'delete':
       return [table.filter((row) => row !== current), nothing];
     case 'cas':
-      if (!current || textOf(current[1]) !== textOf(command.expected)) return [table, { ok: false, error: 'compared, and not set' }];
+      if (!current || textOf(current[1]) !== textOf(command.expected))
+        return [table, { ok: false, error: 'compared, and not set' }];
       return [withRow(table, command.key, command.value), nothing];
     default:
       return [table, { ok: false, error: 'unknown' }];
@@ -55,7 +59,9 @@ function withRow(table: Table, key: string, value: Plain): Table {
 /** A copy that nobody can change. */
 function frozen(value: Plain): Plain {
   if (typeof value !== 'object' || value === null) return value;
-  const copied: Plain = Array.isArray(value) ? value.map(frozen) : Object.fromEntries(Object.entries(value).map(([key, item]) => [key, frozen(item as Plain)]));
+  const copied: Plain = Array.isArray(value)
+    ? value.map(frozen)
+    : Object.fromEntries(Object.entries(value).map(([key, item]) => [key, frozen(item as Plain)]));
   return Object.freeze(copied);
 }
 
@@ -65,7 +71,8 @@ export function digest(machine: Machine): string {
 
 function textOf(value: Plain): string {
   if (Array.isArray(value)) return `[${value.map(textOf).join()}]`;
-  if (typeof value !== 'object' || value === null) return typeof value === 'string' ? JSON.stringify(value) : String(value);
+  if (typeof value !== 'object' || value === null)
+    return typeof value === 'string' ? JSON.stringify(value) : String(value);
   const keys = Object.keys(value).sort();
   return `{${keys.map((key) => `${JSON.stringify(key)}:${textOf((value as Record<string, Plain>)[key])}`).join()}}`;
 }
@@ -73,6 +80,11 @@ function textOf(value: Plain): string {
 export function applyCommitted(state: RaftState, ctx: RaftContext): void {
   while (state.commitIndex > state.lastApplied) {
     const [entry] = ctx.log.entriesFrom(state, ++state.lastApplied);
-    if (entry) ctx.apply(state.lastApplied, entry, applyCommand(state.machine, { index: state.lastApplied, command: entry.command }));
+    if (entry)
+      ctx.apply(
+        state.lastApplied,
+        entry,
+        applyCommand(state.machine, { index: state.lastApplied, command: entry.command }),
+      );
   }
 }

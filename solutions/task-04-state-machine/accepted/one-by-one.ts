@@ -13,7 +13,10 @@ export function newMachine(): Machine {
   return { lastApplied: 0, fields: {} };
 }
 
-export function applyCommand(machine: Machine, entry: { readonly index: Index; readonly command: Command }): ApplyResult {
+export function applyCommand(
+  machine: Machine,
+  entry: { readonly index: Index; readonly command: Command },
+): ApplyResult {
   const contents = machine as unknown as Contents;
   if (entry.index - contents.lastApplied !== 1) throw new Error('out of turn');
   contents.lastApplied = entry.index;
@@ -37,7 +40,8 @@ function perform(contents: Contents, command: Command): Plain {
       contents.fields = Object.fromEntries(Object.entries(contents.fields).filter(([field]) => field !== name));
       return null;
     case 'cas':
-      if (current === undefined || inWords(current) !== inWords(command.expected)) throw new Error('the value is another');
+      if (current === undefined || inWords(current) !== inWords(command.expected))
+        throw new Error('the value is another');
       contents.fields = { ...contents.fields, [name]: command.value };
       return null;
     case 'put':

@@ -38,7 +38,10 @@ const operations: Record<string, (table: Map<string, string>, command: never) =>
   noop: () => nothing,
 };
 
-export function applyCommand(machine: Machine, { index, command }: { readonly index: Index; readonly command: Command }): ApplyResult {
+export function applyCommand(
+  machine: Machine,
+  { index, command }: { readonly index: Index; readonly command: Command },
+): ApplyResult {
   const contents = machine as unknown as Contents;
   if (index !== contents.next) throw new Error(`entry ${contents.next} is due, not ${index}`);
   contents.next++;

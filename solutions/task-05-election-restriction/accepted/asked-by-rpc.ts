@@ -18,7 +18,12 @@ export function startElection(state: RaftState, ctx: RaftContext): void {
   state.votedFor = ctx.id;
   state.votesGranted = [ctx.id];
   void ctx.persist();
-  const request: RequestVote = { type: 'RequestVote', term: state.currentTerm, candidateId: ctx.id, ...ends(state, ctx) };
+  const request: RequestVote = {
+    type: 'RequestVote',
+    term: state.currentTerm,
+    candidateId: ctx.id,
+    ...ends(state, ctx),
+  };
   for (const from of ctx.peers) {
     void ctx.rpc(from, request, 150).then(
       (reply) => onVoteReply(state, { from, request, reply: reply as RequestVoteReply }, ctx),

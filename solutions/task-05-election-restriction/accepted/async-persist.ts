@@ -12,7 +12,11 @@ import {
  * Another correct design: the handlers wait for their writes. A vote is recorded together with the
  * check that allows it, and what happens after an `await` is done only if it still fits.
  */
-export async function onRequestVote(state: RaftState, message: RequestVote, ctx: RaftContext): Promise<RequestVoteReply> {
+export async function onRequestVote(
+  state: RaftState,
+  message: RequestVote,
+  ctx: RaftContext,
+): Promise<RequestVoteReply> {
   const voteGranted = judge(state, message, ctx);
   const { currentTerm } = state;
   if (currentTerm !== ctx.disk['currentTerm'] || voteGranted) await ctx.persist();
@@ -27,7 +31,13 @@ export function isUpToDate(candidate: LogEnd, voter: LogEnd): boolean {
 
 export async function startElection(state: RaftState, ctx: RaftContext): Promise<void> {
   const term = state.currentTerm + 1;
-  Object.assign(state, { currentTerm: term, role: 'candidate', leaderId: null, votedFor: ctx.id, votesGranted: [ctx.id] });
+  Object.assign(state, {
+    currentTerm: term,
+    role: 'candidate',
+    leaderId: null,
+    votedFor: ctx.id,
+    votesGranted: [ctx.id],
+  });
   const end = ownEnd(state, ctx);
   await ctx.persist();
   if (state.currentTerm !== term || state.role !== 'candidate') return;

@@ -1,4 +1,12 @@
-import { resetElectionTimer, type LogEnd, type RaftContext, type RaftState, type RequestVote, type RequestVoteReply, type Term } from '#harness';
+import {
+  resetElectionTimer,
+  type LogEnd,
+  type RaftContext,
+  type RaftState,
+  type RequestVote,
+  type RequestVoteReply,
+  type Term,
+} from '#harness';
 
 /** Another correct design: an election is one async function, which polls the others by RPC, first for PreVotes (thesis §9.6) and then for votes. */
 export async function startElection(state: RaftState, ctx: RaftContext): Promise<void> {
@@ -38,9 +46,11 @@ export function onVoteReply(): void {
 
 export function onRequestVote(state: RaftState, message: RequestVote, ctx: RaftContext): RequestVoteReply {
   const isGood = isUpToDate(message, endOf(state, ctx));
-  if (message.preVote === true) return { term: state.currentTerm, voteGranted: isGood && message.term > state.currentTerm };
+  if (message.preVote === true)
+    return { term: state.currentTerm, voteGranted: isGood && message.term > state.currentTerm };
   hearOf(state, message.term, ctx);
-  const voteGranted = isGood && message.term === state.currentTerm && [null, message.candidateId].includes(state.votedFor);
+  const voteGranted =
+    isGood && message.term === state.currentTerm && [null, message.candidateId].includes(state.votedFor);
   if (voteGranted) {
     state.votedFor = message.candidateId;
     void ctx.persist();

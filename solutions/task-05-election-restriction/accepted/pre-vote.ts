@@ -29,7 +29,8 @@ export const isUpToDate = (candidate: LogEnd, voter: LogEnd): boolean =>
  */
 export function onRequestVote(state: RaftState, message: RequestVote, ctx: RaftContext): RequestVoteReply {
   if (message.preVote === true) {
-    const voteGranted = message.term > state.currentTerm && !hasLeader(state, ctx) && isUpToDate(message, endOf(state, ctx));
+    const voteGranted =
+      message.term > state.currentTerm && !hasLeader(state, ctx) && isUpToDate(message, endOf(state, ctx));
     return { term: state.currentTerm, voteGranted };
   }
   if (message.term < state.currentTerm) return { term: state.currentTerm, voteGranted: false };

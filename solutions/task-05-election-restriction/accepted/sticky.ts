@@ -50,7 +50,12 @@ export function startElection(state: RaftState, ctx: RaftContext): void {
   state.own['voters'] = new Set([ctx.id]);
   state.leaderId = null;
   void ctx.persist();
-  const message: RequestVote = { type: 'RequestVote', term: state.currentTerm, candidateId: ctx.id, ...ownEnd(state, ctx) };
+  const message: RequestVote = {
+    type: 'RequestVote',
+    term: state.currentTerm,
+    candidateId: ctx.id,
+    ...ownEnd(state, ctx),
+  };
   ctx.peers.forEach((peer) => ctx.send(peer, message));
 }
 

@@ -39,7 +39,8 @@ export function startElection(state: RaftState, ctx: RaftContext): void {
   state.votedFor = ctx.id;
   void ctx.persist();
   const end = lastOf(state, ctx);
-  for (const peer of ctx.peers) ctx.send(peer, { type: 'RequestVote', term: state.currentTerm, candidateId: ctx.id, ...end });
+  for (const peer of ctx.peers)
+    ctx.send(peer, { type: 'RequestVote', term: state.currentTerm, candidateId: ctx.id, ...end });
   count(state, ctx.id, state.currentTerm, ctx);
 }
 

@@ -1,11 +1,24 @@
 import { commitView, nextMessageFor, takeReply } from '#harness';
-import type { Applied, ClientCommand, Eventually, RaftContext, RaftState, ReplicationAnswer, WholeParts } from '#harness';
+import type {
+  Applied,
+  ClientCommand,
+  Eventually,
+  RaftContext,
+  RaftState,
+  ReplicationAnswer,
+  WholeParts,
+} from '#harness';
 
 /**
  * Another correct design: nothing leaves but at a heartbeat, new entries and news of commitment
  * included. Slower by up to one heartbeat, and hardly any messages.
  */
-export function propose(state: RaftState, message: ClientCommand, ctx: RaftContext, parts: WholeParts): Eventually<void> {
+export function propose(
+  state: RaftState,
+  message: ClientCommand,
+  ctx: RaftContext,
+  parts: WholeParts,
+): Eventually<void> {
   const appended = parts.leader.onClientCommand(state, message, ctx);
   const { waiting, currentTerm: term } = state;
   if (ctx.request !== undefined) waiting.push({ term, index: ctx.log.lastIndex(state), request: ctx.request });
@@ -16,7 +29,12 @@ export function replicate(state: RaftState, ctx: RaftContext, parts: WholeParts)
   ctx.peers.forEach((peer) => ctx.send(peer, nextMessageFor(state, peer, ctx, parts)));
 }
 
-export function onReplicated(state: RaftState, answer: ReplicationAnswer, ctx: RaftContext, parts: WholeParts): Eventually<void> {
+export function onReplicated(
+  state: RaftState,
+  answer: ReplicationAnswer,
+  ctx: RaftContext,
+  parts: WholeParts,
+): Eventually<void> {
   const taken = takeReply(state, answer, ctx, parts);
   if (taken instanceof Promise) return taken.then(() => onDurable(state, ctx, parts));
   onDurable(state, ctx, parts);

@@ -15,10 +15,16 @@ import {
  * Another correct design: whoever asks all peers waits until a majority has confirmed, and not for the
  * rest. Answers that come later still count, since each is taken where it arrives.
  */
-export async function propose(state: RaftState, message: ClientCommand, ctx: RaftContext, parts: WholeParts): Promise<void> {
+export async function propose(
+  state: RaftState,
+  message: ClientCommand,
+  ctx: RaftContext,
+  parts: WholeParts,
+): Promise<void> {
   const written = Promise.resolve(parts.leader.onClientCommand(state, message, ctx)).then(() => true);
   const { currentTerm: term } = state;
-  if (ctx.request !== undefined) state.waiting = [...state.waiting, { index: ctx.log.lastIndex(state), term, request: ctx.request }];
+  if (ctx.request !== undefined)
+    state.waiting = [...state.waiting, { index: ctx.log.lastIndex(state), term, request: ctx.request }];
   await round(state, written, ctx, parts);
 }
 
@@ -57,7 +63,12 @@ async function confirmedBy(peer: NodeId, state: RaftState, ctx: RaftContext, par
   return 'success' in reply ? reply.success : true;
 }
 
-export function onReplicated(_state: RaftState, _answer: ReplicationAnswer, _ctx: RaftContext, _parts: WholeParts): void {
+export function onReplicated(
+  _state: RaftState,
+  _answer: ReplicationAnswer,
+  _ctx: RaftContext,
+  _parts: WholeParts,
+): void {
   // Every reply is awaited.
 }
 

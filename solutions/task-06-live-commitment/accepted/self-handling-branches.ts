@@ -16,7 +16,12 @@ import {
  * Another correct design: `Promise.all` over branches each of which does with its reply whatever is to
  * be done. The sum of them is awaited, but nothing comes after it.
  */
-export async function propose(state: RaftState, message: ClientCommand, ctx: RaftContext, parts: WholeParts): Promise<void> {
+export async function propose(
+  state: RaftState,
+  message: ClientCommand,
+  ctx: RaftContext,
+  parts: WholeParts,
+): Promise<void> {
   const written = parts.leader.onClientCommand(state, message, ctx);
   const index = ctx.log.lastIndex(state);
   state.waiting.push({ index, term: state.currentTerm, request: ctx.request ?? 0 });

@@ -15,7 +15,12 @@ import {
  * Another correct design: a mutex around whatever reads and writes the state, and never around an RPC.
  * What was true when the request was made is looked at again when the reply is here.
  */
-export async function propose(state: RaftState, message: ClientCommand, ctx: RaftContext, parts: WholeParts): Promise<unknown> {
+export async function propose(
+  state: RaftState,
+  message: ClientCommand,
+  ctx: RaftContext,
+  parts: WholeParts,
+): Promise<unknown> {
   const refusal = await ctx.runExclusive(() => {
     if (state.role !== 'leader') return { ok: false, error: 'not-leader', leaderId: state.leaderId };
     void parts.leader.onClientCommand(state, message, ctx);
@@ -33,7 +38,9 @@ export function replicate(state: RaftState, ctx: RaftContext, parts: WholeParts)
 }
 
 async function exchange(state: RaftState, peer: NodeId, ctx: RaftContext, parts: WholeParts): Promise<void> {
-  const request = await ctx.runExclusive(() => (state.role === 'leader' ? nextMessageFor(state, peer, ctx, parts) : undefined));
+  const request = await ctx.runExclusive(() =>
+    state.role === 'leader' ? nextMessageFor(state, peer, ctx, parts) : undefined,
+  );
   if (request === undefined) return;
   const reply = await ctx.rpc(peer, request, 250).catch(() => null);
   if (reply === null) return;

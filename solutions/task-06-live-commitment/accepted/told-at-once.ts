@@ -22,12 +22,18 @@ function send(peer: NodeId, state: RaftState, ctx: RaftContext, parts: WholePart
   ctx.send(peer, nextMessageFor(state, peer, ctx, parts));
 }
 
-export async function onReplicated(state: RaftState, answer: ReplicationAnswer, ctx: RaftContext, parts: WholeParts): Promise<void> {
+export async function onReplicated(
+  state: RaftState,
+  answer: ReplicationAnswer,
+  ctx: RaftContext,
+  parts: WholeParts,
+): Promise<void> {
   await takeReply(state, answer, ctx, parts);
   if (state.role !== 'leader') return;
   const isRefused = 'success' in answer.reply && !answer.reply.success;
   // The probe that was refused, and not one that has been answered before.
-  const isNews = answer.request.type === 'AppendEntries' && answer.request.prevLogIndex === (state.nextIndex[answer.from] ?? 0);
+  const isNews =
+    answer.request.type === 'AppendEntries' && answer.request.prevLogIndex === (state.nextIndex[answer.from] ?? 0);
   if (isRefused && isNews) send(answer.from, state, ctx, parts);
   advance(state, ctx, parts);
 }

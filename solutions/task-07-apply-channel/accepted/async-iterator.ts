@@ -46,8 +46,10 @@ async function apply(state: RaftState, { index, entry }: Item, ctx: RaftContext)
   if (!known) keep(state, command, result);
   state.lastApplied = index;
   ctx.apply(index, entry, known ?? result);
-  for (const waiter of state.waiting) if (waiter.index === index && waiter.term === term) ctx.reply(known ?? result, waiter.request);
-  for (const waiter of state.waiting) if (waiter.index === index && waiter.term !== term) ctx.reply({ ok: false, error: 'unknown' }, waiter.request);
+  for (const waiter of state.waiting)
+    if (waiter.index === index && waiter.term === term) ctx.reply(known ?? result, waiter.request);
+  for (const waiter of state.waiting)
+    if (waiter.index === index && waiter.term !== term) ctx.reply({ ok: false, error: 'unknown' }, waiter.request);
   state.waiting = state.waiting.filter((waiter) => waiter.index > index);
 }
 

@@ -18,7 +18,8 @@ export function onCommitAdvanced(state: RaftState, ctx: RaftContext, parts: Whol
     ctx.apply(index, entry, result);
     for (const waiter of state.waiting) {
       // Within its term, nobody replaces a leader's entries.
-      if (waiter.index === index) ctx.reply(waiter.term === state.currentTerm ? result : { ok: false, error: 'unknown' }, waiter.request);
+      if (waiter.index === index)
+        ctx.reply(waiter.term === state.currentTerm ? result : { ok: false, error: 'unknown' }, waiter.request);
     }
   }
   state.waiting = state.waiting.filter(({ index }) => index > state.lastApplied);

@@ -65,7 +65,8 @@ async function take(state: RaftState, { index, entry }: Item, ctx: RaftContext):
   // A snapshot that came meanwhile has brought this server further, and the entry with it.
   if (state.lastApplied !== index - 1) return;
   const result = isRepeated ? repeated(command, session) : done;
-  if (command.seq !== undefined && !isRepeated) state.sessions[`client:${command.clientId ?? ''}`] = { seq: command.seq, result } satisfies Session;
+  if (command.seq !== undefined && !isRepeated)
+    state.sessions[`client:${command.clientId ?? ''}`] = { seq: command.seq, result } satisfies Session;
   state.lastApplied = index;
   ctx.apply(index, entry, result);
   answer(state, { index, entry }, result, ctx);

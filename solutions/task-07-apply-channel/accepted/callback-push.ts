@@ -1,4 +1,13 @@
-import type { ApplyResult, ClientCommand, Command, Index, LogEntry, RaftContext, RaftState, WholeParts } from '#harness';
+import type {
+  ApplyResult,
+  ClientCommand,
+  Command,
+  Index,
+  LogEntry,
+  RaftContext,
+  RaftState,
+  WholeParts,
+} from '#harness';
 
 /**
  * Commits are pushed one by one to a callback that runs under a mutex, which makes it the one
@@ -15,7 +24,8 @@ type Sessions = Record<string, ReadonlyMap<string, Session>>;
 export function onCommitAdvanced(state: RaftState, ctx: RaftContext, _parts: WholeParts): void {
   const pushed = Math.max((state.own['pushed'] as Index | undefined) ?? 0, state.lastApplied);
   state.own['pushed'] = Math.max(pushed, state.commitIndex);
-  for (let index = pushed + 1; index <= state.commitIndex; index++) void ctx.runExclusive(() => onCommitted(state, index, ctx));
+  for (let index = pushed + 1; index <= state.commitIndex; index++)
+    void ctx.runExclusive(() => onCommitted(state, index, ctx));
 }
 
 async function onCommitted(state: RaftState, index: Index, ctx: RaftContext): Promise<void> {
@@ -23,7 +33,10 @@ async function onCommitted(state: RaftState, index: Index, ctx: RaftContext): Pr
   const entry = ctx.log.entriesFrom(state, index)[0];
   if (!entry) return;
   const known = remembered(state, entry.command);
-  const executed = await ctx.execute(state.machine, { index, command: known === undefined ? entry.command : { op: 'noop' } });
+  const executed = await ctx.execute(state.machine, {
+    index,
+    command: known === undefined ? entry.command : { op: 'noop' },
+  });
   // A snapshot that came meanwhile has brought this server further, and the entry with it.
   if (state.lastApplied !== index - 1) return;
   const result = known ?? executed;
@@ -41,7 +54,8 @@ function reply(state: RaftState, index: Index, { term }: LogEntry, result: Apply
   }
 }
 
-const mapOf = ({ sessions }: RaftState): ReadonlyMap<string, Session> => (sessions as Sessions)['clients'] ?? new Map<string, Session>();
+const mapOf = ({ sessions }: RaftState): ReadonlyMap<string, Session> =>
+  (sessions as Sessions)['clients'] ?? new Map<string, Session>();
 
 function remembered(state: RaftState, { clientId, seq }: Command): ApplyResult | undefined {
   const session = clientId === undefined ? undefined : mapOf(state).get(clientId);
@@ -50,7 +64,8 @@ function remembered(state: RaftState, { clientId, seq }: Command): ApplyResult |
 }
 
 function remember(state: RaftState, { clientId, seq }: Command, result: ApplyResult): void {
-  if (clientId !== undefined && seq !== undefined) (state.sessions as Sessions)['clients'] = new Map(mapOf(state)).set(clientId, { seq, result });
+  if (clientId !== undefined && seq !== undefined)
+    (state.sessions as Sessions)['clients'] = new Map(mapOf(state)).set(clientId, { seq, result });
 }
 
 export function onRequest(state: RaftState, { command }: ClientCommand): ApplyResult | undefined {

@@ -30,12 +30,14 @@ async function applyNext(state: RaftState, ctx: RaftContext): Promise<void> {
   // A snapshot that came meanwhile has brought this server further, and the entry with it.
   if (state.lastApplied !== index - 1) return;
   const { clientId, seq } = entry.command;
-  if (!known && clientId !== undefined && seq !== undefined) state.sessions[`of ${clientId}`] = { seq, result } satisfies Session;
+  if (!known && clientId !== undefined && seq !== undefined)
+    state.sessions[`of ${clientId}`] = { seq, result } satisfies Session;
   state.lastApplied = index;
   ctx.apply(index, entry, known ?? result);
   const due = state.waiting.filter((waiter) => waiter.index === index);
   state.waiting = state.waiting.filter((waiter) => waiter.index !== index);
-  for (const { term, request } of due) ctx.reply(term === entry.term ? (known ?? result) : { ok: false, error: 'unknown' }, request);
+  for (const { term, request } of due)
+    ctx.reply(term === entry.term ? (known ?? result) : { ok: false, error: 'unknown' }, request);
 }
 
 function knownResult({ sessions }: RaftState, { clientId, seq }: Command): ApplyResult | undefined {

@@ -41,22 +41,34 @@ const asText = (value: unknown): string =>
 
 const fromText = (text: string): unknown =>
   JSON.parse(text, (_key, item: unknown) => {
-    const found = item as { readonly isMap?: boolean; readonly isSet?: boolean; readonly items?: [unknown, unknown][] } | null;
+    const found = item as {
+      readonly isMap?: boolean;
+      readonly isSet?: boolean;
+      readonly items?: [unknown, unknown][];
+    } | null;
     if (found?.isSet) return new Set(found.items);
     return found?.isMap ? new Map(found.items) : item;
   });
 
 export const log: LogAccess = {
   lastIndex: (state) => state.lastDiscardedIndex + state.log.length,
-  termAt: (state, index) => (index === state.lastDiscardedIndex ? (state.snapshot?.lastIncludedTerm ?? 0) : state.log[index - state.lastDiscardedIndex - 1]?.term),
-  entriesFrom: (state, index) => (index <= state.lastDiscardedIndex ? [] : state.log.slice(index - state.lastDiscardedIndex - 1)),
+  termAt: (state, index) =>
+    index === state.lastDiscardedIndex
+      ? (state.snapshot?.lastIncludedTerm ?? 0)
+      : state.log[index - state.lastDiscardedIndex - 1]?.term,
+  entriesFrom: (state, index) =>
+    index <= state.lastDiscardedIndex ? [] : state.log.slice(index - state.lastDiscardedIndex - 1),
   append: (state, ...entries) => void state.log.push(...entries),
   truncateFrom: (state, index) => void state.log.splice(index - state.lastDiscardedIndex - 1),
 };
 
 export function takeSnapshot(state: RaftState, ctx: RaftContext): Snapshot {
   const { lastApplied, machine, sessions } = state;
-  return { lastIncludedIndex: lastApplied, lastIncludedTerm: ctx.log.termAt(state, lastApplied) ?? 0, data: asText({ machine, sessions }) };
+  return {
+    lastIncludedIndex: lastApplied,
+    lastIncludedTerm: ctx.log.termAt(state, lastApplied) ?? 0,
+    data: asText({ machine, sessions }),
+  };
 }
 
 export function compact(state: RaftState, ctx: RaftContext): void {
@@ -88,13 +100,27 @@ export function makeInstallSnapshot(state: RaftState, peer: NodeId, ctx: RaftCon
   const data = (snapshot.data as string).slice(offset, offset + CHUNK);
   const done = offset + data.length === (snapshot.data as string).length;
   const { lastIncludedIndex, lastIncludedTerm } = snapshot;
-  return { type: 'InstallSnapshot', term: state.currentTerm, leaderId: ctx.id, lastIncludedIndex, lastIncludedTerm, offset, data, done };
+  return {
+    type: 'InstallSnapshot',
+    term: state.currentTerm,
+    leaderId: ctx.id,
+    lastIncludedIndex,
+    lastIncludedTerm,
+    offset,
+    data,
+    done,
+  };
 }
 
 export function trim(state: RaftState, message: AppendEntries, ctx: RaftContext): AppendEntries {
   const from = state.lastDiscardedIndex;
   if (message.prevLogIndex >= from) return message;
-  return { ...message, prevLogIndex: from, prevLogTerm: ctx.log.termAt(state, from) ?? 0, entries: message.entries.slice(from - message.prevLogIndex) };
+  return {
+    ...message,
+    prevLogIndex: from,
+    prevLogTerm: ctx.log.termAt(state, from) ?? 0,
+    entries: message.entries.slice(from - message.prevLogIndex),
+  };
 }
 
 export function onInstallSnapshot(state: RaftState, message: InstallSnapshot, ctx: RaftContext): InstallSnapshotReply {
@@ -128,7 +154,11 @@ function arrivedWith(state: RaftState, { term, leaderId, lastIncludedIndex, offs
   return text;
 }
 
-export function onInstallSnapshotReply(state: RaftState, { from, request, reply }: Answer<InstallSnapshot, InstallSnapshotReply>, ctx: RaftContext): void {
+export function onInstallSnapshotReply(
+  state: RaftState,
+  { from, request, reply }: Answer<InstallSnapshot, InstallSnapshotReply>,
+  ctx: RaftContext,
+): void {
   if (reply.term > state.currentTerm) {
     Object.assign(state, { currentTerm: reply.term, votedFor: null, role: 'follower' });
     void ctx.persist();
@@ -136,7 +166,7 @@ export function onInstallSnapshotReply(state: RaftState, { from, request, reply 
   }
   if (state.role !== 'leader' || request.term !== state.currentTerm) return;
   const { nextOffset = 0 } = reply;
-  const end = request.offset + (request.data as string | null ?? '').length;
+  const end = request.offset + ((request.data as string | null) ?? '').length;
   if (request.done && nextOffset === end && end > 0) {
     state.matchIndex[from] = Math.max(state.matchIndex[from] ?? 0, request.lastIncludedIndex);
     state.nextIndex[from] = Math.max(state.nextIndex[from] ?? 1, state.matchIndex[from] + 1);

@@ -22,9 +22,12 @@ export const log: LogAccess = {
   termAt(state, index) {
     if (index === 0) return 0;
     if (index > state.lastDiscardedIndex) return state.log[index - state.lastDiscardedIndex - 1]?.term;
-    return index === state.lastDiscardedIndex && state.snapshot?.lastIncludedIndex === index ? state.snapshot.lastIncludedTerm : undefined;
+    return index === state.lastDiscardedIndex && state.snapshot?.lastIncludedIndex === index
+      ? state.snapshot.lastIncludedTerm
+      : undefined;
   },
-  entriesFrom: (state, index) => (index > state.lastDiscardedIndex ? state.log.slice(index - state.lastDiscardedIndex - 1) : []),
+  entriesFrom: (state, index) =>
+    index > state.lastDiscardedIndex ? state.log.slice(index - state.lastDiscardedIndex - 1) : [],
   append(state, ...entries) {
     state.log = state.log.concat(entries);
   },
@@ -44,7 +47,8 @@ export function takeSnapshot(state: RaftState, _ctx: RaftContext): Snapshot {
 /** Two steps, each worked out from what is there: a snapshot when one is due, and a shorter log when that snapshot is on disk. */
 export function compact(state: RaftState, ctx: RaftContext): void {
   const before = [state.snapshot, state.lastDiscardedIndex];
-  if (state.lastApplied - (state.snapshot?.lastIncludedIndex ?? 0) >= snapshotThreshold) state.snapshot = takeSnapshot(state, ctx);
+  if (state.lastApplied - (state.snapshot?.lastIncludedIndex ?? 0) >= snapshotThreshold)
+    state.snapshot = takeSnapshot(state, ctx);
   const onDisk = (ctx.disk['snapshot'] as Snapshot | null | undefined)?.lastIncludedIndex ?? 0;
   const cut = onDisk - KEPT;
   if (cut > state.lastDiscardedIndex) {
@@ -67,13 +71,22 @@ export function makeInstallSnapshot(state: RaftState, peer: NodeId, ctx: RaftCon
   const prev = (state.nextIndex[peer] ?? 1) - 1;
   const hasAll = prev >= state.lastDiscardedIndex && log.termAt(state, prev) !== undefined;
   if (hasAll || !state.snapshot) return undefined;
-  return { type: 'InstallSnapshot', term: state.currentTerm, leaderId: ctx.id, ...state.snapshot, offset: 0, done: true };
+  return {
+    type: 'InstallSnapshot',
+    term: state.currentTerm,
+    leaderId: ctx.id,
+    ...state.snapshot,
+    offset: 0,
+    done: true,
+  };
 }
 
 /** A message that begins where this log has nothing to compare begins at the snapshot's end instead. */
 export function trim(state: RaftState, message: AppendEntries, _ctx: RaftContext): AppendEntries {
   const { snapshot, lastDiscardedIndex } = state;
-  const isComparable = message.prevLogIndex > lastDiscardedIndex || (message.prevLogIndex === lastDiscardedIndex && log.termAt(state, lastDiscardedIndex) !== undefined);
+  const isComparable =
+    message.prevLogIndex > lastDiscardedIndex ||
+    (message.prevLogIndex === lastDiscardedIndex && log.termAt(state, lastDiscardedIndex) !== undefined);
   if (isComparable || !snapshot) return message;
   return {
     ...message,
@@ -92,12 +105,17 @@ function adopt(state: RaftState, term: Term): void {
   state.role = 'follower';
 }
 
-export async function onInstallSnapshot(state: RaftState, message: InstallSnapshot, ctx: RaftContext): Promise<InstallSnapshotReply> {
+export async function onInstallSnapshot(
+  state: RaftState,
+  message: InstallSnapshot,
+  ctx: RaftContext,
+): Promise<InstallSnapshotReply> {
   const { term, lastIncludedIndex, lastIncludedTerm, data } = message;
   if (term < state.currentTerm) return { term: state.currentTerm };
   adopt(state, term);
   if (lastIncludedIndex > state.commitIndex) {
-    const rest = log.termAt(state, lastIncludedIndex) === lastIncludedTerm ? log.entriesFrom(state, lastIncludedIndex + 1) : [];
+    const rest =
+      log.termAt(state, lastIncludedIndex) === lastIncludedTerm ? log.entriesFrom(state, lastIncludedIndex + 1) : [];
     state.snapshot = { lastIncludedIndex, lastIncludedTerm, data };
     state.lastDiscardedIndex = lastIncludedIndex;
     state.log = rest;
@@ -107,7 +125,11 @@ export async function onInstallSnapshot(state: RaftState, message: InstallSnapsh
   return { term };
 }
 
-export async function onInstallSnapshotReply(state: RaftState, { from, request, reply }: Answer<InstallSnapshot, InstallSnapshotReply>, ctx: RaftContext): Promise<void> {
+export async function onInstallSnapshotReply(
+  state: RaftState,
+  { from, request, reply }: Answer<InstallSnapshot, InstallSnapshotReply>,
+  ctx: RaftContext,
+): Promise<void> {
   if (reply.term > state.currentTerm) {
     adopt(state, reply.term);
     await ctx.persist();

@@ -64,7 +64,11 @@ export const log = new OffsetLog();
 
 export function takeSnapshot(state: RaftState): Snapshot {
   const lastIncludedTerm = log.termAt(state, state.lastApplied) ?? 0;
-  return { lastIncludedIndex: state.lastApplied, lastIncludedTerm, data: write({ machine: state.machine, sessions: state.sessions }) };
+  return {
+    lastIncludedIndex: state.lastApplied,
+    lastIncludedTerm,
+    data: write({ machine: state.machine, sessions: state.sessions }),
+  };
 }
 
 /** S1 after 6 entries, S2 after each one, S3 after 2, and so on. */
@@ -92,14 +96,26 @@ export function restore(state: RaftState): void {
 export function makeInstallSnapshot(state: RaftState, peer: NodeId, ctx: RaftContext): InstallSnapshot | undefined {
   const next = state.nextIndex[peer];
   if (next === undefined || next > state.lastDiscardedIndex || !state.snapshot) return undefined;
-  return { ...state.snapshot, type: 'InstallSnapshot', term: state.currentTerm, leaderId: ctx.id, offset: 0, done: true };
+  return {
+    ...state.snapshot,
+    type: 'InstallSnapshot',
+    term: state.currentTerm,
+    leaderId: ctx.id,
+    offset: 0,
+    done: true,
+  };
 }
 
 export function trim(state: RaftState, message: AppendEntries): AppendEntries {
   const covered = state.lastDiscardedIndex - message.prevLogIndex;
   if (covered <= 0) return message;
   const { lastIncludedTerm = 0 } = state.snapshot ?? {};
-  return { ...message, prevLogIndex: state.lastDiscardedIndex, prevLogTerm: lastIncludedTerm, entries: message.entries.slice(covered) };
+  return {
+    ...message,
+    prevLogIndex: state.lastDiscardedIndex,
+    prevLogTerm: lastIncludedTerm,
+    entries: message.entries.slice(covered),
+  };
 }
 
 export function onInstallSnapshot(state: RaftState, message: InstallSnapshot, ctx: RaftContext): InstallSnapshotReply {
@@ -114,14 +130,19 @@ export function onInstallSnapshot(state: RaftState, message: InstallSnapshot, ct
   return { term: state.currentTerm };
 }
 
-export function onInstallSnapshotReply(state: RaftState, answer: Answer<InstallSnapshot, InstallSnapshotReply>, ctx: RaftContext): void {
+export function onInstallSnapshotReply(
+  state: RaftState,
+  answer: Answer<InstallSnapshot, InstallSnapshotReply>,
+  ctx: RaftContext,
+): void {
   const { from, request, reply } = answer;
   if (reply.term > state.currentTerm) {
     becomeFollower(state, reply.term);
     void ctx.persist();
   }
   if (state.role !== 'leader' || request.term !== reply.term || request.term !== state.currentTerm) return;
-  if (!state.snapshot || typeof request.data !== 'string') throw new Error('a reply to a snapshot that this server never made');
+  if (!state.snapshot || typeof request.data !== 'string')
+    throw new Error('a reply to a snapshot that this server never made');
   const held = Math.max(state.matchIndex[from] ?? 0, request.lastIncludedIndex);
   state.matchIndex = { ...state.matchIndex, [from]: held };
   state.nextIndex = { ...state.nextIndex, [from]: Math.max(state.nextIndex[from] ?? 0, held + 1) };

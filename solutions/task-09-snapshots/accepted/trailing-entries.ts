@@ -39,7 +39,8 @@ export const log: LogAccess = {
     if (index === state.snapshot?.lastIncludedIndex) return state.snapshot.lastIncludedTerm;
     return index === 0 ? 0 : undefined;
   },
-  entriesFrom: (state, index) => (index > state.lastDiscardedIndex ? state.log.slice(index - 1 - state.lastDiscardedIndex) : []),
+  entriesFrom: (state, index) =>
+    index > state.lastDiscardedIndex ? state.log.slice(index - 1 - state.lastDiscardedIndex) : [],
   append: (state, ...entries) => void state.log.push(...entries),
   truncateFrom: (state, index) => void state.log.splice(Math.max(0, index - 1 - state.lastDiscardedIndex)),
 };
@@ -74,7 +75,16 @@ export function makeInstallSnapshot(state: RaftState, peer: NodeId, ctx: RaftCon
   const prevLogIndex = (state.nextIndex[peer] ?? log.lastIndex(state) + 1) - 1;
   if (!state.snapshot || prevLogIndex >= firstKnown(state)) return undefined;
   const { lastIncludedIndex, lastIncludedTerm, data } = state.snapshot;
-  return { type: 'InstallSnapshot', term: state.currentTerm, leaderId: ctx.id, lastIncludedIndex, lastIncludedTerm, offset: 0, data, done: true };
+  return {
+    type: 'InstallSnapshot',
+    term: state.currentTerm,
+    leaderId: ctx.id,
+    lastIncludedIndex,
+    lastIncludedTerm,
+    offset: 0,
+    data,
+    done: true,
+  };
 }
 
 export function trim(state: RaftState, message: AppendEntries): AppendEntries {
@@ -101,7 +111,11 @@ export function onInstallSnapshot(state: RaftState, message: InstallSnapshot, ct
   return { term };
 }
 
-export function onInstallSnapshotReply(state: RaftState, answer: Answer<InstallSnapshot, InstallSnapshotReply>, ctx: RaftContext): void {
+export function onInstallSnapshotReply(
+  state: RaftState,
+  answer: Answer<InstallSnapshot, InstallSnapshotReply>,
+  ctx: RaftContext,
+): void {
   const { from, request, reply } = answer;
   if (reply.term > state.currentTerm) {
     follow(state, reply.term);

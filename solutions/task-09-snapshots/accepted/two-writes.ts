@@ -25,7 +25,8 @@ export const log: LogAccess = {
     if (index > lastDiscardedIndex) return state.log[index - lastDiscardedIndex - 1]?.term;
     return snapshot?.lastIncludedIndex === index ? snapshot.lastIncludedTerm : undefined;
   },
-  entriesFrom: (state, index) => (index > state.lastDiscardedIndex ? state.log.slice(index - state.lastDiscardedIndex - 1) : []),
+  entriesFrom: (state, index) =>
+    index > state.lastDiscardedIndex ? state.log.slice(index - state.lastDiscardedIndex - 1) : [],
   append(state, ...entries) {
     state.log = state.log.concat(entries);
   },
@@ -57,7 +58,8 @@ function cut(state: RaftState, ctx: RaftContext): void {
   const { snapshot } = state;
   if (!snapshot || snapshot.lastIncludedIndex <= state.lastDiscardedIndex) return;
   const { lastIncludedIndex, lastIncludedTerm } = snapshot;
-  const agrees = ctx.log.termAt(state, lastIncludedIndex) === lastIncludedTerm && lastIncludedIndex <= ctx.log.lastIndex(state);
+  const agrees =
+    ctx.log.termAt(state, lastIncludedIndex) === lastIncludedTerm && lastIncludedIndex <= ctx.log.lastIndex(state);
   state.log = agrees ? ctx.log.entriesFrom(state, lastIncludedIndex + 1) : [];
   state.lastDiscardedIndex = lastIncludedIndex;
 }
@@ -65,7 +67,10 @@ function cut(state: RaftState, ctx: RaftContext): void {
 export function restore(state: RaftState, ctx: RaftContext): void {
   if (state.snapshot === null) return;
   cut(state, ctx);
-  const [machine, sessions] = structuredClone(state.snapshot.data) as unknown as [RaftState['machine'], RaftState['sessions']];
+  const [machine, sessions] = structuredClone(state.snapshot.data) as unknown as [
+    RaftState['machine'],
+    RaftState['sessions'],
+  ];
   state.machine = machine;
   state.sessions = sessions;
   state.lastApplied = state.snapshot.lastIncludedIndex;
@@ -76,7 +81,8 @@ export function makeInstallSnapshot(state: RaftState, peer: NodeId, ctx: RaftCon
   const { snapshot, lastDiscardedIndex, currentTerm } = state;
   const needs = state.nextIndex[peer] ?? 1;
   // Between the two writes the log may begin earlier than the snapshot ends; then entries will do.
-  if (snapshot === null || needs > lastDiscardedIndex + (snapshot.lastIncludedIndex === lastDiscardedIndex ? 0 : 1)) return undefined;
+  if (snapshot === null || needs > lastDiscardedIndex + (snapshot.lastIncludedIndex === lastDiscardedIndex ? 0 : 1))
+    return undefined;
   return { type: 'InstallSnapshot', term: currentTerm, leaderId: ctx.id, offset: 0, done: true, ...snapshot };
 }
 
@@ -87,10 +93,19 @@ export function trim(state: RaftState, message: AppendEntries, ctx: RaftContext)
     if (isKnown || message.prevLogIndex > lastDiscardedIndex) return message;
   }
   const first = snapshot?.lastIncludedIndex === lastDiscardedIndex ? lastDiscardedIndex : lastDiscardedIndex + 1;
-  return { ...message, prevLogIndex: first, prevLogTerm: ctx.log.termAt(state, first) ?? 0, entries: message.entries.slice(first - message.prevLogIndex) };
+  return {
+    ...message,
+    prevLogIndex: first,
+    prevLogTerm: ctx.log.termAt(state, first) ?? 0,
+    entries: message.entries.slice(first - message.prevLogIndex),
+  };
 }
 
-export async function onInstallSnapshot(state: RaftState, message: InstallSnapshot, ctx: RaftContext): Promise<InstallSnapshotReply> {
+export async function onInstallSnapshot(
+  state: RaftState,
+  message: InstallSnapshot,
+  ctx: RaftContext,
+): Promise<InstallSnapshotReply> {
   if (message.term < state.currentTerm) return { term: state.currentTerm };
   const isLater = message.term > state.currentTerm;
   if (isLater) {
@@ -110,7 +125,11 @@ export async function onInstallSnapshot(state: RaftState, message: InstallSnapsh
   return { term: state.currentTerm };
 }
 
-export function onInstallSnapshotReply(state: RaftState, answer: Answer<InstallSnapshot, InstallSnapshotReply>, ctx: RaftContext): void {
+export function onInstallSnapshotReply(
+  state: RaftState,
+  answer: Answer<InstallSnapshot, InstallSnapshotReply>,
+  ctx: RaftContext,
+): void {
   const { reply, request, from } = answer;
   if (reply.term > state.currentTerm) {
     Object.assign(state, { currentTerm: reply.term, votedFor: null, role: 'follower' });

@@ -16,7 +16,12 @@ import {
   type WholeParts,
 } from '#harness';
 
-export async function onRequest(_state: RaftState, request: KvRequest, ctx: StoreContext, _parts: WholeParts): Promise<undefined> {
+export async function onRequest(
+  _state: RaftState,
+  request: KvRequest,
+  ctx: StoreContext,
+  _parts: WholeParts,
+): Promise<undefined> {
   await ctx.propose(request, commandOf(request));
 }
 
@@ -36,7 +41,12 @@ export function toReply(request: KvRequest, outcome: ProposalOutcome): KvReply {
   if (outcome.ok) return success(request, outcome.value);
   switch (outcome.error) {
     case 'not-leader':
-      return { type: 'error', code: 11, text: 'another server leads', ...('leaderId' in outcome && { leaderId: outcome.leaderId }) };
+      return {
+        type: 'error',
+        code: 11,
+        text: 'another server leads',
+        ...('leaderId' in outcome && { leaderId: outcome.leaderId }),
+      };
     case 'unknown':
       return { type: 'error', code: 13, text: 'leadership was lost while the command was in the log' };
     default:
@@ -68,13 +78,19 @@ interface UnderWay {
 
 export function perform(state: ClientState, operation: KvOperation, ctx: Context): undefined {
   const request: KvRequest = { ...operation, clientId: ctx.id, seq: ++state.seq };
-  state.own['underWay'] = { request, caller: ctx.request as RequestId, attempt: 0, mayTakeEffect: false } satisfies UnderWay;
+  state.own['underWay'] = {
+    request,
+    caller: ctx.request as RequestId,
+    attempt: 0,
+    mayTakeEffect: false,
+  } satisfies UnderWay;
   tryNext(state, ctx);
 }
 
 function tryNext(state: ClientState, ctx: Context): void {
   const underWay = state.own['underWay'] as UnderWay;
-  if (underWay.attempt === attemptsMax) return finish(state, underWay.mayTakeEffect ? { type: 'info' } : { type: 'fail', code: 11 }, ctx);
+  if (underWay.attempt === attemptsMax)
+    return finish(state, underWay.mayTakeEffect ? { type: 'info' } : { type: 'fail', code: 11 }, ctx);
   const server = state.leaderId ?? (ctx.peers[Math.floor(ctx.random() * ctx.peers.length)] as NodeId);
   const attempt: Attempt = { ...underWay.request, attempt: ++underWay.attempt };
   ctx.send(server, attempt);
@@ -130,7 +146,10 @@ export function specify(value: Plain, operation: KvOperation): { readonly value:
 /** Whether two values are written alike in JSON, but for the order of an object's fields. */
 function isSame(a: Plain, b: Plain): boolean {
   if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return a === b;
-  const [some, others] = [a, b] as unknown as readonly [Readonly<Record<string, Plain>>, Readonly<Record<string, Plain>>];
+  const [some, others] = [a, b] as unknown as readonly [
+    Readonly<Record<string, Plain>>,
+    Readonly<Record<string, Plain>>,
+  ];
   const names = Object.keys(some);
   if (Array.isArray(a) !== Array.isArray(b) || names.length !== Object.keys(others).length) return false;
   return names.every((name) => Object.hasOwn(others, name) && isSame(some[name], others[name]));

@@ -23,9 +23,15 @@ const forwardMs = 300;
 /** A request that has come by way of another server; it goes no further. */
 type Forwarded = KvRequest & { readonly isForwarded?: true };
 
-export async function onRequest(state: RaftState, request: Forwarded, ctx: StoreContext, _parts: WholeParts): Promise<KvReply | undefined> {
+export async function onRequest(
+  state: RaftState,
+  request: Forwarded,
+  ctx: StoreContext,
+  _parts: WholeParts,
+): Promise<KvReply | undefined> {
   const { leaderId } = state;
-  if (state.role !== 'leader' && leaderId !== null && leaderId !== ctx.id && request.isForwarded !== true) return forward(request, leaderId, ctx);
+  if (state.role !== 'leader' && leaderId !== null && leaderId !== ctx.id && request.isForwarded !== true)
+    return forward(request, leaderId, ctx);
   await ctx.propose(request, commandOf(request));
   return undefined;
 }
@@ -34,7 +40,9 @@ export async function onRequest(state: RaftState, request: Forwarded, ctx: Store
 async function forward(request: KvRequest, leaderId: NodeId, ctx: StoreContext): Promise<KvReply> {
   const handedOn: Forwarded = { ...request, isForwarded: true };
   const reply = await answerOf(ctx.rpc(leaderId, handedOn, forwardMs));
-  return reply !== undefined && isResult(reply) ? reply : { type: 'error', code: 0, text: `${leaderId} was asked and gave no result` };
+  return reply !== undefined && isResult(reply)
+    ? reply
+    : { type: 'error', code: 0, text: `${leaderId} was asked and gave no result` };
 }
 
 async function answerOf(reply: Promise<unknown>): Promise<KvReply | undefined> {
@@ -62,7 +70,12 @@ export function toReply(request: KvRequest, outcome: ProposalOutcome): KvReply {
   if (outcome.ok) return success(request, outcome.value);
   switch (outcome.error) {
     case 'not-leader':
-      return { type: 'error', code: 11, text: 'another server leads', ...('leaderId' in outcome && { leaderId: outcome.leaderId }) };
+      return {
+        type: 'error',
+        code: 11,
+        text: 'another server leads',
+        ...('leaderId' in outcome && { leaderId: outcome.leaderId }),
+      };
     case 'unknown':
       return { type: 'error', code: 13, text: 'leadership was lost while the command was in the log' };
     default:
@@ -117,7 +130,10 @@ export function specify(value: Plain, operation: KvOperation): { readonly value:
 /** Whether two values are written alike in JSON, but for the order of an object's fields. */
 function isSame(a: Plain, b: Plain): boolean {
   if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return a === b;
-  const [some, others] = [a, b] as unknown as readonly [Readonly<Record<string, Plain>>, Readonly<Record<string, Plain>>];
+  const [some, others] = [a, b] as unknown as readonly [
+    Readonly<Record<string, Plain>>,
+    Readonly<Record<string, Plain>>,
+  ];
   const names = Object.keys(some);
   if (Array.isArray(a) !== Array.isArray(b) || names.length !== Object.keys(others).length) return false;
   return names.every((name) => Object.hasOwn(others, name) && isSame(some[name], others[name]));

@@ -37,15 +37,22 @@ interface Lease {
   readonly untilMs: Milliseconds;
 }
 
-export async function onRequest(state: RaftState, request: KvRequest, ctx: StoreContext, parts: WholeParts): Promise<KvReply | undefined> {
-  if (request.type === 'read' && parts.noop?.canServeRead(state, ctx) === true) return readAt(state, request, ctx, parts);
+export async function onRequest(
+  state: RaftState,
+  request: KvRequest,
+  ctx: StoreContext,
+  parts: WholeParts,
+): Promise<KvReply | undefined> {
+  if (request.type === 'read' && parts.noop?.canServeRead(state, ctx) === true)
+    return readAt(state, request, ctx, parts);
   await ctx.propose(request, commandOf(request));
   return undefined;
 }
 
 async function readAt(state: RaftState, request: KvRequest, ctx: StoreContext, parts: WholeParts): Promise<KvReply> {
   const index = state.commitIndex;
-  if (!holdsLease(state, ctx) && !(await renewLease(state, ctx, parts))) return { type: 'error', code: 11, text: 'no majority follows' };
+  if (!holdsLease(state, ctx) && !(await renewLease(state, ctx, parts)))
+    return { type: 'error', code: 11, text: 'no majority follows' };
   while (state.lastApplied < index) await ctx.after(2);
   return toReply(request, ctx.query(state, { op: 'get', key: request.key }));
 }
@@ -89,7 +96,13 @@ function isFollowed(state: RaftState, ctx: StoreContext, parts: WholeParts): Pro
 }
 
 /** Whether `peer` answers in this term. What else its answer says is part 6's affair. */
-async function follows(state: RaftState, peer: NodeId, term: Term, ctx: StoreContext, parts: WholeParts): Promise<boolean> {
+async function follows(
+  state: RaftState,
+  peer: NodeId,
+  term: Term,
+  ctx: StoreContext,
+  parts: WholeParts,
+): Promise<boolean> {
   const request = nextMessageFor(state, peer, ctx, parts);
   try {
     const reply = await ctx.rpc(peer, request, roundMs);
@@ -117,7 +130,12 @@ export function toReply(request: KvRequest, outcome: ProposalOutcome): KvReply {
   if (outcome.ok) return success(request, outcome.value);
   switch (outcome.error) {
     case 'not-leader':
-      return { type: 'error', code: 11, text: 'another server leads', ...('leaderId' in outcome && { leaderId: outcome.leaderId }) };
+      return {
+        type: 'error',
+        code: 11,
+        text: 'another server leads',
+        ...('leaderId' in outcome && { leaderId: outcome.leaderId }),
+      };
     case 'unknown':
       return { type: 'error', code: 13, text: 'leadership was lost while the command was in the log' };
     default:
@@ -194,7 +212,10 @@ export function specify(value: Plain, operation: KvOperation): { readonly value:
 /** Whether two values are written alike in JSON, but for the order of an object's fields. */
 function isSame(a: Plain, b: Plain): boolean {
   if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return a === b;
-  const [some, others] = [a, b] as unknown as readonly [Readonly<Record<string, Plain>>, Readonly<Record<string, Plain>>];
+  const [some, others] = [a, b] as unknown as readonly [
+    Readonly<Record<string, Plain>>,
+    Readonly<Record<string, Plain>>,
+  ];
   const names = Object.keys(some);
   if (Array.isArray(a) !== Array.isArray(b) || names.length !== Object.keys(others).length) return false;
   return names.every((name) => Object.hasOwn(others, name) && isSame(some[name], others[name]));

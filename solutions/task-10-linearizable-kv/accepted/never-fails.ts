@@ -17,14 +17,21 @@ import {
 
 // A client that calls nothing failed: an operation has a result, or nobody knows.
 
-export async function onRequest(_state: RaftState, { clientId, seq, ...operation }: KvRequest, ctx: StoreContext, _parts: WholeParts): Promise<undefined> {
+export async function onRequest(
+  _state: RaftState,
+  { clientId, seq, ...operation }: KvRequest,
+  ctx: StoreContext,
+  _parts: WholeParts,
+): Promise<undefined> {
   await ctx.propose({ clientId, seq, ...operation }, { ...inTheLog(operation), clientId, seq });
 }
 
 function inTheLog(operation: KvOperation): Command {
   const { type, key } = operation;
   if (type === 'read') return { op: 'get', key };
-  return type === 'write' ? { op: 'put', key, value: operation.value } : { op: 'cas', key, expected: operation.from, value: operation.to };
+  return type === 'write'
+    ? { op: 'put', key, value: operation.value }
+    : { op: 'cas', key, expected: operation.from, value: operation.to };
 }
 
 /** Errors of this store's own: from 1000 on nothing is definite. */
@@ -33,7 +40,8 @@ const NOBODY_KNOWS = 1002;
 
 export function toReply({ type }: KvRequest, outcome: ProposalOutcome): KvReply {
   if (outcome.ok) {
-    if (type === 'read') return outcome.value === null ? { type: 'error', code: 20 } : { type: 'read_ok', value: outcome.value };
+    if (type === 'read')
+      return outcome.value === null ? { type: 'error', code: 20 } : { type: 'read_ok', value: outcome.value };
     return { type: `${type}_ok` };
   }
   if ('leaderId' in outcome) return { type: 'error', code: NOT_HERE, leaderId: outcome.leaderId };
@@ -67,13 +75,17 @@ export function specify(value: Plain, operation: KvOperation): { readonly value:
   if (operation.type === 'write') return { value: operation.value, result: { type: 'write_ok' } };
   if (isMissing) return { value, result: { type: 'error', code: 20, text: 'nothing there' } };
   if (operation.type === 'read') return { value, result: { type: 'read_ok', value } };
-  return textOf(value) === textOf(operation.from) ? { value: operation.to, result: { type: 'cas_ok' } } : { value, result: { type: 'error', code: 22 } };
+  return textOf(value) === textOf(operation.from)
+    ? { value: operation.to, result: { type: 'cas_ok' } }
+    : { value, result: { type: 'error', code: 22 } };
 }
 
 /** JSON with the fields of objects in order. */
 function textOf(value: Plain): string {
   if (typeof value !== 'object' || value === null) return JSON.stringify(value);
   if (Array.isArray(value)) return `[${(value as readonly Plain[]).map(textOf).join()}]`;
-  const fields = Object.entries(value as Readonly<Record<string, Plain>>).map(([name, item]) => `${JSON.stringify(name)}:${textOf(item)}`);
+  const fields = Object.entries(value as Readonly<Record<string, Plain>>).map(
+    ([name, item]) => `${JSON.stringify(name)}:${textOf(item)}`,
+  );
   return `{${fields.sort().join()}}`;
 }

@@ -45,7 +45,12 @@ function roundsOf({ own }: RaftState): Rounds {
   return (own['rounds'] ??= { begun: 0, isUnderWay: false, reads: [] } satisfies Rounds) as Rounds;
 }
 
-export async function onRequest(state: RaftState, request: KvRequest, ctx: StoreContext, parts: WholeParts): Promise<undefined> {
+export async function onRequest(
+  state: RaftState,
+  request: KvRequest,
+  ctx: StoreContext,
+  parts: WholeParts,
+): Promise<undefined> {
   const caller = ctx.request;
   if (request.type !== 'read' || caller === undefined || parts.noop?.canServeRead(state, ctx) !== true) {
     await ctx.propose(request, commandOf(request));
@@ -70,9 +75,15 @@ async function holdRound(state: RaftState, ctx: StoreContext, parts: WholeParts)
   for (const read of due) void answer(state, read, isConfirmed, ctx);
 }
 
-async function answer(state: RaftState, { request, caller, index }: WaitingRead, isConfirmed: boolean, ctx: StoreContext): Promise<void> {
+async function answer(
+  state: RaftState,
+  { request, caller, index }: WaitingRead,
+  isConfirmed: boolean,
+  ctx: StoreContext,
+): Promise<void> {
   // A read that was not carried out has no effect, and so it has failed for certain.
-  if (!isConfirmed) return ctx.reply({ type: 'error', code: 11, text: 'no majority follows' } satisfies KvReply, caller);
+  if (!isConfirmed)
+    return ctx.reply({ type: 'error', code: 11, text: 'no majority follows' } satisfies KvReply, caller);
   while (state.lastApplied < index) await ctx.after(2);
   ctx.reply(toReply(request, ctx.query(state, { op: 'get', key: request.key })), caller);
 }
@@ -99,7 +110,13 @@ function isFollowed(state: RaftState, ctx: StoreContext, parts: WholeParts): Pro
 }
 
 /** Whether `peer` answers in this term. What else its answer says is part 6's affair. */
-async function follows(state: RaftState, peer: NodeId, term: Term, ctx: StoreContext, parts: WholeParts): Promise<boolean> {
+async function follows(
+  state: RaftState,
+  peer: NodeId,
+  term: Term,
+  ctx: StoreContext,
+  parts: WholeParts,
+): Promise<boolean> {
   const request = nextMessageFor(state, peer, ctx, parts);
   try {
     const reply = await ctx.rpc(peer, request, roundMs);
@@ -127,7 +144,12 @@ export function toReply(request: KvRequest, outcome: ProposalOutcome): KvReply {
   if (outcome.ok) return success(request, outcome.value);
   switch (outcome.error) {
     case 'not-leader':
-      return { type: 'error', code: 11, text: 'another server leads', ...('leaderId' in outcome && { leaderId: outcome.leaderId }) };
+      return {
+        type: 'error',
+        code: 11,
+        text: 'another server leads',
+        ...('leaderId' in outcome && { leaderId: outcome.leaderId }),
+      };
     case 'unknown':
       return { type: 'error', code: 13, text: 'leadership was lost while the command was in the log' };
     default:
@@ -206,7 +228,10 @@ export function specify(value: Plain, operation: KvOperation): { readonly value:
 /** Whether two values are written alike in JSON, but for the order of an object's fields. */
 function isSame(a: Plain, b: Plain): boolean {
   if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return a === b;
-  const [some, others] = [a, b] as unknown as readonly [Readonly<Record<string, Plain>>, Readonly<Record<string, Plain>>];
+  const [some, others] = [a, b] as unknown as readonly [
+    Readonly<Record<string, Plain>>,
+    Readonly<Record<string, Plain>>,
+  ];
   const names = Object.keys(some);
   if (Array.isArray(a) !== Array.isArray(b) || names.length !== Object.keys(others).length) return false;
   return names.every((name) => Object.hasOwn(others, name) && isSame(some[name], others[name]));

@@ -1,4 +1,15 @@
-import type { Accept, AcceptorState, Ballot, From, Nack, PaxosContext, Prepare, Promised, PromiseReply, ProposerState } from '#harness';
+import type {
+  Accept,
+  AcceptorState,
+  Ballot,
+  From,
+  Nack,
+  PaxosContext,
+  Prepare,
+  Promised,
+  PromiseReply,
+  ProposerState,
+} from '#harness';
 
 interface Round {
   readonly round: number;
@@ -34,7 +45,11 @@ export function onPromise(): undefined {
   // Nobody calls it: each promise comes to the RPC that has asked for it.
 }
 
-function takePromise(state: ProposerState, { from, request, reply }: From<Prepare, PromiseReply>, ctx: PaxosContext): readonly Promised[] | undefined {
+function takePromise(
+  state: ProposerState,
+  { from, request, reply }: From<Prepare, PromiseReply>,
+  ctx: PaxosContext,
+): readonly Promised[] | undefined {
   // After the wait: is this still the ballot that was asked about?
   if (state.ballot === null || compareBallots(state.ballot, request.n) !== 0) return undefined;
   const others = Object.values(state.promises).filter((one) => one.from !== from);
@@ -43,8 +58,13 @@ function takePromise(state: ProposerState, { from, request, reply }: From<Prepar
   return 2 * (others.length + 1) > ctx.peers.length ? Object.values(state.promises) : undefined;
 }
 
-export function onNack(state: ProposerState, { request, reply }: From<Prepare | Accept, Nack>, ctx: PaxosContext): void {
-  if (state.lastBallot === null || compareBallots(reply.promised, state.lastBallot) > 0) state.lastBallot = reply.promised;
+export function onNack(
+  state: ProposerState,
+  { request, reply }: From<Prepare | Accept, Nack>,
+  ctx: PaxosContext,
+): void {
+  if (state.lastBallot === null || compareBallots(reply.promised, state.lastBallot) > 0)
+    state.lastBallot = reply.promised;
   if (state.ballot === null || compareBallots(state.ballot, request.n) !== 0) return;
   state.ballot = null;
   ctx.setTimer('retry', 50 + Math.floor(ctx.random() * 250));

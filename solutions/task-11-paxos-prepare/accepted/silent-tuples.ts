@@ -1,4 +1,15 @@
-import type { Accept, AcceptorState, Ballot, From, Nack, PaxosContext, Prepare, Promised, PromiseReply, ProposerState } from '#harness';
+import type {
+  Accept,
+  AcceptorState,
+  Ballot,
+  From,
+  Nack,
+  PaxosContext,
+  Prepare,
+  Promised,
+  PromiseReply,
+  ProposerState,
+} from '#harness';
 
 type Tuple = readonly [round: number, id: string];
 
@@ -29,7 +40,11 @@ export async function startPrepare(state: ProposerState, ctx: PaxosContext): Pro
   for (const acceptor of ctx.peers) ctx.send(acceptor, { type: 'prepare', n });
 }
 
-export async function onPrepare(state: AcceptorState, message: Prepare, ctx: PaxosContext): Promise<PromiseReply | undefined> {
+export async function onPrepare(
+  state: AcceptorState,
+  message: Prepare,
+  ctx: PaxosContext,
+): Promise<PromiseReply | undefined> {
   if (isBelow(message.n, state.promised)) return undefined;
   state.promised = message.n;
   const { acceptedN, acceptedV } = state;
@@ -37,7 +52,11 @@ export async function onPrepare(state: AcceptorState, message: Prepare, ctx: Pax
   return { type: 'promise', n: message.n, acceptedN, acceptedV };
 }
 
-export function onPromise(state: ProposerState, { from, reply }: From<Prepare, PromiseReply>, ctx: PaxosContext): readonly Promised[] | undefined {
+export function onPromise(
+  state: ProposerState,
+  { from, reply }: From<Prepare, PromiseReply>,
+  ctx: PaxosContext,
+): readonly Promised[] | undefined {
   const isCurrent = state.ballot !== null && compareBallots(reply.n, state.ballot) === 0;
   if (!isCurrent || from in state.promises) return undefined;
   const before = Object.keys(state.promises).length;

@@ -1,4 +1,15 @@
-import type { Accept, AcceptorState, Ballot, From, Nack, PaxosContext, Prepare, Promised, PromiseReply, ProposerState } from '#harness';
+import type {
+  Accept,
+  AcceptorState,
+  Ballot,
+  From,
+  Nack,
+  PaxosContext,
+  Prepare,
+  Promised,
+  PromiseReply,
+  ProposerState,
+} from '#harness';
 
 /** Each proposer has one number of every hundred. */
 const STEP = 100;
@@ -40,7 +51,11 @@ export function onPrepare(state: AcceptorState, { n }: Prepare, ctx: PaxosContex
   return undefined;
 }
 
-export async function onPromise(state: ProposerState, { from, request, reply }: From<Prepare, PromiseReply>, ctx: PaxosContext): Promise<readonly Promised[] | undefined> {
+export async function onPromise(
+  state: ProposerState,
+  { from, request, reply }: From<Prepare, PromiseReply>,
+  ctx: PaxosContext,
+): Promise<readonly Promised[] | undefined> {
   if (request.n !== state.ballot || state.promises[from] !== undefined) return undefined;
   state.promises[from] = { from, acceptedN: reply.acceptedN, acceptedV: reply.acceptedV };
   const majority = state.own['majority'] as number;
@@ -49,7 +64,11 @@ export async function onPromise(state: ProposerState, { from, request, reply }: 
   return request.n === state.ballot ? Object.values(state.promises) : undefined;
 }
 
-export function onNack(state: ProposerState, { request, reply }: From<Prepare | Accept, Nack>, ctx: PaxosContext): void {
+export function onNack(
+  state: ProposerState,
+  { request, reply }: From<Prepare | Accept, Nack>,
+  ctx: PaxosContext,
+): void {
   state.lastBallot = Math.max(Number(state.lastBallot ?? 0), Number(reply.promised));
   if (request.n !== state.ballot) return;
   state.ballot = null;

@@ -1,10 +1,25 @@
-import type { Accept, Accepted, AcceptorState, Ballot, Nack, NodeId, PaxosContext, Plain, Promised, ProposerState } from '#harness';
+import type {
+  Accept,
+  Accepted,
+  AcceptorState,
+  Ballot,
+  Nack,
+  NodeId,
+  PaxosContext,
+  Plain,
+  Promised,
+  ProposerState,
+} from '#harness';
 
 /**
  * Another correct design: acceptors are asked by RPC, and each branch counts its own answer. A refusal is
  * left to the next attempt, which will be told of the higher ballot.
  */
-export async function startAccept(state: ProposerState, promises: readonly Promised[], ctx: PaxosContext): Promise<void> {
+export async function startAccept(
+  state: ProposerState,
+  promises: readonly Promised[],
+  ctx: PaxosContext,
+): Promise<void> {
   const n = state.ballot;
   if (n === null) return;
   const request: Accept = { type: 'accept', n, v: chooseValue(state, promises, ctx) };
@@ -22,7 +37,11 @@ export function chooseValue(state: ProposerState, promises: readonly Promised[],
   return highest ? highest.acceptedV : state.proposal?.v;
 }
 
-export async function onAccept(state: AcceptorState, { n, v }: Accept, ctx: PaxosContext): Promise<Accepted | undefined> {
+export async function onAccept(
+  state: AcceptorState,
+  { n, v }: Accept,
+  ctx: PaxosContext,
+): Promise<Accepted | undefined> {
   const { promised } = state;
   const mayAccept = promised === null || ctx.compare(promised, n) <= 0;
   if (!mayAccept) return undefined;
@@ -34,12 +53,18 @@ export async function onAccept(state: AcceptorState, { n, v }: Accept, ctx: Paxo
 }
 
 /** For each ballot, who has accepted it. Ballots may be objects, so they lie in a list; its order must not tell in which order votes came. */
-export function onAccepted(state: ProposerState, { from, n, v }: { readonly from: NodeId; readonly n: Ballot; readonly v: Plain }, ctx: PaxosContext): void {
+export function onAccepted(
+  state: ProposerState,
+  { from, n, v }: { readonly from: NodeId; readonly n: Ballot; readonly v: Plain },
+  ctx: PaxosContext,
+): void {
   if (state.chosen !== null) return;
   const tallies = (state.votes['tallies'] ?? []) as readonly { readonly n: Ballot; readonly by: readonly NodeId[] }[];
   const known = tallies.find((tally) => ctx.compare(tally.n, n) === 0)?.by ?? [];
   const by = [...new Set([...known, from])].sort();
-  state.votes['tallies'] = [...tallies.filter((tally) => ctx.compare(tally.n, n) !== 0), { n, by }].sort((a, b) => ctx.compare(a.n, b.n));
+  state.votes['tallies'] = [...tallies.filter((tally) => ctx.compare(tally.n, n) !== 0), { n, by }].sort((a, b) =>
+    ctx.compare(a.n, b.n),
+  );
   if (2 * by.length <= ctx.peers.length) return;
   state.chosen = { v };
   ctx.decide(v);

@@ -1,4 +1,15 @@
-import type { Accept, Accepted, AcceptorState, Ballot, Nack, NodeId, PaxosContext, Plain, Promised, ProposerState } from '#harness';
+import type {
+  Accept,
+  Accepted,
+  AcceptorState,
+  Ballot,
+  Nack,
+  NodeId,
+  PaxosContext,
+  Plain,
+  Promised,
+  ProposerState,
+} from '#harness';
 
 interface Tally {
   readonly n: Ballot;
@@ -17,7 +28,10 @@ export function startAccept(state: ProposerState, promises: readonly Promised[],
 }
 
 export function chooseValue(state: ProposerState, promises: readonly Promised[], ctx: PaxosContext): Plain {
-  const best = promises.reduce<Promised | undefined>((found, one) => (one.acceptedN !== null && isAbove(one.acceptedN, found?.acceptedN ?? null, ctx) ? one : found), undefined);
+  const best = promises.reduce<Promised | undefined>(
+    (found, one) => (one.acceptedN !== null && isAbove(one.acceptedN, found?.acceptedN ?? null, ctx) ? one : found),
+    undefined,
+  );
   return best === undefined ? (state.proposal as { readonly v: Plain }).v : best.acceptedV;
 }
 
@@ -36,8 +50,12 @@ export function onAccept(state: AcceptorState, { n, v }: Accept, ctx: PaxosConte
   return undefined;
 }
 
-export function onAccepted(state: ProposerState, vote: { readonly from: NodeId; readonly n: Ballot; readonly v: Plain }, ctx: PaxosContext): void {
-  const tallies = ((state.votes['tallies'] ??= []) as Tally[]);
+export function onAccepted(
+  state: ProposerState,
+  vote: { readonly from: NodeId; readonly n: Ballot; readonly v: Plain },
+  ctx: PaxosContext,
+): void {
+  const tallies = (state.votes['tallies'] ??= []) as Tally[];
   let tally = tallies.find(({ n }) => ctx.compare(n, vote.n) === 0);
   if (tally === undefined) {
     tally = { n: vote.n, by: [] };

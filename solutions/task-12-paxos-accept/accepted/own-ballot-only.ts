@@ -1,4 +1,15 @@
-import type { Accept, Accepted, AcceptorState, Ballot, Nack, NodeId, PaxosContext, Plain, Promised, ProposerState } from '#harness';
+import type {
+  Accept,
+  Accepted,
+  AcceptorState,
+  Ballot,
+  Nack,
+  NodeId,
+  PaxosContext,
+  Plain,
+  Promised,
+  ProposerState,
+} from '#harness';
 
 /**
  * Another correct design: a proposer counts acceptances of its ballot under way and of no other, by value
@@ -22,14 +33,19 @@ export function startAccept(state: ProposerState, promises: readonly Promised[],
 export function onAccept(state: AcceptorState, message: Accept, ctx: PaxosContext): Nack | undefined {
   const { n, v } = message;
   const { request } = ctx;
-  if (state.promised !== null && ctx.compare(state.promised, n) > 0) return { type: 'nack', n, promised: state.promised };
+  if (state.promised !== null && ctx.compare(state.promised, n) > 0)
+    return { type: 'nack', n, promised: state.promised };
   state.promised = n;
   [state.acceptedN, state.acceptedV] = [n, v];
   void ctx.persist().then(() => ctx.reply({ type: 'accepted', n, v } satisfies Accepted, request));
   return undefined;
 }
 
-export function onAccepted(state: ProposerState, { from, n, v }: { readonly from: NodeId; readonly n: Ballot; readonly v: Plain }, ctx: PaxosContext): void {
+export function onAccepted(
+  state: ProposerState,
+  { from, n, v }: { readonly from: NodeId; readonly n: Ballot; readonly v: Plain },
+  ctx: PaxosContext,
+): void {
   if (state.ballot === null || ctx.compare(state.ballot, n) !== 0 || state.chosen) return;
   state.votes[from] = true;
   if (Object.keys(state.votes).length > (state.own['asked'] as number) / 2) {

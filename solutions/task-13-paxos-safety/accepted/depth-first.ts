@@ -1,5 +1,20 @@
 import { keyOf } from '#harness';
-import type { Explanation, ModelEvent, ModelState, NodeId, PaxosEvent, PaxosModel, PaxosRule, PaxosTrace, PromiseGiven, Scope, SearchResult, TraceVerdict, ValueProposed, VoteCast } from '#harness';
+import type {
+  Explanation,
+  ModelEvent,
+  ModelState,
+  NodeId,
+  PaxosEvent,
+  PaxosModel,
+  PaxosRule,
+  PaxosTrace,
+  PromiseGiven,
+  Scope,
+  SearchResult,
+  TraceVerdict,
+  ValueProposed,
+  VoteCast,
+} from '#harness';
 
 /**
  * Another correct design: depth first, by recursion; rules one after the other over the whole history, at its end; and the witness is
@@ -24,8 +39,13 @@ interface Placed<E extends PaxosEvent> {
   readonly event: E;
 }
 
-function placed<T extends PaxosEvent['type']>(events: readonly PaxosEvent[], type: T): Placed<Extract<PaxosEvent, { type: T }>>[] {
-  return events.flatMap((event, at) => (event.type === type ? [{ at, event: event as Extract<PaxosEvent, { type: T }> }] : []));
+function placed<T extends PaxosEvent['type']>(
+  events: readonly PaxosEvent[],
+  type: T,
+): Placed<Extract<PaxosEvent, { type: T }>>[] {
+  return events.flatMap((event, at) =>
+    event.type === type ? [{ at, event: event as Extract<PaxosEvent, { type: T }> }] : [],
+  );
 }
 
 function promisesKept({ events }: PaxosTrace): Found | undefined {
@@ -51,8 +71,17 @@ function safeProposals({ acceptors, events }: PaxosTrace): Found | undefined {
   for (const { at: step, event } of placed(events, 'accept')) {
     const heard = placed(events, 'promise').filter((one) => one.at < step && one.event.n === event.n);
     // Whoever tells of a ballot above the limit is left out of the majority; each ballot whose value this is may be the limit.
-    const limits = [-1, ...heard.filter((one) => one.event.acceptedN !== null && Object.is(one.event.acceptedV, event.v)).map((one) => one.event.acceptedN as number)];
-    const isSafe = limits.some((limit) => new Set(heard.filter((one) => (one.event.acceptedN ?? -1) <= limit).map((one) => one.event.from)).size >= majority);
+    const limits = [
+      -1,
+      ...heard
+        .filter((one) => one.event.acceptedN !== null && Object.is(one.event.acceptedV, event.v))
+        .map((one) => one.event.acceptedN as number),
+    ];
+    const isSafe = limits.some(
+      (limit) =>
+        new Set(heard.filter((one) => (one.event.acceptedN ?? -1) <= limit).map((one) => one.event.from)).size >=
+        majority,
+    );
     if (!isSafe) return { violated: 'P2C', step, witness: heard.map(({ at }) => at) };
   }
   return undefined;
@@ -69,7 +98,9 @@ function agreement({ acceptors, events }: PaxosTrace): Found | undefined {
     first ??= event;
     const { n, v } = first;
     if (Object.is(v, event.v)) continue;
-    const witness = placed(events, 'accepted').filter((one) => one.at < step && ((one.event.n === n && Object.is(one.event.v, v)) || one.event.n === event.n));
+    const witness = placed(events, 'accepted').filter(
+      (one) => one.at < step && ((one.event.n === n && Object.is(one.event.v, v)) || one.event.n === event.n),
+    );
     return { violated: 'AGREE', step, witness: witness.map(({ at }) => at) };
   }
   return undefined;
@@ -106,7 +137,12 @@ export function explore(model: PaxosModel, { ballots }: Scope): SearchResult {
 
 function choiceIn({ acceptors, events }: PaxosTrace): boolean {
   const votes = placed(events, 'accepted');
-  return votes.some(({ event: { n, v } }) => new Set(votes.filter(({ event }) => event.n === n && Object.is(event.v, v)).map(({ event }) => event.from)).size * 2 > acceptors.length);
+  return votes.some(
+    ({ event: { n, v } }) =>
+      new Set(votes.filter(({ event }) => event.n === n && Object.is(event.v, v)).map(({ event }) => event.from)).size *
+        2 >
+      acceptors.length,
+  );
 }
 
 export function explain({ events }: PaxosTrace): readonly Explanation[] {
@@ -114,8 +150,15 @@ export function explain({ events }: PaxosTrace): readonly Explanation[] {
   return proposals
     .filter(({ event }, i) => proposals.findIndex((one) => one.event.n === event.n) === i)
     .map(({ at: step, event: { n, v } }) => {
-      const told = placed(events, 'promise').filter((one) => one.at < step && one.event.n === n && one.event.acceptedN !== null);
+      const told = placed(events, 'promise').filter(
+        (one) => one.at < step && one.event.n === n && one.event.acceptedN !== null,
+      );
       const top = told.reduce((best, { event }) => Math.max(best, event.acceptedN as number), -1);
-      return { step, n, v, forcedBy: told.filter(({ event }) => event.acceptedN === top).map(({ event }) => event.from) };
+      return {
+        step,
+        n,
+        v,
+        forcedBy: told.filter(({ event }) => event.acceptedN === top).map(({ event }) => event.from),
+      };
     });
 }

@@ -1,5 +1,18 @@
 import { keyOf } from '#harness';
-import type { Explanation, ModelEvent, ModelState, NodeId, PaxosEvent, PaxosModel, PaxosTrace, PromiseGiven, Scope, SearchResult, TraceVerdict, Value } from '#harness';
+import type {
+  Explanation,
+  ModelEvent,
+  ModelState,
+  NodeId,
+  PaxosEvent,
+  PaxosModel,
+  PaxosTrace,
+  PromiseGiven,
+  Scope,
+  SearchResult,
+  TraceVerdict,
+  Value,
+} from '#harness';
 
 /**
  * Another correct design: layer after layer, all states that are so many events from the start; ways are kept as a parent for each
@@ -15,7 +28,11 @@ export function explore(model: PaxosModel, { ballots }: Scope): SearchResult {
   const parents = new Map<string, { readonly from: string; readonly by: ModelEvent } | null>();
   let choices = 0;
   let counterexample: SearchResult['counterexample'] = null;
-  const placeOf = (state: ModelState, facts: readonly PaxosEvent[]): Place => ({ state, facts, key: keyOf({ state, facts }) });
+  const placeOf = (state: ModelState, facts: readonly PaxosEvent[]): Place => ({
+    state,
+    facts,
+    key: keyOf({ state, facts }),
+  });
   const enter = (place: Place, parent: { readonly from: string; readonly by: ModelEvent } | null): boolean => {
     if (parents.has(place.key)) return false;
     parents.set(place.key, parent);
@@ -29,7 +46,7 @@ export function explore(model: PaxosModel, { ballots }: Scope): SearchResult {
 
   const start = placeOf(model.start, []);
   enter(start, null);
-  for (let layer: readonly Place[] = [start]; layer.length > 0; ) {
+  for (let layer: readonly Place[] = [start]; layer.length > 0;) {
     const next: Place[] = [];
     for (const place of layer) {
       for (const by of model.events(place.state).filter((event) => event.n <= ballots)) {
@@ -41,7 +58,9 @@ export function explore(model: PaxosModel, { ballots }: Scope): SearchResult {
           before.events = [...before.events, event];
         }
         // Sorted by text, so that the order in which things happened leaves no mark.
-        const facts = [...new Map([...place.facts, ...happened].map((event) => [keyOf(event), event])).entries()].sort(([a], [b]) => (a < b ? -1 : 1)).map(([, event]) => event);
+        const facts = [...new Map([...place.facts, ...happened].map((event) => [keyOf(event), event])).entries()]
+          .sort(([a], [b]) => (a < b ? -1 : 1))
+          .map(([, event]) => event);
         const reached = placeOf(state, facts);
         if (enter(reached, { from: place.key, by })) next.push(reached);
       }
@@ -57,7 +76,13 @@ type Rule = 'PROMISE-MONO' | 'ONE-VALUE' | 'P2C' | 'AGREE';
 function whatBreaks({ acceptors, events }: PaxosTrace, event: PaxosEvent): Rule | undefined {
   if (event.type === 'accept') {
     if (events.some((one) => one.type === 'accept' && one.n === event.n && one.v !== event.v)) return 'ONE-VALUE';
-    return hasSafeMajority(acceptors, events.filter((one) => one.type === 'promise').filter(({ n }) => n === event.n), event.v) ? undefined : 'P2C';
+    return hasSafeMajority(
+      acceptors,
+      events.filter((one) => one.type === 'promise').filter(({ n }) => n === event.n),
+      event.v,
+    )
+      ? undefined
+      : 'P2C';
   }
   if (event.type !== 'accepted') return undefined;
   if (events.some((one) => one.type === 'promise' && one.from === event.from && one.n > event.n)) return 'PROMISE-MONO';
@@ -69,15 +94,24 @@ function whatBreaks({ acceptors, events }: PaxosTrace, event: PaxosEvent): Rule 
 function hasSafeMajority(acceptors: readonly NodeId[], promises: readonly PromiseGiven[], v: Value): boolean {
   const promisers = [...new Set(promises.map(({ from }) => from))];
   const subsets = promisers.reduce<NodeId[][]>((sets, id) => [...sets, ...sets.map((set) => [...set, id])], [[]]);
-  return subsets.filter((set) => set.length > acceptors.length / 2).some((set) => {
-    const told = promises.filter(({ from, acceptedN }) => set.includes(from) && acceptedN !== null);
-    return told.length === 0 || told.filter(({ acceptedN }) => told.every((one) => (one.acceptedN ?? 0) <= (acceptedN ?? 0))).some(({ acceptedV }) => acceptedV === v);
-  });
+  return subsets
+    .filter((set) => set.length > acceptors.length / 2)
+    .some((set) => {
+      const told = promises.filter(({ from, acceptedN }) => set.includes(from) && acceptedN !== null);
+      return (
+        told.length === 0 ||
+        told
+          .filter(({ acceptedN }) => told.every((one) => (one.acceptedN ?? 0) <= (acceptedN ?? 0)))
+          .some(({ acceptedV }) => acceptedV === v)
+      );
+    });
 }
 
 function choicesOf(acceptors: readonly NodeId[], events: readonly PaxosEvent[]): ReadonlySet<Value> {
   const votes = events.filter((one) => one.type === 'accepted');
-  const isChosen = (n: number, v: Value): boolean => acceptors.filter((id) => votes.some((one) => one.from === id && one.n === n && one.v === v)).length > acceptors.length / 2;
+  const isChosen = (n: number, v: Value): boolean =>
+    acceptors.filter((id) => votes.some((one) => one.from === id && one.n === n && one.v === v)).length >
+    acceptors.length / 2;
   return new Set(votes.filter(({ n, v }) => isChosen(n, v)).map(({ v }) => v));
 }
 
@@ -85,7 +119,8 @@ export function checkTrace({ acceptors, events }: PaxosTrace): TraceVerdict {
   for (const [step, event] of events.entries()) {
     const before = events.slice(0, step);
     const violated = whatBreaks({ acceptors, events: before }, event);
-    if (violated) return { ok: false, violated, step, witness: smallest(violated, { acceptors, events: before }, event) };
+    if (violated)
+      return { ok: false, violated, step, witness: smallest(violated, { acceptors, events: before }, event) };
   }
   return { ok: true };
 }
@@ -93,7 +128,10 @@ export function checkTrace({ acceptors, events }: PaxosTrace): TraceVerdict {
 /** Leaves out what bears on something else, and then one event after the other, as long as the rule stays broken. */
 function smallest(rule: Rule, { acceptors, events }: PaxosTrace, last: PaxosEvent): readonly number[] {
   const type = { 'PROMISE-MONO': 'promise', 'ONE-VALUE': 'accept', P2C: 'promise', AGREE: 'accepted' }[rule];
-  let places = [...events.keys()].filter((place) => events[place]?.type === type && (rule === 'AGREE' || rule === 'PROMISE-MONO' || events[place].n === last.n));
+  let places = [...events.keys()].filter(
+    (place) =>
+      events[place]?.type === type && (rule === 'AGREE' || rule === 'PROMISE-MONO' || events[place].n === last.n),
+  );
   for (const place of places) {
     const fewer = places.filter((one) => one !== place);
     if (whatBreaks({ acceptors, events: fewer.map((one) => events[one] as PaxosEvent) }, last) === rule) places = fewer;
@@ -105,7 +143,13 @@ export function explain({ events }: PaxosTrace): readonly Explanation[] {
   const ballots = [...new Set(events.flatMap((event) => (event.type === 'accept' ? [event.n] : [])))];
   return ballots.map((n) => {
     const step = events.findIndex((event) => event.type === 'accept' && event.n === n);
-    const told = events.slice(0, step).flatMap((event) => (event.type === 'promise' && event.n === n && event.acceptedN !== null ? [{ from: event.from, at: event.acceptedN }] : []));
+    const told = events
+      .slice(0, step)
+      .flatMap((event) =>
+        event.type === 'promise' && event.n === n && event.acceptedN !== null
+          ? [{ from: event.from, at: event.acceptedN }]
+          : [],
+      );
     const forcedBy = told.filter(({ at }) => told.every((one) => one.at <= at)).map(({ from }) => from);
     return { step, n, v: (events[step] as { readonly v: Value }).v, forcedBy };
   });

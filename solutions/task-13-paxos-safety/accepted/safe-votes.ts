@@ -1,5 +1,19 @@
 import { keyOf, SearchQueue } from '#harness';
-import type { BallotNumber, Explanation, ModelEvent, ModelState, NodeId, PaxosEvent, PaxosModel, PaxosTrace, Scope, SearchResult, TraceVerdict, Value, Violated } from '#harness';
+import type {
+  BallotNumber,
+  Explanation,
+  ModelEvent,
+  ModelState,
+  NodeId,
+  PaxosEvent,
+  PaxosModel,
+  PaxosTrace,
+  Scope,
+  SearchResult,
+  TraceVerdict,
+  Value,
+  Violated,
+} from '#harness';
 
 /**
  * Another correct design, after the TLA+ module Voting: not by what promises tell, but by votes. A value is safe under a
@@ -33,7 +47,8 @@ function isSafeAt(acceptors: readonly NodeId[], { votes, promised }: Ledger, n: 
   for (let lower = 1; lower < n; lower++) {
     const there = votes.get(lower);
     // A vote under a higher ballot is a promise, too.
-    const bound = (id: NodeId): BallotNumber => Math.max(promised[id] ?? 0, ...[...votes].flatMap(([ballot, by]) => (by.has(id) ? [ballot] : [])));
+    const bound = (id: NodeId): BallotNumber =>
+      Math.max(promised[id] ?? 0, ...[...votes].flatMap(([ballot, by]) => (by.has(id) ? [ballot] : [])));
     const willing = acceptors.filter((id) => (there?.has(id) ? there.get(id) === v : bound(id) > lower));
     if (willing.length * 2 <= acceptors.length) return false;
   }
@@ -47,13 +62,19 @@ function enter({ votes, promised, proposed }: Ledger, event: PaxosEvent): Ledger
     case 'accept':
       return { votes, promised, proposed: new Map(proposed).set(event.n, event.v) };
     case 'accepted':
-      return { promised, proposed, votes: new Map(votes).set(event.n, new Map(votes.get(event.n)).set(event.from, event.v)) };
+      return {
+        promised,
+        proposed,
+        votes: new Map(votes).set(event.n, new Map(votes.get(event.n)).set(event.from, event.v)),
+      };
   }
 }
 
 /** The different values that have a majority under one ballot. */
 function chosen(acceptors: readonly NodeId[], { votes }: Ledger): readonly Value[] {
-  const values = [...votes.values()].flatMap((by) => [...new Set(by.values())].filter((v) => 2 * [...by.values()].filter((one) => one === v).length > acceptors.length));
+  const values = [...votes.values()].flatMap((by) =>
+    [...new Set(by.values())].filter((v) => 2 * [...by.values()].filter((one) => one === v).length > acceptors.length),
+  );
   return [...new Set(values)];
 }
 

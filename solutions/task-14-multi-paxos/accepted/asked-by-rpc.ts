@@ -1,4 +1,20 @@
-import type { AcceptedSlot, AcceptSlot, ApplyResult, Ballot, Command, Decide, From, MultiPaxosContext, Nack, NodeId, PrepareSlots, PromiseSlots, ReplicaState, Slot, SlotVote } from '#harness';
+import type {
+  AcceptedSlot,
+  AcceptSlot,
+  ApplyResult,
+  Ballot,
+  Command,
+  Decide,
+  From,
+  MultiPaxosContext,
+  Nack,
+  NodeId,
+  PrepareSlots,
+  PromiseSlots,
+  ReplicaState,
+  Slot,
+  SlotVote,
+} from '#harness';
 
 const PATIENCE_MS = 80;
 
@@ -23,7 +39,11 @@ export async function startPrepare(state: ReplicaState, ctx: MultiPaxosContext):
   );
 }
 
-async function answerTo<Reply extends PromiseSlots | AcceptedSlot>(to: NodeId, request: PrepareSlots | AcceptSlot, ctx: MultiPaxosContext): Promise<Reply | Nack | undefined> {
+async function answerTo<Reply extends PromiseSlots | AcceptedSlot>(
+  to: NodeId,
+  request: PrepareSlots | AcceptSlot,
+  ctx: MultiPaxosContext,
+): Promise<Reply | Nack | undefined> {
   try {
     return (await ctx.rpc(to, request, PATIENCE_MS)) as Reply | Nack;
   } catch {
@@ -38,9 +58,14 @@ function told(state: ReplicaState, fromSlot: Slot, toSlot = Infinity): SlotVote[
 }
 
 /** Whether this server still leads by this ballot, or tries to. */
-const rules = (state: ReplicaState, n: Ballot, ctx: MultiPaxosContext): boolean => state.role !== 'follower' && state.ballot !== null && ctx.compare(state.ballot, n) === 0;
+const rules = (state: ReplicaState, n: Ballot, ctx: MultiPaxosContext): boolean =>
+  state.role !== 'follower' && state.ballot !== null && ctx.compare(state.ballot, n) === 0;
 
-export function onPrepare(state: ReplicaState, { n, fromSlot, toSlot }: PrepareSlots, ctx: MultiPaxosContext): Nack | Promise<PromiseSlots> {
+export function onPrepare(
+  state: ReplicaState,
+  { n, fromSlot, toSlot }: PrepareSlots,
+  ctx: MultiPaxosContext,
+): Nack | Promise<PromiseSlots> {
   if (isBehind(state, n, ctx)) return { type: 'nack', n, promised: state.promised as Ballot };
   const accepted = told(state, fromSlot, toSlot);
   return ctx.persist().then(() => ({ type: 'promise', n, accepted }));
@@ -53,7 +78,11 @@ function isBehind(state: ReplicaState, n: Ballot, ctx: MultiPaxosContext): boole
   return false;
 }
 
-function takePromise(state: ReplicaState, { from, request, reply }: From<PrepareSlots, PromiseSlots>, ctx: MultiPaxosContext): void {
+function takePromise(
+  state: ReplicaState,
+  { from, request, reply }: From<PrepareSlots, PromiseSlots>,
+  ctx: MultiPaxosContext,
+): void {
   if (state.role !== 'candidate' || !rules(state, request.n, ctx)) return;
   state.promises = { ...state.promises, [from]: reply.accepted };
   const all = Object.values(state.promises) as (readonly SlotVote[])[];
@@ -92,17 +121,27 @@ async function ask(state: ReplicaState, from: NodeId, request: AcceptSlot, ctx: 
   }
 }
 
-const hasAnswered = ({ votes }: ReplicaState, slot: Slot, from: NodeId): boolean => ((votes[slot] ?? []) as readonly NodeId[]).includes(from);
+const hasAnswered = ({ votes }: ReplicaState, slot: Slot, from: NodeId): boolean =>
+  ((votes[slot] ?? []) as readonly NodeId[]).includes(from);
 
-export async function onAccept(state: ReplicaState, { n, slot, v }: AcceptSlot, ctx: MultiPaxosContext): Promise<AcceptedSlot | Nack> {
+export async function onAccept(
+  state: ReplicaState,
+  { n, slot, v }: AcceptSlot,
+  ctx: MultiPaxosContext,
+): Promise<AcceptedSlot | Nack> {
   if (isBehind(state, n, ctx)) return { type: 'nack', n, promised: state.promised as Ballot };
   state.accepted[slot] = { n, v };
   await ctx.persist();
   return { type: 'accepted', n, slot };
 }
 
-function takeVote(state: ReplicaState, { from, request: { n, slot, v } }: From<AcceptSlot, AcceptedSlot>, ctx: MultiPaxosContext): void {
-  if (state.role !== 'leader' || !rules(state, n, ctx) || !(slot in state.votes) || hasAnswered(state, slot, from)) return;
+function takeVote(
+  state: ReplicaState,
+  { from, request: { n, slot, v } }: From<AcceptSlot, AcceptedSlot>,
+  ctx: MultiPaxosContext,
+): void {
+  if (state.role !== 'leader' || !rules(state, n, ctx) || !(slot in state.votes) || hasAnswered(state, slot, from))
+    return;
   const voters = [...(state.votes[slot] as readonly NodeId[]), from];
   state.votes[slot] = voters;
   if (voters.length !== quorum(ctx)) return;
@@ -112,17 +151,23 @@ function takeVote(state: ReplicaState, { from, request: { n, slot, v } }: From<A
 
 function tell(state: ReplicaState, ctx: MultiPaxosContext): void {
   let chosenUpTo = state.fromSlot - 1;
-  for (let slot = state.fromSlot; ((state.votes[slot] ?? []) as readonly NodeId[]).length >= quorum(ctx); slot++) chosenUpTo = slot;
+  for (let slot = state.fromSlot; ((state.votes[slot] ?? []) as readonly NodeId[]).length >= quorum(ctx); slot++)
+    chosenUpTo = slot;
   for (const peer of ctx.peers) ctx.send(peer, { type: 'decide', n: state.ballot as Ballot, chosenUpTo });
 }
 
 export function onDecide(state: ReplicaState, message: Decide, ctx: MultiPaxosContext): void {
   onBallot(state, message.n, ctx);
   if (!('chosenUpTo' in message)) return;
-  for (const { slot, n, v } of told(state, 1, message.chosenUpTo)) if (ctx.compare(n, message.n) === 0) learn(state, { slot, v }, ctx);
+  for (const { slot, n, v } of told(state, 1, message.chosenUpTo))
+    if (ctx.compare(n, message.n) === 0) learn(state, { slot, v }, ctx);
 }
 
-export function learn(state: ReplicaState, { slot, v }: { readonly slot: Slot; readonly v: Command }, ctx: MultiPaxosContext): void {
+export function learn(
+  state: ReplicaState,
+  { slot, v }: { readonly slot: Slot; readonly v: Command },
+  ctx: MultiPaxosContext,
+): void {
   if (slot in state.chosen) return;
   state.chosen[slot] = v;
   for (let next = state.lastApplied + 1; next in state.chosen; next++) {

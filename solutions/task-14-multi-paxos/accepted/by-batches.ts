@@ -1,4 +1,20 @@
-import type { AcceptedSlot, AcceptSlot, ApplyResult, Ballot, Command, Decide, From, MultiPaxosContext, Nack, NodeId, PrepareSlots, PromiseSlots, ReplicaState, Slot, SlotVote } from '#harness';
+import type {
+  AcceptedSlot,
+  AcceptSlot,
+  ApplyResult,
+  Ballot,
+  Command,
+  Decide,
+  From,
+  MultiPaxosContext,
+  Nack,
+  NodeId,
+  PrepareSlots,
+  PromiseSlots,
+  ReplicaState,
+  Slot,
+  SlotVote,
+} from '#harness';
 
 /** So many slots are prepared at once. */
 const BATCH = 10;
@@ -41,7 +57,9 @@ function beginBatch(state: ReplicaState, ctx: MultiPaxosContext): void {
 
 function askForBatch(state: ReplicaState, ctx: MultiPaxosContext): void {
   const { from } = phase1(state);
-  for (const peer of ctx.peers) if (!(peer in state.promises)) ctx.send(peer, { type: 'prepare', n: state.ballot as Ballot, fromSlot: from, toSlot: from + BATCH - 1 });
+  for (const peer of ctx.peers)
+    if (!(peer in state.promises))
+      ctx.send(peer, { type: 'prepare', n: state.ballot as Ballot, fromSlot: from, toSlot: from + BATCH - 1 });
 }
 
 function tell(state: ReplicaState, from: Slot, to: Slot | undefined): SlotVote[] {
@@ -54,7 +72,11 @@ function tell(state: ReplicaState, from: Slot, to: Slot | undefined): SlotVote[]
   return told;
 }
 
-export function onPrepare(state: ReplicaState, { n, fromSlot, toSlot }: PrepareSlots, ctx: MultiPaxosContext): PromiseSlots | Nack {
+export function onPrepare(
+  state: ReplicaState,
+  { n, fromSlot, toSlot }: PrepareSlots,
+  ctx: MultiPaxosContext,
+): PromiseSlots | Nack {
   if (isRefused(state, n, ctx)) return { type: 'nack', n, promised: state.promised as Ballot };
   void ctx.persist();
   return { type: 'promise', n, accepted: tell(state, fromSlot, toSlot) };
@@ -65,7 +87,11 @@ function isRefused(state: ReplicaState, n: Ballot, ctx: MultiPaxosContext): bool
   return ctx.compare(n, state.promised as Ballot) < 0;
 }
 
-export function onPromise(state: ReplicaState, { from, request, reply }: From<PrepareSlots, PromiseSlots>, ctx: MultiPaxosContext): void {
+export function onPromise(
+  state: ReplicaState,
+  { from, request, reply }: From<PrepareSlots, PromiseSlots>,
+  ctx: MultiPaxosContext,
+): void {
   if (!isMine(state, request.n, ctx)) return;
   const batch = phase1(state);
   if (!batch.isOpen || request.fromSlot !== batch.from) return;
@@ -81,7 +107,8 @@ export function onPromise(state: ReplicaState, { from, request, reply }: From<Pr
   settleBatch(state, told.flat(), ctx);
 }
 
-const isMine = ({ role, ballot }: ReplicaState, n: Ballot, ctx: MultiPaxosContext): boolean => role !== 'follower' && ballot !== null && ctx.compare(ballot, n) === 0;
+const isMine = ({ role, ballot }: ReplicaState, n: Ballot, ctx: MultiPaxosContext): boolean =>
+  role !== 'follower' && ballot !== null && ctx.compare(ballot, n) === 0;
 
 function settleBatch(state: ReplicaState, told: readonly SlotVote[], ctx: MultiPaxosContext): void {
   const last = Math.max(...told.map(({ slot }) => slot));
@@ -131,7 +158,11 @@ export function onAccept(state: ReplicaState, { n, slot, v }: AcceptSlot, ctx: M
   return { type: 'accepted', n, slot };
 }
 
-export function onAccepted(state: ReplicaState, { from, request: { n, slot, v } }: From<AcceptSlot, AcceptedSlot>, ctx: MultiPaxosContext): void {
+export function onAccepted(
+  state: ReplicaState,
+  { from, request: { n, slot, v } }: From<AcceptSlot, AcceptedSlot>,
+  ctx: MultiPaxosContext,
+): void {
   const voters = state.votes[slot] as NodeId[] | undefined;
   if (state.role !== 'leader' || !isMine(state, n, ctx) || voters === undefined || voters.includes(from)) return;
   voters.push(from);
@@ -145,7 +176,11 @@ export function onDecide(state: ReplicaState, message: Decide, ctx: MultiPaxosCo
   if ('slot' in message) learn(state, message, ctx);
 }
 
-export function learn(state: ReplicaState, { slot, v }: { readonly slot: Slot; readonly v: Command }, ctx: MultiPaxosContext): void {
+export function learn(
+  state: ReplicaState,
+  { slot, v }: { readonly slot: Slot; readonly v: Command },
+  ctx: MultiPaxosContext,
+): void {
   state.chosen[slot] = v;
   const due = state.lastApplied + 1;
   const command = state.chosen[due];
@@ -181,6 +216,7 @@ export function onHeartbeat(state: ReplicaState, ctx: MultiPaxosContext): void {
     const slot = Number(key);
     const vote = state.accepted[slot];
     if (!vote || slot in state.chosen) continue;
-    for (const to of ctx.peers.filter((peer) => !voters.includes(peer))) ctx.send(to, { type: 'accept', n: vote.n, slot, v: vote.v });
+    for (const to of ctx.peers.filter((peer) => !voters.includes(peer)))
+      ctx.send(to, { type: 'accept', n: vote.n, slot, v: vote.v });
   }
 }

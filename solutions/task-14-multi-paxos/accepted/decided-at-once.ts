@@ -1,4 +1,19 @@
-import type { AcceptedSlot, AcceptSlot, ApplyResult, Ballot, Command, Decide, From, MultiPaxosContext, NodeId, PrepareSlots, PromiseSlots, ReplicaState, Slot, SlotVote } from '#harness';
+import type {
+  AcceptedSlot,
+  AcceptSlot,
+  ApplyResult,
+  Ballot,
+  Command,
+  Decide,
+  From,
+  MultiPaxosContext,
+  NodeId,
+  PrepareSlots,
+  PromiseSlots,
+  ReplicaState,
+  Slot,
+  SlotVote,
+} from '#harness';
 
 /**
  * Another correct design: each chosen value is told by itself, acceptors that refuse stay silent, handlers wait for their
@@ -13,7 +28,8 @@ export async function startPrepare(state: ReplicaState, ctx: MultiPaxosContext):
   for (const peer of ctx.peers) ctx.send(peer, { type: 'prepare', n, fromSlot: state.fromSlot });
 }
 
-const highestHeard = (state: ReplicaState): Ballot | null => (state.own['heard'] as Ballot | undefined) ?? state.promised;
+const highestHeard = (state: ReplicaState): Ballot | null =>
+  (state.own['heard'] as Ballot | undefined) ?? state.promised;
 
 function firstOpen({ chosen }: ReplicaState): Slot {
   let slot = 1;
@@ -22,12 +38,19 @@ function firstOpen({ chosen }: ReplicaState): Slot {
 }
 
 function openVotes({ accepted }: ReplicaState, from: Slot, to?: Slot): SlotVote[] {
-  return Object.entries(accepted).flatMap(([key, vote]) => (Number(key) < from || Number(key) > (to ?? Infinity) ? [] : [{ slot: Number(key), ...vote }]));
+  return Object.entries(accepted).flatMap(([key, vote]) =>
+    Number(key) < from || Number(key) > (to ?? Infinity) ? [] : [{ slot: Number(key), ...vote }],
+  );
 }
 
-const isCurrent = ({ ballot }: ReplicaState, n: Ballot, ctx: MultiPaxosContext): boolean => ballot !== null && ctx.compare(ballot, n) === 0;
+const isCurrent = ({ ballot }: ReplicaState, n: Ballot, ctx: MultiPaxosContext): boolean =>
+  ballot !== null && ctx.compare(ballot, n) === 0;
 
-export async function onPrepare(state: ReplicaState, { n, fromSlot, toSlot }: PrepareSlots, ctx: MultiPaxosContext): Promise<PromiseSlots | undefined> {
+export async function onPrepare(
+  state: ReplicaState,
+  { n, fromSlot, toSlot }: PrepareSlots,
+  ctx: MultiPaxosContext,
+): Promise<PromiseSlots | undefined> {
   if (!mayAnswer(state, n, ctx)) return undefined;
   const accepted = openVotes(state, fromSlot, toSlot);
   await ctx.persist();
@@ -42,7 +65,11 @@ function mayAnswer(state: ReplicaState, n: Ballot, ctx: MultiPaxosContext): bool
   return order >= 0;
 }
 
-export function onPromise(state: ReplicaState, { from, request, reply }: From<PrepareSlots, PromiseSlots>, ctx: MultiPaxosContext): Promise<void> | undefined {
+export function onPromise(
+  state: ReplicaState,
+  { from, request, reply }: From<PrepareSlots, PromiseSlots>,
+  ctx: MultiPaxosContext,
+): Promise<void> | undefined {
   for (const vote of reply.accepted) onBallot(state, vote.n, ctx);
   if (state.role !== 'candidate' || !isCurrent(state, request.n, ctx)) return undefined;
   state.promises[from] = reply.accepted;
@@ -76,18 +103,31 @@ async function ask(state: ReplicaState, slot: Slot, v: Command, ctx: MultiPaxosC
   count(state, ctx.id, { n, slot, v }, ctx);
 }
 
-export async function onAccept(state: ReplicaState, { n, slot, v }: AcceptSlot, ctx: MultiPaxosContext): Promise<AcceptedSlot | undefined> {
+export async function onAccept(
+  state: ReplicaState,
+  { n, slot, v }: AcceptSlot,
+  ctx: MultiPaxosContext,
+): Promise<AcceptedSlot | undefined> {
   if (!mayAnswer(state, n, ctx)) return undefined;
   state.accepted[slot] = { n, v };
   await ctx.persist();
   return { type: 'accepted', n, slot };
 }
 
-export function onAccepted(state: ReplicaState, { from, request }: From<AcceptSlot, AcceptedSlot>, ctx: MultiPaxosContext): void {
+export function onAccepted(
+  state: ReplicaState,
+  { from, request }: From<AcceptSlot, AcceptedSlot>,
+  ctx: MultiPaxosContext,
+): void {
   count(state, from, request, ctx);
 }
 
-function count(state: ReplicaState, from: NodeId, { n, slot, v }: Omit<AcceptSlot, 'type'>, ctx: MultiPaxosContext): void {
+function count(
+  state: ReplicaState,
+  from: NodeId,
+  { n, slot, v }: Omit<AcceptSlot, 'type'>,
+  ctx: MultiPaxosContext,
+): void {
   if (state.role !== 'leader' || !isCurrent(state, n, ctx) || slot in state.chosen) return;
   const voters = state.votes[slot] as Record<NodeId, true>;
   voters[from] = true;
@@ -101,7 +141,11 @@ export function onDecide(state: ReplicaState, message: Decide, ctx: MultiPaxosCo
   if ('v' in message) learn(state, message, ctx);
 }
 
-export function learn(state: ReplicaState, { slot, v }: { readonly slot: Slot; readonly v: Command }, ctx: MultiPaxosContext): void {
+export function learn(
+  state: ReplicaState,
+  { slot, v }: { readonly slot: Slot; readonly v: Command },
+  ctx: MultiPaxosContext,
+): void {
   state.chosen[slot] = v;
   while (state.lastApplied + 1 in state.chosen) {
     const next = state.lastApplied + 1;

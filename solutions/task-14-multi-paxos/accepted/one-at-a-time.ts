@@ -1,4 +1,20 @@
-import type { AcceptedSlot, AcceptSlot, ApplyResult, Ballot, Command, Decide, From, MultiPaxosContext, Nack, NodeId, PrepareSlots, PromiseSlots, ReplicaState, Slot, SlotVote } from '#harness';
+import type {
+  AcceptedSlot,
+  AcceptSlot,
+  ApplyResult,
+  Ballot,
+  Command,
+  Decide,
+  From,
+  MultiPaxosContext,
+  Nack,
+  NodeId,
+  PrepareSlots,
+  PromiseSlots,
+  ReplicaState,
+  Slot,
+  SlotVote,
+} from '#harness';
 
 interface Proposal {
   readonly slot: Slot;
@@ -57,7 +73,11 @@ function refuse(state: ReplicaState, n: Ballot, ctx: MultiPaxosContext): Nack | 
   return undefined;
 }
 
-export function onPromise(state: ReplicaState, { from, request: { n }, reply }: From<PrepareSlots, PromiseSlots>, ctx: MultiPaxosContext): void {
+export function onPromise(
+  state: ReplicaState,
+  { from, request: { n }, reply }: From<PrepareSlots, PromiseSlots>,
+  ctx: MultiPaxosContext,
+): void {
   const isMine = state.role === 'candidate' && state.ballot !== null && ctx.compare(state.ballot, n) === 0;
   if (!isMine) return;
   state.promises[from] = true;
@@ -103,9 +123,14 @@ export function onAccept(state: ReplicaState, { n, slot, v }: AcceptSlot, ctx: M
   return { type: 'accepted', n, slot };
 }
 
-export function onAccepted(state: ReplicaState, { from, request: { n, slot } }: From<AcceptSlot, AcceptedSlot>, ctx: MultiPaxosContext): void {
+export function onAccepted(
+  state: ReplicaState,
+  { from, request: { n, slot } }: From<AcceptSlot, AcceptedSlot>,
+  ctx: MultiPaxosContext,
+): void {
   const [first] = todo(state);
-  if (state.role !== 'leader' || state.ballot === null || ctx.compare(state.ballot, n) !== 0 || first?.slot !== slot) return;
+  if (state.role !== 'leader' || state.ballot === null || ctx.compare(state.ballot, n) !== 0 || first?.slot !== slot)
+    return;
   const voters = new Set(state.votes[slot] as readonly NodeId[]).add(from);
   state.votes[slot] = [...voters];
   if (voters.size < majority(ctx)) return;
@@ -117,7 +142,8 @@ export function onAccepted(state: ReplicaState, { from, request: { n, slot } }: 
 export function onDecide(state: ReplicaState, message: Decide, ctx: MultiPaxosContext): void {
   onBallot(state, message.n, ctx);
   const upTo = 'chosenUpTo' in message ? message.chosenUpTo : 0;
-  for (const { slot, n, v } of promiseOf(state, state.lastApplied + 1, upTo)) if (ctx.compare(n, message.n) === 0) learn(state, { slot, v }, ctx);
+  for (const { slot, n, v } of promiseOf(state, state.lastApplied + 1, upTo))
+    if (ctx.compare(n, message.n) === 0) learn(state, { slot, v }, ctx);
 }
 
 export function learn(state: ReplicaState, { slot, v }: Proposal, ctx: MultiPaxosContext): void {

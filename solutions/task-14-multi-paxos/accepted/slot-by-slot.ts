@@ -1,4 +1,20 @@
-import type { AcceptedSlot, AcceptSlot, ApplyResult, Ballot, Command, Decide, From, MultiPaxosContext, Nack, NodeId, PrepareSlots, PromiseSlots, ReplicaState, Slot, SlotVote } from '#harness';
+import type {
+  AcceptedSlot,
+  AcceptSlot,
+  ApplyResult,
+  Ballot,
+  Command,
+  Decide,
+  From,
+  MultiPaxosContext,
+  Nack,
+  NodeId,
+  PrepareSlots,
+  PromiseSlots,
+  ReplicaState,
+  Slot,
+  SlotVote,
+} from '#harness';
 
 const majority = (ctx: MultiPaxosContext): number => Math.floor((ctx.peers.length + 1) / 2) + 1;
 
@@ -50,8 +66,13 @@ export async function startPrepare(state: ReplicaState, ctx: MultiPaxosContext):
   ]);
 }
 
-export async function onPrepare(state: ReplicaState, { n, fromSlot, toSlot }: PrepareSlots, ctx: MultiPaxosContext): Promise<PromiseSlots | Nack> {
-  if (state.promised !== null && ctx.compare(n, state.promised) < 0) return { type: 'nack', n, promised: state.promised };
+export async function onPrepare(
+  state: ReplicaState,
+  { n, fromSlot, toSlot }: PrepareSlots,
+  ctx: MultiPaxosContext,
+): Promise<PromiseSlots | Nack> {
+  if (state.promised !== null && ctx.compare(n, state.promised) < 0)
+    return { type: 'nack', n, promised: state.promised };
   onBallot(state, n, ctx);
   state.promised = n;
   const accepted = told(state, fromSlot, toSlot);
@@ -59,7 +80,11 @@ export async function onPrepare(state: ReplicaState, { n, fromSlot, toSlot }: Pr
   return { type: 'promise', n, accepted };
 }
 
-export async function onPromise(state: ReplicaState, { from, request, reply }: From<PrepareSlots, PromiseSlots>, ctx: MultiPaxosContext): Promise<void> {
+export async function onPromise(
+  state: ReplicaState,
+  { from, request, reply }: From<PrepareSlots, PromiseSlots>,
+  ctx: MultiPaxosContext,
+): Promise<void> {
   if (state.role !== 'candidate' || state.ballot === null || ctx.compare(request.n, state.ballot) !== 0) return;
   state.promises[from] = reply.accepted;
   const all = Object.values(state.promises) as SlotVote[][];
@@ -85,7 +110,8 @@ export async function propose(state: ReplicaState, command: Command, ctx: MultiP
   await drive(state, state.nextSlot++, command, ctx);
 }
 
-const requestOf = ({ clientId, seq }: Command): string | undefined => (clientId === undefined ? undefined : JSON.stringify([clientId, seq]));
+const requestOf = ({ clientId, seq }: Command): string | undefined =>
+  clientId === undefined ? undefined : JSON.stringify([clientId, seq]);
 
 function resultOf({ sessions }: ReplicaState, command: Command): ApplyResult | undefined {
   const request = requestOf(command);
@@ -113,8 +139,13 @@ async function ask(state: ReplicaState, peer: NodeId, request: AcceptSlot, ctx: 
   }
 }
 
-export async function onAccept(state: ReplicaState, { n, slot, v }: AcceptSlot, ctx: MultiPaxosContext): Promise<AcceptedSlot | Nack> {
-  if (state.promised !== null && ctx.compare(n, state.promised) < 0) return { type: 'nack', n, promised: state.promised };
+export async function onAccept(
+  state: ReplicaState,
+  { n, slot, v }: AcceptSlot,
+  ctx: MultiPaxosContext,
+): Promise<AcceptedSlot | Nack> {
+  if (state.promised !== null && ctx.compare(n, state.promised) < 0)
+    return { type: 'nack', n, promised: state.promised };
   onBallot(state, n, ctx);
   state.promised = n;
   state.accepted[slot] = { n, v };
@@ -122,7 +153,11 @@ export async function onAccept(state: ReplicaState, { n, slot, v }: AcceptSlot, 
   return { type: 'accepted', n, slot };
 }
 
-export function onAccepted(state: ReplicaState, { from, request: { n, slot, v } }: From<AcceptSlot, AcceptedSlot>, ctx: MultiPaxosContext): void {
+export function onAccepted(
+  state: ReplicaState,
+  { from, request: { n, slot, v } }: From<AcceptSlot, AcceptedSlot>,
+  ctx: MultiPaxosContext,
+): void {
   if (!stillLeads(state, n, ctx) || state.chosen[slot] !== undefined) return;
   const votes = new Set((state.votes[slot] ?? []) as NodeId[]).add(from);
   state.votes[slot] = [...votes];
@@ -136,7 +171,11 @@ export function onDecide(state: ReplicaState, message: Decide, ctx: MultiPaxosCo
   if ('slot' in message) learn(state, message, ctx);
 }
 
-export function learn(state: ReplicaState, { slot, v }: { readonly slot: Slot; readonly v: Command }, ctx: MultiPaxosContext): void {
+export function learn(
+  state: ReplicaState,
+  { slot, v }: { readonly slot: Slot; readonly v: Command },
+  ctx: MultiPaxosContext,
+): void {
   state.chosen[slot] ??= v;
   for (let next = state.lastApplied + 1; state.chosen[next] !== undefined; next++) {
     const command = state.chosen[next] as Command;

@@ -1,4 +1,20 @@
-import type { AcceptedSlot, AcceptSlot, ApplyResult, Ballot, Command, Decide, From, MultiPaxosContext, Nack, NodeId, PrepareSlots, PromiseSlots, ReplicaState, Slot, SlotVote } from '#harness';
+import type {
+  AcceptedSlot,
+  AcceptSlot,
+  ApplyResult,
+  Ballot,
+  Command,
+  Decide,
+  From,
+  MultiPaxosContext,
+  Nack,
+  NodeId,
+  PrepareSlots,
+  PromiseSlots,
+  ReplicaState,
+  Slot,
+  SlotVote,
+} from '#harness';
 
 /** What a leader has asked for in a slot, and who has accepted. */
 interface Pending {
@@ -27,17 +43,27 @@ function above(a: Ballot | null, b: Ballot | null, ctx: MultiPaxosContext): Ball
   return ctx.compare(a, b) > 0 ? a : b;
 }
 
-export function onPrepare(state: ReplicaState, { n, fromSlot, toSlot = Infinity }: PrepareSlots, ctx: MultiPaxosContext): PromiseSlots | Nack {
-  if (state.promised !== null && ctx.compare(state.promised, n) > 0) return { type: 'nack', n, promised: state.promised };
+export function onPrepare(
+  state: ReplicaState,
+  { n, fromSlot, toSlot = Infinity }: PrepareSlots,
+  ctx: MultiPaxosContext,
+): PromiseSlots | Nack {
+  if (state.promised !== null && ctx.compare(state.promised, n) > 0)
+    return { type: 'nack', n, promised: state.promised };
   state.promised = n;
   onBallot(state, n, ctx);
   void ctx.persist();
   return { type: 'promise', n, accepted: votesOf(state).filter(({ slot }) => slot >= fromSlot && slot <= toSlot) };
 }
 
-const votesOf = ({ accepted }: ReplicaState): readonly SlotVote[] => Object.keys(accepted).map((key) => ({ ...(accepted[Number(key)] as SlotVote), slot: Number(key) }));
+const votesOf = ({ accepted }: ReplicaState): readonly SlotVote[] =>
+  Object.keys(accepted).map((key) => ({ ...(accepted[Number(key)] as SlotVote), slot: Number(key) }));
 
-export function onPromise(state: ReplicaState, { from, request: { n }, reply }: From<PrepareSlots, PromiseSlots>, ctx: MultiPaxosContext): void {
+export function onPromise(
+  state: ReplicaState,
+  { from, request: { n }, reply }: From<PrepareSlots, PromiseSlots>,
+  ctx: MultiPaxosContext,
+): void {
   if (state.role !== 'candidate' || !isUnderWay(state, n, ctx)) return;
   state.promises[from] = reply.accepted;
   const others = Object.values(state.promises) as (readonly SlotVote[])[];
@@ -47,12 +73,18 @@ export function onPromise(state: ReplicaState, { from, request: { n }, reply }: 
   const open = [...others.flat(), ...votesOf(state)].filter(({ slot }) => slot >= state.fromSlot);
   state.nextSlot = open.reduce((next, { slot }) => Math.max(next, slot + 1), state.fromSlot);
   for (let slot = state.fromSlot; slot < state.nextSlot; slot++) {
-    const top = open.filter((vote) => vote.slot === slot).reduce<SlotVote | undefined>((best, vote) => (best && ctx.compare(best.n, vote.n) >= 0 ? best : vote), undefined);
+    const top = open
+      .filter((vote) => vote.slot === slot)
+      .reduce<SlotVote | undefined>(
+        (best, vote) => (best && ctx.compare(best.n, vote.n) >= 0 ? best : vote),
+        undefined,
+      );
     put(state, slot, top ? top.v : { op: 'noop' }, ctx);
   }
 }
 
-const isUnderWay = (state: ReplicaState, n: Ballot, ctx: MultiPaxosContext): boolean => state.ballot !== null && ctx.compare(state.ballot, n) === 0;
+const isUnderWay = (state: ReplicaState, n: Ballot, ctx: MultiPaxosContext): boolean =>
+  state.ballot !== null && ctx.compare(state.ballot, n) === 0;
 
 /** So many others make a majority together with this server. */
 const needed = ({ peers }: MultiPaxosContext): number => Math.floor((peers.length + 1) / 2);
@@ -71,7 +103,8 @@ function put(state: ReplicaState, slot: Slot, v: Command, ctx: MultiPaxosContext
 }
 
 export function onAccept(state: ReplicaState, { n, slot, v }: AcceptSlot, ctx: MultiPaxosContext): AcceptedSlot | Nack {
-  if (state.promised !== null && ctx.compare(state.promised, n) > 0) return { type: 'nack', n, promised: state.promised };
+  if (state.promised !== null && ctx.compare(state.promised, n) > 0)
+    return { type: 'nack', n, promised: state.promised };
   state.promised = n;
   onBallot(state, n, ctx);
   state.accepted[slot] = { n, v };
@@ -79,7 +112,11 @@ export function onAccept(state: ReplicaState, { n, slot, v }: AcceptSlot, ctx: M
   return { type: 'accepted', n, slot };
 }
 
-export function onAccepted(state: ReplicaState, { from, request: { n, slot } }: From<AcceptSlot, AcceptedSlot>, ctx: MultiPaxosContext): void {
+export function onAccepted(
+  state: ReplicaState,
+  { from, request: { n, slot } }: From<AcceptSlot, AcceptedSlot>,
+  ctx: MultiPaxosContext,
+): void {
   const pending = state.votes[slot] as Pending | undefined;
   if (state.role !== 'leader' || !isUnderWay(state, n, ctx) || !pending || pending.by.includes(from)) return;
   pending.by.push(from);
@@ -91,7 +128,11 @@ export function onDecide(state: ReplicaState, { n }: Decide, ctx: MultiPaxosCont
   onBallot(state, n, ctx);
 }
 
-export function learn(state: ReplicaState, { slot, v }: { readonly slot: Slot; readonly v: Command }, ctx: MultiPaxosContext): void {
+export function learn(
+  state: ReplicaState,
+  { slot, v }: { readonly slot: Slot; readonly v: Command },
+  ctx: MultiPaxosContext,
+): void {
   state.chosen[slot] = v;
   for (;;) {
     const command = state.chosen[state.lastApplied + 1];
@@ -125,6 +166,8 @@ export function onBallot(state: ReplicaState, n: Ballot, ctx: MultiPaxosContext)
 export function onHeartbeat(state: ReplicaState, ctx: MultiPaxosContext): void {
   for (const [key, pending] of Object.entries(state.votes) as unknown as [string, Pending][]) {
     if (pending.by.length >= needed(ctx)) continue;
-    for (const peer of ctx.peers) if (!pending.by.includes(peer)) ctx.send(peer, { type: 'accept', n: state.ballot as Ballot, slot: Number(key), v: pending.v });
+    for (const peer of ctx.peers)
+      if (!pending.by.includes(peer))
+        ctx.send(peer, { type: 'accept', n: state.ballot as Ballot, slot: Number(key), v: pending.v });
   }
 }

@@ -1,4 +1,23 @@
-import type { Carried, Claim, ComparisonOptions, Figure, Lab, LabEvent, Measures, MessageKind, MetricName, Plain, ReplicatedLog, Report, RunSpec, RunTrace, Sent, Stack, StackReport, Tuning } from '#harness';
+import type {
+  Carried,
+  Claim,
+  ComparisonOptions,
+  Figure,
+  Lab,
+  LabEvent,
+  Measures,
+  MessageKind,
+  MetricName,
+  Plain,
+  ReplicatedLog,
+  Report,
+  RunSpec,
+  RunTrace,
+  Sent,
+  Stack,
+  StackReport,
+  Tuning,
+} from '#harness';
 import { metricNames } from '#harness';
 
 // Reads each trace once, from its first event to its last. Four commands make an entry, in both stacks; medians.
@@ -58,7 +77,11 @@ export const multiPaxos: ReplicatedLog = {
   },
   entriesIn(sent: Sent): readonly Carried[] {
     const { type, n = null, slot, v = null, accepted = [], values = [] } = noteOf(sent.message);
-    if (sent.request) return [...accepted.map((one) => ({ at: one.slot, stamp: one.n, command: one.v })), ...values.map((one) => ({ at: one.slot, stamp: null, command: one.v }))];
+    if (sent.request)
+      return [
+        ...accepted.map((one) => ({ at: one.slot, stamp: one.n, command: one.v })),
+        ...values.map((one) => ({ at: one.slot, stamp: null, command: one.v })),
+      ];
     return slot !== undefined && (type === 'accept' || type === 'decide') ? [{ at: slot, stamp: n, command: v }] : [];
   },
   attemptIn(sent: Sent): Plain | undefined {
@@ -71,7 +94,9 @@ export const multiPaxos: ReplicatedLog = {
 function text(value: Plain): string {
   if (typeof value !== 'object' || value === null) return JSON.stringify(value);
   if (Array.isArray(value)) return `[${(value as readonly Plain[]).map(text).join()}]`;
-  const fields = Object.entries(value as Readonly<Record<string, Plain>>).map(([name, field]) => `${name}=${text(field)}`);
+  const fields = Object.entries(value as Readonly<Record<string, Plain>>).map(
+    ([name, field]) => `${name}=${text(field)}`,
+  );
   return `{${fields.sort().join()}}`;
 }
 
@@ -80,7 +105,10 @@ class Meter {
   readonly #log: ReplicatedLog;
   readonly #roundTripMs: number;
   #phase: 'before' | 'steady' | 'deaf' | 'change' | 'over' = 'before';
-  readonly #asked = new Map<number, { readonly at: number; readonly commands: number; readonly isNew: boolean; isDone: boolean }>();
+  readonly #asked = new Map<
+    number,
+    { readonly at: number; readonly commands: number; readonly isNew: boolean; isDone: boolean }
+  >();
   readonly #stamps = new Map<string, Set<string>>();
   readonly #restamped = new Set<number>();
   readonly #attempts = new Set<string>();
@@ -96,14 +124,23 @@ class Meter {
     switch (event.kind) {
       case 'asked':
         if (this.#phase === 'before') this.#phase = 'steady';
-        this.#asked.set(event.entry, { at: event.at, commands: event.commands, isNew: this.#phase === 'change', isDone: false });
+        this.#asked.set(event.entry, {
+          at: event.at,
+          commands: event.commands,
+          isNew: this.#phase === 'change',
+          isDone: false,
+        });
         return;
       case 'deafened':
         this.#phase = 'deaf';
         return;
       case 'crashed':
         this.#phase = 'change';
-        this.#change = { ...this.#change, from: event.at, uncommitted: [...this.#asked.values()].filter(({ isDone }) => !isDone).length };
+        this.#change = {
+          ...this.#change,
+          from: event.at,
+          uncommitted: [...this.#asked.values()].filter(({ isDone }) => !isDone).length,
+        };
         return;
       case 'answered':
         if (event.ok) this.#commit(event.entry, event.at);
@@ -159,7 +196,12 @@ class Meter {
   read(): Measures {
     const { messages, bytes, heartbeats, commands, entries, ms } = this.#steady;
     return {
-      steady: { messagesPerCommand: messages / commands, bytesPerCommand: bytes / commands, heartbeatsPerCommand: heartbeats / commands, roundTripsToCommit: ms / entries / this.#roundTripMs },
+      steady: {
+        messagesPerCommand: messages / commands,
+        bytesPerCommand: bytes / commands,
+        heartbeatsPerCommand: heartbeats / commands,
+        roundTripsToCommit: ms / entries / this.#roundTripMs,
+      },
       change: {
         uncommitted: this.#change.uncommitted,
         messages: this.#change.messages,
@@ -182,7 +224,8 @@ export function measure(trace: RunTrace): Measures {
 const tuning: Partial<Tuning> = { batch: 4 };
 
 export async function runComparison({ n, workload, faults, seeds }: ComparisonOptions, lab: Lab): Promise<Report> {
-  const runs = (stack: Stack): Promise<RunTrace[]> => Promise.all(seeds.map((seed) => lab.run({ stack, n, workload, faults, tuning, seed })));
+  const runs = (stack: Stack): Promise<RunTrace[]> =>
+    Promise.all(seeds.map((seed) => lab.run({ stack, n, workload, faults, tuning, seed })));
   const [ofRaft, ofPaxos] = await Promise.all([runs('raft'), runs('multi-paxos')]);
   const both = { raft: stackReport(ofRaft), 'multi-paxos': stackReport(ofPaxos) };
   return { stacks: both, claims: claimsOf(both) };
@@ -196,17 +239,26 @@ function stackReport(traces: readonly RunTrace[]): StackReport {
   for (const trace of traces) {
     runs.push(trace.spec);
     const { steady, change } = measure(trace);
-    for (const [name, value] of [...named('steady', steady), ...named('change', change)]) samples.get(name as MetricName)?.push(value);
+    for (const [name, value] of [...named('steady', steady), ...named('change', change)])
+      samples.get(name as MetricName)?.push(value);
     for (const event of trace.events) {
       if (event.kind === 'sent' && !event.request) types.add(noteOf(event.message).type);
       if (event.kind === 'handled') handlers.add(`${event.what}/${event.name}`);
     }
   }
-  const metrics = Object.fromEntries([...samples].map(([name, values]) => [name, median(values)])) as Record<MetricName, Figure>;
-  return { runs, metrics, proxies: { messageTypes: types.size, durableFields: traces[0]?.durableFields.length ?? 0, handlers: handlers.size } };
+  const metrics = Object.fromEntries([...samples].map(([name, values]) => [name, median(values)])) as Record<
+    MetricName,
+    Figure
+  >;
+  return {
+    runs,
+    metrics,
+    proxies: { messageTypes: types.size, durableFields: traces[0]?.durableFields.length ?? 0, handlers: handlers.size },
+  };
 }
 
-const named = (stretch: string, values: object): [string, number][] => Object.entries(values).map(([name, value]) => [`${stretch}.${name}`, value as number]);
+const named = (stretch: string, values: object): [string, number][] =>
+  Object.entries(values).map(([name, value]) => [`${stretch}.${name}`, value as number]);
 
 function median(samples: readonly number[]): Figure {
   const sorted = [...samples].sort((a, b) => a - b);
@@ -217,9 +269,17 @@ function median(samples: readonly number[]): Figure {
 
 function claimsOf({ raft: one, 'multi-paxos': other }: Report['stacks']): readonly Claim[] {
   return metricNames.map((metric) => {
-    const pairs = one.metrics[metric].samples.map((sample, i) => [sample, other.metrics[metric].samples[i] ?? NaN] as const);
+    const pairs = one.metrics[metric].samples.map(
+      (sample, i) => [sample, other.metrics[metric].samples[i] ?? NaN] as const,
+    );
     const isAll = (holds: (a: number, b: number) => boolean): boolean => pairs.every(([a, b]) => holds(a, b));
-    const raftIs = isAll((a, b) => a === b) ? 'same' : isAll((a, b) => a < b) ? 'less' : isAll((a, b) => a > b) ? 'more' : 'mixed';
+    const raftIs = isAll((a, b) => a === b)
+      ? 'same'
+      : isAll((a, b) => a < b)
+        ? 'less'
+        : isAll((a, b) => a > b)
+          ? 'more'
+          : 'mixed';
     return { metric, raftIs, text: `In ${pairs.length} pairs of runs, Raft is ${raftIs}.`, isProxy: false };
   });
 }

@@ -1,4 +1,21 @@
-import type { Carried, Claim, ComparisonOptions, Figure, Lab, LabEvent, Measures, MessageKind, MetricName, Plain, ReplicatedLog, Report, RunTrace, Sent, Stack, StackReport } from '#harness';
+import type {
+  Carried,
+  Claim,
+  ComparisonOptions,
+  Figure,
+  Lab,
+  LabEvent,
+  Measures,
+  MessageKind,
+  MetricName,
+  Plain,
+  ReplicatedLog,
+  Report,
+  RunTrace,
+  Sent,
+  Stack,
+  StackReport,
+} from '#harness';
 
 // Patient servers with slow disks, one run after the other, two seeds more than were asked for. Claims two things only.
 
@@ -13,7 +30,11 @@ const data = (value: unknown): Data => value as Data;
 const list = (value: Plain | undefined): readonly Plain[] => (Array.isArray(value) ? (value as readonly Plain[]) : []);
 
 /** What kind of thing a request is, by its type; where that doesn't tell, by whether it brings something. */
-function logWith(kinds: Readonly<Record<string, MessageKind | ((request: Data) => boolean)>>, entriesIn: ReplicatedLog['entriesIn'], attemptIn: (request: Data) => Plain | undefined): ReplicatedLog {
+function logWith(
+  kinds: Readonly<Record<string, MessageKind | ((request: Data) => boolean)>>,
+  entriesIn: ReplicatedLog['entriesIn'],
+  attemptIn: (request: Data) => Plain | undefined,
+): ReplicatedLog {
   return {
     kindOf: ({ message, request }: Sent) => {
       const asked = data(request ?? message);
@@ -28,7 +49,14 @@ function logWith(kinds: Readonly<Record<string, MessageKind | ((request: Data) =
 
 export const raft = logWith(
   { RequestVote: 'election', AppendEntries: ({ entries }) => list(entries).length > 0 },
-  ({ message, request }) => (request ? [] : list(data(message)['entries']).map((entry, i): Carried => ({ at: Number(data(message)['prevLogIndex']) + i + 1, stamp: data(entry)['term'] ?? null, command: data(entry)['command'] ?? null }))),
+  ({ message, request }) =>
+    request
+      ? []
+      : list(data(message)['entries']).map((entry, i): Carried => ({
+          at: Number(data(message)['prevLogIndex']) + i + 1,
+          stamp: data(entry)['term'] ?? null,
+          command: data(entry)['command'] ?? null,
+        })),
   ({ type, term, preVote }) => (type === 'RequestVote' && preVote !== true ? term : undefined),
 );
 
@@ -36,8 +64,14 @@ export const multiPaxos = logWith(
   { prepare: 'election', heartbeat: 'heartbeat', decide: ({ slot }) => slot !== undefined },
   ({ message, request }) => {
     const { type, accepted, values } = data(message);
-    const entries = request ? [...list(accepted), ...list(values)] : type === 'accept' || type === 'decide' ? [message] : [];
-    return (entries as readonly Entry[]).filter(({ slot }) => typeof slot === 'number').map(({ slot, n = null, v }): Carried => ({ at: slot, stamp: n, command: v }));
+    const entries = request
+      ? [...list(accepted), ...list(values)]
+      : type === 'accept' || type === 'decide'
+        ? [message]
+        : [];
+    return (entries as readonly Entry[])
+      .filter(({ slot }) => typeof slot === 'number')
+      .map(({ slot, n = null, v }): Carried => ({ at: slot, stamp: n, command: v }));
   },
   ({ type, n }) => (type === 'prepare' ? n : undefined),
 );
@@ -50,7 +84,8 @@ interface Message extends Sent {
 
 function messagesIn(events: readonly LabEvent[], log: ReplicatedLog): readonly Message[] {
   const messages: Message[] = [];
-  for (const event of events) if (event.kind === 'sent') messages.push({ ...event, of: log.kindOf(event), entries: log.entriesIn(event) });
+  for (const event of events)
+    if (event.kind === 'sent') messages.push({ ...event, of: log.kindOf(event), entries: log.entriesIn(event) });
   return messages;
 }
 
@@ -67,7 +102,15 @@ function entriesOf(events: readonly LabEvent[]): ReadonlyMap<number, { readonly 
 
 const average = (numbers: readonly number[]): number => total(numbers) / numbers.length;
 const total = (numbers: readonly number[]): number => numbers.reduce((sum, number) => sum + number, 0);
-const stable = (value: Plain): string => (Array.isArray(value) ? `[${list(value).map(stable).join()}]` : typeof value === 'object' && value !== null ? `{${Object.keys(value).sort().map((key) => `${key}:${stable(data(value)[key] ?? null)}`).join()}}` : JSON.stringify(value));
+const stable = (value: Plain): string =>
+  Array.isArray(value)
+    ? `[${list(value).map(stable).join()}]`
+    : typeof value === 'object' && value !== null
+      ? `{${Object.keys(value)
+          .sort()
+          .map((key) => `${key}:${stable(data(value)[key] ?? null)}`)
+          .join()}}`
+      : JSON.stringify(value);
 
 export function measure({ events, spec, roundTripMs }: RunTrace): Measures {
   const log = spec.stack === 'raft' ? raft : multiPaxos;
@@ -75,20 +118,25 @@ export function measure({ events, spec, roundTripMs }: RunTrace): Measures {
   const crash = place('crashed');
 
   const steady = messagesIn(events.slice(place('asked'), place('deafened')), log);
-  const done = [...entriesOf(events.slice(0, place('deafened'))).values()].flatMap(({ okAt, ...entry }) => (okAt === undefined ? [] : [{ ...entry, ms: okAt - entry.askedAt }]));
+  const done = [...entriesOf(events.slice(0, place('deafened'))).values()].flatMap(({ okAt, ...entry }) =>
+    okAt === undefined ? [] : [{ ...entry, ms: okAt - entry.askedAt }],
+  );
   const commands = done.length * spec.tuning.batch;
   const brought = steady.filter(({ of }) => of === 'replication');
 
   const old = entriesOf(events.slice(0, crash));
   // Entries are numbered from 1, in the order of asking.
   const askedPlaces = events.flatMap(({ kind }, i) => (kind === 'asked' ? [i] : []));
-  const end = events.findIndex((event) => event.kind === 'answered' && event.ok && (askedPlaces[event.entry - 1] ?? 0) > crash);
+  const end = events.findIndex(
+    (event) => event.kind === 'answered' && event.ok && (askedPlaces[event.entry - 1] ?? 0) > crash,
+  );
   const change = messagesIn(events.slice(crash, end), log).filter(({ of }) => of !== 'heartbeat');
   return {
     steady: {
       messagesPerCommand: brought.length / commands,
       bytesPerCommand: total(brought.map(({ bytes }) => bytes)) / commands,
-      heartbeatsPerCommand: (steady.length - brought.length - steady.filter(({ of }) => of === 'election').length) / commands,
+      heartbeatsPerCommand:
+        (steady.length - brought.length - steady.filter(({ of }) => of === 'election').length) / commands,
       roundTripsToCommit: average(done.map(({ ms }) => ms)) / roundTripMs,
     },
     change: {
@@ -97,14 +145,21 @@ export function measure({ events, spec, roundTripMs }: RunTrace): Measures {
       entriesCarried: total(change.map(({ entries }) => entries.length)),
       entriesInElections: total(change.filter(({ of }) => of === 'election').map(({ entries }) => entries.length)),
       entriesRestamped: restampedIn(change, messagesIn(events.slice(0, crash), log)),
-      electionsTried: new Set(change.map((sent) => [sent.from, log.attemptIn(sent)] as const).flatMap(([from, attempt]) => (attempt === undefined ? [] : [from + stable(attempt)]))).size,
+      electionsTried: new Set(
+        change
+          .map((sent) => [sent.from, log.attemptIn(sent)] as const)
+          .flatMap(([from, attempt]) => (attempt === undefined ? [] : [from + stable(attempt)])),
+      ).size,
       msToNewCommit: (events[end]?.at ?? 0) - (events[crash]?.at ?? 0),
     },
   };
 }
 
 function restampedIn(change: readonly Message[], before: readonly Message[]): number {
-  const known = before.flatMap(({ entries }) => entries).filter(({ stamp }) => stamp !== null).map(({ at, command, stamp }) => ({ entry: `${at} ${stable(command)}`, stamp: stable(stamp) }));
+  const known = before
+    .flatMap(({ entries }) => entries)
+    .filter(({ stamp }) => stamp !== null)
+    .map(({ at, command, stamp }) => ({ entry: `${at} ${stable(command)}`, stamp: stable(stamp) }));
   const places = new Set<number>();
   for (const { at, command, stamp } of change.flatMap(({ entries }) => entries)) {
     const earlier = known.filter(({ entry }) => entry === `${at} ${stable(command)}`);
@@ -123,7 +178,14 @@ export async function runComparison(options: ComparisonOptions, lab: Lab): Promi
     traces.raft.push(await lab.run({ ...same, seed, stack: 'raft' }));
   }
   const report = { raft: reportOn(traces.raft), 'multi-paxos': reportOn(traces['multi-paxos']) };
-  return { stacks: report, claims: [claim('steady.roundTripsToCommit', report), claim('change.entriesRestamped', report), { ...claim('proxies.durableFields', report), isProxy: true }] };
+  return {
+    stacks: report,
+    claims: [
+      claim('steady.roundTripsToCommit', report),
+      claim('change.entriesRestamped', report),
+      { ...claim('proxies.durableFields', report), isProxy: true },
+    ],
+  };
 }
 
 function reportOn(traces: readonly RunTrace[]): StackReport {
@@ -132,21 +194,36 @@ function reportOn(traces: readonly RunTrace[]): StackReport {
   for (const stretch of ['steady', 'change'] as const) {
     for (const name of Object.keys(measured[0]?.[stretch] ?? {})) {
       const samples = measured.map((one) => (one[stretch] as Readonly<Record<string, number>>)[name] ?? NaN);
-      figures[`${stretch}.${name}` as MetricName] = { samples, by: 'mean', value: average(samples), spread: [samples.reduce((a, b) => Math.min(a, b)), samples.reduce((a, b) => Math.max(a, b))] };
+      figures[`${stretch}.${name}` as MetricName] = {
+        samples,
+        by: 'mean',
+        value: average(samples),
+        spread: [samples.reduce((a, b) => Math.min(a, b)), samples.reduce((a, b) => Math.max(a, b))],
+      };
     }
   }
   const events = traces.flatMap((trace) => trace.events);
-  const requests = events.flatMap((event) => (event.kind === 'sent' && event.request === undefined ? [data(event.message)['type']] : []));
+  const requests = events.flatMap((event) =>
+    event.kind === 'sent' && event.request === undefined ? [data(event.message)['type']] : [],
+  );
   const handled = events.flatMap((event) => (event.kind === 'handled' ? [`${event.what}:${event.name}`] : []));
   return {
     runs: traces.map(({ spec }) => spec),
     metrics: figures as StackReport['metrics'],
-    proxies: { messageTypes: new Set(requests).size, durableFields: traces[0]?.durableFields.length ?? 0, handlers: new Set(handled).size },
+    proxies: {
+      messageTypes: new Set(requests).size,
+      durableFields: traces[0]?.durableFields.length ?? 0,
+      handlers: new Set(handled).size,
+    },
   };
 }
 
-function claim(metric: MetricName | 'proxies.durableFields', { raft: one, 'multi-paxos': other }: Report['stacks']): Claim {
-  const samples = ({ metrics, proxies }: StackReport): readonly number[] => (metric === 'proxies.durableFields' ? [proxies.durableFields] : metrics[metric].samples);
+function claim(
+  metric: MetricName | 'proxies.durableFields',
+  { raft: one, 'multi-paxos': other }: Report['stacks'],
+): Claim {
+  const samples = ({ metrics, proxies }: StackReport): readonly number[] =>
+    metric === 'proxies.durableFields' ? [proxies.durableFields] : metrics[metric].samples;
   const signs = new Set(samples(one).map((sample, i) => Math.sign(sample - (samples(other)[i] ?? NaN))));
   const [sign] = signs;
   const raftIs = signs.size > 1 ? 'mixed' : sign === 0 ? 'same' : sign === 1 ? 'more' : 'less';

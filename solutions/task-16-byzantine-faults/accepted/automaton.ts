@@ -1,4 +1,20 @@
-import type { Addressed, Adversaries, Behaviour, Classified, FaultClass, Goal, Heard, LoneAttack, LoneAttackStep, Message, NodeId, Observation, System, Transport, View } from '#harness';
+import type {
+  Addressed,
+  Adversaries,
+  Behaviour,
+  Classified,
+  FaultClass,
+  Goal,
+  Heard,
+  LoneAttack,
+  LoneAttackStep,
+  Message,
+  NodeId,
+  Observation,
+  System,
+  Transport,
+  View,
+} from '#harness';
 
 /** Another correct design: an automaton that goes through the observations once, and knows a class for lateness. */
 
@@ -56,26 +72,39 @@ const isNamed = (behaviour: Behaviour, to: NodeId): boolean => 'to' in behaviour
 const sending: Partial<Record<Kind, (behaviour: Behaviour, out: Addressed, view: View) => readonly Message[]>> = {
   'silent': () => [],
   'selective': (behaviour, { to, message }) => (isNamed(behaviour, to) ? [message] : []),
-  'equivocate': (behaviour, { to, message }, { lies }) => [(isNamed(behaviour, to) ? lies.contradict(message) : undefined) ?? message],
+  'equivocate': (behaviour, { to, message }, { lies }) => [
+    (isNamed(behaviour, to) ? lies.contradict(message) : undefined) ?? message,
+  ],
   'bit-flip': (_behaviour, { message }, { lies, count }) => [lies.flip(message, count)],
   'replay': (_behaviour, { message }) => [message, message, message],
 };
 
 export const byzantine = {
-  sends: (behaviour: Behaviour, out: Addressed, view: View): readonly Message[] => sending[behaviour.do]?.(behaviour, out, view) ?? [out.message],
+  sends: (behaviour: Behaviour, out: Addressed, view: View): readonly Message[] =>
+    sending[behaviour.do]?.(behaviour, out, view) ?? [out.message],
 
-  replies(behaviour: Behaviour, { to, reply }: { readonly to: NodeId; readonly reply: unknown }, { lies, count }: View): readonly unknown[] {
+  replies(
+    behaviour: Behaviour,
+    { to, reply }: { readonly to: NodeId; readonly reply: unknown },
+    { lies, count }: View,
+  ): readonly unknown[] {
     if (behaviour.do === 'silent' || (behaviour.do === 'selective' && !isNamed(behaviour, to))) return [];
     if (behaviour.do === 'bit-flip' && reply instanceof Object) return [lies.flip(reply, count)];
     return [reply];
   },
 
-  hears({ do: kind }: Behaviour, { from, message }: { readonly from: NodeId; readonly message: Message }, { peers, lies }: View): Heard {
+  hears(
+    { do: kind }: Behaviour,
+    { from, message }: { readonly from: NodeId; readonly message: Message },
+    { peers, lies }: View,
+  ): Heard {
     const says: Addressed[] = [];
     if (kind === 'replay') for (const to of peers) if (to !== from) says.push({ to, message });
-    if (kind === 'double-vote') for (const vote of lies.votesFor(message)) for (const to of peers) says.push({ to, message: vote });
+    if (kind === 'double-vote')
+      for (const vote of lies.votesFor(message)) for (const to of peers) says.push({ to, message: vote });
     if (kind === 'forge-ack') {
-      for (const word of lies.acknowledge(message)) for (const to of word.to === undefined ? peers : [word.to]) says.push({ to, message: word.message });
+      for (const word of lies.acknowledge(message))
+        for (const to of word.to === undefined ? peers : [word.to]) says.push({ to, message: word.message });
     }
     return kind === 'double-vote' || kind === 'forge-ack' ? { says, grants: lies.grant(message, kind) } : { says };
   },
@@ -87,7 +116,11 @@ export function attack(goal: Goal): LoneAttack {
   const hold = (from: NodeId, to: NodeId): LoneAttackStep => ({ do: 'hold', from, to });
   const fire = (node: NodeId, timer: string): LoneAttackStep => ({ do: 'timeout', node, timer });
   const apart = (a: NodeId, b: NodeId): readonly LoneAttackStep[] => [hold(a, b), hold(b, a)];
-  if (goal === 'ES') return { faulty: { S1: { do: 'double-vote' } }, script: [...apart('S2', 'S3'), fire('S2', 'election'), wait, fire('S3', 'election'), wait] };
+  if (goal === 'ES')
+    return {
+      faulty: { S1: { do: 'double-vote' } },
+      script: [...apart('S2', 'S3'), fire('S2', 'election'), wait, fire('S3', 'election'), wait],
+    };
   if (goal === 'LC') {
     // A vote for whoever lacks the entry.
     return {

@@ -1,11 +1,36 @@
-import type { Addressed, Adversaries, Behaviour, Classified, FaultClass, Goal, Heard, LoneAttack, LoneAttackStep, Message, NodeId, Observation, System, Transport, View } from '#harness';
+import type {
+  Addressed,
+  Adversaries,
+  Behaviour,
+  Classified,
+  FaultClass,
+  Goal,
+  Heard,
+  LoneAttack,
+  LoneAttackStep,
+  Message,
+  NodeId,
+  Observation,
+  System,
+  Transport,
+  View,
+} from '#harness';
 
 /** Another correct design: a rule for each class, the strongest first, whose witnesses hold all that there is; and a puppet attacks Paxos. */
 
 type Rule = readonly [FaultClass, (seen: readonly Observation[]) => readonly number[]];
 
 const rules: readonly Rule[] = [
-  ['byzantine', (seen) => placesOf(seen, (one) => one.kind === 'signed' && seen.some((other) => other.kind === 'signed' && other.place === one.place && other.value !== one.value))],
+  [
+    'byzantine',
+    (seen) =>
+      placesOf(
+        seen,
+        (one) =>
+          one.kind === 'signed' &&
+          seen.some((other) => other.kind === 'signed' && other.place === one.place && other.value !== one.value),
+      ),
+  ],
   [
     'omission',
     (seen) => {
@@ -53,19 +78,34 @@ export const byzantine = {
     return [other ?? message];
   },
 
-  replies(behaviour: Behaviour, { to, reply }: { readonly to: NodeId; readonly reply: unknown }, { lies, count }: View): readonly unknown[] {
+  replies(
+    behaviour: Behaviour,
+    { to, reply }: { readonly to: NodeId; readonly reply: unknown },
+    { lies, count }: View,
+  ): readonly unknown[] {
     if (behaviour.do === 'silent') return [];
     if (behaviour.do === 'selective') return behaviour.to.filter((one) => one === to).map(() => reply);
     if (behaviour.do === 'bit-flip') return [lies.flip(reply as object, 7 * count + 1)];
     return [reply];
   },
 
-  hears(behaviour: Behaviour, { from, message }: { readonly from: NodeId; readonly message: Message }, { peers, lies }: View): Heard {
-    const toAll = (word: Message, but?: NodeId): readonly Addressed[] => peers.filter((to) => to !== but).map((to) => ({ to, message: word }));
+  hears(
+    behaviour: Behaviour,
+    { from, message }: { readonly from: NodeId; readonly message: Message },
+    { peers, lies }: View,
+  ): Heard {
+    const toAll = (word: Message, but?: NodeId): readonly Addressed[] =>
+      peers.filter((to) => to !== but).map((to) => ({ to, message: word }));
     if (behaviour.do === 'replay') return { says: toAll(message, from) };
-    if (behaviour.do === 'double-vote') return { says: lies.votesFor(message).flatMap((vote) => toAll(vote)), grants: lies.grant(message, 'double-vote') };
+    if (behaviour.do === 'double-vote')
+      return {
+        says: lies.votesFor(message).flatMap((vote) => toAll(vote)),
+        grants: lies.grant(message, 'double-vote'),
+      };
     if (behaviour.do !== 'forge-ack') return { says: [] };
-    const said = lies.acknowledge(message).flatMap((word) => (word.to === undefined ? toAll(word.message) : [{ to: word.to, message: word.message }]));
+    const said = lies
+      .acknowledge(message)
+      .flatMap((word) => (word.to === undefined ? toAll(word.message) : [{ to: word.to, message: word.message }]));
     return { says: said, grants: lies.grant(message, 'forge-ack') };
   },
 };
@@ -76,7 +116,13 @@ const attacks: Readonly<Record<Goal, LoneAttack>> = {
   ES: {
     faulty: { S2: { do: 'double-vote' } },
     script: [
-      { do: 'cut', links: [['S1', 'S3'], ['S3', 'S1']] },
+      {
+        do: 'cut',
+        links: [
+          ['S1', 'S3'],
+          ['S3', 'S1'],
+        ],
+      },
       { do: 'timeout', node: 'S3', timer: 'election' },
       { do: 'timeout', node: 'S1', timer: 'election' },
       pause(),
@@ -106,7 +152,12 @@ const attacks: Readonly<Record<Goal, LoneAttack>> = {
     script: [
       { do: 'ask', node: 'C1', message: { propose: 'north' } },
       pause(),
-      ...['S1', 'S2'].map((to): LoneAttackStep => ({ do: 'inject', from: 'S3', to, message: { type: 'accept', n: { round: 1_000_000, id: 'S3' }, v: 'south' } as Message })),
+      ...['S1', 'S2'].map((to): LoneAttackStep => ({
+        do: 'inject',
+        from: 'S3',
+        to,
+        message: { type: 'accept', n: { round: 1_000_000, id: 'S3' }, v: 'south' } as Message,
+      })),
       pause(),
       { do: 'ask', node: 'C2', message: { propose: 'west' } },
       pause(),

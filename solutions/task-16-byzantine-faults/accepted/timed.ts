@@ -1,4 +1,19 @@
-import type { Addressed, Adversaries, Behaviour, Classified, Goal, Heard, LoneAttack, LoneAttackStep, Message, NodeId, Observation, System, Transport, View } from '#harness';
+import type {
+  Addressed,
+  Adversaries,
+  Behaviour,
+  Classified,
+  Goal,
+  Heard,
+  LoneAttack,
+  LoneAttackStep,
+  Message,
+  NodeId,
+  Observation,
+  System,
+  Transport,
+  View,
+} from '#harness';
 
 /** Another correct design: looks life by life, knows a class for lateness, and names the last evidence rather than the first. */
 
@@ -6,7 +21,10 @@ export function classifyFault(observations: readonly Observation[]): Classified 
   const numbered = observations.map((seen, at) => ({ seen, at }));
   for (const { seen, at } of numbered.toReversed()) {
     if (seen.kind !== 'signed') continue;
-    const other = numbered.find((one) => one.at < at && one.seen.kind === 'signed' && one.seen.place === seen.place && one.seen.value !== seen.value);
+    const other = numbered.find(
+      (one) =>
+        one.at < at && one.seen.kind === 'signed' && one.seen.place === seen.place && one.seen.value !== seen.value,
+    );
     // The restarts between the two show that it has forgotten; they are told along.
     if (other) return { class: 'byzantine', witness: [other.at, ...restartsBetween(observations, other.at, at), at] };
   }
@@ -28,7 +46,11 @@ function restartsBetween(observations: readonly Observation[], from: number, to:
 
 /** What a node treats otherwise: everybody, or those that the behaviour names. */
 function concerns(behaviour: Behaviour, to: NodeId): boolean {
-  return behaviour.do === 'selective' ? !behaviour.to.includes(to) : behaviour.do === 'equivocate' ? behaviour.to.includes(to) : true;
+  return behaviour.do === 'selective'
+    ? !behaviour.to.includes(to)
+    : behaviour.do === 'equivocate'
+      ? behaviour.to.includes(to)
+      : true;
 }
 
 function isAddressed(word: { readonly to?: NodeId; readonly message: Message }): word is Addressed {
@@ -45,20 +67,39 @@ export const byzantine = {
     return kind === 'replay' ? [message, message] : [message];
   },
 
-  replies(behaviour: Behaviour, { to, reply }: { readonly to: NodeId; readonly reply: unknown }, { lies, count }: View): readonly unknown[] {
+  replies(
+    behaviour: Behaviour,
+    { to, reply }: { readonly to: NodeId; readonly reply: unknown },
+    { lies, count }: View,
+  ): readonly unknown[] {
     if (!concerns(behaviour, to)) return [reply];
     const { do: kind } = behaviour;
     if (kind === 'silent' || kind === 'selective') return [];
     return [kind === 'bit-flip' && typeof reply === 'object' && reply ? lies.flip(reply, count * count) : reply];
   },
 
-  hears(behaviour: Behaviour, { from, message }: { readonly from: NodeId; readonly message: Message }, { peers, lies }: View): Heard {
+  hears(
+    behaviour: Behaviour,
+    { from, message }: { readonly from: NodeId; readonly message: Message },
+    { peers, lies }: View,
+  ): Heard {
     const { do: kind } = behaviour;
     const words =
-      kind === 'double-vote' ? lies.votesFor(message).map((vote) => ({ message: vote })) : kind === 'forge-ack' ? lies.acknowledge(message) : kind === 'replay' ? [{ message }] : [];
-    const says = words.flatMap((word) => (isAddressed(word) ? [{ to: word.to, message: word.message }] : peers.map((to) => ({ to, message: word.message }))));
+      kind === 'double-vote'
+        ? lies.votesFor(message).map((vote) => ({ message: vote }))
+        : kind === 'forge-ack'
+          ? lies.acknowledge(message)
+          : kind === 'replay'
+            ? [{ message }]
+            : [];
+    const says = words.flatMap((word) =>
+      isAddressed(word) ? [{ to: word.to, message: word.message }] : peers.map((to) => ({ to, message: word.message })),
+    );
     const grants = kind === 'double-vote' || kind === 'forge-ack' ? lies.grant(message, kind) : undefined;
-    return { says: kind === 'replay' ? says.filter(({ to }) => to !== from) : says, ...(grants !== undefined && { grants }) };
+    return {
+      says: kind === 'replay' ? says.filter(({ to }) => to !== from) : says,
+      ...(grants !== undefined && { grants }),
+    };
   },
 };
 
@@ -66,7 +107,15 @@ export function attack(goal: Goal): LoneAttack {
   const script: LoneAttackStep[] = [];
   const then = (...steps: readonly LoneAttackStep[]): void => void script.push(...steps, { do: 'wait', ms: 200 });
   if (goal === 'AGREE') {
-    script.push({ do: 'cut', links: [['C2', 'S1'], ['S1', 'C2'], ['C1', 'S3'], ['S3', 'C1']] });
+    script.push({
+      do: 'cut',
+      links: [
+        ['C2', 'S1'],
+        ['S1', 'C2'],
+        ['C1', 'S3'],
+        ['S3', 'C1'],
+      ],
+    });
     then({ do: 'ask', node: 'C1', message: { propose: { color: 'red' } } });
     then({ do: 'ask', node: 'C2', message: { propose: { color: 'blue' } } });
     for (let i = 0; i < 3; i++) then({ do: 'timeout', node: 'C2', timer: 'retry' });
@@ -74,23 +123,39 @@ export function attack(goal: Goal): LoneAttack {
   }
   if (goal === 'LC') {
     then({ do: 'timeout', node: 'S1', timer: 'election' });
-    script.push({ do: 'connect', groups: [['S1', 'S3'], ['S2', 'S3']] });
+    script.push({
+      do: 'connect',
+      groups: [
+        ['S1', 'S3'],
+        ['S2', 'S3'],
+      ],
+    });
     then({ do: 'ask', node: 'S1', message: { command: { op: 'put', key: 'x', value: 'x' } } });
     then({ do: 'timeout', node: 'S2', timer: 'election' });
     return { faulty: { S3: { do: 'double-vote' } }, script };
   }
-  script.push({ do: 'connect', groups: [['S2', 'S1'], ['S3', 'S1']] });
+  script.push({
+    do: 'connect',
+    groups: [
+      ['S2', 'S1'],
+      ['S3', 'S1'],
+    ],
+  });
   then({ do: 'timeout', node: 'S2', timer: 'election' });
   then({ do: 'timeout', node: 'S3', timer: 'election' });
   return { faulty: { S1: { do: 'double-vote' } }, script };
 }
 
 export function withstands({ protocol, n, checksum }: System, faulty: Adversaries): boolean {
-  const kinds = Object.values(faulty).map((behaviour) => behaviour.do).filter((kind) => kind !== 'delay');
+  const kinds = Object.values(faulty)
+    .map((behaviour) => behaviour.do)
+    .filter((kind) => kind !== 'delay');
   switch (protocol) {
     case 'raft':
     case 'paxos': {
-      const left = kinds.filter((kind) => kind !== 'silent' && kind !== 'selective' && !(checksum && kind === 'bit-flip'));
+      const left = kinds.filter(
+        (kind) => kind !== 'silent' && kind !== 'selective' && !(checksum && kind === 'bit-flip'),
+      );
       return left.length === 0 && n - kinds.length > n / 2;
     }
     case 'pbft':

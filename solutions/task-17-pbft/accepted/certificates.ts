@@ -1,4 +1,16 @@
-import type { NodeId, PbftClientState, PbftCommit, PbftContext, PbftPrepare, PbftReply, PbftRequest, PbftState, Plain, PrePrepare, Signed } from '#harness';
+import type {
+  NodeId,
+  PbftClientState,
+  PbftCommit,
+  PbftContext,
+  PbftPrepare,
+  PbftReply,
+  PbftRequest,
+  PbftState,
+  Plain,
+  PrePrepare,
+  Signed,
+} from '#harness';
 
 // Handlers are async, votes lie in Maps of Sets, and what is committed goes into a list of its own from which it is executed in turn.
 
@@ -14,7 +26,13 @@ export async function onRequest(state: PbftState, message: Signed<PbftRequest>, 
   if (waiting.some((one) => one.digest === digest)) return;
   if (state.seq === state.high) return;
   state.seq++;
-  const prePrepare = ctx.sign({ type: 'pre-prepare' as const, view: state.view, seq: state.seq, digest, request: message });
+  const prePrepare = ctx.sign({
+    type: 'pre-prepare' as const,
+    view: state.view,
+    seq: state.seq,
+    digest,
+    request: message,
+  });
   waiting.push(prePrepare);
   ctx.peers.forEach((peer) => ctx.send(peer, prePrepare));
 }
@@ -22,7 +40,8 @@ export async function onRequest(state: PbftState, message: Signed<PbftRequest>, 
 export async function onPrePrepare(state: PbftState, message: Signed<PrePrepare>, ctx: PbftContext): Promise<void> {
   const { view, seq, digest, request } = message;
   if (!isOfInterest(state, message)) return;
-  if (!(await isAuthentic(message, ctx.primaryOf(view), ctx)) || !(await isAuthentic(request, request.client, ctx))) return;
+  if (!(await isAuthentic(message, ctx.primaryOf(view), ctx)) || !(await isAuthentic(request, request.client, ctx)))
+    return;
   if (ctx.digest(request) !== digest) return;
   // Nothing else may have been accepted, and nothing is awaited between this look and the push.
   const waiting = waitingOf(state);
@@ -43,17 +62,26 @@ export async function onCommit(state: PbftState, message: Signed<PbftCommit>, ct
   await onVote(state, message, ctx);
 }
 
-export async function onReply(state: PbftClientState, message: Signed<PbftReply>, ctx: PbftContext): Promise<{ readonly result: Plain } | undefined> {
+export async function onReply(
+  state: PbftClientState,
+  message: Signed<PbftReply>,
+  ctx: PbftContext,
+): Promise<{ readonly result: Plain } | undefined> {
   const { replica, client, timestamp, result } = message;
   if (!ctx.peers.includes(replica)) return undefined;
-  if (client !== ctx.id || timestamp !== state.request?.timestamp || !(await isAuthentic(message, replica, ctx))) return undefined;
+  if (client !== ctx.id || timestamp !== state.request?.timestamp || !(await isAuthentic(message, replica, ctx)))
+    return undefined;
   const said = (state.replies['said'] ??= new Map<string, Set<NodeId>>()) as Certificates;
   const key = ctx.digest(result);
   said.set(key, (said.get(key) ?? new Set()).add(replica));
   return (said.get(key)?.size ?? 0) < state.config.f + 1 ? undefined : { result };
 }
 
-async function onVote(state: PbftState, message: Signed<PbftPrepare> | Signed<PbftCommit>, ctx: PbftContext): Promise<void> {
+async function onVote(
+  state: PbftState,
+  message: Signed<PbftPrepare> | Signed<PbftCommit>,
+  ctx: PbftContext,
+): Promise<void> {
   // Clients can sign as well, and have no vote.
   if (!ctx.peers.includes(message.replica)) return;
   if (!isOfInterest(state, message) || !(await isAuthentic(message, message.replica, ctx))) return;
@@ -73,7 +101,8 @@ function isOfInterest(state: PbftState, { view, seq }: { readonly view: number; 
 function advance(state: PbftState, ctx: PbftContext): void {
   for (const one of waitingOf(state)) {
     const { view, seq, digest } = one;
-    if (certified(state, 'prepare', one).size < state.config.quorum - 1 || certified(state, 'commit', one).has(ctx.id)) continue;
+    if (certified(state, 'prepare', one).size < state.config.quorum - 1 || certified(state, 'commit', one).has(ctx.id))
+      continue;
     const commit = ctx.sign({ type: 'commit' as const, view, seq, digest, replica: ctx.id });
     certify(state, commit, ctx.id);
     ctx.peers.forEach((peer) => ctx.send(peer, commit));
@@ -84,7 +113,12 @@ function advance(state: PbftState, ctx: PbftContext): void {
 function executeNext(state: PbftState, ctx: PbftContext): boolean {
   const next = waitingOf(state).find(({ view, seq }) => view === state.view && seq === state.lastExecuted + 1);
   // Its own commit says that it is prepared here.
-  if (!next || !certified(state, 'commit', next).has(ctx.id) || certified(state, 'commit', next).size < state.config.quorum) return false;
+  if (
+    !next ||
+    !certified(state, 'commit', next).has(ctx.id) ||
+    certified(state, 'commit', next).size < state.config.quorum
+  )
+    return false;
   const { seq, request } = next;
   const { client, timestamp } = request;
   state.lastExecuted = seq;
@@ -98,7 +132,11 @@ function executeNext(state: PbftState, ctx: PbftContext): boolean {
 /** The last result, to whoever asks for that. */
 function answerAgain(state: PbftState, { client, timestamp }: PbftRequest, ctx: PbftContext): void {
   const { result, timestamp: last } = state.sessions[client] as { readonly timestamp: number; readonly result: Plain };
-  if (last === timestamp) ctx.send(client, ctx.sign({ type: 'reply' as const, view: state.view, timestamp, client, replica: ctx.id, result }));
+  if (last === timestamp)
+    ctx.send(
+      client,
+      ctx.sign({ type: 'reply' as const, view: state.view, timestamp, client, replica: ctx.id, result }),
+    );
 }
 
 function timestampOf(state: PbftState, client: NodeId): number {
@@ -115,6 +153,10 @@ function certify(state: PbftState, vote: PbftPrepare | PbftCommit, replica: Node
   certificates.set(key, (certificates.get(key) ?? new Set()).add(replica));
 }
 
-function certified(state: PbftState, type: 'prepare' | 'commit', { view, seq, digest }: PrePrepare): ReadonlySet<NodeId> {
+function certified(
+  state: PbftState,
+  type: 'prepare' | 'commit',
+  { view, seq, digest }: PrePrepare,
+): ReadonlySet<NodeId> {
   return (state.log['certificates'] as Certificates | undefined)?.get(`${type} ${view} ${seq} ${digest}`) ?? new Set();
 }

@@ -1,4 +1,16 @@
-import type { NodeId, PbftClientState, PbftCommit, PbftContext, PbftPrepare, PbftReply, PbftRequest, PbftState, Plain, PrePrepare, Signed } from '#harness';
+import type {
+  NodeId,
+  PbftClientState,
+  PbftCommit,
+  PbftContext,
+  PbftPrepare,
+  PbftReply,
+  PbftRequest,
+  PbftState,
+  Plain,
+  PrePrepare,
+  Signed,
+} from '#harness';
 
 // Own votes are not stored: they follow from what was accepted and prepared. Votes are counted by signer, whatever replica they
 // name, and of a replica's votes at one place the first one alone. The primary has one request under way at a time,
@@ -26,7 +38,12 @@ export function onRequest(state: PbftState, message: Signed<PbftRequest>, ctx: P
 export function onPrePrepare(state: PbftState, message: Signed<PrePrepare>, ctx: PbftContext): void {
   const place = placeOf(state, message);
   const { request } = message;
-  const isInOrder = ctx.verify(message) && message.signer === ctx.primaryOf(state.view) && ctx.verify(request) && request.signer === request.client && ctx.digest(request) === message.digest;
+  const isInOrder =
+    ctx.verify(message) &&
+    message.signer === ctx.primaryOf(state.view) &&
+    ctx.verify(request) &&
+    request.signer === request.client &&
+    ctx.digest(request) === message.digest;
   if (!place || !isInOrder || place.prePrepare) return;
   place.prePrepare = message;
   tellAll('prepare', message, ctx);
@@ -42,9 +59,19 @@ export function onCommit(state: PbftState, message: Signed<PbftCommit>, ctx: Pbf
   count(state, message, ctx);
 }
 
-export function onReply(state: PbftClientState, message: Signed<PbftReply>, ctx: PbftContext): { readonly result: Plain } | undefined {
+export function onReply(
+  state: PbftClientState,
+  message: Signed<PbftReply>,
+  ctx: PbftContext,
+): { readonly result: Plain } | undefined {
   const { signer, timestamp, client, result } = message;
-  if (client !== ctx.id || timestamp !== state.request?.timestamp || !ctx.peers.includes(signer) || !ctx.verify(message)) return undefined;
+  if (
+    client !== ctx.id ||
+    timestamp !== state.request?.timestamp ||
+    !ctx.peers.includes(signer) ||
+    !ctx.verify(message)
+  )
+    return undefined;
   // A replica's first word counts.
   state.replies[signer] ??= ctx.digest(result);
   const equal = Object.values(state.replies).filter((one) => one === ctx.digest(result));
@@ -57,7 +84,9 @@ function assign(state: PbftState, request: Signed<PbftRequest>, ctx: PbftContext
   const given = (state.own['given'] ??= {}) as Record<string, number>;
   if (given[digest] !== undefined) return;
   if (state.seq >= state.high || state.seq > state.lastExecuted) {
-    (state.own['queue'] as Signed<PbftRequest>[] | undefined ?? (state.own['queue'] = [] as Signed<PbftRequest>[])).push(request);
+    (
+      (state.own['queue'] as Signed<PbftRequest>[] | undefined) ?? (state.own['queue'] = [] as Signed<PbftRequest>[])
+    ).push(request);
     return;
   }
   given[digest] = ++state.seq;
@@ -89,7 +118,8 @@ function goOn(state: PbftState, place: Place, ctx: PbftContext): void {
     if (!next?.prePrepare || !isCommitted(state, next)) return;
     state.lastExecuted += 1;
     execute(state, next.prePrepare, ctx);
-    for (const request of (state.own['queue'] as Signed<PbftRequest>[] | undefined)?.splice(0) ?? []) assign(state, request, ctx);
+    for (const request of (state.own['queue'] as Signed<PbftRequest>[] | undefined)?.splice(0) ?? [])
+      assign(state, request, ctx);
   }
 }
 
@@ -111,7 +141,14 @@ function othersFor(type: 'prepare' | 'commit', { prePrepare, votes }: Place): nu
 function execute(state: PbftState, { view, seq, request }: PrePrepare, ctx: PbftContext): void {
   const { client, timestamp } = request;
   if (((state.sessions[client] as PbftReply | undefined)?.timestamp ?? 0) >= timestamp) return;
-  const reply = ctx.sign({ type: 'reply' as const, view, timestamp, client, replica: ctx.id, result: ctx.execute(seq, request) });
+  const reply = ctx.sign({
+    type: 'reply' as const,
+    view,
+    timestamp,
+    client,
+    replica: ctx.id,
+    result: ctx.execute(seq, request),
+  });
   state.sessions[client] = reply;
   ctx.send(client, reply);
 }

@@ -1,4 +1,16 @@
-import type { NodeId, PbftClientState, PbftCommit, PbftContext, PbftPrepare, PbftReply, PbftRequest, PbftState, Plain, PrePrepare, Signed } from '#harness';
+import type {
+  NodeId,
+  PbftClientState,
+  PbftCommit,
+  PbftContext,
+  PbftPrepare,
+  PbftReply,
+  PbftRequest,
+  PbftState,
+  Plain,
+  PrePrepare,
+  Signed,
+} from '#harness';
 
 // The primary multicasts a prepare like everybody else, and 2f + 1 prepares of any replicas are needed. Every vote, its own too, lies in one record, by its signature.
 
@@ -23,7 +35,13 @@ export function onRequest(state: PbftState, message: Signed<PbftRequest>, ctx: P
   const isKnown = prePrepares(state).some((one) => one.digest === digest);
   if (isKnown || state.seq + 1 > state.high) return;
   state.seq += 1;
-  const prePrepare = ctx.sign({ type: 'pre-prepare' as const, view: state.view, seq: state.seq, digest, request: message });
+  const prePrepare = ctx.sign({
+    type: 'pre-prepare' as const,
+    view: state.view,
+    seq: state.seq,
+    digest,
+    request: message,
+  });
   multicast(prePrepare, ctx);
   take(state, prePrepare, ctx);
 }
@@ -45,8 +63,13 @@ export function onCommit(state: PbftState, message: Signed<PbftCommit>, ctx: Pbf
   hear(state, message, ctx);
 }
 
-export function onReply(state: PbftClientState, message: Signed<PbftReply>, ctx: PbftContext): { readonly result: Plain } | undefined {
-  if (!ctx.verify(message) || message.signer !== message.replica || !ctx.peers.includes(message.signer)) return undefined;
+export function onReply(
+  state: PbftClientState,
+  message: Signed<PbftReply>,
+  ctx: PbftContext,
+): { readonly result: Plain } | undefined {
+  if (!ctx.verify(message) || message.signer !== message.replica || !ctx.peers.includes(message.signer))
+    return undefined;
   if (message.client !== ctx.id || message.timestamp !== state.request?.timestamp) return undefined;
   const results = state.replies as Record<NodeId, string>;
   results[message.replica] = ctx.digest(message.result);
@@ -98,7 +121,13 @@ function isPrepared(state: PbftState, prePrepare: PrePrepare): boolean {
 }
 
 function committedAt(state: PbftState, seq: number): PrePrepare | undefined {
-  return prePrepares(state).find((one) => one.view === state.view && one.seq === seq && isPrepared(state, one) && count(state, 'commit', one) >= state.config.quorum);
+  return prePrepares(state).find(
+    (one) =>
+      one.view === state.view &&
+      one.seq === seq &&
+      isPrepared(state, one) &&
+      count(state, 'commit', one) >= state.config.quorum,
+  );
 }
 
 function execute(state: PbftState, { view, seq, request }: PrePrepare, ctx: PbftContext): void {
@@ -114,7 +143,14 @@ function execute(state: PbftState, { view, seq, request }: PrePrepare, ctx: Pbft
 
 /** How many replicas, or whether this one, have voted for just this. */
 function count(state: PbftState, type: Vote['type'], { view, seq, digest }: PrePrepare, by?: NodeId): number {
-  const matching = votes(state).filter((one) => one.type === type && one.view === view && one.seq === seq && one.digest === digest && (by === undefined || one.signer === by));
+  const matching = votes(state).filter(
+    (one) =>
+      one.type === type &&
+      one.view === view &&
+      one.seq === seq &&
+      one.digest === digest &&
+      (by === undefined || one.signer === by),
+  );
   return new Set(matching.map(({ signer }) => signer)).size;
 }
 

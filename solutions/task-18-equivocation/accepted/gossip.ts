@@ -1,5 +1,17 @@
 // Pre-prepares are passed on, now and then, and so is what proves somebody faulty.
-import { ballotsIn, type Candidate, type Evidence, type EvidenceContext, type EvidenceNotice, type EvidenceState, type Gossip, type Outgoing, type PbftBallot, type PbftMessage, type Signed } from '#harness';
+import {
+  ballotsIn,
+  type Candidate,
+  type Evidence,
+  type EvidenceContext,
+  type EvidenceNotice,
+  type EvidenceState,
+  type Gossip,
+  type Outgoing,
+  type PbftBallot,
+  type PbftMessage,
+  type Signed,
+} from '#harness';
 
 const passOnAfterMs = 15;
 
@@ -27,7 +39,11 @@ export function verifyEvidence({ first, second }: Evidence, ctx: EvidenceContext
   return [first, second].every((ballot) => ctx.verify(ballot));
 }
 
-export function onMessage(state: EvidenceState, message: Signed<PbftMessage> | Gossip | EvidenceNotice, ctx: EvidenceContext): void {
+export function onMessage(
+  state: EvidenceState,
+  message: Signed<PbftMessage> | Gossip | EvidenceNotice,
+  ctx: EvidenceContext,
+): void {
   const { news, proofs } = memoryOf(state);
   const before = news.length;
   for (const ballot of ballotsIn(message)) {

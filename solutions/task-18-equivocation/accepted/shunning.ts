@@ -1,5 +1,18 @@
 // Halves meet in prepares and in commits, which carry their prepares along; a culprit's votes are not heard any more.
-import { ballotsIn, type Candidate, type Evidence, type EvidenceContext, type EvidenceNotice, type EvidenceState, type Gossip, type NodeId, type Outgoing, type PbftBallot, type PbftMessage, type Signed } from '#harness';
+import {
+  ballotsIn,
+  type Candidate,
+  type Evidence,
+  type EvidenceContext,
+  type EvidenceNotice,
+  type EvidenceState,
+  type Gossip,
+  type NodeId,
+  type Outgoing,
+  type PbftBallot,
+  type PbftMessage,
+  type Signed,
+} from '#harness';
 
 type Ballot = Signed<PbftBallot>;
 
@@ -25,7 +38,11 @@ export function verifyEvidence({ first, second }: Evidence, ctx: EvidenceContext
   return isOneWord && first.digest !== second.digest && ctx.verify(second) && ctx.verify(first);
 }
 
-export function onMessage(state: EvidenceState, message: Signed<PbftMessage> | Gossip | EvidenceNotice, ctx: EvidenceContext): void {
+export function onMessage(
+  state: EvidenceState,
+  message: Signed<PbftMessage> | Gossip | EvidenceNotice,
+  ctx: EvidenceContext,
+): void {
   const { culprits } = keptIn(state);
   for (const ballot of ballotsIn(message)) {
     if (ballot.signer in culprits) continue;
@@ -42,12 +59,19 @@ export function toEmbed(state: EvidenceState, { ballot, accepted }: Outgoing): r
   const { words } = keptIn(state);
   const slot = slotOf({ ...ballot, type: 'prepare' });
   // Without what these carry along themselves.
-  return Object.values(words).flatMap((slots) => Object.values(slots[slot] ?? {})).filter((prepare) => prepare.type !== 'prepare' || prepare.embeds === undefined);
+  return Object.values(words)
+    .flatMap((slots) => Object.values(slots[slot] ?? {}))
+    .filter((prepare) => prepare.type !== 'prepare' || prepare.embeds === undefined);
 }
 
 export function isCertified(state: EvidenceState, { digest, votes }: Candidate): boolean {
   const { culprits } = keptIn(state);
-  const heard = new Set(votes.filter(({ signer }) => !(signer in culprits)).filter((vote) => vote.digest === digest).map((vote) => vote.signer));
+  const heard = new Set(
+    votes
+      .filter(({ signer }) => !(signer in culprits))
+      .filter((vote) => vote.digest === digest)
+      .map((vote) => vote.signer),
+  );
   return heard.size >= state.config.quorum;
 }
 

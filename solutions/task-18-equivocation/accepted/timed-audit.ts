@@ -1,6 +1,15 @@
 import {
-  ballotsIn, type Candidate, type Evidence, type EvidenceContext, type EvidenceNotice, type EvidenceState, type Gossip, type Outgoing, type PbftBallot,
-  type PbftMessage, type Signed,
+  ballotsIn,
+  type Candidate,
+  type Evidence,
+  type EvidenceContext,
+  type EvidenceNotice,
+  type EvidenceState,
+  type Gossip,
+  type Outgoing,
+  type PbftBallot,
+  type PbftMessage,
+  type Signed,
 } from '#harness';
 
 // By place, kind and signer, the first ballot for each digest. Evidence is never stored: it is wherever there are two digests.
@@ -24,7 +33,11 @@ export function verifyEvidence({ first, second }: Evidence, ctx: EvidenceContext
 }
 
 /** Only keeps what arrives. An audit looks at all of it five seconds later. */
-export function onMessage(state: EvidenceState, message: Signed<PbftMessage> | Gossip | EvidenceNotice, ctx: EvidenceContext): void {
+export function onMessage(
+  state: EvidenceState,
+  message: Signed<PbftMessage> | Gossip | EvidenceNotice,
+  ctx: EvidenceContext,
+): void {
   const inbox = (state.evidence['inbox'] ??= []) as Signed<PbftBallot>[];
   if (inbox.length === 0) ctx.setTimer('audit', 5000);
   inbox.push(...ballotsIn(message));
@@ -41,7 +54,11 @@ export function onTimer(state: EvidenceState, _name: string, ctx: EvidenceContex
 }
 
 /** Both prepares and commits show the pre-prepare that they answer. */
-export function toEmbed(_state: EvidenceState, { accepted }: Outgoing, _ctx: EvidenceContext): readonly Signed<PbftBallot>[] {
+export function toEmbed(
+  _state: EvidenceState,
+  { accepted }: Outgoing,
+  _ctx: EvidenceContext,
+): readonly Signed<PbftBallot>[] {
   return [accepted];
 }
 

@@ -31,7 +31,8 @@ export function quorumRange(n: number, f: number): QuorumRange | null {
     const first = 2 ** quorum - 1;
     let shared = quorum;
     // The other one takes in as many as it can of those that the first one leaves.
-    for (let outside = 0; outside <= n - quorum; outside++) if (outside <= quorum) shared = Math.min(shared, count(first) - outside);
+    for (let outside = 0; outside <= n - quorum; outside++)
+      if (outside <= quorum) shared = Math.min(shared, count(first) - outside);
     return shared > f && n - f >= quorum;
   };
   const fine: number[] = [];
@@ -55,7 +56,12 @@ export function verify(n: number, f: number, quorum: number): QuorumVerdict {
     }
   }
   const silent = liars.find((faulty) => !quorums.some((group) => (group & faulty) === 0));
-  return { safe: split === null, live: silent === undefined, split, silent: silent === undefined ? null : namesIn(silent) };
+  return {
+    safe: split === null,
+    live: silent === undefined,
+    split,
+    silent: silent === undefined ? null : namesIn(silent),
+  };
 }
 
 /** The same attack with other names: the replicas that two quorums share are the first ones. */
@@ -68,7 +74,8 @@ export function findAttack(n: number, f: number, quorum: number): Attack | null 
     const steps: AttackStep[] = [];
     const halves = [others.filter((_, i) => i % 2 === 0), others.filter((_, i) => i % 2 === 1)];
     for (const says of ['pre-prepare', 'commit', 'prepare'] as const) {
-      for (const liar of faulty) halves.forEach((to, i) => steps.push({ liar, says, request: i === 0 ? 'x' : 'y', to }));
+      for (const liar of faulty)
+        halves.forEach((to, i) => steps.push({ liar, says, request: i === 0 ? 'x' : 'y', to }));
     }
     return { breaks: 'agreement', faulty, steps };
   }

@@ -1,4 +1,12 @@
-import { replicasOf, type Attack, type AttackStep, type NodeId, type QuorumRange, type QuorumVerdict, type SystemModel } from '#harness';
+import {
+  replicasOf,
+  type Attack,
+  type AttackStep,
+  type NodeId,
+  type QuorumRange,
+  type QuorumVerdict,
+  type SystemModel,
+} from '#harness';
 
 /** Another correct design: by arithmetic alone. Two quorums share least if one is taken from the front and the other from the back. */
 export function maxFaults(n: number): number {
@@ -17,7 +25,12 @@ export function verify(n: number, f: number, quorum: number): QuorumVerdict {
   const front = replicas.slice(0, quorum);
   const back = replicas.slice(n - quorum);
   const shared = replicas.slice(n - quorum, quorum);
-  return { safe, live, split: safe ? null : { quorums: [front, back], faulty: shared }, silent: live ? null : replicas.slice(0, f) };
+  return {
+    safe,
+    live,
+    split: safe ? null : { quorums: [front, back], faulty: shared },
+    silent: live ? null : replicas.slice(0, f),
+  };
 }
 
 export function findAttack(n: number, f: number, quorum: number): Attack | null {
@@ -32,7 +45,11 @@ function doubleTalk(replicas: readonly NodeId[], f: number): readonly AttackStep
   return replicas.slice(f).flatMap((to, i) => {
     const request = i % 2 === 0 ? 'x' : 'y';
     const say = (liar: NodeId, says: AttackStep['says']): AttackStep => ({ liar, says, request, to: [to] });
-    return replicas.slice(0, f).flatMap((liar) => (liar === 'S1' ? [say(liar, 'pre-prepare'), say(liar, 'commit')] : [say(liar, 'prepare'), say(liar, 'commit')]));
+    return replicas
+      .slice(0, f)
+      .flatMap((liar) =>
+        liar === 'S1' ? [say(liar, 'pre-prepare'), say(liar, 'commit')] : [say(liar, 'prepare'), say(liar, 'commit')],
+      );
   });
 }
 

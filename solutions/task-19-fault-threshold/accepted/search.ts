@@ -1,4 +1,13 @@
-import { replicasOf, subsetsOf, type Attack, type AttackStep, type NodeId, type QuorumRange, type QuorumVerdict, type SystemModel } from '#harness';
+import {
+  replicasOf,
+  subsetsOf,
+  type Attack,
+  type AttackStep,
+  type NodeId,
+  type QuorumRange,
+  type QuorumVerdict,
+  type SystemModel,
+} from '#harness';
 
 /** Another correct design: attacks are searched. What matters is which correct replicas are told of x, and which of y. */
 export function maxFaults(n: number): number {
@@ -31,11 +40,15 @@ export function verify(n: number, f: number, quorum: number): QuorumVerdict {
 export function findAttack(n: number, f: number, quorum: number): Attack | null {
   const [primary = 'S1', ...backups] = replicasOf(n);
   for (let silent = 1; silent <= f; silent++) {
-    if (1 + backups.length - silent < quorum) return { breaks: 'progress', faulty: backups.slice(0, silent), steps: [] };
+    if (1 + backups.length - silent < quorum)
+      return { breaks: 'progress', faulty: backups.slice(0, silent), steps: [] };
   }
   for (const accomplices of subsetsOf(backups, f - 1)) {
     const faulty = [primary, ...accomplices];
-    const told = sidesAmong(backups.filter((id) => !faulty.includes(id)), ({ x, y }) => f + x >= quorum && f + y >= quorum);
+    const told = sidesAmong(
+      backups.filter((id) => !faulty.includes(id)),
+      ({ x, y }) => f + x >= quorum && f + y >= quorum,
+    );
     if (told) return { breaks: 'agreement', faulty, steps: lies(faulty, told) };
   }
   return null;
@@ -44,7 +57,11 @@ export function findAttack(n: number, f: number, quorum: number): Attack | null 
 type Sides = Readonly<Record<'x' | 'y', readonly NodeId[]>>;
 
 /** Tells each to x, to y or to nobody, until both sides are as wanted and nobody is there in vain. */
-function sidesAmong(correct: readonly NodeId[], isEnough: (size: Readonly<Record<'x' | 'y', number>>) => boolean, sides: Sides = { x: [], y: [] }): Sides | undefined {
+function sidesAmong(
+  correct: readonly NodeId[],
+  isEnough: (size: Readonly<Record<'x' | 'y', number>>) => boolean,
+  sides: Sides = { x: [], y: [] },
+): Sides | undefined {
   const { x, y } = sides;
   if (x.length > 0 && y.length > 0 && isEnough({ x: x.length, y: y.length })) return sides;
   const [next, ...rest] = correct;
@@ -55,8 +72,20 @@ function sidesAmong(correct: readonly NodeId[], isEnough: (size: Readonly<Record
 /** Votes for both go to everybody: only what is proposed makes the difference. They come before it. */
 function lies(faulty: readonly NodeId[], sides: Sides): readonly AttackStep[] {
   const everybody = [...sides.x, ...sides.y];
-  const votes = faulty.flatMap((liar) => (['prepare', 'commit'] as const).flatMap((says) => (['x', 'y'] as const).map((request): AttackStep => ({ liar, says, request, to: everybody }))));
-  return [...votes, ...(['x', 'y'] as const).map((request): AttackStep => ({ liar: 'S1', says: 'pre-prepare', request, to: sides[request] }))];
+  const votes = faulty.flatMap((liar) =>
+    (['prepare', 'commit'] as const).flatMap((says) =>
+      (['x', 'y'] as const).map((request): AttackStep => ({ liar, says, request, to: everybody })),
+    ),
+  );
+  return [
+    ...votes,
+    ...(['x', 'y'] as const).map((request): AttackStep => ({
+      liar: 'S1',
+      says: 'pre-prepare',
+      request,
+      to: sides[request],
+    })),
+  ];
 }
 
 export function needsThirds({ isSynchronous, isSigned }: SystemModel): boolean {

@@ -1,4 +1,16 @@
-import type { Plain, Precommit, Prevote, Proposal, Signed, Step, TendermintContext, TendermintMessage, Timeout, ValidatorState, TendermintVote } from '#harness';
+import type {
+  Plain,
+  Precommit,
+  Prevote,
+  Proposal,
+  Signed,
+  Step,
+  TendermintContext,
+  TendermintMessage,
+  Timeout,
+  ValidatorState,
+  TendermintVote,
+} from '#harness';
 
 // The paper's rule with tallies of power, kept as votes come. Each write is awaited before what it covers is sent, so handlers overlap;
 // a later round is entered with more than two thirds there, and own votes take the way of everybody else's.
@@ -26,17 +38,29 @@ export async function onStart(state: ValidatorState, ctx: TendermintContext): Pr
   await (state.step === 'propose' ? begin(state, state.round, ctx) : proceed(state, ctx));
 }
 
-export async function onProposal(state: ValidatorState, message: Signed<Proposal>, ctx: TendermintContext): Promise<void> {
+export async function onProposal(
+  state: ValidatorState,
+  message: Signed<Proposal>,
+  ctx: TendermintContext,
+): Promise<void> {
   count(state, message, ctx);
   await proceed(state, ctx);
 }
 
-export async function onPrevote(state: ValidatorState, message: Signed<Prevote>, ctx: TendermintContext): Promise<void> {
+export async function onPrevote(
+  state: ValidatorState,
+  message: Signed<Prevote>,
+  ctx: TendermintContext,
+): Promise<void> {
   count(state, message, ctx);
   await proceed(state, ctx);
 }
 
-export async function onPrecommit(state: ValidatorState, message: Signed<Precommit>, ctx: TendermintContext): Promise<void> {
+export async function onPrecommit(
+  state: ValidatorState,
+  message: Signed<Precommit>,
+  ctx: TendermintContext,
+): Promise<void> {
   count(state, message, ctx);
   await proceed(state, ctx);
 }
@@ -54,7 +78,12 @@ async function begin(state: ValidatorState, round: number, ctx: TendermintContex
   const { height, validRound, validValue } = state;
   const isMine = ctx.proposer(height, round) === ctx.id;
   if (!isMine) ctx.schedule({ step: 'propose', height, round }, wait(round));
-  else if (!(`${round} proposal` in state.signed)) await say(state, { type: 'proposal', height, round, validRound, value: validRound === -1 ? ctx.getValue() : validValue }, ctx);
+  else if (!(`${round} proposal` in state.signed))
+    await say(
+      state,
+      { type: 'proposal', height, round, validRound, value: validRound === -1 ? ctx.getValue() : validValue },
+      ctx,
+    );
   await proceed(state, ctx);
 }
 
@@ -74,7 +103,9 @@ async function proceed(state: ValidatorState, ctx: TendermintContext): Promise<v
     if (!proposal) patience(state, ctx);
     return proposal && vote(state, 'prevote', mayPrevote(state, proposal, ctx) ? ctx.idOf(proposal.value) : null, ctx);
   }
-  const shown = here.proposals.find(({ value }) => ctx.isValid(value) && isMost(here.prevote.power[ctx.idOf(value)], ctx));
+  const shown = here.proposals.find(
+    ({ value }) => ctx.isValid(value) && isMost(here.prevote.power[ctx.idOf(value)], ctx),
+  );
   if (shown) {
     state.validValue = shown.value;
     state.validRound = state.round;
@@ -90,10 +121,16 @@ async function proceed(state: ValidatorState, ctx: TendermintContext): Promise<v
 }
 
 function isShown(state: ValidatorState, { value, validRound, round }: Proposal, ctx: TendermintContext): boolean {
-  return validRound === -1 || (validRound < round && isMost(bookOf(state, validRound).prevote.power[ctx.idOf(value)], ctx));
+  return (
+    validRound === -1 || (validRound < round && isMost(bookOf(state, validRound).prevote.power[ctx.idOf(value)], ctx))
+  );
 }
 
-function mayPrevote({ lockedRound, lockedValue }: ValidatorState, { value, validRound }: Proposal, ctx: TendermintContext): boolean {
+function mayPrevote(
+  { lockedRound, lockedValue }: ValidatorState,
+  { value, validRound }: Proposal,
+  ctx: TendermintContext,
+): boolean {
   if (!ctx.isValid(value)) return false;
   if (lockedRound === -1 || ctx.idOf(lockedValue) === ctx.idOf(value)) return true;
   return validRound >= lockedRound;
@@ -102,12 +139,22 @@ function mayPrevote({ lockedRound, lockedValue }: ValidatorState, { value, valid
 function decidedValue(state: ValidatorState, ctx: TendermintContext): { readonly value: Plain } | undefined {
   const books = Object.values(booksOf(state));
   const proposals = books.flatMap((book) => book.proposals);
-  return proposals.find(({ value }) => ctx.isValid(value) && books.some(({ precommit }) => isMost(precommit.power[ctx.idOf(value)], ctx)));
+  return proposals.find(
+    ({ value }) => ctx.isValid(value) && books.some(({ precommit }) => isMost(precommit.power[ctx.idOf(value)], ctx)),
+  );
 }
 
 async function nextHeight(state: ValidatorState, value: Plain, ctx: TendermintContext): Promise<void> {
   ctx.commit(value);
-  Object.assign(state, { height: state.height + 1, round: 0, step: 'propose' satisfies Step, lockedValue: null, lockedRound: -1, validValue: null, validRound: -1 });
+  Object.assign(state, {
+    height: state.height + 1,
+    round: 0,
+    step: 'propose' satisfies Step,
+    lockedValue: null,
+    lockedRound: -1,
+    validValue: null,
+    validRound: -1,
+  });
   Object.assign(state, { signed: {}, log: {}, own: {} });
   const written = ctx.persist();
   const { height } = state;
@@ -127,13 +174,23 @@ function laterRound(state: ValidatorState, ctx: TendermintContext): number | und
 function patience(state: ValidatorState, ctx: TendermintContext): void {
   const { height, round } = state;
   for (const step of ['prevote', 'precommit'] as const) {
-    if ((step === 'prevote' && state.step !== step) || !isMost(bookOf(state, round)[step].total, ctx) || state.own[`${round} ${step}`] === true) continue;
+    if (
+      (step === 'prevote' && state.step !== step) ||
+      !isMost(bookOf(state, round)[step].total, ctx) ||
+      state.own[`${round} ${step}`] === true
+    )
+      continue;
     state.own[`${round} ${step}`] = true;
     ctx.schedule({ step, height, round }, wait(round));
   }
 }
 
-async function vote(state: ValidatorState, type: TendermintVote['type'], id: string | null, ctx: TendermintContext): Promise<void> {
+async function vote(
+  state: ValidatorState,
+  type: TendermintVote['type'],
+  id: string | null,
+  ctx: TendermintContext,
+): Promise<void> {
   const { height, round } = state;
   state.step = type;
   await say(state, { type, height, round, id }, ctx);

@@ -1,4 +1,16 @@
-import type { NodeId, Plain, Precommit, Prevote, Proposal, Signed, TendermintContext, TendermintMessage, Timeout, ValidatorState, TendermintVote } from '#harness';
+import type {
+  NodeId,
+  Plain,
+  Precommit,
+  Prevote,
+  Proposal,
+  Signed,
+  TendermintContext,
+  TendermintMessage,
+  Timeout,
+  ValidatorState,
+  TendermintVote,
+} from '#harness';
 
 // The older generation of the rule: who is locked prevotes what it is locked on, and any later prevotes of more than two thirds for something
 // else, nil too, unlock it. Messages lie in one list, handlers are async, and rounds are skipped with more than two thirds of one kind of vote.
@@ -13,19 +25,35 @@ export async function onStart(state: ValidatorState, ctx: TendermintContext): Pr
   await goOn(state, ctx);
 }
 
-export async function onProposal(state: ValidatorState, message: Signed<Proposal>, ctx: TendermintContext): Promise<void> {
+export async function onProposal(
+  state: ValidatorState,
+  message: Signed<Proposal>,
+  ctx: TendermintContext,
+): Promise<void> {
   if (message.signer === ctx.proposer(message.height, message.round)) await take(state, message, ctx);
 }
 
-export async function onPrevote(state: ValidatorState, message: Signed<Prevote>, ctx: TendermintContext): Promise<void> {
+export async function onPrevote(
+  state: ValidatorState,
+  message: Signed<Prevote>,
+  ctx: TendermintContext,
+): Promise<void> {
   await take(state, message, ctx);
 }
 
-export async function onPrecommit(state: ValidatorState, message: Signed<Precommit>, ctx: TendermintContext): Promise<void> {
+export async function onPrecommit(
+  state: ValidatorState,
+  message: Signed<Precommit>,
+  ctx: TendermintContext,
+): Promise<void> {
   await take(state, message, ctx);
 }
 
-export async function onTimeout(state: ValidatorState, { step, height, round }: Timeout, ctx: TendermintContext): Promise<void> {
+export async function onTimeout(
+  state: ValidatorState,
+  { step, height, round }: Timeout,
+  ctx: TendermintContext,
+): Promise<void> {
   if (height !== state.height || round !== state.round) return;
   if (step === 'propose' && state.step === 'propose') await prevote(state, ctx);
   else if (step === 'prevote' && state.step === 'prevote') await precommit(state, ctx);
@@ -42,12 +70,16 @@ async function take(state: ValidatorState, message: Signed<TendermintMessage>, c
 
 /** Everything that may have become possible, until nothing has. */
 async function goOn(state: ValidatorState, ctx: TendermintContext): Promise<void> {
-  for (let before = ''; before !== placeOf(state); ) {
+  for (let before = ''; before !== placeOf(state);) {
     before = placeOf(state);
     unlock(state, ctx);
     if (finish(state, ctx)) await enterRound(state, 0, ctx);
-    const ahead = messagesOf(state).filter(({ type, round }) => type !== 'proposal' && round > state.round).map(({ round }) => round);
-    const reached = ahead.filter((round) => isMost(anyOf(state, 'prevote', round), ctx) || isMost(anyOf(state, 'precommit', round), ctx));
+    const ahead = messagesOf(state)
+      .filter(({ type, round }) => type !== 'proposal' && round > state.round)
+      .map(({ round }) => round);
+    const reached = ahead.filter(
+      (round) => isMost(anyOf(state, 'prevote', round), ctx) || isMost(anyOf(state, 'precommit', round), ctx),
+    );
     if (reached.length > 0) await enterRound(state, Math.max(...reached), ctx);
     if (state.step === 'propose' && isComplete(state, ctx)) await prevote(state, ctx);
     if (state.step === 'prevote' && isReadyToPrecommit(state, ctx)) await precommit(state, ctx);
@@ -77,7 +109,10 @@ function isComplete(state: ValidatorState, ctx: TendermintContext): boolean {
 
 function candidate(state: ValidatorState, ctx: TendermintContext): Proposal | undefined {
   const { round } = state;
-  return proposalsOf(state, round).find(({ value, validRound }) => validRound < round && (validRound < 0 || isMost(votersFor(state, 'prevote', validRound, ctx.idOf(value)), ctx)));
+  return proposalsOf(state, round).find(
+    ({ value, validRound }) =>
+      validRound < round && (validRound < 0 || isMost(votersFor(state, 'prevote', validRound, ctx.idOf(value)), ctx)),
+  );
 }
 
 async function prevote(state: ValidatorState, ctx: TendermintContext): Promise<void> {
@@ -108,17 +143,39 @@ function unlock(state: ValidatorState, ctx: TendermintContext): void {
     if (id === undefined || (round === state.round && state.step === 'propose')) continue;
     const found = id === null ? undefined : valueNamed(state, id, ctx);
     if (found && round > state.validRound) Object.assign(state, { validValue: found.value, validRound: round });
-    if (state.lockedRound >= 0 && state.lockedRound < round && id !== ctx.idOf(state.lockedValue)) Object.assign(state, { lockedValue: null, lockedRound: -1 });
+    if (state.lockedRound >= 0 && state.lockedRound < round && id !== ctx.idOf(state.lockedValue))
+      Object.assign(state, { lockedValue: null, lockedRound: -1 });
   }
 }
 
 /** Whether something is decided now; then the next height is there. */
 function finish(state: ValidatorState, ctx: TendermintContext): boolean {
-  const rounds = new Set(messagesOf(state).filter(({ type }) => type === 'precommit').map(({ round }) => round));
-  for (const { value } of messagesOf(state).filter((message): message is Signed<Proposal> => message.type === 'proposal')) {
-    if (!ctx.isValid(value) || ![...rounds].some((round) => isMost(votersFor(state, 'precommit', round, ctx.idOf(value)), ctx))) continue;
+  const rounds = new Set(
+    messagesOf(state)
+      .filter(({ type }) => type === 'precommit')
+      .map(({ round }) => round),
+  );
+  for (const { value } of messagesOf(state).filter(
+    (message): message is Signed<Proposal> => message.type === 'proposal',
+  )) {
+    if (
+      !ctx.isValid(value) ||
+      ![...rounds].some((round) => isMost(votersFor(state, 'precommit', round, ctx.idOf(value)), ctx))
+    )
+      continue;
     ctx.commit(value);
-    Object.assign(state, { height: state.height + 1, round: 0, step: 'propose', lockedValue: null, lockedRound: -1, validValue: null, validRound: -1, signed: {}, own: {}, log: { messages: [] } });
+    Object.assign(state, {
+      height: state.height + 1,
+      round: 0,
+      step: 'propose',
+      lockedValue: null,
+      lockedRound: -1,
+      validValue: null,
+      validRound: -1,
+      signed: {},
+      own: {},
+      log: { messages: [] },
+    });
     void ctx.persist();
     return true;
   }
@@ -151,25 +208,38 @@ function messagesOf(state: ValidatorState): Signed<TendermintMessage>[] {
 }
 
 function proposalsOf(state: ValidatorState, round: number): readonly Proposal[] {
-  return messagesOf(state).filter((message): message is Signed<Proposal> => message.type === 'proposal' && message.round === round);
+  return messagesOf(state).filter(
+    (message): message is Signed<Proposal> => message.type === 'proposal' && message.round === round,
+  );
 }
 
 function valueNamed(state: ValidatorState, id: string, ctx: TendermintContext): { readonly value: Plain } | undefined {
-  return messagesOf(state).find((message): message is Signed<Proposal> => message.type === 'proposal' && ctx.idOf(message.value) === id && ctx.isValid(message.value));
+  return messagesOf(state).find(
+    (message): message is Signed<Proposal> =>
+      message.type === 'proposal' && ctx.idOf(message.value) === id && ctx.isValid(message.value),
+  );
 }
 
 /** What more than two thirds have prevoted in a round: an id, or null for nil; undefined for nothing. */
 function mostPrevoted(state: ValidatorState, round: number, ctx: TendermintContext): string | null | undefined {
-  const ids = messagesOf(state).flatMap((message) => (message.type === 'prevote' && message.round === round ? [message.id] : []));
+  const ids = messagesOf(state).flatMap((message) =>
+    message.type === 'prevote' && message.round === round ? [message.id] : [],
+  );
   return ids.find((id) => isMost(votersFor(state, 'prevote', round, id), ctx));
 }
 
 function votersFor(state: ValidatorState, type: Kind, round: number, id: string | null): ReadonlySet<NodeId> {
-  return new Set(messagesOf(state).flatMap((message) => (message.type === type && message.round === round && message.id === id ? [message.signer] : [])));
+  return new Set(
+    messagesOf(state).flatMap((message) =>
+      message.type === type && message.round === round && message.id === id ? [message.signer] : [],
+    ),
+  );
 }
 
 function anyOf(state: ValidatorState, type: Kind, round: number): ReadonlySet<NodeId> {
-  return new Set(messagesOf(state).flatMap((message) => (message.type === type && message.round === round ? [message.signer] : [])));
+  return new Set(
+    messagesOf(state).flatMap((message) => (message.type === type && message.round === round ? [message.signer] : [])),
+  );
 }
 
 function isMost(voters: ReadonlySet<NodeId>, ctx: TendermintContext): boolean {

@@ -1,9 +1,23 @@
-import type { NodeId, Plain, Precommit, Prevote, Proposal, Signed, TendermintContext, TendermintMessage, Timeout, ValidatorState, TendermintVote } from '#harness';
+import type {
+  NodeId,
+  Plain,
+  Precommit,
+  Prevote,
+  Proposal,
+  Signed,
+  TendermintContext,
+  TendermintMessage,
+  Timeout,
+  ValidatorState,
+  TendermintVote,
+} from '#harness';
 
 // What is on disk is a log of all that happened at this height: messages heard and said, and timeouts. After a restart the validator
 // goes through it once more, and so comes to its round, step and lock; what it signs then is what it had signed.
 
-type Happening = { readonly kind: 'message'; readonly message: Signed<TendermintMessage> } | { readonly kind: 'timeout'; readonly timeout: Timeout };
+type Happening =
+  | { readonly kind: 'message'; readonly message: Signed<TendermintMessage> }
+  | { readonly kind: 'timeout'; readonly timeout: Timeout };
 
 /** What was heard: by `round/type/id`, who has said so, in Sets; and proposals by `round/id`. */
 interface Votes {
@@ -16,8 +30,17 @@ interface Votes {
 /** What it had said is in the log and is not signed anew; all that follows from the log and is not in it had never left. */
 export function onStart(state: ValidatorState, ctx: TendermintContext): void {
   const log = [...logOf(state)];
-  Object.assign(state, { round: 0, step: 'propose', lockedValue: null, lockedRound: -1, validValue: null, validRound: -1, log: {} });
-  for (const happening of log) if (happening.kind === 'message' && happening.message.signer === ctx.id) ctx.broadcast(happening.message);
+  Object.assign(state, {
+    round: 0,
+    step: 'propose',
+    lockedValue: null,
+    lockedRound: -1,
+    validValue: null,
+    validRound: -1,
+    log: {},
+  });
+  for (const happening of log)
+    if (happening.kind === 'message' && happening.message.signer === ctx.id) ctx.broadcast(happening.message);
   enter(state, 0, ctx);
   for (const happening of log) happen(state, happening, ctx);
 }
@@ -35,7 +58,8 @@ export function onPrecommit(state: ValidatorState, message: Signed<Precommit>, c
 }
 
 export function onTimeout(state: ValidatorState, timeout: Timeout, ctx: TendermintContext): void {
-  if (timeout.height === state.height && timeout.round === state.round) record(state, { kind: 'timeout', timeout }, ctx);
+  if (timeout.height === state.height && timeout.round === state.round)
+    record(state, { kind: 'timeout', timeout }, ctx);
   // Any timeout is an occasion to save what was heard since the last write.
   void ctx.persist();
 }
@@ -76,12 +100,23 @@ function enter(state: ValidatorState, round: number, ctx: TendermintContext): vo
   state.step = 'propose';
   const { height } = state;
   if (ctx.proposer(height, round) !== ctx.id) ctx.schedule({ step: 'propose', height, round }, 150 * (round + 1));
-  else say(state, { type: 'proposal', height, round, value: state.validRound < 0 ? ctx.getValue() : state.validValue, validRound: state.validRound }, ctx);
+  else
+    say(
+      state,
+      {
+        type: 'proposal',
+        height,
+        round,
+        value: state.validRound < 0 ? ctx.getValue() : state.validValue,
+        validRound: state.validRound,
+      },
+      ctx,
+    );
 }
 
 function follow(state: ValidatorState, ctx: TendermintContext): void {
   const before = (): string => [state.height, state.round, state.step, state.validRound].join(' ');
-  for (let last = ''; last !== before(); ) {
+  for (let last = ''; last !== before();) {
     last = before();
     if (decide(state, ctx)) enter(state, 0, ctx);
     skip(state, ctx);
@@ -96,10 +131,21 @@ function decide(state: ValidatorState, ctx: TendermintContext): boolean {
   const { by, proposals } = votesOf(state);
   for (const [key, voters] of by) {
     const [, type, id] = key.split('/') as [string, string, string];
-    const value = type === 'precommit' && isQuorum(voters, ctx) ? [...proposals].find(([place]) => place.endsWith(`/${id}`))?.[1].value : undefined;
+    const value =
+      type === 'precommit' && isQuorum(voters, ctx)
+        ? [...proposals].find(([place]) => place.endsWith(`/${id}`))?.[1].value
+        : undefined;
     if (value === undefined || !ctx.isValid(value)) continue;
     ctx.commit(value);
-    Object.assign(state, { height: state.height + 1, lockedValue: null, lockedRound: -1, validValue: null, validRound: -1, log: {}, signed: {} });
+    Object.assign(state, {
+      height: state.height + 1,
+      lockedValue: null,
+      lockedRound: -1,
+      validValue: null,
+      validRound: -1,
+      log: {},
+      signed: {},
+    });
     void ctx.persist();
     return true;
   }
@@ -117,7 +163,11 @@ function skip(state: ValidatorState, ctx: TendermintContext): void {
 
 function considerProposal(state: ValidatorState, ctx: TendermintContext): void {
   const { round, lockedRound, lockedValue } = state;
-  const ready = proposalsIn(state, round).find(({ value, validRound }) => validRound === -1 || (validRound < round && isQuorum(votersOf(state, validRound, 'prevote', ctx.idOf(value)), ctx)));
+  const ready = proposalsIn(state, round).find(
+    ({ value, validRound }) =>
+      validRound === -1 ||
+      (validRound < round && isQuorum(votersOf(state, validRound, 'prevote', ctx.idOf(value)), ctx)),
+  );
   if (!ready) return;
   const id = ctx.idOf(ready.value);
   const mayDiffer = lockedRound === -1 || (ready.validRound !== -1 && ready.validRound >= lockedRound);
@@ -126,14 +176,17 @@ function considerProposal(state: ValidatorState, ctx: TendermintContext): void {
 
 function considerPrevotes(state: ValidatorState, ctx: TendermintContext): void {
   const { round } = state;
-  const found = proposalsIn(state, round).find(({ value }) => ctx.isValid(value) && isQuorum(votersOf(state, round, 'prevote', ctx.idOf(value)), ctx));
+  const found = proposalsIn(state, round).find(
+    ({ value }) => ctx.isValid(value) && isQuorum(votersOf(state, round, 'prevote', ctx.idOf(value)), ctx),
+  );
   if (found) {
     const { value } = found;
     Object.assign(state, { validValue: value, validRound: round });
     if (state.step !== 'prevote') return;
     lock(state, value, round);
     vote(state, 'precommit', ctx.idOf(value), ctx);
-  } else if (state.step === 'prevote' && isQuorum(votersOf(state, round, 'prevote', null), ctx)) vote(state, 'precommit', null, ctx);
+  } else if (state.step === 'prevote' && isQuorum(votersOf(state, round, 'prevote', null), ctx))
+    vote(state, 'precommit', null, ctx);
 }
 
 function lock(state: ValidatorState, value: Plain, round: number): void {
@@ -149,7 +202,13 @@ function vote(state: ValidatorState, type: TendermintVote['type'], id: string | 
 
 /** Once in each place. */
 function say(state: ValidatorState, content: TendermintMessage, ctx: TendermintContext): void {
-  const isSaid = logOf(state).some((one) => one.kind === 'message' && one.message.signer === ctx.id && one.message.type === content.type && one.message.round === content.round);
+  const isSaid = logOf(state).some(
+    (one) =>
+      one.kind === 'message' &&
+      one.message.signer === ctx.id &&
+      one.message.type === content.type &&
+      one.message.round === content.round,
+  );
   if (isSaid) return;
   const message = ctx.sign(content);
   logOf(state).push({ kind: 'message', message });
@@ -175,13 +234,17 @@ function votesOf(state: ValidatorState): Votes {
 }
 
 function proposalsIn(state: ValidatorState, round: number): readonly Proposal[] {
-  return [...votesOf(state).proposals].filter(([place]) => place.startsWith(`${round}/`)).map(([, proposal]) => proposal);
+  return [...votesOf(state).proposals]
+    .filter(([place]) => place.startsWith(`${round}/`))
+    .map(([, proposal]) => proposal);
 }
 
 /** Who has voted for this id in this round; for any, without one. */
 function votersOf(state: ValidatorState, round: number, type: string, id?: string | null): ReadonlySet<NodeId> {
   const start = `${round}/${type}/`;
-  const found = [...votesOf(state).by].filter(([key]) => (id === undefined ? key.startsWith(start) : key === `${start}${String(id)}`));
+  const found = [...votesOf(state).by].filter(([key]) =>
+    id === undefined ? key.startsWith(start) : key === `${start}${String(id)}`,
+  );
   return new Set(found.flatMap(([, voters]) => [...voters]));
 }
 
