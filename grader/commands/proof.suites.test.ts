@@ -29,12 +29,12 @@ test(
     if (open.length === 0) return;
 
     const book = emptyWorkbook();
-    const { grade } = gradeIn(book);
+    const { spawnGrade } = gradeIn(book);
     cpSync(join(root, 'tasks'), join(book.root, 'tasks'), { recursive: true });
     // What a learner has written is not what is tested here.
-    expect((await grade('dev', 'starters', 'all')).code).toBe(0);
+    expect((await spawnGrade('dev', 'starters', 'all')).code).toBe(0);
     // `grade dev check` plants each mistake in all ways that somebody thought of, and takes four times as long.
-    const { code, out } = await grade('dev', 'check', ...open.map(({ task }) => task), '--brief');
+    const { code, out } = await spawnGrade('dev', 'check', ...open.map(({ task }) => task), '--brief');
     expect(out).not.toContain('✗');
     expect(code).toBe(0);
     for (const { task, inputs } of open) await proven(task, inputs, isTrue);
