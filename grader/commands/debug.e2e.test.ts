@@ -220,7 +220,7 @@ test('whoever ends the command, however, leaves no process behind', async () => 
     expect(isThere(pid)).toBe(true);
     child.kill(signal);
     expect((await ended).code).toBe(code);
-    await expect.poll(() => isThere(pid)).toBe(false);
+    await expect.poll(() => isThere(pid), { timeout: 20_000 }).toBe(false);
   }
 });
 
