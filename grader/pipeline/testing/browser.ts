@@ -32,7 +32,7 @@ const DISABLED_FEATURES = [
   // Even headless, Chromium renders its own toolbar for every window, which nearly doubles the cost of a page.
   'WebUIOmniboxPopup,WebUIOmniboxAimPopup,InitialWebUI,WebUIReloadButton,PreloadTopChromeWebUI',
   'SpareRendererForSitePerProcess',
-  // This list replaces Playwright's, so repeat its entries against dropped input and background requests.
+  // This list overrides Playwright's own, so it repeats the entries that prevent lost input and background requests.
   'PaintHolding,MediaRouter,OptimizationHints,NetworkTimeServiceQuerying,AimEnabled,PreconnectToSearch',
 ];
 const FLAGS = ['--disable-gpu', '--disable-software-rasterizer', `--disable-features=${DISABLED_FEATURES.join()}`];
@@ -54,7 +54,7 @@ export interface OpenedPage {
   readonly complaints: readonly string[];
 }
 
-/** Opens a page from disk until the test ends. One browser serves a test file. */
+/** Opens a page from disk and closes it when the test ends. One browser serves a test file. */
 export async function openPage(file: string, options: BrowserContextOptions = {}): Promise<OpenedPage> {
   started ??= launchBrowser();
   const page = await (await started).newPage(options);

@@ -1,4 +1,4 @@
-/** Slow tests over many seeds or inputs try one in this many, unless `FULL_SAMPLES=1` is set, as it is in `.ci/run`. */
+/** Slow tests run one case in `STRIDE`. With `FULL_SAMPLES=1`, which `.ci/run` sets, they run every case. */
 const STRIDE = process.env['FULL_SAMPLES'] === '1' ? 1 : 5;
 
 /** Returns how many of `full` seeds or generated cases to try. */
