@@ -2,7 +2,7 @@ import yargs, { type Argv } from 'yargs';
 import type { ExitCode } from '../pipeline/report/exit-code.ts';
 import { exitCodes } from '../pipeline/report/exit-code.ts';
 import { commandsOfSources } from '../pipeline/command-words.ts';
-import { nearest } from '../pipeline/nearest.ts';
+import { nearest } from '../harness/kernel/nearest.ts';
 import { isSealed } from '../pipeline/sealed-files.ts';
 import { addClass } from './class.ts';
 import { addCluster } from './cluster.ts';

@@ -1,6 +1,6 @@
 import { extname, join, resolve } from 'node:path';
 import { formatNamed, formats, type Format } from '../pipeline/formats/formats.ts';
-import { nearest } from '../pipeline/nearest.ts';
+import { nearest } from '../harness/kernel/nearest.ts';
 import type { Session } from './session.ts';
 import { UsageError } from './usage-error.ts';
 

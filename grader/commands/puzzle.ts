@@ -2,7 +2,7 @@ import { randomInt } from 'node:crypto';
 import { playableTasks } from '../harness/protocol/known.ts';
 import { discover } from '../pipeline/discover.ts';
 import type { Task } from '../pipeline/model.ts';
-import { nearest } from '../pipeline/nearest.ts';
+import { nearest } from '../harness/kernel/nearest.ts';
 import type { Puzzle } from '../pipeline/play/puzzle.ts';
 import { readSolved } from '../pipeline/play/solved-puzzles.ts';
 import { readProgress } from '../pipeline/progress.ts';

@@ -3,7 +3,7 @@ import { decodeText } from '../pipeline/decode-text.ts';
 import { designsIn, designText, REFERENCE } from '../pipeline/designs-in.ts';
 import { lineDiff } from '../pipeline/line-diff.ts';
 import type { Task } from '../pipeline/model.ts';
-import { nearest } from '../pipeline/nearest.ts';
+import { nearest } from '../harness/kernel/nearest.ts';
 import { readProgress } from '../pipeline/progress.ts';
 import { exitCodes, type ExitCode } from '../pipeline/report/exit-code.ts';
 import { jsonError } from '../pipeline/report/json.ts';

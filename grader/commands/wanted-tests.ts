@@ -1,4 +1,4 @@
-import { nearest } from '../pipeline/nearest.ts';
+import { nearest } from '../harness/kernel/nearest.ts';
 import type { Task } from '../pipeline/model.ts';
 import { UsageError } from './usage-error.ts';
 

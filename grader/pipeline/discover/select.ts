@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { isAbsolute, relative, resolve, sep } from 'node:path';
 import { commandWords } from '../command-words.ts';
-import { nearest } from '../nearest.ts';
+import { nearest } from '../../harness/kernel/nearest.ts';
 import { isCopyOf, shortId, slugOf } from '../task-id.ts';
 
 export interface Selection {

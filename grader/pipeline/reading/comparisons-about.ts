@@ -1,4 +1,4 @@
-import { nearest } from '../nearest.ts';
+import { nearest } from '../../harness/kernel/nearest.ts';
 import type { Comparison } from './comparison.ts';
 import { mentions, wordsOf } from './words.ts';
 

@@ -1,6 +1,6 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { nearest } from '../nearest.ts';
+import { nearest } from '../../harness/kernel/nearest.ts';
 import { sectionsOf } from './sections.ts';
 import { mentions, wordsOf } from './words.ts';
 

@@ -1,6 +1,6 @@
 import { selectTasks } from '../discover/select.ts';
 import type { Task } from '../model.ts';
-import { nearest } from '../nearest.ts';
+import { nearest } from '../../harness/kernel/nearest.ts';
 import { shortId, slugOf } from '../task-id.ts';
 import type { Question } from './questions.ts';
 import { mentions, wordsOf } from './words.ts';

@@ -6,7 +6,7 @@ import { build } from 'esbuild';
 import type { BuildFailure, BuildResult, Message, Plugin } from 'esbuild';
 import { EXCHANGE } from '../../harness/cluster/exchange.ts';
 import type { LoadProblem, Task } from '../model.ts';
-import { nearest } from '../nearest.ts';
+import { nearest } from '../../harness/kernel/nearest.ts';
 import { sealedCode } from '../sealed-files.ts';
 import { harnessOfScript, toScript, type CompiledForm } from './compile-script.ts';
 import { pathIn } from '../path-in.ts';

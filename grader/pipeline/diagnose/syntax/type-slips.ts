@@ -1,7 +1,7 @@
 import { dirname, join } from 'node:path';
 import { Project, ts } from 'ts-morph';
 import type { TypeSlip } from '../../model.ts';
-import { nearest } from '../../nearest.ts';
+import { nearest } from '../../../harness/kernel/nearest.ts';
 
 /** What most likely goes wrong when the code runs: names and properties that don't exist, and calls without what they need. */
 const NO_PROPERTY = new Set([2339, 2551]);
