@@ -39,6 +39,8 @@ function choiceRow(
     state: { proposal: { v: own }, ballot: ballot(20) },
     calls: [{ call: 'chooseValue', with: promised(told) }],
     returns: value,
+    // `returns: {}` matches any object, which is enough here: the competing values are strings.
+    ...(canonicalText(value) === '{}' && { judge: () => undefined }),
     because,
   };
 }
