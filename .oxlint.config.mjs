@@ -88,7 +88,7 @@ const layers = [
     above: 'protocols|api|isolate|pipeline|class|maelstrom|commands|authoring',
   },
   {
-    files: ['grader/protocols/**/*.ts', 'grader/api/*.ts'],
+    files: ['grader/protocols/**/*.ts', 'grader/api/**/*.ts'],
     above: 'isolate|pipeline|class|maelstrom|commands|authoring',
   },
   { files: ['grader/isolate/**/*.ts'], above: 'pipeline|class|maelstrom|commands|authoring' },

@@ -13,6 +13,7 @@ import type { CallOutcome as AnyOutcome, Row as AnyRow } from '../harness/suite/
 import type { RaftState } from '../protocols/raft/state.ts';
 import '../protocols/index.ts';
 import type { SuiteBinding } from '../harness/suite/binding.ts';
+import { withValidation } from './validation/with-validation.ts';
 
 export { canonicalText } from '../harness/kernel/plain.ts';
 export { lookup } from '../harness/suite/row.ts';
@@ -89,7 +90,7 @@ export function bindSuite(binding: SuiteBinding) {
     // Code that is held elsewhere must not be tried here.
     onTrial: binding.onTrial ?? (binding.holder ? undefined : holdOnTrial(binding)),
   });
-  return {
+  const verbs = {
     test: session.test,
     table: defineTable(session),
     simulate: defineSimulate(session),
@@ -106,6 +107,7 @@ export function bindSuite(binding: SuiteBinding) {
     /** From which everything that a suite draws by itself is to be drawn. */
     firstSeed: binding.options.firstSeed,
   };
+  return binding.options.validateWith?.includes(binding.submissionFile) ? withValidation(verbs, session) : verbs;
 }
 
 /** What a suite's import resolves to outside the grader: types, and a sentence when it is run. */

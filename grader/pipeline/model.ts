@@ -99,6 +99,8 @@ export interface TestResult {
   readonly hash?: string;
   /** Runs that went wrong with the reference too, and did not count. */
   readonly suiteFaults?: readonly SuiteFault[];
+  /** Mistakes in how the test is written. Only `grade dev check` looks for them. */
+  readonly suiteProblems?: readonly string[];
   /** Runs told in full, where that was asked for. */
   readonly told?: readonly ToldRun[];
   readonly runs: number;

@@ -26,6 +26,10 @@ export function taskOf(part: string): string {
   return kitOf(part).tasks[part] ?? '';
 }
 
+export function knownCheckers(): Readonly<Record<string, Checker>> {
+  return checkers;
+}
+
 /** Rules by the names that suites use. */
 export function checkersNamed(names: readonly string[]): readonly Checker[] {
   return names.map((name) => {

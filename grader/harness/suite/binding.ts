@@ -67,4 +67,6 @@ export interface SuiteOptions {
   readonly withoutCauses?: true;
   /** For whoever tries the scripts of scenarios from very many seeds: no other scenario is run, and no run repeated. */
   readonly onlyScripts?: true;
+  /** Validate the suites themselves while these submission files run. `grade dev check` lists the references. */
+  readonly validateWith?: readonly string[];
 }

@@ -182,4 +182,5 @@ export type TestLine =
       /** Over the traces of the runs that were done twice: the same on every machine for the same code and seeds. */
       readonly hash?: string;
       readonly suiteFaults?: readonly SuiteFault[];
+      readonly suiteProblems?: readonly string[];
     };

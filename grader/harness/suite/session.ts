@@ -54,6 +54,7 @@ interface Tally {
   readonly reach: Record<string, number>;
   hash: string;
   readonly suiteFaults: SuiteFault[];
+  readonly suiteProblems: string[];
   /** What follows is built of the code's own answers. */
   goesOnFromAnswers: boolean;
 }
@@ -64,6 +65,7 @@ const nothingDone = (): Tally => ({
   reach: {},
   hash: '',
   suiteFaults: [],
+  suiteProblems: [],
   goesOnFromAnswers: false,
 });
 
@@ -185,6 +187,11 @@ export class Session {
     this.#done.suiteFaults.push(fault);
   }
 
+  /** Records a mistake in how the current test is written. It does not affect the verdict. */
+  reportSuiteProblem(problem: string): void {
+    this.#done.suiteProblems.push(problem);
+  }
+
   /** Adds a trace's hash to the test's own. */
   seal(hash: string): void {
     this.#done.hash = digestOf(this.#done.hash + hash);
@@ -292,7 +299,7 @@ export class Session {
     readonly failure?: Failure;
     readonly output?: readonly string[];
   }): void {
-    const { reach, runs, events, hash, suiteFaults } = this.#done;
+    const { reach, runs, events, hash, suiteFaults, suiteProblems } = this.#done;
     this.binding.emit({
       kind: 'end',
       test: this.#test,
@@ -304,6 +311,7 @@ export class Session {
       events,
       ...(hash !== '' && { hash }),
       ...(suiteFaults.length > 0 && { suiteFaults }),
+      ...(suiteProblems.length > 0 && { suiteProblems }),
     });
   }
 }

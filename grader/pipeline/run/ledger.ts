@@ -96,6 +96,7 @@ export function createLedger(
       ...(line.reach && { reach: line.reach }),
       ...(line.hash && { hash: line.hash }),
       ...(line.suiteFaults && { suiteFaults: line.suiteFaults }),
+      ...(line.suiteProblems && { suiteProblems: line.suiteProblems }),
       ...(entry.told.length > 0 && { told: entry.told }),
       runs: line.runs,
       events: line.events,

@@ -1,0 +1,109 @@
+import { nearest } from '../../harness/kernel/nearest.ts';
+import { isRecord } from '../../harness/kernel/plain.ts';
+
+export interface Context {
+  /** Where the value is, such as `table.rows[2].calls[0]`. */
+  readonly path: string;
+  /** Top-level fields of the task's node state; undefined if they can't be determined. */
+  readonly stateFields?: readonly string[] | undefined;
+}
+
+/** Returns one message for each problem in a value. */
+export type Schema = (value: unknown, context: Context) => readonly string[];
+
+interface Optional {
+  readonly optional: Schema;
+}
+
+/** One schema for each field of T. The compiler rejects a missing or extra field, and wrong optionality. */
+export type Fields<T> = { readonly [K in keyof T]-?: object extends Pick<T, K> ? Optional : Schema };
+
+type Variants<T extends { readonly do: string }> = {
+  readonly [Variant in T as Variant['do']]: Fields<Omit<Variant, 'do'>>;
+};
+
+export const anything: Schema = () => [];
+
+export const required: Schema = (value, { path }) =>
+  value === undefined ? [`${path} is missing or undefined. Give it a value.`] : [];
+
+export function optional(schema: Schema = anything): Optional {
+  return { optional: schema };
+}
+
+export function suggestion(word: string, known: readonly string[]): string {
+  const meant = nearest(word, known);
+  return meant === null ? `Use one of: ${known.join(', ')}.` : `Did you mean \`${meant}\`?`;
+}
+
+export function unknownFields(value: object, known: readonly string[], path: string): readonly string[] {
+  return Object.keys(value)
+    .filter((key) => !known.includes(key))
+    .map((key) => `${path} has an unknown field \`${key}\`. ${suggestion(key, known)}`);
+}
+
+function inside(context: Context, step: string): Context {
+  return { ...context, path: context.path + step };
+}
+
+/** An object with only these fields. `refine` runs once they are valid, so that a typo is not reported twice. */
+export function object<T>(fields: Fields<T>, refine?: (value: T, context: Context) => readonly string[]): Schema {
+  return (value, context) => {
+    if (typeof value !== 'object' || value === null) return [`${context.path} must be an object.`];
+    const problems = [
+      ...unknownFields(value, Object.keys(fields), context.path),
+      ...Object.entries<Schema | Optional>(fields).flatMap(([key, field]) => {
+        const item: unknown = Reflect.get(value, key);
+        if (typeof field === 'function') return field(item, inside(context, `.${key}`));
+        return item === undefined ? [] : field.optional(item, inside(context, `.${key}`));
+      }),
+    ];
+    return problems.length > 0 ? problems : (refine?.(value as T, context) ?? []);
+  };
+}
+
+/** A union that is discriminated by `do`. */
+export function union<T extends { readonly do: string }>(variants: Variants<T>): Schema {
+  const byTag = new Map<unknown, Schema>(
+    Object.entries<object>(variants).map(([tag, fields]) => [tag, object<{ do: string }>({ do: required, ...fields })]),
+  );
+  return (value, context) => {
+    if (!isRecord(value)) return [`${context.path} must be an object.`];
+    const variant = byTag.get(value['do']);
+    return variant ? variant(value, context) : keyOf<string>(variants)(value['do'], inside(context, '.do'));
+  };
+}
+
+/** One of the keys of a record, which the compiler can check for completeness. */
+export function keyOf<Key extends string>(choices: Readonly<Record<Key, unknown>>): Schema {
+  const known = Object.keys(choices);
+  return (value, { path }) =>
+    known.includes(value as string)
+      ? []
+      : [`${path} can't be \`${String(value)}\`. ${suggestion(String(value), known)}`];
+}
+
+export function list(item: Schema): Schema {
+  return (value, context) => {
+    if (!Array.isArray(value)) return [`${context.path} must be an array.`];
+    return value.flatMap((one: unknown, index) => {
+      const label = isRecord(one) && typeof one['name'] === 'string' ? `“${one['name']}”` : index;
+      return item(one, inside(context, `[${label}]`));
+    });
+  };
+}
+
+export function nonEmptyList(item: Schema): Schema {
+  return (value, context) =>
+    Array.isArray(value) && value.length === 0
+      ? [`${context.path} is empty, so nothing is checked. Add at least one entry.`]
+      : list(item)(value, context);
+}
+
+/** An object with arbitrary keys. */
+export function record(item: Schema): Schema {
+  return (value, context) =>
+    isRecord(value)
+      ? Object.entries(value).flatMap(([key, one]) => item(one, inside(context, `.${key}`)))
+      : [`${context.path} must be an object.`];
+}

@@ -1,0 +1,334 @@
+import type { Condition, When } from '../../harness/cluster/condition.ts';
+import type { MachineOptions } from '../../harness/cluster/fleet.ts';
+import type { Scenario, ScriptStep, Workload } from '../../harness/cluster/scenario.ts';
+import type { DiskOptions } from '../../harness/disk/disk.ts';
+import type { Allowance, Goal, Lie, Possibility, SetupStep, Stale } from '../../harness/explore/model.ts';
+import type { FaultKind } from '../../harness/faults/faults.ts';
+import { nearest } from '../../harness/kernel/nearest.ts';
+import { isRecord } from '../../harness/kernel/plain.ts';
+import type { NetworkOptions } from '../../harness/network/network.ts';
+import type { Behaviour } from '../../harness/node/behaviour.ts';
+import { knownCheckers } from '../../harness/protocol/known.ts';
+import type { Call } from '../../harness/suite/bench.ts';
+import type { Explored } from '../../harness/suite/explore.ts';
+import type { Asked } from '../../harness/suite/results.ts';
+import type { Row } from '../../harness/suite/row.ts';
+import type { Simulated } from '../../harness/suite/simulate.ts';
+import type { Table } from '../../harness/suite/table.ts';
+import type { Compared } from '../../protocols/comparison/compare.ts';
+import { goals, type LoneAttacked } from '../../protocols/faults/lone-attack.ts';
+import type { Assault, Besieged } from '../../protocols/faults/own-shells.ts';
+import type { Attacked, AttackedSizes } from '../../protocols/pbft/threshold/attacks.ts';
+import {
+  anything,
+  keyOf,
+  list,
+  nonEmptyList,
+  object,
+  optional,
+  record,
+  required,
+  suggestion,
+  union,
+  unknownFields,
+  type Context,
+  type Fields,
+  type Schema,
+} from './schema.ts';
+
+const rule: Schema = (value, { path }) =>
+  isRecord(value) && ['id', 'name', 'source'].every((key) => typeof value[key] === 'string')
+    ? []
+    : [
+        `${path} is ${value === undefined ? 'undefined' : 'not a rule'}. Use a rule from the protocol's rules.ts in grader/protocols, such as \`raftRules.commitment\`, or write \`{ id, name, source }\`.`,
+      ];
+
+const positive: Schema = (value, { path }) =>
+  typeof value === 'number' && value >= 1 ? [] : [`${path} must be a number of at least 1.`];
+
+const checkers: Schema = (value, context) => list(keyOf(knownCheckers()))(value, context);
+
+const state: Schema = (value, { path, stateFields }) =>
+  stateFields && isRecord(value) ? unknownFields(value, stateFields, path) : [];
+
+/** Only the first part of a path such as `matchIndex.S3` is known before the run. */
+const statePath: Schema = (value, { path, stateFields }) => {
+  if (typeof value !== 'string') return [`${path} must be the name of a state field.`];
+  const [field = ''] = value.split('.');
+  return !stateFields || stateFields.includes(field)
+    ? []
+    : [`${path} names an unknown state field \`${field}\`. ${suggestion(field, stateFields)}`];
+};
+
+// Tables
+
+/** A row may pass any first argument as its state, as task 5 does. It is a node state if some field resembles a known one. */
+const rowState: Schema = (value, context) =>
+  isRecord(value) && Object.keys(value).some((key) => nearest(key, context.stateFields ?? []) !== null)
+    ? state(value, context)
+    : [];
+
+const call: Schema = object<Call>({
+  call: required,
+  with: optional(),
+  args: optional(),
+  resultOf: optional(),
+  sets: optional(state),
+  on: optional(),
+  stateless: optional(),
+  atMs: optional(),
+  mayWait: optional(),
+  timers: optional(),
+  refused: optional(),
+  spoiled: optional(),
+});
+
+/** Objects are matched field by field and `undefined` matches anything, so `{}` and `{ term: undefined }` compare no value. */
+function comparesValue(expected: unknown): boolean {
+  return isRecord(expected) ? Object.values(expected).some(comparesValue) : expected !== undefined;
+}
+
+function expectationProblems(row: Row, { path }: Context): readonly string[] {
+  if (row.judge || comparesValue(row.returns) || comparesValue(row.leaves)) return [];
+  const advice = row.calls.at(-1)?.refused
+    ? "`refused` only catches the error: add `returns: 'refused'`."
+    : 'Add `returns`, `leaves` or `judge` (`undefined` matches anything, and `{}` any object). If the calls only have to finish without throwing, write `judge: () => undefined`.';
+  return [`${path} has no expectation. ${advice}`];
+}
+
+const row: Schema = object<Row>(
+  {
+    name: required,
+    state: optional(rowState),
+    self: optional(),
+    servers: optional(),
+    clients: optional(),
+    calls: nonEmptyList(call),
+    returns: optional(),
+    leaves: optional(rowState),
+    judge: optional(),
+    because: required,
+    shown: optional(),
+  },
+  expectationProblems,
+);
+
+// Conditions
+
+function comparisonProblems(when: When, { path }: Context): readonly string[] {
+  return 'is' in when || when.atLeast !== undefined || when.atMost !== undefined
+    ? []
+    : [`${path} is always true. Add \`is\`, \`atLeast\` or \`atMost\`.`];
+}
+
+const whenFields: Fields<When> = { field: statePath, is: optional(), atLeast: optional(), atMost: optional() };
+const when: Schema = object<When>(whenFields, comparisonProblems);
+const condition: Schema = object<Condition>({ node: required, ...whenFields }, comparisonProblems);
+
+// Simulations
+
+const behaviour: Schema = union<Behaviour>({
+  silent: {},
+  selective: { to: required },
+  delay: { byMs: required },
+  equivocate: { to: required },
+  'forge-ack': {},
+  'double-vote': {},
+  impersonate: {},
+  'bit-flip': {},
+  replay: {},
+  puppet: {},
+});
+
+const clusterFields: Fields<Pick<Scenario, 'name' | 'servers' | 'clients' | 'adversaries' | 'f' | 'start'>> = {
+  name: required,
+  servers: positive,
+  clients: optional(),
+  adversaries: optional(record(behaviour)),
+  f: optional(),
+  start: optional(record(state)),
+};
+
+const scriptStep: Schema = union<ScriptStep>({
+  crash: { node: required, afterEffects: optional() },
+  restart: { node: required },
+  pause: { node: required },
+  resume: { node: required },
+  cut: { links: required },
+  isolate: {
+    node: required,
+    way: keyOf<Extract<ScriptStep, { do: 'isolate' }>['way']>({ both: true, in: true, out: true }),
+  },
+  heal: {},
+  timeout: { node: required, timer: required },
+  'slow-disk': { node: required, byMs: required },
+  'slow-machine': { node: required, byMs: required },
+  connect: { groups: required },
+  ask: { node: required, message: anything },
+  inject: { from: required, to: required, message: required },
+  hold: { from: required, to: required },
+  release: {
+    order: keyOf<Extract<ScriptStep, { do: 'release' }>['order']>({ 'oldest-first': true, 'newest-first': true }),
+  },
+  wait: { ms: required },
+  'free-timers': {},
+  until: { all: nonEmptyList(condition), withinMs: required, otherwise: required, rule },
+  expect: { all: nonEmptyList(condition), otherwise: required, rule },
+  note: { text: required },
+});
+
+const faultKind: Schema = keyOf<FaultKind>({
+  crash: true,
+  'client-crash': true,
+  pause: true,
+  split: true,
+  isolate: true,
+  'one-way': true,
+  bridge: true,
+  flapping: true,
+  'slow-disk': true,
+  'slow-machine': true,
+  election: true,
+  retry: true,
+});
+
+const scenario: Schema = object<Scenario>({
+  ...clusterFields,
+  clockRates: optional(),
+  network: optional(
+    object<Partial<NetworkOptions>>({
+      delayMsMin: optional(),
+      delayMsMax: optional(),
+      loss: optional(),
+      duplication: optional(),
+      late: optional(),
+      lateMsMax: optional(),
+    }),
+  ),
+  disk: optional(object<Partial<DiskOptions>>({ writeMsMin: optional(), writeMsMax: optional() })),
+  machine: optional(object<Partial<MachineOptions>>({ workMsMin: optional(), workMsMax: optional() })),
+  manualTimers: optional(),
+  script: optional(list(scriptStep)),
+  faults: optional(
+    object<NonNullable<Scenario['faults']>>({ kinds: list(faultKind), episodes: required, forMs: required }),
+  ),
+  workload: optional(object<Workload>({ everyMs: required, command: required })),
+  settleWithinMs: optional(),
+  mustAnswer: optional(),
+});
+
+function simulationProblems(
+  { scenario: { name, script = [], faults, settleWithinMs }, checkers }: Simulated,
+  { path }: Context,
+): readonly string[] {
+  if (settleWithinMs !== undefined || script.some((step) => step.do === 'until' || step.do === 'expect')) return [];
+  if (script.length === 0 && !faults)
+    return [`${path} runs nothing in “${name}”. Add a \`script\`, \`faults\` or \`settleWithinMs\`.`];
+  return checkers.length > 0
+    ? []
+    : [
+        `${path} has no expectation in “${name}”. Add \`checkers\`, an \`until\` or \`expect\` step, or \`settleWithinMs\`.`,
+      ];
+}
+
+const simulatedFields: Fields<Simulated> = { scenario, checkers, seeds: positive };
+const besiegedFields: Fields<Besieged> = { scenario, rule, seeds: positive };
+
+// Explorations
+
+const allowance: Fields<Allowance> = {
+  nodes: optional(),
+  when: optional(list(when)),
+  times: optional(),
+  per: optional(statePath),
+};
+
+const possibility: Schema = union<Possibility>({
+  fire: { timer: required, ...allowance },
+  ask: { message: anything, ...allowance },
+  inject: { from: required, to: required, message: required, ...allowance },
+  crash: allowance,
+  restart: allowance,
+});
+
+const setupStep: Schema = union<SetupStep>({
+  fire: { node: required, timer: required },
+  ask: { node: required, message: anything },
+  inject: { from: required, to: required, message: required },
+  crash: { node: required },
+  restart: { node: required },
+  deliver: { among: optional(), until: optional(condition) },
+});
+
+const explore: Schema = object<Explored>(
+  {
+    ...clusterFields,
+    lies: optional(list(object<Lie>({ from: required, to: optional(), message: required }))),
+    setup: optional(list(setupStep)),
+    setupAgoMs: optional(),
+    network: keyOf<Explored['network']>({ reordering: true, immediate: true }),
+    may: list(possibility),
+    anyTimerBut: optional(),
+    goals: optional(list(object<Goal>({ node: required, when: nonEmptyList(when), otherwise: required, rule }))),
+    stale: optional(list(object<Stale>({ fields: required, unless: when }))),
+    statesMax: positive,
+    runsMax: optional(positive),
+    checkers,
+  },
+  (model, { path }) =>
+    model.checkers.length > 0 || model.goals?.length
+      ? []
+      : [`${path} has no expectation. Add \`checkers\` or \`goals\`.`],
+);
+
+/** The schema of each verb's first argument. */
+export const verbSchemas = {
+  table: object<Table>({ rule, rows: nonEmptyList(row), once: optional() }),
+  results: object<Asked<object>>({
+    rule,
+    state: optional(rowState),
+    self: optional(),
+    servers: optional(),
+    calls: list(call),
+  }),
+  simulate: object<Simulated>(simulatedFields, simulationProblems),
+  simulateAll: object<Omit<Simulated, 'scenario'> & { readonly scenarios: readonly Scenario[] }>(
+    { scenarios: nonEmptyList(scenario), checkers, seeds: positive },
+    ({ scenarios, ...rest }, context) =>
+      scenarios.flatMap((one) => simulationProblems({ scenario: one, ...rest }, context)),
+  ),
+  traces: object<Simulated>(simulatedFields),
+  explore,
+  // Schedules are recorded by `grade play`, not written by hand.
+  played: required,
+  compare: object<Compared>({
+    name: required,
+    rule,
+    looksAt: nonEmptyList(
+      keyOf<Compared['looksAt'][number]>({
+        runs: true,
+        steady: true,
+        change: true,
+        figures: true,
+        proxies: true,
+        claims: true,
+      }),
+    ),
+    n: nonEmptyList(positive),
+    workload: object<Compared['workload']>({ entries: required, everyMs: required }),
+    loss: required,
+    uncommitted: required,
+    seeds: positive,
+  }),
+  loneAttack: object<LoneAttacked>({
+    goal: keyOf<LoneAttacked['goal']>({ ES: true, LC: true, AGREE: true }),
+    rule,
+    seeds: positive,
+  }),
+  assault: nonEmptyList(object<Assault>({ breaks: keyOf(goals), ...besiegedFields })),
+  besiege: nonEmptyList(object<Besieged>(besiegedFields)),
+  attacks: object<Attacked>({
+    rule,
+    rows: nonEmptyList(object<AttackedSizes>({ n: required, f: required, quorum: required, because: required })),
+  }),
+} satisfies Record<string, Schema>;

@@ -1,0 +1,73 @@
+import type { Birth } from '../../harness/cluster/held-node.ts';
+import { frozenCopy } from '../../harness/kernel/plain.ts';
+import type { Session } from '../../harness/suite/session.ts';
+import { verbSchemas } from './verb-schemas.ts';
+
+/*
+ * Suites are compiled without type checking, and the verbs ignore fields that they don't know, so a typo can leave a
+ * test that checks nothing. `grade dev check` therefore validates what the verbs receive while the reference runs.
+ * Unlike a type check, this also sees empty lists and values that were built by helpers or spreads.
+ */
+
+type VerbName = keyof typeof verbSchemas;
+type Verbs = Record<VerbName, (...args: never[]) => Promise<unknown>> & Pick<Session, 'test'>;
+
+/** Knows whether its result was used: `await` calls `then` on a subclass, though not on a plain promise. */
+class TrackedPromise<T> extends Promise<T> {
+  isAwaited = false;
+
+  override then<A = T, B = never>(
+    onFulfilled?: ((value: T) => A | PromiseLike<A>) | null,
+    onRejected?: ((reason: unknown) => B | PromiseLike<B>) | null,
+  ): Promise<A | B> {
+    this.isAwaited = true;
+    return super.then(onFulfilled, onRejected);
+  }
+}
+
+/** Wraps the verbs so that they report mistakes in the suite to the session, and otherwise behave as usual. */
+export function withValidation<Bound extends Verbs>(verbs: Bound, session: Session): Bound {
+  let calls: { readonly verb: VerbName; readonly result: TrackedPromise<unknown> }[] = [];
+  let stateFields: readonly string[] | undefined;
+
+  const wrap =
+    (verb: VerbName) =>
+    (...args: never[]): Promise<unknown> => {
+      for (const problem of verbSchemas[verb](args[0], { path: verb, stateFields }))
+        session.reportSuiteProblem(problem);
+      const result = new TrackedPromise<unknown>((resolve) => resolve(verbs[verb](...args)));
+      calls.push({ verb, result });
+      return result;
+    };
+
+  const test: Session['test'] = (name, body) =>
+    verbs.test(name, async () => {
+      calls = [];
+      stateFields ??= await readStateFields(session);
+      await body();
+      if (calls.every(({ verb }) => verb === 'results'))
+        session.reportSuiteProblem('it checks nothing. Return or await a call of `table`, `simulate` or `explore`.');
+      for (const { verb } of calls.filter(({ result }) => !result.isAwaited))
+        session.reportSuiteProblem(`${verb}(…) is not awaited, so its failures are lost. Return or await it.`);
+    });
+
+  const names = Object.keys(verbSchemas) as VerbName[];
+  return { ...verbs, ...Object.fromEntries(names.map((verb) => [verb, wrap(verb)])), test };
+}
+
+/** The state fields of a table's node, a server and a client together; undefined for tasks without a state of their own. */
+async function readStateFields(session: Session): Promise<readonly string[] | undefined> {
+  const holder = await session.holding([0]);
+  const birth: Birth = {
+    node: 'S1',
+    servers: ['S1', 'S2', 'S3', 'S4'],
+    clients: ['C1'],
+    life: 0,
+    seed: 1,
+    contents: frozenCopy({}),
+  };
+  const bench = await holder.openBench(0, birth);
+  if (Object.keys(bench.born).length === 0) return undefined;
+  const nodes = [bench, await holder.openNode(0, birth), await holder.openNode(0, { ...birth, node: 'C1' })];
+  return [...new Set(nodes.flatMap(({ born }) => Object.keys(born)))];
+}
