@@ -70,6 +70,7 @@ export function checkTask({ task, title, holder, reaches, judged }: TaskFacts): 
     reaches,
   );
   const unreached = reaches.filter((name) => reached[name] === 0);
+  const suiteProblems = suiteProblemsIn(judged);
   return {
     task,
     title,
@@ -82,7 +83,8 @@ export function checkTask({ task, title, holder, reaches, judged }: TaskFacts): 
     mixes: judged.filter(({ variant }) => variant.kind === 'mix').length,
     reached,
     problems: [
-      ...judged.flatMap(problemsOf),
+      // A malformed test can fail every variant, which would bury the cause.
+      ...(suiteProblems.length > 0 ? suiteProblems : judged.flatMap(problemsOf)),
       ...suiteFaultsIn(judged),
       ...unreached.map(
         (name) => `The reference's run never reaches “${name}”, which task.json says the task is about: script it.`,
@@ -111,6 +113,26 @@ function problemsOf({ variant, result, alone, withCode }: Judged): readonly stri
     default:
       return failuresOf(name, result);
   }
+}
+
+/** One typo in a helper can affect hundreds of rows. */
+const PROBLEMS_PER_TEST = 10;
+
+function abridged(problems: readonly string[]): readonly string[] {
+  const omitted = problems.length - PROBLEMS_PER_TEST;
+  return omitted > 0 ? [...problems.slice(0, PROBLEMS_PER_TEST), `and ${omitted} more.`] : problems;
+}
+
+function suiteProblemsIn(judged: readonly Judged[]): readonly string[] {
+  return judged
+    .filter(({ variant }) => variant.kind === 'reference')
+    .flatMap(({ variant, result }) =>
+      result.tests.flatMap(({ name, suite, suiteProblems = [] }) =>
+        abridged([...new Set(suiteProblems)]).map(
+          (problem) => `tasks/${variant.task.id}/hidden/${suite}.test.ts, test “${name}”: ${problem}`,
+        ),
+      ),
+    );
 }
 
 /** Learners lose nothing by them, since such runs don't count. Many variants meet the same. */

@@ -2,7 +2,8 @@ import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { dirname, join, relative, resolve } from 'node:path';
 import glob from 'fast-glob';
-import type { Task } from '../pipeline/model.ts';
+import { unknownFields } from '../api/validation/schema.ts';
+import type { ManifestTest, Task } from '../pipeline/model.ts';
 
 const POINTS = 20;
 
@@ -28,6 +29,7 @@ export async function contentProblems(root: string, task: Task): Promise<readonl
   return [
     ...missing,
     ...(await unlistedSuites(task, folder)),
+    ...testListProblems(task, folder),
     ...pointProblems(task, folder),
     ...(await linkProblems(root, task)),
   ];
@@ -41,6 +43,13 @@ async function unlistedSuites({ folder, manifest }: Task, shown: string): Promis
   const unlisted = suites.filter((suite) => !manifest.tests.some((test) => test.suite === suite));
   return unlisted.map(
     (suite) => `${shown}/hidden/${suite}.test.ts is never run: list its tests in ${suite}.json beside it.`,
+  );
+}
+
+function testListProblems({ manifest }: Task, folder: string): readonly string[] {
+  const known: readonly (keyof ManifestTest)[] = ['name', 'points', 'source'];
+  return manifest.tests.flatMap(({ suite, added, ...test }) =>
+    unknownFields(test, known, `${folder}/${added ? `hidden/${suite}.json` : 'task.json'}: the test “${test.name}”`),
   );
 }
 

@@ -1,6 +1,6 @@
 import { readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 import { emptyWorkbook } from '../pipeline/testing/workbook.ts';
 import { gradeIn } from './testing/grade-in.ts';
 
@@ -31,6 +31,32 @@ test('a proven task is a table, and sums below it', async () => {
     4 variants in T s, T ms each.
     "
   `);
+});
+
+test('a malformed added test is reported once, with its file and name', async () => {
+  const stem = `${task}/hidden/extra`;
+  book.write(`${stem}.json`, '[{ "name": "added", "points": 1, "point": 2, "source": "Raft" }]');
+  book.write(
+    `${stem}.test.ts`,
+    `import { raftRules, table, test } from '#harness/suite';
+    test('added', () => table({ rule: raftRules.commitment, row: [] }));`,
+  );
+  onTestFinished(() => {
+    for (const suffix of ['.json', '.test.ts']) rmSync(join(book.root, stem + suffix));
+  });
+  const { code, out } = await grade('dev', 'check', 'one', '--brief', '--json');
+  expect(code).toBe(1);
+  expect(JSON.parse(out)).toMatchObject({
+    problems: [`${stem}.json: the test “added” has an unknown field \`point\`. Did you mean \`points\`?`],
+    tasks: [
+      {
+        problems: [
+          `${stem}.test.ts, test “added”: table has an unknown field \`row\`. Did you mean \`rows\`?`,
+          `${stem}.test.ts, test “added”: table.rows must be an array.`,
+        ],
+      },
+    ],
+  });
 });
 
 test('whatever is wrong is said, with what to do about it', async () => {

@@ -132,10 +132,11 @@ async function judgeAll(
   options: SuiteOptions,
   host: HostCommand | undefined,
 ): Promise<Ending> {
+  const validateWith = variants.filter(({ kind }) => kind === 'reference').map(({ task }) => task.submission);
   const run = await runWatched(
     session,
     variants.map(({ task }) => task),
-    options,
+    { ...options, validateWith },
     { ...(host && { host }) },
   );
   if (run.interrupted) return { interrupted: true };
