@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import type { Mistake } from '../pipeline/diagnose/mistake.ts';
+import { isNotWritten } from '../pipeline/is-not-written.ts';
 import type { TaskResult, TestResult } from '../pipeline/model.ts';
 import { accessibilityProblems, hasBrowser, openPage } from '../pipeline/testing/browser.ts';
 import { fakeTask } from '../pipeline/testing/fake-task.ts';
@@ -62,7 +63,13 @@ function stored(id: string, results: readonly TaskResult[], problem: string | nu
     id,
     problem,
     ignored: id === 'ada' ? ['<b>notes</b>.txt'] : [],
-    tasks: results.map((one) => ({ suites: '', print: '', result: one })),
+    tasks: results.map((one) => ({
+      suites: '',
+      print: '',
+      codeHash: one.diagnoses?.[0]?.mistake ?? id,
+      isStarter: one.tests.some(isNotWritten),
+      result: one,
+    })),
   };
 }
 
@@ -78,6 +85,7 @@ const settings = {
   tasks: tasks.map(({ id }) => id),
   shard: null,
   submissions: [...submissions.map(({ id }) => id), 'dan'],
+  warnings: [{ text: 'Roster row 3 has <b>no name</b>.' }],
   refused: [
     {
       name: '<img src=x onerror=alert(1)>\u202e',
@@ -85,10 +93,13 @@ const settings = {
     },
   ],
 };
-const results = classResults(settings, submissions, tasks);
+const results = classResults(settings, submissions, tasks, root);
 
 test('the table has a row for everybody, and nothing in it is a formula', () => {
-  expect(scoresTable(results).split('\r\n')).toEqual([
+  const firstColumns = scoresTable(results)
+    .split('\r\n')
+    .map((row) => row.replace(/(?:,[^,]*){10}$/, ''));
+  expect(firstColumns).toEqual([
     '"submission","points of 40","task-01 of 20","task-02 of 20","remark"',
     '"\'=1+1, #1?",0,0,0,""',
     '"ada",20,20,0,""',
@@ -105,6 +116,7 @@ test('the table has a row for everybody, and nothing in it is a formula', () => 
       (one) => one !== undefined,
     ),
     tasks,
+    root,
   );
   expect(scoresTable(onlyStarters)).toContain(
     '"eve",0,"","","Nothing was handed in for these tasks, or only starters."',
@@ -129,7 +141,11 @@ test.runIf(hasBrowser())(
       expect(await page.locator('.explain a').first().getAttribute('href')).toBe(
         'students/%3D1%2B1%2C%20%231%3F/report.html',
       );
-      expect(await page.locator('.notice').allTextContents()).toEqual(['1 of 5 submissions not graded yet.']);
+      expect(await page.locator('.notice').allTextContents()).toEqual([
+        'Some names or ids need checking before you publish the marks.',
+        '1 of 5 submissions not graded yet.',
+      ]);
+      expect(await page.locator('#same-code ~ table td').allTextContents()).toEqual(['=1+1, #1?, ada']);
       expect(await page.locator('#not-graded + table').textContent()).toContain(
         '<img src=x onerror=alert(1)>\\u{202e}',
       );

@@ -1,8 +1,7 @@
 import type { Mistake } from '../pipeline/diagnose/mistake.ts';
-import { isNotWritten } from '../pipeline/is-not-written.ts';
 import type { Results, Task, TaskResult, TestResult, Verdict } from '../pipeline/model.ts';
 import { compareTexts } from './compare-texts.ts';
-import type { Refused } from './roster.ts';
+import { findSameCode, type SameCode } from './same-code.ts';
 import type { ClassSettings } from './settings.ts';
 import { dealtTo } from './shard.ts';
 import type { StoredSubmission } from './stored.ts';
@@ -16,13 +15,15 @@ export interface ClassResults {
   readonly open: readonly string[];
   /** The tasks that somebody has written, in the workbook's order. */
   readonly tasks: readonly Task[];
+  readonly workbookTasks: readonly Task[];
+  readonly sameCode: readonly SameCode[];
 }
 
 export interface MadeMistake {
   readonly mistake: Mistake;
   readonly task: string;
-  /** Ids of those who most likely made it. */
-  readonly by: readonly string[];
+  /** The submissions that most likely have it. */
+  readonly by: readonly StoredSubmission[];
 }
 
 const STOPPED: ReadonlySet<Verdict> = new Set(['timeout', 'memory', 'output-limit', 'crashed']);
@@ -30,26 +31,24 @@ const STOPPED: ReadonlySet<Verdict> = new Set(['timeout', 'memory', 'output-limi
 export function classResults(
   settings: ClassSettings,
   submissions: readonly StoredSubmission[],
-  tasks: readonly Task[],
+  workbookTasks: readonly Task[],
+  root: string,
 ): ClassResults {
+  const tasks = workbookTasks.filter(({ id }) => submissions.some((one) => resultOf(one, id)));
   const graded = new Set(submissions.map(({ id }) => id));
   return {
     settings,
     submissions,
     open: dealtTo(settings.shard, settings.submissions).filter((id) => !graded.has(id)),
-    tasks: tasks.filter(({ id }) => submissions.some((one) => resultOf(one, id))),
+    tasks,
+    workbookTasks,
+    sameCode: findSameCode(root, tasks, submissions),
   };
 }
 
 /** What a submission has reached in a task; undefined where it has not been written. */
 export function resultOf({ tasks }: StoredSubmission, task: string): TaskResult | undefined {
-  const result = tasks.find((one) => one.result.task === task)?.result;
-  return result && !isUnwritten(result) ? result : undefined;
-}
-
-/** A starter hands in nothing, though it lies there. */
-function isUnwritten({ points, tests }: TaskResult): boolean {
-  return points === 0 && tests.some(isNotWritten);
+  return tasks.find(({ result, isStarter }) => result.task === task && !isStarter)?.result;
 }
 
 /** A submission's results as those of a run. */
@@ -62,7 +61,7 @@ export function mistakesMade(
   { submissions, tasks }: ClassResults,
   mistakes: readonly Mistake[],
 ): readonly MadeMistake[] {
-  const made = new Map<string, { readonly mistake: Mistake; readonly task: string; readonly by: string[] }>();
+  const made = new Map<string, { readonly mistake: Mistake; readonly task: string; readonly by: StoredSubmission[] }>();
   for (const submission of submissions) {
     for (const { id: task } of tasks) {
       const likeliest = resultOf(submission, task)?.diagnoses?.[0]?.mistake;
@@ -70,7 +69,7 @@ export function mistakesMade(
       if (!mistake) continue;
       const key = `${task} ${mistake.id}`;
       const known = made.get(key) ?? { mistake, task, by: [] };
-      known.by.push(submission.id);
+      known.by.push(submission);
       made.set(key, known);
     }
   }
@@ -86,10 +85,4 @@ export function stoppedTests(
   return submission.tasks.flatMap(({ result }) =>
     result.tests.filter(({ verdict }) => STOPPED.has(verdict)).map((test) => ({ task: result.task, test })),
   );
-}
-
-/** What was handed in and can't be graded, with the reason. */
-export function notGraded({ settings, submissions }: ClassResults): readonly Refused[] {
-  const broken = submissions.flatMap(({ id, problem }) => (problem === null ? [] : [{ name: id, why: problem }]));
-  return [...settings.refused, ...broken].sort((a, b) => compareTexts(a.name, b.name));
 }

@@ -3,15 +3,13 @@ import type { Task } from '../pipeline/model.ts';
 import { escapeText } from '../pipeline/report/escape.ts';
 import { plural } from '../pipeline/report/plural.ts';
 import { shortId } from '../pipeline/task-id.ts';
-import {
-  mistakesMade,
-  notGraded,
-  resultOf,
-  stoppedTests,
-  type ClassResults,
-  type MadeMistake,
-} from './class-results.ts';
-import { seedWords } from './settings.ts';
+import { mistakesMade, resultOf, stoppedTests, type ClassResults, type MadeMistake } from './class-results.ts';
+import { classRows } from './class-rows.ts';
+import { appealOptions, describeSettings } from './describe-settings.ts';
+import { latenessNotes } from './feedback.ts';
+import { groupBy } from './group-by.ts';
+import { markOf, maxPointsOf } from './marks.ts';
+import type { StoredSubmission } from './stored.ts';
 
 /** What the page of a class tells. Plain JSON; every text has been through `escapeText`. */
 interface ClassView {
@@ -19,6 +17,15 @@ interface ClassView {
   readonly title: string;
   /** What the numbers don't cover, as sentences. */
   readonly notices: readonly string[];
+  /** How the deadline and the roster were understood. */
+  readonly settings: readonly string[];
+  readonly warnings: readonly { readonly submission: string; readonly text: string }[];
+  readonly sameCode: readonly {
+    readonly set: number;
+    readonly task: string;
+    readonly solution: string;
+    readonly students: readonly Link[];
+  }[];
   /** The commonest mistakes, with what to ask and to say; then the others. */
   readonly explain: readonly MistakeView[];
   readonly others: readonly MistakeView[];
@@ -34,7 +41,6 @@ interface ClassView {
 
 interface Link {
   readonly name: string;
-  /** Empty where there is no page. */
   readonly href: string;
 }
 
@@ -96,6 +102,17 @@ export function classView(results: ClassResults, mistakes: readonly Mistake[]): 
         ? [`${open.length} of ${plural(open.length + submissions.length, 'submission')} not graded yet.`]
         : []),
     ],
+    settings: describeSettings(settings).map(escapeText),
+    warnings: (settings.warnings ?? []).map(({ submission = 'Roster', text }) => ({
+      submission: escapeText(submission),
+      text: escapeText(text),
+    })),
+    sameCode: results.sameCode.map((same) => ({
+      set: same.set,
+      task: shortId(same.task),
+      solution: same.solution ?? '',
+      students: same.submissions.map(linkTo),
+    })),
     explain: made.slice(0, EXPLAINED_MAX),
     others: made.slice(EXPLAINED_MAX),
     tasks: tasks.map((task) => taskView(task, results)),
@@ -105,42 +122,38 @@ export function classView(results: ClassResults, mistakes: readonly Mistake[]): 
         const points = tasks.map(({ id }) => resultOf(submission, id)?.points);
         return {
           ...linkTo(submission),
-          points: points.reduce<number>((sum, one) => sum + (one ?? 0), 0),
+          points: markOf(submission).points,
           cells: points.map((one) => (one === undefined ? '' : String(one))),
         };
       }),
-    notGraded: notGraded(results).map(({ name, why }) => ({ name: escapeText(name), why: escapeText(why) })),
+    notGraded: classRows(results)
+      .filter(({ status }) => status === 'not-graded')
+      .map(({ label, member, why }) => ({ name: withName(label, member?.name), why: escapeText(why) })),
     stopped: submissions.flatMap((submission) => {
       const tests = stoppedTests(submission);
       const says = [...new Set(tests.map(({ task, test }) => `${shortId(task)}: ${test.verdict}`))].join(', ');
       return tests.length === 0 ? [] : [{ student: linkTo(submission), what: says }];
     }),
-    notes: submissions.flatMap((submission) =>
-      submission.notes ? [{ student: linkTo(submission), says: escapeText(submission.notes.join(' ')) }] : [],
-    ),
+    notes: submissions.flatMap((submission) => {
+      const says = escapeText([...latenessNotes(submission), ...(submission.notes ?? [])].join(' '));
+      return says === '' ? [] : [{ student: linkTo(submission), says }];
+    }),
     ignored: submissions.flatMap((submission) =>
       submission.ignored.length === 0
         ? []
         : [{ student: linkTo(submission), names: escapeText(submission.ignored.join(', ')) }],
     ),
-    again: seedWords(settings),
+    again: appealOptions(settings, results.workbookTasks.length),
   };
 }
 
 /** A folder's name may have a `#` or `?` in it. */
-function linkTo({
-  id,
-  name,
-  tasks,
-}: {
-  readonly id: string;
-  readonly name?: string;
-  readonly tasks: readonly unknown[];
-}): Link {
-  return {
-    name: escapeText(name === undefined || name === id ? id : `${name} (${id})`),
-    href: tasks.length === 0 ? '' : `students/${encodeURIComponent(id)}/report.html`,
-  };
+function linkTo({ id, name }: StoredSubmission): Link {
+  return { name: withName(id, name), href: `students/${encodeURIComponent(id)}/report.html` };
+}
+
+function withName(id: string, name: string | undefined): string {
+  return escapeText(!name || name === id ? id : `${name} (${id})`);
 }
 
 function mistakeView({ mistake, task, by }: MadeMistake, { submissions, tasks }: ClassResults): MistakeView {
@@ -152,7 +165,7 @@ function mistakeView({ mistake, task, by }: MadeMistake, { submissions, tasks }:
     task: `${shortId(task)} ${title}`,
     count: `${by.length} of ${written.length}`,
     percent: percentOf(by.length, written.length),
-    students: submissions.filter(({ id }) => by.includes(id)).map(linkTo),
+    students: by.map(linkTo),
     question,
     rule,
     why: mistake.why,
@@ -160,20 +173,11 @@ function mistakeView({ mistake, task, by }: MadeMistake, { submissions, tasks }:
   };
 }
 
-/** Who goes wrong in which function. */
-function causesIn(task: string, submissions: ClassResults['submissions']): ReadonlyMap<string, readonly Link[]> {
-  const causes = new Map<string, readonly Link[]>();
-  for (const submission of submissions) {
-    const cause = resultOf(submission, task)?.cause;
-    if (cause) causes.set(cause.function, [...(causes.get(cause.function) ?? []), linkTo(submission)]);
-  }
-  return causes;
-}
-
-function taskView({ id, manifest }: Task, { submissions }: ClassResults): TaskView {
+function taskView(task: Task, { submissions }: ClassResults): TaskView {
+  const { id, manifest } = task;
   const written = submissions.flatMap((submission) => resultOf(submission, id) ?? []);
   const points = written.map((one) => one.points).sort((a, b) => a - b);
-  const maxPoints = manifest.tests.reduce((sum, test) => sum + test.points, 0);
+  const maxPoints = maxPointsOf([task]);
   const full = points.filter((one) => one === maxPoints).length;
   const none = points.filter((one) => one === 0).length;
   const failed = manifest.tests.map(({ name, source }) => {
@@ -197,12 +201,12 @@ function taskView({ id, manifest }: Task, { submissions }: ClassResults): TaskVi
       .filter(({ count }) => count > 0)
       .sort((a, b) => b.count - a.count)
       .map((one) => ({ ...one, count: `${one.count} of ${written.length}` })),
-    causes: [...causesIn(id, submissions)]
+    causes: [...groupBy(submissions, (one) => [resultOf(one, id)?.cause?.function ?? ''])]
       .sort(([, a], [, b]) => b.length - a.length)
       .map(([name, students]) => ({
         name: escapeText(name),
         count: `${students.length} of ${written.length}`,
-        students,
+        students: students.map(linkTo),
       })),
   };
 }

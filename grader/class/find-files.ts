@@ -1,6 +1,6 @@
 import type { Task } from '../pipeline/model.ts';
 import { isCopyOf } from '../pipeline/task-id.ts';
-import { copyNumber } from './handed-out.ts';
+import { copyNumber } from './copy-number.ts';
 import type { Tree } from './tree.ts';
 
 /** A file that stands for a task's. */
@@ -19,6 +19,8 @@ export interface FoundFiles {
   readonly others: readonly string[];
   /** Why nothing can be taken; else null. */
   readonly problem: string | null;
+  /** Set if a limit ended the search, so that files may have been missed. */
+  readonly note?: string;
 }
 
 /** What a workbook has at its top and in `tasks`, beside the tasks. */
@@ -30,6 +32,7 @@ export interface WorkbookNames {
 const TASKS = 'tasks';
 /** Left there by other programs than the sender's own. */
 const BYSTANDERS = /^(?:\.|__MACOSX$|node_modules$|Thumbs\.db$|desktop\.ini$|timestamp\.txt$)/i;
+/** Folders around a task's file, not counting `tasks/<task>`. */
 const DEPTH_MAX = 5;
 /** Names that are looked at: whoever hands in more has handed in a disk. */
 const NAMES_LOOKED_AT_MAX = 5000;
@@ -39,7 +42,14 @@ const NAMES_LOOKED_AT_MAX = 5000;
  * their names alone, which no two tasks share.
  */
 export async function findFiles(tree: Tree, tasks: readonly Task[], known: WorkbookNames): Promise<FoundFiles> {
-  const folders = await foldersIn(tree);
+  const { folders, limit } = await foldersIn(tree);
+  const found = filesIn(folders, tasks, known);
+  return found.files.length === 0 && limit !== null
+    ? { ...found, problem: limit }
+    : { ...found, ...(limit !== null && { note: limit }) };
+}
+
+function filesIn(folders: readonly Folder[], tasks: readonly Task[], known: WorkbookNames): FoundFiles {
   const tops = outermost(folders.filter(({ names }) => names.includes(TASKS)));
   const [top, another] = tops;
   if (another) {
@@ -126,19 +136,28 @@ function outermost(folders: readonly Folder[]): readonly Folder[] {
   return folders.filter(({ path }) => path.length === depth);
 }
 
-/** The outermost first; below a folder with `tasks`, only that is looked into. */
-async function foldersIn(tree: Tree): Promise<readonly Folder[]> {
+/** Lists folders breadth first; beside a folder `tasks`, no other is entered. `limit` says why some were left out. */
+async function foldersIn(tree: Tree): Promise<{ readonly folders: readonly Folder[]; readonly limit: string | null }> {
   const folders: Folder[] = [];
   const queue: (readonly string[])[] = [[]];
-  for (let i = 0, path = queue.shift(); path && i < NAMES_LOOKED_AT_MAX; i++, path = queue.shift()) {
-    const all = await tree.names(path);
-    if (!all) continue;
-    const names = all.filter((name) => !isBystander(name));
+  let limit: string | null = null;
+  for (const [i, path] of queue.entries()) {
+    if (i === NAMES_LOOKED_AT_MAX)
+      return {
+        folders,
+        limit: `Only its first ${NAMES_LOOKED_AT_MAX} files and folders were searched. Hand in only the tasks’ files.`,
+      };
+    const names = (await tree.names(path))?.filter((name) => !isBystander(name)).sort();
+    if (!names) continue;
+    if (path.length > DEPTH_MAX && !path.includes(TASKS)) {
+      limit ??= `${path.join('/')} lies too deep: only ${DEPTH_MAX} levels of folders are searched. Move the files up.`;
+      continue;
+    }
     folders.push({ path, names });
-    if (path.length >= DEPTH_MAX) continue;
+    if (path.at(-2) === TASKS) continue;
     for (const name of names.includes(TASKS) ? [TASKS] : names) queue.push([...path, name]);
   }
-  return folders;
+  return { folders, limit };
 }
 
 export function isBystander(name: string): boolean {

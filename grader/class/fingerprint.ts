@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import glob from 'fast-glob';
 import type { SuiteOptions } from '../harness/suite/binding.ts';
 import type { Task } from '../pipeline/model.ts';
+import type { Entrant } from './download.ts';
 
 /** What every result depends on, beside the task's own files. How it is shown afterwards is no part of it. */
 const SHARED = [
@@ -28,14 +29,20 @@ export async function suitePrints(root: string, tasks: readonly Task[]): Promise
 }
 
 /** Fingerprint of all that a result depends on: what was handed in, what tests it, and from which seeds. */
-export function resultPrint({ handedIn, own = [] }: Task, suites: string, options: SuiteOptions): string {
+export function resultPrint({ id, handedIn, own = [] }: Task, suites: string, options: SuiteOptions): string {
   return hashOf([
+    id,
     suites,
     options.firstSeed,
     options.seeds,
-    handedIn,
+    handedIn?.source,
     own.map((task) => [task.id, task.handedIn?.source]),
   ]);
+}
+
+/** Fingerprint of an entrant's names, attempts, due time and assigned tasks, wherever the download lies. */
+export function entrantPrint({ attempts, ...entrant }: Entrant, tasks: readonly string[]): string {
+  return hashOf([tasks, entrant, attempts.map(({ name, timing }) => [name, timing])]);
 }
 
 async function printOf(root: string, patterns: readonly string[], ignore: readonly string[] = []): Promise<string> {

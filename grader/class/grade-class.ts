@@ -2,16 +2,17 @@ import { availableParallelism } from 'node:os';
 import type { SuiteOptions } from '../harness/suite/binding.ts';
 import { diagnose } from '../pipeline/diagnose.ts';
 import type { FiledMistake } from '../pipeline/diagnose/load-mistakes.ts';
+import { inspectSource } from '../pipeline/inspect-source.ts';
 import { isJudged } from '../pipeline/is-judged.ts';
 import { withDiagrams } from '../pipeline/last-run.ts';
 import type { HandedIn, RunResult, Task, TaskResult, TestResult } from '../pipeline/model.ts';
 import { missing } from '../pipeline/run/read-source.ts';
 import type { Listener } from '../pipeline/run/round.ts';
-import { resultPrint } from './fingerprint.ts';
-import { readStored, writeStored, type StoredTask } from './stored.ts';
+import { entrantPrint, resultPrint } from './fingerprint.ts';
+import { readStored, removeStored, writeStored, type StoredSubmission, type StoredTask } from './stored.ts';
 import type { WorkbookNames } from './find-files.ts';
-import { readSubmission, type Submission } from './read-submission.ts';
-import type { Entrant } from './roster.ts';
+import { readSubmission, type Submission, type SubmittedFile } from './read-submission.ts';
+import type { Entrant } from './download.ts';
 import { Stopwatch } from './stopwatch.ts';
 
 export interface ClassRequest {
@@ -44,12 +45,18 @@ interface ClassListener {
 /** Tasks that share a process of the suites. Its start costs a second or two; what it does is lost when the grader is killed. */
 const TASKS_AT_ONCE = 8;
 
-/** A submission that has been read, with what is known of it from an earlier run. */
-interface Opened {
-  readonly entrant: Entrant;
-  readonly submission: Submission;
-  /** In the workbook's order; without a result where it is yet to be graded. */
-  readonly tasks: readonly { readonly task: Task; readonly print: string; readonly known: StoredTask | undefined }[];
+/** One distinct file of one task. It is graded once, however many submissions contain it. */
+interface Job {
+  readonly task: Task;
+  readonly about: Omit<StoredTask, 'result' | 'timing'>;
+  readonly owners: Pending[];
+  result?: TaskResult;
+}
+
+/** A submission that has been read, and waits for the results of its jobs. */
+interface Pending {
+  readonly about: Omit<StoredSubmission, 'tasks'>;
+  readonly files: readonly (Omit<SubmittedFile, 'source'> & { readonly job: Job })[];
 }
 
 /** A submission that the grader itself could not judge, and why. */
@@ -58,100 +65,72 @@ export interface Unjudged {
   readonly why: string;
 }
 
-/** Grades what of a class has no result yet, and stores each submission's as it is done. */
+/** Grades the files that have no result yet, and stores each submission as soon as it is complete. */
 export async function gradeClass(
   request: ClassRequest,
   { signal: interrupt, onDone }: ClassListener,
 ): Promise<readonly Unjudged[]> {
   const { root, out, entrants } = request;
   const lanes = request.lanes ?? availableParallelism();
-  const queue = [...entrants];
-  const unjudged: Unjudged[] = [];
+  const unjudged = new Map<string, string>();
   const failure = new AbortController();
   const signal = AbortSignal.any([interrupt, failure.signal]);
 
-  const store = async (
-    { entrant: { id, name, group, notes = [] }, submission, tasks }: Opened,
-    results: ReadonlyMap<Task, TaskResult>,
-  ): Promise<void> => {
-    const graded = tasks.map(({ task, print, known }): StoredTask | undefined => {
-      const result = results.get(task);
-      return result ? { suites: request.suites.get(task.id) ?? '', print, result } : known;
-    });
-    const said = [...notes, ...submission.notes];
-    const about = {
-      id,
-      ...(name !== undefined && { name }),
-      ...(group !== undefined && { group }),
-      ...(said.length > 0 && { notes: said }),
-    };
-    await writeStored(root, out, {
-      ...about,
-      problem: submission.problem,
-      ignored: submission.ignored,
-      tasks: graded.filter((one) => one !== undefined),
-    });
-    onDone(id);
-  };
+  const jobs = new Map<string, Job>();
+  const pending = new Set<Pending>();
+  for (const entrant of entrants) if (!signal.aborted) pending.add(await openSubmission(request, entrant, jobs));
 
-  /** The fewer are left, the smaller the pieces: no lane works on when the others have ended long ago. */
-  const nextPiece = async (): Promise<readonly Opened[]> => {
-    const tasksMax = Math.min(TASKS_AT_ONCE, Math.ceil(queue.length / (2 * lanes)));
-    const piece: Opened[] = [];
-    let open = 0;
-    for (let next = queue.shift(); next; next = open < tasksMax && !signal.aborted ? queue.shift() : undefined) {
-      const opened = await openSubmission(request, next);
-      const count = openTasks(opened).length;
-      if (count === 0) await store(opened, new Map());
-      else piece.push(opened);
-      open += count;
+  const storeComplete = async (submissions: Iterable<Pending>): Promise<void> => {
+    for (const submission of submissions) {
+      const stored = toStored(submission);
+      if (!stored || !pending.delete(submission)) continue;
+      await writeStored(root, out, stored);
+      onDone(stored.id);
     }
-    return piece;
   };
+  await storeComplete(pending);
 
-  /** One run for all of them: they share what is compiled and the process of the suites, and each is held in a process of its own. */
-  const gradePiece = async (piece: readonly Opened[]): Promise<void> => {
+  /** Grades several jobs in one run. They share the suites' process, and each file gets a sandbox of its own. */
+  const gradeBatch = async (batch: readonly Job[]): Promise<void> => {
     const stopwatch = new Stopwatch(out);
-    const results = new Map<Task, TaskResult>();
-    const stored = new Set<Opened>();
-    const isDone = (task: Task): boolean => {
-      const result = results.get(task);
-      return result !== undefined && isJudged(result);
+    const finish = async (job: Job | undefined, result: TaskResult | undefined): Promise<void> => {
+      if (!job || job.result || !result || !isJudged(result)) return;
+      job.result = await explain(request, job.task, result);
+      await stopwatch.note(job.owners.map(({ about }) => ({ id: about.id, task: job.task })));
+      await storeComplete(job.owners);
     };
-    /** Each is stored as soon as all of it is judged, and not when the others are. */
-    const take = async (task: Task, result: TaskResult): Promise<void> => {
-      results.set(task, await told(request, result));
-      const opened = piece.find(({ tasks }) => tasks.some((one) => one.task === task));
-      if (!opened || stored.has(opened) || !openTasks(opened).every(isDone)) return;
-      stored.add(opened);
-      await stopwatch.note(openTasks(opened).map((one) => ({ id: opened.entrant.id, task: one })));
-      await store(opened, results);
-    };
-    const taken: Promise<void>[] = [];
-    const tasks = piece.flatMap(openTasks);
-    const { tasks: all, graderError = 'Its tests ended without a verdict.' } = await request.run(tasks, {
-      signal,
-      onTest: stopwatch.hear,
-      onTask: (task, result) => {
-        const end = take(task, result);
-        // What can't be stored is told below.
-        end.catch(() => undefined);
-        taken.push(end);
+    const finishing: Promise<void>[] = [];
+    const { tasks: results, graderError = 'Its tests ended without a verdict.' } = await request.run(
+      batch.map(({ task }) => task),
+      {
+        signal,
+        onTest: stopwatch.hear,
+        onTask: (task, result) => {
+          const end = finish(
+            batch.find((job) => job.task === task),
+            result,
+          );
+          // The error is thrown below.
+          end.catch(() => undefined);
+          finishing.push(end);
+        },
       },
-    });
-    await Promise.all(taken);
+    );
+    await Promise.all(finishing);
     if (signal.aborted) return;
-    for (const [i, task] of tasks.entries()) if (all[i] && !isDone(task)) await take(task, all[i]);
-    for (const opened of piece.filter((one) => !stored.has(one))) {
-      // Whoever was judged beside it may have been in the way.
-      if (piece.length > 1) await gradePiece([opened]);
-      else unjudged.push({ id: opened.entrant.id, why: graderError });
+    for (const [i, job] of batch.entries()) await finish(job, results[i]);
+    for (const job of batch.filter(({ result }) => !result)) {
+      // Another file of the batch may have caused the failure.
+      if (batch.length > 1) await gradeBatch([job]);
+      else for (const { about } of job.owners) unjudged.set(about.id, graderError);
     }
   };
 
+  const queue = [...jobs.values()].filter(({ result }) => !result);
   const lane = async (): Promise<void> => {
-    for (let piece = await nextPiece(); piece.length > 0 && !signal.aborted; piece = await nextPiece())
-      await gradePiece(piece);
+    // Batches shrink with the queue, so that the lanes end at about the same time.
+    while (queue.length > 0 && !signal.aborted)
+      await gradeBatch(queue.splice(0, Math.min(TASKS_AT_ONCE, Math.ceil(queue.length / (2 * lanes)))));
   };
   // Where a result can't be stored, it is no use that the other lanes go on.
   const ends = await Promise.allSettled(
@@ -163,50 +142,89 @@ export async function gradeClass(
     ),
   );
   for (const end of ends) if (end.status === 'rejected') throw end.reason;
-  return unjudged;
+  // An earlier result would be that of another file.
+  for (const id of unjudged.keys()) await removeStored(out, id);
+  return [...unjudged].map(([id, why]) => ({ id, why }));
 }
 
+/** Reads a submission and adds its files to `jobs`, with any results that an earlier run has stored. */
 async function openSubmission(
   { out, tasks, chosen, known, suites, options }: ClassRequest,
   entrant: Entrant,
-): Promise<Opened> {
+  jobs: Map<string, Job>,
+): Promise<Pending> {
   const submission = await readSubmission(entrant, tasks, known);
   const stored = await readStored(out, entrant.id);
-  const handedIn = tasks
-    .filter(({ id }) => chosen.includes(id) && submission.tasks.has(id))
-    .map((task) => asHandedIn(task, submission));
-  return {
-    entrant,
-    submission,
-    tasks: handedIn.map((task) => {
-      const print = resultPrint(task, suites.get(task.id) ?? '', options);
-      return { task, print, known: stored?.tasks.find((one) => one.print === print) };
-    }),
+  const files = tasks.flatMap((one) => {
+    const file = submission.tasks.get(one.id);
+    if (!file || !chosen.includes(one.id)) return [];
+    const task = withSources(one, submission);
+    const suitePrint = suites.get(task.id) ?? '';
+    const print = resultPrint(task, suitePrint, options);
+    const { source, ...rest } = file;
+    const job = jobs.get(print) ?? { task, about: { suites: suitePrint, print, ...factsOf(source) }, owners: [] };
+    jobs.set(print, job);
+    const earlier = stored?.tasks.find((other) => other.print === print);
+    if (earlier) job.result ??= earlier.result;
+    return [{ ...rest, job }];
+  });
+  const { senders: _, attempts, notes: entrantNotes = [], ...identity } = entrant;
+  const notes = [...entrantNotes, ...submission.notes];
+  const about = {
+    ...identity,
+    ...(notes.length > 0 && { notes }),
+    ...(attempts.some(({ isLate }) => isLate) && { isMarkedLate: true }),
+    entrantPrint: entrantPrint(entrant, chosen),
+    problem: submission.problem,
+    ignored: submission.ignored,
   };
+  const pending = { about, files };
+  for (const { job } of files) job.owners.push(pending);
+  return pending;
+}
+
+function factsOf(source: HandedIn['source']): Pick<StoredTask, 'codeHash' | 'isStarter'> {
+  if (typeof source !== 'string') return {};
+  const { codeHash, isStarter } = inspectSource(source);
+  return { codeHash, isStarter };
 }
 
 /** The task with this submission's file; a capstone with all of them. */
-function asHandedIn(task: Task, { tasks }: Submission): Task {
-  const of = (one: Task): HandedIn =>
-    tasks.get(one.id) ?? { source: missing(`tasks/${one.id}/${one.manifest.file}`, 'was not handed in'), ignored: [] };
-  return {
-    ...task,
-    handedIn: of(task),
-    ...(task.own && { own: task.own.map((one) => ({ ...one, handedIn: of(one) })) }),
+function withSources(task: Task, { tasks }: Submission): Task {
+  const withSource = (one: Task): Task => {
+    const source = tasks.get(one.id)?.source ?? missing(`tasks/${one.id}/${one.manifest.file}`, 'was not handed in');
+    return { ...one, handedIn: { source, ignored: [] } };
   };
+  return { ...withSource(task), ...(task.own && { own: task.own.map(withSource) }) };
 }
 
-/** What is yet to be graded of a submission. */
-function openTasks({ tasks }: Opened): readonly Task[] {
-  return tasks.filter(({ known }) => !known).map(({ task }) => task);
+/** Returns null until every file has a result. */
+function toStored({ about, files }: Pending): StoredSubmission | null {
+  const tasks: StoredTask[] = [];
+  for (const { job, ignored, timing } of files) {
+    if (!job.result) return null;
+    // The result may come from another submission, which had other files beside the graded one.
+    const { ignored: _, ...result } = job.result;
+    tasks.push({
+      ...job.about,
+      ...(timing && { timing }),
+      result: { ...result, ...(ignored.length > 0 && { ignored }) },
+    });
+  }
+  return { ...about, tasks };
 }
 
-/** The result with what it most likely comes from, and its runs drawn. */
-async function told({ root, mistakes, options }: ClassRequest, result: TaskResult): Promise<TaskResult> {
-  // Nobody's code is looked into here: a file made for it would keep this process from watching over the others.
+/** Adds the likely mistakes and the diagrams of failing runs. */
+async function explain(
+  { root, mistakes, options }: ClassRequest,
+  { handedIn }: Task,
+  result: TaskResult,
+): Promise<TaskResult> {
+  const source = typeof handedIn?.source === 'string' ? handedIn.source : '';
+  // The code is not analysed: a crafted file could block this process, which enforces the other files' limits.
   const {
     tasks: [diagnosed = result],
-  } = await diagnose({ ...options, tasks: [result] }, { root, mistakes, withCode: false });
+  } = await diagnose({ ...options, tasks: [result] }, { root, mistakes, source, withCode: false });
   const drawn = await withDiagrams(diagnosed);
   return { ...drawn, tests: drawn.tests.map(withoutPlayable) };
 }

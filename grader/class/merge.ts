@@ -1,7 +1,7 @@
 import { plural } from '../pipeline/report/plural.ts';
 import type { ClassSettings } from './settings.ts';
 import { dealtTo } from './shard.ts';
-import { isTestedBy, readStored, type StoredSubmission } from './stored.ts';
+import { isTestedBy, readCurrent, type StoredSubmission } from './stored.ts';
 
 /** A folder of results. */
 export interface Part {
@@ -33,9 +33,9 @@ export async function mergeParts(
   const submissions: StoredSubmission[] = [];
   for (const part of parts) {
     const ids = dealtTo(part.settings.shard, part.settings.submissions);
-    const stored = await Promise.all(ids.map((id) => readStored(part.out, id)));
-    const open = ids.filter((_, i) => !stored[i]);
-    const found = stored.filter((one) => one !== null);
+    const found = await readCurrent(part.out, part.settings);
+    const done = new Set(found.map(({ id }) => id));
+    const open = ids.filter((id) => !done.has(id));
     submissions.push(...found);
     if (open.length > 0)
       problems.push(
@@ -60,7 +60,13 @@ function disagreementOf(first: Part, other: Part): readonly string[] {
     ];
   if (differs('seeds')) return [`${first.name} and ${other.name} were graded with different --seeds.`];
   if (differs('tasks')) return [`${first.name} and ${other.name} were graded for different --tasks.`];
-  if (differs('submissions') || differs('refused'))
+  if (differs('deadline'))
+    return [
+      `${first.name} and ${other.name} have different deadlines. Give all parts the same --due with a zone, and the same --late-penalty.`,
+    ];
+  if (differs('roster'))
+    return [`${first.name} and ${other.name} were graded with different --people, --teams or --column.`];
+  if (differs('submissions') || differs('refused') || differs('entrantPrints'))
     return [`${first.name} and ${other.name} are not of the same class: each part has to be given the whole folder.`];
   return [];
 }

@@ -1,101 +1,140 @@
-import Papa from 'papaparse';
-import { decodeText } from '../pipeline/decode-text.ts';
-import type { Entrant, Roster } from './roster.ts';
+import { UsageError } from '../pipeline/usage-error.ts';
+import { groupBy } from './group-by.ts';
+import {
+  findColumns,
+  isPointsPossible,
+  nameKey,
+  PARTICIPANT,
+  type ColumnKind,
+  type RosterTable,
+} from './roster-table.ts';
 
-/** Somebody in the list of a course. */
-interface Person {
+/** A member of the roster. Missing values are empty. */
+export interface Person {
+  /** Indexes in the table's rows; several if the person is listed repeatedly. */
+  readonly rows: readonly number[];
+  /** Given name first. */
   readonly name: string;
-  readonly group: string;
-  /** All that may stand in the name of what they hand in, as `keyOf` makes it. */
-  readonly keys: ReadonlySet<string>;
-  /** First and last name apart: enough where nobody else has them. */
-  readonly parts: ReadonlySet<string>;
+  /** Ids that a course system may put into file names. */
+  readonly systemIds: readonly string[];
+  readonly ids: readonly string[];
+  readonly logins: readonly string[];
+  readonly emails: readonly string[];
+  readonly groups: readonly string[];
+  readonly section: string;
+  readonly extensions: readonly string[];
+  /** The course system's submission time, unparsed. */
+  readonly submitted: string;
+  readonly isDraft: boolean;
 }
 
-/** What columns are called, as systems and people write it; all else that stands in a row may tell whose a submission is. */
-const heads = {
-  first: ['first name', 'firstname', 'given name', 'first', 'vorname'],
-  last: ['last name', 'lastname', 'surname', 'family name', 'last', 'nachname'],
-  name: ['name', 'full name', 'student', 'student name', 'display name', 'participant'],
-  group: ['group', 'groups', 'section', 'class', 'team', 'lab', 'gruppe'],
-} as const;
-const known: readonly string[] = [...heads.first, ...heads.last, ...heads.name];
-const ROWS_BEFORE_HEAD_MAX = 20;
-
-/** Reads a list of people as spreadsheets and courses' systems save it. Answers with a sentence where it can't be understood. */
-export function readPeople(bytes: Uint8Array): readonly Person[] | { readonly problem: string } {
-  const { data } = Papa.parse<readonly string[]>(decodeText(bytes, 'windows-1252'), { skipEmptyLines: 'greedy' });
-  const rows = data.map((row) => row.map((cell) => cell.trim()));
-  // Some begin with the course's name and a date.
-  const at = rows
-    .slice(0, ROWS_BEFORE_HEAD_MAX)
-    .findIndex((row) => row.some((cell) => known.includes(cell.toLowerCase())));
-  const head = rows[at]?.map((cell) => cell.toLowerCase());
-  if (!head) return { problem: 'It has no column that is called Name, or First name and Last name.' };
-  const column = (names: readonly string[]): number => head.findIndex((cell) => names.includes(cell));
-  const [first, last, name, group] = [heads.first, heads.last, heads.name, heads.group].map(column) as [
-    number,
-    number,
-    number,
-    number,
-  ];
-  return rows.slice(at + 1).flatMap((row) => {
-    const whole = row[name] ?? '';
-    const [family = '', given = ''] = whole.includes(',') ? whole.split(/, */) : [row[last] ?? '', row[first] ?? ''];
-    const shown = given === '' && family === '' ? whole : `${given} ${family}`.trim();
-    if (shown === '') return [];
-    const others = row.filter((_, i) => ![first, last, group].includes(i));
-    const keys = [
-      shown,
-      `${family} ${given}`,
-      ...others,
-      ...others.filter((cell) => cell.includes('@')).map((cell) => cell.replace(/@.*/, '')),
-    ];
-    const setOf = (texts: readonly string[]): ReadonlySet<string> =>
-      new Set(texts.map(keyOf).filter((key) => key !== ''));
-    return [{ name: shown, group: row[group] ?? '', keys: setOf(keys), parts: setOf(shown.split(' ')) }];
-  });
+export interface People {
+  readonly people: readonly Person[];
+  readonly warnings: readonly string[];
 }
 
-/** Letters and numbers alone: systems leave out the rest, each in its way. */
-function keyOf(text: string): string {
-  return text
-    .normalize('NFKD')
-    .replaceAll(/[^\p{L}\p{N}]/gu, '')
-    .toLowerCase();
+const EMPTY_CELL = /^(?:[-–—]|n\/a|)$/i;
+/** Canvas puts these into a row of their own, below the header. */
+const POSTING_POLICY = /^(?:Manual Posting|Muted)/i;
+
+/** Normalizes an id, login or email. Spreadsheets drop leading zeros, and Brightspace adds a `#`. */
+export function idKey(id: string): string {
+  return id
+    .normalize('NFC')
+    .toLowerCase()
+    .replace(/^[#@']/, '')
+    .replace(/^(?:=")?0*(\d+)(?:\.0+|")?$/, '$1');
 }
 
-/** Gives everybody the name and the group that the list has for them; who has handed in nothing is refused with that. */
-export function withPeople({ entrants, refused }: Roster, people: readonly Person[]): Roster {
-  const seen = new Set<Person>();
-  const named = entrants.map((entrant): Entrant => {
-    const { id, name = '', notes = [] } = entrant;
-    const names = [name, id.replace(/_\d+$/, '')].map(keyOf);
-    // An id may be a name with a number behind it, which is surer.
-    const numbers = [id, ...id.split('_').filter((part) => /\d/.test(part))].map(keyOf);
-    const ways = [
-      people.filter(({ keys }) => numbers.some((one) => keys.has(one))),
-      people.filter(({ keys }) => names.some((one) => keys.has(one))),
-      people.filter(({ parts }) => names.some((one) => parts.has(one))),
-    ];
-    const found = ways.find((one) => one.length > 0) ?? [];
-    for (const person of found) seen.add(person);
-    const [person, another] = found;
-    if (!person) return { ...entrant, notes: [...notes, 'Nobody in the list of people has this name.'] };
-    if (another)
-      return {
-        ...entrant,
-        notes: [...notes, `Several in the list of people may be meant: ${found.map((one) => one.name).join(', ')}.`],
-      };
-    return { ...entrant, name: person.name, ...(person.group !== '' && { group: person.group }) };
-  });
+export function identifiers({ emails, logins, systemIds, ids }: Person): readonly string[] {
+  return [...emails, ...logins, ...systemIds, ...ids];
+}
+
+/** A name for messages that distinguishes namesakes. */
+export function describePerson(person: Person): string {
+  const [id = ''] = identifiers(person);
+  return person.name && id ? `${person.name} (${id})` : person.name || id;
+}
+
+/** Reads the people from the id, login, email and name columns. Every row that yields no person is reported. */
+export function readPeople(table: RosterTable): People {
+  const warnings: string[] = [];
+  const listed: Person[] = [];
+  const readRow = rowReader(table.header);
+  const headerKey = nameKey(table.header.join());
+  const rowNumbers = (people: readonly Person[]): string =>
+    people.flatMap(({ rows }) => rows.map((row) => row + table.firstRow)).join(', ');
+  for (const [i, row] of table.rows.entries()) {
+    if (isPointsPossible(row) || ['', headerKey].includes(nameKey(row.join()))) continue;
+    const person = readRow(row, i);
+    if (describePerson(person) !== '') listed.push(person);
+    else if (!row.some((cell) => POSTING_POLICY.test(cell)))
+      warnings.push(`Roster row ${rowNumbers([person])} has no name, id, login or email, and was skipped.`);
+  }
+  if (listed.length === 0) throw new UsageError('It lists nobody. Add a row for each student.');
+  const people = [...groupBy(listed, (person) => [identityOf(person)]).values()].map((same) => same.reduce(mergeRows));
+  for (const person of people.filter(({ rows }) => rows.length > 1))
+    warnings.push(`Roster rows ${rowNumbers([person])} all list ${describePerson(person)}, who is counted once.`);
+  for (const field of ['systemIds', 'ids', 'logins', 'emails'] as const)
+    for (const [id, sharing] of groupBy(people, (person) => person[field].map(idKey)))
+      if (sharing.length > 1)
+        warnings.push(`Roster rows ${rowNumbers(sharing)} differ, but share \`${id}\`. Correct the roster.`);
+  return { people, warnings };
+}
+
+/** Rows with only a name are never merged: they may be namesakes. */
+function identityOf(person: Person): string {
+  const ids = identifiers(person).map(idKey);
+  return JSON.stringify(ids.length > 0 ? [nameKey(person.name), ids] : person.rows);
+}
+
+function mergeRows(first: Person, second: Person): Person {
   return {
-    entrants: named,
-    refused: [
-      ...refused,
-      ...people
-        .filter((one) => !seen.has(one))
-        .map(({ name }) => ({ name, why: 'nothing that was handed in has this name' })),
-    ],
+    ...first,
+    rows: [...first.rows, ...second.rows],
+    groups: [...new Set([...first.groups, ...second.groups])],
+    extensions: [...first.extensions, ...second.extensions],
+    submitted: first.submitted || second.submitted,
   };
+}
+
+function rowReader(header: readonly string[]): (row: readonly string[], index: number) => Person {
+  const columns = new Map<ColumnKind, readonly number[]>();
+  return (row, index) => {
+    const cells = (kind: ColumnKind, convert = (cell: string, _heading: string): string => cell): readonly string[] => {
+      const indexes = columns.get(kind) ?? findColumns(header, kind);
+      columns.set(kind, indexes);
+      return indexes
+        .map((i) => convert((row[i] ?? '').replaceAll(/\s+/g, ' ').trim(), header[i] ?? ''))
+        .filter((cell) => !EMPTY_CELL.test(cell));
+    };
+    const cell = (kind: ColumnKind): string => cells(kind)[0] ?? '';
+    const granted = /Extension granted until: (.+?)(?: -|$)/i.exec(cell('status'))?.slice(1) ?? [];
+    return {
+      rows: [index],
+      name: fullName(cell('name'), cell('firstName'), cell('lastName')),
+      systemIds: cells('systemId', (id) => id.replace(PARTICIPANT, '$<number>')),
+      ids: cells('id'),
+      logins: cells('login'),
+      emails: cells('email'),
+      groups: cells('group'),
+      section: cell('section'),
+      extensions: [...cells('extension', extensionText), ...granted],
+      submitted: cell('submitted'),
+      isDraft: /^(?:Draft|Entwurf)/i.test(cell('status')),
+    };
+  };
+}
+
+/** A bare number takes its unit from a heading such as "Extension (days)". */
+function extensionText(cell: string, heading: string): string {
+  if (/^(?:0|no|none)$/i.test(cell)) return '';
+  return /^[\d.]+$/.test(cell) ? `${cell}${/days|hours/i.exec(heading)?.[0] ?? ''}` : cell;
+}
+
+function fullName(whole: string, first: string, last: string): string {
+  if (whole === '' || (first && last)) return `${first} ${last}`.trim();
+  const name = whole.replace(/^([^,]+), *([^,]+),?/, '$2 $1');
+  // Beside "First name" or "Surname", a column called "Name" may hold just the other half.
+  return ` ${name} `.includes(` ${first || last} `) ? name : `${first} ${name} ${last}`.trim();
 }

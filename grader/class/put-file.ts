@@ -3,7 +3,7 @@ import glob from 'fast-glob';
 import { placeFile } from '../pipeline/replace-file.ts';
 
 /** Writes a file as a whole, and its folder where there is none; without a text, there is to be no file. */
-export async function putFile(file: string, text: string | null): Promise<void> {
+export async function putFile(file: string, text: string | Uint8Array | null): Promise<void> {
   try {
     if (text === null) return await rm(file, { force: true });
     await placeFile(file, text).catch(async (error: unknown) => {
@@ -21,7 +21,7 @@ export async function putFile(file: string, text: string | null): Promise<void> 
 
 /** Removes what a grader that was killed had begun to write. */
 export async function removeDrafts(out: string): Promise<void> {
-  const files = await glob(['*.draft', 'results/*.draft', 'students/*/*.draft'], {
+  const files = await glob(['*.draft', '{results,upload}/*.draft', 'students/*/*.draft'], {
     cwd: out,
     absolute: true,
     dot: true,

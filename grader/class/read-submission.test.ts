@@ -4,7 +4,7 @@ import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
 import { fakeTask } from '../pipeline/testing/fake-task.ts';
 import { scratchFolder } from '../pipeline/testing/scratch.ts';
-import type { Attempt, Entrant } from './roster.ts';
+import type { Attempt, Entrant } from './download.ts';
 import { readSubmission, type Submission } from './read-submission.ts';
 import { zipOf, type ZipEntry } from './testing/zip.ts';
 
@@ -16,6 +16,7 @@ let number = 0;
 
 const entrant = (place: string, kind: Attempt['kind']): Entrant => ({
   id: 'ada',
+  senders: [],
   attempts: [{ name: 'ada', place, kind, at: null, isLate: false }],
 });
 
@@ -132,9 +133,12 @@ test('of several attempts the last one counts that has the task', async () => {
     writeFileSync(place, name);
     return { name: `ada_1_${i}_${name}`, place, kind: 'file', file: name, at: null, isLate: false } as const;
   });
-  const found = await readSubmission({ id: 'ada_1', attempts: files }, called, known);
+  const found = await readSubmission({ attempts: files }, called, known);
   expect([...found.tasks].map(([, { source }]) => source)).toEqual(['one-1.ts', 'two.ts']);
-  expect(found.notes).toEqual(['task-01: of 2 attempts, ada_1_1_one-1.ts counts.']);
+  expect(found.notes).toEqual([
+    'task-01: one-1.ts was read as one.ts.',
+    'task-01: of 2 attempts, ada_1_1_one-1.ts counts.',
+  ]);
 });
 
 test.skipIf(process.platform === 'win32')(
@@ -164,11 +168,6 @@ test.skipIf(process.platform === 'win32')(
         'a link in the place of the task’s folder',
         (path) => symlinkSync(dirname(secret), path('tasks/task-01-one')),
         /is not a folder/,
-      ],
-      [
-        'upper and lower case',
-        (path) => writeFileSync(path('tasks/task-01-one/Part.ts'), 'one'),
-        /does not exist|another name/,
       ],
     ];
     for (const [what, fill, says] of rows) expect(refusalOf(await ofFolder(fill)), what).toMatch(says);
@@ -240,7 +239,6 @@ test('a file in a zip is refused where nobody can tell what was meant, or where 
       ],
       /more than once/,
     ],
-    ['another case', [{ name: ONE.replace('part', 'Part'), text: 'one' }], /upper and lower case count/],
     ['encrypted', [{ name: ONE, text: 'one', flags: 0x801 }], /is encrypted/],
     ['a bomb', [{ name: ONE, text: 'x'.repeat(2 ** 21) }], /larger than 1 MiB/],
     ['a bomb that says it is none', [{ name: ONE, text: 'x'.repeat(2 ** 21), says: 10 }], /is damaged/],
@@ -273,4 +271,35 @@ test('what is no zip is said', async () => {
   expect((await ofZip(zipOf([{ name: ONE, text: 'one' }]).subarray(0, 60))).problem).toBe(
     'The zip can’t be read: it is cut short, or not a zip at all. Have it handed in again.',
   );
+});
+
+test.each([
+  'One.ts',
+  'ONE.TS',
+  'one.ts.ts',
+  'one (1)-2.ts',
+  'one - Copy.ts',
+  'one-0a1b2c3d-0000-4000-8000-0123456789ab.ts',
+])('%s is graded, with a remark', async (name) => {
+  for (const folder of ['', 'tasks/task-01-one/']) {
+    const found = await readIn((path) => writeFileSync(path(folder + name), 'one'));
+    expect([sourceOf(found), found.notes]).toEqual(['one', [`task-01: ${name} was read as one.ts.`]]);
+  }
+  expect(sourceOf(await readIn((path) => writeFileSync(path('work.zip'), zipOf([{ name, text: 'one' }]))))).toBe('one');
+});
+
+test('similar names are other files, and copies without an order are reported', async () => {
+  const read = (...names: string[]) => readIn((path) => names.forEach((name) => writeFileSync(path(name), name)));
+  expect((await read('one.test.ts', 'one.d.ts', 'one.ts.bak', 'ones.ts', 'one.js')).tasks.size).toBe(0);
+  expect((await read('one-1.ts', 'one (1).ts')).problem).toContain('it is there more than once');
+});
+
+test('the depth limit is the same for folders and zips, and is reported', async () => {
+  for (const read of [
+    (name: string) => ofZip([{ name, text: 'one' }]),
+    (name: string) => ofFolder((path) => writeFileSync(path(name), 'one')),
+  ]) {
+    expect(sourceOf(await read(`1/2/3/4/5/${ONE}`))).toBe('one');
+    expect((await read(`1/2/3/4/5/6/${ONE}`)).problem).toMatch(/^1\/2\/3\/4\/5\/6 lies too deep/);
+  }
 });

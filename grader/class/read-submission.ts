@@ -1,20 +1,26 @@
 import { basename, join } from 'node:path';
+import { inspectSource } from '../pipeline/inspect-source.ts';
 import type { HandedIn, Task } from '../pipeline/model.ts';
 import { ignoredAmong } from '../pipeline/run/ignored-files.ts';
-import { isUnwritten, missing } from '../pipeline/run/read-source.ts';
+import { missing } from '../pipeline/run/read-source.ts';
 import { shortId } from '../pipeline/task-id.ts';
+import { copyNumber } from './copy-number.ts';
+import type { Attempt, Entrant, Timing } from './download.ts';
 import { fileTree } from './file-tree.ts';
 import { findFiles, isBystander, listed, type FoundFile, type WorkbookNames } from './find-files.ts';
 import { folderTree } from './folder-tree.ts';
-import { copyNumber } from './handed-out.ts';
-import type { Attempt, Entrant } from './roster.ts';
 import type { Tree } from './tree.ts';
 import { zipTree } from './zip-tree.ts';
+
+/** The file that counts for a task. */
+export interface SubmittedFile extends HandedIn {
+  readonly timing?: Timing;
+}
 
 /** What was found of a submission: the graded files alone have been read. */
 export interface Submission {
   /** By the tasks' folder names. */
-  readonly tasks: ReadonlyMap<string, HandedIn>;
+  readonly tasks: ReadonlyMap<string, SubmittedFile>;
   /** Names of what has no place in a workbook, and was not looked at. */
   readonly ignored: readonly string[];
   /** Which file was taken, where there were several. */
@@ -26,25 +32,31 @@ export interface Submission {
 /** A file that stands for a task's, with what it says. */
 interface ReadFile extends FoundFile, HandedIn {}
 
-/** Reads the graded files of a submission. Of several attempts, the last counts that has a task's file. */
+/** Reads the graded files of a submission. For each task, the last attempt counts whose file is not a starter. */
 export async function readSubmission(
-  { attempts }: Entrant,
+  { attempts, tooLate }: Pick<Entrant, 'attempts' | 'tooLate'>,
   tasks: readonly Task[],
   known: WorkbookNames,
 ): Promise<Submission> {
+  if (tooLate) return nothing('was handed in after the due date');
   const read: Submission[] = [];
   for (const attempt of attempts) read.push(await readAttempt(attempt, tasks, known));
-  const found = new Map<string, HandedIn>();
+  const found = new Map<string, SubmittedFile>();
   const notes = read.flatMap((one) => one.notes);
   for (const { id } of tasks) {
-    const handedIn = read.flatMap((one, i) =>
-      one.tasks.get(id) ? [{ file: one.tasks.get(id) as HandedIn, from: attempts[i]?.name ?? '' }] : [],
-    );
+    const versions = attempts.flatMap((attempt, i) => {
+      const file = read[i]?.tasks.get(id);
+      return file ? [{ file, attempt }] : [];
+    });
     const last =
-      handedIn.findLast(({ file }) => typeof file.source === 'string' && !isUnwritten(file.source)) ?? handedIn.at(-1);
+      (versions.length > 1 ? versions.findLast(({ file }) => isAttempted(file)) : undefined) ?? versions.at(-1);
     if (!last) continue;
-    found.set(id, last.file);
-    if (handedIn.length > 1) notes.push(`${shortId(id)}: of ${handedIn.length} attempts, ${last.from} counts.`);
+    // An unchanged file doesn't become late by being handed in again with another task.
+    const { file, attempt } =
+      (last.attempt.timing?.secondsLate ? versions.find((one) => one.file.source === last.file.source) : undefined) ??
+      last;
+    found.set(id, { ...file, ...(attempt.timing && { timing: attempt.timing }) });
+    if (versions.length > 1) notes.push(`${shortId(id)}: of ${versions.length} attempts, ${attempt.name} counts.`);
   }
   return {
     tasks: found,
@@ -95,9 +107,9 @@ async function readZip(place: string, tasks: readonly Task[], known: WorkbookNam
 
 async function readTree(tree: Tree, tasks: readonly Task[], known: WorkbookNames): Promise<Submission> {
   try {
-    const { files, others, problem } = await findFiles(tree, tasks, known);
+    const { files, others, problem, note: limit } = await findFiles(tree, tasks, known);
     const found = new Map<string, HandedIn>();
-    const notes: string[] = [];
+    const notes = limit === undefined ? [] : [limit];
     for (const task of tasks) {
       const read: ReadFile[] = [];
       for (const file of files.filter((one) => one.task === task))
@@ -105,6 +117,8 @@ async function readTree(tree: Tree, tasks: readonly Task[], known: WorkbookNames
       const { file, note } = theOneThatCounts(read);
       if (file) found.set(task.id, { source: file.source, ignored: file.ignored });
       if (note !== null) notes.push(`${shortId(task.id)}: ${note}`);
+      else if (file && file.path.at(-1) !== task.manifest.file)
+        notes.push(`${shortId(task.id)}: ${file.path.at(-1)} was read as ${task.manifest.file}.`);
       if (file?.inCopies)
         notes.push(
           `${shortId(task.id)}: ${file.path.slice(-3).join('/')} counts; there is also ${listed(file.inCopies).join(', ')}.`,
@@ -144,7 +158,7 @@ async function readFile(
 
 /** Of copies in one folder that which came last; where nobody can tell, none. */
 function theOneThatCounts(files: readonly ReadFile[]): { readonly file?: ReadFile; readonly note: string | null } {
-  const written = files.filter(({ source }) => typeof source === 'string' && !isUnwritten(source));
+  const written = files.length > 1 ? files.filter(isAttempted) : files;
   const [first, ...others] = written.length > 0 ? written : files;
   if (!first) return { note: null };
   const nameOf = ({ path }: FoundFile): string => path.join('/');
@@ -153,12 +167,16 @@ function theOneThatCounts(files: readonly ReadFile[]): { readonly file?: ReadFil
   const names = listed(all.map(nameOf)).join(', ');
   const inOneFolder = all.every(({ path }) => path.slice(0, -1).join('/') === first.path.slice(0, -1).join('/'));
   const last = [...all].sort((a, b) => b.copy - a.copy)[0] ?? first;
-  if (inOneFolder)
+  if (inOneFolder && all.every(({ copy, source }) => copy < last.copy || source === last.source))
     return {
       file: last,
-      note: `${basename(nameOf(last))} counts, whose number says that it came last; there is also ${listed(all.filter((one) => one !== last).map((one) => basename(nameOf(one)))).join(', ')}.`,
+      note: `${basename(nameOf(last))} counts, as the latest copy by its name; there is also ${listed(all.filter((one) => one !== last).map((one) => basename(nameOf(one)))).join(', ')}.`,
     };
   return { note: `it is there more than once, as ${names}. Keep the one that counts.` };
+}
+
+function isAttempted({ source }: HandedIn): boolean {
+  return typeof source === 'string' && !inspectSource(source).isStarter;
 }
 
 function nothing(problem: string): Submission {

@@ -4,70 +4,89 @@ import type { Task } from '../pipeline/model.ts';
 import { escapeText } from '../pipeline/report/escape.ts';
 import { plural } from '../pipeline/report/plural.ts';
 import { shortId } from '../pipeline/task-id.ts';
-import { notGraded, resultOf, stoppedTests, type ClassResults } from './class-results.ts';
+import { resultOf, stoppedTests, type ClassResults } from './class-results.ts';
+import { classRows, type ClassRow } from './class-rows.ts';
+import { formatLateness } from './deadline.ts';
+import { latenessNotes } from './feedback.ts';
+import { groupBy } from './group-by.ts';
+import { markOf, maxPointsOf, timingOf } from './marks.ts';
+import type { SameCode } from './same-code.ts';
 import type { StoredSubmission } from './stored.ts';
 
 /** An error's message may be as long as its author likes. */
 const SUMMARY_MAX = 200;
 
-/** A row for each submission: its points in all and in each task, nothing where none was handed in, and what else is to be said. */
+type Column = readonly [heading: string, cell: (row: ClassRow) => string | number | undefined];
+
+/** The text of scores.csv. Programs read it by position, so new columns go at the end. */
 export function scoresTable(results: ClassResults): string {
-  const { submissions, tasks, open } = results;
-  // Behind all else: whoever reads the table by its columns finds them where they have always been.
-  const areNamed = submissions.some(({ name }) => name !== undefined);
-  const person = ({ name = '', group = '' }: StoredSubmission): readonly string[] =>
-    areNamed ? [escapeText(name), escapeText(group)] : [];
-  const maxPoints = tasks.map(({ manifest }) => sum(manifest.tests.map(({ points }) => points)));
-  const rows = submissions
-    .filter(({ problem }) => problem === null)
-    .map((submission) => {
-      const points = tasks.map(({ id }) => resultOf(submission, id)?.points);
-      const problems = submission.tasks.flatMap(({ result }) =>
-        result.problem ? [`${shortId(result.task)}: ${result.problem.message}`] : [],
-      );
-      const remarks = submission.tasks.flatMap(({ result }) =>
-        result.remark === undefined || result.problem ? [] : [`${shortId(result.task)}: ${result.remark}`],
-      );
-      const nothing = points.every((one) => one === undefined)
-        ? ['Nothing was handed in for these tasks, or only starters.']
-        : [];
-      const said = escapeText(
-        [
-          ...nothing,
-          ...problems,
-          ...remarks,
-          ...stopped(submission),
-          ...failedWhole(submission, tasks),
-          ...(submission.notes ?? []),
-        ].join(' '),
-      );
-      return [
-        escapeText(submission.id),
-        sum(points.map((one) => one ?? 0)),
-        ...points.map((one) => one ?? ''),
-        said,
-        ...person(submission),
-      ];
-    });
-  const emptyRow = (name: string, why: string): readonly string[] => [
-    escapeText(name),
-    '',
-    ...tasks.map(() => ''),
-    escapeText(why),
-    ...(areNamed ? ['', ''] : []),
-  ];
-  return csvTable([
+  const { settings, tasks, sameCode } = results;
+  const warnings = groupBy(settings.warnings ?? [], ({ submission = '' }) => [submission]);
+  const sets = groupBy(sameCode, ({ submissions }) => submissions.map(({ id }) => id));
+  const ifGraded =
+    (cell: (submission: StoredSubmission) => string | number | undefined): Column[1] =>
+    ({ status, submission }) =>
+      status === 'graded' && submission ? cell(submission) : undefined;
+  const columns: readonly Column[] = [
+    ['submission', ({ label }) => label],
+    [`points of ${maxPointsOf(tasks)}`, ifGraded((one) => markOf(one).points)],
+    ...tasks.map((task): Column => [
+      `${shortId(task.id)} of ${maxPointsOf([task])}`,
+      ifGraded((one) => resultOf(one, task.id)?.points),
+    ]),
     [
-      'submission',
-      `points of ${sum(maxPoints)}`,
-      ...tasks.map(({ id }, i) => `${shortId(id)} of ${maxPoints[i] ?? 0}`),
       'remark',
-      ...(areNamed ? ['name', 'group'] : []),
+      (row) =>
+        [...remarks(row, tasks), ...(warnings.get(row.submission?.id ?? '') ?? []).map(({ text }) => text)].join(' '),
     ],
-    ...rows,
-    ...notGraded(results).map(({ name, why }) => emptyRow(name, `Not graded: ${why}`)),
-    ...open.map((id) => emptyRow(id, 'Not graded yet: grade the class again, and only what is missing is done.')),
-  ]);
+    // With a roster, a name stands only in that person's row.
+    ['name', ({ member, submission }) => (settings.roster ? member : submission)?.name],
+    ['group', ({ member }) => member?.group],
+    ['id', ({ member }) => member?.id],
+    ['login', ({ member }) => member?.login],
+    ['email', ({ member }) => member?.email],
+    ['submitted', ({ submission }) => submission && timingOf(submission)?.submitted],
+    ['due', ({ submission }) => submission?.due],
+    ['lateness', ({ submission }) => submission && lateness(submission)],
+    ['raw points', ifGraded((one) => markOf(one).rawPoints)],
+    ['same code', ifGraded(({ id }) => sets.get(id)?.map(describeSet).join('; '))],
+  ];
+  const rows = classRows(results).map((row) =>
+    columns.map(([, cell]) => cell(row) ?? '').map((value) => (typeof value === 'string' ? escapeText(value) : value)),
+  );
+  return csvTable([columns.map(([heading]) => heading), ...rows]);
+}
+
+function lateness(submission: StoredSubmission): string {
+  const seconds = timingOf(submission)?.secondsLate;
+  if (typeof seconds === 'number') return formatLateness(seconds);
+  return submission.isMarkedLate ? 'late' : '';
+}
+
+function describeSet({ task, set, submissions, solution }: SameCode): string {
+  const others = [
+    ...(submissions.length > 1 ? [`${plural(submissions.length - 1, 'other submission')} (set ${set})`] : []),
+    ...(solution === undefined ? [] : [`the workbook’s solution “${solution}”`]),
+  ];
+  return `${shortId(task)}: as ${others.join(' and ')}`;
+}
+
+function remarks({ status, why, submission }: ClassRow, tasks: readonly Task[]): readonly string[] {
+  if (status === 'not-graded') return [`Not graded: ${why}`];
+  if (!submission) return ['Not graded yet: grade the class again, and only what is missing is done.'];
+  return [
+    ...(tasks.some(({ id }) => resultOf(submission, id))
+      ? []
+      : ['Nothing was handed in for these tasks, or only starters.']),
+    ...submission.tasks.flatMap(({ result }) => {
+      const text = result.problem?.message ?? result.remark;
+      return text === undefined ? [] : [`${shortId(result.task)}: ${text}`];
+    }),
+    ...stopped(submission),
+    ...failedWhole(submission, tasks),
+    ...latenessNotes(submission),
+    ...(submission.notes ?? []),
+  ];
 }
 
 /** Points that are missing because the code never ended, or took too much. */
@@ -92,8 +111,4 @@ function failedWhole(submission: StoredSubmission, tasks: readonly Task[]): read
       ? [`${shortId(id)}: no test passed. ${cut(first.failure.summary, SUMMARY_MAX)}`]
       : [];
   });
-}
-
-function sum(numbers: readonly number[]): number {
-  return numbers.reduce((total, one) => total + one, 0);
 }

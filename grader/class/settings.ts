@@ -1,7 +1,10 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import type { Outcome, Warning } from './assign.ts';
+import type { Deadline } from './deadline.ts';
+import type { Refused } from './download.ts';
 import { putFile } from './put-file.ts';
-import type { Refused } from './roster.ts';
+import type { RosterTable } from './roster-table.ts';
 import type { Shard } from './shard.ts';
 
 const FILE = 'class.json';
@@ -19,7 +22,31 @@ export interface ClassSettings {
   /** Ids of all submissions of the class. */
   readonly submissions: readonly string[];
   readonly refused: readonly Refused[];
+  readonly deadline?: Deadline | undefined;
+  readonly roster?: Roster | undefined;
+  readonly members?: readonly Member[];
+  readonly warnings?: readonly Warning[];
+  /** The `entrantPrint` of each of `submissions`. A stored result with another one is out of date. */
+  readonly entrantPrints?: readonly string[];
 }
+
+/** The file given as `--people`, and the options that say how to use it. */
+export interface Roster {
+  readonly table: RosterTable;
+  readonly teams: boolean;
+  readonly column: string | null;
+}
+
+/** A person on the roster, with their submission. */
+export type Member = Outcome & {
+  readonly name: string;
+  readonly group: string;
+  readonly id: string;
+  readonly login: string;
+  readonly email: string;
+  /** Indexes in the roster's rows. */
+  readonly rows: readonly number[];
+};
 
 /** Null where no class was ever graded into this folder. Throws where its settings can't be read: they are not to be guessed. */
 export async function readSettings(out: string): Promise<ClassSettings | null> {
@@ -41,9 +68,35 @@ export async function readSettings(out: string): Promise<ClassSettings | null> {
 /** Field by field, so that the text doesn't depend on who has put the settings together. */
 export async function writeSettings(
   out: string,
-  { firstSeed, seeds, tasks, shard, submissions, refused }: ClassSettings,
+  {
+    firstSeed,
+    seeds,
+    tasks,
+    shard,
+    submissions,
+    refused,
+    deadline,
+    roster,
+    members,
+    warnings,
+    entrantPrints,
+  }: ClassSettings,
 ): Promise<void> {
-  const settings = { format: FORMAT, version: VERSION, firstSeed, seeds, tasks, shard, submissions, refused };
+  const settings = {
+    format: FORMAT,
+    version: VERSION,
+    firstSeed,
+    seeds,
+    tasks,
+    shard,
+    submissions,
+    refused,
+    deadline,
+    roster,
+    members,
+    warnings,
+    entrantPrints,
+  };
   await putFile(join(out, FILE), `${JSON.stringify(settings, null, 2)}\n`);
 }
 

@@ -2,7 +2,10 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { TaskResult } from '../pipeline/model.ts';
 import { jsonWithin } from '../pipeline/report/json.ts';
+import type { Entrant, Timing } from './download.ts';
 import { putFile } from './put-file.ts';
+import type { ClassSettings } from './settings.ts';
+import { dealtTo } from './shard.ts';
 
 const VERSION = 1;
 
@@ -10,13 +13,10 @@ const VERSION = 1;
  * What is known of a submission. One file each, `results/<id>.json`: replaced as a whole, so it is there or not whatever
  * happens, and the same text whenever and wherever the submission was graded.
  */
-export interface StoredSubmission {
-  readonly id: string;
-  /** What the person is called, and their group, where that is known. */
-  readonly name?: string;
-  readonly group?: string;
-  /** What whoever grades should know: which of several attempts counts, and why. */
-  readonly notes?: readonly string[];
+export interface StoredSubmission extends Omit<Entrant, 'senders' | 'attempts'> {
+  readonly entrantPrint?: string;
+  /** The course system has marked one of its attempts as late. */
+  readonly isMarkedLate?: boolean;
   /** Why nothing of it can be graded; else null. */
   readonly problem: string | null;
   /** What it has besides a workbook's files. */
@@ -29,6 +29,10 @@ export interface StoredTask {
   readonly suites: string;
   /** Fingerprint of all that the result depends on. */
   readonly print: string;
+  /** From `inspectSource`; absent if the file could not be read. */
+  readonly codeHash?: string;
+  readonly isStarter?: boolean;
+  readonly timing?: Timing;
   readonly result: TaskResult;
 }
 
@@ -44,6 +48,28 @@ export async function readStored(out: string, id: string): Promise<StoredSubmiss
   }
 }
 
+/** Reads the results of this part of the class, except those for other attempts, names or deadlines than the current. */
+export async function readCurrent(
+  out: string,
+  { shard, submissions, entrantPrints }: ClassSettings,
+): Promise<readonly StoredSubmission[]> {
+  const current: StoredSubmission[] = [];
+  // Identical files share their tests' results in memory.
+  const testsByPrint = new Map<string, TaskResult['tests']>();
+  const share = (task: StoredTask): StoredTask => {
+    const tests = testsByPrint.get(task.print) ?? task.result.tests;
+    testsByPrint.set(task.print, tests);
+    return { ...task, result: { ...task.result, tests } };
+  };
+  // One at a time: a large class has more files than a process may open.
+  for (const [i, id] of dealtTo(shard, [...submissions.entries()])) {
+    const stored = await readStored(out, id);
+    if (stored && (!entrantPrints || stored.entrantPrint === entrantPrints[i]))
+      current.push({ ...stored, tasks: stored.tasks.map(share) });
+  }
+  return current;
+}
+
 /** Whether these suites have tested it, and not those of another version of the workbook. */
 export function isTestedBy(suites: ReadonlyMap<string, string>, { tasks }: StoredSubmission): boolean {
   return tasks.every((task) => task.suites === suites.get(task.result.task));
@@ -52,6 +78,10 @@ export function isTestedBy(suites: ReadonlyMap<string, string>, { tasks }: Store
 /** `root` is the workbook's folder: what lies in it is named without it. */
 export async function writeStored(root: string, out: string, stored: StoredSubmission): Promise<void> {
   await putFile(fileOf(out, stored.id), jsonWithin(root, { version: VERSION, ...stored }));
+}
+
+export async function removeStored(out: string, id: string): Promise<void> {
+  await putFile(fileOf(out, id), null);
 }
 
 function fileOf(out: string, id: string): string {

@@ -7,7 +7,7 @@ import type { Tree } from './tree.ts';
 
 /** A workbook with its packages installed has some thousands. */
 const ENTRIES_MAX = 100_000;
-/** Some folders around it, `tasks`, a task's folder and its file; whatever lies deeper is of no interest. */
+/** Some folders around it, `tasks`, a task's folder and its file; deeper names are not listed. */
 const DEPTH_MAX = 8;
 const LINK = 0o12;
 const STORED = 0;
@@ -38,8 +38,7 @@ async function entriesOf(zip: ZipFile): Promise<ReadonlyMap<string, readonly Ent
   if (zip.entryCount > ENTRIES_MAX) throw new Error(`it has more than ${ENTRIES_MAX} entries`);
   const entries = new Map<string, Entry[]>();
   for await (const entry of zip.eachEntry()) {
-    if (partsOf(entry.fileName).length > DEPTH_MAX) continue;
-    if (![STORED, DEFLATED].includes(entry.compressionMethod))
+    if (partsOf(entry.fileName).length <= DEPTH_MAX && ![STORED, DEFLATED].includes(entry.compressionMethod))
       throw new Error(
         'it is packed in a way that not every program reads, such as LZMA; it has to be packed again as an ordinary zip',
       );
@@ -89,7 +88,7 @@ async function readEntry(zip: ZipFile, entry: Entry, shown: string): Promise<str
 function foldersOf(paths: readonly string[]): ReadonlyMap<string, ReadonlySet<string>> {
   const folders = new Map<string, Set<string>>();
   for (const path of paths) {
-    const parts = partsOf(path);
+    const parts = partsOf(path).slice(0, DEPTH_MAX);
     for (let depth = 0; depth < parts.length; depth++) {
       const folder = parts.slice(0, depth).join('/');
       const names = folders.get(folder) ?? new Set();

@@ -2,8 +2,8 @@ import { discover } from '../pipeline/discover.ts';
 import { selectTasks } from '../pipeline/discover/select.ts';
 import { readLastRun } from '../pipeline/last-run.ts';
 import type { Task } from '../pipeline/model.ts';
+import { UsageError } from '../pipeline/usage-error.ts';
 import type { Session } from './session.ts';
-import { UsageError } from './usage-error.ts';
 
 /** The tasks that these words name. A broken one is the grader's fault only when it was asked for. */
 export async function chosenTasks({ root, cwd }: Session, words: readonly string[]): Promise<readonly Task[]> {

@@ -1,7 +1,10 @@
-import { readdir, realpath } from 'node:fs/promises';
+import { readdir, realpath, stat } from 'node:fs/promises';
 import { basename, dirname, isAbsolute, join, relative, resolve, sep } from 'node:path';
-import { mistakesMade, notGraded } from '../class/class-results.ts';
-import { readSettings } from '../class/settings.ts';
+import { NOTHING_SUBMITTED } from '../class/assign.ts';
+import { mistakesMade } from '../class/class-results.ts';
+import { classRows } from '../class/class-rows.ts';
+import { FEEDBACK_ZIP } from '../class/feedback.ts';
+import { readSettings, type ClassSettings } from '../class/settings.ts';
 import { writeResults, type WriteRequest } from '../class/write-results.ts';
 import { loadMistakes, type FiledMistake } from '../pipeline/diagnose/load-mistakes.ts';
 import type { Format } from '../pipeline/formats/formats.ts';
@@ -9,27 +12,21 @@ import { escapeText } from '../pipeline/report/escape.ts';
 import { plural } from '../pipeline/report/plural.ts';
 import { wrap } from '../pipeline/report/wrap.ts';
 import { shortId } from '../pipeline/task-id.ts';
+import { UsageError } from '../pipeline/usage-error.ts';
 import { formatCalled } from './documents.ts';
 import type { Session } from './session.ts';
 import { shownPath } from './shown-path.ts';
-import { UsageError } from './usage-error.ts';
 
 const TOLD_MAX = 3;
+const WARNINGS_MAX = 10;
 
-/** Options of both commands that write the results of a class. */
-export const outputOptions = {
-  out: {
-    type: 'string',
-    requiresArg: true,
-    demandOption: true,
-    describe: 'Folder for the results: a new one, or the same again to go on',
-  },
-  format: {
-    type: 'string',
-    requiresArg: true,
-    describe: 'Write each submission’s result in these formats too, such as gradescope,junit',
-  },
-} as const;
+/** Reads the settings of a folder of results that the user has named. */
+export async function requireSettings({ cwd }: Session, typed: string): Promise<ClassSettings> {
+  const folder = resolve(cwd, typed);
+  const settings = (await stat(folder).catch(() => null))?.isDirectory() ? await readSettings(folder) : null;
+  if (settings) return settings;
+  throw new UsageError(`${typed} has no results of a class. Name a folder that was given as --out.`);
+}
 
 /** A page for each submission is written anyhow. */
 export function chosenFormats(typed: string | undefined): readonly Format[] {
@@ -72,16 +69,39 @@ export async function tellResults(
   { root, cwd, terminal }: Session,
   request: Omit<WriteRequest, 'root'>,
 ): Promise<void> {
-  const results = await writeResults({ ...request, root });
-  const { submissions, open } = results;
-  const lost = notGraded(results);
+  const { results, gradebook } = await writeResults({ ...request, root });
+  const {
+    submissions,
+    open,
+    sameCode,
+    settings: { warnings = [] },
+  } = results;
+  const lost = classRows(results).filter(({ status }) => status === 'not-graded');
+  const absent = lost.filter(({ why }) => why === NOTHING_SUBMITTED).length;
+  const counts = [
+    `${plural(submissions.filter(({ problem }) => problem === null).length, 'submission')} graded`,
+    ...(open.length > 0 ? [`${open.length} still open`] : []),
+    ...(lost.length > absent ? [`${lost.length - absent} can't be graded`] : []),
+    ...(absent > 0 ? [`${plural(absent, 'student')} without a submission`] : []),
+  ];
   const made = mistakesMade(results, request.mistakes).slice(0, TOLD_MAX);
   const out = shownPath({ cwd }, request.out);
+  const uploads = submissions.filter(({ feedbackFile }) => feedbackFile !== undefined).length;
+  const facts = [
+    ...warnings
+      .slice(0, WARNINGS_MAX)
+      .map(({ submission, text }) => `Check${submission === undefined ? '' : ` ${submission}`}: ${text}`),
+    ...(warnings.length > WARNINGS_MAX ? [`The page lists ${warnings.length - WARNINGS_MAX} more to check.`] : []),
+    ...(sameCode.length > 0 ? [`The page lists ${plural(sameCode.length, 'set')} of files with the same code.`] : []),
+    ...(gradebook ? [gradebook.summary] : []),
+    ...(uploads > 0 ? [`${FEEDBACK_ZIP}: ${plural(uploads, 'report')}, named for a bulk upload.`] : []),
+  ];
   terminal.print([
-    `${plural(submissions.filter(({ problem }) => problem === null).length, 'submission')} graded${open.length > 0 ? `, ${open.length} still open` : ''}${lost.length > 0 ? `, ${lost.length} can't be graded` : ''}.`,
+    `${counts.join(', ')}.`,
     ...made.flatMap(({ mistake, task, by }) =>
       wrap(`  ${by.length} × ${shortId(task)}: ${escapeText(mistake.title)}`, terminal.width),
     ),
+    ...facts.flatMap((fact) => wrap(escapeText(fact), terminal.width)),
     `Open ${join(out, 'index.html')}; the points are in ${join(out, 'scores.csv')}.`,
   ]);
 }

@@ -1,7 +1,7 @@
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, test } from 'vitest';
-import { bytesOf } from '../class/testing/fake-class.ts';
+import { expect, test, vi } from 'vitest';
+import { bytesOf, readScores } from '../class/testing/fake-class.ts';
 import { zipOf } from '../class/testing/zip.ts';
 import { realFence } from '../isolate/testing/real-fence.ts';
 import { scratchFolder } from '../pipeline/testing/scratch.ts';
@@ -52,7 +52,7 @@ test.runIf(fence)(
     const scores = readFileSync(join(out, 'scores.csv'), 'utf8').split('\r\n');
     expect(scores.slice(1, 5)).toEqual([
       expect.stringMatching(/^"'@bob",0,0,"task-\d+: The file can't be loaded/),
-      '"ada",20,20,""',
+      expect.stringMatching(/^"ada",20,20,"",.*as the workbook’s solution “reference”"$/),
       expect.stringMatching(/^"eve",0,0,/),
       expect.stringMatching(/^"'=HYPERLINK\(""x""\)\.zip","","","Not graded: /),
     ]);
@@ -111,6 +111,11 @@ test('what can’t be meant so is said before anything is graded, and no folder 
     [[class_, '--out', empty, '--people', 'nowhere.csv'], "nowhere.csv can't be read. Name the list of the class"],
     [[class_, '--out', empty, '--people', 'package.json'], 'has no column that is called Name'],
     [[class_, '--out', empty, '--format', 'junti'], 'Did you mean `junit`?'],
+    [[class_, '--out', empty, '--late-penalty', '10'], 'need a deadline'],
+    [[class_, '--out', empty, '--due', '2026-12-20', '--late-penalty', '0.1'], 'needs a percentage per day'],
+    [[class_, '--out', empty, '--due', '2026-12-20', '--zone', 'Mars/Olympus'], 'is not a unique time zone'],
+    [[class_, '--out', empty, '--teams'], 'need a roster'],
+    [[class_, '--out', empty, '--settings', 'package.json'], 'has no results of a class'],
     [['merge', empty, '--out', others], 'has no results of a class'],
   ];
   for (const [args, says] of rows) {
@@ -120,3 +125,57 @@ test('what can’t be meant so is said before anything is graded, and no folder 
   expect(readdirSync(others)).toEqual(['thesis.txt']);
   expect(readdirSync(class_)).not.toContain('results');
 }, 200_000);
+
+test.runIf(fence)(
+  'a rerun, an appeal and shards give the same marks, whatever the machine’s zone',
+  async () => {
+    const [folder, out, appeal, merged] = [scratchFolder(), scratchFolder(), scratchFolder(), scratchFolder()];
+    const roster = join(scratchFolder(), 'people.csv');
+    writeFileSync(roster, 'Name,Username,Extension\nAda King,ada,1 day\nBen Okri,ben,\nCem Öz,cem,\n');
+    for (const login of ['ada', 'ben', 'cem'])
+      writeFileSync(join(folder, `W3_${login}_attempt_2026-12-22-17-30-00_one.ts`), solution);
+    const options = [...seeds, '--people', roster, '--due', '2026-12-20 18:00 Europe/Berlin', '--late-penalty', '10%'];
+    const marksAfter = async (into: string, ...args: string[]) => {
+      const { code, err } = await grade('class', folder, '--out', into, ...args);
+      expect([code, err]).toEqual([
+        0,
+        expect.stringContaining('Due Sunday 2026-12-20 18:00:00 Europe/Berlin (UTC+01:00)'),
+      ]);
+      return readScores(into).map(({ points }) => points);
+    };
+    expect(await marksAfter(out, ...options)).toEqual(['18', '16', '16']);
+
+    vi.stubEnv('TZ', 'America/Los_Angeles');
+    const parts = [scratchFolder(), scratchFolder()];
+    for (const [i, part] of parts.entries()) await marksAfter(part, '--settings', out, '--shard', `${i + 1}/2`);
+    await grade('class', 'merge', ...parts, '--out', merged);
+    expect(bytesOf(merged)).toEqual(bytesOf(out));
+
+    expect(await marksAfter(out, '--only', 'ben', '--due', '2026-12-22 18:00')).toEqual(['18', '20', '16']);
+    expect(await marksAfter(out, ...options)).toEqual(['18', '20', '16']);
+    expect(await marksAfter(out)).toEqual(['18', '20', '16']);
+    const printed = /--only &lt;submission&gt; (.*) &lt;this folder/.exec(bytesOf(out)['index.html'] ?? '')?.[1] ?? '';
+    await marksAfter(appeal, '--only', 'Ben Okri', ...printed.split(' '), out);
+    expect(bytesOf(appeal)['results/W3_ben.json']).toBe(bytesOf(out)['results/W3_ben.json']);
+    expect(await marksAfter(out, '--only', 'ben', '--due', 'none')).toEqual(['18', '16', '16']);
+    // The other marks would be those of the earlier penalty.
+    expect(await marksAfter(out, '--only', 'ada', '--late-penalty', '50')).toEqual(['10', '', '']);
+    expect(readdirSync(join(out, 'students'))).toEqual(['W3_ada']);
+  },
+  200_000,
+);
+
+test.runIf(fence)(
+  'feedback has the line numbers of the submission',
+  async () => {
+    const [folder, out] = [scratchFolder(), scratchFolder()];
+    const names = [...solution.matchAll(/^export function (\w+)/gm)].map(([, name]) => name);
+    writeFileSync(
+      join(folder, 'ada-one.ts'),
+      '\n'.repeat(76) + names.map((name) => `export function ${name}() { return -7; }`).join('\n'),
+    );
+    await grade('class', folder, '--out', out, ...seeds);
+    expect(bytesOf(out)['students/ada/report.html']).toContain(`${names[0]} (line 77)`);
+  },
+  200_000,
+);

@@ -3,11 +3,11 @@ import { layOutStarters } from '../pipeline/lay-out-starters.ts';
 import { exitCodes, type ExitCode } from '../pipeline/report/exit-code.ts';
 import { jsonError } from '../pipeline/report/json.ts';
 import { toolkitIn } from '../pipeline/run/toolkit.ts';
+import { UsageError } from '../pipeline/usage-error.ts';
 import { showMap } from './map.ts';
 import { refuseOtherWorkbook } from './own-workbook.ts';
 import type { Session } from './session.ts';
 import { createTerminal } from './terminal.ts';
-import { UsageError } from './usage-error.ts';
 
 export interface Invocation {
   /** The workbook's folder. */

@@ -11,11 +11,11 @@ import {
   type ClusterSettings,
 } from '../maelstrom/cluster/run-cluster.ts';
 import { exitCodes, type ExitCode } from '../pipeline/report/exit-code.ts';
+import { UsageError } from '../pipeline/usage-error.ts';
 import { interruptible } from './interruptible.ts';
 import { SEED_MAX, wholeNumber } from './options.ts';
 import { preparedNode } from './prepared-node.ts';
 import type { AddCommand, Session } from './session.ts';
-import { UsageError } from './usage-error.ts';
 
 const STATUS_LINE_MS = 5000;
 /** Memory of one node. */

@@ -4,6 +4,7 @@ import { exitCodes } from '../pipeline/report/exit-code.ts';
 import { commandsOfSources } from '../pipeline/command-words.ts';
 import { nearest } from '../harness/kernel/nearest.ts';
 import { isSealed } from '../pipeline/sealed-files.ts';
+import { UsageError } from '../pipeline/usage-error.ts';
 import { addClass } from './class.ts';
 import { addCluster } from './cluster.ts';
 import { addCompare } from './compare.ts';
@@ -24,7 +25,6 @@ import { addReport } from './report.ts';
 import { addReset } from './reset.ts';
 import type { AddCommand, Session } from './session.ts';
 import { addSolution } from './solution.ts';
-import { UsageError } from './usage-error.ts';
 import { addWatch } from './watch.ts';
 import { version } from '../../package.json';
 

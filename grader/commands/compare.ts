@@ -3,9 +3,9 @@ import { comparisonsAbout } from '../pipeline/reading/comparisons-about.ts';
 import { comparisonLines, comparisonListLines } from '../pipeline/report/comparison-lines.ts';
 import { exitCodes } from '../pipeline/report/exit-code.ts';
 import { jsonComparisons } from '../pipeline/report/json-reading.ts';
+import { UsageError } from '../pipeline/usage-error.ts';
 import type { AddCommand, Session } from './session.ts';
 import { reportOptions } from './terminal.ts';
-import { UsageError } from './usage-error.ts';
 
 export const addCompare: AddCommand = (yargs, session, finish) =>
   yargs.command(

@@ -6,8 +6,8 @@ import { discover } from '../pipeline/discover.ts';
 import { formats } from '../pipeline/formats/formats.ts';
 import { exitCodes } from '../pipeline/report/exit-code.ts';
 import { isSealed } from '../pipeline/sealed-files.ts';
+import { UsageError } from '../pipeline/usage-error.ts';
 import type { AddCommand, Session } from './session.ts';
-import { UsageError } from './usage-error.ts';
 
 /** First word of the question that the script asks at each press of the Tab key; the words of the line follow. */
 export const COMPLETE = '--complete-line';

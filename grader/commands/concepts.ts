@@ -2,9 +2,9 @@ import { entriesAbout, readGlossary } from '../pipeline/reading/glossary.ts';
 import { exitCodes } from '../pipeline/report/exit-code.ts';
 import { glossaryLines, glossaryListLines } from '../pipeline/report/glossary-lines.ts';
 import { jsonConcepts } from '../pipeline/report/json-reading.ts';
+import { UsageError } from '../pipeline/usage-error.ts';
 import type { AddCommand, Session } from './session.ts';
 import { reportOptions } from './terminal.ts';
-import { UsageError } from './usage-error.ts';
 
 export const addConcepts: AddCommand = (yargs, session, finish) =>
   yargs.command(

@@ -9,6 +9,7 @@ import { exitCodes, type ExitCode } from '../pipeline/report/exit-code.ts';
 import { testLines } from '../pipeline/report/replay-lines.ts';
 import type { Limits } from '../pipeline/run/limits.ts';
 import { shortId } from '../pipeline/task-id.ts';
+import { UsageError } from '../pipeline/usage-error.ts';
 import { chosenTask } from './chosen-tasks.ts';
 import { interruptible } from './interruptible.ts';
 import { notLoaded } from './not-loaded.ts';
@@ -19,7 +20,6 @@ import type { AddCommand, Session } from './session.ts';
 import { shownPath } from './shown-path.ts';
 import { reportOptions } from './terminal.ts';
 import { testAgain } from './test-again.ts';
-import { UsageError } from './usage-error.ts';
 import { wantedTests } from './wanted-tests.ts';
 
 const PORT_MAX = 65_535;

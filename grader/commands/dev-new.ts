@@ -1,8 +1,8 @@
 import { scaffold } from '../authoring/scaffold.ts';
 import { exitCodes } from '../pipeline/report/exit-code.ts';
 import { shortId } from '../pipeline/task-id.ts';
+import { UsageError } from '../pipeline/usage-error.ts';
 import type { AddCommand } from './session.ts';
-import { UsageError } from './usage-error.ts';
 
 export const addDevNew: AddCommand = (yargs, session, finish) =>
   yargs.command(

@@ -1,9 +1,9 @@
 import { readFile, writeFile } from 'node:fs/promises';
 import { join, relative } from 'node:path';
 import { starterOf } from '../authoring/starter-of.ts';
+import { UsageError } from '../pipeline/usage-error.ts';
 import { chosenTasks } from './chosen-tasks.ts';
 import type { AddCommand } from './session.ts';
-import { UsageError } from './usage-error.ts';
 
 export const addDevStarters: AddCommand = (yargs, session, finish) =>
   yargs.command(

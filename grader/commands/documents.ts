@@ -1,8 +1,8 @@
 import { extname, join, resolve } from 'node:path';
 import { formatNamed, formats, type Format } from '../pipeline/formats/formats.ts';
 import { nearest } from '../harness/kernel/nearest.ts';
+import { UsageError } from '../pipeline/usage-error.ts';
 import type { Session } from './session.ts';
-import { UsageError } from './usage-error.ts';
 
 /** What was typed: `--format` with `--out`, and the short forms of both. */
 export interface DocumentArguments {

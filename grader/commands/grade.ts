@@ -1,9 +1,9 @@
+import { UsageError } from '../pipeline/usage-error.ts';
 import { chosenDocuments } from './documents.ts';
 import { gradeTasks } from './grade-tasks.ts';
 import { showMap } from './map.ts';
 import { formatOptions, pageOptions, runOptions } from './options.ts';
 import type { AddCommand } from './session.ts';
-import { UsageError } from './usage-error.ts';
 
 export const addGrade: AddCommand = (yargs, session, finish) =>
   yargs.command(

@@ -1,9 +1,9 @@
 import { resolve } from 'node:path';
 import { exitCodes } from '../pipeline/report/exit-code.ts';
 import { wrap } from '../pipeline/report/wrap.ts';
+import { UsageError } from '../pipeline/usage-error.ts';
 import { chosenTasks } from './chosen-tasks.ts';
 import type { AddCommand } from './session.ts';
-import { UsageError } from './usage-error.ts';
 
 export const addHandout: AddCommand = (yargs, session, finish) =>
   yargs.command(

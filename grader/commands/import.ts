@@ -6,10 +6,10 @@ import { exitCodes, type ExitCode } from '../pipeline/report/exit-code.ts';
 import { escapeText } from '../pipeline/report/escape.ts';
 import { progressBar } from '../pipeline/report/progress-bar.ts';
 import { takeOver, takeOverRecords, type TakenOver } from '../pipeline/take-over.ts';
+import { UsageError } from '../pipeline/usage-error.ts';
 import { say } from './say.ts';
 import type { AddCommand, Session } from './session.ts';
 import { shownPath } from './shown-path.ts';
-import { UsageError } from './usage-error.ts';
 
 export const addImport: AddCommand = (yargs, session, finish) =>
   yargs.command(

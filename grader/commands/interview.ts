@@ -8,11 +8,11 @@ import { exitCodes, type ExitCode } from '../pipeline/report/exit-code.ts';
 import { jsonQuestions } from '../pipeline/report/json-reading.ts';
 import { questionListLines } from '../pipeline/report/question-lines.ts';
 import { wrap } from '../pipeline/report/wrap.ts';
+import { UsageError } from '../pipeline/usage-error.ts';
 import { drill, type DrillDesk } from './drill.ts';
 import { openPrompt } from './prompt.ts';
 import type { AddCommand, Session } from './session.ts';
 import { reportOptions } from './terminal.ts';
-import { UsageError } from './usage-error.ts';
 
 export const addInterview: AddCommand = (yargs, session, finish) =>
   yargs.command(

@@ -1,7 +1,7 @@
 import { fencedHost, plainHost, type HostCommand } from '../isolate/fence.ts';
+import { UsageError } from '../pipeline/usage-error.ts';
 import type { RunArguments } from './options.ts';
 import type { Session } from './session.ts';
-import { UsageError } from './usage-error.ts';
 
 /** How the code is to be held apart from the suites; undefined where that wasn't asked for. Refuses where there can be no fence. */
 export async function chosenIsolation(

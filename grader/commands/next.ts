@@ -8,10 +8,10 @@ import { exitCodes, type ExitCode } from '../pipeline/report/exit-code.ts';
 import { jsonNext } from '../pipeline/report/json-reading.ts';
 import { nextLines } from '../pipeline/report/next-lines.ts';
 import { missingFor, nextTask, standingsOf } from '../pipeline/task-standing.ts';
+import { UsageError } from '../pipeline/usage-error.ts';
 import { chosenTask } from './chosen-tasks.ts';
 import type { AddCommand, Session } from './session.ts';
 import { reportOptions } from './terminal.ts';
-import { UsageError } from './usage-error.ts';
 
 export const addNext: AddCommand = (yargs, session, finish) =>
   yargs.command(

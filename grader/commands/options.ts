@@ -1,7 +1,7 @@
 import { randomInt } from 'node:crypto';
 import type { SuiteOptions } from '../harness/suite/binding.ts';
 import { formats } from '../pipeline/formats/formats.ts';
-import { UsageError } from './usage-error.ts';
+import { UsageError } from '../pipeline/usage-error.ts';
 
 export const SEED_MAX = 2 ** 32 - 1;
 const SEEDS_MAX = 1_000_000;

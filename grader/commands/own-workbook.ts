@@ -1,6 +1,6 @@
 import { existsSync, realpathSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { UsageError } from './usage-error.ts';
+import { UsageError } from '../pipeline/usage-error.ts';
 
 /**
  * npm looks for a command in all folders above, so in a workbook that isn't installed yet the one around it answers. Its files would be

@@ -7,6 +7,7 @@ import { withPuzzle } from '../pipeline/play/with-puzzle.ts';
 import { placeFile } from '../pipeline/replace-file.ts';
 import { escapeText } from '../pipeline/report/escape.ts';
 import { exitCodes, type ExitCode } from '../pipeline/report/exit-code.ts';
+import { UsageError } from '../pipeline/usage-error.ts';
 import { chosenTask } from './chosen-tasks.ts';
 import { failedRun } from './failed-run.ts';
 import { notLoaded } from './not-loaded.ts';
@@ -16,7 +17,6 @@ import { refuseUnplayable, stageWith } from './playable.ts';
 import { say } from './say.ts';
 import type { AddCommand, Session } from './session.ts';
 import { shownPath } from './shown-path.ts';
-import { UsageError } from './usage-error.ts';
 
 const EXAMPLE = 'grade play task-05';
 

@@ -5,8 +5,8 @@ import type { Stage } from '../harness/protocol/stage.ts';
 import type { Task } from '../pipeline/model.ts';
 import { NODES_MAX } from '../pipeline/play/played-run.ts';
 import { shortId } from '../pipeline/task-id.ts';
+import { UsageError } from '../pipeline/usage-error.ts';
 import { wholeNumber } from './options.ts';
-import { UsageError } from './usage-error.ts';
 import '../protocols/index.ts';
 
 /** Why a task can't be played: some parts belong to no server. Undefined where it can. */

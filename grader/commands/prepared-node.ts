@@ -3,9 +3,9 @@ import { bindings } from '../maelstrom/run-node.ts';
 import { escapeText } from '../pipeline/report/escape.ts';
 import { standInsOf } from '../pipeline/report/view.ts';
 import { shortId } from '../pipeline/task-id.ts';
+import { UsageError } from '../pipeline/usage-error.ts';
 import { chosenTask, chosenTasks } from './chosen-tasks.ts';
 import type { Session } from './session.ts';
-import { UsageError } from './usage-error.ts';
 
 /** The task's node, compiled; or null where that could not be done, which has been said. */
 export async function preparedNode(session: Session, word: string): Promise<PreparedNode | null> {

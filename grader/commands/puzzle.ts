@@ -9,9 +9,9 @@ import { readProgress } from '../pipeline/progress.ts';
 import { puzzleListLines } from '../pipeline/report/puzzle-lines.ts';
 import { shortId } from '../pipeline/task-id.ts';
 import { standingsOf } from '../pipeline/task-standing.ts';
+import { UsageError } from '../pipeline/usage-error.ts';
 import type { Session } from './session.ts';
 import { reportOptions } from './terminal.ts';
-import { UsageError } from './usage-error.ts';
 import '../protocols/index.ts';
 
 const LIST = '`npx grade play --list` shows them all.';

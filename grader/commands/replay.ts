@@ -15,7 +15,8 @@ import { exitCodeOf, exitCodes, type ExitCode } from '../pipeline/report/exit-co
 import { jsonReport } from '../pipeline/report/json.ts';
 import { replayLines, type ReplayOptions } from '../pipeline/report/replay-lines.ts';
 import { renderReplay } from '../pipeline/report/replay-page.ts';
-import { isUnwritten, readSource } from '../pipeline/run/read-source.ts';
+import { hasStubs, readSource } from '../pipeline/run/read-source.ts';
+import { UsageError } from '../pipeline/usage-error.ts';
 import { chosenTask } from './chosen-tasks.ts';
 import { chosenDocuments } from './documents.ts';
 import { chosenIsolation } from './isolation.ts';
@@ -25,7 +26,6 @@ import { readSavedRun } from './saved-run.ts';
 import type { AddCommand, Session } from './session.ts';
 import { shownPath } from './shown-path.ts';
 import { reportOptions } from './terminal.ts';
-import { UsageError } from './usage-error.ts';
 import { wantedTests } from './wanted-tests.ts';
 import { write } from './write-documents.ts';
 
@@ -110,7 +110,7 @@ async function replayByHand(
   const { puzzle, ...run } = await readSavedRun(session, task, { ...args, schedule });
   if (puzzle) return replayPuzzle(session, task, puzzle, run.schedule, args);
   // As in the page, the reference plays for what isn't written yet.
-  const isMissing = isUnwritten(await readSource(task.submission, task.submission));
+  const isMissing = await hasStubs(await readSource(task.submission, task.submission));
   if (isMissing && !args.reference)
     session.terminal.note(`${task.manifest.file} isn't written yet, so the reference plays in its place.`);
   return withTaskOfRun(task, run, async (alone) =>

@@ -2,13 +2,13 @@ import { discover } from '../pipeline/discover.ts';
 import { readLastRun } from '../pipeline/last-run.ts';
 import { exitCodes, type ExitCode } from '../pipeline/report/exit-code.ts';
 import { shortId } from '../pipeline/task-id.ts';
+import { UsageError } from '../pipeline/usage-error.ts';
 import { chosenTasks } from './chosen-tasks.ts';
 import { chosenDocuments, type DocumentArguments } from './documents.ts';
 import { openPage } from './open-page.ts';
 import { formatOptions } from './options.ts';
 import { isSavedSince } from './saved-since.ts';
 import type { AddCommand, Session } from './session.ts';
-import { UsageError } from './usage-error.ts';
 import { writeDocuments } from './write-documents.ts';
 
 export const addReport: AddCommand = (yargs, session, finish) =>

@@ -4,11 +4,11 @@ import { putBack, standingOf, type Standing } from '../pipeline/put-back.ts';
 import { exitCodes, type ExitCode } from '../pipeline/report/exit-code.ts';
 import { plural } from '../pipeline/report/plural.ts';
 import { wrap } from '../pipeline/report/wrap.ts';
+import { UsageError } from '../pipeline/usage-error.ts';
 import { ask, type Answer } from './ask.ts';
 import { chosenTasks } from './chosen-tasks.ts';
 import type { AddCommand, Session } from './session.ts';
 import { shownPath } from './shown-path.ts';
-import { UsageError } from './usage-error.ts';
 
 export const addReset: AddCommand = (yargs, session, finish) =>
   yargs.command(

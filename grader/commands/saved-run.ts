@@ -7,10 +7,10 @@ import { placeOfRun, readPlayedRun } from '../pipeline/play/played-run.ts';
 import type { Puzzle } from '../pipeline/play/puzzle.ts';
 import type { RunToTell } from '../pipeline/play/task-of-run.ts';
 import { shortId } from '../pipeline/task-id.ts';
+import { UsageError } from '../pipeline/usage-error.ts';
 import { refuseUnplayable } from './playable.ts';
 import { puzzleNamed } from './puzzle.ts';
 import type { Session } from './session.ts';
-import { UsageError } from './usage-error.ts';
 
 interface SavedRun extends RunToTell {
   /** Where it isn't the learner's code that was played. */

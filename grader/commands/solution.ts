@@ -12,11 +12,11 @@ import { hunksOf, solutionLines, type Solution } from '../pipeline/report/soluti
 import { wrap } from '../pipeline/report/wrap.ts';
 import { isSealed } from '../pipeline/sealed-files.ts';
 import { shortId } from '../pipeline/task-id.ts';
+import { UsageError } from '../pipeline/usage-error.ts';
 import { chosenTask } from './chosen-tasks.ts';
 import type { AddCommand, Session } from './session.ts';
 import { shownPath } from './shown-path.ts';
 import { reportOptions } from './terminal.ts';
-import { UsageError } from './usage-error.ts';
 
 export const addSolution: AddCommand = (yargs, session, finish) =>
   yargs.command(

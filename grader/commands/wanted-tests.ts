@@ -1,6 +1,6 @@
 import { nearest } from '../harness/kernel/nearest.ts';
 import type { Task } from '../pipeline/model.ts';
-import { UsageError } from './usage-error.ts';
+import { UsageError } from '../pipeline/usage-error.ts';
 
 /** Names of the test that is meant, by its name or a part of it; or of all whose runs come from a seed. */
 export function wantedTests({ manifest }: Task, wanted: string | undefined): readonly string[] {

@@ -3,11 +3,11 @@ import type { Task } from '../pipeline/model.ts';
 import { readProgress, startOn } from '../pipeline/progress.ts';
 import { exitCodes } from '../pipeline/report/exit-code.ts';
 import { nextTask, standingsOf } from '../pipeline/task-standing.ts';
+import { UsageError } from '../pipeline/usage-error.ts';
 import { chosenTasks } from './chosen-tasks.ts';
 import { chosenIsolation } from './isolation.ts';
 import { runOptions, suiteOptions } from './options.ts';
 import type { AddCommand, Session } from './session.ts';
-import { UsageError } from './usage-error.ts';
 import { watchTasks } from './watch/watch-tasks.ts';
 
 export const addWatch: AddCommand = (yargs, session, finish) =>

@@ -6,12 +6,12 @@ import { withoutCommands } from '../pipeline/formats/github.ts';
 import { removeFile, replaceFile } from '../pipeline/replace-file.ts';
 import { exitCodes, type ExitCode } from '../pipeline/report/exit-code.ts';
 import { escapeText } from '../pipeline/report/escape.ts';
+import { UsageError } from '../pipeline/usage-error.ts';
 import { classroomSubmission } from './classroom-submission.ts';
 import type { Document } from './documents.ts';
 import type { Session } from './session.ts';
 import { writePlayPages } from './play-pages.ts';
 import { shownPath } from './shown-path.ts';
-import { UsageError } from './usage-error.ts';
 
 type Told = Pick<Graded, 'result' | 'seconds'>;
 

@@ -18,6 +18,8 @@ export interface DiagnoseOptions {
   readonly mistakes: readonly FiledMistake[];
   /** Whether to look into the graded files as well; what the runs show decides in any case. True unless given. */
   readonly withCode?: boolean;
+  /** The graded text, where it is not that of the workbook's file. */
+  readonly source?: string;
 }
 
 /** Says of every task which common mistakes its failures most likely come from. Where a table's row was written for another rule than the one that it fails over, that is mended. */
@@ -27,14 +29,16 @@ export async function diagnose(result: RunResult, options: DiagnoseOptions): Pro
 
 async function diagnoseTask(
   result: TaskResult,
-  { root, mistakes, withCode = true }: DiagnoseOptions,
+  { root, mistakes, withCode = true, source: given }: DiagnoseOptions,
 ): Promise<TaskResult> {
   const evidence = readEvidence(result);
   if (!evidence) return { ...result, diagnoses: [] };
-  const source = await readFile(resolve(root, result.file)).then(
-    (bytes) => decodeText(bytes),
-    () => undefined,
-  );
+  const source =
+    given ??
+    (await readFile(resolve(root, result.file)).then(
+      (bytes) => decodeText(bytes),
+      () => undefined,
+    ));
   const told = (code?: Code): TaskResult => {
     const found = (code && evidence.found('G-HIDDEN-STATE') ? remembering(code) : undefined) ?? evidence.cause;
     const cause = found && source !== undefined ? placedIn(source, found) : found;

@@ -1,9 +1,10 @@
 import { mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
+import Papa from 'papaparse';
 import type { RunResult, Task, TaskResult, TestResult } from '../../pipeline/model.ts';
 import { fakeTask } from '../../pipeline/testing/fake-task.ts';
 import type { ClassRequest } from '../grade-class.ts';
-import { readRoster } from '../roster.ts';
+import { readDownload } from '../download.ts';
 import { TIMES_FILE } from '../stopwatch.ts';
 
 export const tasks: readonly Task[] = [fakeTask('task-01-one'), fakeTask('task-02-two')];
@@ -21,7 +22,7 @@ export function handIn(folder: string, texts: Readonly<Record<string, readonly s
 
 /** Everything that grading a class needs, with a judge who gives points for length. */
 export async function requestFor(folder: string, out: string, judged: string[] = []): Promise<ClassRequest> {
-  const { entrants } = await readRoster(folder);
+  const { entrants } = await readDownload(folder);
   return {
     root: '/book',
     out,
@@ -67,4 +68,13 @@ export function bytesOf(out: string): Readonly<Record<string, string>> {
   return Object.fromEntries(
     files.sort().map((name) => [relative('.', name).replaceAll('\\', '/'), readFileSync(join(out, name), 'utf8')]),
   );
+}
+
+/** The rows of scores.csv by heading, without the ` of 20` in the headings. */
+export function readScores(out: string): readonly Readonly<Record<string, string>>[] {
+  return Papa.parse<Record<string, string>>(readFileSync(join(out, 'scores.csv'), 'utf8'), {
+    header: true,
+    skipEmptyLines: true,
+    transformHeader: (heading) => heading.replace(/ of \d+$/, ''),
+  }).data;
 }

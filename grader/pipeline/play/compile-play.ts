@@ -15,7 +15,7 @@ import { compileOwn } from '../run/compile-own.ts';
 import { HARNESS_NAME, type CompiledScript } from '../run/compile-script.ts';
 import { compileSubmission } from '../run/compile-submission.ts';
 import { exportedNames } from '../run/exported-names.ts';
-import { isUnwritten, readSource } from '../run/read-source.ts';
+import { hasStubs, readSource } from '../run/read-source.ts';
 import type { Toolkit } from '../run/toolkit.ts';
 import { newWorkFolder } from '../run/work-folder.ts';
 import { sealedFiles } from '../sealed-files.ts';
@@ -81,7 +81,7 @@ export async function compilePlay(
   from: PlayedFrom = {},
 ): Promise<PlayScripts | LoadProblem> {
   const { puzzle } = from;
-  const isReference = isUnwritten(await readSource(task.submission, task.submission));
+  const isReference = await hasStubs(await readSource(task.submission, task.submission));
   const yours = isReference ? {} : await compileYours(root, task, toolkit);
   if ('message' in yours) return yours as LoadProblem;
   const { id, manifest } = task;

@@ -1,6 +1,6 @@
 import { readFile } from 'node:fs/promises';
 import { dirname, join, relative, sep } from 'node:path';
-import type { HelperDelegate } from 'handlebars';
+import type { HelperDelegate, TemplateDelegate } from 'handlebars';
 import type { Results } from '../model.ts';
 import { emptyWorkbook, readWorkbook, type Workbook } from '../reading/workbook.ts';
 import { scheduleLines, type FailureView } from './failure-view.ts';
@@ -11,6 +11,12 @@ import { proseWriter } from './prose-html.ts';
 import { runView } from './view.ts';
 
 export type PageFormat = 'html' | 'markdown';
+
+/** The student whom a page is for, and what they are told above the results. Texts have been through `escapeText`. */
+export interface Addressee {
+  readonly name: string;
+  readonly notes: readonly string[];
+}
 
 interface Page {
   readonly template: string;
@@ -39,20 +45,41 @@ export async function renderPage(
   return renderWorkbook(result, file === undefined ? emptyWorkbook : await readWorkbook(root), root, file, players);
 }
 
+/** A report for one student of a class. */
+export async function renderFeedback(
+  format: PageFormat,
+  result: Results,
+  root: string,
+  addressee: Addressee,
+): Promise<string> {
+  const page = format === 'markdown' ? markdownPage(result, root) : await htmlPage(result, emptyWorkbook, root);
+  return fill({ ...page, view: { ...page.view, addressee, isUngraded: result.tasks.length === 0 } }, root);
+}
+
 export async function renderWorkbook(
+  result: Results,
+  workbook: Workbook,
+  root: string,
+  file?: string,
+  players?: ReadonlyMap<string, string>,
+): Promise<string> {
+  return fill(await htmlPage(result, workbook, root, file, players), root);
+}
+
+async function htmlPage(
   result: Results,
   workbook: Workbook,
   root: string,
   file = join(root, '.grade', 'report.html'),
   players: ReadonlyMap<string, string> = new Map(),
-): Promise<string> {
+): Promise<Page> {
   const linkTo = (other: string): string => relative(dirname(file), other).split(sep).map(encodeURIComponent).join('/');
   const links = {
     tasks: linkTo(join(root, 'tasks')),
     players: new Map([...players].map(([place, player]) => [place, `${linkTo(player)}#${place}`])),
   };
   const script = await readFile(join(root, 'templates', 'report-find.js'), 'utf8');
-  const page = {
+  return {
     template: 'report.html.hbs',
     partials: {
       style: 'report.css',
@@ -67,7 +94,6 @@ export async function renderWorkbook(
       viewer: await viewerFor(result, root),
     },
   };
-  return fill(page, root);
 }
 
 function markdownPage(result: Results, root: string): Page {
@@ -85,15 +111,22 @@ function markdownPage(result: Results, root: string): Page {
   };
 }
 
+/** Compiled templates by their text: a class renders the same ones for every student. */
+const compiled = new Map<string, TemplateDelegate>();
+
 export async function fill({ template, partials, helpers, view }: Page, root: string): Promise<string> {
   // Only those who ask for a page wait for it to load.
   const { default: handlebars } = await import('handlebars');
-  const engine = handlebars.create();
-  const read = (name: string): Promise<string> => readFile(join(root, 'templates', name), 'utf8');
-  for (const [name, path] of Object.entries(partials)) engine.registerPartial(name, await read(path));
-  for (const [name, write] of Object.entries(helpers)) {
-    engine.registerHelper(name, ((value: never) => new handlebars.SafeString(write(value))) as HelperDelegate);
-  }
-  // Strict: a name that the view doesn't have is a mistake in the template.
-  return engine.compile(await read(template), { strict: true, preventIndent: true })(view);
+  const load = async (name: string): Promise<TemplateDelegate> => {
+    const text = await readFile(join(root, 'templates', name), 'utf8');
+    // Strict: a name that the view doesn't have is a mistake in the template.
+    const render = compiled.get(text) ?? handlebars.compile(text, { strict: true, preventIndent: true });
+    compiled.set(text, render);
+    return render;
+  };
+  const options = { partials: {} as Record<string, TemplateDelegate>, helpers: {} as Record<string, HelperDelegate> };
+  for (const [name, path] of Object.entries(partials)) options.partials[name] = await load(path);
+  for (const [name, write] of Object.entries(helpers))
+    options.helpers[name] = ((value: never) => new handlebars.SafeString(write(value))) as HelperDelegate;
+  return (await load(template))(view, options);
 }

@@ -4,7 +4,7 @@ import { pathToFileURL } from 'node:url';
 import type { StandIn, Task } from '../model.ts';
 import { compileSubmission, type SubmissionTarget } from './compile-submission.ts';
 import type { JobUnit } from './job.ts';
-import { isUnwritten } from './read-source.ts';
+import { hasStubs } from './read-source.ts';
 import { sourceOf } from './source-of.ts';
 
 interface Own {
@@ -28,7 +28,7 @@ export async function compileOwn(
   const standIns: StandIn[] = [];
   for (const task of tasks) {
     const outfile = join(folder, `${task.id}.mjs`);
-    if (isUnwritten(await sourceOf(task, target.root, target.form))) standIns.push({ task: task.id });
+    if (await hasStubs(await sourceOf(task, target.root, target.form))) standIns.push({ task: task.id });
     else {
       const { problem } = await compile({ ...target, task, outfile });
       if (problem) standIns.push({ task: task.id, problem });

@@ -26,9 +26,12 @@ export function sourceIn(contents: Uint8Array, shown: string): string | LoadProb
   return source.trim() === '' ? missing(shown, 'is empty') : source;
 }
 
-/** A starter calls `notWritten` in the place of each body that is to be written. */
-export function isUnwritten(source: string | LoadProblem): boolean {
-  return typeof source === 'string' && /\bnotWritten\(/.test(source);
+/** Whether the file still calls `notWritten`, as a starter does in place of each function body. */
+export async function hasStubs(source: string | LoadProblem): Promise<boolean> {
+  // Loading the parser takes half a second.
+  if (typeof source !== 'string' || !source.includes('notWritten')) return false;
+  const { inspectSource } = await import('../inspect-source.ts');
+  return inspectSource(source).hasStubs;
 }
 
 export function missing(shown: string, what: string): LoadProblem {

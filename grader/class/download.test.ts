@@ -2,7 +2,7 @@ import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { scratchFolder } from '../pipeline/testing/scratch.ts';
-import { readRoster } from './roster.ts';
+import { readDownload } from './download.ts';
 
 test.skipIf(process.platform === 'win32')(
   'ids are names that can be a file’s on every system; the others are refused, each with the reason',
@@ -27,7 +27,7 @@ test.skipIf(process.platform === 'win32')(
     for (const name of ['eve.zip', 'BOB.zip', 'grades.csv', 'fay.rar', '.DS_Store'])
       writeFileSync(join(folder, name), '');
     symlinkSync('/etc', join(folder, 'etc'));
-    const { entrants, refused } = await readRoster(folder);
+    const { entrants, refused } = await readDownload(folder);
     expect(entrants.map(({ id, attempts }) => `${id} ${attempts.map(({ kind }) => kind).join()}`)).toEqual([
       '=1+1 folder',
       'ada folder',
@@ -56,7 +56,7 @@ test.skipIf(process.platform === 'win32')(
 test.runIf(process.platform === 'linux')('a name in the letters of an old Windows has to be changed', async () => {
   const folder = scratchFolder();
   mkdirSync(Buffer.concat([Buffer.from(`${folder}/`), Buffer.from('Zoë', 'latin1')]));
-  expect((await readRoster(folder)).refused).toEqual([
+  expect((await readDownload(folder)).refused).toEqual([
     { name: 'Zo\uFFFD', why: 'has a name that isn’t a valid file name on every system: rename it' },
   ]);
 });

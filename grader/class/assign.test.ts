@@ -1,0 +1,151 @@
+import fc from 'fast-check';
+import Papa from 'papaparse';
+import { expect, test } from 'vitest';
+import { sampleSize } from '../pipeline/testing/sample.ts';
+import { runClass, type Files } from './testing/run-class.ts';
+
+const moodle = (prefix: string) => `${prefix}_assignsubmission_file/one.ts`;
+const worksheet = 'Identifier,Full name,Group\nParticipant 1,Ada,Red\nParticipant 2,Ben,Red\nParticipant 3,Cem,Blue';
+const pair = 'submission_1:\n  :submitters:\n  - :name: Ada\n  - :name: Ben\n';
+
+test.each<[string, string, Files, string, RegExp?]>([
+  ['a total that looks like the id', 'Name,Total\nAda,1\nBen,85.50', { [moodle('Ada_8550')]: 5 }, 'Ada=5 Ben='],
+  ['another’s id', worksheet, { [moodle('Ada_2')]: 5 }, 'Ada= Ben= Cem= [Ada_2]=5', /2 is Ben \(2\), but `Ada` is Ada/],
+  ['another’s student number', 'Name,SID\nAda,1\nBen,2', { [moodle('Ada_2')]: 5 }, 'Ada=5 Ben=', /2 is an id of Ben/],
+  ['a namesake who has left', worksheet, { [moodle('Ada_9')]: 5 }, 'Ada= Ben= Cem= [Ada_9]=5', /9 is nobody/],
+  ['namesakes without ids', 'Name\nAda\nAda', { 'ada/one.ts': 5 }, 'Ada= Ada= [ada]=5', /fits several people/],
+  ['a changed name', 'Student,ID,SIS Login ID\nKing,1,', { 'byron_1_9_one.ts': 5 }, 'King=5', /by id, although/],
+  ['blind marking', worksheet, { [moodle('Participant_3')]: 5 }, 'Ada= Ben= Cem=5'],
+  [
+    'two submissions',
+    'Name,Login\nAda,ak',
+    { 'ada/one.ts': 5, 'ak/one.ts': 6 },
+    'Ada= [ada]=5 [ak]=6',
+    /several submissions/,
+  ],
+  ['a first name', 'Name\nBob Ross', { 'bob-One.ts': 5 }, 'Bob Ross=5', /by a part of the name only/],
+  [
+    'a first name beside the full one',
+    'Name\nBob Ross',
+    { 'bob/one.ts': 5, 'Bob Ross/one.ts': 6 },
+    'Bob Ross=6 [bob]=5',
+    /may belong to Bob Ross/,
+  ],
+  [
+    'a login that ends like another',
+    'Name\nann\nbo\ncy',
+    { 'w-mary-ann/one.ts': 5, 'w-bo/one.ts': 6, 'w-cy/one.ts': 7 },
+    '[w-mary-ann]=5 ann= bo=6 cy=7',
+    /not on the roster/,
+  ],
+  ['an archive that can’t be read', 'Name\nAda\nBen', { 'ada.rar': 5, 'ben/one.ts': 6 }, 'Ada= Ben=6'],
+  ['a Gradescope pair', worksheet, { 'submission_1/one.ts': 5, 'submission_metadata.yml': pair }, 'Ada=5 Ben=5 Cem='],
+  ['a pair’s folder', worksheet, { 'ada+cem/one.ts': 5 }, 'Ada=5 Ben= Cem=5'],
+  ['a Moodle team member', worksheet, { [moodle('Red-Ada_1')]: 5 }, 'Ada=5 Ben=5 Cem='],
+  ['a Moodle group id that is a participant’s too', worksheet, { [moodle('Red_3')]: 5 }, 'Ada=5 Ben=5 Cem='],
+  [
+    'a Canvas group',
+    'Student,ID,SIS Login ID,Group\nAda,1,,Red 1\nBen,2,,Red 1',
+    { 'red1_2_9_one.ts': 5 },
+    'Ada=5 Ben=5',
+  ],
+  ['GitHub teams', worksheet, { 'w3-red/one.ts': 5, 'w3-blue/one.ts': 6 }, 'Ada=5 Ben=5 Cem=6'],
+  ['one member of a group', worksheet, { 'ada/one.ts': 5 }, 'Ada=5 Ben= Cem='],
+])('assigns marks with %s', async (_, people, files, expected, warning = /^$/) => {
+  const { marks, warnings } = await runClass(files, { people });
+  expect(marks.join(' ')).toBe(expected);
+  expect(warnings).toMatch(warning);
+});
+
+test('with --teams, one member submits for the group', async () => {
+  expect((await runClass({ 'ada/one.ts': 5 }, { people: worksheet, teams: true })).marks).toEqual([
+    'Ada=5',
+    'Ben=5',
+    'Cem=',
+  ]);
+});
+
+interface Student {
+  readonly first: string;
+  readonly last: string;
+  readonly id: number;
+  readonly login: string;
+}
+
+const systems: Record<string, (student: Student) => { cells: Record<string, string | number>; file: string }> = {
+  canvas: ({ first, last, id, login }) => ({
+    cells: { Student: `${last}, ${first}`, ID: id, 'SIS User ID': id + 1, 'SIS Login ID': login, 'W3 (7)': '' },
+    file: `${(last + first).toLowerCase().replaceAll(/\P{L}/gu, '')}_${id}_${id + 2}_one.ts`,
+  }),
+  moodle: ({ first, last, id }) => ({
+    cells: { Identifier: `Participant ${id}`, 'Full name': `${first} ${last}`, 'ID number': id + 1, Grade: '' },
+    file: moodle(`${first} ${last}_${id}`),
+  }),
+  gradescope: ({ first, last, id }) => ({
+    cells: { 'First Name': first, 'Last Name': last, SID: id, Role: 'Student' },
+    file: `submission_${id + 1}/one.ts`,
+  }),
+  github: ({ first, id, login }) => ({
+    cells: { identifier: id, github_username: login, github_id: id + 1, name: id % 2 ? first : '' },
+    file: `week-3-${login}/one.ts`,
+  }),
+  blackboard: ({ first, last, login }) => ({
+    cells: { 'Last Name': last, 'First Name': first, Username: login.replaceAll('-', '_') },
+    file: `Week_3_${login.replaceAll('-', '_')}_attempt_2026-12-20-10-00-00_one.ts`,
+  }),
+};
+
+test.each(Object.entries(systems))('nobody is lost, doubled or given another’s mark: %s', async (system, describe) => {
+  // Few names make namesakes common. Some logins end like others, and extra columns hold other people's ids.
+  const drawn = fc.record({
+    first: fc.constantFrom('Wei', 'Li', 'Zoë', 'Mary-Ann'),
+    last: fc.constantFrom('Li', 'Wei', 'O’Hara', 'de la Cruz'),
+    part: fc.constantFrom('submits', 'submits', 'absent', 'unlisted'),
+    place: fc.nat(),
+    lineEnd: fc.constantFrom('\n', '\r\n'),
+  });
+  const property = fc.asyncProperty(
+    fc.array(drawn, { minLength: 3, maxLength: 12 }),
+    fc.array(fc.nat(), { minLength: 10, maxLength: 10 }),
+    fc.constantFrom(',', ';', '\t'),
+    async (draws, columnOrder, delimiter) => {
+      const students = draws.map((draw, i) => {
+        const student = {
+          ...draw,
+          id: 100 + i,
+          login: i % 3 === 2 ? `x-u${i - 1}` : `u${i}`,
+          part: i < 2 ? 'submits' : draw.part,
+        };
+        return { ...student, ...describe(student), points: i + 1, email: `m${i}@example.edu` };
+      });
+      const listed = students.filter(({ part }) => part !== 'unlisted').sort((a, b) => a.place - b.place);
+      const rows = listed.map(({ cells, email, id, points }) =>
+        Object.entries({ ...cells, Email: email, Total: id + 1, Tutor: 'Wei Li', Reviewer: `u${points}` })
+          .map(([heading, cell], i) => ({ heading, cell, place: columnOrder[i] ?? 0 }))
+          .sort((a, b) => a.place - b.place),
+      );
+      const people = [rows[0]?.map(({ heading }) => heading), ...rows.map((row) => row.map(({ cell }) => cell))]
+        .map((row, i) => Papa.unparse([row], { delimiter }) + (listed[i]?.lineEnd ?? ''))
+        .join('');
+      const senders = students.filter(({ part }) => part !== 'absent');
+      const metadata = senders.map(
+        ({ id, first, last }) =>
+          `submission_${id + 1}:\n  :submitters:\n  - :name: ${first} ${last}\n    :sid: '${id}'\n`,
+      );
+      const files = {
+        ...Object.fromEntries(senders.map(({ file, points }) => [file, points])),
+        ...(system === 'gradescope' && { 'submission_metadata.yml': metadata.join('') }),
+      };
+
+      const { scores, gradebook } = await runClass(files, { people });
+      const expected = ({ part, email, points }: (typeof students)[number]) =>
+        `${part === 'unlisted' ? '' : email}=${part === 'absent' ? '' : points}`;
+      expect(scores.map(({ email, points }) => `${email}=${points}`).sort()).toEqual(students.map(expected).sort());
+      const filled = Papa.parse<Record<string, string>>(gradebook?.csv ?? '', { header: true, skipEmptyLines: true });
+      expect(filled.data.map((row) => `${row['Email']}=${row['Grade'] ?? row['W3 (7)']}`)).toEqual(
+        ['canvas', 'moodle'].includes(system) ? listed.map(expected) : [],
+      );
+    },
+  );
+  await fc.assert(property, { seed: 7341, numRuns: sampleSize(60) });
+});

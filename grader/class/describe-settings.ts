@@ -1,0 +1,36 @@
+import { plural } from '../pipeline/report/plural.ts';
+import { shortId } from '../pipeline/task-id.ts';
+import { describeDeadline } from './deadline.ts';
+import { findColumns, IDENTITY_COLUMNS, type ColumnKind } from './roster-table.ts';
+import { seedWords, type ClassSettings, type Roster } from './settings.ts';
+
+/** Sentences that say how the deadline and the roster were understood. */
+export function describeSettings({ deadline, roster, members = [] }: ClassSettings): readonly string[] {
+  return [...(deadline ? describeDeadline(deadline) : []), ...(roster ? [describeRoster(roster, members.length)] : [])];
+}
+
+function describeRoster({ table: { header }, teams }: Roster, size: number): string {
+  const uses: readonly (readonly [string, readonly ColumnKind[]])[] = [
+    ['identified by', IDENTITY_COLUMNS],
+    [teams ? 'teams from' : 'groups from', teams ? ['group'] : ['group', 'section']],
+    ['extensions from', ['extension']],
+    ['submission times from', ['submitted']],
+  ];
+  const parts = uses.flatMap(([use, kinds]) => {
+    const headings = findColumns(header, ...kinds).map((i) => `"${header[i]?.trim()}"`);
+    return headings.length > 0 ? [`${use} ${headings.join(', ')}`] : [];
+  });
+  return `Roster: ${plural(size, 'student')}, ${parts.join('; ')}.`;
+}
+
+/** The options that give a submission the same mark in a new folder. */
+export function appealOptions(settings: ClassSettings, workbookSize: number): string {
+  const { tasks, deadline, roster } = settings;
+  return [
+    seedWords(settings),
+    ...(tasks.length < workbookSize ? [`--tasks ${tasks.map(shortId).join(',')}`] : []),
+    ...(deadline ? [`--due ${deadline.due} --zone ${deadline.zone}`] : []),
+    ...(deadline?.latePenalty == null ? [] : [`--late-penalty ${deadline.latePenalty}%`]),
+    ...(roster || deadline?.extensions.length ? ['--settings <this folder>'] : []),
+  ].join(' ');
+}

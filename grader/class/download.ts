@@ -1,0 +1,206 @@
+import { lstat, readdir } from 'node:fs/promises';
+import { join } from 'node:path';
+import { compareTexts } from './compare-texts.ts';
+import { copyNumber } from './copy-number.ts';
+import type { WrittenTime } from './dates.ts';
+import { groupBy } from './group-by.ts';
+import type { Sender } from './identify.ts';
+import { feedbackName, parseSystemNames, type SystemName } from './system-names.ts';
+import { GRADESCOPE_METADATA, NBGRADER_FOLDER, readSystemRecords } from './system-records.ts';
+
+/** A file, folder or zip in the download. */
+export interface Attempt {
+  readonly name: string;
+  /** Absolute path. */
+  readonly place: string;
+  readonly kind: 'folder' | 'zip' | 'file';
+  /** The name that the student gave the file. */
+  readonly file?: string;
+  /** The submission time according to the course system; null if it gives none. */
+  readonly at: WrittenTime | null;
+  /** The course system has marked it as late. */
+  readonly isLate: boolean;
+  /** Set by `applyDeadline` if the time is known. */
+  readonly timing?: Timing;
+}
+
+/** When an attempt was submitted, and what that costs. */
+export interface Timing {
+  /** ISO time; it has no offset if no zone is known. */
+  readonly submitted: string;
+  /** Null without a deadline. */
+  readonly secondsLate: number | null;
+  readonly penaltyPercent: number;
+}
+
+/** All attempts of one person or group. The id is a valid file name on every system. */
+export interface Entrant {
+  readonly id: string;
+  readonly senders: readonly Sender[];
+  readonly name?: string;
+  readonly group?: string;
+  /** Oldest first. */
+  readonly attempts: readonly Attempt[];
+  /** The name under which the course system accepts feedback in a bulk upload. */
+  readonly feedbackFile?: string;
+  /** Remarks for both the student and the instructor. */
+  readonly notes?: readonly string[];
+  /** The due time with any extension, in ISO form. */
+  readonly due?: string;
+  /** The first attempt's timing, if every attempt was left out for being late. */
+  readonly tooLate?: Timing;
+}
+
+/** An entry of the download that is not a submission, and why. */
+export interface Refused {
+  readonly name: string;
+  readonly why: string;
+}
+
+/** The contents of the folder of submissions. */
+export interface Download {
+  readonly entrants: readonly Entrant[];
+  readonly refused: readonly Refused[];
+}
+
+interface Entry {
+  readonly id: string;
+  readonly attempt: Attempt;
+  /** Its `copyNumber` if it is a task's file. */
+  readonly copy: number;
+  readonly systemName: SystemName | undefined;
+  readonly recordedSenders: readonly Sender[] | undefined;
+}
+
+const ID_LENGTH_MAX = 120;
+/** File systems count bytes, up to 255; the ending of a draft of `<id>.json` comes on top. */
+const ID_BYTES_MAX = 200;
+/** What a system's own programs leave in folders; the page is Brightspace's. */
+const IGNORED = /^(?:\.|__MACOSX$|Thumbs\.db$|desktop\.ini$|index\.html$|submission_metadata\.yml$)/i;
+/** What Windows keeps for itself; the marks that no file name may have there; what can't be seen; and U+FFFD, which stands for bytes that are no text. */
+const RESERVED = /^(?:con|prn|aux|nul|com\d|lpt\d)(?:\.|$)/i;
+const FORBIDDEN = /[<>:"/\\|?*]|[\p{Cc}\p{Cf}\p{Cs}\p{Zl}\p{Zp}\uFFFD]/u;
+
+/** Lists the submissions in a folder, sorted by id. `files` are the names of the tasks' files. */
+export async function readDownload(given: string, files: readonly string[] = []): Promise<Download> {
+  const folder = await unwrap(given);
+  const contents = (await readdir(folder, { withFileTypes: true })).filter(({ name }) => !IGNORED.test(name));
+  const systemNames = parseSystemNames(contents.map(({ name }) => name));
+  const plainFolders = contents.filter((one) => one.isDirectory() && !systemNames.has(one.name));
+  const records = await readSystemRecords(
+    folder,
+    plainFolders.map(({ name }) => name),
+  );
+  const entries: Entry[] = [];
+  const refused: Refused[] = [];
+  for (const entry of contents) {
+    const { name } = entry;
+    if (!entry.isDirectory() && !entry.isFile()) {
+      refused.push({ name, why: `is ${entry.isSymbolicLink() ? 'a symbolic link' : 'neither a folder nor a file'}` });
+      continue;
+    }
+    const kind = entry.isDirectory() ? 'folder' : /\.zip$/i.test(name) ? 'zip' : 'file';
+    const systemName = systemNames.get(name);
+    const named = systemName ?? splitFileName(name, files);
+    const id = named?.id ?? (kind === 'zip' ? name.slice(0, -'.zip'.length) : name);
+    const why = kind === 'file' && !named ? notASubmission(name, files) : idProblem(id);
+    const record = records.get(name);
+    const attempt: Attempt = {
+      name,
+      place: join(folder, name),
+      kind,
+      at: record?.at ?? systemName?.at ?? null,
+      isLate: systemName?.isLate ?? false,
+      ...(named?.file != null && { file: named.file }),
+    };
+    const [copy = 0] = files.flatMap((file) => copyNumber(attempt.file ?? '', file) ?? []);
+    if (why === null) entries.push({ id, attempt, copy, systemName, recordedSenders: record?.senders });
+    else refused.push({ name, why });
+  }
+  return groupAttempts(entries, refused);
+}
+
+/** Skips the single folder that some systems and unzip programs put around all submissions. */
+async function unwrap(folder: string): Promise<string> {
+  const [only, another] = (await readdir(folder)).filter((name) => !IGNORED.test(name));
+  if (only === undefined || another !== undefined || parseSystemNames([only]).size > 0) return folder;
+  const inner = join(folder, only);
+  if (!(await lstat(inner).catch(() => null))?.isDirectory()) return folder;
+  // GitHub Classroom clones into <assignment>-submissions.
+  if (only === NBGRADER_FOLDER || only.endsWith('-submissions')) return inner;
+  const names = await readdir(inner);
+  return names.includes(GRADESCOPE_METADATA) || parseSystemNames(names).size > 0 ? inner : folder;
+}
+
+/** Why a name can't be a submission's id; null when it can. */
+function idProblem(id: string): string | null {
+  if (id === '') return 'has no name';
+  if (id.length > ID_LENGTH_MAX || Buffer.byteLength(id) > ID_BYTES_MAX)
+    return 'has a name that is too long for a file: shorten it';
+  if (FORBIDDEN.test(id) || RESERVED.test(id) || /^[. ]|[. ]$/.test(id))
+    return 'has a name that isn’t a valid file name on every system: rename it';
+  return null;
+}
+
+function notASubmission(name: string, files: readonly string[]): string {
+  if (/\.(?:rar|7z|tar|tgz|gz|bz2|xz)$/i.test(name))
+    return 'is an archive, but not a zip: unpack it into a folder with their name';
+  return files.includes(name)
+    ? 'doesn’t say whose it is: put it into a folder with their name'
+    : 'is neither a folder nor a zip';
+}
+
+/** Splits a name such as `ada-commitment.ts`, which instructors use when they collect files by hand. */
+function splitFileName(
+  name: string,
+  files: readonly string[],
+): { readonly id: string; readonly file: string } | undefined {
+  const split = [...name.matchAll(/^|[ _-]+/g)]
+    .map((match) => ({ id: name.slice(0, match.index), file: name.slice(match.index + match[0].length) }))
+    .find(({ file }) => files.some((one) => copyNumber(file, one) !== null));
+  return split?.id === '' ? undefined : split;
+}
+
+/** Entries with one id are attempts of one entrant, unless they are plain folders or zips, which have no order. */
+function groupAttempts(entries: readonly Entry[], refused: readonly Refused[]): Download {
+  const entrants: Entrant[] = [];
+  const duplicates: Refused[] = [];
+  const why = 'is there twice, as a folder and a zip or in upper and lower case: keep the one that counts';
+  for (const same of groupBy(entries.toSorted(compareEntries), ({ id }) => [keyOf(id)]).values()) {
+    if (same.length === 1 || same.every(({ systemName, attempt }) => systemName ?? attempt.file))
+      entrants.push(toEntrant(same));
+    else duplicates.push(...same.map(({ attempt: { name } }) => ({ name, why })));
+  }
+  return {
+    entrants: entrants.sort((a, b) => compareTexts(a.id, b.id)),
+    refused: [...refused, ...duplicates].sort((a, b) => compareTexts(a.name, b.name)),
+  };
+}
+
+function compareEntries(a: Entry, b: Entry): number {
+  return (
+    compareTexts(a.attempt.at?.local ?? '', b.attempt.at?.local ?? '') ||
+    (a.systemName?.order ?? 0) - (b.systemName?.order ?? 0) ||
+    a.copy - b.copy ||
+    compareTexts(a.attempt.name, b.attempt.name)
+  );
+}
+
+function toEntrant(entries: readonly Entry[]): Entrant {
+  const { id, systemName, recordedSenders } = entries[0] as Entry;
+  const name = recordedSenders?.map((sender) => sender.name).join(' & ') ?? systemName?.name ?? id;
+  const { system = null, number = null } = systemName ?? {};
+  const feedbackFile = entries.flatMap((entry) => (entry.systemName && feedbackName(entry.systemName)) ?? []).at(-1);
+  return {
+    id,
+    senders: recordedSenders ?? [number === null ? { system, name: id, ids: [] } : { system, name, ids: [number] }],
+    ...(name !== id && { name }),
+    attempts: entries.map(({ attempt }) => attempt),
+    ...(feedbackFile !== undefined && { feedbackFile }),
+  };
+}
+
+/** The same for names that can't be told apart on every system. */
+export function keyOf(name: string): string {
+  return name.normalize('NFC').toLowerCase();
+}

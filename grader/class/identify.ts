@@ -1,0 +1,212 @@
+import { listed } from './find-files.ts';
+import { groupBy } from './group-by.ts';
+import type { PeopleIndex } from './people-index.ts';
+import { describePerson, type Person } from './people.ts';
+import { nameKey, PARTICIPANT } from './roster-table.ts';
+import type { CourseSystem } from './system-names.ts';
+
+/** An author of a submission, as the download names them. */
+export interface Sender {
+  /** Null for a file or folder that was named by hand or by GitHub. */
+  readonly system: CourseSystem | null;
+  /** A person's or group's name. Without `ids` it can be any label, such as a login. */
+  readonly name: string;
+  readonly ids: readonly string[];
+}
+
+export interface Identification {
+  /** A `guess` yields to any `match` of the same person. In a `conflict`, nobody gets the mark. */
+  readonly kind: 'match' | 'guess' | 'conflict' | 'unknown';
+  /** The authors, or in a conflict the candidates. */
+  readonly people: readonly Person[];
+  /** The group for which Moodle says the work was submitted. */
+  readonly team?: string;
+  readonly warning?: string;
+}
+
+/** Returns a function that finds a sender on the roster. It needs all senders, to learn how the download names people. */
+export function createIdentifier(
+  index: PeopleIndex,
+  senders: readonly Sender[],
+  rosterSystem: CourseSystem | null,
+): (sender: Sender) => Identification {
+  // A column called ID may hold any numbering. It is the system's if the system exported it, or if a name confirms it.
+  const confirmed = senders.filter((sender) => common(findByIds(index, sender), index.byName(sender.name)).length > 0);
+  const trusted = new Set([rosterSystem, ...confirmed.map(({ system }) => system)]);
+  const labels = groupBy(
+    senders.filter(({ ids }) => ids.length === 0),
+    ({ system }) => [String(system)],
+  );
+  const prefixes = new Map([...labels].map(([system, all]) => [system, findPrefixes(index, all)]));
+  return (sender) =>
+    sender.ids.length > 0
+      ? identifyByIds(index, sender, trusted.has(sender.system))
+      : identifyByLabel(index, sender, prefixes.get(String(sender.system)) ?? new Map());
+}
+
+function findByIds(index: PeopleIndex, { system, ids }: Sender): readonly Person[] {
+  return [...new Set(ids.flatMap(system === 'gradescope' || system === null ? index.byId : index.bySystemId))];
+}
+
+function identifyByIds(index: PeopleIndex, sender: Sender, areIdsTrusted: boolean): Identification {
+  const { system, ids } = sender;
+  const byId = findByIds(index, sender);
+  const members = index.byName(sender.name).length > 0 || system === 'gradescope' ? [] : index.byGroup(sender.name);
+  // After a group's name, Canvas puts one member's id, and Moodle the group's own id.
+  if (members.length > 0)
+    return system === 'canvas' && areIdsTrusted && common(byId, members).length < byId.length
+      ? contradiction(sender, byId, members)
+      : { kind: 'match', people: members };
+
+  const { name, team } = system === 'moodle' ? splitTeam(index, sender.name, byId) : { name: sender.name };
+  const byName = index.byName(name);
+  const only = (people: readonly Person[]): Identification => ({ ...unique(name, people), ...(team && { team }) });
+  if (byId.length > 1 || (byId.length > 0 && byName.length > 0 && common(byId, byName).length === 0))
+    return contradiction(sender, byId, byName);
+  const [owner] = byId;
+  if (owner) {
+    if (byName.length > 0 || !owner.name || !name || PARTICIPANT.test(name + ids.join())) return only(byId);
+    // Moodle's group ids overlap with its participant numbers, so there a part of the name must agree.
+    const isRenamed =
+      system === 'moodle'
+        ? areIdsTrusted && name.split(' ').some((word) => index.byNamePart(word).includes(owner))
+        : areIdsTrusted || system === 'gradescope';
+    return isRenamed
+      ? {
+          ...only(byId),
+          warning: `Matched to ${describePerson(owner)} by id, although the submission says \`${name}\`.`,
+        }
+      : contradiction(sender, byId, []);
+  }
+  const hasId = (person: Person): boolean =>
+    person.systemIds.length > 0 || (system === 'gradescope' && person.ids.length + person.emails.length > 0);
+  const candidates = areIdsTrusted ? byName.filter((person) => !hasId(person)) : byName;
+  if (candidates.length === 0 && byName.length > 0) return contradiction(sender, [], byName);
+  // Columns such as "Student number" usually have another numbering, so they only tell namesakes apart.
+  const withOtherId = ids.flatMap(index.byId);
+  if (common(withOtherId, candidates).length > 0) return only(common(withOtherId, candidates));
+  // Canvas puts the family name first, so the order of the words decides nothing there.
+  const found = only(firstNonEmpty(system === 'canvas' ? [] : common(index.byExactName(name), candidates), candidates));
+  if (found.kind !== 'match' || withOtherId.length === 0) return found;
+  return {
+    ...found,
+    warning: `Matched to ${describeAll(found.people)} by name, although ${ids.join()} is an id of ${describeAll(withOtherId)}.`,
+  };
+}
+
+/** Splits Moodle's `Team 1-Ada Lovelace`, but not the name `Mary-Ann Lee`. */
+function splitTeam(
+  index: PeopleIndex,
+  whole: string,
+  byId: readonly Person[],
+): { readonly name: string; readonly team?: string } {
+  if (index.byName(whole).length > 0) return { name: whole };
+  const split = [...whole.matchAll(/-/g)]
+    .map(({ index: at }) => ({ team: whole.slice(0, at), name: whole.slice(at + 1) }))
+    .find(({ team, name }) => {
+      const people = index.byName(name);
+      const isConfirmed = common(people, [...byId, ...index.byGroup(team)]).length > 0;
+      return isConfirmed || (people.length > 0 && /\d|^(?:team|group|gruppe|pair)\b/i.test(team));
+    });
+  return split ?? { name: whole };
+}
+
+function identifyByLabel(index: PeopleIndex, sender: Sender, prefixes: ReadonlyMap<string, number>): Identification {
+  const { system, name } = sender;
+  const whole = lookUpLabel(index, name, system);
+  if (whole.kind !== 'unknown') return whole;
+
+  const [, before, number, after] = /^(?:(.+?)[ _-]+(?=\d+$))?(\d+)(?:[ _-]+(.+))?$/.exec(name) ?? [];
+  const words = before ?? after ?? '';
+  if (system === null && number !== undefined && index.byName(words).length > 0)
+    return identifyByIds(index, { system, name: words, ids: [number] }, false);
+
+  const readings = splitLabel(index, sender).filter(({ prefix }) => prefixes.has(prefix));
+  const [first, second] = readings;
+  if (first) {
+    const found = second ? unique(name, [...new Set(readings.flatMap((one) => one.found.people))]) : first.found;
+    return system === null && prefixes.get(first.prefix) === 1 ? asGuess(found, 'the end of its name') : found;
+  }
+  if (system !== null) return whole;
+
+  const parts = name.split(/ *[&+,] *|[ _-]and[ _-]/).map((part) => lookUpLabel(index, part, system));
+  if (parts.every(({ kind }) => kind === 'match'))
+    return { kind: 'match', people: parts.flatMap(({ people }) => people) };
+  return asGuess(unique(name, index.byNamePart(name)), 'a part of the name');
+}
+
+function lookUpLabel(index: PeopleIndex, label: string, system: CourseSystem | null): Identification {
+  const byId = index.byId(label);
+  // These systems name submissions by login.
+  if (byId.length > 0 && (system === 'blackboard' || system === 'nbgrader')) return unique(label, byId);
+  const byName = firstNonEmpty(index.byExactName(label), index.byName(label));
+  const people = firstNonEmpty(common(byId, byName), [
+    ...new Set([...firstNonEmpty(byId, index.byLooseId(label)), ...byName]),
+  ]);
+  const members = index.byGroup(label);
+  if (members.length > 0 && people.length === 0) return { kind: 'match', people: members };
+  return unique(label, [...new Set([...people, ...members])]);
+}
+
+/** Every way to read a label as a prefix followed by someone on the roster, such as `week-3-` and `ada`. */
+function splitLabel(
+  index: PeopleIndex,
+  { system, name }: Sender,
+): readonly { readonly prefix: string; readonly found: Identification }[] {
+  const starts = [...name.matchAll(system === 'blackboard' ? /_/g : /[ _-]+/g)].map(
+    (match) => match.index + match[0].length,
+  );
+  return (
+    [0, ...starts]
+      .map((at) => ({ prefix: nameKey(name.slice(0, at)), found: lookUpLabel(index, name.slice(at), system) }))
+      // Gradescope's submission_17 is numbered by upload, not by student.
+      .filter(({ prefix, found }) => found.kind !== 'unknown' && prefix !== 'submission')
+  );
+}
+
+/**
+ * GitHub and Blackboard put the assignment's title before each login. Returns the prefixes that explain the most
+ * labels, with that number, so that `week-3-mary-ann` is not taken for `ann`.
+ */
+function findPrefixes(index: PeopleIndex, senders: readonly Sender[]): ReadonlyMap<string, number> {
+  const counts = new Map<string, number>();
+  for (const { prefix } of senders.flatMap((sender) => splitLabel(index, sender)))
+    counts.set(prefix, (counts.get(prefix) ?? 0) + 1);
+  const most = Math.max(...counts.values());
+  return new Map([...counts].filter(([, count]) => count === most));
+}
+
+function unique(label: string, people: readonly Person[]): Identification {
+  if (people.length === 1) return { kind: 'match', people };
+  if (people.length === 0) return { kind: 'unknown', people, warning: `\`${label}\` is not on the roster.` };
+  return {
+    kind: 'conflict',
+    people,
+    warning: `\`${label}\` fits several people: ${describeAll(people)}. Rename the submission to an id, login or email on the roster.`,
+  };
+}
+
+function asGuess(found: Identification, evidence: string): Identification {
+  if (found.kind !== 'match') return found;
+  return { ...found, kind: 'guess', warning: `Matched to ${describeAll(found.people)} by ${evidence} only.` };
+}
+
+function contradiction({ name, ids }: Sender, byId: readonly Person[], byName: readonly Person[]): Identification {
+  return {
+    kind: 'conflict',
+    people: [...new Set([...byId, ...byName])],
+    warning: `On the roster, ${ids.join(' or ')} is ${describeAll(byId)}, but \`${name}\` is ${describeAll(byName)}. Correct the roster or the submission’s name.`,
+  };
+}
+
+function describeAll(people: readonly Person[]): string {
+  return listed(people.map(describePerson)).join(', ') || 'nobody';
+}
+
+function common(a: readonly Person[], b: readonly Person[]): readonly Person[] {
+  return a.filter((person) => b.includes(person));
+}
+
+function firstNonEmpty(a: readonly Person[], b: readonly Person[]): readonly Person[] {
+  return a.length > 0 ? a : b;
+}

@@ -1,0 +1,38 @@
+import type { Task } from '../pipeline/model.ts';
+import type { Timing } from './download.ts';
+import type { StoredSubmission } from './stored.ts';
+
+export interface Mark {
+  /** After late penalties. */
+  readonly points: number;
+  readonly rawPoints: number;
+}
+
+/** Adds up the tasks. Each is penalized for the lateness of the attempt that it comes from. */
+export function markOf({ tasks }: StoredSubmission): Mark {
+  return {
+    points: roundPoints(
+      sum(tasks.map(({ result, timing }) => (result.points * (100 - (timing?.penaltyPercent ?? 0))) / 100)),
+    ),
+    rawPoints: sum(tasks.map(({ result }) => result.points)),
+  };
+}
+
+/** The timing of the latest attempt that counts, or of the first one if all came too late. */
+export function timingOf({ tasks, tooLate }: StoredSubmission): Timing | undefined {
+  const timings = tasks.flatMap(({ timing }) => timing ?? []);
+  return tooLate ?? timings.sort((a, b) => Date.parse(a.submitted) - Date.parse(b.submitted)).at(-1);
+}
+
+export function maxPointsOf(tasks: readonly Task[]): number {
+  return sum(tasks.flatMap(({ manifest }) => manifest.tests.map(({ points }) => points)));
+}
+
+/** Gradebooks keep two decimals. */
+export function roundPoints(points: number): number {
+  return Math.round(points * 100) / 100;
+}
+
+function sum(numbers: readonly number[]): number {
+  return numbers.reduce((total, one) => total + one, 0);
+}

@@ -1,0 +1,105 @@
+import { UsageError, withContext } from '../pipeline/usage-error.ts';
+import { assignSubmissions, type Warning } from './assign.ts';
+import { parseTime, tryParseTime } from './dates.ts';
+import { applyDeadline, parseExtension, type Deadline } from './deadline.ts';
+import type { Download, Entrant } from './download.ts';
+import { entrantPrint } from './fingerprint.ts';
+import { groupBy } from './group-by.ts';
+import { describePerson, identifiers, readPeople, type Person } from './people.ts';
+import { exportingSystem, findColumns } from './roster-table.ts';
+import type { ClassSettings, Member, Roster } from './settings.ts';
+
+export interface ClassPlan extends Pick<
+  ClassSettings,
+  'submissions' | 'refused' | 'members' | 'warnings' | 'entrantPrints'
+> {
+  readonly entrants: readonly Entrant[];
+}
+
+/** Decides whose each submission is, and which of its attempts count. */
+export function planClass(
+  download: Download,
+  { tasks, roster, deadline }: Pick<ClassSettings, 'tasks' | 'roster' | 'deadline'>,
+): ClassPlan {
+  const plan = roster
+    ? planWithRoster(download, roster, deadline)
+    : { ...download, entrants: download.entrants.map((entrant) => applyDeadline(entrant, deadline)) };
+  return {
+    ...plan,
+    submissions: plan.entrants.map(({ id }) => id),
+    entrantPrints: plan.entrants.map((entrant) => entrantPrint(entrant, tasks)),
+  };
+}
+
+function planWithRoster(
+  download: Download,
+  { table, teams }: Roster,
+  deadline: Deadline | undefined,
+): Omit<ClassPlan, 'submissions'> {
+  if (teams && findColumns(table.header, 'group').length !== 1)
+    throw new UsageError('--teams needs a roster with exactly one column called Group, Team or Pair.');
+  const { people, warnings: rowWarnings } = readPeople(table);
+  const assignment = assignSubmissions(download, people, { system: exportingSystem(table), teams });
+  const warnings: Warning[] = [...rowWarnings.map((text) => ({ text })), ...assignment.warnings];
+  const place = (person: Person): string =>
+    `Roster row ${table.firstRow + (person.rows[0] ?? 0)}, ${describePerson(person)}`;
+
+  const extensions = new Map<Person, readonly string[]>();
+  if (!deadline && people.some((person) => person.extensions.length > 0))
+    warnings.push({ text: 'The roster has due dates or extensions, which have no effect without --due.' });
+  for (const person of people) {
+    if (!deadline) break;
+    const dues = withContext(
+      `${place(person)}: an extension is a date such as 2026-12-22 18:00, or a duration such as 2 days.`,
+      () => person.extensions.map((text) => parseExtension(text, deadline)),
+    );
+    extensions.set(person, dues);
+    if (dues.some((due) => Date.parse(due) < Date.parse(deadline.due)))
+      warnings.push({ text: `${place(person)}: a date before the class’s deadline is no extension, and was ignored.` });
+    // An unreadable time must not make late work punctual.
+    if (person.submitted !== '')
+      withContext(
+        `${place(person)}: write the submission time like 2026-12-20 18:00, or export the roster again.`,
+        () => parseTime(person.submitted),
+      );
+  }
+
+  const bySubmission = groupBy(assignment.outcomes, ({ submission }) => [submission ?? '']);
+  const entrants = download.entrants.map((entrant) => {
+    const authors = bySubmission.get(entrant.id)?.map(({ person }) => person) ?? [];
+    return applyDeadline(
+      withAuthors(entrant, authors),
+      deadline,
+      authors.flatMap((person) => extensions.get(person) ?? []),
+    );
+  });
+  const members = assignment.outcomes.map(({ person, ...outcome }): Member => ({
+    name: person.name,
+    group: groupOf(person),
+    id: person.systemIds[0] ?? person.ids[0] ?? '',
+    login: person.logins[0] ?? '',
+    email: identifiers(person).find((id) => /.@/.test(id)) ?? '',
+    rows: person.rows,
+    ...outcome,
+  }));
+  return { entrants, members, refused: assignment.refused, warnings };
+}
+
+/** Adds the roster's names, and its submission time where the download has none. */
+function withAuthors(entrant: Entrant, authors: readonly Person[]): Entrant {
+  const [first] = authors;
+  if (!first) return entrant;
+  const times = authors.flatMap(({ submitted }) => (submitted === '' ? [] : (tryParseTime(submitted) ?? [])));
+  const at = times.length > 0 ? times.reduce((a, b) => (b.local > a.local ? b : a)) : null;
+  return {
+    ...entrant,
+    name: authors.map((person) => person.name || describePerson(person)).join(' & '),
+    ...(groupOf(first) !== '' && { group: groupOf(first) }),
+    attempts: entrant.attempts.map((attempt) => ({ ...attempt, at: attempt.at ?? at })),
+    notes: authors.some(({ isDraft }) => isDraft) ? ['The course system lists it as a draft.'] : [],
+  };
+}
+
+function groupOf({ groups, section }: Person): string {
+  return groups[0] ?? section;
+}

@@ -1,0 +1,40 @@
+import { designsIn, designText } from '../pipeline/designs-in.ts';
+import { inspectSource } from '../pipeline/inspect-source.ts';
+import type { Task } from '../pipeline/model.ts';
+import { groupBy } from './group-by.ts';
+import type { StoredSubmission } from './stored.ts';
+
+/** Submissions whose files for a task differ only in comments, layout and imports. */
+export interface SameCode {
+  readonly task: string;
+  /** Numbers the sets of a class, from 1. */
+  readonly set: number;
+  readonly submissions: readonly StoredSubmission[];
+  /** The name of the workbook's solution that has this code too, if any. */
+  readonly solution: string | undefined;
+}
+
+/** Finds code that several submissions share, or that equals a solution in the workbook. Starters are ignored. */
+export function findSameCode(
+  root: string,
+  tasks: readonly Task[],
+  submissions: readonly StoredSubmission[],
+): readonly SameCode[] {
+  return tasks
+    .flatMap(({ id: task }) => {
+      const solutions = new Map(
+        [...(designsIn(root, task) ?? [])].map(([name, file]) => [
+          inspectSource(designText(root, file) ?? '').codeHash,
+          name,
+        ]),
+      );
+      const byHash = groupBy(submissions, (submission) =>
+        submission.tasks.flatMap(({ result, isStarter, codeHash }) =>
+          result.task === task && !isStarter ? (codeHash ?? []) : [],
+        ),
+      );
+      return [...byHash].map(([hash, same]) => ({ task, submissions: same, solution: solutions.get(hash) }));
+    })
+    .filter((same) => same.submissions.length > 1 || same.solution !== undefined)
+    .map((same, i) => ({ ...same, set: i + 1 }));
+}

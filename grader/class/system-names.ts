@@ -1,0 +1,86 @@
+import { tryParseTime, type WrittenTime } from './dates.ts';
+import { groupBy } from './group-by.ts';
+
+export type CourseSystem = 'moodle' | 'blackboard' | 'nbgrader' | 'brightspace' | 'canvas' | 'gradescope';
+
+/** The contents of a name that a course system has given to a file or folder. */
+export interface SystemName {
+  readonly system: CourseSystem;
+  /** The same for all attempts of one person, and different for namesakes. */
+  readonly id: string;
+  /** The name or login of a person or group. */
+  readonly name: string;
+  /** The system's number for that person or group. */
+  readonly number: string | null;
+  /** The name that the student gave the file; null for a folder. */
+  readonly file: string | null;
+  readonly at: WrittenTime | null;
+  /** Canvas's attachment id, which grows with each upload; 0 elsewhere. */
+  readonly order: number;
+  /** The system itself has marked it as late. */
+  readonly isLate: boolean;
+}
+
+/** Prefixes match lazily, because students choose the end of a name. */
+const patterns: readonly (readonly [CourseSystem, RegExp])[] = [
+  // Ada Lovelace_10001_assignsubmission_file, as a folder or before each file's name
+  ['moodle', /^(?<who>.+?)_(?<number>\d+)_assignsubmission_[a-z]+(?:_(?<file>.+)|_)?$/],
+  // Homework 3_alovelace_attempt_2026-12-20-23-59-01_commitment.ts, or the receipt with .txt after the time.
+  // Logins may contain underscores, so the id includes the assignment's title.
+  ['blackboard', /^(?<id>.+?_(?<who>[^_]+))_attempt_(?<at>\d{4}-\d\d-\d\d-\d\d-\d\d-\d\d)(?:_(?<file>.+)|\.txt)$/],
+  // ada+hw3+2026-12-20 23:59:01.123456 UTC+x1y2
+  ['nbgrader', /^(?<who>[^+]+)\+[^+]+\+(?<at>\d{4}-\d\d-\d\d[ T_]\d\d[:_]\d\d[:_]\d\d(?:\.\d+)?(?: UTC)?)(?:\+.*)?$/],
+  // 10001-20001 - Ada Lovelace - Dec 20, 2026 1159 PM - commitment.ts
+  [
+    'brightspace',
+    /^(?<number>\d+)-\d+ ?- ?(?<who>.+?) ?- ?(?<at>[A-Z][a-z]{2,8} \d{1,2}, \d{4} \d{1,2}:?\d\d [AP]M)(?: ?- ?(?<file>.+))?$/,
+  ],
+  // Anonymous grading: anon_x1Y2z_20001_commitment.ts
+  ['canvas', /^(?<late>LATE_)?(?<who>anon_[^_]+)_(?<order>\d+)_(?<file>.+)$/],
+  // lovelaceada_LATE_10001_20001_commitment-1.ts
+  ['canvas', /^(?<who>[^_]+)_(?<late>LATE_)?(?<number>\d+)_(?<order>\d+)_(?<file>.+)$/],
+  // Text typed into a field: lovelaceada_10001_text.html
+  ['canvas', /^(?<who>[^_]+)_(?<late>LATE_)?(?<number>\d+)_(?<file>(?:text|link)\.html)$/],
+];
+
+/**
+ * Parses those names of a download that a course system has given. A name that fits several systems is read as the
+ * commonest one's, so a student can't claim another time or identity by naming a file like another system's.
+ */
+export function parseSystemNames(names: readonly string[]): ReadonlyMap<string, SystemName> {
+  const parsed = names.map((name) => ({ name, readings: readingsOf(name) }));
+  const bySystem = groupBy(parsed, ({ readings }) => readings.map(({ system }) => system));
+  const count = ({ system }: SystemName): number => bySystem.get(system)?.length ?? 0;
+  return new Map(
+    parsed.flatMap(({ name, readings }) => {
+      const [best] = readings.toSorted((a, b) => count(b) - count(a));
+      return best ? [[name, best] as const] : [];
+    }),
+  );
+}
+
+function readingsOf(name: string): readonly SystemName[] {
+  return patterns.flatMap(([system, pattern]) => {
+    const { who, id, number, at, order, late, file } = pattern.exec(name)?.groups ?? {};
+    if (who === undefined) return [];
+    return {
+      system,
+      id: id ?? (number === undefined ? who : `${who}_${number}`),
+      name: who,
+      number: number ?? null,
+      file: file ?? null,
+      at: at === undefined ? null : tryParseTime(at),
+      order: Number(order ?? 0),
+      isLate: late !== undefined,
+    };
+  });
+}
+
+/**
+ * The name by which a bulk upload assigns a feedback file to this submission; undefined if there is none. Canvas shows
+ * the file under the name of the student's own, so it gets Markdown, which is readable in a code editor.
+ */
+export function feedbackName({ system, id, order }: SystemName): string | undefined {
+  if (system === 'moodle') return `${id}_assignsubmission_file_feedback.html`;
+  return system === 'canvas' && order > 0 ? `${id}_${order}_feedback.md` : undefined;
+}

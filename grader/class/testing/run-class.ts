@@ -1,0 +1,59 @@
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import type { ClassArguments } from '../../commands/class-options.ts';
+import { chosenFormats } from '../../commands/class-output.ts';
+import { resolveDeadline } from '../../commands/class-settings.ts';
+import { fakeTask } from '../../pipeline/testing/fake-task.ts';
+import { scratchFolder } from '../../pipeline/testing/scratch.ts';
+import { readDownload } from '../download.ts';
+import { gradeClass } from '../grade-class.ts';
+import { planClass } from '../plan-class.ts';
+import { parseRosterTable } from '../roster-table.ts';
+import { writeResults } from '../write-results.ts';
+import { readScores, requestFor } from './fake-class.ts';
+
+const root = fileURLToPath(new URL('../../..', import.meta.url));
+const tasks = [fakeTask('task-01-one', { file: 'one.ts' }), fakeTask('task-02-two', { file: 'two.ts' })];
+
+/** File contents by path. A number stands for a file that earns so many points. */
+export type Files = Readonly<Record<string, string | number>>;
+
+interface Options extends Partial<
+  Pick<ClassArguments, 'due' | 'zone' | 'latePenalty' | 'teams' | 'column' | 'out' | 'format'>
+> {
+  /** The roster's contents. */
+  readonly people?: string | Buffer;
+  readonly bothTasks?: boolean;
+}
+
+/** Takes a download through every stage of `grade class`, with a fake runner that gives a point per character. */
+export async function runClass(files: Files, options: Options = {}) {
+  const { people, teams = false, column = null, out = scratchFolder() } = options;
+  const folder = scratchFolder();
+  for (const [path, contents] of Object.entries(files)) {
+    mkdirSync(dirname(join(folder, path)), { recursive: true });
+    writeFileSync(join(folder, path), typeof contents === 'number' ? 'x'.repeat(contents) : contents);
+  }
+  const given = {
+    tasks: tasks.slice(0, options.bothTasks ? 2 : 1).map(({ id }) => id),
+    roster: people === undefined ? undefined : { table: parseRosterTable(Buffer.from(people)), teams, column },
+    deadline: resolveDeadline(options, undefined),
+  };
+  const { entrants, ...plan } = planClass(await readDownload(folder, ['one.ts', 'two.ts']), given);
+  const judged: string[] = [];
+  const request = { ...(await requestFor(folder, out, judged)), root, entrants, tasks, chosen: given.tasks };
+  await gradeClass(request, { signal: new AbortController().signal, onDone: () => undefined });
+  const settings = { ...request.options, shard: null, ...given, ...plan };
+  const { gradebook } = await writeResults({ ...request, settings, formats: chosenFormats(options.format) });
+  const scores = readScores(out);
+  return {
+    out,
+    judged,
+    scores,
+    gradebook,
+    warnings: (plan.warnings ?? []).map(({ text }) => text).join('\n'),
+    /** Such as `Ada King=20`, sorted; a row without a name has its first cell in brackets. */
+    marks: scores.map(({ name, submission, points }) => `${name || `[${submission}]`}=${points}`).sort(),
+  };
+}

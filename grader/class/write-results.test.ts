@@ -1,0 +1,100 @@
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { strFromU8, unzipSync } from 'fflate';
+import { expect, test } from 'vitest';
+import { bytesOf } from './testing/fake-class.ts';
+import { runClass } from './testing/run-class.ts';
+
+const uploads = (out: string) =>
+  Object.entries(unzipSync(readFileSync(join(out, 'upload/feedback.zip')))).map(([name, bytes]) => [
+    name,
+    /Feedback for ([^<\n]*)/.exec(strFromU8(bytes))?.[1],
+  ]);
+
+const canvas = [
+  'Student,ID,SIS User ID,SIS Login ID,Section,Week 2 (76),Week 3 (77),Current Score,Extension',
+  '    Points Possible,,,,,20.00,50.00,(read only),',
+  '"King, Ada",1,001,ada,A,9.00,1.00,45.00,2 days',
+  '"Okri, Ben",2,002,ben,A,,EX,,',
+  '=1+1,3,003,cem,A,,7.00,,',
+].join('\n');
+const canvasFiles = { 'kingada_1_8_one.ts': 5, 'kingada_LATE_1_91_one-1.ts': 15, 'okriben_2_92_one.ts': 20 };
+
+test('a Canvas export gets scaled marks, and keeps excused and absent students’ cells', async () => {
+  const { out, gradebook, scores } = await runClass(canvasFiles, { people: canvas, column: 'week 3' });
+  expect(bytesOf(out)['upload/gradebook.csv']?.split('\r\n')).toEqual([
+    'Student,ID,SIS User ID,SIS Login ID,Section,Week 2 (76),Week 3 (77),Current Score',
+    '"    Points Possible",,,,,20.00,50.00,(read only)',
+    '"King, Ada",1,001,ada,A,9.00,37.5,45.00',
+    '"Okri, Ben",2,002,ben,A,,EX,',
+    `"'=1+1",3,003,cem,A,,7.00,`,
+    '',
+  ]);
+  expect(gradebook?.summary).toContain(
+    'scaled from 20 to 50 points, 1 different mark replaced, 2 students left unchanged',
+  );
+  expect(scores[0]).toMatchObject({ lateness: 'late', group: 'A' });
+  expect(uploads(out)).toEqual([
+    ['kingada_1_91_feedback.md', 'Ada King'],
+    ['okriben_2_92_feedback.md', 'Ben Okri'],
+  ]);
+});
+
+test('neither the assignment nor the scale is guessed, and an earlier gradebook is removed', async () => {
+  const { out } = await runClass(canvasFiles, { people: canvas, column: '77' });
+  const summary = async (options: object) =>
+    (await runClass(canvasFiles, { people: canvas, out, ...options })).gradebook?.summary;
+  expect(await summary({})).toContain('Choose the assignment with --column: "Week 2 (76)", "Week 3 (77)".');
+  expect(readdirSync(join(out, 'upload'))).toEqual(['feedback.zip']);
+  expect(await summary({ column: '77', bothTasks: true })).toContain('Name the assignment’s tasks with --tasks');
+  await expect(summary({ column: 'Week 4' })).rejects.toThrow('fits no column');
+});
+
+test('a Moodle worksheet changes only in its grade column', async () => {
+  const worksheet = (grade: string) =>
+    `ID,Vollständiger Name,Bewertung,Bestwertung,Zuletzt geändert (Bewertung),Feedback als Kommentar\r\nTeilnehmer/in4,Cem Öz,${grade},"10,00",-,- gut (fast)\r\n`;
+  const { out, gradebook } = await runClass({ 'Cem Öz_4_assignsubmission_file/one.ts': 15 }, { people: worksheet('') });
+  expect(gradebook?.csv).toBe(worksheet('"7,5"'));
+  expect(uploads(out)).toEqual([['Cem Öz_4_assignsubmission_file_feedback.html', 'Cem Öz']]);
+});
+
+test('no report is left over from an earlier run', async () => {
+  const first = { 'ada/one.ts': 20, 'ben/one.ts': 20, 'cem/one.ts': 20, 'dan/one.ts': 20 };
+  const { out } = await runClass(first, { format: 'markdown,gradescope' });
+  writeFileSync(join(out, 'students/dan/mine.txt'), '');
+  await runClass({ 'ada/essay.pdf': 20, 'ben/one.ts': 3, 'cem/one.ts': 'spoils the judge' }, { out });
+  const { 'ben/gradescope.json': ben = '', ...files } = bytesOf(join(out, 'students'));
+  expect(Object.keys(files)).toEqual([
+    'ada/markdown.md',
+    'ada/report.html',
+    'ben/markdown.md',
+    'ben/report.html',
+    'dan/mine.txt',
+  ]);
+  expect(JSON.parse(ben)).toMatchObject({ score: 0 });
+  for (const file of ['ada/markdown.md', 'ada/report.html']) {
+    expect(files[file]).toMatch(/Feedback for ada[^]*Not graded: .*essay/);
+    expect(files[file]).not.toMatch(/\d of \d+ points/);
+  }
+});
+
+test('identical files are graded once, and equal code is listed for the instructor only', async () => {
+  const starter = "const a = () => notWritten('a');";
+  const files = {
+    'ada/task-01-one/one.ts': 'a + b',
+    'ada/task-01-one/diary.txt': 1,
+    'ben/one.ts': 'a + b',
+    'cem/one.ts': 'a+b; // mine',
+    'dan/one.ts': 'a - b',
+    'eve/one.ts': starter,
+    'fay/one.ts': starter,
+  };
+  const { judged, scores, out } = await runClass(files);
+  expect(judged.sort()).toEqual(['a + b', 'a - b', 'a+b; // mine', starter]);
+  const same = 'task-01: as 2 other submissions (set 1)';
+  expect(scores.map((row) => row['same code'])).toEqual([same, same, same, '', '', '']);
+  expect((await runClass({ ...files, 'abe/one.ts': 'a + b' }, { out })).judged).toEqual([]);
+  const reports = bytesOf(join(out, 'students'));
+  expect(reports['ada/report.html']).toContain('diary.txt');
+  for (const id of ['abe', 'ben']) expect(reports[`${id}/report.html`]).not.toMatch(/diary|\bada\b|other submission/);
+});
