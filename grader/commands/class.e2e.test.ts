@@ -52,7 +52,7 @@ test.runIf(fence)(
     const scores = readFileSync(join(out, 'scores.csv'), 'utf8').split('\r\n');
     expect(scores.slice(1, 5)).toEqual([
       expect.stringMatching(/^"'@bob",0,0,"task-\d+: The file can't be loaded/),
-      expect.stringMatching(/^"ada",20,20,"",.*as the workbook’s solution “reference”"$/),
+      '"ada",20,20,"","","","","","","","","",20,"task-21: as the workbook’s solution “reference”"',
       expect.stringMatching(/^"eve",0,0,/),
       expect.stringMatching(/^"'=HYPERLINK\(""x""\)\.zip","","","Not graded: /),
     ]);
