@@ -4,6 +4,7 @@ import { dirname, join } from 'node:path';
 import glob from 'fast-glob';
 import { PUBLIC_SUITES } from '../pipeline/discover/manifest.ts';
 import type { Task } from '../pipeline/model.ts';
+import { maxPointsOf } from '../pipeline/report/total-points.ts';
 import { packSeal, SEAL, unpackSeal } from '../pipeline/sealed-files.ts';
 import { pageFor, manifestForLearners, statementFor, type Points } from './learners-pages.ts';
 import { lockWith } from './lock-for-learners.ts';
@@ -69,7 +70,7 @@ export async function handOut(
     // Else npm would set the mode, and git would take that for a change of the learner's.
     if (contents.toString().startsWith('#!')) await chmod(join(folder, file), 0o755);
   }
-  return { files: all.size, points: pointsOf(given), allPoints: pointsOf(tasks) };
+  return { files: all.size, points: maxPointsOf(given), allPoints: maxPointsOf(tasks) };
 }
 
 /** A new repository, with nothing but git's own folder in it, is as good as empty. */
@@ -82,10 +83,6 @@ async function isTaken(folder: string): Promise<boolean> {
 function withPublicTests(task: Task): Task {
   const { tests, publicSuites = PUBLIC_SUITES } = task.manifest;
   return { ...task, manifest: { ...task.manifest, tests: tests.filter(({ suite }) => publicSuites.includes(suite)) } };
-}
-
-function pointsOf(tasks: readonly Task[]): number {
-  return tasks.flatMap(({ manifest }) => manifest.tests).reduce((sum, { points }) => sum + points, 0);
 }
 
 /** All that learners may read, by path. */
@@ -104,13 +101,13 @@ async function openFiles(
   const manifest = manifestForLearners(await readFile(join(root, 'package.json'), 'utf8'));
   files.set('package.json', `${JSON.stringify(manifest, null, 2)}\n`);
   await edit('package-lock.json', (text) => lockWith(manifest.devDependencies, text));
-  const pageOf = await pageFor(root, { points: pointsOf(given), allPoints: pointsOf(tasks) }, solutions);
+  const pageOf = await pageFor(root, { points: maxPointsOf(given), allPoints: maxPointsOf(tasks) }, solutions);
   for (const page of ['README.md', 'grader/docs/COMMANDS.md', 'grader/docs/UPDATING.md']) await edit(page, pageOf);
   for (const [i, { id, manifest }] of given.entries()) {
     files.set(`tasks/${id}/task.json`, `${JSON.stringify(manifest, null, 2)}\n`);
     await edit(
       `tasks/${id}/README.md`,
-      statementFor({ points: pointsOf(given.slice(i, i + 1)), allPoints: pointsOf(tasks.slice(i, i + 1)) }),
+      statementFor({ points: maxPointsOf(given.slice(i, i + 1)), allPoints: maxPointsOf(tasks.slice(i, i + 1)) }),
     );
   }
   return files;

@@ -2,13 +2,14 @@ import type { Mistake } from '../pipeline/diagnose/mistake.ts';
 import type { Task } from '../pipeline/model.ts';
 import { escapeText } from '../pipeline/report/escape.ts';
 import { plural } from '../pipeline/report/plural.ts';
+import { maxPointsOf } from '../pipeline/report/total-points.ts';
 import { shortId } from '../pipeline/task-id.ts';
 import { mistakesMade, resultOf, stoppedTests, type ClassResults, type MadeMistake } from './class-results.ts';
 import { classRows } from './class-rows.ts';
 import { appealOptions, describeSettings } from './describe-settings.ts';
 import { latenessNotes } from './feedback.ts';
 import { groupBy } from './group-by.ts';
-import { markOf, maxPointsOf } from './marks.ts';
+import { markOf } from './marks.ts';
 import type { StoredSubmission } from './stored.ts';
 
 /** What the page of a class tells. Plain JSON; every text has been through `escapeText`. */

@@ -82,7 +82,7 @@ export function formatLateness(seconds: number): string {
 export function describeDeadline({ due, zone, latePenalty, extensions }: Deadline): readonly string[] {
   const late = latePenalty === null ? 'is not graded' : `loses ${latePenalty}% per started day`;
   return [
-    `Due ${describeTime(due, zone)}. Submission times without a zone are read in this one. Late work ${late}.`,
+    `Due ${describeTime(due, zone)}. Submission times without a zone are read in this zone. Late work ${late}.`,
     ...extensions.map((one) => `Extension for ${one.submission}: until ${describeTime(one.due, zone)}.`),
   ];
 }

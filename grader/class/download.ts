@@ -75,10 +75,11 @@ interface Entry {
 const ID_LENGTH_MAX = 120;
 /** File systems count bytes, up to 255; the ending of a draft of `<id>.json` comes on top. */
 const ID_BYTES_MAX = 200;
-/** What a system's own programs leave in folders; the page is Brightspace's. */
+/** Files that operating systems and course systems add; index.html is Brightspace's. */
 const IGNORED = /^(?:\.|__MACOSX$|Thumbs\.db$|desktop\.ini$|index\.html$|submission_metadata\.yml$)/i;
-/** What Windows keeps for itself; the marks that no file name may have there; what can't be seen; and U+FFFD, which stands for bytes that are no text. */
+/** Device names that Windows reserves. */
 const RESERVED = /^(?:con|prn|aux|nul|com\d|lpt\d)(?:\.|$)/i;
+/** Characters that Windows forbids, invisible characters, and U+FFFD, which replaces undecodable bytes. */
 const FORBIDDEN = /[<>:"/\\|?*]|[\p{Cc}\p{Cf}\p{Cs}\p{Zl}\p{Zp}\uFFFD]/u;
 
 /** Lists the submissions in a folder, sorted by id. `files` are the names of the tasks' files. */

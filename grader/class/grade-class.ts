@@ -142,7 +142,7 @@ export async function gradeClass(
     ),
   );
   for (const end of ends) if (end.status === 'rejected') throw end.reason;
-  // An earlier result would be that of another file.
+  // A result from an earlier run may be for a file that has since been replaced.
   for (const id of unjudged.keys()) await removeStored(out, id);
   return [...unjudged].map(([id, why]) => ({ id, why }));
 }

@@ -1,9 +1,10 @@
 import Papa from 'papaparse';
 import { plural } from '../pipeline/report/plural.ts';
+import { maxPointsOf } from '../pipeline/report/total-points.ts';
 import { UsageError } from '../pipeline/usage-error.ts';
 import type { ClassResults } from './class-results.ts';
 import { classRows } from './class-rows.ts';
-import { markOf, maxPointsOf, roundPoints } from './marks.ts';
+import { markOf, roundPoints } from './marks.ts';
 import { exportingSystem, findColumns, isPointsPossible, nameKey, type RosterTable } from './roster-table.ts';
 import type { Roster } from './settings.ts';
 
@@ -29,7 +30,7 @@ const ASSIGNMENT = /^(?<title>.*) \((?<id>\d+)\)$/;
 /** Canvas's marks for "excused" and "not assigned". */
 const EXEMPT = /^(?:EX|N\/A)$/i;
 
-/** Finds the column for the marks; null if the roster is no gradebook. Throws a UsageError if `--column` fits none. */
+/** Finds the column for the marks; null if the roster is not a gradebook. Throws a UsageError if `--column` fits none. */
 export function findTarget({ table, column }: Roster): Target | null {
   const system = exportingSystem(table);
   if (system === 'canvas') return canvasTarget(table, column);
@@ -63,7 +64,7 @@ function moodleTarget({ header, rows }: RosterTable): Target {
   return { column, maximum: rows.find((row) => row[maximum])?.[maximum] ?? '' };
 }
 
-/** Returns the roster with the marks filled in, scaled to the assignment's maximum; null if it is no gradebook. */
+/** Returns the roster with the marks filled in, scaled to the assignment's maximum; null if it is not a gradebook. */
 export function fillGradebook(results: ClassResults): Gradebook | null {
   const { roster, shard, members = [] } = results.settings;
   const target = roster && !shard ? findTarget(roster) : null;
@@ -110,7 +111,7 @@ function assignedPoints(
   return [chosen, maxPointsOf(written)].includes(maximum) ? maximum : null;
 }
 
-/** Reads `1,000.00` and `1.000,00` alike; 0 for anything that is no number. */
+/** Reads `1,000.00` and `1.000,00` alike; 0 for anything that is not a number. */
 function parseNumber(text: string): number {
   return Number(text.replaceAll(/[.,\s](?=\d{3}[.,])/g, '').replace(',', '.')) || 0;
 }

@@ -31,7 +31,9 @@ export function createIdentifier(
   rosterSystem: CourseSystem | null,
 ): (sender: Sender) => Identification {
   // A column called ID may hold any numbering. It is the system's if the system exported it, or if a name confirms it.
-  const confirmed = senders.filter((sender) => common(findByIds(index, sender), index.byName(sender.name)).length > 0);
+  const confirmed = senders.filter(
+    (sender) => intersect(findByIds(index, sender), index.byName(sender.name)).length > 0,
+  );
   const trusted = new Set([rosterSystem, ...confirmed.map(({ system }) => system)]);
   const labels = groupBy(
     senders.filter(({ ids }) => ids.length === 0),
@@ -54,18 +56,21 @@ function identifyByIds(index: PeopleIndex, sender: Sender, areIdsTrusted: boolea
   const members = index.byName(sender.name).length > 0 || system === 'gradescope' ? [] : index.byGroup(sender.name);
   // After a group's name, Canvas puts one member's id, and Moodle the group's own id.
   if (members.length > 0)
-    return system === 'canvas' && areIdsTrusted && common(byId, members).length < byId.length
+    return system === 'canvas' && areIdsTrusted && intersect(byId, members).length < byId.length
       ? contradiction(sender, byId, members)
       : { kind: 'match', people: members };
 
   const { name, team } = system === 'moodle' ? splitTeam(index, sender.name, byId) : { name: sender.name };
   const byName = index.byName(name);
-  const only = (people: readonly Person[]): Identification => ({ ...unique(name, people), ...(team && { team }) });
-  if (byId.length > 1 || (byId.length > 0 && byName.length > 0 && common(byId, byName).length === 0))
+  const matchWithTeam = (people: readonly Person[]): Identification => ({
+    ...matchOne(name, people),
+    ...(team && { team }),
+  });
+  if (byId.length > 1 || (byId.length > 0 && byName.length > 0 && intersect(byId, byName).length === 0))
     return contradiction(sender, byId, byName);
   const [owner] = byId;
   if (owner) {
-    if (byName.length > 0 || !owner.name || !name || PARTICIPANT.test(name + ids.join())) return only(byId);
+    if (byName.length > 0 || !owner.name || !name || PARTICIPANT.test(name + ids.join())) return matchWithTeam(byId);
     // Moodle's group ids overlap with its participant numbers, so there a part of the name must agree.
     const isRenamed =
       system === 'moodle'
@@ -73,7 +78,7 @@ function identifyByIds(index: PeopleIndex, sender: Sender, areIdsTrusted: boolea
         : areIdsTrusted || system === 'gradescope';
     return isRenamed
       ? {
-          ...only(byId),
+          ...matchWithTeam(byId),
           warning: `Matched to ${describePerson(owner)} by id, although the submission says \`${name}\`.`,
         }
       : contradiction(sender, byId, []);
@@ -84,9 +89,11 @@ function identifyByIds(index: PeopleIndex, sender: Sender, areIdsTrusted: boolea
   if (candidates.length === 0 && byName.length > 0) return contradiction(sender, [], byName);
   // Columns such as "Student number" usually have another numbering, so they only tell namesakes apart.
   const withOtherId = ids.flatMap(index.byId);
-  if (common(withOtherId, candidates).length > 0) return only(common(withOtherId, candidates));
+  if (intersect(withOtherId, candidates).length > 0) return matchWithTeam(intersect(withOtherId, candidates));
   // Canvas puts the family name first, so the order of the words decides nothing there.
-  const found = only(firstNonEmpty(system === 'canvas' ? [] : common(index.byExactName(name), candidates), candidates));
+  const found = matchWithTeam(
+    firstNonEmpty(system === 'canvas' ? [] : intersect(index.byExactName(name), candidates), candidates),
+  );
   if (found.kind !== 'match' || withOtherId.length === 0) return found;
   return {
     ...found,
@@ -105,7 +112,7 @@ function splitTeam(
     .map(({ index: at }) => ({ team: whole.slice(0, at), name: whole.slice(at + 1) }))
     .find(({ team, name }) => {
       const people = index.byName(name);
-      const isConfirmed = common(people, [...byId, ...index.byGroup(team)]).length > 0;
+      const isConfirmed = intersect(people, [...byId, ...index.byGroup(team)]).length > 0;
       return isConfirmed || (people.length > 0 && /\d|^(?:team|group|gruppe|pair)\b/i.test(team));
     });
   return split ?? { name: whole };
@@ -116,6 +123,7 @@ function identifyByLabel(index: PeopleIndex, sender: Sender, prefixes: ReadonlyM
   const whole = lookUpLabel(index, name, system);
   if (whole.kind !== 'unknown') return whole;
 
+  // A name with an id before or after it, such as `ada_10001`.
   const [, before, number, after] = /^(?:(.+?)[ _-]+(?=\d+$))?(\d+)(?:[ _-]+(.+))?$/.exec(name) ?? [];
   const words = before ?? after ?? '';
   if (system === null && number !== undefined && index.byName(words).length > 0)
@@ -124,7 +132,7 @@ function identifyByLabel(index: PeopleIndex, sender: Sender, prefixes: ReadonlyM
   const readings = splitLabel(index, sender).filter(({ prefix }) => prefixes.has(prefix));
   const [first, second] = readings;
   if (first) {
-    const found = second ? unique(name, [...new Set(readings.flatMap((one) => one.found.people))]) : first.found;
+    const found = second ? matchOne(name, [...new Set(readings.flatMap((one) => one.found.people))]) : first.found;
     return system === null && prefixes.get(first.prefix) === 1 ? asGuess(found, 'the end of its name') : found;
   }
   if (system !== null) return whole;
@@ -132,20 +140,20 @@ function identifyByLabel(index: PeopleIndex, sender: Sender, prefixes: ReadonlyM
   const parts = name.split(/ *[&+,] *|[ _-]and[ _-]/).map((part) => lookUpLabel(index, part, system));
   if (parts.every(({ kind }) => kind === 'match'))
     return { kind: 'match', people: parts.flatMap(({ people }) => people) };
-  return asGuess(unique(name, index.byNamePart(name)), 'a part of the name');
+  return asGuess(matchOne(name, index.byNamePart(name)), 'a part of the name');
 }
 
 function lookUpLabel(index: PeopleIndex, label: string, system: CourseSystem | null): Identification {
   const byId = index.byId(label);
   // These systems name submissions by login.
-  if (byId.length > 0 && (system === 'blackboard' || system === 'nbgrader')) return unique(label, byId);
+  if (byId.length > 0 && (system === 'blackboard' || system === 'nbgrader')) return matchOne(label, byId);
   const byName = firstNonEmpty(index.byExactName(label), index.byName(label));
-  const people = firstNonEmpty(common(byId, byName), [
+  const people = firstNonEmpty(intersect(byId, byName), [
     ...new Set([...firstNonEmpty(byId, index.byLooseId(label)), ...byName]),
   ]);
   const members = index.byGroup(label);
   if (members.length > 0 && people.length === 0) return { kind: 'match', people: members };
-  return unique(label, [...new Set([...people, ...members])]);
+  return matchOne(label, [...new Set([...people, ...members])]);
 }
 
 /** Every way to read a label as a prefix followed by someone on the roster, such as `week-3-` and `ada`. */
@@ -176,7 +184,7 @@ function findPrefixes(index: PeopleIndex, senders: readonly Sender[]): ReadonlyM
   return new Map([...counts].filter(([, count]) => count === most));
 }
 
-function unique(label: string, people: readonly Person[]): Identification {
+function matchOne(label: string, people: readonly Person[]): Identification {
   if (people.length === 1) return { kind: 'match', people };
   if (people.length === 0) return { kind: 'unknown', people, warning: `\`${label}\` is not on the roster.` };
   return {
@@ -203,7 +211,7 @@ function describeAll(people: readonly Person[]): string {
   return listed(people.map(describePerson)).join(', ') || 'nobody';
 }
 
-function common(a: readonly Person[], b: readonly Person[]): readonly Person[] {
+function intersect(a: readonly Person[], b: readonly Person[]): readonly Person[] {
   return a.filter((person) => b.includes(person));
 }
 

@@ -1,4 +1,3 @@
-import type { Task } from '../pipeline/model.ts';
 import type { Timing } from './download.ts';
 import type { StoredSubmission } from './stored.ts';
 
@@ -22,10 +21,6 @@ export function markOf({ tasks }: StoredSubmission): Mark {
 export function timingOf({ tasks, tooLate }: StoredSubmission): Timing | undefined {
   const timings = tasks.flatMap(({ timing }) => timing ?? []);
   return tooLate ?? timings.sort((a, b) => Date.parse(a.submitted) - Date.parse(b.submitted)).at(-1);
-}
-
-export function maxPointsOf(tasks: readonly Task[]): number {
-  return sum(tasks.flatMap(({ manifest }) => manifest.tests.map(({ points }) => points)));
 }
 
 /** Gradebooks keep two decimals. */

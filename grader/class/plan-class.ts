@@ -55,7 +55,9 @@ function planWithRoster(
     );
     extensions.set(person, dues);
     if (dues.some((due) => Date.parse(due) < Date.parse(deadline.due)))
-      warnings.push({ text: `${place(person)}: a date before the class’s deadline is no extension, and was ignored.` });
+      warnings.push({
+        text: `${place(person)}: a date before the class’s deadline is not an extension, and was ignored.`,
+      });
     // An unreadable time must not make late work punctual.
     if (person.submitted !== '')
       withContext(

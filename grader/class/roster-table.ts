@@ -45,7 +45,7 @@ export const IDENTITY_COLUMNS: readonly ColumnKind[] = [
   'email',
 ];
 /** Moodle's identifier, such as `Participant 201`. */
-export const PARTICIPANT = /^(?<word>Participante?|Teilnehmer\S*?) ?(?<number>\d+)$/i;
+export const PARTICIPANT = /^(?:Participante?|Teilnehmer\S*?) ?(?<number>\d+)$/i;
 const DELIMITERS = [',', ';', '\t', '|'];
 const TITLE_ROWS_MAX = 20;
 

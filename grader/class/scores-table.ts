@@ -3,13 +3,14 @@ import { cut } from '../pipeline/formats/cut.ts';
 import type { Task } from '../pipeline/model.ts';
 import { escapeText } from '../pipeline/report/escape.ts';
 import { plural } from '../pipeline/report/plural.ts';
+import { maxPointsOf } from '../pipeline/report/total-points.ts';
 import { shortId } from '../pipeline/task-id.ts';
 import { resultOf, stoppedTests, type ClassResults } from './class-results.ts';
 import { classRows, type ClassRow } from './class-rows.ts';
 import { formatLateness } from './deadline.ts';
 import { latenessNotes } from './feedback.ts';
 import { groupBy } from './group-by.ts';
-import { markOf, maxPointsOf, timingOf } from './marks.ts';
+import { markOf, timingOf } from './marks.ts';
 import type { SameCode } from './same-code.ts';
 import type { StoredSubmission } from './stored.ts';
 

@@ -65,39 +65,24 @@ export async function readSettings(out: string): Promise<ClassSettings | null> {
   );
 }
 
-/** Field by field, so that the text doesn't depend on who has put the settings together. */
-export async function writeSettings(
-  out: string,
-  {
-    firstSeed,
-    seeds,
-    tasks,
-    shard,
-    submissions,
-    refused,
-    deadline,
-    roster,
-    members,
-    warnings,
-    entrantPrints,
-  }: ClassSettings,
-): Promise<void> {
-  const settings = {
+/** Writes the fields in a fixed order, so that equal settings give equal bytes. */
+export async function writeSettings(out: string, settings: ClassSettings): Promise<void> {
+  const ordered = {
     format: FORMAT,
     version: VERSION,
-    firstSeed,
-    seeds,
-    tasks,
-    shard,
-    submissions,
-    refused,
-    deadline,
-    roster,
-    members,
-    warnings,
-    entrantPrints,
+    firstSeed: settings.firstSeed,
+    seeds: settings.seeds,
+    tasks: settings.tasks,
+    shard: settings.shard,
+    submissions: settings.submissions,
+    refused: settings.refused,
+    deadline: settings.deadline,
+    roster: settings.roster,
+    members: settings.members,
+    warnings: settings.warnings,
+    entrantPrints: settings.entrantPrints,
   };
-  await putFile(join(out, FILE), `${JSON.stringify(settings, null, 2)}\n`);
+  await putFile(join(out, FILE), `${JSON.stringify(ordered, null, 2)}\n`);
 }
 
 /** The options that bring the same tests again. */

@@ -73,7 +73,7 @@ export async function gradeSubmissions(session: Session, args: ClassArguments): 
         options,
         mistakes,
       },
-      { signal, onDone: progressTeller(session, entrants.length) },
+      { signal, onDone: progressReporter(session, entrants.length) },
     ),
     isInterrupted: signal.aborted,
   })).finally(() => terminal.status(null));
@@ -161,16 +161,16 @@ async function existingFolder({ cwd }: Session, typed: string): Promise<string> 
   throw new UsageError(`There is no folder ${typed}. Name the one that has the submissions in it.`);
 }
 
-/** A line that is written over; where nobody watches, one now and then. */
-function progressTeller({ terminal }: Session, of: number): (id: string) => void {
+/** Updates the status line. Without a terminal, prints a line at intervals. */
+function progressReporter({ terminal }: Session, of: number): (id: string) => void {
   let done = 0;
-  let toldAtMs = performance.now();
+  let printedAtMs = performance.now();
   return (id) => {
     done += 1;
     const line = `${progressBar(done, of)}  ${escapeText(id)}`;
     terminal.status(line);
-    if (process.stderr.isTTY || performance.now() - toldAtMs < STATUS_LINE_MS) return;
-    toldAtMs = performance.now();
+    if (process.stderr.isTTY || performance.now() - printedAtMs < STATUS_LINE_MS) return;
+    printedAtMs = performance.now();
     terminal.note(line);
   };
 }

@@ -39,7 +39,7 @@ export const classOptions = {
   zone: {
     type: 'string',
     requiresArg: true,
-    describe: 'The time zone of times that name none; that of --due unless given',
+    describe: 'Time zone for times without one; defaults to the zone of --due',
   },
   'late-penalty': {
     type: 'string',

@@ -1,4 +1,4 @@
-import type { Results } from '../model.ts';
+import type { Results, Task } from '../model.ts';
 
 export interface Points {
   readonly points: number;
@@ -10,4 +10,9 @@ export function totalPoints({ tasks }: Results): Points {
     points: tasks.reduce((sum, { points }) => sum + points, 0),
     maxPoints: tasks.reduce((sum, { maxPoints }) => sum + maxPoints, 0),
   };
+}
+
+/** The points that all tests of these tasks are worth. */
+export function maxPointsOf(tasks: readonly Task[]): number {
+  return tasks.flatMap(({ manifest }) => manifest.tests).reduce((sum, { points }) => sum + points, 0);
 }
