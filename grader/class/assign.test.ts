@@ -40,6 +40,32 @@ test.each<[string, string, Files, string, RegExp?]>([
   ],
   ['an archive that can’t be read', 'Name\nAda\nBen', { 'ada.rar': 5, 'ben/one.ts': 6 }, 'Ada= Ben=6'],
   ['a Gradescope pair', worksheet, { 'submission_1/one.ts': 5, 'submission_metadata.yml': pair }, 'Ada=5 Ben=5 Cem='],
+  [
+    'numbered teams',
+    'Name,ID\nAda,1\nBen,2',
+    { 'team-1/one.ts': 5, 'team-2/one.ts': 6 },
+    'Ada= Ben= [team-1]=5 [team-2]=6',
+    /not on the roster/,
+  ],
+  ['team numbers in a column', 'Name,ID,Project team\nAda,1,2\nBen,2,1', { 'team-1/one.ts': 5 }, 'Ada= Ben=5'],
+  [
+    'a team in two sections',
+    'Name,Team,Section\nAda,Red,A\nBen,Red,B',
+    { 'red/one.ts': 5 },
+    'Ada=5 Ben=5',
+    /sections A, B/,
+  ],
+  [
+    'a login that is another’s name',
+    'Name,Login\nMax,mx9\nBo,b',
+    { 'w-max/one.ts': 5, 'w-b/one.ts': 6 },
+    'Bo=6 Max=5',
+    /Max .* end of its name only/,
+  ],
+  ['other accents', 'Name\nLê Hùng', { 'Lê Hưng/one.ts': 5 }, 'Lê Hùng=5', /other accents/],
+  ['umlauts spelled out', 'Name\nJörg Müller', { 'Mueller_Joerg/one.ts': 5 }, 'Jörg Müller=5'],
+  ['a name that Canvas left out', 'Student,ID,SIS Login ID\n李明,104,', { '_104_9_one.ts': 5 }, '李明=5'],
+  ['a Brightspace date with the day first', 'Name\nAda', { '1-2 - Ada - 22 December 2026 1_00 PM/one.ts': 5 }, 'Ada=5'],
   ['a pair’s folder', worksheet, { 'ada+cem/one.ts': 5 }, 'Ada=5 Ben= Cem=5'],
   ['a Moodle team member', worksheet, { [moodle('Red-Ada_1')]: 5 }, 'Ada=5 Ben=5 Cem='],
   ['a Moodle group id that is a participant’s too', worksheet, { [moodle('Red_3')]: 5 }, 'Ada=5 Ben=5 Cem='],
@@ -148,4 +174,9 @@ test.each(Object.entries(systems))('nobody is lost, doubled or given another’s
     },
   );
   await fc.assert(property, { seed: 7341, numRuns: sampleSize(60) });
+});
+
+test.each(['#N/A', 'solo', 'Not in a group', 'none'])('students with %s as their team share no mark', async (cell) => {
+  const { marks } = await runClass({ 'ada/one.ts': 5 }, { people: `Name,Team\nAda,${cell}\nBen,${cell}`, teams: true });
+  expect(marks).toEqual(['Ada=5', 'Ben=']);
 });

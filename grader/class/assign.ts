@@ -59,6 +59,12 @@ export function assignSubmissions(
     if (warning !== undefined) warnings.push({ submission, text: warning });
     if (kind === 'unknown') continue;
     const partners = teams && team === undefined ? authors.flatMap(({ groups }) => index.byGroup(groups[0] ?? '')) : [];
+    const sections = [...new Set([...authors, ...partners].map(({ section }) => section))].filter(Boolean);
+    if (kind !== 'conflict' && sections.length > 1)
+      warnings.push({
+        submission,
+        text: `It counts for students of sections ${listed(sections).join(', ')}. If they are different teams, give each its own name.`,
+      });
     for (const person of [...authors, ...partners]) claims.get(person)?.push({ kind, submission });
     if (kind === 'match')
       for (const person of index.byGroup(team ?? '')) claims.get(person)?.push({ kind: 'moodle-team', submission });
@@ -91,7 +97,7 @@ function decide(person: Person, claims: readonly Claim[], refusal: Refused | und
   if (kind === 'conflict') return { submission: null, why: `it is unclear who handed in ${names}` };
   // Moodle copies a team's files into each member's folder.
   if (submissions.length === 1 || kind === 'moodle-team') return { submission: first };
-  const why = `has several submissions: ${names}. Keep the one that counts.`;
+  const why = `has several submissions: ${names}. Keep the one that counts, or add a namesake to the roster.`;
   warnings.push(...submissions.map((submission) => ({ submission, text: `${describePerson(person)} ${why}` })));
   return { submission: null, why };
 }

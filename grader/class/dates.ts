@@ -66,7 +66,7 @@ function restoreColons(text: string): string {
       /(?<=^\d{4}-\d\d-\d\d)[-T _](\d\d)[-_](\d\d)(?:[-_](\d\d))?/,
       (_, h: string, m: string, s: string = '00') => ` ${h}:${m}:${s}`,
     )
-    .replace(/(?<=\d{4} \d{1,2})(?=\d\d [AP]M$)/, ':');
+    .replace(/(?<=\d{4} \d{1,2})_?(?=\d\d [AP]M$)/, ':');
 }
 
 /** Like `parseTime`, but returns null for text that can't be read. */

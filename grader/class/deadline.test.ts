@@ -85,3 +85,29 @@ test.each([
 ])('a second attempt with %s', async (_, source, mark) => {
   expect((await runClass({ 'ada_1_8_one.ts': 5, 'ada_1_9_one.ts': source })).marks).toEqual([mark]);
 });
+
+test.each([
+  [
+    'a German status',
+    'Status\nAda,1,2026-12-21 12:00,"Abgegeben - Verlängertes Abgabeende bis: Dienstag, 22. Dezember 2026, 18:00"',
+    10,
+    /^$/,
+  ],
+  ['a week’s extension', 'Extension\nAda,1,2026-12-27 12:00,1 week', 10, /^$/],
+  ['an unknown heading for extensions', 'Extra days\nAda,1,2026-12-21 12:00,2', 9, /"Extra days" was ignored/],
+  ['no time', 'Status\nAda,1,-,No submission', 10, /no submission time/],
+  ['two times', 'Status\nAda,1,2026-12-19 12:00,\nAda,1,2026-12-21 12:00,', 9, /latest submission time/],
+])('a roster with %s', async (_, rest, points, warning) => {
+  const people = `Name,ID,Submission Time,${rest}`;
+  const { marks, warnings } = await runClass({ 'ada/one.ts': 10 }, { people, due, latePenalty: '10' });
+  expect([marks, warnings]).toEqual([[`Ada=${points}`], expect.stringMatching(warning)]);
+});
+
+test('going back to an earlier version after the deadline is late', async () => {
+  const files = {
+    [attempt('ada', '19-10-00-00')]: 10,
+    [attempt('ada', '20-10-00-00')]: 5,
+    [attempt('ada', '21-10-00-00')]: 10,
+  };
+  expect((await runClass(files, { due, latePenalty: '10' })).marks).toEqual(['ada=9']);
+});

@@ -20,9 +20,13 @@ const DAY_SECONDS = 24 * 60 * 60;
 
 /** Reads an extension, which is a date or a duration such as `2 days` or `+48h`. Returns the new due time. */
 export function parseExtension(text: string, { due, zone }: Deadline): string {
-  const [, amount, days] = /^\+? ?(\d{1,4}(?:\.\d+)?) ?(?:(d|days?)|h|hours?)$/i.exec(text) ?? [];
+  const [, amount, weeks, days] = /^\+? ?(\d{1,4}(?:[.,]\d\d?)?) ?(?:(w|weeks?)|(d|days?)|h|hours?)$/i.exec(text) ?? [];
   if (amount === undefined) return toIso(toUniqueInstant(parseTime(text), zone).setZone(zone));
-  return toIso(DateTime.fromISO(due, { zone }).plus({ [days ? 'days' : 'hours']: Number(amount) }));
+  return toIso(
+    DateTime.fromISO(due, { zone }).plus({
+      [weeks ? 'weeks' : days ? 'days' : 'hours']: Number(amount.replace(',', '.')),
+    }),
+  );
 }
 
 /** Times each attempt against the entrant's latest due time, and leaves out the attempts that don't count. */

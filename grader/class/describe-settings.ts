@@ -12,7 +12,8 @@ export function describeSettings({ deadline, roster, members = [] }: ClassSettin
 function describeRoster({ table: { header }, teams }: Roster, size: number): string {
   const uses: readonly (readonly [string, readonly ColumnKind[]])[] = [
     ['identified by', IDENTITY_COLUMNS],
-    [teams ? 'teams from' : 'groups from', teams ? ['group'] : ['group', 'section']],
+    [teams ? 'teams from' : 'groups from', ['group']],
+    ['sections from', ['section']],
     ['extensions from', ['extension']],
     ['submission times from', ['submitted']],
   ];

@@ -11,6 +11,8 @@ export interface FoundFile {
   readonly copy: number;
   /** The same file in copies of the task's folder, which doesn't count. */
   readonly inCopies?: readonly string[];
+  /** It lies beside or directly in `tasks`, so it only counts if the task's folder has no attempt. */
+  readonly isMisplaced?: boolean;
 }
 
 export interface FoundFiles {
@@ -63,9 +65,7 @@ function filesIn(folders: readonly Folder[], tasks: readonly Task[], known: Work
   if (top) return inWorkbook(folders, top, tasks, known);
   const files = folders.flatMap((folder) => {
     const own = tasks.find(({ id }) => id === folder.path.at(-1));
-    return own
-      ? copiesIn(folder, own)
-      : tasks.filter((task) => isOnlyOne(task, tasks)).flatMap((task) => copiesIn(folder, task));
+    return own ? copiesIn(folder, own) : filesByName(folder, tasks);
   });
   const used = new Set(files.map(({ path }) => path.join('/')));
   const shown = folders
@@ -95,7 +95,7 @@ function inWorkbook(folders: readonly Folder[], top: Folder, tasks: readonly Tas
   const at = (...path: readonly string[]): Folder | undefined =>
     folders.find((one) => one.path.join('/') === [...top.path, ...path].join('/'));
   const inTasks = at(TASKS)?.names ?? [];
-  const files = tasks
+  const inPlace = tasks
     .filter(({ id }) => inTasks.includes(id))
     .flatMap((task) => {
       const path = [...top.path, TASKS, task.id];
@@ -107,10 +107,12 @@ function inWorkbook(folders: readonly Folder[], top: Folder, tasks: readonly Tas
       const found = copies.length > 0 ? copies : [{ task, path: [...path, task.manifest.file], copy: 0 }];
       return inCopies.length > 0 ? found.map((file) => ({ ...file, inCopies })) : found;
     });
+  const misplaced = [top, at(TASKS) ?? []].flat().flatMap((folder) => filesByName(folder, tasks));
+  const files = [...inPlace, ...misplaced.map((file) => ({ ...file, isMisplaced: true }))];
   const others = [
     ...top.names.filter((name) => !known.top.includes(name)),
     ...inTasks.filter((name) => !known.tasks.includes(name)).map((name) => `${TASKS}/${name}`),
-  ];
+  ].filter((name) => !misplaced.some(({ path }) => path.slice(top.path.length).join('/') === name));
   return {
     files,
     others,
@@ -124,6 +126,10 @@ function copiesIn({ path, names }: Folder, task: Task): readonly FoundFile[] {
     const copy = copyNumber(name, task.manifest.file);
     return copy === null ? [] : [{ task, path: [...path, name], copy }];
   });
+}
+
+function filesByName(folder: Folder, tasks: readonly Task[]): readonly FoundFile[] {
+  return tasks.filter((task) => isOnlyOne(task, tasks)).flatMap((task) => copiesIn(folder, task));
 }
 
 function isOnlyOne(task: Task, tasks: readonly Task[]): boolean {

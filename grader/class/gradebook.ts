@@ -4,6 +4,7 @@ import { maxPointsOf } from '../pipeline/report/total-points.ts';
 import { UsageError } from '../pipeline/usage-error.ts';
 import type { ClassResults } from './class-results.ts';
 import { classRows } from './class-rows.ts';
+import { listed } from './find-files.ts';
 import { markOf, roundPoints } from './marks.ts';
 import { exportingSystem, findColumns, isPointsPossible, nameKey, type RosterTable } from './roster-table.ts';
 import type { Roster } from './settings.ts';
@@ -29,6 +30,7 @@ type Target = { readonly column: number; readonly maximum: string } | { readonly
 const ASSIGNMENT = /^(?<title>.*) \((?<id>\d+)\)$/;
 /** Canvas's marks for "excused" and "not assigned". */
 const EXEMPT = /^(?:EX|N\/A)$/i;
+const NO = /^(?:no|nein|non)$/i;
 
 /** Finds the column for the marks; null if the roster is not a gradebook. Throws a UsageError if `--column` fits none. */
 export function findTarget({ table, column }: Roster): Target | null {
@@ -81,12 +83,18 @@ export function fillGradebook(results: ClassResults): Gradebook | null {
   const { header } = roster.table;
   const rows = roster.table.rows.map((row) => header.map((_, i) => row[i] ?? ''));
   const decimalMark = /,\d{1,2}$/.test(target.maximum) ? ',' : '.';
+  const [editable = -1] = findColumns(header, 'editable');
+  const keptMarks: string[] = [];
   let [filled, replaced] = [0, 0];
-  for (const { status, member, submission } of classRows(results)) {
-    if (status !== 'graded' || !member || !submission) continue;
+  for (const { label, status, member, submission } of classRows(results)) {
+    if (!member) continue;
     const own = member.rows.map((i) => rows[i] ?? []);
     const before = own.map((row) => row[target.column]?.trim() ?? '');
     if (before.some((cell) => EXEMPT.test(cell))) continue;
+    if (status !== 'graded' || !submission || own.some((row) => NO.test(row[editable] ?? ''))) {
+      if (before.some((cell) => parseNumber(cell) > 0)) keptMarks.push(member.name || label);
+      continue;
+    }
     const mark = roundPoints((markOf(submission).points * (maximum || total)) / total);
     for (const row of own) row[target.column] = String(mark).replace('.', decimalMark);
     filled += 1;
@@ -98,7 +106,8 @@ export function fillGradebook(results: ClassResults): Gradebook | null {
     ...(replaced > 0 ? [`${plural(replaced, 'different mark')} replaced`] : []),
     ...(filled < members.length ? [`${plural(members.length - filled, 'student')} left unchanged`] : []),
   ];
-  return { csv: toCsv({ ...roster.table, rows }), summary: `${GRADEBOOK_FILE}: ${facts.join(', ')}.` };
+  const kept = keptMarks.length > 0 ? ` An earlier mark remains for ${listed(keptMarks).join(', ')}.` : '';
+  return { csv: toCsv({ ...roster.table, rows }), summary: `${GRADEBOOK_FILE}: ${facts.join(', ')}.${kept}` };
 }
 
 /** The points that stand for a full mark; null if it is unknown which tasks were assigned. */

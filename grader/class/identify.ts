@@ -40,10 +40,25 @@ export function createIdentifier(
     ({ system }) => [String(system)],
   );
   const prefixes = new Map([...labels].map(([system, all]) => [system, findPrefixes(index, all)]));
-  return (sender) =>
-    sender.ids.length > 0
-      ? identifyByIds(index, sender, trusted.has(sender.system))
-      : identifyByLabel(index, sender, prefixes.get(String(sender.system)) ?? new Map());
+  return (sender) => {
+    const found =
+      sender.ids.length > 0
+        ? identifyByIds(index, sender, trusted.has(sender.system))
+        : identifyByLabel(index, sender, prefixes.get(String(sender.system)) ?? new Map());
+    const isDoubtful =
+      findByIds(index, sender).length === 0 && found.people.some(({ name }) => haveOtherAccents(name, sender.name));
+    return isDoubtful ? asGuess(found, 'a name with other accents') : found;
+  };
+}
+
+/** Systems drop accents, but don't change them: Hưng and Hùng are different names. */
+function haveOtherAccents(a: string, b: string): boolean {
+  const accented = (name: string): readonly string[] =>
+    name
+      .normalize('NFD')
+      .toLowerCase()
+      .match(/\p{L}+\p{M}[\p{L}\p{M}]*/gu) ?? [];
+  return accented(a).some((word) => !accented(b).includes(word) && accented(b).map(nameKey).includes(nameKey(word)));
 }
 
 function findByIds(index: PeopleIndex, { system, ids }: Sender): readonly Person[] {
@@ -133,7 +148,8 @@ function identifyByLabel(index: PeopleIndex, sender: Sender, prefixes: ReadonlyM
   const [first, second] = readings;
   if (first) {
     const found = second ? matchOne(name, [...new Set(readings.flatMap((one) => one.found.people))]) : first.found;
-    return system === null && prefixes.get(first.prefix) === 1 ? asGuess(found, 'the end of its name') : found;
+    const isCertain = system !== null || (prefixes.get(first.prefix) !== 1 && !isWeakEnding(index, first.ending));
+    return isCertain ? found : asGuess(found, 'the end of its name');
   }
   if (system !== null) return whole;
 
@@ -141,6 +157,14 @@ function identifyByLabel(index: PeopleIndex, sender: Sender, prefixes: ReadonlyM
   if (parts.every(({ kind }) => kind === 'match'))
     return { kind: 'match', people: parts.flatMap(({ people }) => people) };
   return asGuess(matchOne(name, index.byNamePart(name)), 'a part of the name');
+}
+
+/** Whether the end of a label may fit by chance: it is a number, or the name of someone whose login is different. */
+function isWeakEnding(index: PeopleIndex, ending: string): boolean {
+  return (
+    /^\d+$/.test(ending) ||
+    (index.byLooseId(ending).length === 0 && index.byName(ending).some(({ logins }) => logins.length > 0))
+  );
 }
 
 function lookUpLabel(index: PeopleIndex, label: string, system: CourseSystem | null): Identification {
@@ -160,15 +184,19 @@ function lookUpLabel(index: PeopleIndex, label: string, system: CourseSystem | n
 function splitLabel(
   index: PeopleIndex,
   { system, name }: Sender,
-): readonly { readonly prefix: string; readonly found: Identification }[] {
+): readonly { readonly prefix: string; readonly ending: string; readonly found: Identification }[] {
   const starts = [...name.matchAll(system === 'blackboard' ? /_/g : /[ _-]+/g)].map(
     (match) => match.index + match[0].length,
   );
   return (
     [0, ...starts]
-      .map((at) => ({ prefix: nameKey(name.slice(0, at)), found: lookUpLabel(index, name.slice(at), system) }))
-      // Gradescope's submission_17 is numbered by upload, not by student.
-      .filter(({ prefix, found }) => found.kind !== 'unknown' && prefix !== 'submission')
+      .map((at) => ({
+        prefix: nameKey(name.slice(0, at)),
+        ending: name.slice(at),
+        found: lookUpLabel(index, name.slice(at), system),
+      }))
+      // The short numbers of team-1 and submission_17 count teams and uploads, not students.
+      .filter(({ ending, found }) => found.kind !== 'unknown' && (system !== null || !/^\d{1,4}$/.test(ending)))
   );
 }
 

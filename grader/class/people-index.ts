@@ -29,11 +29,24 @@ export function indexPeople(people: readonly Person[]): PeopleIndex {
     byId: index(idKey, identifiers),
     byLooseId: index(nameKey, (person) => identifiers(person).flatMap((id) => [id, id.replace(/@.*/, '')])),
     byExactName: index(nameKey, ({ name }) => [name]),
-    byName: index(nameKey, ({ name }) =>
-      name.split(' ').map((_, i, words) => [...words.slice(i), ...words.slice(0, i)].join()),
-    ),
+    byName: index(nameKey, ({ name }) => [name, spellOutUmlauts(name)].flatMap(rotations)),
     byNamePart: index(nameKey, ({ name }) => name.split(' ')),
     // Moodle lists all of a person's groups in one cell.
-    byGroup: index(nameKey, ({ groups }) => groups.flatMap((cell) => [cell, ...cell.split(',')])),
+    byGroup: index(nameKey, ({ groups }) => groups.flatMap((cell) => [cell, ...cell.split(',')]).flatMap(groupNames)),
   };
+}
+
+function rotations(name: string): readonly string[] {
+  return name.split(' ').map((_, i, words) => [...words.slice(i), ...words.slice(0, i)].join());
+}
+
+function spellOutUmlauts(name: string): string {
+  return name
+    .normalize('NFD')
+    .replaceAll(/(?<=[aou])\u0308/gi, 'e')
+    .replaceAll('ß', 'ss');
+}
+
+function groupNames(cell: string): readonly string[] {
+  return /^\d+$/.test(cell) ? ['', 'team', 'group', 'pair'].map((word) => word + cell) : [cell];
 }

@@ -23,8 +23,8 @@ export interface Person {
   readonly groups: readonly string[];
   readonly section: string;
   readonly extensions: readonly string[];
-  /** The course system's submission time, unparsed. */
-  readonly submitted: string;
+  /** The course system's submission times, unparsed; at most one for each row. */
+  readonly submitted: readonly string[];
   readonly isDraft: boolean;
 }
 
@@ -33,7 +33,12 @@ export interface People {
   readonly warnings: readonly string[];
 }
 
-const EMPTY_CELL = /^(?:[-–—]|n\/a|)$/i;
+const EMPTY_CELL = /^(?:[-–—?]|#?n\/a|#\w+[!?]|)$/i;
+const NO_GROUP =
+  /^(?:0|na|no(?:ne)?|solo|alone|individual|tb[ad]|unassigned|(?:no|not in an?y?|default) (?:group|team|partner)|keine(?: gruppe)?)$/i;
+/** The date in a Moodle status such as "Extension granted until: …", in each supported language. */
+const GRANTED_UNTIL =
+  /(?:exten|verläng|prolong|prórroga|ampliaci)\D*?(?:until|bis|jusqu.au|hasta(?: el)?) ?:? (.+?)(?: -|$)/i;
 /** Canvas puts these into a row of their own, below the header. */
 const POSTING_POLICY = /^(?:Manual Posting|Muted)/i;
 
@@ -74,7 +79,9 @@ export function readPeople(table: RosterTable): People {
   if (listed.length === 0) throw new UsageError('The roster lists nobody. Add a row for each student.');
   const people = [...groupBy(listed, (person) => [identityOf(person)]).values()].map((same) => same.reduce(mergeRows));
   for (const person of people.filter(({ rows }) => rows.length > 1))
-    warnings.push(`Roster rows ${rowNumbers([person])} all list ${describePerson(person)}, who is counted once.`);
+    warnings.push(
+      `Roster rows ${rowNumbers([person])} all list ${describePerson(person)}, who is counted once${person.submitted.length > 1 ? ', with the latest submission time' : ''}.`,
+    );
   for (const field of ['systemIds', 'ids', 'logins', 'emails'] as const)
     for (const [id, sharing] of groupBy(people, (person) => person[field].map(idKey)))
       if (sharing.length > 1)
@@ -94,7 +101,7 @@ function mergeRows(first: Person, second: Person): Person {
     rows: [...first.rows, ...second.rows],
     groups: [...new Set([...first.groups, ...second.groups])],
     extensions: [...first.extensions, ...second.extensions],
-    submitted: first.submitted || second.submitted,
+    submitted: [...new Set([...first.submitted, ...second.submitted])],
   };
 }
 
@@ -109,7 +116,7 @@ function rowReader(header: readonly string[]): (row: readonly string[], index: n
         .filter((cell) => !EMPTY_CELL.test(cell));
     };
     const cell = (kind: ColumnKind): string => cells(kind)[0] ?? '';
-    const granted = /Extension granted until: (.+?)(?: -|$)/i.exec(cell('status'))?.slice(1) ?? [];
+    const granted = GRANTED_UNTIL.exec(cell('status'))?.slice(1) ?? [];
     return {
       rows: [index],
       name: fullName(cell('name'), cell('firstName'), cell('lastName')),
@@ -117,10 +124,10 @@ function rowReader(header: readonly string[]): (row: readonly string[], index: n
       ids: cells('id'),
       logins: cells('login'),
       emails: cells('email'),
-      groups: cells('group'),
+      groups: cells('group').filter((group) => !NO_GROUP.test(group)),
       section: cell('section'),
       extensions: [...cells('extension', extensionText), ...granted],
-      submitted: cell('submitted'),
+      submitted: cells('submitted').slice(0, 1),
       isDraft: /^(?:Draft|Entwurf)/i.test(cell('status')),
     };
   };

@@ -1,12 +1,12 @@
 import { UsageError, withContext } from '../pipeline/usage-error.ts';
 import { assignSubmissions, type Warning } from './assign.ts';
-import { parseTime, tryParseTime } from './dates.ts';
+import { parseTime, tryParseTime, type WrittenTime } from './dates.ts';
 import { applyDeadline, parseExtension, type Deadline } from './deadline.ts';
 import type { Download, Entrant } from './download.ts';
 import { entrantPrint } from './fingerprint.ts';
 import { groupBy } from './group-by.ts';
 import { describePerson, identifiers, readPeople, type Person } from './people.ts';
-import { exportingSystem, findColumns } from './roster-table.ts';
+import { exportingSystem, findColumns, findUnreadExtensions, type RosterTable } from './roster-table.ts';
 import type { ClassSettings, Member, Roster } from './settings.ts';
 
 export interface ClassPlan extends Pick<
@@ -41,40 +41,32 @@ function planWithRoster(
   const { people, warnings: rowWarnings } = readPeople(table);
   const assignment = assignSubmissions(download, people, { system: exportingSystem(table), teams });
   const warnings: Warning[] = [...rowWarnings.map((text) => ({ text })), ...assignment.warnings];
-  const place = (person: Person): string =>
-    `Roster row ${table.firstRow + (person.rows[0] ?? 0)}, ${describePerson(person)}`;
-
-  const extensions = new Map<Person, readonly string[]>();
+  const extensions = deadline ? readExtensions(table, people, deadline, warnings) : undefined;
   if (!deadline && people.some((person) => person.extensions.length > 0))
     warnings.push({ text: 'The roster has due dates or extensions, which have no effect without --due.' });
-  for (const person of people) {
-    if (!deadline) break;
-    const dues = withContext(
-      `${place(person)}: an extension is a date such as 2026-12-22 18:00, or a duration such as 2 days.`,
-      () => person.extensions.map((text) => parseExtension(text, deadline)),
+  // Under a deadline, an unreadable time must not make late work punctual.
+  const readTimes = (person: Person): readonly WrittenTime[] =>
+    withContext(
+      `${describeRow(table, person)}: write the submission time like 2026-12-20 18:00, or export the roster again.`,
+      () => person.submitted.flatMap((text) => (deadline ? parseTime(text) : (tryParseTime(text) ?? []))),
     );
-    extensions.set(person, dues);
-    if (dues.some((due) => Date.parse(due) < Date.parse(deadline.due)))
-      warnings.push({
-        text: `${place(person)}: a date before the class’s deadline is not an extension, and was ignored.`,
-      });
-    // An unreadable time must not make late work punctual.
-    if (person.submitted !== '')
-      withContext(
-        `${place(person)}: write the submission time like 2026-12-20 18:00, or export the roster again.`,
-        () => parseTime(person.submitted),
-      );
-  }
 
   const bySubmission = groupBy(assignment.outcomes, ({ submission }) => [submission ?? '']);
   const entrants = download.entrants.map((entrant) => {
     const authors = bySubmission.get(entrant.id)?.map(({ person }) => person) ?? [];
     return applyDeadline(
-      withAuthors(entrant, authors),
+      withAuthors(entrant, authors, authors.flatMap(readTimes)),
       deadline,
-      authors.flatMap((person) => extensions.get(person) ?? []),
+      authors.flatMap((person) => extensions?.get(person) ?? []),
     );
   });
+  if (deadline && findColumns(table.header, 'submitted').length > 0)
+    for (const { id, attempts } of entrants)
+      if (bySubmission.has(id) && attempts.some(({ at }) => !at))
+        warnings.push({
+          submission: id,
+          text: 'The roster has no submission time for it, so it counts as punctual. Enter the time, or export the roster again.',
+        });
   const members = assignment.outcomes.map(({ person, ...outcome }): Member => ({
     name: person.name,
     group: groupOf(person),
@@ -87,11 +79,39 @@ function planWithRoster(
   return { entrants, members, refused: assignment.refused, warnings };
 }
 
+/** Returns each person's own due times, and adds a warning for anything that is ignored. */
+function readExtensions(
+  table: RosterTable,
+  people: readonly Person[],
+  deadline: Deadline,
+  warnings: Warning[],
+): ReadonlyMap<Person, readonly string[]> {
+  for (const heading of findUnreadExtensions(table))
+    warnings.push({
+      text: `The column "${heading}" was ignored. If it has extensions for this deadline, call it Extension.`,
+    });
+  const extensions = new Map<Person, readonly string[]>();
+  for (const person of people) {
+    const row = describeRow(table, person);
+    const dues = withContext(
+      `${row}: an extension is a date such as 2026-12-22 18:00, or a duration such as 2 days.`,
+      () => person.extensions.map((text) => parseExtension(text, deadline)),
+    );
+    extensions.set(person, dues);
+    if (dues.some((due) => Date.parse(due) < Date.parse(deadline.due)))
+      warnings.push({ text: `${row}: a date before the class’s deadline is not an extension, and was ignored.` });
+  }
+  return extensions;
+}
+
+function describeRow({ firstRow }: RosterTable, person: Person): string {
+  return `Roster row ${firstRow + (person.rows[0] ?? 0)}, ${describePerson(person)}`;
+}
+
 /** Adds the roster's names, and its submission time where the download has none. */
-function withAuthors(entrant: Entrant, authors: readonly Person[]): Entrant {
+function withAuthors(entrant: Entrant, authors: readonly Person[], times: readonly WrittenTime[]): Entrant {
   const [first] = authors;
   if (!first) return entrant;
-  const times = authors.flatMap(({ submitted }) => (submitted === '' ? [] : (tryParseTime(submitted) ?? [])));
   const at = times.length > 0 ? times.reduce((a, b) => (b.local > a.local ? b : a)) : null;
   return {
     ...entrant,

@@ -48,13 +48,12 @@ export async function readSubmission(
       const file = read[i]?.tasks.get(id);
       return file ? [{ file, attempt }] : [];
     });
-    const last =
-      (versions.length > 1 ? versions.findLast(({ file }) => isAttempted(file)) : undefined) ?? versions.at(-1);
+    const counted = preferAttempted(versions, ({ file }) => file);
+    const last = counted.at(-1);
     if (!last) continue;
     // An unchanged file doesn't become late by being handed in again with another task.
-    const { file, attempt } =
-      (last.attempt.timing?.secondsLate ? versions.find((one) => one.file.source === last.file.source) : undefined) ??
-      last;
+    const lastChange = counted[counted.findLastIndex(({ file }) => file.source !== last.file.source) + 1];
+    const { file, attempt } = last.attempt.timing?.secondsLate ? (lastChange ?? last) : last;
     found.set(id, { ...file, ...(attempt.timing && { timing: attempt.timing }) });
     if (versions.length > 1) notes.push(`${shortId(id)}: of ${versions.length} attempts, ${attempt.name} counts.`);
   }
@@ -114,7 +113,19 @@ async function readTree(tree: Tree, tasks: readonly Task[], known: WorkbookNames
       const read: ReadFile[] = [];
       for (const file of files.filter((one) => one.task === task))
         read.push({ ...file, ...(await readFile(tree, file)) });
-      const { file, note } = theOneThatCounts(read);
+      const attempted = preferAttempted(read, (file) => file);
+      const inPlace = attempted.filter(({ isMisplaced }) => !isMisplaced);
+      const { file, note } = theOneThatCounts(inPlace.length > 0 ? inPlace : attempted);
+      const passedOver = [
+        ...attempted
+          .filter((one) => one.isMisplaced && inPlace.length > 0 && one.source !== file?.source)
+          .map(({ path }) => path.join('/')),
+        ...others.filter((path) => resembles(path, task.manifest.file)),
+      ];
+      if (passedOver.length > 0)
+        notes.push(`${shortId(task.id)}: not graded because of its name or folder: ${listed(passedOver).join(', ')}.`);
+      if (file?.isMisplaced)
+        notes.push(`${shortId(task.id)}: ${file.path.join('/')} counts, although it is outside the task’s folder.`);
       if (file) found.set(task.id, { source: file.source, ignored: file.ignored });
       if (note !== null) notes.push(`${shortId(task.id)}: ${note}`);
       else if (file && file.path.at(-1) !== task.manifest.file)
@@ -158,8 +169,7 @@ async function readFile(
 
 /** Of copies in one folder that which came last; where nobody can tell, none. */
 function theOneThatCounts(files: readonly ReadFile[]): { readonly file?: ReadFile; readonly note: string | null } {
-  const written = files.length > 1 ? files.filter(isAttempted) : files;
-  const [first, ...others] = written.length > 0 ? written : files;
+  const [first, ...others] = files;
   if (!first) return { note: null };
   const nameOf = ({ path }: FoundFile): string => path.join('/');
   if (others.every(({ source }) => source === first.source)) return { file: first, note: null };
@@ -173,6 +183,17 @@ function theOneThatCounts(files: readonly ReadFile[]): { readonly file?: ReadFil
       note: `${basename(nameOf(last))} counts, as the latest copy by its name; there is also ${listed(all.filter((one) => one !== last).map((one) => basename(nameOf(one)))).join(', ')}.`,
     };
   return { note: `it is there more than once, as ${names}. Keep the one that counts.` };
+}
+
+/** Whether a path ends like `commitment_fixed.ts` or `commitment.js`, given `commitment.ts`. */
+function resembles(path: string, file: string): boolean {
+  return /(?<!\.test)\.[jt]s$/i.test(path) && basename(path).toLowerCase().includes(basename(file, '.ts'));
+}
+
+/** Leaves out starters and unreadable files, unless nothing would remain. */
+function preferAttempted<T>(items: readonly T[], fileOf: (item: T) => HandedIn): readonly T[] {
+  const attempted = items.length > 1 ? items.filter((item) => isAttempted(fileOf(item))) : items;
+  return attempted.length > 0 ? attempted : items;
 }
 
 function isAttempted({ source }: HandedIn): boolean {

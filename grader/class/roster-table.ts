@@ -21,13 +21,14 @@ const headings = {
   login:
     /^(?:(?:sis)?login(?:id|name)?|user(?:name)?|netid|github(?:username|login|handle)?|benutzername|anmeldename|studentrepositoryname)$/,
   email: /^(?:(?:student)?e?mail(?:address|adresse)?|adressedecourriel|courriel|direcciondecorreo)$/,
-  group: /^(?:(?:group|team|pair)(?:s|name)?|gruppen?|groupes?|grupos?)$/,
+  group: /^(?:(?:project)?(?:group|team|pair)(?:s|name|number|no)?|gruppen?|groupes?|grupos?)$/,
   section: /^(?:section(?:s|name)?|class|lab)$/,
   extension:
     /^(?:extension(?:until|date|duedate|days|hours)?|extended(?:until|to|deadline|duedate)|due(?:date)?|deadline|falligkeitsdatum)$/,
   submitted:
     /^(?:lastmodifiedsubmission|submissiontime(?:stamp)?|zuletztgeandertabgabe|dernieremodificationtravailremis|ultimamodificacionentrega)$/,
-  status: /^status$/,
+  status: /^(?:statu[st]|estado)$/,
+  editable: /^(?:gradecanbechanged|bewertungkanngeandertwerden|lanotepeutetremodifiee|lacalificacionpuedesercambiada)$/,
   grade: /^(?:grade|bewertung|note|calificacion)$/,
   maximumGrade: /^(?:maximumgrade|bestwertung|notemaximale|calificacionmaxima)$/,
   scale: /^(?:scale|skala|bareme|escala)$/,
@@ -46,6 +47,8 @@ export const IDENTITY_COLUMNS: readonly ColumnKind[] = [
 ];
 /** Moodle's identifier, such as `Participant 201`. */
 export const PARTICIPANT = /^(?:Participante?|Teilnehmer\S*?) ?(?<number>\d+)$/i;
+const LIKE_EXTENSION =
+  /exten|deadline|\bdue\b|days|extra.?(?:time|hours)|grace|accommodation|verläng|frist|prolong|prórroga/i;
 const DELIMITERS = [',', ';', '\t', '|'];
 const TITLE_ROWS_MAX = 20;
 
@@ -61,6 +64,14 @@ export function nameKey(text: string): string {
 export function findColumns(header: readonly string[], ...kinds: readonly ColumnKind[]): readonly number[] {
   const keys = header.map(nameKey);
   return kinds.flatMap((kind) => keys.flatMap((key, i) => (headings[kind].test(key) ? [i] : [])));
+}
+
+/** Returns the headings of filled columns that are not read, but seem to hold extensions. */
+export function findUnreadExtensions({ header, rows }: RosterTable): readonly string[] {
+  const read = findColumns(header, 'extension');
+  return header.filter(
+    (heading, i) => LIKE_EXTENSION.test(heading) && !read.includes(i) && rows.some((row) => /[1-9]/.test(row[i] ?? '')),
+  );
 }
 
 /** The system that exported the table, if its ids are those in the names of the downloaded files. */

@@ -70,6 +70,20 @@ export async function readCurrent(
   return current;
 }
 
+/** Returns the tasks for which two results of one submission are of different code. */
+export function findChangedTasks(before: StoredSubmission, after: StoredSubmission): readonly string[] {
+  return after.tasks
+    .filter(({ result, codeHash, suites, print }) => {
+      const earlier = before.tasks.find((task) => task.result.task === result.task);
+      // Older results have no code hash.
+      return (
+        !earlier ||
+        (earlier.codeHash ? earlier.codeHash !== codeHash : earlier.suites === suites && earlier.print !== print)
+      );
+    })
+    .map(({ result }) => result.task);
+}
+
 /** Whether these suites have tested it, and not those of another version of the workbook. */
 export function isTestedBy(suites: ReadonlyMap<string, string>, { tasks }: StoredSubmission): boolean {
   return tasks.every((task) => task.suites === suites.get(task.result.task));

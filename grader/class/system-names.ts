@@ -33,12 +33,12 @@ const patterns: readonly (readonly [CourseSystem, RegExp])[] = [
   // 10001-20001 - Ada Lovelace - Dec 20, 2026 1159 PM - commitment.ts
   [
     'brightspace',
-    /^(?<number>\d+)-\d+ ?- ?(?<who>.+?) ?- ?(?<at>[A-Z][a-z]{2,8} \d{1,2}, \d{4} \d{1,2}:?\d\d [AP]M)(?: ?- ?(?<file>.+))?$/,
+    /^(?<number>\d+)-\d+ ?- ?(?<who>.+?) ?- ?(?<at>(?:[A-Z][a-z]{2,8} \d{1,2}|\d{1,2} [A-Z][a-z]{2,8}),? \d{4} \d{1,2}[:_]?\d\d [AP]M)(?: ?- ?(?<file>.+))?$/,
   ],
   // Anonymous grading: anon_x1Y2z_20001_commitment.ts
   ['canvas', /^(?<late>LATE_)?(?<who>anon_[^_]+)_(?<order>\d+)_(?<file>.+)$/],
-  // lovelaceada_LATE_10001_20001_commitment-1.ts
-  ['canvas', /^(?<who>[^_]+)_(?<late>LATE_)?(?<number>\d+)_(?<order>\d+)_(?<file>.+)$/],
+  // lovelaceada_LATE_10001_20001_commitment-1.ts; a name without Latin letters may be left empty
+  ['canvas', /^(?<who>[^_]*)_(?<late>LATE_)?(?<number>\d+)_(?<order>\d+)_(?<file>.+)$/],
   // Text typed into a field: lovelaceada_10001_text.html
   ['canvas', /^(?<who>[^_]+)_(?<late>LATE_)?(?<number>\d+)_(?<file>(?:text|link)\.html)$/],
 ];

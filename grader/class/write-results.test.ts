@@ -98,3 +98,27 @@ test('identical files are graded once, and equal code is listed for the instruct
   expect(reports['ada/report.html']).toContain('diary.txt');
   for (const id of ['abe', 'ben']) expect(reports[`${id}/report.html`]).not.toMatch(/diary|\bada\b|other submission/);
 });
+
+test('earlier marks that stay in the gradebook are named', async () => {
+  const people =
+    'Identifier,Full name,Grade,Maximum grade,Grade can be changed\nParticipant 1,Ada,3,20,No\nParticipant 2,Ben,4,20,Yes';
+  const { gradebook } = await runClass({ 'ada/one.ts': 10 }, { people });
+  expect(gradebook?.csv?.trim().split('\r\n')).toEqual(people.split('\n'));
+  expect(gradebook?.summary).toContain('An earlier mark remains for Ada, Ben.');
+});
+
+test('a misplaced file replaces only a starter, and files that are passed over get a remark', async () => {
+  const { scores } = await runClass({
+    'ada/tasks/task-01-one/one.ts': "export function f() { return notWritten('f'); }",
+    'ada/one.ts': 7,
+    'ben/tasks/task-01-one/one.ts': 5,
+    'ben/one.ts': 7,
+    'cem/one.ts': 5,
+    'cem/one_fixed.ts': 7,
+  });
+  expect(scores.map(({ points, remark }) => [points, remark])).toEqual([
+    ['7', 'task-01: one.ts counts, although it is outside the task’s folder.'],
+    ['5', 'task-01: not graded because of its name or folder: one.ts.'],
+    ['5', 'task-01: not graded because of its name or folder: one_fixed.ts.'],
+  ]);
+});

@@ -9,12 +9,14 @@ import { removeDrafts } from '../class/put-file.ts';
 import { readSettings, seedWords, writeSettings, type ClassSettings } from '../class/settings.ts';
 import { dealtTo } from '../class/shard.ts';
 import { gatherTimes } from '../class/stopwatch.ts';
+import { findChangedTasks, readStored } from '../class/stored.ts';
 import { discover } from '../pipeline/discover.ts';
 import type { Task } from '../pipeline/model.ts';
 import { exitCodes, type ExitCode } from '../pipeline/report/exit-code.ts';
 import { escapeText } from '../pipeline/report/escape.ts';
 import { plural } from '../pipeline/report/plural.ts';
 import { progressBar } from '../pipeline/report/progress-bar.ts';
+import { wrap } from '../pipeline/report/wrap.ts';
 import { run } from '../pipeline/run.ts';
 import { shortId } from '../pipeline/task-id.ts';
 import { UsageError } from '../pipeline/usage-error.ts';
@@ -48,7 +50,7 @@ export async function gradeSubmissions(session: Session, args: ClassArguments): 
   terminal.note(
     `${plural(entrants.length, 'submission')}, first seed ${settings.firstSeed} (the same tests again: ${seedWords(settings)}).`,
   );
-  for (const line of describeSettings(settings)) terminal.note(escapeText(line));
+  for (const line of describeSettings(settings)) terminal.note(wrap(escapeText(line), terminal.width).join('\n'));
   if (settings.roster && args.people === undefined)
     terminal.note('That is the stored roster. Give --people to read the file again.');
 
@@ -85,11 +87,27 @@ export async function gradeSubmissions(session: Session, args: ClassArguments): 
   }
   await gatherTimes([out], out);
   await tellResults(session, { out, settings, tasks, mistakes, suites, formats });
+  if (args.settings !== undefined && args.only !== undefined)
+    await reportChangedCode(session, args.settings, out, entrants);
   if (unjudged.length === 0) return exitCodes.passed;
   for (const { id, why } of unjudged)
     terminal.note(escapeText(`The grader itself is at fault, and ${id} has no result. ${why}`));
   terminal.note('Run the same command again: the others are done.');
   return exitCodes.graderError;
+}
+
+/** An appeal repeats the mark only if the code is the same. */
+async function reportChangedCode(
+  { cwd, terminal }: Session,
+  original: string,
+  out: string,
+  entrants: readonly Entrant[],
+): Promise<void> {
+  for (const { id } of entrants) {
+    const [before, after] = await Promise.all([readStored(resolve(cwd, original), id), readStored(out, id)]);
+    for (const task of before && after ? findChangedTasks(before, after) : [])
+      terminal.print([escapeText(`Check ${id}: the code of ${shortId(task)} is not what was graded in ${original}.`)]);
+  }
 }
 
 /** Combines the options with the stored settings. Throws a UsageError for bad input, before anything is written. */
@@ -113,7 +131,9 @@ async function makePlan(session: Session, args: ClassArguments, tasks: readonly 
   const roster = await resolveRoster(session.cwd, args, stored?.roster);
 
   const only =
-    args.only === undefined ? null : findSubmissions(planClass(download, { tasks: chosen, roster }), args.only);
+    args.only === undefined
+      ? null
+      : findSubmissions(download, planClass(download, { tasks: chosen, roster }), args.only);
   const extension = only && stored?.deadline ? args.due : undefined;
   let deadline = resolveDeadline(extension === undefined ? args : { ...args, due: undefined }, stored?.deadline);
   if (only && deadline && extension !== undefined) deadline = grantExtension(deadline, extension, only);
@@ -141,12 +161,13 @@ async function requireSubmissions(folder: string, typed: string, tasks: readonly
 }
 
 /** Returns the ids of the submissions that `--only` names: by their own id, or else by a file or an author. */
-function findSubmissions({ entrants, members = [] }: ClassPlan, typed: string): readonly string[] {
+function findSubmissions(download: Download, { entrants, members = [] }: ClassPlan, typed: string): readonly string[] {
   const fits = (...names: readonly (string | undefined)[]): boolean =>
     names.some((name) => name && keyOf(name) === keyOf(typed));
   const exact = entrants.find(({ id }) => fits(id));
   if (exact) return [exact.id];
-  const byFile = entrants.filter(({ name, senders, attempts }) =>
+  // The plan has the roster's names in place of the download's.
+  const byFile = [...download.entrants, ...entrants].filter(({ name, senders, attempts }) =>
     fits(name, ...[...senders, ...attempts].map((one) => one.name)),
   );
   const byAuthor = members.filter(({ name, id, login, email }) => fits(name, id, login, email));

@@ -161,6 +161,12 @@ test.runIf(fence)(
     // The other marks would be those of the earlier penalty.
     expect(await marksAfter(out, '--only', 'ada', '--late-penalty', '50')).toEqual(['10', '', '']);
     expect(readdirSync(join(out, 'students'))).toEqual(['W3_ada']);
+
+    const appealOfAda = async () =>
+      (await grade('class', folder, '--out', appeal, '--only', 'ada', '--settings', out)).out;
+    expect(await appealOfAda()).not.toContain('Check');
+    writeFileSync(join(folder, 'W3_ada_attempt_2026-12-22-17-30-00_one.ts'), `${solution}\nconst added = 1;`);
+    expect(await appealOfAda()).toContain('Check W3_ada: the code of task-21 is not what was graded');
   },
   200_000,
 );
