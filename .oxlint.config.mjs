@@ -64,8 +64,8 @@ const strict = [
   'use-unknown-in-catch-callback-variable',
 ];
 
-/** Rooms of the harness, and the rooms that each may import from besides itself. `suite` wires them all together, and none knows a protocol. */
-const harnessRooms = {
+/** Modules of the harness, and the modules that each may import from besides itself. `suite` wires them all together, and none knows a protocol. */
+const harnessModules = {
   kernel: [],
   node: ['kernel'],
   signing: ['kernel', 'node'],
@@ -81,33 +81,50 @@ const harnessRooms = {
   explore: ['kernel', 'node', 'adversary', 'cluster', 'trace'],
 };
 
-/** Nothing imports from a layer above its own. */
+/** The folders of `grader`, lowest layer first. A folder may import only from the layers before its own. */
 const layers = [
-  {
-    files: ['grader/harness/suite/**/*.ts'],
-    above: 'protocols|api|isolate|pipeline|class|maelstrom|commands|authoring',
-  },
-  {
-    files: ['grader/protocols/**/*.ts', 'grader/api/**/*.ts'],
-    above: 'isolate|pipeline|class|maelstrom|commands|authoring',
-  },
-  { files: ['grader/isolate/**/*.ts'], above: 'pipeline|class|maelstrom|commands|authoring' },
-  { files: ['grader/pipeline/**/*.ts'], above: 'class|maelstrom|authoring|commands' },
-  { files: ['grader/class/**/*.ts'], above: 'maelstrom|authoring|commands' },
-  { files: ['grader/maelstrom/**/*.ts'], above: 'class|authoring|commands' },
-  { files: ['grader/authoring/**/*.ts'], above: 'class|maelstrom|commands' },
+  ['harness'],
+  ['protocols'],
+  ['api'],
+  ['isolate', 'support'],
+  ['results'],
+  ['workbook'],
+  ['diagnosis', 'progress', 'runner'],
+  ['study'],
+  ['report'],
+  ['play'],
+  ['authoring', 'class', 'maelstrom', 'web'],
+  ['cli'],
+  ['bench', 'quality', 'testing'],
 ];
 
-/** A test may reach across rooms; everything else keeps to its own. */
-const testFiles = ['grader/**/*.test.ts', 'grader/bench/**', 'grader/**/testing/**'];
+/** Imports are relative, so each depth of subfolder needs its own pattern. */
+function layerRules(layer, index) {
+  return layer.flatMap((folder) => {
+    const forbidden = layers
+      .slice(index)
+      .flat()
+      .filter((other) => other !== folder);
+    return [0, 1, 2, 3].map((depth) => ({
+      files: [`grader/${folder}/${'*/'.repeat(depth)}*.ts`],
+      rules: noImport(
+        `^(\\.\\./){${depth + 1}}(${forbidden.join('|')})/`,
+        `${folder} may import only from lower layers.`,
+      ),
+    }));
+  });
+}
 
-/** Forbids whatever a room imports from outside itself, but for the rooms that it may use. */
-function roomRules([room, allowed]) {
-  const others = [...Object.keys(harnessRooms), 'suite'].filter((name) => name !== room && !allowed.includes(name));
-  const message = `${room} may import only ${allowed.length > 0 ? allowed.join(', ') : 'nothing of ours'}.`;
-  // Another room, a file beside the rooms, or what lies outside of the harness.
+/** These files may import from any layer. */
+const testFiles = ['grader/**/*.test.ts', 'grader/{bench,quality}/**', 'grader/**/testing/**'];
+
+/** Restricts a harness module's imports to itself and the allowed modules. */
+function moduleRules([module, allowed]) {
+  const others = [...Object.keys(harnessModules), 'suite'].filter((name) => name !== module && !allowed.includes(name));
+  const message = `${module} may import only ${allowed.length > 0 ? allowed.join(', ') : 'nothing of ours'}.`;
+  // Another module, a file beside the modules, or what lies outside of the harness.
   const outside = (up) => noImport(`^${up}((${others.join('|')})/|[^/]+$|\\.\\./)`, message);
-  const folder = `grader/harness/${room}`;
+  const folder = `grader/harness/${module}`;
   return [
     { files: [`${folder}/*.ts`], rules: outside('\\.\\./') },
     { files: [`${folder}/*/*.ts`], rules: outside('\\.\\./\\.\\./') },
@@ -141,15 +158,12 @@ export default defineConfig({
     'typescript/return-await': ['error', 'error-handling-correctness-only'],
   },
   overrides: [
-    ...Object.entries(harnessRooms).flatMap(roomRules),
-    ...layers.map(({ files, above }) => ({
-      files,
-      rules: noImport(`/(${above})/`, 'A layer may not import from one above it.'),
-    })),
+    ...layers.flatMap(layerRules),
+    ...Object.entries(harnessModules).flatMap(moduleRules),
     {
       files: ['grader/{harness,protocols}/**/*.ts'],
       rules: {
-        // No wall clock and no chance below the command line.
+        // No wall clock and no unseeded randomness below the command line.
         'no-restricted-properties': [
           'error',
           { object: 'Date', property: 'now' },
@@ -170,7 +184,7 @@ export default defineConfig({
         'no-restricted-imports': 'off',
         'no-restricted-properties': 'off',
         'no-restricted-globals': 'off',
-        // Tests hand over what careless node code would.
+        // Tests imitate careless submissions.
         'typescript/require-await': 'off',
         'typescript/no-extraneous-class': 'off',
         'typescript/no-unnecessary-type-assertion': 'off',

@@ -1,5 +1,5 @@
 import { defineConfig } from 'vitest/config';
-import { SIMULATION_FLAGS } from './grader/pipeline/run/v8-flags.ts';
+import { SIMULATION_FLAGS } from './grader/runner/v8-flags.ts';
 
 const E2E = 'grader/**/*.e2e.test.ts';
 const SUITES = 'grader/**/*.suites.test.ts';
@@ -17,7 +17,7 @@ export default defineConfig(({ mode }) => ({
     maxWorkers: '100%',
     // Test files share a worker, so the harness, TypeScript and Playwright are loaded once per core.
     isolate: false,
-    setupFiles: ['grader/pipeline/testing/setup.ts'],
+    setupFiles: ['grader/testing/setup.ts'],
     unstubEnvs: true,
     execArgv: [...SIMULATION_FLAGS],
     // No test measures time: these limits only end a test that hangs.

@@ -1,12 +1,12 @@
 import { copyFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, test } from 'vitest';
-import { gradeIn } from './commands/testing/grade-in.ts';
-import { discover } from './pipeline/discover.ts';
-import { isNotWritten } from './pipeline/is-not-written.ts';
-import type { RunResult } from './pipeline/model.ts';
-import { copyTask } from './pipeline/testing/copy-task.ts';
-import { emptyWorkbook } from './pipeline/testing/workbook.ts';
+import { gradeIn } from './cli/testing/grade-in.ts';
+import { discover } from './workbook/discover.ts';
+import { isNotWritten } from './results/is-not-written.ts';
+import type { RunResult } from './results/model.ts';
+import { copyTask } from './testing/copy-task.ts';
+import { emptyWorkbook } from './testing/workbook.ts';
 
 const { tasks, broken } = await discover(join(import.meta.dirname, '..'));
 const ids = tasks.map(({ id }) => id);

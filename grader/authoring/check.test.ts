@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Task, TaskManifest, TestResult, Verdict } from '../pipeline/model.ts';
+import type { Task, TaskManifest, TestResult, Verdict } from '../results/model.ts';
 import { checkTask, totalsOf, type Judged, type TaskFacts } from './check.ts';
 import type { Variant } from './variants.ts';
 

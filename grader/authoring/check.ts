@@ -1,6 +1,6 @@
 import { NO_PROGRESS } from '../harness/suite/outcome.ts';
-import { isNotWritten } from '../pipeline/is-not-written.ts';
-import type { TaskResult, TestResult } from '../pipeline/model.ts';
+import { isNotWritten } from '../results/is-not-written.ts';
+import type { TaskResult, TestResult } from '../results/model.ts';
 import type { Variant } from './variants.ts';
 
 /** The tiers of the workbook's own tests, by their suite's name. */

@@ -3,7 +3,7 @@ import { readFile } from 'node:fs/promises';
 import { dirname, join, relative, resolve } from 'node:path';
 import glob from 'fast-glob';
 import { unknownFields } from '../api/validation/schema.ts';
-import type { ManifestTest, Task } from '../pipeline/model.ts';
+import type { ManifestTest, Task } from '../results/model.ts';
 
 const POINTS = 20;
 

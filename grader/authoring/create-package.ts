@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { copyFile, readdir, readFile, rename, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import type { Task } from '../pipeline/model.ts';
+import type { Task } from '../results/model.ts';
 import { handOut, type Giving, type HandOut } from './hand-out.ts';
 
 const OWN = ['package.json', 'index.js', 'README.md', 'LICENSE', 'template', '.git'];

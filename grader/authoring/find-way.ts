@@ -8,7 +8,7 @@ import { randomFor } from '../harness/kernel/random.ts';
 import { goOnByChance, openByHand } from '../harness/protocol/by-hand.ts';
 import type { HandPlay } from '../harness/protocol/kit.ts';
 import { checkersNamed, kitOf } from '../harness/protocol/known.ts';
-import type { PuzzleWay } from '../pipeline/play/puzzle.ts';
+import type { PuzzleWay } from '../workbook/puzzle.ts';
 import { asClicked, playedByHand, shortened, type Breakable } from './way-by-hand.ts';
 
 /** What is tried, the least first: so many requests, and so many crashes. */

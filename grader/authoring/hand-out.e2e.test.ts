@@ -4,10 +4,10 @@ import { dirname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import glob from 'fast-glob';
 import { expect, test } from 'vitest';
-import { gradeIn } from '../commands/testing/grade-in.ts';
-import { copyTask } from '../pipeline/testing/copy-task.ts';
-import { scratchFolder } from '../pipeline/testing/scratch.ts';
-import { emptyWorkbook } from '../pipeline/testing/workbook.ts';
+import { gradeIn } from '../cli/testing/grade-in.ts';
+import { copyTask } from '../testing/copy-task.ts';
+import { scratchFolder } from '../testing/scratch.ts';
+import { emptyWorkbook } from '../testing/workbook.ts';
 import { linksIn } from './contents.ts';
 
 /** The whole workbook, as an instructor has it: with notes, an own grade, and a task that is solved. */

@@ -2,10 +2,10 @@ import { existsSync } from 'node:fs';
 import { chmod, mkdir, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import glob from 'fast-glob';
-import { PUBLIC_SUITES } from '../pipeline/discover/manifest.ts';
-import type { Task } from '../pipeline/model.ts';
-import { maxPointsOf } from '../pipeline/report/total-points.ts';
-import { packSeal, SEAL, unpackSeal } from '../pipeline/sealed-files.ts';
+import { PUBLIC_SUITES } from '../workbook/manifest.ts';
+import type { Task } from '../results/model.ts';
+import { maxPointsOf } from '../results/total-points.ts';
+import { packSeal, SEAL, unpackSeal } from '../workbook/sealed-files.ts';
 import { pageFor, manifestForLearners, statementFor, type Points } from './learners-pages.ts';
 import { lockWith } from './lock-for-learners.ts';
 import { makeSeal } from './make-seal.ts';
@@ -19,8 +19,8 @@ const belongs = [
   '.gitattributes',
   '.vscode/{launch,settings}.json',
   'grader/package.json',
-  'grader/*/**/*.{js,ts}',
-  'templates/**/*.{hbs,css,js,ts}',
+  'grader/*/**/*.{css,js,ts}',
+  'templates/**/*.{hbs,css,js}',
   'tasks/tsconfig.json',
   'tasks/glossary.md',
   'tasks/comparisons/*.md',
@@ -28,7 +28,7 @@ const belongs = [
 ];
 const stays = [
   '**/node_modules/**',
-  'grader/bench/**',
+  'grader/{bench,quality}/**',
   '**/testing/**',
   '**/*.test.ts',
   'templates/{new-task,hand-out}/**',

@@ -1,6 +1,6 @@
-import { diagnose } from '../pipeline/diagnose.ts';
-import type { FiledMistake } from '../pipeline/diagnose/load-mistakes.ts';
-import type { RunResult, TaskResult } from '../pipeline/model.ts';
+import { diagnose } from '../diagnosis/diagnose.ts';
+import type { FiledMistake } from '../diagnosis/load-mistakes.ts';
+import type { RunResult, TaskResult } from '../results/model.ts';
 import type { Judged } from './check.ts';
 import type { Variant } from './variants.ts';
 

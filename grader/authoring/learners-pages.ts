@@ -1,5 +1,5 @@
 import { readFile } from 'node:fs/promises';
-import { commandsOfSources } from '../pipeline/command-words.ts';
+import { commandsOfSources } from '../workbook/command-words.ts';
 
 export interface Points {
   /** With the tests that are handed out. */

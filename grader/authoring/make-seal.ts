@@ -1,9 +1,9 @@
 import { join, relative } from 'node:path';
 import { build } from 'esbuild';
-import type { Task } from '../pipeline/model.ts';
-import { designsIn, designText } from '../pipeline/designs-in.ts';
-import { referencesIn } from '../pipeline/reference-in.ts';
-import { filesLike, nameIn, type Seal } from '../pipeline/sealed-files.ts';
+import type { Task } from '../results/model.ts';
+import { designsIn, designText } from '../workbook/designs-in.ts';
+import { referencesIn } from '../workbook/reference-in.ts';
+import { filesLike, nameIn, type Seal } from '../workbook/sealed-files.ts';
 import { puzzlesIn } from './puzzles.ts';
 import { starterOf } from './starter-of.ts';
 

@@ -1,7 +1,7 @@
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
-import { designsIn } from '../pipeline/designs-in.ts';
-import { discover } from '../pipeline/discover.ts';
+import { designsIn } from '../workbook/designs-in.ts';
+import { discover } from '../workbook/discover.ts';
 import { mixesOf } from './mixes.ts';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));

@@ -1,7 +1,7 @@
 import { randomFor, shuffled } from '../harness/kernel/random.ts';
-import { designsIn, REFERENCE } from '../pipeline/designs-in.ts';
-import type { Task } from '../pipeline/model.ts';
-import { shortId } from '../pipeline/task-id.ts';
+import { designsIn, REFERENCE } from '../workbook/designs-in.ts';
+import type { Task } from '../results/model.ts';
+import { shortId } from '../workbook/task-id.ts';
 import type { Variant } from './variants.ts';
 
 /**

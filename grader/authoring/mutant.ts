@@ -1,6 +1,6 @@
 import type { SetupStep } from '../harness/explore/model.ts';
 import type { NodeId } from '../harness/node/node.ts';
-import type { PuzzleText } from '../pipeline/play/puzzle.ts';
+import type { PuzzleText } from '../workbook/puzzle.ts';
 import { replaceSnippet } from './snippet.ts';
 
 /** Something wrong, planted in correct code by a few edits. */

@@ -2,9 +2,9 @@ import { appendFileSync, cpSync, readFileSync, realpathSync, rmSync } from 'node
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { beforeAll, describe, expect, test } from 'vitest';
-import { gradeIn, type CommandLine } from '../commands/testing/grade-in.ts';
-import type { RunResult } from '../pipeline/model.ts';
-import { emptyWorkbook } from '../pipeline/testing/workbook.ts';
+import { gradeIn, type CommandLine } from '../cli/testing/grade-in.ts';
+import type { RunResult } from '../results/model.ts';
+import { emptyWorkbook } from '../testing/workbook.ts';
 
 /** A protocol is one folder: a token ring is added to a copy of the grader, and a task about it. */
 const book = emptyWorkbook();

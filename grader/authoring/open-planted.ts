@@ -4,8 +4,8 @@ import type { OpenNode } from '../harness/cluster/held-node.ts';
 import { openLive } from '../harness/cluster/live-node.ts';
 import type { Parts } from '../harness/protocol/kit.ts';
 import { kitOf, taskOf } from '../harness/protocol/known.ts';
-import { bundledUrl } from '../pipeline/bundled-url.ts';
-import { referencesIn } from '../pipeline/reference-in.ts';
+import { bundledUrl } from '../support/bundled-url.ts';
+import { referencesIn } from '../workbook/reference-in.ts';
 
 const PLANTED = 'planted';
 

@@ -2,8 +2,8 @@ import { cpSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
-import { gradeIn } from '../commands/testing/grade-in.ts';
-import { emptyWorkbook } from '../pipeline/testing/workbook.ts';
+import { gradeIn } from '../cli/testing/grade-in.ts';
+import { emptyWorkbook } from '../testing/workbook.ts';
 
 const repository = fileURLToPath(new URL('../..', import.meta.url));
 const task = 'tasks/task-03-commitment';

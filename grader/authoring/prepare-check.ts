@@ -1,8 +1,8 @@
 import { readFile } from 'node:fs/promises';
 import { basename, dirname, relative } from 'node:path';
-import { loadMistakes, type FiledMistake } from '../pipeline/diagnose/load-mistakes.ts';
-import type { Task } from '../pipeline/model.ts';
-import { filesLike } from '../pipeline/sealed-files.ts';
+import { loadMistakes, type FiledMistake } from '../diagnosis/load-mistakes.ts';
+import type { Task } from '../results/model.ts';
+import { filesLike } from '../workbook/sealed-files.ts';
 import {
   comparisonProblems,
   contentProblems,

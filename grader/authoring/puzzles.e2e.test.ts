@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import type { OpenNode } from '../harness/cluster/held-node.ts';
 import { openByHand, openingOf, playByHand } from '../harness/protocol/by-hand.ts';
 import { playableTasks } from '../harness/protocol/known.ts';
-import { discover } from '../pipeline/discover.ts';
+import { discover } from '../workbook/discover.ts';
 import { findWay } from './find-way.ts';
 import { openPlanted } from './open-planted.ts';
 import { plannedPuzzles, puzzlesIn } from './puzzles.ts';

@@ -1,9 +1,9 @@
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { designsIn, REFERENCE } from '../pipeline/designs-in.ts';
-import { loadMistakes } from '../pipeline/diagnose/load-mistakes.ts';
-import type { Puzzle, PuzzleWay } from '../pipeline/play/puzzle.ts';
-import { sealOf } from '../pipeline/sealed-files.ts';
+import { designsIn, REFERENCE } from '../workbook/designs-in.ts';
+import { loadMistakes } from '../diagnosis/load-mistakes.ts';
+import type { Puzzle, PuzzleWay } from '../workbook/puzzle.ts';
+import { sealOf } from '../workbook/sealed-files.ts';
 import { plant, type PuzzlePlan } from './mutant.ts';
 import { readMutants } from './variants.ts';
 

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { discover } from '../pipeline/discover.ts';
+import { discover } from '../workbook/discover.ts';
 import { starterOf } from './starter-of.ts';
 
 /** SHA-256 prefixes of the released starters. Changing a starter gives learners a merge conflict when they update. */

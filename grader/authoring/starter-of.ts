@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises';
-import type { Task } from '../pipeline/model.ts';
-import { referenceIn } from '../pipeline/reference-in.ts';
-import { nameIn, sealOf } from '../pipeline/sealed-files.ts';
+import type { Task } from '../results/model.ts';
+import { referenceIn } from '../workbook/reference-in.ts';
+import { nameIn, sealOf } from '../workbook/sealed-files.ts';
 
 /** The starter of a task: sealed, or made from its reference. Null where there is neither. */
 export async function starterOf(root: string, task: Task): Promise<string | null> {

@@ -1,8 +1,8 @@
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import type { Task } from '../pipeline/model.ts';
-import { designsIn, REFERENCE } from '../pipeline/designs-in.ts';
-import { filesLike } from '../pipeline/sealed-files.ts';
+import type { Task } from '../results/model.ts';
+import { designsIn, REFERENCE } from '../workbook/designs-in.ts';
+import { filesLike } from '../workbook/sealed-files.ts';
 import { nameOf, plant, type Mutant, type Slip } from './mutant.ts';
 import { starterOf } from './starter-of.ts';
 

@@ -2,11 +2,11 @@ import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { Node, Project, type SourceFile } from 'ts-morph';
 import { randomFor } from '../harness/kernel/random.ts';
-import { diagnose } from '../pipeline/diagnose.ts';
-import { loadMistakes } from '../pipeline/diagnose/load-mistakes.ts';
-import type { TaskResult } from '../pipeline/model.ts';
-import { referenceIn } from '../pipeline/reference-in.ts';
-import { runVariants, type Variant } from './testing/variants.ts';
+import { diagnose } from '../diagnosis/diagnose.ts';
+import { loadMistakes } from '../diagnosis/load-mistakes.ts';
+import type { TaskResult } from '../results/model.ts';
+import { referenceIn } from '../workbook/reference-in.ts';
+import { runVariants, type Variant } from '../testing/harness/variants.ts';
 
 /*
  * How often the diagnosis names a mistake that isn't there: correct designs, each broken in one place by a

@@ -15,8 +15,8 @@ import { basename, join } from 'node:path';
 import { plant } from '../authoring/mutant.ts';
 import { readMutants } from '../authoring/variants.ts';
 import { residentMb } from '../isolate/process-facts.ts';
-import { discover } from '../pipeline/discover.ts';
-import { referenceIn } from '../pipeline/reference-in.ts';
+import { discover } from '../workbook/discover.ts';
+import { referenceIn } from '../workbook/reference-in.ts';
 
 /*
  * How long somebody waits for a command that starts from nothing, and how much memory all of its processes hold at most, beside

@@ -2,11 +2,11 @@ import { readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { plant, type Mutant } from '../authoring/mutant.ts';
 import { readMutants } from '../authoring/variants.ts';
-import { diagnose } from '../pipeline/diagnose.ts';
-import { loadMistakes } from '../pipeline/diagnose/load-mistakes.ts';
-import type { TaskResult } from '../pipeline/model.ts';
-import { referenceIn } from '../pipeline/reference-in.ts';
-import { runVariants, type Variant } from './testing/variants.ts';
+import { diagnose } from '../diagnosis/diagnose.ts';
+import { loadMistakes } from '../diagnosis/load-mistakes.ts';
+import type { TaskResult } from '../results/model.ts';
+import { referenceIn } from '../workbook/reference-in.ts';
+import { runVariants, type Variant } from '../testing/harness/variants.ts';
 
 /*
  * How well the diagnosis does: every mutant of the solutions with what it is diagnosed as, with the syntax tree

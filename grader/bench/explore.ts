@@ -3,10 +3,10 @@ import { explore } from '../harness/explore/explore.ts';
 import type { Explored } from '../api/suite.ts';
 import type { OpenNode } from '../harness/cluster/held-node.ts';
 import { assemblePaxos } from '../protocols/paxos/assemble.ts';
-import { collectModels } from './testing/collected-suite.ts';
-import { exploreNaively } from './testing/naive-explorer.ts';
-import { paxosParts, raftNode } from './testing/reference-parts.ts';
-import { openWith } from './testing/small-cluster.ts';
+import { collectModels } from '../testing/harness/collected-suite.ts';
+import { exploreNaively } from '../testing/harness/naive-explorer.ts';
+import { paxosParts, raftNode } from '../testing/harness/reference-parts.ts';
+import { openWith } from '../testing/harness/small-cluster.ts';
 import '../protocols/index.ts';
 
 /*
@@ -16,7 +16,7 @@ import '../protocols/index.ts';
  * those that no rule tells apart are joined.
  *
  * Node.js 20 can't run TypeScript, so:
- *   npx esbuild grader/bench/explore.ts --bundle --platform=node --format=esm --alias:#harness/suite=./grader/bench/testing/collected-suite.ts --outfile=/tmp/explore-bench.mjs && node /tmp/explore-bench.mjs
+ *   npx esbuild grader/bench/explore.ts --bundle --platform=node --format=esm --alias:#harness/suite=./grader/testing/harness/collected-suite.ts --outfile=/tmp/explore-bench.mjs && node /tmp/explore-bench.mjs
  */
 
 /** The naive search gets no further in its patience than this. */

@@ -6,8 +6,8 @@ import { EventQueue } from '../harness/kernel/queue.ts';
 import { randomFor } from '../harness/kernel/random.ts';
 import { calmNetwork, Network, type Envelope } from '../harness/network/network.ts';
 import type { Message } from '../harness/node/node.ts';
-import { raftNode } from './testing/reference-parts.ts';
-import { openWith, smallCluster } from './testing/small-cluster.ts';
+import { raftNode } from '../testing/harness/reference-parts.ts';
+import { openWith, smallCluster } from '../testing/harness/small-cluster.ts';
 
 /*
  * How fast the kernel moves messages, as a ratio to a bare heap that moves the same ones, in

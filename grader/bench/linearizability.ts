@@ -2,9 +2,9 @@ import { checkLinearizable } from '../harness/checkers/linearizability/check.ts'
 import { linearizability } from '../harness/checkers/linearizability/fold.ts';
 import { registerSpecification, type Operation } from '../harness/checkers/linearizability/specification.ts';
 import { Broken } from '../harness/trace/checker.ts';
-import { historyOf, registerCall, registerLie, type HistoryOptions } from './testing/histories.ts';
-import { traceOf } from './testing/history-trace.ts';
-import { isExplainable } from './testing/wing-gong.ts';
+import { historyOf, registerCall, registerLie, type HistoryOptions } from '../testing/harness/histories.ts';
+import { traceOf } from '../testing/harness/history-trace.ts';
+import { isExplainable } from '../testing/harness/wing-gong.ts';
 
 /*
  * What it costs to judge a history: an operation's share of the search and of the fold, as a ratio to

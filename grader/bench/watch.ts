@@ -12,13 +12,13 @@ import {
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import type { Terminal } from '../commands/terminal.ts';
-import { watchTasks } from '../commands/watch/watch-tasks.ts';
-import { discover } from '../pipeline/discover.ts';
-import { plain } from '../pipeline/report/paint.ts';
-import { runLines } from '../pipeline/report/run-lines.ts';
-import { run } from '../pipeline/run.ts';
-import { toolkitIn } from '../pipeline/run/toolkit.ts';
+import type { Terminal } from '../cli/terminal/terminal.ts';
+import { watchTasks } from '../cli/watch/watch-tasks.ts';
+import { discover } from '../workbook/discover.ts';
+import { plain } from '../report/terminal/paint.ts';
+import { runLines } from '../report/terminal/run-lines.ts';
+import { run } from '../runner/run.ts';
+import { toolkitIn } from '../runner/toolkit.ts';
 
 /*
  * How long a learner waits for a verdict: from the save of a file to the report of `grade watch`, against a run that starts

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import Papa from 'papaparse';
 import { expect, test } from 'vitest';
-import { sampleSize } from '../pipeline/testing/sample.ts';
+import { sampleSize } from '../testing/sample.ts';
 import { runClass, type Files } from './testing/run-class.ts';
 
 const moodle = (prefix: string) => `${prefix}_assignsubmission_file/one.ts`;

@@ -1,5 +1,5 @@
-import type { Mistake } from '../pipeline/diagnose/mistake.ts';
-import { fill } from '../pipeline/report/page.ts';
+import type { Mistake } from '../diagnosis/mistake.ts';
+import { fill } from '../report/html/page.ts';
 import type { ClassResults } from './class-results.ts';
 import { classView } from './class-view.ts';
 

@@ -1,5 +1,5 @@
-import type { Mistake } from '../pipeline/diagnose/mistake.ts';
-import type { Results, Task, TaskResult, TestResult, Verdict } from '../pipeline/model.ts';
+import type { Mistake } from '../diagnosis/mistake.ts';
+import type { Results, Task, TaskResult, TestResult, Verdict } from '../results/model.ts';
 import { compareTexts } from './compare-texts.ts';
 import { findSameCode, type SameCode } from './same-code.ts';
 import type { ClassSettings } from './settings.ts';

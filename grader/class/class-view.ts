@@ -1,9 +1,9 @@
-import type { Mistake } from '../pipeline/diagnose/mistake.ts';
-import type { Task } from '../pipeline/model.ts';
-import { escapeText } from '../pipeline/report/escape.ts';
-import { plural } from '../pipeline/report/plural.ts';
-import { maxPointsOf } from '../pipeline/report/total-points.ts';
-import { shortId } from '../pipeline/task-id.ts';
+import type { Mistake } from '../diagnosis/mistake.ts';
+import type { Task } from '../results/model.ts';
+import { escapeText } from '../support/escape.ts';
+import { plural } from '../support/plural.ts';
+import { maxPointsOf } from '../results/total-points.ts';
+import { shortId } from '../workbook/task-id.ts';
 import { mistakesMade, resultOf, stoppedTests, type ClassResults, type MadeMistake } from './class-results.ts';
 import { classRows } from './class-rows.ts';
 import { appealOptions, describeSettings } from './describe-settings.ts';

@@ -1,5 +1,5 @@
 import { DateTime, Info, type TokenParser } from 'luxon';
-import { UsageError } from '../pipeline/usage-error.ts';
+import { UsageError } from '../support/usage-error.ts';
 
 /** A time as it was written. */
 export interface WrittenTime {

@@ -1,5 +1,5 @@
 import { DateTime, Duration } from 'luxon';
-import { plural } from '../pipeline/report/plural.ts';
+import { plural } from '../support/plural.ts';
 import { describeTime, parseTime, toInstant, toIso, toUniqueInstant } from './dates.ts';
 import type { Attempt, Entrant } from './download.ts';
 

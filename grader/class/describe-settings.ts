@@ -1,5 +1,5 @@
-import { plural } from '../pipeline/report/plural.ts';
-import { shortId } from '../pipeline/task-id.ts';
+import { plural } from '../support/plural.ts';
+import { shortId } from '../workbook/task-id.ts';
 import { describeDeadline } from './deadline.ts';
 import { findColumns, IDENTITY_COLUMNS, type ColumnKind } from './roster-table.ts';
 import { seedWords, type ClassSettings, type Roster } from './settings.ts';

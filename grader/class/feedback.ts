@@ -1,10 +1,10 @@
 import { readdir, rm, rmdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { Zip, ZipDeflate } from 'fflate';
-import { formats, type Format } from '../pipeline/formats/formats.ts';
-import { escapeText } from '../pipeline/report/escape.ts';
-import { renderFeedback, type Addressee, type PageFormat } from '../pipeline/report/page.ts';
-import { shortId } from '../pipeline/task-id.ts';
+import { formats, type Format } from '../report/formats/formats.ts';
+import { escapeText } from '../support/escape.ts';
+import { renderFeedback, type Addressee, type PageFormat } from '../report/html/page.ts';
+import { shortId } from '../workbook/task-id.ts';
 import { asRun, type ClassResults } from './class-results.ts';
 import { formatLateness } from './deadline.ts';
 import { markOf, roundPoints } from './marks.ts';

@@ -1,4 +1,4 @@
-import { copyIn } from '../pipeline/run/copy-in.ts';
+import { copyIn } from '../runner/copy-in.ts';
 import type { Tree } from './tree.ts';
 
 /** A submission of a single file, under the name that its sender had given it. */

@@ -1,5 +1,5 @@
-import type { Task } from '../pipeline/model.ts';
-import { isCopyOf } from '../pipeline/task-id.ts';
+import type { Task } from '../results/model.ts';
+import { isCopyOf } from '../workbook/task-id.ts';
 import { copyNumber } from './copy-number.ts';
 import type { Tree } from './tree.ts';
 

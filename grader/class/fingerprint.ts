@@ -3,17 +3,18 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import glob from 'fast-glob';
 import type { SuiteOptions } from '../harness/suite/binding.ts';
-import type { Task } from '../pipeline/model.ts';
+import type { Task } from '../results/model.ts';
 import type { Entrant } from './download.ts';
 
 /** What every result depends on, beside the task's own files. How it is shown afterwards is no part of it. */
 const SHARED = [
-  'grader/{api,harness,isolate,pipeline,protocols}/**/*.ts',
+  'grader/{api,diagnosis,harness,isolate,protocols,report/diagram,results,runner,support,workbook}/**/*.ts',
+  'grader/report/last-run.ts',
   'solutions/**',
   'tasks/shared-mistakes/*.ts',
   'package-lock.json',
 ];
-const NOT_SHARED = ['**/*.test.ts', '**/testing/**', 'grader/pipeline/{report,reading}/**'];
+const NOT_SHARED = ['**/*.test.ts', '**/testing/**'];
 
 /** Fingerprints of what tests a task: contents alone count, so they are the same on every machine. */
 export async function suitePrints(root: string, tasks: readonly Task[]): Promise<ReadonlyMap<string, string>> {

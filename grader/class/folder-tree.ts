@@ -1,6 +1,6 @@
 import { lstat, readdir } from 'node:fs/promises';
 import { join } from 'node:path';
-import { copyIn } from '../pipeline/run/copy-in.ts';
+import { copyIn } from '../runner/copy-in.ts';
 import type { Tree } from './tree.ts';
 
 /** A submission that lies in a folder. No link is followed, on no part of the way. */

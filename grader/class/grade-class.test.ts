@@ -1,7 +1,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { scratchFolder } from '../pipeline/testing/scratch.ts';
+import { scratchFolder } from '../testing/scratch.ts';
 import { gradeClass, type ClassRequest, type Unjudged } from './grade-class.ts';
 import { removeDrafts } from './put-file.ts';
 import { readSettings } from './settings.ts';

@@ -1,7 +1,7 @@
 import Papa from 'papaparse';
-import { plural } from '../pipeline/report/plural.ts';
-import { maxPointsOf } from '../pipeline/report/total-points.ts';
-import { UsageError } from '../pipeline/usage-error.ts';
+import { plural } from '../support/plural.ts';
+import { maxPointsOf } from '../results/total-points.ts';
+import { UsageError } from '../support/usage-error.ts';
 import type { ClassResults } from './class-results.ts';
 import { classRows } from './class-rows.ts';
 import { listed } from './find-files.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { scratchFolder } from '../pipeline/testing/scratch.ts';
+import { scratchFolder } from '../testing/scratch.ts';
 import { gradeClass } from './grade-class.ts';
 import { mergeParts, type Part } from './merge.ts';
 import type { ClassSettings } from './settings.ts';

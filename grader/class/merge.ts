@@ -1,4 +1,4 @@
-import { plural } from '../pipeline/report/plural.ts';
+import { plural } from '../support/plural.ts';
 import type { ClassSettings } from './settings.ts';
 import { dealtTo } from './shard.ts';
 import { isTestedBy, readCurrent, type StoredSubmission } from './stored.ts';

@@ -1,4 +1,4 @@
-import { UsageError } from '../pipeline/usage-error.ts';
+import { UsageError } from '../support/usage-error.ts';
 import { groupBy } from './group-by.ts';
 import {
   findColumns,

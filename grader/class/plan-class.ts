@@ -1,4 +1,4 @@
-import { UsageError, withContext } from '../pipeline/usage-error.ts';
+import { UsageError, withContext } from '../support/usage-error.ts';
 import { assignSubmissions, type Warning } from './assign.ts';
 import { parseTime, tryParseTime, type WrittenTime } from './dates.ts';
 import { applyDeadline, parseExtension, type Deadline } from './deadline.ts';

@@ -1,6 +1,6 @@
 import { rm } from 'node:fs/promises';
 import glob from 'fast-glob';
-import { placeFile } from '../pipeline/replace-file.ts';
+import { placeFile } from '../support/replace-file.ts';
 
 /** Writes a file as a whole, and its folder where there is none; without a text, there is to be no file. */
 export async function putFile(file: string, text: string | Uint8Array | null): Promise<void> {

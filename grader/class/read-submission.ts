@@ -1,9 +1,9 @@
 import { basename, join } from 'node:path';
-import { inspectSource } from '../pipeline/inspect-source.ts';
-import type { HandedIn, Task } from '../pipeline/model.ts';
-import { ignoredAmong } from '../pipeline/run/ignored-files.ts';
-import { missing } from '../pipeline/run/read-source.ts';
-import { shortId } from '../pipeline/task-id.ts';
+import { inspectSource } from '../workbook/inspect-source.ts';
+import type { HandedIn, Task } from '../results/model.ts';
+import { ignoredAmong } from '../runner/ignored-files.ts';
+import { missing } from '../runner/read-source.ts';
+import { shortId } from '../workbook/task-id.ts';
 import { copyNumber } from './copy-number.ts';
 import type { Attempt, Entrant, Timing } from './download.ts';
 import { fileTree } from './file-tree.ts';

@@ -1,6 +1,6 @@
 import Papa from 'papaparse';
-import { decodeText } from '../pipeline/decode-text.ts';
-import { UsageError } from '../pipeline/usage-error.ts';
+import { decodeText } from '../support/decode-text.ts';
+import { UsageError } from '../support/usage-error.ts';
 
 /** A roster's cells as they were saved. */
 export interface RosterTable {

@@ -1,6 +1,6 @@
-import { designsIn, designText } from '../pipeline/designs-in.ts';
-import { inspectSource } from '../pipeline/inspect-source.ts';
-import type { Task } from '../pipeline/model.ts';
+import { designsIn, designText } from '../workbook/designs-in.ts';
+import { inspectSource } from '../workbook/inspect-source.ts';
+import type { Task } from '../results/model.ts';
 import { groupBy } from './group-by.ts';
 import type { StoredSubmission } from './stored.ts';
 

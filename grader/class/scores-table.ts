@@ -1,10 +1,10 @@
-import { csvTable } from '../pipeline/formats/csv.ts';
-import { cut } from '../pipeline/formats/cut.ts';
-import type { Task } from '../pipeline/model.ts';
-import { escapeText } from '../pipeline/report/escape.ts';
-import { plural } from '../pipeline/report/plural.ts';
-import { maxPointsOf } from '../pipeline/report/total-points.ts';
-import { shortId } from '../pipeline/task-id.ts';
+import { csvTable } from '../report/formats/csv.ts';
+import { cut } from '../report/formats/cut.ts';
+import type { Task } from '../results/model.ts';
+import { escapeText } from '../support/escape.ts';
+import { plural } from '../support/plural.ts';
+import { maxPointsOf } from '../results/total-points.ts';
+import { shortId } from '../workbook/task-id.ts';
 import { resultOf, stoppedTests, type ClassResults } from './class-results.ts';
 import { classRows, type ClassRow } from './class-rows.ts';
 import { formatLateness } from './deadline.ts';

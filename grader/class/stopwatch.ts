@@ -1,8 +1,8 @@
 import { appendFile, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { TestLine } from '../harness/suite/outcome.ts';
-import { csvTable } from '../pipeline/formats/csv.ts';
-import type { Task } from '../pipeline/model.ts';
+import { csvTable } from '../report/formats/csv.ts';
+import type { Task } from '../results/model.ts';
 import { putFile } from './put-file.ts';
 
 const HEADS = csvTable([['seconds', 'task', 'submission']]);

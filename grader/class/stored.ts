@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import type { TaskResult } from '../pipeline/model.ts';
-import { jsonWithin } from '../pipeline/report/json.ts';
+import type { TaskResult } from '../results/model.ts';
+import { jsonWithin } from '../report/json.ts';
 import type { Entrant, Timing } from './download.ts';
 import { putFile } from './put-file.ts';
 import type { ClassSettings } from './settings.ts';

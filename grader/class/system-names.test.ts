@@ -1,7 +1,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { scratchFolder } from '../pipeline/testing/scratch.ts';
+import { scratchFolder } from '../testing/scratch.ts';
 import { parseTime } from './dates.ts';
 import { readDownload } from './download.ts';
 import { parseSystemNames } from './system-names.ts';

@@ -1,7 +1,7 @@
 import { lstat, readFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { parse } from 'yaml';
-import { UsageError } from '../pipeline/usage-error.ts';
+import { UsageError } from '../support/usage-error.ts';
 import { tryParseTime, type WrittenTime } from './dates.ts';
 import { folderTree } from './folder-tree.ts';
 import type { Sender } from './identify.ts';

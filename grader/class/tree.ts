@@ -1,4 +1,4 @@
-import type { LoadProblem } from '../pipeline/model.ts';
+import type { LoadProblem } from '../results/model.ts';
 
 /** What somebody has handed in: names can be looked at, and single files read, each by the rules for what nobody trusts. */
 export interface Tree {

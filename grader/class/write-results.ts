@@ -1,8 +1,8 @@
 import { join } from 'node:path';
-import type { Mistake } from '../pipeline/diagnose/mistake.ts';
-import { BYTE_ORDER_MARK } from '../pipeline/formats/csv.ts';
-import type { Format } from '../pipeline/formats/formats.ts';
-import type { Task } from '../pipeline/model.ts';
+import type { Mistake } from '../diagnosis/mistake.ts';
+import { BYTE_ORDER_MARK } from '../report/formats/csv.ts';
+import type { Format } from '../report/formats/formats.ts';
+import type { Task } from '../results/model.ts';
 import { renderClassPage } from './class-page.ts';
 import { classResults, type ClassResults } from './class-results.ts';
 import { writeFeedback } from './feedback.ts';

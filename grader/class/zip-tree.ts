@@ -1,8 +1,8 @@
 import { open } from 'node:fs/promises';
 import { fromFdPromise, type Entry, type ZipFile } from 'yauzl';
-import type { LoadProblem } from '../pipeline/model.ts';
-import { refused, WARILY } from '../pipeline/run/copy-in.ts';
-import { missing, SOURCE_BYTES_MAX, sourceIn, tooLarge } from '../pipeline/run/read-source.ts';
+import type { LoadProblem } from '../results/model.ts';
+import { refused, WARILY } from '../runner/copy-in.ts';
+import { missing, SOURCE_BYTES_MAX, sourceIn, tooLarge } from '../runner/read-source.ts';
 import type { Tree } from './tree.ts';
 
 /** A workbook with its packages installed has some thousands. */

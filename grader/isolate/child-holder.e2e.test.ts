@@ -6,7 +6,7 @@ import type { TestLine } from '../harness/suite/outcome.ts';
 import type { Simulated } from '../harness/suite/simulate.ts';
 import type { Table } from '../harness/suite/table.ts';
 import { lookup } from '../harness/suite/row.ts';
-import { sampleSize } from '../pipeline/testing/sample.ts';
+import { sampleSize } from '../testing/sample.ts';
 import { ChildHolder } from './child-holder.ts';
 import { plainHost } from './fence.ts';
 import type { HolderLimits } from './holder-limits.ts';

@@ -4,7 +4,7 @@ import { createServer, type AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
 import { Stopped } from '../harness/suite/session.ts';
-import { scratchFolder } from '../pipeline/testing/scratch.ts';
+import { scratchFolder } from '../testing/scratch.ts';
 import { ChildHolder } from './child-holder.ts';
 import type { HolderLimits } from './holder-limits.ts';
 import { compileHost } from './testing/compiled.ts';

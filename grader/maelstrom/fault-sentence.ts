@@ -2,7 +2,7 @@ import { basename } from 'node:path';
 import type { Fault } from '../harness/cluster/fault.ts';
 import type { NodeError } from '../harness/cluster/fleet.ts';
 import type { NodeEvent } from '../harness/node/node.ts';
-import { escapeText } from '../pipeline/report/escape.ts';
+import { escapeText } from '../support/escape.ts';
 
 /** What went wrong in the learner's code, in the grader's words, where, and at what. */
 export function faultSentence({ node, event, fault }: NodeError): string {

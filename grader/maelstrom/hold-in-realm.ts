@@ -1,6 +1,6 @@
 import { ofInstance } from '../harness/suite/binding.ts';
 import { RealmHolder } from '../harness/suite/realm-holder.ts';
-import { importCompiled, loadersOf, type CompiledParts } from '../pipeline/run/import-compiled.ts';
+import { importCompiled, loadersOf, type CompiledParts } from '../runner/compile/import-compiled.ts';
 import '../protocols/index.ts';
 
 /** What is to be held. URLs are of compiled modules. */

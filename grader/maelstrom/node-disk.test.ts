@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { scratchFolder } from '../pipeline/testing/scratch.ts';
+import { scratchFolder } from '../testing/scratch.ts';
 import { DiskProblem, openNodeDisk } from './node-disk.ts';
 
 const contents = {

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { decode, encode, type Json } from '../harness/kernel/codec.ts';
 import { isRecord } from '../harness/kernel/plain.ts';
 import type { StateCopy } from '../harness/trace/events.ts';
-import { replaceFile, syncFolder } from '../pipeline/replace-file.ts';
+import { replaceFile, syncFolder } from '../support/replace-file.ts';
 
 const VERSION = 1;
 

@@ -2,7 +2,7 @@ import { printable } from '../harness/cluster/guard.ts';
 import type { OpenNode } from '../harness/cluster/held-node.ts';
 import { frozenCopy } from '../harness/kernel/plain.ts';
 import type { Message } from '../harness/node/node.ts';
-import { escapeText } from '../pipeline/report/escape.ts';
+import { escapeText } from '../support/escape.ts';
 import type { ClientBinding } from './client-binding.ts';
 import { faultSentence } from './fault-sentence.ts';
 import { LiveServer } from './live-server.ts';

@@ -3,8 +3,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Held } from './hold-in-realm.ts';
-import type { LoadProblem, StandIn, Task } from '../pipeline/model.ts';
-import type { Toolkit } from '../pipeline/run/toolkit.ts';
+import type { LoadProblem, StandIn, Task } from '../results/model.ts';
+import type { Toolkit } from '../runner/toolkit.ts';
 
 export interface PreparedNode {
   readonly held: Held;
@@ -20,10 +20,10 @@ export async function prepareNode(root: string, task: Task, toolkit: Toolkit): P
   const [{ stop }, { compileOwn }, { compileReferences }, { compileSubmission }, { exportedNames }] = await Promise.all(
     [
       import('esbuild'),
-      import('../pipeline/run/compile-own.ts'),
-      import('../pipeline/run/compile-references.ts'),
-      import('../pipeline/run/compile-submission.ts'),
-      import('../pipeline/run/exported-names.ts'),
+      import('../runner/compile/compile-own.ts'),
+      import('../runner/compile/compile-references.ts'),
+      import('../runner/compile/compile-submission.ts'),
+      import('../runner/compile/exported-names.ts'),
     ],
   );
   const folder = mkdtempSync(join(realpathSync(tmpdir()), 'grade-node-'));

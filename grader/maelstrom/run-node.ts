@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import type { OpenNode } from '../harness/cluster/held-node.ts';
 import { holdInRealm, type Held } from './hold-in-realm.ts';
-import { exitCodes, type ExitCode } from '../pipeline/report/exit-code.ts';
+import { exitCodes, type ExitCode } from '../results/exit-code.ts';
 import type { ClientBinding } from './client-binding.ts';
 import { loadSentence } from './fault-sentence.ts';
 import { LINE_CHARACTERS_MAX, readLines } from '../isolate/read-lines.ts';

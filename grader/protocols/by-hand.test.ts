@@ -10,7 +10,7 @@ import type { LoadedModule } from '../harness/protocol/kit.ts';
 import { kitOf, playableTasks, taskOf } from '../harness/protocol/known.ts';
 import type { Stage } from '../harness/protocol/stage.ts';
 import type { NodeProgram } from '../harness/node/node.ts';
-import { referencesIn } from '../pipeline/reference-in.ts';
+import { referencesIn } from '../workbook/reference-in.ts';
 import { protocols } from './index.ts';
 
 const references = referencesIn(fileURLToPath(new URL('../..', import.meta.url)));

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { handMadePaxos } from '../bench/testing/hand-made-paxos.ts';
-import { handMadePbft } from '../bench/testing/hand-made-pbft.ts';
-import { handMadeReplicas } from '../bench/testing/hand-made-replicas.ts';
-import { HandMade } from '../bench/testing/hand-made.ts';
+import { handMadePaxos } from '../testing/harness/hand-made-paxos.ts';
+import { handMadePbft } from '../testing/harness/hand-made-pbft.ts';
+import { handMadeReplicas } from '../testing/harness/hand-made-replicas.ts';
+import { HandMade } from '../testing/harness/hand-made.ts';
 import { checkersNamed, kitOf, speakerIn } from '../harness/protocol/known.ts';
 import { protocols } from './index.ts';
 import { multiPaxos } from './multi-paxos/index.ts';

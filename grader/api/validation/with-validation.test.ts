@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { bindTo } from '../../bench/testing/fake-binding.ts';
-import { allReferenceParts } from '../../bench/testing/reference-parts.ts';
+import { bindTo } from '../../testing/harness/fake-binding.ts';
+import { allReferenceParts } from '../../testing/harness/reference-parts.ts';
 import { raftRules, type Row, type Table } from '../suite.ts';
 import { verbSchemas } from './verb-schemas.ts';
 

@@ -1,8 +1,8 @@
 import { mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import Papa from 'papaparse';
-import type { RunResult, Task, TaskResult, TestResult } from '../../pipeline/model.ts';
-import { fakeTask } from '../../pipeline/testing/fake-task.ts';
+import type { RunResult, Task, TaskResult, TestResult } from '../../results/model.ts';
+import { fakeTask } from '../../testing/fake-task.ts';
 import type { ClassRequest } from '../grade-class.ts';
 import { readDownload } from '../download.ts';
 import { TIMES_FILE } from '../stopwatch.ts';

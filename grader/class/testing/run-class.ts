@@ -1,11 +1,11 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import type { ClassArguments } from '../../commands/class-options.ts';
-import { chosenFormats } from '../../commands/class-output.ts';
-import { resolveDeadline } from '../../commands/class-settings.ts';
-import { fakeTask } from '../../pipeline/testing/fake-task.ts';
-import { scratchFolder } from '../../pipeline/testing/scratch.ts';
+import type { ClassArguments } from '../../cli/commands/class/class-options.ts';
+import { chosenFormats } from '../../cli/commands/class/class-output.ts';
+import { resolveDeadline } from '../../cli/commands/class/class-settings.ts';
+import { fakeTask } from '../../testing/fake-task.ts';
+import { scratchFolder } from '../../testing/scratch.ts';
 import { readDownload } from '../download.ts';
 import { gradeClass } from '../grade-class.ts';
 import { planClass } from '../plan-class.ts';

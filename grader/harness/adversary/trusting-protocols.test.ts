@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { paxosParts, referenceParts } from '../../bench/testing/reference-parts.ts';
+import { paxosParts, referenceParts } from '../../testing/harness/reference-parts.ts';
 import { checkersNamed } from '../protocol/known.ts';
 import { openLive } from '../cluster/live-node.ts';
 import type { Scenario } from '../cluster/scenario.ts';

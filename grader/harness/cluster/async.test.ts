@@ -8,7 +8,7 @@ import {
   type Notes,
   type SmallCluster,
   type Step,
-} from '../../bench/testing/small-cluster.ts';
+} from '../../testing/harness/small-cluster.ts';
 
 // Messages take 5 ms and writes 10 ms, so every moment below is known.
 

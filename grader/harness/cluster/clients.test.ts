@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { allReferenceParts, raftNode, referenceStore } from '../../bench/testing/reference-parts.ts';
-import { nodeOf, openWith, smallCluster, type Step } from '../../bench/testing/small-cluster.ts';
+import { allReferenceParts, raftNode, referenceStore } from '../../testing/harness/reference-parts.ts';
+import { nodeOf, openWith, smallCluster, type Step } from '../../testing/harness/small-cluster.ts';
 import { raftCheckers } from '../../protocols/raft/checkers/index.ts';
 import { explore } from '../explore/explore.ts';
 import type { Model } from '../explore/model.ts';

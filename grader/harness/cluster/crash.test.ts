@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { OpenNode } from './held-node.ts';
 import { openLive } from './live-node.ts';
-import { smallCluster, type Step } from '../../bench/testing/small-cluster.ts';
+import { smallCluster, type Step } from '../../testing/harness/small-cluster.ts';
 
 /** On a request: two messages, a write, and two more effects. */
 const busy: Step = (state, event, ctx) => {

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { raftCheckers } from '../../protocols/raft/checkers/index.ts';
 import { reachOf } from '../telling/reach.ts';
-import { raftNode } from '../../bench/testing/reference-parts.ts';
-import { openWith } from '../../bench/testing/small-cluster.ts';
+import { raftNode } from '../../testing/harness/reference-parts.ts';
+import { openWith } from '../../testing/harness/small-cluster.ts';
 import { raftView } from '../../protocols/raft/view.ts';
 import type { ProtocolView, Scenario } from './scenario.ts';
 import { runScenario, type Run } from './simulation.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { Context, NodeEvent } from '../node/node.ts';
-import { smallCluster, type Notes, type Step } from '../../bench/testing/small-cluster.ts';
+import { smallCluster, type Notes, type Step } from '../../testing/harness/small-cluster.ts';
 
 // Messages take 5 ms and writes 10 ms, so every moment below is known.
 

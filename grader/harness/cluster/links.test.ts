@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { calmNetwork } from '../network/network.ts';
-import { smallCluster, type Step } from '../../bench/testing/small-cluster.ts';
+import { smallCluster, type Step } from '../../testing/harness/small-cluster.ts';
 
 // Messages take 5 ms. What each server hears is written down in its own state.
 

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { raftNode } from '../../bench/testing/reference-parts.ts';
-import { openWith } from '../../bench/testing/small-cluster.ts';
-import { sampleSize } from '../../pipeline/testing/sample.ts';
+import { raftNode } from '../../testing/harness/reference-parts.ts';
+import { openWith } from '../../testing/harness/small-cluster.ts';
+import { sampleSize } from '../../testing/sample.ts';
 import { raftCheckers } from '../../protocols/raft/checkers/index.ts';
 import type { NodeProgram } from '../node/node.ts';
 import type { TraceEvent } from '../trace/events.ts';

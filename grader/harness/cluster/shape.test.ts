@@ -3,7 +3,7 @@ import type { NodeProgram } from '../node/node.ts';
 import { raftView } from '../../protocols/raft/view.ts';
 import type { ProtocolView } from './scenario.ts';
 import { runScenario } from './simulation.ts';
-import { openWith } from '../../bench/testing/small-cluster.ts';
+import { openWith } from '../../testing/harness/small-cluster.ts';
 import type { Checker } from '../trace/checker.ts';
 
 /** Relies on the contract's type of a reply, as the real ones may. */

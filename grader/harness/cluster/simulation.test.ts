@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { NodeProgram } from '../node/node.ts';
-import { raftNode } from '../../bench/testing/reference-parts.ts';
-import { openWith } from '../../bench/testing/small-cluster.ts';
+import { raftNode } from '../../testing/harness/reference-parts.ts';
+import { openWith } from '../../testing/harness/small-cluster.ts';
 import { raftView } from '../../protocols/raft/view.ts';
 import type { ProtocolView, Scenario } from './scenario.ts';
 import { runScenario, type Run } from './simulation.ts';

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { exploreNaively } from '../../bench/testing/naive-explorer.ts';
-import { raftNode } from '../../bench/testing/reference-parts.ts';
-import { nodeOf, openWith, type Notes, type Step } from '../../bench/testing/small-cluster.ts';
-import { sampleSize } from '../../pipeline/testing/sample.ts';
+import { exploreNaively } from '../../testing/harness/naive-explorer.ts';
+import { raftNode } from '../../testing/harness/reference-parts.ts';
+import { nodeOf, openWith, type Notes, type Step } from '../../testing/harness/small-cluster.ts';
+import { sampleSize } from '../../testing/sample.ts';
 import { raftCheckers } from '../../protocols/raft/checkers/index.ts';
 import { serversOf } from '../cluster/circumstances.ts';
 import type { OpenNode } from '../cluster/held-node.ts';

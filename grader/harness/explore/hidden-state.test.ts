@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { nodeOf, openWith, type Step } from '../../bench/testing/small-cluster.ts';
+import { nodeOf, openWith, type Step } from '../../testing/harness/small-cluster.ts';
 import { installGuard } from '../cluster/guard.ts';
 import type { OpenNode } from '../cluster/held-node.ts';
 import { explore } from './explore.ts';

@@ -1,8 +1,8 @@
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
-import { bindTo, type Ended } from '../../bench/testing/fake-binding.ts';
-import { allReferenceParts, referenceStore } from '../../bench/testing/reference-parts.ts';
-import { sampleSize } from '../../pipeline/testing/sample.ts';
+import { bindTo, type Ended } from '../../testing/harness/fake-binding.ts';
+import { allReferenceParts, referenceStore } from '../../testing/harness/reference-parts.ts';
+import { sampleSize } from '../../testing/sample.ts';
 import type { Scenario } from '../cluster/scenario.ts';
 import type { AppendEntries, RequestVote } from '../../protocols/raft/messages.ts';
 import type { LeaderPart, RaftContext } from '../../protocols/raft/parts.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { exampleRun } from '../../pipeline/testing/example-run.ts';
-import { drawRun } from '../../pipeline/diagram/draw-run.ts';
+import { exampleRun } from '../../testing/example-run.ts';
+import { drawRun } from '../../report/diagram/draw-run.ts';
 import { endOfRun } from './end-of-run.ts';
 
 const run = exampleRun();

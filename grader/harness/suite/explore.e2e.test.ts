@@ -1,8 +1,8 @@
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
-import { diagramOf } from '../../pipeline/diagram/diagram-of.ts';
-import { bindTo, type Ended } from '../../bench/testing/fake-binding.ts';
-import { referenceParts } from '../../bench/testing/reference-parts.ts';
+import { diagramOf } from '../../report/diagram/diagram-of.ts';
+import { bindTo, type Ended } from '../../testing/harness/fake-binding.ts';
+import { referenceParts } from '../../testing/harness/reference-parts.ts';
 import { decode } from '../kernel/codec.ts';
 import type { CommitmentPart } from '../../protocols/raft/parts.ts';
 import type { TraceEvent } from '../trace/events.ts';

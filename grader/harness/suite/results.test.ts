@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { bindTo } from '../../bench/testing/fake-binding.ts';
-import { paxosParts } from '../../bench/testing/reference-parts.ts';
+import { bindTo } from '../../testing/harness/fake-binding.ts';
+import { paxosParts } from '../../testing/harness/reference-parts.ts';
 import type { ProposerState } from '../../protocols/paxos/state.ts';
 import { paxosRules } from '../../protocols/paxos/rules.ts';
 

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { raftNode, referenceParts } from '../../bench/testing/reference-parts.ts';
-import { openWith } from '../../bench/testing/small-cluster.ts';
+import { raftNode, referenceParts } from '../../testing/harness/reference-parts.ts';
+import { openWith } from '../../testing/harness/small-cluster.ts';
 import { raftCheckers } from '../../protocols/raft/checkers/index.ts';
 import { circumstancesOf, serversOf, type Circumstances } from '../cluster/circumstances.ts';
 import { raftView } from '../../protocols/raft/view.ts';

@@ -1,7 +1,7 @@
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
-import { bindTo, type Ended } from '../../bench/testing/fake-binding.ts';
-import { referenceParts } from '../../bench/testing/reference-parts.ts';
+import { bindTo, type Ended } from '../../testing/harness/fake-binding.ts';
+import { referenceParts } from '../../testing/harness/reference-parts.ts';
 import type { ScriptStep, Scenario } from '../cluster/scenario.ts';
 import type {
   CommitmentPart,
@@ -14,7 +14,7 @@ import type { RequestVote } from '../../protocols/raft/messages.ts';
 import type { RaftState } from '../../protocols/raft/state.ts';
 import type { LoadedModule } from '../protocol/kit.ts';
 import type { SuiteBinding } from './binding.ts';
-import { diagramOf } from '../../pipeline/diagram/diagram-of.ts';
+import { diagramOf } from '../../report/diagram/diagram-of.ts';
 import { raftRules } from '../../protocols/raft/rules.ts';
 import type { Simulated } from './simulate.ts';
 

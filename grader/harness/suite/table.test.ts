@@ -1,7 +1,7 @@
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
-import { bindTo, type Ended } from '../../bench/testing/fake-binding.ts';
-import { referenceParts } from '../../bench/testing/reference-parts.ts';
+import { bindTo, type Ended } from '../../testing/harness/fake-binding.ts';
+import { referenceParts } from '../../testing/harness/reference-parts.ts';
 import { notWritten } from '../node/node.ts';
 import type { RaftContext } from '../../protocols/raft/parts.ts';
 import type { RaftState } from '../../protocols/raft/state.ts';

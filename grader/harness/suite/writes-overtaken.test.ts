@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { nodeOf, openWith } from '../../bench/testing/small-cluster.ts';
+import { nodeOf, openWith } from '../../testing/harness/small-cluster.ts';
 import type { ProtocolView } from '../cluster/scenario.ts';
 import { runScenario } from '../cluster/simulation.ts';
 import { writesOvertaken } from './writes-overtaken.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { HandMade } from '../../bench/testing/hand-made.ts';
+import { HandMade } from '../../testing/harness/hand-made.ts';
 import { logOf } from '../../protocols/raft/data.ts';
 import type { TraceEvent } from '../trace/events.ts';
 import { reachOf } from './reach.ts';

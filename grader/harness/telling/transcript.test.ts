@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { raftNode } from '../../bench/testing/reference-parts.ts';
-import { openWith } from '../../bench/testing/small-cluster.ts';
+import { raftNode } from '../../testing/harness/reference-parts.ts';
+import { openWith } from '../../testing/harness/small-cluster.ts';
 import { raftView } from '../../protocols/raft/view.ts';
 import type { ProtocolView, Scenario } from '../cluster/scenario.ts';
 import { runScenario } from '../cluster/simulation.ts';

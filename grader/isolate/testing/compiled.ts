@@ -3,10 +3,10 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import * as harness from '../../api/harness.ts';
-import { harnessOfScript, toScript } from '../../pipeline/run/compile-script.ts';
-import { toolkitIn } from '../../pipeline/run/toolkit.ts';
-import { scratchFolder } from '../../pipeline/testing/scratch.ts';
-import { realBundle } from '../../pipeline/testing/workbook.ts';
+import { harnessOfScript, toScript } from '../../runner/compile/compile-script.ts';
+import { toolkitIn } from '../../runner/toolkit.ts';
+import { scratchFolder } from '../../testing/scratch.ts';
+import { realBundle } from '../../testing/workbook.ts';
 import type { Held } from '../protocol.ts';
 
 const grader = fileURLToPath(new URL('../..', import.meta.url));

@@ -1,4 +1,4 @@
-import type { Verdict } from '../../pipeline/model.ts';
+import type { Verdict } from '../../results/model.ts';
 
 /**
  * Code that means harm, or is broken: each is a reference solution with a few words more, which without them has

@@ -1,7 +1,7 @@
-import { escapeText } from '../../pipeline/report/escape.ts';
-import { historyLines, type HistoryOptions } from '../../pipeline/report/history-lines.ts';
-import { historyView } from '../../pipeline/report/history-view.ts';
-import { exitCodes, type ExitCode } from '../../pipeline/report/exit-code.ts';
+import { escapeText } from '../../support/escape.ts';
+import { historyLines, type HistoryOptions } from '../../report/terminal/history-lines.ts';
+import { historyView } from '../../report/views/history-view.ts';
+import { exitCodes, type ExitCode } from '../../results/exit-code.ts';
 import type { Counts } from './history.ts';
 import type { ClusterResult, ClusterStatus } from './run-cluster.ts';
 

@@ -4,7 +4,7 @@ import { once } from 'node:events';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
-import { scratchFolder } from '../../pipeline/testing/scratch.ts';
+import { scratchFolder } from '../../testing/scratch.ts';
 
 /** Guards one process and lets go of another, prints both, and waits to be killed. */
 const ENTRY = `

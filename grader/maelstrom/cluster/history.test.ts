@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import type { KvOperation } from '../../harness/node/kv.ts';
-import { scratchFolder } from '../../pipeline/testing/scratch.ts';
+import { scratchFolder } from '../../testing/scratch.ts';
 import { History, outcomeOf, replyProblem } from './history.ts';
 
 const read: KvOperation = { type: 'read', key: '0' };

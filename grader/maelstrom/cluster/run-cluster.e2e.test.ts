@@ -2,7 +2,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import type { TimedFault } from '../../harness/faults/faults.ts';
-import { scratchFolder } from '../../pipeline/testing/scratch.ts';
+import { scratchFolder } from '../../testing/scratch.ts';
 import { compiledNodes } from '../testing/compiled-node.ts';
 import { shortRun } from '../testing/short-run.ts';
 import type { NodeCommand } from './node-process.ts';

@@ -2,7 +2,7 @@ import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { randomFor } from '../../harness/kernel/random.ts';
 import { Network } from '../../harness/network/network.ts';
-import { escapeText } from '../../pipeline/report/escape.ts';
+import { escapeText } from '../../support/escape.ts';
 import { parseLine, type Body, type Envelope } from '../wire.ts';
 import type { Guardian } from './guardian.ts';
 import { NodeProcess, type NodeCommand } from './node-process.ts';

@@ -1,7 +1,7 @@
 import { buildSync } from 'esbuild';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { scratchFolder } from '../../pipeline/testing/scratch.ts';
+import { scratchFolder } from '../../testing/scratch.ts';
 import type { NodeCommand } from '../cluster/node-process.ts';
 
 /** Entry of a process that serves one of the test programs, by its name, with its disk in the folder it runs in. */

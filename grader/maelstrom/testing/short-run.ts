@@ -1,4 +1,4 @@
-import { scratchFolder } from '../../pipeline/testing/scratch.ts';
+import { scratchFolder } from '../../testing/scratch.ts';
 import type { NodeCommand } from '../cluster/node-process.ts';
 import { defaultPatience, runCluster, type ClusterResult, type ClusterSettings } from '../cluster/run-cluster.ts';
 

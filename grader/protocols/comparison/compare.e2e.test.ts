@@ -1,7 +1,7 @@
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
-import { bindTo, type Ended } from '../../bench/testing/fake-binding.ts';
-import { allReferenceParts, multiPaxosParts } from '../../bench/testing/reference-parts.ts';
+import { bindTo, type Ended } from '../../testing/harness/fake-binding.ts';
+import { allReferenceParts, multiPaxosParts } from '../../testing/harness/reference-parts.ts';
 import * as reference from '../../../solutions/task-15-raft-vs-multi-paxos/comparison.ts';
 import type { Lab } from './lab.ts';
 import type { ComparisonOptions } from './report.ts';

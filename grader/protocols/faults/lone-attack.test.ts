@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import * as reference from '../../../solutions/task-16-byzantine-faults/byzantine-faults.ts';
-import { bindTo, type Ended } from '../../bench/testing/fake-binding.ts';
-import { faultsBinding } from '../../bench/testing/faults-binding.ts';
-import { paxosParts, referenceParts } from '../../bench/testing/reference-parts.ts';
+import { bindTo, type Ended } from '../../testing/harness/fake-binding.ts';
+import { faultsBinding } from '../../testing/harness/faults-binding.ts';
+import { paxosParts, referenceParts } from '../../testing/harness/reference-parts.ts';
 import { shelled } from '../../harness/adversary/shell.ts';
 import { openLive } from '../../harness/cluster/live-node.ts';
 import { randomFor, type Random } from '../../harness/kernel/random.ts';

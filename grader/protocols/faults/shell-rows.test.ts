@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import * as reference from '../../../solutions/task-16-byzantine-faults/byzantine-faults.ts';
-import { bindTo, type Ended } from '../../bench/testing/fake-binding.ts';
-import { faultsBinding } from '../../bench/testing/faults-binding.ts';
+import { bindTo, type Ended } from '../../testing/harness/fake-binding.ts';
+import { faultsBinding } from '../../testing/harness/faults-binding.ts';
 import type { Message } from '../../harness/node/node.ts';
 import { faultsRules } from './rules.ts';
 import { ballots, requestOf, signedBy } from '../pbft/script.ts';

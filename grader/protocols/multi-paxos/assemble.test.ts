@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { multiPaxosParts } from '../../bench/testing/reference-parts.ts';
-import { openWith } from '../../bench/testing/small-cluster.ts';
+import { multiPaxosParts } from '../../testing/harness/reference-parts.ts';
+import { openWith } from '../../testing/harness/small-cluster.ts';
 import { checkersNamed } from '../../harness/protocol/known.ts';
-import { sampleSize } from '../../pipeline/testing/sample.ts';
+import { sampleSize } from '../../testing/sample.ts';
 import { multiPaxosView } from './view.ts';
 import type { ProtocolView, Scenario, ScriptStep } from '../../harness/cluster/scenario.ts';
 import { runScenario, type Run } from '../../harness/cluster/simulation.ts';

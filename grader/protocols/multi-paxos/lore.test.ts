@@ -7,7 +7,7 @@ import {
   prepareFrom,
   promiseOf,
   voted,
-} from '../../bench/testing/hand-made-replicas.ts';
+} from '../../testing/harness/hand-made-replicas.ts';
 import type { Command } from '../raft/state.ts';
 import { narrate } from '../../harness/telling/narrate.ts';
 import { reachOf } from '../../harness/telling/reach.ts';

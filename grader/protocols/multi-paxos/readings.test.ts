@@ -6,7 +6,7 @@ import {
   prepareFrom,
   promiseOf,
   voted,
-} from '../../bench/testing/hand-made-replicas.ts';
+} from '../../testing/harness/hand-made-replicas.ts';
 import type { Message, NodeEvent } from '../../harness/node/node.ts';
 import type { Command } from '../raft/state.ts';
 import type { TraceEvent } from '../../harness/trace/events.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { ballot } from '../../bench/testing/hand-made-paxos.ts';
-import { paxosParts } from '../../bench/testing/reference-parts.ts';
-import { openWith } from '../../bench/testing/small-cluster.ts';
+import { ballot } from '../../testing/harness/hand-made-paxos.ts';
+import { paxosParts } from '../../testing/harness/reference-parts.ts';
+import { openWith } from '../../testing/harness/small-cluster.ts';
 import { paxosView } from './view.ts';
 import type { ProtocolView, Scenario } from '../../harness/cluster/scenario.ts';
 import { runScenario, type Run } from '../../harness/cluster/simulation.ts';

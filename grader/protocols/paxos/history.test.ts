@@ -7,7 +7,7 @@ import {
   holds,
   prepare,
   promise,
-} from '../../bench/testing/hand-made-paxos.ts';
+} from '../../testing/harness/hand-made-paxos.ts';
 import { paxosHistory } from './history.ts';
 
 const [one, two] = [ballot(1, 'C1'), ballot(7, 'C2')];

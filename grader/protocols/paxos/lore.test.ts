@@ -8,7 +8,7 @@ import {
   nack,
   prepare,
   promise,
-} from '../../bench/testing/hand-made-paxos.ts';
+} from '../../testing/harness/hand-made-paxos.ts';
 import type { Message, NodeEvent } from '../../harness/node/node.ts';
 import type { TraceEvent } from '../../harness/trace/events.ts';
 import { narrate, schedule } from '../../harness/telling/narrate.ts';

@@ -8,8 +8,8 @@ import {
   nack,
   prepare,
   promise,
-} from '../../bench/testing/hand-made-paxos.ts';
-import { HandMade } from '../../bench/testing/hand-made.ts';
+} from '../../testing/harness/hand-made-paxos.ts';
+import { HandMade } from '../../testing/harness/hand-made.ts';
 import type { Message, NodeEvent } from '../../harness/node/node.ts';
 import type { TraceEvent } from '../../harness/trace/events.ts';
 import { readChannel } from '../raft/readings/channel.ts';

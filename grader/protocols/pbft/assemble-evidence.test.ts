@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import * as pbft from '../../../solutions/task-17-pbft/pbft.ts';
 import * as evidence from '../../../solutions/task-18-equivocation/equivocation.ts';
-import { a, b } from '../../bench/testing/hand-made-pbft.ts';
+import { a, b } from '../../testing/harness/hand-made-pbft.ts';
 import { shelled } from '../../harness/adversary/shell.ts';
 import { checkersNamed } from '../../harness/protocol/known.ts';
 import { openLive } from '../../harness/cluster/live-node.ts';

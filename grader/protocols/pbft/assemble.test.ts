@@ -6,7 +6,7 @@ import { openLive } from '../../harness/cluster/live-node.ts';
 import type { Scenario } from '../../harness/cluster/scenario.ts';
 import { runScenario, type Run } from '../../harness/cluster/simulation.ts';
 import { pbftKit } from './kit.ts';
-import { a, b, requestA, requestB } from '../../bench/testing/hand-made-pbft.ts';
+import { a, b, requestA, requestB } from '../../testing/harness/hand-made-pbft.ts';
 import { invoke, put } from './script.ts';
 import { transcript } from '../../harness/telling/transcript.ts';
 import { reachOf } from '../../harness/telling/reach.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { a, arrives, b, handMadePbft, reply, requestA } from '../../bench/testing/hand-made-pbft.ts';
-import { handMadePaxos } from '../../bench/testing/hand-made-paxos.ts';
+import { a, arrives, b, handMadePbft, reply, requestA } from '../../testing/harness/hand-made-pbft.ts';
+import { handMadePaxos } from '../../testing/harness/hand-made-paxos.ts';
 import { signedBy } from './script.ts';
 import { readPbft, type PbftReadings } from './readings.ts';
 

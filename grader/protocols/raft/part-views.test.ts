@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { allReferenceParts, raftNode, referenceStore } from '../../bench/testing/reference-parts.ts';
-import { openWith } from '../../bench/testing/small-cluster.ts';
+import { allReferenceParts, raftNode, referenceStore } from '../../testing/harness/reference-parts.ts';
+import { openWith } from '../../testing/harness/small-cluster.ts';
 import * as onTheArray from '../../../solutions/task-01-log-replication/accepted/heartbeat-only.ts';
 import * as spliced from '../../../solutions/task-02-log-matching/accepted/spliced-array.ts';
 import { checkersNamed } from '../../harness/protocol/known.ts';

@@ -1,12 +1,12 @@
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import { mixesOf } from '../../authoring/mixes.ts';
-import { openWith } from '../../bench/testing/small-cluster.ts';
+import { openWith } from '../../testing/harness/small-cluster.ts';
 import type { Scenario } from '../../harness/cluster/scenario.ts';
 import { runScenario } from '../../harness/cluster/simulation.ts';
 import type { LoadedModule } from '../../harness/protocol/kit.ts';
 import { checkersNamed, kitOf, taskOf } from '../../harness/protocol/known.ts';
-import { discover } from '../../pipeline/discover.ts';
+import { discover } from '../../workbook/discover.ts';
 import '../index.ts';
 
 // `grade dev check` has task 10's suites judge such mixes, which takes minutes. This is enough to notice a design that works in no whole node.

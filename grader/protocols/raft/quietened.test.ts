@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import * as sentAhead from '../../../solutions/task-01-log-replication/accepted/sent-ahead.ts';
-import { allReferenceParts, raftNode } from '../../bench/testing/reference-parts.ts';
-import { openWith } from '../../bench/testing/small-cluster.ts';
+import { allReferenceParts, raftNode } from '../../testing/harness/reference-parts.ts';
+import { openWith } from '../../testing/harness/small-cluster.ts';
 import type { ProtocolView, ScriptStep } from '../../harness/cluster/scenario.ts';
 import { runScenario } from '../../harness/cluster/simulation.ts';
 import { raftCheckers } from './checkers/index.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { allReferenceParts } from '../../bench/testing/reference-parts.ts';
+import { allReferenceParts } from '../../testing/harness/reference-parts.ts';
 import { complete } from './assemble.ts';
 import type { AppendEntries, AppendEntriesReply } from './messages.ts';
 import type { FollowerPart, RaftContext, RaftParts, SnapshotPart } from './parts.ts';

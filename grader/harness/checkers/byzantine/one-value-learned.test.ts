@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { oneValueLearned } from './one-value-learned.ts';
 import { ofCorrect } from './correct.ts';
-import { handMadePaxos } from '../../../bench/testing/hand-made-paxos.ts';
+import { handMadePaxos } from '../../../testing/harness/hand-made-paxos.ts';
 
 test('two learners with two values break it, and nothing less', () => {
   const trace = () => handMadePaxos().decide('C1', 'a');

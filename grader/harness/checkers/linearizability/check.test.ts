@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { historyOf, registerCall, registerLie, type HistoryOptions } from '../../../bench/testing/histories.ts';
-import { traceOf } from '../../../bench/testing/history-trace.ts';
-import { isExplainable } from '../../../bench/testing/wing-gong.ts';
-import { sampleSize } from '../../../pipeline/testing/sample.ts';
+import { historyOf, registerCall, registerLie, type HistoryOptions } from '../../../testing/harness/histories.ts';
+import { traceOf } from '../../../testing/harness/history-trace.ts';
+import { isExplainable } from '../../../testing/harness/wing-gong.ts';
+import { sampleSize } from '../../../testing/sample.ts';
 import type { Plain } from '../../node/plain.ts';
 import { CheckerSet, type Checker } from '../../trace/checker.ts';
 import { checkLinearizable, isViolated } from './check.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { historyOf, registerCall, registerLie } from '../../../bench/testing/histories.ts';
-import { ClientTrace } from '../../../bench/testing/history-trace.ts';
-import { isExplainable } from '../../../bench/testing/wing-gong.ts';
+import { historyOf, registerCall, registerLie } from '../../../testing/harness/histories.ts';
+import { ClientTrace } from '../../../testing/harness/history-trace.ts';
+import { isExplainable } from '../../../testing/harness/wing-gong.ts';
 import type { Plain } from '../../node/plain.ts';
 import { checkLinearizable, historyUntil, momentsOf } from './check.ts';
 import { explainHistory, weakened } from './explain.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { historyOf, registerCall } from '../../../bench/testing/histories.ts';
-import { ClientTrace, traceOf } from '../../../bench/testing/history-trace.ts';
+import { historyOf, registerCall } from '../../../testing/harness/histories.ts';
+import { ClientTrace, traceOf } from '../../../testing/harness/history-trace.ts';
 import { canonicalText } from '../../kernel/plain.ts';
 import type { Plain } from '../../node/plain.ts';
 import { Broken } from '../../trace/checker.ts';

@@ -1,8 +1,8 @@
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import * as pushing from '../../../../solutions/task-07-apply-channel/accepted/callback-push.ts';
-import { bindTo } from '../../../bench/testing/fake-binding.ts';
-import { referenceParts } from '../../../bench/testing/reference-parts.ts';
+import { bindTo } from '../../../testing/harness/fake-binding.ts';
+import { referenceParts } from '../../../testing/harness/reference-parts.ts';
 import { EXCHANGE } from '../../cluster/exchange.ts';
 import type { Scenario } from '../../cluster/scenario.ts';
 import type { RequestVote, RequestVoteReply } from '../../../protocols/raft/messages.ts';

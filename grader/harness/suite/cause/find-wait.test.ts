@@ -1,7 +1,7 @@
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import * as sticky from '../../../../solutions/task-05-election-restriction/accepted/sticky.ts';
-import { bindTo } from '../../../bench/testing/fake-binding.ts';
+import { bindTo } from '../../../testing/harness/fake-binding.ts';
 import type { ElectionPart } from '../../../protocols/raft/parts.ts';
 import { put } from '../../../protocols/raft/script.ts';
 import { writesOvertaken } from '../writes-overtaken.ts';

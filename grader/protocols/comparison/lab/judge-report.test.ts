@@ -1,5 +1,5 @@
 import { beforeAll, describe, expect, test } from 'vitest';
-import { readingOf } from '../../../bench/testing/stacks.ts';
+import { readingOf } from '../../../testing/harness/stacks.ts';
 import { runComparison } from '../../../../solutions/task-15-raft-vs-multi-paxos/comparison.ts';
 import type { Lab } from '../lab.ts';
 import type { ComparisonOptions, Figure, MetricName, Report, StackReport } from '../report.ts';

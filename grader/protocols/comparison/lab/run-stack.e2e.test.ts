@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { multiPaxosParts } from '../../../bench/testing/reference-parts.ts';
-import { readingOf, specOf, stackOf } from '../../../bench/testing/stacks.ts';
+import { multiPaxosParts } from '../../../testing/harness/reference-parts.ts';
+import { readingOf, specOf, stackOf } from '../../../testing/harness/stacks.ts';
 import * as byRpc from '../../../../solutions/task-14-multi-paxos/accepted/asked-by-rpc.ts';
 import * as byBatches from '../../../../solutions/task-14-multi-paxos/accepted/by-batches.ts';
 import * as decided from '../../../../solutions/task-14-multi-paxos/accepted/decided-at-once.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { accept, accepted, ballot, handMadePaxos, holds } from '../../../bench/testing/hand-made-paxos.ts';
+import { accept, accepted, ballot, handMadePaxos, holds } from '../../../testing/harness/hand-made-paxos.ts';
 import { agreement } from './agreement.ts';
 
 const [one, two, three] = [ballot(1), ballot(2), ballot(3)];

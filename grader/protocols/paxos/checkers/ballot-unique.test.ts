@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { ballot, handMadePaxos, prepare } from '../../../bench/testing/hand-made-paxos.ts';
+import { ballot, handMadePaxos, prepare } from '../../../testing/harness/hand-made-paxos.ts';
 import { ballotUnique } from './ballot-unique.ts';
 
 const begun = (n = ballot(1)) => handMadePaxos().send('C1', 'S1', prepare(n));

@@ -8,7 +8,7 @@ import {
   nack,
   prepare,
   promise,
-} from '../../../bench/testing/hand-made-paxos.ts';
+} from '../../../testing/harness/hand-made-paxos.ts';
 import { paxosDurability } from './durability.ts';
 
 const [one, two] = [ballot(1), ballot(2)];

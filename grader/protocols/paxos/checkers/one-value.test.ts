@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { accept, ballot, handMadePaxos } from '../../../bench/testing/hand-made-paxos.ts';
+import { accept, ballot, handMadePaxos } from '../../../testing/harness/hand-made-paxos.ts';
 import { oneValue } from './one-value.ts';
 
 test('two values under one ballot break it, whoever proposes them; null is a value', () => {

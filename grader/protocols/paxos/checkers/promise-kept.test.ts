@@ -7,7 +7,7 @@ import {
   holds,
   prepare,
   promise,
-} from '../../../bench/testing/hand-made-paxos.ts';
+} from '../../../testing/harness/hand-made-paxos.ts';
 import type { Ballot } from '../state.ts';
 import { promiseKept } from './promise-kept.ts';
 

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { Ballot } from '../state.ts';
 import type { Plain } from '../../../harness/node/plain.ts';
-import { accept, ballot, handMadePaxos, nack, prepare, promise } from '../../../bench/testing/hand-made-paxos.ts';
+import { accept, ballot, handMadePaxos, nack, prepare, promise } from '../../../testing/harness/hand-made-paxos.ts';
 import { safeProposals } from './safe-proposals.ts';
 
 const n = ballot(3);

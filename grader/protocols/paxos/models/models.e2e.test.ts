@@ -6,8 +6,8 @@ import { explore as depthFirst } from '../../../../solutions/task-13-paxos-safet
 import { explore as byLayers } from '../../../../solutions/task-13-paxos-safety/accepted/layers.ts';
 import { explore as byVotes } from '../../../../solutions/task-13-paxos-safety/accepted/safe-votes.ts';
 import { explore } from '../../../../solutions/task-13-paxos-safety/paxos-safety.ts';
-import { paxosParts } from '../../../bench/testing/reference-parts.ts';
-import { sample } from '../../../pipeline/testing/sample.ts';
+import { paxosParts } from '../../../testing/harness/reference-parts.ts';
+import { sample } from '../../../testing/sample.ts';
 import { assemblePaxos } from '../assemble.ts';
 import type { PaxosParts } from '../parts.ts';
 import type { PaxosModel, SearchResult } from '../safety.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import * as reference from '../../../../solutions/task-13-paxos-safety/paxos-safety.ts';
-import { bindTo, type Ended } from '../../../bench/testing/fake-binding.ts';
-import { paxosParts } from '../../../bench/testing/reference-parts.ts';
+import { bindTo, type Ended } from '../../../testing/harness/fake-binding.ts';
+import { paxosParts } from '../../../testing/harness/reference-parts.ts';
 import type { PaxosEvent, SafetyPart } from '../safety.ts';
 import { drawnProtocol, type Drawn } from './drawn-protocol.ts';
 import { searchRow, verdictRow, type Searched } from './rows.ts';

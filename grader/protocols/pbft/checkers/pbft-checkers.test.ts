@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { a, arrives, b, handMadePbft, requestA, requestB } from '../../../bench/testing/hand-made-pbft.ts';
+import { a, arrives, b, handMadePbft, requestA, requestB } from '../../../testing/harness/hand-made-pbft.ts';
 import { requestOf, signedBy } from '../script.ts';
 import type { Checker } from '../../../harness/trace/checker.ts';
 import { pbftCheckers } from './index.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import * as reference from '../../../../solutions/task-19-fault-threshold/fault-threshold.ts';
-import { bindTo, type Ended } from '../../../bench/testing/fake-binding.ts';
-import { pbftReference, thresholdBinding } from '../../../bench/testing/threshold-binding.ts';
+import { bindTo, type Ended } from '../../../testing/harness/fake-binding.ts';
+import { pbftReference, thresholdBinding } from '../../../testing/harness/threshold-binding.ts';
 import type { Attack, AttackStep } from './attack.ts';
 import { thresholdRules } from './rules.ts';
 

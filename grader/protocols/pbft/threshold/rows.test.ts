@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import * as reference from '../../../../solutions/task-19-fault-threshold/fault-threshold.ts';
-import { bindTo, type Ended } from '../../../bench/testing/fake-binding.ts';
-import { pbftReference, thresholdBinding } from '../../../bench/testing/threshold-binding.ts';
+import { bindTo, type Ended } from '../../../testing/harness/fake-binding.ts';
+import { pbftReference, thresholdBinding } from '../../../testing/harness/threshold-binding.ts';
 import { replicasOf, subsetsOf, type ThresholdPart } from './attack.ts';
 import { isLive, isSafe } from './quorum-truth.ts';
 import { rangeRow, sizeRow, verdictsRow } from './rows.ts';

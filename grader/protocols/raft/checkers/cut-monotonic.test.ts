@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { HandMade } from '../../../bench/testing/hand-made.ts';
+import { HandMade } from '../../../testing/harness/hand-made.ts';
 import { cutMonotonic } from './cut-monotonic.ts';
 
 const cutAt = (lastDiscardedIndex: number) => ({

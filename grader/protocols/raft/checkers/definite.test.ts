@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { HandMade } from '../../../bench/testing/hand-made.ts';
+import { HandMade } from '../../../testing/harness/hand-made.ts';
 import { definite } from './definite.ts';
 
 const write = { type: 'write', key: 'x', value: 1, clientId: 'C1', seq: 4 };

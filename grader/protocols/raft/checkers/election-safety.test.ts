@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { HandMade } from '../../../bench/testing/hand-made.ts';
+import { HandMade } from '../../../testing/harness/hand-made.ts';
 import { electionSafety } from './election-safety.ts';
 
 // Election Safety, Raft §5.2, Fig. 3: at most one leader can be elected in a given term.

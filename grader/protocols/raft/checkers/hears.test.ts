@@ -1,10 +1,10 @@
 import { beforeAll, expect, test } from 'vitest';
-import { raftNode } from '../../../bench/testing/reference-parts.ts';
-import { openWith } from '../../../bench/testing/small-cluster.ts';
+import { raftNode } from '../../../testing/harness/reference-parts.ts';
+import { openWith } from '../../../testing/harness/small-cluster.ts';
 import type { ProtocolView, Scenario } from '../../../harness/cluster/scenario.ts';
 import { runScenario, type Run } from '../../../harness/cluster/simulation.ts';
 import { Broken } from '../../../harness/trace/checker.ts';
-import { sample } from '../../../pipeline/testing/sample.ts';
+import { sample } from '../../../testing/sample.ts';
 import { raftView } from '../view.ts';
 import { raftCheckers } from './index.ts';
 

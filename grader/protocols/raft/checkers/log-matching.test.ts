@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { HandMade } from '../../../bench/testing/hand-made.ts';
+import { HandMade } from '../../../testing/harness/hand-made.ts';
 import type { LogEntry } from '../state.ts';
 import { figure7, logOf } from '../data.ts';
 import { logMatching } from './log-matching.ts';

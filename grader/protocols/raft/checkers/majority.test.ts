@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { HandMade } from '../../../bench/testing/hand-made.ts';
+import { HandMade } from '../../../testing/harness/hand-made.ts';
 import { logOf } from '../data.ts';
 import { majority } from './majority.ts';
 

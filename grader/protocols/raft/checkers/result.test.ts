@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { HandMade } from '../../../bench/testing/hand-made.ts';
+import { HandMade } from '../../../testing/harness/hand-made.ts';
 import type { ApplyResult } from '../parts.ts';
 import type { Command, LogEntry } from '../state.ts';
 import { result } from './result.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { HandMade } from '../../../bench/testing/hand-made.ts';
+import { HandMade } from '../../../testing/harness/hand-made.ts';
 import type { Message } from '../../../harness/node/node.ts';
 import { rightReplies } from './right-replies.ts';
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { HandMade } from '../../../bench/testing/hand-made.ts';
+import { HandMade } from '../../../testing/harness/hand-made.ts';
 import { roles } from './roles.ts';
 
 const request = (term: number, more = {}) => ({ type: 'RequestVote', term, candidateId: 'S1', ...more });

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { handMadeTendermint } from '../../../bench/testing/hand-made-tendermint.ts';
+import { handMadeTendermint } from '../../../testing/harness/hand-made-tendermint.ts';
 import { votesOn } from '../script.ts';
 import type { Checker } from '../../../harness/trace/checker.ts';
 import { tendermintCheckers } from './index.ts';

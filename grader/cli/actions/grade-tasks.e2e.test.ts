@@ -1,0 +1,29 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { copyTask } from '../../testing/copy-task.ts';
+import { emptyWorkbook } from '../../testing/workbook.ts';
+import { gradeIn } from '../testing/grade-in.ts';
+
+const task = 'task-03-commitment';
+const book = emptyWorkbook();
+const { grade, spawnGrade } = gradeIn(book);
+copyTask(book, task, /highest index/);
+const reference = readFileSync(join(book.root, 'solutions', task, 'commitment.ts'), 'utf8');
+
+test('a misspelt field is told as TypeScript knows it, before the error that it leads to', async () => {
+  book.write(`tasks/${task}/commitment.ts`, reference.replaceAll('matchIndex', 'matchindex'));
+  const { out } = await spawnGrade('3', '--seeds', '1');
+  expect(out).toMatch(
+    /TypeScript says at commitment\.ts:\d+: Property 'matchindex' does not exist[^]*Did you mean\s+'matchIndex'\?[^]*TypeError/,
+  );
+});
+
+test('what only the types mind costs nothing where the code does right', async () => {
+  book.write(
+    `tasks/${task}/commitment.ts`,
+    `${reference}\nexport const untidy = (): string => nobody.lenght;\ndeclare const nobody: string[];\n`,
+  );
+  const { code, out } = await grade('3', '--seeds', '1');
+  expect({ code, isTold: out.includes('TypeScript') }).toEqual({ code: 0, isTold: false });
+});

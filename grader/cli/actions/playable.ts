@@ -1,0 +1,54 @@
+import { nodesByHand } from '../../harness/protocol/by-hand.ts';
+import type { ProtocolKit } from '../../harness/protocol/kit.ts';
+import { kitOf, playableTasks } from '../../harness/protocol/known.ts';
+import type { Stage } from '../../harness/protocol/stage.ts';
+import type { Task } from '../../results/model.ts';
+import { NODES_MAX } from '../../progress/played-run.ts';
+import { shortId } from '../../workbook/task-id.ts';
+import { UsageError } from '../../support/usage-error.ts';
+import { wholeNumber } from '../options.ts';
+import '../../protocols/index.ts';
+
+/** Why a task can't be played: some parts belong to no server. Undefined where it can. */
+export function whyUnplayable({ id, manifest }: Pick<Task, 'id' | 'manifest'>): string | undefined {
+  if (nodesByHand(manifest.part)) return undefined;
+  return `${shortId(id)} can't be played by hand: what you write there is no part of a single server. Tasks ${numbersOf(playableTasks())} can.`;
+}
+
+export function refuseUnplayable(task: Pick<Task, 'id' | 'manifest'>): void {
+  const why = whyUnplayable(task);
+  if (why !== undefined) throw new UsageError(why);
+}
+
+function numbersOf(tasks: readonly string[]): string {
+  const numbers = tasks.map((task) => Number(/\d+/.exec(task)?.[0]));
+  return `${numbers.slice(0, -1).join(', ')} and ${numbers.at(-1)}`;
+}
+
+interface Around {
+  readonly servers: number | undefined;
+  readonly liar: string | undefined;
+}
+
+/** The stage where it isn't the protocol's usual one. */
+export function stageWith(task: Pick<Task, 'id' | 'manifest'>, { servers: count, liar }: Around): Stage | undefined {
+  const size: Stage | undefined =
+    count === undefined ? undefined : { servers: wholeNumber('--servers', count, 1, NODES_MAX) };
+  return liar === undefined ? size : { ...size, ...lyingIn(task, liar, size) };
+}
+
+/** A server that says what the player wants, besides what its own program says. Only some protocols are made for that. */
+function lyingIn(
+  { id, manifest: { part } }: Pick<Task, 'id' | 'manifest'>,
+  liar: string,
+  size: Stage | undefined,
+): Stage {
+  const isMadeForLies = ({ shell }: ProtocolKit): boolean => shell?.isSigned === true;
+  if (!isMadeForLies(kitOf(part)))
+    throw new UsageError(
+      `In ${shortId(id)}, servers may crash, but they never lie. In tasks ${numbersOf(playableTasks(isMadeForLies))} one may.`,
+    );
+  const { servers = [] } = nodesByHand(part, size) ?? {};
+  if (!servers.includes(liar)) throw new UsageError(`“${liar}” is no server. There are ${servers.join(', ')}.`);
+  return { adversaries: { [liar]: { do: 'equivocate', to: [] } } };
+}

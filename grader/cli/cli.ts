@@ -1,0 +1,71 @@
+import { commandWords } from '../workbook/command-words.ts';
+import { layOutStarters } from '../progress/lay-out-starters.ts';
+import { exitCodes, type ExitCode } from '../results/exit-code.ts';
+import { jsonError } from '../report/json.ts';
+import { toolkitIn } from '../runner/toolkit.ts';
+import { UsageError } from '../support/usage-error.ts';
+import { showMap } from './commands/map.ts';
+import { refuseOtherWorkbook } from './actions/own-workbook.ts';
+import type { Session } from './session.ts';
+import { createTerminal } from './terminal/terminal.ts';
+
+export interface Invocation {
+  /** The workbook's folder. */
+  readonly root: string;
+  /** Folder of the compiled grader. */
+  readonly bundle: string;
+  /** What was typed after the command's name. */
+  readonly argv: readonly string[];
+}
+
+/** The grader's entry point: runs a command on this process's terminal and returns the exit code. */
+export async function main({ root, bundle, argv }: Invocation): Promise<ExitCode> {
+  leaveQuietlyWithReader();
+  return runCommand({ root, cwd: process.cwd(), toolkit: toolkitIn(bundle), terminal: createTerminal(argv) }, argv);
+}
+
+/** Runs one command line in a session and returns its exit code. Errors are printed, never thrown. */
+export async function runCommand(session: Session, argv: readonly string[]): Promise<ExitCode> {
+  const { root, terminal } = session;
+  try {
+    refuseOtherWorkbook(session);
+    const notLaidOut = await layOutStarters(root);
+    if (notLaidOut !== null) terminal.note(notLaidOut);
+    return await dispatch(session, argv);
+  } catch (error) {
+    const isUsage = error instanceof UsageError;
+    const code = isUsage ? exitCodes.usage : exitCodes.graderError;
+    const message = isUsage ? error.message : `The grader itself is at fault. ${graderFault(error)}`;
+    terminal.note(message);
+    if (/(^| )--(json|format[ =]json)( |$)/.test(argv.join(' '))) terminal.printRaw(jsonError(message, code));
+    return code;
+  }
+}
+
+/** yargs, and what grades, take longer to load than the map to draw: each is loaded only where it is needed. */
+async function dispatch(session: Session, argv: readonly string[]): Promise<ExitCode> {
+  if (argv.length === 0) return showMap(session);
+  const onlyTasks = !isCommand(argv[0]) && argv.every((word) => !word.startsWith('-'));
+  if (onlyTasks) return (await import('./actions/grade-tasks.ts')).gradeTasks(session, { tasks: argv });
+  const { runCommandLine } = await import('./command-line.ts');
+  return runCommandLine(session, argv);
+}
+
+function isCommand(word: string | undefined): boolean {
+  return commandWords.some((one) => one === word);
+}
+
+function graderFault(error: unknown): string {
+  if (!(error instanceof Error)) return String(error);
+  return process.env['GRADE_DEBUG'] ? (error.stack ?? error.message) : `${error.message} (GRADE_DEBUG=1 shows where.)`;
+}
+
+/** `grade | head -1` closes the pipe early: nobody is left to read, and that is no error. */
+function leaveQuietlyWithReader(): void {
+  for (const stream of [process.stdout, process.stderr]) {
+    stream.on('error', (error: NodeJS.ErrnoException) => {
+      if (error.code !== 'EPIPE') throw error;
+      process.exit();
+    });
+  }
+}

@@ -1,0 +1,132 @@
+import yargs, { type Argv } from 'yargs';
+import type { ExitCode } from '../results/exit-code.ts';
+import { exitCodes } from '../results/exit-code.ts';
+import { commandsOfSources } from '../workbook/command-words.ts';
+import { nearest } from '../harness/kernel/nearest.ts';
+import { isSealed } from '../workbook/sealed-files.ts';
+import { UsageError } from '../support/usage-error.ts';
+import { addClass } from './commands/class/class.ts';
+import { addCluster } from './commands/cluster.ts';
+import { addCompare } from './commands/compare.ts';
+import { addCompletion, COMPLETE, completionsOf } from './commands/completion.ts';
+import { addConcepts } from './commands/concepts.ts';
+import { addDebug } from './commands/debug.ts';
+import { addDev } from './commands/dev/dev.ts';
+import { addGrade } from './commands/grade.ts';
+import { addHandout } from './commands/handout.ts';
+import { addHint } from './commands/hint.ts';
+import { addImport } from './commands/import.ts';
+import { addInterview } from './commands/interview.ts';
+import { addNext } from './commands/next.ts';
+import { addNode } from './commands/node.ts';
+import { addPlay } from './commands/play.ts';
+import { addReplay } from './commands/replay.ts';
+import { addReport } from './commands/report.ts';
+import { addReset } from './commands/reset.ts';
+import type { AddCommand, Session } from './session.ts';
+import { addSolution } from './commands/solution.ts';
+import { addWatch } from './commands/watch.ts';
+import { version } from '../../package.json';
+
+/** Every command of the grader. A new one is a file of its own and a word here. */
+const commands: readonly AddCommand[] = [
+  addGrade,
+  addNext,
+  addHint,
+  addInterview,
+  addConcepts,
+  addCompare,
+  addPlay,
+  addReplay,
+  addDebug,
+  addReport,
+  addReset,
+  addSolution,
+  addWatch,
+  addImport,
+  addNode,
+  addCluster,
+  addCompletion,
+];
+
+/** Those for instructors, which read the sources of solutions and tests: the edition for learners has none. */
+const commandsWithSources: readonly AddCommand[] = [addClass, addHandout, addDev];
+
+/** Understands a command line with options or commands in it, and runs it. */
+export async function runCommandLine(session: Session, argv: readonly string[]): Promise<ExitCode> {
+  const [word = ''] = argv;
+  const withSources = !isSealed(session.root);
+  if (!withSources && commandsOfSources.includes(word)) {
+    throw new UsageError(`This is the edition for learners: it has no readable tests, and so no \`grade ${word}\`.`);
+  }
+  let code: ExitCode = exitCodes.passed;
+  const finish = (one: ExitCode): void => {
+    code = one;
+  };
+  const parser: Argv = yargs()
+    .scriptName('grade')
+    .locale('en')
+    .exitProcess(false)
+    .wrap(Math.min(100, session.terminal.width))
+    .option('color', { type: 'boolean', describe: 'Colours, or with --no-color none' })
+    .strict()
+    .version(version)
+    .alias('help', 'h')
+    .fail((message: string | null, error: Error | undefined) => {
+      throw (
+        error ?? new UsageError(explain(message ?? 'The command could not be understood.', optionsOf(parser), argv))
+      );
+    });
+  for (const add of [...commands, ...(withSources ? commandsWithSources : [])]) add(parser, session, finish);
+  if (argv[0] === COMPLETE) {
+    session.terminal.print(await completionsOf(session, parser, argv.slice(1)));
+    return code;
+  }
+  await parser.parseAsync([...argv], {}, (_error, _args, output) => {
+    if (output !== '') session.terminal.print([output]);
+  });
+  return code;
+}
+
+/** yargs names the options that it doesn't know; the nearest that exists is what was meant. */
+function explain(message: string, known: readonly string[], argv: readonly string[]): string {
+  // Its own advice about a mistyped command lacks the first half.
+  if (message.startsWith('Did you mean')) return `There is no such command. ${message}`;
+  const unknown = /^Unknown arguments?: (.*)$/.exec(message)?.[1];
+  if (unknown === undefined) return `${message}\nRun \`npx grade --help\` to see what there is.`;
+  const words = unknown.split(', ');
+  const surplus = words.find((word) => argv.includes(word));
+  if (surplus !== undefined) return tooMany(surplus, known, argv);
+  return words.map((word) => `There is no option \`--${word}\`. ${hint(nearest(word, known))}`).join('\n');
+}
+
+/** Options whose value is a list; in it are commas, and no spaces. */
+const lists = ['--tasks', '--format'];
+
+/** A word that the command has no use for may belong to an option. */
+function tooMany(word: string, known: readonly string[], argv: readonly string[]): string {
+  const at = argv.indexOf(word);
+  const option = argv.findLastIndex((one, i) => i < at && one.startsWith('-'));
+  const isOfList = lists.includes(argv[option] ?? '') && at > option + 1;
+  const meant = isOfList
+    ? `${argv[option] ?? ''} ${argv
+        .slice(option + 1)
+        .filter((one, i, all) => all.slice(0, i + 1).every((before) => !before.startsWith('-')))
+        .join(',')}`
+    : /^\d+$/.test(word) && known.includes('seed')
+      ? `--seed ${word}`
+      : null;
+  return `\`${word}\` is one word too many. ${meant === null ? `Run \`npx grade ${argv[0] ?? ''} --help\` to see what it takes.` : `Did you mean \`${meant}\`?`}`;
+}
+
+/** Names of the options of the command that is being understood; yargs knows them, and its types don't say so. */
+function optionsOf(parser: Argv): readonly string[] {
+  const { key } = (
+    parser as unknown as { getOptions: () => { readonly key: Readonly<Record<string, unknown>> } }
+  ).getOptions();
+  return Object.keys(key).filter((name) => name.length > 1);
+}
+
+function hint(meant: string | null): string {
+  return meant === null ? 'Run `npx grade --help` to see them all.' : `Did you mean \`--${meant}\`?`;
+}

@@ -1,0 +1,197 @@
+import { readdir, stat } from 'node:fs/promises';
+import { join, resolve } from 'node:path';
+import { describeSettings } from '../../../class/describe-settings.ts';
+import { keyOf, readDownload, type Download, type Entrant } from '../../../class/download.ts';
+import { suitePrints } from '../../../class/fingerprint.ts';
+import { gradeClass } from '../../../class/grade-class.ts';
+import { planClass, type ClassPlan } from '../../../class/plan-class.ts';
+import { removeDrafts } from '../../../class/put-file.ts';
+import { readSettings, seedWords, writeSettings, type ClassSettings } from '../../../class/settings.ts';
+import { dealtTo } from '../../../class/shard.ts';
+import { gatherTimes } from '../../../class/stopwatch.ts';
+import { findChangedTasks, readStored } from '../../../class/stored.ts';
+import { discover } from '../../../workbook/discover.ts';
+import type { Task } from '../../../results/model.ts';
+import { exitCodes, type ExitCode } from '../../../results/exit-code.ts';
+import { escapeText } from '../../../support/escape.ts';
+import { plural } from '../../../support/plural.ts';
+import { progressBar } from '../../../report/terminal/progress-bar.ts';
+import { wrap } from '../../../report/terminal/wrap.ts';
+import { run } from '../../../runner/run.ts';
+import { shortId } from '../../../workbook/task-id.ts';
+import { UsageError } from '../../../support/usage-error.ts';
+import { chosenTasks } from '../../actions/chosen-tasks.ts';
+import type { ClassArguments } from './class-options.ts';
+import { chosenFormats, knownMistakes, newFolder, requireSettings, tellResults } from './class-output.ts';
+import { grantExtension, resolveDeadline, resolveRoster, resolveSeeds, resolveShard } from './class-settings.ts';
+import { interruptible } from '../../terminal/interruptible.ts';
+import { chosenIsolation } from '../../actions/isolation.ts';
+import type { Session } from '../../session.ts';
+import { shownPath } from '../../terminal/shown-path.ts';
+
+const STATUS_LINE_MS = 30_000;
+
+interface Plan {
+  readonly out: string;
+  readonly settings: ClassSettings;
+  /** The submissions that are to be graded here. */
+  readonly entrants: readonly Entrant[];
+}
+
+export async function gradeSubmissions(session: Session, args: ClassArguments): Promise<ExitCode> {
+  const { root, cwd, terminal, toolkit } = session;
+  const formats = chosenFormats(args.format);
+  const { tasks } = await discover(root);
+  const { out, settings, entrants } = await makePlan(session, args, tasks);
+  const host = await chosenIsolation(session, { isolated: true, unsafe: args.unsafe });
+  if (!host) throw new Error('A class is always graded in isolation.');
+  await removeDrafts(out);
+  await writeSettings(out, settings);
+  terminal.note(
+    `${plural(entrants.length, 'submission')}, first seed ${settings.firstSeed} (the same tests again: ${seedWords(settings)}).`,
+  );
+  for (const line of describeSettings(settings)) terminal.note(wrap(escapeText(line), terminal.width).join('\n'));
+  if (settings.roster && args.people === undefined)
+    terminal.note('That is the stored roster. Give --people to read the file again.');
+
+  const options = { firstSeed: settings.firstSeed, seeds: settings.seeds };
+  const [top, inTasks, suites, mistakes] = await Promise.all([
+    readdir(root),
+    readdir(join(root, 'tasks')),
+    suitePrints(root, tasks),
+    knownMistakes(session),
+  ]);
+  const { unjudged, isInterrupted } = await interruptible(async (signal) => ({
+    unjudged: await gradeClass(
+      {
+        root,
+        out,
+        run: (handedIn, listener) => run({ root, tasks: handedIn, options, toolkit, host, children: 1, ...listener }),
+        entrants,
+        tasks,
+        chosen: settings.tasks,
+        known: { top, tasks: inTasks },
+        suites,
+        options,
+        mistakes,
+      },
+      { signal, onDone: progressReporter(session, entrants.length) },
+    ),
+    isInterrupted: signal.aborted,
+  })).finally(() => terminal.status(null));
+  if (isInterrupted) {
+    terminal.note(
+      `Interrupted. What was graded is kept in ${shownPath({ cwd }, out)}: run the same command again, and it continues.`,
+    );
+    return exitCodes.interrupted;
+  }
+  await gatherTimes([out], out);
+  await tellResults(session, { out, settings, tasks, mistakes, suites, formats });
+  if (args.settings !== undefined && args.only !== undefined)
+    await reportChangedCode(session, args.settings, out, entrants);
+  if (unjudged.length === 0) return exitCodes.passed;
+  for (const { id, why } of unjudged)
+    terminal.note(escapeText(`The grader itself is at fault, and ${id} has no result. ${why}`));
+  terminal.note('Run the same command again: the others are done.');
+  return exitCodes.graderError;
+}
+
+/** An appeal repeats the mark only if the code is the same. */
+async function reportChangedCode(
+  { cwd, terminal }: Session,
+  original: string,
+  out: string,
+  entrants: readonly Entrant[],
+): Promise<void> {
+  for (const { id } of entrants) {
+    const [before, after] = await Promise.all([readStored(resolve(cwd, original), id), readStored(out, id)]);
+    for (const task of before && after ? findChangedTasks(before, after) : [])
+      terminal.print([escapeText(`Check ${id}: the code of ${shortId(task)} is not what was graded in ${original}.`)]);
+  }
+}
+
+/** Combines the options with the stored settings. Throws a UsageError for bad input, before anything is written. */
+async function makePlan(session: Session, args: ClassArguments, tasks: readonly Task[]): Promise<Plan> {
+  const folder = await existingFolder(session, args.folder);
+  const out = await newFolder(session, args.out, [folder]);
+  const earlier = await readSettings(out);
+  const copied = args.settings === undefined ? null : await requireSettings(session, args.settings);
+  const stored = copied ?? earlier;
+  const seeds = resolveSeeds(args, stored);
+  if (earlier && seedWords(earlier) !== seedWords(seeds))
+    throw new UsageError(`${args.out} was graded with other seeds than --settings has. Name a new folder with --out.`);
+  const shard = resolveShard(args, earlier);
+  const defaultTasks = (args.only === undefined ? copied : stored)?.tasks ?? ['all'];
+  const chosen = (await chosenTasks(session, args.tasks?.split(',') ?? defaultTasks)).map(({ id }) => id);
+  if (earlier && args.tasks === undefined && earlier.tasks.length < chosen.length)
+    session.terminal.note(
+      `Without --tasks, all tasks are graded. The last run had --tasks ${earlier.tasks.map(shortId).join(',')}.`,
+    );
+  const download = await requireSubmissions(folder, args.folder, tasks);
+  const roster = await resolveRoster(session.cwd, args, stored?.roster);
+
+  const only =
+    args.only === undefined
+      ? null
+      : findSubmissions(download, planClass(download, { tasks: chosen, roster }), args.only);
+  const extension = only && stored?.deadline ? args.due : undefined;
+  let deadline = resolveDeadline(extension === undefined ? args : { ...args, due: undefined }, stored?.deadline);
+  if (only && deadline && extension !== undefined) deadline = grantExtension(deadline, extension, only);
+
+  const { entrants, ...plan } = planClass(download, { tasks: chosen, roster, deadline });
+  const mine = dealtTo(shard, entrants).filter(({ id }) => only?.includes(id) ?? true);
+  if (only && mine.length === 0) throw new UsageError(`${args.folder} has no submission \`${args.only}\`.`);
+  return {
+    out,
+    settings: { ...seeds, tasks: chosen, shard, deadline, roster, ...plan },
+    entrants: mine,
+  };
+}
+
+async function requireSubmissions(folder: string, typed: string, tasks: readonly Task[]): Promise<Download> {
+  const download = await readDownload(
+    folder,
+    tasks.map(({ manifest }) => manifest.file),
+  );
+  if (download.entrants.length > 0) return download;
+  const [refused] = download.refused;
+  throw new UsageError(
+    `${typed} has no submissions: each is a folder with \`tasks\` in it, or a zip of that.${refused ? ` ${refused.name} ${refused.why}.` : ''}`,
+  );
+}
+
+/** Returns the ids of the submissions that `--only` names: by their own id, or else by a file or an author. */
+function findSubmissions(download: Download, { entrants, members = [] }: ClassPlan, typed: string): readonly string[] {
+  const fits = (...names: readonly (string | undefined)[]): boolean =>
+    names.some((name) => name && keyOf(name) === keyOf(typed));
+  const exact = entrants.find(({ id }) => fits(id));
+  if (exact) return [exact.id];
+  // The plan has the roster's names in place of the download's.
+  const byFile = [...download.entrants, ...entrants].filter(({ name, senders, attempts }) =>
+    fits(name, ...[...senders, ...attempts].map((one) => one.name)),
+  );
+  const byAuthor = members.filter(({ name, id, login, email }) => fits(name, id, login, email));
+  return [...new Set([...byFile.map(({ id }) => id), ...byAuthor.flatMap(({ submission }) => submission ?? [])])];
+}
+
+async function existingFolder({ cwd }: Session, typed: string): Promise<string> {
+  const folder = resolve(cwd, typed);
+  if (/\.zip$/i.test(typed) && (await stat(folder).catch(() => null))?.isFile())
+    throw new UsageError(`${typed} is still packed: unpack it, and name the folder.`);
+  if ((await stat(folder).catch(() => null))?.isDirectory()) return folder;
+  throw new UsageError(`There is no folder ${typed}. Name the one that has the submissions in it.`);
+}
+
+/** Updates the status line. Without a terminal, prints a line at intervals. */
+function progressReporter({ terminal }: Session, of: number): (id: string) => void {
+  let done = 0;
+  let printedAtMs = performance.now();
+  return (id) => {
+    done += 1;
+    const line = `${progressBar(done, of)}  ${escapeText(id)}`;
+    terminal.status(line);
+    if (process.stderr.isTTY || performance.now() - printedAtMs < STATUS_LINE_MS) return;
+    printedAtMs = performance.now();
+    terminal.note(line);
+  };
+}

@@ -1,0 +1,79 @@
+import { runOptions, type RunArguments } from '../../options.ts';
+
+/** Options of both commands that write the results of a class. */
+export const outputOptions = {
+  out: {
+    type: 'string',
+    requiresArg: true,
+    demandOption: true,
+    describe: 'Folder for the results: a new one, or the same again to go on',
+  },
+  format: {
+    type: 'string',
+    requiresArg: true,
+    describe: 'Write each submission’s result in these formats too, such as gradescope,junit',
+  },
+} as const;
+
+const { seeds, seed, unsafe } = runOptions;
+
+export const classOptions = {
+  ...outputOptions,
+  tasks: { type: 'string', requiresArg: true, describe: 'Grade these tasks only, such as 3,4' },
+  people: {
+    type: 'string',
+    requiresArg: true,
+    describe: 'The roster as CSV; a Canvas gradebook or Moodle worksheet is written back with the marks',
+  },
+  teams: { type: 'boolean', describe: 'A student’s submission counts for their whole group on the roster' },
+  column: {
+    type: 'string',
+    requiresArg: true,
+    describe: 'The assignment to fill in, if the Canvas gradebook has several',
+  },
+  due: {
+    type: 'string',
+    requiresArg: true,
+    describe: 'The deadline, such as 2026-12-20 or "2026-12-20 18:00 Europe/Berlin"',
+  },
+  zone: {
+    type: 'string',
+    requiresArg: true,
+    describe: 'Time zone for times without one; defaults to the zone of --due',
+  },
+  'late-penalty': {
+    type: 'string',
+    requiresArg: true,
+    describe: 'Grade late work too, and deduct this much per started day, such as 10%',
+  },
+  only: { type: 'string', requiresArg: true, describe: 'Grade one submission, given by name, id, login or email' },
+  settings: {
+    type: 'string',
+    requiresArg: true,
+    describe: 'Take seeds, tasks, roster and deadline from this folder of results',
+  },
+  shard: {
+    type: 'string',
+    requiresArg: true,
+    describe: 'Grade one part of the class, such as 2/4; `class merge` puts the parts together',
+  },
+  seeds,
+  seed: { ...seed, describe: 'First seed; drawn and printed unless given' },
+  unsafe: { ...unsafe, describe: 'Run the submissions without the sandbox' },
+} as const;
+
+export interface ClassArguments extends Pick<RunArguments, 'seed' | 'seeds' | 'unsafe'> {
+  readonly folder: string;
+  readonly out: string;
+  readonly format?: string | undefined;
+  readonly tasks?: string | undefined;
+  readonly people?: string | undefined;
+  readonly due?: string | undefined;
+  readonly teams?: boolean | undefined;
+  readonly column?: string | undefined;
+  readonly zone?: string | undefined;
+  readonly latePenalty?: string | undefined;
+  readonly settings?: string | undefined;
+  readonly only?: string | undefined;
+  readonly shard?: string | undefined;
+}

@@ -1,0 +1,131 @@
+import { readFile } from 'node:fs/promises';
+import { resolve } from 'node:path';
+import { DateTime, FixedOffsetZone, IANAZone } from 'luxon';
+import { parseTime, parseZone, toIso, toUniqueInstant } from '../../../class/dates.ts';
+import type { Deadline } from '../../../class/deadline.ts';
+import { findTarget } from '../../../class/gradebook.ts';
+import { exportingSystem, parseRosterTable, type RosterTable } from '../../../class/roster-table.ts';
+import { seedWords, type ClassSettings, type Roster } from '../../../class/settings.ts';
+import { parseShard, type Shard } from '../../../class/shard.ts';
+import { UsageError, withContext } from '../../../support/usage-error.ts';
+import type { ClassArguments } from './class-options.ts';
+import { suiteOptions } from '../../options.ts';
+
+/* Combines the options of `grade class` with the stored settings. An option that is left out keeps its stored value. */
+
+/** The value that removes a stored setting. */
+const NONE = 'none';
+
+export function resolveDeadline(
+  args: Pick<ClassArguments, 'due' | 'zone' | 'latePenalty'>,
+  stored: Deadline | undefined,
+): Deadline | undefined {
+  const { due, latePenalty } = args;
+  const storedZone = stored?.isZoneExplicit ? stored.zone : undefined;
+  const zone = args.zone === undefined ? storedZone : parseZone(args.zone);
+  const time = due === undefined ? stored : parseDue(due, zone ?? stored?.zone);
+  if (!time) {
+    if (args.zone === undefined && (latePenalty ?? NONE) === NONE) return undefined;
+    throw new UsageError('--zone and --late-penalty need a deadline. Add --due.');
+  }
+  return {
+    due: time.due,
+    zone: zone ?? time.zone,
+    isZoneExplicit: zone !== undefined,
+    latePenalty: latePenalty === undefined ? (stored?.latePenalty ?? null) : parsePenalty(latePenalty),
+    extensions: stored?.extensions ?? [],
+  };
+}
+
+/** With `--only`, a later `--due` is an extension for those submissions, and the class keeps its deadline. */
+export function grantExtension(deadline: Deadline, typed: string, submissions: readonly string[]): Deadline {
+  const others = deadline.extensions.filter(({ submission }) => !submissions.includes(submission));
+  const due = parseDue(typed, deadline.zone)?.due;
+  if (due === undefined) return { ...deadline, extensions: others };
+  if (Date.parse(due) === Date.parse(deadline.due)) return deadline;
+  if (Date.parse(due) < Date.parse(deadline.due))
+    throw new UsageError(
+      `With --only, --due grants an extension, but ${due} is before the class’s deadline, ${deadline.due}. Leave out --only to change that.`,
+    );
+  if (submissions.length > 1)
+    throw new UsageError(
+      `--only fits several submissions: ${submissions.join(', ')}. Name the one that gets the extension.`,
+    );
+  return { ...deadline, extensions: [...others, ...submissions.map((submission) => ({ submission, due }))] };
+}
+
+function parseDue(typed: string, defaultZone = machineZone()): Pick<Deadline, 'due' | 'zone'> | undefined {
+  if (typed === NONE) return undefined;
+  return withContext('--due needs a date, such as --due 2026-12-20 or --due "2026-12-20 18:00 Europe/Berlin".', () => {
+    const time = parseTime(typed);
+    return { due: toIso(toUniqueInstant(time, defaultZone)), zone: time.zone ?? defaultZone };
+  });
+}
+
+/** The machine's IANA zone, or its current offset if `TZ` names none. */
+function machineZone(): string {
+  const now = DateTime.local();
+  return /\//.test(now.zoneName) && IANAZone.isValidZone(now.zoneName)
+    ? now.zoneName
+    : FixedOffsetZone.instance(now.offset).name;
+}
+
+function parsePenalty(typed: string): number | null {
+  if (typed === NONE) return null;
+  const percent = Number(/^(\d+(?:\.\d+)?) ?%?$/.exec(typed)?.[1]);
+  // 0.1 could mean 10%.
+  if (percent === 0 || (percent <= 100 && (percent >= 1 || typed.endsWith('%')))) return percent;
+  throw new UsageError(`--late-penalty needs a percentage per day from 0% to 100%, such as 10%, and not \`${typed}\`.`);
+}
+
+export async function resolveRoster(
+  cwd: string,
+  { people, teams, column }: ClassArguments,
+  stored: Roster | undefined,
+): Promise<Roster | undefined> {
+  const table = people === undefined ? stored?.table : await readRosterFile(cwd, people);
+  if (!table) {
+    if (!teams && column === undefined) return undefined;
+    throw new UsageError('--teams and --column need a roster. Add --people.');
+  }
+  const storedColumn = exportingSystem(table) === 'canvas' ? stored?.column : null;
+  const roster = { table, teams: teams ?? stored?.teams ?? false, column: column ?? storedColumn ?? null };
+  // Reject a wrong --column before grading.
+  findTarget(roster);
+  return roster;
+}
+
+async function readRosterFile(cwd: string, typed: string): Promise<RosterTable | undefined> {
+  if (typed === NONE) return undefined;
+  const bytes = await readFile(resolve(cwd, typed)).catch(() => null);
+  if (!bytes) throw new UsageError(`${typed} can't be read. Name the list of the class, saved as CSV.`);
+  return withContext(`${typed} can't be understood as a list of the class.`, () => parseRosterTable(bytes));
+}
+
+/** A class keeps its seeds, so that submissions graded later get the same tests. */
+export function resolveSeeds(
+  { seed: firstSeed, seeds: runs, shard }: ClassArguments,
+  earlier: ClassSettings | null,
+): Pick<ClassSettings, 'firstSeed' | 'seeds'> {
+  // Drawn on each machine, they would differ.
+  if (!earlier && shard !== undefined && firstSeed === undefined)
+    throw new UsageError(
+      'The parts of a class need the same seed: give each --shard the same --seed, such as --seed 7341.',
+    );
+  if (!earlier) return suiteOptions({ seeds: runs, seed: firstSeed, fresh: firstSeed === undefined });
+  const wanted = suiteOptions({ seeds: runs, seed: firstSeed });
+  const agrees =
+    (firstSeed === undefined || wanted.firstSeed === earlier.firstSeed) &&
+    (runs === undefined || wanted.seeds === earlier.seeds);
+  if (agrees) return { firstSeed: earlier.firstSeed, seeds: earlier.seeds };
+  throw new UsageError(`This class was graded with ${seedWords(earlier)}. For others, name a new folder with --out.`);
+}
+
+export function resolveShard({ shard: typed }: ClassArguments, earlier: ClassSettings | null): Shard | null {
+  const shard = typed === undefined ? null : parseShard(typed);
+  if (typed !== undefined && !shard)
+    throw new UsageError(`--shard needs a part and how many there are, such as --shard 2/4, and not \`${typed}\`.`);
+  if (!earlier || JSON.stringify(shard) === JSON.stringify(earlier.shard)) return shard;
+  const there = earlier.shard ? `part ${earlier.shard.index}/${earlier.shard.of}` : 'the whole class';
+  throw new UsageError(`The results in --out are of ${there}. Each part needs a folder of its own.`);
+}

@@ -1,0 +1,237 @@
+import { startGuardian } from '../../maelstrom/cluster/guardian.ts';
+import { debugRun, type DebugRequest } from '../../runner/debug.ts';
+import { isNotWritten } from '../../results/is-not-written.ts';
+import { readLastRun } from '../../report/last-run.ts';
+import type { ManifestTest, Task, TestResult } from '../../results/model.ts';
+import { withTaskOfRun } from '../../play/task-of-run.ts';
+import { DEBUG_PORT, waitingLines } from '../../report/terminal/debug-lines.ts';
+import { exitCodes, type ExitCode } from '../../results/exit-code.ts';
+import { testLines } from '../../report/terminal/replay-lines.ts';
+import type { Limits } from '../../runner/limits.ts';
+import { shortId } from '../../workbook/task-id.ts';
+import { UsageError } from '../../support/usage-error.ts';
+import { chosenTask } from '../actions/chosen-tasks.ts';
+import { interruptible } from '../terminal/interruptible.ts';
+import { notLoaded } from '../actions/not-loaded.ts';
+import { runOptions, suiteOptions, wholeNumber } from '../options.ts';
+import { readSavedRun } from '../actions/saved-run.ts';
+import { say } from '../terminal/say.ts';
+import type { AddCommand, Session } from '../session.ts';
+import { shownPath } from '../terminal/shown-path.ts';
+import { reportOptions } from '../terminal/terminal.ts';
+import { testAgain } from '../actions/test-again.ts';
+import { wantedTests } from '../actions/wanted-tests.ts';
+
+const PORT_MAX = 65_535;
+
+export const addDebug: AddCommand = (yargs, session, finish) =>
+  yargs.command(
+    'debug [task]',
+    'Stop in a debugger right before your code goes wrong',
+    (command) =>
+      command
+        .positional('task', {
+          type: 'string',
+          describe: 'Number, name or folder of a task; the one graded last unless given',
+        })
+        .option('seed', { ...runOptions.seed, describe: 'The seed; that of the last failure unless given' })
+        .option('test', {
+          type: 'string',
+          requiresArg: true,
+          describe: 'Name of the test, or a part of it that no other has',
+        })
+        .option('schedule', {
+          type: 'string',
+          requiresArg: true,
+          describe:
+            'Stop in a run that you have played by hand, from the file that you saved in the page of `grade play`',
+        })
+        .option('port', {
+          type: 'number',
+          requiresArg: true,
+          default: DEBUG_PORT,
+          describe: 'Where debuggers connect; 0 for any that is free',
+        })
+        .example([
+          ['$0 debug task-03', 'The first test that failed when the task was graded last'],
+          ['$0 debug task-03 --seed 7341', 'The first simulated test that fails with this seed'],
+          ['$0 debug task-03 --test "Figure 8 when the old"', 'One test'],
+          ['$0 debug task-05 --schedule run.json', 'A run that you have played by hand'],
+        ]),
+    async (args) => {
+      const port = wholeNumber('--port', args.port, 0, PORT_MAX);
+      const task = await chosenTask(session, args.task, 'grade debug task-03');
+      if (args.schedule !== undefined)
+        return finish(await debugPlayed(session, task, { ...args, schedule: args.schedule }, port));
+      const target = await targetOf(session, task, args);
+      finish(typeof target === 'number' ? target : await debugTest(session, task, target, port));
+    },
+  );
+
+/** The test to debug, and the seed of its run. */
+interface Target {
+  readonly test: ManifestTest;
+  readonly seed: number;
+  /** Stops at the last step where all goes well. */
+  readonly orLastStep?: boolean;
+}
+
+interface Asked {
+  readonly seed?: number | undefined;
+  readonly test?: string | undefined;
+}
+
+/** What is meant; or, where there is nothing to debug, the exit code: that has been said. */
+async function targetOf(session: Session, task: Task, asked: Asked): Promise<Target | ExitCode> {
+  const { seed, test } = asked;
+  const tests = wantedTests(task, test);
+  const [name = ''] = tests;
+  const last = (await readLastRun(session.root, task.id))?.result.tests ?? [];
+  if (test !== undefined) return targetNamed(task, name, seed ?? last.find((one) => one.name === name)?.failure?.seed);
+  if (seed !== undefined) return firstFailing(session, task, seed);
+  const failed = last.find(({ failure, verdict }) => failure && verdict !== 'grader-error');
+  if (failed && task.manifest.tests.some((one) => one.name === failed.name))
+    return targetNamed(task, failed.name, failed.failure?.seed);
+  const shown = shortId(task.id);
+  const why = last.length === 0 ? `${shown} has not been graded yet` : `Nothing failed when ${shown} was graded last`;
+  say(
+    session,
+    `${why}, so there is no failure to go to. Grade it first: npx grade ${shown}. Or name a seed or a test: npx grade debug ${shown} --seed 7`,
+  );
+  return exitCodes.failed;
+}
+
+function targetNamed({ manifest }: Task, name: string, seed: number | undefined): Target {
+  const test = manifest.tests.find((one) => one.name === name);
+  if (!test) throw new UsageError(`No test of this task is named “${name}”.`);
+  return { test, seed: suiteOptions({ seed }).firstSeed };
+}
+
+/** As a replay of the seed finds it. */
+async function firstFailing(session: Session, task: Task, seed: number): Promise<Target | ExitCode> {
+  // An exploration has no seed.
+  const tests = task.manifest.tests.filter(({ suite }) => suite === 'cluster').map(({ name }) => name);
+  const results = await testAgain(session, task, tests, suiteOptions({ seed, seeds: 1 }));
+  if (typeof results === 'number') return results;
+  const failing = results.find(({ verdict }) => verdict !== 'pass');
+  if (failing) return targetNamed(task, failing.name, seed);
+  say(
+    session,
+    `With seed ${seed}, nothing fails in the simulated tests of ${shortId(task.id)}: there is nothing to stop at. A test of single calls is named by --test.`,
+  );
+  return exitCodes.passed;
+}
+
+/** Where no rule breaks in it, whoever has played it wants to look at what they did last. */
+async function debugPlayed(
+  session: Session,
+  task: Task,
+  asked: Asked & { readonly schedule: string },
+  port: number,
+): Promise<ExitCode> {
+  const { puzzle, ...run } = await readSavedRun(session, task, asked);
+  if (puzzle)
+    throw new UsageError(
+      `This run is of the puzzle \`${puzzle.name}\`, whose code isn't yours. To have it told: npx grade replay ${shortId(task.id)} --schedule ${asked.schedule}`,
+    );
+  return withTaskOfRun(task, run, (alone) => {
+    const [test] = alone.manifest.tests;
+    if (!test) throw new Error('A run played by hand is one test.');
+    return debugTest(session, alone, { test, seed: 1, orLastStep: true }, port);
+  });
+}
+
+/** Runs the test twice: once to learn where to stop, and then up to there. */
+export async function debugTest(
+  session: Session,
+  task: Task,
+  { test, seed, orLastStep = false }: Target,
+  port: number,
+  limits: Partial<Limits> = {},
+): Promise<ExitCode> {
+  const { root, toolkit, terminal } = session;
+  const guardian = startGuardian();
+  const common: Omit<DebugRequest, 'signal'> = {
+    root,
+    toolkit,
+    task,
+    test,
+    options: { firstSeed: seed, seeds: 1 },
+    limits,
+    onStart: guardian.guard,
+  };
+  try {
+    return await interruptible(async (signal) => {
+      terminal.status(`${shortId(task.id)}  looking for the step at which it fails`);
+      const { problem, result, lastCall, died } = await debugRun({ ...common, signal });
+      terminal.status(null);
+      if (signal.aborted) return exitCodes.interrupted;
+      if (problem) return notLoaded(session, problem);
+      if (!result)
+        throw new Error(`The test could not be run.${died === undefined || died === '' ? '' : ` It said: ${died}`}`);
+      const call = callToStopBefore(session, task, result, { seed, lastCall, orLastStep });
+      if (call === null) return result.verdict === 'pass' ? exitCodes.passed : exitCodes.failed;
+      const outcome = { isPortTaken: false };
+      const onWaiting = (url: string | null): void => {
+        if (url === null) outcome.isPortTaken = true;
+        else
+          terminal.print(
+            waitingLines(
+              { url, test: result, file: shownPath(session, task.submission) },
+              reportOptions(root, terminal),
+            ),
+          );
+      };
+      await debugRun({ ...common, stop: { call, port }, signal, onWaiting });
+      if (isAborted(signal)) return exitCodes.interrupted;
+      say(
+        session,
+        outcome.isPortTaken
+          ? `Nobody could connect: port ${port} is taken, perhaps by another debugger. End that one, or choose another: --port 0 takes any that is free.`
+          : 'The run is over.',
+      );
+      return exitCodes.failed;
+    });
+  } finally {
+    terminal.status(null);
+    guardian.end();
+  }
+}
+
+/** It may have been since we looked. */
+function isAborted({ aborted }: AbortSignal): boolean {
+  return aborted;
+}
+
+/** Tells what failed. Null where no call of the learner's code leads to it. */
+function callToStopBefore(
+  session: Session,
+  { id, submission }: Task,
+  result: TestResult,
+  { seed, lastCall, orLastStep }: Omit<Target, 'test'> & { readonly lastCall: number | undefined },
+): number | null {
+  const { root, terminal } = session;
+  const { verdict, failure, name } = result;
+  if (verdict === 'grader-error') throw new Error(failure?.summary ?? 'The test could not be judged.');
+  if (verdict === 'pass' && orLastStep && lastCall !== undefined) return lastCall;
+  if (verdict === 'pass') {
+    say(
+      session,
+      `“${name}” passes${result.suite === 'unit' ? '' : ` with seed ${seed}`}: there is nothing to stop at.`,
+    );
+    return null;
+  }
+  if (isNotWritten(result)) {
+    say(
+      session,
+      `What “${name}” needs is not written yet: open ${shownPath(session, submission)}, then grade: npx grade ${shortId(id)}`,
+    );
+    return null;
+  }
+  terminal.print(testLines(result, reportOptions(root, terminal)));
+  // Of a run that had to be stopped nothing is known but how far it got.
+  const call = failure?.stopBefore?.call ?? lastCall;
+  if (call === undefined)
+    say(session, 'None of your functions is called before this fails, so there is no call to stop before.');
+  return call ?? null;
+}

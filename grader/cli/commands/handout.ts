@@ -1,0 +1,58 @@
+import { resolve } from 'node:path';
+import { exitCodes } from '../../results/exit-code.ts';
+import { wrap } from '../../report/terminal/wrap.ts';
+import { UsageError } from '../../support/usage-error.ts';
+import { chosenTasks } from '../actions/chosen-tasks.ts';
+import type { AddCommand } from '../session.ts';
+
+export const addHandout: AddCommand = (yargs, session, finish) =>
+  yargs.command(
+    'handout <folder>',
+    'Write the edition for learners: without solutions to read, and with the hidden tests sealed',
+    (command) =>
+      command
+        .positional('folder', {
+          type: 'string',
+          demandOption: true,
+          describe: 'A new folder, or an earlier hand-out, which is brought up to date',
+        })
+        .option('public-only', {
+          type: 'boolean',
+          default: false,
+          describe: 'Leave out all hidden tests but the public ones',
+        })
+        .option('solutions', {
+          type: 'boolean',
+          default: false,
+          describe: 'Let learners see the solutions of a task when they have solved it',
+        })
+        .option('package', {
+          type: 'boolean',
+          default: false,
+          describe: 'Write it as an npm package: learners then begin with `npm create the-consensus`',
+        })
+        .example([
+          ['$0 handout ../for-students', 'All tests, sealed'],
+          ['$0 handout ../for-students --public-only', 'The tables of single decisions only; the others stay here'],
+        ]),
+    async ({ folder, publicOnly, solutions, package: isPackage }) => {
+      const { root, cwd, terminal } = session;
+      const tasks = await chosenTasks(session, ['all']);
+      // What makes starters takes half a second to load.
+      const write = isPackage
+        ? (await import('../../authoring/create-package.ts')).handOutPackage
+        : (await import('../../authoring/hand-out.ts')).handOut;
+      const made = await write(root, tasks, resolve(cwd, folder), { publicOnly, solutions });
+      if ('problem' in made) throw new UsageError(made.problem);
+      const { files, points, allPoints } = made;
+      const tests =
+        points === allPoints ? `all tests, sealed` : `the public tests, worth ${points} of ${allPoints} points`;
+      const next = isPackage
+        ? 'Publish it with `npm publish`, or give learners what `npm pack` makes of it.'
+        : 'Pack or commit it before you try it out there: trying it out adds your own files.';
+      terminal.print(
+        wrap(`${folder} is ready to be handed out: ${files} files, with ${tests}. ${next}`, terminal.width),
+      );
+      finish(exitCodes.passed);
+    },
+  );

@@ -1,0 +1,59 @@
+import { discover } from '../../workbook/discover.ts';
+import { goTo, readProgress } from '../../progress/progress.ts';
+import { goalOf } from '../../study/goal.ts';
+import { readReviews } from '../../study/kept-reviews.ts';
+import { isDue } from '../../study/next-question.ts';
+import { readQuestions } from '../../study/questions.ts';
+import { exitCodes, type ExitCode } from '../../results/exit-code.ts';
+import { jsonNext } from '../../report/json-reading.ts';
+import { nextLines } from '../../report/terminal/next-lines.ts';
+import { missingFor, nextTask, standingsOf } from '../../progress/task-standing.ts';
+import { UsageError } from '../../support/usage-error.ts';
+import { chosenTask } from '../actions/chosen-tasks.ts';
+import type { AddCommand, Session } from '../session.ts';
+import { reportOptions } from '../terminal/terminal.ts';
+
+export const addNext: AddCommand = (yargs, session, finish) =>
+  yargs.command(
+    'next [task]',
+    'Where to go on; with a task, go on there',
+    (command) =>
+      command
+        .positional('task', { type: 'string', describe: 'Where to go on from now, named as for grade' })
+        .option('json', { type: 'boolean', default: false, describe: 'Print it as one JSON document' })
+        .example([
+          ['$0 next', 'The next task, what it needs, and questions that are due'],
+          ['$0 next task-11', 'Go on with Paxos: after task 11 comes task 12, and what you skipped in the end'],
+          ['$0 next --json', 'The same, for a program to read'],
+        ]),
+    async ({ task, json }) => {
+      const unsaved =
+        task === undefined ? null : await goTo(session.root, await chosenTask(session, task, 'npx grade next task-11'));
+      if (unsaved !== null) session.terminal.note(unsaved.sentence);
+      finish(await showNext(session, json));
+    },
+  );
+
+async function showNext({ root, terminal }: Session, json: boolean): Promise<ExitCode> {
+  const [{ tasks, broken }, progress, { reviewOf, problem }] = await Promise.all([
+    discover(root),
+    readProgress(root),
+    readReviews(root),
+  ]);
+  for (const sentence of [...broken.map(({ message }) => message), ...(problem === null ? [] : [problem])])
+    terminal.note(sentence);
+  if (tasks.length === 0) throw new UsageError('There are no tasks in this workbook yet.');
+  const standings = standingsOf(tasks, progress);
+  const next = nextTask(standings);
+  const now = new Date();
+  const questions = await readQuestions(tasks);
+  const way = {
+    next,
+    missing: next ? missingFor(next, standings) : [],
+    goal: next ? await goalOf(next.task) : '',
+    due: questions.filter((one) => isDue(reviewOf(one), now)).length,
+  };
+  if (json) terminal.printRaw(jsonNext(way));
+  else terminal.print(nextLines(way, reportOptions(root, terminal)));
+  return broken.length > 0 ? exitCodes.graderError : exitCodes.passed;
+}

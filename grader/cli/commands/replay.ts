@@ -1,0 +1,216 @@
+import { join } from 'node:path';
+import type { Schedule } from '../../harness/cluster/schedule.ts';
+import { isEqual } from '../../harness/kernel/plain.ts';
+import { surelyPlaced } from '../../diagnosis/cause.ts';
+import { readLastRun } from '../../report/last-run.ts';
+import type { Cause, RunResult, Task } from '../../results/model.ts';
+import { parOf, type Puzzle } from '../../workbook/puzzle.ts';
+import { keepSolved } from '../../progress/solved-puzzles.ts';
+import { withTaskOfRun } from '../../play/task-of-run.ts';
+import { withPuzzle } from '../../play/with-puzzle.ts';
+import { referenceIn } from '../../workbook/reference-in.ts';
+import { againstLines } from '../../report/terminal/against-lines.ts';
+import { escapeText } from '../../support/escape.ts';
+import { exitCodeOf, exitCodes, type ExitCode } from '../../results/exit-code.ts';
+import { jsonReport } from '../../report/json.ts';
+import { replayLines, type ReplayOptions } from '../../report/terminal/replay-lines.ts';
+import { renderReplay } from '../../report/html/replay-page.ts';
+import { hasStubs, readSource } from '../../runner/read-source.ts';
+import { UsageError } from '../../support/usage-error.ts';
+import { chosenTask } from '../actions/chosen-tasks.ts';
+import { chosenDocuments } from '../actions/documents.ts';
+import { chosenIsolation } from '../actions/isolation.ts';
+import { runOptions, suiteOptions, type RunArguments } from '../options.ts';
+import { runWatched } from '../actions/run-watched.ts';
+import { readSavedRun } from '../actions/saved-run.ts';
+import type { AddCommand, Session } from '../session.ts';
+import { shownPath } from '../terminal/shown-path.ts';
+import { reportOptions } from '../terminal/terminal.ts';
+import { wantedTests } from '../actions/wanted-tests.ts';
+import { write } from '../actions/write-documents.ts';
+
+const USUAL_PAGE = '.grade/replay.html';
+
+export const addReplay: AddCommand = (yargs, session, finish) =>
+  yargs.command(
+    'replay [task]',
+    'Run one seed of a task again and tell what happened, event by event',
+    (command) =>
+      command
+        .positional('task', {
+          type: 'string',
+          describe: 'Number, name or folder of a task; the one graded last unless given',
+        })
+        .options({
+          seed: { ...runOptions.seed, describe: 'The seed; that of the last failure unless given' },
+          isolated: runOptions.isolated,
+          unsafe: runOptions.unsafe,
+          json: runOptions.json,
+        })
+        .option('test', {
+          type: 'string',
+          requiresArg: true,
+          describe: 'Name of the test, or a part of it that no other has',
+        })
+        .option('whole', {
+          type: 'boolean',
+          default: false,
+          describe: 'Tell runs as they were, not shrunk; also those that pass',
+        })
+        .option('all', {
+          type: 'boolean',
+          default: false,
+          describe: 'Leave nothing out: every failing test, every message and write, and all fields',
+        })
+        .option('against', {
+          choices: ['reference'] as const,
+          describe: 'Run the reference too, and tell where your code does something else',
+        })
+        .option('schedule', {
+          type: 'string',
+          requiresArg: true,
+          describe:
+            'Tell a run that you have played by hand: the file that you saved in the page of `grade play`, or what follows # in its address',
+        })
+        .option('html', {
+          type: 'string',
+          describe: 'Draw the runs in a page, .grade/replay.html or a file that ends in .html',
+        })
+        .option('reference', { type: 'boolean', default: false, describe: 'Run the reference solution, not your file' })
+        .example([
+          ['$0 replay task-03 --seed 7341', 'Every simulated test that fails with this seed'],
+          ['$0 replay task-03 --seed 7341 --test "Figure 8 when the old"', 'One test'],
+          ['$0 replay task-03 --seed 7341 --against reference --html', 'Your run and the right one, to step through'],
+        ]),
+    async (args) => {
+      const task = await chosenTask(session, args.task, 'grade replay task-03');
+      finish(
+        args.schedule === undefined
+          ? exitCodeOf(await replay(session, task, args))
+          : await replayByHand(session, task, { ...args, schedule: args.schedule }),
+      );
+    },
+  );
+
+interface ReplayArguments extends RunArguments {
+  readonly test?: string | undefined;
+  readonly whole: boolean;
+  readonly all: boolean;
+  readonly against?: 'reference' | undefined;
+  readonly html?: string | undefined;
+  readonly reference: boolean;
+}
+
+/** Tells a run that somebody has played by hand, whether it fails or not. */
+async function replayByHand(
+  session: Session,
+  task: Task,
+  { schedule, ...args }: ReplayArguments & { readonly schedule: string },
+): Promise<ExitCode> {
+  const { puzzle, ...run } = await readSavedRun(session, task, { ...args, schedule });
+  if (puzzle) return replayPuzzle(session, task, puzzle, run.schedule, args);
+  // As in the page, the reference plays for what isn't written yet.
+  const isMissing = await hasStubs(await readSource(task.submission, task.submission));
+  if (isMissing && !args.reference)
+    session.terminal.note(`${task.manifest.file} isn't written yet, so the reference plays in its place.`);
+  return withTaskOfRun(task, run, async (alone) =>
+    exitCodeOf(await replay(session, alone, { ...args, seed: 1, whole: true, reference: args.reference || isMissing })),
+  );
+}
+
+/** Tells a run of a puzzle, and remembers it where it breaks the rule. */
+async function replayPuzzle(
+  session: Session,
+  task: Task,
+  puzzle: Puzzle,
+  schedule: Schedule,
+  args: ReplayArguments,
+): Promise<ExitCode> {
+  const { opening, breaks, name } = puzzle;
+  if (!isEqual(schedule.slice(0, opening), puzzle.schedule.slice(0, opening)))
+    throw new UsageError(
+      `This run doesn't begin as the puzzle does. Play it once more: npx grade play --puzzle ${name}`,
+    );
+  const result = await withPuzzle(task, puzzle, (planted) =>
+    withTaskOfRun(planted, { schedule, source: name, stage: { checkers: [breaks] } }, (run) =>
+      replay(session, run, { ...args, seed: 1, whole: true }),
+    ),
+  );
+  if (args.reference) return exitCodeOf(result);
+  const [test] = result.tasks.flatMap(({ tests }) => tests);
+  if (!test?.failure?.rule) {
+    session.terminal.note(
+      `The puzzle isn't solved: this run breaks no rule. To go on: npx grade play --puzzle ${name}`,
+    );
+    return exitCodeOf(result) || exitCodes.failed;
+  }
+  const steps = schedule.length - opening;
+  session.terminal.note(`Solved: par ${parOf(puzzle)}, you took ${steps}. The next one: npx grade play --puzzle`);
+  const unsaved = await keepSolved(session.root, puzzle, steps);
+  if (unsaved !== null) session.terminal.note(unsaved);
+  return exitCodes.passed;
+}
+
+async function replay(session: Session, task: Task, args: ReplayArguments): Promise<RunResult> {
+  const run = args.reference ? referenceOf(session, task) : task;
+  const tests = wantedTests(task, args.test);
+  const last = (await readLastRun(session.root, task.id))?.result;
+  // Undefined when the last grading failed by no seed, or never was.
+  const seed = args.seed ?? last?.tests.find(({ failure }) => failure?.seed !== undefined)?.failure?.seed;
+  const [page] = chosenDocuments(session, { html: args.html === '' ? join(session.root, USUAL_PAGE) : args.html });
+  // Runs that were shrunk apart from each other can't be compared.
+  const isWhole = args.whole || args.against !== undefined;
+  const options = {
+    ...suiteOptions({ ...args, seed, seeds: 1 }),
+    tell: isWhole ? 'whole' : 'shown',
+    traces: page !== undefined,
+  } as const;
+  const host = await chosenIsolation(session, args);
+  const replayed = async (one: Task): Promise<RunResult> => {
+    const result = await runWatched(session, [one], options, {
+      wanted: (test) => tests.includes(test),
+      ...(host && { host }),
+    });
+    return {
+      ...result,
+      tasks: result.tasks.map((told) => ({ ...told, tests: told.tests.filter(({ name }) => tests.includes(name)) })),
+    };
+  };
+  const result = await replayed(run);
+  const caused = await withSureCauses(result, run, last?.cause);
+  const reference = args.against ? await replayed(referenceOf(session, task)) : null;
+  const { terminal, root } = session;
+  if (args.json) terminal.printRaw(jsonReport(result, root));
+  else
+    terminal.print(
+      linesOf(caused, reference, { ...reportOptions(root, terminal), isFull: args.all, isWhole: args.whole }),
+    );
+  if (page)
+    terminal.note(
+      (await write(session, page, () => renderReplay(caused, reference, root))) ??
+        `The runs, drawn: ${escapeText(shownPath(session, page.file ?? ''))}`,
+    );
+  return result;
+}
+
+function linesOf(replayed: RunResult, reference: RunResult | null, options: ReplayOptions): readonly string[] {
+  const [[task], [other]] = [replayed.tasks, reference?.tasks ?? []];
+  return task && other && !task.problem ? againstLines(task, other, options) : replayLines(replayed, options);
+}
+
+/** The causes that are worth a mark in the run, with their lines in the file. */
+async function withSureCauses(result: RunResult, { submission }: Task, known: Cause | undefined): Promise<RunResult> {
+  const source = await readSource(submission, submission);
+  if (typeof source !== 'string') return result;
+  return {
+    ...result,
+    tasks: result.tasks.map((task) => ({ ...task, tests: surelyPlaced(task.tests, { source, known }) })),
+  };
+}
+
+/** The task with its reference in the place of the learner's file; a capstone stands on references then. */
+function referenceOf({ root }: Session, { own: _own, ...task }: Task): Task {
+  const submission = referenceIn(root, task.id);
+  if (submission === null) throw new UsageError(`There is no reference solution of ${task.id} here.`);
+  return { ...task, submission };
+}

@@ -1,0 +1,54 @@
+import { cpSync, readFileSync, utimesSync } from 'node:fs';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { expect, test } from 'vitest';
+import { fixtureWorkbook } from '../../testing/workbook.ts';
+import { gradeIn } from '../testing/grade-in.ts';
+
+const submission = 'export const part = 1;';
+const book = fixtureWorkbook([
+  { id: 'task-01-good', lists: ['a'], suite: `test('a', async () => { await submission(); });`, submission },
+  { id: 'task-02-bad', lists: ['b'], suite: `test('b', async () => { (await submission()).part(); });`, submission },
+  { id: 'task-03-open', lists: ['c'], suite: `test('c', async () => {});`, submission },
+]);
+const { grade } = gradeIn(book);
+for (const folder of ['templates', 'grader/web'])
+  cpSync(fileURLToPath(new URL(`../../../${folder}`, import.meta.url)), join(book.root, folder), { recursive: true });
+
+const page = (): string => readFileSync(join(book.root, '.grade/report.html'), 'utf8');
+
+test('the last results are told again in any format, and nothing is run', async () => {
+  const nothing = await grade('report', '--format', 'markdown');
+  expect(nothing).toMatchObject({
+    code: 2,
+    out: '',
+    err: 'There is nothing to report yet. Grade a task first: npx grade task-01\n',
+  });
+  // But a page is there from the first day.
+  expect(await grade('report')).toEqual({ code: 0, out: 'Report: .grade/report.html\n', err: '' });
+  expect(page()).toContain('0 of 3 tasks done');
+  const graded = await grade('1', '2', '--format', 'markdown', '--out', '-');
+  expect(graded.code).toBe(1);
+  expect(await grade('report', '--format', 'md', '--out', '-')).toEqual({ code: 0, out: graded.out, err: '' });
+  expect(await grade('report')).toEqual({ code: 0, out: 'Report: .grade/report.html\n', err: '' });
+  expect(page()).toContain('1 of 2 tests passed, 1 of 2 points.');
+});
+
+test('what the report lacks is said', async () => {
+  const later = new Date(Date.now() + 60_000);
+  utimesSync(join(book.root, 'tasks/task-01-good/part.ts'), later, later);
+  const { code, out, err } = await grade('report', '1', '3', '--format', 'csv');
+  expect(code).toBe(0);
+  expect(out.split('\r\n')).toHaveLength(3);
+  expect(err).toMatch(
+    /^task-01 was saved after its last grading.*\ntask-03 has not been graded yet: npx grade task-03\n$/,
+  );
+});
+
+test.runIf(process.platform === 'linux')('where there is no browser, it is said where the page lies', async () => {
+  const { code, out, err } = await grade('report', '2', '--open');
+  expect({ code, out }).toEqual({ code: 0, out: 'Report: .grade/report.html\n' });
+  expect(err).toBe(
+    `There is no browser here to open it in. Open it where there is one: ${join(book.root, '.grade/report.html')}\n`,
+  );
+});

@@ -1,0 +1,68 @@
+import { discover } from '../../workbook/discover.ts';
+import { readLastRun } from '../../report/last-run.ts';
+import { exitCodes, type ExitCode } from '../../results/exit-code.ts';
+import { shortId } from '../../workbook/task-id.ts';
+import { UsageError } from '../../support/usage-error.ts';
+import { chosenTasks } from '../actions/chosen-tasks.ts';
+import { chosenDocuments, type DocumentArguments } from '../actions/documents.ts';
+import { openPage } from '../actions/open-page.ts';
+import { formatOptions } from '../options.ts';
+import { isSavedSince } from '../actions/saved-since.ts';
+import type { AddCommand, Session } from '../session.ts';
+import { writeDocuments } from '../actions/write-documents.ts';
+
+export const addReport: AddCommand = (yargs, session, finish) =>
+  yargs.command(
+    'report [tasks..]',
+    'Tell the last result of each task again, as a page or in another format, without running anything',
+    (command) =>
+      command
+        .positional('tasks', {
+          type: 'string',
+          array: true,
+          default: [] as string[],
+          describe: 'Tasks, named as for grade; all that were graded unless given',
+        })
+        .options(formatOptions)
+        .option('open', { type: 'boolean', default: false, describe: 'Open the page in the browser' })
+        .example([
+          ['$0 report --open', 'The workbook as a page: how far you are, your last results, and all there is to read'],
+          ['$0 report task-03 --format markdown --out -', 'Printed as Markdown'],
+          ['$0 report --format junit --out results.xml', 'For a program that reads test results'],
+        ]),
+    async ({ tasks, format = 'html', out, open }) =>
+      finish(await report(session, { tasks: tasks.map(String), format, out, open })),
+  );
+
+interface ReportArguments extends Pick<DocumentArguments, 'format' | 'out'> {
+  readonly tasks: readonly string[];
+  readonly open: boolean;
+}
+
+async function report(session: Session, { tasks: words, open, ...args }: ReportArguments): Promise<ExitCode> {
+  const { root, terminal } = session;
+  const documents = chosenDocuments(session, args);
+  const page = documents.find(({ format }) => format.name === 'html')?.file ?? null;
+  if (open && page === null) throw new UsageError('--open is for a page in a file: leave out --format and --out -.');
+  const tasks = words.length > 0 ? await chosenTasks(session, words) : (await discover(root)).tasks;
+  const kept = await Promise.all(tasks.map(async (task) => ({ task, last: await readLastRun(root, task.id) })));
+  const graded = kept.flatMap(({ last }) => (last ? [last.result] : []));
+  // A page has the whole workbook in it, and is there before anything is graded.
+  const isWorkbook = words.length === 0 && documents.every(({ format }) => format.name === 'html');
+  if (graded.length === 0 && !isWorkbook)
+    throw new UsageError(
+      `There is nothing to report yet. Grade a task first: npx grade ${shortId(tasks[0]?.id ?? 'task-01')}`,
+    );
+  for (const { task, last } of kept) {
+    const again = `npx grade ${shortId(task.id)}`;
+    if (last && (await isSavedSince(task, last)))
+      terminal.note(
+        `${shortId(task.id)} was saved after its last grading, which is what is told here. To grade it again: ${again}`,
+      );
+    if (!last && words.length > 0) terminal.note(`${shortId(task.id)} has not been graded yet: ${again}`);
+  }
+  if (!(await writeDocuments(session, documents, { result: { tasks: graded } }))) return exitCodes.graderError;
+  if (open && page !== null && !(await openPage(page, process.env)))
+    terminal.note(`There is no browser here to open it in. Open it where there is one: ${page}`);
+  return exitCodes.passed;
+}

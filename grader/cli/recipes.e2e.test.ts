@@ -1,0 +1,165 @@
+import { spawnSync } from 'node:child_process';
+import { mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { expect, test } from 'vitest';
+import { parse } from 'yaml';
+import { scratchFolder } from '../testing/scratch.ts';
+import { emptyWorkbook } from '../testing/workbook.ts';
+import { gradeIn } from './testing/grade-in.ts';
+
+/*
+ * Each course's system, as its documentation tells it: it lays the learner's file where it says, runs the recipe of RESULTS.md, and reads
+ * the results where it reads them. A machine is a folder here, and the task one that takes no time.
+ */
+
+const book = emptyWorkbook();
+const { grade } = gradeIn(book);
+expect((await grade('dev', 'new', 'one')).code).toBe(0);
+const [id = ''] = readdirSync(join(book.root, 'tasks'));
+const solution = readFileSync(join(book.root, 'solutions', id, 'one.ts'), 'utf8');
+
+const machine = scratchFolder();
+symlinkSync(book.root, join(machine, 'workbook'));
+
+const sections = readFileSync(new URL('../docs/RESULTS.md', import.meta.url), 'utf8').split(/^## /m);
+
+/** Blocks of code in a system's section, in that language. */
+function recipe(system: string, language: string): readonly string[] {
+  const section = sections.find((one) => one.startsWith(`${system}\n`)) ?? '';
+  return Array.from(section.matchAll(/^```(\w+)\n([^]*?)^```$/gm)).flatMap(([, found, text = '']) =>
+    found === language ? [text] : [],
+  );
+}
+
+function onThisMachine(script: string): string {
+  return script
+    .replaceAll(/(?<=[ "])(?=\/(?:workbook|grade|autograder)\b)/g, machine)
+    .replaceAll('grader/bin/grade.js', 'grade.mjs')
+    .replaceAll('task-03-commitment/commitment.ts', `${id}/one.ts`)
+    .replaceAll('task-03', id);
+}
+
+/** Writes a file that may be run. */
+function put(path: string, text: string): string {
+  const file = join(machine, path);
+  mkdirSync(dirname(file), { recursive: true });
+  writeFileSync(file, text, { mode: 0o755 });
+  return file;
+}
+
+function run(command: string, args: readonly string[] = [], env: NodeJS.ProcessEnv = {}): number | null {
+  return spawnSync(command, args, { cwd: book.root, env: { ...process.env, ...env }, stdio: 'ignore' }).status;
+}
+
+const read = (file: string): unknown => JSON.parse(readFileSync(join(machine, file), 'utf8'));
+const broken = 'export const one = (=>';
+
+test.skipIf(process.platform === 'win32')(
+  'PrairieLearn runs the entry point in its container, and reads the results if that ends well',
+  () => {
+    const info = JSON.parse(`{${recipe('PrairieLearn', 'json')[0] ?? ''}}`) as {
+      gradingMethod: string;
+      externalGradingOptions: { entrypoint: string };
+    };
+    expect(info).toMatchObject({
+      gradingMethod: 'External',
+      externalGradingOptions: { entrypoint: '/grade/tests/run.sh' },
+    });
+    const entry = put(info.externalGradingOptions.entrypoint, onThisMachine(recipe('PrairieLearn', 'bash')[0] ?? ''));
+    const submit = (text: string): unknown => {
+      put('grade/student/one.ts', text);
+      expect(run(entry)).toBe(0);
+      return read('grade/results/results.json');
+    };
+    expect(submit(solution)).toMatchObject({ gradable: true, score: 1 });
+    expect(submit(broken)).toMatchObject({
+      gradable: false,
+      format_errors: [expect.stringContaining('does not compile')],
+    });
+  },
+  200_000,
+);
+
+test.skipIf(process.platform === 'win32')(
+  'Exercism calls the test runner with the exercise and two folders, and reads the results if it ends with 0',
+  () => {
+    const runner = put('run.sh', onThisMachine(recipe('Exercism', 'bash')[0] ?? ''));
+    mkdirSync(join(machine, 'output'));
+    const submit = (text: string): unknown => {
+      put('solution/one.ts', text);
+      expect(run(runner, ['one', join(machine, 'solution/'), join(machine, 'output/')])).toBe(0);
+      return read('output/results.json');
+    };
+    expect(submit(solution)).toMatchObject({
+      version: 3,
+      status: 'pass',
+      tests: expect.arrayContaining([
+        expect.objectContaining({ status: 'pass', test_code: expect.any(String) as string }),
+      ]) as unknown,
+    });
+    expect(submit(broken)).toMatchObject({
+      version: 3,
+      status: 'error',
+      message: expect.stringContaining('does not compile') as string,
+    });
+  },
+  200_000,
+);
+
+interface Step {
+  readonly id?: string;
+  readonly run?: string;
+  readonly uses?: string;
+  readonly env?: Readonly<Record<string, string>>;
+  readonly with?: Readonly<Record<string, string>>;
+}
+
+test.skipIf(process.platform === 'win32')(
+  'GitHub Classroom’s reporter adds up what the steps have put out',
+  () => {
+    const workflow = parse(recipe('GitHub Classroom', 'yaml')[0] ?? '') as {
+      readonly name: string;
+      readonly jobs: Readonly<Record<string, { readonly steps: readonly Step[] }>>;
+    };
+    // Nothing else is taken for a grade.
+    expect([workflow.name, Object.keys(workflow.jobs)]).toEqual(['Autograding Tests', ['run-autograding-tests']]);
+    const { steps = [] } = workflow.jobs['run-autograding-tests'] ?? {};
+    const report = (text: string): unknown => {
+      book.write(`tasks/${id}/one.ts`, text);
+      const outputs = new Map<string, string>();
+      for (const step of steps.filter((one) => one.id !== undefined)) {
+        const file = put('outputs', '');
+        expect(
+          run('bash', ['-e', put('step.sh', onThisMachine(step.run ?? ''))], {
+            GITHUB_OUTPUT: file,
+            GITHUB_ACTIONS: 'true',
+          }),
+        ).toBe(0);
+        for (const line of readFileSync(file, 'utf8').trimEnd().split('\n'))
+          outputs.set(
+            `steps.${step.id}.outputs.${line.slice(0, line.indexOf('='))}`,
+            line.slice(line.indexOf('=') + 1),
+          );
+      }
+      const reporter = steps.find(({ uses }) => uses?.includes('autograding-grading-reporter'));
+      const results = (reporter?.with?.['runners'] ?? '').split(',').map((runner) => {
+        const told = (reporter?.env?.[`${runner.toUpperCase()}_RESULTS`] ?? '').replace(
+          /\$\{\{ (.+?) \}\}/,
+          (_, name: string) => outputs.get(name) ?? '',
+        );
+        return JSON.parse(Buffer.from(told, 'base64').toString()) as {
+          readonly status: string;
+          readonly max_score: number;
+          readonly tests: readonly { readonly score: number }[];
+        };
+      });
+      return results.map(
+        ({ status, max_score: most, tests }) =>
+          `${status}: ${tests.reduce((sum, { score }) => sum + score, 0)}/${most}`,
+      );
+    };
+    expect(report(solution)).toEqual(['pass: 20/20']);
+    expect(report(broken)).toEqual(['error: 0/20']);
+  },
+  200_000,
+);

@@ -1,0 +1,64 @@
+import { spawn, type ChildProcess } from 'node:child_process';
+import { join } from 'node:path';
+import { text } from 'node:stream/consumers';
+import { pathToFileURL } from 'node:url';
+import { toolkitIn } from '../../runner/toolkit.ts';
+import type { FixtureWorkbook } from '../../testing/workbook.ts';
+import type * as Cli from '../cli.ts';
+import { createTerminal } from '../terminal/terminal.ts';
+
+export interface Outcome {
+  readonly code: number | null;
+  readonly out: string;
+  readonly err: string;
+}
+
+/** The compiled command line, bound to a workbook. */
+export interface CommandLine {
+  /** Runs a command inside the test's process, which saves loading the grader again. Suites still run in children. */
+  readonly grade: (...args: string[]) => Promise<Outcome>;
+  /** Runs a command in a new process, as a shell would. */
+  readonly spawnGrade: (...args: string[]) => Promise<Outcome>;
+  readonly start: (args: readonly string[], cwd?: string) => ChildProcess;
+  readonly finish: (child: ChildProcess) => Promise<Outcome>;
+}
+
+/** Commands run without a terminal and without colours. */
+export function gradeIn(book: Pick<FixtureWorkbook, 'root' | 'bundle' | 'cli' | 'write'>): CommandLine {
+  book.write(
+    'grade.mjs',
+    `import { main } from ${JSON.stringify(pathToFileURL(book.cli).href)};
+     process.exitCode = await main({ root: import.meta.dirname, bundle: ${JSON.stringify(book.bundle)}, argv: process.argv.slice(2) });`,
+  );
+  const start: CommandLine['start'] = (args, cwd = book.root) => {
+    return spawn(process.execPath, [join(book.root, 'grade.mjs'), ...args], {
+      cwd,
+      env: environment(),
+      stdio: ['ignore', 'pipe', 'pipe'],
+    });
+  };
+  const grade: CommandLine['grade'] = async (...args) => {
+    const { runCommand } = (await import(pathToFileURL(book.cli).href)) as typeof Cli;
+    const printed = { out: '', err: '' };
+    const terminal = createTerminal(args, {
+      stdout: { write: (chunk) => (printed.out += chunk) },
+      stderr: { write: (chunk) => (printed.err += chunk) },
+      env: environment(),
+    });
+    const code = await runCommand({ root: book.root, cwd: book.root, toolkit: toolkitIn(book.bundle), terminal }, args);
+    return { code, ...printed };
+  };
+  return { start, finish, grade, spawnGrade: (...args) => finish(start(args)) };
+}
+
+function environment(): NodeJS.ProcessEnv {
+  return { ...process.env, NO_COLOR: '', FORCE_COLOR: '' };
+}
+
+async function finish(child: ChildProcess): Promise<Outcome> {
+  const { stdout, stderr } = child;
+  if (!stdout || !stderr) throw new Error('The command has no output to read.');
+  const code = new Promise<number | null>((resolve) => child.once('close', resolve));
+  const [out, err] = await Promise.all([text(stdout), text(stderr)]);
+  return { code: await code, out, err };
+}

@@ -1,0 +1,55 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { afterAll, describe, expect, test } from 'vitest';
+import { referenceIn } from '../workbook/reference-in.ts';
+import { loadMistakes } from './load-mistakes.ts';
+import type { CodeSign } from './mistake.ts';
+import { readCode } from './syntax/read-code.ts';
+
+const root = fileURLToPath(new URL('../..', import.meta.url));
+const mistakes = await loadMistakes(root);
+const patterns = mistakes.flatMap(({ id, task, signs }) =>
+  signs.filter((sign): sign is CodeSign => sign.kind === 'code').map((sign) => ({ id, task, sign })),
+);
+
+const parsed = new Map<string, ReturnType<typeof readCode>>();
+
+/** Many patterns are tried on each design, so it is parsed once. */
+function parseDesign(path: string) {
+  const code = parsed.get(path) ?? readCode(readFileSync(join(root, path), 'utf8'));
+  parsed.set(path, code);
+  return code;
+}
+
+afterAll(() => parsed.clear());
+
+describe.each(patterns)('the code pattern of $id: $sign.says', ({ task, sign }) => {
+  test.each(sign.examples.wrong)('matches %s', (source) => {
+    expect(sign.find(readCode(source))?.line).toBeDefined();
+  });
+
+  test.each(sign.examples.right)('does not match %s', (source) => {
+    expect(sign.find(readCode(source))?.line).toBeUndefined();
+  });
+
+  // A sign against a mistake may well be found in correct code.
+  test.each(sign.weight > 0 ? designsOf(task) : [])('matches nothing in the correct design %s', (path) => {
+    expect(sign.find(parseDesign(path))?.line).toBeUndefined();
+  });
+});
+
+/** The reference and the accepted designs of a task, or of all. */
+function designsOf(task: string | null): readonly string[] {
+  const folders = task === null ? readdirSync(join(root, 'solutions')) : [task];
+  return folders.flatMap((folder) => {
+    const path = `solutions/${folder}`;
+    const accepted = `${path}/accepted`;
+    const others = readdirSync(join(root, path)).includes('accepted') ? readdirSync(join(root, accepted)) : [];
+    const reference = referenceIn(root, folder);
+    return [
+      ...(reference === null ? [] : [reference.slice(root.length)]),
+      ...others.map((name) => `${accepted}/${name}`),
+    ];
+  });
+}

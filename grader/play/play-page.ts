@@ -1,0 +1,44 @@
+import { join } from 'node:path';
+import { build } from 'esbuild';
+import type { LoadProblem, Task } from '../results/model.ts';
+import { escapeText } from '../support/escape.ts';
+import { fill } from '../report/html/page.ts';
+import { policyHash, scriptData } from '../report/html/pictures.ts';
+import type { Toolkit } from '../runner/toolkit.ts';
+import { compilePlay, type PlayedFrom } from './compile-play.ts';
+
+/** A page in which the learner's own cluster is played by hand, or one with a mistake in it that is to be broken; or why the file can't be loaded. */
+export async function renderPlay(
+  root: string,
+  task: Task,
+  toolkit: Toolkit,
+  from: PlayedFrom = {},
+): Promise<string | LoadProblem> {
+  const scripts = await compilePlay(root, task, toolkit, from);
+  if ('message' in scripts) return scripts;
+  const { engine, page, player } = scripts;
+  const { title, file } = task.manifest;
+  const who = from.puzzle
+    ? 'Somebody else’s code plays, and it has a mistake. You are the network.'
+    : {
+        'yours': `Your ${file} plays, and references for the other parts.`,
+        'all yours': `Your ${file} plays with your earlier parts, and references for what you haven’t written.`,
+        'reference': `${file} isn’t written yet, so the reference plays in its place.`,
+      }[player];
+  const { outputFiles } = await build({
+    entryPoints: [join(root, 'grader/web/play/play.css')],
+    bundle: true,
+    write: false,
+    minify: true,
+    logLevel: 'silent',
+  });
+  const view = {
+    title: escapeText(title),
+    who: escapeText(who),
+    css: outputFiles[0]?.text ?? '',
+    engine: scriptData(engine),
+    page,
+    hash: policyHash(page),
+  };
+  return fill({ template: 'play.html.hbs', partials: { style: 'report.css' }, helpers: {}, view }, root);
+}

@@ -1,0 +1,21 @@
+import { rm, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import type { Task } from '../results/model.ts';
+import { newWorkFolder } from '../runner/work-folder.ts';
+import type { Puzzle } from '../workbook/puzzle.ts';
+
+/** Hands over the task with a puzzle's code in the place of the learner's, for as long as `use` takes. */
+export async function withPuzzle<T>(
+  { own: _own, ...task }: Task,
+  { code }: Puzzle,
+  use: (task: Task) => Promise<T>,
+): Promise<T> {
+  const folder = newWorkFolder();
+  try {
+    const submission = join(folder, task.manifest.file);
+    await writeFile(submission, code);
+    return await use({ ...task, submission });
+  } finally {
+    await rm(folder, { recursive: true, force: true });
+  }
+}

@@ -1,0 +1,110 @@
+import { expect, test } from 'vitest';
+import type { TraceEvent } from '../../harness/trace/events.ts';
+import { exampleRun, exampleTrace, hostileText } from '../../testing/example-run.ts';
+import type { Arrow, Diagram } from '../../results/diagram.ts';
+import { diagramOf } from './diagram-of.ts';
+import { drawRun } from './draw-run.ts';
+
+const run = exampleRun();
+const message = { type: 'ping' };
+const asked: TraceEvent = { kind: 'leave', at: 20, node: 'S1', departure: { kind: 'send', to: 'S2', message, id: 9 } };
+const heard = (at: number): TraceEvent => ({
+  ...(run[5] as Extract<TraceEvent, { kind: 'step' }>),
+  at,
+  event: { kind: 'message', from: 'S1', message },
+});
+const arrowsIn = (
+  events: readonly TraceEvent[],
+): readonly (readonly [from: number, to: number | undefined, fate: Arrow['fate']])[] =>
+  drawRun(events)
+    .arrows.filter(({ label }) => label.startsWith('ping'))
+    .map(({ from, to, fate }) => [from, to, fate]);
+
+test('what a node does at once is one moment; messages go from moment to moment, and lost ones nowhere', () => {
+  const { moments, arrows, nodes } = drawRun(run);
+  expect(nodes.map(({ id }) => id)).toEqual(['S1', 'S2', 'S3']);
+  expect(moments.map(({ at, node, label, effect }) => [at, node, label, effect])).toEqual([
+    [0, undefined, 'the run begins', undefined],
+    [5, 0, 'election timer', 'is candidate now'],
+    [9, 1, 'RequestVote(term 1)', 'votedFor null → S1'],
+    [10, 2, 'crashes', undefined],
+    [12, 0, 'vote(term 1)', 'leads term 1'],
+  ]);
+  expect(arrows).toEqual([
+    { from: 1, to: 2, sender: 0, receiver: 1, label: 'RequestVote(term 1)' },
+    { from: 1, sender: 0, receiver: 2, label: 'RequestVote(term 1)', fate: 'lost' },
+    { from: 2, to: 4, sender: 1, receiver: 0, label: 'vote(term 1)' },
+  ]);
+});
+
+test('a moment says what is different at its node, and in which term that stands', () => {
+  const { moments, eras } = drawRun(run);
+  expect(eras).toEqual(['term 0', 'term 1']);
+  expect(moments[2]?.changes).toEqual([
+    { node: 1, state: { currentTerm: '1', votedFor: 'S1' }, standing: { era: 1, role: 'follows', text: 'term 1' } },
+  ]);
+  expect(moments[4]?.changes?.[0]).toMatchObject({
+    state: { role: 'leader' },
+    standing: { role: 'leads', text: 'leads term 1' },
+  });
+  // What was in memory is gone.
+  expect(moments[3]?.changes?.[0]?.state).toMatchObject({ currentTerm: null, role: null });
+});
+
+test('of equal messages the latest is the one that arrives, and a second copy is drawn as well', () => {
+  const again = { ...asked, at: 30 };
+  expect(arrowsIn([...run, asked, heard(21), again, heard(31)])).toEqual([
+    [4, 5, undefined],
+    [6, 7, undefined],
+  ]);
+  expect(arrowsIn([...run, asked, heard(21), heard(25)])).toEqual([
+    [4, 5, undefined],
+    [4, 6, undefined],
+  ]);
+  // Nobody has sent it: a script speaks for S1.
+  expect(arrowsIn([...run, heard(21)])).toEqual([[5, 5, undefined]]);
+});
+
+test('a partition lasts until links change, and says who hears whom where that is clear', () => {
+  const cut = (...links: (readonly [string, string])[]): TraceEvent => ({ kind: 'links', at: 40, cut: links, up: [] });
+  const clean = cut(['S1', 'S2'], ['S2', 'S1'], ['S1', 'S3'], ['S3', 'S1']);
+  const { moments, partitions } = drawRun([...run, clean, heard(41), cut(['S1', 'S2'])]);
+  expect(partitions).toEqual([
+    { from: 5, to: 7, groups: [0, 1, 1] },
+    { from: 7, to: 8, groups: null },
+  ]);
+  expect(moments[5]?.label).toBe('partition: S1 | S2 S3');
+});
+
+test('the end is explained by what led to each server that had a hand in it, and no text can act', () => {
+  const rule = { id: 'LC', name: 'Leader Completeness', source: 'Raft §5.4' };
+  const failure = {
+    summary: 'Broken at event 4: S1 leads without entry 2.',
+    rule,
+    step: 4,
+    nodes: ['S1', 'S3'],
+    trace: exampleTrace(),
+  };
+  const { ending, moments } = diagramOf(failure) as Diagram;
+  expect(ending).toEqual({
+    summary: 'S1 leads without entry 2.',
+    rule: 'Leader Completeness (LC), Raft §5.4',
+    isEvent: true,
+    causes: [4, 3],
+  });
+  const printed = moments[4]?.lines.find((line) => line.includes('prints'));
+  expect(printed).toContain(hostileText.slice(0, 20));
+  expect(printed).toContain('\\u{202e}\\u{1b}[31m');
+  expect(diagramOf({ summary: 'A row was wrong.' })).toBeNull();
+});
+
+test("a state without the contract's shape is shown as it is", () => {
+  const bent = {
+    ...(run[8] as Extract<TraceEvent, { kind: 'step' }>),
+    after: { currentTerm: 'x', log: 7 },
+    changed: ['currentTerm', 'log'],
+  };
+  expect(drawRun([...run.slice(0, 8), bent]).moments.at(-1)?.changes?.[0]?.state).toMatchObject({
+    state: '{currentTerm:x,log:7}',
+  });
+});

@@ -1,0 +1,57 @@
+import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { expect, test } from 'vitest';
+import { accessibilityProblems, hasBrowser, openPage } from '../../testing/browser.ts';
+import { everyOutcome } from '../../testing/every-outcome.ts';
+import { scratchFolder } from '../../testing/scratch.ts';
+import { smallWorkbook } from '../../testing/small-workbook.ts';
+import { renderPage, renderWorkbook } from './page.ts';
+
+const workbook = fileURLToPath(new URL('../../..', import.meta.url));
+
+test.runIf(hasBrowser())(
+  'the whole workbook opens from disk, on a phone too, and its links lead to the statements',
+  async () => {
+    const folder = join(scratchFolder(), 'my reports');
+    mkdirSync(folder);
+    const file = join(folder, 'all.html');
+    const text = await renderPage('html', everyOutcome, workbook, file);
+    writeFileSync(file, text);
+    expect(text.length).toBeLessThan(1_000_000);
+
+    const { page, complaints } = await openPage(file, { viewport: { width: 360, height: 740 } });
+    expect(await page.evaluate('document.documentElement.scrollWidth')).toBe(360);
+    const links = await page.evaluate<string[]>(
+      '[...new Set(Array.from(document.links, ({ href }) => href.split("#")[0]))]',
+    );
+    expect(links.length).toBeGreaterThan(20);
+    expect(links.filter((link) => !existsSync(fileURLToPath(link)))).toEqual([]);
+
+    await page.click('#questions .group > summary');
+    const question = page.locator('#questions .entry').first();
+    expect(await question.locator('p').first().isVisible()).toBe(false);
+    await question.locator('summary').press('Enter');
+    expect(await question.locator('p').first().isVisible()).toBe(true);
+
+    await page.fill('nav input', 'FLP result');
+    expect(await page.getByText('What does the FLP result say').isVisible()).toBe(true);
+    expect(await question.isVisible()).toBe(false);
+    await page.press('nav input', 'Escape');
+    expect(await page.locator('.map').isVisible()).toBe(true);
+    expect(complaints).toEqual([]);
+  },
+);
+
+test.runIf(hasBrowser())('everybody can read the page, by light and in the dark, with all of it open', async () => {
+  const file = join(scratchFolder(), 'small.html');
+  writeFileSync(file, await renderWorkbook(everyOutcome, smallWorkbook, workbook));
+  const { page, complaints } = await openPage(file, { colorScheme: 'light' });
+  await page.evaluate('for (const one of document.querySelectorAll("details")) one.open = true');
+  expect(await accessibilityProblems(page)).toEqual([]);
+  await page.emulateMedia({ colorScheme: 'dark' });
+  expect(await accessibilityProblems(page)).toEqual([]);
+  await page.setViewportSize({ width: 360, height: 740 });
+  expect(await page.evaluate('document.documentElement.scrollWidth')).toBe(360);
+  expect(complaints).toEqual([]);
+});

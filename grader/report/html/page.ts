@@ -1,0 +1,132 @@
+import { readFile } from 'node:fs/promises';
+import { dirname, join, relative, sep } from 'node:path';
+import type { HelperDelegate, TemplateDelegate } from 'handlebars';
+import type { Results } from '../../results/model.ts';
+import { emptyWorkbook, readWorkbook, type Workbook } from '../../study/workbook.ts';
+import { scheduleLines, type FailureView } from '../views/failure-view.ts';
+import { codeSpan, fencedBlock, markdownText } from '../markdown.ts';
+import { pageView } from './page-view.ts';
+import { policyHash, runWriter, viewerFor } from './pictures.ts';
+import { proseWriter } from './prose-html.ts';
+import { runView } from '../views/view.ts';
+
+export type PageFormat = 'html' | 'markdown';
+
+/** The student whom a page is for, and what they are told above the results. Texts have been through `escapeText`. */
+export interface Addressee {
+  readonly name: string;
+  readonly notes: readonly string[];
+}
+
+interface Page {
+  readonly template: string;
+  /** Files that the template includes, by the names it has for them. */
+  readonly partials: Readonly<Record<string, string>>;
+  readonly helpers: Readonly<Record<string, (value: never) => string>>;
+  /** What the template tells. */
+  readonly view: object;
+}
+
+/**
+ * Results as a document of its own, from the templates in the workbook's folder `templates`. An HTML page that will lie in a `file`
+ * has the whole workbook with them. Without a place there is nothing to link to, and whoever gets the page has another workbook.
+ *
+ * Templates only pick and repeat: what is told is decided in the views. A page fetches nothing, and its content policy lets no scripts run but the
+ * search and the trace viewer, without which everything else works.
+ */
+export async function renderPage(
+  format: PageFormat,
+  result: Results,
+  root: string,
+  file?: string,
+  players?: ReadonlyMap<string, string>,
+): Promise<string> {
+  if (format === 'markdown') return fill(markdownPage(result, root), root);
+  return renderWorkbook(result, file === undefined ? emptyWorkbook : await readWorkbook(root), root, file, players);
+}
+
+/** A report for one student of a class. */
+export async function renderFeedback(
+  format: PageFormat,
+  result: Results,
+  root: string,
+  addressee: Addressee,
+): Promise<string> {
+  const page = format === 'markdown' ? markdownPage(result, root) : await htmlPage(result, emptyWorkbook, root);
+  return fill({ ...page, view: { ...page.view, addressee, isUngraded: result.tasks.length === 0 } }, root);
+}
+
+export async function renderWorkbook(
+  result: Results,
+  workbook: Workbook,
+  root: string,
+  file?: string,
+  players?: ReadonlyMap<string, string>,
+): Promise<string> {
+  return fill(await htmlPage(result, workbook, root, file, players), root);
+}
+
+async function htmlPage(
+  result: Results,
+  workbook: Workbook,
+  root: string,
+  file = join(root, '.grade', 'report.html'),
+  players: ReadonlyMap<string, string> = new Map(),
+): Promise<Page> {
+  const linkTo = (other: string): string => relative(dirname(file), other).split(sep).map(encodeURIComponent).join('/');
+  const links = {
+    tasks: linkTo(join(root, 'tasks')),
+    players: new Map([...players].map(([place, player]) => [place, `${linkTo(player)}#${place}`])),
+  };
+  const script = await readFile(join(root, 'templates', 'report-find.js'), 'utf8');
+  return {
+    template: 'report.html.hbs',
+    partials: {
+      style: 'report.css',
+      map: 'report-map.html.hbs',
+      outcome: 'report-outcome.html.hbs',
+      ladder: 'report-ladder.html.hbs',
+    },
+    helpers: { ...(await proseWriter()), run: runWriter(result) },
+    view: {
+      ...pageView(result, workbook, root, links),
+      scripts: [{ text: script, hash: policyHash(script) }],
+      viewer: await viewerFor(result, root),
+    },
+  };
+}
+
+function markdownPage(result: Results, root: string): Page {
+  return {
+    template: 'report.md.hbs',
+    partials: {},
+    // Handlebars writes a bare name for HTML; these write text and lists for Markdown.
+    helpers: {
+      md: markdownText,
+      code: codeSpan,
+      fence: fencedBlock,
+      timeline: (failure: FailureView) => fencedBlock(scheduleLines(failure)),
+    },
+    view: runView(result, root),
+  };
+}
+
+/** Compiled templates by their text: a class renders the same ones for every student. */
+const compiled = new Map<string, TemplateDelegate>();
+
+export async function fill({ template, partials, helpers, view }: Page, root: string): Promise<string> {
+  // Only those who ask for a page wait for it to load.
+  const { default: handlebars } = await import('handlebars');
+  const load = async (name: string): Promise<TemplateDelegate> => {
+    const text = await readFile(join(root, 'templates', name), 'utf8');
+    // Strict: a name that the view doesn't have is a mistake in the template.
+    const render = compiled.get(text) ?? handlebars.compile(text, { strict: true, preventIndent: true });
+    compiled.set(text, render);
+    return render;
+  };
+  const options = { partials: {} as Record<string, TemplateDelegate>, helpers: {} as Record<string, HelperDelegate> };
+  for (const [name, path] of Object.entries(partials)) options.partials[name] = await load(path);
+  for (const [name, write] of Object.entries(helpers))
+    options.helpers[name] = ((value: never) => new handlebars.SafeString(write(value))) as HelperDelegate;
+  return (await load(template))(view, options);
+}

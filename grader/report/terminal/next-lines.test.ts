@@ -1,0 +1,67 @@
+import { expect, test } from 'vitest';
+import type { TaskStanding } from '../../progress/task-standing.ts';
+import { fakeTask } from '../../testing/fake-task.ts';
+import { nextLines } from './next-lines.ts';
+import { plain } from './paint.ts';
+import { widthOf } from './wrap.ts';
+
+const options = { root: '/book', width: 80, paint: plain };
+const task = fakeTask('task-03-commitment', {
+  title: 'Commitment',
+  needs: ['task-01-a', 'task-02-b'],
+  file: 'commitment.ts',
+});
+const standing: TaskStanding = { task, best: 7, max: 20, started: true, isDone: false, isHere: true };
+const goal = '**Goal.** The leader has sent its entries out. From which moment on\ncan an entry never be lost again?';
+
+test('the next task, what it builds on, how its statement begins, and where to go', () => {
+  expect(nextLines({ next: standing, missing: [], goal, due: 2 }, options).join('\n')).toMatchInlineSnapshot(`
+    "Next: task-03 Commitment                                          7 of 20 points
+      You have begun it: npx grade hint task-03 gives a hint at its last failure. It
+      builds on task-01 and task-02.
+
+      Goal. The leader has sent its entries out. From which moment on can an entry
+      never be lost again?
+
+      Statement: tasks/task-03-commitment/README.md
+      You write: tasks/task-03-commitment/commitment.ts
+      Then:      npx grade watch task-03
+
+    2 interview questions are due: npx grade interview"
+  `);
+});
+
+test('a task that needs nothing, one that needs what is open, and one without a statement', () => {
+  const first = { ...standing, best: 0, started: false, task: fakeTask('task-01-a') };
+  expect(nextLines({ next: first, missing: [], goal: '', due: 0 }, options).join('\n')).toMatchInlineSnapshot(`
+    "Next: task-01 A fixture                                                20 points
+
+      Statement: tasks/task-01-a/README.md
+      You write: tasks/task-01-a/part.ts
+      Then:      npx grade watch task-01"
+  `);
+  const waiting = nextLines(
+    { next: { ...standing, started: false }, missing: ['task-02-b'], goal: '', due: 0 },
+    options,
+  ).join(' ');
+  expect(waiting.replaceAll(/\s+/g, ' ')).toContain(
+    'It builds on task-01 and task-02. Until you have solved task-02, the grader uses its own solution there.',
+  );
+});
+
+test('when all is done, that is all, and what is due', () => {
+  expect(nextLines({ next: null, missing: [], goal: '', due: 0 }, options)).toEqual(['All tasks are solved.']);
+  expect(nextLines({ next: null, missing: [], goal: '', due: 1 }, options)).toEqual([
+    'All tasks are solved.',
+    '',
+    '1 interview question is due: npx grade interview',
+  ]);
+});
+
+test('no line is wider than the terminal', () => {
+  const lines = nextLines(
+    { next: standing, missing: [], goal: 'word '.repeat(60), due: 12 },
+    { ...options, width: 46 },
+  );
+  expect(lines.filter((line) => widthOf(line) > 46 && !line.includes('tasks/'))).toEqual([]);
+});

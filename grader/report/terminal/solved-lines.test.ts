@@ -1,0 +1,59 @@
+import { expect, test } from 'vitest';
+import { standingsOf } from '../../progress/task-standing.ts';
+import { fakeTask } from '../../testing/fake-task.ts';
+import { plain } from './paint.ts';
+import { solvedLines } from './solved-lines.ts';
+import type { SolvedView } from '../views/solved-view.ts';
+import { widthOf } from './wrap.ts';
+
+const options = { root: '/book', width: 80, paint: plain };
+const standings = standingsOf([fakeTask('task-01-a'), fakeTask('task-02-b', { title: 'Log matching' })], {
+  'task-01-a': { best: 20, last: 20 },
+});
+const next = standings[1] ?? null;
+const solved: SolvedView = {
+  designs: 'one-way, another-way',
+  solution: 'npx grade solution task-01',
+  questions: ['Why *five* servers?', 'Why not four?'],
+  interview: 'npx grade interview task-01',
+};
+
+test('other designs, interview questions and the next task, each with the way there', () => {
+  const goal = `**Goal.** A message\narrives. ${'You write the answer to it. '.repeat(9)}`;
+  expect(solvedLines(solved, { standings, next, goal }, false, options).join('\n')).toMatchInlineSnapshot(`
+    "  ✓ Solved. That makes 1 of 2 tasks.
+
+      Other designs are right, too                        npx grade solution task-01
+        one-way, another-way
+
+      Interviewers ask                                   npx grade interview task-01
+        Why five servers?
+        Why not four?
+
+      Next: task-02 Log matching                             npx grade watch task-02
+        Goal. A message arrives. You write the answer to it. You write the answer to
+        it. You write the answer to it. You write the answer to it. You write the
+        answer to it. You write the answer to it. You write the answer to it. You w…"
+  `);
+  const keys = solvedLines(solved, { standings, next, goal }, true, options).flatMap(
+    (line) => / {2}(key .)$/.exec(line)?.[1] ?? [],
+  );
+  expect(keys).toEqual(['key s', 'key i', 'key n']);
+});
+
+test('what there is not is left out, and the last task ends the path', () => {
+  expect(
+    solvedLines({ ...solved, designs: '', questions: [] }, { standings, next: null, goal: '' }, false, options),
+  ).toEqual(['  ✓ Solved. That makes 1 of 2 tasks.', '', '  All tasks are solved.']);
+});
+
+test('a solved task fits a small terminal, and so does each line', () => {
+  const lines = solvedLines(
+    { ...solved, designs: 'a-long-name, '.repeat(9), questions: ['word '.repeat(25), 'word '.repeat(25)] },
+    { standings, next, goal: 'word '.repeat(99) },
+    false,
+    options,
+  );
+  expect(lines.length).toBeLessThanOrEqual(21);
+  expect(Math.max(...lines.map(widthOf))).toBeLessThanOrEqual(80);
+});

@@ -1,0 +1,37 @@
+import { execFile, execFileSync } from 'node:child_process';
+import { existsSync, lstatSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { promisify } from 'node:util';
+import { expect, test } from 'vitest';
+import { removeFile, replaceFile } from './replace-file.ts';
+import { scratchFolder } from '../testing/scratch.ts';
+
+test('a link stays a link, and its file is another', async () => {
+  const folder = scratchFolder();
+  const [file, link] = [join(folder, 'file'), join(folder, 'link')];
+  writeFileSync(file, 'old');
+  symlinkSync(file, link);
+  await replaceFile(link, 'new');
+  expect([lstatSync(link).isSymbolicLink(), readFileSync(file, 'utf8')]).toEqual([true, 'new']);
+});
+
+test.runIf(process.platform !== 'win32')(
+  'what is no file is written to, and neither replaced nor removed',
+  async () => {
+    const pipe = join(scratchFolder(), 'pipe');
+    execFileSync('mkfifo', [pipe]);
+    const reading = promisify(execFile)('cat', [pipe]);
+    await replaceFile(pipe, 'a report');
+    expect((await reading).stdout).toBe('a report');
+    await removeFile(pipe);
+    expect(lstatSync(pipe).isFIFO()).toBe(true);
+  },
+);
+
+test('a file that isn’t there needs no removing', async () => {
+  const file = join(scratchFolder(), 'file');
+  await removeFile(file);
+  writeFileSync(file, 'old');
+  await removeFile(file);
+  expect(existsSync(file)).toBe(false);
+});

@@ -1,0 +1,33 @@
+import { cpSync, readFileSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { makeStarter } from '../authoring/make-starter.ts';
+import type { Task } from '../results/model.ts';
+import { filesLike } from '../workbook/sealed-files.ts';
+import type { FixtureWorkbook } from './workbook.ts';
+
+const repository = join(import.meta.dirname, '../..');
+
+/**
+ * Copies a shipped task into a fixture workbook, with its starter in place of whatever a learner has written.
+ * With `only`, the task keeps just the hidden tests whose names match, which makes grading it cheap.
+ */
+export function copyTask({ root, write }: FixtureWorkbook, id: string, only?: RegExp): void {
+  const folder = `tasks/${id}`;
+  const read = (path: string): string => readFileSync(join(repository, path), 'utf8');
+  cpSync(join(repository, folder), join(root, folder), { recursive: true });
+  const manifest = JSON.parse(read(`${folder}/task.json`)) as Task['manifest'];
+  const { file, title } = manifest;
+  write(`${folder}/${file}`, makeStarter(read(`solutions/${id}/${file}`), { id, title }));
+  if (!only) return;
+
+  const tests = manifest.tests.filter(({ name }) => only.test(name));
+  if (tests.length === 0) throw new Error(`No test of ${id} matches ${String(only)}.`);
+  write(`${folder}/task.json`, JSON.stringify({ ...manifest, tests }));
+  // The grader rejects a suite that registers a test which task.json doesn't list.
+  const filter = `function listedTest(name, body) { if (${String(only)}.test(name)) test(name, body); }\n`;
+  for (const path of filesLike(root, `${folder}/hidden/*.test.ts`)) {
+    const isUsed = tests.some(({ suite }) => path.endsWith(`/${suite}.test.ts`));
+    if (isUsed) write(path, read(path).replace(/^test\(/gm, 'listedTest(') + filter);
+    else rmSync(join(root, path));
+  }
+}

@@ -1,0 +1,76 @@
+import { readFile } from 'node:fs/promises';
+import { basename, dirname, join } from 'node:path';
+import glob from 'fast-glob';
+import { parseAddedTests, parseManifest } from './manifest.ts';
+import type { BrokenTask, Discovery, Task } from '../results/model.ts';
+import { referenceIn } from './reference-in.ts';
+import { isCopyOf, shortId } from './task-id.ts';
+
+/** Finds the tasks of a workbook, each with the learner's own file as its submission. */
+export async function discover(root: string): Promise<Discovery> {
+  const files = (
+    await glob(['tasks/task-*/task.json', 'tasks/task-*/hidden/*.json', 'tasks/*/*.ts'], { cwd: root })
+  ).sort();
+  const manifests = files.filter((file) => basename(file) === 'task.json' && file.split('/').length === 3);
+  const found = await Promise.all(
+    manifests.map((file) =>
+      readTask(
+        root,
+        file,
+        files.filter((other) => dirname(other) === `${dirname(file)}/hidden`),
+      ),
+    ),
+  );
+  const tasks = withoutCopies(
+    root,
+    found.filter((one): one is Task => 'manifest' in one),
+  );
+  return {
+    tasks: tasks.map((task) => withOwn(withCopies(task, files), tasks)),
+    broken: found.filter((one): one is BrokenTask => 'message' in one),
+  };
+}
+
+/** Whoever copies a task's folder, to keep what is in it, has not made another task. The task's own folder has a reference; else its name is the shortest. */
+function withoutCopies(root: string, tasks: readonly Task[]): readonly Task[] {
+  return tasks.filter((task) => {
+    const same = tasks.filter(
+      ({ id, manifest: { file } }) => shortId(id) === shortId(task.id) && file === task.manifest.file,
+    );
+    if (same.length === 1) return true;
+    const [own] = [...same].sort(
+      (a, b) =>
+        Number(referenceIn(root, b.id) !== null) - Number(referenceIn(root, a.id) !== null) ||
+        a.id.length - b.id.length,
+    );
+    return own === task;
+  });
+}
+
+function withCopies(task: Task, files: readonly string[]): Task {
+  const copies = files.filter(
+    (file) => isCopyOf(task.id, basename(dirname(file))) && basename(file) === task.manifest.file,
+  );
+  return copies.length > 0 ? { ...task, copies } : task;
+}
+
+/** A capstone stands on the learner's own files. */
+function withOwn(task: Task, tasks: readonly Task[]): Task {
+  const { own } = task.manifest;
+  return own ? { ...task, own: tasks.filter(({ id }) => own.includes(id)) } : task;
+}
+
+/** A task with its own tests, and those that were added in files beside their suites. */
+async function readTask(root: string, file: string, lists: readonly string[]): Promise<Task | BrokenTask> {
+  const folder = join(root, dirname(file));
+  const id = basename(folder);
+  const manifest = parseManifest(await readFile(join(root, file), 'utf8'));
+  if (!('title' in manifest)) return { id, message: `${file} can't be used: ${manifest.join('; ')}.` };
+  const tests = [...manifest.tests];
+  for (const list of lists) {
+    const added = parseAddedTests(await readFile(join(root, list), 'utf8'), basename(list, '.json'));
+    if ('problems' in added) return { id, message: `${list} can't be used: ${added.problems.join('; ')}.` };
+    tests.push(...added);
+  }
+  return { id, folder, manifest: { ...manifest, tests }, submission: join(folder, manifest.file) };
+}
