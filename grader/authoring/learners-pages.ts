@@ -1,5 +1,4 @@
 import { readFile } from 'node:fs/promises';
-import { commandsOfSources } from '../workbook/command-words.ts';
 
 export interface Points {
   /** With the tests that are handed out. */
@@ -16,15 +15,11 @@ export async function pageFor(root: string, points: Points, solutions: boolean):
     ...points,
     isPart: points.points < points.allPoints,
   });
-  const row = new RegExp(
-    `^\\| \`npx grade (${[...commandsOfSources, ...(solutions ? [] : ['solution'])].join('|')})\\b.*\\n`,
-    'gm',
-  );
   return (text) =>
     text
       .replace(/^<!-- with sources -->\n[^]*?^<!-- end -->\n\n?/gm, '')
       .replace('<!-- edition -->\n', edition)
-      .replace(row, '');
+      .replace(/^### grade solution\n[^]*?(?=^#)/m, (section) => (solutions ? section : ''));
 }
 
 /** A task's statement with the points that can be had. */

@@ -1,5 +1,6 @@
 import { mkdir, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
+import { isCommand } from '../workbook/command-words.ts';
 
 const NUMBER_MAX = 99;
 
@@ -76,11 +77,12 @@ function namesOf(
   { slug, number, part, title }: NewTask,
   taken: readonly string[],
 ): Names | { readonly problem: string } {
-  if (!/^[a-z][a-z0-9]*(-[a-z0-9]+)*$/.test(slug) || /^(task-?\d*|all|dev|hint|reset|replay)(-|$)/.test(slug)) {
+  if (!/^[a-z][a-z0-9]*(-[a-z0-9]+)*$/.test(slug) || /^(task-?\d*|all)(-|$)/.test(slug)) {
     return {
       problem: `\`${slug}\` can't be the name of a task: it is lower-case words with hyphens between them, such as apply-channel.`,
     };
   }
+  if (isCommand(slug)) return { problem: `\`${slug}\` is the name of a command. Choose another name for the task.` };
   const same = taken.find((id) => id.replace(/^task-\d+-/, '') === slug);
   if (same !== undefined)
     return { problem: `There is a ${same} already: choose another name, or move that folder away first.` };

@@ -1,4 +1,4 @@
-import { commandWords } from '../workbook/command-words.ts';
+import { isCommand } from '../workbook/command-words.ts';
 import { layOutStarters } from '../progress/lay-out-starters.ts';
 import { exitCodes, type ExitCode } from '../results/exit-code.ts';
 import { jsonError } from '../report/json.ts';
@@ -6,7 +6,7 @@ import { toolkitIn } from '../runner/toolkit.ts';
 import { UsageError } from '../support/usage-error.ts';
 import { showMap } from './commands/map.ts';
 import { refuseOtherWorkbook } from './actions/own-workbook.ts';
-import type { Session } from './session.ts';
+import { createSession, type Environment, type Session } from './session.ts';
 import { createTerminal } from './terminal/terminal.ts';
 
 export interface Invocation {
@@ -25,13 +25,13 @@ export async function main({ root, bundle, argv }: Invocation): Promise<ExitCode
 }
 
 /** Runs one command line in a session and returns its exit code. Errors are printed, never thrown. */
-export async function runCommand(session: Session, argv: readonly string[]): Promise<ExitCode> {
-  const { root, terminal } = session;
+export async function runCommand(environment: Environment, argv: readonly string[]): Promise<ExitCode> {
+  const { root, terminal } = environment;
   try {
-    refuseOtherWorkbook(session);
+    refuseOtherWorkbook(environment);
     const notLaidOut = await layOutStarters(root);
     if (notLaidOut !== null) terminal.note(notLaidOut);
-    return await dispatch(session, argv);
+    return await dispatch(createSession(environment), argv);
   } catch (error) {
     const isUsage = error instanceof UsageError;
     const code = isUsage ? exitCodes.usage : exitCodes.graderError;
@@ -49,10 +49,6 @@ async function dispatch(session: Session, argv: readonly string[]): Promise<Exit
   if (onlyTasks) return (await import('./actions/grade-tasks.ts')).gradeTasks(session, { tasks: argv });
   const { runCommandLine } = await import('./command-line.ts');
   return runCommandLine(session, argv);
-}
-
-function isCommand(word: string | undefined): boolean {
-  return commandWords.some((one) => one === word);
 }
 
 function graderFault(error: unknown): string {

@@ -1,7 +1,7 @@
 import yargs, { type Argv } from 'yargs';
 import type { ExitCode } from '../results/exit-code.ts';
 import { exitCodes } from '../results/exit-code.ts';
-import { commandsOfSources } from '../workbook/command-words.ts';
+import { availableCommands, isCommand, type CommandWord } from '../workbook/command-words.ts';
 import { nearest } from '../harness/kernel/nearest.ts';
 import { isSealed } from '../workbook/sealed-files.ts';
 import { UsageError } from '../support/usage-error.ts';
@@ -28,35 +28,34 @@ import { addSolution } from './commands/solution.ts';
 import { addWatch } from './commands/watch.ts';
 import { version } from '../../package.json';
 
-/** Every command of the grader. A new one is a file of its own and a word here. */
-const commands: readonly AddCommand[] = [
-  addGrade,
-  addNext,
-  addHint,
-  addInterview,
-  addConcepts,
-  addCompare,
-  addPlay,
-  addReplay,
-  addDebug,
-  addReport,
-  addReset,
-  addSolution,
-  addWatch,
-  addImport,
-  addNode,
-  addCluster,
-  addCompletion,
-];
-
-/** Those for instructors, which read the sources of solutions and tests: the edition for learners has none. */
-const commandsWithSources: readonly AddCommand[] = [addClass, addHandout, addDev];
+/** The implementation of each name in `commandWords`. A missing or extra entry is a type error. */
+const commands: Readonly<Record<CommandWord, AddCommand>> = {
+  next: addNext,
+  hint: addHint,
+  interview: addInterview,
+  concepts: addConcepts,
+  compare: addCompare,
+  play: addPlay,
+  replay: addReplay,
+  debug: addDebug,
+  report: addReport,
+  reset: addReset,
+  solution: addSolution,
+  watch: addWatch,
+  import: addImport,
+  node: addNode,
+  cluster: addCluster,
+  completion: addCompletion,
+  class: addClass,
+  handout: addHandout,
+  dev: addDev,
+};
 
 /** Understands a command line with options or commands in it, and runs it. */
 export async function runCommandLine(session: Session, argv: readonly string[]): Promise<ExitCode> {
   const [word = ''] = argv;
-  const withSources = !isSealed(session.root);
-  if (!withSources && commandsOfSources.includes(word)) {
+  const available = availableCommands(isSealed(session.root));
+  if (isCommand(word) && !available.includes(word)) {
     throw new UsageError(`This is the edition for learners: it has no readable tests, and so no \`grade ${word}\`.`);
   }
   let code: ExitCode = exitCodes.passed;
@@ -77,7 +76,8 @@ export async function runCommandLine(session: Session, argv: readonly string[]):
         error ?? new UsageError(explain(message ?? 'The command could not be understood.', optionsOf(parser), argv))
       );
     });
-  for (const add of [...commands, ...(withSources ? commandsWithSources : [])]) add(parser, session, finish);
+  addGrade(parser, session, finish);
+  for (const name of available) commands[name](parser, session, finish);
   if (argv[0] === COMPLETE) {
     session.terminal.print(await completionsOf(session, parser, argv.slice(1)));
     return code;

@@ -1,15 +1,29 @@
 import type { Argv } from 'yargs';
 import type { ExitCode } from '../results/exit-code.ts';
+import type { Discovery } from '../results/model.ts';
 import type { Toolkit } from '../runner/toolkit.ts';
+import { discover } from '../workbook/discover.ts';
 import type { Terminal } from './terminal/terminal.ts';
 
-/** What every command is given. */
-export interface Session {
+/** Where a command runs and prints. */
+export interface Environment {
   /** The workbook's folder. */
   readonly root: string;
   readonly cwd: string;
   readonly toolkit: Toolkit;
   readonly terminal: Terminal;
+}
+
+/** The context that every command receives. */
+export interface Session extends Environment {
+  /** Returns the workbook's tasks. They are read on first use and then cached, except in watch mode. */
+  readonly loadTasks: () => Promise<Discovery>;
+}
+
+/** Creates the session for one command. Tasks load lazily, so `--help` works even if they are unreadable. */
+export function createSession(environment: Environment): Session {
+  let discovery: Promise<Discovery> | undefined;
+  return { ...environment, loadTasks: () => (discovery ??= discover(environment.root)) };
 }
 
 /** Hangs a command into the command line; its handler gives `finish` the exit code. One file each. */

@@ -32,6 +32,6 @@ test.each([
   ['command-line.ts', slowPackages],
 ])('%s begins without what is slow to load and may not be needed', (file, slow) => {
   const loaded = loadedWith(`grader/cli/${file}`);
-  expect(loaded).toContain('grader/workbook/discover.ts');
+  expect(loaded).toContain('grader/progress/progress.ts');
   expect(loaded.filter((path) => slow.includes(path))).toEqual([]);
 });

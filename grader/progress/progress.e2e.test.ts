@@ -17,14 +17,14 @@ function result(task: string, points: number, verdict: TestResult['verdict'] = '
 test('the best is kept beside the last', async () => {
   const root = scratchFolder();
   expect(await readProgress(root)).toEqual({});
-  for (const points of [3, 7, 2]) expect(await saveProgress(root, result('task-01-a', points))).toBeNull();
+  for (const points of [3, 7, 2]) expect(await saveProgress(root, [], result('task-01-a', points))).toBeNull();
   expect(await readProgress(root)).toEqual({ 'task-01-a': { best: 7, last: 2 } });
 });
 
 test('the learner is where they have named a task, or work at an open one', async () => {
   const root = scratchFolder();
   const [one, two, three] = ['task-01-a', 'task-02-b', 'task-03-c'].map((id) => fakeTask(id)) as [Task, Task, Task];
-  await saveProgress(root, result(one.id, 5));
+  await saveProgress(root, [], result(one.id, 5));
   for (const task of [two, three]) expect(await goTo(root, task)).toBeNull();
   const named = await readProgress(root);
   expect(named).toEqual({
@@ -51,7 +51,7 @@ test('the learner is where they have named a task, or work at an open one', asyn
 test('graders at the same time lose nothing', async () => {
   const root = scratchFolder();
   const tasks = Array.from({ length: 12 }, (_, index) => `task-${index}-x`);
-  await Promise.all(tasks.map((task) => saveProgress(root, result(task, 1))));
+  await Promise.all(tasks.map((task) => saveProgress(root, [], result(task, 1))));
   expect(Object.keys(await readProgress(root)).sort()).toEqual([...tasks].sort());
 });
 
@@ -61,7 +61,7 @@ test('a damaged file is kept aside and does not stop anybody', async () => {
   writeFileSync(join(root, '.grade/progress.json'), '{"version":1,"tas');
   expect(await readProgress(root)).toEqual({});
   expect(await damagedProgress(root)).toContain('is damaged');
-  expect(await saveProgress(root, result('task-01-a', 1))).toBeNull();
+  expect(await saveProgress(root, [], result('task-01-a', 1))).toBeNull();
   expect(await damagedProgress(root)).toBeNull();
   expect(readFileSync(join(root, '.grade/progress.json.bak'), 'utf8')).toContain('"tas');
   expect(await readProgress(root)).toEqual({ 'task-01-a': { best: 1, last: 1 } });
@@ -73,7 +73,7 @@ test('the lock of a grader that died is broken, and what it had begun to write i
   mkdirSync(lock, { recursive: true });
   utimesSync(lock, 1, 1);
   writeFileSync(join(root, '.grade/progress.json.77-1.draft'), '{"vers');
-  expect(await saveProgress(root, result('task-01-a', 1))).toBeNull();
+  expect(await saveProgress(root, [], result('task-01-a', 1))).toBeNull();
   expect(readdirSync(join(root, '.grade'))).toEqual(['progress.json']);
 });
 
@@ -84,7 +84,7 @@ test('a grader that is killed while it writes loses nothing that was written', a
     const test = { name: 'a', suite: 'unit', source: '', verdict: 'pass', runs: 1, events: 1 };
     void (async () => {
       for (let points = 1; ; points++) {
-        await saveProgress(process.argv[2], { firstSeed: 1, seeds: null, tasks: [{ task: 'task-01-a', title: '', file: '', tests: [{ ...test, points }], points, maxPoints: points }] });
+        await saveProgress(process.argv[2], [], { firstSeed: 1, seeds: null, tasks: [{ task: 'task-01-a', title: '', file: '', tests: [{ ...test, points }], points, maxPoints: points }] });
         process.stdout.write(points + '\\n');
       }
     })();`;
@@ -113,8 +113,8 @@ test('a grader that is killed while it writes loses nothing that was written', a
 
 test('what says nothing about the learner is not written', async () => {
   const root = scratchFolder();
-  expect(await saveProgress(root, result('task-01-a', 0, 'grader-error'))).toBeNull();
-  expect(await saveProgress(root, result('task-01-a', 0, 'not-run'))).toBeNull();
+  expect(await saveProgress(root, [], result('task-01-a', 0, 'grader-error'))).toBeNull();
+  expect(await saveProgress(root, [], result('task-01-a', 0, 'not-run'))).toBeNull();
   expect(existsSync(join(root, '.grade'))).toBe(false);
 });
 
@@ -123,7 +123,7 @@ test('a place that can not be written is said in a sentence', async () => {
   // A file where the folder should be fails for every user; the mode alone stops all but root.
   writeFileSync(join(root, '.grade'), '');
   chmodSync(root, 0o555);
-  const { sentence, isDiskFull } = (await saveProgress(root, result('task-01-a', 1))) ?? {};
+  const { sentence, isDiskFull } = (await saveProgress(root, [], result('task-01-a', 1))) ?? {};
   expect(sentence).toContain('Progress is not saved');
   expect(isDiskFull).toBe(false);
 });

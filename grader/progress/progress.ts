@@ -1,5 +1,4 @@
 import { join } from 'node:path';
-import { discover } from '../workbook/discover.ts';
 import { isJudged } from '../results/is-judged.ts';
 import { keptByTask, notKept, type NotKept } from './kept-by-task.ts';
 import type { Progress, RunResult, Task, TaskProgress, TaskResult } from '../results/model.ts';
@@ -17,16 +16,15 @@ export async function damagedProgress(root: string): Promise<string | null> {
 }
 
 /** Adds a run of the learner's own files. Answers with what kept it from being saved. */
-export async function saveProgress(root: string, { tasks }: RunResult): Promise<NotKept | null> {
-  const graded = tasks.filter(isJudged);
+export async function saveProgress(root: string, tasks: readonly Task[], result: RunResult): Promise<NotKept | null> {
+  const graded = result.tasks.filter(isJudged);
   if (graded.length === 0) return null;
-  const { tasks: all } = await discover(root);
-  return change(root, (progress) => afterRun(all, progress, graded));
+  return change(root, (progress) => afterRun(tasks, progress, graded));
 }
 
 /** Whoever names an open task while nothing is begun starts there. A look at another leads nobody away from what is begun. */
-export async function startOn(root: string, task: Task): Promise<void> {
-  const [{ tasks }, progress] = await Promise.all([discover(root), readProgress(root)]);
+export async function startOn(root: string, tasks: readonly Task[], task: Task): Promise<void> {
+  const progress = await readProgress(root);
   const open = standingsOf(tasks, progress).filter(({ isDone }) => !isDone);
   if (open.some((one) => one.task.id === task.id && !one.isHere) && open.every(({ started }) => !started))
     await goTo(root, task);

@@ -53,7 +53,7 @@ async function published(): Promise<{ readonly upstream: Checkout; readonly mine
   execFileSync('git', ['clone', '-q', upstream.root, mine.root]);
   mine.write(file, 'export function first() {\n  return 1;\n}\n');
   expect(
-    await saveProgress(mine.root, {
+    await saveProgress(mine.root, [], {
       firstSeed: 1,
       seeds: null,
       tasks: [

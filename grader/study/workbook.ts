@@ -1,5 +1,4 @@
 import { loadMistakes, type FiledMistake } from '../diagnosis/load-mistakes.ts';
-import { discover } from '../workbook/discover.ts';
 import type { Discovery, Progress } from '../results/model.ts';
 import { readProgress } from '../progress/progress.ts';
 import { nextTask, standingsOf } from '../progress/task-standing.ts';
@@ -31,8 +30,8 @@ export const emptyWorkbook: Workbook = {
 };
 
 /** What can't be read is left out: whoever edits it hears of that from `grade dev check`. */
-export async function readWorkbook(root: string): Promise<Workbook> {
-  const [{ tasks, broken }, progress] = await Promise.all([discover(root), readProgress(root)]);
+export async function readWorkbook(root: string, { tasks, broken }: Discovery): Promise<Workbook> {
+  const progress = await readProgress(root);
   const next = nextTask(standingsOf(tasks, progress));
   const [goal, questions, comparisons, glossary, mistakes] = await Promise.all([
     next ? goalOf(next.task) : '',

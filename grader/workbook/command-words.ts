@@ -1,25 +1,36 @@
-/** First words of a command line that are commands, and not names of tasks. */
-export const commandWords = [
-  'class',
-  'cluster',
-  'compare',
-  'completion',
-  'concepts',
-  'debug',
-  'dev',
-  'handout',
-  'hint',
-  'import',
-  'interview',
+// This module has no imports, so the CLI can distinguish a command from a task name without loading any command.
+
+const learnerCommands = [
   'next',
-  'node',
+  'hint',
+  'interview',
+  'concepts',
+  'compare',
   'play',
   'replay',
+  'debug',
   'report',
   'reset',
   'solution',
   'watch',
+  'import',
+  'node',
+  'cluster',
+  'completion',
 ] as const;
 
-/** Those for instructors: the edition for learners is without them. */
-export const commandsOfSources: readonly string[] = ['class', 'dev', 'handout'];
+/** These need the sources of the solutions and hidden tests, which the learner edition lacks. */
+const instructorCommands = ['class', 'handout', 'dev'] as const;
+
+/** Every command's name, in the order that `--help` lists them. */
+export const commandWords = [...learnerCommands, ...instructorCommands] as const;
+
+export type CommandWord = (typeof commandWords)[number];
+
+export function isCommand(word: string | undefined): word is CommandWord {
+  return commandWords.some((command) => command === word);
+}
+
+export function availableCommands(isLearnerEdition: boolean): readonly CommandWord[] {
+  return isLearnerEdition ? learnerCommands : commandWords;
+}

@@ -1,4 +1,3 @@
-import { discover } from '../../workbook/discover.ts';
 import { isSolved } from '../../results/is-judged.ts';
 import { isNotWritten } from '../../results/is-not-written.ts';
 import type { RunResult } from '../../results/model.ts';
@@ -14,7 +13,7 @@ import { reportOptions } from '../terminal/terminal.ts';
 
 /** Below the report of one task: what it is about while nothing is written, and once it is solved, what there is to enjoy and where to go on. */
 export async function afterword(
-  { root, terminal }: Session,
+  { root, terminal, loadTasks }: Session,
   { tasks: [result, ...others] }: RunResult,
   hasKeys = false,
 ): Promise<readonly string[]> {
@@ -22,7 +21,7 @@ export async function afterword(
   const isUntouched = result.tests.length > 0 && result.tests.every(isNotWritten);
   if (!isUntouched && !isSolved(result)) return [];
   const options = reportOptions(root, terminal);
-  const { tasks } = await discover(root);
+  const { tasks } = await loadTasks();
   const task = tasks.find(({ id }) => id === result.task);
   if (!task) return [];
   if (isUntouched) return ['', ...proseLines(await goalOf(task), options)];

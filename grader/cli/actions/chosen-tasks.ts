@@ -1,4 +1,3 @@
-import { discover } from '../../workbook/discover.ts';
 import { selectTasks } from '../../workbook/select.ts';
 import { readLastRun } from '../../report/last-run.ts';
 import type { Task } from '../../results/model.ts';
@@ -6,8 +5,11 @@ import { UsageError } from '../../support/usage-error.ts';
 import type { Session } from '../session.ts';
 
 /** The tasks that these words name. A broken one is the grader's fault only when it was asked for. */
-export async function chosenTasks({ root, cwd }: Session, words: readonly string[]): Promise<readonly Task[]> {
-  const { tasks, broken } = await discover(root);
+export async function chosenTasks(
+  { root, cwd, loadTasks }: Session,
+  words: readonly string[],
+): Promise<readonly Task[]> {
+  const { tasks, broken } = await loadTasks();
   const ids = [...tasks, ...broken].map(({ id }) => id).sort();
   const { ids: chosen, unknown } = selectTasks(words, ids, { root, cwd });
   if (unknown.length > 0) throw new UsageError(unknown.join('\n'));
@@ -27,8 +29,8 @@ export async function chosenTask(session: Session, word: string | undefined, exa
 /** What one command has graded is kept at once, in any order: then it is the first of these that hasn't passed. */
 const AT_ONCE_MS = 1000;
 
-async function gradedLast({ root }: Session): Promise<readonly Task[]> {
-  const { tasks } = await discover(root);
+async function gradedLast({ root, loadTasks }: Session): Promise<readonly Task[]> {
+  const { tasks } = await loadTasks();
   const runs = await Promise.all(tasks.map(async (task) => ({ task, last: await readLastRun(root, task.id) })));
   const kept = runs.flatMap(({ task, last }) => (last ? [{ task, ...last }] : []));
   const latest = Math.max(...kept.map(({ keptAtMs }) => keptAtMs));

@@ -29,7 +29,7 @@ export async function gradeTasks(session: Session, args: GradeArguments): Promis
   return whileAwaited(session, documents, async () => {
     const tasks = await chosenTasks(session, args.tasks);
     const host = await chosenIsolation(session, args);
-    if (tasks[0] && tasks.length === 1) await startOn(root, tasks[0]);
+    if (tasks[0] && tasks.length === 1) await startOn(root, (await session.loadTasks()).tasks, tasks[0]);
     if (args.fresh)
       terminal.note(`Fresh seeds: the first is ${options.firstSeed} (again: --seed ${options.firstSeed}).`);
     const startedAt = performance.now();

@@ -1,5 +1,4 @@
 import { join } from 'node:path';
-import { discover } from '../../workbook/discover.ts';
 import type { Results, Task, TaskResult } from '../../results/model.ts';
 import { failedRuns } from '../../play/failed-runs.ts';
 import { placeFile } from '../../support/replace-file.ts';
@@ -12,7 +11,7 @@ export async function writePlayPages(
   session: Session,
   { tasks: results }: Results,
 ): Promise<ReadonlyMap<string, string>> {
-  const { tasks } = await discover(session.root);
+  const { tasks } = await session.loadTasks();
   const pages = await Promise.all(
     results.map(async (result) => {
       const task = tasks.find(({ id }) => id === result.task);

@@ -40,7 +40,13 @@ function inFormat(session: Session, { format, file }: Document, told: Told): () 
     const place =
       file === null
         ? {}
-        : { file, ...(format.name === 'html' && { players: await writePlayPages(session, told.result) }) };
+        : {
+            file,
+            ...(format.name === 'html' && {
+              players: await writePlayPages(session, told.result),
+              discovery: await session.loadTasks(),
+            }),
+          };
     return format.write({ ...told, root: session.root, ...place, ...(submission && { submission }) });
   };
 }

@@ -1,8 +1,7 @@
 import { basename, join } from 'node:path';
 import type { Argv } from 'yargs';
 import { playableTasks } from '../../harness/protocol/known.ts';
-import { commandsOfSources, commandWords } from '../../workbook/command-words.ts';
-import { discover } from '../../workbook/discover.ts';
+import { availableCommands } from '../../workbook/command-words.ts';
 import { formats } from '../../report/formats/formats.ts';
 import { exitCodes } from '../../results/exit-code.ts';
 import { isSealed } from '../../workbook/sealed-files.ts';
@@ -43,10 +42,11 @@ export const addCompletion: AddCommand = (yargs, session, finish) =>
 
 /** The words that a line may go on with: commands, options as the help tells them, and tasks wherever a word may be one. */
 export async function completionsOf(
-  { root }: Session,
+  session: Session,
   parser: Argv,
   [, ...line]: readonly string[],
 ): Promise<readonly string[]> {
+  const { root } = session;
   const current = line.at(-1) ?? '';
   if (line.at(-2) === '--format') return formats.map(({ name }) => name).filter((name) => name.startsWith(current));
   if (line.at(-2) === '--puzzle') {
@@ -54,7 +54,7 @@ export async function completionsOf(
     return (await puzzlesIn(root, playableTasks())).map(({ name }) => name).filter((name) => name.startsWith(current));
   }
   const [first = '', second] = line.slice(0, -1);
-  const words = commandWords.filter((word) => !isSealed(root) || !commandsOfSources.includes(word));
+  const words = availableCommands(isSealed(root));
   const command = words.find((word) => word === first);
   const help = await helpOf(parser, [
     ...(command ? [command] : []),
@@ -66,7 +66,7 @@ export async function completionsOf(
       ? [...help.matchAll(/^ {2}grade dev (\w+)/gm)].map(([, name = '']) => name)
       : command === 'completion'
         ? shells
-        : [...(first === '' ? words : []), ...(withoutTasks.has(first) ? [] : await taskWords(root, current))];
+        : [...(first === '' ? words : []), ...(withoutTasks.has(first) ? [] : await taskWords(session, current))];
   return [...new Set(found)].filter((word) => word.startsWith(current));
 }
 
@@ -79,8 +79,8 @@ async function helpOf(parser: Argv, command: readonly string[]): Promise<string>
 }
 
 /** By number for whoever has begun one, else by folder. */
-async function taskWords(root: string, current: string): Promise<readonly string[]> {
-  const { tasks } = await discover(root);
+async function taskWords(session: Session, current: string): Promise<readonly string[]> {
+  const { tasks } = await session.loadTasks();
   const folders = tasks.map(({ id }) => id);
   if (!/^\d/.test(current)) return [...folders, 'all'];
   return folders.flatMap((id) => {

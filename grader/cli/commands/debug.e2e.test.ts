@@ -12,6 +12,7 @@ import { saveLastRun } from '../../report/last-run.ts';
 import { run } from '../../runner/run.ts';
 import { copyTask } from '../../testing/copy-task.ts';
 import { emptyWorkbook } from '../../testing/workbook.ts';
+import { createSession } from '../session.ts';
 import { debugTest } from './debug.ts';
 import { fakeSeat } from '../testing/fake-seat.ts';
 import { gradeIn } from '../testing/grade-in.ts';
@@ -155,7 +156,7 @@ test('a call that never comes back is stopped before, too', async () => {
   const { terminal, screen, sees } = fakeSeat();
   const silenceMsMax = 1500;
   const ended = debugTest(
-    { root: book.root, cwd: book.root, toolkit: book.toolkit, terminal },
+    createSession({ root: book.root, cwd: book.root, toolkit: book.toolkit, terminal }),
     found,
     { test: hanging, seed: 1 },
     0,

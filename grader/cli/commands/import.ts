@@ -41,7 +41,7 @@ async function importFrom(session: Session, folder: string, insist: boolean): Pr
     throw new UsageError(`${folder} is this workbook itself. Name the folder of the older copy.`);
   if ((await stat(old).catch(() => null))?.isFile())
     throw new UsageError(`${folder} is a file. Unpack it first, and name the folder that comes out.`);
-  const [here, there] = await Promise.all([discover(root), discover(old)]);
+  const [here, there] = await Promise.all([session.loadTasks(), discover(old)]);
   if (there.tasks.length + there.broken.length === 0)
     throw new UsageError(`${folder} isn't a copy of the workbook: it has no tasks/task-…/task.json.`);
   let code: ExitCode = exitCodes.passed;

@@ -1,5 +1,4 @@
 import { randomInt } from 'node:crypto';
-import { discover } from '../../workbook/discover.ts';
 import { keepReview, readReviews } from '../../study/kept-reviews.ts';
 import { shuffled } from '../../study/next-question.ts';
 import { questionsAbout } from '../../study/questions-about.ts';
@@ -100,8 +99,8 @@ export async function practise(
   );
 }
 
-async function chosenQuestions({ root, cwd }: Session, topic: string): Promise<readonly Question[]> {
-  const { tasks } = await discover(root);
+async function chosenQuestions({ root, cwd, loadTasks }: Session, topic: string): Promise<readonly Question[]> {
+  const { tasks } = await loadTasks();
   const questions = await readQuestions(tasks);
   if (questions.length === 0) throw new UsageError('There are no interview questions in this workbook yet.');
   const chosen = topic === '' ? questions : questionsAbout(topic, tasks, questions, { root, cwd });

@@ -1,4 +1,3 @@
-import { discover } from '../../workbook/discover.ts';
 import { damagedProgress, readProgress } from '../../progress/progress.ts';
 import { exitCodes, type ExitCode } from '../../results/exit-code.ts';
 import { mapLines } from '../../report/terminal/map-lines.ts';
@@ -6,8 +5,8 @@ import type { Session } from '../session.ts';
 import { reportOptions } from '../terminal/terminal.ts';
 
 /** `grade`: where the learner stands, and what comes next. */
-export async function showMap({ root, terminal }: Session): Promise<ExitCode> {
-  const [discovery, progress, damaged] = await Promise.all([discover(root), readProgress(root), damagedProgress(root)]);
+export async function showMap({ root, terminal, loadTasks }: Session): Promise<ExitCode> {
+  const [discovery, progress, damaged] = await Promise.all([loadTasks(), readProgress(root), damagedProgress(root)]);
   terminal.print(mapLines(discovery, progress, reportOptions(root, terminal)));
   if (damaged !== null) terminal.note(damaged);
   return discovery.broken.length > 0 ? exitCodes.graderError : exitCodes.passed;

@@ -1,4 +1,3 @@
-import { discover } from '../../workbook/discover.ts';
 import { goTo, readProgress } from '../../progress/progress.ts';
 import { goalOf } from '../../study/goal.ts';
 import { readReviews } from '../../study/kept-reviews.ts';
@@ -34,9 +33,9 @@ export const addNext: AddCommand = (yargs, session, finish) =>
     },
   );
 
-async function showNext({ root, terminal }: Session, json: boolean): Promise<ExitCode> {
+async function showNext({ root, terminal, loadTasks }: Session, json: boolean): Promise<ExitCode> {
   const [{ tasks, broken }, progress, { reviewOf, problem }] = await Promise.all([
-    discover(root),
+    loadTasks(),
     readProgress(root),
     readReviews(root),
   ]);

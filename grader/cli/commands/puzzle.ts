@@ -1,6 +1,5 @@
 import { randomInt } from 'node:crypto';
 import { playableTasks } from '../../harness/protocol/known.ts';
-import { discover } from '../../workbook/discover.ts';
 import type { Task } from '../../results/model.ts';
 import { nearest } from '../../harness/kernel/nearest.ts';
 import type { Puzzle } from '../../workbook/puzzle.ts';
@@ -17,14 +16,14 @@ import '../../protocols/index.ts';
 const LIST = '`npx grade play --list` shows them all.';
 
 /** One that isn't solved yet, of the task or of all that are solved; a sentence where none is left. */
-export async function drawnPuzzle({ root }: Session, task: Task | undefined): Promise<Puzzle | string> {
+export async function drawnPuzzle({ root, loadTasks }: Session, task: Task | undefined): Promise<Puzzle | string> {
   const all = await puzzlesOf(root, task);
   if (all.length === 0)
     throw new UsageError(task ? `${shortId(task.id)} has no puzzle. ${LIST}` : 'This workbook has no puzzles.');
   const solvedIn = await readSolved(root);
   const isOpen = (puzzle: Puzzle): boolean => solvedIn(puzzle) === undefined;
   if (task) return drawn(all.filter(isOpen)) ?? `You have solved every puzzle of ${shortId(task.id)}. ${LIST}`;
-  const [{ tasks }, progress] = await Promise.all([discover(root), readProgress(root)]);
+  const [{ tasks }, progress] = await Promise.all([loadTasks(), readProgress(root)]);
   const done = new Set(
     standingsOf(tasks, progress)
       .filter(({ isDone }) => isDone)

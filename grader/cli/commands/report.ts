@@ -1,4 +1,3 @@
-import { discover } from '../../workbook/discover.ts';
 import { readLastRun } from '../../report/last-run.ts';
 import { exitCodes, type ExitCode } from '../../results/exit-code.ts';
 import { shortId } from '../../workbook/task-id.ts';
@@ -44,7 +43,7 @@ async function report(session: Session, { tasks: words, open, ...args }: ReportA
   const documents = chosenDocuments(session, args);
   const page = documents.find(({ format }) => format.name === 'html')?.file ?? null;
   if (open && page === null) throw new UsageError('--open is for a page in a file: leave out --format and --out -.');
-  const tasks = words.length > 0 ? await chosenTasks(session, words) : (await discover(root)).tasks;
+  const tasks = words.length > 0 ? await chosenTasks(session, words) : (await session.loadTasks()).tasks;
   const kept = await Promise.all(tasks.map(async (task) => ({ task, last: await readLastRun(root, task.id) })));
   const graded = kept.flatMap(({ last }) => (last ? [last.result] : []));
   // A page has the whole workbook in it, and is there before anything is graded.

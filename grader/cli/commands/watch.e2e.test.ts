@@ -1,6 +1,6 @@
 import { existsSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterEach, expect, test } from 'vitest';
+import { afterEach, expect, onTestFinished, test } from 'vitest';
 import { discover } from '../../workbook/discover.ts';
 import { exitCodes, type ExitCode } from '../../results/exit-code.ts';
 import { emptyWorkbook, fixtureWorkbook, type FixtureWorkbook } from '../../testing/workbook.ts';
@@ -126,6 +126,24 @@ test('a changed suite leads to a new verdict', async () => {
   );
   writeFileSync(suite, before);
   await sees(/have changed: graded in[^]*2 of 2 tests[^]*1 test fixed\./);
+});
+
+test('reads task.json files that are edited while it runs', async () => {
+  const retitle = (id: string, title: string): void => {
+    const manifest = join(book.root, 'tasks', id, 'task.json');
+    const original = readFileSync(manifest, 'utf8');
+    onTestFinished(() => writeFileSync(manifest, original));
+    writeFileSync(manifest, original.replace('A fixture', title));
+  };
+  const { sees, press } = await watching(right);
+  await sees('Next: task-02 A fixture');
+  retitle('task-02-two', 'Second title');
+  press('r');
+  await sees('Next: task-02 Second title');
+  press('l');
+  await sees(/^The Consensus[^]*Second title/);
+  retitle('task-01-one', 'First title');
+  await sees(/task-01 First title +2 of 2 tests/);
 });
 
 test('keys', async () => {

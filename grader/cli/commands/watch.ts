@@ -1,4 +1,3 @@
-import { discover } from '../../workbook/discover.ts';
 import type { Task } from '../../results/model.ts';
 import { readProgress, startOn } from '../../progress/progress.ts';
 import { exitCodes } from '../../results/exit-code.ts';
@@ -49,12 +48,12 @@ export const addWatch: AddCommand = (yargs, session, finish) =>
 
 async function chosenTask(session: Session, words: readonly string[]): Promise<Task | null> {
   if (words.length === 0) {
-    const [{ tasks }, progress] = await Promise.all([discover(session.root), readProgress(session.root)]);
+    const [{ tasks }, progress] = await Promise.all([session.loadTasks(), readProgress(session.root)]);
     if (tasks.length === 0) throw new UsageError('There are no tasks in this workbook yet.');
     return nextTask(standingsOf(tasks, progress))?.task ?? null;
   }
   const [task, ...more] = await chosenTasks(session, words);
   if (!task || more.length > 0) throw new UsageError('Name one task to watch, such as `npx grade watch task-03`.');
-  await startOn(session.root, task);
+  await startOn(session.root, (await session.loadTasks()).tasks, task);
   return task;
 }

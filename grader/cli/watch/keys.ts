@@ -1,5 +1,4 @@
 import { designsIn } from '../../workbook/designs-in.ts';
-import { discover } from '../../workbook/discover.ts';
 import { run } from '../../runner/run.ts';
 import { readProgress } from '../../progress/progress.ts';
 import { readQuestions } from '../../study/questions.ts';
@@ -69,7 +68,7 @@ export const actions: Readonly<Record<string, Action | undefined>> = {
 };
 
 async function next({ session }: Place, { task, grade, hasChanged }: Desk): Promise<Outcome> {
-  const [{ tasks }, progress] = await Promise.all([discover(session.root), readProgress(session.root)]);
+  const [{ tasks }, progress] = await Promise.all([session.loadTasks(), readProgress(session.root)]);
   const found = nextTask(standingsOf(tasks, progress), task);
   if (found) return found.task;
   const lines = ['All other tasks are solved.'];
@@ -81,7 +80,7 @@ async function next({ session }: Place, { task, grade, hasChanged }: Desk): Prom
 
 async function checkAll({ session, how, inbox }: Place, { show }: Desk): Promise<Outcome> {
   const { root, toolkit, terminal } = session;
-  const { tasks } = await discover(root);
+  const { tasks } = await session.loadTasks();
   const { options, limits, host } = how;
   terminal.status('all tasks  getting ready');
   const result = await inbox.until(isUrgent, (signal) =>

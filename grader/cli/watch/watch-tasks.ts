@@ -4,14 +4,16 @@ import { exitCodes, type ExitCode } from '../../results/exit-code.ts';
 import { shortId } from '../../workbook/task-id.ts';
 import { UsageError } from '../../support/usage-error.ts';
 import { signals } from '../terminal/interruptible.ts';
-import type { Session } from '../session.ts';
+import type { Environment, Session } from '../session.ts';
 import { openDesk, type Desk } from './desk.ts';
 import { createInbox } from './inbox.ts';
 import { actions, type Outcome } from './keys.ts';
 import { isAny, type Happening, type Place, type WatchOptions } from './place.ts';
 
 /** Watches a task, and then those that the keys lead to, until somebody ends it. */
-export async function watchTasks(session: Session, first: Task, how: WatchOptions): Promise<ExitCode> {
+export async function watchTasks(environment: Environment, first: Task, how: WatchOptions): Promise<ExitCode> {
+  // Tasks can be added or edited while watch mode runs, so it does not cache them.
+  const session: Session = { ...environment, loadTasks: () => discover(environment.root) };
   const inbox = createInbox<Happening>();
   let asked = false;
   const onSignal = (): void => {
@@ -70,8 +72,8 @@ async function answer(place: Place, desk: Desk, happening: Happening): Promise<O
 }
 
 /** The same task as it is by now: suites are compiled once a desk, so there will be another. */
-async function anew({ session: { root, terminal } }: Place, { task: { id } }: Desk): Promise<Outcome> {
-  const { tasks, broken } = await discover(root);
+async function anew({ session: { loadTasks, terminal } }: Place, { task: { id } }: Desk): Promise<Outcome> {
+  const { tasks, broken } = await loadTasks();
   const found = tasks.find((task) => task.id === id);
   if (!found) terminal.note(broken.find((one) => one.id === id)?.message ?? `${id} is gone.`);
   return found ?? null;

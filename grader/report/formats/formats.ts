@@ -1,4 +1,4 @@
-import type { Results } from '../../results/model.ts';
+import type { Discovery, Results } from '../../results/model.ts';
 import { jsonReport } from '../json.ts';
 import { classroom50, type ClassroomSubmission } from './classroom50.ts';
 import { BYTE_ORDER_MARK, csv } from './csv.ts';
@@ -20,6 +20,8 @@ export interface Graded {
   readonly file?: string;
   /** Files in which failing runs can be played by hand, by the runs' places in the report's page. */
   readonly players?: ReadonlyMap<string, string>;
+  /** The tasks to list in an HTML page. Without them, the page shows only the result. */
+  readonly discovery?: Discovery;
   /** How long the grading took, where that is known. */
   readonly seconds?: number;
   /** For Classroom 50 alone. */
@@ -54,7 +56,8 @@ export const formats: readonly Format[] = [
     describe: 'a page',
     ending: '.html',
     kind: 'page',
-    write: async ({ result, root, file, players }) => (await pages()).renderPage('html', result, root, file, players),
+    write: async ({ result, root, file, players, discovery }) =>
+      (await pages()).renderPage('html', result, root, file, players, discovery),
   },
   {
     name: 'markdown',

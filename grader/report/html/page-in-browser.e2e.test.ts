@@ -2,6 +2,7 @@ import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
+import { discover } from '../../workbook/discover.ts';
 import { accessibilityProblems, hasBrowser, openPage } from '../../testing/browser.ts';
 import { everyOutcome } from '../../testing/every-outcome.ts';
 import { scratchFolder } from '../../testing/scratch.ts';
@@ -16,7 +17,7 @@ test.runIf(hasBrowser())(
     const folder = join(scratchFolder(), 'my reports');
     mkdirSync(folder);
     const file = join(folder, 'all.html');
-    const text = await renderPage('html', everyOutcome, workbook, file);
+    const text = await renderPage('html', everyOutcome, workbook, file, undefined, await discover(workbook));
     writeFileSync(file, text);
     expect(text.length).toBeLessThan(1_000_000);
 

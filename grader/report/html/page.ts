@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { dirname, join, relative, sep } from 'node:path';
 import type { HelperDelegate, TemplateDelegate } from 'handlebars';
-import type { Results } from '../../results/model.ts';
+import type { Discovery, Results } from '../../results/model.ts';
 import { emptyWorkbook, readWorkbook, type Workbook } from '../../study/workbook.ts';
 import { scheduleLines, type FailureView } from '../views/failure-view.ts';
 import { codeSpan, fencedBlock, markdownText } from '../markdown.ts';
@@ -28,7 +28,7 @@ interface Page {
 }
 
 /**
- * Results as a document of its own, from the templates in the workbook's folder `templates`. An HTML page that will lie in a `file`
+ * Results as a document of its own, from the templates in the workbook's folder `templates`. An HTML page given a `file` and `discovery`
  * has the whole workbook with them. Without a place there is nothing to link to, and whoever gets the page has another workbook.
  *
  * Templates only pick and repeat: what is told is decided in the views. A page fetches nothing, and its content policy lets no scripts run but the
@@ -40,9 +40,10 @@ export async function renderPage(
   root: string,
   file?: string,
   players?: ReadonlyMap<string, string>,
+  discovery?: Discovery,
 ): Promise<string> {
   if (format === 'markdown') return fill(markdownPage(result, root), root);
-  return renderWorkbook(result, file === undefined ? emptyWorkbook : await readWorkbook(root), root, file, players);
+  return renderWorkbook(result, discovery ? await readWorkbook(root, discovery) : emptyWorkbook, root, file, players);
 }
 
 /** A report for one student of a class. */

@@ -10,7 +10,6 @@ import { readSettings, seedWords, writeSettings, type ClassSettings } from '../.
 import { dealtTo } from '../../../class/shard.ts';
 import { gatherTimes } from '../../../class/stopwatch.ts';
 import { findChangedTasks, readStored } from '../../../class/stored.ts';
-import { discover } from '../../../workbook/discover.ts';
 import type { Task } from '../../../results/model.ts';
 import { exitCodes, type ExitCode } from '../../../results/exit-code.ts';
 import { escapeText } from '../../../support/escape.ts';
@@ -41,7 +40,7 @@ interface Plan {
 export async function gradeSubmissions(session: Session, args: ClassArguments): Promise<ExitCode> {
   const { root, cwd, terminal, toolkit } = session;
   const formats = chosenFormats(args.format);
-  const { tasks } = await discover(root);
+  const { tasks } = await session.loadTasks();
   const { out, settings, entrants } = await makePlan(session, args, tasks);
   const host = await chosenIsolation(session, { isolated: true, unsafe: args.unsafe });
   if (!host) throw new Error('A class is always graded in isolation.');

@@ -5,7 +5,6 @@ import { removeDrafts } from '../../../class/put-file.ts';
 import { writeSettings } from '../../../class/settings.ts';
 import { gatherTimes } from '../../../class/stopwatch.ts';
 import { writeStored } from '../../../class/stored.ts';
-import { discover } from '../../../workbook/discover.ts';
 import { exitCodes, type ExitCode } from '../../../results/exit-code.ts';
 import { UsageError } from '../../../support/usage-error.ts';
 import { chosenFormats, knownMistakes, newFolder, requireSettings, tellResults } from './class-output.ts';
@@ -26,7 +25,7 @@ export async function merge(
       settings: await requireSettings(session, name),
     })),
   );
-  const { tasks } = await discover(root);
+  const { tasks } = await session.loadTasks();
   const suites = await suitePrints(root, tasks);
   const merged = await mergeParts(parts, suites);
   if ('problems' in merged) throw new UsageError(merged.problems.join('\n'));

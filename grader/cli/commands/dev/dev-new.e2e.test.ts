@@ -83,6 +83,8 @@ test.each([
   [['Other'], 'lower-case words'],
   [['../other'], 'lower-case words'],
   [['task-07-other'], 'lower-case words'],
+  [['hint'], 'is the name of a command'],
+  [['watch'], 'is the name of a command'],
   [['all'], "can't be the name of a task"],
   [['other', '--part', 'a-b'], '--part needs a name'],
   [['other', '--title', 'a */ b'], '--title needs a line of plain words'],
