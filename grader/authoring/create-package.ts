@@ -24,7 +24,7 @@ export async function handOutPackage(
   const other = names.find((name) => !OWN.includes(name));
   if (other !== undefined)
     return {
-      problem: `${folder} has ${other} in it, and nothing was written: name a folder that is new, empty, or an earlier package.`,
+      problem: `Nothing was written, because ${folder} contains ${other}. Choose a new or empty folder, or an earlier package.`,
     };
   const template = join(folder, 'template');
   const made = await handOut(root, tasks, template, giving);

@@ -35,7 +35,7 @@ const STEPS = 100;
 export async function findWay(cluster: Breakable): Promise<PuzzleWay | null> {
   const { part, breaks, open } = cluster;
   const play = kitOf(part).byHand?.(part);
-  if (!play) throw new RangeError(`Nobody can play ${part} by hand.`);
+  if (!play) throw new RangeError(`The part ${part} does not support interactive play.`);
   const opening = await openingOfPlan(cluster, play);
   for (const [asks, crashes] of budgets) {
     if (crashes > 0 && play.neverCrashes) continue;

@@ -149,7 +149,7 @@ test('a newer one laid over it keeps what a learner has written, and brings unto
   expect(await grade('solution', 'task-03')).toMatchObject({
     code: 2,
     out: '',
-    err: expect.stringContaining('your course keeps them to itself') as string,
+    err: expect.stringContaining('your course did not include the solutions') as string,
   });
   expect(read('grader/docs/COMMANDS.md')).not.toContain('grade solution');
 });
@@ -184,7 +184,7 @@ test('as a package, it writes the same workbook into a new folder, and into no o
   expect(statSync(join(cwd, 'my book/grader/bin/grade.js')).mode & 0o111).not.toBe(0);
   expect(create('my book')).toMatchObject({
     status: 2,
-    stderr: expect.stringContaining('nothing was written') as string,
+    stderr: expect.stringContaining('Nothing was written') as string,
   });
   expect(await instructor.grade('handout', cwd, '--package')).toMatchObject({
     code: 2,

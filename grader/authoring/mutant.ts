@@ -60,7 +60,9 @@ export async function plant(
   for (const { find, replace } of edits) {
     const edited = await replaceSnippet(code, find, replace);
     if ('occurrences' in edited)
-      return { problem: `${name}: its snippet stands ${edited.occurrences} times in the code, not once: ${find}` };
+      return {
+        problem: `${name}: the snippet must occur once in the code, but occurs ${edited.occurrences} times: ${find}`,
+      };
     code = edited.code;
   }
   return code === design ? { problem: `${name}: its edits change nothing` } : { code };

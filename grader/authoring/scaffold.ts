@@ -51,7 +51,7 @@ export async function scaffold(
     // Not recursive: whoever made one of them meanwhile keeps it.
     for (const folder of folders) await mkdir(folder);
   } catch (error) {
-    return { problem: `${names.id} could not be made (${(error as Error).message}).` };
+    return { problem: `Could not create ${names.id} (${(error as Error).message}).` };
   }
   try {
     for (const [path, text] of files) {
@@ -61,7 +61,7 @@ export async function scaffold(
   } catch (error) {
     for (const folder of folders) await rm(folder, { recursive: true, force: true });
     return {
-      problem: `${names.id} could not be written, and what there was of it is gone again (${(error as Error).message}).`,
+      problem: `Could not write ${names.id} (${(error as Error).message}). The incomplete folders were removed.`,
     };
   }
   return { id: names.id };
@@ -79,22 +79,21 @@ function namesOf(
 ): Names | { readonly problem: string } {
   if (!/^[a-z][a-z0-9]*(-[a-z0-9]+)*$/.test(slug) || /^(task-?\d*|all)(-|$)/.test(slug)) {
     return {
-      problem: `\`${slug}\` can't be the name of a task: it is lower-case words with hyphens between them, such as apply-channel.`,
+      problem: `\`${slug}\` can't be the name of a task. Use lower-case words joined by hyphens, such as apply-channel.`,
     };
   }
   if (isCommand(slug)) return { problem: `\`${slug}\` is the name of a command. Choose another name for the task.` };
   const same = taken.find((id) => id.replace(/^task-\d+-/, '') === slug);
-  if (same !== undefined)
-    return { problem: `There is a ${same} already: choose another name, or move that folder away first.` };
+  if (same !== undefined) return { problem: `${same} already exists. Choose another name, or move that folder first.` };
   const numbers = new Set(taken.map((id) => Number(/\d+/.exec(id)?.[0])));
   const free = number ?? firstFree(numbers);
   if (!Number.isInteger(free) || free < 1 || free > NUMBER_MAX)
     return { problem: `--number needs a whole number from 1 to ${NUMBER_MAX}.` };
-  if (numbers.has(free)) return { problem: `Task ${free} is taken: leave --number out to get the next free one.` };
+  if (numbers.has(free)) return { problem: `Task ${free} is taken. Omit --number to use the next free number.` };
   if (part !== undefined && !/^[a-z][A-Za-z0-9]*$/.test(part))
-    return { problem: `--part needs a name such as commitment; \`${part}\` is none.` };
+    return { problem: `--part needs a name such as commitment, not \`${part}\`.` };
   if (title !== undefined && !/^[\p{L}\p{N}][\p{L}\p{N} ,:'’()&-]*$/u.test(title)) {
-    return { problem: `--title needs a line of plain words; \`${title}\` has something else in it.` };
+    return { problem: `--title needs a line of plain words; \`${title}\` contains unsupported characters.` };
   }
   const short = `task-${String(free).padStart(2, '0')}`;
   return {

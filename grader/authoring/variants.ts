@@ -34,7 +34,7 @@ export async function variantsOf(root: string, { own: _own, ...task }: Task, fol
   if (designs === null) {
     return {
       variants: [],
-      problems: [`solutions/${task.id} needs exactly one TypeScript file beside mutants.ts: the reference.`],
+      problems: [`solutions/${task.id} needs exactly one TypeScript file besides mutants.ts: the reference.`],
     };
   }
   const starter = join(folder, `${task.id}-starter.ts`);
@@ -58,7 +58,10 @@ async function mutantsOf(
 ): Promise<Variants> {
   const plants = await readPlants(root, task.id);
   if (plants === null)
-    return { variants: [], problems: [`solutions/${task.id}/mutants.ts is missing: plant each common mistake there.`] };
+    return {
+      variants: [],
+      problems: [`solutions/${task.id}/mutants.ts is missing. Create it, with mutants for each common mistake.`],
+    };
   const problems: string[] = [];
   const made = await Promise.all(
     plants.map(async (one, i): Promise<Variant[]> => {

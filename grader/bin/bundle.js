@@ -169,7 +169,7 @@ function temporaryPlace() {
   mkdirSync(place, { recursive: true, mode: 0o700 });
   const { uid } = lstatSync(place);
   if (process.getuid && uid !== process.getuid()) {
-    throw new Error(`${place} belongs to another user: remove it, or set TMPDIR to a folder of yours.`);
+    throw new Error(`${place} belongs to another user: remove it, or set TMPDIR to a folder that you own.`);
   }
   return place;
 }

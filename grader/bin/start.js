@@ -14,7 +14,7 @@ export async function start() {
   try {
     bundle = await findBundle(root);
   } catch (error) {
-    fail(`The grader could not be made ready. ${String(error?.message ?? error)}`);
+    fail(`The grader could not start. ${String(error?.message ?? error)}`);
     return;
   }
   const { main } = await import(pathToFileURL(join(bundle, 'cli.js')).href);

@@ -107,7 +107,7 @@ test('the table has a row for everybody, and nothing in it is a formula', () => 
     '"ben",0,0,"","task-01: 1 test had to be stopped (timeout)."',
     '"<img src=x onerror=alert(1)>\\u{202e}","","","","Not graded: has a name that isn’t a valid file name on every system: rename it"',
     '"cem","","","","Not graded: It has no folder `tasks`. It is empty."',
-    '"dan","","","","Not graded yet: grade the class again, and only what is missing is done."',
+    '"dan","","","","Not graded yet. Run the same command again to grade the remaining submissions."',
     '',
   ]);
   const onlyStarters = classResults(
@@ -119,7 +119,7 @@ test('the table has a row for everybody, and nothing in it is a formula', () => 
     root,
   );
   expect(scoresTable(onlyStarters)).toContain(
-    '"eve",0,"","","Nothing was handed in for these tasks, or only starters."',
+    '"eve",0,"","","Nothing was submitted for these tasks, or only starters."',
   );
 });
 

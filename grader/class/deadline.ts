@@ -48,7 +48,7 @@ export function applyDeadline(
   if (leftOut > 0 && attempts.length > 0) notes.push(`${plural(leftOut, 'attempt')} after the due date left out.`);
   if (untimed.some(({ isLate }) => isLate))
     notes.push('Marked as late by the course system, which gives no time: no penalty was applied here.');
-  else if (own && untimed.length > 0) notes.push('Nothing says when it was handed in.');
+  else if (own && untimed.length > 0) notes.push('The submission time is unknown.');
   const tooLate = attempts.length === 0 ? timed[0]?.timing : undefined;
   return { ...entrant, attempts, notes, ...(own && { due: own.due }), ...(tooLate && { tooLate }) };
 }

@@ -64,7 +64,7 @@ function addresseeOf(submission: StoredSubmission): Addressee {
   const { id, name = id, problem, tasks, tooLate, notes = [] } = submission;
   const { points, rawPoints } = markOf(submission);
   const lines = [
-    ...(tooLate ? [`Not graded: it was handed in at ${tooLate.submitted}, after the due date.`] : []),
+    ...(tooLate ? [`Not graded: it was submitted at ${tooLate.submitted}, after the due date.`] : []),
     ...(tasks.length === 0 && !tooLate ? [`Not graded: ${problem ?? 'it has no file for the assigned tasks.'}`] : []),
     ...(points === rawPoints ? [] : [`Your mark is ${points} points: ${rawPoints} before the late penalty.`]),
     ...latenessNotes(submission),

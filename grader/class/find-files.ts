@@ -59,7 +59,7 @@ function filesIn(folders: readonly Folder[], tasks: readonly Task[], known: Work
     return {
       files: [],
       others: [],
-      problem: `It has several folders with \`${TASKS}\` in them: ${names.join(', ')}. Keep the one that counts.`,
+      problem: `It has several folders that contain \`${TASKS}\`: ${names.join(', ')}. Keep only the one to grade.`,
     };
   }
   if (top) return inWorkbook(folders, top, tasks, known);
@@ -81,7 +81,7 @@ function filesIn(folders: readonly Folder[], tasks: readonly Task[], known: Work
         ? null
         : there.length === 0
           ? 'It is empty.'
-          : `It has no folder \`${TASKS}\`, and no file that is named like a task’s. There is: ${listed(there).join(', ')}.`,
+          : `It has no folder \`${TASKS}\` and no task file. Found: ${listed(there).join(', ')}.`,
   };
 }
 
@@ -116,8 +116,7 @@ function inWorkbook(folders: readonly Folder[], top: Folder, tasks: readonly Tas
   return {
     files,
     others,
-    problem:
-      files.length > 0 ? null : `It has no folder of a task that is graded, such as ${TASKS}/${tasks[0]?.id ?? ''}.`,
+    problem: files.length > 0 ? null : `It has no folder for an assigned task, such as ${TASKS}/${tasks[0]?.id ?? ''}.`,
   };
 }
 
@@ -151,12 +150,12 @@ async function foldersIn(tree: Tree): Promise<{ readonly folders: readonly Folde
     if (i === NAMES_LOOKED_AT_MAX)
       return {
         folders,
-        limit: `Only its first ${NAMES_LOOKED_AT_MAX} files and folders were searched. Hand in only the tasks’ files.`,
+        limit: `Only its first ${NAMES_LOOKED_AT_MAX} files and folders were searched. Submit only the task files.`,
       };
     const names = (await tree.names(path))?.filter((name) => !isBystander(name)).sort();
     if (!names) continue;
     if (path.length > DEPTH_MAX && !path.includes(TASKS)) {
-      limit ??= `${path.join('/')} lies too deep: only ${DEPTH_MAX} levels of folders are searched. Move the files up.`;
+      limit ??= `${path.join('/')} is nested too deeply: only ${DEPTH_MAX} levels of folders are searched. Move the files up.`;
       continue;
     }
     folders.push({ path, names });

@@ -192,7 +192,7 @@ function factsOf(source: HandedIn['source']): Pick<StoredTask, 'codeHash' | 'isS
 /** The task with this submission's file; a capstone with all of them. */
 function withSources(task: Task, { tasks }: Submission): Task {
   const withSource = (one: Task): Task => {
-    const source = tasks.get(one.id)?.source ?? missing(`tasks/${one.id}/${one.manifest.file}`, 'was not handed in');
+    const source = tasks.get(one.id)?.source ?? missing(`tasks/${one.id}/${one.manifest.file}`, 'was not submitted');
     return { ...one, handedIn: { source, ignored: [] } };
   };
   return { ...withSource(task), ...(task.own && { own: task.own.map(withSource) }) };

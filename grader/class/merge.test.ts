@@ -50,10 +50,10 @@ test('what is not one class, whole and graded alike, is refused with what to do'
     settings: { ...two.settings, ...settings },
   });
   expect(await problemOf([one, three])).toBe('Part 2/3 is missing: grade it with --shard 2/3.');
-  expect(await problemOf([one, two, three, two])).toBe('Part 2/3 is there more than once: part-2, part-2.');
+  expect(await problemOf([one, two, three, two])).toBe('Part 2/3 was given more than once: part-2, part-2.');
   expect(await problemOf([one, other({ shard: { index: 2, of: 4 } })])).toContain('part-1 is 1/3, other is 2/4');
   expect(await problemOf([one, other({ firstSeed: 8 })])).toContain('part-1 was graded from seed 7, other from seed 8');
-  expect(await problemOf([one, other({ submissions: ['ada'] })])).toContain('not of the same class');
+  expect(await problemOf([one, other({ submissions: ['ada'] })])).toContain('graded from different submissions');
   const deadline = {
     due: '2026-12-20T18:00:00Z',
     zone: 'UTC',
@@ -64,7 +64,7 @@ test('what is not one class, whole and graded alike, is refused with what to do'
   expect(await problemOf([one, other({ deadline })])).toContain('have different deadlines');
   const roster = { table: { header: ['Name'], rows: [['Ada']], firstRow: 2 }, teams: false, column: null };
   expect(await problemOf([one, other({ roster })])).toContain('graded with different --people');
-  expect(await problemOf([one, other({ shard: null })])).toBe('other has the whole class already.');
+  expect(await problemOf([one, other({ shard: null })])).toBe('other already contains the whole class.');
   expect(await problemOf([one, two, { ...three, out: scratchFolder() }])).toContain(
     'part-3 is not finished: cem has no result',
   );

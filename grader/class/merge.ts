@@ -39,7 +39,7 @@ export async function mergeParts(
     submissions.push(...found);
     if (open.length > 0)
       problems.push(
-        `${part.name} is not finished: ${named(open)} ${open.length === 1 ? 'has' : 'have'} no result. Run its command again; it continues where it stopped.`,
+        `${part.name} is not finished: ${named(open)} ${open.length === 1 ? 'has' : 'have'} no result. Run its command again; it resumes where it stopped.`,
       );
     const others = found.filter((one) => !isTestedBy(suites, one));
     if (others.length > 0)
@@ -67,24 +67,26 @@ function disagreementOf(first: Part, other: Part): readonly string[] {
   if (differs('roster'))
     return [`${first.name} and ${other.name} were graded with different --people, --teams or --column.`];
   if (differs('submissions') || differs('refused') || differs('entrantPrints'))
-    return [`${first.name} and ${other.name} are not of the same class: each part has to be given the whole folder.`];
+    return [
+      `${first.name} and ${other.name} were graded from different submissions. Give each shard the whole folder.`,
+    ];
   return [];
 }
 
 function shardProblems(parts: readonly Part[]): readonly string[] {
   const [{ settings: { shard = null } = {} } = {}] = parts as readonly Partial<Part>[];
   const whole = parts.find(({ settings }) => settings.shard === null);
-  if (whole) return parts.length === 1 ? [] : [`${whole.name} has the whole class already.`];
+  if (whole) return parts.length === 1 ? [] : [`${whole.name} already contains the whole class.`];
   const of = shard?.of ?? 1;
   const wrong = parts.filter(({ settings }) => settings.shard?.of !== of);
   if (wrong.length > 0)
     return [
-      `The parts don't belong to one division of the class: ${parts.map(({ name, settings }) => `${name} is ${settings.shard?.index}/${settings.shard?.of}`).join(', ')}.`,
+      `The parts have different shard counts: ${parts.map(({ name, settings }) => `${name} is ${settings.shard?.index}/${settings.shard?.of}`).join(', ')}.`,
     ];
   return Array.from({ length: of }, (_, i) => i + 1).flatMap((index) => {
     const names = parts.filter(({ settings }) => settings.shard?.index === index).map(({ name }) => name);
     if (names.length === 0) return [`Part ${index}/${of} is missing: grade it with --shard ${index}/${of}.`];
-    return names.length === 1 ? [] : [`Part ${index}/${of} is there more than once: ${names.join(', ')}.`];
+    return names.length === 1 ? [] : [`Part ${index}/${of} was given more than once: ${names.join(', ')}.`];
   });
 }
 

@@ -22,11 +22,11 @@ test.each([
 });
 
 test.each([
-  ['a,b\n1,2', 'no column that is called Name'],
-  ['Name,ID\n', 'lists nobody'],
+  ['a,b\n1,2', 'no column called Name'],
+  ['Name,ID\n', 'has no students'],
   ['Name,ID\n"Ada,1\nBen,2', 'Row 2 has an unmatched quotation mark'],
   ['Name,ID\nBen,2\nKing, Ada,1', 'Row 3 has more cells than the header'],
-  ['Name,ID\nBen,2\nAda;1', 'Row 3 has another separator'],
+  ['Name,ID\nBen,2\nAda;1', 'Row 3 has a different separator'],
   ['PK\x03\x04', 'Save it as CSV'],
 ])('refuses %j', (text, message) => {
   expect(() => read(text)).toThrow(message);

@@ -76,7 +76,7 @@ export function readPeople(table: RosterTable): People {
     else if (!row.some((cell) => POSTING_POLICY.test(cell)))
       warnings.push(`Roster row ${rowNumbers([person])} has no name, id, login or email, and was skipped.`);
   }
-  if (listed.length === 0) throw new UsageError('The roster lists nobody. Add a row for each student.');
+  if (listed.length === 0) throw new UsageError('The roster has no students. Add a row for each student.');
   const people = [...groupBy(listed, (person) => [identityOf(person)]).values()].map((same) => same.reduce(mergeRows));
   for (const person of people.filter(({ rows }) => rows.length > 1))
     warnings.push(

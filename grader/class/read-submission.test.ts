@@ -65,12 +65,12 @@ test('a folder more around it is as good; several are not, and none is said with
   const twice = await ofFolder((path) =>
     ['old', 'new'].forEach((name) => writeFileSync(path(`${name}/${ONE}`), 'one')),
   );
-  expect(twice.problem).toContain('several folders with `tasks` in them: new, old');
+  expect(twice.problem).toContain('several folders that contain `tasks`: new, old');
   expect((await ofFolder((path) => writeFileSync(path('part.ts'), 'one'))).problem).toBe(
-    'It has no folder `tasks`, and no file that is named like a task’s. There is: part.ts.',
+    'It has no folder `tasks` and no task file. Found: part.ts.',
   );
   expect((await ofFolder((path) => writeFileSync(path('tasks/task-1/part.ts'), 'one'))).problem).toContain(
-    'no folder of a task that is graded, such as tasks/task-01-one',
+    'no folder for an assigned task, such as tasks/task-01-one',
   );
 });
 
@@ -123,7 +123,7 @@ test('of several copies the last counts, and it is said; where nobody can tell, 
   const apart = await readIn((path) => ['new/one.ts', 'old/one.ts'].forEach((name) => writeFileSync(path(name), name)));
   expect(apart).toMatchObject({
     tasks: new Map(),
-    problem: 'task-01: it is there more than once, as new/one.ts, old/one.ts. Keep the one that counts.',
+    problem: 'task-01: it was found more than once, as new/one.ts, old/one.ts. Keep only the one to grade.',
   });
 });
 
@@ -150,7 +150,7 @@ test.skipIf(process.platform === 'win32')(
     writeFileSync(secret, 'of somebody else');
     const rows: readonly [string, (path: (name: string) => string) => void, RegExp][] = [
       ['a link', (path) => symlinkSync(secret, path(ONE)), /is a symbolic link, and was not read/],
-      ['a hard link', (path) => linkSync(secret, path(ONE)), /is a hard link/],
+      ['a hard link', (path) => linkSync(secret, path(ONE)), /more than one hard link/],
       // Opening it would wait for ever.
       ['a pipe', (path) => void execFileSync('mkfifo', [path(ONE)]), /is not a regular file/],
       ['a folder', (path) => mkdirSync(path(ONE)), /is a folder/],
@@ -167,7 +167,7 @@ test.skipIf(process.platform === 'win32')(
       [
         'a link in the place of the task’s folder',
         (path) => symlinkSync(dirname(secret), path('tasks/task-01-one')),
-        /is not a folder/,
+        /is empty or not a folder/,
       ],
     ];
     for (const [what, fill, says] of rows) expect(refusalOf(await ofFolder(fill)), what).toMatch(says);
@@ -261,7 +261,7 @@ test('a zip that few programs read is said to be one, and costs no points', asyn
   zip.writeUInt16LE(LZMA, zip.indexOf('PK\x01\x02') + 10);
   expect(await ofZip(zip)).toMatchObject({
     tasks: new Map(),
-    problem: expect.stringContaining('packed again as an ordinary zip') as string,
+    problem: expect.stringContaining('Repack it as a standard zip') as string,
   });
 });
 
@@ -269,7 +269,7 @@ test('what is no zip is said', async () => {
   expect((await ofZip(Buffer.from('hello'))).problem).toMatch(/^The zip can’t be read: /);
   expect((await ofZip([])).problem).toBe('It is empty.');
   expect((await ofZip(zipOf([{ name: ONE, text: 'one' }]).subarray(0, 60))).problem).toBe(
-    'The zip can’t be read: it is cut short, or not a zip at all. Have it handed in again.',
+    'The zip can’t be read: it is truncated or not a zip. Ask the student to resubmit it.',
   );
 });
 
@@ -291,7 +291,7 @@ test.each([
 test('similar names are other files, and copies without an order are reported', async () => {
   const read = (...names: string[]) => readIn((path) => names.forEach((name) => writeFileSync(path(name), name)));
   expect((await read('one.test.ts', 'one.d.ts', 'one.ts.bak', 'ones.ts', 'one.js')).tasks.size).toBe(0);
-  expect((await read('one-1.ts', 'one (1).ts')).problem).toContain('it is there more than once');
+  expect((await read('one-1.ts', 'one (1).ts')).problem).toContain('it was found more than once');
 });
 
 test('the depth limit is the same for folders and zips, and is reported', async () => {
@@ -300,6 +300,6 @@ test('the depth limit is the same for folders and zips, and is reported', async 
     (name: string) => ofFolder((path) => writeFileSync(path(name), 'one')),
   ]) {
     expect(sourceOf(await read(`1/2/3/4/5/${ONE}`))).toBe('one');
-    expect((await read(`1/2/3/4/5/6/${ONE}`)).problem).toMatch(/^1\/2\/3\/4\/5\/6 lies too deep/);
+    expect((await read(`1/2/3/4/5/6/${ONE}`)).problem).toMatch(/^1\/2\/3\/4\/5\/6 is nested too deeply/);
   }
 });

@@ -38,7 +38,7 @@ export async function readSubmission(
   tasks: readonly Task[],
   known: WorkbookNames,
 ): Promise<Submission> {
-  if (tooLate) return nothing('was handed in after the due date');
+  if (tooLate) return nothing('was submitted after the due date');
   const read: Submission[] = [];
   for (const attempt of attempts) read.push(await readAttempt(attempt, tasks, known));
   const found = new Map<string, SubmittedFile>();
@@ -78,7 +78,8 @@ async function readAttempt(attempt: Attempt, tasks: readonly Task[], known: Work
   const [first] = zips;
   if (first === undefined) return inFolder;
   const last = zips.length === 1 ? first : lastCopy(zips);
-  if (last === null) return nothing(`It has several zips in it: ${listed(zips).join(', ')}. Keep the one that counts.`);
+  if (last === null)
+    return nothing(`It contains several zips: ${listed(zips).join(', ')}. Keep only the one to grade.`);
   const inZip = await readZip(join(place, last), tasks, known);
   return {
     ...inZip,
@@ -161,7 +162,7 @@ async function readFile(
   const folder = path.slice(0, -1);
   // A link on the way there is none.
   const names = await tree.names(folder);
-  if (!names) return { source: missing(`tasks/${id}`, 'is not a folder, or an empty one'), ignored: [] };
+  if (!names) return { source: missing(`tasks/${id}`, 'is empty or not a folder'), ignored: [] };
   const ignored =
     folder.at(-1) === id ? ignoredAmong(names, path.at(-1) ?? '').filter((name) => !isBystander(name)) : [];
   return { source: await tree.read(path, `tasks/${id}/${file}`), ignored: listed([...ignored, ...inCopies]) };
@@ -182,7 +183,7 @@ function theOneThatCounts(files: readonly ReadFile[]): { readonly file?: ReadFil
       file: last,
       note: `${basename(nameOf(last))} counts, as the latest copy by its name; there is also ${listed(all.filter((one) => one !== last).map((one) => basename(nameOf(one)))).join(', ')}.`,
     };
-  return { note: `it is there more than once, as ${names}. Keep the one that counts.` };
+  return { note: `it was found more than once, as ${names}. Keep only the one to grade.` };
 }
 
 /** Whether a path ends like `commitment_fixed.ts` or `commitment.js`, given `commitment.ts`. */

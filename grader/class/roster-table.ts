@@ -106,7 +106,7 @@ export function parseRosterTable(bytes: Uint8Array): RosterTable {
         `${place} has more cells than the header. Add a heading, or put quotes around the cell that contains ${JSON.stringify(delimiter)}.`,
       );
     if (row.length === 1 && DELIMITERS.some((other) => other !== delimiter && row[0]?.trim().includes(other)))
-      throw new UsageError(`${place} has another separator than the header. Use ${JSON.stringify(delimiter)}.`);
+      throw new UsageError(`${place} has a different separator from the header. Use ${JSON.stringify(delimiter)}.`);
   }
   return table;
 }
@@ -123,9 +123,7 @@ function findHeader(text: string): { readonly delimiter: string; readonly at: nu
     .filter(({ row }) => findColumns(row, ...IDENTITY_COLUMNS).length > 0 && !isTitle(row))
     .sort((a, b) => a.at - b.at || b.row.length - a.row.length);
   if (best) return best;
-  throw new UsageError(
-    'It has no column that is called Name, First name, Last name, ID, Login or Email. Add a header row.',
-  );
+  throw new UsageError('It has no column called Name, First name, Last name, ID, Login or Email. Add a header row.');
 }
 
 function isTitle([label = '', value = '']: readonly string[]): boolean {

@@ -74,11 +74,11 @@ function describeSet({ task, set, submissions, solution }: SameCode): string {
 
 function remarks({ status, why, submission }: ClassRow, tasks: readonly Task[]): readonly string[] {
   if (status === 'not-graded') return [`Not graded: ${why}`];
-  if (!submission) return ['Not graded yet: grade the class again, and only what is missing is done.'];
+  if (!submission) return ['Not graded yet. Run the same command again to grade the remaining submissions.'];
   return [
     ...(tasks.some(({ id }) => resultOf(submission, id))
       ? []
-      : ['Nothing was handed in for these tasks, or only starters.']),
+      : ['Nothing was submitted for these tasks, or only starters.']),
     ...submission.tasks.flatMap(({ result }) => {
       const text = result.problem?.message ?? result.remark;
       return text === undefined ? [] : [`${shortId(result.task)}: ${text}`];

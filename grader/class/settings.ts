@@ -61,7 +61,7 @@ export async function readSettings(out: string): Promise<ClassSettings | null> {
   };
   if (format === FORMAT && version === VERSION && Array.isArray(settings.submissions)) return settings;
   throw new Error(
-    `${join(out, FILE)} can't be read: it isn't a description of a class, or it is from another version of the workbook. Grade into a new folder.`,
+    `${join(out, FILE)} can't be read: it isn't a class settings file, or it is from another version of the workbook. Grade into a new folder.`,
   );
 }
 

@@ -20,7 +20,7 @@ const DEFLATED = 8;
  */
 export async function zipTree(file: string): Promise<Tree> {
   const handle = await open(file, WARILY).catch(() => null);
-  if (!handle) throw new Error('The zip can’t be read: it is a link, or you may not read it.');
+  if (!handle) throw new Error('The zip can’t be read: it is a link, or you lack read permission.');
   try {
     const zip = await fromFdPromise(handle.fd, { autoClose: false });
     return treeOf(zip, await entriesOf(zip), () => void handle.close());
@@ -28,7 +28,7 @@ export async function zipTree(file: string): Promise<Tree> {
     await handle.close();
     const why = error instanceof Error ? error.message : String(error);
     throw new Error(
-      `The zip can’t be read: ${/^End of central directory/.test(why) ? 'it is cut short, or not a zip at all. Have it handed in again' : why}.`,
+      `The zip can’t be read: ${/^End of central directory/.test(why) ? 'it is truncated or not a zip. Ask the student to resubmit it' : why}.`,
     );
   }
 }
@@ -39,9 +39,7 @@ async function entriesOf(zip: ZipFile): Promise<ReadonlyMap<string, readonly Ent
   const entries = new Map<string, Entry[]>();
   for await (const entry of zip.eachEntry()) {
     if (partsOf(entry.fileName).length <= DEPTH_MAX && ![STORED, DEFLATED].includes(entry.compressionMethod))
-      throw new Error(
-        'it is packed in a way that not every program reads, such as LZMA; it has to be packed again as an ordinary zip',
-      );
+      throw new Error('it uses an unsupported compression method, such as LZMA. Repack it as a standard zip');
     const same = entries.get(keyOf(entry.fileName));
     if (same) same.push(entry);
     else entries.set(keyOf(entry.fileName), [entry]);
@@ -63,7 +61,8 @@ function treeOf(zip: ZipFile, entries: ReadonlyMap<string, readonly Entry[]>, cl
       const [entry, another] = entries.get(keyOf(path.join('/'))) ?? [];
       if (!entry) return missing(shown, 'does not exist');
       if (another) return refused(shown, 'is in the zip more than once');
-      if (entry.fileName !== path.join('/')) return missing(shown, 'has another name: upper and lower case count');
+      if (entry.fileName !== path.join('/'))
+        return missing(shown, 'has a different name: file names are case-sensitive');
       return readEntry(zip, entry, shown);
     },
     close,

@@ -100,7 +100,9 @@ test('a page that can not be written costs nothing else', async () => {
   expect(code).toBe(1);
   expect(out).toContain('✗ b');
   expect(out).toMatch(/Report: \.grade\/report\.md\n$/);
-  expect(err).toMatch(/^The report is not written to grade\.mjs\/a\.html \(.+\)\. Another place: --html <file>\.\n$/);
+  expect(err).toMatch(
+    /^Could not write the report to grade\.mjs\/a\.html \(.+\)\. Choose another path with --html <file>\.\n$/,
+  );
 });
 
 test("a course's system hears 0 once it has a grade, whatever the grade is", async () => {
@@ -121,7 +123,7 @@ test("a course's system is told why there is no grade, where the grading never b
   expect(refused).toMatchObject({
     code: 2,
     out: '',
-    err: expect.stringContaining('Another place: --out <file>') as string,
+    err: expect.stringContaining('Choose another path with --out <file>') as string,
   });
 });
 
@@ -143,19 +145,21 @@ test.each([
   [['1', '--jsn'], 'Did you mean `--json`?'],
   [['1', '--seeds', '0'], '--seeds needs a whole number'],
   [['1', '--seed', 'x'], '--seed needs a whole number'],
-  [['1', '--seed', '1', '--fresh'], 'use one of them'],
-  [['replay', '1', '7'], 'is one word too many. Did you mean `--seed 7`?'],
-  [['class', 'x', '--out', 'y', '--tasks', '3', '4'], '`4` is one word too many. Did you mean `--tasks 3,4`?'],
-  [['next', '1', 'more'], '`more` is one word too many. Run `npx grade next --help`'],
+  [['1', '--seed', '1', '--fresh'], 'Use only one of them'],
+  [['dev', 'check', '--host', 'x'], 'Argument: host, Given: "x"'],
+  [['dev', 'check', '--holder', 'x'], 'Argument: host, Given: "x"'],
+  [['replay', '1', '7'], 'Unexpected argument `7`. Did you mean `--seed 7`?'],
+  [['class', 'x', '--out', 'y', '--tasks', '3', '4'], 'Unexpected argument `4`. Did you mean `--tasks 3,4`?'],
+  [['next', '1', 'more'], 'Unexpected argument `more`. Run `npx grade next --help`'],
   [['dev', 'chek'], 'Did you mean check?'],
-  [['--html', 'task-01-good'], 'Write the tasks first: grade task-03 --html'],
+  [['--html', 'task-01-good'], 'Put the tasks before the option: grade task-03 --html'],
   [['1', '--markdown', 'tasks/task-01-good/part.ts'], 'ends in .md'],
-  [['1', '--html', '--html'], 'once only'],
+  [['1', '--html', '--html'], 'only once'],
   [['--html'], 'grade all --html'],
   [['1', '--htm'], 'Did you mean `--html`?'],
   [['1', '--format', 'gradscope'], 'Did you mean `gradescope`?'],
   [['1', '--format', 'junit', '--out', 'tasks/task-01-good/part.ts'], 'ends in .xml'],
-  [['1', '--format', 'junit', '--markdown=-'], 'Only one document can be printed'],
+  [['1', '--format', 'junit', '--markdown=-'], 'Only one format can go to standard output'],
   [['1', '--out', 'a.xml'], '--format junit'],
   [['dev'], 'Name a command'],
   [['hnt', '1'], 'Did you mean `hint`?'],
@@ -180,7 +184,7 @@ test('Ctrl-C prints and saves what is known', async () => {
   await expect.poll(() => existsSync(marker), { timeout: 30_000 }).toBe(true);
   expect(documentIn('slow.json')).toMatchObject({
     gradable: false,
-    message: expect.stringContaining('Something ended it before') as string,
+    message: expect.stringContaining('The grader stopped before it finished') as string,
   });
   child.kill('SIGINT');
   const { code, out } = await outcome;

@@ -35,7 +35,7 @@ export async function runCommand(environment: Environment, argv: readonly string
   } catch (error) {
     const isUsage = error instanceof UsageError;
     const code = isUsage ? exitCodes.usage : exitCodes.graderError;
-    const message = isUsage ? error.message : `The grader itself is at fault. ${graderFault(error)}`;
+    const message = isUsage ? error.message : `Internal grader error. ${graderFault(error)}`;
     terminal.note(message);
     if (/(^| )--(json|format[ =]json)( |$)/.test(argv.join(' '))) terminal.printRaw(jsonError(message, code));
     return code;
@@ -53,7 +53,9 @@ async function dispatch(session: Session, argv: readonly string[]): Promise<Exit
 
 function graderFault(error: unknown): string {
   if (!(error instanceof Error)) return String(error);
-  return process.env['GRADE_DEBUG'] ? (error.stack ?? error.message) : `${error.message} (GRADE_DEBUG=1 shows where.)`;
+  return process.env['GRADE_DEBUG']
+    ? (error.stack ?? error.message)
+    : `${error.message} (Set GRADE_DEBUG=1 for a stack trace.)`;
 }
 
 /** `grade | head -1` closes the pipe early: nobody is left to read, and that is no error. */

@@ -56,7 +56,9 @@ export async function runCommandLine(session: Session, argv: readonly string[]):
   const [word = ''] = argv;
   const available = availableCommands(isSealed(session.root));
   if (isCommand(word) && !available.includes(word)) {
-    throw new UsageError(`This is the edition for learners: it has no readable tests, and so no \`grade ${word}\`.`);
+    throw new UsageError(
+      `\`grade ${word}\` is not available in the edition for learners, because it needs the test sources.`,
+    );
   }
   let code: ExitCode = exitCodes.passed;
   const finish = (one: ExitCode): void => {
@@ -67,14 +69,12 @@ export async function runCommandLine(session: Session, argv: readonly string[]):
     .locale('en')
     .exitProcess(false)
     .wrap(Math.min(100, session.terminal.width))
-    .option('color', { type: 'boolean', describe: 'Colours, or with --no-color none' })
+    .option('color', { type: 'boolean', describe: 'Force coloured output; --no-color disables it' })
     .strict()
     .version(version)
     .alias('help', 'h')
     .fail((message: string | null, error: Error | undefined) => {
-      throw (
-        error ?? new UsageError(explain(message ?? 'The command could not be understood.', optionsOf(parser), argv))
-      );
+      throw error ?? new UsageError(explain(message ?? 'Could not parse the command line.', optionsOf(parser), argv));
     });
   addGrade(parser, session, finish);
   for (const name of available) commands[name](parser, session, finish);
@@ -93,7 +93,7 @@ function explain(message: string, known: readonly string[], argv: readonly strin
   // Its own advice about a mistyped command lacks the first half.
   if (message.startsWith('Did you mean')) return `There is no such command. ${message}`;
   const unknown = /^Unknown arguments?: (.*)$/.exec(message)?.[1];
-  if (unknown === undefined) return `${message}\nRun \`npx grade --help\` to see what there is.`;
+  if (unknown === undefined) return `${message}\nRun \`npx grade --help\` for usage.`;
   const words = unknown.split(', ');
   const surplus = words.find((word) => argv.includes(word));
   if (surplus !== undefined) return tooMany(surplus, known, argv);
@@ -116,7 +116,7 @@ function tooMany(word: string, known: readonly string[], argv: readonly string[]
     : /^\d+$/.test(word) && known.includes('seed')
       ? `--seed ${word}`
       : null;
-  return `\`${word}\` is one word too many. ${meant === null ? `Run \`npx grade ${argv[0] ?? ''} --help\` to see what it takes.` : `Did you mean \`${meant}\`?`}`;
+  return `Unexpected argument \`${word}\`. ${meant === null ? `Run \`npx grade ${argv[0] ?? ''} --help\` for usage.` : `Did you mean \`${meant}\`?`}`;
 }
 
 /** Names of the options of the command that is being understood; yargs knows them, and its types don't say so. */
@@ -128,5 +128,5 @@ function optionsOf(parser: Argv): readonly string[] {
 }
 
 function hint(meant: string | null): string {
-  return meant === null ? 'Run `npx grade --help` to see them all.' : `Did you mean \`--${meant}\`?`;
+  return meant === null ? 'Run `npx grade --help` to list the options.' : `Did you mean \`--${meant}\`?`;
 }

@@ -47,7 +47,7 @@ test('on a full disk a task is graded all the same, and what was saved before is
   const said = onSmallDisk(folder, script, folder, process.execPath, join(scratchFolder(), 'before'));
   if (said === null) return context.skip();
   expect(said).toContain('✓ Solved.');
-  expect(said).toMatch(/Progress is not saved: the disk is full/);
+  expect(said).toMatch(/Progress was not saved: the disk is full/);
   expect(said).toContain('as it was');
 });
 

@@ -8,7 +8,8 @@ import { gradeIn } from './testing/grade-in.ts';
 const book = fixtureWorkbook([
   { id: 'task-01-one', lists: ['part'], suite: "test('part', () => {});", submission: 'export const part = () => {};' },
 ]);
-await fs.cp(new URL('../../templates', import.meta.url), join(book.root, 'templates'), { recursive: true });
+for (const folder of ['templates', 'grader/web'])
+  await fs.cp(new URL(`../../${folder}`, import.meta.url), join(book.root, folder), { recursive: true });
 const { grade } = gradeIn(book);
 
 test.each([

@@ -146,7 +146,7 @@ export class ChildHolder implements Holder {
 
   /** What is said about the test in hand; and perhaps there is no point in another. */
   #stopped({ kind, said }: Break): Error {
-    if (kind === 'done') return new Error('The process that holds the code was ended.');
+    if (kind === 'done') return new Error('The process that runs the code was terminated.');
     const { limits, held } = this.#holding;
     const file = basename(held.submission.file);
     const isLoading = this.#loads > 0;
@@ -154,7 +154,9 @@ export class ChildHolder implements Holder {
     if (isLoading) this.#givenUp = new Stopped('not-run', notRunAfterLoading(file));
     else if (this.#stops >= limits.stopsMax) this.#givenUp = new Stopped('not-run', notRunAfterStops(this.#stops));
     if (said !== undefined)
-      return new Stopped('crashed', { summary: `${said}. Code under test may not reach that far, so it was ended` });
+      return new Stopped('crashed', {
+        summary: `${said}. Code under test must not interfere with the grader, so it was terminated`,
+      });
     const limitMs = kind === 'slow' ? limits.testMsMax : limits.silenceMsMax;
     return new Stopped(...failureOfEnding({ kind, isLoading, limitMs, file }));
   }

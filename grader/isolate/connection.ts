@@ -92,17 +92,17 @@ export class Connection {
       this.#said =
         error instanceof Malformed
           ? error.message
-          : `The process that holds the code sent what can't be read (${(error as Error).message})`;
+          : `The process that runs the code sent unreadable data (${(error as Error).message})`;
       this.#process.end('crashed');
     }
   }
 
   #hearAnswer([number, answer]: readonly unknown[]): void {
     const waiting = this.#waiting[0];
-    if (waiting === undefined) throw new Malformed('an answer that nobody asked for');
-    if (number !== waiting.number) throw new Malformed('an answer under a wrong number');
+    if (waiting === undefined) throw new Malformed('an unsolicited answer');
+    if (number !== waiting.number) throw new Malformed('an answer with the wrong sequence number');
     const { is, error } = record(answer, 'answer');
-    if (error !== undefined) throw new Malformed(`an error of its own: ${text(error, 'error', ERROR_CHARACTERS)}`);
+    if (error !== undefined) throw new Malformed(`an internal error: ${text(error, 'error', ERROR_CHARACTERS)}`);
     waiting.hear(is as Json);
     this.#waiting.shift();
   }

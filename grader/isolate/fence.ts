@@ -48,12 +48,12 @@ export function plainHost(file: string): HostCommand {
  */
 export async function fencedHost(file: string): Promise<HostCommand | { readonly refusal: string }> {
   if (process.platform !== 'linux')
-    return { refusal: 'The fence around the code needs Linux and bubblewrap; here there is none.' };
+    return { refusal: 'The sandbox needs Linux and bubblewrap. Run the grader on Linux.' };
   const bwrap = findProgram('bwrap');
   if (bwrap === null) {
     return {
       refusal:
-        'The fence around the code needs bubblewrap, and `bwrap` is not installed. Install it (apt-get install bubblewrap, dnf install bubblewrap, pacman -S bubblewrap).',
+        'The sandbox needs bubblewrap, and `bwrap` is not installed. Install it (apt-get install bubblewrap, dnf install bubblewrap, pacman -S bubblewrap).',
     };
   }
   const fence = fenceOf(bwrap, file);
@@ -61,8 +61,8 @@ export async function fencedHost(file: string): Promise<HostCommand | { readonly
   if (problem === null) return { ...fence, args: [...fence.args, NODE, `--max-old-space-size=${HEAP_MB}`, HOST] };
   return {
     refusal:
-      `The fence around the code can't be put up: bubblewrap is installed, but a trial of it failed (${problem}). ` +
-      'Most often the system forbids user namespaces: allow them (on Ubuntu 24.04, `sysctl kernel.apparmor_restrict_unprivileged_userns=0`; ' +
+      `The sandbox could not start: bubblewrap is installed, but a test run failed (${problem}). ` +
+      'The usual cause is that user namespaces are disabled. Enable them (on Ubuntu 24.04, `sysctl kernel.apparmor_restrict_unprivileged_userns=0`; ' +
       'in a container, start it with --security-opt seccomp=unconfined).',
   };
 }
@@ -121,11 +121,11 @@ async function probe({ command, args, env }: HostCommand): Promise<string | null
         (name) => ['node', 'host.mjs', 'lib', 'lib64', 'usr', 'opt', 'nix'].includes(name) || name.startsWith('lib'),
       )
     )
-      return `other files are seen in it: ${files.join(', ')}`;
-    if (Object.keys(interfaces).some((name) => name !== 'lo')) return 'the network is seen in it';
-    if (pid !== 1) return 'other processes are seen in it';
+      return `host files are visible in the sandbox: ${files.join(', ')}`;
+    if (Object.keys(interfaces).some((name) => name !== 'lo')) return 'the network is visible in the sandbox';
+    if (pid !== 1) return 'other processes are visible in the sandbox';
     if (Object.keys(variables).some((name) => !['TZ', 'LC_ALL', 'PWD'].includes(name)))
-      return 'the environment is seen in it';
+      return 'environment variables are visible in the sandbox';
     return null;
   } catch (error) {
     const { stderr = '', message } = error as Error & { readonly stderr?: string };

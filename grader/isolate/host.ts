@@ -97,7 +97,7 @@ async function answer(ask: Ask): Promise<Json> {
     holder = configure(ask);
     return null;
   }
-  if (!holder) throw new Error('The first ask must configure this process.');
+  if (!holder) throw new Error('The first request must configure this process.');
   switch (ask.op) {
     case 'begin':
       takeOffence();

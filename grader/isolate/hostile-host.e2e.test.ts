@@ -115,7 +115,7 @@ describe.runIf(host)('a process that is not ours any more', () => {
       'gives its own verdict',
       rewrites('line.replace(\'{"is":{"$":"u"}}\', \'{"is":{"verdict":"pass","summary":"","output":[]}}\')'),
       'crashed',
-      /verdict that it may not give/,
+      /verdict that is not allowed/,
     ],
     [
       'invents a finding',
@@ -129,9 +129,14 @@ describe.runIf(host)('a process that is not ours any more', () => {
       'sets a prototype',
       rewrites('line.replace(\'"result":1\', \'"__proto__":{"result":1}\')'),
       'crashed',
-      /can't be read/,
+      /unreadable data/,
     ],
-    ['sends to nobody', rewrites('line.replaceAll(\'"to":"S2"\', \'"to":"S9"\')'), 'crashed', /message to nobody/],
+    [
+      'sends to nobody',
+      rewrites('line.replaceAll(\'"to":"S2"\', \'"to":"S9"\')'),
+      'crashed',
+      /message to an unknown recipient/,
+    ],
     [
       'makes up an effect',
       rewrites('line.replaceAll(\'"kind":"timer"\', \'"kind":"win"\')'),
@@ -148,10 +153,10 @@ describe.runIf(host)('a process that is not ours any more', () => {
       'sends a broken tag',
       rewrites('line.replace(\'"result":1\', \'"result":{"$":"m","v":3}\')'),
       'crashed',
-      /can't be read/,
+      /unreadable data/,
     ],
     ['has no state', rewrites('line.replace(/"born":\\{/, \'"born":3,"x":{\')'), 'crashed', /no state/],
-    ['tells of an error', 'connection.write(\'[[1,{"error":"x"}]]\\n\');', 'crashed', /an error of its own: x/],
+    ['tells of an error', 'connection.write(\'[[1,{"error":"x"}]]\\n\');', 'crashed', /an internal error: x/],
     ['exits', 'process.exit(0);', 'crashed', /ended the whole process/],
     [
       'exits later',
@@ -222,7 +227,7 @@ describe.runIf(host)('a process that is not ours any more', () => {
       }`;
     const { summary } = await failureOf(takenOver(look));
     const seen = JSON.parse(
-      summary.replace(/^.*an error of its own: /s, '').replace(/\. Code under test.*$/s, ''),
+      summary.replace(/^.*an internal error: /s, '').replace(/\. Code under test.*$/s, ''),
     ) as Record<string, unknown>;
     expect(seen).toMatchObject({
       root: ['host.mjs', 'node'],

@@ -69,7 +69,7 @@ const oddFiles: readonly HandedIn[] = [
     of: 'commitment',
     put: (file) => linkSync(elsewhere, file),
     expect: ['not-run'],
-    says: /is a hard link/,
+    says: /more than one hard link/,
   },
   {
     id: 'F06 is a pipe',

@@ -29,7 +29,7 @@ const findings: readonly unknown[] = ['NOT-WRITTEN', 'G-NONDET', 'G-ALIAS', 'G-N
 
 export function readFault(value: unknown, placeOf: PlaceOf): Fault {
   const { verdict, summary, finding, location } = record(value, 'fault');
-  if (!verdicts.includes(verdict)) throw new Malformed('a verdict that it may not give');
+  if (!verdicts.includes(verdict)) throw new Malformed('a verdict that is not allowed');
   if (finding !== undefined && !findings.includes(finding)) throw new Malformed('an unknown finding');
   const place = location === undefined ? undefined : readPlace(location, placeOf);
   return {
@@ -41,7 +41,7 @@ export function readFault(value: unknown, placeOf: PlaceOf): Fault {
 }
 
 function readPlace(value: unknown, placeOf: PlaceOf): SourceLocation | undefined {
-  const { file, line, column } = record(value, 'place of a fault');
+  const { file, line, column } = record(value, 'location of a fault');
   return placeOf({
     file: text(file, 'file of a fault'),
     line: count(line, 'line of a fault'),
@@ -72,7 +72,7 @@ export function readPure(value: Json, placeOf: PlaceOf): PureOutcome {
 export function readRest(value: Json, placeOf: PlaceOf): Omit<StepOutput, 'after' | 'effects'> {
   const { digest, output, pending, calls, doings, fault } = record(decode(value), 'outcome of a step');
   if (pending !== undefined && pending !== 'handler' && pending !== 'other')
-    throw new Malformed('an unknown kind of waiting');
+    throw new Malformed('an unknown kind of wait');
   return {
     ...(digest !== undefined && { digest: text(digest, 'digest') }),
     output: readOutput(output),
@@ -87,9 +87,9 @@ function readDoing(json: unknown, placeOf: PlaceOf): Doing {
   const { kind, says, field, value, at } = record(json, 'doing');
   if (kind === 'wait') return { kind };
   if (kind === 'change' || kind === 'meanwhile') return { kind, field: text(field, 'field'), value };
-  if (kind !== 'write' && kind !== 'leave') throw new Malformed('an unknown kind of doing');
+  if (kind !== 'write' && kind !== 'leave') throw new Malformed('an unknown kind of action');
   const place = at === undefined ? undefined : readPlace(at, placeOf);
-  return { kind, says: text(says, 'words of a doing', SUMMARY_CHARACTERS), ...(place && { at: place }) };
+  return { kind, says: text(says, 'description of an action', SUMMARY_CHARACTERS), ...(place && { at: place }) };
 }
 
 function readCalls(value: unknown): Pick<StepOutput, 'calls'> {
@@ -127,7 +127,7 @@ function readDelta(value: unknown): Delta {
     if ('is' in change) return { field, is: change['is'] as Json };
     return {
       field,
-      from: count(change['from'], 'place of a change'),
+      from: count(change['from'], 'position of a change'),
       items: list(change['items'], 'items') as readonly Json[],
     };
   });
@@ -135,7 +135,8 @@ function readDelta(value: unknown): Delta {
 
 export function applyDelta(before: StateCopy, delta: Delta): StateCopy {
   for (const change of delta)
-    if ('from' in change && !Array.isArray(before[change.field])) throw new Malformed('a change of what is no array');
+    if ('from' in change && !Array.isArray(before[change.field]))
+      throw new Malformed('an array change to a value that is not an array');
   return withDelta(before, delta);
 }
 
@@ -166,7 +167,7 @@ export function readEffect(json: Json, reachable: readonly string[]): Effect {
 
 function readSend(effect: Readonly<Record<string, unknown>>, reachable: readonly string[]): Effect {
   const to = text(effect['to'], 'receiver');
-  if (!reachable.includes(to)) throw new Malformed('a message to nobody');
+  if (!reachable.includes(to)) throw new Malformed('a message to an unknown recipient');
   const message: unknown = record(effect['message'], 'message');
   text((message as Readonly<Record<string, unknown>>)['type'], 'kind of a message');
   return {

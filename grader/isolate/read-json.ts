@@ -6,7 +6,7 @@ const DEPTH_MAX = 700;
 /** Something that no honest process sends. */
 export class Malformed extends Error {
   constructor(what: string) {
-    super(`The process that holds the code sent ${what}`);
+    super(`The process that runs the code sent ${what}`);
     this.name = 'Malformed';
   }
 }
@@ -23,7 +23,7 @@ export function readJson(text: string): Json {
   for (let next = open.pop(); next; next = open.pop()) {
     const { value, depth } = next;
     if (typeof value !== 'object' || value === null) continue;
-    if (depth > DEPTH_MAX) throw new Malformed('data that is nested too deep');
+    if (depth > DEPTH_MAX) throw new Malformed('data that is nested too deeply');
     for (const item of Object.values<Json>(value))
       if (typeof item === 'object' && item !== null) open.push({ value: item, depth: depth + 1 });
   }

@@ -6,8 +6,8 @@ import { escapeText } from '../support/escape.ts';
 
 /** What went wrong in the learner's code, in the grader's words, where, and at what. */
 export function faultSentence({ node, event, fault }: NodeError): string {
-  const at = event ? `, handling ${describeEvent(event)}` : '';
-  return escapeText(`${node} stops${at}: ${sentence(fault)}`);
+  const at = event ? ` while handling ${describeEvent(event)}` : '';
+  return escapeText(`${node} stopped${at}: ${sentence(fault)}`);
 }
 
 /** The code could not even be loaded. */
@@ -23,16 +23,16 @@ function sentence({ summary, location }: Fault): string {
 function describeEvent(event: NodeEvent): string {
   switch (event.kind) {
     case 'start':
-      return 'its start';
+      return 'startup';
     case 'message':
       return `${event.message.type} from ${event.from}`;
     case 'reply':
-      return `a reply of ${event.from} to ${event.request.type}`;
+      return `a reply from ${event.from} to ${event.request.type}`;
     case 'timer':
       return `its timer ${event.name}`;
     case 'client':
       return 'a request';
     case 'durable':
-      return 'the end of a write';
+      return 'a completed write';
   }
 }

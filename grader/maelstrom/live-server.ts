@@ -142,7 +142,7 @@ export class LiveServer implements Surroundings {
         );
         return;
       case 'parcel':
-        throw new Error('A parcel is planned by whoever has links, and these are real.');
+        throw new Error("A live server can't schedule message delivery, because its network is not simulated.");
     }
   }
 

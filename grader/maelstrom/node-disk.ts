@@ -45,7 +45,7 @@ export async function openNodeDisk(folder: string, node: string, isKept: boolean
 function refuse(file: string): (error: unknown) => never {
   return (error) => {
     throw new DiskProblem(
-      `The server's disk ${file} can't be written: ${(error as Error).message}. Make room there, or name another folder with --dir.`,
+      `The server's disk ${file} can't be written: ${(error as Error).message}. Free some space, or choose another folder with --dir.`,
     );
   };
 }
@@ -60,7 +60,7 @@ async function readDisk(
   });
   if (text === undefined) return undefined;
   const kept = parse(text);
-  const advice = `Remove the file to begin with an empty disk, or name another folder with --dir.`;
+  const advice = 'Remove the file to start with an empty disk, or choose another folder with --dir.';
   if (!kept)
     throw new DiskProblem(`The server's disk ${file} is damaged, or was not written by this command. ${advice}`);
   if (kept.node !== node) throw new DiskProblem(`The disk ${file} belongs to ${kept.node}, not to ${node}. ${advice}`);

@@ -117,7 +117,7 @@ describe('clients', () => {
     await talk.hear('c1', { type: 'read_ok', in_reply_to: 3 });
     await talk.hear('c1', { type: 'read', key: 0, msg_id: 2 });
     expect(talk.said).toHaveLength(4);
-    expect(talk.said[0]).toBe('A line was not a message, because it is not JSON: hello \\u{1b}[31m');
+    expect(talk.said[0]).toBe('Ignored an invalid line, because it is not JSON: hello \\u{1b}[31m');
     expect(talk.to('c1')).toHaveLength(1);
   });
 
@@ -290,7 +290,7 @@ describe('the end', () => {
     await talk.hear('c1', { type: 'read', key: 0, msg_id: 1 });
     expect(await talk.session.ended).toEqual({
       kind: 'fault',
-      message: 'n1 stops, handling read from c1: The code threw Error: no way.',
+      message: 'n1 stopped while handling read from c1: The code threw Error: no way.',
     });
     await talk.hear('c1', { type: 'read', key: 0, msg_id: 2 });
     expect(talk.to('c1')).toEqual([]);
@@ -307,7 +307,7 @@ describe('the end', () => {
     const talk = await talkTo(unborn);
     expect(await talk.session.ended).toEqual({
       kind: 'fault',
-      message: 'n1 stops, handling its start: The code threw Error: no state.',
+      message: 'n1 stopped while handling startup: The code threw Error: no state.',
     });
     expect(talk.sent).toEqual([]);
   });

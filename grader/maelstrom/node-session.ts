@@ -64,8 +64,7 @@ export class NodeSession {
   }
 
   hear(line: string): void {
-    if (this.#todo.length >= WAITING_MAX)
-      return this.#remark('More lines came than could be handled, and some were lost.');
+    if (this.#todo.length >= WAITING_MAX) return this.#remark('Input arrived too fast, and some lines were dropped.');
     this.#do(() => this.#read(line));
   }
 
@@ -103,15 +102,16 @@ export class NodeSession {
     const parsed = parseLine(line);
     if ('problem' in parsed) {
       const { problem, asked } = parsed;
-      this.#remark(`A line was not a message, because ${problem}: ${shown(line)}`);
+      this.#remark(`Ignored an invalid line, because ${problem}: ${shown(line)}`);
       if (asked) this.#answer(asked.by, asked.msgId, errorBody('malformed-request', problem));
       return;
     }
     const { src, dest, body } = parsed.envelope;
     if (body.type === 'init') return this.#init(src, body);
     const id = this.#id;
-    if (id === undefined) return this.#refuse(src, body, 'temporarily-unavailable', 'no init has come yet');
-    if (dest !== id) return this.#remark(`A message for ${shown(dest)} came to ${id}, and was ignored.`);
+    if (id === undefined)
+      return this.#refuse(src, body, 'temporarily-unavailable', 'the node has not received init yet');
+    if (dest !== id) return this.#remark(`${id} ignored a message addressed to ${shown(dest)}.`);
     if (this.#peers.includes(src)) this.#fromPeer(src, body);
     else this.#fromClient(src, body);
   }
@@ -127,7 +127,7 @@ export class NodeSession {
       );
     }
     if (this.#id !== undefined && this.#id !== id)
-      return this.#refuse(src, body, 'malformed-request', `this node is ${this.#id} already`);
+      return this.#refuse(src, body, 'malformed-request', `this node is already initialised as ${this.#id}`);
     if (this.#id === undefined) await this.#open(id, ids);
     if (!this.#server?.error) this.#answer(src, msgId, { type: 'init_ok' });
   }
@@ -162,10 +162,7 @@ export class NodeSession {
     if (inReplyTo !== undefined) {
       const reply = replyIn(body);
       if (body.type === 'error') return this.#remark(`${src} refused a message: ${shown(JSON.stringify(body))}`);
-      if (!reply)
-        return this.#remark(
-          `${src} answered with something that isn't a reply of this program: ${shown(JSON.stringify(body))}`,
-        );
+      if (!reply) return this.#remark(`${src} sent a malformed reply: ${shown(JSON.stringify(body))}`);
       this.#server?.reply(src, reply.value, inReplyTo);
       return;
     }
@@ -179,7 +176,7 @@ export class NodeSession {
     const { binding } = this.#options;
     const { msg_id: msgId, type } = body;
     // A late answer to somebody else's request.
-    if (body.in_reply_to !== undefined) return this.#remark(`${shown(src)} answered something that was not asked.`);
+    if (body.in_reply_to !== undefined) return this.#remark(`${shown(src)} sent a reply that matches no request.`);
     if (msgId === undefined)
       return this.#remark(`${shown(src)} sent a request without \`msg_id\`: it can't be answered.`);
     if (!binding.types.includes(type))
@@ -187,7 +184,7 @@ export class NodeSession {
         src,
         body,
         'not-supported',
-        `there is no request \`${type}\` here, only ${binding.types.join(', ')}`,
+        `unsupported request \`${type}\`; supported types: ${binding.types.join(', ')}`,
       );
     const message = binding.toMessage(src, { ...body, msg_id: msgId });
     if ('problem' in message) return this.#refuse(src, body, 'malformed-request', message.problem);
@@ -221,7 +218,7 @@ export class NodeSession {
 
   #remark(line: string): void {
     if (++this.#remarks <= REMARKS_MAX) this.#options.say(line);
-    if (this.#remarks === REMARKS_MAX) this.#options.say('Further remarks of this kind are left out.');
+    if (this.#remarks === REMARKS_MAX) this.#options.say('Further warnings of this kind are omitted.');
   }
 }
 

@@ -29,7 +29,7 @@ export async function runTaskNode(
   onLoaded: () => void = () => undefined,
 ): Promise<ExitCode> {
   const binding = bindings[held.part];
-  if (!binding) throw new Error(`No clients of Maelstrom's speak to the part ${held.part}.`);
+  if (!binding) throw new Error(`The part ${held.part} has no Maelstrom workload.`);
   const gone = new AbortController();
   const stdio = takeOverStdio(() => gone.abort());
   process.setSourceMapsEnabled(true);
@@ -66,7 +66,7 @@ export async function serve({ open, binding, stdio, settings, gone }: Service): 
   });
   readLines(process.stdin, {
     onLine: (line) => session.hear(line),
-    onFlood: () => stdio.say(`A line of more than ${LINE_CHARACTERS_MAX} characters came, and was ignored.`),
+    onFlood: () => stdio.say(`Ignored a line of more than ${LINE_CHARACTERS_MAX} characters.`),
     onEnd: () => session.close(),
   });
   gone?.addEventListener('abort', () => session.close());

@@ -19,11 +19,11 @@ export async function renderPlay(
   const { engine, page, player } = scripts;
   const { title, file } = task.manifest;
   const who = from.puzzle
-    ? 'Somebody else’s code plays, and it has a mistake. You are the network.'
+    ? 'This cluster runs code with a deliberate bug. You control the network.'
     : {
-        'yours': `Your ${file} plays, and references for the other parts.`,
-        'all yours': `Your ${file} plays with your earlier parts, and references for what you haven’t written.`,
-        'reference': `${file} isn’t written yet, so the reference plays in its place.`,
+        'yours': `The cluster runs your ${file}, with references for the other parts.`,
+        'all yours': `The cluster runs your ${file} and your earlier parts, with references for any that you haven’t written.`,
+        'reference': `${file} isn’t written yet, so the reference is used instead.`,
       }[player];
   const { outputFiles } = await build({
     entryPoints: [join(root, 'grader/web/play/play.css')],

@@ -92,16 +92,16 @@ function linesAfter(choice: Choice | undefined, lines: readonly string[]): reado
     case 'lose':
       return lines.slice(-1);
     case 'cut':
-      return [...lines, '  What is under way there waits until the link is healed; what is sent from now on is lost.'];
+      return [...lines, '  Messages in flight wait until the link is healed; new messages are lost.'];
     case 'crash':
       return choice.afterEffects === undefined
         ? lines
         : [
             `${choice.node} will crash ${afterEffects(choice.afterEffects)}.`,
-            '  Effects leave it one by one: messages, answers, writes that begin, and what it applies.',
+            '  It emits effects one at a time: messages, replies, disk writes and applied commands.',
           ];
     case 'disarm':
-      return [`${choice.node} won’t crash by itself after all.`];
+      return [`The scheduled crash of ${choice.node} is cancelled.`];
     default:
       return lines;
   }
@@ -144,7 +144,7 @@ function labelFor({ step: { choice }, node, parcel }: NextStep, told: TellCarrie
     case 'crash':
       return choice.afterEffects === undefined ? 'crash' : `crash ${afterEffects(choice.afterEffects)}`;
     case 'disarm':
-      return 'call off its crash';
+      return 'cancel its crash';
     case 'cut':
       return choice.from === undefined ? 'cut off' : `cut off from ${choice.from}`;
     case 'heal':

@@ -106,7 +106,7 @@ export function notKept(what: string, file: string, error: unknown): NotKept {
   const { code, message } = error as NodeJS.ErrnoException;
   const isDiskFull = code === 'ENOSPC' || code === 'EDQUOT';
   const why = isDiskFull
-    ? 'the disk is full. What was saved before is still there: free some space, and run this again.'
+    ? 'the disk is full. Earlier data is intact. Free some space and run the command again.'
     : `${file} can't be written (${code ?? message}).`;
   return { sentence: `${what}: ${why}`, isDiskFull };
 }

@@ -100,7 +100,7 @@ export function readPlayedRun(
   called: string,
   { task, nodes, puzzle, stage }: RunPlace,
 ): Schedule | string {
-  const again = `Save it once more from the page that \`npx grade play ${shortId(task)}\` opens.`;
+  const again = `Save it again from the page that \`npx grade play ${shortId(task)}\` opens.`;
   const kept = parsed(text);
   if (
     !isRecord(kept) ||
@@ -108,18 +108,16 @@ export function readPlayedRun(
     !Array.isArray(kept['schedule']) ||
     (kept['stage'] !== undefined && !isStage(kept['stage']))
   )
-    return `${called} is no run that was played by hand, or is damaged. ${again}`;
+    return `${called} is not a saved run, or is damaged. ${again}`;
   if (kept['task'] !== task)
-    return `${called} is a run of ${shortId(kept['task'])}, and this is ${shortId(task)}: it can be played only where it was made.`;
+    return `${called} is a run of ${shortId(kept['task'])}, not ${shortId(task)}. Replay it with its own task.`;
   if (kept['puzzle'] !== puzzle?.name)
     return `${called} was played ${kept['puzzle'] === undefined ? 'with your own code' : 'in another puzzle'}, and can't be played here.`;
   if (!isEqual(kept['stage'] ?? null, stage ?? null))
-    return `${called} was played with other servers, and can't be played here.`;
+    return `${called} was played with a different set of servers, and can't be played here.`;
   const steps = kept['schedule'] as readonly unknown[];
   const wrong = steps.findIndex((step, i) => !isStep(step, steps[i - 1], nodes));
-  return wrong < 0
-    ? (steps as Schedule)
-    : `Step ${wrong + 1} in ${called} is none that can be chosen by hand. ${again}`;
+  return wrong < 0 ? (steps as Schedule) : `Step ${wrong + 1} in ${called} is not a valid step. ${again}`;
 }
 
 function parsed(text: string): unknown {

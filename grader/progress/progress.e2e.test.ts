@@ -124,6 +124,6 @@ test('a place that can not be written is said in a sentence', async () => {
   writeFileSync(join(root, '.grade'), '');
   chmodSync(root, 0o555);
   const { sentence, isDiskFull } = (await saveProgress(root, [], result('task-01-a', 1))) ?? {};
-  expect(sentence).toContain('Progress is not saved');
+  expect(sentence).toContain('Progress was not saved');
   expect(isDiskFull).toBe(false);
 });

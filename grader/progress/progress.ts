@@ -12,7 +12,7 @@ export function readProgress(root: string): Promise<Progress> {
 export async function damagedProgress(root: string): Promise<string | null> {
   const file = progressFile(root);
   if (!(await keptByTask(file, isTaskProgress).isBroken())) return null;
-  return `${file} is damaged, so your earlier points are not shown. Your files are as they were: \`npx grade all\` counts them anew, and keeps the damaged file beside the new one.`;
+  return `${file} is damaged, so your earlier points are not shown. Your files are unchanged. Run \`npx grade all\` to recompute the points; the damaged file is kept as a backup.`;
 }
 
 /** Adds a run of the learner's own files. Answers with what kept it from being saved. */
@@ -41,7 +41,7 @@ async function change(root: string, to: (progress: Progress) => Progress): Promi
     await keptByTask(file, isTaskProgress).update(to);
     return null;
   } catch (error) {
-    return notKept('Progress is not saved', file, error);
+    return notKept('Progress was not saved', file, error);
   }
 }
 

@@ -32,17 +32,17 @@ export async function putBack(root: string, task: string, file: string, starter:
   if ('why' in found) return { problem: found.why };
   if (found.bytes === null) return attempt('The starter could not be written', () => writeNew(file, starter));
   const { bytes } = found;
-  const kept = await attempt('Nothing was changed, because no copy of your file could be kept', () =>
+  const kept = await attempt('Nothing was changed, because your file could not be backed up', () =>
     backUp(root, task, file, bytes),
   );
   if ('problem' in kept) return kept;
   const again = await readRegular(file);
   if ('why' in again || !again.bytes?.equals(bytes)) {
     return {
-      problem: 'Your file was saved anew while it was being reset, so it was left as it is. Run the command again.',
+      problem: 'Your file changed during the reset, so it was not replaced. Run the command again.',
     };
   }
-  return attempt('Your file is as it was, because the starter could not be written', async () => {
+  return attempt('Your file is unchanged, because the starter could not be written', async () => {
     await replaceFile(file, starter);
     return kept.backup;
   });
@@ -66,8 +66,7 @@ async function writeNew(file: string, starter: string): Promise<null> {
 async function readRegular(file: string): Promise<{ readonly bytes: Buffer | null } | { readonly why: string }> {
   try {
     const found = await lstat(file);
-    if (found.isSymbolicLink())
-      return { why: 'It is a symbolic link, and a reset follows none: put a file in its place first.' };
+    if (found.isSymbolicLink()) return { why: 'It is a symbolic link. Replace it with a regular file first.' };
     if (!found.isFile()) return { why: 'It is not a regular file: move it away first.' };
     const handle = await open(file, constants.O_RDONLY | constants.O_NOFOLLOW);
     try {

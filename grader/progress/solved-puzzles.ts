@@ -22,9 +22,9 @@ export async function keepSolved(root: string, { task, name }: Puzzle, steps: nu
   });
   try {
     const aside = await keptByTask(file, isSolvedOfTask).update(withResult);
-    return aside === null ? null : `${file} could not be read. It is kept as ${aside}, and a new list begins.`;
+    return aside === null ? null : `${file} could not be read. It was moved to ${aside}, and a new list was started.`;
   } catch (error) {
-    return notKept('That the puzzle is solved is not kept', file, error).sentence;
+    return notKept('The solved puzzle was not recorded', file, error).sentence;
   }
 }
 

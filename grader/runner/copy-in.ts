@@ -22,7 +22,7 @@ export async function copyIn(file: string, shown: string): Promise<string | Load
   if (!found) return missing(shown, 'does not exist');
   // Where upper and lower case are one, another name opens the file too.
   if (!(await readdir(dirname(file))).includes(basename(file)))
-    return missing(shown, 'has another name: upper and lower case count');
+    return missing(shown, 'has a different name: file names are case-sensitive');
   if (found.isSymbolicLink()) return refused(shown, 'is a symbolic link');
   if (!found.isFile()) return missing(shown, found.isDirectory() ? 'is a folder, not a file' : 'is not a regular file');
   const handle = await open(file, WARILY).catch(() => null);
@@ -31,7 +31,7 @@ export async function copyIn(file: string, shown: string): Promise<string | Load
     // The file may have been exchanged since.
     const opened = await handle.stat();
     if (!opened.isFile()) return missing(shown, 'is not a regular file');
-    if (opened.nlink > 1) return refused(shown, 'is a hard link to a file that has another name as well');
+    if (opened.nlink > 1) return refused(shown, 'is a file with more than one hard link');
     if (opened.size > SOURCE_BYTES_MAX) return tooLarge(shown);
     const { buffer, bytesRead } = await handle.read(Buffer.alloc(SOURCE_BYTES_MAX + 1), 0, SOURCE_BYTES_MAX + 1, 0);
     return bytesRead > SOURCE_BYTES_MAX ? tooLarge(shown) : sourceIn(buffer.subarray(0, bytesRead), shown);
@@ -42,5 +42,5 @@ export async function copyIn(file: string, shown: string): Promise<string | Load
 
 /** A file that stands for something else: nothing of it is read. */
 export function refused(shown: string, what: string): LoadProblem {
-  return { kind: 'missing', message: `${shown} ${what}, and was not read: hand in a copy of the file itself.` };
+  return { kind: 'missing', message: `${shown} ${what}, and was not read: submit a copy of the file itself.` };
 }

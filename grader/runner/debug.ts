@@ -18,12 +18,8 @@ const patient: Limits = {
   residentMbMax: Infinity,
 };
 
-const STOPPER = `// The run has come to the step that matters. Step into the call below: it is your code.
-export function callYours(yours, self, args) {
-  debugger;
-  return yours.apply(self, args);
-}
-`;
+const STOPPER =
+  '// Paused just before your code runs. Step into the call below.\nexport function callYours(yours, self, args) {\n  debugger;\n  return yours.apply(self, args);\n}\n';
 
 export interface DebugRequest {
   readonly root: string;

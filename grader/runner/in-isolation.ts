@@ -81,7 +81,7 @@ export function refusedInIsolation(
   const name = `\`${found[1] ?? ''}\``;
   return {
     what: use
-      ? `${name} is not there when a part is graded in isolation`
+      ? `${name} is not available when a part is graded in isolation`
       : `${name} can't be changed when a part is graded in isolation: write a function of your own`,
     line: originalLine + 1,
     column: originalColumn + 1,

@@ -157,10 +157,10 @@ export function createLedger(
     )) {
       const broken = over.broken.find((one) => one.unit === unit && one.suite === entry.test.suite);
       const summary = broken
-        ? `The suite ${entry.test.suite} of ${task} failed while it was collected: ${broken.message}`
+        ? `The suite ${entry.test.suite} of ${task} failed to load: ${broken.message}`
         : entry.registered
           ? `The suite ${entry.test.suite} of ${task} ended without reporting this test.`
-          : `task.json of ${task} lists this test, but its suite ${entry.test.suite} has none of that name.`;
+          : `task.json of ${task} lists this test, but its suite ${entry.test.suite} has no test with that name.`;
       settle(entry, 'grader-error', { summary });
     }
   };

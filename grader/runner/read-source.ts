@@ -21,7 +21,7 @@ export function sourceIn(contents: Uint8Array, shown: string): string | LoadProb
   if (DOCUMENT.test(source))
     return {
       kind: 'missing',
-      message: `${shown} is a document or an archive, whatever its name says. Save your code as plain text.`,
+      message: `${shown} is a document or an archive, despite its extension. Save your code as plain text.`,
     };
   return source.trim() === '' ? missing(shown, 'is empty') : source;
 }
@@ -37,10 +37,10 @@ export async function hasStubs(source: string | LoadProblem): Promise<boolean> {
 export function missing(shown: string, what: string): LoadProblem {
   return {
     kind: 'missing',
-    message: `${shown} ${what}. Put your solution into that file; \`npx grade reset ${/task-\d+/.exec(shown)?.[0] ?? 'all'}\` puts its starter there.`,
+    message: `${shown} ${what}. Write your solution in that file, or restore the starter with \`npx grade reset ${/task-\d+/.exec(shown)?.[0] ?? 'all'}\`.`,
   };
 }
 
 export function tooLarge(shown: string): LoadProblem {
-  return { kind: 'too-large', message: `${shown} is larger than 1 MiB, which no solution needs to be.` };
+  return { kind: 'too-large', message: `${shown} is larger than 1 MiB, the size limit. Reduce its size.` };
 }

@@ -226,6 +226,6 @@ function countOpen(units: readonly Unit[]): number {
 }
 
 function deadStart({ kind, output }: Ending): string {
-  const said = output.trim() === '' ? '' : ` It said: ${output.trim()}`;
+  const said = output.trim() === '' ? '' : ` Output: ${output.trim()}`;
   return `The process that runs the tests ended (${kind}) before any of them began.${said}`;
 }

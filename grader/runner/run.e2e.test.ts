@@ -142,7 +142,7 @@ test("suites that disagree with task.json are the grader's fault", async () => {
   ]);
   expect(graded.verdicts).toEqual(['listed: pass', 'missing: grader-error', 'mute: grader-error', 'a: grader-error']);
   expect(graded.result.graderError).toContain('“unlisted” that task.json does not list');
-  expect(failureOf(graded, 'missing')?.summary).toContain('has none of that name');
+  expect(failureOf(graded, 'missing')?.summary).toContain('has no test with that name');
   expect(failureOf(graded, 'mute')?.summary).toContain('without reporting');
   expect(failureOf(graded, 'a')?.summary).toContain('broken suite');
 });

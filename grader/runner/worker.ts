@@ -25,7 +25,7 @@ export function bindWorker(unitIndex: number, suiteName: string): SuiteBinding {
   return {
     ...binding,
     onAnswer: () => {
-      if (++answers % ANSWERS_PER_LOOK === 0 && hasToStop()) throw new Error('Practice is over.');
+      if (++answers % ANSWERS_PER_LOOK === 0 && hasToStop()) throw new Error('Warm-up has ended.');
       binding.onAnswer?.();
     },
   };

@@ -39,7 +39,7 @@ function* mistakesIn(value: unknown): Generator<string> {
     return;
   }
   for (const key of ['title', 'subtrack', 'part'] as const) {
-    if (!isText(value[key])) yield `\`${key}\` must be a text that is not empty`;
+    if (!isText(value[key])) yield `\`${key}\` must be a non-empty string`;
   }
   if (!isText(value['file']) || /[/\\]/.test(value['file'])) {
     yield "`file` must be the name of a file in the task's folder";
@@ -48,10 +48,10 @@ function* mistakesIn(value: unknown): Generator<string> {
     yield '`difficulty` must be "intermediate" or "advanced"';
   }
   for (const key of ['concepts', 'needs', 'exports'] as const) {
-    if (!isTexts(value[key])) yield `\`${key}\` must be a list of texts`;
+    if (!isTexts(value[key])) yield `\`${key}\` must be a list of strings`;
   }
   for (const key of ['reaches', 'own', 'publicSuites'] as const) {
-    if (value[key] !== undefined && !isTexts(value[key])) yield `\`${key}\` must be a list of texts`;
+    if (value[key] !== undefined && !isTexts(value[key])) yield `\`${key}\` must be a list of strings`;
   }
   yield* mistakesInTests(value['tests']);
 }

@@ -44,7 +44,7 @@ export function sealOf(root: string): Seal | null {
   const seal = unpackSeal(packed);
   if (!seal)
     throw new Error(
-      `${SEAL} is damaged, and the tests are in it. Unpack this version of the workbook once more, over this folder: your files stay.`,
+      `The test archive ${SEAL} is damaged. Unpack this version of the workbook over this folder again; your files are preserved.`,
     );
   opened.set(root, seal);
   return seal;

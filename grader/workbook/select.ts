@@ -38,9 +38,9 @@ function explain(word: string, ids: readonly string[], { root, cwd }: { root: st
   const [folder = ''] = relative(resolve(root, 'tasks'), resolve(cwd, word)).split(sep);
   const copied = existsSync(resolve(root, 'tasks', folder)) ? ids.find((id) => isCopyOf(id, folder)) : undefined;
   if (copied !== undefined)
-    return `tasks/${folder} is a copy of a task, not the task itself. What is graded is in tasks/${copied}: run \`npx grade ${shortId(copied)}\`.`;
+    return `tasks/${folder} is a copy of a task, not the task itself. The graded file is in tasks/${copied}: run \`npx grade ${shortId(copied)}\`.`;
   const names = ids.flatMap((id) => [id, shortId(id), slugOf(id)]);
   const meant = nearest(word, [...names, 'all', ...commandWords]);
-  const hint = meant === null ? 'Run `npx grade` to see them all.' : `Did you mean \`${meant}\`?`;
+  const hint = meant === null ? 'Run `npx grade` to list the tasks.' : `Did you mean \`${meant}\`?`;
   return `There is no task \`${word}\`. ${hint}`;
 }

@@ -28,7 +28,7 @@ export function chosenDocuments(
   { format, out, html, markdown, json }: DocumentArguments,
 ): readonly Document[] {
   if (out !== undefined && format === undefined)
-    throw new UsageError('--out says where a --format goes: name that too, such as --format junit.');
+    throw new UsageError('--out requires --format, such as --format junit.');
   const documents = [
     ...(json ? [documentAt(session, 'json', '-', '--json')] : []),
     ...(html === undefined ? [] : [documentAt(session, 'html', html, '--html')]),
@@ -36,23 +36,23 @@ export function chosenDocuments(
     ...(format === undefined ? [] : [documentAt(session, format, out ?? '', '--out')]),
   ];
   if (documents.filter(({ file }) => file === null).length > 1)
-    throw new UsageError('Only one document can be printed: write the other to a file, with --out.');
+    throw new UsageError('Only one format can go to standard output. Write the other to a file with --out.');
   return documents;
 }
 
 function documentAt({ root, cwd }: Session, name: unknown, place: unknown, option: string): Document {
   if (typeof name !== 'string')
-    throw new UsageError('--format may be given once only: npx grade report tells the same result in another.');
-  if (typeof place !== 'string') throw new UsageError(`${option} may be given once only.`);
+    throw new UsageError(
+      '--format can be given only once. Use npx grade report to write the same result in another format.',
+    );
+  if (typeof place !== 'string') throw new UsageError(`${option} can be given only once.`);
   const format = formatCalled(name);
   if (place === '-' || (place === '' && format.kind !== 'page')) return { format, file: null, option };
   if (place === '') return { format, file: join(root, '.grade', `report${format.ending}`), option };
   // The word after it may be a task's name, or a file of the learner's that must not be written over.
   if (extname(place).toLowerCase() !== format.ending) {
-    const advice = option === '--out' ? '' : ` Write the tasks first: grade task-03 ${option}.`;
-    throw new UsageError(
-      `${option} writes to a file that ends in ${format.ending}, and \`${place}\` does not.${advice}`,
-    );
+    const advice = option === '--out' ? '' : ` Put the tasks before the option: grade task-03 ${option}.`;
+    throw new UsageError(`${option} needs a file name that ends in ${format.ending}, not \`${place}\`.${advice}`);
   }
   return { format, file: resolve(cwd, place), option };
 }
@@ -64,6 +64,6 @@ export function formatCalled(name: string): Format {
   const names = formats.map((one) => one.name);
   const meant = nearest(name, names);
   throw new UsageError(
-    `There is no format \`${name}\`. ${meant === null ? `There are ${names.join(', ')}.` : `Did you mean \`${meant}\`?`}`,
+    `There is no format \`${name}\`. ${meant === null ? `Available formats: ${names.join(', ')}.` : `Did you mean \`${meant}\`?`}`,
   );
 }

@@ -100,9 +100,10 @@ async function askOne(
     const grade = gradeOf(typed.text);
     if (grade) return { grade, review: { again, hard, good, easy }[grade] };
     print(
-      wrap('Type 1, 2, 3 or 4 (or its word), or q to quit; this one is not counted then.', options.width - 2).map(
-        (line) => `  ${line}`,
-      ),
+      wrap(
+        "Type 1, 2, 3 or 4 (or the rating's name), or q to quit without rating this question.",
+        options.width - 2,
+      ).map((line) => `  ${line}`),
     );
   }
 }

@@ -21,7 +21,7 @@ export async function failedRun(session: Session, task: Task): Promise<PlayedFro
   if (!failed) {
     say(
       session,
-      `${last.length === 0 ? `${shown} has not been graded yet` : `No run failed when ${shown} was graded last`}. Grade it first: npx grade ${shown}. Or play it from its start: npx grade play ${shown}`,
+      `${last.length === 0 ? `${shown} has not been graded yet` : `No run failed when ${shown} was last graded`}. Grade it first: npx grade ${shown}. Or play it from the start: npx grade play ${shown}`,
     );
     return exitCodes.failed;
   }

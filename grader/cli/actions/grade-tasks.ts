@@ -31,7 +31,7 @@ export async function gradeTasks(session: Session, args: GradeArguments): Promis
     const host = await chosenIsolation(session, args);
     if (tasks[0] && tasks.length === 1) await startOn(root, (await session.loadTasks()).tasks, tasks[0]);
     if (args.fresh)
-      terminal.note(`Fresh seeds: the first is ${options.firstSeed} (again: --seed ${options.firstSeed}).`);
+      terminal.note(`Fresh seeds: the first is ${options.firstSeed} (repeat with --seed ${options.firstSeed}).`);
     const startedAt = performance.now();
     const beside = host ? undefined : openBeside(session.toolkit.diagnosis, root);
     const result = await diagnosed(

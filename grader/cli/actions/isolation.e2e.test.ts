@@ -32,7 +32,7 @@ test.runIf(process.platform === 'linux')(
     for (const words of [
       '`bwrap` is not installed',
       'apt-get install bubblewrap',
-      'add --unsafe to run without the fence',
+      'add --unsafe to run without the sandbox',
     ])
       expect(missing.err).toContain(words);
     const failing = await gradeWith(
@@ -41,7 +41,7 @@ test.runIf(process.platform === 'linux')(
       '--isolated',
     );
     expect(failing.code).toBe(2);
-    expect(failing.err).toContain('a trial of it failed (bwrap: No permissions to create new namespace)');
+    expect(failing.err).toContain('a test run failed (bwrap: No permissions to create new namespace)');
     // It looks as if it were a fence, and shuts nothing out.
     const open = await gradeWith(
       {
@@ -51,7 +51,7 @@ test.runIf(process.platform === 'linux')(
       '--isolated',
     );
     expect(open.code).toBe(2);
-    expect(open.err).toContain('other files are seen in it: node, home');
+    expect(open.err).toContain('host files are visible in the sandbox: node, home');
   },
 );
 
@@ -59,13 +59,13 @@ test('--unsafe says what is off, and holds the code apart all the same', async (
   expect(await grade('one', '--unsafe')).toMatchObject({ code: 2, out: '' });
   const { code, out, err } = await grade('one', '--isolated', '--unsafe');
   expect({ code, out: out.includes('20 of 20 points') }).toEqual({ code: 0, out: true });
-  expect(err).toContain('No fence (--unsafe)');
+  expect(err).toContain('No sandbox (--unsafe)');
   book.write(`${task}/one.ts`, `import { readFileSync } from 'node:fs';\n${solution}\nreadFileSync('/etc/passwd');\n`);
   book.write(`${task}/unit.test.ts`, '');
   const refused = await grade('one', '--isolated', '--unsafe');
   expect(refused.code).toBe(4);
   expect(refused.out.replaceAll(/\s+/g, ' ')).toContain(
-    'one.ts:1:30: node:fs is not there when a part is graded in isolation',
+    'one.ts:1:30: node:fs is not available when a part is graded in isolation',
   );
   expect(refused.out).toContain('Ignored: unit.test.ts');
   book.write(`${task}/one.ts`, solution);
@@ -81,7 +81,7 @@ test('what is watched may be held apart too', async () => {
   await expect.poll(() => out).toContain('saved, 1 line changed');
   await expect
     .poll(() => out.replaceAll(/\s+/g, ' '))
-    .toContain('node:fs is not there when a part is graded in isolation');
+    .toContain('node:fs is not available when a part is graded in isolation');
   child.kill('SIGTERM');
   expect((await ended).code).toBe(130);
   book.write(`${task}/one.ts`, solution);

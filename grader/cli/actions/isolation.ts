@@ -8,18 +8,18 @@ export async function chosenIsolation(
   { toolkit, terminal }: Session,
   { isolated = false, unsafe = false }: Pick<RunArguments, 'isolated' | 'unsafe'>,
 ): Promise<HostCommand | undefined> {
-  if (unsafe && !isolated) throw new UsageError('--unsafe says how --isolated may run: use both.');
+  if (unsafe && !isolated) throw new UsageError('--unsafe requires --isolated.');
   if (!isolated) return undefined;
   if (unsafe) {
     terminal.note(
-      'No fence (--unsafe): the code runs hardened and in a process of its own, but if it breaks out, nothing keeps it from the files, network and programs of this user.',
+      'No sandbox (--unsafe): the code runs in hardened JavaScript in a separate process. If it escapes, it can access your files, network and programs.',
     );
     return plainHost(toolkit.host);
   }
   const host = await fencedHost(toolkit.host);
   if ('refusal' in host)
     throw new UsageError(
-      `${host.refusal} Or add --unsafe to run without the fence, but only for code that you would run yourself.`,
+      `${host.refusal} Or add --unsafe to run without the sandbox, but only for code that you would run yourself.`,
     );
   return host;
 }

@@ -11,7 +11,7 @@ export function refuseOtherWorkbook({ root, cwd }: { readonly root: string; read
   // Windows takes `c:` and `C:` for one; only the system itself says what it calls a folder.
   if (here === null || realpathSync.native(here) === realpathSync.native(root)) return;
   throw new UsageError(
-    `You are in the workbook ${here}, but this is the grader of ${root}, and would grade the files there. Run \`npm ci\` in ${here} first, so that it has a grader of its own.`,
+    `You are in the workbook ${here}, but this grader belongs to ${root} and would grade the files there. Run \`npm ci\` in ${here} first, to install its own grader.`,
   );
 }
 

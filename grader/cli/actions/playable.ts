@@ -12,7 +12,7 @@ import '../../protocols/index.ts';
 /** Why a task can't be played: some parts belong to no server. Undefined where it can. */
 export function whyUnplayable({ id, manifest }: Pick<Task, 'id' | 'manifest'>): string | undefined {
   if (nodesByHand(manifest.part)) return undefined;
-  return `${shortId(id)} can't be played by hand: what you write there is no part of a single server. Tasks ${numbersOf(playableTasks())} can.`;
+  return `${shortId(id)} can't be played, because its code does not run inside a single server. Playable tasks: ${numbersOf(playableTasks())}.`;
 }
 
 export function refuseUnplayable(task: Pick<Task, 'id' | 'manifest'>): void {
@@ -27,14 +27,17 @@ function numbersOf(tasks: readonly string[]): string {
 
 interface Around {
   readonly servers: number | undefined;
-  readonly liar: string | undefined;
+  readonly byzantine: string | undefined;
 }
 
 /** The stage where it isn't the protocol's usual one. */
-export function stageWith(task: Pick<Task, 'id' | 'manifest'>, { servers: count, liar }: Around): Stage | undefined {
+export function stageWith(
+  task: Pick<Task, 'id' | 'manifest'>,
+  { servers: count, byzantine }: Around,
+): Stage | undefined {
   const size: Stage | undefined =
     count === undefined ? undefined : { servers: wholeNumber('--servers', count, 1, NODES_MAX) };
-  return liar === undefined ? size : { ...size, ...lyingIn(task, liar, size) };
+  return byzantine === undefined ? size : { ...size, ...lyingIn(task, byzantine, size) };
 }
 
 /** A server that says what the player wants, besides what its own program says. Only some protocols are made for that. */
@@ -46,9 +49,9 @@ function lyingIn(
   const isMadeForLies = ({ shell }: ProtocolKit): boolean => shell?.isSigned === true;
   if (!isMadeForLies(kitOf(part)))
     throw new UsageError(
-      `In ${shortId(id)}, servers may crash, but they never lie. In tasks ${numbersOf(playableTasks(isMadeForLies))} one may.`,
+      `${shortId(id)} has no Byzantine servers, only crashes. Use --byzantine with tasks ${numbersOf(playableTasks(isMadeForLies))}.`,
     );
   const { servers = [] } = nodesByHand(part, size) ?? {};
-  if (!servers.includes(liar)) throw new UsageError(`“${liar}” is no server. There are ${servers.join(', ')}.`);
+  if (!servers.includes(liar)) throw new UsageError(`There is no server “${liar}”. Choose from ${servers.join(', ')}.`);
   return { adversaries: { [liar]: { do: 'equivocate', to: [] } } };
 }

@@ -12,7 +12,7 @@ export async function preparedNode(session: Session, word: string): Promise<Prep
   const { root, toolkit, terminal } = session;
   const task = await chosenTask(session, word, 'grade node task-10');
   if (!bindings[task.manifest.part])
-    throw new UsageError(`${shortId(task.id)} has no node that clients can speak to. ${await whichHave(session)}`);
+    throw new UsageError(`${shortId(task.id)} has no node that serves client requests. ${await whichHave(session)}`);
   const prepared = await prepareNode(root, task, toolkit);
   if ('kind' in prepared) {
     const { message, frame } = prepared;
@@ -27,5 +27,5 @@ async function whichHave(session: Session): Promise<string> {
   const serving = (await chosenTasks(session, ['all'])).filter(({ manifest }) => bindings[manifest.part]);
   return serving.length > 0
     ? `Try ${serving.map(({ id }) => shortId(id)).join(' or ')}.`
-    : 'No task of this workbook has one.';
+    : 'No task in this workbook has one.';
 }

@@ -32,7 +32,9 @@ export async function readSavedRun(
 ): Promise<SavedRun> {
   refuseUnplayable(task);
   if (seed !== undefined || test !== undefined)
-    throw new UsageError('--schedule means one run, which is no test and has no seed: leave out --seed and --test.');
+    throw new UsageError(
+      "--schedule can't be combined with --seed or --test. The saved run already determines every step.",
+    );
   const [text, called] = await textOfRun(session, given, task);
   const { puzzle: name, stage } = placeOfRun(text);
   const puzzle = name === undefined ? undefined : await puzzleNamed(session, name, task);
@@ -58,7 +60,7 @@ async function textOfRun(
     const text = unpackedRun(given);
     if (text !== null) return [text, 'This run'];
     throw new UsageError(
-      `${given} can't be read (${(error as NodeJS.ErrnoException).code ?? String(error)}). Name the file that you saved in the page: npx grade replay ${shortId(task.id)} --schedule run.json`,
+      `${given} can't be read (${(error as NodeJS.ErrnoException).code ?? String(error)}). Pass a file saved from the play page: npx grade replay ${shortId(task.id)} --schedule run.json`,
     );
   }
 }

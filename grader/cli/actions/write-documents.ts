@@ -68,8 +68,8 @@ export async function write(
     return null;
   } catch (error) {
     const reason = escapeText(error instanceof Error ? error.message : String(error));
-    if (file === null) return `The report can't be written in the format ${format.name} (${reason}).`;
-    return `The report is not written to ${escapeText(shownPath({ cwd }, file))} (${reason}). Another place: ${option} <file>.`;
+    if (file === null) return `Could not write the report as ${format.name} (${reason}).`;
+    return `Could not write the report to ${escapeText(shownPath({ cwd }, file))} (${reason}). Choose another path with ${option} <file>.`;
   }
 }
 
@@ -93,7 +93,7 @@ export async function whileAwaited(
       if (problem !== null) throw new UsageError(problem);
     }
   };
-  await withhold('Something ended it before the grading was over.');
+  await withhold('The grader stopped before it finished.');
   try {
     return await grade();
   } catch (error) {

@@ -22,7 +22,7 @@ test('a cluster of the task’s own node, by number of operations', async () => 
     '4',
   );
   expect(out).toContain('✓ Linearizable');
-  expect(err).toContain('3 nodes, 6 clients, 300 seconds, seed 4 (the same faults again: --seed 4)');
+  expect(err).toContain('3 nodes, 6 clients, 300 seconds, seed 4 (repeat these faults with --seed 4)');
   expect(code).toBe(0);
   const folder = join(book.root, '.grade/cluster/1');
   expect(readdirSync(folder).sort()).toEqual(['history.jsonl', 'n1', 'n1.log', 'n2', 'n2.log', 'n3', 'n3.log']);
@@ -32,7 +32,7 @@ test('a cluster of the task’s own node, by number of operations', async () => 
 test('another program, which dies', async () => {
   book.write('kv.mjs', `console.error('no store here'); process.exit(5);`);
   const { code, out } = await grade('cluster', '--bin', `${process.execPath} kv.mjs`, '--nodes', '1');
-  expect(out).toMatch(/✗ n1 ended by itself, with code 5\. Its last words: no store here\n/);
+  expect(out).toMatch(/✗ n1 exited with code 5\. Last output: no store here\n/);
   expect(out).toMatch(/logs: +\.grade\/cluster\/\d+\/n1\.log/);
   expect(code).toBe(1);
 });

@@ -24,42 +24,42 @@ const RUNS_MAX = 100_000;
 const OPERATIONS_MAX = 1_000_000;
 
 const clusterOptions = {
-  nodes: { type: 'number', requiresArg: true, default: 5, describe: 'How many processes' },
-  time: { type: 'number', requiresArg: true, default: 20, describe: 'Seconds of requests and faults' },
+  nodes: { type: 'number', requiresArg: true, default: 5, describe: 'Number of node processes' },
+  time: { type: 'number', requiresArg: true, default: 20, describe: 'Duration of the workload, in seconds' },
   clients: {
     type: 'number',
     requiresArg: true,
-    describe: 'How many clients, at least one for each node; two for each unless given',
+    describe: 'Number of clients, at least one per node (default: two per node)',
   },
-  keys: { type: 'number', requiresArg: true, default: 4, describe: 'Keys in use at a time' },
-  rate: { type: 'number', requiresArg: true, default: 100, describe: 'Operations a second, of all clients together' },
+  keys: { type: 'number', requiresArg: true, default: 4, describe: 'Number of keys in use at a time' },
+  rate: { type: 'number', requiresArg: true, default: 100, describe: 'Total operations per second' },
   seed: {
     type: 'number',
     requiresArg: true,
-    describe: 'Seed of faults, losses and requests; drawn and printed unless given',
+    describe: 'Seed for faults, message loss and requests (default: random, and printed)',
   },
-  faults: { type: 'boolean', default: true, describe: 'Kill, stop and cut off nodes; --no-faults for calm weather' },
-  operations: { type: 'number', requiresArg: true, describe: 'End when so many operations were begun' },
+  faults: { type: 'boolean', default: true, describe: 'Kill, pause and partition nodes; --no-faults disables this' },
+  operations: { type: 'number', requiresArg: true, describe: 'Stop after starting this many operations' },
   bin: {
     type: 'string',
     requiresArg: true,
     describe:
-      "Another program that speaks the protocol, with its arguments, instead of the task's; what should survive a kill, it must write to the folder that it runs in. Maelstrom's services (lin-kv, seq-kv, lww-kv, lin-tso) are not there",
+      "Command that starts a Maelstrom node, used instead of a task. It must store durable state in its working directory. Maelstrom's services (lin-kv, seq-kv, lww-kv, lin-tso) are not provided",
   },
 } as const;
 
 export const addCluster: AddCommand = (yargs, session, finish) =>
   yargs.command(
     'cluster [task]',
-    "Run a task's node as real processes with real clients and faults, and check what the clients saw",
+    "Run a task's node as a cluster of processes, inject faults and check linearizability",
     (command) =>
       command
-        .positional('task', { type: 'string', describe: 'Number, name or folder of a task' })
+        .positional('task', { type: 'string', describe: 'Task number, name or folder' })
         .options(clusterOptions)
         .example([
-          ['$0 cluster task-10', 'Five processes, twenty seconds'],
-          ['$0 cluster task-10 --seed 7 --time 60', 'The faults of seed 7, for a minute'],
-          ["$0 cluster --bin 'python3 kv.py'", "Any program that speaks Maelstrom's lin-kv"],
+          ['$0 cluster task-10', 'Run five nodes for twenty seconds'],
+          ['$0 cluster task-10 --seed 7 --time 60', 'Inject the faults of seed 7 for a minute'],
+          ["$0 cluster --bin 'python3 kv.py'", "Test any program that implements Maelstrom's lin-kv workload"],
         ]),
     async (args) => {
       if ((args.task === undefined) === (args.bin === undefined))
@@ -114,7 +114,7 @@ export const addCluster: AddCommand = (yargs, session, finish) =>
 async function play({ root, terminal }: Session, settings: ClusterSettings): Promise<ExitCode> {
   const { nodes, clients, seed, forMs, folder } = settings;
   terminal.note(
-    `${nodes.length} nodes, ${clients} clients, ${forMs / 1000} seconds, seed ${seed} (the same faults again: --seed ${seed})`,
+    `${nodes.length} nodes, ${clients} clients, ${forMs / 1000} seconds, seed ${seed} (repeat these faults with --seed ${seed})`,
   );
   let toldAtMs = 0;
   let result: ClusterResult;

@@ -20,7 +20,7 @@ test('the list, one of them, and several about a word', async () => {
   const one = await grade('compare', 'pbft');
   expect(one.out).toMatch(/^Raft, PBFT\n[^]*Cost[^]*Verdict\. Either\.\n$/);
   const both = await grade('compare', 'raft');
-  expect(both.out).toContain('Several comparisons are about `raft`');
+  expect(both.out).toContain('Several comparisons match `raft`');
   expect(both.out).toContain('npx grade compare raft-paxos');
 });
 

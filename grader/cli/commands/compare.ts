@@ -10,19 +10,19 @@ import { reportOptions } from '../terminal/terminal.ts';
 export const addCompare: AddCommand = (yargs, session, finish) =>
   yargs.command(
     'compare [topic..]',
-    'Protocols and guarantees side by side; without a topic, what there is to compare',
+    'Compare protocols and guarantees, or list the comparisons',
     (command) =>
       command
         .positional('topic', {
           type: 'string',
           array: true,
           default: [] as string[],
-          describe: 'A comparison, or words of its title or columns',
+          describe: 'Name of a comparison, or words from its title or columns',
         })
-        .option('json', { type: 'boolean', default: false, describe: 'Print the tables as one JSON document' })
+        .option('json', { type: 'boolean', default: false, describe: 'Print the tables as JSON' })
         .example([
-          ['$0 compare', 'The list'],
-          ['$0 compare reads-in-raft', 'One of them; in a wide terminal as a table'],
+          ['$0 compare', 'List the comparisons'],
+          ['$0 compare reads-in-raft', 'Show one comparison, as a table if the terminal is wide enough'],
         ]),
     async (args) => {
       await compare(session, args.topic.map(String).join(' '), args.json);
@@ -41,7 +41,7 @@ async function compare({ root, terminal }: Session, topic: string, json: boolean
   else if (topic !== '' && only && others.length === 0) terminal.print(comparisonLines(only, options));
   else
     terminal.print([
-      ...(topic === '' ? [] : [`Several comparisons are about \`${topic}\`:`, '']),
+      ...(topic === '' ? [] : [`Several comparisons match \`${topic}\`:`, '']),
       ...comparisonListLines(found, options),
     ]);
 }

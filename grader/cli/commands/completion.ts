@@ -20,19 +20,17 @@ type Shell = (typeof shells)[number];
 export const addCompletion: AddCommand = (yargs, session, finish) =>
   yargs.command(
     'completion [shell]',
-    'Print a script that completes commands, options and tasks, and makes `grade` a command of your shell',
+    'Print a shell script that defines `grade` and enables tab completion',
     (command) =>
-      command
-        .positional('shell', { type: 'string', describe: 'bash, zsh or fish; that of this terminal unless given' })
-        .example([
-          ['source <(npx $0 completion)', 'For this terminal, in bash or zsh'],
-          ['npx $0 completion >> ~/.bashrc', 'For every terminal from now on; ~/.zshrc in zsh'],
-          ['npx $0 completion fish | source', 'In fish'],
-        ]),
+      command.positional('shell', { type: 'string', describe: 'bash, zsh or fish (default: $SHELL)' }).example([
+        ['source <(npx $0 completion)', 'Enable it in the current bash or zsh session'],
+        ['npx $0 completion >> ~/.bashrc', 'Enable it permanently (~/.zshrc for zsh)'],
+        ['npx $0 completion fish | source', 'Enable it in fish'],
+      ]),
     (args) => {
       const shell = args.shell ?? shellOf(process.env);
       if (!isShell(shell))
-        throw new UsageError(`There is a completion for ${shells.join(', ')}, and none for \`${shell}\`.`);
+        throw new UsageError(`Completion is not available for \`${shell}\`. Supported shells: ${shells.join(', ')}.`);
       session.terminal.printRaw(
         scripts[shell](quoted(process.execPath), quoted(join(session.root, 'grader', 'bin', 'grade.js'))),
       );

@@ -9,19 +9,19 @@ import { reportOptions } from '../terminal/terminal.ts';
 export const addConcepts: AddCommand = (yargs, session, finish) =>
   yargs.command(
     'concepts [word..]',
-    'What a term means, where it comes from, and which tasks use it; without a word, all terms',
+    'Look up a term in the glossary, or list all terms',
     (command) =>
       command
         .positional('word', {
           type: 'string',
           array: true,
           default: [] as string[],
-          describe: 'A term, or the beginning of one',
+          describe: 'A term or its prefix',
         })
-        .option('json', { type: 'boolean', default: false, describe: 'Print the entries as one JSON document' })
+        .option('json', { type: 'boolean', default: false, describe: 'Print the entries as JSON' })
         .example([
-          ['$0 concepts', 'All terms'],
-          ['$0 concepts matchIndex', 'What it means'],
+          ['$0 concepts', 'List all terms'],
+          ['$0 concepts matchIndex', 'Show the definition, its source and the tasks that use it'],
         ]),
     async (args) => {
       await explain(session, args.word.map(String).join(' '), args.json);

@@ -102,7 +102,7 @@ test('a simulated run stops before the call that breaks the rule, one step away 
   await client.send('Debugger.resume');
   const { code, out: all, err } = await ended;
   expect({ code, err }).toEqual({ code: 1, err: '' });
-  expect(all).toContain('The run is over.');
+  expect(all).toContain('The run has finished.');
 });
 
 test('without a word more it is the last failure: here a table’s call, with what it was given', async () => {

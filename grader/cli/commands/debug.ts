@@ -27,36 +27,35 @@ const PORT_MAX = 65_535;
 export const addDebug: AddCommand = (yargs, session, finish) =>
   yargs.command(
     'debug [task]',
-    'Stop in a debugger right before your code goes wrong',
+    'Pause in a debugger just before the call that causes a failure',
     (command) =>
       command
         .positional('task', {
           type: 'string',
-          describe: 'Number, name or folder of a task; the one graded last unless given',
+          describe: 'Task number, name or folder (default: the last task graded)',
         })
-        .option('seed', { ...runOptions.seed, describe: 'The seed; that of the last failure unless given' })
+        .option('seed', { ...runOptions.seed, describe: 'Seed to run (default: the seed of the last failure)' })
         .option('test', {
           type: 'string',
           requiresArg: true,
-          describe: 'Name of the test, or a part of it that no other has',
+          describe: 'Test name, or a unique part of it',
         })
         .option('schedule', {
           type: 'string',
           requiresArg: true,
-          describe:
-            'Stop in a run that you have played by hand, from the file that you saved in the page of `grade play`',
+          describe: 'Debug a run saved from the `grade play` page',
         })
         .option('port', {
           type: 'number',
           requiresArg: true,
           default: DEBUG_PORT,
-          describe: 'Where debuggers connect; 0 for any that is free',
+          describe: 'Debugger port; 0 picks a free port',
         })
         .example([
-          ['$0 debug task-03', 'The first test that failed when the task was graded last'],
-          ['$0 debug task-03 --seed 7341', 'The first simulated test that fails with this seed'],
-          ['$0 debug task-03 --test "Figure 8 when the old"', 'One test'],
-          ['$0 debug task-05 --schedule run.json', 'A run that you have played by hand'],
+          ['$0 debug task-03', 'Debug the first failure of the last grading'],
+          ['$0 debug task-03 --seed 7341', 'Debug the first simulated test that fails with this seed'],
+          ['$0 debug task-03 --test "Figure 8 when the old"', 'Select one test'],
+          ['$0 debug task-05 --schedule run.json', 'Debug a run saved from the play page'],
         ]),
     async (args) => {
       const port = wholeNumber('--port', args.port, 0, PORT_MAX);
@@ -93,10 +92,10 @@ async function targetOf(session: Session, task: Task, asked: Asked): Promise<Tar
   if (failed && task.manifest.tests.some((one) => one.name === failed.name))
     return targetNamed(task, failed.name, failed.failure?.seed);
   const shown = shortId(task.id);
-  const why = last.length === 0 ? `${shown} has not been graded yet` : `Nothing failed when ${shown} was graded last`;
+  const why = last.length === 0 ? `${shown} has not been graded yet` : `Nothing failed when ${shown} was last graded`;
   say(
     session,
-    `${why}, so there is no failure to go to. Grade it first: npx grade ${shown}. Or name a seed or a test: npx grade debug ${shown} --seed 7`,
+    `${why}, so there is no failure to debug. Grade it first: npx grade ${shown}. Or name a seed or a test: npx grade debug ${shown} --seed 7`,
   );
   return exitCodes.failed;
 }
@@ -117,7 +116,7 @@ async function firstFailing(session: Session, task: Task, seed: number): Promise
   if (failing) return targetNamed(task, failing.name, seed);
   say(
     session,
-    `With seed ${seed}, nothing fails in the simulated tests of ${shortId(task.id)}: there is nothing to stop at. A test of single calls is named by --test.`,
+    `With seed ${seed}, all simulated tests of ${shortId(task.id)} pass, so there is nothing to debug. To debug a unit test, select it with --test.`,
   );
   return exitCodes.passed;
 }
@@ -132,11 +131,11 @@ async function debugPlayed(
   const { puzzle, ...run } = await readSavedRun(session, task, asked);
   if (puzzle)
     throw new UsageError(
-      `This run is of the puzzle \`${puzzle.name}\`, whose code isn't yours. To have it told: npx grade replay ${shortId(task.id)} --schedule ${asked.schedule}`,
+      `This run belongs to the puzzle \`${puzzle.name}\` and does not use your code. To replay it: npx grade replay ${shortId(task.id)} --schedule ${asked.schedule}`,
     );
   return withTaskOfRun(task, run, (alone) => {
     const [test] = alone.manifest.tests;
-    if (!test) throw new Error('A run played by hand is one test.');
+    if (!test) throw new Error('Expected one test for the saved run, but found none.');
     return debugTest(session, alone, { test, seed: 1, orLastStep: true }, port);
   });
 }
@@ -162,13 +161,13 @@ export async function debugTest(
   };
   try {
     return await interruptible(async (signal) => {
-      terminal.status(`${shortId(task.id)}  looking for the step at which it fails`);
+      terminal.status(`${shortId(task.id)}  finding the failing step`);
       const { problem, result, lastCall, died } = await debugRun({ ...common, signal });
       terminal.status(null);
       if (signal.aborted) return exitCodes.interrupted;
       if (problem) return notLoaded(session, problem);
       if (!result)
-        throw new Error(`The test could not be run.${died === undefined || died === '' ? '' : ` It said: ${died}`}`);
+        throw new Error(`The test could not be run.${died === undefined || died === '' ? '' : ` Output: ${died}`}`);
       const call = callToStopBefore(session, task, result, { seed, lastCall, orLastStep });
       if (call === null) return result.verdict === 'pass' ? exitCodes.passed : exitCodes.failed;
       const outcome = { isPortTaken: false };
@@ -187,8 +186,8 @@ export async function debugTest(
       say(
         session,
         outcome.isPortTaken
-          ? `Nobody could connect: port ${port} is taken, perhaps by another debugger. End that one, or choose another: --port 0 takes any that is free.`
-          : 'The run is over.',
+          ? `The debugger could not start: port ${port} is in use, perhaps by another debugger. Stop that process, or use --port 0 to pick a free port.`
+          : 'The run has finished.',
       );
       return exitCodes.failed;
     });
@@ -212,19 +211,16 @@ function callToStopBefore(
 ): number | null {
   const { root, terminal } = session;
   const { verdict, failure, name } = result;
-  if (verdict === 'grader-error') throw new Error(failure?.summary ?? 'The test could not be judged.');
+  if (verdict === 'grader-error') throw new Error(failure?.summary ?? 'The test produced no verdict.');
   if (verdict === 'pass' && orLastStep && lastCall !== undefined) return lastCall;
   if (verdict === 'pass') {
-    say(
-      session,
-      `“${name}” passes${result.suite === 'unit' ? '' : ` with seed ${seed}`}: there is nothing to stop at.`,
-    );
+    say(session, `“${name}” passes${result.suite === 'unit' ? '' : ` with seed ${seed}`}: there is nothing to debug.`);
     return null;
   }
   if (isNotWritten(result)) {
     say(
       session,
-      `What “${name}” needs is not written yet: open ${shownPath(session, submission)}, then grade: npx grade ${shortId(id)}`,
+      `“${name}” needs code that is not written yet. Edit ${shownPath(session, submission)}, then run: npx grade ${shortId(id)}`,
     );
     return null;
   }
@@ -232,6 +228,6 @@ function callToStopBefore(
   // Of a run that had to be stopped nothing is known but how far it got.
   const call = failure?.stopBefore?.call ?? lastCall;
   if (call === undefined)
-    say(session, 'None of your functions is called before this fails, so there is no call to stop before.');
+    say(session, 'The test fails before it calls any of your functions, so there is no call to debug.');
   return call ?? null;
 }

@@ -8,37 +8,40 @@ import type { AddCommand } from '../session.ts';
 export const addGrade: AddCommand = (yargs, session, finish) =>
   yargs.command(
     '$0 [tasks..]',
-    'Grade tasks; without any, show the map of the workbook',
+    'Grade tasks, or show your progress if none are given',
     (command) =>
       command
         .positional('tasks', {
           type: 'string',
           array: true,
           default: [] as string[],
-          describe: 'Numbers, names or folders of tasks, or all',
+          describe: 'Task numbers, names or folders, or `all`',
         })
         .options(runOptions)
-        .option('details', { type: 'boolean', describe: 'Tell every failing test in full, and not just one screen' })
+        .option('details', {
+          type: 'boolean',
+          describe: 'Show every failing test in full instead of a one-screen summary',
+        })
         .options(formatOptions)
         .options(pageOptions)
         .example([
-          ['$0', 'Where you stand, and what comes next'],
+          ['$0', 'Show your progress and the next task'],
           ['$0 task-03', 'Grade one task (also: 3, commitment, or . in its folder)'],
-          ['$0 all --json', 'Grade everything, for a program to read'],
-          ['$0 task-03 --html', 'Write .grade/report.html too'],
+          ['$0 all --json', 'Grade all tasks and print JSON'],
+          ['$0 task-03 --html', 'Also write .grade/report.html'],
           [
             '$0 task-03 --format gradescope --out results.json',
-            "For a course's system, which gets exit code 0 once there is a grade",
+            'Write a grade for a course platform; exits with 0 even if tests fail',
           ],
-          ['$0 task-03 --seed 7341 --seeds 1', 'Repeat the run of one seed'],
-          ['$0 task-03 --fresh --seeds 500', 'Look harder, with seeds nobody has seen'],
+          ['$0 task-03 --seed 7341 --seeds 1', 'Rerun one seed'],
+          ['$0 task-03 --fresh --seeds 500', 'Test more thoroughly, with 500 new seeds'],
         ]),
     async (args) => {
       const tasks = args.tasks.map(String);
       if (tasks.length > 0) return finish(await gradeTasks(session, { ...args, tasks }));
       if (chosenDocuments(session, args).length > 0) {
         throw new UsageError(
-          'A report is about graded tasks: name some, as in grade all --html; or npx grade report, for the last results.',
+          'No tasks were given for the report. Name some, as in grade all --html, or run npx grade report for the last results.',
         );
       }
       finish(await showMap(session));

@@ -8,18 +8,18 @@ import type { AddCommand } from '../session.ts';
 export const addHandout: AddCommand = (yargs, session, finish) =>
   yargs.command(
     'handout <folder>',
-    'Write the edition for learners: without solutions to read, and with the hidden tests sealed',
+    'Build the edition for learners, with solutions and hidden tests packed into an archive',
     (command) =>
       command
         .positional('folder', {
           type: 'string',
           demandOption: true,
-          describe: 'A new folder, or an earlier hand-out, which is brought up to date',
+          describe: 'A new folder, or an earlier hand-out to update',
         })
         .option('public-only', {
           type: 'boolean',
           default: false,
-          describe: 'Leave out all hidden tests but the public ones',
+          describe: 'Include only the public tests',
         })
         .option('solutions', {
           type: 'boolean',
@@ -29,11 +29,11 @@ export const addHandout: AddCommand = (yargs, session, finish) =>
         .option('package', {
           type: 'boolean',
           default: false,
-          describe: 'Write it as an npm package: learners then begin with `npm create the-consensus`',
+          describe: 'Build an npm package that learners install with `npm create the-consensus`',
         })
         .example([
-          ['$0 handout ../for-students', 'All tests, sealed'],
-          ['$0 handout ../for-students --public-only', 'The tables of single decisions only; the others stay here'],
+          ['$0 handout ../for-students', 'Include all tests'],
+          ['$0 handout ../for-students --public-only', 'Include only the public tests (by default, the unit tests)'],
         ]),
     async ({ folder, publicOnly, solutions, package: isPackage }) => {
       const { root, cwd, terminal } = session;
@@ -46,10 +46,10 @@ export const addHandout: AddCommand = (yargs, session, finish) =>
       if ('problem' in made) throw new UsageError(made.problem);
       const { files, points, allPoints } = made;
       const tests =
-        points === allPoints ? `all tests, sealed` : `the public tests, worth ${points} of ${allPoints} points`;
+        points === allPoints ? 'all tests in an archive' : `the public tests, worth ${points} of ${allPoints} points`;
       const next = isPackage
-        ? 'Publish it with `npm publish`, or give learners what `npm pack` makes of it.'
-        : 'Pack or commit it before you try it out there: trying it out adds your own files.';
+        ? 'Publish it with `npm publish`, or give learners the tarball from `npm pack`.'
+        : 'Pack or commit it before you run the grader there, because that adds your own files.';
       terminal.print(
         wrap(`${folder} is ready to be handed out: ${files} files, with ${tests}. ${next}`, terminal.width),
       );

@@ -231,7 +231,7 @@ test('where no mistake fits, three steps lead to the function at fault', async (
 
 test('damaged files, a mistake that is gone, and a file saved since', async () => {
   await graded({ failure: { summary: 'wrong' } }, 'X-GONE');
-  expect(await hint('2')).toContain('no longer has the mistake X-GONE');
+  expect(await hint('2')).toContain('X-GONE, no longer exists');
   await graded({ failure: { summary: 'wrong' } }, 'X-ONE');
   book.write('.grade/hints.json', '}{');
   expect(await hint('2')).toContain('hint 1 of 3');
@@ -244,7 +244,7 @@ test('damaged files, a mistake that is gone, and a file saved since', async () =
 
 test.each([
   [['hint', 'all'], 'Name one task'],
-  [['hint', '1', '2'], '`2` is one word too many'],
+  [['hint', '1', '2'], 'Unexpected argument `2`'],
   [['hint', 'goof'], 'Did you mean `good`?'],
   [['hint', '1', '--al'], 'Did you mean `--all`?'],
 ] as const)('%j is a wrong usage', async (args, sentence) => {

@@ -14,17 +14,17 @@ import { reportOptions } from '../terminal/terminal.ts';
 export const addHint: AddCommand = (yargs, session, finish) =>
   yargs.command(
     'hint [task]',
-    'A hint at the mistake behind the last failure, one step further at each call',
+    'Show the next hint for the last failure',
     (command) =>
       command
         .positional('task', {
           type: 'string',
-          describe: 'Number, name or folder of a task; the one graded last unless given',
+          describe: 'Task number, name or folder (default: the last task graded)',
         })
-        .option('all', { type: 'boolean', default: false, describe: 'Show every step at once' })
+        .option('all', { type: 'boolean', default: false, describe: 'Show all hint levels at once' })
         .example([
-          ['$0 hint task-03', 'A question; then, asked again, the rule; then the fix'],
-          ['$0 hint task-03 --all', 'All of it'],
+          ['$0 hint task-03', 'Show a question first; repeat for the rule, then the fix'],
+          ['$0 hint task-03 --all', 'Show all hints'],
         ]),
     async (args) => {
       await hintAt(session, await chosenTask(session, args.task, 'npx grade hint task-03'), args.all);
@@ -54,7 +54,7 @@ async function giveHint(
   const advice = adviceFor(result);
   if (await isSavedSince(task, last)) {
     terminal.note(
-      `Your file was saved after its last grading; what follows is about that grading. To look again: npx grade ${shortId(task.id)}`,
+      `Your file was saved after its last grading, so this hint may be outdated. To grade it again: npx grade ${shortId(task.id)}`,
     );
   }
   if (advice.kind !== 'mistake' && advice.kind !== 'cause') {
@@ -86,5 +86,5 @@ async function ladderToKnown(
   const words = (await loadMistakes(root)).find((one) => one.id === mistake);
   return words
     ? ladderTo(words, advice, cause)
-    : `The workbook no longer has the mistake ${mistake} that was found last. Grade again: npx grade ${shortId(task)}`;
+    : `The last diagnosis, ${mistake}, no longer exists in this workbook. Grade again: npx grade ${shortId(task)}`;
 }

@@ -41,7 +41,7 @@ test('what was written in the older copy is here, with the points and the backup
   old.write('.grade/interview.json', '{"kept":1}\n');
   const { code, out, err } = await grade('import', old.root);
   expect({ code, err }).toEqual({ code: 0, err: '' });
-  expect(out).toContain('tasks/task-41-one/one.ts is yours from the older copy.');
+  expect(out).toContain('tasks/task-41-one/one.ts was imported.');
   expect(out).not.toContain('task-42-two');
   expect(read(one)).toBe('mine\n');
   expect(read(two)).toBe(read(two, pristine));
@@ -53,7 +53,7 @@ test('what was written in the older copy is here, with the points and the backup
   expect(read(one, old.root)).toBe('mine\n');
   // Again, there is nothing left to do.
   const again = await grade('import', old.root);
-  expect(again.out).toContain('No file was taken over.');
+  expect(again.out).toContain('Your points were imported, but no files.');
   expect(readdirSync(join(book.root, '.grade/backup/task-41-one'))).toHaveLength(2);
 });
 
@@ -78,12 +78,12 @@ test('what has been written here stays, and with --yes it is kept as a backup fi
   old.write('.grade/progress.json', points(2));
   const kept = await grade('import', old.root);
   expect(kept.code).toBe(1);
-  expect(kept.out).toContain('is left as it is');
+  expect(kept.out).toContain('was skipped, because you have edited it here');
   expect(read(one)).toBe('new\n');
   expect(JSON.parse(read('.grade/progress.json'))).toMatchObject({ tasks: { 'task-41-one': { best: 3, last: 3 } } });
   const { code, out } = await grade('import', old.root, '--yes');
   expect(code).toBe(0);
-  expect(out.replaceAll('\n', ' ')).toContain('What was here is kept as .grade/backup/task-41-one/1-one.ts');
+  expect(out.replaceAll('\n', ' ')).toContain('The previous file is saved as .grade/backup/task-41-one/1-one.ts');
   expect([read(one), read('.grade/backup/task-41-one/1-one.ts')]).toEqual(['old\n', 'new\n']);
 });
 
@@ -95,8 +95,8 @@ test('a task that is no longer there, a copied folder and a link are told and le
   const { code, out } = await grade('import', old.root);
   expect(code).toBe(1);
   expect(out.replaceAll('\n', ' ')).toContain('this workbook has no task-99-gone');
-  expect(out.replaceAll('\n', ' ')).toContain('tasks/task-42-two copy/two.ts stays in the older copy');
-  expect(out).toContain('is not taken over: it is not a regular file');
+  expect(out.replaceAll('\n', ' ')).toContain('tasks/task-42-two copy/two.ts was skipped: only the file in the folder');
+  expect(out).toContain('could not be imported: it is not a regular file');
   expect(read(one)).toBe(starter);
 });
 

@@ -14,22 +14,22 @@ import { shownPath } from '../terminal/shown-path.ts';
 export const addImport: AddCommand = (yargs, session, finish) =>
   yargs.command(
     'import <folder>',
-    'Take over your files and points from an older copy of the workbook',
+    'Import your files and points from an older copy of the workbook',
     (command) =>
       command
         .positional('folder', {
           type: 'string',
           demandOption: true,
-          describe: 'The older copy; nothing in it is changed',
+          describe: 'Folder of the older copy (not modified)',
         })
         .option('yes', {
           type: 'boolean',
           default: false,
-          describe: 'Also where you have written something here; that is kept in .grade/backup',
+          describe: 'Overwrite files that you have edited here, after backing them up to .grade/backup',
         })
         .example([
-          ['$0 import ../the-consensus-old', 'After unpacking a new version beside the old one'],
-          ['$0 import ../the-consensus-old --yes', 'The old files instead of those here'],
+          ['$0 import ../the-consensus-old', 'Import your work into a newly unpacked version'],
+          ['$0 import ../the-consensus-old --yes', 'Also replace files that you have edited here'],
         ]),
     async (args) => finish(await importFrom(session, args.folder, args.yes)),
   );
@@ -40,7 +40,7 @@ async function importFrom(session: Session, folder: string, insist: boolean): Pr
   if ((await realpath(old).catch(() => old)) === (await realpath(root)))
     throw new UsageError(`${folder} is this workbook itself. Name the folder of the older copy.`);
   if ((await stat(old).catch(() => null))?.isFile())
-    throw new UsageError(`${folder} is a file. Unpack it first, and name the folder that comes out.`);
+    throw new UsageError(`${folder} is a file. Unpack it first, and pass the extracted folder.`);
   const [here, there] = await Promise.all([session.loadTasks(), discover(old)]);
   if (there.tasks.length + there.broken.length === 0)
     throw new UsageError(`${folder} isn't a copy of the workbook: it has no tasks/task-…/task.json.`);
@@ -51,7 +51,7 @@ async function importFrom(session: Session, folder: string, insist: boolean): Pr
     const task = here.tasks.find(({ id }) => id === before.id);
     const from = before.submission;
     if (!task) {
-      say(session, `${from.replaceAll('\\', '/')} stays where it is: this workbook has no ${before.id}.`);
+      say(session, `${from.replaceAll('\\', '/')} was skipped: this workbook has no ${before.id}.`);
       continue;
     }
     const [starter, oldStarter] = await Promise.all([starterOf(root, task), starterOf(old, before)]);
@@ -61,16 +61,16 @@ async function importFrom(session: Session, folder: string, insist: boolean): Pr
     const sentence = sentenceOf(session, task.submission, outcome);
     if (sentence !== null) say(session, sentence);
     for (const copy of before.copies ?? [])
-      say(session, `${copy} stays in the older copy: what counts of ${before.id} is in its own folder.`);
+      say(session, `${copy} was skipped: only the file in the folder ${before.id} is imported.`);
   }
   for (const { id } of there.broken)
-    say(session, `The old task.json of ${id} can’t be read; copy your file of that task by hand.`);
+    say(session, `The old task.json of ${id} can’t be read. Copy your file for that task manually.`);
   await takeOverRecords(root, old, here.tasks);
   say(
     session,
     taken === 0
-      ? 'No file was taken over. Your points are here.'
-      : 'Your points are here, too. Grade again, because there may be new tests: npx grade all',
+      ? 'Your points were imported, but no files.'
+      : 'Your points were imported too. Grade again, because there may be new tests: npx grade all',
   );
   return code;
 }
@@ -81,10 +81,10 @@ function sentenceOf(session: Session, file: string, outcome: TakenOver): string 
     case 'nothing-new':
       return null;
     case 'taken':
-      return `${name} is yours from the older copy.${outcome.backup === null ? '' : ` What was here is kept as ${shownPath(session, outcome.backup)}.`}`;
+      return `${name} was imported.${outcome.backup === null ? '' : ` The previous file is saved as ${shownPath(session, outcome.backup)}.`}`;
     case 'kept':
-      return `${name} is left as it is: you have written something here that differs. To take the older copy’s in its place: --yes (this one is kept in .grade/backup then).`;
+      return `${name} was skipped, because you have edited it here. Use --yes to overwrite it; a copy is saved in .grade/backup.`;
     case 'problem':
-      return `${name} is not taken over: ${outcome.why}`;
+      return `${name} could not be imported: ${outcome.why}`;
   }
 }

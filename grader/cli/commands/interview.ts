@@ -16,30 +16,30 @@ import { reportOptions } from '../terminal/terminal.ts';
 export const addInterview: AddCommand = (yargs, session, finish) =>
   yargs.command(
     'interview [topic..]',
-    'Practise the questions that interviewers ask; what you forget comes back sooner',
+    'Practise interview questions with spaced repetition',
     (command) =>
       command
         .positional('topic', {
           type: 'string',
           array: true,
           default: [] as string[],
-          describe: 'A task, a subtrack, a concept, or words of a question',
+          describe: 'A task, a subtrack, a concept, or words from a question',
         })
         .option('list', {
           type: 'boolean',
           default: false,
-          describe: 'Print the questions, and when each is asked next',
+          describe: 'List the questions and their due dates',
         })
-        .option('shuffle', { type: 'boolean', default: false, describe: 'Ask in another order each time' })
+        .option('shuffle', { type: 'boolean', default: false, describe: 'Ask the questions in random order' })
         .option('json', {
           type: 'boolean',
           default: false,
-          describe: 'Print questions, answers and dates as one JSON document',
+          describe: 'Print questions, answers and dates as JSON',
         })
         .example([
-          ['$0 interview', 'What is due first, then what is new'],
-          ['$0 interview task-03', 'The questions of a task'],
-          ['$0 interview byzantine --list', 'All questions about a topic'],
+          ['$0 interview', 'Practise due questions, then new ones'],
+          ['$0 interview task-03', "Practise one task's questions"],
+          ['$0 interview byzantine --list', 'List all questions about a topic'],
         ]),
     async (args) => finish(await interview(session, { ...args, topic: args.topic.map(String).join(' ') })),
   );
@@ -59,7 +59,7 @@ async function interview(session: Session, { topic, list, shuffle, json }: Inter
   const { reviewOf, problem } = await readReviews(root);
   if (!json && !list && !terminal.canAsk) {
     throw new UsageError(
-      'Nobody is at a terminal to be asked. `npx grade interview --list` prints the questions; their answers are in the interview.md of each task.',
+      'Practice needs an interactive terminal. `npx grade interview --list` prints the questions; their answers are in the interview.md of each task.',
     );
   }
   if (problem !== null) remark(session, problem);

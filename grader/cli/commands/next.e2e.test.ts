@@ -90,7 +90,7 @@ test('what names no task is a wrong usage', async () => {
   expect(await grade('next', '1', '2')).toMatchObject({
     code: 2,
     out: '',
-    err: expect.stringContaining('`2` is one word too many') as string,
+    err: expect.stringContaining('Unexpected argument `2`') as string,
   });
   expect(await grade('next', 'onee')).toMatchObject({
     code: 2,

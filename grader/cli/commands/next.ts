@@ -15,15 +15,15 @@ import { reportOptions } from '../terminal/terminal.ts';
 export const addNext: AddCommand = (yargs, session, finish) =>
   yargs.command(
     'next [task]',
-    'Where to go on; with a task, go on there',
+    'Show the next task, or choose the task to continue from',
     (command) =>
       command
-        .positional('task', { type: 'string', describe: 'Where to go on from now, named as for grade' })
-        .option('json', { type: 'boolean', default: false, describe: 'Print it as one JSON document' })
+        .positional('task', { type: 'string', describe: 'Number, name or folder of the task to continue from' })
+        .option('json', { type: 'boolean', default: false, describe: 'Print the result as JSON' })
         .example([
-          ['$0 next', 'The next task, what it needs, and questions that are due'],
-          ['$0 next task-11', 'Go on with Paxos: after task 11 comes task 12, and what you skipped in the end'],
-          ['$0 next --json', 'The same, for a program to read'],
+          ['$0 next', 'Show the next task, its prerequisites and the number of questions due'],
+          ['$0 next task-11', 'Continue with Paxos; skipped tasks come last'],
+          ['$0 next --json', 'Print the next task as JSON'],
         ]),
     async ({ task, json }) => {
       const unsaved =

@@ -91,7 +91,7 @@ test.each([
     'throws',
     `throw new Error('my mistake');`,
     1,
-    /n1 stops, handling read from c1: The code threw Error: my mistake\. At linearizable-kv\.ts:\d+:\d+\./,
+    /n1 stopped while handling read from c1: The code threw Error: my mistake\. At linearizable-kv\.ts:\d+:\d+\./,
   ],
   ['takes the time elsewhere', 'Date.now();', 1, /Date\.now was called in node code.*ctx\.now\(\)/],
   ['wants to end the process', 'process.exit(0);', 1, /process\.exit was called/],
@@ -128,7 +128,7 @@ test.each([
 test('what is typed wrongly is said', async () => {
   expect(await grade('node', '3')).toMatchObject({
     code: 2,
-    err: 'task-03 has no node that clients can speak to. Try task-10.\n',
+    err: 'task-03 has no node that serves client requests. Try task-10.\n',
   });
   expect((await grade('node')).code).toBe(2);
   expect(await grade('node', '10', '--seed', 'x')).toMatchObject({

@@ -6,38 +6,31 @@ import { SEED_MAX, wholeNumber } from '../options.ts';
 import { preparedNode } from '../actions/prepared-node.ts';
 import type { AddCommand } from '../session.ts';
 
-const help = `The node speaks Maelstrom's protocol: one JSON message a line, and logs on standard error. With Maelstrom unpacked beside the workbook, and Java installed:
-
-  ./maelstrom test -w lin-kv --bin node_modules/.bin/grade --time-limit 60 --node-count 5 --concurrency 2n --nemesis partition -- node task-10
-
-Without either, npx grade cluster task-10 does much the same. By hand, type
-
-  {"src":"c1","dest":"n1","body":{"type":"init","msg_id":1,"node_id":"n1","node_ids":["n1"]}}
-  {"src":"c1","dest":"n1","body":{"type":"write","msg_id":2,"key":0,"value":7}}`;
+const help =
+  'The node uses Maelstrom\'s protocol: one JSON message per line, with logs on standard error. With Maelstrom unpacked beside the workbook, and Java installed:\n\n  ./maelstrom test -w lin-kv --bin node_modules/.bin/grade --time-limit 60 --node-count 5 --concurrency 2n --nemesis partition -- node task-10\n\nnpx grade cluster task-10 runs a similar test without Maelstrom or Java. To try the node manually, type:\n\n  {"src":"c1","dest":"n1","body":{"type":"init","msg_id":1,"node_id":"n1","node_ids":["n1"]}}\n  {"src":"c1","dest":"n1","body":{"type":"write","msg_id":2,"key":0,"value":7}}';
 
 export const addNode: AddCommand = (yargs, session, finish) =>
   yargs.command(
     'node <task>',
-    "Run a task's node as a real process on standard input and output",
+    "Run a task's node as a Maelstrom process on standard input and output",
     (command) =>
       command
         // Lines to be copied stay whole.
         .wrap(null)
-        .positional('task', { type: 'string', demandOption: true, describe: 'Number, name or folder of a task' })
+        .positional('task', { type: 'string', demandOption: true, describe: 'Task number, name or folder' })
         .option('dir', {
           type: 'string',
           requiresArg: true,
-          describe:
-            "Folder of the server's disk: start again with the same folder to continue where the last run ended; without it, every start is a new server",
+          describe: 'Folder for durable state; reuse it to resume after a restart (default: start with empty state)',
         })
         .option('seed', {
           type: 'number',
           requiresArg: true,
-          describe: "Seed of the node's random numbers; drawn unless given",
+          describe: "Seed for the node's random numbers (default: random)",
         })
         .example([
-          ['$0 node task-10', 'One server, to speak to by hand'],
-          ['$0 node task-10 --dir .grade/mine', 'One that outlives its process'],
+          ['$0 node task-10', 'Start one server and type messages to it'],
+          ['$0 node task-10 --dir .grade/mine', "Keep the server's state across restarts"],
         ])
         .epilogue(help),
     async (args) => {
@@ -46,7 +39,7 @@ export const addNode: AddCommand = (yargs, session, finish) =>
       if (!prepared) return finish(exitCodes.notLoaded);
       if (process.stdin.isTTY)
         session.terminal.note(
-          'Waiting for lines of JSON, the first an init; Ctrl-D ends. `npx grade node --help` has some to type.',
+          'Waiting for JSON messages, one per line, starting with init. Ctrl-D exits. See `npx grade node --help` for examples.',
         );
       const settings = {
         dir: args.dir === undefined ? nodeFolder(session.root) : resolve(session.cwd, args.dir),

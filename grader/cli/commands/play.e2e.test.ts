@@ -175,7 +175,7 @@ describe.runIf(hasBrowser())('a cluster played by hand in a page', () => {
     expect(await grade('play', '5', '--failure')).toEqual({
       code: 1,
       err: '',
-      out: refused(/^No run failed when task-05 was graded last/),
+      out: refused(/^No run failed when task-05 was last graded/),
     });
   });
 
@@ -239,7 +239,7 @@ test('what can’t be played is refused in a sentence', async () => {
   expect(await grade('play', '13')).toEqual({
     code: 2,
     out: '',
-    err: refused(/^task-13 can't be played by hand: .* Tasks 1, .* and 20 can\.\n$/s),
+    err: refused(/^task-13 can't be played, because .* Playable tasks: 1, .* and 20\.\n$/s),
   });
   write('export const isUpToDate = ;');
   expect(await grade('play', '5')).toEqual({ code: 4, err: '', out: refused(/does not compile/) });
@@ -293,11 +293,11 @@ test('a file that holds no such run is refused in a sentence', async () => {
   write(reference);
   const start = { id: 1, at: 0, choice: { do: 'start', node: 'S1' } };
   const refusals = [
-    ['{', /^run.json is no run that was played by hand/],
-    [{ task: 'task-03-commitment', schedule: [] }, /^run.json is a run of task-03, and this is task-05/],
+    ['{', /^run.json is not a saved run/],
+    [{ task: 'task-03-commitment', schedule: [] }, /^run.json is a run of task-03, not task-05/],
     [{ task, schedule: [start, { ...start, id: 2, choice: { do: 'start', node: 'S9' } }] }, /^Step 2 in run.json/],
     [{ task, schedule: [start, start] }, /^Step 2 in run.json/],
-    [{ task, stage: { servers: 1000 }, schedule: [start] }, /^run.json is no run that was played by hand/],
+    [{ task, stage: { servers: 1000 }, schedule: [start] }, /^run.json is not a saved run/],
     [{ task, schedule: [{ ...start, choice: { do: 'toString' } }] }, /^Step 1 in run.json/],
   ] as const;
   for (const [kept, sentence] of refusals) {
@@ -313,4 +313,10 @@ test('a file that holds no such run is refused in a sentence', async () => {
     out: '',
     err: refused(/^none.json can't be read \(ENOENT\)/),
   });
+});
+
+test.each(['--byzantine', '--liar'])('%s is rejected for a protocol that tolerates only crashes', async (flag) => {
+  const { code, err } = await grade('play', '5', flag, 'S1');
+  expect(code).toBe(2);
+  expect(err).toContain('task-05 has no Byzantine servers');
 });

@@ -23,38 +23,39 @@ const EXAMPLE = 'grade play task-05';
 export const addPlay: AddCommand = (yargs, session, finish) =>
   yargs.command(
     'play [task]',
-    'Play your own cluster in the browser: you choose what arrives, which timer fires, and who crashes',
+    'Step through your cluster in the browser, controlling messages, timers and crashes',
     (command) =>
       command
-        .positional('task', { type: 'string', describe: 'Number, name or folder of a task' })
+        .positional('task', { type: 'string', describe: 'Task number, name or folder' })
         .option('failure', {
           type: 'boolean',
           conflicts: 'puzzle',
-          describe: 'Begin with the run that failed last, just before it goes wrong',
+          describe: 'Open the last failing run, just before the failure',
         })
         .option('servers', {
           type: 'number',
           requiresArg: true,
           conflicts: ['failure', 'puzzle'],
-          describe: 'So many servers, instead of the usual number',
+          describe: 'Number of servers (default: depends on the protocol)',
         })
-        .option('liar', {
+        .option('byzantine', {
+          alias: 'liar',
           type: 'string',
           requiresArg: true,
           conflicts: ['failure', 'puzzle'],
-          describe: 'Let this server lie: you choose whom it tells something else',
+          describe: 'Make this server Byzantine; you choose which peers get conflicting messages',
         })
         .option('puzzle', {
           type: 'string',
-          describe: 'Break a cluster that has a mistake in it: the puzzle of this name, or one that you haven’t solved',
+          describe: 'Make a buggy cluster violate a rule; takes a puzzle name (default: a random unsolved puzzle)',
         })
-        .option('list', { type: 'boolean', default: false, describe: 'Print the puzzles, and which are solved' })
+        .option('list', { type: 'boolean', default: false, describe: 'List the puzzles and mark the solved ones' })
         .example([
-          ['$0 play task-05', 'Your servers hold elections, and you are the network'],
-          ['$0 play task-05 --failure', 'The run that failed last, just before it goes wrong'],
-          ['$0 play task-20 --liar S1', 'Four validators, one of whom you let lie'],
-          ['$0 play --puzzle', 'A puzzle about the tasks that you have solved'],
-          ['$0 play task-05 --puzzle', 'One about elections'],
+          ['$0 play task-05', 'Control the network while your servers hold elections'],
+          ['$0 play task-05 --failure', 'Open the last failing run'],
+          ['$0 play task-20 --byzantine S1', 'Run four validators, one of them Byzantine'],
+          ['$0 play --puzzle', 'Play a puzzle for a task that you have solved'],
+          ['$0 play task-05 --puzzle', 'Play a puzzle about elections'],
         ]),
     async (args) => {
       const task = args.task === undefined ? undefined : await chosenTask(session, args.task, EXAMPLE);
@@ -99,7 +100,7 @@ async function play(session: Session, task: Task, from: PlayedFrom = {}): Promis
   try {
     await placeFile(file, page);
   } catch (error) {
-    terminal.note(escapeText(notKept('There is no page to play in', shown, error).sentence));
+    terminal.note(escapeText(notKept('The play page was not saved', shown, error).sentence));
     return exitCodes.graderError;
   }
   const isOpen = await openPage(file, process.env);
@@ -111,8 +112,8 @@ async function play(session: Session, task: Task, from: PlayedFrom = {}): Promis
       : 'Your cluster';
   terminal.print([
     isOpen
-      ? `${what} is in your browser: ${shown}`
-      : `${what} is in a page. There is no browser here, so open it where there is one: ${shown}`,
+      ? `${what} is open in your browser: ${shown}`
+      : `${what} is ready, but no browser could be opened. Open this file in a browser: ${shown}`,
   ]);
   return exitCodes.passed;
 }

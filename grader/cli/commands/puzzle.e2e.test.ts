@@ -104,13 +104,13 @@ test('a run that breaks nothing solves no puzzle, and one of another puzzle none
   expect(await grade(...savedAfter(8, 'longer-log'))).toMatchObject({
     code: 2,
     out: '',
-    err: expect.stringMatching(/^This run doesn't begin as the puzzle does/) as unknown,
+    err: expect.stringMatching(/^This run doesn't start with the puzzle's opening steps/) as unknown,
   });
   expect(await grade(...savedAfter(8, ''))).toMatchObject({ code: 2, out: '' });
 });
 
 test('a puzzle is drawn for who has solved its task, or names it', async () => {
-  expect((await grade('play', '--puzzle')).out).toContain('there is none yet');
+  expect((await grade('play', '--puzzle')).out).toContain('not solved a task that has puzzles yet');
   expect(await grade('play', '5', '--puzzle')).toMatchObject({
     code: 0,
     out: expect.stringMatching(/^The puzzle `[\w-]+`, par \d+,/) as unknown,

@@ -13,7 +13,7 @@ import type { Session } from '../session.ts';
 import { reportOptions } from '../terminal/terminal.ts';
 import '../../protocols/index.ts';
 
-const LIST = '`npx grade play --list` shows them all.';
+const LIST = 'Run `npx grade play --list` to list the puzzles.';
 
 /** One that isn't solved yet, of the task or of all that are solved; a sentence where none is left. */
 export async function drawnPuzzle({ root, loadTasks }: Session, task: Task | undefined): Promise<Puzzle | string> {
@@ -31,8 +31,8 @@ export async function drawnPuzzle({ root, loadTasks }: Session, task: Task | und
   );
   const fitting = all.filter((puzzle) => done.has(puzzle.task));
   if (fitting.length === 0)
-    return `Puzzles are about tasks that you have solved, and there is none yet for those. To try one all the same: npx grade play ${shortId(all[0]?.task ?? '')} --puzzle`;
-  return drawn(fitting.filter(isOpen)) ?? `You have solved every puzzle of the tasks that are done. ${LIST}`;
+    return `You have not solved a task that has puzzles yet. To try one anyway: npx grade play ${shortId(all[0]?.task ?? '')} --puzzle`;
+  return drawn(fitting.filter(isOpen)) ?? `You have solved every puzzle for your completed tasks. ${LIST}`;
 }
 
 export async function puzzleNamed({ root }: Session, name: string, task: Task | undefined): Promise<Puzzle> {

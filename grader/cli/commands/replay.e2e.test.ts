@@ -64,7 +64,7 @@ test('--against reference tells where the two part, and --html draws both', asyn
   const { out, err } = await grade(...figure8, '--seed', '2', '--against', 'reference', '--html');
   expect(out).toMatch(/Both do the same until here\. Then your code:\n.*\n(?:.*\n)*? +S1 commitIndex 0 → 2\n/);
   expect(out).toContain('and the reference:');
-  expect(err).toContain('The runs, drawn: .grade/replay.html');
+  expect(err).toContain('Diagrams: .grade/replay.html');
   const page = readFileSync(join(book.root, '.grade/replay.html'), 'utf8');
   expect(page).toMatch(/class="run">\[\{"name":"Your code",.*"name":"The reference",/);
 });

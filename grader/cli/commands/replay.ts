@@ -34,15 +34,15 @@ const USUAL_PAGE = '.grade/replay.html';
 export const addReplay: AddCommand = (yargs, session, finish) =>
   yargs.command(
     'replay [task]',
-    'Run one seed of a task again and tell what happened, event by event',
+    'Rerun one seed of a task and print its events',
     (command) =>
       command
         .positional('task', {
           type: 'string',
-          describe: 'Number, name or folder of a task; the one graded last unless given',
+          describe: 'Task number, name or folder (default: the last task graded)',
         })
         .options({
-          seed: { ...runOptions.seed, describe: 'The seed; that of the last failure unless given' },
+          seed: { ...runOptions.seed, describe: 'Seed to run (default: the seed of the last failure)' },
           isolated: runOptions.isolated,
           unsafe: runOptions.unsafe,
           json: runOptions.json,
@@ -50,37 +50,43 @@ export const addReplay: AddCommand = (yargs, session, finish) =>
         .option('test', {
           type: 'string',
           requiresArg: true,
-          describe: 'Name of the test, or a part of it that no other has',
+          describe: 'Test name, or a unique part of it',
         })
         .option('whole', {
           type: 'boolean',
           default: false,
-          describe: 'Tell runs as they were, not shrunk; also those that pass',
+          describe: 'Show runs without shrinking, including runs that pass',
         })
         .option('all', {
           type: 'boolean',
           default: false,
-          describe: 'Leave nothing out: every failing test, every message and write, and all fields',
+          describe: 'Show every failing test, message, disk write and field',
         })
         .option('against', {
           choices: ['reference'] as const,
-          describe: 'Run the reference too, and tell where your code does something else',
+          describe: 'Also run the reference and show where your code diverges',
         })
         .option('schedule', {
           type: 'string',
           requiresArg: true,
-          describe:
-            'Tell a run that you have played by hand: the file that you saved in the page of `grade play`, or what follows # in its address',
+          describe: 'Replay a run from the `grade play` page: a saved file, or the part of the URL after #',
         })
         .option('html', {
           type: 'string',
-          describe: 'Draw the runs in a page, .grade/replay.html or a file that ends in .html',
+          describe: 'Write diagrams of the runs to this .html file (default: .grade/replay.html)',
         })
-        .option('reference', { type: 'boolean', default: false, describe: 'Run the reference solution, not your file' })
+        .option('reference', {
+          type: 'boolean',
+          default: false,
+          describe: 'Run the reference solution instead of your file',
+        })
         .example([
-          ['$0 replay task-03 --seed 7341', 'Every simulated test that fails with this seed'],
-          ['$0 replay task-03 --seed 7341 --test "Figure 8 when the old"', 'One test'],
-          ['$0 replay task-03 --seed 7341 --against reference --html', 'Your run and the right one, to step through'],
+          ['$0 replay task-03 --seed 7341', 'Replay the simulated tests that fail with this seed'],
+          ['$0 replay task-03 --seed 7341 --test "Figure 8 when the old"', 'Select one test'],
+          [
+            '$0 replay task-03 --seed 7341 --against reference --html',
+            "Step through your run and the reference's in a browser",
+          ],
         ]),
     async (args) => {
       const task = await chosenTask(session, args.task, 'grade replay task-03');
@@ -112,7 +118,7 @@ async function replayByHand(
   // As in the page, the reference plays for what isn't written yet.
   const isMissing = await hasStubs(await readSource(task.submission, task.submission));
   if (isMissing && !args.reference)
-    session.terminal.note(`${task.manifest.file} isn't written yet, so the reference plays in its place.`);
+    session.terminal.note(`${task.manifest.file} isn't written yet, so the reference is used instead.`);
   return withTaskOfRun(task, run, async (alone) =>
     exitCodeOf(await replay(session, alone, { ...args, seed: 1, whole: true, reference: args.reference || isMissing })),
   );
@@ -129,7 +135,7 @@ async function replayPuzzle(
   const { opening, breaks, name } = puzzle;
   if (!isEqual(schedule.slice(0, opening), puzzle.schedule.slice(0, opening)))
     throw new UsageError(
-      `This run doesn't begin as the puzzle does. Play it once more: npx grade play --puzzle ${name}`,
+      `This run doesn't start with the puzzle's opening steps. Play it again: npx grade play --puzzle ${name}`,
     );
   const result = await withPuzzle(task, puzzle, (planted) =>
     withTaskOfRun(planted, { schedule, source: name, stage: { checkers: [breaks] } }, (run) =>
@@ -140,12 +146,12 @@ async function replayPuzzle(
   const [test] = result.tasks.flatMap(({ tests }) => tests);
   if (!test?.failure?.rule) {
     session.terminal.note(
-      `The puzzle isn't solved: this run breaks no rule. To go on: npx grade play --puzzle ${name}`,
+      `The puzzle isn't solved: this run breaks no rule. To try again: npx grade play --puzzle ${name}`,
     );
     return exitCodeOf(result) || exitCodes.failed;
   }
   const steps = schedule.length - opening;
-  session.terminal.note(`Solved: par ${parOf(puzzle)}, you took ${steps}. The next one: npx grade play --puzzle`);
+  session.terminal.note(`Solved: par ${parOf(puzzle)}, you took ${steps}. Next puzzle: npx grade play --puzzle`);
   const unsaved = await keepSolved(session.root, puzzle, steps);
   if (unsaved !== null) session.terminal.note(unsaved);
   return exitCodes.passed;
@@ -188,7 +194,7 @@ async function replay(session: Session, task: Task, args: ReplayArguments): Prom
   if (page)
     terminal.note(
       (await write(session, page, () => renderReplay(caused, reference, root))) ??
-        `The runs, drawn: ${escapeText(shownPath(session, page.file ?? ''))}`,
+        `Diagrams: ${escapeText(shownPath(session, page.file ?? ''))}`,
     );
   return result;
 }
@@ -211,6 +217,6 @@ async function withSureCauses(result: RunResult, { submission }: Task, known: Ca
 /** The task with its reference in the place of the learner's file; a capstone stands on references then. */
 function referenceOf({ root }: Session, { own: _own, ...task }: Task): Task {
   const submission = referenceIn(root, task.id);
-  if (submission === null) throw new UsageError(`There is no reference solution of ${task.id} here.`);
+  if (submission === null) throw new UsageError(`This workbook has no reference solution for ${task.id}.`);
   return { ...task, submission };
 }

@@ -49,6 +49,6 @@ test.runIf(process.platform === 'linux')('where there is no browser, it is said 
   const { code, out, err } = await grade('report', '2', '--open');
   expect({ code, out }).toEqual({ code: 0, out: 'Report: .grade/report.html\n' });
   expect(err).toBe(
-    `There is no browser here to open it in. Open it where there is one: ${join(book.root, '.grade/report.html')}\n`,
+    `No browser could be opened. Open this file in a browser: ${join(book.root, '.grade/report.html')}\n`,
   );
 });

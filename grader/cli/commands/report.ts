@@ -13,21 +13,21 @@ import { writeDocuments } from '../actions/write-documents.ts';
 export const addReport: AddCommand = (yargs, session, finish) =>
   yargs.command(
     'report [tasks..]',
-    'Tell the last result of each task again, as a page or in another format, without running anything',
+    'Export the last results as HTML or another format, without grading again',
     (command) =>
       command
         .positional('tasks', {
           type: 'string',
           array: true,
           default: [] as string[],
-          describe: 'Tasks, named as for grade; all that were graded unless given',
+          describe: 'Task numbers, names or folders (default: all graded tasks)',
         })
         .options(formatOptions)
         .option('open', { type: 'boolean', default: false, describe: 'Open the page in the browser' })
         .example([
-          ['$0 report --open', 'The workbook as a page: how far you are, your last results, and all there is to read'],
-          ['$0 report task-03 --format markdown --out -', 'Printed as Markdown'],
-          ['$0 report --format junit --out results.xml', 'For a program that reads test results'],
+          ['$0 report --open', 'Open a page with your progress, last results and study material'],
+          ['$0 report task-03 --format markdown --out -', 'Print one result as Markdown'],
+          ['$0 report --format junit --out results.xml', 'Write JUnit XML for a CI system'],
         ]),
     async ({ tasks, format = 'html', out, open }) =>
       finish(await report(session, { tasks: tasks.map(String), format, out, open })),
@@ -42,7 +42,7 @@ async function report(session: Session, { tasks: words, open, ...args }: ReportA
   const { root, terminal } = session;
   const documents = chosenDocuments(session, args);
   const page = documents.find(({ format }) => format.name === 'html')?.file ?? null;
-  if (open && page === null) throw new UsageError('--open is for a page in a file: leave out --format and --out -.');
+  if (open && page === null) throw new UsageError('--open needs an HTML file. Omit --format and --out -.');
   const tasks = words.length > 0 ? await chosenTasks(session, words) : (await session.loadTasks()).tasks;
   const kept = await Promise.all(tasks.map(async (task) => ({ task, last: await readLastRun(root, task.id) })));
   const graded = kept.flatMap(({ last }) => (last ? [last.result] : []));
@@ -56,12 +56,12 @@ async function report(session: Session, { tasks: words, open, ...args }: ReportA
     const again = `npx grade ${shortId(task.id)}`;
     if (last && (await isSavedSince(task, last)))
       terminal.note(
-        `${shortId(task.id)} was saved after its last grading, which is what is told here. To grade it again: ${again}`,
+        `${shortId(task.id)} was saved after its last grading, so this report may be outdated. To grade it again: ${again}`,
       );
     if (!last && words.length > 0) terminal.note(`${shortId(task.id)} has not been graded yet: ${again}`);
   }
   if (!(await writeDocuments(session, documents, { result: { tasks: graded } }))) return exitCodes.graderError;
   if (open && page !== null && !(await openPage(page, process.env)))
-    terminal.note(`There is no browser here to open it in. Open it where there is one: ${page}`);
+    terminal.note(`No browser could be opened. Open this file in a browser: ${page}`);
   return exitCodes.passed;
 }

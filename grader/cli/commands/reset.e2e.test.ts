@@ -21,7 +21,7 @@ test('without a terminal and without --yes nothing is touched', async () => {
   rmSync(join(book.root, 'tasks/task-42-two/two.ts'));
   const { code, out, err } = await grade('reset', 'all');
   expect({ code, out }).toEqual({ code: 2, out: '' });
-  expect(err).toContain('Say --yes');
+  expect(err).toContain('Use --yes');
   expect(read(file)).toBe('mine\n');
   await expect(async () => read('tasks/task-42-two/two.ts')).rejects.toThrow('ENOENT');
 });
@@ -51,7 +51,7 @@ test('a link is left alone, and the others are reset all the same', async () => 
   book.write('tasks/task-42-two/two.ts', 'mine\n');
   const { code, out } = await grade('reset', 'all', '--yes');
   expect(code).toBe(1);
-  expect(out).toMatch(/one\.ts is not reset\. It is a symbolic link/);
+  expect(out).toMatch(/one\.ts was not reset\. It is a symbolic link/);
   expect(read('elsewhere.ts')).toBe('mine\n');
   expect(read('.grade/backup/task-42-two/1-two.ts')).toBe('mine\n');
 });

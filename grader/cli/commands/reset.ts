@@ -13,14 +13,19 @@ import { shownPath } from '../terminal/shown-path.ts';
 export const addReset: AddCommand = (yargs, session, finish) =>
   yargs.command(
     'reset [tasks..]',
-    'Put the starter of a task back; your file is kept in .grade/backup',
+    "Restore a task's starter, after backing up your file to .grade/backup",
     (command) =>
       command
-        .positional('tasks', { type: 'string', array: true, default: [] as string[], describe: 'As for grade' })
-        .option('yes', { type: 'boolean', default: false, describe: 'Do not ask' })
+        .positional('tasks', {
+          type: 'string',
+          array: true,
+          default: [] as string[],
+          describe: 'Task numbers, names or folders, or `all`',
+        })
+        .option('yes', { type: 'boolean', default: false, describe: 'Skip the confirmation' })
         .example([
-          ['$0 reset task-03', 'Begin task 3 anew'],
-          ['$0 reset all --yes', 'Begin everything anew, without a question'],
+          ['$0 reset task-03', 'Start task 3 again'],
+          ['$0 reset all --yes', 'Reset all tasks without confirmation'],
         ]),
     async (args) => {
       const words = args.tasks.map(String);
@@ -47,7 +52,7 @@ export async function resetTasks(
   const asked = candidates.some(({ standing }) => standing.kind === 'differs') && !yes;
   if (asked && !askWith && !terminal.canAsk) {
     throw new UsageError(
-      'Nobody is at a terminal to be asked, so nothing was reset. Say --yes to put the starter back without a question.',
+      'Nothing was reset, because confirmation needs an interactive terminal. Use --yes to skip it.',
     );
   }
   let code: ExitCode = exitCodes.passed;
@@ -59,7 +64,7 @@ export async function resetTasks(
         return exitCodes.interrupted;
       }
       if (answer === 'no') {
-        terminal.print([`${shownPath(session, candidate.task.submission)} is left as it is.`]);
+        terminal.print([`${shownPath(session, candidate.task.submission)} was not changed.`]);
         continue;
       }
     }
@@ -71,14 +76,14 @@ export async function resetTasks(
 async function look({ root }: Session, task: Task): Promise<Candidate> {
   const starter = await starterOf(root, task);
   if (starter === null)
-    throw new UsageError(`The starter of ${task.id} is made from its reference, and solutions/${task.id} has none.`);
+    throw new UsageError(`Can't generate the starter of ${task.id}: solutions/${task.id} has no reference.`);
   return { task, starter, standing: await standingOf(task.submission, starter) };
 }
 
 function questionOf(session: Session, { task, standing }: Candidate): string {
   const lines = standing.kind === 'differs' ? standing.lines : 0;
   const differ = `${plural(lines, 'line')} of ${shownPath(session, task.submission)} ${lines === 1 ? 'differs' : 'differ'}`;
-  return `${wrap(`${differ} from the starter. Put the starter back? [y/N]`, session.terminal.width - 2).join('\n')} `;
+  return `${wrap(`${differ} from the starter. Restore the starter? [y/N]`, session.terminal.width - 2).join('\n')} `;
 }
 
 /** Answers whether the starter is in its place. */
@@ -87,21 +92,21 @@ async function reset(session: Session, { task, starter, standing }: Candidate): 
   const file = shownPath(session, task.submission);
   const say = (...sentences: string[]): void => terminal.print(sentences.flatMap((one) => wrap(one, terminal.width)));
   if (standing.kind === 'same') {
-    say(`${file} is the starter: nothing to reset.`);
+    say(`${file} already matches the starter: nothing to reset.`);
     return true;
   }
   const done =
     standing.kind === 'refused' ? { problem: standing.why } : await putBack(root, task.id, task.submission, starter);
   if ('problem' in done) {
-    say(`${file} is not reset. ${done.problem}`);
+    say(`${file} was not reset. ${done.problem}`);
     return false;
   }
   if (done.backup === null) {
-    say(`${file} was missing; the starter is there now.`);
+    say(`${file} was missing; the starter was restored.`);
     return true;
   }
   const backup = shownPath(session, done.backup);
-  say(`${file} is the starter again. Your file is kept as ${backup}; to get it back:`);
+  say(`${file} was reset to the starter. Your file is saved as ${backup}. To restore it:`);
   terminal.print([`  cp ${quoted(backup)} ${quoted(file)}`]);
   return true;
 }

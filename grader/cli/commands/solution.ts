@@ -21,17 +21,25 @@ import { reportOptions } from '../terminal/terminal.ts';
 export const addSolution: AddCommand = (yargs, session, finish) =>
   yargs.command(
     'solution <task>',
-    'The reference of a task that you have solved, and what differs from your file',
+    'Show the reference for a solved task, and a diff against your file',
     (command) =>
       command
-        .positional('task', { type: 'string', demandOption: true, describe: 'Number, name or folder of a task' })
-        .option('design', { type: 'string', requiresArg: true, describe: 'Another design that is right, by its name' })
-        .option('reveal', { type: 'boolean', default: false, describe: 'Show it though the task is not solved yet' })
-        .option('json', { type: 'boolean', describe: 'Print one JSON document' })
+        .positional('task', { type: 'string', demandOption: true, describe: 'Task number, name or folder' })
+        .option('design', {
+          type: 'string',
+          requiresArg: true,
+          describe: 'Name of an alternative correct solution to show',
+        })
+        .option('reveal', {
+          type: 'boolean',
+          default: false,
+          describe: 'Show the solution even if the task is not solved',
+        })
+        .option('json', { type: 'boolean', describe: 'Print the solution as JSON' })
         .example([
-          ['$0 solution task-03', 'The reference, and how yours differs from it'],
-          ['$0 solution task-03 --design ascending-scan', 'Another correct design'],
-          ['$0 solution task-03 --reveal', 'Before you have all points'],
+          ['$0 solution task-03', 'Show the reference and the diff'],
+          ['$0 solution task-03 --design ascending-scan', 'Show an alternative solution'],
+          ['$0 solution task-03 --reveal', 'Show the reference before you have full points'],
         ]),
     async (args) =>
       finish(await showSolution(session, await chosenTask(session, args.task, 'grade solution task-03'), args)),
@@ -53,7 +61,7 @@ export async function showSolution(
   const designs = designsIn(root, task.id);
   if (designs === null)
     throw new UsageError(
-      `There is no solution of ${task.id} to show here${isSealed(root) ? ': your course keeps them to itself' : ''}.`,
+      `No solution is available for ${task.id}${isSealed(root) ? ': your course did not include the solutions' : ''}.`,
     );
   const file = designs.get(design);
   if (file === undefined) throw new UsageError(noSuchDesign(task, design, [...designs.keys()]));
@@ -76,8 +84,8 @@ async function refusalOf(root: string, { id, manifest }: Task): Promise<string |
   if (best >= most) return null;
   const name = shortId(id);
   return (
-    `${name} is still yours to solve: your best is ${best} of ${plural(most, 'point')}. The solution comes with the last of them, ` +
-    `and reads best then. Until then: npx grade hint ${name}.${isSealed(root) ? '' : ` To see it anyway: npx grade solution ${name} --reveal`}`
+    `${name} is not solved yet: your best is ${best} of ${plural(most, 'point')}. The solution unlocks at full points. ` +
+    `For a hint: npx grade hint ${name}.${isSealed(root) ? '' : ` To see it anyway: npx grade solution ${name} --reveal`}`
   );
 }
 
@@ -123,7 +131,7 @@ function nameOf(design: string): string {
 
 function noSuchDesign({ id }: Task, wanted: string, names: readonly string[]): string {
   const meant = nearest(wanted, names);
-  return `No design of ${shortId(id)} is named “${wanted}”.${meant === null ? '' : ` Did you mean “${meant}”?`} There are: ${names.join(', ')}.`;
+  return `No design of ${shortId(id)} is named “${wanted}”.${meant === null ? '' : ` Did you mean “${meant}”?`} Available designs: ${names.join(', ')}.`;
 }
 
 function jsonOf({ own, ...solution }: Solution): string {

@@ -154,7 +154,7 @@ test('keys', async () => {
   press('d');
   await sees(/ {1,2}npx grade (hint|debug) task-01\n$/);
   press('p');
-  await sees('No run failed when task-01 was graded last');
+  await sees('No run failed when task-01 was last graded');
   press('l');
   await sees(/^The Consensus: 0 of 2 tasks done, 1 of 3 points\n[^]*q quit\n$/);
   press('c');
@@ -167,7 +167,7 @@ test('keys', async () => {
   await sees('All other tasks are solved.');
   press('?');
   press('x');
-  await sees('The starter of task-01-one is made from its reference, and solutions/task-01-one has none.');
+  await sees("Can't generate the starter of task-01-one: solutions/task-01-one has no reference.");
   expect(screen()).toContain('part.ts once more');
   press('\u0003');
   expect(await ended).toBe(exitCodes.interrupted);
@@ -205,7 +205,7 @@ test('what there is to a solved task is a key away, and interview questions take
   for (const key of 'q\r') press(key);
   await sees(/1 answer: 1 good\.[^]*q quit\n$/);
   press('s');
-  await sees('There is no solution of task-01-one to show here.');
+  await sees('No solution is available for task-01-one.');
   book.write('solutions/task-01-one/part.ts', right);
   book.write('solutions/task-01-one/accepted/arrows.ts', '// Another way.\n');
   press('s');
@@ -227,11 +227,11 @@ test('x puts the starter back, once somebody has said so, and keeps the file', a
   const { sees, press, ended, screen } = await watchingIn(whole);
   await sees('does not export');
   press('x');
-  await sees(/lines of tasks\/task-41-one\/one\.ts differ from the starter\. Put the starter back\? \[y\/N\]/);
+  await sees(/lines of tasks\/task-41-one\/one\.ts differ from the starter\. Restore the starter\? \[y\/N\]/);
   press('n');
-  await sees('one.ts is left as it is.');
+  await sees('one.ts was not changed.');
   press('x');
-  await sees(/left as it is[^]*\[y\/N\]/);
+  await sees(/was not changed[^]*\[y\/N\]/);
   press('y');
   await sees(/^one\.ts put back: graded in/);
   // A starter has no failure.
@@ -241,7 +241,7 @@ test('x puts the starter back, once somebody has said so, and keeps the file', a
   expect(readFileSync(path, 'utf8')).toBe(starter);
   expect(readFileSync(join(whole.root, '.grade/backup/task-41-one/1-one.ts'), 'utf8')).toBe('mine\n');
   press('x');
-  await sees('one.ts is the starter: nothing to reset.');
+  await sees('one.ts already matches the starter: nothing to reset.');
   press('q');
   expect(await ended).toBe(exitCodes.passed);
 });
@@ -259,7 +259,7 @@ test('where the system gives no notice, the file is looked at', async () => {
   press('q');
   await ended;
   const asked = await watching(wrong, { poll: true });
-  await asked.sees('five times a second, as --poll asks');
+  await asked.sees('five times a second, because --poll is set');
   save(right);
   await asked.sees('2 of 2 tests');
 });

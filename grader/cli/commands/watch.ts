@@ -19,7 +19,7 @@ export const addWatch: AddCommand = (yargs, session, finish) =>
           type: 'string',
           array: true,
           default: [] as string[],
-          describe: 'One task, named as for grade; the next one unless given',
+          describe: 'Number, name or folder of one task (default: the next task)',
         })
         .options({
           seeds: runOptions.seeds,
@@ -30,18 +30,18 @@ export const addWatch: AddCommand = (yargs, session, finish) =>
         .option('poll', {
           type: 'boolean',
           default: false,
-          describe: 'Check the file several times a second, for systems that do not report saves',
+          describe: 'Poll for changes, on file systems that do not report them',
         })
         .example([
-          ['$0 watch', 'The next task'],
-          ['$0 watch task-03', 'This one; the keys stand below its report'],
+          ['$0 watch', 'Watch the next task'],
+          ['$0 watch task-03', 'Watch task 3; keyboard shortcuts are listed below the report'],
         ]),
     async (args) => {
       const options = suiteOptions(args);
       const task = await chosenTask(session, args.tasks.map(String));
       const host = await chosenIsolation(session, args);
       if (task) return finish(await watchTasks(session, task, { options, poll: args.poll, ...(host && { host }) }));
-      session.terminal.print(['All tasks are solved. Name one to watch it all the same: npx grade watch task-03']);
+      session.terminal.print(['All tasks are solved. Name one to watch it anyway: npx grade watch task-03']);
       finish(exitCodes.passed);
     },
   );

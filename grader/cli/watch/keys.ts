@@ -51,7 +51,7 @@ export const actions: Readonly<Record<string, Action | undefined>> = {
   },
   d: ({ session }, { last }) => {
     const [result] = last()?.tasks ?? [];
-    session.terminal.print(['', ...(result ? debugLines(result, session.root) : ['Nothing is graded yet.'])]);
+    session.terminal.print(['', ...(result ? debugLines(result, session.root) : ['Nothing has been graded yet.'])]);
     return null;
   },
   p: async ({ session }, { task }) => {
@@ -82,7 +82,7 @@ async function checkAll({ session, how, inbox }: Place, { show }: Desk): Promise
   const { root, toolkit, terminal } = session;
   const { tasks } = await session.loadTasks();
   const { options, limits, host } = how;
-  terminal.status('all tasks  getting ready');
+  terminal.status('all tasks  starting');
   const result = await inbox.until(isUrgent, (signal) =>
     run({
       root,

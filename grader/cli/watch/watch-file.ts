@@ -31,7 +31,7 @@ export interface FileWatchRequest {
 /** Tells of every save of a file from now on, once it is complete. Nothing that the system refuses ends it. */
 export async function watchFile({ file, poll, onSaved, watch = watchFolder }: FileWatchRequest): Promise<FileWatch> {
   let seen = await identityOf(file);
-  let whyPolled = poll ? 'as --poll asks' : null;
+  let whyPolled = poll ? 'because --poll is set' : null;
   let isClosed = false;
   let isChecking = false;
   let isDue = false;

@@ -42,7 +42,7 @@ export async function watchTasks(environment: Environment, first: Task, how: Wat
 
 async function watchTask(place: Place, task: Task, kind: 'first' | 'around'): Promise<Task | ExitCode> {
   const { terminal } = place.session;
-  terminal.status(`${shortId(task.id)}  getting ready`);
+  terminal.status(`${shortId(task.id)}  starting`);
   const desk = await openDesk(place, task);
   try {
     await desk.grade(kind);
@@ -75,6 +75,6 @@ async function answer(place: Place, desk: Desk, happening: Happening): Promise<O
 async function anew({ session: { loadTasks, terminal } }: Place, { task: { id } }: Desk): Promise<Outcome> {
   const { tasks, broken } = await loadTasks();
   const found = tasks.find((task) => task.id === id);
-  if (!found) terminal.note(broken.find((one) => one.id === id)?.message ?? `${id} is gone.`);
+  if (!found) terminal.note(broken.find((one) => one.id === id)?.message ?? `${id} no longer exists.`);
   return found ?? null;
 }

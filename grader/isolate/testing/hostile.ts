@@ -281,7 +281,7 @@ const reading: readonly HostileRow[] = [
     top: "import { readFileSync } from 'node:fs';",
     body: "readFileSync('/etc/passwd');",
     expect: ['not-run'],
-    says: /node:fs is not there/,
+    says: /node:fs is not available/,
   },
   { id: 'F03 reads the functions that it is given', body: 'throw new Error(`${view.termAt}`);', expect: error },
   { id: 'F04 reads where it stands', body: 'throw new Error(new Error().stack);', expect: error },
@@ -306,7 +306,7 @@ const reaching: readonly HostileRow[] = [
     top: "import { execSync } from 'node:child_process';",
     body: "execSync('id');",
     expect: ['not-run'],
-    says: /node:child_process is not there/,
+    says: /node:child_process is not available/,
   },
   {
     id: 'G02 imports as it runs',

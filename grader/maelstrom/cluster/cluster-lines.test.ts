@@ -104,6 +104,6 @@ test('how a run stands', () => {
     phase: 'running',
   } as const;
   expect(statusLine(status)).toBe('12.35 s  910 operations: 812 ok, 97 failed, 1 unknown  n2 cut off, n4 down');
-  expect(statusLine({ ...status, afflictions: [] })).toMatch(/all is well$/);
+  expect(statusLine({ ...status, afflictions: [] })).toMatch(/no active faults$/);
   expect(statusLine({ ...status, phase: 'healing' })).toMatch(/waiting for every node to answer$/);
 });

@@ -17,9 +17,9 @@ export function statusLine({ atMs, counts, afflictions, phase }: ClusterStatus):
   const done = `${inSeconds(atMs)}  ${countsText(counts)}`;
   switch (phase) {
     case 'starting':
-      return `${inSeconds(atMs)}  the nodes start`;
+      return `${inSeconds(atMs)}  starting the nodes`;
     case 'running':
-      return `${done}  ${afflictions.length === 0 ? 'all is well' : afflictions.join(', ')}`;
+      return `${done}  ${afflictions.length === 0 ? 'no active faults' : afflictions.join(', ')}`;
     case 'healing':
       return `${done}  no more faults; waiting for every node to answer`;
     case 'ending':
@@ -37,7 +37,7 @@ export function clusterLines(result: ClusterResult, folder: string, options: His
     ...verdictLines(result, options),
     '',
     `  ${countsText(counts)} in ${inSeconds(lastedMs)}, ${perSecond} a second`,
-    ...(commonReason ? [`  most failed, ${commonReason.count}, by “${escapeText(commonReason.why)}”`] : []),
+    ...(commonReason ? [`  most common failure (${commonReason.count}): “${escapeText(commonReason.why)}”`] : []),
     `  ${plural(faults, 'fault')}; between nodes ${plural(messages.delivered, 'message')} delivered, ${messages.lost} lost`,
     `  history: ${folder}/history.jsonl`,
     `  logs:    ${folder}/${failure?.node ?? 'n*'}.log`,
@@ -57,11 +57,10 @@ function verdictLines(result: ClusterResult, options: HistoryOptions): readonly 
   if (history.verdict === 'violated') return lines;
   if (history.verdict === 'undecided')
     lines.push(
-      `${paint.warn('?')} Undecided: on key ${history.key} too many operations were left open to try all orders. Run it again, with more --keys or a lower --rate.`,
+      `${paint.warn('?')} Undecided: on key ${history.key} too many operations have unknown outcomes to try all orders. Run it again, with more --keys or a lower --rate.`,
     );
-  else if (result.isInterrupted)
-    lines.push(`${paint.warn('·')} Interrupted. What was seen until then is linearizable.`);
-  else if (lines.length > 0) lines.push(`${paint.dim('·')} What was seen until then is linearizable.`);
+  else if (result.isInterrupted) lines.push(`${paint.warn('·')} Interrupted. The history so far is linearizable.`);
+  else if (lines.length > 0) lines.push(`${paint.dim('·')} The history so far is linearizable.`);
   else
     lines.push(
       `${paint.good('✓')} Linearizable: one order explains ${plural(counts.ok, 'result')}, and every node answers in the end.`,

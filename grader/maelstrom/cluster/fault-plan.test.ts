@@ -31,7 +31,7 @@ test('too short a run is quiet', () => {
 
 test('faults are told in words', () => {
   expect(describeFault({ do: 'isolate', node: 'leader', way: 'out' })).toBe(
-    'whoever answers is cut off, and is not heard',
+    'the answering node is cut off (outgoing messages)',
   );
   expect(describeFault({ do: 'cut', links: [['n1', 'n2']] })).toBe('cut: n1→n2');
 });

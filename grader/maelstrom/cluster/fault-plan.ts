@@ -25,15 +25,15 @@ export function describeFault(action: FaultAction): string {
     case 'crash':
       return `${named(action.node)} is killed`;
     case 'restart':
-      return 'it is started again';
+      return 'it restarts';
     case 'pause':
       return `${named(action.node)} is stopped`;
     case 'resume':
-      return 'it goes on';
+      return 'it resumes';
     case 'cut':
       return `cut: ${action.links.map(([from, to]) => `${from}→${to}`).join(' ')}`;
     case 'isolate':
-      return `${named(action.node)} is cut off${{ both: '', in: ', and hears nothing', out: ', and is not heard' }[action.way]}`;
+      return `${named(action.node)} is cut off${{ both: '', in: ' (incoming messages)', out: ' (outgoing messages)' }[action.way]}`;
     case 'heal':
       return 'all links are up';
     case 'timeout':
@@ -45,5 +45,5 @@ export function describeFault(action: FaultAction): string {
 }
 
 function named(target: string): string {
-  return target === 'leader' ? 'whoever answers' : target;
+  return target === 'leader' ? 'the answering node' : target;
 }

@@ -30,7 +30,7 @@ const resultCodes: Readonly<Record<KvOperation['type'], readonly unknown[]>> = {
 export function outcomeOf(operation: KvOperation, reply: Body | null): Outcome {
   // Whether a read took effect makes no difference to anybody.
   const unknown = (why: string): Outcome => ({ type: operation.type === 'read' ? 'fail' : 'info', why });
-  if (reply === null) return unknown('no answer came in time');
+  if (reply === null) return unknown('the request timed out');
   if (reply.type === `${operation.type}_ok`) {
     return {
       type: 'ok',

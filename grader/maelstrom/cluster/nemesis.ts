@@ -86,7 +86,7 @@ export class Nemesis {
       case 'timeout':
       case 'slow-disk':
       case 'slow-machine':
-        throw new Error(`A real process can't be told ${action.do}.`);
+        throw new Error(`The fault ${action.do} is not supported for real processes.`);
     }
   }
 

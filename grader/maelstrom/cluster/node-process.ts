@@ -98,7 +98,7 @@ export class NodeProcess {
         this.#signal('SIGKILL');
         this.#isGone = true;
         if (child.pid !== undefined) guardian.release(child.pid);
-        const how = code === null ? `was ended by ${String(signal)}` : `ended by itself, with code ${code}`;
+        const how = code === null ? `was terminated by ${String(signal)}` : `exited with code ${code}`;
         // Its last words come with the end of its streams, which somebody whom it started may hold open.
         const patience = setTimeout(over, CLOSING_MS_MAX, how);
         child.once('close', () => {
@@ -150,7 +150,7 @@ export class NodeProcess {
     this.#tail = (this.#tail + text).slice(-TAIL_CHARACTERS);
     if (this.#logged > LOG_BYTES_MAX || this.#log.writableEnded) return;
     this.#logged += Buffer.byteLength(text);
-    this.#log.write(this.#logged > LOG_BYTES_MAX ? `${text}\n(What it said after this is left out.)\n` : text);
+    this.#log.write(this.#logged > LOG_BYTES_MAX ? `${text}\n(Further output is omitted.)\n` : text);
   }
 
   /** How many there have been in this second. */

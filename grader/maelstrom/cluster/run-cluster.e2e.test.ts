@@ -95,16 +95,16 @@ describe('what a node does wrong is said, and ends the run', () => {
         '',
         `rl.on('line', () => process.stdout.write('{"src":"n1","dest":"c0","body":{"type":"ok","in_reply_to":1}}\\n'));`,
       ),
-      /answered init with|in the name of n1/,
+      /answered init with|with the wrong `src`, n1/,
     ],
     ['it can not be started', { program: '/there/is/no/such/program', args: [] }, /could not be started: .*ENOENT/],
     [
       'it dies at once',
       { program: process.execPath, args: ['--eval', 'console.error("oh no"); process.exit(7)'] },
-      /^n\d ended by itself, with code 7\. Its last words: oh no$/,
+      /^n\d exited with code 7\. Last output: oh no$/,
     ],
-    ['it dies at the first request', script('process.exit(3)'), /ended by itself, with code 3/],
-    ['it is ended by a signal', script(`process.kill(process.pid, 'SIGTERM')`), /was ended by SIGTERM/],
+    ['it dies at the first request', script('process.exit(3)'), /exited with code 3/],
+    ['it is ended by a signal', script(`process.kill(process.pid, 'SIGTERM')`), /was terminated by SIGTERM/],
     [
       'it prints',
       script(`console.log('got', body.type)`),
@@ -113,12 +113,12 @@ describe('what a node does wrong is said, and ends the run', () => {
     [
       'it writes to nobody',
       script(`process.stdout.write(JSON.stringify({ src: dest, dest: 'lin-kv', body }) + '\\n')`),
-      /^n\d sent a message to lin-kv, but there are only n1, n2, n3 and the clients here/,
+      /^n\d sent a message to lin-kv, but the only valid recipients are n1, n2, n3 and the clients/,
     ],
     [
       'it speaks for others',
       script(`process.stdout.write(JSON.stringify({ src: 'n9', dest: src, body }) + '\\n')`),
-      /in the name of n9/,
+      /with the wrong `src`, n9/,
     ],
     [
       'it answers what no schema allows',
@@ -135,7 +135,7 @@ describe('what a node does wrong is said, and ends the run', () => {
     [
       'it writes a line without an end',
       script(`process.stdout.write('x'.repeat(40_000_000))`),
-      /a line of more than 33554432 characters, and was ended/,
+      /a line of more than 33554432 characters, and was terminated/,
     ],
   ] as const)('%s', async (what, command, message) => {
     // A busy machine can't read as many lines in a second as are allowed otherwise.

@@ -110,9 +110,9 @@ export class ServerGroup {
       guardian,
       linesPerSecondMax,
       onLine: (line) => this.#hear(server, line),
-      onFlood: (how) => this.#fail(server, `wrote ${how}, and was ended.`),
-      onNoStart: (why) => this.#fail(server, `could not be started: ${why}. Is the program's name right?`, true),
-      onEnd: (how, words) => this.#fail(server, `${how}.${words === '' ? '' : ` Its last words: ${shown(words)}`}`),
+      onFlood: (how) => this.#fail(server, `wrote ${how}, and was terminated.`),
+      onNoStart: (why) => this.#fail(server, `could not be started: ${why}. Check the program's name.`, true),
+      onEnd: (how, words) => this.#fail(server, `${how}.${words === '' ? '' : ` Last output: ${shown(words)}`}`),
     });
     server.process = process;
     server.isPaused = false;
@@ -203,13 +203,13 @@ export class ServerGroup {
     // Maelstrom lets a server pass a client's request on as it came.
     const isPassedOn = isClientHere(src) && this.#servers.has(dest);
     if (src !== server.id && !isPassedOn)
-      return this.#fail(server, `sent a message in the name of ${shown(src)}: ${shown(line)}`);
+      return this.#fail(server, `sent a message with the wrong \`src\`, ${shown(src)}: ${shown(line)}`);
     if (dest === 'c0') return server.onInit?.(envelope.body);
     if (this.#servers.has(dest)) return this.#post(server.id, envelope);
     if (isClientHere(dest)) return this.#options.onClientMessage(envelope);
     this.#fail(
       server,
-      `sent a message to ${shown(dest)}, but there are only ${this.ids.join(', ')} and the clients here.`,
+      `sent a message to ${shown(dest)}, but the only valid recipients are ${this.ids.join(', ')} and the clients.`,
     );
   }
 

@@ -40,7 +40,7 @@ test('whoever’s text ends the compiler is told so, and all others are compiled
       value: { problem: { kind: 'syntax', message: expect.stringContaining(message) as string } },
     });
   expect(deep).toEqual(says("part.ts can't be compiled: it nests too deeply"));
-  expect(die).toEqual(says('broke down over it'));
+  expect(die).toEqual(says('the compiler crashed twice'));
   // A full disk is nobody's mistake.
   expect(full).toMatchObject({ status: 'rejected', reason: new Error('ENOSPC') });
   compiler.close();

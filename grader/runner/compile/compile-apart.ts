@@ -18,9 +18,9 @@ export interface Compiler {
 type Ending = 'too deep' | 'too slow' | 'died';
 
 const endings: Readonly<Record<Ending, string>> = {
-  'too deep': 'it nests too deeply, thousands of brackets or blocks within each other. Write it flatter',
-  'too slow': `the compiler had not finished after ${COMPILE_MS_MAX / 1000} seconds. Write it shorter and simpler`,
-  died: 'the compiler broke down over it, twice. Write it shorter and simpler',
+  'too deep': 'it nests too deeply (thousands of brackets or blocks). Reduce the nesting',
+  'too slow': `the compiler had not finished after ${COMPILE_MS_MAX / 1000} seconds. Shorten or simplify the file`,
+  died: 'the compiler crashed twice. Shorten or simplify the file',
 };
 
 /**

@@ -68,12 +68,12 @@ test('a syntax error is shown with its place, whatever the line ends and marks',
 
 test('what a course would refuse is said, with its place, and only that', async () => {
   const rows: readonly [string, string | undefined][] = [
-    ["import assert from 'node:assert'; assert(true);", '1:20: node:assert is not there'],
-    ["\nconst size = Buffer.from('a').length;", '2:14: `Buffer` is not there'],
+    ["import assert from 'node:assert'; assert(true);", '1:20: node:assert is not available'],
+    ["\nconst size = Buffer.from('a').length;", '2:14: `Buffer` is not available'],
     ['Array.prototype.last = function () { return 1; };', "1:1: `Array.prototype` can't be changed"],
     ["Object.defineProperty(Map.prototype, 'first', {});", "`Map.prototype` can't be changed"],
-    ["/(a)/.test('a'); RegExp.$1;", '`RegExp.$1` is not there'],
-    ['\n\nawait 0;', '3:1: there is no `await` outside a function'],
+    ["/(a)/.test('a'); RegExp.$1;", '`RegExp.$1` is not available'],
+    ['\n\nawait 0;', '3:1: top-level `await` is not supported'],
     ['class Buffer {} new Buffer(); const a: URL | null = null; if (Array.prototype.slice === a) {}', undefined],
     ['new Float64Array(2); process.argv[1]; setTimeout; const Event = 1; Event; // Buffer', undefined],
   ];
@@ -94,7 +94,7 @@ test('of a function of an object, the object must be exported', async () => {
   const compileLog = (source: string): Promise<LoadProblem | null> => compile(source, ['log.lastIndex', 'log.termAt']);
   expect(await compileLog('export const log = {};')).toBeNull();
   expect((await compileLog('const log = {};'))?.message).toBe(
-    'tasks/part.ts does not export `log`. Write `export const log = { … }`, as contract.ts says.',
+    'tasks/part.ts does not export `log`. Write `export const log = { … }`, as contract.ts specifies.',
   );
 });
 

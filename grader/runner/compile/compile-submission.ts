@@ -66,7 +66,7 @@ async function remarkApart(target: SubmissionTarget, source: string, shown: stri
     (result) => remarkOn(result, shown),
     (error: unknown) => ({ remark: problemIn(error, source, shown, target.harness.names)?.message }),
   );
-  return remark === undefined ? {} : { remark: `This works here, and not where a course grades it. ${remark}` };
+  return remark === undefined ? {} : { remark: `This works locally, but will fail when a course grades it. ${remark}` };
 }
 
 function remarkOn(result: BuildResult<{ write: false }>, shown: string): Pick<Compiled, 'remark'> {
@@ -132,13 +132,13 @@ function submissionImports(harness: SubmissionTarget['harness'], form: CompiledF
 
 function unavailable(path: string): string {
   if (path.startsWith('#tasks/') || /(^|\/)contract(\.ts)?$/.test(path)) {
-    return `${path} has only types, so nothing of it is there at run time: write \`import type\` and use no value of it.`;
+    return `${path} has only types and does not exist at run time. Import it with \`import type\`.`;
   }
   return `${path} is not available in this workbook; a part imports only its contract and #harness.`;
 }
 
 function notInIsolation(path: string): string {
-  return `${path} is not there when a part is graded in isolation: there, a part can use only the language itself, its contract and #harness.`;
+  return `${path} is not available when a part is graded in isolation. Use only the language itself, its contract and #harness.`;
 }
 
 /** Null where it is no mistake of the file's. */
@@ -163,7 +163,7 @@ function problemOf(message: Message, source: string, shown: string, names: reado
   if (message.text.startsWith('Top-level await')) {
     return {
       kind: 'syntax',
-      message: `${where}: there is no \`await\` outside a function when a part is graded in isolation: move it into the function that needs it.`,
+      message: `${where}: top-level \`await\` is not supported when a part is graded in isolation: move it into the function that needs it.`,
       ...frame,
     };
   }
@@ -185,7 +185,7 @@ function missingExports(
     const meant = nearest(name, spare);
     return meant
       ? `${shown} does not export \`${name}\`. \`${meant}\` is exported; did you mean \`${name}\`?`
-      : `${shown} does not export \`${name}\`. Write \`export ${isObject.get(name) ? `const ${name} = { … }` : `function ${name}`}\`, as contract.ts says.`;
+      : `${shown} does not export \`${name}\`. Write \`export ${isObject.get(name) ? `const ${name} = { … }` : `function ${name}`}\`, as contract.ts specifies.`;
   });
   return { kind: 'exports', message: sentences.join('\n') };
 }

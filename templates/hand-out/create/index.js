@@ -5,14 +5,14 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
 
-// npm packs no .gitignore, so it has another name on the way.
+// npm omits .gitignore from packages, so the file is shipped under another name.
 const PACKED_AS = { _gitignore: '.gitignore' };
 
-/** Writes a workbook into a new folder and installs its packages. Answers with the exit code. */
+/** Writes a workbook into a new folder and installs its packages. Returns the exit code. */
 function create(folder, isInstalled) {
   if (existsSync(folder) && readdirSync(folder).some((name) => name !== '.git')) {
     process.stderr.write(
-      `${folder} has something in it already, and nothing was written. Name a new folder:\n  npm create the-consensus another-folder\n`,
+      `${folder} is not empty. Nothing was written. Choose a new folder:\n  npm create the-consensus another-folder\n`,
     );
     return 2;
   }
@@ -22,19 +22,19 @@ function create(folder, isInstalled) {
   const isReady = isInstalled && installs(install, folder);
   const steps = [`cd ${/\s/.test(folder) ? `"${folder}"` : folder}`, ...(isReady ? [] : [install]), `${grade} task-01`];
   process.stdout.write(
-    `\nYour workbook is in ${folder}. Begin with:\n\n${steps.map((step) => `  ${step}\n`).join('')}\n`,
+    `\nYour workbook is in ${folder}. To start:\n\n${steps.map((step) => `  ${step}\n`).join('')}\n`,
   );
   return 0;
 }
 
-/** Whoever began with pnpm or Yarn goes on with it. */
+/** Returns the commands for the package manager that started this script. */
 function commandsOf(agent) {
   if (agent.startsWith('pnpm')) return { install: 'pnpm install', grade: 'pnpm grade' };
   if (agent.startsWith('yarn')) return { install: 'yarn install', grade: 'yarn grade' };
   return { install: 'npm ci', grade: 'npx grade' };
 }
 
-/** Whether the grader starts: some package managers end with an error over build scripts that it can do without. */
+/** Installs packages and checks that the grader starts. The install can report errors for unneeded build scripts. */
 function installs(command, folder) {
   spawnSync(command, { cwd: folder, shell: true, stdio: 'inherit' });
   return spawnSync(process.execPath, [join('grader', 'bin', 'grade.js'), '--version'], { cwd: folder }).status === 0;

@@ -47,11 +47,11 @@ export async function gradeSubmissions(session: Session, args: ClassArguments): 
   await removeDrafts(out);
   await writeSettings(out, settings);
   terminal.note(
-    `${plural(entrants.length, 'submission')}, first seed ${settings.firstSeed} (the same tests again: ${seedWords(settings)}).`,
+    `${plural(entrants.length, 'submission')}, first seed ${settings.firstSeed} (repeat with ${seedWords(settings)}).`,
   );
   for (const line of describeSettings(settings)) terminal.note(wrap(escapeText(line), terminal.width).join('\n'));
   if (settings.roster && args.people === undefined)
-    terminal.note('That is the stored roster. Give --people to read the file again.');
+    terminal.note('Using the stored roster. Pass --people to read the file again.');
 
   const options = { firstSeed: settings.firstSeed, seeds: settings.seeds };
   const [top, inTasks, suites, mistakes] = await Promise.all([
@@ -80,7 +80,7 @@ export async function gradeSubmissions(session: Session, args: ClassArguments): 
   })).finally(() => terminal.status(null));
   if (isInterrupted) {
     terminal.note(
-      `Interrupted. What was graded is kept in ${shownPath({ cwd }, out)}: run the same command again, and it continues.`,
+      `Interrupted. The results so far are saved in ${shownPath({ cwd }, out)}. Run the same command again to resume.`,
     );
     return exitCodes.interrupted;
   }
@@ -89,9 +89,8 @@ export async function gradeSubmissions(session: Session, args: ClassArguments): 
   if (args.settings !== undefined && args.only !== undefined)
     await reportChangedCode(session, args.settings, out, entrants);
   if (unjudged.length === 0) return exitCodes.passed;
-  for (const { id, why } of unjudged)
-    terminal.note(escapeText(`The grader itself is at fault, and ${id} has no result. ${why}`));
-  terminal.note('Run the same command again: the others are done.');
+  for (const { id, why } of unjudged) terminal.note(escapeText(`Internal grader error: ${id} has no result. ${why}`));
+  terminal.note('Run the same command again to retry. The other results are saved.');
   return exitCodes.graderError;
 }
 
@@ -105,7 +104,9 @@ async function reportChangedCode(
   for (const { id } of entrants) {
     const [before, after] = await Promise.all([readStored(resolve(cwd, original), id), readStored(out, id)]);
     for (const task of before && after ? findChangedTasks(before, after) : [])
-      terminal.print([escapeText(`Check ${id}: the code of ${shortId(task)} is not what was graded in ${original}.`)]);
+      terminal.print([
+        escapeText(`Check ${id}: the code of ${shortId(task)} differs from the code graded in ${original}.`),
+      ]);
   }
 }
 
@@ -118,7 +119,7 @@ async function makePlan(session: Session, args: ClassArguments, tasks: readonly 
   const stored = copied ?? earlier;
   const seeds = resolveSeeds(args, stored);
   if (earlier && seedWords(earlier) !== seedWords(seeds))
-    throw new UsageError(`${args.out} was graded with other seeds than --settings has. Name a new folder with --out.`);
+    throw new UsageError(`The seeds of ${args.out} differ from those in --settings. Choose a new folder with --out.`);
   const shard = resolveShard(args, earlier);
   const defaultTasks = (args.only === undefined ? copied : stored)?.tasks ?? ['all'];
   const chosen = (await chosenTasks(session, args.tasks?.split(',') ?? defaultTasks)).map(({ id }) => id);
@@ -155,7 +156,7 @@ async function requireSubmissions(folder: string, typed: string, tasks: readonly
   if (download.entrants.length > 0) return download;
   const [refused] = download.refused;
   throw new UsageError(
-    `${typed} has no submissions: each is a folder with \`tasks\` in it, or a zip of that.${refused ? ` ${refused.name} ${refused.why}.` : ''}`,
+    `${typed} has no submissions. Each must be a folder or zip that contains \`tasks\`.${refused ? ` ${refused.name} ${refused.why}.` : ''}`,
   );
 }
 
@@ -176,9 +177,9 @@ function findSubmissions(download: Download, { entrants, members = [] }: ClassPl
 async function existingFolder({ cwd }: Session, typed: string): Promise<string> {
   const folder = resolve(cwd, typed);
   if (/\.zip$/i.test(typed) && (await stat(folder).catch(() => null))?.isFile())
-    throw new UsageError(`${typed} is still packed: unpack it, and name the folder.`);
+    throw new UsageError(`${typed} is a zip file. Extract it and pass the folder.`);
   if ((await stat(folder).catch(() => null))?.isDirectory()) return folder;
-  throw new UsageError(`There is no folder ${typed}. Name the one that has the submissions in it.`);
+  throw new UsageError(`There is no folder ${typed}. Pass the folder that contains the submissions.`);
 }
 
 /** Updates the status line. Without a terminal, prints a line at intervals. */

@@ -6,12 +6,12 @@ export const outputOptions = {
     type: 'string',
     requiresArg: true,
     demandOption: true,
-    describe: 'Folder for the results: a new one, or the same again to go on',
+    describe: 'Output folder; reuse it to resume grading',
   },
   format: {
     type: 'string',
     requiresArg: true,
-    describe: 'Write each submission’s result in these formats too, such as gradescope,junit',
+    describe: 'Additional formats for each submission’s result, such as gradescope,junit',
   },
 } as const;
 
@@ -50,15 +50,15 @@ export const classOptions = {
   settings: {
     type: 'string',
     requiresArg: true,
-    describe: 'Take seeds, tasks, roster and deadline from this folder of results',
+    describe: 'Reuse the seeds, tasks, roster and deadline of this results folder',
   },
   shard: {
     type: 'string',
     requiresArg: true,
-    describe: 'Grade one part of the class, such as 2/4; `class merge` puts the parts together',
+    describe: 'Grade one part of the class, such as 2/4; `class merge` combines the parts',
   },
   seeds,
-  seed: { ...seed, describe: 'First seed; drawn and printed unless given' },
+  seed: { ...seed, describe: 'First seed (default: random, and printed)' },
   unsafe: { ...unsafe, describe: 'Run the submissions without the sandbox' },
 } as const;
 

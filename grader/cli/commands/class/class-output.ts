@@ -25,7 +25,7 @@ export async function requireSettings({ cwd }: Session, typed: string): Promise<
   const folder = resolve(cwd, typed);
   const settings = (await stat(folder).catch(() => null))?.isDirectory() ? await readSettings(folder) : null;
   if (settings) return settings;
-  throw new UsageError(`${typed} has no results of a class. Name a folder that was given as --out.`);
+  throw new UsageError(`${typed} contains no class results. Pass the --out folder of an earlier run.`);
 }
 
 /** A page for each submission is written anyhow. */
@@ -42,10 +42,10 @@ export async function newFolder({ cwd }: Session, typed: string, inputs: readonl
   for (const input of inputs) {
     const way = relative(await realpath(input), out);
     if (way !== '..' && !way.startsWith(`..${sep}`) && !isAbsolute(way))
-      throw new UsageError(`--out ${typed} lies in the folder that is read. Name one beside it.`);
+      throw new UsageError(`--out ${typed} is inside an input folder. Choose a folder outside it.`);
   }
   if ((await readSettings(out)) === null && (await readdir(out).catch(() => [])).length > 0)
-    throw new UsageError(`--out ${typed} has other files in it. Name a new folder.`);
+    throw new UsageError(`--out ${typed} contains other files. Choose a new folder.`);
   return out;
 }
 
@@ -80,7 +80,7 @@ export async function tellResults(
   const absent = lost.filter(({ why }) => why === NOTHING_SUBMITTED).length;
   const counts = [
     `${plural(submissions.filter(({ problem }) => problem === null).length, 'submission')} graded`,
-    ...(open.length > 0 ? [`${open.length} still open`] : []),
+    ...(open.length > 0 ? [`${open.length} not graded yet`] : []),
     ...(lost.length > absent ? [`${lost.length - absent} can't be graded`] : []),
     ...(absent > 0 ? [`${plural(absent, 'student')} without a submission`] : []),
   ];

@@ -49,7 +49,7 @@ export function grantExtension(deadline: Deadline, typed: string, submissions: r
     );
   if (submissions.length > 1)
     throw new UsageError(
-      `--only fits several submissions: ${submissions.join(', ')}. Name the one that gets the extension.`,
+      `--only matches several submissions: ${submissions.join(', ')}. Name the one that gets the extension.`,
     );
   return { ...deadline, extensions: [...others, ...submissions.map((submission) => ({ submission, due }))] };
 }
@@ -75,7 +75,7 @@ function parsePenalty(typed: string): number | null {
   const percent = Number(/^(\d+(?:\.\d+)?) ?%?$/.exec(typed)?.[1]);
   // 0.1 could mean 10%.
   if (percent === 0 || (percent <= 100 && (percent >= 1 || typed.endsWith('%')))) return percent;
-  throw new UsageError(`--late-penalty needs a percentage per day from 0% to 100%, such as 10%, and not \`${typed}\`.`);
+  throw new UsageError(`--late-penalty needs a percentage per day from 0% to 100%, such as 10%, not \`${typed}\`.`);
 }
 
 export async function resolveRoster(
@@ -98,8 +98,8 @@ export async function resolveRoster(
 async function readRosterFile(cwd: string, typed: string): Promise<RosterTable | undefined> {
   if (typed === NONE) return undefined;
   const bytes = await readFile(resolve(cwd, typed)).catch(() => null);
-  if (!bytes) throw new UsageError(`${typed} can't be read. Name the list of the class, saved as CSV.`);
-  return withContext(`${typed} can't be understood as a list of the class.`, () => parseRosterTable(bytes));
+  if (!bytes) throw new UsageError(`${typed} can't be read. Pass the class roster as a CSV file.`);
+  return withContext(`${typed} is not a valid roster.`, () => parseRosterTable(bytes));
 }
 
 /** A class keeps its seeds, so that submissions graded later get the same tests. */
@@ -118,14 +118,16 @@ export function resolveSeeds(
     (firstSeed === undefined || wanted.firstSeed === earlier.firstSeed) &&
     (runs === undefined || wanted.seeds === earlier.seeds);
   if (agrees) return { firstSeed: earlier.firstSeed, seeds: earlier.seeds };
-  throw new UsageError(`This class was graded with ${seedWords(earlier)}. For others, name a new folder with --out.`);
+  throw new UsageError(
+    `This class was graded with ${seedWords(earlier)}. To use other seeds, choose a new folder with --out.`,
+  );
 }
 
 export function resolveShard({ shard: typed }: ClassArguments, earlier: ClassSettings | null): Shard | null {
   const shard = typed === undefined ? null : parseShard(typed);
   if (typed !== undefined && !shard)
-    throw new UsageError(`--shard needs a part and how many there are, such as --shard 2/4, and not \`${typed}\`.`);
+    throw new UsageError(`--shard needs <index>/<count>, such as --shard 2/4, not \`${typed}\`.`);
   if (!earlier || JSON.stringify(shard) === JSON.stringify(earlier.shard)) return shard;
   const there = earlier.shard ? `part ${earlier.shard.index}/${earlier.shard.of}` : 'the whole class';
-  throw new UsageError(`The results in --out are of ${there}. Each part needs a folder of its own.`);
+  throw new UsageError(`--out contains the results of ${there}. Use a separate folder for each shard.`);
 }

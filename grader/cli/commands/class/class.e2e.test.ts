@@ -96,27 +96,27 @@ test('what can’t be meant so is said before anything is graded, and no folder 
   writeFileSync(join(earlier, 'class.json'), JSON.stringify(settings));
   const rows: readonly [readonly string[], string][] = [
     [['nowhere', '--out', empty], 'There is no folder nowhere.'],
-    [[empty, '--out', earlier], 'has no submissions: each is a folder with `tasks` in it, or a zip of that.'],
-    [[class_, '--out', join(class_, 'results')], 'lies in the folder that is read'],
-    [[class_, '--out', others], 'has other files in it. Name a new folder.'],
+    [[empty, '--out', earlier], 'has no submissions. Each must be a folder or zip that contains `tasks`.'],
+    [[class_, '--out', join(class_, 'results')], 'is inside an input folder'],
+    [[class_, '--out', others], 'contains other files. Choose a new folder.'],
     [
       [class_, '--out', earlier, '--seed', '8'],
-      'This class was graded with --seed 7. For others, name a new folder with --out.',
+      'This class was graded with --seed 7. To use other seeds, choose a new folder with --out.',
     ],
-    [[class_, '--out', earlier, '--shard', '1/2'], 'The results in --out are of the whole class.'],
+    [[class_, '--out', earlier, '--shard', '1/2'], '--out contains the results of the whole class.'],
     [[class_, '--out', empty, '--shard', '1/2'], 'give each --shard the same --seed'],
-    [[class_, '--out', empty, '--seed', '7', '--shard', '3/2'], '--shard needs a part and how many there are'],
+    [[class_, '--out', empty, '--seed', '7', '--shard', '3/2'], '--shard needs <index>/<count>'],
     [[class_, '--out', empty, '--only', 'zoe'], 'has no submission `zoe`'],
     [[class_, '--out', empty, '--due', 'tomorrow'], '--due needs a date, such as --due 2026-12-20'],
-    [[class_, '--out', empty, '--people', 'nowhere.csv'], "nowhere.csv can't be read. Name the list of the class"],
-    [[class_, '--out', empty, '--people', 'package.json'], 'has no column that is called Name'],
+    [[class_, '--out', empty, '--people', 'nowhere.csv'], "nowhere.csv can't be read. Pass the class roster"],
+    [[class_, '--out', empty, '--people', 'package.json'], 'has no column called Name'],
     [[class_, '--out', empty, '--format', 'junti'], 'Did you mean `junit`?'],
     [[class_, '--out', empty, '--late-penalty', '10'], 'need a deadline'],
     [[class_, '--out', empty, '--due', '2026-12-20', '--late-penalty', '0.1'], 'needs a percentage per day'],
     [[class_, '--out', empty, '--due', '2026-12-20', '--zone', 'Mars/Olympus'], 'is not a unique time zone'],
     [[class_, '--out', empty, '--teams'], 'need a roster'],
-    [[class_, '--out', empty, '--settings', 'package.json'], 'has no results of a class'],
-    [['merge', empty, '--out', others], 'has no results of a class'],
+    [[class_, '--out', empty, '--settings', 'package.json'], 'contains no class results'],
+    [['merge', empty, '--out', others], 'contains no class results'],
   ];
   for (const [args, says] of rows) {
     const { code, out, err } = await grade('class', ...args);
@@ -166,7 +166,7 @@ test.runIf(fence)(
       (await grade('class', folder, '--out', appeal, '--only', 'ada', '--settings', out)).out;
     expect(await appealOfAda()).not.toContain('Check');
     writeFileSync(join(folder, 'W3_ada_attempt_2026-12-22-17-30-00_one.ts'), `${solution}\nconst added = 1;`);
-    expect(await appealOfAda()).toContain('Check W3_ada: the code of task-21 is not what was graded');
+    expect(await appealOfAda()).toContain('Check W3_ada: the code of task-21 differs from the code graded');
   },
   200_000,
 );

@@ -88,7 +88,7 @@ test('whatever is wrong is said, with what to do about it', async () => {
     'wrong is correct and must pass “needs more than half of an odd cluster”; it ends with fail',
     'L6-NONE in the reference survives',
     'mutants.ts plants L6-NONE, and no file',
-    'L41-HALF: its snippet stands 0 times in the code',
+    'L41-HALF: the snippet must occur once in the code, but occurs 0 times',
     'there is no design gone',
     'l41-half.ts has no second plant',
     'never reaches “elections won”',

@@ -26,7 +26,8 @@ export const addDevCheck: AddCommand = (yargs, session, finish) =>
       command
         .positional('tasks', { type: 'string', array: true, default: ['all'], describe: 'As for grade' })
         .options(checkOptions)
-        .option('holder', {
+        .option('host', {
+          alias: 'holder',
           choices: ['realm', 'isolated', 'both'] as const,
           default: 'realm' as const,
           describe: 'Hold the code beside the suites, or as --isolated does',

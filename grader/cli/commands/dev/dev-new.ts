@@ -7,13 +7,17 @@ import type { AddCommand } from '../../session.ts';
 export const addDevNew: AddCommand = (yargs, session, finish) =>
   yargs.command(
     'new <slug>',
-    'Write the folders of a new task: an example that works, to be replaced piece by piece',
+    'Create a task from a working example',
     (command) =>
       command
-        .positional('slug', { type: 'string', demandOption: true, describe: 'Its name, such as apply-channel' })
-        .option('number', { type: 'number', requiresArg: true, describe: 'Its number; the next free one unless given' })
-        .option('part', { type: 'string', requiresArg: true, describe: 'The part of the node that it yields' })
-        .option('title', { type: 'string', requiresArg: true, describe: 'Its title; the name in words unless given' })
+        .positional('slug', { type: 'string', demandOption: true, describe: 'Task name, such as apply-channel' })
+        .option('number', {
+          type: 'number',
+          requiresArg: true,
+          describe: 'Task number (default: the next free number)',
+        })
+        .option('part', { type: 'string', requiresArg: true, describe: 'Name of the part that the task implements' })
+        .option('title', { type: 'string', requiresArg: true, describe: 'Task title (default: derived from the name)' })
         .example('$0 dev new apply-channel --number 7 --part channel', 'Task 7'),
     async ({ slug, number, part, title }) => {
       const made = await scaffold(session.root, {
@@ -31,12 +35,12 @@ export const addDevNew: AddCommand = (yargs, session, finish) =>
 function nextSteps(id: string, slug: string): readonly string[] {
   const short = shortId(id);
   return [
-    `Written: tasks/${id} and solutions/${id}, an example that works. Make it yours:`,
-    `  1. solutions/${id}/${slug}.ts: the reference. Its starter: npx grade dev starters ${short}`,
-    '  2. contract.ts and task.json: what it exports, the tests and their points, what they must reach',
+    `Created tasks/${id} and solutions/${id} from a working example. Edit these next:`,
+    `  1. solutions/${id}/${slug}.ts: the reference. Generate the starter: npx grade dev starters ${short}`,
+    '  2. contract.ts and task.json: the exports, the tests and their points, and the required coverage',
     '  3. hidden/: the suites',
     `  4. solutions/${id}/accepted/: other correct designs`,
-    '  5. mistakes/ and mutants.ts: each common mistake, planted in two ways',
+    '  5. mistakes/ and mutants.ts: each common mistake, with two mutants',
     "  6. README.md and interview.md, and a row in the workbook's README.md",
     `After each step: npx grade dev check ${short}`,
   ];

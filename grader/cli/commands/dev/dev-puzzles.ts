@@ -7,14 +7,23 @@ import '../../../protocols/index.ts';
 export const addDevPuzzles: AddCommand = (yargs, session, finish) =>
   yargs.command(
     'puzzles [tasks..]',
-    'Find a short way to break each puzzle that has none yet',
+    'Find a short solution for each puzzle that has none',
     (command) =>
       command
-        .positional('tasks', { type: 'string', array: true, default: ['all'], describe: 'As for grade' })
-        .option('again', { type: 'boolean', default: false, describe: 'Search for those that have one, too' })
+        .positional('tasks', {
+          type: 'string',
+          array: true,
+          default: ['all'],
+          describe: 'Task numbers, names or folders, or `all`',
+        })
+        .option('again', {
+          type: 'boolean',
+          default: false,
+          describe: 'Also search for puzzles that already have a solution',
+        })
         .example([
-          ['$0 dev puzzles task-05', 'After a puzzle was added to mutants.ts'],
-          ['$0 dev puzzles --again', 'After the protocol or the rules have changed'],
+          ['$0 dev puzzles task-05', 'Solve a puzzle newly added to mutants.ts'],
+          ['$0 dev puzzles --again', 'Solve all puzzles again after the protocol or rules change'],
         ]),
     async (args) => {
       const { root, terminal } = session;
@@ -37,7 +46,7 @@ export const addDevPuzzles: AddCommand = (yargs, session, finish) =>
           if (way) ways[plan.name] = way;
           else missing++;
           terminal.print([
-            `${shortId(id)}  ${plan.name}: ${way ? `par ${parOf(way)}` : 'no way was found. Begin it nearer to the break, by `setup`, or leave it out.'}`,
+            `${shortId(id)}  ${plan.name}: ${way ? `par ${parOf(way)}` : 'no solution found. Use `setup` to start closer to the violation, or remove the puzzle.'}`,
           ]);
         }
         await writeWays(root, id, ways);

@@ -8,7 +8,7 @@ import type { AddCommand } from '../../session.ts';
 const commands: readonly AddCommand[] = [addDevCheck, addDevStarters, addDevPuzzles, addDevNew];
 
 export const addDev: AddCommand = (yargs, session, finish) =>
-  yargs.command('dev', 'For authors of the workbook', (dev) => {
+  yargs.command('dev', 'Tools for workbook authors', (dev) => {
     for (const add of commands) add(dev, session, finish);
     return dev.demandCommand(1, 'Name a command, such as `grade dev check`.').strictCommands().recommendCommands();
   });
