@@ -1,16 +1,16 @@
-# Grades a class on as many machines as there are shards. Copy it to .github/workflows/ of a private repository that has the
-# workbook in it, and the submissions in the folder `submissions`. More about it: grader/docs/CLASSES.md.
+# Grades a class with one runner per shard. Copy this file to .github/workflows/ in a private repository that
+# contains the workbook and a `submissions` folder. See grader/docs/CLASSES.md.
 name: Grade the class
 on:
   workflow_dispatch:
     inputs:
       seed:
-        description: First seed; drawn unless given
+        description: First seed (random by default)
         required: false
 permissions:
   contents: read
 jobs:
-  # One seed for everybody, or points would mean different things.
+  # All shards use the same seed, so that every student gets the same tests.
   seed:
     runs-on: ubuntu-latest
     outputs:
@@ -36,7 +36,7 @@ jobs:
         with:
           node-version: 24
       - run: sudo apt-get update && sudo apt-get install -y bubblewrap
-      # Ubuntu 24.04 forbids what the fence is made of, unless told otherwise.
+      # The sandbox needs user namespaces, which Ubuntu 24.04 restricts by default.
       - run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
       - run: npm ci
       - env:

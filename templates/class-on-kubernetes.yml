@@ -1,5 +1,5 @@
-# Grades a class in as many pods as there are completions. The image has the workbook in /workbook, with its packages and
-# bubblewrap; the volume has the submissions, and gets the results. More about it: grader/docs/CLASSES.md.
+# Grades a class with one pod per shard. The image needs bubblewrap and the installed workbook in /workbook.
+# The volume holds the submissions and receives the results. See grader/docs/CLASSES.md.
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -8,7 +8,7 @@ spec:
   completionMode: Indexed
   completions: 8
   parallelism: 8
-  # A pod that was moved away goes on where the one before it was.
+  # A replacement pod resumes from the saved results.
   backoffLimitPerIndex: 5
   template:
     spec:
@@ -19,10 +19,10 @@ spec:
           image: registry.example/the-consensus:latest
           workingDir: /workbook
           env:
-            # As many as there are completions.
+            # Must equal `completions`.
             - name: SHARDS
               value: '8'
-            # The same for all; draw your own.
+            # Shared by all shards. Replace it with your own random number.
             - name: SEED
               value: '7341'
           command:
@@ -40,7 +40,7 @@ spec:
           securityContext:
             runAsNonRoot: true
             runAsUser: 1000
-            # The fence is made of user namespaces, which the usual profiles forbid.
+            # The sandbox needs user namespaces, which the default profiles forbid.
             seccompProfile:
               type: Unconfined
             appArmorProfile:

@@ -60,7 +60,7 @@ describe('what came of a run', () => {
       '✓ Linearizable: one order explains 812 results, and every node answers in the end.',
       '',
       '  910 operations: 812 ok, 97 failed, 1 unknown in 20.41 s, 45 a second',
-      '  most failed, 90, by “error 11: another server leads”',
+      '  most common failure (90): “error 11: another server leads”',
       '  1 fault; between nodes 4158 messages delivered, 95 lost',
       '  history: .grade/cluster/4/history.jsonl',
       '  logs:    .grade/cluster/4/n*.log',
