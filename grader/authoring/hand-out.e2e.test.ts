@@ -208,6 +208,6 @@ test('a folder with something else in it is left alone', async () => {
   writeFileSync(join(other, 'thesis.md'), 'mine\n');
   const { code, err } = await instructor.grade('handout', other);
   expect(code).toBe(2);
-  expect(err).toContain('nothing was written');
+  expect(err).toContain('Nothing was written');
   expect(await glob('**', { cwd: other })).toEqual(['thesis.md']);
 });

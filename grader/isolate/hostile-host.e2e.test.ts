@@ -93,10 +93,15 @@ describe.runIf(host)('a process that is not ours any more', () => {
       'answers before it is asked',
       'connection.write(\'[[1,{"is":null}]]\\n\');',
       'crashed',
-      /wrong number|nobody asked/,
+      /wrong sequence number|unsolicited answer/,
     ],
-    ['answers twice', rewrites('line + line'), 'crashed', /wrong number|nobody asked/],
-    ['answers under another number', rewrites("line.replace(/\\[\\[\\d+/, '[[77')"), 'crashed', /wrong number/],
+    ['answers twice', rewrites('line + line'), 'crashed', /wrong sequence number|unsolicited answer/],
+    [
+      'answers under another number',
+      rewrites("line.replace(/\\[\\[\\d+/, '[[77')"),
+      'crashed',
+      /wrong sequence number/,
+    ],
     ['sends garbage', "connection.write('garbage\\n');", 'crashed', /not JSON/],
     ['sends no list', 'connection.write(\'{"is":1}\\n\');', 'crashed', /no list of answers/],
     [

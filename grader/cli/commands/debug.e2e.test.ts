@@ -240,7 +240,9 @@ test('where there is nothing to stop at, that is said', async () => {
     code: 0,
     out: expect.stringContaining('passes with seed') as unknown,
   });
-  expect((await grade('debug', '3', '--seed', '4')).out.replaceAll('\n', ' ')).toContain('With seed 4, nothing fails');
+  expect((await grade('debug', '3', '--seed', '4')).out.replaceAll('\n', ' ')).toContain(
+    'With seed 4, all simulated tests of task-03 pass',
+  );
   book.write(file, starter);
   expect(await grade('debug', '3', '--test', 'when the old entry')).toMatchObject({
     code: 1,
@@ -261,7 +263,7 @@ test('a port that is taken is named', async () => {
   const { code, out } = await grade('debug', '3', '--test', 'by counting its copies', '--port', String(port));
   server.close();
   expect(code).toBe(1);
-  expect(out).toContain(`port ${port} is taken`);
+  expect(out).toContain(`port ${port} is in use`);
 });
 
 test.each([

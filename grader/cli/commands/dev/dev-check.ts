@@ -45,7 +45,7 @@ export const addDevCheck: AddCommand = (yargs, session, finish) =>
     async (args) => {
       const folder = mkdtempSync(join(realpathSync(tmpdir()), 'check-'));
       try {
-        finish(await check(session, args.tasks.map(String), args, folder));
+        finish(await check(session, args.tasks.map(String), { ...args, holder: args.host }, folder));
       } finally {
         rmSync(folder, { recursive: true, force: true, maxRetries: 3 });
       }
