@@ -188,7 +188,7 @@ test('as a package, it writes the same workbook into a new folder, and into no o
   });
   expect(await instructor.grade('handout', cwd, '--package')).toMatchObject({
     code: 2,
-    err: expect.stringContaining('has my book in it') as string,
+    err: expect.stringContaining('contains my book') as string,
   });
 });
 
@@ -208,6 +208,6 @@ test('a folder with something else in it is left alone', async () => {
   writeFileSync(join(other, 'thesis.md'), 'mine\n');
   const { code, err } = await instructor.grade('handout', other);
   expect(code).toBe(2);
-  expect(err).toContain('Nothing was written');
+  expect(err).toContain('nothing was written');
   expect(await glob('**', { cwd: other })).toEqual(['thesis.md']);
 });
