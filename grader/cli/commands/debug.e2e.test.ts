@@ -246,7 +246,7 @@ test('where there is nothing to stop at, that is said', async () => {
   book.write(file, starter);
   expect(await grade('debug', '3', '--test', 'when the old entry')).toMatchObject({
     code: 1,
-    out: expect.stringMatching(/not written\s+yet/) as unknown,
+    out: expect.stringMatching(/not\s+written\s+yet/) as unknown,
   });
   book.write(file, 'export const = 1;');
   expect(await grade('debug', '3', '--test', 'when the old entry')).toMatchObject({
