@@ -52,6 +52,8 @@ test('a comparison has a title, a whole table, a verdict, a way to measure it, a
     '# A, B\n\n| | A | B |\n|---|---|---|\n| cost | 1 | 2 |\n\n**Verdict.** A.\n\n## Measure it\n\n## Sources\n';
   expect(lacksOf(whole)).toEqual([]);
   expect(lacksOf(whole.replace('| 2 |', '|'))).toEqual(['has a table whose rows are not all of one length']);
+  expect(lacksOf(whole.replace('| 2 |', '| 2 | 3 |'))).toEqual(['has a table whose rows are not all of one length']);
+  expect(lacksOf(whole.replace('| 2 |', '| 2 \\| 3 |'))).toEqual([]);
   expect(lacksOf('A or B\n')).toEqual([
     'has no title in its first line',
     'has no table',

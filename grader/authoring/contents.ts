@@ -4,6 +4,7 @@ import { dirname, join, relative, resolve } from 'node:path';
 import glob from 'fast-glob';
 import { unknownFields } from '../api/validation/schema.ts';
 import type { ManifestTest, Task } from '../results/model.ts';
+import { linkTargets, parseMarkdown, tableRows } from '../support/markdown.ts';
 
 const POINTS = 20;
 
@@ -85,16 +86,20 @@ export async function comparisonProblems(root: string): Promise<readonly string[
 
 /** A comparison is a title, a table, a verdict, where to measure it, and sources. */
 export function lacksOf(comparison: string): readonly string[] {
-  const rows = comparison
-    .split('\n')
-    .filter((line) => line.startsWith('|'))
-    .map((line) => line.split('|').length);
+  const { blocks, source } = parseMarkdown(comparison);
+  const table = blocks.find(({ token }) => token.tag === 'table');
+  const rows = table ? tableRows(table) : [];
+  const delimiterRow = table ? source(table.start + 1, table.start + 2) : '';
+  // The parser pads or cuts body rows silently but rejects a header of the wrong length, so try each row as the header.
+  const isRectangular = rows.every(
+    ({ start, end }) => parseMarkdown(`${source(start, end)}\n${delimiterRow}`).blocks[0]?.token.tag === 'table',
+  );
   return [
-    ...(/^# \S/.test(comparison) ? [] : ['has no title in its first line']),
-    ...(rows.length > 2 ? [] : ['has no table']),
-    ...(new Set(rows).size <= 1 ? [] : ['has a table whose rows are not all of one length']),
+    ...(blocks[0]?.token.tag === 'h1' && blocks[0].text !== '' ? [] : ['has no title in its first line']),
+    ...(rows.length > 1 ? [] : ['has no table']),
+    ...(isRectangular ? [] : ['has a table whose rows are not all of one length']),
     ...['**Verdict.**', '## Measure it', '## Sources']
-      .filter((words) => !comparison.includes(`\n${words}`))
+      .filter((words) => !blocks.some(({ start, end }) => source(start, end).startsWith(words)))
       .map((words) => `has no “${words}”`),
   ];
 }
@@ -110,13 +115,9 @@ function nameOf(root: string, path: string): string {
 
 /** Links and pictures that lead to files, without their anchors; what stands in code is none. */
 export function linksIn(markdown: string): readonly string[] {
-  const text = markdown.replace(/^ *(```|~~~)[^]*?^ *\1/gm, '').replace(/`[^`\n]*`/g, '');
-  const inline = text.matchAll(/\]\(<?([^)\s>]+)>?[^)]*\)/g);
-  const referenced = text.matchAll(/^ *\[[^\]]+\]: *<?([^\s>]+)>?/gm);
-  const targets = [...inline, ...referenced].map(([, target = '']) => target.replace(/#.*$/, ''));
-  return targets
-    .filter((target) => target !== '' && !/^[a-z][a-z+.-]*:/i.test(target))
-    .map((target) => target.replaceAll('%20', ' '));
+  return linkTargets(markdown)
+    .map((target) => target.replace(/#.*$/, ''))
+    .filter((target) => target !== '' && !/^[a-z][a-z+.-]*:/i.test(target));
 }
 
 /** Whether mistakes and the mutants that prove them belong together: none without the other. */

@@ -6,7 +6,7 @@ import { basename, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 /** Packages that every command or every run loads: as parts of the bundle they cost a tenth. */
-const BUNDLED = new Set(['@vitest/runner', 'fast-glob', 'picocolors', 'ses']);
+const BUNDLED = new Set(['@vitest/runner', 'diff', 'fast-glob', 'picocolors', 'ses']);
 /** TypeScript's nine megabytes: an `import` would search them for names first, which takes half as long again. */
 const REQUIRED = 'ts-morph';
 const REQUIRE =
@@ -95,6 +95,7 @@ async function build(grader, cache, folder) {
       outdir: draft,
       splitting: true,
       sourcemap: 'linked',
+      define: { CHECKOUT_URL: JSON.stringify(import.meta.url) },
       // What is left of CommonJS in those packages asks for Node.js's modules.
       banner: { js: REQUIRE },
     });

@@ -2,6 +2,7 @@ import { readFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import glob from 'fast-glob';
 import { inlineText } from '../support/inline-text.ts';
+import { parseMarkdown, tableRows } from '../support/markdown.ts';
 
 /** A page of `tasks/comparisons`: several things, aspect by aspect. */
 export interface Comparison {
@@ -26,35 +27,18 @@ export async function readComparisons(root: string): Promise<readonly Comparison
 
 /** Reads a page; the texts of its table are plain, without Markdown's marks. */
 export function comparisonIn(name: string, markdown: string): Comparison {
-  const lines = markdown.replace(/^\uFEFF/, '').split(/\r?\n/);
-  const titled = /^# +(.*)$/.exec(lines[0] ?? '')?.[1];
-  const body = titled === undefined ? lines : lines.slice(1);
-  const start = body.findIndex(isRow);
-  const from = start < 0 ? body.length : start;
-  const length = body.slice(from).findIndex((line) => !isRow(line));
-  const end = length < 0 ? body.length : from + length;
-  const [head, ...rows] = body.slice(from, end).map(cellsOf);
+  const { blocks, source } = parseMarkdown(markdown);
+  const title = blocks[0]?.token.tag === 'h1' ? blocks[0] : undefined;
+  const table = blocks.find(({ token }) => token.tag === 'table');
+  const [head, ...rows] = (table ? tableRows(table) : []).map((row) =>
+    row.children.map(({ text }) => inlineText(text)),
+  );
   return {
     name,
-    title: titled === undefined ? name : inlineText(titled),
+    title: title ? inlineText(title.text) : name,
     columns: head?.slice(1) ?? [],
-    rows: rows
-      .filter((cells) => !cells.every((cell) => /^:?-+:?$/.test(cell)))
-      .map(([aspect = '', ...cells]) => ({ aspect, cells })),
-    before: body.slice(0, from).join('\n').trim(),
-    after: body.slice(end).join('\n').trim(),
+    rows: rows.map(([aspect = '', ...cells]) => ({ aspect, cells })),
+    before: source(title?.end ?? 0, table?.start),
+    after: table ? source(table.end) : '',
   };
-}
-
-function isRow(line: string): boolean {
-  return line.startsWith('|');
-}
-
-function cellsOf(row: string): readonly string[] {
-  return row
-    .trim()
-    .replace(/^\|/, '')
-    .replace(/\|$/, '')
-    .split(/(?<!\\)\|/)
-    .map(inlineText);
 }

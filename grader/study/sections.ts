@@ -1,28 +1,21 @@
+import { parseMarkdown } from '../support/markdown.ts';
+
 export interface Section {
   readonly heading: string;
   /** Markdown, without blank lines around it. */
   readonly body: string;
 }
 
-/** What a page has under its `##` headings, in order. What stands before the first is left out, and a fence holds no headings. */
+/** Splits a page at its `##` headings. Text before the first one is dropped. */
 export function sectionsOf(markdown: string): readonly Section[] {
-  const sections: { readonly heading: string; readonly lines: string[] }[] = [];
-  let fenced = false;
-  for (const line of markdown.replace(/^\uFEFF/, '').split(/\r?\n/)) {
-    if (/^ *(```|~~~)/.test(line)) fenced = !fenced;
-    const heading = fenced ? undefined : /^## +(.*\S) *$/.exec(line)?.[1];
-    if (heading === undefined) sections.at(-1)?.lines.push(line);
-    else sections.push({ heading, lines: [] });
-  }
-  return sections.map(({ heading, lines }) => ({ heading, body: lines.join('\n').trim() }));
+  const { blocks, source } = parseMarkdown(markdown);
+  const headings = blocks.filter(({ token, text }) => token.markup === '##' && text !== '');
+  return headings.map(({ text, end }, i) => ({ heading: text, body: source(end, headings[i + 1]?.start) }));
 }
 
-/** What a page says first, below its title. */
+/** Returns the Markdown of the first block below the title. */
 export function firstParagraph(markdown: string): string {
-  return (
-    markdown
-      .replaceAll('\r\n', '\n')
-      .replace(/^\uFEFF?# .*\n+/, '')
-      .split(/\n\s*\n/)[0] ?? ''
-  );
+  const { blocks, source } = parseMarkdown(markdown);
+  const first = blocks.find(({ token }) => token.tag !== 'h1');
+  return first ? source(first.start, first.end) : '';
 }

@@ -1,11 +1,13 @@
+import type { Token } from 'markdown-it';
 import { escapeText } from './escape.ts';
+import { parseInline } from './markdown.ts';
 
-/** The words of a line of Markdown, without the marks of emphasis and without the addresses of links. Code keeps its marks. */
+/** Converts inline Markdown to terminal-safe text. Drops emphasis and link targets; code keeps its backticks. */
 export function inlineText(markdown: string): string {
-  const plain = markdown.replaceAll(
-    /(`[^`]+`)|\[([^\]]+)\]\([^)]*\)|\*\*(?=\S)([^*]+)\*\*|\*(?=\S)([^*]+?)(?<=\S)\*|\\([\\`*_[\]|])/g,
-    (all, ...groups: readonly (string | undefined)[]) =>
-      groups.slice(0, 5).find((group) => typeof group === 'string') ?? all,
-  );
-  return escapeText(plain.trim());
+  return escapeText(parseInline(markdown).map(plainText).join('').trim());
+}
+
+function plainText({ type, markup, content }: Token): string {
+  if (type === 'softbreak' || type === 'hardbreak') return ' ';
+  return type === 'code_inline' ? markup + content + markup : content;
 }

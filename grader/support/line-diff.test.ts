@@ -29,7 +29,7 @@ test('both texts can be read out of it, however alike they are', () => {
   );
 });
 
-test('texts too long for a table still come back whole', () => {
+test('returns every line when the edit limit is exceeded', () => {
   const long = (word: string): string => Array.from({ length: 3000 }, (_, i) => `${word} ${i}\n`).join('');
   const diff = lineDiff(`same\n${long('a')}`, `same\n${long('b')}`);
   expect(diff).toHaveLength(6001);

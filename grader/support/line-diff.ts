@@ -1,11 +1,13 @@
+import { diffArrays } from 'diff';
+
 /** A line of one text, of the other, or of both. */
 export interface DiffLine {
   readonly of: 'both' | 'first' | 'second';
   readonly text: string;
 }
 
-/** Larger tables than that are not made: what lies between the common ends then counts as different throughout. */
-const CELLS_MAX = 5_000_000;
+/** Diffing is quadratic in the number of edits. Past this limit, all lines between the common ends count as changed. */
+const EDITS_MAX = 2000;
 
 /** How a text becomes another, line by line, with as many common lines as there can be. Line ends don't count. */
 export function lineDiff(first: string, second: string): readonly DiffLine[] {
@@ -33,44 +35,8 @@ function marked(of: DiffLine['of'], lines: readonly string[]): readonly DiffLine
   return lines.map((text) => ({ of, text }));
 }
 
-function middle(a: readonly string[], b: readonly string[]): readonly DiffLine[] {
-  const width = b.length + 1;
-  if ((a.length + 1) * width > CELLS_MAX) return [...marked('first', a), ...marked('second', b)];
-  const common = commonLengths(a, b);
-  const at = (i: number, j: number): number => common[i * width + j] ?? 0;
-  const lines: DiffLine[] = [];
-  let i = 0;
-  let j = 0;
-  while (i < a.length || j < b.length) {
-    const [ours, theirs] = [a[i], b[j]];
-    if (ours !== undefined && ours === theirs) {
-      lines.push({ of: 'both', text: ours });
-      i += 1;
-      j += 1;
-    } else if (ours !== undefined && (theirs === undefined || at(i + 1, j) >= at(i, j + 1))) {
-      lines.push({ of: 'first', text: ours });
-      i += 1;
-    } else {
-      lines.push({ of: 'second', text: theirs ?? '' });
-      j += 1;
-    }
-  }
-  return lines;
-}
-
-/** In row i and column j, the length of a longest common subsequence of what follows there in both. */
-function commonLengths(a: readonly string[], b: readonly string[]): Uint32Array {
-  const width = b.length + 1;
-  const table = new Uint32Array((a.length + 1) * width);
-  for (let i = a.length - 1; i >= 0; i -= 1) {
-    for (let j = b.length - 1; j >= 0; j -= 1) {
-      const [right = 0, below = 0, beyond = 0] = [
-        table[i * width + j + 1],
-        table[(i + 1) * width + j],
-        table[(i + 1) * width + j + 1],
-      ];
-      table[i * width + j] = a[i] === b[j] ? beyond + 1 : Math.max(right, below);
-    }
-  }
-  return table;
+function middle(a: string[], b: string[]): readonly DiffLine[] {
+  const changes = diffArrays(a, b, { maxEditLength: EDITS_MAX });
+  if (!changes) return [...marked('first', a), ...marked('second', b)];
+  return changes.flatMap(({ added, removed, value }) => marked(added ? 'second' : removed ? 'first' : 'both', value));
 }

@@ -87,7 +87,7 @@ async function htmlPage(
       outcome: 'report-outcome.html.hbs',
       ladder: 'report-ladder.html.hbs',
     },
-    helpers: { ...(await proseWriter()), run: runWriter(result) },
+    helpers: { ...proseWriter(), run: runWriter(result) },
     view: {
       ...pageView(result, workbook, root, links),
       scripts: [{ text: script, hash: policyHash(script) }],

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { proseWriter } from './prose-html.ts';
 
-const { prose, words } = await proseWriter();
+const { prose, words } = proseWriter();
 const written = (markdown: string): string => prose({ markdown, folder: '../tasks/task-03-commitment' }).trim();
 
 test('links lead to where the file they stand in means them to', () => {

@@ -1,5 +1,6 @@
 import { posix } from 'node:path';
 import { escapeText } from '../../support/escape.ts';
+import { createParser } from '../../support/markdown.ts';
 
 /** Markdown of a file of the workbook. */
 export interface Prose {
@@ -16,10 +17,8 @@ export interface ProseWriter {
 }
 
 /** HTML in the Markdown is shown as text, nothing is embedded, and links lead to other files of the workbook only. */
-export async function proseWriter(): Promise<ProseWriter> {
-  // Only those who ask for a page wait for it to load.
-  const { default: Markdown } = await import('markdown-it');
-  const writer = new Markdown({ html: false, linkify: false }).disable('image');
+export function proseWriter(): ProseWriter {
+  const writer = createParser().disable('image');
   writer.validateLink = (address) => !/^(?:[a-z][a-z\d+.-]*:|[/\\])/i.test(address);
   writer.renderer.rules['link_open'] = (tokens, i, options, env, self) => {
     const token = tokens[i];

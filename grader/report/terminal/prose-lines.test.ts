@@ -50,3 +50,14 @@ test('no text acts on the terminal', () => {
 test('nothing gives nothing', () => {
   expect(proseLines('\n\n', { width: 40, paint: plain })).toEqual([]);
 });
+
+test.each([
+  ['nested lists', '- a\n  1. b\n- c', ['- a', '  1. b', '- c']],
+  ['block quotes', '> a\n> b', ['> a b']],
+  ['indented code', '    a *b*\n    c', ['  a *b*', '  c']],
+  ['tables', '| a | b |\n|---|---|\n| c | d |', ['a | b', 'c | d']],
+  ['nested inline markup', '**a [_b_](c.md)** <T>', ['a b <T>']],
+  ['control characters written as entities', 'a&#x202e;b', ['a\\u{202e}b']],
+])('renders %s', (_name, markdown, lines) => {
+  expect(proseLines(markdown, { width: 40, paint: plain }, '')).toEqual(lines);
+});
