@@ -26,12 +26,12 @@ test('every mistake needs a first plant and a second, and every plant a mistake'
     { mistake: 'C', second: true },
     { mistake: 'C', second: false },
   ];
-  expect(plantProblems(files, planted)).toEqual([expect.stringContaining('mistakes/b.ts has no first plant')]);
+  expect(plantProblems(files, planted)).toEqual([expect.stringContaining('mistakes/b.ts has no first mutant')]);
   expect(plantProblems(files, [])).toEqual([
-    expect.stringContaining('a.ts has no first and no second plant'),
+    expect.stringContaining('a.ts has no first and no second mutant'),
     expect.stringContaining('b.ts'),
   ]);
-  expect(namelessPlants(files, 'task-01-a', planted)).toEqual([expect.stringContaining('plants C, and no file')]);
+  expect(namelessPlants(files, 'task-01-a', planted)).toEqual([expect.stringContaining('refers to C, and no file')]);
 });
 
 test('a mistake spoils functions that the learner writes', () => {

@@ -106,7 +106,7 @@ export function lacksOf(comparison: string): readonly string[] {
 
 function deadLinks(root: string, page: string, text: string): readonly string[] {
   const dead = linksIn(text).filter((link) => !existsSync(resolve(dirname(page), link)));
-  return dead.map((link) => `${nameOf(root, page)} links to ${link}, which is not there.`);
+  return dead.map((link) => `${nameOf(root, page)} links to ${link}, which does not exist.`);
 }
 
 function nameOf(root: string, path: string): string {
@@ -130,7 +130,7 @@ export function plantProblems(mistakes: readonly MistakeFile[], planted: readonl
     return kinds.length === 0
       ? []
       : [
-          `${file} has no ${kinds.join(' and no ')} plant: plant ${id} in a mutants.ts, or in a file called <name>.mutants.ts, so that its signs are proven.`,
+          `${file} has no ${kinds.join(' and no ')} mutant: add one for ${id} to mutants.ts or <name>.mutants.ts, so that its signals are tested.`,
         ];
   });
 }
@@ -139,7 +139,7 @@ export function plantProblems(mistakes: readonly MistakeFile[], planted: readonl
 export function spoilProblems(mistakes: readonly MistakeFile[], exported: readonly string[]): readonly string[] {
   return mistakes.flatMap(({ file, spoils = [] }) => {
     const unknown = spoils.filter((name) => !exported.includes(name));
-    return unknown.map((name) => `${file}: \`spoils\` names ${name}, which task.json has not among its exports.`);
+    return unknown.map((name) => `${file}: \`spoils\` names ${name}, which is not among the exports in task.json.`);
   });
 }
 
@@ -151,6 +151,6 @@ export function namelessPlants(
 ): readonly string[] {
   const nameless = planted.map(({ mistake }) => mistake).filter((mistake) => !known.some(({ id }) => id === mistake));
   return [...new Set(nameless)].map(
-    (id) => `solutions/${task}/mutants.ts plants ${id}, and no file in a mistakes/ folder has that id.`,
+    (id) => `solutions/${task}/mutants.ts refers to ${id}, and no file in a mistakes/ folder has that id.`,
   );
 }

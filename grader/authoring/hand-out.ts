@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { chmod, mkdir, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import glob from 'fast-glob';
+import { findFiles, type FilePatterns } from '../support/find-files.ts';
 import { PUBLIC_SUITES } from '../workbook/manifest.ts';
 import type { Task } from '../results/model.ts';
 import { maxPointsOf } from '../results/total-points.ts';
@@ -10,29 +10,24 @@ import { pageFor, manifestForLearners, statementFor, type Points } from './learn
 import { lockWith } from './lock-for-learners.ts';
 import { makeSeal } from './make-seal.ts';
 
-/** What learners are given as it is. Whatever else lies in the workbook, such as notes, stays there. */
-const belongs = [
-  'tsconfig.json',
-  'LICENSE',
-  '.editorconfig',
-  '.gitignore',
-  '.gitattributes',
-  '.vscode/{launch,settings}.json',
-  'grader/package.json',
-  'grader/*/**/*.{css,js,ts}',
-  'templates/**/*.{hbs,css,js}',
-  'tasks/tsconfig.json',
-  'tasks/glossary.md',
-  'tasks/comparisons/*.md',
-  'tasks/task-*/{README.md,contract.ts,interview.md}',
-];
-const stays = [
-  '**/node_modules/**',
-  'grader/{bench,quality}/**',
-  '**/testing/**',
-  '**/*.test.ts',
-  'templates/{new-task,hand-out}/**',
-];
+const MAINTAINER_FILES = ['grader/{bench,quality,testing}/**', 'templates/{new-task,hand-out}/**'];
+
+/** Files copied to the hand-out. Anything not listed, such as an instructor's notes, is left out. */
+const LEARNER_FILES: FilePatterns = {
+  required: ['tsconfig.json', 'grader/package.json', 'grader/*/**/*.{css,js,ts}', 'templates/**/*.{hbs,css,js}'],
+  optional: [
+    'LICENSE',
+    '.editorconfig',
+    '.gitignore',
+    '.gitattributes',
+    '.vscode/{launch,settings}.json',
+    'tasks/tsconfig.json',
+    'tasks/glossary.md',
+    'tasks/comparisons/*.md',
+    'tasks/task-*/{README.md,contract.ts,interview.md}',
+  ],
+  ignore: [...MAINTAINER_FILES, '**/node_modules/**', '**/testing/**', '**/*.test.ts'],
+};
 
 /** What learners get besides what everybody gets. */
 export interface Giving {
@@ -92,9 +87,11 @@ async function openFiles(
   given: readonly Task[],
   solutions: boolean,
 ): Promise<ReadonlyMap<string, string | Buffer>> {
-  const paths = await glob(belongs, { cwd: root, ignore: stays, dot: true });
+  // A stale exclusion would ship the renamed folder to learners.
+  await findFiles(root, { required: MAINTAINER_FILES });
+  const paths = await findFiles(root, LEARNER_FILES);
   const files = new Map<string, string | Buffer>(
-    await Promise.all(paths.sort().map(async (path) => [path, await readFile(join(root, path))] as const)),
+    await Promise.all(paths.map(async (path) => [path, await readFile(join(root, path))] as const)),
   );
   const edit = async (path: string, change: (text: string) => string): Promise<unknown> =>
     files.set(path, change(await readFile(join(root, path), 'utf8')));

@@ -14,7 +14,7 @@ export async function judgeVariants(
   const alone = await diagnose(run, { root, mistakes, withCode: false });
   const withCode = await diagnose(run, { root, mistakes });
   return variants.map((variant, i) => {
-    const result = run.tasks[i];
+    const result = withCode.tasks[i];
     if (!result) throw new Error('Each variant has a result.');
     return { variant, result, alone: first(alone.tasks[i]), withCode: first(withCode.tasks[i]) };
   });

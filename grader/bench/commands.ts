@@ -46,8 +46,7 @@ async function workbookWithMistake(id: string): Promise<string> {
   const task = (await discover(repository)).tasks.find((one) => one.id === id);
   const mutant = (await readMutants(repository, id))?.find(({ design }) => design === undefined);
   const planted = mutant && (await plant(readFileSync(referenceIn(repository, id) ?? '', 'utf8'), mutant));
-  if (!task || !planted || 'problem' in planted)
-    throw new Error(`No mistake can be planted in the reference of ${id}.`);
+  if (!task || !planted || 'problem' in planted) throw new Error(`No mutant applies to the reference of ${id}.`);
   const root = await solvedWorkbook();
   writeFileSync(join(root, 'tasks', id, task.manifest.file), planted.code);
   return root;
@@ -76,7 +75,7 @@ function costOf({ cwd, file, args, exitCode = 0 }: Command): Promise<Cost> {
     child.once('exit', (code) => {
       clearInterval(poll);
       if (code === exitCode) resolve({ ms: performance.now() - beganAt, mb });
-      else reject(new Error(`${basename(file)} ${args.join(' ')} ended with ${code}.`));
+      else reject(new Error(`${basename(file)} ${args.join(' ')} exited with code ${code}.`));
     });
   });
 }

@@ -79,11 +79,11 @@ async function measureNaive(model: Explored, open: OpenNode): Promise<Measured> 
 async function mustBeEqual(model: Explored, open: OpenNode, naive: Measured): Promise<void> {
   const { states } = await explore({ model, checkers: checkersOf(model), open, joinFrom: Infinity });
   if (states !== naive.states)
-    throw new Error(`${model.name}: ${states} states, and ${naive.states} by the naive search`);
+    throw new Error(`${model.name}: ${states} states, but the naive search found ${naive.states}`);
 }
 
 async function main(): Promise<void> {
-  console.log('states       verdict    runs of code   states/s    naive states/s   ratio   model');
+  console.log('states       verdict      executions   states/s    naive states/s   ratio   model');
   for (const { open, load } of suites) {
     await load();
     const models = await collectModels();
@@ -92,7 +92,7 @@ async function main(): Promise<void> {
       .map(({ stale: _stale, ...model }) => ({
         ...model,
         statesMax: 3_000_000,
-        name: `${model.name}, every field told apart`,
+        name: `${model.name}, without state abstraction`,
       }));
     for (const model of [...models, ...large]) console.log(await lineOf(model, open));
   }
@@ -108,7 +108,7 @@ async function lineOf(model: Explored, open: OpenNode): Promise<string> {
     ours.verdict.padEnd(9),
     number(ours.runs).padStart(9),
     number(rate).padStart(12),
-    `${number(naiveRate)}${naive.verdict === 'cut' ? ' (cut)' : ''}`.padStart(17),
+    `${number(naiveRate)}${naive.verdict === 'cut' ? ' (partial)' : ''}`.padStart(17),
     (rate / naiveRate).toFixed(0).padStart(5),
     model.name,
   ];

@@ -171,8 +171,8 @@ interface Loop {
 const loops: readonly Loop[] = [
   { name: 'bare heap loop', run: () => (bareLoop(), MESSAGES) },
   { name: "kernel's queue and network", run: () => (kernelLoop(), MESSAGES) },
-  { name: 'cluster, trace thrown away', run: async () => (await clusterLoop(false), MESSAGES) },
-  { name: 'cluster, trace kept', run: async () => (await clusterLoop(true), MESSAGES) },
+  { name: 'cluster, trace discarded', run: async () => (await clusterLoop(false), MESSAGES) },
+  { name: 'cluster, trace recorded', run: async () => (await clusterLoop(true), MESSAGES) },
   { name: 'Raft nodes, no checkers', run: () => raftLoop(false) },
   { name: 'Raft nodes, all checkers', run: () => raftLoop(true) },
 ];
@@ -194,7 +194,7 @@ async function main(): Promise<void> {
   const bare = best.get('bare heap loop') ?? NaN;
   for (const [name, perSecond] of best) {
     console.log(
-      `${name.padEnd(28)} ${Math.round(perSecond).toLocaleString('en').padStart(12)} events a CPU second   ratio ${(perSecond / bare).toFixed(3)}`,
+      `${name.padEnd(28)} ${Math.round(perSecond).toLocaleString('en').padStart(12)} events per CPU second   ratio ${(perSecond / bare).toFixed(3)}`,
     );
   }
 }

@@ -53,17 +53,17 @@ const small = { clients: 4, operations: 24, call: registerCall({ keys: 1, values
 
 const cases: readonly Case[] = [
   made('10,000 operations, 10 clients, 10 keys', ten),
-  made('the same, and wrong at the end', ten, [impossible]),
+  made('as above, with an invalid final read', ten, [impossible]),
   made('1,000 operations, 50 clients, one key', fifty),
-  made('the same, and wrong at the end', fifty, [impossible]),
+  made('as above, with an invalid final read', fifty, [impossible]),
   made('50 clients, one key, 5 values', few),
-  made('the same, and wrong at the end', few, [impossible]),
-  made('the same, one result of a hundred wrong', { ...few, lie }),
-  made('50 clients, one key, 5 values, one of ten indefinite', lost),
-  made('the same, and wrong at the end', lost, [impossible]),
+  made('as above, with an invalid final read', few, [impossible]),
+  made('as above, with 1% wrong results instead', { ...few, lie }),
+  made('50 clients, one key, 5 values, 10% unknown outcomes', lost),
+  made('as above, with an invalid final read', lost, [impossible]),
   made('24 operations, 4 clients, one key', small),
-  made('the same, and wrong at the end', small, [impossible]),
-  made('6 clients, 3 keys, one of ten indefinite', {
+  made('as above, with an invalid final read', small, [impossible]),
+  made('6 clients, 3 keys, 10% unknown outcomes', {
     clients: 6,
     operations: 600,
     call: registerCall({ keys: 3, values: 600 }),
@@ -97,7 +97,7 @@ function folded(history: readonly Operation[]): string {
     if (next instanceof Broken) return 'violated';
     memory = next;
   }
-  return Object.values(memory.keys).some(({ isCut }) => isCut) ? 'cut' : 'linearizable';
+  return Object.values(memory.keys).some(({ isCut }) => isCut) ? 'undecided' : 'linearizable';
 }
 
 /** How many operations Wing and Gong's search tries. */
@@ -105,7 +105,7 @@ function triesOf(history: readonly Operation[]): number {
   let tries = 0;
   try {
     isExplainable(history, specification, () => {
-      if (++tries > TRIES_MAX) throw new RangeError('enough');
+      if (++tries > TRIES_MAX) throw new RangeError('Search limit reached.');
     });
   } catch (error) {
     if (!(error instanceof RangeError)) throw error;
@@ -115,7 +115,7 @@ function triesOf(history: readonly Operation[]): number {
 
 function main(): void {
   console.log(
-    'verdict        search ms   of applying     fold ms   of applying   fold says      without memory   history',
+    'verdict        search ms    x baseline   online ms    x baseline   online result    naive search   history',
   );
   // Many times, for one is too short to measure.
   const [, often] = bestOf(() => {

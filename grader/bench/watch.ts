@@ -108,7 +108,7 @@ function told(name: string, taken: readonly number[], coldMs: number): number {
   const median = at(0.5);
   const ratio = Number.isNaN(coldMs) ? '' : `  ${(median / coldMs).toFixed(2)} of a cold run`;
   console.log(
-    `${name.padEnd(44)} median ${median.toFixed(0).padStart(5)} ms, least ${at(0).toFixed(0)}, most ${at(1).toFixed(0)}${ratio}`,
+    `${name.padEnd(44)} median ${median.toFixed(0).padStart(5)} ms, min ${at(0).toFixed(0)}, max ${at(1).toFixed(0)}${ratio}`,
   );
   return median;
 }
@@ -130,7 +130,7 @@ async function watched(source: string, betweenMs: number): Promise<Watched> {
     poll: false,
   });
   const passes = (await first).includes('Solved. ');
-  if (passes !== (source === right)) throw new Error(`The verdict is wrong: ${await first}`);
+  if (passes !== (source === right)) throw new Error(`Unexpected verdict: ${await first}`);
   await pause(1500);
   const around: number[] = [];
   const news: number[] = [];
@@ -143,7 +143,7 @@ async function watched(source: string, betweenMs: number): Promise<Watched> {
       save(source);
       const text = await next;
       if (text.includes('Solved. ') !== passes || !text.startsWith(`${task?.manifest.file} saved, 1 line changed`))
-        throw new Error(`The verdict is wrong: ${text}`);
+        throw new Error(`Unexpected verdict: ${text}`);
       news.push((seen.atFirstNews ?? NaN) - savedAt);
       around.push((seen.atFirstTest ?? NaN) - savedAt + performance.now() - (seen.atLastTest ?? NaN));
     },
@@ -177,12 +177,12 @@ try {
     );
     for (const [when, betweenMs] of [
       [`${pauseMs} ms after the report`, Number(pauseMs)],
-      ['at once after the report', 0],
+      ['right after the report', 0],
     ] as const) {
       const { news, whole, around } = await watched(source, betweenMs);
       told(`${name}: saved ${when}`, whole, cold);
-      if (source === wrong) told('  the first verdict', news, cold);
-      told('  of it, all but the tests', around, cold);
+      if (source === wrong) told('  time to first verdict', news, cold);
+      told('  overhead outside the tests', around, cold);
     }
   }
 } finally {

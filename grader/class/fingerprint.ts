@@ -1,31 +1,30 @@
 import { createHash } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import glob from 'fast-glob';
 import type { SuiteOptions } from '../harness/suite/binding.ts';
 import type { Task } from '../results/model.ts';
+import { findFiles, type FilePatterns } from '../support/find-files.ts';
 import type { Entrant } from './download.ts';
 
 /** What every result depends on, beside the task's own files. How it is shown afterwards is no part of it. */
-const SHARED = [
-  'grader/{api,diagnosis,harness,isolate,protocols,report/diagram,results,runner,support,workbook}/**/*.ts',
-  'grader/report/last-run.ts',
-  'solutions/**',
-  'tasks/shared-mistakes/*.ts',
-  'package-lock.json',
-];
-const NOT_SHARED = ['**/*.test.ts', '**/testing/**'];
+const SHARED: FilePatterns = {
+  required: [
+    'grader/{api,diagnosis,harness,isolate,protocols,results,runner,support,workbook}/**/*.ts',
+    // Stored results include diagrams, which are built from views.
+    'grader/report/{diagram/**/*,views/**/*,last-run}.ts',
+  ],
+  optional: ['solutions/**', 'tasks/shared-mistakes/*.ts', 'package-lock.json'],
+  ignore: ['**/*.test.ts', '**/testing/**'],
+};
+
+function taskFiles(id: string): FilePatterns {
+  return { required: [`tasks/${id}/task.json`], optional: [`tasks/${id}/{contract.ts,hidden/**,mistakes/**}`] };
+}
 
 /** Fingerprints of what tests a task: contents alone count, so they are the same on every machine. */
 export async function suitePrints(root: string, tasks: readonly Task[]): Promise<ReadonlyMap<string, string>> {
-  const shared = await printOf(root, SHARED, NOT_SHARED);
-  const prints = tasks.map(
-    async ({ id }) =>
-      [
-        id,
-        hashOf([shared, await printOf(root, [`tasks/${id}/{task.json,contract.ts,hidden/**,mistakes/**}`])]),
-      ] as const,
-  );
+  const shared = await printOf(root, SHARED);
+  const prints = tasks.map(async ({ id }) => [id, hashOf([shared, await printOf(root, taskFiles(id))])] as const);
   return new Map(await Promise.all(prints));
 }
 
@@ -46,8 +45,8 @@ export function entrantPrint({ attempts, ...entrant }: Entrant, tasks: readonly 
   return hashOf([tasks, entrant, attempts.map(({ name, timing }) => [name, timing])]);
 }
 
-async function printOf(root: string, patterns: readonly string[], ignore: readonly string[] = []): Promise<string> {
-  const files = (await glob([...patterns], { cwd: root, ignore: [...ignore], dot: true })).sort();
+async function printOf(root: string, patterns: FilePatterns): Promise<string> {
+  const files = await findFiles(root, patterns);
   const texts = await Promise.all(files.map((file) => readFile(join(root, file), 'utf8')));
   return hashOf(files.map((file, i) => [file, texts[i]]));
 }

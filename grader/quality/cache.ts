@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import glob from 'fast-glob';
+import { findFiles, type FilePatterns } from '../support/find-files.ts';
 
 /** Measures what isn't known yet; `undefined` where it is only to be looked up, and isn't known. */
 export type Remember = <T>(name: string, inputs: string, measure: () => Promise<T>) => Promise<T | undefined>;
@@ -24,64 +24,41 @@ export function cacheIn(root: string, { onlyKnown }: { readonly onlyKnown: boole
   };
 }
 
-/** What a verdict on a task depends on besides the code that is judged: the harness, the task's suites, and the references around it. */
-export async function judgedBy(root: string, task: string): Promise<string> {
-  const ignore = ['**/*.test.ts', '**/testing/**'];
-  const files = [
-    ...(await glob(
-      [
-        'grader/{api,harness,protocols}/**/*.ts',
-        'grader/runner/**/*.ts',
-        'solutions/*/*.ts',
-        '!solutions/*/mutants.ts',
-      ],
-      { cwd: root, ignore },
-    )),
-    ...(await glob(`tasks/${task}/{task.json,contract.ts,hidden/*.ts}`, { cwd: root })),
-  ];
-  return textOf(root, files);
+const GRADING_SOURCES = 'grader/{api,harness,isolate,protocols,results,runner,support,workbook}/**/*.ts';
+
+/** Returns the inputs of a task's verdicts, apart from the submission: the grader, the suites and the references. */
+export function judgedBy(root: string, task: string): Promise<string> {
+  return readInputs(root, {
+    required: [
+      GRADING_SOURCES,
+      'package-lock.json',
+      'solutions/*/*.ts',
+      `tasks/${task}/{task.json,contract.ts,hidden/**}`,
+    ],
+    ignore: ['solutions/*/*mutants.ts'],
+  });
 }
 
-/** What the diagnosis of a planted mistake depends on besides. */
+/** Returns the inputs of a task's verdicts and of the diagnoses of its mutants. */
 export async function diagnosedBy(root: string, task: string): Promise<string> {
-  const files = await glob(
-    [
-      `solutions/${task}/**/*.ts`,
-      'grader/diagnosis/**/*.ts',
-      `tasks/{${task},shared-mistakes}/**/*.ts`,
-      '!**/*.test.ts',
-    ],
-    { cwd: root },
-  );
-  return (await judgedBy(root, task)) + textOf(root, files);
+  const diagnosis = await readInputs(root, {
+    required: ['grader/{authoring,cli/commands/dev,diagnosis}/**/*.ts', `{solutions,tasks}/${task}/**/*.ts`],
+    optional: ['tasks/shared-mistakes/**/*.ts'],
+  });
+  return (await judgedBy(root, task)) + diagnosis;
 }
 
-/** What the proof of a task's suites depends on: whatever judges, and every design, since capstones stand on those of other tasks. */
+/** Returns the inputs of `dev check` for a task. They include all designs, since capstones use those of other tasks. */
 export async function provenBy(root: string, task: string): Promise<string> {
-  const judges = [
-    'package-lock.json',
-    'grader/{api,authoring,diagnosis,harness,protocols,results,runner,study,support,workbook}/**/*.ts',
-    'grader/cli/commands/dev/*.ts',
-    'tasks/shared-mistakes/**/*.ts',
-  ];
-  const files = await glob(
-    [
-      ...judges,
-      'solutions/*/{,accepted/}!(*mutants).ts',
-      `solutions/${task}/*mutants.ts`,
-      `tasks/${task}/**/*.{ts,json}`,
-    ],
-    {
-      cwd: root,
-      ignore: ['grader/**/*.test.ts'],
-    },
-  );
-  return process.version + textOf(root, files);
+  const designs = await readInputs(root, { required: ['solutions/*/accepted/*.ts'] });
+  return process.version + (await diagnosedBy(root, task)) + designs;
 }
 
-function textOf(root: string, files: readonly string[]): string {
-  return [...files]
-    .sort()
-    .map((file) => `${file}\n${readFileSync(join(root, file), 'utf8')}`)
-    .join('\n');
+/** Concatenates the paths and contents of the matching files, leaving out the grader's own tests. */
+export async function readInputs(root: string, { ignore = [], ...patterns }: FilePatterns): Promise<string> {
+  const files = await findFiles(root, {
+    ...patterns,
+    ignore: [...ignore, 'grader/**/*.test.ts', '**/testing/**', '**/node_modules/**'],
+  });
+  return files.map((file) => `${file}\n${readFileSync(join(root, file), 'utf8')}`).join('\n');
 }

@@ -2,7 +2,7 @@ import { randomFor, shuffled } from '../harness/kernel/random.ts';
 import { causeIn } from '../diagnosis/cause.ts';
 import { discover } from '../workbook/discover.ts';
 import { runVariants } from '../testing/harness/variants.ts';
-import { judgedBy, type Remember } from './cache.ts';
+import { diagnosedBy, type Remember } from './cache.ts';
 import type { Change } from './changes.ts';
 import { countNamed, type Named } from './named.ts';
 import { slipsOf } from './slips.ts';
@@ -27,7 +27,7 @@ export async function measureCauses(
   note: (text: string) => void,
 ): Promise<Named | undefined> {
   const drawn = await drawChanges(root, task);
-  const inputs = [await judgedBy(root, task), ...drawn.map(({ code }) => code)].join('\n');
+  const inputs = [await diagnosedBy(root, task), ...drawn.map(({ code }) => code)].join('\n');
   const traced = await remember(`${task}-causes`, inputs, async () => {
     const { result, forget } = await runVariants(
       root,
@@ -40,7 +40,7 @@ export async function measureCauses(
       return [{ design, in: name, change, named: causeIn(graded)?.function ?? null }];
     });
   });
-  if (traced) note(`${task}: the function at fault of ${traced.length} changes`);
+  if (traced) note(`${task}: fault localisation measured on ${traced.length} mutants`);
   return traced && countNamed(traced.map((one) => [one.in, one.named]));
 }
 

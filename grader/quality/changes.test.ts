@@ -33,3 +33,15 @@ test('a long change is told by the beginnings of both, what stood there and what
   const changes = await changesOf('long.ts', `export const long = ${long};\n`);
   expect(changes.map(({ change }) => change)).toEqual([`${long.slice(0, 100)}… → ""`]);
 });
+
+test('attributes a change to its enclosing declaration, regardless of comments and layout', async () => {
+  const source =
+    '  function real() {\n/*\nfunction old() {}\n*/\nreturn true; }\nconst a = true, b = true;\nuse(true);';
+  const changes = await changesOf('names.ts', source);
+  expect(changes.filter(({ change }) => change === 'true → false').map((one) => one.in)).toEqual([
+    'real',
+    'a',
+    'b',
+    '',
+  ]);
+});

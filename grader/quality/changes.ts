@@ -1,4 +1,5 @@
 import { Instrumenter } from '@stryker-mutator/instrumenter';
+import { ts } from 'ts-morph';
 
 /** A program with one small mechanical edit, made by somebody who knows nothing of what it is for. */
 export interface Change {
@@ -38,8 +39,7 @@ interface Place {
 
 /** No rule of a paper is in an error's words, so nobody is to test them. */
 const errorTexts = {
-  shouldIgnore: (path: object) =>
-    (path as Place).node.type === 'ThrowStatement' ? 'the words of an error' : undefined,
+  shouldIgnore: (path: object) => ((path as Place).node.type === 'ThrowStatement' ? 'error message' : undefined),
 };
 
 /** Every change that Stryker's mutators make of a program. They leave types alone. */
@@ -50,11 +50,9 @@ export async function changesOf(name: string, program: string): Promise<readonly
     ignorers: [errorTexts],
     excludedMutations: [],
   });
-  const lines = program.split('\n');
-  const startOf = lines.map(() => 0);
-  for (let i = 1; i < lines.length; i++) startOf[i] = (startOf[i - 1] ?? 0) + (lines[i - 1]?.length ?? 0) + 1;
+  const file = ts.createSourceFile(name, program, ts.ScriptTarget.Latest, true);
   const offset = ({ line, column }: { readonly line: number; readonly column: number }): number =>
-    (startOf[line] ?? 0) + column;
+    file.getPositionOfLineAndCharacter(line, column);
   return mutants
     .filter(({ status }) => status !== 'Ignored')
     .map(({ location: { start, end }, mutatorName, replacement }) => {
@@ -62,26 +60,33 @@ export async function changesOf(name: string, program: string): Promise<readonly
       // Between others of its kind, an exchanged && or || would bind differently.
       const becomes = mutatorName === 'LogicalOperator' ? `(${replacement})` : replacement;
       return changeAt(
-        program,
-        start,
+        file,
+        offset(start),
         `${inShort(was)} → ${inShort(replacement)}`,
         program.slice(0, offset(start)) + becomes + program.slice(offset(end)),
       );
     });
 }
 
-/** A change that begins in a line, counted from 0. */
-export function changeAt(program: string, { line }: { readonly line: number }, change: string, code: string): Change {
-  const lines = program.split('\n');
-  return { line: line + 1, in: nameAround(lines.slice(0, line + 1)), at: lines[line]?.trim() ?? '', change, code };
+/** Describes a change that starts at a character offset of the original file. */
+export function changeAt(file: ts.SourceFile, offset: number, change: string, code: string): Change {
+  const { line } = file.getLineAndCharacterOfPosition(offset);
+  return {
+    line: line + 1,
+    in: topLevelNameAt(file, offset),
+    at: file.text.split('\n')[line]?.trim() ?? '',
+    change,
+    code,
+  };
 }
 
-/** Whatever stands at top level begins at the margin. */
-function nameAround(linesUpTo: readonly string[]): string {
-  const heads = linesUpTo.map(
-    (line) => /^(?:export )?(?:async )?(?:function\*?|class|const|let) (\w+)/.exec(line)?.[1],
-  );
-  return heads.findLast((name) => name !== undefined) ?? '';
+/** Returns the name of the top-level declaration that contains the offset, or '' if there is none. */
+function topLevelNameAt(file: ts.SourceFile, offset: number): string {
+  const declarations = file.statements.flatMap((statement): readonly ts.NamedDeclaration[] => {
+    if (ts.isVariableStatement(statement)) return statement.declarationList.declarations;
+    return ts.isFunctionDeclaration(statement) || ts.isClassDeclaration(statement) ? [statement] : [];
+  });
+  return declarations.find(({ pos, end }) => pos <= offset && offset < end)?.name?.getText() ?? '';
 }
 
 const LENGTH_MAX = 100;

@@ -45,7 +45,9 @@ export function measureDesigns(load: Load) {
     ].join('\n');
     const figures = await remember(`${task}-designs`, inputs, () => gradeUnder(root, designs, load));
     if (figures)
-      note(`${task}: ${figures.designs} correct designs, ${load.atOnce} at once, ${figures.failed.length} false fails`);
+      note(
+        `${task}: ${figures.designs} correct designs, ${load.atOnce} at once, ${figures.failed.length} false failures`,
+      );
     return figures;
   };
 }

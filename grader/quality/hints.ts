@@ -49,10 +49,10 @@ export async function measureHints(
   const about = await diagnosedBy(root, task);
   const check = await remember(`${task}-check`, about, () => checkOf(root, task));
   if (!check) return undefined;
-  note(`${task}: ${check.mutants.length} planted mistakes`);
+  note(`${task}: ${check.mutants.length} mutants checked`);
   const pairs = await remember(`${task}-pairs`, `${PAIRS} ${SEED} ${about}`, () => pairsOf(root, task));
   if (!pairs) return undefined;
-  note(`${task}: ${pairs.length} pairs of them`);
+  note(`${task}: ${pairs.length} pairs of mutants checked`);
   return hintsFigures(check, pairs);
 }
 
@@ -68,7 +68,10 @@ export function hintsFigures({ designs, mutants }: Check, pairs: readonly Pair[]
     pairsNamed: pairs.filter(({ planted, named }) => planted.some((mistake) => named.includes(mistake))).length,
     confused: mutants
       .filter(({ mistake, withCode }) => withCode !== mistake)
-      .map(({ mistake, withCode }) => `${mistake} is taken for ${withCode ?? 'nothing'}`),
+      .map(
+        ({ mistake, withCode }) =>
+          `${mistake} ${withCode === null ? 'gets no diagnosis' : `is diagnosed as ${withCode}`}`,
+      ),
   };
 }
 
@@ -86,13 +89,16 @@ function checkOf(root: string, task: string): Promise<Check> {
             readonly graderError?: string;
           };
           const [check] = tasks;
-          if (!check) throw new Error(graderError ?? 'It was interrupted.');
+          if (!check) throw new Error(graderError ?? 'The check was interrupted.');
           resolve({ designs: check.designs, mutants: check.mutants });
         } catch (cause) {
           reject(
-            new Error(`\`grade dev check ${task}\` gave no figures: ${problems || error?.message || String(cause)}`, {
-              cause,
-            }),
+            new Error(
+              `\`grade dev check ${task}\` returned no results: ${problems || error?.message || String(cause)}`,
+              {
+                cause,
+              },
+            ),
           );
         }
       },

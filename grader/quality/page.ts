@@ -1,272 +1,199 @@
 import { shortId } from '../workbook/task-id.ts';
-import { BUSY, IDLE, SEEDS } from './designs.ts';
+import { BUSY, SEEDS } from './designs.ts';
 import type { Named } from './named.ts';
-import { WANTED_SEEDS, type ScriptsRecord } from './scripts.ts';
+import type { Provenance } from './provenance.ts';
+import type { ScriptsRecord } from './scripts.ts';
 import { benches } from './speed.ts';
-import type { KindOfChanges, Tallies, Tally } from './tallies.ts';
+import type { Tallies, Tally } from './tallies.ts';
 
-/** All that is known; what isn't measured yet is absent. */
+/** The stored measurements. A task that has not been measured has no entry. */
 export interface Figures {
-  readonly tasks: readonly Titled[];
+  /** Ids of all tasks. */
+  readonly tasks: readonly string[];
   readonly tallies: Tallies;
   readonly scripts: ScriptsRecord;
 }
 
-interface Titled {
-  readonly id: string;
-  readonly title: string;
-}
+type ByTask<T> = Readonly<Record<string, T>>;
+type Row = readonly (string | number)[];
 
-const AIMS = { found: 0.95, named: 0.95, wrong: 0.02 } as const;
+const ADJUSTED_KILL_RATE_TARGET = 0.95;
 
-export function pageOf({ tasks, tallies, scripts }: Figures): string {
-  const sections = [
-    ['## Do the hidden tests find mistakes?', suitesSection(tasks, tallies)],
-    ['## Do they find what people get wrong?', slipsSection(tasks, tallies)],
-    ['## Do the hints name the mistake?', hintsSection(tasks, tallies)],
-    ['## Does it find the function at fault?', causesSection(tasks, tallies)],
-    ['## Does correct code ever fail?', designsSection(tasks, tallies)],
-    ['## Does every script hold from any seed?', scriptsSection(scripts)],
-    ['## Is it fast?', speedSection(tallies)],
-  ] as const;
-  return [
-    '# How good the workbook is, in figures',
-    '',
-    'Everything here was measured by',
-    '',
-    '    npm run proof',
-    '',
-    'which writes this page. It keeps what it has measured, so it can be stopped at any time, and measures again only what has changed. The figures of a task or a bench stand until it is measured again. Don’t edit the page: the next run writes over it.',
-    '',
-    ...sections.flatMap(([heading, lines]) => [heading, '', ...lines]),
-  ].join('\n');
-}
-
-function suitesSection(tasks: readonly Titled[], { suites }: Tallies): readonly string[] {
-  return [
-    'Every reference solution is changed in every mechanical way that [Stryker](https://stryker-mutator.io) knows: a `>` becomes `>=`, a condition always holds, a block is emptied. Each changed program is graded as if a learner had handed it in. Some are still correct, and must pass; why, stands in the task’s `solutions/<task>/survivors.json`. Of the others, the hidden tests have to find as many as possible; the words of thrown errors are left out.',
-    '',
-    '    npm run proof -- suites            # all tasks',
-    '    npm run proof -- suites task-03    # one, with every change that nobody finds',
-    '',
-    ...changesTable(tasks, suites),
+/** Renders PROOF.md. Figures written out in the text are one-off measurements, and each names its commit. */
+export function pageOf(figures: Figures): string {
+  const blocks = [
+    '# Quality measurements',
+    'Most figures here are **regression coverage**: tests and diagnosis rules were tuned until these cases passed, so the figures may overstate accuracy on new code. None comes from real learners. Percentages are rounded down. Totals combine [several commits](#commands-commits-and-hardware).',
+    ...mutationSection(figures),
+    ...diagnosisSection(figures),
+    ...falseFailureSection(figures),
+    ...speedSection(figures),
+    ...provenanceSection(figures),
   ];
+  return `${blocks.filter((block) => block !== '').join('\n\n')}\n`;
 }
 
-function slipsSection(tasks: readonly Titled[], { slips }: Tallies): readonly string[] {
-  return [
-    'People go wrong in other ways than machines. So slips are planted in the reference and in every other correct design: two lines in the wrong order, a value that is read before a wait or a loop and used after it, a forgotten `await` or one too many, numbers sorted or compared as text. Many leave the program correct: often it doesn’t matter which of two lines comes first. Each of those is one more correct design that has to pass.',
-    '',
-    '    npm run proof -- slips',
-    '',
-    ...changesTable(tasks, slips),
-  ];
-}
-
-function changesTable(tasks: readonly Titled[], tallies: Tallies[KindOfChanges]): readonly string[] {
-  const measured = tasks.flatMap(({ id, title }) => (tallies[id] ? [{ id, title, ...tallies[id] }] : []));
-  const rowOf = (name: string, some: readonly Tally[]): readonly (string | number)[] => {
-    const counts = [
-      sumOf(some, ({ correct }) => correct),
-      sumOf(some, ({ found }) => found),
-      sumOf(some, ({ gaps }) => gaps.length),
-    ];
-    return [name, sumOf(counts, (count) => count), ...counts, percent(foundShare(some))];
+function mutationSection({ tasks, tallies: { suites, slips } }: Figures): readonly string[] {
+  const row = (name: string, byTask: ByTask<Tally>): Row => {
+    const all = select(tasks, byTask);
+    const killed = sumOf(all, ({ found }) => found);
+    const exempt = sumOf(all, ({ correct }) => correct);
+    const total = killed + exempt + sumOf(all, ({ gaps }) => gaps.length);
+    return [name, total, killed, percent(killed, total), exempt, percent(killed, total - exempt)];
   };
-  const listOf = (kind: 'gaps' | 'disputed', heading: string): readonly string[] => {
-    const lines = measured.flatMap((task) => task[kind].map((text) => `- ${shortId(task.id)}, ${text}`));
-    return lines.length === 0 ? [] : [heading, '', ...lines, ''];
-  };
-  const missed = tasks.filter(({ id }) => !tallies[id] || foundShare([tallies[id]]) < AIMS.found);
+  const findings = ({ found, gaps, disputed }: Tally): readonly string[] => [
+    ...(found / (found + gaps.length) < ADJUSTED_KILL_RATE_TARGET
+      ? [
+          `adjusted kill rate of ${percent(found, found + gaps.length)}, below the target of ${percent(ADJUSTED_KILL_RATE_TARGET, 1)}`,
+        ]
+      : []),
+    ...gaps.map((text) => `survivor without an exemption ${text}`),
+    ...disputed.map((text) => `killed despite an exemption ${text}`),
+  ];
   return [
-    ...table(
-      ['task', 'changes', 'still correct', 'found', 'not found', 'share found'],
-      [...measured.map((task) => rowOf(`${shortId(task.id)} ${task.title}`, [task])), rowOf('**all**', measured)],
+    '## Mutation testing',
+    '[Stryker](https://stryker-mutator.io) mutates each reference, except its `throw` statements. Semantic mutations apply to every correct design: swapped statements, stale reads, a missing or extra `await`, numbers compared as text. Tests were added to kill survivors, so both rows are regression coverage.',
+    table(
+      ['Mutations', 'Mutants', 'Killed', 'Raw kill rate', 'Exempt', 'Adjusted kill rate'],
+      [row('Stryker', suites), row('Semantic', slips)],
     ),
-    '',
-    `The aim is ${percent(AIMS.found)} in each task. ${missed.length === 0 ? 'Every task reaches it.' : `Not there yet: ${missed.map(({ id }) => shortId(id)).join(', ')}.`}`,
-    '',
-    ...listOf('gaps', 'What is not found is a gap of the suites, or a change that nobody has looked at yet:'),
-    ...listOf(
-      'disputed',
-      'These count as found, though a reason calls them correct. Either the test is wrong, or the reason:',
-    ),
+    'The adjusted rate excludes survivors that `solutions/<task>/survivors.json` exempts as still correct. These exemptions are **model-labelled**, not proven. At ae7fd97d, 108 of the 784 covered a whole line or function instead of a specific mutation.',
+    list(tasks, suites, findings),
+    list(tasks, slips, findings),
   ];
 }
 
-function foundShare(tallies: readonly Tally[]): number {
-  return share(
-    sumOf(tallies, ({ found }) => found),
-    sumOf(tallies, ({ found, gaps }) => found + gaps.length),
-  );
-}
-
-function hintsSection(tasks: readonly Titled[], { hints }: Tallies): readonly string[] {
-  const all = tasks.flatMap(({ id }) => hints[id] ?? []);
+function diagnosisSection({ tasks, tallies: { hints, causes } }: Figures): readonly string[] {
+  const all = select(tasks, hints);
+  const row = (name: string, results: readonly Named[]): Row => {
+    const sum = (key: keyof Named): number => sumOf(results, (one) => one[key]);
+    const total = sum('right') + sum('wrong') + sum('silent');
+    return [name, total, countAndShare(sum('right'), total), sum('wrong'), sum('silent')];
+  };
+  const hintRow = (name: string, key: 'alone' | 'withCode' | 'second'): Row =>
+    row(
+      name,
+      all.map((one) => one[key]),
+    );
   const pairs = sumOf(all, (one) => one.pairs);
-  const confused = tasks.flatMap(({ id }) => (hints[id]?.confused ?? []).map((text) => `- ${shortId(id)}: ${text}`));
+  const first = sumOf(all, (one) => one.pairsNamedFirst);
+  const listed = sumOf(all, (one) => one.pairsNamed);
   return [
-    'Each common mistake is planted in correct code, several times and in several designs. What counts is what a learner is told first.',
-    '',
-    '    npm run proof -- hints',
-    '    npx grade dev check task-03        # every planted mistake of a task by itself',
-    '',
-    ...table(
-      ['the hint knows', 'planted', 'named first', 'another named first', 'silent'],
+    '## Diagnosis',
+    '**Regression coverage.** `grade dev check` fails until every catalogued mutant is diagnosed correctly, including the second mutants (other ways to make the same mistake). The faulty-function sample uses a fixed seed and was measured repeatedly during development.',
+    table(
+      ['First answer', 'Mutants', 'Correct', 'Wrong', 'None'],
       [
-        namedRow(
-          'tests and runs',
-          all.map(({ alone }) => alone),
-        ),
-        namedRow(
-          'tests, runs and the code',
-          all.map(({ withCode }) => withCode),
-        ),
-        namedRow(
-          'the same, where the mistake is planted as somebody else would have made it',
-          all.map(({ second }) => second),
-        ),
+        hintRow('Mistake, from tests and traces', 'alone'),
+        hintRow('Mistake, also using the source', 'withCode'),
+        hintRow('Of those, second mutants', 'second'),
+        row('Faulty function of a generated mutant', select(tasks, causes)),
       ],
     ),
-    '',
-    ...notMeasured(tasks, hints),
-    `The aim is ${percent(AIMS.named)} named first, and another one in at most ${percent(AIMS.wrong)}. Of ${sumOf(all, ({ designs }) => designs)} correct designs, ${sumOf(all, ({ designsWithFullPoints }) => designsWithFullPoints)} have full points, and so no hint.`,
-    '',
-    `**Two mistakes at once.** Of ${pairs} pairs drawn from one seed and planted together, one of the two is named first in ${ofAll(
-      sumOf(all, ({ pairsNamedFirst }) => pairsNamedFirst),
-      pairs,
-    )}, and among the at most three that are named in ${ofAll(
-      sumOf(all, ({ pairsNamed }) => pairsNamed),
-      pairs,
-    )}.`,
-    '',
-    ...(confused.length === 0
-      ? ['No single mistake is taken for another.']
-      : ['What is taken for something else:', '', ...confused]),
-    '',
+    list(tasks, hints, ({ confused }) => confused),
+    `In ${number(pairs)} programs that combine two catalogued mutants, one of the two ranks first in ${countAndShare(first, pairs)} and in the top three in ${countAndShare(listed, pairs)}.`,
+    '**Before tuning.** Both samples are model-written and model-labelled, and were measured once:',
+    [
+      '- At 8a7ff70e, 62 of 66 new second mutants were diagnosed correctly. The rules were then tuned to them in ae918513.',
+      '- At 8649c812, the faulty function was right for 85 of 87 failing solutions written from the task statements alone. Those files are not in this repository.',
+    ].join('\n'),
+    'There is no figure for how often an uncatalogued bug gets a wrong hint. `npm run proof -- diagnoses task-03 --seed 7 --limit 100` lists the diagnoses of generated mutants for review.',
   ];
 }
 
-function causesSection(tasks: readonly Titled[], { causes }: Tallies): readonly string[] {
+function falseFailureSection({ tasks, tallies: { designs, idle }, scripts }: Figures): readonly string[] {
+  const row = (name: string, byTask: Tallies['designs']): Row => {
+    const all = select(tasks, byTask);
+    const sums = (['designs', 'tests', 'runs'] as const).map((key) => sumOf(all, (one) => one[key]));
+    return [name, ...sums, sumOf(all, ({ failed }) => failed.length)];
+  };
+  const sweeps = select(tasks, scripts);
+  const unverified = sweeps.filter(({ fingerprint }) => fingerprint === undefined).length;
+  const caveat =
+    unverified === 0
+      ? ''
+      : ` For ${unverified === sweeps.length ? 'all' : unverified} of them the record does not identify the scripts, so a script added during or after the sweep had fewer seeds, or none.`;
   return [
-    'A report says where it goes wrong without knowing any mistake by name. So changes and slips as above are drawn from one seed, in exported functions of all correct designs: their place is known, and nobody has prepared for them. What is told counts where the hidden tests find the change.',
-    '',
-    '    npm run proof -- causes',
-    '',
-    ...table(
-      ['task', 'changes', 'right function', 'another function', 'silent'],
-      [
-        ...tasks.flatMap(({ id, title }) => (causes[id] ? [namedRow(`${shortId(id)} ${title}`, [causes[id]])] : [])),
-        namedRow(
-          '**all**',
-          tasks.flatMap(({ id }) => causes[id] ?? []),
-        ),
-      ],
-    ),
-    '',
-    ...notMeasured(tasks, causes),
+    '## False failures',
+    `The correct designs of a task share ${number(SEEDS)} seeds per scenario, outside the default range. The designs themselves are regression cases. A busy machine runs ${BUSY.atOnce} gradings at once, an idle one runs one per processor.`,
+    table(['Machine', 'Designs', 'Tests', 'Runs', 'False failures'], [row('Busy', designs), row('Idle', idle)]),
+    list(tasks, designs, ({ failed }) => failed.map((text) => `${text} (busy)`)),
+    list(tasks, idle, ({ failed }) => failed.map((text) => `${text} (idle)`)),
+    sweeps.length === 0
+      ? ''
+      : `The scripted cluster scenarios of ${sweeps.length} tasks passed at least ${number(Math.min(...sweeps.map(({ seeds }) => seeds)))} seeds with the reference; the other designs shared as many.${caveat} A sweep restarts when the task’s suites or designs change.`,
   ];
 }
 
-function namedRow(name: string, some: readonly Named[]): readonly (string | number)[] {
-  const counts = [
-    sumOf(some, ({ right }) => right),
-    sumOf(some, ({ wrong }) => wrong),
-    sumOf(some, ({ silent }) => silent),
+function speedSection({ tallies: { speed } }: Figures): readonly string[] {
+  return [
+    '## Speed',
+    'Wall time (best of three), ratio to the first row, and peak memory of all processes in a solved workbook:',
+    ['```', ...(speed['commands']?.lines ?? ['Not measured.']), '```'].join('\n'),
+    'The slowest linearizability benchmark took **50 CPU seconds** at 5a2602f2; the other eleven searches took at most 1.4. It is a stress case: 50 clients run 500 operations on one key with five values, a tenth have an unknown outcome, and a final read is invalid. Accepting a history takes one valid order (0.4 seconds without that read). Rejecting it means ruling out every order, and an operation with an unknown outcome may take effect at any later point. Task 10’s scenarios have at most five clients.',
   ];
-  const all = sumOf(counts, (count) => count);
-  return [name, number(all), ...counts.map((count) => ofAll(count, all))];
 }
 
-function notMeasured(
-  tasks: readonly Titled[],
-  ...records: readonly Readonly<Record<string, object>>[]
-): readonly string[] {
-  const missing = tasks.filter(({ id }) => records.some((ofTask) => !ofTask[id])).map(({ id }) => shortId(id));
-  return missing.length > 0 ? [`Not measured yet: ${missing.join(', ')}.`, ''] : [];
-}
-
-function designsSection(tasks: readonly Titled[], tallies: Tallies): readonly string[] {
-  const machines = [
-    ['busy', tallies.designs],
-    ['idle', tallies.idle],
-  ] as const;
-  const failed = machines.flatMap(([machine, ofTask]) =>
-    tasks.flatMap(({ id }) => (ofTask[id]?.failed ?? []).map((text) => `- ${shortId(id)}, ${machine}: ${text}`)),
-  );
-  const rows = machines.map(([machine, ofTask]) => {
-    const figures = tasks.flatMap(({ id }) => ofTask[id] ?? []);
-    const sums = [
-      sumOf(figures, ({ designs }) => designs),
-      sumOf(figures, ({ tests }) => tests),
-      sumOf(figures, ({ runs }) => runs),
-      sumOf(figures, (one) => one.failed.length),
+function provenanceSection({ tasks, tallies, scripts }: Figures): readonly string[] {
+  const row = (name: string, argument: string, records: ByTask<Provenance>, keys = tasks): Row => {
+    const distinct = (read: (one: Provenance) => string): string =>
+      [...new Set(select(keys, records).map(read))].join(', ');
+    const missing = keys.filter((key) => !records[key]);
+    const note = missing.length === keys.length ? 'not measured' : `without ${missing.map(shortId).join(', ')}`;
+    return [
+      missing.length === 0 ? name : `${name} (${note})`,
+      `\`${argument}\``,
+      distinct(({ commit }) => commit),
+      distinct(({ hardware }) => hardware ?? 'not recorded'),
     ];
-    return [machine, ...sums.map(number)];
-  });
+  };
   return [
-    `It would be the worst thing that a grader can do. So each task is graded ${BUSY.atOnce} times at once, with its reference and its other accepted designs in turn: a busy machine may be slow, and never wrong. Together they play every scenario from ${number(SEEDS)} seeds, from ${number(BUSY.firstSeed)} on, which no suite was written against. Then they play as many from ${number(IDLE.firstSeed)} on, with a processor for each grading.`,
-    '',
-    '    npm run proof -- designs                   # busy',
-    '    npm run proof -- idle                      # with nothing else running',
-    '    npx grade dev check --fresh --seeds 200    # with new seeds each time',
-    '',
-    ...table(['machine', 'correct designs', 'tests', 'runs in them', 'false fails'], rows),
-    '',
-    ...notMeasured(tasks, tallies.designs, tallies.idle),
-    ...(failed.length > 0 ? [...failed, ''] : []),
-  ];
-}
-
-function scriptsSection(seedsOf: ScriptsRecord): readonly string[] {
-  const tasksWith = (seeds: number): readonly string[] =>
-    Object.keys(seedsOf).filter((task) => seedsOf[task] === seeds);
-  return [
-    `Many scenarios follow a script: who is cut off, who crashes, and when. It must not take an order of events for granted that correct code needn’t keep. So the reference is to play every script from ${number(WANTED_SEEDS)} seeds, and the other accepted designs share as many runs from other seeds. That takes hours, and goes on where it stopped last, also on another machine and in a later version: a script or design that was added meanwhile has had the later seeds only. To begin a task anew, take its line out of \`grader/quality/scripts.json\`.`,
-    '',
-    '    npm run proof -- scripts',
-    '',
-    ...table(
-      ['seeds without a false fail', 'tasks'],
-      [...new Set(Object.values(seedsOf))]
-        .sort((a, b) => b - a)
-        .map((seeds) => [number(seeds), tasksWith(seeds).map(shortId).join(', ')]),
+    '## Commands, commits and hardware',
+    '`npm run proof` measures everything and generates this page. It takes hours and resumes after an interruption. `npm run proof -- suites task-03` measures one part of one task; `npm run proof -- page` only regenerates the page. Per-task figures and full benchmark output are in [tallies.json](../quality/tallies.json) and [scripts.json](../quality/scripts.json). Where no hardware is recorded, the commit is the one that published the figure.',
+    table(
+      ['Measurement', 'Argument', 'Commits', 'Hardware'],
+      [
+        row('Stryker mutations', 'suites', tallies.suites),
+        row('Semantic mutations', 'semantic-mutations', tallies.slips),
+        row('Mistakes', 'hints', tallies.hints),
+        row('Faulty function', 'causes', tallies.causes),
+        row('Busy machine', 'designs', tallies.designs),
+        row('Idle machine', 'idle', tallies.idle),
+        row('Scripted scenarios', 'scripts', scripts),
+        ...benches.map(({ name, about }) => row(about, `speed ${name}`, tallies.speed, [name])),
+      ],
+      '---',
     ),
-    '',
   ];
 }
 
-function speedSection({ speed }: Tallies): readonly string[] {
-  return [
-    'Milliseconds and states a second are of the machine that measured them. The ratios are within one run, and much the same everywhere.',
-    '',
-    '    npm run proof -- speed',
-    `    npm run proof -- speed kernel      # one of ${benches.map(({ name }) => name).join(', ')}`,
-    '',
-    ...benches.flatMap(({ name, about }) => [about, '', '```', ...(speed[name] ?? ['Not measured yet.']), '```', '']),
-  ];
+function select<T>(tasks: readonly string[], byTask: ByTask<T>): readonly T[] {
+  return tasks.flatMap((id) => byTask[id] ?? []);
 }
 
-function table(head: readonly string[], rows: readonly (readonly (string | number)[])[]): readonly string[] {
-  const line = (cells: readonly (string | number)[]): string => `| ${cells.join(' | ')} |`;
-  return [line(head), line(head.map((_, i) => (i === 0 ? '---' : '---:'))), ...rows.map(line)];
+function list<T>(tasks: readonly string[], byTask: ByTask<T>, describe: (one: T) => readonly string[]): string {
+  return tasks
+    .flatMap((id) => (byTask[id] ? describe(byTask[id]) : []).map((text) => `- ${shortId(id)}: ${text}`))
+    .join('\n');
+}
+
+function table(head: Row, rows: readonly Row[], alignment = '---:'): string {
+  return [head, head.map((_, i) => (i === 0 ? '---' : alignment)), ...rows]
+    .map((cells) => `| ${cells.map((cell) => (typeof cell === 'number' ? number(cell) : cell)).join(' | ')} |`)
+    .join('\n');
 }
 
 function sumOf<T>(list: readonly T[], numberOf: (one: T) => number): number {
   return list.reduce((sum, one) => sum + numberOf(one), 0);
 }
 
-function share(part: number, whole: number): number {
-  return whole === 0 ? 1 : part / whole;
+/** Rounds down, so that only a complete result shows as 100 %. */
+function percent(part: number, whole: number): string {
+  return whole === 0 ? 'n/a' : `${Math.floor((part * 1000) / whole) / 10} %`;
 }
 
-/** Rounded down: nothing short of all is 100 %. */
-function percent(part: number): string {
-  return `${Math.floor(part * 1000 + 1e-9) / 10} %`;
-}
-
-function ofAll(part: number, whole: number): string {
-  return `${number(part)} (${percent(share(part, whole))})`;
+function countAndShare(part: number, whole: number): string {
+  return `${number(part)} (${percent(part, whole)})`;
 }
 
 function number(value: number): string {

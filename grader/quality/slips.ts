@@ -30,7 +30,7 @@ export function slipsOf(program: string): readonly Change[] {
   };
   visit(file);
   const changes = slips.map(({ at, edits, says }) =>
-    changeAt(program, file.getLineAndCharacterOfPosition(at.getStart()), inShort(says), edited(program, edits)),
+    changeAt(file, at.getStart(), inShort(says), edited(program, edits)),
   );
   return [...new Map(changes.map((change) => [change.code, change])).values()];
 }

@@ -79,7 +79,7 @@ function measurementOf(changesIn: ChangesIn) {
       );
       if (!isFound) return undefined;
       for (const [i, { code: _code, ...change }] of some.entries()) (isFound[i] ? found : survivors).push(change);
-      note(`${task}: ${from + some.length} of ${changes.length} changes, ${survivors.length} survive`);
+      note(`${task}: ${from + some.length} of ${changes.length} mutants graded, ${survivors.length} survived`);
     }
     return { found, survivors };
   };
@@ -105,6 +105,6 @@ async function findChanges(
   return changed;
 }
 
-function isFailed({ tests, problem }: TaskResult): boolean {
+export function isFailed({ tests, problem }: TaskResult): boolean {
   return problem !== undefined || tests.some(({ verdict }) => verdict !== 'pass');
 }

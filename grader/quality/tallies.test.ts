@@ -6,10 +6,13 @@ import { hintsFigures } from './hints.ts';
 import { pageOf } from './page.ts';
 import { recordTallies } from './tallies.ts';
 
+const tasks = ['task-01-a', 'task-02-b', 'task-03-c'];
+const provenance = { commit: 'bbb', hardware: '2 cores' };
+
 test('one task is measured again, and the page still has the figures of the other', () => {
   const root = scratchFolder();
   mkdirSync(join(root, 'grader/quality'), { recursive: true });
-  const old = { found: 7, correct: 2, gaps: [], disputed: [] };
+  const old = { found: 7, correct: 2, gaps: [], disputed: [], commit: 'aaa' };
   const designs = { designs: 3, tests: 40, runs: 600, failed: [] };
   writeFileSync(
     join(root, 'grader/quality/tallies.json'),
@@ -17,35 +20,35 @@ test('one task is measured again, and the page still has the figures of the othe
   );
   const change = { design: 'sorted', line: 3, in: 'last', at: 'return a > b;', change: 'a > b → compared as text' };
   const slips = { found: [change, change, change], survivors: [change], correct: [], gaps: [change], disputed: [] };
-  const tasks = [
-    { id: 'task-01-a', title: 'A' },
-    { id: 'task-02-b', title: 'B' },
-    { id: 'task-03-c', title: 'C' },
-  ];
-  recordTallies(root, [
+  recordTallies(root, provenance, [
     { id: 'task-02-b', slips, designs: { ...designs, failed: ['sorted fails with seed 7'] }, idle: designs },
   ]);
 
-  const page = pageOf({ tasks, tallies: recordTallies(root, tasks), scripts: {} });
+  const page = pageOf({
+    tasks,
+    tallies: recordTallies(
+      root,
+      { commit: 'ccc' },
+      tasks.map((id) => ({ id })),
+    ),
+    scripts: {},
+  });
+  expect(page).toContain('| Stryker | 0 | 0 | n/a | 0 | n/a |\n| Semantic | 13 | 10 | 76.9 % | 2 | 90.9 % |');
   expect(page).toContain(
-    '| task-01 A | 9 | 2 | 7 | 0 | 100 % |\n| task-02 B | 4 | 0 | 3 | 1 | 75 % |\n| **all** | 13 | 2 | 10 | 1 | 90.9 % |',
+    '- task-02: survivor without an exemption in `last` of sorted: `` a > b → compared as text ``',
   );
-  expect(page).toContain('- task-02, in `last` of sorted: `` a > b → compared as text ``');
-  expect(page).toContain('Not there yet: task-02, task-03.');
+  expect(page).toContain('- task-02: adjusted kill rate of 75 %, below the target of 95 %');
+  expect(page).toContain('(without task-03) | `semantic-mutations` | aaa, bbb | not recorded, 2 cores |');
   expect(page).toContain(
-    '| busy | 6 | 80 | 1,200 | 1 |\n| idle | 3 | 40 | 600 | 0 |\n\nNot measured yet: task-01, task-03.\n\n- task-02, busy: sorted fails with seed 7',
+    '| Busy | 6 | 80 | 1,200 | 1 |\n| Idle | 3 | 40 | 600 | 0 |\n\n- task-02: sorted fails with seed 7 (busy)',
   );
+  expect(page).toContain('Idle machine (without task-01, task-03)');
 });
 
 test('hints, causes and speeds that are measured on different days add up', () => {
   const root = scratchFolder();
   mkdirSync(join(root, 'grader/quality'), { recursive: true });
   writeFileSync(join(root, 'grader/quality/tallies.json'), '{}');
-  const tasks = [
-    { id: 'task-01-a', title: 'A' },
-    { id: 'task-02-b', title: 'B' },
-    { id: 'task-03-c', title: 'C' },
-  ];
   const designs = [{ design: 'reference', points: 20, maxPoints: 20 }];
   const planted = { design: 'reference', second: false, killedBy: [] };
   const first = hintsFigures(
@@ -55,24 +58,25 @@ test('hints, causes and speeds that are measured on different days add up', () =
   const second = hintsFigures({ designs, mutants: [{ ...planted, mistake: 'Y', alone: 'Y', withCode: 'Z' }] }, [
     { planted: ['Y', 'Z'], named: ['Z'] },
   ]);
-  recordTallies(root, [{ id: 'task-01-a', hints: first, causes: { right: 3, wrong: 1, silent: 0 } }], {
-    kernel: ['slow'],
+  recordTallies(root, provenance, [{ id: 'task-01-a', hints: first, causes: { right: 3, wrong: 1, silent: 0 } }], {
+    commands: ['slow'],
     explore: ['deep'],
   });
-  const tallies = recordTallies(root, [{ id: 'task-02-b', hints: second }], { kernel: ['fast'] });
+  const tallies = recordTallies(root, provenance, [{ id: 'task-02-b', hints: second }], { commands: ['fast'] });
 
   const page = pageOf({ tasks, tallies, scripts: {} });
-  expect(page).toContain(
-    '| tests and runs | 2 | 1 (50 %) | 0 (0 %) | 1 (50 %) |\n| tests, runs and the code | 2 | 1 (50 %) | 1 (50 %) | 0 (0 %) |',
-  );
-  expect(page).toContain('would have made it | 1 | 1 (100 %) | 0 (0 %) | 0 (0 %) |\n\nNot measured yet: task-03.');
-  expect(page).toContain('named first in 1 (50 %), and among the at most three that are named in 2 (100 %)');
-  expect(page).toContain('- task-02: Y is taken for Z');
-  expect(page).toContain('| **all** | 4 | 3 (75 %) | 1 (25 %) | 0 (0 %) |\n\nNot measured yet: task-02, task-03.');
-  expect([...page.matchAll(/```\n(.*)\n```/g)].map(([, printed]) => printed)).toEqual([
-    'Not measured yet.',
-    'fast',
-    'Not measured yet.',
-    'deep',
-  ]);
+  expect(page).toContain('from tests and traces | 2 | 1 (50 %) | 0 | 1 |');
+  expect(page).toContain('also using the source | 2 | 1 (50 %) | 1 | 0 |');
+  expect(page).toContain('second mutants | 1 | 1 (100 %) | 0 | 0 |');
+  expect(page).toContain('Mistakes (without task-03)');
+  expect(page).toContain('ranks first in 1 (50 %) and in the top three in 2 (100 %)');
+  expect(page).toContain('- task-02: Y is diagnosed as Z');
+  expect(page).toContain('generated mutant | 4 | 3 (75 %) | 1 | 0 |');
+  expect(page).toContain('Faulty function (without task-02, task-03)');
+  expect(page).toContain('```\nfast\n```');
+  expect(page).toContain('(not measured) | `speed kernel`');
+  expect(tallies.speed).toEqual({
+    commands: { lines: ['fast'], ...provenance },
+    explore: { lines: ['deep'], ...provenance },
+  });
 });

@@ -4,6 +4,7 @@ import type { DesignsFigures } from './designs.ts';
 import type { HintsFigures } from './hints.ts';
 import type { JudgedChanges } from './judged.ts';
 import type { Named } from './named.ts';
+import type { Provenance } from './provenance.ts';
 import type { DesignChange, SuitesFigures } from './suites.ts';
 
 const RECORD = 'grader/quality/tallies.json';
@@ -30,9 +31,9 @@ interface Kept {
   readonly idle: DesignsFigures;
 }
 
-export type Tallies = { readonly [Part in keyof Kept]: Readonly<Record<string, Kept[Part]>> } & {
+export type Tallies = { readonly [Part in keyof Kept]: Readonly<Record<string, Kept[Part] & Provenance>> } & {
   /** The lines that each bench has printed. */
-  readonly speed: Readonly<Record<string, readonly string[]>>;
+  readonly speed: Readonly<Record<string, { readonly lines: readonly string[] } & Provenance>>;
 };
 
 /** What is known of a task as it is today. */
@@ -41,18 +42,23 @@ export type TaskFigures = { readonly id: string } & {
 };
 
 /** All tasks take hours, and any change of the harness empties the cache: so the figures of a task, or a bench, stand until it is measured again. */
-export function recordTallies(root: string, tasks: readonly TaskFigures[], speed: Tallies['speed'] = {}): Tallies {
+export function recordTallies(
+  root: string,
+  provenance: Provenance,
+  tasks: readonly TaskFigures[],
+  speed: Readonly<Record<string, readonly string[]>> = {},
+): Tallies {
   const file = join(root, RECORD);
   const before = JSON.parse(readFileSync(file, 'utf8')) as Partial<Tallies>;
   const renewed = <Part extends keyof Kept>(
     part: Part,
     keptOf: (task: TaskFigures) => Kept[Part] | undefined,
-  ): Record<string, Kept[Part]> => ({
-    ...(before[part] as Record<string, Kept[Part]> | undefined),
+  ): Record<string, Kept[Part] & Provenance> => ({
+    ...(before[part] as Record<string, Kept[Part] & Provenance> | undefined),
     ...Object.fromEntries(
       tasks.flatMap((task) => {
         const kept = keptOf(task);
-        return kept ? [[task.id, kept]] : [];
+        return kept ? [[task.id, { ...kept, ...provenance }]] : [];
       }),
     ),
   });
@@ -63,7 +69,10 @@ export function recordTallies(root: string, tasks: readonly TaskFigures[], speed
     causes: renewed('causes', ({ causes }) => causes),
     designs: renewed('designs', ({ designs }) => designs),
     idle: renewed('idle', ({ idle }) => idle),
-    speed: { ...before.speed, ...speed },
+    speed: {
+      ...before.speed,
+      ...Object.fromEntries(Object.entries(speed).map(([name, lines]) => [name, { lines, ...provenance }])),
+    },
   };
   writeFileSync(file, `${JSON.stringify(tallies, null, 2)}\n`);
   return tallies;

@@ -1,8 +1,10 @@
 import { tiers, totalsOf, type MutantCheck, type TaskCheck } from '../../../authoring/check.ts';
 import { escapeText } from '../../../support/escape.ts';
 import type { ExitCode } from '../../../results/exit-code.ts';
+import type { Diagnosis } from '../../../results/model.ts';
 import { plural } from '../../../support/plural.ts';
 import type { ReportOptions } from '../../../report/terminal/paint.ts';
+import { signalLines } from '../../../report/terminal/signal-lines.ts';
 import { padTo, widthOf, wrap } from '../../../report/terminal/wrap.ts';
 import { shortId } from '../../../workbook/task-id.ts';
 
@@ -20,11 +22,18 @@ export interface CheckReport {
   /** After Ctrl-C nothing is judged: what has no verdict yet would look like a fault. */
   readonly interrupted: boolean;
   readonly graderError?: string;
+  /** Present with `--signals`. */
+  readonly diagnosed?: readonly DiagnosedMutant[];
+}
+
+export interface DiagnosedMutant extends Pick<MutantCheck, 'mistake' | 'design' | 'second'> {
+  readonly task: string;
+  readonly diagnoses: readonly Diagnosis[];
 }
 
 /** The proof of every task as tables, and whatever is wrong with them below. */
 export function checkLines(report: CheckReport, options: ReportOptions): readonly string[] {
-  if (report.interrupted) return ['Interrupted: nothing is proven.'];
+  if (report.interrupted) return ['Interrupted: the check is incomplete.'];
   const problems = [
     ...(report.graderError === undefined ? [] : [report.graderError]),
     ...report.problems,
@@ -32,6 +41,10 @@ export function checkLines(report: CheckReport, options: ReportOptions): readonl
   ];
   return [
     ...report.tasks.flatMap((task) => [...taskTable(task, options), '']),
+    ...(report.diagnosed ?? []).flatMap(({ task, mistake, design, second, diagnoses }) => [
+      ...signalLines(`${shortId(task)}: ${mistake} in ${design}${second ? ' (second mutant)' : ''}`, diagnoses),
+      '',
+    ]),
     ...problems.flatMap((text) => problemLines(text, options)),
     ...(problems.length > 0 ? [''] : []),
     ...totalLines(report),
@@ -49,23 +62,17 @@ function taskTable(task: TaskCheck, { paint, width }: ReportOptions): readonly s
   const found = task.slips.filter(({ killedBy }) => killedBy.length > 0);
   const reached = Object.entries(task.reached).map(([name, times]) => `${name} ${times}`);
   return [
-    paint.strong(
-      `${shortId(task.task)} ${escapeText(task.title)}${task.holder === 'realm' ? '' : ', held in a process of its own'}`,
-    ),
+    paint.strong(`${shortId(task.task)} ${escapeText(task.title)}${task.holder === 'realm' ? '' : ' (isolated)'}`),
     ...wrap(
       `${full.length} of ${plural(task.designs.length, 'correct design')} ${full.length === 1 ? 'has' : 'have'} full points: ${full.map(({ design }) => design).join(', ')}`,
       width - 2,
     ).map((line) => `  ${line}`),
     ...(reached.length > 0
-      ? wrap(`The reference reaches: ${reached.join(', ')}`, width - 2).map((line) => `  ${line}`)
+      ? wrap(`Situations covered by the reference: ${reached.join(', ')}`, width - 2).map((line) => `  ${line}`)
       : []),
-    ...(task.slips.length > 0
-      ? [
-          `  ${found.length} of ${plural(task.slips.length, 'mistake')} without a name ${found.length === 1 ? 'is' : 'are'} found`,
-        ]
-      : []),
+    ...(task.slips.length > 0 ? [`  ${found.length} of ${plural(task.slips.length, 'unnamed mutant')} killed`] : []),
     ...(task.mixes > 0
-      ? [`  Its reference was tried on ${plural(task.mixes, 'mixture')} of earlier tasks’ designs`]
+      ? [`  The reference was tested with ${plural(task.mixes, 'combination')} of earlier tasks’ designs`]
       : []),
     ...mutantTable(task.mutants, paint),
   ];
@@ -73,7 +80,7 @@ function taskTable(task: TaskCheck, { paint, width }: ReportOptions): readonly s
 
 function mutantTable(mutants: readonly MutantCheck[], paint: ReportOptions['paint']): readonly string[] {
   const rows = mutants.map((mutant) => ({ ok: isProven(mutant), cells: cellsOf(mutant) }));
-  const head = ['mutant', 'planted in', 'plant', 'killed by', 'named by run', 'and code'];
+  const head = ['mutant', 'design', 'kind', 'killed by', 'diagnosis', 'with source'];
   const widths = head.map((word, i) => Math.max(widthOf(word), ...rows.map(({ cells }) => widthOf(cells[i] ?? ''))));
   const line = (cells: readonly string[]): string =>
     cells
@@ -92,7 +99,7 @@ function cellsOf({ mistake, design, second, killedBy, alone, withCode }: MutantC
     ...tiers.map((tier) => (killedBy.includes(tier) ? letters[tier] : '·')),
     ...(added ? [ADDED] : []),
   ].join(' ');
-  const named = (first: string | null): string => (first === mistake ? 'itself' : (first ?? 'nothing'));
+  const named = (first: string | null): string => (first === mistake ? 'correct' : (first ?? 'none'));
   return [mistake, design, second ? 'second' : 'first', marks, named(alone), named(withCode)].map(escapeText);
 }
 
@@ -108,7 +115,7 @@ function totalLines(report: CheckReport): readonly string[] {
   const { mutants, killed, named, second, designs, rejected } = totalsOf(report.tasks);
   const perVariant = report.variants === 0 ? 0 : report.wallMs / report.variants;
   return [
-    `${plural(mutants, 'mutant')}: ${killed} killed, ${named} named first by their own id (of ${plural(second.mutants, 'second plant')}, ${second.named}).`,
+    `${plural(mutants, 'mutant')}: ${killed} killed, ${named} diagnosed correctly (${second.named} of ${plural(second.mutants, 'second mutant')}).`,
     `${plural(designs, 'correct design')}: ${rejected} rejected.`,
     `${plural(report.variants, 'variant')} in ${(report.wallMs / 1000).toFixed(1)} s, ${perVariant.toFixed(0)} ms each.`,
   ];

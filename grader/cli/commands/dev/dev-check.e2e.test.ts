@@ -22,15 +22,22 @@ test('a proven task is a table, and sums below it', async () => {
   expect(out.replace(/in [\d.]+ s, \d+ ms/, 'in T s, T ms')).toMatchInlineSnapshot(`
     "task-41 One
       1 of 1 correct design has full points: reference
-        mutant    planted in  plant   killed by  named by run  and code
-      ✓ L41-HALF  reference   first   U · ·      itself        itself
-      ✓ L41-HALF  reference   second  U · ·      itself        itself
+        mutant    design     kind    killed by  diagnosis  with source
+      ✓ L41-HALF  reference  first   U · ·      correct    correct
+      ✓ L41-HALF  reference  second  U · ·      correct    correct
 
-    2 mutants: 2 killed, 2 named first by their own id (of 1 second plant, 1).
+    2 mutants: 2 killed, 2 diagnosed correctly (1 of 1 second mutant).
     1 correct design: 0 rejected.
     4 variants in T s, T ms each.
     "
   `);
+});
+
+test('--signals lists the signals of each diagnosis, as `signs` in JSON', async () => {
+  const { out } = await grade('dev', 'check', 'one', '--signals');
+  expect(out).toContain('task-41: L41-HALF in reference (second mutant)\n  L41-HALF\n    [test] ');
+  const json = await grade('dev', 'check', 'one', '--signals', '--brief', '--json');
+  expect(JSON.parse(json.out)).toHaveProperty('diagnosed.0.diagnoses.0.signs.0.kind', 'test');
 });
 
 test('a malformed added test is reported once, with its file and name', async () => {
@@ -81,18 +88,18 @@ test('whatever is wrong is said, with what to do about it', async () => {
   const said = out.replaceAll(/\s+/g, ' ');
   for (const sentence of [
     'the points sum to 19, not to 20',
-    'README.md links to gone.md, which is not there',
+    'README.md links to gone.md, which does not exist',
     'one.ts is not the starter that the reference makes',
     'interview.md is missing',
     'hidden/lonely.test.ts is never run: list its tests in lonely.json',
     'wrong is correct and must pass “needs more than half of an odd cluster”; it ends with fail',
     'L6-NONE in the reference survives',
-    'mutants.ts plants L6-NONE, and no file',
+    'mutants.ts refers to L6-NONE, and no file',
     'L41-HALF: its snippet stands 0 times in the code',
     'there is no design gone',
-    'l41-half.ts has no second plant',
+    'l41-half.ts has no second mutant',
     'never reaches “elections won”',
-    '3 mutants: 2 killed, 2 named first by their own id (of 0 second plants, 0).',
+    '3 mutants: 2 killed, 2 diagnosed correctly (0 of 0 second mutants).',
     '2 correct designs: 1 rejected.',
   ]) {
     expect(said).toContain(sentence);

@@ -9,7 +9,7 @@ import type { HostCommand } from '../../../isolate/fence.ts';
 import type { Task } from '../../../results/model.ts';
 import { exitCodes, type ExitCode } from '../../../results/exit-code.ts';
 import { chosenTasks } from '../../actions/chosen-tasks.ts';
-import { checkJson, checkLines, type CheckReport } from './dev-check-lines.ts';
+import { checkJson, checkLines, type CheckReport, type DiagnosedMutant } from './dev-check-lines.ts';
 import { chosenIsolation } from '../../actions/isolation.ts';
 import { runOptions, suiteOptions, type RunArguments } from '../../options.ts';
 import { runWatched } from '../../actions/run-watched.ts';
@@ -21,25 +21,30 @@ const { isolated: _isolated, ...checkOptions } = runOptions;
 export const addDevCheck: AddCommand = (yargs, session, finish) =>
   yargs.command(
     'check [tasks..]',
-    'Prove the suites: correct designs pass, every planted mistake fails and is named',
+    'Check the suites: correct designs must pass, and mutants must fail with the right diagnosis',
     (command) =>
       command
-        .positional('tasks', { type: 'string', array: true, default: ['all'], describe: 'As for grade' })
+        .positional('tasks', { type: 'string', array: true, default: ['all'], describe: 'Tasks to check' })
         .options(checkOptions)
         .option('holder', {
           choices: ['realm', 'isolated', 'both'] as const,
           default: 'realm' as const,
-          describe: 'Hold the code beside the suites, or as --isolated does',
+          describe: 'Where to run the code: in the test process (realm), as with --isolated, or both',
         })
         .option('brief', {
           type: 'boolean',
           default: false,
-          describe: 'Plant each mistake once only, and try few mixes under a capstone',
+          describe: 'Check one mutant per mistake, and fewer design combinations per capstone',
+        })
+        .option('signals', {
+          type: 'boolean',
+          default: false,
+          describe: 'List the diagnoses of each mutant and the signals that support them',
         })
         .example([
           ['$0 dev check', 'All tasks'],
           ['$0 dev check task-03 --fresh --seeds 200', 'One task, with many new seeds'],
-          ['$0 dev check --holder both', 'Twice, and both times alike'],
+          ['$0 dev check --holder both', 'Check that isolation does not change the results'],
         ]),
     async (args) => {
       const folder = mkdtempSync(join(realpathSync(tmpdir()), 'check-'));
@@ -72,12 +77,13 @@ type Proof = Omit<CheckReport, 'wallMs'>;
 interface CheckArguments extends Omit<RunArguments, 'isolated'> {
   readonly holder: HolderKind | 'both';
   readonly brief: boolean;
+  readonly signals: boolean;
 }
 
 async function check(
   session: Session,
   words: readonly string[],
-  { holder, brief, ...args }: CheckArguments,
+  { holder, brief, signals, ...args }: CheckArguments,
   folder: string,
 ): Promise<ExitCode> {
   const { root, terminal } = session;
@@ -94,8 +100,8 @@ async function check(
   if (holder !== 'isolated') hosts.set('realm', undefined);
   if (holder !== 'realm')
     hosts.set('isolated', await chosenIsolation(session, { isolated: true, unsafe: args.unsafe }));
-  const proof = await prove(session, prepared, options, hosts);
-  const report = { ...proof, wallMs: performance.now() - startedAt };
+  const { diagnosed = [], ...proof } = await prove(session, prepared, options, hosts);
+  const report = { ...proof, ...(signals && { diagnosed }), wallMs: performance.now() - startedAt };
   const code = exitCodeOf(report);
   if (args.json) terminal.printRaw(checkJson(report, code));
   else terminal.print(checkLines(report, reportOptions(root, terminal)));
@@ -120,7 +126,19 @@ async function prove(
     if (first) problems.push(...differencesOf(first, judged));
     first = judged;
   }
-  return { tasks, problems, variants: variants.length * hosts.size, interrupted: false };
+  return {
+    tasks,
+    problems,
+    variants: variants.length * hosts.size,
+    interrupted: false,
+    diagnosed: listDiagnoses(first ?? []),
+  };
+}
+
+function listDiagnoses(judged: readonly Judged[]): readonly DiagnosedMutant[] {
+  return judged.flatMap(({ variant: { task, design, planted }, result: { diagnoses = [] } }) =>
+    planted ? [{ task: task.id, design, ...planted, diagnoses }] : [],
+  );
 }
 
 type Ending = Pick<CheckReport, 'interrupted' | 'graderError'> & { readonly judged?: readonly Judged[] };

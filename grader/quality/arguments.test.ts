@@ -1,0 +1,22 @@
+import { expect, test } from 'vitest';
+import { parseArguments, type ProofArguments } from './arguments.ts';
+
+const parse = (...args: readonly string[]): ProofArguments => parseArguments(args, ['task-01-a'], ['kernel']);
+
+test('resolves deprecated names and short task ids', () => {
+  expect(parse('slips', 'task-01')).toMatchObject({ parts: ['semantic-mutations'], chosen: ['task-01-a'] });
+});
+
+test('lists diagnoses only on request', () => {
+  expect(parse().parts).not.toContain('diagnoses');
+  expect(parse('diagnoses', '--seed', '7')).toEqual({
+    parts: ['diagnoses'],
+    chosen: [],
+    sample: { seed: 7, limit: 100 },
+  });
+});
+
+test('rejects unknown names and invalid numbers', () => {
+  expect(() => parse('task-02')).toThrow('Unknown argument “task-02”');
+  expect(() => parse('--limit', 'many')).toThrow('--limit must be a positive integer.');
+});
