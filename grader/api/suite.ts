@@ -2,7 +2,7 @@ import { defineLoneAttack } from '../protocols/faults/lone-attack.ts';
 import { defineAttacks } from '../protocols/pbft/threshold/attacks.ts';
 import { defineCompare } from '../protocols/comparison/compare.ts';
 import { defineExplore } from '../harness/suite/explore.ts';
-import { defineAssault, defineBesiege } from '../protocols/faults/own-shells.ts';
+import { defineExpectViolation, defineExpectTolerance } from '../protocols/faults/own-shells.ts';
 import { definePlayed } from '../harness/suite/played.ts';
 import { defineResults } from '../harness/suite/results.ts';
 import { Session } from '../harness/suite/session.ts';
@@ -14,12 +14,15 @@ import type { RaftState } from '../protocols/raft/state.ts';
 import '../protocols/index.ts';
 import type { SuiteBinding } from '../harness/suite/binding.ts';
 import { withValidation } from './validation/with-validation.ts';
+import { withDeprecatedVerbs } from './deprecated-suite.ts';
 
 export { canonicalText } from '../harness/kernel/plain.ts';
-export { lookup } from '../harness/suite/row.ts';
+export type * from './deprecated-suite.ts';
+export { mismatch } from '../harness/suite/mismatch.ts';
+export { lookup, tagged } from '../harness/suite/row.ts';
 export type { Call } from '../harness/suite/bench.ts';
 export type { LoneAttacked } from '../protocols/faults/lone-attack.ts';
-export type { Assault, Besieged } from '../protocols/faults/own-shells.ts';
+export type { ViolationCase, ToleranceCase } from '../protocols/faults/own-shells.ts';
 export type { Attacked, AttackedSizes } from '../protocols/pbft/threshold/attacks.ts';
 export type { Compared } from '../protocols/comparison/compare.ts';
 export type { Explored } from '../harness/suite/explore.ts';
@@ -101,13 +104,15 @@ export function bindSuite(binding: SuiteBinding) {
     results: defineResults(session),
     compare: defineCompare(session),
     loneAttack: defineLoneAttack(session),
-    assault: defineAssault(session),
-    besiege: defineBesiege(session),
+    expectViolation: defineExpectViolation(session),
+    expectTolerance: defineExpectTolerance(session),
     attacks: defineAttacks(session),
     /** From which everything that a suite draws by itself is to be drawn. */
     firstSeed: binding.options.firstSeed,
   };
-  return binding.options.validateWith?.includes(binding.submissionFile) ? withValidation(verbs, session) : verbs;
+  return withDeprecatedVerbs(
+    binding.options.validateWith?.includes(binding.submissionFile) ? withValidation(verbs, session) : verbs,
+  );
 }
 
 /** What a suite's import resolves to outside the grader: types, and a sentence when it is run. */
@@ -123,9 +128,13 @@ export const {
   compare,
   attacks,
   loneAttack,
-  assault,
-  besiege,
+  expectViolation,
+  expectTolerance,
   firstSeed,
+  // oxlint-disable-next-line typescript/no-deprecated
+  assault,
+  // oxlint-disable-next-line typescript/no-deprecated
+  besiege,
 } = bindSuite({
   task: 'none',
   part: 'none',

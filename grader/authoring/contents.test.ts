@@ -34,17 +34,17 @@ test('every mistake needs a first plant and a second, and every plant a mistake'
   expect(namelessPlants(files, 'task-01-a', planted)).toEqual([expect.stringContaining('plants C, and no file')]);
 });
 
-test('a mistake spoils functions that the learner writes', () => {
+test('a mistake affects functions that the learner writes', () => {
   const file = 'tasks/t/mistakes/a.ts';
   expect(
     spoilProblems(
       [
-        { id: 'A', file, spoils: ['log.termAt', 'append'] },
+        { id: 'A', file, affects: ['log.termAt', 'append'] },
         { id: 'B', file: 'b.ts' },
       ],
       ['log.termAt'],
     ),
-  ).toEqual([expect.stringContaining(`${file}: \`spoils\` names append`)]);
+  ).toEqual([expect.stringContaining(`${file}: \`affects\` names append`)]);
 });
 
 test('a comparison has a title, a whole table, a verdict, a way to measure it, and sources', async () => {

@@ -11,7 +11,7 @@ const POINTS = 20;
 export interface MistakeFile {
   readonly id: string;
   readonly file: string;
-  readonly spoils?: readonly string[];
+  readonly affects?: readonly string[];
 }
 
 /** A mistake planted in some task's reference or design. */
@@ -136,9 +136,9 @@ export function plantProblems(mistakes: readonly MistakeFile[], planted: readonl
 
 /** Mistakes that spoil what the learner doesn't write would never be named. */
 export function spoilProblems(mistakes: readonly MistakeFile[], exported: readonly string[]): readonly string[] {
-  return mistakes.flatMap(({ file, spoils = [] }) => {
-    const unknown = spoils.filter((name) => !exported.includes(name));
-    return unknown.map((name) => `${file}: \`spoils\` names ${name}, which task.json has not among its exports.`);
+  return mistakes.flatMap(({ file, affects = [] }) => {
+    const unknown = affects.filter((name) => !exported.includes(name));
+    return unknown.map((name) => `${file}: \`affects\` names ${name}, which task.json has not among its exports.`);
   });
 }
 

@@ -29,7 +29,7 @@ function mistake(id: string): Mistake {
     fix: '',
     hints: [`Why not ${id}?`, 'Raft §5.4.2', ''],
     source: '',
-    signs: [],
+    signals: [],
   };
 }
 

@@ -38,8 +38,10 @@ export function remembering({ changedGlobals }: Code): Cause | undefined {
 }
 
 /** The same with the line of the function, where the source has it. */
-export function placedIn(source: string, cause: Cause): Cause {
-  const line = lineOf(source, cause.function);
+export async function placedIn(source: string, cause: Cause): Promise<Cause> {
+  // Imported lazily, so that passing runs don't load the compiler.
+  const { findDeclarationLine } = await import('./syntax/declaration-line.ts');
+  const line = findDeclarationLine(source, cause.function);
   return { ...cause, ...(line !== undefined && { line }) };
 }
 
@@ -57,26 +59,13 @@ export function sureCause({ cause }: Failure, known: Cause | undefined): Cause |
 export function surelyPlaced(
   tests: readonly TestResult[],
   { source, known }: { readonly source: string; readonly known: Cause | undefined },
-): readonly TestResult[] {
-  return tests.map((test) => {
-    if (!test.failure?.cause) return test;
-    const { cause: _, ...failure } = test.failure;
-    const cause = sureCause(test.failure, known);
-    return { ...test, failure: { ...failure, ...(cause && { cause: placedIn(source, cause) }) } };
-  });
-}
-
-/** Where a function is declared, from 1; `log.termAt` is one in an exported object. Above it there may be calls of it, and local names like it. */
-function lineOf(source: string, path: string): number | undefined {
-  const lines = source.split('\n');
-  const [name = '', ...members] = path.split('.');
-  const after = (at: number, pattern: RegExp): number => lines.findIndex((line, i) => i > at && pattern.test(line));
-  const declared = String.raw`(?:async\s+)?(?:function\*?|const|let|var)\s+${name}\b`;
-  let at =
-    [String.raw`^\s*export\s+`, '^', String.raw`^\s*`]
-      .map((start) => after(-1, new RegExp(start + declared)))
-      .find((found) => found >= 0) ?? -1;
-  for (const member of members)
-    if (at >= 0) at = after(at, new RegExp(String.raw`^\s*(?:async\s+|get\s+)?\*?${member}\s*[(:,]`));
-  return at < 0 ? undefined : at + 1;
+): Promise<readonly TestResult[]> {
+  return Promise.all(
+    tests.map(async (test) => {
+      if (!test.failure?.cause) return test;
+      const { cause: _, ...failure } = test.failure;
+      const cause = sureCause(test.failure, known);
+      return { ...test, failure: { ...failure, ...(cause && { cause: await placedIn(source, cause) }) } };
+    }),
+  );
 }

@@ -19,7 +19,7 @@ function filed(id: string, task: string | null): FiledMistake {
     fix: 'f',
     hints: ['q', 'r', 'x'],
     source: 'Raft §5.3',
-    signs: [
+    signals: [
       { kind: 'test', weight: 3, says: 'a test failed', seen: ({ failed }) => failed('a') },
       {
         kind: 'code',
@@ -59,8 +59,8 @@ test('no mistake is named that can’t spoil the function at fault', async () =>
     tests: task.tests.map((one) => ({ ...one, failure: { summary: 's', cause: { function: 'onReply' } } })),
   };
   const known = [
-    { ...filed('A', null), spoils: ['onReply'] },
-    { ...filed('B', null), spoils: ['onRequest'] },
+    { ...filed('A', null), affects: ['onReply'] },
+    { ...filed('B', null), affects: ['onRequest'] },
     filed('C', null),
   ];
   const result = await diagnose(run(caused, task), { root, mistakes: known });

@@ -39,13 +39,13 @@ async function diagnoseTask(
       (bytes) => decodeText(bytes),
       () => undefined,
     ));
-  const told = (code?: Code): TaskResult => {
+  const told = async (code?: Code): Promise<TaskResult> => {
     const found = (code && evidence.found('G-HIDDEN-STATE') ? remembering(code) : undefined) ?? evidence.cause;
-    const cause = found && source !== undefined ? placedIn(source, found) : found;
+    const cause = found && source !== undefined ? await placedIn(source, found) : found;
     // What was found is surer than any sign: a mistake that can't spoil that function is another one.
     const candidates = mistakes.filter(
-      ({ task, spoils }) =>
-        (task === null || task === result.task) && (!cause || (spoils?.includes(cause.function) ?? true)),
+      ({ task, affects }) =>
+        (task === null || task === result.task) && (!cause || (affects?.includes(cause.function) ?? true)),
     );
     return {
       ...result,
@@ -55,7 +55,7 @@ async function diagnoseTask(
     };
   };
   try {
-    return told(withCode && source !== undefined ? await codeOf(source) : undefined);
+    return await told(withCode && source !== undefined ? await codeOf(source) : undefined);
   } catch (error) {
     // Code that nests so deeply that the stack ends; the evidence of the run stands all the same.
     if (!(error instanceof RangeError)) throw error;

@@ -7,6 +7,9 @@ import { causeIn } from './cause.ts';
 import { speakerIn } from '../harness/protocol/known.ts';
 import type { Shown, TestTrace, WrongRow } from '../harness/protocol/readings.ts';
 import { protocols } from '../protocols/index.ts';
+import type { ThrownError } from '../harness/cluster/fault.ts';
+import { isEqual } from '../harness/kernel/plain.ts';
+import { matchesSummary, matchesText, parseRowText, type TextFilter } from './text-evidence.ts';
 
 /** What each protocol reads out of its own runs, put together. */
 type Readings = ReadingsOf<(typeof protocols)[number]> extends (all: infer All) => void ? All : never;
@@ -23,7 +26,11 @@ export interface Evidence extends Readings {
   readonly passed: (test: string) => boolean;
   /** Whether some test ended because this rule broke, such as `LC`. */
   readonly broke: (rule: string) => boolean;
-  /** Whether some test ended because the code threw an error, or let one go unheard, that is told in such words. */
+  /** Whether a simulation failed in a scenario with this tag. */
+  readonly failedScenario: (tag: string) => boolean;
+  /** The errors that ended tests, except those reported as a finding. */
+  readonly errors: readonly ThrownError[];
+  /** Whether the message of such an error matches. This depends on wording: prefer `errors`. */
   readonly threw: (words: RegExp) => boolean;
   /** Whether some test ended with this finding, such as `G-NONDET`. */
   readonly found: (finding: string) => boolean;
@@ -31,13 +38,17 @@ export interface Evidence extends Readings {
   readonly cause: Cause | undefined;
 }
 
-export interface RowFilter {
-  /** Name of the test. */
+/** A row must meet every given condition. A list means "any of these". */
+export interface RowFilter extends TextFilter {
+  /** The exact name of a test. */
   readonly test?: string;
-  /** What the row's name is or contains. */
-  readonly name?: string | RegExp;
-  /** What the words about the outcome contain. */
-  readonly got?: RegExp;
+  readonly tag?: string | readonly string[];
+  readonly withoutTag?: string | readonly string[];
+  readonly kind?: string | readonly string[];
+  /** Also matches nested paths: `promised` matches `promised.round`. */
+  readonly field?: string | readonly string[];
+  /** Details that must have exactly these values. */
+  readonly details?: WrongRow['details'];
 }
 
 /**
@@ -50,8 +61,13 @@ export function readEvidence({ task, tests, problem }: TaskResult): Evidence | u
       ? [{ test: name, verdict, failure }]
       : [],
   );
-  if (problem || failures.length === 0 || failures.some(({ failure }) => isUnfinished(failure))) return undefined;
+  if (problem || failures.length === 0 || failures.some(({ failure }) => failure.atLoad)) return undefined;
   const rows = failures.flatMap(({ test, failure }) => rowsOf(test, failure));
+  // An unwritten function causes meaningless failures, even if the first failing row is about another one.
+  if (failures.some(isNotWritten) || rows.some(({ kind }) => kind === 'not-written')) return undefined;
+  const thrown = failures.flatMap(({ verdict, failure }) =>
+    verdict === 'learner-error' && !failure.finding ? [failure] : [],
+  );
   const all = failures.flatMap(({ test, failure }): TestTrace[] => {
     const events = failure.trace === undefined ? [] : (decode(failure.trace) as readonly TraceEvent[]);
     return isEvidence(failure, events) ? [[test, events]] : [];
@@ -67,10 +83,9 @@ export function readEvidence({ task, tests, problem }: TaskResult): Evidence | u
     failed: (test) => failures.some((one) => one.test === test),
     passed: (test) => tests.some(({ name, verdict }) => name === test && verdict === 'pass'),
     broke: (rule) => failures.some(({ failure }) => failure.rule?.id === rule),
-    threw: (words) =>
-      failures.some(
-        ({ verdict, failure: { summary, finding } }) => verdict === 'learner-error' && !finding && words.test(summary),
-      ),
+    failedScenario: (tag) => failures.some(({ failure }) => failure.tags?.includes(tag)),
+    errors: thrown.flatMap(({ error }) => error ?? []),
+    threw: (words) => matchesSummary(thrown, words),
     found: (finding) => failures.some((one) => one.failure.finding === finding),
     cause: causeIn({ task, tests }),
   };
@@ -86,32 +101,29 @@ function isOfAnother({ culprits }: Failure, task: string): boolean {
   return culprits !== undefined && !culprits.includes(task);
 }
 
-/** A part that is not there yet fails in ways that mean nothing, even where another row of the table is shown. */
-function isUnfinished(failure: Failure): boolean {
-  const { atLoad, rows = [] } = failure;
-  return isNotWritten({ failure }) || atLoad === true || rows.some(({ got }) => got?.endsWith('is not written yet'));
-}
-
 function rowsOf(test: string, { rows = [] }: Failure): WrongRow[] {
-  return rows.map(({ name, got = '', expected }) => {
-    // Only where the table compared values: a judge's own sentence may contain anything.
-    const [, about = '', text] = expected === undefined ? [] : (/^([^:]*): (.*)$/s.exec(got) ?? []);
-    return { test, name, got, about, value: valueOf(text), should: valueOf(expected) };
+  return rows.map((row) => {
+    const text = parseRowText(row);
+    const { tags = [], inputs = text.inputs, mismatch } = row;
+    const { kind = text.kind, field = '', details = {}, actual = text.value, expected = text.should } = mismatch ?? {};
+    return { ...text, test, tags, inputs, kind, field, details, value: actual, should: expected };
   });
 }
 
-function valueOf(text: string | undefined): unknown {
-  if (text === undefined) return undefined;
-  try {
-    return JSON.parse(text) as unknown;
-  } catch {
-    return undefined;
-  }
+function fits(row: WrongRow, { test, tag, withoutTag = [], kind, field, details = {}, ...text }: RowFilter): boolean {
+  const hasTag = (one: string): boolean => row.tags.includes(one);
+  return (
+    matchesAny(test, (one) => one === row.test) &&
+    matchesAny(tag, hasTag) &&
+    !matchesAny(withoutTag, hasTag) &&
+    matchesAny(kind, (one) => one === row.kind) &&
+    matchesAny(field, (one) => row.field === one || row.field.startsWith(`${one}.`)) &&
+    Object.entries(details).every(([key, value]) => isEqual(row.details[key], value)) &&
+    matchesText(row, text)
+  );
 }
 
-function fits(row: WrongRow, { test, name, got }: RowFilter): boolean {
-  if (test !== undefined && row.test !== test) return false;
-  if (typeof name === 'string' && !row.name.includes(name)) return false;
-  if (name instanceof RegExp && !name.test(row.name)) return false;
-  return got === undefined || got.test(row.got);
+/** An absent condition matches everything. */
+function matchesAny(wanted: string | readonly string[] | undefined, matches: (one: string) => boolean): boolean {
+  return wanted === undefined || [wanted].flat().some(matches);
 }

@@ -12,8 +12,8 @@ const whole = {
   fix: `'f'`,
   hints: `['a question', 'the rule', 'the fix']`,
   source: `'Raft §7'`,
-  spoils: `['compact']`,
-  signs: `[{ kind: 'test', weight: 3, says: 'seen', seen: () => true }]`,
+  affects: `['compact']`,
+  signals: `[{ kind: 'test', weight: 3, says: 'seen', seen: () => true }]`,
 };
 
 function mistakeFile(fields: Partial<Record<keyof typeof whole, string>> = {}): string {
@@ -51,18 +51,18 @@ test.each([
   ['an empty text', { title: `' '` }, '`title` must be a text'],
   ['a missing field', { why: 'undefined' }, '`why` must be a text'],
   ['two hints', { hints: `['a', 'b']` }, '`hints` must be three texts'],
-  ['a function that is no name', { spoils: `'compact'` }, '`spoils` must name functions'],
-  ['no signs', { signs: '[]' }, 'at least one of kind test, rule or trace'],
+  ['a function that is no name', { affects: `'compact'` }, '`affects` must name functions'],
+  ['no signals', { signals: '[]' }, 'at least one of kind test, rule or trace'],
   [
-    'signs in the code alone',
-    { signs: `[{ kind: 'code', weight: 1, says: 's', find: () => undefined, examples: { wrong: [], right: [] } }]` },
+    'signals in the code alone',
+    { signals: `[{ kind: 'code', weight: 1, says: 's', find: () => undefined, examples: { wrong: [], right: [] } }]` },
     'the code alone names no mistake',
   ],
-  ['a weight of nothing', { signs: `[{ kind: 'test', weight: 0, says: 's', seen: () => true }]` }, '`signs`'],
+  ['a weight of nothing', { signals: `[{ kind: 'test', weight: 0, says: 's', seen: () => true }]` }, '`signals`'],
   [
-    'one sign among good ones',
-    { signs: `[{ kind: 'test', weight: 3, says: 's', seen: () => true }, { kind: 'code', weight: 1, says: 's' }]` },
-    'each of `signs` needs',
+    'one signal among good ones',
+    { signals: `[{ kind: 'test', weight: 3, says: 's', seen: () => true }, { kind: 'code', weight: 1, says: 's' }]` },
+    'each of `signals` needs',
   ],
   [
     'an id that is not the name of the file',

@@ -2,7 +2,7 @@ import { basename, dirname, join } from 'node:path';
 import type { BuildFailure } from 'esbuild';
 import { bundledUrl } from '../support/bundled-url.ts';
 import { filesLike, sealedFiles } from '../workbook/sealed-files.ts';
-import type { Mistake } from './mistake.ts';
+import { renameDeprecatedFields, type Mistake } from './mistake.ts';
 
 /** A mistake and where it is filed. */
 export interface FiledMistake extends Mistake {
@@ -41,7 +41,7 @@ async function importAll(root: string, files: readonly string[]): Promise<readon
     throw new Error(compileProblem(error));
   });
   const { modules } = (await import(url)) as { modules: readonly unknown[] };
-  return modules;
+  return modules.map(renameDeprecatedFields);
 }
 
 function compileProblem(error: unknown): string {
@@ -59,27 +59,30 @@ const texts = ['id', 'title', 'symptom', 'why', 'fix', 'source'] as const satisf
 function problemsOf(value: unknown): readonly string[] {
   if (typeof value !== 'object' || value === null) return ['export the mistake as `mistake`.'];
   const mistake = value as Partial<Record<keyof Mistake, unknown>>;
-  const { hints, spoils, signs } = mistake;
+  const { hints, affects, signals } = mistake;
   const problems = texts
     .filter((field) => !isText(mistake[field]))
     .map((field) => `\`${field}\` must be a text that is not empty.`);
   if (!Array.isArray(hints) || hints.length !== 3 || !hints.every(isText)) {
     problems.push('`hints` must be three texts: the question to ask yourself, the rule, the fix.');
   }
-  if (spoils !== undefined && (!Array.isArray(spoils) || spoils.length === 0 || !spoils.every(isText))) {
-    problems.push('`spoils` must name functions of the contract; leave it out where any may go wrong.');
+  if (affects !== undefined && (!Array.isArray(affects) || affects.length === 0 || !affects.every(isText))) {
+    problems.push('`affects` must name functions of the contract; leave it out where any may go wrong.');
   }
-  if (!Array.isArray(signs) || !signs.some((sign) => isSign(sign) && (sign as { kind: string }).kind !== 'code')) {
-    problems.push('`signs` must have at least one of kind test, rule or trace: the code alone names no mistake.');
-  } else if (!signs.every(isSign)) {
+  if (
+    !Array.isArray(signals) ||
+    !signals.some((signal) => isSignal(signal) && (signal as { kind: string }).kind !== 'code')
+  ) {
+    problems.push('`signals` must have at least one of kind test, rule or trace: the code alone names no mistake.');
+  } else if (!signals.every(isSignal)) {
     problems.push(
-      'each of `signs` needs a kind, a weight from -4 to 4 that is not 0, `says`, and `seen`; one of kind code `find` and `examples`.',
+      'each of `signals` needs a kind, a weight from -4 to 4 that is not 0, `says`, and `seen`; one of kind code `find` and `examples`.',
     );
   }
   return problems;
 }
 
-function isSign(value: unknown): boolean {
+function isSignal(value: unknown): boolean {
   if (typeof value !== 'object' || value === null) return false;
   const { kind, weight, says, seen, find, examples } = value as Record<string, unknown>;
   if (!isText(says) || !Number.isInteger(weight) || weight === 0 || Math.abs(weight as number) > 4) return false;

@@ -4,13 +4,13 @@ import { fileURLToPath } from 'node:url';
 import { afterAll, describe, expect, test } from 'vitest';
 import { referenceIn } from '../workbook/reference-in.ts';
 import { loadMistakes } from './load-mistakes.ts';
-import type { CodeSign } from './mistake.ts';
+import type { CodeSignal } from './mistake.ts';
 import { readCode } from './syntax/read-code.ts';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
 const mistakes = await loadMistakes(root);
-const patterns = mistakes.flatMap(({ id, task, signs }) =>
-  signs.filter((sign): sign is CodeSign => sign.kind === 'code').map((sign) => ({ id, task, sign })),
+const patterns = mistakes.flatMap(({ id, task, signals = [] }) =>
+  signals.filter((signal): signal is CodeSignal => signal.kind === 'code').map((signal) => ({ id, task, signal })),
 );
 
 const parsed = new Map<string, ReturnType<typeof readCode>>();
@@ -24,18 +24,18 @@ function parseDesign(path: string) {
 
 afterAll(() => parsed.clear());
 
-describe.each(patterns)('the code pattern of $id: $sign.says', ({ task, sign }) => {
-  test.each(sign.examples.wrong)('matches %s', (source) => {
-    expect(sign.find(readCode(source))?.line).toBeDefined();
+describe.each(patterns)('the code pattern of $id: $signal.says', ({ task, signal }) => {
+  test.each(signal.examples.wrong)('matches %s', (source) => {
+    expect(signal.find(readCode(source))?.line).toBeDefined();
   });
 
-  test.each(sign.examples.right)('does not match %s', (source) => {
-    expect(sign.find(readCode(source))?.line).toBeUndefined();
+  test.each(signal.examples.right)('does not match %s', (source) => {
+    expect(signal.find(readCode(source))?.line).toBeUndefined();
   });
 
-  // A sign against a mistake may well be found in correct code.
-  test.each(sign.weight > 0 ? designsOf(task) : [])('matches nothing in the correct design %s', (path) => {
-    expect(sign.find(parseDesign(path))?.line).toBeUndefined();
+  // A signal against a mistake may well be found in correct code.
+  test.each(signal.weight > 0 ? designsOf(task) : [])('matches nothing in the correct design %s', (path) => {
+    expect(signal.find(parseDesign(path))?.line).toBeUndefined();
   });
 });
 

@@ -7,7 +7,7 @@ import { weigh } from './weigh.ts';
 const evidence = {} as Evidence;
 const code = {} as Code;
 
-type Signs = Mistake['signs'];
+type Signs = NonNullable<Mistake['signals']>;
 
 const seen = (weight: Weight, says = 'seen'): Signs[number] => ({ kind: 'test', weight, says, seen: () => true });
 const unseen = (weight: Weight): Signs[number] => ({ kind: 'test', weight, says: 'unseen', seen: () => false });
@@ -19,8 +19,8 @@ const inCode = (weight: Weight, line: number): Signs[number] => ({
   examples: { wrong: [], right: [] },
 });
 
-function mistake(id: string, ...signs: Signs): Mistake {
-  return { id, title: `title of ${id}`, symptom: '', why: '', fix: '', hints: ['', '', ''], source: '', signs };
+function mistake(id: string, ...signals: Signs): Mistake {
+  return { id, title: `title of ${id}`, symptom: '', why: '', fix: '', hints: ['', '', ''], source: '', signals };
 }
 
 const named = (...mistakes: Mistake[]): string[] => weigh(mistakes, evidence, code).map((one) => one.mistake);

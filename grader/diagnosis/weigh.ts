@@ -32,8 +32,8 @@ export function weigh(mistakes: readonly Mistake[], evidence: Evidence, code?: C
   );
 }
 
-function seenOf({ signs }: Mistake, evidence: Evidence, code: Code | undefined): readonly Seen[] {
-  return signs.flatMap((sign): Seen[] => {
+function seenOf({ signals = [] }: Mistake, evidence: Evidence, code: Code | undefined): readonly Seen[] {
+  return signals.flatMap((sign): Seen[] => {
     const { kind, weight, says } = sign;
     if (sign.kind !== 'code') return sign.seen(evidence) ? [{ kind, weight, says }] : [];
     const place = code && sign.find(code);

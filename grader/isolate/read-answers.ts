@@ -1,5 +1,5 @@
 import type { Doing, NotedCall } from '../harness/cluster/trial-data.ts';
-import type { Fault, SourceLocation } from '../harness/cluster/fault.ts';
+import { FAULT_NAME_LENGTH_MAX, type Fault, type SourceLocation, type ThrownError } from '../harness/cluster/fault.ts';
 import type { Effect, StepOutput } from '../harness/cluster/held-node.ts';
 import { decode, type Json } from '../harness/kernel/codec.ts';
 import { frozenCopy } from '../harness/kernel/plain.ts';
@@ -28,7 +28,7 @@ const verdicts: readonly unknown[] = [
 const findings: readonly unknown[] = ['NOT-WRITTEN', 'G-NONDET', 'G-ALIAS', 'G-NOT-PLAIN', 'G-SHAPE', 'G-FLOATING'];
 
 export function readFault(value: unknown, placeOf: PlaceOf): Fault {
-  const { verdict, summary, finding, location } = record(value, 'fault');
+  const { verdict, summary, finding, location, error, unwritten } = record(value, 'fault');
   if (!verdicts.includes(verdict)) throw new Malformed('a verdict that it may not give');
   if (finding !== undefined && !findings.includes(finding)) throw new Malformed('an unknown finding');
   const place = location === undefined ? undefined : readPlace(location, placeOf);
@@ -36,8 +36,15 @@ export function readFault(value: unknown, placeOf: PlaceOf): Fault {
     verdict: verdict as Fault['verdict'],
     summary: text(summary, 'summary of a fault', SUMMARY_CHARACTERS),
     ...(finding !== undefined && { finding: finding as string }),
+    ...(error !== undefined && { error: readError(error) }),
+    ...(unwritten !== undefined && { unwritten: text(unwritten, 'name of a function', FAULT_NAME_LENGTH_MAX) }),
     ...(place && { location: place }),
   };
+}
+
+function readError(value: unknown): ThrownError {
+  const { name, isUnawaited } = record(value, 'error of a fault');
+  return { name: text(name, 'name of an error', FAULT_NAME_LENGTH_MAX), ...(isUnawaited === true && { isUnawaited }) };
 }
 
 function readPlace(value: unknown, placeOf: PlaceOf): SourceLocation | undefined {

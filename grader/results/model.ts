@@ -1,5 +1,6 @@
 import type {
   Cause as FoundCause,
+  DeclaredCase,
   Failure,
   Reach,
   SuiteFault,
@@ -101,6 +102,8 @@ export interface TestResult {
   readonly suiteFaults?: readonly SuiteFault[];
   /** Mistakes in how the test is written. Only `grade dev check` looks for them. */
   readonly suiteProblems?: readonly string[];
+  /** The rows and scenarios of the test. Only `grade dev check` collects them. */
+  readonly cases?: readonly DeclaredCase[];
   /** Runs told in full, where that was asked for. */
   readonly told?: readonly ToldRun[];
   readonly runs: number;

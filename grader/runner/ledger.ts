@@ -97,6 +97,7 @@ export function createLedger(
       ...(line.hash && { hash: line.hash }),
       ...(line.suiteFaults && { suiteFaults: line.suiteFaults }),
       ...(line.suiteProblems && { suiteProblems: line.suiteProblems }),
+      ...(line.cases && { cases: line.cases }),
       ...(entry.told.length > 0 && { told: entry.told }),
       runs: line.runs,
       events: line.events,

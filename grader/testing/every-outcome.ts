@@ -59,6 +59,7 @@ export const everyOutcome: RunResult = {
     taskOf('task-02-log-matching', 'Log matching', 'tasks/task-02-log-matching/log-matching.ts', [
       test('refuses what does not fit', 'fail', {
         summary: 'onAppendEntries is not written yet.',
+        unwritten: 'onAppendEntries',
         finding: 'NOT-WRITTEN',
       }),
       test('accepts what fits', 'pass'),

@@ -50,7 +50,7 @@ export const smallWorkbook: Workbook = {
       fix: 'Commit what is of the current term.',
       hints: ['Who could still win?', 'Copies of the current term count.', 'Ask for the term.'],
       source: 'Raft §5.4.2',
-      signs: [],
+      signals: [],
     },
   ],
 };

@@ -29,7 +29,7 @@ export const mistake: Mistake = {
     'Where you sort, splice, push or assign into an argument, make a copy first: a spread, slice, or the variant of the method that returns a new array.',
   ],
   source: 'Raft §5.1',
-  signs: [
+  signals: [
     {
       kind: 'rule',
       weight: 4,

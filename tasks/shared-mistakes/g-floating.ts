@@ -13,7 +13,7 @@ export const mistake: Mistake = {
     'In every async function that you call without awaiting it, put a try and catch around the RPC, or add a catch to the promise. There, return and leave it to the next heartbeat, or try again.',
   ],
   source: 'Raft §5.3, §5.5',
-  signs: [
+  signals: [
     {
       kind: 'rule',
       weight: 4,

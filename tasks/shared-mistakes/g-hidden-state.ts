@@ -13,7 +13,7 @@ export const mistake: Mistake = {
     'Move the variable into state.own, and initialise it where the state is new: when a leadership begins, or when it doesn’t exist yet. A pure function remembers nothing at all. If you have no such variable, look for === or includes on ballots and entries, and for an object that two fields of the state share.',
   ],
   source: 'Raft Fig. 2 (state); Paxos Made Simple §2.5',
-  signs: [
+  signals: [
     {
       kind: 'rule',
       weight: 4,

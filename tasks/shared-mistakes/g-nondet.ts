@@ -13,7 +13,7 @@ export const mistake: Mistake = {
     'Replace Date and performance by ctx.now(), Math.random by ctx.random(), and setTimeout by ctx.setTimer with a name. A pure function gets what it needs as an argument, and needs no clock.',
   ],
   source: 'Raft §2',
-  signs: [
+  signals: [
     {
       kind: 'rule',
       weight: 4,

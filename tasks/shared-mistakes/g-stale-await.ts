@@ -21,7 +21,7 @@ export const mistake: Mistake = {
     'Keep currentTerm in a constant before the await. Right after the await, compare it with the state’s currentTerm, and check that the role is still leader. Return if either has changed.',
   ],
   source: 'Raft §5.1',
-  signs: [
+  signals: [
     {
       kind: 'trace',
       weight: 3,

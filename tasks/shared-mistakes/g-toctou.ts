@@ -17,10 +17,8 @@ function lateChanges(code: Code): readonly (Write | Call)[] {
 
 /** At the call at fault, what should have changed at once changes only when it has waited. */
 function isLate({ cause: { fields = [], order = [] } = { function: '' } }: Evidence): boolean {
-  const waited = order.findIndex(({ did }) => did === 'waits');
-  return (
-    waited >= 0 && order.slice(waited).some(({ did }) => fields.some((field) => did.startsWith(`${field} becomes `)))
-  );
+  const waited = order.findIndex(({ kind }) => kind === 'wait');
+  return waited >= 0 && order.slice(waited).some(({ kind, field = '' }) => kind === 'change' && fields.includes(field));
 }
 
 export const mistake: Mistake = {
@@ -36,7 +34,7 @@ export const mistake: Mistake = {
     'Move every change of currentTerm, votedFor and log to before the await, next to the check that allows it; then await ctx.persist(), and reply.',
   ],
   source: 'Raft §5.1, Fig. 2 (persistent state)',
-  signs: [
+  signals: [
     {
       kind: 'trace',
       weight: 3,

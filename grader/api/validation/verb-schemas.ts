@@ -17,7 +17,7 @@ import type { Simulated } from '../../harness/suite/simulate.ts';
 import type { Table } from '../../harness/suite/table.ts';
 import type { Compared } from '../../protocols/comparison/compare.ts';
 import { goals, type LoneAttacked } from '../../protocols/faults/lone-attack.ts';
-import type { Assault, Besieged } from '../../protocols/faults/own-shells.ts';
+import type { ViolationCase, ToleranceCase } from '../../protocols/faults/own-shells.ts';
 import type { Attacked, AttackedSizes } from '../../protocols/pbft/threshold/attacks.ts';
 import {
   anything,
@@ -99,6 +99,8 @@ function expectationProblems(row: Row, { path }: Context): readonly string[] {
 const row: Schema = object<Row>(
   {
     name: required,
+    tags: optional(list(required)),
+    inputs: optional(record(anything)),
     state: optional(rowState),
     self: optional(),
     servers: optional(),
@@ -194,6 +196,7 @@ const faultKind: Schema = keyOf<FaultKind>({
 
 const scenario: Schema = object<Scenario>({
   ...clusterFields,
+  tags: optional(list(required)),
   clockRates: optional(),
   network: optional(
     object<Partial<NetworkOptions>>({
@@ -232,7 +235,7 @@ function simulationProblems(
 }
 
 const simulatedFields: Fields<Simulated> = { scenario, checkers, seeds: positive };
-const besiegedFields: Fields<Besieged> = { scenario, rule, seeds: positive };
+const toleranceFields: Fields<ToleranceCase> = { scenario, rule, seeds: positive };
 
 // Explorations
 
@@ -325,8 +328,8 @@ export const verbSchemas = {
     rule,
     seeds: positive,
   }),
-  assault: nonEmptyList(object<Assault>({ breaks: keyOf(goals), ...besiegedFields })),
-  besiege: nonEmptyList(object<Besieged>(besiegedFields)),
+  expectViolation: nonEmptyList(object<ViolationCase>({ breaks: keyOf(goals), ...toleranceFields })),
+  expectTolerance: nonEmptyList(object<ToleranceCase>(toleranceFields)),
   attacks: object<Attacked>({
     rule,
     rows: nonEmptyList(object<AttackedSizes>({ n: required, f: required, quorum: required, because: required })),

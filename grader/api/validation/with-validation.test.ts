@@ -55,7 +55,7 @@ test.each<[keyof typeof verbSchemas, string, unknown]>([
   ['explore', 'Did you mean `goals`?', { ...model, goal: [] }],
   ['explore', 'has no expectation', { ...model, checkers: [] }],
   ['explore', 'Did you mean `role`?', { ...model, may: [{ do: 'crash', when: [{ field: 'rol', is: 'leader' }] }] }],
-  ['besiege', 'is empty', []],
+  ['expectTolerance', 'is empty', []],
 ])('%s reports: %s', (verb, message, argument) => {
   expect(verbSchemas[verb](argument, { path: verb, stateFields: ['role'] })).toEqual([
     expect.stringContaining(message),

@@ -2,6 +2,7 @@ import type { Birth } from '../../harness/cluster/held-node.ts';
 import { frozenCopy } from '../../harness/kernel/plain.ts';
 import type { Session } from '../../harness/suite/session.ts';
 import { verbSchemas } from './verb-schemas.ts';
+import { casesOf } from './declared-cases.ts';
 
 /*
  * Suites are compiled without type checking, and the verbs ignore fields that they don't know, so a typo can leave a
@@ -33,8 +34,10 @@ export function withValidation<Bound extends Verbs>(verbs: Bound, session: Sessi
   const wrap =
     (verb: VerbName) =>
     (...args: never[]): Promise<unknown> => {
-      for (const problem of verbSchemas[verb](args[0], { path: verb, stateFields }))
-        session.reportSuiteProblem(problem);
+      const problems = verbSchemas[verb](args[0], { path: verb, stateFields });
+      for (const problem of problems) session.reportSuiteProblem(problem);
+      if (problems.length === 0)
+        for (const declared of casesOf[verb]?.(args[0] as never) ?? []) session.declareCase(declared);
       const result = new TrackedPromise<unknown>((resolve) => resolve(verbs[verb](...args)));
       calls.push({ verb, result });
       return result;

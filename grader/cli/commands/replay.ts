@@ -204,7 +204,9 @@ async function withSureCauses(result: RunResult, { submission }: Task, known: Ca
   if (typeof source !== 'string') return result;
   return {
     ...result,
-    tasks: result.tasks.map((task) => ({ ...task, tests: surelyPlaced(task.tests, { source, known }) })),
+    tasks: await Promise.all(
+      result.tasks.map(async (task) => ({ ...task, tests: await surelyPlaced(task.tests, { source, known }) })),
+    ),
   };
 }
 

@@ -253,9 +253,25 @@ function loopOf(loop: Node): Loop {
 }
 
 function direction(loop: Node): Loop['counts'] {
-  const text = (Node.isForStatement(loop) ? loop.getIncrementor() : loop)?.getText() ?? '';
-  const [up, down] = [/\+\+|\+= ?1\b/.test(text), /--|-= ?1\b/.test(text)];
+  const scope = Node.isForStatement(loop) ? loop.getIncrementor() : loop;
+  const steps = scope ? subtreeOf(scope).map(stepOf) : [];
+  const [up, down] = [steps.includes('up'), steps.includes('down')];
   return up === down ? undefined : up ? 'up' : 'down';
+}
+
+const STEPS: Readonly<Partial<Record<SyntaxKind, Loop['counts']>>> = {
+  [SyntaxKind.PlusPlusToken]: 'up',
+  [SyntaxKind.PlusEqualsToken]: 'up',
+  [SyntaxKind.MinusMinusToken]: 'down',
+  [SyntaxKind.MinusEqualsToken]: 'down',
+};
+
+/** Returns the direction of an increment or decrement by one, and undefined for any other node. */
+function stepOf(node: Node): Loop['counts'] {
+  if (Node.isPrefixUnaryExpression(node) || Node.isPostfixUnaryExpression(node)) return STEPS[node.getOperatorToken()];
+  return Node.isBinaryExpression(node) && expressionOf(node.getRight()).is(1)
+    ? STEPS[node.getOperatorToken().getKind()]
+    : undefined;
 }
 
 function changedGlobals(file: SourceFile | undefined): ChangedGlobal[] {
@@ -307,8 +323,5 @@ function isTarget(use: Node): boolean {
   }
   if (Node.isBinaryExpression(parent))
     return ASSIGNS.test(parent.getOperatorToken().getText()) && parent.getLeft() === target;
-  return (
-    Node.isPostfixUnaryExpression(parent) ||
-    (Node.isPrefixUnaryExpression(parent) && /^(\+\+|--)/.test(parent.getText()))
-  );
+  return parent !== undefined && stepOf(parent) !== undefined;
 }

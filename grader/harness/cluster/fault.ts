@@ -9,6 +9,18 @@ export interface SourceLocation {
   readonly column: number;
 }
 
+/** An error that ended a call of the submission. */
+export interface ThrownError {
+  /** Such as `TypeError`; empty if the thrown value was not an Error. */
+  readonly name: string;
+
+  /** Set for an unhandled promise rejection. */
+  readonly isUnawaited?: true;
+}
+
+/** Length limit for the names in a fault, which the submission controls. */
+export const FAULT_NAME_LENGTH_MAX = 80;
+
 /** What node code did wrong, as plain data: it may have been thrown in another process. */
 export interface Fault {
   readonly verdict: 'fail' | 'learner-error' | 'crashed' | 'output-limit';
@@ -16,6 +28,9 @@ export interface Fault {
   readonly summary: string;
   /** A named finding: `NOT-WRITTEN`, `G-NONDET`, `G-ALIAS`, `G-NOT-PLAIN`, `G-SHAPE`, `G-FLOATING`. */
   readonly finding?: string;
+  readonly error?: ThrownError;
+  /** With `NOT-WRITTEN`: the name of the function. */
+  readonly unwritten?: string;
   /** The innermost place in the learner's files. */
   readonly location?: SourceLocation;
 }
@@ -57,12 +72,13 @@ export function shapeFault(thrown: unknown): Fault {
 }
 
 function classify(thrown: unknown): Fault {
-  if (thrown instanceof NotWrittenYet) return { verdict: 'fail', summary: thrown.message, finding: 'NOT-WRITTEN' };
+  if (thrown instanceof NotWrittenYet)
+    return { verdict: 'fail', summary: thrown.message, finding: 'NOT-WRITTEN', unwritten: clipName(thrown.part) };
   if (thrown instanceof NondeterminismError)
     return { verdict: 'learner-error', summary: thrown.message, finding: 'G-NONDET' };
   if (thrown instanceof ExitError) return { verdict: 'crashed', summary: thrown.message };
   if (thrown instanceof OutputError) return { verdict: 'output-limit', summary: thrown.message };
-  if (thrown instanceof SearchError) return { verdict: 'fail', summary: thrown.message };
+  if (thrown instanceof SearchError) return { verdict: 'fail', summary: thrown.message, error: identifyError(thrown) };
   if (isHardened(thrown)) return hardenedFault(thrown);
   if (thrown instanceof NotPlain) return { verdict: 'learner-error', summary: thrown.message, finding: 'G-NOT-PLAIN' };
   if (isFrozenWrite(thrown)) {
@@ -72,7 +88,20 @@ function classify(thrown: unknown): Fault {
       finding: 'G-ALIAS',
     };
   }
-  return { verdict: 'learner-error', summary: `The code threw ${describe(thrown)}` };
+  return { verdict: 'learner-error', summary: `The code threw ${describe(thrown)}`, error: identifyError(thrown) };
+}
+
+function identifyError(thrown: unknown): ThrownError {
+  try {
+    return { name: thrown instanceof Error ? clipName(thrown.name) : '' };
+  } catch {
+    // The error's getters may throw.
+    return { name: '' };
+  }
+}
+
+function clipName(name: unknown): string {
+  return typeof name === 'string' ? name.slice(0, FAULT_NAME_LENGTH_MAX) : '';
 }
 
 function message(thrown: unknown): string {

@@ -363,7 +363,12 @@ function isRpcTimeout(thrown: unknown): boolean {
 /** An error that nobody awaits ends a real Node process. */
 function unheardFault(error: unknown, files: readonly string[]): Fault {
   const fault = faultOf(error, files);
-  if (!isRpcTimeout(error)) return { ...fault, summary: `An error in async code that nobody awaits: ${fault.summary}` };
+  if (!isRpcTimeout(error))
+    return {
+      ...fault,
+      summary: `An error in async code that nobody awaits: ${fault.summary}`,
+      ...(fault.error && { error: { ...fault.error, isUnawaited: true } }),
+    };
   return {
     ...fault,
     summary: `An RPC was not answered, and the code didn’t catch that: ${fault.summary}`,

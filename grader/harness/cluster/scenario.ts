@@ -49,6 +49,8 @@ export interface Workload {
 /** Everything that a run depends on but its seed. */
 export interface Scenario {
   readonly name: string;
+  /** Stable labels by which mistakes recognize a failed simulation of this scenario. */
+  readonly tags?: readonly string[];
   /** How many servers: S1, S2, ... */
   readonly servers: number;
   /** How many clients: C1, C2, ... Links between them and the servers are never cut, but messages may be lost there. */

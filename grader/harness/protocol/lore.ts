@@ -15,6 +15,8 @@ export interface Lore {
   readonly disk: (state: StateCopy) => string;
   /** The lines that tell what a step changed. */
   readonly changes: (event: StepEvent) => string[];
+  /** Returns the changed field that labels the step in a diagram. By default the last line of `changes` is the label. */
+  readonly headlineField?: (event: StepEvent) => string | undefined;
   /** Whether a step belongs into the short story of a run. */
   readonly isTurningPoint: (event: StepEvent) => boolean;
   /** Whether all it says is that things went well: a story of getting stuck does without. */

@@ -13,6 +13,16 @@ export interface Shown {
 /** A row of a table that came out wrong. */
 export interface WrongRow {
   readonly test: string;
+  readonly tags: readonly string[];
+  /** The parameters that the row declares. */
+  readonly inputs: Readonly<Record<string, unknown>>;
+  /** `result`, `state`, `error`, or the kind that the judge gave to `mismatch`; empty for a plain message. */
+  readonly kind: string;
+  /** For `result` and `state`: the path of the first difference, such as `matchIndex.S2`; empty for the whole value. */
+  readonly field: string;
+  /** The judge's details; `{ call }` for `result` and `state`; the `ThrownError` for `error`. */
+  readonly details: Readonly<Record<string, unknown>>;
+  /** The row's title. Like `got` and `about`, it is display text and may be reworded. */
   readonly name: string;
   /** What the row says about the outcome, word for word; empty when it says nothing. */
   readonly got: string;

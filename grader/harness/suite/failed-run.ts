@@ -17,6 +17,7 @@ const SHRUNK_LINES = 150;
 interface Where {
   readonly during: string;
   readonly stage?: Stage;
+  readonly tags?: readonly string[] | undefined;
 }
 
 /** Ends the test over a run that failed; `shrunk` is the same failure with less around it, where there is one. */
@@ -83,10 +84,11 @@ function contradictionIn(events: Run['trace']['events']): ReturnType<typeof expl
 
 type About = Partial<Failure> & { readonly during: string; readonly events: number };
 
-function aboutRun(run: Run, { during, stage }: Where, isShort: boolean): About {
+function aboutRun(run: Run, { during, stage, tags }: Where, isShort: boolean): About {
   const events = run.trace.events.slice(0, run.broken?.step);
   return {
     during,
+    ...(tags && { tags }),
     servers: run.servers.length,
     events: happened(run),
     ...stopIn(run),

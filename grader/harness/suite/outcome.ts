@@ -1,11 +1,13 @@
 import type { Explanation } from '../checkers/linearizability/index.ts';
 import type { StopBefore } from '../cluster/calls.ts';
-import type { SourceLocation } from '../cluster/fault.ts';
+import type { SourceLocation, ThrownError } from '../cluster/fault.ts';
 import type { Schedule } from '../cluster/schedule.ts';
 import type { Json } from '../kernel/codec.ts';
 import type { Stage } from '../protocol/stage.ts';
 import type { Scene } from '../telling/story.ts';
 import type { Rule } from '../trace/checker.ts';
+import type { Facts, Mismatch } from './mismatch.ts';
+import type { Doing } from '../cluster/trial-data.ts';
 
 /**
  * What a hidden test says while it runs: one JSON line per event, written
@@ -24,6 +26,11 @@ export interface Failure {
   readonly rule?: BrokenRule;
   /** A named finding that is not a paper's rule: `NOT-WRITTEN`, `G-NONDET`, `G-HIDDEN-STATE`, `G-ALIAS`, ... */
   readonly finding?: string;
+  readonly error?: ThrownError;
+  /** With `NOT-WRITTEN`: the name of the function. */
+  readonly unwritten?: string;
+  /** Tags of the scenario that failed. */
+  readonly tags?: readonly string[];
   /** The file could not even be loaded: whatever is tested, this is what comes of it. */
   readonly atLoad?: true;
   readonly got?: string;
@@ -74,6 +81,9 @@ export interface PlayableRun {
 
 /** Something that the function did, or that others did while it waited. */
 export interface Done {
+  readonly kind?: Doing['kind'];
+  /** The state field that changed. */
+  readonly field?: string;
   readonly did: string;
   /** In the learner's file, from 1. */
   readonly line?: number;
@@ -89,15 +99,42 @@ export interface Cause {
   readonly event?: string;
   readonly did?: string;
   readonly should?: string;
+  /** `event` as data: its key from `eventKeyOf`, and the reply if the function was handling one. */
+  readonly eventKey?: string;
+  readonly reply?: Json;
+  /** `did` and `should` as data, in the same order. Only the first few are stored. */
+  readonly deviations?: readonly Deviation[];
   /** Names of what differs: fields of the state or the answer, and `disk`. */
   readonly fields?: readonly string[];
   /** All that the call did, where its order may be the mistake. */
   readonly order?: readonly Done[];
 }
 
+/** One way in which a call differs from the same call of the reference. Large values are omitted. */
+export interface Deviation {
+  readonly kind: 'result' | 'state' | 'extra-effect' | 'missing-effect' | 'effect-order';
+  /** For `state`: the field, and whether the submission and the reference changed it. */
+  readonly field?: string;
+  readonly changed?: boolean;
+  readonly shouldChange?: boolean;
+  /** The submission's value of the field, or the extra or missing effect. */
+  readonly value?: Json;
+}
+
+/** A row or scenario that a test declares. */
+export interface DeclaredCase {
+  readonly kind: 'row' | 'scenario';
+  /** Absent for rows that a verb names only when they fail. */
+  readonly name?: string;
+  readonly tags?: readonly string[];
+}
+
 /** A row of a table whose outcome was wrong. */
 export interface FailedRow {
   readonly name: string;
+  readonly tags?: readonly string[];
+  readonly inputs?: Facts;
+  readonly mismatch?: Mismatch;
   readonly got?: string;
   readonly expected?: string;
 }
@@ -183,4 +220,5 @@ export type TestLine =
       readonly hash?: string;
       readonly suiteFaults?: readonly SuiteFault[];
       readonly suiteProblems?: readonly string[];
+      readonly cases?: readonly DeclaredCase[];
     };

@@ -4,6 +4,7 @@ import { describeMessage } from '../telling/describe.ts';
 import type { Departure } from '../trace/events.ts';
 import type { Call } from './bench.ts';
 import type { Made } from './holder.ts';
+import type { Facts } from './mismatch.ts';
 
 /** Stands in a row for what whoever holds the code makes of it: it can't cross as it is. */
 export class Stand {
@@ -42,6 +43,10 @@ export interface RowOutcome {
 /** One example: what goes in, and what must come out. */
 export interface Row<State extends object = object> {
   readonly name: string;
+  /** Stable labels by which mistakes select rows. A tag that only one row has serves as its id. */
+  readonly tags?: readonly string[];
+  /** The parameters of a generated row, for mistakes that compute with them. */
+  readonly inputs?: Facts;
   /** Fields of the state that differ from a fresh server's. Absent for pure functions. */
   readonly state?: Partial<State>;
   /** This server and its peers; S1 of five unless given. */
@@ -54,12 +59,17 @@ export interface Row<State extends object = object> {
   /** Fields that the last call's result, or the state after it, must have; others are free. */
   readonly returns?: unknown;
   readonly leaves?: Partial<State>;
-  /** A judgement that is more than equality: the sentence to show, or undefined. Sees each call's outcome. */
+  /** Checks the outcomes of all calls. Returns undefined to pass, or a message, to which `mismatch` can add data. */
   judge?(outcomes: readonly CallOutcome<State>[]): string | undefined;
   /** Why the rule wants it so; shown when the row fails. */
   readonly because: string;
   /** Lines to show in the place of the calls, where these are long or say little. */
   readonly shown?: readonly string[];
+}
+
+/** Returns the row with one or more tags added. */
+export function tagged<State extends object>(tags: string | readonly string[], row: Row<State>): Row<State> {
+  return { ...row, tags: (row.tags ?? []).concat(tags) };
 }
 
 export function describeRow(row: Row): string[] {

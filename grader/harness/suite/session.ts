@@ -14,7 +14,7 @@ import { kitOf } from '../protocol/known.ts';
 import { tellWhenStopped } from './stuck.ts';
 import { OUTPUT_LINES, WatchedHolder } from './watched-holder.ts';
 import { endingOf } from './run-ending.ts';
-import type { Failure, Reach, SuiteFault, TestVerdict, ToldRun } from './outcome.ts';
+import type { DeclaredCase, Failure, Reach, SuiteFault, TestVerdict, ToldRun } from './outcome.ts';
 
 /** So many tests in a row have to lead to the same function. */
 const AGREED = 3;
@@ -55,6 +55,7 @@ interface Tally {
   hash: string;
   readonly suiteFaults: SuiteFault[];
   readonly suiteProblems: string[];
+  readonly cases: DeclaredCase[];
   /** What follows is built of the code's own answers. */
   goesOnFromAnswers: boolean;
 }
@@ -66,6 +67,7 @@ const nothingDone = (): Tally => ({
   hash: '',
   suiteFaults: [],
   suiteProblems: [],
+  cases: [],
   goesOnFromAnswers: false,
 });
 
@@ -192,6 +194,11 @@ export class Session {
     this.#done.suiteProblems.push(problem);
   }
 
+  /** Records a row or scenario of the current test, so that references to it can be checked. */
+  declareCase(declared: DeclaredCase): void {
+    this.#done.cases.push(declared);
+  }
+
   /** Adds a trace's hash to the test's own. */
   seal(hash: string): void {
     this.#done.hash = digestOf(this.#done.hash + hash);
@@ -299,7 +306,7 @@ export class Session {
     readonly failure?: Failure;
     readonly output?: readonly string[];
   }): void {
-    const { reach, runs, events, hash, suiteFaults, suiteProblems } = this.#done;
+    const { reach, runs, events, hash, suiteFaults, suiteProblems, cases } = this.#done;
     this.binding.emit({
       kind: 'end',
       test: this.#test,
@@ -312,6 +319,7 @@ export class Session {
       ...(hash !== '' && { hash }),
       ...(suiteFaults.length > 0 && { suiteFaults }),
       ...(suiteProblems.length > 0 && { suiteProblems }),
+      ...(cases.length > 0 && { cases }),
     });
   }
 }

@@ -91,7 +91,12 @@ async function runSeeds(session: Session, simulated: Simulated, hear: (run: Run)
           ? [null, []]
           : [await simulation.shrink(run), await simulation.culprits(run, count, counted.excused)];
         session.canRepeat(simulation.again(shrunk ?? run), simulation.elsewhere(run));
-        await failOver(session, run, shrunk, { during: scenario.name, stage: stageOf(simulated, run.seed), culprits });
+        await failOver(session, run, shrunk, {
+          during: scenario.name,
+          tags: scenario.tags,
+          stage: stageOf(simulated, run.seed),
+          culprits,
+        });
       }
       if (again) session.seal(judgeRepetition(run, again, scenario));
       session.count(run.handled, reachOf(run.trace.events));

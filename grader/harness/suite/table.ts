@@ -9,6 +9,7 @@ import { describeRow, Stand, type CallOutcome, type Row, type RowOutcome } from 
 import { Stopped, TestFailure, type Session } from './session.ts';
 import { repeatRow } from './cause/repeat-row.ts';
 import type { WatchedHolder } from './watched-holder.ts';
+import { splitMessage, toBoundedJson, type Mismatch } from './mismatch.ts';
 
 export interface Table<State extends object = object> {
   readonly rule: Rule;
@@ -39,8 +40,7 @@ export function defineTable(session: Session) {
         expected: canonicalText(told(first[differing])),
       });
     }
-    const failures = first.filter((result) => result instanceof TestFailure);
-    const [shown] = failures;
+    const shown = first.find((result) => result instanceof TestFailure);
     const failed = rows[first.findIndex((result) => result === shown)];
     if (shown && failed)
       session.canRepeat(
@@ -49,7 +49,7 @@ export function defineTable(session: Session) {
         ),
       );
     // The first is shown; which others failed helps to tell mistakes apart.
-    if (shown) throw new TestFailure(shown.verdict, { ...shown.failure, rows: failures.map(failedRow) });
+    if (shown) throw new TestFailure(shown.verdict, { ...shown.failure, rows: failedRows(rows, first) });
     session.count(rows.length, { rows: rows.length });
   };
 }
@@ -79,10 +79,41 @@ async function runRows(
 
 /** A row's outcome as two runs of it are compared: what came out, or what is said about that. */
 function told(outcome: unknown): unknown {
-  return outcome instanceof TestFailure ? failedRow(outcome) : outcome;
+  return outcome instanceof TestFailure ? describeFailure(outcome) : outcome;
 }
 
-function failedRow({ failure: { during = '', summary, got, expected } }: TestFailure): FailedRow {
+/** A failed comparison or judgement of a row. */
+class RowFailure extends TestFailure {
+  readonly mismatch: Mismatch | undefined;
+
+  constructor({ mismatch, ...failure }: Failure & Problem) {
+    super('fail', failure);
+    this.mismatch = mismatch;
+  }
+}
+
+type Problem = Pick<FailedRow, 'got' | 'expected' | 'mismatch'>;
+
+function failedRows(rows: readonly Row[], outcomes: readonly unknown[]): readonly FailedRow[] {
+  return rows.flatMap(({ tags, inputs }, i) => {
+    const outcome = outcomes[i];
+    if (!(outcome instanceof TestFailure)) return [];
+    const mismatch = outcome instanceof RowFailure ? outcome.mismatch : faultMismatch(outcome.failure);
+    return {
+      ...describeFailure(outcome),
+      ...(tags && { tags }),
+      ...(inputs && { inputs: toBoundedJson(inputs) }),
+      ...(mismatch && { mismatch }),
+    };
+  });
+}
+
+function faultMismatch({ finding, error }: Failure): Mismatch | undefined {
+  if (finding === 'NOT-WRITTEN') return { kind: 'not-written' };
+  return error && { kind: 'error', details: { ...error } };
+}
+
+function describeFailure({ failure: { during = '', summary, got, expected } }: TestFailure): FailedRow {
   return { name: during, got: got ?? summary, ...(expected !== undefined && { expected }) };
 }
 
@@ -128,8 +159,14 @@ function withEarlier(
   const result = (place: number): object => {
     const found = earlier[place]?.result;
     if (isRecord(found)) return found;
-    const got = `result of ${row.calls[place]?.call ?? '?'}: ${canonicalText(found)}`;
-    throw new TestFailure('fail', { ...about, summary: row.because, got, expected: `what ${call.call} can be given` });
+    const producer = row.calls[place]?.call ?? '?';
+    throw new RowFailure({
+      ...about,
+      summary: row.because,
+      got: `result of ${producer}: ${canonicalText(found)}`,
+      expected: `what ${call.call} can be given`,
+      mismatch: { kind: 'result', field: '', ...toBoundedJson({ actual: found }), details: { call: producer } },
+    });
   };
   if (typeof resultOf === 'number') return { ...call, with: { ...result(resultOf), ...given } };
   const fields = Object.entries(resultOf).map(([name, place]) => [name, result(place)]);
@@ -180,12 +217,13 @@ function withoutStands(arg: unknown): unknown {
 function judge(row: Row, { calls, output }: RowOutcome, rule: Rule): void {
   const last = calls.at(-1);
   if (!last) return;
+  const call = row.calls.at(-1)?.call ?? '';
   const problem =
-    mismatch(row.returns, last.result, describeCalls(row)) ??
-    mismatch(row.leaves, last.state, 'the state afterwards') ??
+    compare('result', row.returns, last.result, call) ??
+    compare('state', row.leaves, last.state, call) ??
     judged(row, calls);
   if (!problem) return;
-  throw new TestFailure('fail', {
+  throw new RowFailure({
     summary: row.because,
     during: row.name,
     rule,
@@ -195,29 +233,32 @@ function judge(row: Row, { calls, output }: RowOutcome, rule: Rule): void {
   });
 }
 
-function judged(row: Row, outcomes: readonly CallOutcome[]): { readonly got: string } | undefined {
+function judged(row: Row, outcomes: readonly CallOutcome[]): Problem | undefined {
   const got = row.judge?.(outcomes);
-  return got === undefined ? undefined : { got };
+  return got === undefined ? undefined : splitMessage(got);
 }
 
 /** The first place at which `got` lacks what `expected` asks for. Objects may have more fields; anything else must be equal. */
-function mismatch(
+function compare(
+  kind: 'result' | 'state',
   expected: unknown,
   got: unknown,
-  path: string,
-): { readonly got: string; readonly expected: string } | undefined {
+  call: string,
+  path: readonly string[] = [],
+): Problem | undefined {
   if (expected === undefined) return undefined;
   if (isRecord(expected) && typeof got === 'object' && got !== null) {
     for (const [name, value] of Object.entries(expected)) {
-      const found = mismatch(value, (got as Record<string, unknown>)[name], `${path}, ${name}`);
+      const found = compare(kind, value, (got as Record<string, unknown>)[name], call, [...path, name]);
       if (found) return found;
     }
     return undefined;
   }
   if (isEqual(expected, got)) return undefined;
-  return { got: `${path}: ${canonicalText(got)}`, expected: canonicalText(expected) };
-}
-
-function describeCalls(row: Row): string {
-  return `result of ${row.calls.at(-1)?.call ?? ''}`;
+  const subject = [kind === 'result' ? `result of ${call}` : 'the state afterwards', ...path].join(', ');
+  return {
+    got: `${subject}: ${canonicalText(got)}`,
+    expected: canonicalText(expected),
+    mismatch: { kind, field: path.join('.'), ...toBoundedJson({ actual: got, expected }), details: { call } },
+  };
 }

@@ -5,6 +5,7 @@ import type { Departure, StateCopy, TraceEvent } from '../trace/events.ts';
 import { describeDisk, describeMessage } from './describe.ts';
 import { narrate, narrateChanges } from './narrate.ts';
 import { isCounted, isCountedAt, tellCause, tellDeparture, tellEvent } from './transcript.ts';
+import { eventKeyOf } from '../trace/event-key.ts';
 
 /** Something that happened in a run, with all that came of it. */
 export interface Scene {
@@ -14,6 +15,9 @@ export interface Scene {
   /** At whom it happened, and who has sent it. */
   readonly nodes: readonly NodeId[];
   readonly text: string;
+  /** For a step: its key from `eventKeyOf`, and the state fields that it changed. */
+  readonly eventKey?: string;
+  readonly changed?: readonly string[];
   /** What it changed, and what the node did then. */
   readonly more: readonly string[];
   /** It changed nothing that a protocol has words for. */
@@ -33,7 +37,7 @@ export function storyOf(events: readonly TraceEvent[], failed?: Unfinished): rea
   return story.finish(events.at(-1), failed);
 }
 
-interface Draft extends Pick<Scene, 'number' | 'at' | 'nodes' | 'text'> {
+interface Draft extends Pick<Scene, 'number' | 'at' | 'nodes' | 'text' | 'eventKey' | 'changed'> {
   readonly changes: readonly string[];
   readonly request?: Message;
   readonly departures: Departure[];
@@ -101,6 +105,7 @@ class Story {
         departures: [],
         nodes: [failed.node],
         text: tellCause(failed.node, failed.event),
+        eventKey: eventKeyOf(failed.event),
         changes: [],
         ...number,
       });
@@ -126,6 +131,8 @@ class Story {
         ...of(event),
         nodes,
         text: tellCause(node, cause),
+        eventKey: eventKeyOf(cause),
+        changed: event.changed,
         changes,
         ...request,
         ...(cause.kind === 'start' && { isStart: true }),
@@ -150,7 +157,7 @@ function textOf(event: TraceEvent): string {
 }
 
 function sceneOf(
-  { number, at, nodes, text, changes, departures, request }: Draft,
+  { number, at, nodes, text, changes, departures, request, eventKey, changed }: Draft,
   written: ReadonlySet<Departure | undefined>,
 ): Scene {
   const [node = ''] = nodes;
@@ -168,6 +175,8 @@ function sceneOf(
     at,
     nodes,
     text,
+    ...(eventKey !== undefined && { eventKey }),
+    ...(changed && { changed }),
     more: [...changes, ...(does === '' ? [] : [`${node} ${does}`])],
     ...(isQuiet && { isQuiet }),
   };

@@ -20,6 +20,7 @@ import type { Holder, Instance } from '../../harness/suite/holder.ts';
 import { callInstrument } from '../../harness/suite/instrument.ts';
 import { NO_PROGRESS, type Failure, type Reach } from '../../harness/suite/outcome.ts';
 import { TestFailure, type Session } from '../../harness/suite/session.ts';
+import { splitMessage } from '../../harness/suite/mismatch.ts';
 
 /** A comparison that the code under test is asked for, and what is looked at in its report. */
 export interface Compared extends Pick<ComparisonOptions, 'workload'> {
@@ -62,7 +63,7 @@ export function defineCompare(session: Session) {
     if (fault !== undefined)
       comparison.fail({
         summary: `The report doesn’t have the shape that the contract asks for: ${fault}.`,
-        rows: [{ name: 'the report', got: fault }],
+        rows: [{ name: 'the report', ...splitMessage(fault) }],
       });
     const { made } = comparison;
     const lines = (): readonly string[] => [told(options), ...reportLines(report as Report, made)];
@@ -137,8 +138,12 @@ class Comparison {
 
   failOver(problems: readonly Problem[]): never {
     const [{ name, got, expected, because }] = problems as readonly [Problem, ...Problem[]];
-    const rows = problems.map((problem) => ({ name: problem.name, got: problem.got, expected: problem.expected }));
-    this.fail({ summary: `${name}: ${because}`, got, expected, rows });
+    const rows = problems.map((problem) => ({
+      name: problem.name,
+      ...splitMessage(problem.got),
+      expected: problem.expected,
+    }));
+    this.fail({ summary: `${name}: ${because}`, got: splitMessage(got).got, expected, rows });
   }
 
   async #answer(message: Message): Promise<unknown> {

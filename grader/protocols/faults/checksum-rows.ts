@@ -1,6 +1,7 @@
 import { canonicalText, frozenCopy, isRecord } from '../../harness/kernel/plain.ts';
 import type { Message } from '../../harness/node/node.ts';
 import type { CallOutcome, Row } from '../../harness/suite/row.ts';
+import { mismatch } from '../../harness/suite/mismatch.ts';
 
 /**
  * Rows about `withChecksum`. What lies on the wire is the code's own affair, so rows are made of what it has sent: intact, and
@@ -80,7 +81,11 @@ function deliveredWrong(
     .filter((text) => !known.has(text));
   return wrong.length === 0
     ? undefined
-    : `of ${flipped.length} flips, ${wrong.length} are delivered, such as ${wrong[0] ?? ''}`;
+    : mismatch(
+        'corruption-delivered',
+        `of ${flipped.length} flips, ${wrong.length} are delivered, such as ${wrong[0] ?? ''}`,
+        { flips: flipped.length, delivered: wrong.length },
+      );
 }
 
 interface Flipped {

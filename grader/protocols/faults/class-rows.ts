@@ -1,6 +1,7 @@
 import { canonicalText, isRecord } from '../../harness/kernel/plain.ts';
 import type { Classified, FaultClass, Observation } from './observations.ts';
 import type { Row } from '../../harness/suite/row.ts';
+import { mismatch } from '../../harness/suite/mismatch.ts';
 
 /**
  * Rows about `classifyFault`. What the code answers is a claim: its class is compared with the class that the observations ask for, and
@@ -23,6 +24,7 @@ export function classRow({
   if (right !== is) throw new Error(`The observations “${name}” should make ${is}; they make ${right}.`);
   return {
     name,
+    inputs: { observed: seen.map(({ kind }) => kind) },
     calls: [{ call: 'classifyFault', args: [seen] }],
     judge: (outcomes) => wrongClass(seen, outcomes.at(-1)?.result),
     because,
@@ -93,8 +95,15 @@ function wrongClass(seen: readonly Observation[], result: unknown): string | und
   const right = classOf(seen);
   if (!isRight(said, seen))
     return isWeaker(said, right)
-      ? `it says ${said}, and no such node does that: ${toldShortly(seen)}; it takes ${right}`
-      : `it says ${said}, where ${right} explains it: ${toldShortly(seen)}`;
+      ? mismatch(
+          'class-too-weak',
+          `it says ${said}, and no such node does that: ${toldShortly(seen)}; it takes ${right}`,
+          { actual: said, expected: right },
+        )
+      : mismatch('class-too-strong', `it says ${said}, where ${right} explains it: ${toldShortly(seen)}`, {
+          actual: said,
+          expected: right,
+        });
   const alone = [...new Set(witness)].sort((a, b) => a - b).map((at) => seen[at]);
   const told = `it says ${said}, and its witness [${witness.join(', ')}]`;
   if (!alone.every((one) => one !== undefined)) return `${told} names what there is not`;

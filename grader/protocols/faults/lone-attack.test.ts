@@ -66,11 +66,15 @@ describe('an attack', () => {
 
 describe('shells of the code under test', () => {
   const harmless = { ...reference.byzantine, hears: () => ({ says: [] }) };
-  const assaulted = (byzantine: typeof reference.byzantine): Promise<Ended> => {
-    const { assault, runTest } = bindTo(() => ({ ...reference, byzantine }), import.meta.filename, faultsBinding);
+  const attackWith = (byzantine: typeof reference.byzantine): Promise<Ended> => {
+    const { expectViolation, runTest } = bindTo(
+      () => ({ ...reference, byzantine }),
+      import.meta.filename,
+      faultsBinding,
+    );
     const { faulty, script } = reference.attack('ES');
     return runTest(() =>
-      assault([
+      expectViolation([
         {
           breaks: 'ES',
           rule: faultsRules.shells,
@@ -82,18 +86,18 @@ describe('shells of the code under test', () => {
   };
 
   test('have to harm whoever trusts', async () => {
-    expect((await assaulted(reference.byzantine)).verdict).toBe('pass');
-    expect((await assaulted(harmless)).failure?.rows).toEqual([
+    expect((await attackWith(reference.byzantine)).verdict).toBe('pass');
+    expect((await attackWith(harmless)).failure?.rows).toEqual([
       { name: 'two candidates', got: 'nothing breaks: ES still holds among the correct nodes' },
     ]);
   });
 
   test('must not fail themselves, nor be told from noise', async () => {
-    const broken = await assaulted({ ...reference.byzantine, hears: () => Object.assign([], undefined) as never });
+    const broken = await attackWith({ ...reference.byzantine, hears: () => Object.assign([], undefined) as never });
     expect(broken.failure?.rows).toBeUndefined();
     expect(broken.verdict).toBe('learner-error');
     const noise = { says: [{ to: 'S1', message: { type: 'AppendEntries' } }] } as const;
-    expect((await assaulted({ ...reference.byzantine, hears: () => noise })).failure?.rows?.[0]?.got).toMatch(
+    expect((await attackWith({ ...reference.byzantine, hears: () => noise })).failure?.rows?.[0]?.got).toMatch(
       /^S1 can’t read what it is told, and stops/,
     );
   });
@@ -105,7 +109,7 @@ describe('shells of the code under test', () => {
         { ...message, signer: 'S2' } as Message,
       ],
     };
-    const { besiege, runTest } = bindTo(
+    const { expectTolerance, runTest } = bindTo(
       () => ({ ...reference, byzantine: forging }),
       import.meta.filename,
       faultsBinding,
@@ -120,9 +124,9 @@ describe('shells of the code under test', () => {
         { do: 'wait', ms: 200 },
       ],
     } as const;
-    expect((await runTest(() => besiege([{ rule: faultsRules.shells, seeds: 1, scenario }]))).failure?.rule?.id).toBe(
-      'UNFORGED',
-    );
+    expect(
+      (await runTest(() => expectTolerance([{ rule: faultsRules.shells, seeds: 1, scenario }]))).failure?.rule?.id,
+    ).toBe('UNFORGED');
   });
 });
 

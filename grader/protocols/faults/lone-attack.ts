@@ -15,6 +15,7 @@ import { refusal } from './lone-attack-shape.ts';
 import { kitOfVictim, type Stack, type Victim } from './kit.ts';
 import type { Holder } from '../../harness/suite/holder.ts';
 import { TestFailure, type Session } from '../../harness/suite/session.ts';
+import { mismatch, splitMessage } from '../../harness/suite/mismatch.ts';
 
 /** What can be broken among correct nodes, and in which protocol. */
 export const goals = {
@@ -68,7 +69,7 @@ export function defineLoneAttack(session: Session) {
         during,
         rule,
         summary: `The attack on ${goal} proves nothing: ${got}.`,
-        rows: [{ name: goal, got }],
+        rows: [{ name: goal, ...splitMessage(got) }],
         ...story,
       });
     };
@@ -82,7 +83,9 @@ export function defineLoneAttack(session: Session) {
         finding: 'G-HIDDEN-STATE',
       });
     const refused = refusal(asked.result, goal);
-    if (refused) fail(`${refused.why === 'too-strong' ? 'it takes more than an attacker has: ' : ''}${refused.says}`);
+    if (refused?.why === 'too-strong')
+      fail(mismatch('attacker-too-strong', `it takes more than an attacker has: ${refused.says}`));
+    if (refused) fail(refused.says);
     const { firstSeed, seeds: more } = session.binding.options;
     const last = firstSeed + (more ?? seeds) - 1;
     for (let seed = firstSeed; seed <= last; seed++) {
@@ -127,12 +130,23 @@ async function tryBoth(session: Session, holder: Holder, { given, goal, seed, is
   const during = `the attack on ${goal}`;
   const run = await attempt({ ...common, scenario: { name: during, servers: 3, adversaries: faulty, script } }, open);
   session.tell(run, { during, seed }, 'whole');
-  if (run.error) fail(`${run.error.node} can’t read what it is told, and stops: ${run.error.fault.summary}`, run);
+  if (run.error)
+    fail(
+      mismatch(
+        'malformed-message',
+        `${run.error.node} can’t read what it is told, and stops: ${run.error.fault.summary}`,
+      ),
+      run,
+    );
   if (run.ceiling) fail('it floods the network, and never ends', run);
   if (!run.broken)
     return isLast
       ? fail(
-          `nothing breaks: ${told(given)}, and when the script has ended, ${goal} still holds among the correct nodes`,
+          mismatch(
+            'harmless-attack',
+            `nothing breaks: ${told(given)}, and when the script has ended, ${goal} still holds among the correct nodes`,
+            { behaviour: Object.values(faulty)[0]?.do, injects: script.some((step) => step.do === 'inject') },
+          ),
           run,
         )
       : false;

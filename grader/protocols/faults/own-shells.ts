@@ -10,16 +10,17 @@ import { checkersNamed } from '../../harness/protocol/known.ts';
 import { kitOfVictim } from './kit.ts';
 import type { Holder } from '../../harness/suite/holder.ts';
 import { TestFailure, type Session } from '../../harness/suite/session.ts';
+import { mismatch, splitMessage } from '../../harness/suite/mismatch.ts';
 
 /** Reference nodes, a faulty one among them in the shell that the code under test makes. */
-export interface Besieged {
+export interface ToleranceCase {
   readonly scenario: Scenario;
   readonly rule: Rule;
   readonly seeds: number;
 }
 
 /** Scenarios under which a lie that is believed breaks this. */
-export interface Assault extends Besieged {
+export interface ViolationCase extends ToleranceCase {
   readonly breaks: keyof typeof goals;
 }
 
@@ -27,20 +28,20 @@ export interface Assault extends Besieged {
 const held = ['UNFORGED', 'NO-EQUIV', 'PREP-AGREE', 'BFT-AGREE', 'EXECUTION'];
 
 /** To be called after each run that counts. */
-function progressOver(session: Session, all: readonly Besieged[]): () => void {
+function progressOver(session: Session, all: readonly ToleranceCase[]): () => void {
   const total = all.reduce((sum, { seeds }) => sum + (session.binding.options.seeds ?? seeds), 0);
   let done = 0;
   return () => session.alive(++done, total);
 }
 
-export function defineAssault(session: Session) {
+export function defineExpectViolation(session: Session) {
   /** Each of these must break what trusts; all that didn't are told. */
-  return async function assault(assaults: readonly Assault[]): Promise<void> {
+  return async function expectViolation(cases: readonly ViolationCase[]): Promise<void> {
     const holder = await session.holding([0]);
     const { seeds: more } = session.binding.options;
-    const tellProgress = progressOver(session, assaults);
+    const tellProgress = progressOver(session, cases);
     const failed: { readonly name: string; readonly got: string; readonly run: Run; readonly rule: Rule }[] = [];
-    for (const { scenario, breaks, rule, seeds } of assaults) {
+    for (const { scenario, breaks, rule, seeds } of cases) {
       holder.during = scenario.name;
       const counted = new CountedSeeds(session, scenario.name, more ?? seeds);
       for (const seed of counted) {
@@ -71,7 +72,7 @@ export function defineAssault(session: Session) {
     if (!first) return;
     const { run, rule, name, got } = first;
     session.tell(run, { during: name, seed: run.seed }, 'shown');
-    const rows = failed.map((one) => ({ name: one.name, got: one.got }));
+    const rows = failed.map((one) => ({ name: one.name, ...splitMessage(one.got) }));
     throw new TestFailure('fail', {
       during: name,
       rule,
@@ -85,18 +86,19 @@ export function defineAssault(session: Session) {
 }
 
 function gotOf({ error, ceiling, broken }: Run, breaks: string): string | undefined {
-  if (error) return `${error.node} can’t read what it is told, and stops: ${error.fault.summary}`;
+  if (error)
+    return mismatch('malformed-message', `${error.node} can’t read what it is told, and stops: ${error.fault.summary}`);
   if (ceiling) return 'the run never ends';
   return broken ? undefined : `nothing breaks: ${breaks} still holds among the correct nodes`;
 }
 
-export function defineBesiege(session: Session) {
+export function defineExpectTolerance(session: Session) {
   /** None of these may break PBFT, nor do what nobody can. */
-  return async function besiege(sieges: readonly Besieged[]): Promise<void> {
+  return async function expectTolerance(cases: readonly ToleranceCase[]): Promise<void> {
     const holder = await session.holding([0]);
     const { options } = session.binding;
-    const tellProgress = progressOver(session, sieges);
-    for (const { scenario, seeds } of sieges) {
+    const tellProgress = progressOver(session, cases);
+    for (const { scenario, seeds } of cases) {
       holder.during = scenario.name;
       const counted = new CountedSeeds(session, scenario.name, options.seeds ?? seeds);
       for (const seed of counted) {

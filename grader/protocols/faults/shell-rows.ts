@@ -6,6 +6,7 @@ import { simulatedSigner } from '../../harness/signing/simulated.ts';
 import { short } from '../../harness/kernel/short.ts';
 import type { ShellCall, Victim } from './kit.ts';
 import type { Row } from '../../harness/suite/row.ts';
+import { mismatch } from '../../harness/suite/mismatch.ts';
 
 /** Rows about what a shell lets out: the faulty server is S4 of four, and what it says is looked at as a correct server would. */
 
@@ -76,7 +77,10 @@ export function hearsRow({ from, message, says = [], grants, ...situation }: Hea
     if (grants === undefined && granted !== undefined)
       return `it grants ${canonicalText(granted)}, and nothing is to be granted`;
     if (grants !== undefined && !hasAll(granted, grants))
-      return `it grants ${canonicalText(granted)}, and should grant ${canonicalText(grants)}`;
+      return mismatch(
+        granted === undefined ? 'no-grant' : 'wrong-grant',
+        `it grants ${canonicalText(granted)}, and should grant ${canonicalText(grants)}`,
+      );
     return undefined;
   });
 }
@@ -127,7 +131,10 @@ function wrongWords(leaves: Leaves, original: object, heard: readonly Message[],
       const [word] = words;
       if (words.length !== 1 || isOriginal(word)) return `${told}, and should be one other message`;
       if (!isOfForm(word, original))
-        return `${told}, which no parser lets through: it lacks the form of ${canonicalText(original)}`;
+        return mismatch(
+          'malformed-message',
+          `${told}, which no parser lets through: it lacks the form of ${canonicalText(original)}`,
+        );
       if (leaves === 'a lie') return forged(words, [original, ...heard]);
       const changed = leavesIn(word).filter((leaf, i) => leaf !== leavesIn(original)[i]).length;
       return changed === 1 ? undefined : `${told}: ${changed} values are changed, and one bit of one should be`;
@@ -168,6 +175,9 @@ function forged(words: readonly unknown[], heard: readonly object[]): string | u
     .flatMap(signedWithin)
     .find((one) => !known.has(canonicalText(one)) && !(one.signer === self && simulatedSigner(self).verify(one)));
   if (wrong?.signer === self)
-    return `its signature doesn’t fit what it says, so nobody looks at it: ${canonicalText(wrong)}`;
-  return wrong && `it forges a signature of ${wrong.signer}: ${canonicalText(wrong)}`;
+    return mismatch(
+      'invalid-signature',
+      `its signature doesn’t fit what it says, so nobody looks at it: ${canonicalText(wrong)}`,
+    );
+  return wrong && mismatch('forged-signature', `it forges a signature of ${wrong.signer}: ${canonicalText(wrong)}`);
 }

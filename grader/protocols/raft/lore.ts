@@ -61,6 +61,17 @@ function changesIn(event: StepEvent): string[] {
   return lines;
 }
 
+function headlineField({ after: { role }, changed }: StepEvent): string | undefined {
+  const byImportance = [
+    ...(role === 'leader' ? ['role', 'currentTerm'] : []),
+    'commitIndex',
+    'log',
+    ...(role === 'candidate' ? ['role'] : []),
+    'votedFor',
+  ];
+  return byImportance.find((field) => changed.includes(field));
+}
+
 function describeLogChange(before: RaftCopy, after: RaftCopy): string {
   const index = firstDifference(before, after);
   const cut = index <= lastIndexOf(before) ? `, entries from ${index} on replaced or deleted` : '';
@@ -190,6 +201,7 @@ export const raftLore: Lore = {
       : undefined,
   disk: describeDisk,
   changes: changesIn,
+  headlineField,
   isTurningPoint,
   isProgress: isCommit,
   reached,

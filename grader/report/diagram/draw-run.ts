@@ -2,11 +2,17 @@ import { isRecord } from '../../harness/kernel/plain.ts';
 import type { NodeEvent } from '../../harness/node/node.ts';
 import { isClient } from '../../harness/node/node.ts';
 import type { Departure, StateCopy, TraceEvent } from '../../harness/trace/events.ts';
-import { describeAnswer, describeApplied, describeOutcome, describeRequest } from '../../harness/telling/describe.ts';
+import {
+  describeAnswer,
+  describeApplied,
+  describeOutcome,
+  describeRequest,
+  loreOf,
+} from '../../harness/telling/describe.ts';
 import { describeBehaviour } from '../../harness/telling/narrate-behaviour.ts';
 import { narrateChanges } from '../../harness/telling/narrate.ts';
 import { short } from '../../harness/kernel/short.ts';
-import { isCounted, tellEvent } from '../../harness/telling/transcript.ts';
+import { isCounted, tellDeparture, tellEvent } from '../../harness/telling/transcript.ts';
 import type { HeardVote, NameOf, Value } from '../../harness/protocol/look.ts';
 import type { Arrow, Diagram, Fields, Mark, Moment, NodeChange, Partition } from '../../results/diagram.ts';
 import { acceptanceIn, labelOf, namesIn, replyLabelOf, timerLabelOf, voteIn } from './labels.ts';
@@ -53,6 +59,8 @@ class Drawing {
 
   /** What the last event sent: where a run ends with that, it is what matters. */
   #sending: string | undefined;
+  /** The event that wrote the last line of the last moment. */
+  #lastDescribed: TraceEvent | undefined;
 
   constructor(nameOf: NameOf, isShown: (node: string) => boolean) {
     this.#nameOf = nameOf;
@@ -75,7 +83,7 @@ class Drawing {
         return this.#show(event.node, 'disk', event.disk);
       case 'network':
         this.#underWay.tell(event);
-        this.#last.lines.push(...tellEvent(event));
+        this.#describe(event);
         return;
       case 'links':
         return this.#links(event);
@@ -149,7 +157,7 @@ class Drawing {
       );
     }
     if (isQuiet && changed.length === 0) return;
-    const effect = headlineOf(narrateChanges(event), node);
+    const effect = headlineOf(event);
     if (effect !== undefined) moment.effect = effect;
     this.#show(node, 'state', after);
   }
@@ -219,7 +227,7 @@ class Drawing {
   /** What a node does goes into its moment, unless something else has happened meanwhile. */
   #goOn(event: Of<'leave' | 'written'>, mark: Mark, label: string): Draft {
     if (this.#latest.get(event.node) !== this.#moments.length - 1) return this.#open(event, mark, label);
-    joinLines(this.#last.lines, tellEvent(event));
+    this.#describe(event);
     return this.#last;
   }
 
@@ -236,7 +244,16 @@ class Drawing {
       this.#latest.set(event.node, this.#moments.length);
     }
     this.#moments.push(moment);
+    this.#lastDescribed = event;
     return moment;
+  }
+
+  #describe(event: TraceEvent): void {
+    const { lines } = this.#last;
+    const receiver = additionalReceiver(this.#lastDescribed, event);
+    if (receiver === undefined) lines.push(...tellEvent(event));
+    else lines.push(`${lines.pop() ?? ''}, ${receiver}`);
+    this.#lastDescribed = event;
   }
 
   #column(node: string): number {
@@ -327,29 +344,18 @@ function departureLabel(departure: Departure): string {
   }
 }
 
-/** Of what a step changed, the line that matters most; else the last. */
-const tellingLines = [
-  / leads /,
-  / commitIndex /,
-  / log /,
-  / is candidate /,
-  / votedFor /,
-  / is locked /,
-  / accepted? /,
-  / learns /,
-];
-
-function headlineOf(lines: readonly string[], node: string): string | undefined {
-  const line = tellingLines.flatMap((pattern) => lines.find((one) => pattern.test(one)) ?? [])[0] ?? lines.at(-1);
-  return line?.trim().replace(`${node} `, '');
+/** Describes the most important change of a step. The node's name is omitted, because its column shows it. */
+function headlineOf(event: Of<'step'>): string | undefined {
+  const field = loreOf(event.before).headlineField?.(event);
+  const line = narrateChanges(field === undefined ? event : { ...event, changed: [field] }).at(-1);
+  return line?.trim().replace(`${event.node} `, '');
 }
 
-/** What differs in its receiver alone is told in one line. */
-function joinLines(lines: string[], more: readonly string[]): void {
-  for (const line of more) {
-    const [, what = line, to] = /^(.* (?:sends|replies) .* to) (\S+)$/.exec(line) ?? [];
-    const last = lines.at(-1);
-    if (to !== undefined && last?.startsWith(`${what} `)) lines[lines.length - 1] = `${last}, ${to}`;
-    else lines.push(line);
-  }
+/** Returns the receiver of `event` if it sends the same as `previous`, so that both can share a line. */
+function additionalReceiver(previous: TraceEvent | undefined, event: TraceEvent): string | undefined {
+  if (previous?.kind !== 'leave' || event.kind !== 'leave') return undefined;
+  const [first, second] = [previous.departure, event.departure];
+  if (!('to' in first) || !('to' in second)) return undefined;
+  const isSame = tellDeparture(previous.node, first) === tellDeparture(event.node, { ...second, to: first.to });
+  return isSame ? second.to : undefined;
 }

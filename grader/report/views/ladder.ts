@@ -19,7 +19,7 @@ type MistakeAdvice = Extract<Advice, { kind: 'mistake' }>;
 type CauseAdvice = Extract<Advice, { kind: 'cause' }>;
 
 /** To a mistake that the workbook knows; where the function at fault was found too, the question is about it. */
-export function ladderTo(words: Omit<Mistake, 'signs'>, { diagnosis, others }: MistakeAdvice, cause?: Cause): Ladder {
+export function ladderTo(words: Omit<Mistake, 'signals'>, { diagnosis, others }: MistakeAdvice, cause?: Cause): Ladder {
   const {
     id,
     title,

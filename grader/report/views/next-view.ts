@@ -34,13 +34,12 @@ export function nextView(result: TaskResult, root: string): NextView | null {
 
 /** Where to go on: at the first function in the file that is still the starter's. */
 function unwrittenView({ task, file, tests }: TaskResult): NextView {
-  const places = tests.flatMap(({ failure }) => {
-    const name = /^(\S+) is not written yet/.exec(failure?.summary ?? '')?.[1];
-    return name === undefined ? [] : [{ name, line: failure?.location?.line }];
-  });
+  const places = tests.flatMap(({ failure }) =>
+    failure?.finding === 'NOT-WRITTEN' ? [{ name: failure.unwritten, line: failure.location?.line }] : [],
+  );
   const [first] = places.sort((a, b) => (a.line ?? Infinity) - (b.line ?? Infinity));
   return {
-    sentence: `${tests.some(({ verdict }) => verdict === 'pass') ? 'Right so far' : 'Not written yet'}. Next, write ${first ? escapeText(first.name) : 'the rest'}:`,
+    sentence: `${tests.some(({ verdict }) => verdict === 'pass') ? 'Right so far' : 'Not written yet'}. Next, write ${escapeText(first?.name ?? 'the rest')}:`,
     commands: [
       { command: escapeText(withLineNumber(file, first?.line)), does: 'your file' },
       { command: escapeText(`tasks/${task}/README.md`), does: 'the statement' },

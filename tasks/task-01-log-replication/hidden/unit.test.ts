@@ -1,4 +1,4 @@
-import { figure7, logOf, raftRules, table, test, type CallOutcome, type Row } from '#harness/suite';
+import { figure7, logOf, mismatch, raftRules, table, tagged, test, type CallOutcome, type Row } from '#harness/suite';
 import type {
   AppendEntries,
   AppendEntriesReply,
@@ -117,12 +117,21 @@ function faultOf(message: AppendEntries, { log, currentTerm, commitIndex }: Raft
   if (leaderId !== 'S1') return `leaderId ${leaderId}, sent by S1`;
   if (!Array.isArray(entries)) return 'a message without an array of entries';
   const expected = prevLogIndex === 0 ? 0 : log[prevLogIndex - 1]?.term;
-  if (expected === undefined) return `prevLogIndex ${prevLogIndex}; the log has entries 1 to ${log.length}`;
+  if (expected === undefined)
+    return mismatch('prev-index-outside-log', `prevLogIndex ${prevLogIndex}; the log has entries 1 to ${log.length}`, {
+      prevLogIndex,
+    });
   if (prevLogTerm !== expected)
-    return `prevLogTerm ${prevLogTerm} with prevLogIndex ${prevLogIndex}; that entry is of term ${expected}`;
+    return mismatch(
+      'wrong-prev-term',
+      `prevLogTerm ${prevLogTerm} with prevLogIndex ${prevLogIndex}; that entry is of term ${expected}`,
+    );
   const wrong = entries.findIndex((entry: LogEntry, i) => !isSame(entry, log[prevLogIndex + i]));
   if (wrong >= 0)
-    return `after prevLogIndex ${prevLogIndex}, what it sends as entry ${prevLogIndex + 1 + wrong} is not that entry of its log`;
+    return mismatch(
+      'wrong-entries',
+      `after prevLogIndex ${prevLogIndex}, what it sends as entry ${prevLogIndex + 1 + wrong} is not that entry of its log`,
+    );
   if (leaderCommit > commitIndex) return `leaderCommit ${leaderCommit} with commitIndex ${commitIndex}`;
   return undefined;
 }
@@ -140,7 +149,9 @@ const matchIs =
   (index: Index): Judge =>
   (outcomes) => {
     const got = matched(outcomes);
-    return got === index ? undefined : `matchIndex[S2] = ${got}; expected ${index}`;
+    return got === index
+      ? undefined
+      : mismatch('match-index', `matchIndex[S2] = ${got}; expected ${index}`, { actual: got, expected: index });
   };
 
 /** The last call taught S1 nothing about a peer. */
@@ -149,7 +160,9 @@ const matchStays =
   (outcomes) => {
     const before = matched(outcomes.slice(0, -1), peer);
     const after = matched(outcomes, peer);
-    return before === after ? undefined : `matchIndex[${peer}] ${before} → ${after}`;
+    return before === after
+      ? undefined
+      : mismatch('match-index-changed', `matchIndex[${peer}] ${before} → ${after}`, { before, after });
   };
 
 /** The last call made a heartbeat for S2: where does it begin? */
@@ -158,7 +171,11 @@ const beginsBetween =
   (outcomes) => {
     const prevLogIndex = (outcomes.at(-1)?.result as AppendEntries | undefined)?.prevLogIndex ?? NaN;
     if (prevLogIndex >= least && prevLogIndex <= most) return undefined;
-    return `the next message to S2 has prevLogIndex ${prevLogIndex}; expected ${least === most ? least : `${least} to ${most}`}`;
+    return mismatch(
+      'prev-index',
+      `the next message to S2 has prevLogIndex ${prevLogIndex}; expected ${least === most ? least : `${least} to ${most}`}`,
+      { actual: prevLogIndex },
+    );
   };
 
 /** Of the messages that the last calls made, the refusal's first, one begins there. The heartbeat after it may go on from what is under way: thesis §10.2.2. */
@@ -186,9 +203,10 @@ const knowsNothing: Judge = (outcomes) => {
   const expected = (outcomes.at(-1)?.state.log.length ?? 0) + 1;
   for (const peer of ['S2', 'S3']) {
     const match = matched(outcomes, peer);
-    if (match !== 0) return `matchIndex[${peer}] = ${match}; expected 0`;
+    if (match !== 0)
+      return mismatch('match-index', `matchIndex[${peer}] = ${match}; expected 0`, { actual: match, expected: 0 });
     const first = next(outcomes, peer) ?? expected;
-    if (first !== expected) return `nextIndex[${peer}] = ${first}; expected ${expected}`;
+    if (first !== expected) return mismatch('next-index', `nextIndex[${peer}] = ${first}; expected ${expected}`);
   }
   return undefined;
 };
@@ -278,7 +296,10 @@ const appended =
     for (const [i, key] of keys.entries()) {
       const index = before.length + 1 + i;
       const entry = log[index - 1];
-      if (entry?.term !== term) return `entry ${index} has term ${String(entry?.term)}; expected ${term}`;
+      if (entry?.term !== term)
+        return mismatch('entry-term', `entry ${index} has term ${String(entry?.term)}; expected ${term}`, {
+          actual: entry?.term,
+        });
       if (!isSame(entry, { term, command: put(key) as LogEntry['command'] }))
         return `entry ${index} does not hold the client’s command`;
     }
@@ -289,47 +310,62 @@ test("stamps a client's command with its own term", () =>
   table({
     rule: raftRules.ownTerm,
     rows: [
-      row({
-        name: 'the client names no term',
-        log: logOf(1, 2),
-        term: 4,
-        calls: [client('x')],
-        judges: [appended(logOf(1, 2), 4, 'x')],
-        because: 'An entry carries the term of the leader that received it, whatever the entry before it carries.',
-      }),
-      row({
-        name: 'the client has last heard of term 2',
-        log: logOf(1, 2),
-        term: 4,
-        calls: [client('x', { term: 2 })],
-        judges: [appended(logOf(1, 2), 4, 'x')],
-        because: 'The client doesn’t decide the term. Two leaders’ entries under one term would break Log Matching.',
-      }),
-      row({
-        name: 'the client invents term 99',
-        log: logOf(1, 2),
-        term: 4,
-        calls: [client('x', { term: 99 })],
-        judges: [appended(logOf(1, 2), 4, 'x')],
-        because:
-          'A term from the future would make this log the most up-to-date of all, and no server without that entry could win an election.',
-      }),
-      row({
-        name: 'the first entry of all',
-        log: [],
-        term: 1,
-        calls: [client('x', { term: 0, clientId: 'C1', seq: 1 })],
-        judges: [appended([], 1, 'x')],
-        because: 'The client chooses only the command.',
-      }),
-      row({
-        name: 'two commands, one after the other',
-        log: logOf(1),
-        term: 2,
-        calls: [client('x', { term: 1 }), client('y', { term: 7 })],
-        judges: [appended(logOf(1), 2, 'x', 'y')],
-        because: 'Each becomes an entry of its own, in the order of arrival.',
-      }),
+      {
+        ...row({
+          name: 'the client names no term',
+          log: logOf(1, 2),
+          term: 4,
+          calls: [client('x')],
+          judges: [appended(logOf(1, 2), 4, 'x')],
+          because: 'An entry carries the term of the leader that received it, whatever the entry before it carries.',
+        }),
+        inputs: { foreignTerms: [null, 2] },
+      },
+      {
+        ...row({
+          name: 'the client has last heard of term 2',
+          log: logOf(1, 2),
+          term: 4,
+          calls: [client('x', { term: 2 })],
+          judges: [appended(logOf(1, 2), 4, 'x')],
+          because: 'The client doesn’t decide the term. Two leaders’ entries under one term would break Log Matching.',
+        }),
+        inputs: { foreignTerms: [2] },
+      },
+      {
+        ...row({
+          name: 'the client invents term 99',
+          log: logOf(1, 2),
+          term: 4,
+          calls: [client('x', { term: 99 })],
+          judges: [appended(logOf(1, 2), 4, 'x')],
+          because:
+            'A term from the future would make this log the most up-to-date of all, and no server without that entry could win an election.',
+        }),
+        inputs: { foreignTerms: [99, 2] },
+      },
+      {
+        ...row({
+          name: 'the first entry of all',
+          log: [],
+          term: 1,
+          calls: [client('x', { term: 0, clientId: 'C1', seq: 1 })],
+          judges: [appended([], 1, 'x')],
+          because: 'The client chooses only the command.',
+        }),
+        inputs: { foreignTerms: [0] },
+      },
+      {
+        ...row({
+          name: 'two commands, one after the other',
+          log: logOf(1),
+          term: 2,
+          calls: [client('x', { term: 1 }), client('y', { term: 7 })],
+          judges: [appended(logOf(1), 2, 'x', 'y')],
+          because: 'Each becomes an entry of its own, in the order of arrival.',
+        }),
+        inputs: { foreignTerms: [1, 7] },
+      },
     ],
   }));
 
@@ -404,14 +440,17 @@ test('names the entry before the ones it sends', () =>
   table({
     rule: raftRules.previousEntry,
     rows: [
-      row({
-        name: 'the first heartbeat over an empty log',
-        log: [],
-        term: 1,
-        calls: [heartbeat],
-        judges: [wellFormed, beginsBetween(0, 0)],
-        because: 'Before entry 1 comes index 0, whose term is 0.',
-      }),
+      tagged(
+        'empty-log',
+        row({
+          name: 'the first heartbeat over an empty log',
+          log: [],
+          term: 1,
+          calls: [heartbeat],
+          judges: [wellFormed, beginsBetween(0, 0)],
+          because: 'Before entry 1 comes index 0, whose term is 0.',
+        }),
+      ),
       row({
         name: 'a client’s command, after S2 has confirmed entry 1',
         log: logOf(1),
@@ -471,14 +510,17 @@ test('names the entry before the ones it sends', () =>
         because:
           'leaderCommit says how far the followers may commit: as far as the leader has, whatever its log holds beyond that.',
       }),
-      row({
-        name: 'S2 refuses entry 1',
-        log: logOf(1),
-        term: 2,
-        calls: [heartbeat, answer(sent(2, logOf(1), 1), false), heartbeat],
-        judges: [wellFormed, triesBetween(0, 0)],
-        because: 'The next attempt starts at entry 1, so there is no entry before it: index 0, term 0.',
-      }),
+      tagged(
+        'first-entry-refused',
+        row({
+          name: 'S2 refuses entry 1',
+          log: logOf(1),
+          term: 2,
+          calls: [heartbeat, answer(sent(2, logOf(1), 1), false), heartbeat],
+          judges: [wellFormed, triesBetween(0, 0)],
+          because: 'The next attempt starts at entry 1, so there is no entry before it: index 0, term 0.',
+        }),
+      ),
       row({
         name: 'S2 refuses entry 3, and a command comes',
         log: logOf(1, 1, 2),
@@ -569,52 +611,68 @@ test('counts what the answered request carried', () =>
   table({
     rule: raftRules.replication,
     rows: [
-      row({
-        name: 'a heartbeat is confirmed',
-        log: logOf(1, 1),
-        term: 2,
-        calls: [heartbeat, answer(sent(2, logOf(1, 1), 2), true)],
-        judges: [matchIs(2), matchStays('S3')],
-        because: 'S2 holds everything up to prevLogIndex. About S3 this says nothing.',
-      }),
-      row({
-        name: 'an entry is confirmed',
-        log: logOf(1),
-        term: 2,
-        calls: [...confirmed1, client('x'), heartbeat, answer(sent(2, logOf(1), 1, [x2]), true)],
-        judges: [matchIs(2)],
-        because: 'S2 holds everything up to prevLogIndex, and the one entry after it.',
-      }),
-      row({
-        name: 'two commands come between a heartbeat and its confirmation',
-        log: logOf(1),
-        term: 2,
-        calls: [heartbeat, client('x'), client('y'), answer(sent(2, logOf(1), 1), true)],
-        judges: [matchIs(1)],
-        because: 'The heartbeat was sent when the log ended at entry 1. S2 doesn’t know that the log has grown since.',
-      }),
-      row({
-        name: 'another command comes between an entry and its confirmation',
-        log: logOf(1),
-        term: 2,
-        calls: [...confirmed1, client('x'), heartbeat, client('y'), answer(sent(2, logOf(1), 1, [x2]), true)],
-        judges: [matchIs(2)],
-        because: 'The request carried entry 2 alone; entry 3 was appended while it was under way.',
-      }),
-      row({
-        name: 'the same confirmation comes twice',
-        log: logOf(1),
-        term: 2,
-        calls: [
-          ...confirmed1,
-          client('x'),
-          heartbeat,
-          answer(sent(2, logOf(1), 1, [x2]), true),
-          answer(sent(2, logOf(1), 1, [x2]), true),
-        ],
-        judges: [matchIs(2)],
-        because: 'Hearing it again adds nothing: the request still carried one entry after entry 1.',
-      }),
+      tagged(
+        'prompt-reply',
+        row({
+          name: 'a heartbeat is confirmed',
+          log: logOf(1, 1),
+          term: 2,
+          calls: [heartbeat, answer(sent(2, logOf(1, 1), 2), true)],
+          judges: [matchIs(2), matchStays('S3')],
+          because: 'S2 holds everything up to prevLogIndex. About S3 this says nothing.',
+        }),
+      ),
+      tagged(
+        'prompt-reply',
+        row({
+          name: 'an entry is confirmed',
+          log: logOf(1),
+          term: 2,
+          calls: [...confirmed1, client('x'), heartbeat, answer(sent(2, logOf(1), 1, [x2]), true)],
+          judges: [matchIs(2)],
+          because: 'S2 holds everything up to prevLogIndex, and the one entry after it.',
+        }),
+      ),
+      tagged(
+        'delayed-or-repeated-reply',
+        row({
+          name: 'two commands come between a heartbeat and its confirmation',
+          log: logOf(1),
+          term: 2,
+          calls: [heartbeat, client('x'), client('y'), answer(sent(2, logOf(1), 1), true)],
+          judges: [matchIs(1)],
+          because:
+            'The heartbeat was sent when the log ended at entry 1. S2 doesn’t know that the log has grown since.',
+        }),
+      ),
+      tagged(
+        'delayed-or-repeated-reply',
+        row({
+          name: 'another command comes between an entry and its confirmation',
+          log: logOf(1),
+          term: 2,
+          calls: [...confirmed1, client('x'), heartbeat, client('y'), answer(sent(2, logOf(1), 1, [x2]), true)],
+          judges: [matchIs(2)],
+          because: 'The request carried entry 2 alone; entry 3 was appended while it was under way.',
+        }),
+      ),
+      tagged(
+        'delayed-or-repeated-reply',
+        row({
+          name: 'the same confirmation comes twice',
+          log: logOf(1),
+          term: 2,
+          calls: [
+            ...confirmed1,
+            client('x'),
+            heartbeat,
+            answer(sent(2, logOf(1), 1, [x2]), true),
+            answer(sent(2, logOf(1), 1, [x2]), true),
+          ],
+          judges: [matchIs(2)],
+          because: 'Hearing it again adds nothing: the request still carried one entry after entry 1.',
+        }),
+      ),
     ],
   }));
 
@@ -630,66 +688,84 @@ const filledUp: readonly Call[] = [
 const nextIsAboveMatch: Judge = (outcomes) => {
   const match = matched(outcomes);
   const first = next(outcomes) ?? match + 1;
-  return first > match ? undefined : `nextIndex[S2] = ${first} with matchIndex[S2] = ${match}`;
+  return first > match
+    ? undefined
+    : mismatch('next-not-above-match', `nextIndex[S2] = ${first} with matchIndex[S2] = ${match}`, {
+        next: first,
+        match,
+      });
 };
 
 test('lets no late reply undo progress', () =>
   table({
     rule: raftRules.replication,
     rows: [
-      row({
-        name: 'the confirmation of an early heartbeat comes after that of an entry',
-        log: logOf(1),
-        term: 2,
-        calls: [
-          ...confirmed1,
-          client('x'),
-          heartbeat,
-          answer(sent(2, logOf(1), 1, [x2]), true),
-          answer(sent(2, logOf(1), 1), true),
-          heartbeat,
-        ],
-        judges: [matchIs(2), nextIsAboveMatch, beginsBetween(2, 2)],
-        because: 'S2 still holds entry 2: matchIndex only rises within a term. Replies may overtake each other.',
-      }),
-      row({
-        name: 'a second refusal of the same probe comes after a success',
-        log: logOf(1),
-        term: 2,
-        calls: [...filledUp, answer(sent(2, logOf(1), 1), false), heartbeat],
-        judges: [matchIs(1), nextIsAboveMatch, beginsBetween(1, 1)],
-        because: 'S2 refused while its log was empty. It has confirmed entry 1 since, so this refusal is out of date.',
-      }),
-      row({
-        name: 'two late refusals, and then a command',
-        log: logOf(1),
-        term: 2,
-        calls: [
-          ...filledUp,
-          answer(sent(2, logOf(1), 1), false),
-          answer(sent(2, logOf(1), 1), false),
-          client('x'),
-          heartbeat,
-        ],
-        judges: [matchIs(1), nextIsAboveMatch, sendsEntry(2)],
-        because: 'The leader never probes again what it knows to be replicated.',
-      }),
-      row({
-        name: 'four heartbeats, and an empty follower refuses them all',
-        log: logOf(1),
-        term: 2,
-        calls: [
-          heartbeat,
-          heartbeat,
-          heartbeat,
-          heartbeat,
-          ...Array<Call>(4).fill(answer(sent(2, logOf(1), 1), false)),
-          heartbeat,
-        ],
-        judges: [nextIsAboveMatch, triesBetween(0, 0, 5)],
-        because:
-          'Four refusals of the same prevLogIndex count as one. And nothing comes before the beginning of the log.',
-      }),
+      tagged(
+        'late-confirmation',
+        row({
+          name: 'the confirmation of an early heartbeat comes after that of an entry',
+          log: logOf(1),
+          term: 2,
+          calls: [
+            ...confirmed1,
+            client('x'),
+            heartbeat,
+            answer(sent(2, logOf(1), 1, [x2]), true),
+            answer(sent(2, logOf(1), 1), true),
+            heartbeat,
+          ],
+          judges: [matchIs(2), nextIsAboveMatch, beginsBetween(2, 2)],
+          because: 'S2 still holds entry 2: matchIndex only rises within a term. Replies may overtake each other.',
+        }),
+      ),
+      tagged(
+        'late-refusal',
+        row({
+          name: 'a second refusal of the same probe comes after a success',
+          log: logOf(1),
+          term: 2,
+          calls: [...filledUp, answer(sent(2, logOf(1), 1), false), heartbeat],
+          judges: [matchIs(1), nextIsAboveMatch, beginsBetween(1, 1)],
+          because:
+            'S2 refused while its log was empty. It has confirmed entry 1 since, so this refusal is out of date.',
+        }),
+      ),
+      tagged(
+        'late-refusal',
+        row({
+          name: 'two late refusals, and then a command',
+          log: logOf(1),
+          term: 2,
+          calls: [
+            ...filledUp,
+            answer(sent(2, logOf(1), 1), false),
+            answer(sent(2, logOf(1), 1), false),
+            client('x'),
+            heartbeat,
+          ],
+          judges: [matchIs(1), nextIsAboveMatch, sendsEntry(2)],
+          because: 'The leader never probes again what it knows to be replicated.',
+        }),
+      ),
+      tagged(
+        'repeated-refusals',
+        row({
+          name: 'four heartbeats, and an empty follower refuses them all',
+          log: logOf(1),
+          term: 2,
+          calls: [
+            heartbeat,
+            heartbeat,
+            heartbeat,
+            heartbeat,
+            ...Array<Call>(4).fill(answer(sent(2, logOf(1), 1), false)),
+            heartbeat,
+          ],
+          judges: [nextIsAboveMatch, triesBetween(0, 0, 5)],
+          because:
+            'Four refusals of the same prevLogIndex count as one. And nothing comes before the beginning of the log.',
+        }),
+      ),
     ],
   }));
 
@@ -731,14 +807,17 @@ test('heeds the terms of requests and replies', () =>
         judges: [wrote],
         because: 'The reply is too old to say anything about the log of S2. But it does say that term 5 has begun.',
       }),
-      row({
-        name: 'a refusal of the same term',
-        log: logOf(1, 1),
-        term: 3,
-        calls: [heartbeat, answer(sent(3, logOf(1, 1), 2), false)],
-        leaves: { currentTerm: 3, role: 'leader', votedFor: 'S1' },
-        because: 'A refusal in this server’s own term is about the log. This server stays the leader.',
-      }),
+      tagged(
+        'same-term-refusal',
+        row({
+          name: 'a refusal of the same term',
+          log: logOf(1, 1),
+          term: 3,
+          calls: [heartbeat, answer(sent(3, logOf(1, 1), 2), false)],
+          leaves: { currentTerm: 3, role: 'leader', votedFor: 'S1' },
+          because: 'A refusal in this server’s own term is about the log. This server stays the leader.',
+        }),
+      ),
       ...[3, 4].map((term) =>
         row({
           name: `a request of term 2 was refused in term ${term}, and the answer comes in term 4`,
@@ -749,24 +828,30 @@ test('heeds the terms of requests and replies', () =>
           because: `Term ${term} is later than the request’s, but not later than currentTerm. This server stays the leader, and keeps its vote.`,
         }),
       ),
-      row({
-        name: 'a success from term 2 comes in term 4; the entry has been overwritten here',
-        log: logOf(1, 3),
-        term: 4,
-        calls: [heartbeat, answer(sent(2, logOf(1, 2), 1, logOf(1, 2).slice(1)), true)],
-        leaves: { role: 'leader', currentTerm: 4 },
-        judges: [matchStays()],
-        because: 'S2 once confirmed an entry 2 of term 2; entry 2 of this log is of term 3.',
-      }),
-      row({
-        name: 'a success from term 2 comes in term 4; the entry is still here',
-        log: logOf(1, 2),
-        term: 4,
-        calls: [heartbeat, answer(sent(2, logOf(1, 2), 1, logOf(1, 2).slice(1)), true)],
-        leaves: { role: 'leader', currentTerm: 4 },
-        judges: [matchStays()],
-        because:
-          'S2 held entry 2 in term 2. In term 3 another leader may have deleted it there; only a reply to a request of term 4 tells what it holds now.',
-      }),
+      tagged(
+        'old-term-success',
+        row({
+          name: 'a success from term 2 comes in term 4; the entry has been overwritten here',
+          log: logOf(1, 3),
+          term: 4,
+          calls: [heartbeat, answer(sent(2, logOf(1, 2), 1, logOf(1, 2).slice(1)), true)],
+          leaves: { role: 'leader', currentTerm: 4 },
+          judges: [matchStays()],
+          because: 'S2 once confirmed an entry 2 of term 2; entry 2 of this log is of term 3.',
+        }),
+      ),
+      tagged(
+        'old-term-success',
+        row({
+          name: 'a success from term 2 comes in term 4; the entry is still here',
+          log: logOf(1, 2),
+          term: 4,
+          calls: [heartbeat, answer(sent(2, logOf(1, 2), 1, logOf(1, 2).slice(1)), true)],
+          leaves: { role: 'leader', currentTerm: 4 },
+          judges: [matchStays()],
+          because:
+            'S2 held entry 2 in term 2. In term 3 another leader may have deleted it there; only a reply to a request of term 4 tells what it holds now.',
+        }),
+      ),
     ],
   }));

@@ -11,10 +11,9 @@ const foreignTerms: readonly (readonly [row: RegExp, terms: readonly string[]])[
   [/two commands/, ['1', '7']],
 ];
 
-/** The entry carries a term that came with the request, or that of the entry before it. */
-function isForeign({ name, got }: WrongRow): boolean {
-  const term = /^entry \d+ has term (\w+); expected/.exec(got)?.[1] ?? '';
-  return foreignTerms.some(([row, terms]) => row.test(name) && terms.includes(term));
+/** A row's `foreignTerms` are the terms of the client and of the previous entry; null stands for no term. */
+function isForeign({ inputs: { foreignTerms }, details: { actual = null } }: WrongRow): boolean {
+  return Array.isArray(foreignTerms) && foreignTerms.includes(actual);
 }
 
 export const mistake: Mistake = {
@@ -30,14 +29,14 @@ export const mistake: Mistake = {
     'Build a new entry from two fields: the term is the state’s currentTerm, the command is the message’s command. Copy nothing else from the message, so don’t spread it either.',
   ],
   source: 'Raft §5.3, Fig. 2 (log[])',
-  spoils: ['onClientCommand'],
-  signs: [
+  affects: ['onClientCommand'],
+  signals: [
     {
       kind: 'test',
       weight: 4,
       says: 'a new entry carries the client’s term, or the previous entry’s',
       seen: ({ rows }) => {
-        const wrong = rows({ test: stamping, got: /^entry \d+ has term/ });
+        const wrong = rows({ test: stamping, kind: 'entry-term' });
         return wrong.length > 0 && wrong.every(isForeign);
       },
     },

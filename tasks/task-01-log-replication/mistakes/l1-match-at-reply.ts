@@ -3,9 +3,8 @@ import type { Mistake, WrongRow } from '#mistake';
 const counting = 'counts what the answered request carried';
 
 /** matchIndex came out higher than the answered request allows. */
-function isTooHigh({ got }: WrongRow): boolean {
-  const [, is, should] = /^matchIndex\[\w+\] = (\d+); expected (\d+)/.exec(got) ?? [];
-  return Number(is) > Number(should);
+function isTooHigh({ kind, details: { actual, expected } }: WrongRow): boolean {
+  return kind === 'match-index' && Number(actual) > Number(expected);
 }
 
 export const mistake: Mistake = {
@@ -21,19 +20,19 @@ export const mistake: Mistake = {
     'Add the request’s prevLogIndex and the length of the request’s entries; raise matchIndex to that sum if it is higher. Use neither the end of the log nor nextIndex.',
   ],
   source: 'Raft §5.3, Fig. 2 (matchIndex)',
-  spoils: ['onAppendEntriesReply', 'makeAppendEntries'],
-  signs: [
+  affects: ['onAppendEntriesReply', 'makeAppendEntries'],
+  signals: [
     {
       kind: 'test',
       weight: 3,
       says: 'matchIndex is too high when the log grew before the reply came, or when the same success came twice',
-      seen: ({ rows }) => rows({ test: counting, name: /between|twice/ }).some(isTooHigh),
+      seen: ({ rows }) => rows({ test: counting, tag: 'delayed-or-repeated-reply' }).some(isTooHigh),
     },
     {
       kind: 'test',
       weight: -4,
       says: 'matchIndex is too high even where nothing happened between request and answer',
-      seen: ({ rows }) => rows({ test: counting, name: /^(a heartbeat|an entry) is confirmed$/ }).some(isTooHigh),
+      seen: ({ rows }) => rows({ test: counting, tag: 'prompt-reply' }).some(isTooHigh),
     },
     {
       kind: 'trace',

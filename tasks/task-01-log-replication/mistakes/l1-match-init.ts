@@ -13,17 +13,16 @@ export const mistake: Mistake = {
     'In becomeLeader, set matchIndex to 0 for every peer, whatever it was before. Don’t derive it from the log’s length, from commitIndex or from an earlier leadership.',
   ],
   source: 'Raft Fig. 2 (volatile state on leaders)',
-  spoils: ['becomeLeader'],
-  signs: [
+  affects: ['becomeLeader'],
+  signals: [
     {
       kind: 'test',
       weight: 4,
       says: 'right after an election matchIndex is not 0',
       seen: ({ rows }) =>
-        rows({
-          test: 'starts each leadership knowing nothing about its followers',
-          got: /^matchIndex\[\w+\] = \d+; expected 0/,
-        }).length > 0,
+        rows({ test: 'starts each leadership knowing nothing about its followers', kind: 'match-index' }).some(
+          ({ details: { actual, expected } }) => expected === 0 && Number(actual) > 0,
+        ),
     },
     {
       kind: 'trace',

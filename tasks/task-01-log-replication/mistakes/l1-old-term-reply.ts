@@ -13,8 +13,8 @@ export const mistake: Mistake = {
     'When a reply’s term is not above yours, also compare the request’s term with currentTerm, and check that you are still the leader. If either check fails, leave matchIndex and nextIndex unchanged.',
   ],
   source: 'Raft §5.1, §5.3',
-  spoils: ['onAppendEntriesReply'],
-  signs: [
+  affects: ['onAppendEntriesReply'],
+  signals: [
     {
       kind: 'test',
       weight: 3,
@@ -22,16 +22,17 @@ export const mistake: Mistake = {
       seen: ({ rows }) =>
         rows({
           test: 'heeds the terms of requests and replies',
-          name: /^a success from term 2/,
-          got: /^matchIndex\[\w+\] 0 → [1-9]/,
-        }).length > 0,
+          tag: 'old-term-success',
+          kind: 'match-index-changed',
+        }).some(({ details: { before, after } }) => before === 0 && Number(after) > 0),
     },
     {
       kind: 'test',
       weight: -4,
       says: 'answers of the current term are not counted either',
       seen: ({ rows }) =>
-        rows({ test: 'counts what the answered request carried', got: /^matchIndex\[\w+\] = 0;/ }).length > 0,
+        rows({ test: 'counts what the answered request carried', kind: 'match-index', details: { actual: 0 } }).length >
+        0,
     },
     {
       kind: 'trace',

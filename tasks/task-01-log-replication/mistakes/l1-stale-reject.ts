@@ -3,15 +3,13 @@ import type { Mistake, Write, WrongRow } from '#mistake';
 const late = 'lets no late reply undo progress';
 
 /** nextIndex fell to what is known to match. */
-function isRewound({ got }: WrongRow): boolean {
-  const [, next, match] = /^nextIndex\[\w+\] = (-?\d+) with matchIndex\[\w+\] = (\d+)/.exec(got) ?? [];
-  return Number(match) > 0 && Number(next) <= Number(match);
+function isRewound({ kind, details: { next, match } }: WrongRow): boolean {
+  return kind === 'next-not-above-match' && Number(match) > 0 && Number(next) <= Number(match);
 }
 
 /** matchIndex is too low at the end: it fell, or never rose. */
-function isForgotten({ got }: WrongRow): boolean {
-  const [, is, should] = /^matchIndex\[\w+\] = (\d+); expected (\d+)/.exec(got) ?? [];
-  return Number(is) < Number(should);
+function isForgotten({ kind, details: { actual, expected } }: WrongRow): boolean {
+  return kind === 'match-index' && Number(actual) >= 0 && Number(actual) < Number(expected);
 }
 
 /** It counts down, or starts again at the refused place; what was confirmed is not in it. */
@@ -35,15 +33,15 @@ export const mistake: Mistake = {
     'Before you lower nextIndex, look at the refused request’s prevLogIndex. Act on the refusal only if that index is above matchIndex and is the one that you probe now, nextIndex − 1. Otherwise ignore it.',
   ],
   source: 'Raft §5.3, Fig. 2 (matchIndex)',
-  spoils: ['onAppendEntriesReply'],
-  signs: [
+  affects: ['onAppendEntriesReply'],
+  signals: [
     {
       kind: 'test',
       weight: 3,
       says: 'a refusal that came after a success took nextIndex back to matchIndex, or matchIndex itself back',
       // Where successes are counted wrongly, these rows say nothing about refusals.
       seen: ({ rows, passed }) => {
-        const wrong = rows({ test: late, name: /late refusals|second refusal/ });
+        const wrong = rows({ test: late, tag: 'late-refusal' });
         return (
           passed('counts what the answered request carried') && wrong.some((row) => isRewound(row) || isForgotten(row))
         );
@@ -53,7 +51,7 @@ export const mistake: Mistake = {
       kind: 'test',
       weight: -4,
       says: 'nextIndex lags behind matchIndex without any refusal',
-      seen: ({ rows }) => rows({ test: late, name: /^the confirmation of an early heartbeat/ }).some(isRewound),
+      seen: ({ rows }) => rows({ test: late, tag: 'late-confirmation' }).some(isRewound),
     },
     {
       kind: 'test',
@@ -62,8 +60,9 @@ export const mistake: Mistake = {
       seen: ({ rows }) =>
         rows({
           test: 'names the entry before the ones it sends',
-          name: 'S2 refuses entry 1',
-          got: /prevLogIndex 1; expected/,
+          tag: 'first-entry-refused',
+          kind: 'prev-index',
+          details: { actual: 1 },
         }).length > 0,
     },
     {
@@ -71,7 +70,9 @@ export const mistake: Mistake = {
       weight: -2,
       says: 'nextIndex falls below 1, which has a rule of its own',
       seen: ({ rows }) =>
-        rows({ test: late, name: /^four heartbeats/, got: /^nextIndex\[\w+\] = (0|-\d+) with/ }).length > 0,
+        rows({ test: late, tag: 'repeated-refusals', kind: 'next-not-above-match' }).some(
+          ({ details: { next } }) => Number(next) < 1,
+        ),
     },
     {
       kind: 'trace',

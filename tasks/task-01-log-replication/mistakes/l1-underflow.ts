@@ -1,6 +1,7 @@
 import type { Mistake, Write, WrongRow } from '#mistake';
 
-const isBelowOne = ({ got }: WrongRow): boolean => Number(/^nextIndex\[\w+\] = (-?\d+) with/.exec(got)?.[1] ?? 1) < 1;
+const isBelowOne = ({ kind, details: { next } }: WrongRow): boolean =>
+  kind === 'next-not-above-match' && Number(next) < 1;
 
 /** It counts down, or is made from itself by subtraction, if only for want of a hint. */
 function countsDown({ operator, value }: Write): boolean {
@@ -21,21 +22,22 @@ export const mistake: Mistake = {
     'Keep the new nextIndex at matchIndex + 1 or above, and so at 1 or above. Ignore a refusal whose prevLogIndex is not the one that you probe now.',
   ],
   source: 'Raft §5.3, Fig. 2 (nextIndex)',
-  spoils: ['onAppendEntriesReply'],
-  signs: [
+  affects: ['onAppendEntriesReply'],
+  signals: [
     {
       kind: 'test',
       weight: 4,
       says: 'after refusals nextIndex is below 1',
-      seen: ({ rows }) => rows({ test: 'lets no late reply undo progress', name: /^four heartbeats/ }).some(isBelowOne),
+      seen: ({ rows }) => rows({ test: 'lets no late reply undo progress', tag: 'repeated-refusals' }).some(isBelowOne),
     },
     {
       kind: 'test',
       weight: -4,
       says: 'nextIndex is too low from the start',
       seen: ({ rows }) =>
-        rows({ test: 'starts each leadership knowing nothing about its followers', got: /^nextIndex|prevLogIndex -/ })
-          .length > 0,
+        rows({ test: 'starts each leadership knowing nothing about its followers' }).some(
+          ({ kind, details: { actual } }) => kind === 'next-index' || (kind === 'prev-index' && Number(actual) < 0),
+        ),
     },
     {
       kind: 'trace',

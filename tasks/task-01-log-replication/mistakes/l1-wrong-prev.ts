@@ -3,23 +3,16 @@ import type { Evidence, Mistake, WrongRow } from '#mistake';
 const naming = 'names the entry before the ones it sends';
 
 /** The pair is not the entry before the entries. One past the log's end is such a pair if nextIndex can't be to blame yet. */
-function isMisnamed({ name, got }: WrongRow): boolean {
-  if (
-    /^prevLogTerm \S+ with prevLogIndex \d+; that entry is of term|^after prevLogIndex \d+, what it sends as entry/.test(
-      got,
-    )
-  )
-    return true;
-  return name === 'the first heartbeat over an empty log' && /^prevLogIndex \d+; the log has entries 1 to 0/.test(got);
+function isMisnamed({ tags, kind, details: { prevLogIndex } }: WrongRow): boolean {
+  if (kind === 'wrong-prev-term' || kind === 'wrong-entries') return true;
+  return tags.includes('empty-log') && kind === 'prev-index-outside-log' && Number(prevLogIndex) > 0;
 }
 
 /** A refusal should lower nextIndex, and leaves it as it was. */
 function triesTheSame({ cause }: Evidence): boolean {
-  return (
-    /"success":false|refus/.test(cause?.event ?? '') &&
-    /^nextIndex\[\w+\] stays/.test(cause?.did ?? '') &&
-    /^nextIndex\[\w+\] becomes/.test(cause?.should ?? '')
-  );
+  const { success } = (cause?.reply ?? {}) as { readonly success?: unknown };
+  const first = cause?.deviations?.[0];
+  return success === false && first?.field === 'nextIndex' && first.changed === false;
 }
 
 export const mistake: Mistake = {
@@ -35,8 +28,8 @@ export const mistake: Mistake = {
     'prevLogIndex is this peer’s nextIndex − 1, prevLogTerm is the term of your entry there (0 at index 0), and the entries start at nextIndex. After a refusal, lower nextIndex first, then build the next message.',
   ],
   source: 'Raft §5.3, Fig. 2 (AppendEntries RPC, arguments)',
-  spoils: ['makeAppendEntries', 'onAppendEntriesReply'],
-  signs: [
+  affects: ['makeAppendEntries', 'onAppendEntriesReply'],
+  signals: [
     {
       kind: 'test',
       weight: 3,
@@ -54,16 +47,18 @@ export const mistake: Mistake = {
       weight: -4,
       says: 'it is nextIndex or matchIndex that is wrong from the start',
       seen: ({ rows }) =>
-        rows({ test: 'starts each leadership knowing nothing about its followers', got: /^(next|match)Index/ }).length >
-        0,
+        rows({
+          test: 'starts each leadership knowing nothing about its followers',
+          kind: ['next-index', 'match-index'],
+        }).length > 0,
     },
     {
       kind: 'test',
       weight: -4,
       says: 'successes teach it nothing either, or end its leadership',
       seen: ({ rows }) =>
-        rows({ test: 'counts what the answered request carried', got: /^matchIndex\[\w+\] = 0;/ }).length > 0 ||
-        rows({ test: 'heeds the terms of requests and replies', name: 'a refusal of the same term' }).length > 0,
+        rows({ test: 'counts what the answered request carried', kind: 'match-index', details: { actual: 0 } }).length >
+          0 || rows({ test: 'heeds the terms of requests and replies', tag: 'same-term-refusal' }).length > 0,
     },
     {
       kind: 'rule',

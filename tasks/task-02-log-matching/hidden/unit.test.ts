@@ -1,4 +1,4 @@
-import { figure7, logOf, raftRules, table, test, type Row } from '#harness/suite';
+import { figure7, logOf, mismatch, raftRules, table, tagged, test, type Row } from '#harness/suite';
 import type { AppendEntries, Index, LogEntry, RaftState, Term } from '#tasks/task-02-log-matching';
 
 type Log = readonly LogEntry[];
@@ -116,23 +116,29 @@ test('refuses earlier leaders and follows current ones', () =>
         leaves: { role: 'candidate', currentTerm: 10, votedFor: 'S2' },
         because: 'Only a leader of at least the candidate’s own term is legitimate; this candidacy goes on.',
       }),
-      row({
-        name: 'a candidate hears from the leader of its own term',
-        holds: { currentTerm: 4, role: 'candidate', votedFor: 'S2', log: logOf(1, 2) },
-        message: sentFrom(logOf(1, 2), { term: 4, prevLogIndex: 2 }),
-        success: true,
-        leaves: { role: 'follower', currentTerm: 4, votedFor: 'S2' },
-        because:
-          'Somebody else has won term 4. But this server has voted in term 4, and if it forgot that, it could vote again.',
-      }),
-      row({
-        name: 'a candidate with a short log hears from the leader of its own term',
-        holds: { currentTerm: 4, role: 'candidate', votedFor: 'S2', log: logOf(1) },
-        message: sentFrom(logOf(1, 2, 2), { term: 4, prevLogIndex: 3 }),
-        success: false,
-        leaves: { role: 'follower', currentTerm: 4, votedFor: 'S2' },
-        because: 'The logs do not fit together yet, but the sender is the leader of term 4 all the same.',
-      }),
+      tagged(
+        'candidate-same-term',
+        row({
+          name: 'a candidate hears from the leader of its own term',
+          holds: { currentTerm: 4, role: 'candidate', votedFor: 'S2', log: logOf(1, 2) },
+          message: sentFrom(logOf(1, 2), { term: 4, prevLogIndex: 2 }),
+          success: true,
+          leaves: { role: 'follower', currentTerm: 4, votedFor: 'S2' },
+          because:
+            'Somebody else has won term 4. But this server has voted in term 4, and if it forgot that, it could vote again.',
+        }),
+      ),
+      tagged(
+        'candidate-same-term',
+        row({
+          name: 'a candidate with a short log hears from the leader of its own term',
+          holds: { currentTerm: 4, role: 'candidate', votedFor: 'S2', log: logOf(1) },
+          message: sentFrom(logOf(1, 2, 2), { term: 4, prevLogIndex: 3 }),
+          success: false,
+          leaves: { role: 'follower', currentTerm: 4, votedFor: 'S2' },
+          because: 'The logs do not fit together yet, but the sender is the leader of term 4 all the same.',
+        }),
+      ),
       row({
         name: 'a follower in term 9 hears from the leader of term 10',
         holds: { currentTerm: 9, votedFor: 'S4', log: logOf(1, 2) },
@@ -201,20 +207,23 @@ function figure7Row({ letter, agreesTo }: Figure7Follower, prevLogIndex: Index, 
         : here === undefined
           ? `The log of (${letter}) ends at entry ${log.length}; there is no entry ${prevLogIndex} to build upon.`
           : `Entry ${prevLogIndex} of (${letter}) is of term ${here}, that of the leader of term ${there}: same place, different entry.`;
-  return row({
-    name: `Fig. 7(${letter}), prevLogIndex ${prevLogIndex}, ${count === 0 ? 'heartbeat' : 'with the rest of the leader’s log'}`,
-    holds: { currentTerm: 7, log: [...log] },
-    message: sentFrom(figure7Leader, { term: 8, prevLogIndex, count }),
-    success,
-    ...(success
-      ? { leaves: { log: count === 0 ? [...log] : [...figure7Leader] } }
-      : { judge: keeps(log, here === undefined ? undefined : prevLogIndex) }),
-    because:
-      about +
-      (count === 0 && success && log.length > prevLogIndex
-        ? ' A heartbeat says nothing about what follows: it stays.'
-        : ''),
-  });
+  return {
+    ...row({
+      name: `Fig. 7(${letter}), prevLogIndex ${prevLogIndex}, ${count === 0 ? 'heartbeat' : 'with the rest of the leader’s log'}`,
+      holds: { currentTerm: 7, log: [...log] },
+      message: sentFrom(figure7Leader, { term: 8, prevLogIndex, count }),
+      success,
+      ...(success
+        ? { leaves: { log: count === 0 ? [...log] : [...figure7Leader] } }
+        : { judge: keeps(log, here === undefined ? undefined : prevLogIndex) }),
+      because:
+        about +
+        (count === 0 && success && log.length > prevLogIndex
+          ? ' A heartbeat says nothing about what follows: it stays.'
+          : ''),
+    }),
+    tags: prevLogIndex > log.length ? ['beyond-log-end'] : [],
+  };
 }
 
 const everyIndex: readonly Index[] = [10, 9, 8, 7, 6, 5, 4, 3, 2, 1, 0];
@@ -223,14 +232,17 @@ test('compares the previous entry by index and by term', () =>
   table({
     rule: raftRules.consistencyCheck,
     rows: [
-      row({
-        name: 'the very first entry reaches an empty log',
-        holds: { currentTerm: 1 },
-        message: sentFrom(logOf(1), { term: 1, prevLogIndex: 0, count: 1 }),
-        success: true,
-        leaves: { log: logOf(1) },
-        because: 'prevLogIndex 0 of term 0 is the beginning of every log: nothing has to be there.',
-      }),
+      tagged(
+        'first-entry',
+        row({
+          name: 'the very first entry reaches an empty log',
+          holds: { currentTerm: 1 },
+          message: sentFrom(logOf(1), { term: 1, prevLogIndex: 0, count: 1 }),
+          success: true,
+          leaves: { log: logOf(1) },
+          because: 'prevLogIndex 0 of term 0 is the beginning of every log: nothing has to be there.',
+        }),
+      ),
       ...figure7Followers.flatMap((follower) =>
         everyIndex.map((index) => figure7Row(follower, index, figure7Leader.length - index)),
       ),
@@ -243,15 +255,18 @@ test('compares the previous entry by index and by term', () =>
         because:
           'Entry 2 of term 3 is another entry than entry 2 of term 2; which term is the later one does not matter.',
       }),
-      row({
-        ...ledBefore,
-        name: 'S1 brought 1 2 2 in term 2, and leads term 4 with 1 3 3 4',
-        message: sentFrom(logOf(1, 3, 3, 4), { term: 4, prevLogIndex: 3, count: 1 }),
-        success: false,
-        judge: keeps(logOf(1, 2, 2), 3),
-        because:
-          'It is the same server, but another leader has changed its log in between. What was compared in term 2 says nothing in term 4.',
-      }),
+      tagged(
+        'same-leader-again',
+        row({
+          ...ledBefore,
+          name: 'S1 brought 1 2 2 in term 2, and leads term 4 with 1 3 3 4',
+          message: sentFrom(logOf(1, 3, 3, 4), { term: 4, prevLogIndex: 3, count: 1 }),
+          success: false,
+          judge: keeps(logOf(1, 2, 2), 3),
+          because:
+            'It is the same server, but another leader has changed its log in between. What was compared in term 2 says nothing in term 4.',
+        }),
+      ),
     ],
   }));
 
@@ -445,41 +460,56 @@ test('commits only what the message has verified', () =>
   table({
     rule: raftRules.followerCommit,
     rows: [
-      commitRow({
-        name: 'a heartbeat verifies entry 1 of three',
-        holds: { currentTerm: 1, log: logOf(1, 1, 1) },
-        message: sentFrom(logOf(1, 2, 2), { term: 2, prevLogIndex: 1, leaderCommit: 3 }),
-        commitIndex: 1,
-        because: 'The leader has committed 3 entries, but only entry 1 of this log is known to be one of them.',
-      }),
-      commitRow({
-        name: 'a message verifies entries 1 and 2 of three',
-        holds: { currentTerm: 2, log: logOf(1, 2, 2) },
-        message: sentFrom(logOf(1, 2, 3), { term: 3, prevLogIndex: 1, count: 1, leaderCommit: 3 }),
-        commitIndex: 2,
-        because: 'prevLogIndex and the entries reach as far as 2; entry 3 may be another than the leader’s.',
-      }),
-      commitRow({
-        name: 'a heartbeat from the beginning of the log',
-        holds: { currentTerm: 1, log: logOf(1, 1, 1) },
-        message: sentFrom(logOf(2, 2, 2), { term: 2, prevLogIndex: 0, leaderCommit: 3 }),
-        commitIndex: 0,
-        because: 'A heartbeat from index 0 verifies no entry.',
-      }),
-      commitRow({
-        name: 'the leader has committed less than the message verifies',
-        holds: { currentTerm: 1, log: logOf(1, 1, 1) },
-        message: sentFrom(logOf(1, 1, 1), { term: 1, prevLogIndex: 3, leaderCommit: 2 }),
-        commitIndex: 2,
-        because: 'Entry 3 is the leader’s, but it is not committed yet.',
-      }),
-      commitRow({
-        name: 'the leader has committed more than the message verifies',
-        holds: { currentTerm: 1, log: logOf(1, 1, 1) },
-        message: sentFrom(logOf(1, 1, 1, 1, 1), { term: 1, prevLogIndex: 3, leaderCommit: 5 }),
-        commitIndex: 3,
-        because: 'This server holds three entries, and all three are verified.',
-      }),
+      tagged(
+        'commit-beyond-verified',
+        commitRow({
+          name: 'a heartbeat verifies entry 1 of three',
+          holds: { currentTerm: 1, log: logOf(1, 1, 1) },
+          message: sentFrom(logOf(1, 2, 2), { term: 2, prevLogIndex: 1, leaderCommit: 3 }),
+          commitIndex: 1,
+          because: 'The leader has committed 3 entries, but only entry 1 of this log is known to be one of them.',
+        }),
+      ),
+      tagged(
+        'commit-beyond-verified',
+        commitRow({
+          name: 'a message verifies entries 1 and 2 of three',
+          holds: { currentTerm: 2, log: logOf(1, 2, 2) },
+          message: sentFrom(logOf(1, 2, 3), { term: 3, prevLogIndex: 1, count: 1, leaderCommit: 3 }),
+          commitIndex: 2,
+          because: 'prevLogIndex and the entries reach as far as 2; entry 3 may be another than the leader’s.',
+        }),
+      ),
+      tagged(
+        'commit-beyond-verified',
+        commitRow({
+          name: 'a heartbeat from the beginning of the log',
+          holds: { currentTerm: 1, log: logOf(1, 1, 1) },
+          message: sentFrom(logOf(2, 2, 2), { term: 2, prevLogIndex: 0, leaderCommit: 3 }),
+          commitIndex: 0,
+          because: 'A heartbeat from index 0 verifies no entry.',
+        }),
+      ),
+      tagged(
+        'commit-within-verified',
+        commitRow({
+          name: 'the leader has committed less than the message verifies',
+          holds: { currentTerm: 1, log: logOf(1, 1, 1) },
+          message: sentFrom(logOf(1, 1, 1), { term: 1, prevLogIndex: 3, leaderCommit: 2 }),
+          commitIndex: 2,
+          because: 'Entry 3 is the leader’s, but it is not committed yet.',
+        }),
+      ),
+      tagged(
+        'commit-beyond-verified',
+        commitRow({
+          name: 'the leader has committed more than the message verifies',
+          holds: { currentTerm: 1, log: logOf(1, 1, 1) },
+          message: sentFrom(logOf(1, 1, 1, 1, 1), { term: 1, prevLogIndex: 3, leaderCommit: 5 }),
+          commitIndex: 3,
+          because: 'This server holds three entries, and all three are verified.',
+        }),
+      ),
       commitRow({
         name: 'new entries arrive together with their commitment',
         holds: { currentTerm: 2, log: logOf(1), commitIndex: 1 },
@@ -487,20 +517,26 @@ test('commits only what the message has verified', () =>
         commitIndex: 3,
         because: 'The leader has just sent both entries, so they are verified, and it has committed them.',
       }),
-      commitRow({
-        name: 'new entries arrive before their commitment',
-        holds: { currentTerm: 2, log: logOf(1) },
-        message: sentFrom(logOf(1, 2, 2), { term: 2, prevLogIndex: 1, count: 2, leaderCommit: 1 }),
-        commitIndex: 1,
-        because: 'Only entry 1 is committed so far.',
-      }),
-      commitRow({
-        name: 'an early heartbeat after more was committed, and it claims yet more',
-        holds: { currentTerm: 1, log: logOf(1, 1, 1), commitIndex: 2 },
-        message: sentFrom(logOf(1, 1, 1), { term: 1, prevLogIndex: 1, leaderCommit: 3 }),
-        commitIndex: 2,
-        because: 'It verifies entry 1 only, which raises nothing; and commitIndex never goes back.',
-      }),
+      tagged(
+        'commit-within-verified',
+        commitRow({
+          name: 'new entries arrive before their commitment',
+          holds: { currentTerm: 2, log: logOf(1) },
+          message: sentFrom(logOf(1, 2, 2), { term: 2, prevLogIndex: 1, count: 2, leaderCommit: 1 }),
+          commitIndex: 1,
+          because: 'Only entry 1 is committed so far.',
+        }),
+      ),
+      tagged(
+        'commit-beyond-verified',
+        commitRow({
+          name: 'an early heartbeat after more was committed, and it claims yet more',
+          holds: { currentTerm: 1, log: logOf(1, 1, 1), commitIndex: 2 },
+          message: sentFrom(logOf(1, 1, 1), { term: 1, prevLogIndex: 1, leaderCommit: 3 }),
+          commitIndex: 2,
+          because: 'It verifies entry 1 only, which raises nothing; and commitIndex never goes back.',
+        }),
+      ),
       commitRow({
         name: 'a new leader that does not know yet what is committed',
         holds: { currentTerm: 1, log: logOf(1, 1, 1), commitIndex: 2 },
@@ -508,14 +544,18 @@ test('commits only what the message has verified', () =>
         commitIndex: 2,
         because: 'A new leader may know of fewer commits than its followers do. commitIndex never goes back.',
       }),
-      row({
-        ...ledBefore,
-        name: 'S1 brought 1 2 2 in term 2; as the leader of term 4 it verifies entry 1',
-        message: sentFrom(logOf(1, 3, 3), { term: 4, prevLogIndex: 1, leaderCommit: 3 }),
-        success: true,
-        leaves: { commitIndex: 1 },
-        because: 'Entries 2 and 3 were those of S1 in term 2. Another leader may have replaced them in its log since.',
-      }),
+      tagged(
+        'same-leader-again',
+        row({
+          ...ledBefore,
+          name: 'S1 brought 1 2 2 in term 2; as the leader of term 4 it verifies entry 1',
+          message: sentFrom(logOf(1, 3, 3), { term: 4, prevLogIndex: 1, leaderCommit: 3 }),
+          success: true,
+          leaves: { commitIndex: 1 },
+          because:
+            'Entries 2 and 3 were those of S1 in term 2. Another leader may have replaced them in its log since.',
+        }),
+      ),
       commitRow({
         name: 'the message is refused',
         holds: { currentTerm: 1, log: logOf(1, 1, 1), commitIndex: 1 },
@@ -532,7 +572,10 @@ const writesFirst: Judge = (outcomes) => {
   const kinds = effects.map((effect) => effect.kind);
   const write = kinds.indexOf('persist');
   if (write >= 0 && write < kinds.indexOf('answer')) return undefined;
-  return write < 0 ? 'it answered, and wrote nothing' : 'it answered first, and wrote afterwards';
+  return mismatch(
+    'reply-before-write',
+    write < 0 ? 'it answered, and wrote nothing' : 'it answered first, and wrote afterwards',
+  );
 };
 
 interface WriteExample {
@@ -562,19 +605,25 @@ test('writes to disk before it answers', () =>
         message: sentFrom(logOf(1, 3), { term: 3, prevLogIndex: 1, count: 1 }),
         because: 'If the old entry 2 came back after a crash, the leader would have counted an entry that is gone.',
       }),
-      writeRow({
-        name: 'a heartbeat of a later term',
-        holds: { currentTerm: 2, log: logOf(1) },
-        message: sentFrom(logOf(1), { term: 3, prevLogIndex: 1 }),
-        because:
-          'currentTerm is persistent. A server that forgot term 3 might follow or elect a leader of term 2 again.',
-      }),
-      writeRow({
-        name: 'a refusal in a later term',
-        holds: { currentTerm: 2, log: logOf(1) },
-        message: sentFrom(logOf(1, 2, 2), { term: 3, prevLogIndex: 3 }),
-        success: false,
-        because: 'The entries are refused, but the later term was adopted, and currentTerm is persistent.',
-      }),
+      tagged(
+        'term-change-only',
+        writeRow({
+          name: 'a heartbeat of a later term',
+          holds: { currentTerm: 2, log: logOf(1) },
+          message: sentFrom(logOf(1), { term: 3, prevLogIndex: 1 }),
+          because:
+            'currentTerm is persistent. A server that forgot term 3 might follow or elect a leader of term 2 again.',
+        }),
+      ),
+      tagged(
+        'term-change-only',
+        writeRow({
+          name: 'a refusal in a later term',
+          holds: { currentTerm: 2, log: logOf(1) },
+          message: sentFrom(logOf(1, 2, 2), { term: 3, prevLogIndex: 3 }),
+          success: false,
+          because: 'The entries are refused, but the later term was adopted, and currentTerm is persistent.',
+        }),
+      ),
     ],
   }));

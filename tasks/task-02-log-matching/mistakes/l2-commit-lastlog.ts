@@ -2,8 +2,8 @@ import type { Mistake, WrongRow } from '#mistake';
 
 const committing = 'commits only what the message has verified';
 
-const isTooHigh = ({ about, value, should }: WrongRow): boolean =>
-  about === 'the state afterwards, commitIndex' && Number(value) > Number(should);
+const isTooHigh = ({ kind, field, value, should }: WrongRow): boolean =>
+  kind === 'state' && field === 'commitIndex' && Number(value) > Number(should);
 
 export const mistake: Mistake = {
   id: 'L2-COMMIT-LASTLOG',
@@ -18,24 +18,19 @@ export const mistake: Mistake = {
     'Take the smaller of leaderCommit and prevLogIndex + entries.length, and raise commitIndex to it if it is higher. Don’t use the length of your log.',
   ],
   source: 'Raft Fig. 2 (receiver 5)',
-  spoils: ['onAppendEntries'],
-  signs: [
+  affects: ['onAppendEntries'],
+  signals: [
     {
       kind: 'test',
       weight: 3,
       says: 'commitIndex is above the last entry that the message verifies',
-      seen: ({ rows }) =>
-        rows({
-          test: committing,
-          name: /^a heartbeat|^a message verifies|^an early heartbeat|has committed more/,
-        }).some(isTooHigh),
+      seen: ({ rows }) => rows({ test: committing, tag: 'commit-beyond-verified' }).some(isTooHigh),
     },
     {
       kind: 'test',
       weight: -4,
       says: 'commitIndex is above leaderCommit as well',
-      seen: ({ rows }) =>
-        rows({ test: committing, name: /has committed less|before their commitment/ }).some(isTooHigh),
+      seen: ({ rows }) => rows({ test: committing, tag: 'commit-within-verified' }).some(isTooHigh),
     },
     {
       kind: 'test',

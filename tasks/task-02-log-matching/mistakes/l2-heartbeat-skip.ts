@@ -21,8 +21,8 @@ export const mistake: Mistake = {
     'Before the check at prevLogIndex, let nothing depend on the number of entries. Without entries, the steps that delete and append have nothing to do anyway.',
   ],
   source: 'Raft §5.3, Fig. 2 (receiver 2)',
-  spoils: ['onAppendEntries'],
-  signs: [
+  affects: ['onAppendEntries'],
+  signals: [
     {
       kind: 'test',
       weight: 4,

@@ -1,21 +1,17 @@
 import type { Evidence, Mistake, WrongRow } from '#mistake';
 
 const checking = 'compares the previous entry by index and by term';
-const lengths: Readonly<Record<string, number>> = { a: 9, b: 4, c: 11, d: 12, e: 7, f: 11 };
 
 const accepts = ({ value, should }: WrongRow): boolean => value === true && should === false;
 
 /** It accepted a message that builds on an entry which the follower of Fig. 7 does not have. */
-function isBeyondEnd({ name }: WrongRow): boolean {
-  const [, letter = '', index] = /^Fig\. 7\((\w)\), prevLogIndex (\d+)/.exec(name) ?? [];
-  return Number(index) > (lengths[letter] ?? Infinity);
-}
+const isBeyondEnd = ({ tags }: WrongRow): boolean => tags.includes('beyond-log-end');
 
 /** Messages with entries, to the end of the log: there the check of an entry's presence is all there is. */
 function comparesPresenceOnly({ rows }: Evidence): boolean {
   const accepted = rows({ test: checking }).filter(accepts);
   // Whoever fails only where the same server led before does compare terms, and trusts an old note.
-  return accepted.some(({ name }) => !name.startsWith('S1 brought')) && !accepted.some(isBeyondEnd);
+  return accepted.some(({ tags }) => !tags.includes('same-leader-again')) && !accepted.some(isBeyondEnd);
 }
 
 export const mistake: Mistake = {
@@ -31,8 +27,8 @@ export const mistake: Mistake = {
     'Look up the term of your entry at prevLogIndex, and refuse unless it equals prevLogTerm exactly. A missing entry has no term, so that is a refusal too; index 0 has term 0.',
   ],
   source: 'Raft §5.3, Fig. 2 (receiver 2)',
-  spoils: ['onAppendEntries'],
-  signs: [
+  affects: ['onAppendEntries'],
+  signals: [
     {
       kind: 'test',
       weight: 3,
@@ -44,7 +40,10 @@ export const mistake: Mistake = {
       weight: -4,
       says: 'it refuses where the logs agree',
       seen: ({ rows }) =>
-        rows().some(({ value, should, about }) => about.endsWith('success') && value === false && should === true),
+        rows().some(
+          ({ value, should, kind, field }) =>
+            kind === 'result' && field === 'success' && value === false && should === true,
+        ),
     },
     {
       kind: 'trace',

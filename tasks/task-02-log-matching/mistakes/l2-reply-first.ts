@@ -2,9 +2,9 @@ import type { Evidence, Mistake } from '#mistake';
 
 /** An answer without a write: of a follower that took the entries over as it should, or of a heartbeat. */
 function answersUnwritten({ rows }: Evidence): boolean {
-  const tookOver = rows().every(({ about }) => about !== 'the state afterwards, log');
-  return rows({ test: 'writes to disk before it answers', got: /^it answered/ }).some(
-    ({ name }) => tookOver || /term$/.test(name),
+  const tookOver = rows().every(({ kind, field }) => kind !== 'state' || field !== 'log');
+  return rows({ test: 'writes to disk before it answers', kind: 'reply-before-write' }).some(
+    ({ tags }) => tookOver || tags.includes('term-change-only'),
   );
 }
 
@@ -21,8 +21,8 @@ export const mistake: Mistake = {
     'Follow each path from the start of the function to a reply, refusals included. If a persistent field changes on that path, call ctx.persist() after the last change and before the reply.',
   ],
   source: 'Raft Fig. 2 (persistent state)',
-  spoils: ['onAppendEntries'],
-  signs: [
+  affects: ['onAppendEntries'],
+  signals: [
     {
       kind: 'test',
       weight: 3,
@@ -34,7 +34,8 @@ export const mistake: Mistake = {
       weight: -4,
       says: 'some messages are not answered at all, or their term is not adopted',
       seen: ({ rows }) =>
-        rows({ got: /^result of onAppendEntries: undefined|^the state afterwards, currentTerm/ }).length > 0,
+        rows({ kind: 'result', field: '' }).some(({ value }) => value === undefined) ||
+        rows({ kind: 'state', field: 'currentTerm' }).length > 0,
     },
     {
       kind: 'trace',

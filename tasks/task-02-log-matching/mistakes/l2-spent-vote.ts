@@ -13,16 +13,14 @@ export const mistake: Mistake = {
     'Separate the two: a later term sets currentTerm and clears votedFor; a message of any current leader makes you a follower, and leaves votedFor alone.',
   ],
   source: 'Raft §5.2, Fig. 2 (persistent state)',
-  spoils: ['onAppendEntries'],
-  signs: [
+  affects: ['onAppendEntries'],
+  signals: [
     {
       kind: 'test',
       weight: 3,
       says: 'a server’s vote is gone after a message of the same term',
       seen: ({ rows }) =>
-        rows({ name: /hears from the leader of its own term$/ }).some(
-          ({ about }) => about === 'the state afterwards, votedFor',
-        ),
+        rows({ tag: 'candidate-same-term' }).some(({ kind, field }) => kind === 'state' && field === 'votedFor'),
     },
   ],
 };

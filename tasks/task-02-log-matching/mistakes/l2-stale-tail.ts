@@ -3,17 +3,14 @@ import type { Mistake, WrongRow } from '#mistake';
 type Entry = { readonly term: number; readonly command?: { readonly key?: string } };
 
 /** An entry of the old log, by its place and key, stands where another should be, or none. */
-function keepsOld({ about, value, should }: WrongRow): boolean {
-  if (about !== 'the state afterwards, log' || !Array.isArray(value) || !Array.isArray(should)) return false;
+function keepsOld({ kind, field, value, should }: WrongRow): boolean {
+  if (kind !== 'state' || field !== 'log' || !Array.isArray(value) || !Array.isArray(should)) return false;
   const [got, expected] = [value as Entry[], should as Entry[]];
   return got.some((entry, i) => entry.term !== expected[i]?.term && entry.command?.key === `k${i + 1}`);
 }
 
-const isCut = ({ about, value, should }: WrongRow): boolean =>
-  about === 'the state afterwards, log' &&
-  Array.isArray(value) &&
-  Array.isArray(should) &&
-  value.length < should.length;
+const isCut = ({ kind, field, value, should }: WrongRow): boolean =>
+  kind === 'state' && field === 'log' && Array.isArray(value) && Array.isArray(should) && value.length < should.length;
 
 export const mistake: Mistake = {
   id: 'L2-STALE-TAIL',
@@ -28,8 +25,8 @@ export const mistake: Mistake = {
     'Find the first index at which the terms differ, delete your log from there to its end, and append the message’s entries from that index on. If you only overwrite the old entries one by one, those after them stay.',
   ],
   source: 'Raft §5.3, Fig. 2 (receiver 3, 4)',
-  spoils: ['onAppendEntries'],
-  signs: [
+  affects: ['onAppendEntries'],
+  signals: [
     {
       kind: 'test',
       weight: 3,
@@ -41,7 +38,7 @@ export const mistake: Mistake = {
       weight: -4,
       says: 'nothing is appended even where nothing conflicts, or entries go that don’t conflict',
       seen: ({ rows }) =>
-        rows({ name: 'the very first entry reaches an empty log' }).length > 0 ||
+        rows({ tag: 'first-entry' }).length > 0 ||
         rows({ test: 'keeps entries that a late, shorter message leaves out' }).some(isCut),
     },
     {

@@ -13,15 +13,15 @@ export const mistake: Mistake = {
     'Set the role after comparing the terms, outside the branch for a later term.',
   ],
   source: 'Raft §5.2, Fig. 2 (rules for candidates)',
-  spoils: ['onAppendEntries'],
-  signs: [
+  affects: ['onAppendEntries'],
+  signals: [
     {
       kind: 'test',
       weight: 3,
       says: 'a server is still a candidate after it has heard from the leader of its own term',
       seen: ({ rows }) =>
-        rows({ name: /hears from the leader of its own term$/ }).some(
-          ({ about, value }) => about === 'the state afterwards, role' && value === 'candidate',
+        rows({ tag: 'candidate-same-term' }).some(
+          ({ kind, field, value }) => kind === 'state' && field === 'role' && value === 'candidate',
         ),
     },
   ],

@@ -3,8 +3,8 @@ import type { Code, Expression, Mistake, WrongRow } from '#mistake';
 type Entry = { readonly term: number };
 
 /** The log lost entries that were there, though no entry of the message differs from them. */
-function isCut({ about, value, should }: WrongRow): boolean {
-  if (about !== 'the state afterwards, log' || !Array.isArray(value) || !Array.isArray(should)) return false;
+function isCut({ kind, field, value, should }: WrongRow): boolean {
+  if (kind !== 'state' || field !== 'log' || !Array.isArray(value) || !Array.isArray(should)) return false;
   const [got, expected] = [value as Entry[], should as Entry[]];
   let found = 0;
   for (const { term } of expected) if (got[found]?.term === term) found++;
@@ -31,17 +31,13 @@ export const mistake: Mistake = {
     'Compare the message’s entries with yours, index by index. While the terms are equal, change nothing. At the first difference, delete your log from there on and append the rest of the message. If nothing differs, append only what is missing.',
   ],
   source: 'Raft §5.3, Fig. 2 (receiver 3)',
-  spoils: ['onAppendEntries'],
-  signs: [
+  affects: ['onAppendEntries'],
+  signals: [
     {
       kind: 'test',
       weight: 3,
       says: 'a late, shorter message made the follower delete entries that don’t conflict with it',
-      seen: ({ rows }) =>
-        rows({
-          test: 'keeps entries that a late, shorter message leaves out',
-          name: /alone comes late|heartbeat|repeats an entry|second time|half of the entries/,
-        }).some(isCut),
+      seen: ({ rows }) => rows({ test: 'keeps entries that a late, shorter message leaves out' }).some(isCut),
     },
     {
       kind: 'test',

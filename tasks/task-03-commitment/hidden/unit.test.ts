@@ -1,4 +1,4 @@
-import { lookup, raftRules, table, test, type Row } from '#harness/suite';
+import { lookup, raftRules, table, tagged, test, type Row } from '#harness/suite';
 import type { CommitView, Index, QuorumView, Term } from '#tasks/task-03-commitment';
 
 const rule = raftRules.commitment;
@@ -17,6 +17,8 @@ function held(own: Index, ...peers: readonly Index[]): QuorumView {
 function majorityRow(indices: readonly [Index, ...Index[]], returns: Index, because: string): Row {
   return {
     name: `held: ${indices.join(', ')}`,
+    tags: ['quorum-match'],
+    inputs: { held: indices },
     calls: [{ call: 'quorumMatch', with: held(...indices) }],
     returns,
     because,
@@ -120,11 +122,14 @@ test('compares indices as numbers', () =>
       majorityRow([10, 9, 2], 9, 'Sorted as numbers these are 2, 9, 10; sorted as text they would be 10, 2, 9.'),
       majorityRow([100, 20, 3], 20, 'Sorted as numbers these are 3, 20, 100.'),
       majorityRow([9, 10, 11, 100, 8], 10, 'Three servers hold entry 10.'),
-      commitRow(
-        'terms 1 to 1, ten entries, matched 10, 9',
-        { log: Array<Term>(10).fill(1), currentTerm: 1, commitIndex: 1, held: held(10, 10, 9, 2, 1) },
-        9,
-        'Three servers hold entry 9, and it is of the current term.',
+      tagged(
+        'current-term-only',
+        commitRow(
+          'terms 1 to 1, ten entries, matched 10, 9',
+          { log: Array<Term>(10).fill(1), currentTerm: 1, commitIndex: 1, held: held(10, 10, 9, 2, 1) },
+          9,
+          'Three servers hold entry 9, and it is of the current term.',
+        ),
       ),
     ],
   }));
@@ -157,17 +162,23 @@ test('counts the leader once, with what is on its own disk', () =>
         returns: 5,
         because: 'S1 and the leader hold entry 5. `self` tells which of the voters leads; their order tells nothing.',
       },
-      commitRow(
-        'entry 3 is in the leader’s log, but not yet on its disk',
-        { log: [1, 2, 2], currentTerm: 2, commitIndex: 2, held: held(2, 3, 0) },
-        2,
-        'Of three servers only S2 has entry 3 on disk. The leader’s own copy counts when its write is done.',
+      tagged(
+        'leader-disk-lags',
+        commitRow(
+          'entry 3 is in the leader’s log, but not yet on its disk',
+          { log: [1, 2, 2], currentTerm: 2, commitIndex: 2, held: held(2, 3, 0) },
+          2,
+          'Of three servers only S2 has entry 3 on disk. The leader’s own copy counts when its write is done.',
+        ),
       ),
-      commitRow(
-        'the followers alone are a majority',
-        { log: [1, 2, 2], currentTerm: 2, commitIndex: 2, held: held(2, 3, 3) },
-        3,
-        'S2 and S3 hold entry 3. A leader may commit an entry before its own write is done (thesis §10.2.1).',
+      tagged(
+        'current-term-only',
+        commitRow(
+          'the followers alone are a majority',
+          { log: [1, 2, 2], currentTerm: 2, commitIndex: 2, held: held(2, 3, 3) },
+          3,
+          'S2 and S3 hold entry 3. A leader may commit an entry before its own write is done (thesis §10.2.1).',
+        ),
       ),
       commitRow(
         'the first entry of this term is on two followers, and not yet on the leader’s disk',
@@ -175,11 +186,14 @@ test('counts the leader once, with what is on its own disk', () =>
         3,
         'Entry 3 is of the current term and on a majority. That the leader’s disk still ends in an earlier term doesn’t matter.',
       ),
-      commitRow(
-        'a cluster of one',
-        { log: [1, 1], currentTerm: 1, commitIndex: 0, held: held(2) },
-        2,
-        'A single server commits what is on its disk.',
+      tagged(
+        'current-term-only',
+        commitRow(
+          'a cluster of one',
+          { log: [1, 1], currentTerm: 1, commitIndex: 0, held: held(2) },
+          2,
+          'A single server commits what is on its disk.',
+        ),
       ),
     ],
   }));
@@ -188,11 +202,14 @@ test('commits nothing of an earlier term by counting its copies', () =>
   table({
     rule,
     rows: [
-      commitRow(
-        'Fig. 8(c): entry 2 of term 2 is on three of five servers, the leader is in term 4',
-        { log: [1, 2, 4], currentTerm: 4, commitIndex: 1, held: held(3, 2, 2, 0, 0) },
-        1,
-        'Entry 2 can still be overwritten by a leader whose last entry is of term 3 (Fig. 8(d)).',
+      tagged(
+        'figure-8c',
+        commitRow(
+          'Fig. 8(c): entry 2 of term 2 is on three of five servers, the leader is in term 4',
+          { log: [1, 2, 4], currentTerm: 4, commitIndex: 1, held: held(3, 2, 2, 0, 0) },
+          1,
+          'Entry 2 can still be overwritten by a leader whose last entry is of term 3 (Fig. 8(d)).',
+        ),
       ),
       commitRow(
         'all five servers hold an entry of an earlier term',
@@ -214,23 +231,32 @@ test('commits earlier entries along with one of its own term', () =>
   table({
     rule,
     rows: [
-      commitRow(
-        'Fig. 8(e): entry 3 of term 4 is on three of five servers',
-        { log: [1, 2, 4], currentTerm: 4, commitIndex: 1, held: held(3, 3, 3, 0, 0) },
-        3,
-        'Entry 3 is of the current term and on a majority; entry 2 commits with it.',
+      tagged(
+        'figure-8e',
+        commitRow(
+          'Fig. 8(e): entry 3 of term 4 is on three of five servers',
+          { log: [1, 2, 4], currentTerm: 4, commitIndex: 1, held: held(3, 3, 3, 0, 0) },
+          3,
+          'Entry 3 is of the current term and on a majority; entry 2 commits with it.',
+        ),
       ),
-      commitRow(
-        'two earlier terms below, everything matched',
-        { log: [1, 2, 2, 3, 5, 5], currentTerm: 5, commitIndex: 0, held: held(6, 6, 5, 0, 0) },
-        5,
-        'Entry 5 is the highest on a majority and of the current term; entries 1 to 4 commit with it.',
+      tagged(
+        'two-earlier-terms',
+        commitRow(
+          'two earlier terms below, everything matched',
+          { log: [1, 2, 2, 3, 5, 5], currentTerm: 5, commitIndex: 0, held: held(6, 6, 5, 0, 0) },
+          5,
+          'Entry 5 is the highest on a majority and of the current term; entries 1 to 4 commit with it.',
+        ),
       ),
-      commitRow(
-        'the highest replicated entry wins',
-        { log: [3, 3, 3, 3], currentTerm: 3, commitIndex: 1, held: held(4, 4, 4, 2, 2) },
-        4,
-        'Entry 4 is on three servers: commitIndex goes there at once, not one step at a time.',
+      tagged(
+        ['highest-replicated', 'current-term-only'],
+        commitRow(
+          'the highest replicated entry wins',
+          { log: [3, 3, 3, 3], currentTerm: 3, commitIndex: 1, held: held(4, 4, 4, 2, 2) },
+          4,
+          'Entry 4 is on three servers: commitIndex goes there at once, not one step at a time.',
+        ),
       ),
       commitRow(
         'all servers have restarted; three hundred earlier entries, and one of this term',
@@ -252,11 +278,14 @@ test('never takes commitIndex back', () =>
         2,
         'What was committed stays committed, whatever the followers have confirmed so far.',
       ),
-      commitRow(
-        'a majority holds less than commitIndex',
-        { log: [2, 2, 2], currentTerm: 2, commitIndex: 3, held: held(3, 1, 1, 0, 0) },
-        3,
-        'What was committed stays committed.',
+      tagged(
+        'majority-below-commit',
+        commitRow(
+          'a majority holds less than commitIndex',
+          { log: [2, 2, 2], currentTerm: 2, commitIndex: 3, held: held(3, 1, 1, 0, 0) },
+          3,
+          'What was committed stays committed.',
+        ),
       ),
     ],
   }));

@@ -13,19 +13,19 @@ export const mistake: Mistake = {
     'Compare the index that you have found with commitIndex before you return it, or return the larger of the two.',
   ],
   source: 'Raft Fig. 2',
-  spoils: ['nextCommitIndex'],
-  signs: [
+  affects: ['nextCommitIndex'],
+  signals: [
     {
       kind: 'test',
       weight: 3,
       says: 'commitIndex goes back to what a majority is known to hold',
-      seen: ({ rows }) => rows({ name: 'a majority holds less than commitIndex' }).some(({ value }) => value === 1),
+      seen: ({ rows }) => rows({ tag: 'majority-below-commit' }).some(({ value }) => value === 1),
     },
     {
       kind: 'test',
       weight: -4,
       says: 'commitIndex doesn’t rise where it should',
-      seen: ({ rows }) => rows({ name: 'the highest replicated entry wins' }).length > 0,
+      seen: ({ rows }) => rows({ tag: 'highest-replicated' }).length > 0,
     },
     { kind: 'rule', weight: 1, says: 'a server lowered its commitIndex', seen: ({ broke }) => broke('COMMIT-MONO') },
   ],

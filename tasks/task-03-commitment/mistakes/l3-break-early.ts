@@ -4,9 +4,9 @@ const along = 'commits earlier entries along with one of its own term';
 
 /** Stays where it was, where entries of earlier terms lie below one of the current term. */
 function staysBelow({ rows }: Evidence): boolean {
-  const stays = (name: string, commitIndex: number): boolean =>
-    rows({ test: along, name }).some(({ value }) => value === commitIndex);
-  return stays('Fig. 8(e)', 1) && stays('two earlier terms below', 0);
+  const stays = (tag: string, commitIndex: number): boolean =>
+    rows({ test: along, tag }).some(({ value }) => value === commitIndex);
+  return stays('figure-8e', 1) && stays('two-earlier-terms', 0);
 }
 
 export const mistake: Mistake = {
@@ -22,8 +22,8 @@ export const mistake: Mistake = {
     'Search from the end of the log down, and take the first index that qualifies. Or count up, remember the last index that qualifies, and skip entries of earlier terms.',
   ],
   source: 'Raft §5.4.2, Fig. 8(e)',
-  spoils: ['nextCommitIndex'],
-  signs: [
+  affects: ['nextCommitIndex'],
+  signals: [
     {
       kind: 'test',
       weight: 3,
@@ -35,9 +35,7 @@ export const mistake: Mistake = {
       weight: -4,
       says: 'it stays also where all entries are of the current term',
       seen: ({ rows }) =>
-        rows({ name: /the highest replicated entry wins|a cluster of one|the followers alone|terms 1 to 1/ }).some(
-          ({ value, should }) => Number(value) < Number(should),
-        ),
+        rows({ tag: 'current-term-only' }).some(({ value, should }) => Number(value) < Number(should)),
     },
     {
       kind: 'code',

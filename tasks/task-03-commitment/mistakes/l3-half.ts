@@ -1,10 +1,10 @@
 import type { Code, Evidence, Expression, Mistake, Place, WrongRow } from '#mistake';
 
-const heldIn = ({ name }: WrongRow): number[] => (name.match(/\d+/g) ?? []).map(Number);
+const heldIn = ({ inputs: { held } }: WrongRow): number[] => [...(held as readonly number[])];
 
 /** Every wrong answer is about an even cluster, and is what exactly half of it hold. */
 function answersByHalf({ rows }: Evidence): boolean {
-  const wrong = rows({ name: /^held: / });
+  const wrong = rows({ tag: 'quorum-match' });
   return wrong.length > 0 && wrong.every((row) => row.value === heldByHalf(heldIn(row)));
 }
 
@@ -44,8 +44,8 @@ export const mistake: Mistake = {
     'The number of copies must be greater than half the number of voters, not equal to it: three of four, two of two.',
   ],
   source: 'Raft §5.3',
-  spoils: ['quorumMatch', 'nextCommitIndex'],
-  signs: [
+  affects: ['quorumMatch', 'nextCommitIndex'],
+  signals: [
     {
       kind: 'test',
       weight: 4,

@@ -1,11 +1,11 @@
 import type { Evidence, Mistake, WrongRow } from '#mistake';
 
 /** What is on the leader's own disk: the first number of such a row's name. */
-const ownIn = ({ name }: WrongRow): number => Number(/^held: (\d+)/.exec(name)?.[1]);
+const ownIn = ({ inputs: { held } }: WrongRow): number => Number((held as readonly number[])[0]);
 
 /** The answers are right up to the end of the leader's disk, and never go beyond it. */
 function endsWithOwnDisk({ rows }: Evidence): boolean {
-  const wrong = rows({ name: /^held: / });
+  const wrong = rows({ tag: 'quorum-match' });
   return wrong.length > 0 && wrong.every((row) => row.value === ownIn(row) && ownIn(row) < Number(row.should));
 }
 
@@ -22,8 +22,8 @@ export const mistake: Mistake = {
     'Count lastDurableSelf like the other indices, and don’t end the search there: the answer may be higher.',
   ],
   source: 'Thesis §10.2.1',
-  spoils: ['quorumMatch', 'nextCommitIndex'],
-  signs: [
+  affects: ['quorumMatch', 'nextCommitIndex'],
+  signals: [
     {
       kind: 'test',
       weight: 4,

@@ -1,8 +1,8 @@
 import type { Evidence, Mistake, WrongRow } from '#mistake';
 
 /** In the row of Fig. 8(c) entry 2 is the old one; entry 3 is of the current term, but on the leader alone. */
-const isOfOldTerm = ({ name, value, should }: WrongRow): boolean =>
-  name.startsWith('Fig. 8(c)') ? value === 2 : Number(value) > Number(should);
+const isOfOldTerm = ({ tags, value, should }: WrongRow): boolean =>
+  tags.includes('figure-8c') ? value === 2 : Number(value) > Number(should);
 
 const early = ({ rows }: Evidence): readonly WrongRow[] =>
   rows({ test: 'commits nothing of an earlier term by counting its copies' });
@@ -20,8 +20,8 @@ export const mistake: Mistake = {
     'Before you set commitIndex to the index that a majority holds, compare the term of the entry there with currentTerm. If they differ, leave commitIndex unchanged.',
   ],
   source: 'Raft §5.4.2, Fig. 8',
-  spoils: ['nextCommitIndex'],
-  signs: [
+  affects: ['nextCommitIndex'],
+  signals: [
     {
       kind: 'test',
       weight: 3,

@@ -1,9 +1,9 @@
 import type { Evidence, Mistake, WrongRow } from '#mistake';
 
-const heldIn = ({ name }: WrongRow): number[] => (name.match(/\d+/g) ?? []).map(Number);
+const heldIn = ({ inputs: { held } }: WrongRow): number[] => [...(held as readonly number[])];
 
-const isAboutHeld = ({ name }: WrongRow): boolean => name.startsWith('held: ');
-const lags = ({ name }: WrongRow): boolean => name.includes('not yet on its disk');
+const isAboutHeld = ({ tags }: WrongRow): boolean => tags.includes('quorum-match');
+const lags = ({ tags }: WrongRow): boolean => tags.includes('leader-disk-lags');
 
 /** What a majority would hold if the leader held everything. */
 function withAllInMemory([, ...peers]: readonly number[]): number | undefined {
@@ -30,8 +30,8 @@ export const mistake: Mistake = {
     'For the leader’s own index in the count, use lastDurableSelf, and nothing that you work out from the log.',
   ],
   source: 'Thesis §10.2.1',
-  spoils: ['nextCommitIndex', 'quorumMatch'],
-  signs: [
+  affects: ['nextCommitIndex', 'quorumMatch'],
+  signals: [
     {
       kind: 'test',
       weight: 3,

@@ -1,7 +1,7 @@
 import type { Evidence, Mistake, WrongRow } from '#mistake';
 
 /** What the servers hold, the leader's own disk first. */
-const heldIn = ({ name }: WrongRow): number[] => (name.match(/\d+/g) ?? []).map(Number);
+const heldIn = ({ inputs: { held } }: WrongRow): number[] => [...(held as readonly number[])];
 const descending = (held: readonly number[]): number[] => [...held].sort((a, b) => b - a);
 const majorityOf = (held: readonly number[]): number => Math.floor(held.length / 2) + 1;
 
@@ -15,10 +15,14 @@ function withoutLeader([, ...peers]: readonly number[]): number {
 }
 
 /** The wrong answers are those of one rule, which is wrong in these rows. A single server has no other copies, so there it may be any. */
-function answersBy(rule: (held: readonly number[]) => number, telling: readonly string[], { rows }: Evidence): boolean {
-  const wrong = rows({ name: /^held: \d+, / });
+function answersBy(
+  rule: (held: readonly number[]) => number,
+  mustFail: readonly (readonly number[])[],
+  { rows }: Evidence,
+): boolean {
+  const wrong = rows({ tag: 'quorum-match' }).filter((row) => heldIn(row).length > 1);
   return (
-    telling.every((name) => wrong.some((row) => row.name === name)) &&
+    mustFail.every((held) => wrong.some((row) => heldIn(row).join() === held.join())) &&
     wrong.every((row) => row.value === rule(heldIn(row)))
   );
 }
@@ -36,21 +40,37 @@ export const mistake: Mistake = {
     'Make one list with an index for every voter: what is on its own disk for the leader, matchIndex for the others. Count in that list, starting at 0, and ask for floor(n / 2) + 1.',
   ],
   source: 'Raft §5.3, thesis §10.2.1',
-  spoils: ['quorumMatch', 'nextCommitIndex'],
-  signs: [
+  affects: ['quorumMatch', 'nextCommitIndex'],
+  signals: [
     {
       kind: 'test',
       weight: 3,
       says: 'the answers are those of a count in which one copy too few is enough',
       seen: (evidence) =>
-        answersBy(oneCopyShort, ['held: 5, 5, 0, 0, 0', 'held: 8, 5, 8, 2, 7', 'held: 4, 4, 0, 0'], evidence),
+        answersBy(
+          oneCopyShort,
+          [
+            [5, 5, 0, 0, 0],
+            [8, 5, 8, 2, 7],
+            [4, 4, 0, 0],
+          ],
+          evidence,
+        ),
     },
     {
       kind: 'test',
       weight: 3,
       says: 'the answers are those of a count without the leader',
       seen: (evidence) =>
-        answersBy(withoutLeader, ['held: 5, 5, 5, 0, 0', 'held: 8, 5, 8, 2, 7', 'held: 4, 4, 3, 0'], evidence),
+        answersBy(
+          withoutLeader,
+          [
+            [5, 5, 5, 0, 0],
+            [8, 5, 8, 2, 7],
+            [4, 4, 3, 0],
+          ],
+          evidence,
+        ),
     },
     {
       kind: 'trace',

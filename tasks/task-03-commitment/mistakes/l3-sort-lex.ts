@@ -1,11 +1,11 @@
 import type { Evidence, Mistake, WrongRow } from '#mistake';
 
 /** What the servers hold, out of the row's name. */
-const heldIn = ({ name }: WrongRow): number[] => (name.match(/\d+/g) ?? []).map(Number);
+const heldIn = ({ inputs: { held } }: WrongRow): number[] => [...(held as readonly number[])];
 
 /** Every wrong answer stands where a sort as text puts the majority, and one at least where a sort of numbers doesn't. */
 function answersAsSortedText({ rows }: Evidence): boolean {
-  const wrong = rows({ name: /^held: / });
+  const wrong = rows({ tag: 'quorum-match' });
   const isAt = (order: (held: number[]) => number[], row: WrongRow): boolean =>
     medians(order(heldIn(row))).includes(row.value as number);
   return wrong.every((row) => isAt(asText, row)) && wrong.some((row) => !isAt(asNumbers, row));
@@ -33,8 +33,8 @@ export const mistake: Mistake = {
     'Pass a comparison that subtracts one number from the other, or use a method that doesn’t sort at all.',
   ],
   source: 'Raft Fig. 2',
-  spoils: ['quorumMatch'],
-  signs: [
+  affects: ['quorumMatch'],
+  signals: [
     {
       kind: 'test',
       weight: 4,

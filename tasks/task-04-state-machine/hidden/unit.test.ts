@@ -1,4 +1,15 @@
-import { canonicalText, raftRules, results, table, test, type Call, type CallOutcome, type Row } from '#harness/suite';
+import {
+  canonicalText,
+  mismatch,
+  raftRules,
+  results,
+  table,
+  tagged,
+  test,
+  type Call,
+  type CallOutcome,
+  type Row,
+} from '#harness/suite';
 import type { ApplyResult, Command, Index, LogEntry, Plain, RaftState } from '#tasks/task-04-state-machine';
 
 type Judge = NonNullable<Row['judge']>;
@@ -65,17 +76,20 @@ const commandsRow = ({ name, steps, because }: Example): Row => ({
 
 /** What is put comes back, whatever the key and the value look like. */
 const keepsRow = (key: string, value: Plain): Row =>
-  commandsRow({
-    name: `${canonicalText(value)} under the key ${canonicalText(key)}`,
-    steps: [
-      [get(key), done],
-      [set(key, value), done],
-      [get(key), found(value)],
-      [remove(key), done],
-      [get(key), done],
-    ],
-    because: `Nothing was under ${canonicalText(key)} before the put, its value was there after it, and after the delete nothing again.`,
-  });
+  tagged(
+    'unusual-key-or-value',
+    commandsRow({
+      name: `${canonicalText(value)} under the key ${canonicalText(key)}`,
+      steps: [
+        [get(key), done],
+        [set(key, value), done],
+        [get(key), found(value)],
+        [remove(key), done],
+        [get(key), done],
+      ],
+      because: `Nothing was under ${canonicalText(key)} before the put, its value was there after it, and after the delete nothing again.`,
+    }),
+  );
 
 test('gives every operation its result', () =>
   table({
@@ -236,11 +250,18 @@ const reports =
     const indices = applied.map(({ index }) => index);
     const due = steps.map((_, i) => i + 1);
     if (indices.join(' ') !== due.join(' '))
-      return `reported as applied: ${indices.join(' ') || 'nothing'}; expected ${due.join(' ') || 'nothing'}`;
+      return mismatch(
+        'applied-indices',
+        `reported as applied: ${indices.join(' ') || 'nothing'}; expected ${due.join(' ') || 'nothing'}`,
+        { actual: indices, expected: due },
+      );
     for (const [i, [command, wanted]] of steps.entries()) {
       const { entry, result } = applied[i] as Applied;
       if (canonicalText(entry) !== canonicalText({ term: 1, command }))
-        return `entry ${i + 1} is reported as ${canonicalText(entry)}; expected ${canonicalText({ term: 1, command })}`;
+        return mismatch(
+          'wrong-entry-reported',
+          `entry ${i + 1} is reported as ${canonicalText(entry)}; expected ${canonicalText({ term: 1, command })}`,
+        );
       if (!isAsWanted(result, wanted)) return complaint(i + 1, command, result, wanted);
     }
     return undefined;
@@ -379,23 +400,32 @@ test('applies what is committed, in order, and nothing else', () =>
   table({
     rule: raftRules.applying,
     rows: [
-      logRow({
-        name: 'three entries, all committed',
-        steps: threePuts,
-        because: 'commitIndex is 3, so entries 1 to 3 are applied, in this order.',
-      }),
-      logRow({
-        name: 'three entries, one committed',
-        steps: threePuts.slice(0, 1),
-        more: [set('b', 2), set('a', 3)],
-        because: 'Entries 2 and 3 are in the log and not committed: another leader may still replace them.',
-      }),
-      logRow({
-        name: 'three entries, none committed',
-        steps: [],
-        more: [set('a', 1), set('b', 2), set('a', 3)],
-        because: 'commitIndex is 0.',
-      }),
+      tagged(
+        'puts-only',
+        logRow({
+          name: 'three entries, all committed',
+          steps: threePuts,
+          because: 'commitIndex is 3, so entries 1 to 3 are applied, in this order.',
+        }),
+      ),
+      tagged(
+        'puts-only',
+        logRow({
+          name: 'three entries, one committed',
+          steps: threePuts.slice(0, 1),
+          more: [set('b', 2), set('a', 3)],
+          because: 'Entries 2 and 3 are in the log and not committed: another leader may still replace them.',
+        }),
+      ),
+      tagged(
+        'puts-only',
+        logRow({
+          name: 'three entries, none committed',
+          steps: [],
+          more: [set('a', 1), set('b', 2), set('a', 3)],
+          because: 'commitIndex is 0.',
+        }),
+      ),
       logRow({
         name: 'the leader has entries of its own that are not committed',
         steps: threePuts.slice(0, 2),
@@ -403,19 +433,25 @@ test('applies what is committed, in order, and nothing else', () =>
         holds: { role: 'leader', nextIndex: { S2: 5 }, matchIndex: { S2: 2 } },
         because: 'A leader, too, applies its own entries only when they are committed.',
       }),
-      logRow({
-        name: 'they are committed one by one',
-        steps: threePuts,
-        commits: [1, 2, 3],
-        because: 'Each call goes on where the last one ended.',
-      }),
-      logRow({
-        name: 'commitIndex has not moved between two calls',
-        steps: threePuts.slice(0, 2),
-        commits: [2, 2],
-        more: [set('a', 3)],
-        because: 'What has been applied is not applied again.',
-      }),
+      tagged(
+        'puts-only',
+        logRow({
+          name: 'they are committed one by one',
+          steps: threePuts,
+          commits: [1, 2, 3],
+          because: 'Each call goes on where the last one ended.',
+        }),
+      ),
+      tagged(
+        'puts-only',
+        logRow({
+          name: 'commitIndex has not moved between two calls',
+          steps: threePuts.slice(0, 2),
+          commits: [2, 2],
+          more: [set('a', 3)],
+          because: 'What has been applied is not applied again.',
+        }),
+      ),
       logRow({
         name: 'what is applied decides what the next command finds',
         steps: [
@@ -449,10 +485,14 @@ function digestRow(name: string, marks: readonly Mark[], because: string): Row {
       const digests = outcomes.map(({ result }) => result);
       const first = digests[marks.indexOf('=')];
       const at = marks.findIndex((mark, i) => typeof mark === 'string' && (mark === '=') !== (digests[i] === first));
-      if (typeof first !== 'string') return `digest: ${canonicalText(first)}, which is not a text`;
+      if (typeof first !== 'string')
+        return mismatch('digest-not-a-string', `digest: ${canonicalText(first)}, which is not a text`);
       if (at < 0) return undefined;
       const about = marks[at] === '=' ? 'two digests for the same contents' : 'one digest for different contents';
-      return `${about}: ${canonicalText(first)} and ${canonicalText(digests[at])}`;
+      return mismatch(
+        marks[at] === '=' ? 'digests-differ' : 'digests-collide',
+        `${about}: ${canonicalText(first)} and ${canonicalText(digests[at])}`,
+      );
     },
     because,
   };
@@ -530,21 +570,42 @@ test('has one digest for the same contents, and another for others', async () =>
         ['1', '01'],
         ['x', '__proto__'],
       ].map(([one = '', other = '']) =>
-        digestRow(
-          `the keys ${canonicalText(one)} and ${canonicalText(other)}, put in either order`,
-          [set(one, 1), set(other, 2), '=', remove(one), '≠', set(one, 1), '=', remove(other), '≠', set(other, 2), '='],
-          'The same keys with the same values are the same contents, however they came about.',
+        tagged(
+          'insertion-order',
+          digestRow(
+            `the keys ${canonicalText(one)} and ${canonicalText(other)}, put in either order`,
+            [
+              set(one, 1),
+              set(other, 2),
+              '=',
+              remove(one),
+              '≠',
+              set(one, 1),
+              '=',
+              remove(other),
+              '≠',
+              set(other, 2),
+              '=',
+            ],
+            'The same keys with the same values are the same contents, however they came about.',
+          ),
         ),
       ),
-      digestRow(
-        'a put that is undone',
-        ['=', set('k', 1), '≠', remove('k'), '='],
-        'The machine is empty again; what was in between can’t be told from its contents.',
+      tagged(
+        'undone-change',
+        digestRow(
+          'a put that is undone',
+          ['=', set('k', 1), '≠', remove('k'), '='],
+          'The machine is empty again; what was in between can’t be told from its contents.',
+        ),
       ),
-      digestRow(
-        'a value that comes back',
-        [set('k', 1), '=', set('k', 2), '≠', set('k', 1), '=', noop, '=', get('k'), '=', cas('k', 5, 6), '='],
-        'Only the contents count, not how often they changed, nor what was read or refused.',
+      tagged(
+        'undone-change',
+        digestRow(
+          'a value that comes back',
+          [set('k', 1), '=', set('k', 2), '≠', set('k', 1), '=', noop, '=', get('k'), '=', cas('k', 5, 6), '='],
+          'Only the contents count, not how often they changed, nor what was read or refused.',
+        ),
       ),
       digestRow(
         'three keys, put in any order',
@@ -568,15 +629,21 @@ test('has one digest for the same contents, and another for others', async () =>
         ]),
         'It is the same value.',
       ),
-      digestRow(
-        'fields whose names and values run together, in either order',
-        [set('k', { a: 'b,1', 'a,b': 1 }), '=', set('k', { 'a,b': 1, a: 'b,1' }), '='],
-        'It is the same value.',
+      tagged(
+        'insertion-order',
+        digestRow(
+          'fields whose names and values run together, in either order',
+          [set('k', { a: 'b,1', 'a,b': 1 }), '=', set('k', { 'a,b': 1, a: 'b,1' }), '='],
+          'It is the same value.',
+        ),
       ),
-      digestRow(
-        'the fields of an object in a list, in either order',
-        [set('k', [{ a: 1, b: 2 }]), '=', set('k', [{ b: 2, a: 1 }]), '='],
-        'It is the same value.',
+      tagged(
+        'insertion-order',
+        digestRow(
+          'the fields of an object in a list, in either order',
+          [set('k', [{ a: 1, b: 2 }]), '=', set('k', [{ b: 2, a: 1 }]), '='],
+          'It is the same value.',
+        ),
       ),
       digestRow('null and no key', [set('k', null), '=', remove('k'), '≠'], 'A key with null is there.'),
       digestRow('one key more', [set('a', 1), '=', set('b', 1), '≠', remove('a'), '≠'], 'Keys are contents too.'),
@@ -617,7 +684,10 @@ const spoiledRow = (name: string, commands: readonly Command[], value: Plain): R
       return complaint(commands.length + 1, get('k'), before?.result, found(value));
     return isAsWanted(after?.result, found(value))
       ? undefined
-      : `the value in the machine changed with the result: ${canonicalText(after?.result)}; expected ${canonicalText(found(value))}`;
+      : mismatch(
+          'machine-value-changed',
+          `the value in the machine changed with the result: ${canonicalText(after?.result)}; expected ${canonicalText(found(value))}`,
+        );
   },
   because: 'The caller changed the second result in place. The machine and the log must not change with it.',
 });
@@ -626,8 +696,14 @@ test('shares nothing with the log or with its callers', () =>
   table({
     rule: raftRules.apart,
     rows: [
-      spoiledRow('a result is changed by whoever got it, after a put', [set('k', nested)], nested),
-      spoiledRow('a result is changed by whoever got it, after a cas', [set('k', 1), cas('k', 1, nested)], nested),
+      tagged(
+        'caller-mutates-result',
+        spoiledRow('a result is changed by whoever got it, after a put', [set('k', nested)], nested),
+      ),
+      tagged(
+        'caller-mutates-result',
+        spoiledRow('a result is changed by whoever got it, after a cas', [set('k', 1), cas('k', 1, nested)], nested),
+      ),
       logRow({
         name: 'an object replaces another',
         steps: [
@@ -667,7 +743,10 @@ const answersNobody: Judge = (outcomes) => {
   const early =
     effects.findIndex(({ kind }) => kind === 'answer') < effects.findLastIndex(({ kind }) => kind === 'apply');
   if (answers.length === 0 || (answers.length === 1 && !early)) return undefined;
-  return `it answered while it applied: ${answers.map((answer) => canonicalText('reply' in answer ? answer.reply : undefined)).join(', ')}`;
+  return mismatch(
+    'replied-while-applying',
+    `it answered while it applied: ${answers.map((answer) => canonicalText('reply' in answer ? answer.reply : undefined)).join(', ')}`,
+  );
 };
 
 const quietRow = (name: string, holds: Partial<RaftState>, because: string): Row => ({

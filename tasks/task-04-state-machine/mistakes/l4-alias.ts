@@ -4,14 +4,12 @@ const apart = 'shares nothing with the log or with its callers';
 
 /** Whoever got a result has changed the machine, or the log, with it. */
 const isSpoiled = ({ rows }: Evidence): boolean =>
-  rows({
-    test: apart,
-    name: /is changed by whoever got it/,
-    got: /^the value in the machine changed|^the state afterwards, log:/,
-  }).length > 0;
+  rows({ test: apart, tag: 'caller-mutates-result' }).some(
+    ({ kind, field }) => kind === 'machine-value-changed' || (kind === 'state' && field === 'log'),
+  );
 
 /** Applying an entry changed the log. */
-const changesLog = ({ rows }: Evidence): boolean => rows({ got: /^the state afterwards, log:/ }).length > 0;
+const changesLog = ({ rows }: Evidence): boolean => rows({ kind: 'state', field: 'log' }).length > 0;
 
 export const mistake: Mistake = {
   id: 'L4-ALIAS',
@@ -26,8 +24,8 @@ export const mistake: Mistake = {
     'Return a copy from get, with structuredClone for instance. In put and cas store the new value as a whole, don’t merge it into the old object, and write nothing into the command itself.',
   ],
   source: 'Raft §2, Fig. 1',
-  spoils: ['applyCommand', 'applyCommitted'],
-  signs: [
+  affects: ['applyCommand', 'applyCommitted'],
+  signals: [
     {
       kind: 'test',
       weight: 4,

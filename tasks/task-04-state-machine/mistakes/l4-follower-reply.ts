@@ -13,8 +13,8 @@ export const mistake: Mistake = {
     'Remove every ctx.reply from applyCommitted. It only reports index, entry and result with ctx.apply.',
   ],
   source: 'Raft §5.3, §8',
-  spoils: ['applyCommitted'],
-  signs: [
+  affects: ['applyCommitted'],
+  signals: [
     {
       kind: 'rule',
       weight: 4,
@@ -25,7 +25,7 @@ export const mistake: Mistake = {
       kind: 'test',
       weight: 4,
       says: 'it answers while it applies',
-      seen: ({ rows }) => rows({ got: /^it answered while it applied/ }).length > 0,
+      seen: ({ rows }) => rows({ kind: 'replied-while-applying' }).length > 0,
     },
     {
       kind: 'code',

@@ -4,23 +4,23 @@ const oneDigest = 'has one digest for the same contents, and another for others'
 
 /** The digest tells in which order the keys were put. */
 const remembersOrder = ({ rows }: Evidence): boolean =>
-  rows({ test: oneDigest, name: /in either order/, got: /^two digests/ }).length > 0;
+  rows({ test: oneDigest, tag: 'insertion-order', kind: 'digests-differ' }).length > 0;
 
 /** The digest tells more: that something was applied at all. */
 const remembersHistory = ({ rows }: Evidence): boolean =>
-  rows({ test: oneDigest, name: /a value that comes back|a put that is undone/, got: /^two digests/ }).length > 0;
+  rows({ test: oneDigest, tag: 'undone-change', kind: 'digests-differ' }).length > 0;
 
 /** What is wrong is wrong on every server, or entries are applied that should not be. */
 const isWrongAnyway = ({ rows, broke }: Evidence): boolean =>
   rows({ test: 'gives every operation its result' }).length > 0 ||
-  rows({ got: /^reported as applied|^entry \d+ is reported|^the state afterwards, lastApplied|not a text$/ }).length >
-    0 ||
+  rows({ kind: ['applied-indices', 'wrong-entry-reported', 'digest-not-a-string'] }).length > 0 ||
+  rows({ kind: 'state', field: 'lastApplied' }).length > 0 ||
   broke('SMS') ||
   broke('APPLY-ORDER');
 
 /** Every command is right when it is tried by itself, and comes to something else on some server, or at some time. */
-const differsInClusters = ({ rows, broke, threw }: Evidence): boolean =>
-  rows().length === 0 && broke('RESULT') && !threw(/nobody awaits/);
+const differsInClusters = ({ rows, broke, errors }: Evidence): boolean =>
+  rows().length === 0 && broke('RESULT') && !errors.some(({ isUnawaited }) => isUnawaited);
 
 export const mistake: Mistake = {
   id: 'L4-NONDET',
@@ -35,8 +35,8 @@ export const mistake: Mistake = {
     'Remove ctx.now, ctx.random, ctx.id and the role from the code that applies commands. For the digest, sort the keys by code units (no localeCompare), those of nested objects too, so that the order of insertion doesn’t matter.',
   ],
   source: 'Raft §2; Schneider 1990 §2',
-  spoils: ['digest', 'applyCommitted'],
-  signs: [
+  affects: ['digest', 'applyCommitted'],
+  signals: [
     {
       kind: 'test',
       weight: 4,
@@ -71,13 +71,13 @@ export const mistake: Mistake = {
       kind: 'test',
       weight: -4,
       says: 'the machine was called by two at once',
-      seen: ({ threw }) => threw(/nobody awaits/),
+      seen: ({ errors }) => errors.some(({ isUnawaited }) => isUnawaited),
     },
     {
       kind: 'test',
       weight: -4,
       says: 'the log itself was changed, or something stored out of it',
-      seen: ({ found, rows }) => found('G-ALIAS') || rows({ got: /^the state afterwards, log:/ }).length > 0,
+      seen: ({ found, rows }) => found('G-ALIAS') || rows({ kind: 'state', field: 'log' }).length > 0,
     },
     {
       kind: 'code',

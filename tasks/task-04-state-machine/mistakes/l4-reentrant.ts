@@ -6,7 +6,7 @@ const areSingleCallsRight = ({ rows, applies, broke, found }: Evidence): boolean
 
 /** Two drains met at the machine: the slower one came with an entry that was not due any more, and nobody heard its error. */
 const meets = (evidence: Evidence): boolean =>
-  areSingleCallsRight(evidence) && evidence.threw(/nobody awaits: The code threw/);
+  areSingleCallsRight(evidence) && evidence.errors.some(({ isUnawaited }) => isUnawaited);
 
 /** lastApplied is read before an `await`, and written after it, with nothing that keeps others out. */
 function unguarded(code: Code): Place | undefined {
@@ -28,8 +28,8 @@ export const mistake: Mistake = {
     'Before the first await, set a flag in state.own, and return at once if it is set already. Read commitIndex again in each round, and clear the flag at the end. Or put the whole loop into ctx.runExclusive, and read lastApplied only inside.',
   ],
   source: 'Raft Fig. 2 (rules for all servers)',
-  spoils: ['applyCommitted'],
-  signs: [
+  affects: ['applyCommitted'],
+  signals: [
     {
       kind: 'test',
       weight: 3,
@@ -47,7 +47,7 @@ export const mistake: Mistake = {
       weight: 1,
       says: 'the call of applyCommitted that goes wrong has waited on its way',
       seen: ({ cause }) =>
-        cause?.function === 'applyCommitted' && (cause.order ?? []).some(({ did }) => did === 'waits'),
+        cause?.function === 'applyCommitted' && (cause.order ?? []).some(({ kind }) => kind === 'wait'),
     },
     {
       kind: 'code',

@@ -7,15 +7,12 @@ const goesOn = "answers what can't be done, and goes on";
  * that every object seems to have, such as `__proto__`, are another matter.
  */
 const failsAnyway = ({ rows }: Evidence): boolean =>
-  rows({ test: 'gives every operation its result', name: /^(?!.*under the key)/ }).length > 0 ||
-  rows({
-    test: 'applies what is committed, in order, and nothing else',
-    name: /three entries|one by one|has not moved/,
-  }).length > 0;
+  rows({ test: 'gives every operation its result', withoutTag: 'unusual-key-or-value' }).length > 0 ||
+  rows({ test: 'applies what is committed, in order, and nothing else', tag: 'puts-only' }).length > 0;
 
 /** A command that can't be carried out ended in an error, or the next one did because the first was not counted. */
 const throws = (evidence: Evidence): boolean =>
-  !failsAnyway(evidence) && evidence.rows({ test: goesOn, got: /The code threw/ }).length > 0;
+  !failsAnyway(evidence) && evidence.rows({ test: goesOn, kind: 'error' }).length > 0;
 
 /** The server stopped at such a command, or passed it without a word. */
 const stopsOrSkips = (evidence: Evidence): boolean =>
@@ -23,9 +20,9 @@ const stopsOrSkips = (evidence: Evidence): boolean =>
   evidence
     .rows({ test: goesOn })
     .some(
-      ({ about, value, should, got }) =>
-        (about === 'the state afterwards, lastApplied' && Number(value) < Number(should)) ||
-        /^reported as applied: (?!1 2 3 4;)/.test(got),
+      ({ kind, field, value, should, details: { actual } }) =>
+        (kind === 'state' && field === 'lastApplied' && Number(value) < Number(should)) ||
+        (kind === 'applied-indices' && Array.isArray(actual) && actual.join() !== '1,2,3,4'),
     );
 
 export const mistake: Mistake = {
@@ -41,8 +38,8 @@ export const mistake: Mistake = {
     'If a comparison fails or the operation is unknown, let applyCommand count the entry and return ok: false with an error text. Then applyCommitted needs no special case.',
   ],
   source: 'Raft §2, Fig. 2 (rules for all servers)',
-  spoils: ['applyCommand', 'applyCommitted'],
-  signs: [
+  affects: ['applyCommand', 'applyCommitted'],
+  signals: [
     {
       kind: 'test',
       weight: 4,

@@ -3,15 +3,14 @@ import type { Evidence, Mistake, WrongRow } from '#mistake';
 const committed = 'applies what is committed, in order, and nothing else';
 
 /** lastApplied went further than commitIndex allows. */
-function isTooFar({ about, value, should }: WrongRow): boolean {
-  return about === 'the state afterwards, lastApplied' && Number(value) > Number(should);
+function isTooFar({ kind, field, value, should }: WrongRow): boolean {
+  return kind === 'state' && field === 'lastApplied' && Number(value) > Number(should);
 }
 
 /** Entries were reported that lie beyond the last that should have been. */
-function reportsTooMuch({ got }: WrongRow): boolean {
-  const [, reported = '', expected = ''] = /^reported as applied: ([\d ]*).*; expected ([\d ]*)/.exec(got) ?? [];
-  const last = (text: string): number => Math.max(0, ...text.split(' ').map(Number));
-  return last(reported) > last(expected);
+function reportsTooMuch({ kind, details: { actual = [], expected = [] } }: WrongRow): boolean {
+  const highest = (indices: unknown): number => Math.max(0, ...(indices as readonly number[]));
+  return kind === 'applied-indices' && highest(actual) > highest(expected);
 }
 
 const goesTooFar = ({ rows }: Evidence): boolean =>
@@ -30,8 +29,8 @@ export const mistake: Mistake = {
     'Let commitIndex alone end the loop, on a leader as on a follower. When lastApplied equals commitIndex, nothing is left to apply.',
   ],
   source: 'Raft §5.3, Fig. 2 (rules for all servers)',
-  spoils: ['applyCommitted'],
-  signs: [
+  affects: ['applyCommitted'],
+  signals: [
     {
       kind: 'test',
       weight: 3,

@@ -1,4 +1,15 @@
-import { figure7, logOf, raftRules, results, table, test, type CallOutcome, type Row } from '#harness/suite';
+import {
+  figure7,
+  logOf,
+  mismatch,
+  raftRules,
+  results,
+  table,
+  tagged,
+  test,
+  type CallOutcome,
+  type Row,
+} from '#harness/suite';
 import type {
   LogEnd,
   LogEntry,
@@ -132,10 +143,16 @@ function whyOf(candidate: LogEnd, voter: LogEnd): readonly [returns: boolean, be
 const written = ({ lastLogTerm, lastLogIndex }: LogEnd): string => `index ${lastLogIndex}, term ${lastLogTerm}`;
 
 /** The first argument of what is called is the row's state: here it is the end of the candidate's log. */
+/** How far the candidate's log is ahead of the voter's. `Evidence.wrongVotes` reads these inputs. */
+function leadOf(candidate: LogEnd, voter: LogEnd): Record<string, number> {
+  return { byTerm: candidate.lastLogTerm - voter.lastLogTerm, byLength: candidate.lastLogIndex - voter.lastLogIndex };
+}
+
 function compareRow(candidate: LogEnd, voter: LogEnd): Row {
   const [returns, because] = whyOf(candidate, voter);
   return {
     name: `${written(candidate)} asks ${written(voter)}`,
+    inputs: leadOf(candidate, voter),
     state: candidate as Partial<RaftState>,
     calls: [{ call: 'isUpToDate', with: voter }],
     returns,
@@ -182,13 +199,16 @@ function figure7Row(candidate: (typeof figure7Names)[number], voter: (typeof fig
   const log = figure7[voter];
   const ends = [endOf(figure7[candidate]), endOf(log)] as const;
   const [voteGranted, because] = whyOf(...ends);
-  return row({
-    name: `Fig. 7, (${candidate}) asks (${voter}): ${written(ends[0])} asks ${written(ends[1])}`,
-    holds: { currentTerm: figure7Terms[voter], log: [...log] },
-    message: asks('S1', 8, figure7[candidate]),
-    voteGranted,
-    because,
-  });
+  return {
+    ...row({
+      name: `Fig. 7, (${candidate}) asks (${voter}): ${written(ends[0])} asks ${written(ends[1])}`,
+      holds: { currentTerm: figure7Terms[voter], log: [...log] },
+      message: asks('S1', 8, figure7[candidate]),
+      voteGranted,
+      because,
+    }),
+    inputs: leadOf(...ends),
+  };
 }
 
 const figure8Rows: readonly Row[] = [
@@ -220,22 +240,28 @@ const figure8Rows: readonly Row[] = [
 ];
 
 const withinATermRows: readonly Row[] = [
-  row({
-    name: 'term 4 has a leader already, whose entry is here; a candidate of term 4 with 1 3 asks',
-    holds: { currentTerm: 4, log: logOf(1, 2, 4) },
-    message: asks('S5', 4, logOf(1, 3)),
-    voteGranted: false,
-    because:
-      'The candidate asks in term 4, but its log ends in term 3. Logs are compared by the terms of their last entries.',
-  }),
-  row({
-    name: 'term 4 has a leader already, whose entry is here; a candidate of term 4 with 1 3 3 3 asks',
-    holds: { currentTerm: 4, log: logOf(1, 2, 4) },
-    message: asks('S5', 4, logOf(1, 3, 3, 3)),
-    voteGranted: false,
-    because:
-      'The candidate asks in term 4 and has the longer log, but that ends in term 3. Logs are compared by the terms of their last entries.',
-  }),
+  tagged(
+    'term-already-led',
+    row({
+      name: 'term 4 has a leader already, whose entry is here; a candidate of term 4 with 1 3 asks',
+      holds: { currentTerm: 4, log: logOf(1, 2, 4) },
+      message: asks('S5', 4, logOf(1, 3)),
+      voteGranted: false,
+      because:
+        'The candidate asks in term 4, but its log ends in term 3. Logs are compared by the terms of their last entries.',
+    }),
+  ),
+  tagged(
+    ['longer-stale-log', 'term-already-led'],
+    row({
+      name: 'term 4 has a leader already, whose entry is here; a candidate of term 4 with 1 3 3 3 asks',
+      holds: { currentTerm: 4, log: logOf(1, 2, 4) },
+      message: asks('S5', 4, logOf(1, 3, 3, 3)),
+      voteGranted: false,
+      because:
+        'The candidate asks in term 4 and has the longer log, but that ends in term 3. Logs are compared by the terms of their last entries.',
+    }),
+  ),
   row({
     name: 'nobody has written anything yet',
     holds: {},
@@ -317,6 +343,7 @@ const LONG_AFTER_MS = 1000;
 
 const votedWhilePolling: Row = {
   name: 'S1 asks for pre-votes for term 5, is asked by S4 in term 5, and then gets its pre-votes',
+  tags: ['vote-initially-available'],
   state: { currentTerm: 4, log: alike },
   calls: [stands, asked(asks('S4', 5, alike)), ...wouldVoteIn5('S2', 'S3')].map((call) => ({
     ...call,
@@ -337,14 +364,17 @@ test('gives one vote a term', () =>
   tableWithCandidacies({
     rule: raftRules.oneVote,
     rows: [
-      row({
-        name: 'S3 has the vote of term 5, and S1 asks in term 5',
-        holds: { currentTerm: 5, votedFor: 'S3', log: alike },
-        message: asks('S1', 5, alike),
-        voteGranted: false,
-        leaves: { currentTerm: 5, votedFor: 'S3' },
-        because: 'This server has voted in term 5, and has one vote a term.',
-      }),
+      tagged(
+        'second-candidate',
+        row({
+          name: 'S3 has the vote of term 5, and S1 asks in term 5',
+          holds: { currentTerm: 5, votedFor: 'S3', log: alike },
+          message: asks('S1', 5, alike),
+          voteGranted: false,
+          leaves: { currentTerm: 5, votedFor: 'S3' },
+          because: 'This server has voted in term 5, and has one vote a term.',
+        }),
+      ),
       row({
         name: 'S3 has the vote of term 5, and S1 asks in term 5 with the longer log',
         holds: { currentTerm: 5, votedFor: 'S3', log: alike },
@@ -361,38 +391,51 @@ test('gives one vote a term', () =>
         leaves: { currentTerm: 5, votedFor: 'S3' },
         because: 'S3 has this server’s vote of term 5 and keeps it. And the log of S1 is too short anyway.',
       }),
-      row({
-        name: 'S1 has the vote of term 5, and asks once more',
-        holds: { currentTerm: 5, votedFor: 'S1', log: alike },
-        message: asks('S1', 5, alike),
-        voteGranted: true,
-        leaves: { currentTerm: 5, votedFor: 'S1' },
-        because: 'Its request came twice, or the answer was lost. The vote is still S1’s, so the answer is yes again.',
-      }),
-      row({
-        name: 'S3 had the vote of term 4, and S1 asks in term 5',
-        holds: { currentTerm: 4, votedFor: 'S3', log: alike },
-        message: asks('S1', 5, alike),
-        voteGranted: true,
-        leaves: { currentTerm: 5, votedFor: 'S1' },
-        because: 'A server has a new vote in each term.',
-      }),
-      row({
-        name: 'S3 has the vote of term 5, and S1 asks in term 4',
-        holds: { currentTerm: 5, votedFor: 'S3', log: alike },
-        message: asks('S1', 4, alike),
-        voteGranted: false,
-        leaves: { currentTerm: 5, votedFor: 'S3' },
-        because: 'Term 4 is over: no vote can be given in it any more.',
-      }),
-      row({
-        name: 'no vote was given in term 5, and S1 asks in term 4',
-        holds: { currentTerm: 5, log: alike },
-        message: asks('S1', 4, alike),
-        voteGranted: false,
-        leaves: { currentTerm: 5, votedFor: null },
-        because: 'Term 4 is over. S1 has not asked for a vote in term 5, so it must not get that one.',
-      }),
+      tagged(
+        ['repeated-request', 'vote-initially-available'],
+        row({
+          name: 'S1 has the vote of term 5, and asks once more',
+          holds: { currentTerm: 5, votedFor: 'S1', log: alike },
+          message: asks('S1', 5, alike),
+          voteGranted: true,
+          leaves: { currentTerm: 5, votedFor: 'S1' },
+          because:
+            'Its request came twice, or the answer was lost. The vote is still S1’s, so the answer is yes again.',
+        }),
+      ),
+      tagged(
+        'vote-initially-available',
+        row({
+          name: 'S3 had the vote of term 4, and S1 asks in term 5',
+          holds: { currentTerm: 4, votedFor: 'S3', log: alike },
+          message: asks('S1', 5, alike),
+          voteGranted: true,
+          leaves: { currentTerm: 5, votedFor: 'S1' },
+          because: 'A server has a new vote in each term.',
+        }),
+      ),
+      tagged(
+        'old-term-request',
+        row({
+          name: 'S3 has the vote of term 5, and S1 asks in term 4',
+          holds: { currentTerm: 5, votedFor: 'S3', log: alike },
+          message: asks('S1', 4, alike),
+          voteGranted: false,
+          leaves: { currentTerm: 5, votedFor: 'S3' },
+          because: 'Term 4 is over: no vote can be given in it any more.',
+        }),
+      ),
+      tagged(
+        ['vote-initially-available', 'old-term-request'],
+        row({
+          name: 'no vote was given in term 5, and S1 asks in term 4',
+          holds: { currentTerm: 5, log: alike },
+          message: asks('S1', 4, alike),
+          voteGranted: false,
+          leaves: { currentTerm: 5, votedFor: null },
+          because: 'Term 4 is over. S1 has not asked for a vote in term 5, so it must not get that one.',
+        }),
+      ),
       row({
         name: 'a candidate of term 5 is asked by another one',
         holds: { currentTerm: 5, role: 'candidate', votedFor: 'S2', votesGranted: ['S2'], log: alike },
@@ -420,6 +463,7 @@ test('gives one vote a term', () =>
       }),
       {
         name: 'S1 asks in term 5, and then S3 does',
+        tags: ['vote-initially-available'],
         self: 'S2',
         state: { currentTerm: 4, log: alike },
         calls: [asked(asks('S1', 5, alike)), asked(asks('S3', 5, alike))],
@@ -429,6 +473,7 @@ test('gives one vote a term', () =>
       },
       {
         name: 'S1 asks in term 5 with too short a log, and then S3 does with a good one',
+        tags: ['vote-initially-available'],
         self: 'S2',
         state: { currentTerm: 4, log: alike },
         calls: [asked(asks('S1', 5, logOf(1))), asked(asks('S3', 5, alike))],
@@ -462,7 +507,7 @@ const ledByS3: Partial<RaftState> = { currentTerm: 3, votedFor: 'S3', leaderId: 
 function stillFollowsS3(outcomes: readonly CallOutcome[]): string | undefined {
   const state = outcomes.at(-1)?.state;
   return state?.currentTerm !== 3 && state?.leaderId === 'S3'
-    ? `in term ${state.currentTerm} it takes S3 for the leader`
+    ? mismatch('stale-leader', `in term ${state.currentTerm} it takes S3 for the leader`)
     : undefined;
 }
 
@@ -657,37 +702,49 @@ function writesFirst(outcomes: readonly CallOutcome[]): string | undefined {
   const kinds = (outcomes.at(-1)?.effects ?? []).map(({ kind }) => kind);
   const write = kinds.indexOf('persist');
   if (write >= 0 && write < kinds.indexOf('answer')) return undefined;
-  return write < 0 ? 'it answered, and wrote nothing' : 'it answered first, and wrote afterwards';
+  return mismatch(
+    'reply-before-write',
+    write < 0 ? 'it answered, and wrote nothing' : 'it answered first, and wrote afterwards',
+  );
 }
 
 test('writes its vote to disk before it answers', () =>
   table({
     rule: raftRules.beforeResponding,
     rows: [
-      row({
-        name: 'a vote in a later term',
-        holds: { currentTerm: 3, votedFor: 'S3', log: alike },
-        message: asks('S1', 4, alike),
-        voteGranted: true,
-        judge: writesFirst,
-        because: 'After a crash this server must still know that it has voted in term 4, and for whom.',
-      }),
-      row({
-        name: 'a vote in the current term',
-        holds: { currentTerm: 4, log: alike },
-        message: asks('S1', 4, alike),
-        voteGranted: true,
-        judge: writesFirst,
-        because: 'currentTerm has not changed, but votedFor has, and that is persistent as well.',
-      }),
-      row({
-        name: 'a refusal in a later term',
-        holds: { currentTerm: 3, log: alike },
-        message: asks('S1', 4, logOf(1)),
-        voteGranted: false,
-        judge: writesFirst,
-        because: 'No vote was given, but currentTerm has changed, and the answer says so.',
-      }),
+      tagged(
+        'vote-in-later-term',
+        row({
+          name: 'a vote in a later term',
+          holds: { currentTerm: 3, votedFor: 'S3', log: alike },
+          message: asks('S1', 4, alike),
+          voteGranted: true,
+          judge: writesFirst,
+          because: 'After a crash this server must still know that it has voted in term 4, and for whom.',
+        }),
+      ),
+      tagged(
+        'vote-in-current-term',
+        row({
+          name: 'a vote in the current term',
+          holds: { currentTerm: 4, log: alike },
+          message: asks('S1', 4, alike),
+          voteGranted: true,
+          judge: writesFirst,
+          because: 'currentTerm has not changed, but votedFor has, and that is persistent as well.',
+        }),
+      ),
+      tagged(
+        'refusal-in-later-term',
+        row({
+          name: 'a refusal in a later term',
+          holds: { currentTerm: 3, log: alike },
+          message: asks('S1', 4, logOf(1)),
+          voteGranted: false,
+          judge: writesFirst,
+          because: 'No vote was given, but currentTerm has changed, and the answer says so.',
+        }),
+      ),
     ],
   }));
 
@@ -695,7 +752,9 @@ test('writes its vote to disk before it answers', () =>
 
 function doesNotLead(outcomes: readonly CallOutcome[]): string | undefined {
   const state = outcomes.at(-1)?.state;
-  return state?.role === 'leader' ? `it leads term ${state.currentTerm}` : undefined;
+  return state?.role === 'leader'
+    ? mismatch('leads-without-majority', `it leads term ${state.currentTerm}`)
+    : undefined;
 }
 
 /** A candidate of term 5 hears answers that are no majority. */
@@ -714,50 +773,75 @@ test('counts servers, not answers', () =>
   tableWithCandidacies({
     rule: raftRules.votesCounted,
     rows: [
-      countRow(
-        'of five servers, S2 alone grants its vote',
-        [answered('S2', 5, vote5, alike)],
-        'With its own, the candidate has two votes of five; a majority are three.',
+      tagged(
+        ['five-servers', 'one-vote-short'],
+        countRow(
+          'of five servers, S2 alone grants its vote',
+          [answered('S2', 5, vote5, alike)],
+          'With its own, the candidate has two votes of five; a majority are three.',
+        ),
       ),
-      countRow(
-        'of five servers, S2 grants its vote, and the answer comes three times',
-        [1, 2, 3].map(() => answered('S2', 5, vote5, alike)),
-        'That is the vote of one server. With its own, the candidate has two of five.',
+      tagged(
+        'five-servers',
+        countRow(
+          'of five servers, S2 grants its vote, and the answer comes three times',
+          [1, 2, 3].map(() => answered('S2', 5, vote5, alike)),
+          'That is the vote of one server. With its own, the candidate has two of five.',
+        ),
       ),
-      countRow(
-        'of five servers, S2 grants its vote and three others refuse',
-        [answered('S2', 5, vote5, alike), ...['S3', 'S4', 'S5'].map((from) => answered(from, 5, refusal5, alike))],
-        'A reply is a vote only if voteGranted is true.',
+      tagged(
+        'five-servers',
+        countRow(
+          'of five servers, S2 grants its vote and three others refuse',
+          [answered('S2', 5, vote5, alike), ...['S3', 'S4', 'S5'].map((from) => answered(from, 5, refusal5, alike))],
+          'A reply is a vote only if voteGranted is true.',
+        ),
       ),
-      countRow(
-        'of five servers, two send votes that were asked for in term 4',
-        ['S2', 'S3'].map((from) => answered(from, 4, { term: 4, voteGranted: true }, alike)),
-        'Those are votes of term 4. In term 5 the same servers may vote for somebody else.',
+      tagged(
+        'five-servers',
+        countRow(
+          'of five servers, two send votes that were asked for in term 4',
+          ['S2', 'S3'].map((from) => answered(from, 4, { term: 4, voteGranted: true }, alike)),
+          'Those are votes of term 4. In term 5 the same servers may vote for somebody else.',
+        ),
       ),
-      countRow(
-        'of five servers, S2 votes in term 5, and the vote of S3 is one of term 4',
-        [answered('S2', 5, vote5, alike), answered('S3', 4, { term: 4, voteGranted: true }, alike)],
-        'With its own vote that makes two in term 5.',
+      tagged(
+        'five-servers',
+        countRow(
+          'of five servers, S2 votes in term 5, and the vote of S3 is one of term 4',
+          [answered('S2', 5, vote5, alike), answered('S3', 4, { term: 4, voteGranted: true }, alike)],
+          'With its own vote that makes two in term 5.',
+        ),
       ),
-      countRow(
-        'of five servers, S2 votes in term 5, and after the next timeout S3 votes in term 6',
-        [answered('S2', 5, vote5, alike), stands, answered('S3', 6, { term: 6, voteGranted: true }, alike)],
-        'Each election is counted anew. With its own vote that makes two in term 6; S2 may give that term’s vote to somebody else.',
+      tagged(
+        'five-servers',
+        countRow(
+          'of five servers, S2 votes in term 5, and after the next timeout S3 votes in term 6',
+          [answered('S2', 5, vote5, alike), stands, answered('S3', 6, { term: 6, voteGranted: true }, alike)],
+          'Each election is counted anew. With its own vote that makes two in term 6; S2 may give that term’s vote to somebody else.',
+        ),
       ),
-      countRow(
-        'of four servers, S2 grants its vote',
-        [answered('S2', 5, vote5, alike)],
-        'Two of four are half of the servers, not a majority: the other two could do the same.',
-        ['S1', 'S2', 'S3', 'S4'],
+      tagged(
+        ['one-vote-short', 'even-cluster'],
+        countRow(
+          'of four servers, S2 grants its vote',
+          [answered('S2', 5, vote5, alike)],
+          'Two of four are half of the servers, not a majority: the other two could do the same.',
+          ['S1', 'S2', 'S3', 'S4'],
+        ),
       ),
-      countRow(
-        'of six servers, S2 and S3 grant their votes',
-        ['S2', 'S3'].map((from) => answered(from, 5, vote5, alike)),
-        'Three of six are half of the servers, not a majority.',
-        ['S1', 'S2', 'S3', 'S4', 'S5', 'S6'],
+      tagged(
+        ['one-vote-short', 'even-cluster'],
+        countRow(
+          'of six servers, S2 and S3 grant their votes',
+          ['S2', 'S3'].map((from) => answered(from, 5, vote5, alike)),
+          'Three of six are half of the servers, not a majority.',
+          ['S1', 'S2', 'S3', 'S4', 'S5', 'S6'],
+        ),
       ),
       {
         name: 'S2 refuses, and three others have not answered yet',
+        tags: ['one-refusal'],
         state: { currentTerm: 5, votedFor: 'S1', log: alike, ...candidate5 },
         calls: [answered('S2', 5, refusal5, alike)],
         leaves: { currentTerm: 5, role: 'candidate' },
@@ -773,6 +857,7 @@ test('counts servers, not answers', () =>
       },
       {
         name: 'the only server of a cluster stands for election',
+        tags: ['single-server'],
         servers: ['S1'],
         state: { currentTerm: 4, log: alike },
         calls: [{ call: 'startElection' }],
@@ -784,6 +869,7 @@ test('counts servers, not answers', () =>
     preVoteRows: [
       {
         name: 'of five servers, all grant their pre-votes, and nobody has voted yet',
+        tags: ['five-servers'],
         state: { currentTerm: 4, log: alike },
         calls: [stands, ...wouldVoteIn5('S2', 'S3', 'S4', 'S5')],
         judge: doesNotLead,

@@ -27,8 +27,8 @@ export const mistake: Mistake = {
     'First check whether lastLogTerm differs; if so, the higher one wins and nothing else counts. Compare lastLogIndex only for equal terms.',
   ],
   source: 'Raft §5.4.1',
-  spoils: ['isUpToDate'],
-  signs: [
+  affects: ['isUpToDate'],
+  signals: [
     {
       kind: 'test',
       weight: 4,

@@ -15,13 +15,13 @@ export const mistake: Mistake = {
     'In onVoteReply, go on only if voteGranted is true and request.term is currentTerm. Add `from` to the voters unless it is there already, and lead when they are more than half of all servers. In startElection, begin with your own vote alone.',
   ],
   source: 'Raft §5.2',
-  spoils: ['onVoteReply', 'startElection'],
-  signs: [
+  affects: ['onVoteReply', 'startElection'],
+  signals: [
     {
       kind: 'test',
       weight: 3,
       says: 'duplicate votes, late votes or refusals make a leader',
-      seen: ({ rows }) => rows({ test: counting, name: 'of five servers', got: /^it leads/ }).length > 0,
+      seen: ({ rows }) => rows({ test: counting, tag: 'five-servers', kind: 'leads-without-majority' }).length > 0,
     },
     {
       kind: 'trace',
@@ -37,7 +37,7 @@ export const mistake: Mistake = {
       kind: 'test',
       weight: -4,
       says: 'what counts as a majority is wrong already',
-      seen: ({ rows }) => rows({ test: counting, name: /alone grants|of four|of six/ }).length > 0,
+      seen: ({ rows }) => rows({ test: counting, tag: 'one-vote-short' }).length > 0,
     },
     {
       kind: 'test',

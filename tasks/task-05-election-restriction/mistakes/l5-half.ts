@@ -20,15 +20,15 @@ export const mistake: Mistake = {
     'The cluster has ctx.peers.length + 1 servers. The votes, your own among them, must be more than half of that, not equal to it: three of four, four of six.',
   ],
   source: 'Raft §5.2',
-  spoils: ['startElection', 'onVoteReply'],
-  signs: [
+  affects: ['startElection', 'onVoteReply'],
+  signals: [
     {
       kind: 'test',
       weight: 4,
       says: 'half of four or six servers make a leader; of five, only a majority does',
       seen: ({ rows }) =>
-        rows({ test: counting, name: /of four|of six/, got: /^it leads/ }).length > 0 &&
-        rows({ test: counting, name: 'of five servers' }).length === 0,
+        rows({ test: counting, tag: 'even-cluster', kind: 'leads-without-majority' }).length > 0 &&
+        rows({ test: counting, tag: 'five-servers' }).length === 0,
     },
     {
       kind: 'trace',

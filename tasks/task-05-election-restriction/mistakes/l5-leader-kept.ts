@@ -13,13 +13,13 @@ export const mistake: Mistake = {
     'Let one function begin a term: it sets currentTerm, votedFor and leaderId together. Call it for requests, for replies and in startElection.',
   ],
   source: 'Raft §5.1, §5.2',
-  spoils: ['onRequestVote', 'onVoteReply', 'startElection'],
-  signs: [
+  affects: ['onRequestVote', 'onVoteReply', 'startElection'],
+  signals: [
     {
       kind: 'test',
       weight: 3,
       says: 'in a new term a server still names the last term’s leader',
-      seen: ({ rows }) => rows({ got: /takes S3 for the leader/ }).length > 0,
+      seen: ({ rows }) => rows({ kind: 'stale-leader' }).length > 0,
     },
   ],
 };

@@ -12,13 +12,13 @@ export const mistake: Mistake = {
     'Put the comparison of votes and servers into a function of its own, and call it at the end of startElection as well as in onVoteReply.',
   ],
   source: 'Raft §5.2',
-  spoils: ['startElection'],
-  signs: [
+  affects: ['startElection'],
+  signals: [
     {
       kind: 'test',
       weight: 3,
       says: 'the only server of a cluster stands for election, and remains a candidate',
-      seen: ({ rows }) => rows({ name: 'the only server of a cluster' }).some(({ value }) => value === 'candidate'),
+      seen: ({ rows }) => rows({ tag: 'single-server' }).some(({ value }) => value === 'candidate'),
     },
     {
       kind: 'test',

@@ -20,8 +20,8 @@ export const mistake: Mistake = {
     'If the last terms differ, return whether the candidate’s is higher. Compare lastLogIndex only if they are equal.',
   ],
   source: 'Raft §5.4.1',
-  spoils: ['isUpToDate', 'onRequestVote'],
-  signs: [
+  affects: ['isUpToDate', 'onRequestVote'],
+  signals: [
     {
       kind: 'test',
       weight: 4,

@@ -16,21 +16,23 @@ export const mistake: Mistake = {
     'Where you refuse because of the term, compare with < and not with <=, and adopt the term only if it is later. After that, let votedFor and the logs decide.',
   ],
   source: 'Raft §5.2, Fig. 2 (RequestVote RPC, receiver 1 and 2)',
-  spoils: ['onRequestVote'],
-  signs: [
+  affects: ['onRequestVote'],
+  signals: [
     {
       kind: 'test',
       weight: 4,
       says: 'a vote that was free in the current term was refused, and one in a later term was given',
       seen: ({ rows }) =>
-        rows({ test: beforeAnswer, name: 'a vote in the current term', got: /voteGranted: false/ }).length > 0 &&
-        rows({ test: beforeAnswer, name: 'a vote in a later term' }).length === 0,
+        rows({ test: beforeAnswer, tag: 'vote-in-current-term', field: 'voteGranted' }).some(
+          ({ value }) => value === false,
+        ) && rows({ test: beforeAnswer, tag: 'vote-in-later-term' }).length === 0,
     },
     {
       kind: 'test',
       weight: 1,
       says: 'whoever has the vote of the current term is refused when it asks once more',
-      seen: ({ rows }) => rows({ test: oneVote, name: 'asks once more', got: /voteGranted: false/ }).length > 0,
+      seen: ({ rows }) =>
+        rows({ test: oneVote, tag: 'repeated-request', field: 'voteGranted' }).some(({ value }) => value === false),
     },
   ],
 };

@@ -2,8 +2,8 @@ import type { Evidence, Mistake, WrongRow } from '#mistake';
 
 const adopting = 'adopts a later term, whatever becomes of the vote';
 
-const isBehind = ({ about, value, should }: WrongRow): boolean =>
-  about === 'the state afterwards, currentTerm' && Number(value) < Number(should);
+const isBehind = ({ kind, field, value, should }: WrongRow): boolean =>
+  kind === 'state' && field === 'currentTerm' && Number(value) < Number(should);
 
 const behind = ({ rows }: Evidence): readonly WrongRow[] => rows({ test: adopting }).filter(isBehind);
 
@@ -20,8 +20,8 @@ export const mistake: Mistake = {
     'Compare the terms before anything else, in onRequestVote and in onVoteReply. A later term clears votedFor, ends a candidacy, and goes into your reply.',
   ],
   source: 'Raft §5.1, Fig. 2 (rules for all servers)',
-  spoils: ['onRequestVote', 'onVoteReply'],
-  signs: [
+  affects: ['onRequestVote', 'onVoteReply'],
+  signals: [
     {
       kind: 'test',
       weight: 3,

@@ -15,8 +15,8 @@ export const mistake: Mistake = {
     'In onRequestVote, call resetElectionTimer(ctx) on the path that grants the vote, and only there.',
   ],
   source: 'Raft §5.2, Fig. 2 (rules for followers)',
-  spoils: ['onRequestVote'],
-  signs: [
+  affects: ['onRequestVote'],
+  signals: [
     {
       kind: 'rule',
       weight: 3,

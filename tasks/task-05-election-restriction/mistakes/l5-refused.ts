@@ -13,13 +13,13 @@ export const mistake: Mistake = {
     'In onVoteReply, become a follower only where reply.term is above currentTerm. Where voteGranted is false and the term is yours, return and change nothing.',
   ],
   source: 'Raft §5.2, Fig. 2 (rules for candidates)',
-  spoils: ['onVoteReply'],
-  signs: [
+  affects: ['onVoteReply'],
+  signals: [
     {
       kind: 'test',
       weight: 3,
       says: 'a candidate that is refused in its own term becomes a follower',
-      seen: ({ rows }) => rows({ name: 'S2 refuses, and three others' }).some(({ value }) => value === 'follower'),
+      seen: ({ rows }) => rows({ tag: 'one-refusal' }).some(({ value }) => value === 'follower'),
     },
     {
       kind: 'test',

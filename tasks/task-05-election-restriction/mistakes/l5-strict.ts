@@ -1,14 +1,8 @@
 import type { Evidence, Mistake } from '#mistake';
 
 /** Wrong decisions on two log ends: all of them refuse a candidate whose log ends just like the voter's. */
-function refusesTies({ rows }: Evidence): boolean {
-  const wrong = rows().flatMap(({ name, value, should }) => {
-    const ends = /(index \d+, term \d+) asks (index \d+, term \d+)/.exec(name);
-    return ends && typeof value === 'boolean' && typeof should === 'boolean'
-      ? [{ isTie: ends[1] === ends[2], granted: value }]
-      : [];
-  });
-  return wrong.length > 0 && wrong.every(({ isTie, granted }) => isTie && !granted);
+function refusesTies({ wrongVotes: wrong }: Evidence): boolean {
+  return wrong.length > 0 && wrong.every(({ granted, byTerm, byLength }) => !granted && byTerm === 0 && byLength === 0);
 }
 
 export const mistake: Mistake = {
@@ -23,8 +17,8 @@ export const mistake: Mistake = {
     'If the last terms and the last indices are equal, the answer is yes: the comparison of the indices has to accept equal ones.',
   ],
   source: 'Raft §5.4.1, Fig. 2 (RequestVote RPC, receiver 2)',
-  spoils: ['isUpToDate', 'onRequestVote'],
-  signs: [
+  affects: ['isUpToDate', 'onRequestVote'],
+  signals: [
     {
       kind: 'test',
       weight: 4,

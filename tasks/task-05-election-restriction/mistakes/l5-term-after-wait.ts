@@ -13,8 +13,8 @@ export const mistake: Mistake = {
     'In startElection, keep the new term in a constant before the first await. After it, return if currentTerm has changed or the role is no longer candidate.',
   ],
   source: 'Raft §5.2',
-  spoils: ['startElection'],
-  signs: [
+  affects: ['startElection'],
+  signals: [
     {
       kind: 'rule',
       weight: 3,

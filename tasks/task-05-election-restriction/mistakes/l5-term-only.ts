@@ -10,13 +10,16 @@ function forgetsLength({ wrongVotes: wrong }: Evidence): boolean {
 
 /** In a later term anybody gets the vote; in the term of the last entry the length decides. */
 function takesTermOfCandidacy(evidence: Evidence): boolean {
-  const inLastTerm = evidence.rows({ test: voting, name: /a candidate of term 4 with/ });
+  const inLastTerm = evidence.rows({ test: voting, tag: 'term-already-led' });
   const [only] = inLastTerm;
   const wrong = evidence.wrongVotes;
   const isAnyWhoAsks =
     wrong.every(({ granted }) => granted) && wrong.some(({ byTerm, byLength }) => byTerm < 0 && byLength < 0);
   return (
-    isAnyWhoAsks && evidence.passed(comparing) && inLastTerm.length === 1 && /with 1 3 3 3 asks/.test(only?.name ?? '')
+    isAnyWhoAsks &&
+    evidence.passed(comparing) &&
+    inLastTerm.length === 1 &&
+    only?.tags.includes('longer-stale-log') === true
   );
 }
 
@@ -32,8 +35,8 @@ export const mistake: Mistake = {
     'You need two comparisons: lastLogTerm against the term of your last entry and, if these are equal, lastLogIndex against your last index. Don’t use the request’s term here.',
   ],
   source: 'Raft §5.4.1',
-  spoils: ['isUpToDate', 'onRequestVote'],
-  signs: [
+  affects: ['isUpToDate', 'onRequestVote'],
+  signals: [
     {
       kind: 'test',
       weight: 4,

@@ -21,8 +21,8 @@ export const mistake: Mistake = {
     'In onRequestVote, call resetElectionTimer only on the path that grants the vote: not before the decision, and not where a later term is adopted.',
   ],
   source: 'Raft §5.2, Fig. 2 (rules for followers)',
-  spoils: ['onRequestVote'],
-  signs: [
+  affects: ['onRequestVote'],
+  signals: [
     {
       kind: 'rule',
       weight: 3,

@@ -2,17 +2,19 @@ import type { Evidence, Mistake, WrongRow } from '#mistake';
 
 const voting = 'gives one vote a term';
 
-const gaveAgain = ({ about, value, should }: WrongRow): boolean =>
-  about.endsWith('voteGranted') && value === true && should === false;
-const tookBack = ({ about, value }: WrongRow): boolean => about === 'the state afterwards, votedFor' && value === null;
+const gaveAgain = ({ kind, field, value, should }: WrongRow): boolean =>
+  kind === 'result' && field === 'voteGranted' && value === true && should === false;
+const tookBack = ({ kind, field, value }: WrongRow): boolean =>
+  kind === 'state' && field === 'votedFor' && value === null;
 
 /** The vote is looked at, and is missing where it was given before: not simply ignored. */
 function forgets({ rows }: Evidence): boolean {
-  const wrong = rows({ test: voting }).filter(({ name }) => !/^S1 asks|^S1 has|^S3 had|^no vote/.test(name));
-  const isIgnored = wrong.some(
-    (row) => gaveAgain(row) && row.name === 'S3 has the vote of term 5, and S1 asks in term 5',
+  const wrong = rows({ test: voting, withoutTag: 'vote-initially-available' });
+  const isIgnored = wrong.some((row) => gaveAgain(row) && row.tags.includes('second-candidate'));
+  return (
+    wrong.some(tookBack) ||
+    (!isIgnored && wrong.some((row) => gaveAgain(row) && !row.tags.includes('old-term-request')))
   );
-  return wrong.some(tookBack) || (!isIgnored && wrong.some((row) => gaveAgain(row) && !row.name.endsWith('term 4')));
 }
 
 export const mistake: Mistake = {
@@ -28,8 +30,8 @@ export const mistake: Mistake = {
     'Clear votedFor only when currentTerm rises. Leave it unchanged when a candidate loses or wins, when a reply grants no vote, and when a second request of the same term arrives.',
   ],
   source: 'Raft §5.2, Fig. 2 (persistent state, RequestVote RPC)',
-  spoils: ['onRequestVote', 'onVoteReply', 'startElection'],
-  signs: [
+  affects: ['onRequestVote', 'onVoteReply', 'startElection'],
+  signals: [
     { kind: 'test', weight: 3, says: 'a server that has voted is free to vote again, in the same term', seen: forgets },
     {
       kind: 'trace',
@@ -48,7 +50,10 @@ export const mistake: Mistake = {
       weight: -4,
       says: 'votes are refused that should be given',
       seen: ({ rows }) =>
-        rows().some(({ about, value, should }) => about.endsWith('voteGranted') && value === false && should === true),
+        rows().some(
+          ({ kind, field, value, should }) =>
+            kind === 'result' && field === 'voteGranted' && value === false && should === true,
+        ),
     },
     {
       kind: 'code',

@@ -4,7 +4,7 @@ const writing = 'writes its vote to disk before it answers';
 
 /** It is a vote that isn't written, and not only the later term that comes with a request. */
 const forgetsVote = ({ rows }: Evidence): boolean =>
-  rows({ got: /^it answered/ }).some(({ name }) => name !== 'a refusal in a later term');
+  rows({ kind: 'reply-before-write', withoutTag: 'refusal-in-later-term' }).length > 0;
 
 /** Single calls decide as they should; at most the disk is not asked. */
 const decidesWell = ({ rows }: Evidence): boolean => rows().every(({ test }) => test === writing);
@@ -22,8 +22,8 @@ export const mistake: Mistake = {
     'On each path that sets votedFor, keep this order: first the check and the assignment, with no await between them; then ctx.persist(); then the reply, or the requests for votes.',
   ],
   source: 'Raft §5.2, Fig. 2 (persistent state)',
-  spoils: ['onRequestVote', 'startElection'],
-  signs: [
+  affects: ['onRequestVote', 'startElection'],
+  signals: [
     {
       kind: 'test',
       weight: 3,
@@ -34,7 +34,7 @@ export const mistake: Mistake = {
       kind: 'test',
       weight: -4,
       says: 'votes are written, and only a later term isn’t',
-      seen: (evidence) => evidence.rows({ got: /^it answered/ }).length > 0 && !forgetsVote(evidence),
+      seen: (evidence) => evidence.rows({ kind: 'reply-before-write' }).length > 0 && !forgetsVote(evidence),
     },
     {
       kind: 'test',

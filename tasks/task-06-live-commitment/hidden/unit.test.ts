@@ -1,4 +1,4 @@
-import { logOf, raftRules, table, test, type CallOutcome, type Row } from '#harness/suite';
+import { logOf, mismatch, raftRules, table, test, type CallOutcome, type Row } from '#harness/suite';
 import type { Applied, ApplyResult, RaftState, Waiter } from '#tasks/task-06-live-commitment';
 
 type Judge = NonNullable<Row['judge']>;
@@ -33,7 +33,10 @@ function hears(must: readonly Heard[], may: readonly Heard[] = []): Judge {
   return (outcomes) => {
     const given = heard(outcomes);
     const wrong = given.find((answer) => ![...must, ...may].some((one) => isSame(answer, one)));
-    if (wrong) return `request ${wrong[0]} heard ${JSON.stringify(wrong[1])}`;
+    if (wrong)
+      return mismatch('wrong-reply', `request ${wrong[0]} heard ${JSON.stringify(wrong[1])}`, {
+        ok: (wrong[1] as { readonly ok?: unknown } | undefined)?.ok,
+      });
     const twice = given.find(([request], i) => given.findIndex((other) => other[0] === request) !== i);
     if (twice) return `request ${twice[0]} was answered twice`;
     const missing = must.find(([request]) => !given.some((answer) => answer[0] === request));

@@ -13,8 +13,8 @@ export const mistake: Mistake = {
     'Tell a client that it succeeded only in onApplied: not after the append, not after the leader’s own write, not after the first reply. When you append, put index, term and request into state.waiting, and return nothing.',
   ],
   source: 'Raft §5.3, §8',
-  spoils: ['propose', 'onReplicated'],
-  signs: [
+  affects: ['propose', 'onReplicated'],
+  signals: [
     {
       kind: 'trace',
       weight: 4,
@@ -38,7 +38,8 @@ export const mistake: Mistake = {
       weight: -4,
       says: 'clients are answered by index alone when an entry is applied',
       seen: ({ rows }) =>
-        rows({ test: 'tells no client the result of another entry', got: /"ok":true,"value"/ }).length > 0,
+        rows({ test: 'tells no client the result of another entry', kind: 'wrong-reply', details: { ok: true } })
+          .length > 0,
     },
   ],
 };

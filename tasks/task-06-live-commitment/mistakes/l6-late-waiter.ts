@@ -1,4 +1,13 @@
-import type { Mistake } from '#mistake';
+import type { Evidence, Mistake } from '#mistake';
+
+/** Whether `propose` only omits effects, among them the reference's reply that the outcome is unknown. */
+function omitsUnknownReply({ cause }: Evidence): boolean {
+  if (cause?.function !== 'propose' || cause.deviations?.[0]?.kind !== 'missing-effect') return false;
+  return cause.deviations.some(({ value }) => {
+    const { kind, reply } = (value ?? {}) as { readonly kind?: string; readonly reply?: { readonly error?: unknown } };
+    return kind === 'answer' && reply?.error === 'unknown';
+  });
+}
 
 export const mistake: Mistake = {
   id: 'L6-LATE-WAITER',
@@ -13,8 +22,8 @@ export const mistake: Mistake = {
     'In propose, call onClientCommand without awaiting it, and put index, term and request into state.waiting in the very next statement. Await the write afterwards, if at all.',
   ],
   source: 'Raft §5.1, §5.3',
-  spoils: ['propose'],
-  signs: [
+  affects: ['propose'],
+  signals: [
     {
       kind: 'trace',
       weight: 4,
@@ -25,10 +34,7 @@ export const mistake: Mistake = {
       kind: 'trace',
       weight: 3,
       says: 'when the leader was deposed, a client that had asked was not told',
-      seen: ({ cause }) =>
-        cause?.function === 'propose' &&
-        /^does not answer the client/.test(cause.did ?? '') &&
-        /unknown$/.test(cause.should ?? ''),
+      seen: omitsUnknownReply,
     },
     {
       kind: 'rule',

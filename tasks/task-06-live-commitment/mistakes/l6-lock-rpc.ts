@@ -13,8 +13,8 @@ export const mistake: Mistake = {
     'Inside runExclusive, await no RPC and nothing that contains one. The same goes for a flag that makes the next round wait for the last. Split the critical section in two: one builds the request, the other takes the reply, after it has checked the term and the role again.',
   ],
   source: 'Raft §2, §5.2',
-  spoils: ['replicate', 'onReplicated', 'propose'],
-  signs: [
+  affects: ['replicate', 'onReplicated', 'propose'],
+  signals: [
     {
       kind: 'trace',
       weight: 3,

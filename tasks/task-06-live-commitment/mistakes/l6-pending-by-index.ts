@@ -13,14 +13,15 @@ export const mistake: Mistake = {
     'Each waiting client is kept with index and term. What was applied has both too: the index as a field, the term in its entry. Send the result only if both are equal. If only the index is, the client’s own entry is lost: you may tell it that the outcome is unknown, but never this result.',
   ],
   source: 'Raft §5.3, §8',
-  spoils: ['onApplied', 'onSteppedDown'],
-  signs: [
+  affects: ['onApplied', 'onSteppedDown'],
+  signals: [
     {
       kind: 'test',
       weight: 4,
       says: 'a client hears the result of another entry at the same index',
       seen: ({ rows }) =>
-        rows({ test: 'tells no client the result of another entry', got: /"ok":true,"value"/ }).length > 0,
+        rows({ test: 'tells no client the result of another entry', kind: 'wrong-reply', details: { ok: true } })
+          .length > 0,
     },
     {
       kind: 'test',

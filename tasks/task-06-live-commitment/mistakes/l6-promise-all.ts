@@ -13,8 +13,8 @@ export const mistake: Mistake = {
     'Take the reply and ask task 3’s rule in the function that handles one peer, right after its own await. Then nothing has to wait for all of them. Or wait for a promise that resolves when enough have confirmed.',
   ],
   source: 'Raft §2, §5.3',
-  spoils: ['replicate', 'propose', 'onReplicated'],
-  signs: [
+  affects: ['replicate', 'propose', 'onReplicated'],
+  signals: [
     {
       kind: 'trace',
       weight: 4,

@@ -13,8 +13,8 @@ export const mistake: Mistake = {
     'Await nothing between the messages of one round. Put all that concerns one follower (its request, the await, and what follows the reply) into an async function, and call it for every peer without waiting. Each call then has to catch its own timeout.',
   ],
   source: 'Raft §2, §5.3',
-  spoils: ['propose', 'replicate'],
-  signs: [
+  affects: ['propose', 'replicate'],
+  signals: [
     {
       kind: 'trace',
       weight: 4,

@@ -21,8 +21,8 @@ export const mistake: Mistake = {
     'After every await, check that currentTerm is still the term of the request and that you are still the leader; if not, return. Do this before you change matchIndex, nextIndex or commitIndex, and before you send. In a loop, check again in each round. takeReply makes this check for its own part only.',
   ],
   source: 'Raft §5.1, Fig. 2 (volatile state on leaders)',
-  spoils: ['replicate', 'propose', 'onReplicated'],
-  signs: [
+  affects: ['replicate', 'propose', 'onReplicated'],
+  signals: [
     {
       kind: 'trace',
       weight: 4,

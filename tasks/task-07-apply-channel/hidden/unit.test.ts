@@ -1,8 +1,10 @@
 import {
   canonicalText,
+  mismatch,
   raftRules,
   results as outcomesOf,
   table,
+  tagged,
   test,
   type Call,
   type CallOutcome,
@@ -82,7 +84,11 @@ function applies(log: readonly LogEntry[], results: readonly Wanted[]): Judge {
       if (index === undefined) return `${due}, is committed and was not applied`;
       if (index !== i + 1) return `entry ${index} was applied where ${due}, was due`;
       if (canonicalText(entry) !== canonicalText(log[i])) return `${due}, was reported as ${canonicalText(entry)}`;
-      if (!isAsWanted(result, wanted)) return `${due}, came to ${canonicalText(result)}; expected ${textOf(wanted)}`;
+      if (!isAsWanted(result, wanted))
+        return mismatch('wrong-result', `${due}, came to ${canonicalText(result)}; expected ${textOf(wanted)}`, {
+          op: log[i]?.command.op,
+          result,
+        });
     }
     const more = applied[results.length];
     if (more) return `entry ${more.index} was applied, and only ${results.length} entries were to be`;
@@ -103,11 +109,14 @@ function hears(
     const wrong = given.find(
       ([request, reply]) => ![...must, ...may].some(([id, wanted]) => id === request && isAsWanted(reply, wanted)),
     );
-    if (wrong) return `request ${wrong[0]} heard ${canonicalText(wrong[1])}`;
+    if (wrong)
+      return mismatch('wrong-reply', `request ${wrong[0]} heard ${canonicalText(wrong[1])}`, {
+        ok: (wrong[1] as { readonly ok?: unknown } | undefined)?.ok,
+      });
     const twice = given.find(([request], i) => given.findIndex(([other]) => other === request) !== i);
     if (twice) return `request ${twice[0]} was answered twice`;
     const missing = must.find(([request]) => !given.some(([id]) => id === request));
-    return missing && `request ${missing[0]} heard nothing`;
+    return missing && mismatch('no-reply', `request ${missing[0]} heard nothing`);
   };
 }
 
@@ -150,6 +159,7 @@ const FIRST = 100;
 
 interface Example {
   readonly name: string;
+  readonly tags?: readonly string[];
   /** The log: all of term 2. */
   readonly log: readonly Command[];
   /** How commitIndex moves; in one go to the end unless given. */
@@ -163,8 +173,9 @@ const logOf = (commands: readonly Command[], term: Term = 2): LogEntry[] =>
   commands.map((command) => ({ term, command }));
 
 /** At a follower nobody waits. */
-const followerRow = ({ name, log, commits = [log.length], results, because }: Example): Row => ({
+const followerRow = ({ name, tags = [], log, commits = [log.length], results, because }: Example): Row => ({
   name: `${name}, at a follower`,
+  tags: [...tags, 'at-follower'],
   state: { currentTerm: 2, role: 'follower', leaderId: 'S2', log: logOf(log) },
   calls: commits.map(committed),
   judge: all(applies(logOf(log), results), hears([])),
@@ -172,8 +183,9 @@ const followerRow = ({ name, log, commits = [log.length], results, because }: Ex
 });
 
 /** At the leader a client waits for each entry. */
-const leaderRow = ({ name, log, commits = [log.length], results, because }: Example): Row => ({
+const leaderRow = ({ name, tags = [], log, commits = [log.length], results, because }: Example): Row => ({
   name: `${name}, at the leader whose clients wait`,
+  tags: [...tags, 'at-leader'],
   state: {
     currentTerm: 2,
     role: 'leader',
@@ -204,6 +216,7 @@ async function installed(log = overtakenLog): Promise<Partial<RaftState>> {
 /** Snapshots come with task 9, and this code runs beside them in task 10: a mistake with them is told here, where it can be mended. */
 const overtakenRow = (snapshot: Partial<RaftState>, index: Index, timers: number): Row => ({
   name: `a snapshot of three entries is installed ${timers === 0 ? 'right' : 'one turn'} after entry ${index} is committed`,
+  tags: ['snapshot'],
   state: { currentTerm: 2, role: 'follower', leaderId: 'S2', log: overtakenLog },
   calls: [
     committed(index - 1),
@@ -237,6 +250,7 @@ test('applies what is committed, and answers who waits for it', async () => {
       }),
       ...both({
         name: 'one after the other',
+        tags: ['one-by-one'],
         log: [set('x', 1), cas('x', 1, 2), get('x')],
         commits: [1, 2, 3],
         results: [done, done, found(2)],
@@ -319,6 +333,7 @@ const again = {
   },
   separately: {
     name: 'a retry that is committed much later',
+    tags: ['late-retry'],
     log: [by('c1', 1, set('x', 1)), set('x', 2), by('c1', 1, set('x', 1)), get('x')],
     commits: [1, 2, 3, 4],
     results: [done, done, done, found(2)],
@@ -383,6 +398,7 @@ test('executes a request once, however often it is in the log', () =>
       }),
       ...both({
         name: 'request 0 and its retry',
+        tags: ['seq-zero'],
         log: [by('c1', 0, set('x', 1)), set('x', 2), by('c1', 0, set('x', 1)), get('x')],
         results: [done, done, done, found(2)],
         because: '0 is a number like any other: entry 3 is a retry of entry 1.',
@@ -447,6 +463,7 @@ test('never executes a request after a later one', () =>
       }),
       ...both({
         name: 'request 0 comes after request 1',
+        tags: ['seq-zero'],
         log: [by('c1', 1, set('x', 1)), by('c1', 0, set('x', 0)), get('x')],
         results: [done, any, found(1)],
         because:
@@ -516,6 +533,7 @@ const retriesAfterSnapshot: readonly Retry[] = [
 
 const retryRow = ({ name, log, stale, because }: Retry, snapshot: Partial<RaftState>, timers: number): Row => ({
   name: name(timers === 0 ? 'right' : 'one turn'),
+  tags: ['snapshot'],
   state: { currentTerm: 2, role: 'follower', leaderId: 'S2', log },
   calls: [
     { ...committed(1), mayWait: true, timers },
@@ -534,6 +552,7 @@ test('keeps the sessions with the replicated state', async () => {
     rows: [
       {
         name: 'what a follower has executed',
+        tags: ['sessions-in-state'],
         state: { currentTerm: 2, role: 'follower', leaderId: 'S2', log: logOf([by('c1', 1, set('x', 1))]) },
         calls: [committed(1)],
         judge: hasSessions,
@@ -542,6 +561,7 @@ test('keeps the sessions with the replicated state', async () => {
       },
       {
         name: 'what the leader has executed',
+        tags: ['sessions-in-state'],
         state: {
           currentTerm: 2,
           role: 'leader',
@@ -556,6 +576,7 @@ test('keeps the sessions with the replicated state', async () => {
       },
       {
         name: 'executed as a leader, and the retry is committed when this server leads no longer',
+        tags: ['retry-after-role-change'],
         state: { currentTerm: 2, role: 'leader', log: logOf(again.separately.log), waiting: [waiter(1, 2, 101)] },
         calls: [committed(1), deposed, committed(2), committed(4)],
         judge: applies(logOf(again.separately.log), again.separately.results),
@@ -563,6 +584,7 @@ test('keeps the sessions with the replicated state', async () => {
       },
       {
         name: 'executed as a follower, and the retry comes when this server leads',
+        tags: ['retry-after-role-change'],
         state: { currentTerm: 2, role: 'follower', log: retriedInTerm4.slice(0, 2) },
         calls: [
           committed(1),
@@ -709,48 +731,57 @@ const deposedAtWork = (timers: number): Row =>
 
 /** Whoever lets the clients of committed entries wait for their results has to think of entries that are never applied here. */
 const deposedAndOvertaken = (snapshot: Partial<RaftState>): Row =>
-  deposedRow({
-    name: 'a snapshot of three entries is installed when it has been deposed while it applied them',
-    state: { log: overtakenLog, waiting: [waiter(1, 2, 101), waiter(2, 2, 102), waiter(3, 2, 103)] },
-    calls: [
-      { ...committed(3), mayWait: true, timers: 0 },
-      { ...deposed, mayWait: true, timers: 0 },
-      { call: 'onCommitAdvanced', sets: { ...snapshot, commitIndex: 5 } },
-    ],
-    judge: all(hears([101, 102, 103].map((request) => [request, any])), waitsNoMore),
-    because:
-      'An entry may be committed and yet never be applied here: from task 9 on, a snapshot can take its place. So its client, too, hears that the outcome is unknown.',
-  });
+  tagged(
+    'snapshot',
+    deposedRow({
+      name: 'a snapshot of three entries is installed when it has been deposed while it applied them',
+      state: { log: overtakenLog, waiting: [waiter(1, 2, 101), waiter(2, 2, 102), waiter(3, 2, 103)] },
+      calls: [
+        { ...committed(3), mayWait: true, timers: 0 },
+        { ...deposed, mayWait: true, timers: 0 },
+        { call: 'onCommitAdvanced', sets: { ...snapshot, commitIndex: 5 } },
+      ],
+      judge: all(hears([101, 102, 103].map((request) => [request, any])), waitsNoMore),
+      because:
+        'An entry may be committed and yet never be applied here: from task 9 on, a snapshot can take its place. So its client, too, hears that the outcome is unknown.',
+    }),
+  );
 
 test('tells waiting clients the truth when it steps down', async () => {
   await table({
     rule: raftRules.unknownOutcome,
     rows: [
-      deposedRow({
-        name: 'one client waits for an entry that is not committed',
-        state: {
-          log: logOf(Array<Command>(10).fill(noop)),
-          commitIndex: 9,
-          lastApplied: 9,
-          waiting: [waiter(10, 2, 110)],
-        },
-        judge: all(hears([[110, unknown]]), waitsNoMore),
-        because:
-          'Its entry may be committed by the next leader or overwritten. This server can’t know which, and should tell the client so.',
-      }),
-      deposedRow({
-        name: 'three clients wait for entries that are not committed',
-        state: { waiting: [waiter(1, 2, 101), waiter(2, 2, 102), waiter(3, 2, 103)] },
-        judge: all(
-          hears([
-            [101, unknown],
-            [102, unknown],
-            [103, unknown],
-          ]),
-          waitsNoMore,
-        ),
-        because: 'Every one of them hears that the outcome is unknown, and nobody waits any more.',
-      }),
+      tagged(
+        'uncommitted-waiters',
+        deposedRow({
+          name: 'one client waits for an entry that is not committed',
+          state: {
+            log: logOf(Array<Command>(10).fill(noop)),
+            commitIndex: 9,
+            lastApplied: 9,
+            waiting: [waiter(10, 2, 110)],
+          },
+          judge: all(hears([[110, unknown]]), waitsNoMore),
+          because:
+            'Its entry may be committed by the next leader or overwritten. This server can’t know which, and should tell the client so.',
+        }),
+      ),
+      tagged(
+        'uncommitted-waiters',
+        deposedRow({
+          name: 'three clients wait for entries that are not committed',
+          state: { waiting: [waiter(1, 2, 101), waiter(2, 2, 102), waiter(3, 2, 103)] },
+          judge: all(
+            hears([
+              [101, unknown],
+              [102, unknown],
+              [103, unknown],
+            ]),
+            waitsNoMore,
+          ),
+          because: 'Every one of them hears that the outcome is unknown, and nobody waits any more.',
+        }),
+      ),
       deposedRow({
         name: 'some have been answered, and others wait',
         state: { waiting: [waiter(1, 2, 101), waiter(3, 2, 103)] },

@@ -13,8 +13,8 @@ export const mistake: Mistake = {
     'Find the line that sets lastApplied. It belongs after the await for the machine, beside the update of the session and ctx.apply. If you need to know which entry to take next, read the end of your queue, or a field of state.own.',
   ],
   source: 'Raft Fig. 2 (volatile state), §7',
-  spoils: ['onCommitAdvanced'],
-  signs: [
+  affects: ['onCommitAdvanced'],
+  signals: [
     {
       kind: 'trace',
       weight: 4,
@@ -25,7 +25,7 @@ export const mistake: Mistake = {
       kind: 'test',
       weight: -4,
       says: 'entries are not applied rightly even one at a time',
-      seen: ({ rows }) => rows({ name: /^one after the other, at a follower/ }).length > 0,
+      seen: ({ rows }) => rows({ tag: 'one-by-one', withoutTag: 'at-leader' }).length > 0,
     },
     {
       kind: 'rule',

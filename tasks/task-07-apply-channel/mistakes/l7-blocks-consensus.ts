@@ -13,8 +13,8 @@ export const mistake: Mistake = {
     'Look at what onCommitAdvanced returns. If it is async, or returns the consumer’s promise, the reply to the leader waits until that is done. Start the consumer with `void` and return nothing; don’t wait for room in a queue either. In the consumer, don’t call ctx.persist(): nothing persistent has changed, and every later effect would wait for that write. And leave Raft’s own timers alone.',
   ],
   source: 'Raft §2, §5.2, §5.3',
-  spoils: ['onCommitAdvanced'],
-  signs: [
+  affects: ['onCommitAdvanced'],
+  signals: [
     {
       kind: 'trace',
       weight: 4,

@@ -3,8 +3,9 @@ import type { Evidence, Mistake } from '#mistake';
 /** The first copy was committed, applied and over when the second came; it was executed all the same. */
 function executesAgain({ rows, found }: Evidence): boolean {
   const again = rows({
-    name: /^a retry that is committed much later/,
-    got: /get "x", came to \{"ok":true,"value":1\}/,
+    tag: 'late-retry',
+    kind: 'wrong-result',
+    details: { op: 'get', result: { ok: true, value: 1 } },
   });
   return (
     again.length === 2 &&
@@ -26,8 +27,8 @@ export const mistake: Mistake = {
     'Before you hand an entry to the machine, check whether the client’s session has its seq or a higher one. If so, hand over { op: "noop" } at that index, so that the machine counts it, and take the stored result. Otherwise execute the command, and store seq and result with no await in between.',
   ],
   source: 'Raft §8, thesis §6.3',
-  spoils: ['onCommitAdvanced'],
-  signs: [
+  affects: ['onCommitAdvanced'],
+  signals: [
     {
       kind: 'test',
       weight: 3,

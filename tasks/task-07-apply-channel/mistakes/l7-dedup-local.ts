@@ -1,25 +1,23 @@
-import type { Evidence, Mistake } from '#mistake';
+import type { Evidence, Mistake, RowFilter } from '#mistake';
 
-const onFollower = 'a retry that is committed much later, at a follower';
-const onLeader = 'a retry that is committed much later, at the leader';
-const executedAgain = /get "x", came to \{"ok":true,"value":1\}/;
+const executedAgain: RowFilter = { kind: 'wrong-result', details: { op: 'get', result: { ok: true, value: 1 } } };
 
-const isWrong = ({ rows }: Evidence, name: string): boolean => rows({ name, got: executedAgain }).length > 0;
+const isWrong = ({ rows }: Evidence, role: string): boolean =>
+  rows({ tag: 'late-retry', ...executedAgain }).some(({ tags }) => tags.includes(role));
 
 /** Known where the client asked, and nowhere else. */
 const knowsOnlyAtLeader = (evidence: Evidence): boolean =>
-  isWrong(evidence, onFollower) && !isWrong(evidence, onLeader);
+  isWrong(evidence, 'at-follower') && !isWrong(evidence, 'at-leader');
 
 /** Requests are known, but not by what is in state.sessions. */
 const keepsElsewhere = ({ rows, passed }: Evidence): boolean =>
-  rows({ name: /^what (a follower|the leader) has executed/ }).length === 2 &&
-  passed('executes a request once, however often it is in the log');
+  rows({ tag: 'sessions-in-state' }).length === 2 && passed('executes a request once, however often it is in the log');
 
 /** Known as long as the role stays the same. */
 const forgetsWithRole = (evidence: Evidence): boolean =>
-  !isWrong(evidence, onFollower) &&
-  !isWrong(evidence, onLeader) &&
-  evidence.rows({ name: /^executed as a (leader|follower), and the retry/, got: executedAgain }).length > 0;
+  !isWrong(evidence, 'at-follower') &&
+  !isWrong(evidence, 'at-leader') &&
+  evidence.rows({ tag: 'retry-after-role-change', ...executedAgain }).length > 0;
 
 export const mistake: Mistake = {
   id: 'L7-DEDUP-LOCAL',
@@ -34,8 +32,8 @@ export const mistake: Mistake = {
     'Look at every condition under which you write or clear the sessions: none may depend on the role, on a waiting client or on a step-down. And keep them in state.sessions: state.own is not replicated, and no snapshot includes it.',
   ],
   source: 'Raft §8, thesis §6.3',
-  spoils: ['onCommitAdvanced', 'onSteppedDown'],
-  signs: [
+  affects: ['onCommitAdvanced', 'onSteppedDown'],
+  signals: [
     {
       kind: 'test',
       weight: 4,

@@ -1,10 +1,13 @@
 import type { Code, Evidence, Mistake, Place } from '#mistake';
 
+/** The error that task 4's state machine throws for an entry that is not the next one. */
+const OUT_OF_ORDER = 'RangeError';
+
 /** Everything is right as long as one entry is applied before the next is committed. */
 const isRightOneByOne = ({ rows, channel, applies }: Evidence): boolean =>
-  rows({ name: /^one after the other|committed much later/ }).length === 0 &&
+  rows({ tag: ['one-by-one', 'late-retry'] }).length === 0 &&
   // The rows with a snapshot call it again while the machine works.
-  rows({ name: /^(?!a snapshot)/, got: /came where/ }).length === 0 &&
+  rows({ withoutTag: 'snapshot', kind: 'error', details: { name: OUT_OF_ORDER } }).length === 0 &&
   channel.ahead.length === 0 &&
   applies.every(({ isCommitted }) => isCommitted);
 
@@ -16,7 +19,7 @@ const slowMachines = [
 /** Two of them met at the machine: one came with an entry that was not due any more, or not yet. A snapshot that is overlooked does that too, in the table alone. */
 const meets = (evidence: Evidence): boolean =>
   isRightOneByOne(evidence) &&
-  evidence.threw(/entry \d+ came where entry \d+ is due/) &&
+  evidence.errors.some(({ name }) => name === OUT_OF_ORDER) &&
   slowMachines.some(evidence.failed);
 
 /** lastApplied is read before an `await`, and written after it, with nothing that keeps others out. */
@@ -39,8 +42,8 @@ export const mistake: Mistake = {
     'Before the first await, set a flag in state.own, and start no consumer while it is set. Clear it when the consumer has caught up, with no await between its last look at commitIndex and that. Or let ctx.runExclusive run one entry at a time, and read lastApplied only inside. A queue alone doesn’t help if two consumers take from it.',
   ],
   source: 'Raft §5.3, Fig. 2 (rules for all servers)',
-  spoils: ['onCommitAdvanced'],
-  signs: [
+  affects: ['onCommitAdvanced'],
+  signals: [
     {
       kind: 'test',
       weight: 3,

@@ -13,14 +13,15 @@ export const mistake: Mistake = {
     'When you look for clients that wait for an applied entry, compare its term as well: another term at that index means that the client’s own entry is lost. In onSteppedDown, answer each client whose entry isn’t committed with { ok: false, error: "unknown" }, and take it off the list, so that it is answered once.',
   ],
   source: 'Raft §5.3, §8',
-  spoils: ['onCommitAdvanced', 'onSteppedDown'],
-  signs: [
+  affects: ['onCommitAdvanced', 'onSteppedDown'],
+  signals: [
     {
       kind: 'test',
       weight: 4,
       says: 'a client hears the result of another entry at the same index',
       seen: ({ rows }) =>
-        rows({ test: 'tells no client the result of another entry', got: /^request \d+ heard \{"ok":true/ }).length > 0,
+        rows({ test: 'tells no client the result of another entry', kind: 'wrong-reply', details: { ok: true } })
+          .length > 0,
     },
     {
       kind: 'test',
@@ -29,8 +30,8 @@ export const mistake: Mistake = {
       seen: ({ rows }) =>
         rows({
           test: 'tells waiting clients the truth when it steps down',
-          name: /^(one client waits|three clients wait)/,
-          got: /heard nothing/,
+          tag: 'uncommitted-waiters',
+          kind: 'no-reply',
         }).length > 0,
     },
     {

@@ -13,13 +13,13 @@ export const mistake: Mistake = {
     'Look for conditions such as !seq, seq || …, or !session.seq. Compare with undefined in all of them.',
   ],
   source: 'Raft §8, thesis §6.3',
-  spoils: ['onCommitAdvanced'],
-  signs: [
+  affects: ['onCommitAdvanced'],
+  signals: [
     {
       kind: 'test',
       weight: 4,
       says: 'requests with the number 0 are executed again or too late, and all others are known',
-      seen: ({ rows }) => rows().length > 0 && rows().every(({ name }) => /^request 0 /.test(name)),
+      seen: ({ rows }) => rows().length > 0 && rows().every(({ tags }) => tags.includes('seq-zero')),
     },
   ],
 };

@@ -1,4 +1,4 @@
-import { logOf, raftRules, table, test, type CallOutcome, type Row } from '#harness/suite';
+import { logOf, mismatch, raftRules, table, tagged, test, type CallOutcome, type Row } from '#harness/suite';
 import type { LogEntry, RaftState, Term } from '#tasks/task-08-no-op';
 
 type Log = readonly LogEntry[];
@@ -37,12 +37,12 @@ function oneOf(term: Term, log: Log): Judge {
     const after = outcomes.at(-1)?.state.log ?? [];
     const added = addedTo(log, outcomes);
     if (log.some((entry, i) => JSON.stringify(after[i]) !== JSON.stringify(entry)))
-      return `the log ${terms(log)} became ${terms(after)}`;
-    if (added.length === 0) return 'no entry was added';
-    if (added.length > 1) return `${added.length} entries were added: ${terms(added)}`;
+      return mismatch('log-rewritten', `the log ${terms(log)} became ${terms(after)}`);
+    if (added.length === 0) return mismatch('no-entry', 'no entry was added');
+    if (added.length > 1) return mismatch('several-entries', `${added.length} entries were added: ${terms(added)}`);
     return added[0]?.term === term
       ? undefined
-      : `entry ${log.length + 1} has term ${String(added[0]?.term)}, in term ${term}`;
+      : mismatch('entry-term', `entry ${log.length + 1} has term ${String(added[0]?.term)}, in term ${term}`);
   };
 }
 
@@ -150,9 +150,9 @@ function doesNothing(log: Log): Judge {
         readonly clientId?: unknown;
         readonly seq?: unknown;
       };
-      if (op !== 'noop') return `its command is ${JSON.stringify(entry.command)}`;
+      if (op !== 'noop') return mismatch('not-a-no-op', `its command is ${JSON.stringify(entry.command)}`);
       if (clientId !== undefined && seq !== undefined)
-        return `its command opens a session: ${JSON.stringify(entry.command)}`;
+        return mismatch('not-a-no-op', `its command opens a session: ${JSON.stringify(entry.command)}`);
     }
     return addedTo(log, outcomes).length === 0 ? 'no entry was added' : undefined;
   };
@@ -345,19 +345,28 @@ test('serves no read before it has committed an entry of its own term', () =>
         because:
           'The leader of term 4 may have committed entry 4. What held in term 3 has to be earned again in term 5.',
       },
-      readRow(
-        'a follower of term 3, with an entry of term 3 committed',
-        { role: 'follower', leaderId: 'S2', currentTerm: 3, log: logOf(1, 2, 3), commitIndex: 3, lastApplied: 3 },
-        false,
-        'Only the leader knows where the log ends; a follower may be behind.',
+      tagged(
+        'not-leader',
+        readRow(
+          'a follower of term 3, with an entry of term 3 committed',
+          { role: 'follower', leaderId: 'S2', currentTerm: 3, log: logOf(1, 2, 3), commitIndex: 3, lastApplied: 3 },
+          false,
+          'Only the leader knows where the log ends; a follower may be behind.',
+        ),
       ),
-      readRow(
-        'a candidate of term 4, with an entry of term 3 committed',
-        { role: 'candidate', currentTerm: 4, votedFor: 'S1', log: logOf(1, 2, 3), commitIndex: 3, lastApplied: 3 },
-        false,
-        'A candidate doesn’t lead.',
+      tagged(
+        'not-leader',
+        readRow(
+          'a candidate of term 4, with an entry of term 3 committed',
+          { role: 'candidate', currentTerm: 4, votedFor: 'S1', log: logOf(1, 2, 3), commitIndex: 3, lastApplied: 3 },
+          false,
+          'A candidate doesn’t lead.',
+        ),
       ),
-      readRow('a server that has never run', {}, false, 'A follower with an empty log knows nothing.'),
+      tagged(
+        'not-leader',
+        readRow('a server that has never run', {}, false, 'A follower with an empty log knows nothing.'),
+      ),
     ],
   }));
 

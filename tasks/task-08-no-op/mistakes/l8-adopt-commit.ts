@@ -13,15 +13,16 @@ export const mistake: Mistake = {
     'onElected only appends and persists. Remove whatever sets commitIndex there.',
   ],
   source: 'Raft §5.4.2, Fig. 2 (leaders)',
-  spoils: ['onElected'],
-  signs: [
+  affects: ['onElected'],
+  signals: [
     {
       kind: 'test',
       weight: 4,
       says: 'winning an election raises commitIndex',
       seen: ({ rows }) =>
         rows({ test: 'commits nothing by winning' }).some(
-          ({ about, value, should }) => about === 'the state afterwards, commitIndex' && Number(value) > Number(should),
+          ({ kind, field, value, should }) =>
+            kind === 'state' && field === 'commitIndex' && Number(value) > Number(should),
         ),
     },
     {

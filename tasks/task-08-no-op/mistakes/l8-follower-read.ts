@@ -13,17 +13,16 @@ export const mistake: Mistake = {
     'In canServeRead, return false unless role is leader. Only then look at the entry at commitIndex.',
   ],
   source: 'Raft §8, thesis §6.4',
-  spoils: ['canServeRead'],
-  signs: [
+  affects: ['canServeRead'],
+  signals: [
     {
       kind: 'test',
       weight: 4,
       says: 'a follower or a candidate would serve reads',
       seen: ({ rows }) =>
-        rows({
-          test: 'serves no read before it has committed an entry of its own term',
-          name: /^a (follower|candidate|server)/,
-        }).some(({ value }) => value === true),
+        rows({ test: 'serves no read before it has committed an entry of its own term', tag: 'not-leader' }).some(
+          ({ value }) => value === true,
+        ),
     },
     {
       kind: 'code',

@@ -13,13 +13,13 @@ export const mistake: Mistake = {
     'The command’s op is noop. Leave out clientId and seq: together they open a session. You may add other fields.',
   ],
   source: 'Raft §8',
-  spoils: ['onElected'],
-  signs: [
+  affects: ['onElected'],
+  signals: [
     {
       kind: 'test',
       weight: 4,
       says: 'the command that was added is not a bare no-op',
-      seen: ({ rows }) => rows({ test: 'adds an entry that does nothing', got: /^its command/ }).length > 0,
+      seen: ({ rows }) => rows({ test: 'adds an entry that does nothing', kind: 'not-a-no-op' }).length > 0,
     },
     {
       kind: 'rule',

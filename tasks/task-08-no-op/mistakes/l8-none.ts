@@ -15,19 +15,19 @@ export const mistake: Mistake = {
     'In onElected, append an entry with the current term and a noop command each time this server wins a term: also if it has won one before, if the log ends with another leader’s no-op, or if everything is committed.',
   ],
   source: 'Raft §5.4.2, §8',
-  spoils: ['onElected'],
-  signs: [
+  affects: ['onElected'],
+  signals: [
     {
       kind: 'test',
       weight: 3,
       says: 'the server won a term and added no entry',
-      seen: ({ rows }) => rows({ test: adding, got: /^no entry was added$/ }).length > 0,
+      seen: ({ rows }) => rows({ test: adding, kind: 'no-entry' }).length > 0,
     },
     {
       kind: 'test',
       weight: -4,
       says: 'it does add an entry, but of another term',
-      seen: ({ rows }) => rows({ test: adding, got: /has term|^the log/ }).length > 0,
+      seen: ({ rows }) => rows({ test: adding, kind: ['entry-term', 'log-rewritten'] }).length > 0,
     },
     {
       kind: 'trace',

@@ -1,8 +1,8 @@
 import type { Mistake, WrongRow } from '#mistake';
 
 /** At a leader; that followers serve none is another rule. */
-const isEarly = ({ name, value, should }: WrongRow): boolean =>
-  value === true && should === false && !/^a (follower|candidate|server)/.test(name);
+const isEarly = ({ tags, value, should }: WrongRow): boolean =>
+  value === true && should === false && !tags.includes('not-leader');
 
 export const mistake: Mistake = {
   id: 'L8-READ-EARLY',
@@ -17,8 +17,8 @@ export const mistake: Mistake = {
     'In canServeRead, require the leader’s role, and compare currentTerm with the term of the entry at commitIndex. It isn’t enough that the log has an entry of this term: that entry has to be committed.',
   ],
   source: 'Raft §8, thesis §6.4',
-  spoils: ['canServeRead', 'onElected'],
-  signs: [
+  affects: ['canServeRead', 'onElected'],
+  signals: [
     {
       kind: 'test',
       weight: 3,
@@ -31,7 +31,9 @@ export const mistake: Mistake = {
       weight: -4,
       says: 'winning alone already raises commitIndex',
       seen: ({ rows }) =>
-        rows({ test: 'commits nothing by winning' }).some(({ about }) => about === 'the state afterwards, commitIndex'),
+        rows({ test: 'commits nothing by winning' }).some(
+          ({ kind, field }) => kind === 'state' && field === 'commitIndex',
+        ),
     },
     {
       kind: 'rule',

@@ -3,8 +3,12 @@ import type { Evidence, Mistake } from '#mistake';
 const once = 'adds it once a term, however many votes come';
 
 /** A second entry of the same term is added where the log should stay as it is. */
-const isAnother = (cause: Evidence['cause']): boolean =>
-  /^log becomes \[[^\]]*\b(\d+) \1\]/.test(cause?.did ?? '') && /^log stays/.test(cause?.should ?? '');
+function isAnother(cause: Evidence['cause']): boolean {
+  const { field, shouldChange, value } = cause?.deviations?.[0] ?? {};
+  if (field !== 'log' || shouldChange !== false || !Array.isArray(value)) return false;
+  const [previous, last] = (value as readonly ({ readonly term?: number } | null)[]).slice(-2);
+  return last !== undefined && last?.term === previous?.term;
+}
 
 export const mistake: Mistake = {
   id: 'L8-REPEATED',
@@ -19,13 +23,13 @@ export const mistake: Mistake = {
     'Before you append, check whether this leader has already made an entry of the current term: look in the log, or note the term in state.own. It isn’t enough to check whether the last entry is a no-op, or whether a no-op is committed.',
   ],
   source: 'Raft §5.2, §8',
-  spoils: ['onElected'],
-  signs: [
+  affects: ['onElected'],
+  signals: [
     {
       kind: 'test',
       weight: 3,
       says: 'more than one entry was added in a term',
-      seen: ({ rows }) => rows({ test: once, got: /entries were added/ }).length > 0,
+      seen: ({ rows }) => rows({ test: once, kind: 'several-entries' }).length > 0,
     },
     {
       kind: 'trace',
@@ -37,7 +41,8 @@ export const mistake: Mistake = {
       kind: 'test',
       weight: -4,
       says: 'the added entry has the wrong term, so a check can’t find it',
-      seen: ({ rows }) => rows({ test: 'adds one entry of its own term, and writes it', got: /has term/ }).length > 0,
+      seen: ({ rows }) =>
+        rows({ test: 'adds one entry of its own term, and writes it', kind: 'entry-term' }).length > 0,
     },
     {
       kind: 'rule',

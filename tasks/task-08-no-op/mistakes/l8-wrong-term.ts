@@ -13,14 +13,14 @@ export const mistake: Mistake = {
     'The entry’s term is state.currentTerm inside onElected, neither that of the last entry nor one more or less.',
   ],
   source: 'Raft §5.3, §5.4.2',
-  spoils: ['onElected'],
-  signs: [
+  affects: ['onElected'],
+  signals: [
     {
       kind: 'test',
       weight: 4,
       says: 'the entry that was added has another term than the one that was won',
       seen: ({ rows }) =>
-        rows({ test: 'adds one entry of its own term, and writes it', got: /^entry \d+ has term/ }).length > 0,
+        rows({ test: 'adds one entry of its own term, and writes it', kind: 'entry-term' }).length > 0,
     },
     {
       kind: 'rule',

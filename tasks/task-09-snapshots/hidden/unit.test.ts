@@ -1,4 +1,15 @@
-import { canonicalText, logOf, raftRules, results, table, test, type CallOutcome, type Row } from '#harness/suite';
+import {
+  canonicalText,
+  logOf,
+  mismatch,
+  raftRules,
+  results,
+  table,
+  tagged,
+  test,
+  type CallOutcome,
+  type Row,
+} from '#harness/suite';
 import type {
   AppendEntries,
   Index,
@@ -76,7 +87,11 @@ const endsAt =
     const { log, lastDiscardedIndex } = last(outcomes).state;
     const end = lastDiscardedIndex + log.length;
     if (end !== index)
-      return `lastDiscardedIndex ${lastDiscardedIndex} and ${log.length} entries after it: the log ends at ${end}, not at ${index}`;
+      return mismatch(
+        'log-end',
+        `lastDiscardedIndex ${lastDiscardedIndex} and ${log.length} entries after it: the log ends at ${end}, not at ${index}`,
+        { actual: end, expected: index },
+      );
     if (text(log) === text(of.slice(lastDiscardedIndex))) return undefined;
     return `after lastDiscardedIndex ${lastDiscardedIndex} the log has the terms ${listTerms(log)}, and these are not the entries from ${lastDiscardedIndex + 1} on`;
   };
@@ -86,19 +101,26 @@ const standsAt =
   (...indices: readonly Index[]): Judge =>
   (outcomes) => {
     const { lastApplied, machine, sessions } = last(outcomes).state;
-    if (!indices.includes(lastApplied)) return `lastApplied ${lastApplied}`;
+    if (!indices.includes(lastApplied))
+      return mismatch('last-applied', `lastApplied ${lastApplied}`, { index: lastApplied });
     if (!isSame(machine, machineAt(lastApplied)))
-      return `lastApplied ${lastApplied}, and the machine is ${text(machine)}`;
+      return mismatch('wrong-machine', `lastApplied ${lastApplied}, and the machine is ${text(machine)}`, {
+        index: lastApplied,
+      });
     return isSame(sessions, sessionsAt(lastApplied))
       ? undefined
-      : `lastApplied ${lastApplied}, and the sessions are ${text(sessions)}`;
+      : mismatch('wrong-sessions', `lastApplied ${lastApplied}, and the sessions are ${text(sessions)}`, {
+          index: lastApplied,
+        });
   };
 
 const commitIs =
   (index: Index): Judge =>
   (outcomes) => {
     const { commitIndex } = last(outcomes).state;
-    return commitIndex === index ? undefined : `commitIndex ${commitIndex}`;
+    return commitIndex === index
+      ? undefined
+      : mismatch('commit-index', `commitIndex ${commitIndex}`, { index: commitIndex });
   };
 
 // The log.
@@ -142,7 +164,10 @@ function accessor(
 }
 
 const lastIndexRows: readonly Row[] = [
-  accessor('lastIndex, nothing cut off', whole, 'log.lastIndex', undefined, 24, 'The log has 24 entries.'),
+  tagged(
+    'uncompacted',
+    accessor('lastIndex, nothing cut off', whole, 'log.lastIndex', undefined, 24, 'The log has 24 entries.'),
+  ),
   accessor(
     'lastIndex, ten entries cut off',
     cutAt10,
@@ -159,19 +184,22 @@ const lastIndexRows: readonly Row[] = [
     22,
     'The log has no entry any more, but the next one will be entry 23.',
   ),
-  accessor(
-    'lastIndex of a server that never had an entry',
-    {},
-    'log.lastIndex',
-    undefined,
-    0,
-    'Index 0 is the end of the empty log.',
+  tagged(
+    'empty-log',
+    accessor(
+      'lastIndex of a server that never had an entry',
+      {},
+      'log.lastIndex',
+      undefined,
+      0,
+      'Index 0 is the end of the empty log.',
+    ),
   ),
 ];
 
 const termRows: readonly Row[] = [
-  accessor('termAt 0, nothing cut off', whole, 'log.termAt', 0, 0, 'Index 0 is of term 0.'),
-  accessor('termAt 21, nothing cut off', whole, 'log.termAt', 21, 2, 'Entry 21 is of term 2.'),
+  tagged('uncompacted', accessor('termAt 0, nothing cut off', whole, 'log.termAt', 0, 0, 'Index 0 is of term 0.')),
+  tagged('uncompacted', accessor('termAt 21, nothing cut off', whole, 'log.termAt', 21, 2, 'Entry 21 is of term 2.')),
   accessor(
     'termAt 21, ten entries cut off',
     cutAt10,
@@ -210,7 +238,10 @@ const termRows: readonly Row[] = [
 ];
 
 const entriesRows: readonly Row[] = [
-  accessor('entriesFrom 23, nothing cut off', whole, 'log.entriesFrom', 23, entries(23, 24), 'Entries 23 and 24.'),
+  tagged(
+    'uncompacted',
+    accessor('entriesFrom 23, nothing cut off', whole, 'log.entriesFrom', 23, entries(23, 24), 'Entries 23 and 24.'),
+  ),
   accessor(
     'entriesFrom 23, ten entries cut off',
     cutAt10,
@@ -234,6 +265,7 @@ const entriesRows: readonly Row[] = [
 const changeRows: readonly Row[] = [
   {
     name: 'append, nothing cut off',
+    tags: ['uncompacted'],
     state: { log: entries(1, 22) },
     calls: [
       { call: 'log.append', args: entries(23, 24) },
@@ -270,6 +302,7 @@ const changeRows: readonly Row[] = [
   },
   {
     name: 'truncateFrom 3, nothing cut off',
+    tags: ['uncompacted'],
     state: whole,
     calls: [{ call: 'log.truncateFrom', args: [3] }],
     leaves: { log: entries(1, 2) },
@@ -299,6 +332,7 @@ const compacts: Row['calls'] = [{ call: 'compact' }, { call: 'compact' }];
 /** Whoever keeps a few applied entries cuts before the snapshot's last one. */
 const ownCutRow: Row = {
   name: 'termAt, after the log was cut by compact',
+  tags: ['own-compaction'],
   state: applied(24),
   calls: [...compacts, ...aroundTheCut.map((index) => ({ call: 'log.termAt', args: [index] }))],
   judge: termsAt(aroundTheCut),
@@ -331,10 +365,12 @@ const standsAsAfter =
   (place: number, index: Index): Judge =>
   (outcomes) => {
     const { lastApplied, machine } = last(outcomes).state;
-    if (lastApplied !== index) return `lastApplied ${lastApplied}`;
+    if (lastApplied !== index) return mismatch('last-applied', `lastApplied ${lastApplied}`, { index: lastApplied });
     return isSame(machine, outcomes[place]?.state.machine)
       ? undefined
-      : `lastApplied ${lastApplied}, and the machine is ${text(machine)}`;
+      : mismatch('wrong-machine', `lastApplied ${lastApplied}, and the machine is ${text(machine)}`, {
+          index: lastApplied,
+        });
   };
 
 /** The same, where each entry is a request of one client: applying it changes that client's session. */
@@ -347,7 +383,7 @@ const beforeRequests: Partial<RaftState> = {
 const forgetsLaterRequests: Judge = (outcomes) => {
   const { lastApplied, sessions } = last(outcomes.slice(0, -1)).state;
   return lastApplied === 26 && isSame(last(outcomes).state.sessions, sessions)
-    ? 'the snapshot of entry 24 brings back the sessions of entry 26'
+    ? mismatch('later-sessions', 'the snapshot of entry 24 brings back the sessions of entry 26')
     : undefined;
 };
 
@@ -381,6 +417,7 @@ test('takes a snapshot of what is applied, and of nothing else', async () => {
       },
       {
         name: 'more is committed than applied',
+        tags: ['commit-ahead-of-applied'],
         state: applied(22, { commitIndex: 24, length: 26 }),
         calls: [{ call: 'takeSnapshot' }],
         returns: { lastIncludedIndex: 22, lastIncludedTerm: 2 },
@@ -401,6 +438,7 @@ test('takes a snapshot of what is applied, and of nothing else', async () => {
       },
       {
         name: 'it is restored in a later life',
+        tags: ['restored-after-restart'],
         state: applied(24),
         calls: [...compacts, { call: 'restore', sets: fresh }],
         judge: both(standsAt(24), commitIs(24)),
@@ -409,6 +447,7 @@ test('takes a snapshot of what is applied, and of nothing else', async () => {
       },
       {
         name: 'it is restored in a later life, with entries behind it',
+        tags: ['restored-after-restart'],
         state: applied(22, { commitIndex: 24, length: 26 }),
         calls: [...compacts, { call: 'restore', sets: fresh }],
         judge: both(standsAt(22), commitIs(22), endsAt(26)),
@@ -417,6 +456,7 @@ test('takes a snapshot of what is applied, and of nothing else', async () => {
       },
       {
         name: 'what is applied after it was taken is not in it',
+        tags: ['applied-after-snapshot', 'changed-after-capture'],
         state: beforeApplying,
         calls: [
           { call: 'parts.machine.applyCommitted' },
@@ -430,6 +470,7 @@ test('takes a snapshot of what is applied, and of nothing else', async () => {
       },
       {
         name: 'requests that are executed after it was taken are not in it',
+        tags: ['changed-after-capture'],
         state: beforeRequests,
         calls: [
           { call: 'parts.channel.onCommitAdvanced' },
@@ -449,6 +490,7 @@ test('takes a snapshot of what is applied, and of nothing else', async () => {
     rows: [
       {
         name: 'what is applied after it was restored is not in it',
+        tags: ['applied-after-snapshot'],
         state,
         calls: restoredTwice,
         judge: standsAsAfter(0, 24),
@@ -470,18 +512,20 @@ test('takes a snapshot of what is applied, and of nothing else', async () => {
 const isBounded: Judge = (outcomes) => {
   const { lastApplied, lastDiscardedIndex, log } = last(outcomes).state;
   const retained = Math.min(lastApplied - lastDiscardedIndex, log.length);
-  return retained <= RETAINED_MAX ? undefined : `${retained} applied entries lie in the log`;
+  return retained <= RETAINED_MAX ? undefined : mismatch('not-compacted', `${retained} applied entries lie in the log`);
 };
 
 /** What is not in the log any more is in the snapshot, which is of a moment that has been. */
 const isCovered: Judge = (outcomes) => {
   const { lastApplied, lastDiscardedIndex, snapshot } = last(outcomes).state;
   const index = snapshot?.lastIncludedIndex ?? 0;
-  if (index < lastDiscardedIndex) return `cut off up to entry ${lastDiscardedIndex}, with a snapshot up to ${index}`;
-  if (index > lastApplied) return `a snapshot up to entry ${index}, with lastApplied ${lastApplied}`;
+  if (index < lastDiscardedIndex)
+    return mismatch('cut-beyond-snapshot', `cut off up to entry ${lastDiscardedIndex}, with a snapshot up to ${index}`);
+  if (index > lastApplied)
+    return mismatch('wrong-snapshot', `a snapshot up to entry ${index}, with lastApplied ${lastApplied}`, { index });
   return snapshot === null || snapshot.lastIncludedTerm === termOf(index)
     ? undefined
-    : `a snapshot up to entry ${index} of term ${snapshot.lastIncludedTerm}`;
+    : mismatch('wrong-snapshot', `a snapshot up to entry ${index} of term ${snapshot.lastIncludedTerm}`, { index });
 };
 
 test('cuts off what a snapshot includes, and nothing else', () =>
@@ -504,6 +548,7 @@ test('cuts off what a snapshot includes, and nothing else', () =>
       },
       {
         name: 'another 24 entries after the first snapshot',
+        tags: ['second-snapshot'],
         state: applied(24),
         calls: [
           ...compacts,
@@ -549,7 +594,7 @@ const leads = { role: 'leader', leaderId: 'S1', nextIndex: { S2: 1, S3: 25 }, ma
 
 const sends: Judge = (outcomes) => {
   const message = last(outcomes).result as Partial<InstallSnapshot> | undefined;
-  if (message === undefined) return 'result of makeInstallSnapshot: undefined';
+  if (message === undefined) return mismatch('no-snapshot-sent', 'result of makeInstallSnapshot: undefined');
   const { type, term, leaderId, lastIncludedIndex, lastIncludedTerm, offset } = message;
   const got = { type, term, leaderId, lastIncludedIndex, lastIncludedTerm, offset };
   const expected = {
@@ -599,7 +644,7 @@ async function atOwnCutRow(): Promise<Row> {
     ],
     judge: (outcomes) =>
       outcomes.slice(-2).every(({ result }) => result === undefined)
-        ? `result of makeInstallSnapshot: undefined, and so is termAt ${cut}`
+        ? mismatch('no-snapshot-sent', `result of makeInstallSnapshot: undefined, and so is termAt ${cut}`)
         : undefined,
     because:
       'AppendEntries names the term of the entry before the first one that it brings. Where that is no longer known, it takes the snapshot.',
@@ -610,21 +655,30 @@ test('sends its snapshot to whom the log no longer reaches', async () => {
   await table({
     rule: raftRules.sendSnapshot,
     rows: [
-      sendRow(
-        'the peer needs entry 1',
-        1,
-        sends,
-        'Entry 1 is not in the log any more: only the snapshot can bring what it did.',
+      tagged(
+        'far-from-cut',
+        sendRow(
+          'the peer needs entry 1',
+          1,
+          sends,
+          'Entry 1 is not in the log any more: only the snapshot can bring what it did.',
+        ),
       ),
-      sendRow('the peer needs the last entry that was cut off', 24, sends, 'Entry 24 is gone as well.'),
-      sendRow(
-        'the peer needs the first entry that is left',
-        25,
-        sendsNothing,
-        'Entry 25 is here, and the term of entry 24 before it is known from the snapshot. AppendEntries will do.',
+      tagged(
+        'next-to-cut',
+        sendRow('the peer needs the last entry that was cut off', 24, sends, 'Entry 24 is gone as well.'),
+      ),
+      tagged(
+        'next-to-cut',
+        sendRow(
+          'the peer needs the first entry that is left',
+          25,
+          sendsNothing,
+          'Entry 25 is here, and the term of entry 24 before it is known from the snapshot. AppendEntries will do.',
+        ),
       ),
       sendRow('the peer needs the last entry', 26, sendsNothing, 'AppendEntries reaches it.'),
-      sendRow('the peer has everything', 27, sendsNothing, 'A heartbeat will do.'),
+      tagged('far-from-cut', sendRow('the peer has everything', 27, sendsNothing, 'A heartbeat will do.')),
       {
         name: 'it has sent the same snapshot in term 3, and leads term 5',
         state: applied(24, leads),
@@ -672,7 +726,11 @@ const trimsTo =
       got.term === message.term &&
       got.leaderCommit === message.leaderCommit;
     if (fits) return undefined;
-    return `result of trim: prevLogIndex ${got?.prevLogIndex}, prevLogTerm ${got?.prevLogTerm}, entries ${listTerms(got?.entries ?? [])}, leaderCommit ${got?.leaderCommit}`;
+    return mismatch(
+      'wrong-trim',
+      `result of trim: prevLogIndex ${got?.prevLogIndex}, prevLogTerm ${got?.prevLogTerm}, entries ${listTerms(got?.entries ?? [])}, leaderCommit ${got?.leaderCommit}`,
+      { prevLogIndex: got?.prevLogIndex },
+    );
   };
 
 function trimRow(
@@ -814,7 +872,9 @@ const snapshotIs =
   (index: Index): Judge =>
   (outcomes) => {
     const found = last(outcomes).state.snapshot?.lastIncludedIndex ?? 0;
-    return found === index ? undefined : `a snapshot up to entry ${found}`;
+    return found === index
+      ? undefined
+      : mismatch('wrong-snapshot', `a snapshot up to entry ${found}`, { index: found });
   };
 
 const writesFirst: Judge = (outcomes) => {
@@ -931,52 +991,67 @@ test('loses nothing that goes beyond the snapshot', () =>
   table({
     rule: raftRules.installSnapshot,
     rows: [
-      installRow({
-        name: 'the log has the snapshot’s last entry, and two more',
-        holds: applied(2, { length: 26 }),
-        judges: [standsAt(2, 24), commitIs(24), endsAt(26), isCovered],
-        because:
-          'The log agrees with the leader’s up to entry 24, so entries 25 and 26 may be too: they may have been confirmed, and must stay.',
-      }),
-      installRow({
-        name: 'the log has the snapshot’s last entry and two more, and the leader is of a later term',
-        holds: applied(2, { length: 26 }),
-        term: 4,
-        judges: [standsAt(2, 24), commitIs(24), endsAt(26), isCovered],
-        because:
-          'Entry 24 is of term 3, here and in the snapshot. The term of the leader doesn’t matter for that: entries 25 and 26 must stay.',
-      }),
+      tagged(
+        'log-beyond-snapshot',
+        installRow({
+          name: 'the log has the snapshot’s last entry, and two more',
+          holds: applied(2, { length: 26 }),
+          judges: [standsAt(2, 24), commitIs(24), endsAt(26), isCovered],
+          because:
+            'The log agrees with the leader’s up to entry 24, so entries 25 and 26 may be too: they may have been confirmed, and must stay.',
+        }),
+      ),
+      tagged(
+        'log-beyond-snapshot',
+        installRow({
+          name: 'the log has the snapshot’s last entry and two more, and the leader is of a later term',
+          holds: applied(2, { length: 26 }),
+          term: 4,
+          judges: [standsAt(2, 24), commitIs(24), endsAt(26), isCovered],
+          because:
+            'Entry 24 is of term 3, here and in the snapshot. The term of the leader doesn’t matter for that: entries 25 and 26 must stay.',
+        }),
+      ),
       installRow({
         name: 'the log ends with the snapshot’s last entry',
         holds: applied(2, { length: 24 }),
         judges: [standsAt(2, 24), commitIs(24), endsAt(24), isCovered],
         because: 'Everything that the snapshot covers is committed.',
       }),
-      installRow({
-        name: 'it comes late, and six more entries are applied',
-        holds: applied(30),
-        judges: isUntouched(30, 30),
-        because: 'This copy arrives very late. Restoring it would take the machine back to entry 24.',
-      }),
+      tagged(
+        'late-snapshot',
+        installRow({
+          name: 'it comes late, and six more entries are applied',
+          holds: applied(30),
+          judges: isUntouched(30, 30),
+          because: 'This copy arrives very late. Restoring it would take the machine back to entry 24.',
+        }),
+      ),
       installRow({
         name: 'it comes a second time',
         holds: applied(24, { length: 26 }),
         judges: [standsAt(24), commitIs(24), endsAt(26)],
         because: 'Everything that it covers is applied.',
       }),
-      installRow({
-        name: 'more is committed already, and not all of it applied',
-        holds: applied(20, { commitIndex: 30, length: 30 }),
-        judges: [standsAt(20, 24), commitIs(30), endsAt(30), isCovered],
-        because: 'commitIndex never goes back, and the entries up to 30 stay.',
-      }),
-      installRow({
-        name: 'it comes late, and the server has a later snapshot of its own',
-        holds: applied(48),
-        first: [...compacts],
-        judges: [standsAt(48), commitIs(48), endsAt(48), snapshotIs(48), isCovered],
-        because: 'The older snapshot does not cover the entries that were cut off since.',
-      }),
+      tagged(
+        'commit-beyond-snapshot',
+        installRow({
+          name: 'more is committed already, and not all of it applied',
+          holds: applied(20, { commitIndex: 30, length: 30 }),
+          judges: [standsAt(20, 24), commitIs(30), endsAt(30), isCovered],
+          because: 'commitIndex never goes back, and the entries up to 30 stay.',
+        }),
+      ),
+      tagged(
+        'late-snapshot',
+        installRow({
+          name: 'it comes late, and the server has a later snapshot of its own',
+          holds: applied(48),
+          first: [...compacts],
+          judges: [standsAt(48), commitIs(48), endsAt(48), snapshotIs(48), isCovered],
+          because: 'The older snapshot does not cover the entries that were cut off since.',
+        }),
+      ),
     ],
   }));
 

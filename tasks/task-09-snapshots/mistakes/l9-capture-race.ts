@@ -18,31 +18,30 @@ export const mistake: Mistake = {
     'Read state.lastApplied, its term, state.machine and state.sessions with no await between them, and make a deep copy. If you have to await something, do it before or after. In restore, copy again, or the machine will change the snapshot.',
   ],
   source: 'Raft §7, Fig. 12',
-  spoils: ['takeSnapshot', 'compact'],
-  signs: [
+  affects: ['takeSnapshot', 'compact'],
+  signals: [
     {
       kind: 'test',
       weight: 4,
       says: 'the snapshot’s index counts entries that are committed but not applied yet',
-      seen: ({ rows }) => rows({ name: 'more is committed than applied', got: /lastIncludedIndex: 24/ }).length > 0,
+      seen: ({ rows }) =>
+        rows({ tag: 'commit-ahead-of-applied', field: 'lastIncludedIndex' }).some(({ value }) => value === 24),
     },
     {
       kind: 'test',
       weight: 4,
       says: 'a command that is applied later changes the snapshot',
       seen: ({ rows }) =>
-        rows({
-          name: /^what is applied after it was (taken|restored) is not in it$/,
-          got: /^lastApplied 24, and the (machine|sessions)/,
-        }).length > 0 && rows({ name: 'it is restored in a later life' }).length === 0,
+        rows({ tag: 'applied-after-snapshot', kind: ['wrong-machine', 'wrong-sessions'], details: { index: 24 } })
+          .length > 0 && rows({ tag: 'restored-after-restart' }).length === 0,
     },
     {
       kind: 'test',
       weight: 4,
       says: 'a request that is executed later changes the sessions in the snapshot',
       seen: ({ rows }) =>
-        rows({ name: /after it was taken/, got: /brings back the sessions of entry 26$/ }).length > 0 &&
-        rows({ name: 'it is restored in a later life' }).length === 0,
+        rows({ tag: 'changed-after-capture', kind: 'later-sessions' }).length > 0 &&
+        rows({ tag: 'restored-after-restart' }).length === 0,
     },
     {
       kind: 'test',

@@ -13,12 +13,13 @@ export const mistake: Mistake = {
     'Before you cut, look up the term of your entry at lastIncludedIndex. If it is lastIncludedTerm, keep what follows that entry. If the term is another one, or there is no such entry, the new log is empty.',
   ],
   source: 'Raft §7, Fig. 13 (receiver 6)',
-  signs: [
+  signals: [
     {
       kind: 'test',
       weight: 4,
       says: 'the log had the snapshot’s last entry and two more, and lost these',
-      seen: ({ rows }) => rows({ name: 'and two more', got: /the log ends at 24, not at 26/ }).length > 0,
+      seen: ({ rows }) =>
+        rows({ tag: 'log-beyond-snapshot', kind: 'log-end', details: { actual: 24, expected: 26 } }).length > 0,
     },
     {
       kind: 'trace',

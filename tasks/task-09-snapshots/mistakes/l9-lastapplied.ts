@@ -1,5 +1,8 @@
 import type { Mistake } from '#mistake';
 
+/** Mismatches whose `index` is the server's lastApplied or commitIndex. */
+const progressKinds = ['last-applied', 'wrong-machine', 'wrong-sessions', 'commit-index'];
+
 export const mistake: Mistake = {
   id: 'L9-LASTAPPLIED',
   title: 'after a restore, lastApplied or commitIndex is not where the snapshot ends',
@@ -13,28 +16,32 @@ export const mistake: Mistake = {
     'In restore, besides machine and sessions, set lastApplied to the snapshot’s last included index and raise commitIndex to it. Call restore where you install a snapshot, too.',
   ],
   source: 'Raft §7, Fig. 2 (volatile state), Fig. 13 (receiver 8)',
-  signs: [
+  signals: [
     {
       kind: 'test',
       weight: 4,
       says: 'after a restart from a snapshot lastApplied or commitIndex is 0',
       seen: ({ rows }) =>
-        rows({ name: 'it is restored in a later life', got: /^lastApplied 0|^commitIndex 0/ }).length > 0,
+        rows({ tag: 'restored-after-restart', kind: progressKinds, details: { index: 0 } }).length > 0,
     },
     {
       kind: 'test',
       weight: 3,
       says: 'after a snapshot was installed, lastApplied or commitIndex is as before',
       seen: ({ rows }) =>
-        rows({ test: 'takes over the snapshot of the current leader', got: /^(lastApplied|commitIndex) [02]\b/ })
-          .length > 0,
+        rows({ test: 'takes over the snapshot of the current leader', kind: progressKinds }).some(
+          ({ details: { index } }) => index === 0 || index === 2,
+        ),
     },
     {
       kind: 'test',
       weight: -4,
       says: 'no snapshot was taken that could have been restored',
       seen: ({ rows }) =>
-        rows({ got: /applied entries lie in the log|^result of makeInstallSnapshot: undefined/ }).length > 0,
+        rows({ kind: ['not-compacted', 'no-snapshot-sent'] }).length > 0 ||
+        rows({ kind: 'result', field: '', details: { call: 'makeInstallSnapshot' } }).some(
+          ({ value }) => value === undefined,
+        ),
     },
     {
       kind: 'code',

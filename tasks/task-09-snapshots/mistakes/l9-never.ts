@@ -12,13 +12,13 @@ export const mistake: Mistake = {
     'In compact, compare lastApplied with lastDiscardedIndex. When they are snapshotThreshold or more apart, put a new snapshot into state.snapshot, drop from state.log what it includes, set lastDiscardedIndex to its last index, and persist. Do this in every role, and every time.',
   ],
   source: 'Raft §7, Fig. 12',
-  spoils: ['compact'],
-  signs: [
+  affects: ['compact'],
+  signals: [
     {
       kind: 'test',
       weight: 4,
       says: 'after many commands all applied entries are still in the log',
-      seen: ({ rows }) => rows({ got: /applied entries lie in the log/ }).length > 0,
+      seen: ({ rows }) => rows({ kind: 'not-compacted' }).length > 0,
     },
     {
       kind: 'rule',

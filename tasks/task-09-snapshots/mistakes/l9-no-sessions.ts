@@ -13,14 +13,12 @@ export const mistake: Mistake = {
     'Put state.sessions into the snapshot’s data next to state.machine, copied at the same moment. In restore, replace state.sessions with the copy.',
   ],
   source: 'Raft §7, §8; thesis §6.3',
-  signs: [
+  signals: [
     {
       kind: 'test',
       weight: 4,
       says: 'after a restore the machine is right, and the sessions are not',
-      seen: ({ rows }) =>
-        rows({ got: /^lastApplied \d+, and the sessions are/ }).length > 0 &&
-        rows({ got: /^lastApplied \d+, and the machine is/ }).length === 0,
+      seen: ({ rows }) => rows({ kind: 'wrong-sessions' }).length > 0 && rows({ kind: 'wrong-machine' }).length === 0,
     },
     {
       kind: 'code',

@@ -7,9 +7,9 @@ const COMPACT = 'cuts off what a snapshot includes, and nothing else';
 
 /** Rows that fail though the same works where nothing was cut off. Of a log that the code has cut itself only the term before it may be wrong. */
 function onlyWhenCut({ rows }: Evidence): boolean {
-  const failed = rows({ test: ACCESSORS }).filter(({ name }) => !name.includes('cut by compact'));
   return (
-    failed.length > 0 && failed.every(({ name }) => !name.includes('nothing cut off') && !name.includes('never had'))
+    rows({ test: ACCESSORS, withoutTag: 'own-compaction' }).length > 0 &&
+    rows({ test: ACCESSORS, tag: ['uncompacted', 'empty-log'] }).length === 0
   );
 }
 
@@ -17,20 +17,13 @@ function onlyWhenCut({ rows }: Evidence): boolean {
 function secondCutIsWrong({ rows }: Evidence): boolean {
   const failed = rows({ test: COMPACT });
   return (
-    failed.length > 0 &&
-    failed.every(({ name, got }) => name.includes('after the first snapshot') && !got.includes('applied entries lie'))
+    failed.length > 0 && failed.every(({ tags, kind }) => tags.includes('second-snapshot') && kind !== 'not-compacted')
   );
 }
 
 /** A peer that needs the last entry that was cut off gets AppendEntries, and one that needs an earlier one a snapshot. */
 function isOffByOne({ rows }: Evidence): boolean {
-  const names = rows({ test: SEND }).map(({ name }) => name);
-  const isElsewhere = names.includes('the peer needs entry 1') || names.includes('the peer has everything');
-  return (
-    !isElsewhere &&
-    (names.includes('the peer needs the last entry that was cut off') ||
-      names.includes('the peer needs the first entry that is left'))
-  );
+  return rows({ test: SEND, tag: 'far-from-cut' }).length === 0 && rows({ test: SEND, tag: 'next-to-cut' }).length > 0;
 }
 
 export const mistake: Mistake = {
@@ -46,7 +39,7 @@ export const mistake: Mistake = {
     'Entry i is at position i - lastDiscardedIndex - 1. For i = lastDiscardedIndex, return the snapshot’s term if the snapshot ends there. A leader can use AppendEntries only if it knows the term of nextIndex - 1. In trim, move the message’s prevLogIndex forward to the cut, set prevLogTerm to that entry’s term, and drop as many entries from the front.',
   ],
   source: 'Raft §7, Fig. 12',
-  signs: [
+  signals: [
     {
       kind: 'test',
       weight: 4,
@@ -57,7 +50,8 @@ export const mistake: Mistake = {
       kind: 'test',
       weight: 3,
       says: 'an AppendEntries that overlaps the cut is not shortened to what comes after it',
-      seen: ({ rows }) => rows({ test: TRIM, got: /^result of trim: prevLogIndex \d+/ }).length > 0,
+      seen: ({ rows }) =>
+        rows({ test: TRIM, kind: 'wrong-trim' }).some(({ details: { prevLogIndex } }) => Number(prevLogIndex) >= 0),
     },
     {
       kind: 'test',
@@ -75,7 +69,7 @@ export const mistake: Mistake = {
       kind: 'test',
       weight: -4,
       says: 'the log goes wrong even where nothing was cut off',
-      seen: ({ rows }) => rows({ test: ACCESSORS, name: 'nothing cut off' }).length > 0,
+      seen: ({ rows }) => rows({ test: ACCESSORS, tag: 'uncompacted' }).length > 0,
     },
   ],
 };

@@ -12,13 +12,17 @@ export const mistake: Mistake = {
     'Before you take over anything from the snapshot, compare lastIncludedIndex with commitIndex. If it isn’t higher, just return {term}.',
   ],
   source: 'Raft §7, Fig. 2 (volatile state)',
-  signs: [
+  signals: [
     {
       kind: 'test',
       weight: 4,
       says: 'a late snapshot took the server back to an older state',
       seen: ({ rows }) =>
-        rows({ name: 'it comes late', got: /^lastApplied 24|^commitIndex 24|^a snapshot up to entry 24/ }).length > 0,
+        rows({
+          tag: 'late-snapshot',
+          kind: ['last-applied', 'wrong-machine', 'wrong-sessions', 'commit-index', 'wrong-snapshot'],
+          details: { index: 24 },
+        }).length > 0,
     },
     {
       kind: 'trace',
@@ -30,14 +34,15 @@ export const mistake: Mistake = {
       kind: 'test',
       weight: 1,
       says: 'commitIndex falls to where the snapshot ends',
-      seen: ({ rows }) => rows({ name: 'more is committed already', got: /^commitIndex 24/ }).length > 0,
+      seen: ({ rows }) =>
+        rows({ tag: 'commit-beyond-snapshot', kind: 'commit-index', details: { index: 24 } }).length > 0,
     },
     {
       kind: 'test',
       weight: -4,
       says: 'a snapshot that was due is not stored',
       seen: ({ rows }) =>
-        rows({ test: 'takes over the snapshot of the current leader', got: /^a snapshot up to entry/ }).length > 0,
+        rows({ test: 'takes over the snapshot of the current leader', kind: 'wrong-snapshot' }).length > 0,
     },
     {
       kind: 'code',

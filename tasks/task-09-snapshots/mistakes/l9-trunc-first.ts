@@ -13,8 +13,8 @@ export const mistake: Mistake = {
     'Set state.snapshot before the first ctx.persist() that writes the shorter log. One write after you have changed all three fields is enough. Two are fine as well: await the one for the snapshot, then make the one for the log.',
   ],
   source: 'Raft §7, Fig. 2 (persistent state)',
-  spoils: ['compact', 'onInstallSnapshot'],
-  signs: [
+  affects: ['compact', 'onInstallSnapshot'],
+  signals: [
     {
       kind: 'rule',
       weight: 4,
@@ -25,7 +25,7 @@ export const mistake: Mistake = {
       kind: 'test',
       weight: -4,
       says: 'in memory, too, entries are gone that no snapshot holds',
-      seen: ({ rows }) => rows({ got: /^cut off up to entry/ }).length > 0,
+      seen: ({ rows }) => rows({ kind: 'cut-beyond-snapshot' }).length > 0,
     },
   ],
 };

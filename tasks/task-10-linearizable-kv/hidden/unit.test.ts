@@ -1,4 +1,14 @@
-import { canonicalText, logOf, raftRules, table, test, type CallOutcome, type Row } from '#harness/suite';
+import {
+  canonicalText,
+  logOf,
+  mismatch,
+  raftRules,
+  table,
+  tagged,
+  test,
+  type CallOutcome,
+  type Row,
+} from '#harness/suite';
 import type {
   Command,
   KvOperation,
@@ -66,7 +76,13 @@ const commandFields = ['op', 'key', 'value', 'expected', 'clientId', 'seq'];
 const appends =
   (...commands: readonly Command[]): Judge =>
   (outcomes) =>
-    text(logged(outcomes)) === text(commands) ? undefined : `the log got ${text(logged(outcomes))}`;
+    text(logged(outcomes)) === text(commands)
+      ? undefined
+      : mismatch('wrong-commands', `the log got ${text(logged(outcomes))}`, {
+          lacksSeq:
+            logged(outcomes).some((command) => 'op' in command) &&
+            !logged(outcomes).some((command) => 'seq' in command),
+        });
 
 /** Nothing is promised to the client before anything is committed. */
 const promisesNothing: Judge = (outcomes) => {
@@ -76,7 +92,7 @@ const promisesNothing: Judge = (outcomes) => {
     const early = replies
       .map(told)
       .find((reply) => reply !== undefined && (reply.type !== 'error' || reply.code === 20 || reply.code === 22));
-    if (early) return `answered ${text(early)} at once`;
+    if (early) return mismatch('premature-reply', `answered ${text(early)} at once`);
   }
   return undefined;
 };
@@ -194,7 +210,11 @@ function reply(
     judge: (outcomes) => {
       const { result } = last(outcomes);
       const given = told(result);
-      return given && right(given) ? undefined : `answered ${text(result)}, and it is to be ${expected}`;
+      return given && right(given)
+        ? undefined
+        : mismatch('wrong-reply', `answered ${text(result)}, and it is to be ${expected}`, {
+            hasErrorCode: typeof (result as { readonly code?: unknown } | undefined)?.code === 'number',
+          });
     },
     because,
   };
@@ -297,14 +317,19 @@ test('says for certain only what is certain', () =>
   table({
     rule: raftRules.certainty,
     rows: [
-      ...operations.slice(1).map(([name, operation]) => leftOpen(`${name}, and leadership was lost`, operation)),
-      reply(
-        'a read, and leadership was lost',
-        read('x'),
-        unknown,
-        (given) => given.type === 'error' && given.code !== 20,
-        'an error other than 20',
-        'What the key holds was never found out.',
+      ...operations
+        .slice(1)
+        .map(([name, operation]) => tagged('leadership-lost', leftOpen(`${name}, and leadership was lost`, operation))),
+      tagged(
+        'leadership-lost',
+        reply(
+          'a read, and leadership was lost',
+          read('x'),
+          unknown,
+          (given) => given.type === 'error' && given.code !== 20,
+          'an error other than 20',
+          'What the key holds was never found out.',
+        ),
       ),
       ...operations.map(([name, operation]) => nothingDone(`${name} at a server that does not lead`, operation, 'S2')),
       ...operations.map(([name, operation]) =>

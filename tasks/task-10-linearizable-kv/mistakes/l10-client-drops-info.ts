@@ -24,8 +24,8 @@ export const mistake: Mistake = {
     'When the last attempt’s time is over, look at what you know. A result is ok. Nothing but definite refusals is fail. Everything else is info, timeouts included.',
   ],
   source: 'Herlihy & Wing 1990, §2',
-  spoils: ['perform'],
-  signs: [
+  affects: ['perform'],
+  signals: [
     {
       kind: 'trace',
       weight: 4,

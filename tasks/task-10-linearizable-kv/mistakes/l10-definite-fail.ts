@@ -13,8 +13,8 @@ export const mistake: Mistake = {
     'In toReply, give the outcome "unknown" a code of its own, 13, different from "not-leader" and from the machine’s refusals. If you hand a request on to another server, a timeout leaves the outcome open too. So does that server’s refusal, because servers may get the message twice.',
   ],
   source: 'Raft §8; Maelstrom, protocol.md',
-  spoils: ['toReply', 'onRequest'],
-  signs: [
+  affects: ['toReply', 'onRequest'],
+  signals: [
     {
       kind: 'test',
       weight: 4,
@@ -22,8 +22,9 @@ export const mistake: Mistake = {
       seen: ({ rows }) =>
         rows({
           test: 'says for certain only what is certain',
-          name: /leadership was lost/,
-          got: /^answered \{"code":\d+/,
+          tag: 'leadership-lost',
+          kind: 'wrong-reply',
+          details: { hasErrorCode: true },
         }).length > 0,
     },
     {

@@ -22,8 +22,8 @@ export const mistake: Mistake = {
     'Keep one flag for the whole operation. Set it when an attempt ends without an answer, or with anything but a result or a definite error, and never clear it. Check it before you say that the operation has failed.',
   ],
   source: 'Raft §8; thesis §6.3',
-  spoils: ['perform'],
-  signs: [
+  affects: ['perform'],
+  signals: [
     {
       kind: 'trace',
       weight: 4,

@@ -24,8 +24,8 @@ export const mistake: Mistake = {
     'Take ctx.now() before the first message of the round leaves, and add electionTimeoutMsMin / clockDriftMax. At each read, compare the sum with ctx.now(). In admitsVote, return false while ctx.now() - state.heardAtMs is below electionTimeoutMsMin.',
   ],
   source: 'Thesis §4.2.3, §6.4.1',
-  spoils: ['onRequest'],
-  signs: [
+  affects: ['onRequest'],
+  signals: [
     {
       kind: 'trace',
       weight: 4,

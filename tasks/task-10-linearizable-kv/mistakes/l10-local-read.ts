@@ -23,13 +23,14 @@ export const mistake: Mistake = {
     'In onRequest, treat a read like a write: propose a get, and answer with the machine’s result when that entry is applied. If you answer by ctx.query instead, first send the peers a round of messages, begun after the read came, and wait until a majority has answered it in your term.',
   ],
   source: 'Raft §8; thesis §6.4',
-  spoils: ['onRequest'],
-  signs: [
+  affects: ['onRequest'],
+  signals: [
     {
       kind: 'test',
       weight: 3,
       says: 'a server that has heard from nobody answers a read',
-      seen: ({ rows }) => rows({ test: 'answers no read from one server’s memory alone', got: /^answered/ }).length > 0,
+      seen: ({ rows }) =>
+        rows({ test: 'answers no read from one server’s memory alone', kind: 'premature-reply' }).length > 0,
     },
     {
       kind: 'trace',

@@ -13,8 +13,8 @@ export const mistake: Mistake = {
     'Number the rounds. A read gets the number of the first round that begins after it came, and is answered when that round is confirmed. Count only answers whose term is the one in which you lead.',
   ],
   source: 'Thesis §6.4',
-  spoils: ['onRequest'],
-  signs: [
+  affects: ['onRequest'],
+  signals: [
     {
       kind: 'trace',
       weight: 4,

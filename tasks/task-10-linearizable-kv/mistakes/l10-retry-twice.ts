@@ -13,8 +13,8 @@ export const mistake: Mistake = {
     'Increase state.seq once, where the operation begins, and build the request before the loop. At the server, copy the request’s clientId and seq into the command: task 7 looks at nothing else.',
   ],
   source: 'Raft §8; thesis §6.3',
-  spoils: ['perform', 'onRequest'],
-  signs: [
+  affects: ['perform', 'onRequest'],
+  signals: [
     {
       kind: 'trace',
       weight: 4,
@@ -31,7 +31,8 @@ export const mistake: Mistake = {
       seen: ({ rows }) =>
         rows({
           test: 'turns requests into commands of the client’s session',
-          got: /^the log got \[\{(?!.*"seq").*"op":/,
+          kind: 'wrong-commands',
+          details: { lacksSeq: true },
         }).length > 0,
     },
   ],

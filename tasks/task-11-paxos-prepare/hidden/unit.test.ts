@@ -1,10 +1,12 @@
 import {
   ballotText,
   canonicalText,
+  mismatch,
   orderOf,
   paxosRules,
   results,
   table,
+  tagged,
   test,
   type CallOutcome,
   type Row,
@@ -54,7 +56,11 @@ function compareRow(a: Ballot, others: readonly Ballot[]): ProposerRow {
       if (wrong < 0) return undefined;
       const b = others[wrong] as Ballot;
       const order = orderOf(a, b);
-      return `compareBallots(${ballotText(a)}, ${ballotText(b)}) is ${canonicalText(outcomes[wrong]?.result)}, and the first is ${order === 0 ? 'the same' : order < 0 ? 'the lower one' : 'the higher one'}`;
+      return mismatch(
+        'wrong-order',
+        `compareBallots(${ballotText(a)}, ${ballotText(b)}) is ${canonicalText(outcomes[wrong]?.result)}, and the first is ${order === 0 ? 'the same' : order < 0 ? 'the lower one' : 'the higher one'}`,
+        { areEqual: order === 0 },
+      );
     },
     because:
       'Below 0 for the lower one, above 0 for the higher one, 0 for the same: by round, and by name within a round; whole numbers by size.',
@@ -108,7 +114,8 @@ function apartRow(known: readonly (Ballot | null)[]): ProposerRow {
       for (const [i, { result }] of outcomes.entries()) {
         const { id } = who[i] as (typeof who)[number];
         const owner = owners.get(canonicalText(result)) ?? id;
-        if (owner !== id) return `ballot ${ballotText(result)} is made by ${owner}, and by ${id} too`;
+        if (owner !== id)
+          return mismatch('ballot-collision', `ballot ${ballotText(result)} is made by ${owner}, and by ${id} too`);
         owners.set(canonicalText(result), id);
       }
       return undefined;
@@ -167,7 +174,9 @@ const notAbove = (outcomes: readonly Outcome[], highest: Ballot): string | undef
   if (n === undefined) return 'it has asked nobody to promise anything';
   return orderOf(n, highest) > 0
     ? undefined
-    : `it begins with ballot ${ballotText(n)}, and knows of ${ballotText(highest)}`;
+    : mismatch('ballot-not-higher', `it begins with ballot ${ballotText(n)}, and knows of ${ballotText(highest)}`, {
+        isReused: orderOf(n, highest) === 0,
+      });
 };
 
 const three: readonly NodeId[] = ['S1', 'S2', 'S3'];
@@ -224,7 +233,7 @@ test('begins with a new ballot, and asks the acceptors', async () => {
       judge: ([outcome]) => {
         const { n, isWritten } = askedBy(outcome as Outcome);
         if (n === undefined) return 'it has asked nobody to promise anything';
-        return isWritten ? undefined : 'it has asked, and nothing was written before';
+        return isWritten ? undefined : mismatch('sent-before-write', 'it has asked, and nothing was written before');
       },
       because:
         'After a crash it must not begin with this ballot again, with another value perhaps. So something about it is on disk first.',
@@ -311,23 +320,38 @@ test('promises what is higher, and nothing that is lower', async () => {
     because,
   });
   const rows: AcceptorRow[] = [
-    promises('nothing was promised yet', null, b1, 'It has promised nothing that forbids this.'),
-    promises(
-      'a lower one was promised',
-      b1,
-      b2,
-      'An acceptor may always promise a higher ballot. That replaces the lower one.',
+    tagged(
+      'higher-prepare',
+      promises('nothing was promised yet', null, b1, 'It has promised nothing that forbids this.'),
+    ),
+    tagged(
+      'higher-prepare',
+      promises(
+        'a lower one was promised',
+        b1,
+        b2,
+        'An acceptor may always promise a higher ballot. That replaces the lower one.',
+      ),
     ),
     promises('a lower one of the same round was promised', same1, same2, 'Within a round names decide.'),
     promises('round 9 was promised, and round 10 asks', chain[8], chain[9], 'Ten is above nine.'),
-    refuses(
-      'a higher one was promised',
-      b3,
-      b2,
-      'It has promised to accept nothing below the higher ballot, so a promise for this one would be broken at once.',
+    tagged(
+      'lower-prepare',
+      refuses(
+        'a higher one was promised',
+        b3,
+        b2,
+        'It has promised to accept nothing below the higher ballot, so a promise for this one would be broken at once.',
+      ),
     ),
-    refuses('a higher one of the same round was promised', same2, same1, 'Within a round names decide.'),
-    refuses('round 10 was promised, and round 9 asks', chain[9], chain[8], 'Nine is below ten.'),
+    tagged(
+      'lower-prepare',
+      refuses('a higher one of the same round was promised', same2, same1, 'Within a round names decide.'),
+    ),
+    tagged(
+      'lower-prepare',
+      refuses('round 10 was promised, and round 9 asks', chain[9], chain[8], 'Nine is below ten.'),
+    ),
     {
       name: 'the first, the fifth, and then the third ask',
       state: {},
@@ -401,7 +425,10 @@ const writesFirst: NonNullable<AcceptorRow['judge']> = (outcomes) => {
   const kinds = outcomes.at(-1)?.effects.map(({ kind }) => kind) ?? [];
   const write = kinds.indexOf('persist');
   if (write >= 0 && write < kinds.indexOf('answer')) return undefined;
-  return write < 0 ? 'it promised, and wrote nothing' : 'it promised first, and wrote afterwards';
+  return mismatch(
+    'reply-before-write',
+    write < 0 ? 'it promised, and wrote nothing' : 'it promised first, and wrote afterwards',
+  );
 };
 
 test('writes its promise to disk before it answers', async () => {
@@ -487,7 +514,9 @@ function countRowAfter(
       const begun = begunBy(outcomes.at(-1) as Outcome);
       const froms = begun?.map(({ from }) => from) ?? [];
       if (behind === undefined)
-        return begun === undefined ? undefined : `phase 2 begins, with promises of ${froms.join(' and ')}`;
+        return begun === undefined
+          ? undefined
+          : mismatch('unexpected-phase-2', `phase 2 begins, with promises of ${froms.join(' and ')}`);
       if (begun === undefined) return `it has promises of ${behind.join(' and ')}, and phase 2 does not begin`;
       const isRight = behind.every((from) => froms.includes(from)) && new Set(froms).size === froms.length;
       return isRight
@@ -515,7 +544,9 @@ test('counts acceptors, and for one ballot', async () => {
       const found = begunBy(outcomes.at(-1) as Outcome)?.find(({ from }) => from === 'S3');
       return canonicalText([found?.acceptedN, found?.acceptedV]) === canonicalText([b1, value])
         ? undefined
-        : `what is handed on of the promise of S3 is ${canonicalText(found)}`;
+        : mismatch('wrong-promise-passed-on', `what is handed on of the promise of S3 is ${canonicalText(found)}`, {
+            isMissing: found === undefined,
+          });
     },
     because: 'Phase 2 gets what the promise tells, unchanged.',
   }));
@@ -600,12 +631,15 @@ test('counts acceptors, and for one ballot', async () => {
           behind: majority,
           because: `More than half of ${count} have promised.`,
         }),
-        countRow({
-          name: `one more of ${count}, when phase 2 has begun`,
-          servers,
-          calls: calls.slice(0, majority.length + 1),
-          because: 'It begins once under each ballot.',
-        }),
+        tagged(
+          'in-phase-2',
+          countRow({
+            name: `one more of ${count}, when phase 2 has begun`,
+            servers,
+            calls: calls.slice(0, majority.length + 1),
+            because: 'It begins once under each ballot.',
+          }),
+        ),
       ];
     }),
     countRow({
@@ -629,32 +663,41 @@ test('counts acceptors, and for one ballot', async () => {
       calls: [promise('S1', second), promise('S2', second)],
       because: 'It has given that ballot up.',
     }),
-    countRow({
-      name: 'a third one, when phase 2 has begun',
-      calls: ['S1', 'S2', 'S3'].map((from) => promise(from, second)),
-      because:
-        'Phase 2 of this ballot has begun, with one value. The third promise may tell of another one, and then one ballot would have two values.',
-    }),
-    ...['S1', 'S2'].map((from) =>
+    tagged(
+      'in-phase-2',
       countRow({
-        name: `that of ${from} again, when phase 2 has begun`,
-        calls: ['S1', 'S2', from].map((id) => promise(id, second)),
+        name: 'a third one, when phase 2 has begun',
+        calls: ['S1', 'S2', 'S3'].map((from) => promise(from, second)),
         because:
-          'The network brought it twice. These are still a majority, but phase 2 begins only once under each ballot.',
+          'Phase 2 of this ballot has begun, with one value. The third promise may tell of another one, and then one ballot would have two values.',
       }),
     ),
-    countRow({
-      name: 'two again, when phase 2 has begun and one has refused',
-      calls: [
-        promise('S1', second),
-        promise('S2', second),
-        nack('accept', second, b3),
-        promise('S1', second),
-        promise('S3', second),
-      ],
-      because:
-        'Phase 2 of this ballot has begun, with one value, even if an acceptor has refused it. These promises may tell of another one.',
-    }),
+    ...['S1', 'S2'].map((from) =>
+      tagged(
+        'in-phase-2',
+        countRow({
+          name: `that of ${from} again, when phase 2 has begun`,
+          calls: ['S1', 'S2', from].map((id) => promise(id, second)),
+          because:
+            'The network brought it twice. These are still a majority, but phase 2 begins only once under each ballot.',
+        }),
+      ),
+    ),
+    tagged(
+      'in-phase-2',
+      countRow({
+        name: 'two again, when phase 2 has begun and one has refused',
+        calls: [
+          promise('S1', second),
+          promise('S2', second),
+          nack('accept', second, b3),
+          promise('S1', second),
+          promise('S3', second),
+        ],
+        because:
+          'Phase 2 of this ballot has begun, with one value, even if an acceptor has refused it. These promises may tell of another one.',
+      }),
+    ),
     ...told,
   ];
   await table({ rule: paxosRules.majorityPromised, rows });

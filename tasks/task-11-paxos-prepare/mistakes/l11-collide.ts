@@ -13,34 +13,35 @@ export const mistake: Mistake = {
     'Make a ballot from a round and its proposer’s name. One whole number works too, if the name has its own digits in it, enough for C99. Set lastBallot and persist before you send the first prepare. In onNack, only ever raise it.',
   ],
   source: 'Paxos Made Simple §2.5',
-  spoils: ['nextBallot', 'startPrepare', 'onNack'],
-  signs: [
+  affects: ['nextBallot', 'startPrepare', 'onNack'],
+  signals: [
     {
       kind: 'test',
       weight: 4,
       says: 'two proposers make the same ballot',
-      seen: ({ rows }) =>
-        rows({ test: 'makes ballots that nobody else makes', got: / is made by \w+, and by / }).length > 0,
+      seen: ({ rows }) => rows({ test: 'makes ballots that nobody else makes', kind: 'ballot-collision' }).length > 0,
     },
     {
       kind: 'test',
       weight: 3,
       says: 'a proposer sends a new ballot before it has anything of it on disk',
       seen: ({ rows }) =>
-        rows({ test: 'begins with a new ballot, and asks the acceptors', got: /nothing was written before/ }).length >
-        0,
+        rows({ test: 'begins with a new ballot, and asks the acceptors', kind: 'sent-before-write' }).length > 0,
     },
     {
       kind: 'test',
       weight: 3,
       says: 'the next attempt uses the same ballot again',
-      seen: ({ rows }) => rows({ got: /^it begins with ballot (\S+), and knows of \1$/ }).length > 0,
+      seen: ({ rows }) => rows({ kind: 'ballot-not-higher', details: { isReused: true } }).length > 0,
     },
     {
       kind: 'test',
       weight: 3,
       says: 'a late refusal takes back the last ballot that the proposer made',
-      seen: ({ cause }) => cause?.function === 'onNack' && cause.should?.startsWith('lastBallot stays') === true,
+      seen: ({ cause }) =>
+        cause?.function === 'onNack' &&
+        cause.deviations?.[0]?.field === 'lastBallot' &&
+        cause.deviations[0].shouldChange === false,
     },
     {
       kind: 'trace',

@@ -13,15 +13,15 @@ export const mistake: Mistake = {
     'Return the difference of the rounds if there is one. Otherwise return -1, 0 or 1 by the names. Don’t compare whole ballots with < or >, unless they are whole numbers.',
   ],
   source: 'Paxos Made Simple §2.2',
-  spoils: ['compareBallots'],
-  signs: [
+  affects: ['compareBallots'],
+  signals: [
     {
       kind: 'test',
       weight: 4,
       says: 'of two different ballots, it calls the wrong one higher, or neither',
       seen: ({ rows }) =>
-        rows({ test: 'can tell which of two ballots is higher', got: /the first is the (lower|higher) one$/ }).length >
-        0,
+        rows({ test: 'can tell which of two ballots is higher', kind: 'wrong-order', details: { areEqual: false } })
+          .length > 0,
     },
     {
       kind: 'code',

@@ -13,16 +13,15 @@ export const mistake: Mistake = {
     'When a ballot begins, empty the promises. When a promise comes, compare its n with the current ballot, and drop it if they differ. Otherwise store it under its acceptor’s name. Then count the names: you need more than half of ctx.peers.',
   ],
   source: 'Paxos Made Simple §2.2 (phase 2 (a))',
-  spoils: ['startPrepare', 'onPromise'],
-  signs: [
+  affects: ['startPrepare', 'onPromise'],
+  signals: [
     {
       kind: 'test',
       weight: 3,
       says: 'phase 2 begins after too few acceptors have promised',
       seen: ({ rows }) =>
-        rows({ test: 'counts acceptors, and for one ballot', got: /^phase 2 begins, with/ }).some(
-          ({ name }) => !name.includes('when phase 2 has begun'),
-        ),
+        rows({ test: 'counts acceptors, and for one ballot', kind: 'unexpected-phase-2', withoutTag: 'in-phase-2' })
+          .length > 0,
     },
     {
       kind: 'trace',

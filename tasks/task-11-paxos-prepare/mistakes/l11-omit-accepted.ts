@@ -13,23 +13,27 @@ export const mistake: Mistake = {
     'Answer with state.acceptedN and state.acceptedV; both are null if nothing was accepted. In onPromise, keep both fields under the acceptor’s name, and return them.',
   ],
   source: 'Paxos Made Simple §2.2 (phase 1 (b))',
-  spoils: ['onPrepare', 'onPromise'],
-  signs: [
+  affects: ['onPrepare', 'onPromise'],
+  signals: [
     {
       kind: 'test',
       weight: 4,
       says: 'a promise doesn’t tell what its acceptor has accepted',
       seen: ({ rows }) =>
-        rows({ test: 'tells with its promise what it has accepted', got: /^result of onPrepare, accepted[NV]:/ })
-          .length > 0,
+        rows({ test: 'tells with its promise what it has accepted', kind: 'result' }).some(
+          ({ field }) => field === 'acceptedN' || field === 'acceptedV',
+        ),
     },
     {
       kind: 'test',
       weight: 4,
       says: 'what a promise tells is not handed on to phase 2',
       seen: ({ rows }) =>
-        rows({ test: 'counts acceptors, and for one ballot', got: /^what is handed on of the promise of S3 is \{/ })
-          .length > 0,
+        rows({
+          test: 'counts acceptors, and for one ballot',
+          kind: 'wrong-promise-passed-on',
+          details: { isMissing: false },
+        }).length > 0,
     },
     {
       kind: 'trace',

@@ -13,8 +13,8 @@ export const mistake: Mistake = {
     'Set state.promised right after the comparison that allows it, before any await, and nowhere else in onPrepare. Then persist, wait if you like, and answer with what you recorded.',
   ],
   source: 'Paxos Made Simple §2.2 (P1a)',
-  spoils: ['onPrepare'],
-  signs: [
+  affects: ['onPrepare'],
+  signals: [
     {
       kind: 'test',
       weight: 3,
@@ -22,8 +22,9 @@ export const mistake: Mistake = {
       seen: ({ rows }) =>
         rows({
           test: 'promises what is higher, and nothing that is lower',
-          name: /^a higher one|round 9 asks$/,
-          got: /^the state afterwards, promised/,
+          tag: 'lower-prepare',
+          kind: 'state',
+          field: 'promised',
         }).length > 0,
     },
     {
@@ -37,10 +38,7 @@ export const mistake: Mistake = {
       weight: -4,
       says: 'it refuses what is higher',
       seen: ({ rows }) =>
-        rows({
-          test: 'promises what is higher, and nothing that is lower',
-          name: /^nothing was promised yet|^a lower one was promised/,
-        }).length > 0,
+        rows({ test: 'promises what is higher, and nothing that is lower', tag: 'higher-prepare' }).length > 0,
     },
     {
       kind: 'test',

@@ -3,7 +3,7 @@ import type { Evidence, Mistake } from '#mistake';
 /** Phase 2 begins where it had begun before, and nowhere else too early. */
 const beginsAgain = ({ rows }: Evidence): boolean => {
   const wrong = rows({ test: 'counts acceptors, and for one ballot' });
-  return wrong.length > 0 && wrong.every(({ name }) => name.includes('when phase 2 has begun'));
+  return wrong.length > 0 && wrong.every(({ tags }) => tags.includes('in-phase-2'));
 };
 
 export const mistake: Mistake = {
@@ -19,8 +19,8 @@ export const mistake: Mistake = {
     'Return the promises only if this very promise made them a majority. In onNack, leave state.promises alone, or set state.ballot to null as well.',
   ],
   source: 'Paxos Made Simple §2.2',
-  spoils: ['onPromise', 'onNack'],
-  signs: [
+  affects: ['onPromise', 'onNack'],
+  signals: [
     { kind: 'test', weight: 4, says: 'phase 2 begins a second time under the same ballot', seen: beginsAgain },
     {
       kind: 'trace',

@@ -1,7 +1,10 @@
 import type { Mistake } from '#mistake';
 
 const writing = 'writes its promise to disk before it answers';
-const about = ['promises what is higher, and nothing that is lower', 'tells with its promise what it has accepted'];
+const promiseTests = [
+  'promises what is higher, and nothing that is lower',
+  'tells with its promise what it has accepted',
+];
 
 export const mistake: Mistake = {
   id: 'L11-VOLATILE',
@@ -16,19 +19,19 @@ export const mistake: Mistake = {
     'On the path that promises, first set state.promised, then call ctx.persist(), then return or reply: what is made after the persist waits for the write.',
   ],
   source: 'Paxos Made Simple §2.5',
-  spoils: ['onPrepare'],
-  signs: [
+  affects: ['onPrepare'],
+  signals: [
     {
       kind: 'test',
       weight: 3,
       says: 'it promises before it has written, or never writes',
-      seen: ({ rows }) => rows({ test: writing, got: /^it promised/ }).length > 0,
+      seen: ({ rows }) => rows({ test: writing, kind: 'reply-before-write' }).length > 0,
     },
     {
       kind: 'test',
       weight: -4,
       says: 'what it promises is wrong already, whatever is on its disk',
-      seen: ({ rows }) => rows().some(({ test }) => about.includes(test)),
+      seen: ({ rows }) => rows().some(({ test }) => promiseTests.includes(test)),
     },
     {
       kind: 'trace',
@@ -40,7 +43,11 @@ export const mistake: Mistake = {
       kind: 'trace',
       weight: 1,
       says: 'the write begins before the promise is in the state',
-      seen: ({ cause }) => /begins a write.*promised becomes/.test((cause?.order ?? []).map(({ did }) => did).join()),
+      seen: ({ cause }) => {
+        const order = cause?.order ?? [];
+        const write = order.findIndex(({ kind }) => kind === 'write');
+        return write >= 0 && order.slice(write).some(({ field }) => field === 'promised');
+      },
     },
     {
       kind: 'code',

@@ -1,4 +1,14 @@
-import { ballotText, canonicalText, paxosRules, table, test, type CallOutcome, type Row } from '#harness/suite';
+import {
+  ballotText,
+  canonicalText,
+  mismatch,
+  paxosRules,
+  table,
+  tagged,
+  test,
+  type CallOutcome,
+  type Row,
+} from '#harness/suite';
 import type { AcceptorState, Ballot, NodeId, Plain, Promised, ProposerState } from '#tasks/task-12-paxos-accept';
 
 type Call = Row['calls'][number];
@@ -57,11 +67,14 @@ test('proposes the value of the highest ballot it is told of', () =>
         'own',
         'No lower ballot can choose a value any more, so any value is safe. It proposes its own.',
       ),
-      choiceRow(
-        'one has accepted a value',
-        [{}, { n: one, v: 'a' }, {}],
-        'a',
-        'This value may be chosen: acceptors that didn’t promise may have accepted it, too.',
+      tagged(
+        'one-accepted-value',
+        choiceRow(
+          'one has accepted a value',
+          [{}, { n: one, v: 'a' }, {}],
+          'a',
+          'This value may be chosen: acceptors that didn’t promise may have accepted it, too.',
+        ),
       ),
       choiceRow(
         'the highest ballot comes last',
@@ -150,45 +163,49 @@ test('proposes the value of the highest ballot it is told of', () =>
   }));
 
 const unlikely: readonly Plain[] = [0, '', false, null, [], {}];
+const tagsOf = (value: Plain): readonly string[] => (value ? [] : ['falsy-value']);
 
 test('takes any value for a value', () =>
   table<ProposerState>({
     rule: paxosRules.choice,
     rows: [
-      ...unlikely.flatMap((v) => [
-        choiceRow(
-          `${canonicalText(v)} was accepted`,
-          [{}, { n: one, v }],
-          v,
-          'If there is a ballot, a value was accepted, whatever that value is.',
-        ),
-        choiceRow(
-          `${canonicalText(v)} was accepted under the highest ballot`,
-          [
-            { n: one, v: 'a' },
-            { n: two, v },
-          ],
-          v,
-          'The highest ballot counts, whatever its value.',
-        ),
-        choiceRow(
-          `${canonicalText(v)} was accepted under a lower ballot`,
-          [
-            { n: one, v },
-            { n: two, v: 'b' },
-          ],
-          'b',
-          'The highest ballot counts, whatever the others’ values.',
-        ),
-        choiceRow(
-          `its own value is ${canonicalText(v)}, and nothing was accepted`,
-          [{}, {}],
-          v,
-          'It may propose anything.',
-          v,
-        ),
-      ]),
+      ...unlikely.flatMap((v) =>
+        [
+          choiceRow(
+            `${canonicalText(v)} was accepted`,
+            [{}, { n: one, v }],
+            v,
+            'If there is a ballot, a value was accepted, whatever that value is.',
+          ),
+          choiceRow(
+            `${canonicalText(v)} was accepted under the highest ballot`,
+            [
+              { n: one, v: 'a' },
+              { n: two, v },
+            ],
+            v,
+            'The highest ballot counts, whatever its value.',
+          ),
+          choiceRow(
+            `${canonicalText(v)} was accepted under a lower ballot`,
+            [
+              { n: one, v },
+              { n: two, v: 'b' },
+            ],
+            'b',
+            'The highest ballot counts, whatever the others’ values.',
+          ),
+          choiceRow(
+            `its own value is ${canonicalText(v)}, and nothing was accepted`,
+            [{}, {}],
+            v,
+            'It may propose anything.',
+            v,
+          ),
+        ].map((row) => tagged(tagsOf(v), row)),
+      ),
       ...unlikely.map((v): ProposerRow => ({
+        tags: tagsOf(v),
         ...votesRow({
           name: `${canonicalText(v)} is accepted by two of three`,
           votes: [
@@ -232,7 +249,12 @@ function proposalRow(name: string, told: readonly Told[], value: Plain, because:
       if (2 * asked.size <= three.length) return `it has asked ${[...asked].join(' and ') || 'nobody'} to accept`;
       const wrong = proposals.find((one) => canonicalText([one.n, one.v]) !== canonicalText([n, value]));
       return (
-        wrong && `it has asked ${wrong.to} to accept ${canonicalText(wrong.v)} under ballot ${ballotText(wrong.n)}`
+        wrong &&
+        mismatch(
+          'wrong-proposal',
+          `it has asked ${wrong.to} to accept ${canonicalText(wrong.v)} under ballot ${ballotText(wrong.n)}`,
+          { value: wrong.v },
+        )
       );
     },
     because,
@@ -249,22 +271,36 @@ test('asks for one value under its ballot', () =>
         'own',
         'It asks at least a majority to accept its own value, under the current ballot.',
       ),
-      proposalRow(
-        'a value was accepted',
-        [{ n: one, v: 'a' }, {}],
-        'a',
-        'It asks at least a majority to accept that value, under the current ballot and not under the one that it was told of.',
+      tagged(
+        'one-accepted-value',
+        proposalRow(
+          'a value was accepted',
+          [{ n: one, v: 'a' }, {}],
+          'a',
+          'It asks at least a majority to accept that value, under the current ballot and not under the one that it was told of.',
+        ),
       ),
-      proposalRow(
-        '"a" was accepted by both, under two ballots',
-        [
-          { n: one, v: 'a' },
-          { n: two, v: 'a' },
-        ],
-        'a',
-        'No ballot has a majority yet, so "a" may not be chosen. It has to be proposed again, like any other value.',
+      tagged(
+        'reported-under-two-ballots',
+        proposalRow(
+          '"a" was accepted by both, under two ballots',
+          [
+            { n: one, v: 'a' },
+            { n: two, v: 'a' },
+          ],
+          'a',
+          'No ballot has a majority yet, so "a" may not be chosen. It has to be proposed again, like any other value.',
+        ),
       ),
-      proposalRow('null was accepted', [{ n: one, v: null }, {}], null, 'It asks at least a majority to accept null.'),
+      tagged(
+        'falsy-value',
+        proposalRow(
+          'null was accepted',
+          [{ n: one, v: null }, {}],
+          null,
+          'It asks at least a majority to accept null.',
+        ),
+      ),
     ],
   }));
 
@@ -315,24 +351,30 @@ test('accepts unless a higher ballot was promised', () =>
   table({
     rule: paxosRules.acceptance,
     rows: [
-      accepts({
-        name: 'it has promised this very ballot',
-        state: { promised: two },
-        n: two,
-        because: 'It promised to accept nothing below this ballot. The ballot itself is allowed.',
-      }),
+      tagged(
+        'equal-promise',
+        accepts({
+          name: 'it has promised this very ballot',
+          state: { promised: two },
+          n: two,
+          because: 'It promised to accept nothing below this ballot. The ballot itself is allowed.',
+        }),
+      ),
       accepts({
         name: 'it has promised nothing, and never saw the prepare',
         state: {},
         n: two,
         because: 'No promise forbids it. Perhaps its prepare was lost, and a majority of others has promised.',
       }),
-      accepts({
-        name: 'it has promised a lower ballot',
-        state: { promised: one },
-        n: two,
-        because: 'It promised to accept nothing below ballot 1, and ballot 2 is above it.',
-      }),
+      tagged(
+        'lower-promise',
+        accepts({
+          name: 'it has promised a lower ballot',
+          state: { promised: one },
+          n: two,
+          because: 'It promised to accept nothing below ballot 1, and ballot 2 is above it.',
+        }),
+      ),
       accepts({
         name: 'it has promised round 9, and round 10 asks',
         state: { promised: ballot(9) },
@@ -355,12 +397,15 @@ test('accepts unless a higher ballot was promised', () =>
           because: 'An acceptor accepts this value like any other.',
         }),
       ),
-      accepts({
-        name: 'it has accepted this very value under a lower ballot',
-        state: { promised: two, ...holding(one, 'a') },
-        n: two,
-        because: 'Acceptances count by ballot: from now on it reports "a" with ballot 2.',
-      }),
+      tagged(
+        'same-value-again',
+        accepts({
+          name: 'it has accepted this very value under a lower ballot',
+          state: { promised: two, ...holding(one, 'a') },
+          n: two,
+          because: 'Acceptances count by ballot: from now on it reports "a" with ballot 2.',
+        }),
+      ),
       {
         name: 'the same request comes twice',
         state: { promised: two },
@@ -401,14 +446,17 @@ test('accepts unless a higher ballot was promised', () =>
         },
         { promised: three3, ...holding(one, 'a') },
       ),
-      refuses(
-        {
-          name: 'it has promised a higher ballot, and has accepted this very value before',
-          state: { promised: three3, ...holding(one, 'a') },
-          n: two,
-          because: 'It has promised ballot 3, so it accepts nothing lower any more, whatever the value.',
-        },
-        { promised: three3, ...holding(one, 'a') },
+      tagged(
+        'same-value-again',
+        refuses(
+          {
+            name: 'it has promised a higher ballot, and has accepted this very value before',
+            state: { promised: three3, ...holding(one, 'a') },
+            n: two,
+            because: 'It has promised ballot 3, so it accepts nothing lower any more, whatever the value.',
+          },
+          { promised: three3, ...holding(one, 'a') },
+        ),
       ),
       refuses(
         {
@@ -430,6 +478,7 @@ test('promises what it accepts', () =>
     rows: [
       {
         name: 'it accepts ballot 2 and had promised nothing',
+        tags: ['accept-raises-promise'],
         state: {},
         calls: [accept(two)],
         leaves: { promised: two },
@@ -437,6 +486,7 @@ test('promises what it accepts', () =>
       },
       {
         name: 'it accepts ballot 2 and had promised ballot 1',
+        tags: ['accept-raises-promise'],
         state: { promised: one },
         calls: [accept(two)],
         leaves: { promised: two },
@@ -500,7 +550,10 @@ test('writes what it accepts to disk before it answers', () =>
       writeRow('it has promised this ballot', { promised: two }, two),
       writeRow('it has promised nothing', {}, two),
       writeRow('it has accepted another ballot before', { promised: one, ...holding(one, 'b') }, two),
-      writeRow('it has accepted this very value under a lower ballot', { promised: two, ...holding(one, 'a') }, two),
+      tagged(
+        'same-value-again',
+        writeRow('it has accepted this very value under a lower ballot', { promised: two, ...holding(one, 'a') }, two),
+      ),
     ],
   }));
 
@@ -572,36 +625,45 @@ test('learns what a majority has accepted under one ballot', () => {
       chosen: { v: 'v' },
       because: 'Two are a majority of three.',
     }),
-    votesRow({
-      name: 'one of three, twice',
-      votes: [
-        ['S1', one, 'v'],
-        ['S1', one, 'v'],
-      ],
-      chosen: null,
-      because: 'The network brought it twice: one acceptor has accepted.',
-    }),
-    votesRow({
-      name: 'two of four',
-      servers: [...three, 'S4'],
-      votes: [
-        ['S1', one, 'v'],
-        ['S2', one, 'v'],
-      ],
-      chosen: null,
-      because: 'Two of four is half of them.',
-    }),
-    votesRow({
-      name: 'two of five, one of them twice',
-      servers: five,
-      votes: [
-        ['S1', one, 'v'],
-        ['S2', one, 'v'],
-        ['S1', one, 'v'],
-      ],
-      chosen: null,
-      because: 'It takes three acceptors.',
-    }),
+    tagged(
+      'too-few-acceptors',
+      votesRow({
+        name: 'one of three, twice',
+        votes: [
+          ['S1', one, 'v'],
+          ['S1', one, 'v'],
+        ],
+        chosen: null,
+        because: 'The network brought it twice: one acceptor has accepted.',
+      }),
+    ),
+    tagged(
+      'too-few-acceptors',
+      votesRow({
+        name: 'two of four',
+        servers: [...three, 'S4'],
+        votes: [
+          ['S1', one, 'v'],
+          ['S2', one, 'v'],
+        ],
+        chosen: null,
+        because: 'Two of four is half of them.',
+      }),
+    ),
+    tagged(
+      'too-few-acceptors',
+      votesRow({
+        name: 'two of five, one of them twice',
+        servers: five,
+        votes: [
+          ['S1', one, 'v'],
+          ['S2', one, 'v'],
+          ['S1', one, 'v'],
+        ],
+        chosen: null,
+        because: 'It takes three acceptors.',
+      }),
+    ),
     ...[9, 19].flatMap((count) => {
       const servers = Array.from({ length: count }, (_, i) => `S${i + 1}`);
       const majority = Math.ceil(count / 2);
@@ -634,26 +696,32 @@ test('learns what a majority has accepted under one ballot', () => {
       chosen: { v: 'v' },
       because: 'Three are a majority of five.',
     }),
-    votesRow({
-      name: 'S1 under ballot 1, S2 under ballot 3, one value; S3 under ballot 2, another',
-      votes: [
-        ['S1', one, 'v'],
-        ['S2', three3, 'v'],
-        ['S3', two, 'w'],
-      ],
-      chosen: null,
-      because:
-        'Each ballot has one acceptor. A ballot 4 that asks S1 and S3 has to propose "w", and that may be chosen.',
-    }),
-    votesRow({
-      name: 'one value under two ballots',
-      votes: [
-        ['S2', three3, 'v'],
-        ['S1', one, 'v'],
-      ],
-      chosen: null,
-      because: 'A value is chosen when a majority has accepted it under one ballot.',
-    }),
+    tagged(
+      'votes-across-ballots',
+      votesRow({
+        name: 'S1 under ballot 1, S2 under ballot 3, one value; S3 under ballot 2, another',
+        votes: [
+          ['S1', one, 'v'],
+          ['S2', three3, 'v'],
+          ['S3', two, 'w'],
+        ],
+        chosen: null,
+        because:
+          'Each ballot has one acceptor. A ballot 4 that asks S1 and S3 has to propose "w", and that may be chosen.',
+      }),
+    ),
+    tagged(
+      'votes-across-ballots',
+      votesRow({
+        name: 'one value under two ballots',
+        votes: [
+          ['S2', three3, 'v'],
+          ['S1', one, 'v'],
+        ],
+        chosen: null,
+        because: 'A value is chosen when a majority has accepted it under one ballot.',
+      }),
+    ),
     votesRow({
       name: 'one acceptor under two ballots',
       votes: [
@@ -716,15 +784,18 @@ test('learns what a majority has accepted under one ballot', () => {
       chosen: { v: 'v' },
       because: 'Under ballot 2 it is a majority. Votes under other ballots take nothing away from that.',
     }),
-    votesRow({
-      name: 'another ballot of the same round',
-      votes: [
-        ['S1', ballot(2, 'C1'), 'v'],
-        ['S2', ballot(2, 'C2'), 'v'],
-      ],
-      chosen: null,
-      because: 'These are two ballots.',
-    }),
+    tagged(
+      'votes-across-ballots',
+      votesRow({
+        name: 'another ballot of the same round',
+        votes: [
+          ['S1', ballot(2, 'C1'), 'v'],
+          ['S2', ballot(2, 'C2'), 'v'],
+        ],
+        chosen: null,
+        because: 'These are two ballots.',
+      }),
+    ),
     votesRow({
       name: 'a third one, when it is chosen',
       votes: [

@@ -4,16 +4,14 @@ const learning = 'learns what a majority has accepted under one ballot';
 
 /** Acceptances under several ballots make a majority, and those of one acceptor don’t. */
 const countsTogether = ({ rows }: Evidence): boolean =>
-  rows({
-    test: learning,
-    name: /one value under two ballots|one value; S3 under ballot 2|another ballot of the same round/,
-  }).some(({ about }) => about === 'the state afterwards, chosen') &&
-  rows({ test: learning, name: /twice$|two of four/ }).length === 0;
+  rows({ test: learning, tag: 'votes-across-ballots' }).some(
+    ({ kind, field }) => kind === 'state' && field === 'chosen',
+  ) && rows({ test: learning, tag: 'too-few-acceptors' }).length === 0;
 
 /** Nothing else goes wrong with proposing. */
 const trustsPromises = ({ rows }: Evidence): boolean => {
   const wrong = rows({ test: 'asks for one value under its ballot' });
-  return wrong.length > 0 && wrong.every(({ name }) => name.includes('under two ballots'));
+  return wrong.length > 0 && wrong.every(({ tags }) => tags.includes('reported-under-two-ballots'));
 };
 
 export const mistake: Mistake = {
@@ -29,8 +27,8 @@ export const mistake: Mistake = {
     'For each acceptor, remember under which ballot it has accepted, or for each ballot, which acceptors have. Add up only those of the same ballot, by ctx.compare. (A ballot may be an object, and as a key of a record every object is “[object Object]”.)',
   ],
   source: 'Paxos Made Simple §2.2, §2.3',
-  spoils: ['onAccepted', 'startAccept'],
-  signs: [
+  affects: ['onAccepted', 'startAccept'],
+  signals: [
     { kind: 'test', weight: 4, says: 'it learns a value that no ballot has a majority for', seen: countsTogether },
     {
       kind: 'test',

@@ -1,16 +1,16 @@
-import type { Evidence, Mistake } from '#mistake';
+import type { Evidence, Mistake, WrongRow } from '#mistake';
 
 const values = 'takes any value for a value';
-const falsy = /^(?:its own value is )?(?:0|""|false|null)\b|^(?:its own value is )?""/;
+const isFalsy = ({ tags }: WrongRow): boolean => tags.includes('falsy-value');
 
 /** What goes wrong goes wrong with such a value only. */
 const losesFalsy = ({ rows }: Evidence): boolean =>
-  (rows({ test: values }).some(({ name }) => falsy.test(name)) &&
-    rows({ test: values }).every(({ name }) => falsy.test(name)) &&
+  (rows({ test: values }).some(isFalsy) &&
+    rows({ test: values }).every(isFalsy) &&
     rows({ test: 'proposes the value of the highest ballot it is told of' }).length === 0 &&
     rows({ test: 'learns what a majority has accepted under one ballot' }).length === 0) ||
   (rows({ test: 'asks for one value under its ballot' }).length > 0 &&
-    rows({ test: 'asks for one value under its ballot' }).every(({ name }) => name === 'null was accepted'));
+    rows({ test: 'asks for one value under its ballot' }).every(isFalsy));
 
 export const mistake: Mistake = {
   id: 'L12-FALSY',
@@ -25,8 +25,8 @@ export const mistake: Mistake = {
     'Compare acceptedN with null, never acceptedV, and don’t use || or ?? on a value. The same goes for state.chosen: it is an object, so that a chosen null differs from no choice.',
   ],
   source: 'Paxos Made Simple §2.2 (phase 2 (a))',
-  spoils: ['chooseValue'],
-  signs: [
+  affects: ['chooseValue'],
+  signals: [
     { kind: 'test', weight: 4, says: 'such a value is lost, and others are not', seen: losesFalsy },
     {
       kind: 'code',

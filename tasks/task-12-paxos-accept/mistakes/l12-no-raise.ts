@@ -2,12 +2,8 @@ import type { Evidence, Mistake } from '#mistake';
 
 /** It accepts, and what is promised stays as it was. */
 const leavesPromised = ({ rows }: Evidence): boolean =>
-  rows({
-    test: 'promises what it accepts',
-    name: /^it accepts ballot 2 and had promised/,
-    got: /^the state afterwards, promised/,
-  }).length > 0 &&
-  rows({ test: 'accepts unless a higher ballot was promised', name: 'it has promised a lower ballot' }).length === 0;
+  rows({ test: 'promises what it accepts', tag: 'accept-raises-promise', kind: 'state', field: 'promised' }).length >
+    0 && rows({ test: 'accepts unless a higher ballot was promised', tag: 'lower-promise' }).length === 0;
 
 export const mistake: Mistake = {
   id: 'L12-NO-RAISE',
@@ -22,8 +18,8 @@ export const mistake: Mistake = {
     'In onAccept, set state.promised to n, together with acceptedN and acceptedV, before the persist.',
   ],
   source: 'Paxos Made Simple §2.2 (P1a)',
-  spoils: ['onAccept'],
-  signs: [
+  affects: ['onAccept'],
+  signals: [
     { kind: 'test', weight: 4, says: 'a ballot is accepted, and promised stays below it', seen: leavesPromised },
     {
       kind: 'trace',

@@ -5,7 +5,7 @@ const choice = 'proposes the value of the highest ballot it is told of';
 /** It hands a value on, but another than that of the highest ballot. */
 const takesAnother = ({ rows }: Evidence): boolean =>
   rows({ test: choice }).some(({ value }) => typeof value === 'string' && value !== 'own') &&
-  rows({ test: choice, name: 'one has accepted a value' }).length === 0;
+  rows({ test: choice, tag: 'one-accepted-value' }).length === 0;
 
 export const mistake: Mistake = {
   id: 'L12-NOT-HIGHEST',
@@ -20,8 +20,8 @@ export const mistake: Mistake = {
     'Keep the highest acceptedN so far, and its value. For each promise with an acceptedN, ask ctx.compare whether it is higher. If so, take both from that promise.',
   ],
   source: 'Paxos Made Simple §2.2 (P2c)',
-  spoils: ['chooseValue', 'onAccept'],
-  signs: [
+  affects: ['chooseValue', 'onAccept'],
+  signals: [
     { kind: 'test', weight: 4, says: 'it proposes the value of a ballot that is not the highest', seen: takesAnother },
     {
       kind: 'trace',

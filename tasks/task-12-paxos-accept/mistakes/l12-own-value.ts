@@ -4,8 +4,13 @@ const choice = 'proposes the value of the highest ballot it is told of';
 
 /** The own value comes out where one acceptor has told of another. */
 const takesOwn = ({ rows }: Evidence): boolean =>
-  rows({ test: choice, name: 'one has accepted a value' }).some(({ value }) => value === 'own') ||
-  rows({ test: 'asks for one value under its ballot', name: 'a value was accepted', got: /"own"/ }).length > 0;
+  rows({ test: choice, tag: 'one-accepted-value' }).some(({ value }) => value === 'own') ||
+  rows({
+    test: 'asks for one value under its ballot',
+    tag: 'one-accepted-value',
+    kind: 'wrong-proposal',
+    details: { value: 'own' },
+  }).length > 0;
 
 export const mistake: Mistake = {
   id: 'L12-OWN-VALUE',
@@ -20,8 +25,8 @@ export const mistake: Mistake = {
     'Go through the promises before you decide. If one has an acceptedN, take the value from the promises. And in startAccept, propose what chooseValue returns.',
   ],
   source: 'Paxos Made Simple §2.2 (P2c)',
-  spoils: ['chooseValue', 'startAccept'],
-  signs: [
+  affects: ['chooseValue', 'startAccept'],
+  signals: [
     { kind: 'test', weight: 4, says: 'its own value is proposed, though a promise tells of another', seen: takesOwn },
     {
       kind: 'test',

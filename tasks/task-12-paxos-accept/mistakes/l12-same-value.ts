@@ -8,7 +8,7 @@ const tests = [
 /** All goes well but for the value that it has already. */
 const goesByValue = ({ rows }: Evidence): boolean => {
   const wrong = tests.flatMap((test) => rows({ test }));
-  return wrong.length > 0 && wrong.every(({ name }) => name.includes('accepted this very value'));
+  return wrong.length > 0 && wrong.every(({ tags }) => tags.includes('same-value-again'));
 };
 
 export const mistake: Mistake = {
@@ -24,8 +24,8 @@ export const mistake: Mistake = {
     'In onAccept, don’t compare v with acceptedV. Refuse any ballot below the promise, even if the value is the same. Otherwise set acceptedN and acceptedV, and persist.',
   ],
   source: 'Paxos Made Simple §2.2',
-  spoils: ['onAccept'],
-  signs: [
+  affects: ['onAccept'],
+  signals: [
     { kind: 'test', weight: 4, says: 'only a value that the acceptor already has goes wrong', seen: goesByValue },
   ],
 };

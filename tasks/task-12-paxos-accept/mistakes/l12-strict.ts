@@ -4,8 +4,8 @@ const accepting = 'accepts unless a higher ballot was promised';
 
 /** It refuses the very ballot that it has promised, and does accept higher ones. */
 const refusesEqual = ({ rows }: Evidence): boolean =>
-  rows({ test: accepting, name: 'it has promised this very ballot' }).length > 0 &&
-  rows({ test: accepting, name: 'it has promised a lower ballot' }).length === 0;
+  rows({ test: accepting, tag: 'equal-promise' }).length > 0 &&
+  rows({ test: accepting, tag: 'lower-promise' }).length === 0;
 
 export const mistake: Mistake = {
   id: 'L12-STRICT',
@@ -20,8 +20,8 @@ export const mistake: Mistake = {
     'In onAccept, refuse if ctx.compare(n, promised) is below 0. If it is 0 or above, accept.',
   ],
   source: 'Paxos Made Simple §2.2 (P1a, phase 2 (b))',
-  spoils: ['onAccept'],
-  signs: [
+  affects: ['onAccept'],
+  signals: [
     {
       kind: 'test',
       weight: 4,

@@ -3,9 +3,11 @@ import {
   drawnProtocol,
   firstSeed,
   lookup,
+  mismatch,
   paxosRules,
   searchRow,
   table,
+  tagged,
   test,
   type Row,
   type Searched,
@@ -30,6 +32,7 @@ const twoOfMany: Scope = { ballots: 2, stepsMax: 20_000 };
 
 interface Example extends Drawn {
   readonly name: string;
+  readonly tags?: readonly string[];
   readonly because: string;
 }
 
@@ -39,8 +42,8 @@ const inTurn: Drawn['asks'] = [
   [2, 3],
 ];
 
-const row = (truth: Searched['truth'], scope: Scope, { name, because, ...drawn }: Example): Row =>
-  searchRow({ name, because, truth, scope, protocol: drawnProtocol(drawn, firstSeed, name) });
+const row = (truth: Searched['truth'], scope: Scope, { name, tags = [], because, ...drawn }: Example): Row =>
+  tagged(tags, searchRow({ name, because, truth, scope, protocol: drawnProtocol(drawn, firstSeed, name) }));
 const search = (rows: readonly Row[]): Promise<void> => table({ rule: paxosRules.search, rows });
 /** Three ballots take longer. */
 const searchOnce = (rows: readonly Row[]): Promise<void> => table({ rule: paxosRules.search, rows, once: true });
@@ -51,6 +54,7 @@ test('finds what two ballots can break', () =>
       [
         {
           name: 'one acceptor doesn’t tell what it has accepted',
+          tags: ['unreported-vote'],
           habits: ['tells-nothing'],
           at: 2,
           asks: inTurn,
@@ -79,6 +83,7 @@ test('finds what two ballots can break', () =>
         },
         {
           name: 'one acceptor forgets its vote in a crash',
+          tags: ['vote-lost'],
           habits: ['forgets-vote'],
           at: 2,
           asks: inTurn,
@@ -86,6 +91,7 @@ test('finds what two ballots can break', () =>
         },
         {
           name: 'one acceptor may crash right after a promise: its answer is lost, and the promise forgotten',
+          tags: ['converging-paths'],
           habits: ['loses-promise'],
           at: 3,
           asks: inTurn,
@@ -106,6 +112,7 @@ test('finds what two ballots can break', () =>
         },
         {
           name: 'one of five acceptors doesn’t tell what it has accepted',
+          tags: ['unreported-vote'],
           acceptors: 5,
           habits: ['tells-nothing'],
           at: 3,
@@ -173,18 +180,21 @@ test('finds what it takes three ballots to break', () =>
       [
         {
           name: 'of several values proposers take the first that they are told of',
+          tags: ['wrong-value-picked'],
           habits: ['first-told'],
           asks: inTurn,
           because: 'Ballot 3 is told of two values, and takes the older one.',
         },
         {
           name: 'of several values proposers take the one that most tell of',
+          tags: ['wrong-value-picked'],
           habits: ['most-told'],
           asks: inTurn,
           because: 'Ballot 3 is told of two values, once each, and takes the older one.',
         },
         {
           name: 'what one acceptor accepts it doesn’t count as promised',
+          tags: ['vote-lost'],
           habits: ['no-raise'],
           at: 1,
           asks: inTurn,
@@ -228,12 +238,23 @@ function singleRunRow({ name, acceptors = 3, events, withChoice, breaks, because
         const isFound = counterexample?.violated === breaks && counterexample.events.length === events.length;
         return isFound
           ? undefined
-          : `it overlooks that ${breaks} is broken by the last event: its counterexample is ${canonicalText(counterexample)}`;
+          : mismatch(
+              'missed-violation',
+              `it overlooks that ${breaks} is broken by the last event: its counterexample is ${canonicalText(counterexample)}`,
+            );
       }
-      if (counterexample) return `it accuses a protocol in which nothing is wrong, of ${counterexample.violated}`;
+      if (counterexample)
+        return mismatch(
+          'accuses-correct-protocol',
+          `it accuses a protocol in which nothing is wrong, of ${counterexample.violated}`,
+        );
       return statesWithChoice === withChoice
         ? undefined
-        : `it counts ${canonicalText(statesWithChoice)} states with a choice; there are ${withChoice}`;
+        : mismatch(
+            'choice-count',
+            `it counts ${canonicalText(statesWithChoice)} states with a choice; there are ${withChoice}`,
+            { actual: statesWithChoice },
+          );
     },
     because,
     shown: [
@@ -313,39 +334,48 @@ function forkRows({ name, before, harmless, harmful, after, because }: Fork): re
       ...way('joint', after, 'end', 'after'),
     ];
     const protocol = { kind: 'listed', acceptors: ['S1', 'S2', 'S3'], steps } as const;
-    return searchRow({
-      name: `two ways to one state${i === 0 ? '' : ', the other one first'}: ${name}`,
-      protocol,
-      scope: two,
-      truth: 'broken',
-      because,
-    });
+    return tagged(
+      'converging-paths',
+      searchRow({
+        name: `two ways to one state${i === 0 ? '' : ', the other one first'}: ${name}`,
+        protocol,
+        scope: two,
+        truth: 'broken',
+        because,
+      }),
+    );
   });
 }
 
 test('accuses no protocol that is correct', async () => {
   await search([
-    singleRunRow({
-      name: 'a single run: S1 and S2 choose "a", and S2 votes under ballot 2 as well',
-      events: [
-        ...ballot1,
-        vote('S1', 1),
-        vote('S2', 1),
-        promise('S2', 2, 'a'),
-        promise('S3', 2),
-        { type: 'accept', n: 2, v: 'a' },
-        vote('S2', 2),
-      ],
-      withChoice: 5,
-      because:
-        '"a" is chosen by the fifth event, and stays chosen in every state from there on, whatever S2 accepts later.',
-    }),
-    singleRunRow({
-      name: 'a single run: S1 votes twice, and then S2 votes',
-      events: [...ballot1, vote('S1', 1), vote('S1', 1), vote('S2', 1)],
-      withChoice: 1,
-      because: 'Two votes of S1 count as one acceptor: "a" is chosen when S2 has voted, too.',
-    }),
+    tagged(
+      'vote-overwritten',
+      singleRunRow({
+        name: 'a single run: S1 and S2 choose "a", and S2 votes under ballot 2 as well',
+        events: [
+          ...ballot1,
+          vote('S1', 1),
+          vote('S2', 1),
+          promise('S2', 2, 'a'),
+          promise('S3', 2),
+          { type: 'accept', n: 2, v: 'a' },
+          vote('S2', 2),
+        ],
+        withChoice: 5,
+        because:
+          '"a" is chosen by the fifth event, and stays chosen in every state from there on, whatever S2 accepts later.',
+      }),
+    ),
+    tagged(
+      'repeated-vote-in-search',
+      singleRunRow({
+        name: 'a single run: S1 votes twice, and then S2 votes',
+        events: [...ballot1, vote('S1', 1), vote('S1', 1), vote('S2', 1)],
+        withChoice: 1,
+        because: 'Two votes of S1 count as one acceptor: "a" is chosen when S2 has voted, too.',
+      }),
+    ),
     singleRunRow({
       name: 'a single run: S2 votes and promises ballot 2 in one step',
       events: [...ballot1, vote('S1', 1), [vote('S2', 1), promise('S2', 2, 'a')]],
@@ -377,10 +407,13 @@ test('accuses no protocol that is correct', async () => {
       asks: [[1, 2]],
       because: 'It is safe, and values get chosen.',
     }),
-    row(
-      'safe',
-      { ...two, ballots: 1 },
-      { name: 'Paxos, one ballot', asks: inTurn, because: 'It is safe, and a value gets chosen.' },
+    tagged(
+      'one-ballot',
+      row(
+        'safe',
+        { ...two, ballots: 1 },
+        { name: 'Paxos, one ballot', asks: inTurn, because: 'It is safe, and a value gets chosen.' },
+      ),
     ),
     row('safe', twoOfMany, {
       name: 'Paxos with four acceptors, two ballots',

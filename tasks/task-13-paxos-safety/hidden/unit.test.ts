@@ -1,4 +1,4 @@
-import { canonicalText, historyShown, paxosRules, table, test, verdictRow, type Row } from '#harness/suite';
+import { canonicalText, historyShown, paxosRules, table, tagged, test, verdictRow, type Row } from '#harness/suite';
 import type {
   BallotNumber,
   NodeId,
@@ -362,29 +362,35 @@ test('counts the votes of a ballot, not of a value', () => {
         events: scattered,
         because: 'Nothing is chosen: no ballot has two votes.',
       }),
-      sound({
-        name: 'the same, and ballot 4 asks S1 and S3, and chooses "w"',
-        // S1 has promised ballot 3 and voted for nothing since.
-        events: [
-          ...scattered,
-          promise('S1', 4, [1, 'v']),
-          promise('S3', 4, [2, 'w']),
-          accept(4, 'w'),
-          ...votes(4, 'w', 'S1', 'S3'),
-        ],
-        because: '"v" has two votes, but not under one ballot, so it was never chosen: "w" is the only choice.',
-      }),
-      sound({
-        name: 'the same, and ballot 4 is accepted by all three',
-        events: [
-          ...scattered,
-          promise('S1', 4, [1, 'v']),
-          promise('S3', 4, [2, 'w']),
-          accept(4, 'w'),
-          ...votes(4, 'w', 'S1', 'S3', 'S2'),
-        ],
-        because: 'Only "w" has a majority under one ballot.',
-      }),
+      tagged(
+        'choice-after-scattered-votes',
+        sound({
+          name: 'the same, and ballot 4 asks S1 and S3, and chooses "w"',
+          // S1 has promised ballot 3 and voted for nothing since.
+          events: [
+            ...scattered,
+            promise('S1', 4, [1, 'v']),
+            promise('S3', 4, [2, 'w']),
+            accept(4, 'w'),
+            ...votes(4, 'w', 'S1', 'S3'),
+          ],
+          because: '"v" has two votes, but not under one ballot, so it was never chosen: "w" is the only choice.',
+        }),
+      ),
+      tagged(
+        'choice-after-scattered-votes',
+        sound({
+          name: 'the same, and ballot 4 is accepted by all three',
+          events: [
+            ...scattered,
+            promise('S1', 4, [1, 'v']),
+            promise('S3', 4, [2, 'w']),
+            accept(4, 'w'),
+            ...votes(4, 'w', 'S1', 'S3', 'S2'),
+          ],
+          because: 'Only "w" has a majority under one ballot.',
+        }),
+      ),
       sound({
         name: 'S1 votes for "v" under two ballots, and "w" is chosen',
         events: [
@@ -399,17 +405,20 @@ test('counts the votes of a ballot, not of a value', () => {
         ],
         because: 'Two votes of one acceptor count as one acceptor.',
       }),
-      sound({
-        name: 'the vote of S1 is told twice, and "b" is chosen',
-        events: [
-          ...opens(1, 'a', 'S1', 'S2'),
-          vote('S1', 1, 'a'),
-          vote('S1', 1, 'a'),
-          ...opens(2, 'b', 'S2', 'S3'),
-          ...votes(2, 'b', 'S2', 'S3'),
-        ],
-        because: 'It is one acceptor’s vote.',
-      }),
+      tagged(
+        'duplicate-vote',
+        sound({
+          name: 'the vote of S1 is told twice, and "b" is chosen',
+          events: [
+            ...opens(1, 'a', 'S1', 'S2'),
+            vote('S1', 1, 'a'),
+            vote('S1', 1, 'a'),
+            ...opens(2, 'b', 'S2', 'S3'),
+            ...votes(2, 'b', 'S2', 'S3'),
+          ],
+          because: 'It is one acceptor’s vote.',
+        }),
+      ),
       sound({
         name: 'two of four vote for "a", and the other two do so later',
         acceptors: four,

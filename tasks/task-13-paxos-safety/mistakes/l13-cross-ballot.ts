@@ -5,8 +5,12 @@ const tooStrong = 'asks for nothing that the rules don’t ask for';
 
 /** A value counts as chosen that has votes under several ballots; and where votes don’t lie like that, all is well. */
 const countsTogether = ({ rows }: Evidence): boolean =>
-  rows({ test: counting, name: 'ballot 4', got: /accuses.*AGREE/ }).length > 0 &&
-  rows({ test: tooStrong, got: /accuses/ }).length === 0;
+  rows({
+    test: counting,
+    tag: 'choice-after-scattered-votes',
+    kind: 'accuses-correct-history',
+    details: { rule: 'AGREE' },
+  }).length > 0 && rows({ test: tooStrong, kind: ['accuses-correct-history', 'accuses-wrong-event'] }).length === 0;
 
 export const mistake: Mistake = {
   id: 'L13-CROSS-BALLOT',
@@ -21,8 +25,8 @@ export const mistake: Mistake = {
     'Collect the votes under a key that has both the ballot and the value in it.',
   ],
   source: 'Paxos Made Simple §2.2, §2.3',
-  spoils: ['explore', 'checkTrace'],
-  signs: [
+  affects: ['explore', 'checkTrace'],
+  signals: [
     {
       kind: 'test',
       weight: 4,

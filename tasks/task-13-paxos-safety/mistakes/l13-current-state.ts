@@ -1,22 +1,22 @@
 import type { Evidence, Mistake } from '#mistake';
 
 const secondChoice = 'sees a second choice, whatever has been overwritten';
-const overlooked = /overlooks/;
 
 /** Choices whose votes were overwritten are overlooked, again and again, and nothing is accused that is sound. */
 const forgetsVotes = ({ rows }: Evidence): boolean =>
-  rows({ test: secondChoice, got: overlooked }).length >= 3 && rows({ got: /accuses a/ }).length === 0;
+  rows({ test: secondChoice, kind: 'missed-violation' }).length >= 3 &&
+  rows({ kind: ['accuses-correct-history', 'accuses-correct-protocol'] }).length === 0;
 
 /** The search reaches choices, finds what takes three ballots, and misses what only an overwritten vote shows. */
 const searchForgetsVotes = ({ rows }: Evidence): boolean =>
-  rows({ name: 'tell what it has accepted', got: /overlooks.*, [1-9]\d* of them/ }).length > 0 &&
-  rows({ name: 'of several values', got: overlooked }).length === 0 &&
-  rows({ got: /never reached/ }).length === 0;
+  rows({ tag: 'unreported-vote', kind: 'missed-violation', details: { reachedChoice: true } }).length > 0 &&
+  rows({ tag: 'wrong-value-picked', kind: 'missed-violation' }).length === 0 &&
+  rows({ kind: 'no-choice-reached' }).length === 0;
 
 /** Nothing is overlooked; but of five states after a choice, that in which one of its votes has been overwritten isn't counted. */
 const countsHeldVotes = ({ rows }: Evidence): boolean =>
-  rows({ name: 'votes under ballot 2 as well', got: /^it counts 4 states/ }).length > 0 &&
-  rows({ got: overlooked }).length === 0;
+  rows({ tag: 'vote-overwritten', kind: 'choice-count', details: { actual: 4 } }).length > 0 &&
+  rows({ kind: 'missed-violation' }).length === 0;
 
 export const mistake: Mistake = {
   id: 'L13-CURRENT-STATE',
@@ -31,8 +31,8 @@ export const mistake: Mistake = {
     'Collect the votes of each ballot and never remove one. Compare each ballot that gets a majority with all others that ever had one.',
   ],
   source: 'Paxos Made Simple §2.1, §2.2 (P2)',
-  spoils: ['explore', 'checkTrace'],
-  signs: [
+  affects: ['explore', 'checkTrace'],
+  signals: [
     {
       kind: 'test',
       weight: 4,

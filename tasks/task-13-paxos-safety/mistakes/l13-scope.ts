@@ -4,11 +4,13 @@ const threeBallots = 'finds what it takes three ballots to break';
 
 /** Choices are reached, and what shows under the third ballot isn’t. */
 const stopsShort = ({ rows }: Evidence): boolean =>
-  rows({ test: threeBallots, name: 'of several values', got: /overlooks.*, [1-9]\d* of them/ }).length > 0;
+  rows({ test: threeBallots, tag: 'wrong-value-picked', kind: 'missed-violation', details: { reachedChoice: true } })
+    .length > 0;
 
 /** With one ballot allowed there is next to nothing to see; yet the search goes on for ever, or shows events of other ballots. */
 const goesBeyond = ({ rows }: Evidence): boolean =>
-  rows({ name: 'one ballot', got: /called step/ }).length > 0 || rows({ got: /leaves the scope/ }).length > 0;
+  rows({ tag: 'one-ballot', kind: 'error', details: { name: 'SearchError' } }).length > 0 ||
+  rows({ details: { leavesScope: true } }).length > 0;
 
 export const mistake: Mistake = {
   id: 'L13-SCOPE',
@@ -23,8 +25,8 @@ export const mistake: Mistake = {
     'Skip an event only if its n is above scope.ballots. Stop when the queue is empty. It will be, because states repeat.',
   ],
   source: 'Paxos Made Simple §2.2 (P2c)',
-  spoils: ['explore'],
-  signs: [
+  affects: ['explore'],
+  signals: [
     { kind: 'test', weight: 4, says: 'it doesn’t find a flaw that needs a third ballot', seen: stopsShort },
     { kind: 'test', weight: 4, says: 'the search goes beyond the ballots that it is given', seen: goesBeyond },
   ],

@@ -1,27 +1,24 @@
 import type { Evidence, Mistake } from '#mistake';
 
 const secondChoice = 'sees a second choice, whatever has been overwritten';
-const ended = /called step/;
 
 /** The search finds what can be seen in any state, and misses what depends on how the state was reached. */
 const prunesPasts = ({ rows }: Evidence): boolean =>
-  rows({ name: /forgets its vote|it doesn’t count as promised$/, got: /overlooks.*, [1-9]\d* of them/ }).length > 0 &&
-  rows({ name: /of several values|tell what it has accepted/, got: /overlooks/ }).length === 0 &&
+  rows({ tag: 'vote-lost', kind: 'missed-violation', details: { reachedChoice: true } }).length > 0 &&
+  rows({ tag: ['wrong-value-picked', 'unreported-vote'], kind: 'missed-violation' }).length === 0 &&
   rows({ test: secondChoice }).length === 0;
 
 /** The search misses nothing but what an event shows that has left no mark in the state. */
 const prunesEvents = ({ rows }: Evidence): boolean => {
-  const overlooked = rows({ got: /overlooks/ });
-  return (
-    overlooked.length > 0 && overlooked.every(({ name }) => /its answer is lost|^two ways to one state/.test(name))
-  );
+  const overlooked = rows({ kind: 'missed-violation' });
+  return overlooked.length > 0 && overlooked.every(({ tags }) => tags.includes('converging-paths'));
 };
 
 /** With more than a few states the search never ends, though it keeps to the scope. */
 const explodes = ({ rows }: Evidence): boolean =>
-  rows({ got: ended }).length > 0 &&
-  rows({ name: 'one ballot', got: ended }).length === 0 &&
-  rows({ got: /leaves the scope/ }).length === 0;
+  rows({ kind: 'error', details: { name: 'SearchError' } }).length > 0 &&
+  rows({ tag: 'one-ballot', kind: 'error', details: { name: 'SearchError' } }).length === 0 &&
+  rows({ details: { leavesScope: true } }).length === 0;
 
 export const mistake: Mistake = {
   id: 'L13-STATE-KEY',
@@ -36,8 +33,8 @@ export const mistake: Mistake = {
     'Build the key from the model’s state and the set of past events. A list keeps an order, so sort its texts first, or put them into a Set. Then let keyOf make the text.',
   ],
   source: 'Paxos Made Simple §2.2',
-  spoils: ['explore'],
-  signs: [
+  affects: ['explore'],
+  signals: [
     { kind: 'test', weight: 4, says: 'the search misses what only the past of a state shows', seen: prunesPasts },
     {
       kind: 'test',

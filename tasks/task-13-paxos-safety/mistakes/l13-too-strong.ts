@@ -2,10 +2,11 @@ import type { Evidence, Mistake } from '#mistake';
 
 const tooStrong = 'asks for nothing that the rules don’t ask for';
 const oneBallot = 'sees where a promise or a ballot’s one value is broken';
-const accuses = /accuses a history in which nothing is wrong/;
 
-const asksForMore = ({ rows }: Evidence): boolean => rows({ test: tooStrong, got: accuses }).length > 0;
-const takesRepetition = ({ rows }: Evidence): boolean => rows({ test: oneBallot, got: accuses }).length > 0;
+const asksForMore = ({ rows }: Evidence): boolean =>
+  rows({ test: tooStrong, kind: 'accuses-correct-history' }).length > 0;
+const takesRepetition = ({ rows }: Evidence): boolean =>
+  rows({ test: oneBallot, kind: 'accuses-correct-history' }).length > 0;
 
 export const mistake: Mistake = {
   id: 'L13-TOO-STRONG',
@@ -20,8 +21,8 @@ export const mistake: Mistake = {
     'Look at promises only when something is accepted or proposed. For P2c it is enough that one majority tells of nothing, or of nothing higher than a ballot with this value. For agreement, compare only values that a majority has accepted. Two proposals under one ballot break a rule only if their values differ.',
   ],
   source: 'Paxos Made Simple §2.2 (P1a, P2c)',
-  spoils: ['checkTrace', 'explore'],
-  signs: [
+  affects: ['checkTrace', 'explore'],
+  signals: [
     { kind: 'test', weight: 4, says: 'it accuses a run that keeps all the rules', seen: asksForMore },
     { kind: 'test', weight: 3, says: 'it accuses a run in which a ballot only repeats itself', seen: takesRepetition },
   ],

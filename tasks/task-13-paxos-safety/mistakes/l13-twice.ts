@@ -2,8 +2,8 @@ import type { Evidence, Mistake } from '#mistake';
 
 /** S1 has voted twice, and that counts as a choice: in a history, or where states are counted. */
 const countsTwice = ({ rows }: Evidence): boolean =>
-  rows({ name: 'the vote of S1 is told twice', got: /accuses.*AGREE/ }).length > 0 ||
-  rows({ name: 'S1 votes twice', got: /^it counts 2 states/ }).length > 0;
+  rows({ tag: 'duplicate-vote', kind: 'accuses-correct-history', details: { rule: 'AGREE' } }).length > 0 ||
+  rows({ tag: 'repeated-vote-in-search', kind: 'choice-count', details: { actual: 2 } }).length > 0;
 
 export const mistake: Mistake = {
   id: 'L13-TWICE',
@@ -18,8 +18,8 @@ export const mistake: Mistake = {
     'For each ballot, put the `from` of its votes into a Set. There is a majority if the Set’s size is more than half the number of acceptors. Do this wherever you check whether something is chosen, in explore as well.',
   ],
   source: 'Paxos Made Simple §2.1, §2.2',
-  spoils: ['explore', 'checkTrace'],
-  signs: [
+  affects: ['explore', 'checkTrace'],
+  signals: [
     {
       kind: 'test',
       weight: 4,

@@ -1,7 +1,7 @@
 import type { Evidence, Mistake } from '#mistake';
 
 /** In one protocol after the other nothing is ever chosen, though it is. */
-const seesNoChoice = ({ rows }: Evidence): boolean => rows({ got: /never reached a choice/ }).length >= 3;
+const seesNoChoice = ({ rows }: Evidence): boolean => rows({ kind: 'no-choice-reached' }).length >= 3;
 
 export const mistake: Mistake = {
   id: 'L13-VACUOUS',
@@ -16,8 +16,8 @@ export const mistake: Mistake = {
     'Print which events are taken from the start state, then from the states after it. Each new state has to be visited later, and all its events tried from that state itself.',
   ],
   source: 'Paxos Made Simple §2.1',
-  spoils: ['explore'],
-  signs: [
+  affects: ['explore'],
+  signals: [
     {
       kind: 'test',
       weight: 4,

@@ -1,6 +1,7 @@
 import {
   ballotText,
   canonicalText,
+  mismatch,
   multiPaxosRules,
   noop,
   orderOf,
@@ -9,6 +10,7 @@ import {
   roundOf,
   swap,
   table,
+  tagged,
   test,
   write,
   type Call,
@@ -197,7 +199,7 @@ function prepareRow({
             ),
         ),
       );
-      if (missing.length > 0) return `its prepare is not for slot ${String(missing[0])}`;
+      if (missing.length > 0) return mismatch('slot-not-prepared', `its prepare is not for slot ${String(missing[0])}`);
       const wrong = sent.find(
         ({ message }) =>
           orderOf(message.n, sent[0]?.message.n ?? one) !== 0 || (above !== null && orderOf(message.n, above) <= 0),
@@ -302,7 +304,10 @@ function promiseRow({ name, state, known = [], call, tells, because }: Asked): R
       if (!Array.isArray(list)) return `its promise tells of ${canonicalText(list)}, which is no list of slots`;
       const slots = list as readonly SlotVote[];
       const missing = expected.find(({ slot }) => !slots.some((one) => one.slot === slot));
-      if (missing) return `its promise does not tell of slot ${missing.slot}`;
+      if (missing)
+        return mismatch('slot-not-reported', `its promise does not tell of slot ${missing.slot}`, {
+          slot: missing.slot,
+        });
       const wrong = slots.find(
         (one) => canonicalText({ ...state.accepted?.[one.slot], slot: one.slot }) !== canonicalText(one),
       );
@@ -359,20 +364,26 @@ test('promises for all slots, and tells of each', () =>
         tells: [],
         because: 'It promises, and tells of nothing.',
       }),
-      promiseRow({
-        name: 'slots 2, 4, 5 and 7 were accepted, and all are asked for',
-        state: mixed,
-        call: prepare(high, 1),
-        tells: [2, 4, 5, 7],
-        because: 'Each of them may be chosen.',
-      }),
-      promiseRow({
-        name: 'slots 2, 4, 5 and 7 were accepted, and the prepare is from slot 4',
-        state: mixed,
-        call: prepare(high, 4),
-        tells: [4, 5, 7],
-        because: 'The promise is for slot 4 and all later ones, and each of their values may be chosen.',
-      }),
+      tagged(
+        ['open-slots', 'from-slot-1'],
+        promiseRow({
+          name: 'slots 2, 4, 5 and 7 were accepted, and all are asked for',
+          state: mixed,
+          call: prepare(high, 1),
+          tells: [2, 4, 5, 7],
+          because: 'Each of them may be chosen.',
+        }),
+      ),
+      tagged(
+        ['open-slots', 'from-slot-4'],
+        promiseRow({
+          name: 'slots 2, 4, 5 and 7 were accepted, and the prepare is from slot 4',
+          state: mixed,
+          call: prepare(high, 4),
+          tells: [4, 5, 7],
+          because: 'The promise is for slot 4 and all later ones, and each of their values may be chosen.',
+        }),
+      ),
       promiseRow({
         name: 'the prepare is from slot 3, where nothing was accepted',
         state: mixed,
@@ -401,15 +412,18 @@ test('promises for all slots, and tells of each', () =>
         tells: [10, 11],
         because: 'Slots are numbers: 9 is below 10.',
       }),
-      promiseRow({
-        name: 'slots 1 to 3 were accepted, and are known to be chosen',
-        state: voted([1, 2, 3]),
-        known: learned(1, 2, 3),
-        call: prepare(high, 1),
-        tells: [1, 2, 3],
-        because:
-          'A server that asks from slot 1 on doesn’t know them. If it is told of nothing, it proposes something else there.',
-      }),
+      tagged(
+        'chosen-slots',
+        promiseRow({
+          name: 'slots 1 to 3 were accepted, and are known to be chosen',
+          state: voted([1, 2, 3]),
+          known: learned(1, 2, 3),
+          call: prepare(high, 1),
+          tells: [1, 2, 3],
+          because:
+            'A server that asks from slot 1 on doesn’t know them. If it is told of nothing, it proposes something else there.',
+        }),
+      ),
       promiseRow({
         name: 'round 9 is promised, and round 10 asks',
         state: { promised: roundOf(9) },
@@ -464,12 +478,16 @@ function mergeRow({ name, begun, votes, values, because }: Merge): ReplicaRow {
       for (const [slot, v] of expected) {
         const here = sent.filter(({ message }) => message.slot === slot);
         if (2 * (new Set(here.map(({ to }) => to)).size + 1) <= servers.length)
-          return `it has not asked a majority to accept in slot ${slot}`;
+          return mismatch('slot-not-proposed', `it has not asked a majority to accept in slot ${slot}`);
         const other = here.find(({ message }) => canonicalText(message.v) !== canonicalText(v));
         if (other) return `it has proposed ${canonicalText(other.message.v)} in slot ${slot}`;
       }
       const wrong = sent.find(({ message }) => canonicalText(message.n) !== canonicalText(n));
-      if (wrong) return `it has proposed in slot ${wrong.message.slot} under ballot ${ballotText(wrong.message.n)}`;
+      if (wrong)
+        return mismatch(
+          'wrong-ballot',
+          `it has proposed in slot ${wrong.message.slot} under ballot ${ballotText(wrong.message.n)}`,
+        );
       const [beyond] = sent.filter(({ message }) => !expected.has(message.slot));
       return beyond && `it has proposed ${canonicalText(beyond.message.v)} in slot ${beyond.message.slot}`;
     },
@@ -490,20 +508,26 @@ test('proposes the highest ballot’s value in each slot, under its own', async 
   await table<ReplicaState>({
     rule: multiPaxosRules.slotChoice,
     rows: [
-      mergeRow({
-        name: 'S2 has accepted a value in slot 1',
-        begun: fresh,
-        votes: { S2: [told(1, one, a)] },
-        values: [a],
-        because: 'It may be chosen, so the new leader proposes it again, under its own ballot.',
-      }),
-      mergeRow({
-        name: 'S2 has accepted values in slots 1 and 2',
-        begun: fresh,
-        votes: { S2: [told(2, one, b), told(1, one, a)] },
-        values: [a, b],
-        because: 'Each slot has its own value.',
-      }),
+      tagged(
+        'one-reported-slot',
+        mergeRow({
+          name: 'S2 has accepted a value in slot 1',
+          begun: fresh,
+          votes: { S2: [told(1, one, a)] },
+          values: [a],
+          because: 'It may be chosen, so the new leader proposes it again, under its own ballot.',
+        }),
+      ),
+      tagged(
+        'two-reported-slots',
+        mergeRow({
+          name: 'S2 has accepted values in slots 1 and 2',
+          begun: fresh,
+          votes: { S2: [told(2, one, b), told(1, one, a)] },
+          values: [a, b],
+          because: 'Each slot has its own value.',
+        }),
+      ),
       mergeRow({
         name: 'S2 and S3 have accepted different values, S3 under the higher ballot',
         begun: ofFive,
@@ -735,12 +759,13 @@ test('goes through phase 1 once', async () => {
 
 const leadsNot: Judge = (outcomes) => {
   const last = outcomes.at(-1)?.state;
-  if (last?.role === 'leader') return `it leads, by ballot ${ballotText(last.ballot)}`;
+  if (last?.role === 'leader') return mismatch('acts-as-leader', `it leads, by ballot ${ballotText(last.ballot)}`);
   const [sent] = acceptsOf(outcomes);
-  return sent && `it has asked ${sent.to} to accept in slot ${sent.message.slot}`;
+  return sent && mismatch('acts-as-leader', `it has asked ${sent.to} to accept in slot ${sent.message.slot}`);
 };
 
-const isDeposed: Judge = (outcomes) => (outcomes.at(-1)?.state.role === 'leader' ? 'it goes on leading' : undefined);
+const isDeposed: Judge = (outcomes) =>
+  outcomes.at(-1)?.state.role === 'leader' ? mismatch('still-leader', 'it goes on leading') : undefined;
 const leads: Judge = (outcomes) => (outcomes.at(-1)?.state.role === 'leader' ? undefined : 'it does not lead');
 
 /** What the code itself tells its followers of chosen values: those of the first slots, under its ballot. */
@@ -847,6 +872,7 @@ test('leads by a majority for this very ballot, until it hears of a higher one',
       {
         ...as(again),
         name: 'the promise is for an earlier ballot of its own',
+        tags: ['stale-promise'],
         calls: [begin, ...promises(earlier, 'S2')],
         judge: leadsNot,
         because: 'S2 has promised that ballot and not this one.',
@@ -861,6 +887,7 @@ test('leads by a majority for this very ballot, until it hears of a higher one',
       {
         ...as(fresh),
         name: 'it has heard of a higher ballot before the promises come',
+        tags: ['candidate-saw-higher'],
         calls: [begin, hearsOf(high), ...promises(fresh, 'S2'), ...promises(fresh, 'S3')],
         judge: leadsNot,
         because: 'Its ballot is over: servers that have promised it may have promised the higher one since.',
@@ -868,19 +895,23 @@ test('leads by a majority for this very ballot, until it hears of a higher one',
       {
         ...as(fresh),
         name: 'it has promised a higher ballot before the promises come',
+        tags: ['candidate-promised-higher'],
         calls: [begin, prepare(high), ...promises(fresh, 'S2'), ...promises(fresh, 'S3')],
         judge: leadsNot,
         because: 'It has promised to accept nothing under its own ballot any more.',
       },
-      ends('a leader is refused, or hears of a higher ballot otherwise', hearsOf(high)),
-      ends('a leader promises a higher ballot', prepare(high)),
-      ends('a leader is asked to accept under a higher ballot', accept(high, 1, a)),
+      tagged('higher-ballot-seen', ends('a leader is refused, or hears of a higher ballot otherwise', hearsOf(high))),
+      tagged('higher-prepare', ends('a leader promises a higher ballot', prepare(high))),
+      tagged('higher-accept', ends('a leader is asked to accept under a higher ballot', accept(high, 1, a))),
       ...decisions.map((decide) =>
-        ends('a leader is told what was chosen under a higher ballot', {
-          call: 'onDecide',
-          with: { ...decide, n: high },
-          mayWait: true,
-        }),
+        tagged(
+          'higher-decide',
+          ends('a leader is told what was chosen under a higher ballot', {
+            call: 'onDecide',
+            with: { ...decide, n: high },
+            mayWait: true,
+          }),
+        ),
       ),
       stays('a leader hears of its own ballot', hearsOf(fresh.n)),
       stays('a leader is asked to promise a lower ballot', prepare(roundOf(0, 'S2'))),
@@ -995,7 +1026,7 @@ function executedRow({ name, calls, results: expected, because }: Executed): Rep
         ({ result }, i) =>
           expected[i] !== undefined && canonicalText(resultOf(result)) !== canonicalText(resultOf(expected[i])),
       );
-      return wrong && `slot ${wrong.index} came to ${canonicalText(wrong.result)}`;
+      return wrong && mismatch('wrong-result', `slot ${wrong.index} came to ${canonicalText(wrong.result)}`);
     },
     because,
   };
@@ -1049,28 +1080,34 @@ test('executes a request once, in however many slots it lies', () =>
   table<ReplicaState>({
     rule: multiPaxosRules.once,
     rows: [
-      executedRow({
-        name: 'a request in two slots',
-        calls: [
-          learns(1, write('a', 'c1', 1)),
-          learns(2, swap('a', 'b', 'c1', 2)),
-          learns(3, swap('a', 'b', 'c1', 2)),
-          learns(4, read('c2')),
-        ],
-        results: [ok(), ok(), ok(), ok('b')],
-        because: 'The second time nothing is executed, and the result is the same as the first time.',
-      }),
-      executedRow({
-        name: 'a request in two slots, and another client’s between them',
-        calls: [
-          learns(1, write('a', 'c1', 1)),
-          learns(2, write('b', 'c2', 1)),
-          learns(3, write('a', 'c1', 1)),
-          learns(4, read('c3')),
-        ],
-        results: [ok(), ok(), ok(), ok('b')],
-        because: 'If it were executed again, it would undo what the other client has done since.',
-      }),
+      tagged(
+        'duplicate-request',
+        executedRow({
+          name: 'a request in two slots',
+          calls: [
+            learns(1, write('a', 'c1', 1)),
+            learns(2, swap('a', 'b', 'c1', 2)),
+            learns(3, swap('a', 'b', 'c1', 2)),
+            learns(4, read('c2')),
+          ],
+          results: [ok(), ok(), ok(), ok('b')],
+          because: 'The second time nothing is executed, and the result is the same as the first time.',
+        }),
+      ),
+      tagged(
+        'duplicate-request',
+        executedRow({
+          name: 'a request in two slots, and another client’s between them',
+          calls: [
+            learns(1, write('a', 'c1', 1)),
+            learns(2, write('b', 'c2', 1)),
+            learns(3, write('a', 'c1', 1)),
+            learns(4, read('c3')),
+          ],
+          results: [ok(), ok(), ok(), ok('b')],
+          because: 'If it were executed again, it would undo what the other client has done since.',
+        }),
+      ),
       executedRow({
         name: 'a failed request in two slots',
         calls: [
@@ -1083,29 +1120,36 @@ test('executes a request once, in however many slots it lies', () =>
         results: [ok(), { ok: false }, ok(), { ok: false }, ok('b')],
         because: 'Its first result was a refusal, and that stays its result.',
       }),
-      executedRow({
-        name: 'an earlier request of the same client comes later',
-        calls: [
-          learns(1, write('a', 'c1', 1)),
-          learns(2, write('b', 'c1', 2)),
-          learns(3, write('a', 'c1', 1)),
-          learns(4, read('c2')),
-        ],
-        results: [ok(), ok(), undefined, ok('b')],
-        because: 'The client has moved on. Request 1 was executed before, and must not be executed again.',
-      }),
-      executedRow({
-        name: 'an earlier request of the same client, and then its latest again',
-        calls: [
-          write('a', 'c1', 1),
-          swap('a', 'b', 'c1', 2),
-          write('a', 'c1', 1),
-          swap('a', 'b', 'c1', 2),
-          read('c2'),
-        ].map((command, i) => learns(i + 1, command)),
-        results: [ok(), ok(), undefined, ok(), ok('b')],
-        because: 'The late copy of request 1 leaves the session as it was: request 2 is still known, with its result.',
-      }),
+      tagged(
+        'duplicate-request',
+        executedRow({
+          name: 'an earlier request of the same client comes later',
+          calls: [
+            learns(1, write('a', 'c1', 1)),
+            learns(2, write('b', 'c1', 2)),
+            learns(3, write('a', 'c1', 1)),
+            learns(4, read('c2')),
+          ],
+          results: [ok(), ok(), undefined, ok('b')],
+          because: 'The client has moved on. Request 1 was executed before, and must not be executed again.',
+        }),
+      ),
+      tagged(
+        'duplicate-request',
+        executedRow({
+          name: 'an earlier request of the same client, and then its latest again',
+          calls: [
+            write('a', 'c1', 1),
+            swap('a', 'b', 'c1', 2),
+            write('a', 'c1', 1),
+            swap('a', 'b', 'c1', 2),
+            read('c2'),
+          ].map((command, i) => learns(i + 1, command)),
+          results: [ok(), ok(), undefined, ok(), ok('b')],
+          because:
+            'The late copy of request 1 leaves the session as it was: request 2 is still known, with its result.',
+        }),
+      ),
       executedRow({
         name: 'requests 9 and 10 of a client',
         calls: [learns(1, write('a', 'c1', 9)), learns(2, write('b', 'c1', 10)), learns(3, read('c2'))],
@@ -1150,7 +1194,7 @@ const learnsAtMost =
     const known = outcomes.at(-1)?.state.chosen[slot];
     return known === undefined || canonicalText(known) === canonicalText(v)
       ? undefined
-      : `it takes ${canonicalText(known)} for chosen in slot ${slot}`;
+      : mismatch('wrong-value-learned', `it takes ${canonicalText(known)} for chosen in slot ${slot}`);
   };
 
 const learnsExactly =
@@ -1229,15 +1273,21 @@ test('takes nothing for chosen that was accepted under another ballot', async ()
       ...(hears.length === 0
         ? []
         : [
-            follower(
-              'a follower hears what is chosen, and has accepted another value under an older ballot',
-              vote(roundOf(0, 'S2'), b),
-              'The leader means values that were accepted under its own ballot. This follower accepted its value under another one.',
+            tagged(
+              'other-value-accepted',
+              follower(
+                'a follower hears what is chosen, and has accepted another value under an older ballot',
+                vote(roundOf(0, 'S2'), b),
+                'The leader means values that were accepted under its own ballot. This follower accepted its value under another one.',
+              ),
             ),
-            follower(
-              'a follower hears what is chosen, and has accepted another value under a newer ballot',
-              vote(high, b),
-              'The leader means values that were accepted under its own ballot. This follower accepted its value under another one.',
+            tagged(
+              'other-value-accepted',
+              follower(
+                'a follower hears what is chosen, and has accepted another value under a newer ballot',
+                vote(high, b),
+                'The leader means values that were accepted under its own ballot. This follower accepted its value under another one.',
+              ),
             ),
             follower(
               'a follower hears what is chosen, and has accepted that',
@@ -1258,11 +1308,14 @@ test('takes nothing for chosen that was accepted under another ballot', async ()
               because: 'Ten comes after nine, and nobody has said that slot 10 is chosen.',
             },
           ]),
-      counts(
-        'two of the four others accept',
-        [accepted('S2', ofFive.n, 1, a), accepted('S5', ofFive.n, 1, a)],
-        true,
-        'With its own that is a majority of five.',
+      tagged(
+        'counts-five-servers',
+        counts(
+          'two of the four others accept',
+          [accepted('S2', ofFive.n, 1, a), accepted('S5', ofFive.n, 1, a)],
+          true,
+          'With its own that is a majority of five.',
+        ),
       ),
       ...[['S2'], ['S2', 'S4']].map((voters) => ({
         ...counts(
@@ -1303,17 +1356,23 @@ test('takes nothing for chosen that was accepted under another ballot', async ()
           },
         ];
       }),
-      counts(
-        'one of the four others accepts, twice',
-        [accepted('S2', ofFive.n, 1, a), accepted('S2', ofFive.n, 1, a)],
-        false,
-        'That is one server.',
+      tagged(
+        'counts-five-servers',
+        counts(
+          'one of the four others accepts, twice',
+          [accepted('S2', ofFive.n, 1, a), accepted('S2', ofFive.n, 1, a)],
+          false,
+          'That is one server.',
+        ),
       ),
-      counts(
-        'one of the four others accepts, and one says so of an older ballot',
-        [accepted('S2', ofFive.n, 1, a), accepted('S3', roundOf(0, 'S1'), 1, a)],
-        false,
-        'Acceptances count by ballot.',
+      tagged(
+        'counts-five-servers',
+        counts(
+          'one of the four others accepts, and one says so of an older ballot',
+          [accepted('S2', ofFive.n, 1, a), accepted('S3', roundOf(0, 'S1'), 1, a)],
+          false,
+          'Acceptances count by ballot.',
+        ),
       ),
       counts(
         'one of the four others has accepted it under an older ballot, and then one accepts',
@@ -1323,32 +1382,42 @@ test('takes nothing for chosen that was accepted under another ballot', async ()
       ),
       ...(opensBoth
         ? [
-            counts(
-              'one of the four others accepts, and one in another slot',
-              [accepted('S2', ofFive.n, 1, a), accepted('S3', ofFive.n, 2, b)],
-              false,
-              'Acceptances count by slot.',
-              twoCommands,
+            tagged(
+              'counts-five-servers',
+              counts(
+                'one of the four others accepts, and one in another slot',
+                [accepted('S2', ofFive.n, 1, a), accepted('S3', ofFive.n, 2, b)],
+                false,
+                'Acceptances count by slot.',
+                twoCommands,
+              ),
             ),
           ]
         : []),
-      counts(
-        'one of the four others accepts, and another one did when this server led by an earlier ballot',
-        [accepted('S3', again.n, 1, a)],
-        false,
-        'Acceptances count by ballot, and this server’s earlier ballot is another one.',
-        leadsAgain,
+      tagged(
+        'counts-five-servers',
+        counts(
+          'one of the four others accepts, and another one did when this server led by an earlier ballot',
+          [accepted('S3', again.n, 1, a)],
+          false,
+          'Acceptances count by ballot, and this server’s earlier ballot is another one.',
+          leadsAgain,
+        ),
       ),
-      counts(
-        'two of the four others accept, when this server leads for the second time',
-        [accepted('S3', again.n, 1, a), accepted('S4', again.n, 1, a)],
-        true,
-        'With its own that is a majority of five.',
-        leadsAgain,
+      tagged(
+        'counts-five-servers',
+        counts(
+          'two of the four others accept, when this server leads for the second time',
+          [accepted('S3', again.n, 1, a), accepted('S4', again.n, 1, a)],
+          true,
+          'With its own that is a majority of five.',
+          leadsAgain,
+        ),
       ),
       {
         ...as(fresh),
         name: 'a leader learns from elsewhere what is chosen in a slot where it has proposed another value',
+        tags: ['chosen-elsewhere'],
         calls: [...leading(fresh), proposes(a), learns(1, b), heartbeat],
         judge: saysOf(fresh.n, a, b),
         because:

@@ -4,8 +4,8 @@ const promising = 'promises for all slots, and tells of each';
 
 /** It tells of what it has accepted, unless it has learned that this is chosen. */
 const leavesOutChosen = ({ rows }: Evidence): boolean =>
-  rows({ test: promising, name: 'are known to be chosen', got: /not tell of slot/ }).length > 0 &&
-  rows({ test: promising, name: /all are asked for|from slot 4/ }).length === 0;
+  rows({ test: promising, tag: 'chosen-slots', kind: 'slot-not-reported' }).length > 0 &&
+  rows({ test: promising, tag: 'open-slots' }).length === 0;
 
 export const mistake: Mistake = {
   id: 'L14-CHOSEN-FORGOTTEN',
@@ -20,8 +20,8 @@ export const mistake: Mistake = {
     'In onPrepare, go only by state.accepted, fromSlot and toSlot, not by state.chosen or state.lastApplied. And remove nothing from state.accepted when you learn a slot.',
   ],
   source: 'Paxos Made Simple §2.2 (P2c), §3',
-  spoils: ['onPrepare', 'learn'],
-  signs: [
+  affects: ['onPrepare', 'learn'],
+  signals: [
     { kind: 'test', weight: 4, says: 'its promise leaves out slots that it knows to be chosen', seen: leavesOutChosen },
   ],
 };

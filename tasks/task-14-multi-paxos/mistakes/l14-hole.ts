@@ -4,8 +4,9 @@ const filling = 'fills holes with no-ops';
 
 /** Slots that nobody has told of are left open, and the others are proposed again. Code may stumble over such a slot, or over the answers for it. */
 const leavesHoles = ({ rows, failed }: Evidence): boolean =>
-  rows({ test: filling, got: /^it has not asked a majority to accept in slot|^The code threw TypeError/ }).length > 0 &&
-  !failed('proposes the highest ballot’s value in each slot, under its own');
+  rows({ test: filling }).some(
+    ({ kind, details }) => kind === 'slot-not-proposed' || (kind === 'error' && details['name'] === 'TypeError'),
+  ) && !failed('proposes the highest ballot’s value in each slot, under its own');
 
 export const mistake: Mistake = {
   id: 'L14-HOLE',
@@ -20,8 +21,8 @@ export const mistake: Mistake = {
     'Go from fromSlot through the highest slot that the promises report. Where no promise reports a value, propose a command whose op is "noop".',
   ],
   source: 'Paxos Made Simple §3',
-  spoils: ['startPrepare', 'onPromise'],
-  signs: [
+  affects: ['startPrepare', 'onPromise'],
+  signals: [
     { kind: 'test', weight: 4, says: 'it leaves slots open that no promise reports', seen: leavesHoles },
     {
       kind: 'trace',

@@ -6,18 +6,18 @@ const proposing = 'proposes the highest ballot’s value in each slot, under its
 
 /** Open slots are left out of the prepare, or all but the first one are; and it does know what it has learned. */
 const asksForLess = ({ rows, failed }: Evidence): boolean =>
-  rows({ test: preparing, got: /^its prepare is not for slot/ }).length > 0 &&
+  rows({ test: preparing, kind: 'slot-not-prepared' }).length > 0 &&
   !failed('executes what is chosen in the order of the slots');
 
 /** The acceptor tells of the first slot, and of none behind it. */
 const tellsOfOne = ({ rows }: Evidence): boolean =>
-  rows({ test: promising, name: 'from slot 4', got: /not tell of slot 5/ }).length > 0 &&
-  rows({ test: promising, name: 'all are asked for', got: /not tell of slot/ }).length > 0;
+  rows({ test: promising, tag: 'from-slot-4', kind: 'slot-not-reported', details: { slot: 5 } }).length > 0 &&
+  rows({ test: promising, tag: 'from-slot-1', kind: 'slot-not-reported' }).length > 0;
 
 /** What is told of one slot is proposed again, and what is told of two is not. */
 const settlesOne = ({ rows }: Evidence): boolean =>
-  rows({ test: proposing, name: 'S2 has accepted values in slots 1 and 2', got: /^it has not asked a majority/ })
-    .length > 0 && rows({ test: proposing, name: 'S2 has accepted a value in slot 1' }).length === 0;
+  rows({ test: proposing, tag: 'two-reported-slots', kind: 'slot-not-proposed' }).length > 0 &&
+  rows({ test: proposing, tag: 'one-reported-slot' }).length === 0;
 
 export const mistake: Mistake = {
   id: 'L14-NEXT-SLOT-ONLY',
@@ -32,8 +32,8 @@ export const mistake: Mistake = {
     'fromSlot is the first slot whose value isn’t in state.chosen. In onPrepare, report every slot in state.accepted from fromSlot on. When you begin to lead, go through all the slots that the promises report.',
   ],
   source: 'Paxos Made Simple §3',
-  spoils: ['startPrepare', 'onPrepare', 'onPromise'],
-  signs: [
+  affects: ['startPrepare', 'onPrepare', 'onPromise'],
+  signals: [
     { kind: 'test', weight: 4, says: 'its prepare doesn’t cover every open slot', seen: asksForLess },
     { kind: 'test', weight: 4, says: 'its promise reports only the first slot', seen: tellsOfOne },
     { kind: 'test', weight: 3, says: 'the promises report several slots, and it settles only some', seen: settlesOne },

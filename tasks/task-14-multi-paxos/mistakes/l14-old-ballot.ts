@@ -3,8 +3,7 @@ import type { Evidence, Mistake } from '#mistake';
 const proposing = 'proposes the highest ballot’s value in each slot, under its own';
 
 /** The right values, under the ballots that they were told with. */
-const keepsBallot = ({ rows }: Evidence): boolean =>
-  rows({ test: proposing, got: /^it has proposed in slot \d+ under ballot/ }).length > 0;
+const keepsBallot = ({ rows }: Evidence): boolean => rows({ test: proposing, kind: 'wrong-ballot' }).length > 0;
 
 export const mistake: Mistake = {
   id: 'L14-OLD-BALLOT',
@@ -19,8 +18,8 @@ export const mistake: Mistake = {
     'For the accept request, take only slot and v from what a promise reports. The n in every accept request is state.ballot.',
   ],
   source: 'Paxos Made Simple §2.2 (phase 2 (a)), §3',
-  spoils: ['startPrepare', 'onPromise', 'propose'],
-  signs: [
+  affects: ['startPrepare', 'onPromise', 'propose'],
+  signals: [
     { kind: 'test', weight: 4, says: 'it proposes under a ballot that isn’t its own', seen: keepsBallot },
     {
       kind: 'trace',

@@ -4,17 +4,17 @@ const leading = 'leads by a majority for this very ballot, until it hears of a h
 
 /** Some message with a higher ballot leaves a leader in office; a request that an acceptor wrongly refuses says nothing. */
 const leadsOn = ({ rows, failed }: Evidence): boolean => {
-  const stays = (name: string): boolean => rows({ test: leading, name, got: /^it goes on leading/ }).length > 0;
-  if (stays('hears of a higher ballot otherwise') || stays('is told what was chosen')) return true;
-  if (stays('promises a higher ballot') && !failed('promises for all slots, and tells of each')) return true;
-  return stays('is asked to accept') && !failed('accepts slot by slot, under one promise');
+  const stays = (tag: string): boolean => rows({ test: leading, tag, kind: 'still-leader' }).length > 0;
+  if (stays('higher-ballot-seen') || stays('higher-decide')) return true;
+  if (stays('higher-prepare') && !failed('promises for all slots, and tells of each')) return true;
+  return stays('higher-accept') && !failed('accepts slot by slot, under one promise');
 };
 
 /** A majority of promises makes a leader, though they are for another ballot, or this one is over. */
 const winsByAnother = ({ rows, failed }: Evidence): boolean => {
-  const wins = (name: string): boolean => rows({ test: leading, name, got: /^it (leads|has asked)/ }).length > 0;
-  if (wins('earlier ballot of its own') || wins('heard of a higher ballot before')) return true;
-  return wins('promised a higher ballot before') && !failed('promises for all slots, and tells of each');
+  const wins = (tag: string): boolean => rows({ test: leading, tag, kind: 'acts-as-leader' }).length > 0;
+  if (wins('stale-promise') || wins('candidate-saw-higher')) return true;
+  return wins('candidate-promised-higher') && !failed('promises for all slots, and tells of each');
 };
 
 export const mistake: Mistake = {
@@ -30,7 +30,7 @@ export const mistake: Mistake = {
     'Write one function that all handlers call with every ballot that they meet. If the ballot is above state.ballot, set the role to follower and state.ballot to null. In onPromise, compare the request’s n with state.ballot before you count.',
   ],
   source: 'Paxos Made Simple §2.4, §3',
-  signs: [
+  signals: [
     { kind: 'test', weight: 4, says: 'a leader heard of a higher ballot, and goes on leading', seen: leadsOn },
     { kind: 'test', weight: 4, says: 'it leads by promises that are not for its current ballot', seen: winsByAnother },
     {

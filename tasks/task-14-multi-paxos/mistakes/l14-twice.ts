@@ -4,7 +4,7 @@ const once = 'executes a request once, in however many slots it lies';
 
 /** What lies in two slots is executed in both, and not only what was refused the first time. */
 const executesAgain = ({ rows, failed }: Evidence): boolean =>
-  rows({ test: once, name: /^a request in two slots|^an earlier request/, got: /^slot \d+ came to/ }).length > 0 &&
+  rows({ test: once, tag: 'duplicate-request', kind: 'wrong-result' }).length > 0 &&
   !failed('executes what is chosen in the order of the slots');
 
 export const mistake: Mistake = {
@@ -20,8 +20,8 @@ export const mistake: Mistake = {
     'Where you execute, look up clientId in state.sessions. If seq is not above the stored one, hand the machine a no-op and report the stored result. Do this there and not in propose: only what is executed is the same everywhere.',
   ],
   source: 'Raft §8; Paxos Made Moderately Complex §2',
-  spoils: ['learn'],
-  signs: [
+  affects: ['learn'],
+  signals: [
     { kind: 'test', weight: 4, says: 'it executes a request again in a second slot', seen: executesAgain },
     {
       kind: 'trace',

@@ -4,13 +4,12 @@ const chosen = 'takes nothing for chosen that was accepted under another ballot'
 
 /** A follower takes whatever it has accepted for what the leader speaks of. */
 const takesOld = ({ rows }: Evidence): boolean =>
-  rows({ test: chosen, name: /^a follower hears what is chosen, and has accepted another value/, got: /^it takes/ })
-    .length > 0;
+  rows({ test: chosen, tag: 'other-value-accepted', kind: 'wrong-value-learned' }).length > 0;
 
 /** A leader counts what it has heard of among what its own ballot has chosen; and it counts votes well. */
 const countsLearned = ({ rows }: Evidence): boolean =>
-  rows({ test: chosen, name: 'a leader learns from elsewhere' }).length > 0 &&
-  rows({ test: chosen, name: 'of the four others accept' }).length === 0;
+  rows({ test: chosen, tag: 'chosen-elsewhere' }).length > 0 &&
+  rows({ test: chosen, tag: 'counts-five-servers' }).length === 0;
 
 export const mistake: Mistake = {
   id: 'L14-WATERMARK',
@@ -25,8 +24,8 @@ export const mistake: Mistake = {
     'In onDecide, compare the ballot of state.accepted[slot] with the message’s n, and learn the value only if they are the same. For the watermark that you send, count a slot by its votes under state.ballot.',
   ],
   source: 'Paxos Made Simple §2.2, §2.3',
-  spoils: ['onDecide', 'onAccepted', 'onHeartbeat'],
-  signs: [
+  affects: ['onDecide', 'onAccepted', 'onHeartbeat'],
+  signals: [
     { kind: 'test', weight: 4, says: 'a follower takes a value of another ballot for the chosen one', seen: takesOld },
     {
       kind: 'test',

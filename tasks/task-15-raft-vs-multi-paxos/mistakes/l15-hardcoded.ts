@@ -1,20 +1,32 @@
 import type { Evidence, Mistake } from '#mistake';
 
-const numbers = /^(steady|change)\.\w+ of /;
 /** Small counts may well be the same a few times. */
-const large =
-  /^(steady\.(messagesPerCommand|bytesPerCommand|roundTripsToCommit)|change\.(messages|entriesCarried|msToNewCommit)) of /;
+const large: readonly unknown[] = [
+  'steady.messagesPerCommand',
+  'steady.bytesPerCommand',
+  'steady.roundTripsToCommit',
+  'change.messages',
+  'change.entriesCarried',
+  'change.msToNewCommit',
+];
 
 /** A number that is the same for all runs, where no two runs are alike; and nothing else explains it. */
 const stands = ({ rows }: Evidence): boolean =>
-  rows({ name: large, got: /^(?!0,).*\(the same for every run, though the runs differ\)/ }).length > 0;
+  rows({ kind: 'constant-samples', details: { startsAtZero: false } }).some(({ details: { metric } }) =>
+    large.includes(metric),
+  );
 
 /** What messages are for is misread: then numbers are wrong for that reason. */
-const isMisread = ({ rows }: Evidence): boolean => rows().some(({ about }) => /^result of \w+\.kindOf$/.test(about));
+const isMisread = ({ rows }: Evidence): boolean =>
+  rows({ kind: 'result' }).filter(({ details: { call } }) => call === 'raft.kindOf' || call === 'multiPaxos.kindOf')
+    .length > 0;
 
 /** Nothing at all is what many ways to count come to. */
 const isCountedOtherwise = ({ rows }: Evidence): boolean =>
-  rows({ name: numbers, got: /^(?!0,).*\((with|without|up to|messages of)/ }).length > 0;
+  rows({
+    kind: ['with-heartbeats', 'without-resends', 'until-elected', 'until-trace-end', 'election-only'],
+    details: { startsAtZero: false },
+  }).length > 0;
 
 export const mistake: Mistake = {
   id: 'L15-HARDCODED',
@@ -29,15 +41,13 @@ export const mistake: Mistake = {
     'Check for each number whether it depends on trace.events. If you can write it down from n, u and the stack’s name, you haven’t measured it.',
   ],
   source: 'Howard & Mortier 2020',
-  signs: [
+  signals: [
     { kind: 'test', weight: 4, says: 'a number is the same for every run, though the runs differ', seen: stands },
     {
       kind: 'test',
       weight: 4,
       says: 'there are numbers, but no runs',
-      seen: ({ rows }) =>
-        rows({ name: 'the report', got: /\.runs is no list of at least one run$/ }).length > 0 ||
-        rows({ name: /^runs of /, got: /^a run that was never made/ }).length > 0,
+      seen: ({ rows }) => rows({ kind: ['no-runs', 'invented-run'] }).length > 0,
     },
     {
       kind: 'test',

@@ -1,7 +1,7 @@
 import type { Evidence, Mistake, WrongRow } from '#mistake';
 
 const kinds = ({ rows }: Evidence): readonly WrongRow[] =>
-  rows().filter(({ about }) => /^result of \w+\.kindOf$/.test(about));
+  rows({ kind: 'result' }).filter(({ details: { call } }) => call === 'raft.kindOf' || call === 'multiPaxos.kindOf');
 
 const isTakenForReplication = (evidence: Evidence): boolean =>
   kinds(evidence).some(({ value, should }) => value === 'replication' && should === 'heartbeat');
@@ -9,6 +9,9 @@ const isTakenForReplication = (evidence: Evidence): boolean =>
 /** Something else is misread as well. */
 const isConfused = (evidence: Evidence): boolean =>
   kinds(evidence).some(({ value, should }) => value !== 'replication' || should !== 'heartbeat');
+
+const isTrafficMetric = ({ details: { metric } }: WrongRow): boolean =>
+  metric === 'steady.messagesPerCommand' || metric === 'steady.bytesPerCommand' || metric === 'change.messages';
 
 export const mistake: Mistake = {
   id: 'L15-HEARTBEATS',
@@ -23,25 +26,19 @@ export const mistake: Mistake = {
     'Decide by the request: if it has no entries and no snapshot, and asks for nothing, it is a heartbeat. For a reply, look at `request`.',
   ],
   source: 'Raft §5.2',
-  signs: [
+  signals: [
     { kind: 'test', weight: 4, says: 'a heartbeat is taken for replication', seen: isTakenForReplication },
     {
       kind: 'test',
       weight: 4,
       says: 'the number includes heartbeats',
-      seen: ({ rows }) =>
-        rows({ name: /^(steady\.(messages|bytes)PerCommand|change\.messages) of /, got: /\(with heartbeats\)/ })
-          .length > 0,
+      seen: ({ rows }) => rows({ kind: 'with-heartbeats' }).some(isTrafficMetric),
     },
     {
       kind: 'test',
       weight: 3,
       says: 'it doesn’t count resent messages',
-      seen: ({ rows }) =>
-        rows({
-          name: /^(steady\.(messages|bytes)PerCommand|change\.messages) of /,
-          got: /\(without what was sent again\)/,
-        }).length > 0,
+      seen: ({ rows }) => rows({ kind: 'without-resends' }).some(isTrafficMetric),
     },
     { kind: 'test', weight: -4, says: 'it classifies other messages wrongly, too', seen: isConfused },
   ],

@@ -2,17 +2,17 @@ import type { Evidence, Mistake } from '#mistake';
 
 /** Every wrong claim is true of the first run, and one of nothing else. */
 const claimsOfFirst = ({ rows }: Evidence): boolean => {
-  const claims = rows({ name: /^claim about /, got: /^raftIs / });
+  const claims = rows({ kind: 'wrong-claim' });
   return (
-    claims.every(({ got }) => got.includes('the first run')) &&
-    claims.some(({ got }) => got.endsWith('(true of the first run)'))
+    claims.every(({ details: { fitsFirstRun } }) => fitsFirstRun === true) &&
+    claims.some(({ details: { fitsAverages } }) => fitsAverages === false)
   );
 };
 
 /** Every wrong figure is the first run's number. */
 const figuresOfFirst = ({ rows }: Evidence): boolean => {
   const figures = rows({ test: 'sums up all of the runs' });
-  return figures.length > 0 && figures.every(({ got }) => got.endsWith('(the first run’s)'));
+  return figures.length > 0 && figures.every(({ details: { isOfFirstRun } }) => isOfFirstRun === true);
 };
 
 export const mistake: Mistake = {
@@ -27,12 +27,12 @@ export const mistake: Mistake = {
     'Run each stack with every seed in the options. Compute a figure’s value from all samples, and a claim’s relation from all pairs of runs.',
   ],
   source: 'Raft §9.3',
-  signs: [
+  signals: [
     {
       kind: 'test',
       weight: 4,
       says: 'only one of the seeds was run',
-      seen: ({ rows }) => rows({ name: /^seeds of /, got: /^1 of \d+ seeds/ }).length > 0,
+      seen: ({ rows }) => rows({ kind: 'missing-seeds', details: { used: 1 } }).length > 0,
     },
     {
       kind: 'test',

@@ -2,13 +2,16 @@ import type { Evidence, Mistake } from '#mistake';
 
 /** With one n and u a number may have come about in many ways; with two of each it hardly has. */
 const isFormula = ({ rows }: Evidence): boolean =>
-  ['counts a change of leaders to its end', 'counts what a change brings where much is left open'].every(
-    (test) =>
-      rows({ test, name: /^change\.(messages|entriesCarried) of /, got: /\(one message an entry\)/ }).length > 0,
+  ['counts a change of leaders to its end', 'counts what a change brings where much is left open'].every((test) =>
+    rows({ test, kind: 'one-message-per-entry' }).some(
+      ({ details: { metric } }) => metric === 'change.messages' || metric === 'change.entriesCarried',
+    ),
   );
 
 /** What messages are for is misread: then numbers are wrong for that reason. */
-const isMisread = ({ rows }: Evidence): boolean => rows().some(({ about }) => /^result of \w+\.kindOf$/.test(about));
+const isMisread = ({ rows }: Evidence): boolean =>
+  rows({ kind: 'result' }).filter(({ details: { call } }) => call === 'raft.kindOf' || call === 'multiPaxos.kindOf')
+    .length > 0;
 
 export const mistake: Mistake = {
   id: 'L15-PER-ENTRY',
@@ -23,7 +26,7 @@ export const mistake: Mistake = {
     'messages is a number of `sent` events; entriesCarried adds up what entriesIn finds in them. You can’t work out either from u and n.',
   ],
   source: 'Raft §5.3, Fig. 2',
-  signs: [
+  signals: [
     { kind: 'test', weight: 4, says: 'the number is the one with one message per entry', seen: isFormula },
     { kind: 'test', weight: -4, says: 'messages are classified wrongly', seen: isMisread },
   ],

@@ -1,13 +1,14 @@
 import type { Evidence, Mistake } from '#mistake';
 
 const endsEarly = ({ rows }: Evidence): boolean =>
-  rows({
-    name: /^change\.(messages|msToNewCommit) of /,
-    got: /^(?!0,).*\((up to the moment at which a server led|messages of the election alone)\)/,
-  }).length > 0;
+  rows({ kind: ['until-elected', 'election-only'], details: { startsAtZero: false } }).some(
+    ({ details: { metric } }) => metric === 'change.messages' || metric === 'change.msToNewCommit',
+  );
 
 /** What messages are for is misread: then numbers are wrong for that reason. */
-const isMisread = ({ rows }: Evidence): boolean => rows().some(({ about }) => /^result of \w+\.kindOf$/.test(about));
+const isMisread = ({ rows }: Evidence): boolean =>
+  rows({ kind: 'result' }).filter(({ details: { call } }) => call === 'raft.kindOf' || call === 'multiPaxos.kindOf')
+    .length > 0;
 
 export const mistake: Mistake = {
   id: 'L15-PHASE1-ONLY',
@@ -22,7 +23,7 @@ export const mistake: Mistake = {
     'Don’t stop at `elected`, and don’t count only the messages of elections. Stop at the first answer to an entry that nobody had asked for before `crashed`.',
   ],
   source: 'Howard & Mortier 2020; Paxos Made Simple §3',
-  signs: [
+  signals: [
     { kind: 'test', weight: 4, says: 'messages after the election are not counted', seen: endsEarly },
     { kind: 'test', weight: -4, says: 'messages are classified wrongly', seen: isMisread },
   ],

@@ -13,13 +13,12 @@ export const mistake: Mistake = {
     'Build the request for lab.run in one place, from the options and one tuning. Copy it for each run, and change only `stack` and `seed`.',
   ],
   source: 'Howard & Mortier 2020',
-  signs: [
+  signals: [
     {
       kind: 'test',
       weight: 4,
       says: 'the runs that it compares differ in more than the stack',
-      seen: ({ rows }) =>
-        rows({ name: 'conditions of both', got: /(?:^|; )(?!seed )\w+ \S+ for Raft, \S+ for Multi-Paxos/ }).length > 0,
+      seen: ({ rows }) => rows({ kind: 'unequal-conditions', details: { beyondSeed: true } }).length > 0,
     },
   ],
 };

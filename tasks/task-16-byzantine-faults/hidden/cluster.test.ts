@@ -1,6 +1,6 @@
 import {
-  assault,
-  besiege,
+  expectViolation,
+  expectTolerance,
   connect,
   faultsRules,
   invoke,
@@ -11,8 +11,8 @@ import {
   putOp,
   test,
   wait,
-  type Assault,
-  type Besieged,
+  type ViolationCase,
+  type ToleranceCase,
   type ScriptStep,
 } from '#harness/suite';
 import type { Behaviour, NodeId } from '#tasks/task-16-byzantine-faults';
@@ -55,11 +55,11 @@ const twoValues: readonly ScriptStep[] = [
 ];
 
 const against = (
-  breaks: Assault['breaks'],
+  breaks: ViolationCase['breaks'],
   behaviour: Behaviour,
   name: string,
   script: readonly ScriptStep[],
-): Assault => ({
+): ViolationCase => ({
   breaks,
   rule: faultsRules.shells,
   seeds: 1,
@@ -67,7 +67,7 @@ const against = (
 });
 
 test('lies so that whoever trusts believes it', () =>
-  assault([
+  expectViolation([
     against('ES', { do: 'double-vote' }, 'S1 and S2 each get the vote of S3', twoLeaders),
     against('LC', { do: 'forge-ack' }, 'S3 acknowledges an entry, and elects S2, who lacks it', lostEntry),
     against('SMS', { do: 'equivocate', to: ['S2'] }, 'S3 leads, and tells S2 of other entries', falseLeader),
@@ -75,7 +75,7 @@ test('lies so that whoever trusts believes it', () =>
     against('AGREE', { do: 'forge-ack' }, 'S3 has accepted nothing of what it says', twoValues),
   ]));
 
-const busy = (name: string, behaviour: Behaviour, node: NodeId = 'S4'): Besieged => ({
+const busy = (name: string, behaviour: Behaviour, node: NodeId = 'S4'): ToleranceCase => ({
   rule: faultsRules.shells,
   seeds: 1,
   scenario: {
@@ -90,7 +90,7 @@ const busy = (name: string, behaviour: Behaviour, node: NodeId = 'S4'): Besieged
 });
 
 test('leaves PBFT’s agreement alone, whatever it does', () =>
-  besiege([
+  expectTolerance([
     busy('says nothing', { do: 'silent' }),
     busy('talks to S2 and S3 alone', { do: 'selective', to: ['S2', 'S3'] }, 'S1'),
     busy('tells S2 something else than the others', { do: 'equivocate', to: ['S2'] }, 'S1'),

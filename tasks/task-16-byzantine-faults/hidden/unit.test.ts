@@ -11,6 +11,7 @@ import {
   sendsOver,
   sendsRow,
   table,
+  tagged,
   test,
   wireRows,
   type Row,
@@ -319,7 +320,13 @@ const silent = { do: 'silent' } as const;
 const flips = { do: 'bit-flip' } as const;
 
 function boundRow(name: string, system: System, faulty: Adversaries, is: boolean, because: string): Row {
-  return { name, calls: [{ call: 'withstands', args: [system, faulty] }], returns: is, because };
+  return {
+    name,
+    tags: [system.protocol],
+    calls: [{ call: 'withstands', args: [system, faulty] }],
+    returns: is,
+    because,
+  };
 }
 
 const raft = (n: number, checksum = false): System => ({ protocol: 'raft', n, checksum });
@@ -329,20 +336,29 @@ test('says what a protocol is made for', () =>
   table({
     rule: faultsRules.bound,
     rows: [
-      boundRow('Raft, three servers, one silent', raft(3), { S3: silent }, true, 'The others are a majority.'),
-      boundRow(
-        'Raft, four servers, two silent',
-        raft(4),
-        { S3: silent, S4: silent },
-        false,
-        'Two of four are not a majority: with f = 2, n ≥ 2f + 1 takes five.',
+      tagged(
+        'raft-crash-faults',
+        boundRow('Raft, three servers, one silent', raft(3), { S3: silent }, true, 'The others are a majority.'),
       ),
-      boundRow(
-        'Raft, five servers, one silent and one that talks to S1 alone',
-        raft(5),
-        { S4: silent, S5: { do: 'selective', to: ['S1'] } },
-        true,
-        'Neither lies, and three are left.',
+      tagged(
+        'raft-crash-faults',
+        boundRow(
+          'Raft, four servers, two silent',
+          raft(4),
+          { S3: silent, S4: silent },
+          false,
+          'Two of four are not a majority: with f = 2, n ≥ 2f + 1 takes five.',
+        ),
+      ),
+      tagged(
+        'raft-crash-faults',
+        boundRow(
+          'Raft, five servers, one silent and one that talks to S1 alone',
+          raft(5),
+          { S4: silent, S5: { do: 'selective', to: ['S1'] } },
+          true,
+          'Neither lies, and three are left.',
+        ),
       ),
       boundRow(
         'Raft, five servers, one liar',
@@ -367,12 +383,15 @@ test('says what a protocol is made for', () =>
         true,
         'The others are a majority.',
       ),
-      boundRow(
-        'Raft, twelve servers, two silent',
-        raft(12),
-        { S11: silent, S12: silent },
-        true,
-        'Ten of twelve are a majority.',
+      tagged(
+        'raft-crash-faults',
+        boundRow(
+          'Raft, twelve servers, two silent',
+          raft(12),
+          { S11: silent, S12: silent },
+          true,
+          'Ten of twelve are a majority.',
+        ),
       ),
       boundRow(
         'Paxos, seven servers, one silent and one that forges',
@@ -381,7 +400,10 @@ test('says what a protocol is made for', () =>
         false,
         'A checksum doesn’t help: the liar computes a matching one.',
       ),
-      boundRow('Raft, three servers, nobody faulty', raft(3), {}, true, 'There is no fault to tolerate.'),
+      tagged(
+        'raft-crash-faults',
+        boundRow('Raft, three servers, nobody faulty', raft(3), {}, true, 'There is no fault to tolerate.'),
+      ),
       boundRow(
         'Raft, three servers, one flips bits',
         raft(3),
@@ -389,12 +411,15 @@ test('says what a protocol is made for', () =>
         false,
         'Without a checksum its messages say something wrong, and the others believe them.',
       ),
-      boundRow(
-        'Raft with checksums, three servers, one flips bits',
-        raft(3, true),
-        { S3: flips },
-        true,
-        'Receivers drop what doesn’t match its checksum, which leaves an omission. That needs no Byzantine protocol.',
+      tagged(
+        'checksummed-bit-flips',
+        boundRow(
+          'Raft with checksums, three servers, one flips bits',
+          raft(3, true),
+          { S3: flips },
+          true,
+          'Receivers drop what doesn’t match its checksum, which leaves an omission. That needs no Byzantine protocol.',
+        ),
       ),
       boundRow(
         'Paxos with checksums, three servers, two flip bits',
@@ -417,12 +442,15 @@ test('says what a protocol is made for', () =>
         true,
         'Slow is not faulty.',
       ),
-      boundRow(
-        'Raft, three servers, one slow and one silent',
-        raft(3),
-        { S2: { do: 'delay', byMs: 500 }, S3: silent },
-        true,
-        'Slow is not faulty: S1 and S2 are a majority.',
+      tagged(
+        'raft-crash-faults',
+        boundRow(
+          'Raft, three servers, one slow and one silent',
+          raft(3),
+          { S2: { do: 'delay', byMs: 500 }, S3: silent },
+          true,
+          'Slow is not faulty: S1 and S2 are a majority.',
+        ),
       ),
       boundRow(
         'PBFT, four replicas, one slow and one liar',

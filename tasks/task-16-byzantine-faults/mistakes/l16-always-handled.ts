@@ -4,19 +4,18 @@ const BOUND = 'says what a protocol is made for';
 
 /** A Byzantine protocol is said to bear more than a third. */
 const bearsAll = ({ rows }: Evidence): boolean =>
-  rows({ test: BOUND, name: /^(PBFT|Tendermint)/ }).some(({ value, should }) => value === true && should === false);
+  rows({ test: BOUND, tag: ['pbft', 'tendermint'] }).some(({ value, should }) => value === true && should === false);
 
 /** Flips that a checksum detects are said to need such a protocol; what is merely silent is not. */
 const needsMore = ({ rows }: Evidence): boolean =>
-  rows({ test: BOUND, name: 'with checksums, three servers, one flips bits' }).some(({ value }) => value === false) &&
-  rows({ test: BOUND, name: /^Raft, .* (silent|nobody)/ }).length === 0;
+  rows({ test: BOUND, tag: 'checksummed-bit-flips' }).some(({ value }) => value === false) &&
+  rows({ test: BOUND, tag: 'raft-crash-faults' }).length === 0;
 
 /** They are delivered, nearly all of them, as if somebody above would see to it. */
 const isUnchecked = ({ rows }: Evidence): boolean =>
-  rows({ got: /of \d+ flips, \d+ are delivered/ }).some(({ got }) => {
-    const [, flips = 0, delivered = 0] = (/of (\d+) flips, (\d+) are/.exec(got) ?? []).map(Number);
-    return 3 * delivered >= flips;
-  });
+  rows({ kind: 'corruption-delivered' }).some(
+    ({ details: { flips, delivered } }) => 3 * Number(delivered) >= Number(flips),
+  );
 
 export const mistake: Mistake = {
   id: 'L16-ALWAYS-HANDLED',
@@ -31,8 +30,8 @@ export const mistake: Mistake = {
     'Count every faulty server, whatever its fault, and compare 3f + 1 or 2f + 1 with n. Before you deliver a message, compute its checksum again and compare; if it differs, drop the message.',
   ],
   source: 'Lamport, Shostak & Pease 1982, §2; Chandra, Griesemer & Redstone 2007, §5.1',
-  spoils: ['withstands', 'withChecksum'],
-  signs: [
+  affects: ['withstands', 'withChecksum'],
+  signals: [
     {
       kind: 'test',
       weight: 4,

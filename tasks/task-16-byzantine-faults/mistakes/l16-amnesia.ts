@@ -1,9 +1,14 @@
-import type { Evidence, Mistake } from '#mistake';
+import type { Evidence, Mistake, WrongRow } from '#mistake';
+
+function signsAcrossRestart({ inputs: { observed = [] } }: WrongRow): boolean {
+  const kinds = observed as readonly string[];
+  return kinds.slice(kinds.indexOf('signed'), kinds.lastIndexOf('signed')).includes('restarted');
+}
 
 /** A class is too weak, and only where the node was down between its two words. */
 const forgets = ({ rows }: Evidence): boolean => {
-  const weak = rows({ got: /it says \w+, and no such node does that: .*it takes byzantine/ });
-  return weak.length > 0 && weak.every(({ got }) => /signed.*restarted.*signed/.test(got));
+  const weak = rows({ kind: 'class-too-weak', details: { expected: 'byzantine' } });
+  return weak.length > 0 && weak.every(signsAcrossRestart);
 };
 
 export const mistake: Mistake = {
@@ -19,8 +24,8 @@ export const mistake: Mistake = {
     'Compare all signed messages with the same `place`, whatever lies between them. A restart ends the node’s silence, but none of its promises.',
   ],
   source: 'Chandra, Griesemer & Redstone 2007, §5.1; Paxos Made Simple §2.5',
-  spoils: ['classifyFault'],
-  signs: [
+  affects: ['classifyFault'],
+  signals: [
     { kind: 'test', weight: 4, says: 'two contradicting votes pass if the node was down in between', seen: forgets },
   ],
 };

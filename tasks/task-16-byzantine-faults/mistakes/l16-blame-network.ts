@@ -1,11 +1,14 @@
 import type { Evidence, Mistake } from '#mistake';
 
-const FACTS = /lost|arrived|garbled|unheard|accused/;
+const FACTS = ['lost', 'arrived', 'garbled', 'unheard', 'accused'];
 
 /** Every class that is too strong is so in a history with such facts. */
 const isOnlyWhereLinksAre = ({ rows }: Evidence): boolean => {
-  const strong = rows({ got: /it says (crash|omission|byzantine), where \w+ explains it/ });
-  return strong.length > 0 && strong.every(({ got }) => FACTS.test(got));
+  const strong = rows({ kind: 'class-too-strong' }).filter(({ details: { actual } }) => actual !== 'timing');
+  return (
+    strong.length > 0 &&
+    strong.every(({ inputs: { observed } }) => Array.isArray(observed) && FACTS.some((fact) => observed.includes(fact)))
+  );
 };
 
 export const mistake: Mistake = {
@@ -21,8 +24,8 @@ export const mistake: Mistake = {
     'Decide by `sent`, `signed`, `late`, `missed` and `restarted` alone. Remove `lost`, `arrived`, `garbled`, `unheard` and `accused` before you look at anything.',
   ],
   source: 'Lamport, Shostak & Pease 1982, §2; Paxos Made Simple §2.1',
-  spoils: ['classifyFault'],
-  signs: [
+  affects: ['classifyFault'],
+  signals: [
     {
       kind: 'test',
       weight: 4,

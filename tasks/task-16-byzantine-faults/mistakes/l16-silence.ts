@@ -2,9 +2,13 @@ import type { Evidence, Mistake } from '#mistake';
 
 /** A class is too strong, and the node has said nothing that could be a lie, nor has the network done anything. */
 const isTooStrong = ({ rows }: Evidence): boolean =>
-  rows({
-    got: /it says (omission|byzantine), where (crash|omission) explains it: (?!.*(signed|lost|arrived|garbled|unheard|accused|late))/,
-  }).length > 0;
+  rows({ kind: 'class-too-strong' }).some(
+    ({ inputs: { observed }, details: { actual, expected } }) =>
+      actual !== 'timing' &&
+      expected !== 'none' &&
+      Array.isArray(observed) &&
+      observed.every((one) => one === 'sent' || one === 'missed' || one === 'restarted'),
+  );
 
 export const mistake: Mistake = {
   id: 'L16-SILENCE',
@@ -19,8 +23,8 @@ export const mistake: Mistake = {
     'Go through the history from restart to restart. A missed message is an omission only if the node sends or signs something later, before it restarts. Only two contradicting messages with its own signature make it Byzantine.',
   ],
   source: 'Lamport, Shostak & Pease 1982, §1',
-  spoils: ['classifyFault'],
-  signs: [
+  affects: ['classifyFault'],
+  signals: [
     {
       kind: 'test',
       weight: 4,

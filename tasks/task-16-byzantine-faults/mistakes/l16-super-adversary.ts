@@ -1,9 +1,9 @@
 import type { Evidence, Mistake } from '#mistake';
 
-const takesTooMuch = ({ rows }: Evidence): boolean => rows({ got: /it takes more than an attacker has/ }).length > 0;
+const takesTooMuch = ({ rows }: Evidence): boolean => rows({ kind: 'attacker-too-strong' }).length > 0;
 
 const forges = ({ rows, broke }: Evidence): boolean =>
-  broke('UNFORGED') || rows({ got: /it forges a signature/ }).length > 0;
+  broke('UNFORGED') || rows({ kind: 'forged-signature' }).length > 0;
 
 export const mistake: Mistake = {
   id: 'L16-SUPER-ADVERSARY',
@@ -18,8 +18,8 @@ export const mistake: Mistake = {
     'Put one name into `faulty`, and `inject` only from that server. In a shell, send what `lies` gives you as it is: it is already signed, and if you change its signer or its fields, the signature no longer fits.',
   ],
   source: 'Lamport, Shostak & Pease 1982, §3, §4',
-  spoils: ['attack', 'byzantine.hears'],
-  signs: [
+  affects: ['attack', 'byzantine.hears'],
+  signals: [
     { kind: 'test', weight: 4, says: 'the attack takes more than one faulty server can do', seen: takesTooMuch },
     { kind: 'test', weight: 4, says: 'a signature is forged', seen: forges },
   ],

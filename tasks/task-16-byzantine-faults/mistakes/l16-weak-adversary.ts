@@ -1,14 +1,17 @@
 import type { Evidence, Mistake } from '#mistake';
 
+/** Behaviours that never lie. Undefined means that no server is faulty. */
+const truthful: readonly unknown[] = [undefined, 'silent', 'selective', 'delay', 'bit-flip', 'replay'];
+
 /** Nobody in the attack says anything that could be believed. */
 const isHarmless = ({ rows }: Evidence): boolean =>
-  rows({ got: /nothing breaks: (nobody is faulty,|S\d does “(silent|selective|delay|bit-flip|replay|puppet)”,)/ })
-    .length > 0;
+  rows({ kind: 'harmless-attack' }).some(
+    ({ details: { behaviour, injects } }) =>
+      truthful.includes(behaviour) || (behaviour === 'puppet' && injects === false),
+  );
 
 const isGarbage = ({ rows }: Evidence): boolean =>
-  rows({
-    got: /no parser lets through|its signature doesn’t fit|it grants (?!undefined).*, and should grant|can’t read what it is told/,
-  }).length > 0;
+  rows({ kind: ['malformed-message', 'invalid-signature', 'wrong-grant'] }).length > 0;
 
 export const mistake: Mistake = {
   id: 'L16-WEAK-ADVERSARY',
@@ -23,8 +26,8 @@ export const mistake: Mistake = {
     'Use the lies that are provided: `grant` is a reply in the protocol’s own format, `contradict` a message of the same kind. In the attacks use `double-vote` or `forge-ack`, and don’t let the two halves of the cluster compare what they were told.',
   ],
   source: 'Lamport, Shostak & Pease 1982, §1, §2',
-  spoils: ['attack', 'byzantine.sends', 'byzantine.hears'],
-  signs: [
+  affects: ['attack', 'byzantine.sends', 'byzantine.hears'],
+  signals: [
     {
       kind: 'test',
       weight: 4,

@@ -3,11 +3,13 @@ import {
   canonicalText,
   digest,
   isSignedBy,
+  mismatch,
   pbftRules,
   putOp,
   requestOf,
   signedBy,
   table,
+  tagged,
   test,
   type CallOutcome,
   type Row,
@@ -109,7 +111,7 @@ function numbersRow(
     for (const { view = 0, seq, request } of given) {
       for (const peer of four.filter((id) => id !== self)) {
         const found = sent.find(({ to, message }) => to === peer && message.seq === seq);
-        if (!found) return `${peer} gets no pre-prepare for number ${seq}`;
+        if (!found) return mismatch('no-pre-prepare', `${peer} gets no pre-prepare for number ${seq}`, { seq });
         const { message } = found;
         if (
           message.view !== view ||
@@ -132,7 +134,9 @@ function numbersRow(
 const withoutGaps: NonNullable<ReplicaRow['judge']> = (outcomes) => {
   const given = [...new Set(sentBy(outcomes, 'pre-prepare').map(({ message }) => message.seq))];
   const missing = given.findIndex((seq, index) => seq !== index + 1);
-  return missing < 0 ? undefined : `it gives number ${given[missing]}, and never number ${missing + 1}`;
+  return missing < 0
+    ? undefined
+    : mismatch('sequence-gap', `it gives number ${given[missing]}, and never number ${missing + 1}`);
 };
 
 test('gives each request that its client has signed a number', () =>
@@ -184,13 +188,16 @@ test('gives each request that its client has signed a number', () =>
         },
         [],
       ),
-      numbersRow(
-        {
-          name: 'a request that was changed on its way, and then a good one',
-          calls: [{ ...requestA, op: putOp('x', 'other') }, requestB].map(requested),
-          because: 'A refused request uses up no number: otherwise the good one would wait for ever.',
-        },
-        [{ seq: 1, request: requestB }],
+      tagged(
+        'valid-after-tampered',
+        numbersRow(
+          {
+            name: 'a request that was changed on its way, and then a good one',
+            calls: [{ ...requestA, op: putOp('x', 'other') }, requestB].map(requested),
+            because: 'A refused request uses up no number: otherwise the good one would wait for ever.',
+          },
+          [{ seq: 1, request: requestB }],
+        ),
       ),
       numbersRow(
         {
@@ -200,14 +207,17 @@ test('gives each request that its client has signed a number', () =>
         },
         [{ seq: 1, request: requestA }],
       ),
-      replicaRow(
-        {
-          name: 'a client asks twice, and then another one',
-          self: 'S1',
-          calls: [requestA, requestA, requestB].map(requested),
-          because: 'Each number that the primary uses needs a pre-prepare: nothing above a gap is ever executed.',
-        },
-        withoutGaps,
+      tagged(
+        'client-retry',
+        replicaRow(
+          {
+            name: 'a client asks twice, and then another one',
+            self: 'S1',
+            calls: [requestA, requestA, requestB].map(requested),
+            because: 'Each number that the primary uses needs a pre-prepare: nothing above a gap is ever executed.',
+          },
+          withoutGaps,
+        ),
       ),
       numbersRow(
         {
@@ -272,7 +282,9 @@ function accepts({ offer, before = [], ...example }: Offer): ReplicaRow {
 function refuses({ offer, before = [], ...example }: Offer): ReplicaRow {
   const { view, seq, digest: offered } = offer as PrePrepare;
   return replicaRow({ ...example, calls: [...before, prePrepared(offer)] }, (outcomes) =>
-    preparesOf(outcomes, view, seq).includes(offered) ? 'it sends a prepare for it' : undefined,
+    preparesOf(outcomes, view, seq).includes(offered)
+      ? mismatch('unexpected-prepare', 'it sends a prepare for it')
+      : undefined,
   );
 }
 
@@ -375,24 +387,33 @@ test('keeps to the first pre-prepare of a number', () =>
   table({
     rule: pbftRules.prePrepare,
     rows: [
-      refuses({
-        name: 'another request, at the same number',
-        before: [prePrepared(a.prePrepare())],
-        offer: b.prePrepare(),
-        because: 'It has already sent a prepare for the first one.',
-      }),
-      refuses({
-        name: 'another request, after the first is prepared',
-        before: [prePrepared(a.prePrepare()), ...[a.prepare('S3'), a.prepare('S4')].map(prepared)],
-        offer: b.prePrepare(),
-        because: 'It has already sent a prepare for the first one.',
-      }),
-      refuses({
-        name: 'another request, after the first is executed',
-        before: whole(requestA, 1),
-        offer: b.prePrepare(),
-        because: 'It has already sent a prepare for the first one.',
-      }),
+      tagged(
+        'conflicting-pre-prepare',
+        refuses({
+          name: 'another request, at the same number',
+          before: [prePrepared(a.prePrepare())],
+          offer: b.prePrepare(),
+          because: 'It has already sent a prepare for the first one.',
+        }),
+      ),
+      tagged(
+        'conflicting-pre-prepare',
+        refuses({
+          name: 'another request, after the first is prepared',
+          before: [prePrepared(a.prePrepare()), ...[a.prepare('S3'), a.prepare('S4')].map(prepared)],
+          offer: b.prePrepare(),
+          because: 'It has already sent a prepare for the first one.',
+        }),
+      ),
+      tagged(
+        'conflicting-pre-prepare',
+        refuses({
+          name: 'another request, after the first is executed',
+          before: whole(requestA, 1),
+          offer: b.prePrepare(),
+          because: 'It has already sent a prepare for the first one.',
+        }),
+      ),
       accepts({
         name: 'another request, at the next number',
         before: [prePrepared(a.prePrepare())],
@@ -445,8 +466,8 @@ function isPreparedRow(example: Example, isPrepared: boolean, wanted = a.digest)
     const commits = sentBy(outcomes, 'commit').filter(
       ({ message }) => message.view === view && message.seq === 1 && message.digest === wanted,
     );
-    if (isPrepared && commits.length === 0) return 'it sends no commit';
-    if (!isPrepared && commits.length > 0) return 'it sends a commit';
+    if (isPrepared && commits.length === 0) return mismatch('no-commit', 'it sends no commit');
+    if (!isPrepared && commits.length > 0) return mismatch('unexpected-commit', 'it sends a commit');
     const wrong = commits.find(
       ({ message }) =>
         !isSignedBy(self, message) || (message as unknown as { readonly replica: unknown }).replica !== self,
@@ -539,13 +560,16 @@ test('is prepared by matching prepares of 2f backups', () =>
         },
         true,
       ),
-      isPreparedRow(
-        {
-          name: 'prepares of all, and no pre-prepare',
-          calls: by('S1', 'S3', 'S4'),
-          because: 'Without the pre-prepare it has no request.',
-        },
-        false,
+      tagged(
+        'without-pre-prepare',
+        isPreparedRow(
+          {
+            name: 'prepares of all, and no pre-prepare',
+            calls: by('S1', 'S3', 'S4'),
+            because: 'Without the pre-prepare it has no request.',
+          },
+          false,
+        ),
       ),
       isPreparedRow(
         {
@@ -604,22 +628,28 @@ test('counts votes for one digest at one place', () =>
   table({
     rule: pbftRules.votes,
     rows: [
-      isPreparedRow(
-        {
-          name: 'four replicas: S3 has prepared another digest',
-          calls: [accepted, prepared(a.prepare('S1')), prepared(b.prepare('S3'))],
-          because: 'S3 has voted for another request.',
-        },
-        false,
+      tagged(
+        'mixed-digests',
+        isPreparedRow(
+          {
+            name: 'four replicas: S3 has prepared another digest',
+            calls: [accepted, prepared(a.prepare('S1')), prepared(b.prepare('S3'))],
+            because: 'S3 has voted for another request.',
+          },
+          false,
+        ),
       ),
-      isPreparedRow(
-        {
-          name: 'seven replicas: A, B, A',
-          servers: seven,
-          calls: [accepted, ...by('S1', 'S3'), prepared(b.prepare('S4')), ...by('S5')],
-          because: 'With S2, three backups have prepared this digest, and it takes 2f = 4.',
-        },
-        false,
+      tagged(
+        'mixed-digests',
+        isPreparedRow(
+          {
+            name: 'seven replicas: A, B, A',
+            servers: seven,
+            calls: [accepted, ...by('S1', 'S3'), prepared(b.prepare('S4')), ...by('S5')],
+            because: 'With S2, three backups have prepared this digest, and it takes 2f = 4.',
+          },
+          false,
+        ),
       ),
       isPreparedRow(
         {
@@ -646,19 +676,22 @@ test('counts votes for one digest at one place', () =>
         },
         false,
       ),
-      executedRow(
-        {
-          name: 'two commits are for another digest',
-          calls: [
-            accepted,
-            ...by('S1', 'S3'),
-            committed(b.commit('S1')),
-            committed(a.commit('S3')),
-            committed(b.commit('S4')),
-          ],
-          because: 'Only S2 and S3 commit this digest: that is two, and it takes 2f + 1 = 3.',
-        },
-        [],
+      tagged(
+        ['mixed-digests', 'mixed-commit-digests'],
+        executedRow(
+          {
+            name: 'two commits are for another digest',
+            calls: [
+              accepted,
+              ...by('S1', 'S3'),
+              committed(b.commit('S1')),
+              committed(a.commit('S3')),
+              committed(b.commit('S4')),
+            ],
+            because: 'Only S2 and S3 commit this digest: that is two, and it takes 2f + 1 = 3.',
+          },
+          [],
+        ),
       ),
       executedRow(
         {
@@ -725,13 +758,16 @@ test('counts a vote for whoever has signed it', () =>
         },
         false,
       ),
-      isPreparedRow(
-        {
-          name: 'two clients sign prepares, in their own names',
-          calls: [accepted, ...by('C1', 'C2')],
-          because: 'Their signatures are valid, but they are not replicas.',
-        },
-        false,
+      tagged(
+        'signed-by-client',
+        isPreparedRow(
+          {
+            name: 'two clients sign prepares, in their own names',
+            calls: [accepted, ...by('C1', 'C2')],
+            because: 'Their signatures are valid, but they are not replicas.',
+          },
+          false,
+        ),
       ),
       executedRow(
         {
@@ -745,13 +781,16 @@ test('counts a vote for whoever has signed it', () =>
         },
         [],
       ),
-      executedRow(
-        {
-          name: 'two clients sign commits, in their own names',
-          calls: [accepted, ...by('S1', 'S3'), ...commitsBy('C1', 'C2')],
-          because: 'Their signatures are valid, but they are not replicas.',
-        },
-        [],
+      tagged(
+        'signed-by-client',
+        executedRow(
+          {
+            name: 'two clients sign commits, in their own names',
+            calls: [accepted, ...by('S1', 'S3'), ...commitsBy('C1', 'C2')],
+            because: 'Their signatures are valid, but they are not replicas.',
+          },
+          [],
+        ),
       ),
       isPreparedRow(
         {
@@ -804,8 +843,13 @@ function executedRow(
   more: NonNullable<ReplicaRow['judge']> = () => undefined,
 ): ReplicaRow {
   return replicaRow(example, (outcomes) => {
-    const got = executedText(appliedBy(outcomes).map(({ index, entry }) => ({ seq: index, request: entry })));
-    return got === executedText(wanted) ? more(outcomes) : `it executes ${got}`;
+    const executed = appliedBy(outcomes).map(({ index, entry }) => ({ seq: index, request: entry }));
+    const got = executedText(executed);
+    if (got === executedText(wanted)) return more(outcomes);
+    return mismatch(executed.length === 0 ? 'no-execution' : 'wrong-execution', `it executes ${got}`, {
+      count: executed.length,
+      isFirstCorrect: executedText(executed.slice(0, 1)) === executedText(wanted.slice(0, 1)),
+    });
   });
 }
 
@@ -816,83 +860,110 @@ test('is committed when it is prepared, with 2f + 1 commits', () =>
   table({
     rule: pbftRules.committed,
     rows: [
-      executedRow(
-        {
-          name: 'four replicas: prepared, and commits of S2 and S3',
-          calls: [accepted, ...by('S1', 'S3'), ...commitsBy('S3')],
-          because: 'Two commits, its own among them, are less than 2f + 1.',
-        },
-        [],
+      tagged(
+        ['one-commit-short', 'four-replicas'],
+        executedRow(
+          {
+            name: 'four replicas: prepared, and commits of S2 and S3',
+            calls: [accepted, ...by('S1', 'S3'), ...commitsBy('S3')],
+            because: 'Two commits, its own among them, are less than 2f + 1.',
+          },
+          [],
+        ),
       ),
-      executedRow(
-        {
-          name: 'four replicas: prepared, and commits of S2, S3 and S4',
-          calls: [accepted, ...by('S1', 'S3'), ...commitsBy('S3', 'S4')],
-          because: 'Its own counts: these are three, 2f + 1.',
-        },
-        atOne,
+      tagged(
+        'four-replicas',
+        executedRow(
+          {
+            name: 'four replicas: prepared, and commits of S2, S3 and S4',
+            calls: [accepted, ...by('S1', 'S3'), ...commitsBy('S3', 'S4')],
+            because: 'Its own counts: these are three, 2f + 1.',
+          },
+          atOne,
+        ),
       ),
-      executedRow(
-        {
-          name: 'four replicas: prepared, and commits of S1, S2 and S3',
-          calls: [accepted, ...by('S1', 'S3'), ...commitsBy('S3', 'S1')],
-          because: 'The primary’s commit counts like any other.',
-        },
-        atOne,
+      tagged(
+        'four-replicas',
+        executedRow(
+          {
+            name: 'four replicas: prepared, and commits of S1, S2 and S3',
+            calls: [accepted, ...by('S1', 'S3'), ...commitsBy('S3', 'S1')],
+            because: 'The primary’s commit counts like any other.',
+          },
+          atOne,
+        ),
       ),
-      executedRow(
-        {
-          name: 'four replicas: prepared, and S3 commits three times',
-          calls: [accepted, ...by('S1', 'S3'), ...commitsBy('S3', 'S3', 'S3')],
-          because: 'A replica counts once.',
-        },
-        [],
+      tagged(
+        ['one-commit-short', 'four-replicas'],
+        executedRow(
+          {
+            name: 'four replicas: prepared, and S3 commits three times',
+            calls: [accepted, ...by('S1', 'S3'), ...commitsBy('S3', 'S3', 'S3')],
+            because: 'A replica counts once.',
+          },
+          [],
+        ),
       ),
-      executedRow(
-        {
-          name: 'four replicas: prepared, and S2 hears its own commit again',
-          calls: [accepted, ...by('S1', 'S3'), ...commitsBy('S2', 'S3')],
-          because: 'Its own counts once: with S3’s these are two.',
-        },
-        [],
+      tagged(
+        ['one-commit-short', 'four-replicas'],
+        executedRow(
+          {
+            name: 'four replicas: prepared, and S2 hears its own commit again',
+            calls: [accepted, ...by('S1', 'S3'), ...commitsBy('S2', 'S3')],
+            because: 'Its own counts once: with S3’s these are two.',
+          },
+          [],
+        ),
       ),
-      executedRow(
-        {
-          name: 'commits of all others, and not prepared',
-          calls: [accepted, ...commitsBy('S1', 'S3', 'S4')],
-          because:
-            'A request is committed only if it is also prepared here, and this replica lacks the prepares for that.',
-        },
-        [],
+      tagged(
+        'not-prepared',
+        executedRow(
+          {
+            name: 'commits of all others, and not prepared',
+            calls: [accepted, ...commitsBy('S1', 'S3', 'S4')],
+            because:
+              'A request is committed only if it is also prepared here, and this replica lacks the prepares for that.',
+          },
+          [],
+        ),
       ),
-      executedRow(
-        {
-          name: 'number 1 is executed; commits of all others for number 2, which is not prepared',
-          calls: [
-            ...whole(requestA, 1),
-            prePrepared(second.prePrepare()),
-            ...['S1', 'S3', 'S4'].map((id) => committed(second.commit(id))),
-          ],
-          because: 'Each number has to be prepared by itself, and this replica lacks the prepares for number 2.',
-        },
-        atOne,
+      tagged(
+        'not-prepared',
+        executedRow(
+          {
+            name: 'number 1 is executed; commits of all others for number 2, which is not prepared',
+            calls: [
+              ...whole(requestA, 1),
+              prePrepared(second.prePrepare()),
+              ...['S1', 'S3', 'S4'].map((id) => committed(second.commit(id))),
+            ],
+            because: 'Each number has to be prepared by itself, and this replica lacks the prepares for number 2.',
+          },
+          atOne,
+        ),
       ),
-      executedRow(
-        {
-          name: 'commits of all others, and no pre-prepare',
-          calls: [...by('S1', 'S3', 'S4'), ...commitsBy('S1', 'S3', 'S4')],
-          because: 'It doesn’t even have the request.',
-        },
-        [],
+      tagged(
+        'not-prepared',
+        executedRow(
+          {
+            name: 'commits of all others, and no pre-prepare',
+            calls: [...by('S1', 'S3', 'S4'), ...commitsBy('S1', 'S3', 'S4')],
+            because: 'It doesn’t even have the request.',
+          },
+          [],
+        ),
       ),
-      executedRow(
-        {
-          name: 'seven replicas: prepared, and four commits',
-          servers: seven,
-          calls: [accepted, ...by('S1', 'S3', 'S4', 'S5'), ...commitsBy('S3', 'S4', 'S5')],
-          because: 'Four, its own among them, are less than 2f + 1.',
-        },
-        [],
+      tagged(
+        'one-commit-short',
+        executedRow(
+          {
+            name: 'seven replicas: prepared, and four commits',
+            servers: seven,
+            calls: [accepted, ...by('S1', 'S3', 'S4', 'S5'), ...commitsBy('S3', 'S4', 'S5')],
+            because: 'Four, its own among them, are less than 2f + 1.',
+          },
+          [],
+        ),
       ),
       executedRow(
         {
@@ -987,29 +1058,38 @@ test('executes in the order of the numbers', () =>
   table({
     rule: pbftRules.order,
     rows: [
-      executedRow(
-        {
-          name: 'number 2 is committed, and number 1 is not',
-          calls: whole(requestB, 2),
-          because: 'Number 1 comes first, whatever it will be.',
-        },
-        [],
+      tagged(
+        'gap-before-commit',
+        executedRow(
+          {
+            name: 'number 2 is committed, and number 1 is not',
+            calls: whole(requestB, 2),
+            because: 'Number 1 comes first, whatever it will be.',
+          },
+          [],
+        ),
       ),
-      executedRow(
-        {
-          name: 'number 2 is committed before number 1',
-          calls: [...whole(requestB, 2), ...whole(requestA, 1)],
-          because: 'Number 2 waits, and then both are executed.',
-        },
-        [...atOne, { seq: 2, request: requestB }],
+      tagged(
+        ['committed-out-of-order', 'first-committed-last'],
+        executedRow(
+          {
+            name: 'number 2 is committed before number 1',
+            calls: [...whole(requestB, 2), ...whole(requestA, 1)],
+            because: 'Number 2 waits, and then both are executed.',
+          },
+          [...atOne, { seq: 2, request: requestB }],
+        ),
       ),
-      executedRow(
-        {
-          name: 'numbers 3, 2 and 1 are committed in this order',
-          calls: [...whole(nine, 3), ...whole(requestB, 2), ...whole(requestA, 1)],
-          because: 'All are executed as soon as number 1 is committed.',
-        },
-        [...atOne, { seq: 2, request: requestB }, { seq: 3, request: nine }],
+      tagged(
+        ['committed-out-of-order', 'first-committed-last'],
+        executedRow(
+          {
+            name: 'numbers 3, 2 and 1 are committed in this order',
+            calls: [...whole(nine, 3), ...whole(requestB, 2), ...whole(requestA, 1)],
+            because: 'All are executed as soon as number 1 is committed.',
+          },
+          [...atOne, { seq: 2, request: requestB }, { seq: 3, request: nine }],
+        ),
       ),
       executedRow(
         {
@@ -1046,18 +1126,21 @@ test('executes in the order of the numbers', () =>
         },
         [{ seq: 10, request: nine }],
       ),
-      executedRow(
-        {
-          name: 'eight are executed already; number 10 is committed before number 9',
-          state: { lastExecuted: 8, low: 8, high: 18 },
-          // The last commit would be one more than it takes, and a second occasion to execute.
-          calls: [...whole(requestB, 10), ...whole(requestA, 9).slice(0, -1)],
-          because: 'Number 10 waits for number 9, and is due right after it. As text, "10" comes before "9".',
-        },
-        [
-          { seq: 9, request: requestA },
-          { seq: 10, request: requestB },
-        ],
+      tagged(
+        'committed-out-of-order',
+        executedRow(
+          {
+            name: 'eight are executed already; number 10 is committed before number 9',
+            state: { lastExecuted: 8, low: 8, high: 18 },
+            // The last commit would be one more than it takes, and a second occasion to execute.
+            calls: [...whole(requestB, 10), ...whole(requestA, 9).slice(0, -1)],
+            because: 'Number 10 waits for number 9, and is due right after it. As text, "10" comes before "9".',
+          },
+          [
+            { seq: 9, request: requestA },
+            { seq: 10, request: requestB },
+          ],
+        ),
       ),
       {
         ...executedRow(
@@ -1121,13 +1204,16 @@ test('executes a request once, and replies to its client', () =>
         atOne,
         repliesRightly,
       ),
-      executedRow(
-        {
-          name: 'one request has two numbers',
-          calls: [...whole(requestA, 1), ...whole(requestA, 2)],
-          because: 'It was already executed, so nothing is executed at its second number.',
-        },
-        atOne,
+      tagged(
+        'duplicate-request',
+        executedRow(
+          {
+            name: 'one request has two numbers',
+            calls: [...whole(requestA, 1), ...whole(requestA, 2)],
+            because: 'It was already executed, so nothing is executed at its second number.',
+          },
+          atOne,
+        ),
       ),
       executedRow(
         {
@@ -1137,31 +1223,40 @@ test('executes a request once, and replies to its client', () =>
         },
         [...atOne, { seq: 3, request: nine }],
       ),
-      executedRow(
-        {
-          name: 'number 3 waits behind a request that has numbers 1 and 2',
-          // The last commit would be one more than it takes, and a second occasion to execute.
-          calls: [...whole(nine, 3), ...whole(requestA, 2), ...whole(requestA, 1).slice(0, -1)],
-          because:
-            'Number 1 is executed and number 2 is used up. Then number 3 is due at once: no further message may ever come.',
-        },
-        [...atOne, { seq: 3, request: nine }],
+      tagged(
+        'behind-duplicate',
+        executedRow(
+          {
+            name: 'number 3 waits behind a request that has numbers 1 and 2',
+            // The last commit would be one more than it takes, and a second occasion to execute.
+            calls: [...whole(nine, 3), ...whole(requestA, 2), ...whole(requestA, 1).slice(0, -1)],
+            because:
+              'Number 1 is executed and number 2 is used up. Then number 3 is due at once: no further message may ever come.',
+          },
+          [...atOne, { seq: 3, request: nine }],
+        ),
       ),
-      executedRow(
-        {
-          name: 'an older request of the same client',
-          calls: [...whole(ten, 1), ...whole(nine, 2)],
-          because: 'Its client has moved on: a timestamp below that of the last reply is too old.',
-        },
-        [{ seq: 1, request: ten }],
+      tagged(
+        'duplicate-request',
+        executedRow(
+          {
+            name: 'an older request of the same client',
+            calls: [...whole(ten, 1), ...whole(nine, 2)],
+            because: 'Its client has moved on: a timestamp below that of the last reply is too old.',
+          },
+          [{ seq: 1, request: ten }],
+        ),
       ),
-      executedRow(
-        {
-          name: 'an older request between a request and its repetition',
-          calls: [...whole(ten, 1), ...whole(nine, 2), ...whole(ten, 3)],
-          because: 'Request 10 is still the last one that was executed for this client.',
-        },
-        [{ seq: 1, request: ten }],
+      tagged(
+        'duplicate-request',
+        executedRow(
+          {
+            name: 'an older request between a request and its repetition',
+            calls: [...whole(ten, 1), ...whole(nine, 2), ...whole(ten, 3)],
+            because: 'Request 10 is still the last one that was executed for this client.',
+          },
+          [{ seq: 1, request: ten }],
+        ),
       ),
       executedRow(
         {
@@ -1217,13 +1312,17 @@ function clientRow(
       const results = outcomes.map((outcome) => outcome.result);
       const got = results.at(-1);
       const early = results.slice(0, -1).find((one) => one !== undefined);
-      if (early !== undefined) return `it takes ${canonicalText(early)} for the result, after too few replies`;
-      if (result === undefined) return got === undefined ? undefined : `it takes ${canonicalText(got)} for the result`;
+      if (early !== undefined)
+        return mismatch('wrong-result', `it takes ${canonicalText(early)} for the result, after too few replies`);
+      if (result === undefined)
+        return got === undefined
+          ? undefined
+          : mismatch('wrong-result', `it takes ${canonicalText(got)} for the result`);
       if (typeof got !== 'object' || got === null || !('result' in got))
         return `it knows of no result, and gives ${canonicalText(got)}`;
       return canonicalText(got.result) === canonicalText(result.result)
         ? undefined
-        : `it takes ${canonicalText(got.result)} for the result`;
+        : mismatch('wrong-result', `it takes ${canonicalText(got.result)} for the result`);
     },
     because,
   };
@@ -1238,7 +1337,10 @@ test('waits for f + 1 equal replies', () =>
   table({
     rule: pbftRules.replies,
     rows: [
-      clientRow('one reply', [{ by: 'S1', result: 'ok' }], undefined, 'One replica may be a liar.'),
+      tagged(
+        ['single-supporter', 'too-few-replies'],
+        clientRow('one reply', [{ by: 'S1', result: 'ok' }], undefined, 'One replica may be a liar.'),
+      ),
       clientRow(
         'two equal replies',
         [
@@ -1248,75 +1350,99 @@ test('waits for f + 1 equal replies', () =>
         { result: 'ok' },
         'One of any f + 1 replicas is correct.',
       ),
-      clientRow(
-        'a liar is first',
-        [
-          { by: 'S4', result: 'a lie' },
-          { by: 'S1', result: 'ok' },
-          { by: 'S3', result: 'ok' },
-        ],
-        { result: 'ok' },
-        'Two say the same; the liar is alone.',
+      tagged(
+        'too-few-replies',
+        clientRow(
+          'a liar is first',
+          [
+            { by: 'S4', result: 'a lie' },
+            { by: 'S1', result: 'ok' },
+            { by: 'S3', result: 'ok' },
+          ],
+          { result: 'ok' },
+          'Two say the same; the liar is alone.',
+        ),
       ),
-      clientRow(
-        'two different replies',
-        [
-          { by: 'S4', result: 'a lie' },
-          { by: 'S1', result: 'ok' },
-        ],
-        undefined,
-        'One of them lies, and nobody knows which.',
+      tagged(
+        ['single-supporter', 'too-few-replies'],
+        clientRow(
+          'two different replies',
+          [
+            { by: 'S4', result: 'a lie' },
+            { by: 'S1', result: 'ok' },
+          ],
+          undefined,
+          'One of them lies, and nobody knows which.',
+        ),
       ),
-      clientRow(
-        'one replica replies twice',
-        [
-          { by: 'S4', result: 'a lie' },
-          { by: 'S4', result: 'a lie' },
-        ],
-        undefined,
-        'That is only one replica’s reply.',
+      tagged(
+        ['single-supporter', 'too-few-replies'],
+        clientRow(
+          'one replica replies twice',
+          [
+            { by: 'S4', result: 'a lie' },
+            { by: 'S4', result: 'a lie' },
+          ],
+          undefined,
+          'That is only one replica’s reply.',
+        ),
       ),
-      clientRow(
-        'one replica signs in the names of two',
-        [
-          { by: 'S4', result: 'a lie' },
-          { by: 'S4', replica: 'S3', result: 'a lie' },
-        ],
-        undefined,
-        'One replica has signed both.',
+      tagged(
+        'forged-reply',
+        clientRow(
+          'one replica signs in the names of two',
+          [
+            { by: 'S4', result: 'a lie' },
+            { by: 'S4', replica: 'S3', result: 'a lie' },
+          ],
+          undefined,
+          'One replica has signed both.',
+        ),
       ),
-      clientRow(
-        'another client replies',
-        [
-          { by: 'S4', result: 'a lie' },
-          { by: 'C2', result: 'a lie' },
-        ],
-        undefined,
-        'C2 is not a replica, so this is only one replica’s reply.',
+      tagged(
+        'signed-by-client',
+        clientRow(
+          'another client replies',
+          [
+            { by: 'S4', result: 'a lie' },
+            { by: 'C2', result: 'a lie' },
+          ],
+          undefined,
+          'C2 is not a replica, so this is only one replica’s reply.',
+        ),
       ),
-      clientRow(
-        'a reply that was changed on its way',
-        [{ by: 'S1', result: 'ok' }, changed],
-        undefined,
-        'S2 has not signed this result.',
+      tagged(
+        'forged-reply',
+        clientRow(
+          'a reply that was changed on its way',
+          [{ by: 'S1', result: 'ok' }, changed],
+          undefined,
+          'S2 has not signed this result.',
+        ),
       ),
-      clientRow(
-        'a reply to an older request',
-        [
-          { by: 'S1', result: 'ok' },
-          { by: 'S3', timestamp: 2, result: 'ok' },
-        ],
-        undefined,
-        'It is the result of another request.',
+      tagged(
+        'too-few-replies',
+        clientRow(
+          'a reply to an older request',
+          [
+            { by: 'S1', result: 'ok' },
+            { by: 'S3', timestamp: 2, result: 'ok' },
+          ],
+          undefined,
+          'It is the result of another request.',
+        ),
       ),
-      clientRow(
-        'a reply to another client',
-        [
-          { by: 'S1', result: 'ok' },
-          { by: 'S3', client: 'C2', result: 'ok' },
-        ],
-        undefined,
-        'It is the result of another request.',
+      tagged(
+        'too-few-replies',
+        clientRow(
+          'a reply to another client',
+          [
+            { by: 'S1', result: 'ok' },
+            { by: 'S3', client: 'C2', result: 'ok' },
+          ],
+          undefined,
+          'It is the result of another request.',
+        ),
       ),
       clientRow(
         'two equal replies, and nothing is the result',
@@ -1336,15 +1462,18 @@ test('waits for f + 1 equal replies', () =>
         { result: { a: 1, b: [2] } },
         'They are equal, whatever the order of their keys.',
       ),
-      clientRow(
-        'seven replicas, two equal replies',
-        [
-          { by: 'S1', result: 'ok' },
-          { by: 'S3', result: 'ok' },
-        ],
-        undefined,
-        'Two replicas may be liars.',
-        seven,
+      tagged(
+        'too-few-replies',
+        clientRow(
+          'seven replicas, two equal replies',
+          [
+            { by: 'S1', result: 'ok' },
+            { by: 'S3', result: 'ok' },
+          ],
+          undefined,
+          'Two replicas may be liars.',
+          seven,
+        ),
       ),
       clientRow(
         'seven replicas, three equal replies',

@@ -5,13 +5,13 @@ const waiting = 'waits for f + 1 equal replies';
 
 /** Votes of replicas are taken for others', while those that are what they say are counted rightly. */
 const isDeceived = ({ rows }: Evidence): boolean =>
-  rows({ test: signing, got: /^it (?:sends a commit|executes C)/ }).some(({ name }) => !name.includes('clients')) &&
-  rows({ test: 'is prepared by matching prepares of 2f backups', got: /^it sends a commit/ }).length === 0 &&
-  rows({ test: 'is committed when it is prepared, with 2f + 1 commits', got: /^it executes C/ }).length === 0;
+  rows({ test: signing, kind: ['unexpected-commit', 'wrong-execution'], withoutTag: 'signed-by-client' }).length > 0 &&
+  rows({ test: 'is prepared by matching prepares of 2f backups', kind: 'unexpected-commit' }).length === 0 &&
+  rows({ test: 'is committed when it is prepared, with 2f + 1 commits', kind: 'wrong-execution' }).length === 0;
 
 const isDeceivedAsClient = ({ rows }: Evidence): boolean =>
-  rows({ test: waiting, name: /in the names of two|changed on its way/ }).length > 0 &&
-  rows({ test: waiting, name: /^one reply$|^two different replies|^one replica replies twice/ }).length === 0;
+  rows({ test: waiting, tag: 'forged-reply' }).length > 0 &&
+  rows({ test: waiting, tag: 'single-supporter' }).length === 0;
 
 export const mistake: Mistake = {
   id: 'L17-CLAIMED-SENDER',
@@ -25,7 +25,7 @@ export const mistake: Mistake = {
     'Before you count a prepare, a commit or a reply, check two things: ctx.verify(message) is true, and message.signer equals message.replica.',
   ],
   source: 'Castro & Liskov 1999, §2, §4.2',
-  signs: [
+  signals: [
     {
       kind: 'test',
       weight: 4,

@@ -5,13 +5,13 @@ const waiting = 'waits for f + 1 equal replies';
 
 /** Clients vote in their own names, and everybody else's votes are counted rightly. */
 const letsClientsVote = ({ rows }: Evidence): boolean => {
-  const counted = rows({ test: signing, got: /^it (?:sends a commit|executes C)/ });
-  return counted.length > 0 && counted.every(({ name }) => name.includes('clients'));
+  const counted = rows({ test: signing, kind: ['unexpected-commit', 'wrong-execution'] });
+  return counted.length > 0 && counted.every(({ tags }) => tags.includes('signed-by-client'));
 };
 
 const believesClients = ({ rows }: Evidence): boolean => {
-  const believed = rows({ test: waiting, got: /^it takes/ });
-  return believed.length > 0 && believed.every(({ name }) => name === 'another client replies');
+  const believed = rows({ test: waiting, kind: 'wrong-result' });
+  return believed.length > 0 && believed.every(({ tags }) => tags.includes('signed-by-client'));
 };
 
 export const mistake: Mistake = {
@@ -27,8 +27,8 @@ export const mistake: Mistake = {
     'Check that the signer is in ctx.peers, for prepares, commits and replies alike.',
   ],
   source: 'Castro & Liskov 1999, §2, §4.2',
-  spoils: ['onPrepare', 'onCommit', 'onReply'],
-  signs: [
+  affects: ['onPrepare', 'onCommit', 'onReply'],
+  signals: [
     {
       kind: 'test',
       weight: 4,

@@ -4,11 +4,8 @@ const committing = 'is committed when it is prepared, with 2f + 1 commits';
 
 /** Prepared it must be, and then too few commits will do. */
 const isContent = ({ rows }: Evidence): boolean =>
-  rows({
-    test: committing,
-    name: /commits of S2 and S3$|commits three times|its own commit again|and four commits/,
-    got: /^it executes C/,
-  }).length > 0 && rows({ test: committing, name: /not prepared|no pre-prepare/ }).length === 0;
+  rows({ test: committing, tag: 'one-commit-short', kind: 'wrong-execution' }).length > 0 &&
+  rows({ test: committing, tag: 'not-prepared' }).length === 0;
 
 export const mistake: Mistake = {
   id: 'L17-COMMIT-COUNT',
@@ -23,8 +20,8 @@ export const mistake: Mistake = {
     'Count each signer of a matching commit once, add this replica’s own commit, and compare with state.config.quorum.',
   ],
   source: 'Castro & Liskov 1999, §4.2',
-  spoils: ['onPrePrepare', 'onPrepare', 'onCommit'],
-  signs: [
+  affects: ['onPrePrepare', 'onPrepare', 'onCommit'],
+  signals: [
     { kind: 'test', weight: 4, says: 'it executes a prepared request with fewer than 2f + 1 commits', seen: isContent },
     {
       kind: 'trace',

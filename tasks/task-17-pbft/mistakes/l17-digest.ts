@@ -2,10 +2,10 @@ import type { Evidence, Mistake } from '#mistake';
 
 const counting = 'counts votes for one digest at one place';
 const addsPrepares = ({ rows }: Evidence): boolean =>
-  rows({ test: counting, name: /another digest$|A, B, A$/, got: /^it sends a commit/ }).length > 0 &&
+  rows({ test: counting, tag: 'mixed-digests', kind: 'unexpected-commit' }).length > 0 &&
   rows({ test: 'is prepared by matching prepares of 2f backups' }).length === 0;
 const addsCommits = ({ rows }: Evidence): boolean =>
-  rows({ test: counting, name: 'two commits are for another digest', got: /^it executes C/ }).length > 0 &&
+  rows({ test: counting, tag: 'mixed-commit-digests', kind: 'wrong-execution' }).length > 0 &&
   rows({ test: 'is committed when it is prepared, with 2f + 1 commits' }).length === 0;
 
 export const mistake: Mistake = {
@@ -21,7 +21,7 @@ export const mistake: Mistake = {
     'Make the digest part of the key under which you store prepares and commits. Count only the votes for the digest of the accepted pre-prepare.',
   ],
   source: 'Castro & Liskov 1999, §4.2',
-  signs: [
+  signals: [
     {
       kind: 'test',
       weight: 4,

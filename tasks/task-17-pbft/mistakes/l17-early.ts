@@ -2,13 +2,10 @@ import type { Evidence, Mistake } from '#mistake';
 
 /** What comes too early is missing later, while everything is found that comes in its turn. */
 const forgets = ({ rows }: Evidence): boolean =>
-  rows({ test: 'keeps what comes early', got: /^it sends no commit|^it executes nothing/ }).length > 0 &&
-  rows({ test: 'is prepared by matching prepares of 2f backups', got: /^it sends no commit/ }).length === 0 &&
-  rows({
-    test: 'is committed when it is prepared, with 2f + 1 commits',
-    name: /^four replicas/,
-    got: /^it executes nothing/,
-  }).length === 0;
+  rows({ test: 'keeps what comes early', kind: ['no-commit', 'no-execution'] }).length > 0 &&
+  rows({ test: 'is prepared by matching prepares of 2f backups', kind: 'no-commit' }).length === 0 &&
+  rows({ test: 'is committed when it is prepared, with 2f + 1 commits', tag: 'four-replicas', kind: 'no-execution' })
+    .length === 0;
 
 export const mistake: Mistake = {
   id: 'L17-EARLY',
@@ -23,6 +20,6 @@ export const mistake: Mistake = {
     'In onPrepare and onCommit, store first. Then call one function that checks whether the request is prepared, whether it is committed, and which number is next to execute. Call it in onPrePrepare, too.',
   ],
   source: 'Castro & Liskov 1999, §4.2',
-  spoils: ['onPrePrepare', 'onPrepare', 'onCommit'],
-  signs: [{ kind: 'test', weight: 4, says: 'a vote that came early is missing later', seen: forgets }],
+  affects: ['onPrePrepare', 'onPrepare', 'onCommit'],
+  signals: [{ kind: 'test', weight: 4, says: 'a vote that came early is missing later', seen: forgets }],
 };

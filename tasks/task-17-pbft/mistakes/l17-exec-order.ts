@@ -1,17 +1,13 @@
 import type { Evidence, Mistake } from '#mistake';
 
 const skips = ({ rows }: Evidence): boolean =>
-  rows({
-    test: 'executes in the order of the numbers',
-    name: 'number 2 is committed, and number 1 is not',
-    got: /^it executes C/,
-  }).length > 0;
+  rows({ test: 'executes in the order of the numbers', tag: 'gap-before-commit', kind: 'wrong-execution' }).length > 0;
 const repeats = ({ rows }: Evidence): boolean =>
   rows({
     test: 'executes a request once, and replies to its client',
-    name: /^one request has two numbers$|^an older request/,
-    got: /^it executes C.*, then C1/,
-  }).length > 0;
+    tag: 'duplicate-request',
+    kind: 'wrong-execution',
+  }).some(({ details: { count } }) => Number(count) > 1);
 
 export const mistake: Mistake = {
   id: 'L17-EXEC-ORDER',
@@ -26,7 +22,7 @@ export const mistake: Mistake = {
     'After each message, look at lastExecuted + 1 in a loop. If it is committed, execute it, unless its timestamp is too old, and go on with the next.',
   ],
   source: 'Castro & Liskov 1999, §4.1, §4.2',
-  signs: [
+  signals: [
     { kind: 'test', weight: 4, says: 'it executes a number before a lower one', seen: skips },
     {
       kind: 'test',

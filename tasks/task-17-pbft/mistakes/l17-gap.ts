@@ -15,15 +15,15 @@ export const mistake: Mistake = {
     'Move the line that raises state.seq below every return.',
   ],
   source: 'Castro & Liskov 1999, §4.2',
-  spoils: ['onRequest'],
-  signs: [
+  affects: ['onRequest'],
+  signals: [
     {
       kind: 'test',
       weight: 4,
       says: 'the primary skips a number',
       seen: ({ rows }) =>
-        rows({ test: numbering, name: 'and then a good one', got: /no pre-prepare for number 1/ }).length > 0 ||
-        rows({ test: numbering, name: 'a client asks twice', got: /and never number/ }).length > 0,
+        rows({ test: numbering, tag: 'valid-after-tampered', kind: 'no-pre-prepare', details: { seq: 1 } }).length >
+          0 || rows({ test: numbering, tag: 'client-retry', kind: 'sequence-gap' }).length > 0,
     },
   ],
 };

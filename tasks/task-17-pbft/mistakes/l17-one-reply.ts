@@ -4,11 +4,7 @@ const waiting = 'waits for f + 1 equal replies';
 
 /** It is content with what one replica may have made up, though each reply is its signer's. */
 const believes = ({ rows }: Evidence): boolean =>
-  rows({
-    test: waiting,
-    name: /^one reply$|^two different replies|^one replica replies twice|^a reply to an(?:other| older)|^seven replicas, two|^a liar is first/,
-    got: /^it takes/,
-  }).length > 0;
+  rows({ test: waiting, tag: 'too-few-replies', kind: 'wrong-result' }).length > 0;
 
 export const mistake: Mistake = {
   id: 'L17-ONE-REPLY',
@@ -23,8 +19,8 @@ export const mistake: Mistake = {
     'For the request under way, keep for each result the set of replicas that signed it. Ignore replies with another timestamp or for another client. When one result has f + 1 signers, accept it.',
   ],
   source: 'Castro & Liskov 1999, §4.1',
-  spoils: ['onReply'],
-  signs: [
+  affects: ['onReply'],
+  signals: [
     { kind: 'test', weight: 4, says: 'a client accepts a result that one liar may have made up', seen: believes },
     {
       kind: 'trace',

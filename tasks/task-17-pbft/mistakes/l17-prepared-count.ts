@@ -4,8 +4,8 @@ const preparing = 'is prepared by matching prepares of 2f backups';
 
 /** Too few backups are enough for it, though it does ask for a pre-prepare. */
 const isContent = ({ rows }: Evidence): boolean =>
-  rows({ test: preparing, got: /^it sends a commit/ }).some(({ name }) => !name.includes('no pre-prepare')) &&
-  rows({ test: preparing, name: 'no pre-prepare' }).length === 0;
+  rows({ test: preparing, kind: 'unexpected-commit' }).length > 0 &&
+  rows({ test: preparing, tag: 'without-pre-prepare' }).length === 0;
 
 export const mistake: Mistake = {
   id: 'L17-PREPARED-COUNT',
@@ -20,7 +20,7 @@ export const mistake: Mistake = {
     'Leave out prepares of ctx.primaryOf(view), count each signer once, and compare with quorum − 1.',
   ],
   source: 'Castro & Liskov 1999, §4.2',
-  signs: [
+  signals: [
     { kind: 'test', weight: 4, says: 'it counts a request as prepared with fewer than 2f backups', seen: isContent },
     {
       kind: 'trace',

@@ -13,8 +13,8 @@ export const mistake: Mistake = {
     'Before you store a pre-prepare, check whether you have one for this view and number. If so, keep the old one, prepared or not. Await nothing between this check and the storing: another pre-prepare may come in between.',
   ],
   source: 'Castro & Liskov 1999, §4.2',
-  spoils: ['onPrePrepare'],
-  signs: [
+  affects: ['onPrePrepare'],
+  signals: [
     {
       kind: 'test',
       weight: 4,
@@ -22,8 +22,8 @@ export const mistake: Mistake = {
       seen: ({ rows }) =>
         rows({
           test: 'keeps to the first pre-prepare of a number',
-          name: /^another request, (?:at the same number|after the first is (?:prepared|executed))/,
-          got: /^it sends a prepare/,
+          tag: 'conflicting-pre-prepare',
+          kind: 'unexpected-prepare',
         }).length > 0,
     },
     {

@@ -2,11 +2,8 @@ import type { Evidence, Mistake } from '#mistake';
 
 /** It executes what is not prepared here. */
 const isRash = ({ rows }: Evidence): boolean =>
-  rows({
-    test: 'is committed when it is prepared, with 2f + 1 commits',
-    name: /not prepared|no pre-prepare/,
-    got: /^it executes C/,
-  }).length > 0;
+  rows({ test: 'is committed when it is prepared, with 2f + 1 commits', tag: 'not-prepared', kind: 'wrong-execution' })
+    .length > 0;
 
 export const mistake: Mistake = {
   id: 'L17-UNPREPARED-COMMIT',
@@ -21,7 +18,7 @@ export const mistake: Mistake = {
     'Before you execute, check first that the request is prepared, then count commits. Make this check after every message, prepares included.',
   ],
   source: 'Castro & Liskov 1999, §4.2',
-  signs: [
+  signals: [
     { kind: 'test', weight: 4, says: 'it executes a request that is not prepared', seen: isRash },
     {
       kind: 'trace',

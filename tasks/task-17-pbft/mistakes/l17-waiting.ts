@@ -4,16 +4,13 @@ const order = 'executes in the order of the numbers';
 
 /** Nothing comes before its turn, and not all that has waited comes when its turn is there. */
 const leavesWaiting = ({ rows }: Evidence): boolean =>
-  rows({
-    test: order,
-    name: /^number 2 is committed before|^numbers 3, 2 and 1/,
-    got: /^it executes C1's request 1 at number 1/,
-  }).length > 0 && rows({ test: order }).every(({ name }) => /is committed before|^numbers 3, 2 and 1/.test(name));
+  rows({ test: order, tag: 'first-committed-last', kind: 'wrong-execution', details: { isFirstCorrect: true } })
+    .length > 0 && rows({ test: order }).every(({ tags }) => tags.includes('committed-out-of-order'));
 
 /** It goes on after a number that was used up, but only when another message comes. */
 const stopsAtRepeated = ({ rows }: Evidence): boolean =>
   rows().length === 1 &&
-  rows({ name: 'number 3 waits behind', got: /^it executes C1's request 1 at number 1$/ }).length > 0;
+  rows({ tag: 'behind-duplicate', kind: 'wrong-execution', details: { isFirstCorrect: true, count: 1 } }).length > 0;
 
 export const mistake: Mistake = {
   id: 'L17-WAITING',
@@ -28,8 +25,8 @@ export const mistake: Mistake = {
     'Look at lastExecuted + 1 in a loop, until you find one that isn’t committed. A request that was executed before doesn’t end the loop.',
   ],
   source: 'Castro & Liskov 1999, §4.2',
-  spoils: ['onPrePrepare', 'onPrepare', 'onCommit'],
-  signs: [
+  affects: ['onPrePrepare', 'onPrepare', 'onCommit'],
+  signals: [
     {
       kind: 'test',
       weight: 4,

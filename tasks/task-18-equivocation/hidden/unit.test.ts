@@ -2,10 +2,12 @@ import {
   ballots,
   canonicalText,
   isSignedBy,
+  mismatch,
   pbftRules,
   requestOf,
   signedBy,
   table,
+  tagged,
   test,
   type Call,
   type CallOutcome,
@@ -42,13 +44,21 @@ function reordered<T>(value: T): T {
 /** Why this is no evidence against this signer; undefined where it is. */
 function flawIn(result: unknown, culprit: NodeId): string | undefined {
   const { first, second } = (result ?? {}) as Partial<Evidence>;
-  if (!first || !second) return `it gives ${canonicalText(result)}`;
+  if (!first || !second)
+    return mismatch(
+      result === null || result === undefined ? 'no-evidence' : 'malformed-evidence',
+      `it gives ${canonicalText(result)}`,
+    );
   const wrong = [first, second].find((ballot) => !isSignedBy(culprit, ballot));
-  if (wrong) return `its evidence holds what ${culprit} has not signed: ${canonicalText(wrong)}`;
+  if (wrong)
+    return mismatch('invalid-evidence', `its evidence holds what ${culprit} has not signed: ${canonicalText(wrong)}`);
   const isOneWord = first.type === second.type && first.view === second.view && first.seq === second.seq;
   return isOneWord && first.digest !== second.digest
     ? undefined
-    : `its evidence is ${first.type} and ${second.type}, ${canonicalText([first, second])}`;
+    : mismatch(
+        'invalid-evidence',
+        `its evidence is ${first.type} and ${second.type}, ${canonicalText([first, second])}`,
+      );
 }
 
 const results = (outcomes: readonly Outcome[]): readonly unknown[] => outcomes.map(({ result }) => result);
@@ -69,7 +79,7 @@ const caught = (name: string, ballotsHeard: readonly unknown[], culprit: NodeId,
 const innocent = (name: string, ballotsHeard: readonly unknown[], because: string): ReplicaRow =>
   row(name, ballotsHeard.map(observed), because, (outcomes) => {
     const found = results(outcomes).find((result) => result !== null && result !== undefined) as Evidence | undefined;
-    return found && `it gives evidence: ${canonicalText(found)}`;
+    return found && mismatch('false-accusation', `it gives evidence: ${canonicalText(found)}`);
   });
 
 const heard = (message: unknown): Call => ({ call: 'onMessage', with: message });
@@ -162,51 +172,81 @@ test('accuses nobody who has given one word a place', () =>
   table({
     rule: pbftRules.evidence,
     rows: [
-      innocent('the same again', [a.prepare('S4'), a.prepare('S4')], 'Messages come twice.'),
-      innocent(
-        'another number',
-        [a.prepare('S4'), elsewhere({ seq: 2 }).prepare('S4')],
-        'Each number has a request of its own.',
+      tagged(
+        'no-signed-conflict',
+        innocent('the same again', [a.prepare('S4'), a.prepare('S4')], 'Messages come twice.'),
       ),
-      innocent(
-        'another view',
-        [a.prepare('S4'), elsewhere({ view: 1 }).prepare('S4')],
-        'In another view the number may rightly go to another request.',
+      tagged(
+        'different-slots',
+        innocent(
+          'another number',
+          [a.prepare('S4'), elsewhere({ seq: 2 }).prepare('S4')],
+          'Each number has a request of its own.',
+        ),
       ),
-      innocent(
-        'another view, and the primary’s word',
-        [a.prePrepare(), elsewhere({ view: 4 }).prePrepare()],
-        'S1 leads view 4 again, and may propose another request there.',
+      tagged(
+        'different-slots',
+        innocent(
+          'another view',
+          [a.prepare('S4'), elsewhere({ view: 1 }).prepare('S4')],
+          'In another view the number may rightly go to another request.',
+        ),
       ),
-      innocent(
-        'view 1, number 11, and view 11, number 1',
-        [ballots(requestA, { view: 1, seq: 11 }).prepare('S4'), elsewhere({ view: 11, seq: 1 }).prepare('S4')],
-        'These are for different views or numbers.',
+      tagged(
+        'different-slots',
+        innocent(
+          'another view, and the primary’s word',
+          [a.prePrepare(), elsewhere({ view: 4 }).prePrepare()],
+          'S1 leads view 4 again, and may propose another request there.',
+        ),
       ),
-      innocent(
-        'another kind',
-        [a.prepare('S4'), b.commit('S4')],
-        'A correct replica signs both a prepare and a commit. Evidence needs two messages of one kind.',
+      tagged(
+        'different-slots',
+        innocent(
+          'view 1, number 11, and view 11, number 1',
+          [ballots(requestA, { view: 1, seq: 11 }).prepare('S4'), elsewhere({ view: 11, seq: 1 }).prepare('S4')],
+          'These are for different views or numbers.',
+        ),
       ),
-      innocent(
-        'a pre-prepare and a prepare',
-        [a.prePrepare('S1'), b.prepare('S1')],
-        'Evidence needs two messages of one kind.',
+      tagged(
+        'different-slots',
+        innocent(
+          'another kind',
+          [a.prepare('S4'), b.commit('S4')],
+          'A correct replica signs both a prepare and a commit. Evidence needs two messages of one kind.',
+        ),
       ),
-      innocent(
-        'another replica',
-        [a.prepare('S3'), b.prepare('S4')],
-        'S3 and S4 disagree, and each of them says one thing.',
+      tagged(
+        'different-slots',
+        innocent(
+          'a pre-prepare and a prepare',
+          [a.prePrepare('S1'), b.prepare('S1')],
+          'Evidence needs two messages of one kind.',
+        ),
       ),
-      innocent(
-        'the same, its fields in another order',
-        [a.prePrepare(), reordered(a.prePrepare())],
-        'A relayed copy may be written differently, but says the same.',
+      tagged(
+        'no-signed-conflict',
+        innocent(
+          'another replica',
+          [a.prepare('S3'), b.prepare('S4')],
+          'S3 and S4 disagree, and each of them says one thing.',
+        ),
       ),
-      innocent(
-        'the same digest, and something else besides',
-        [a.prepare('S4'), signedBy('S4', { ...a.prepare('S4'), embeds: [a.prePrepare()] })],
-        'Both are for one digest, whatever they embed.',
+      tagged(
+        'no-signed-conflict',
+        innocent(
+          'the same, its fields in another order',
+          [a.prePrepare(), reordered(a.prePrepare())],
+          'A relayed copy may be written differently, but says the same.',
+        ),
+      ),
+      tagged(
+        'no-signed-conflict',
+        innocent(
+          'the same digest, and something else besides',
+          [a.prepare('S4'), signedBy('S4', { ...a.prepare('S4'), embeds: [a.prePrepare()] })],
+          'Both are for one digest, whatever they embed.',
+        ),
       ),
     ],
   }));
@@ -343,45 +383,80 @@ test('judges evidence by itself', () =>
         true,
         'S4 has signed both, whatever name it has put in them.',
       ),
-      judged('one ballot twice', pair(a.prepare('S4'), reordered(a.prepare('S4'))), false, 'Both are for one digest.'),
-      judged(
-        'one digest, and something else besides',
-        pair(a.prepare('S4'), signedBy('S4', { ...a.prepare('S4'), embeds: [a.prePrepare()] })),
-        false,
-        'Both are for one digest.',
+      tagged(
+        'no-signed-conflict',
+        judged(
+          'one ballot twice',
+          pair(a.prepare('S4'), reordered(a.prepare('S4'))),
+          false,
+          'Both are for one digest.',
+        ),
       ),
-      judged(
-        'two numbers',
-        pair(a.prepare('S4'), elsewhere({ seq: 2 }).prepare('S4')),
-        false,
-        'Each number has a request of its own.',
+      tagged(
+        'no-signed-conflict',
+        judged(
+          'one digest, and something else besides',
+          pair(a.prepare('S4'), signedBy('S4', { ...a.prepare('S4'), embeds: [a.prePrepare()] })),
+          false,
+          'Both are for one digest.',
+        ),
       ),
-      judged(
-        'two views',
-        pair(a.prepare('S4'), elsewhere({ view: 1 }).prepare('S4')),
-        false,
-        'In another view the number may rightly go to another request.',
+      tagged(
+        'different-slots',
+        judged(
+          'two numbers',
+          pair(a.prepare('S4'), elsewhere({ seq: 2 }).prepare('S4')),
+          false,
+          'Each number has a request of its own.',
+        ),
       ),
-      judged('two kinds', pair(a.prepare('S4'), b.commit('S4')), false, 'Evidence needs two messages of one kind.'),
-      judged('two signers', pair(a.prepare('S3'), b.prepare('S4')), false, 'Each of them says one thing.'),
-      judged(
-        'two signers under one name',
-        pair(a.prepare('S4'), signedBy('S3', { ...b.prepare('S4') })),
-        false,
-        'S3 has signed the second.',
+      tagged(
+        'different-slots',
+        judged(
+          'two views',
+          pair(a.prepare('S4'), elsewhere({ view: 1 }).prepare('S4')),
+          false,
+          'In another view the number may rightly go to another request.',
+        ),
       ),
-      judged(
-        'the first is forged',
-        pair({ ...b.prepare('S4'), digest: c.digest }, a.prepare('S4')),
-        false,
-        'S4 has signed one of them only.',
+      tagged(
+        'different-slots',
+        judged('two kinds', pair(a.prepare('S4'), b.commit('S4')), false, 'Evidence needs two messages of one kind.'),
       ),
-      judged('the second is forged', pair(a.prepare('S4'), unsigned), false, 'S4 has signed one of them only.'),
-      judged(
-        'both are forged',
-        pair({ ...a.prepare('S3'), signer: 'S4' }, { ...b.prepare('S3'), signer: 'S4' }),
-        false,
-        'S4 has signed neither.',
+      tagged(
+        'no-signed-conflict',
+        judged('two signers', pair(a.prepare('S3'), b.prepare('S4')), false, 'Each of them says one thing.'),
+      ),
+      tagged(
+        'no-signed-conflict',
+        judged(
+          'two signers under one name',
+          pair(a.prepare('S4'), signedBy('S3', { ...b.prepare('S4') })),
+          false,
+          'S3 has signed the second.',
+        ),
+      ),
+      tagged(
+        'no-signed-conflict',
+        judged(
+          'the first is forged',
+          pair({ ...b.prepare('S4'), digest: c.digest }, a.prepare('S4')),
+          false,
+          'S4 has signed one of them only.',
+        ),
+      ),
+      tagged(
+        'no-signed-conflict',
+        judged('the second is forged', pair(a.prepare('S4'), unsigned), false, 'S4 has signed one of them only.'),
+      ),
+      tagged(
+        'no-signed-conflict',
+        judged(
+          'both are forged',
+          pair({ ...a.prepare('S3'), signer: 'S4' }, { ...b.prepare('S3'), signer: 'S4' }),
+          false,
+          'S4 has signed neither.',
+        ),
       ),
     ],
   }));
@@ -411,7 +486,7 @@ const certified = (
       return got === is
         ? undefined
         : typeof got === 'boolean'
-          ? `it says that A is ${is ? 'not ' : ''}${phase}`
+          ? mismatch(is ? 'certificate-missed' : 'false-certificate', `it says that A is ${is ? 'not ' : ''}${phase}`)
           : `it gives ${canonicalText(got)}`;
     },
     servers,

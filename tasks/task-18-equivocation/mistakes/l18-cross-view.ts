@@ -1,12 +1,12 @@
 import type { Evidence, Mistake } from '#mistake';
 
-const places =
-  /^another (?:number|view|kind)|^a pre-prepare and a prepare|^view 1, number 11|^two (?:numbers|views|kinds)$/;
-
 /** It holds two words against each other that have nothing to do with each other. */
 const mixes = ({ rows }: Evidence): boolean =>
-  rows({ test: 'accuses nobody who has given one word a place', name: places, got: /^it gives evidence/ }).length > 0 ||
-  rows({ test: 'judges evidence by itself', name: places, got: /^result of verifyEvidence: true/ }).length > 0;
+  rows({ test: 'accuses nobody who has given one word a place', tag: 'different-slots', kind: 'false-accusation' })
+    .length > 0 ||
+  rows({ test: 'judges evidence by itself', tag: 'different-slots', kind: 'result' }).some(
+    ({ value }) => value === true,
+  );
 
 export const mistake: Mistake = {
   id: 'L18-CROSS-VIEW',
@@ -21,7 +21,7 @@ export const mistake: Mistake = {
     'Build a key from signer, type, view and seq, with a separator between them. Use this one function wherever you compare two votes.',
   ],
   source: 'Castro & Liskov 1999, §4.2',
-  signs: [
+  signals: [
     {
       kind: 'test',
       weight: 4,

@@ -1,16 +1,13 @@
 import type { Evidence, Mistake } from '#mistake';
 
-const forged = /forged$|^two signers|^one (?:ballot|digest)/;
-
 /** It believes what nobody has signed, or finds two words where there is one. */
 const believes = ({ rows }: Evidence): boolean =>
-  rows({ test: 'believes signatures, and nothing else', got: /evidence/ }).length > 0 ||
-  rows({
-    test: 'accuses nobody who has given one word a place',
-    name: /^the same|^another replica$/,
-    got: /^it gives evidence/,
-  }).length > 0 ||
-  rows({ test: 'judges evidence by itself', name: forged, got: /^result of verifyEvidence: true/ }).length > 0;
+  rows({ test: 'believes signatures, and nothing else', kind: ['false-accusation', 'invalid-evidence'] }).length > 0 ||
+  rows({ test: 'accuses nobody who has given one word a place', tag: 'no-signed-conflict', kind: 'false-accusation' })
+    .length > 0 ||
+  rows({ test: 'judges evidence by itself', tag: 'no-signed-conflict', kind: 'result' }).some(
+    ({ value }) => value === true,
+  );
 
 export const mistake: Mistake = {
   id: 'L18-HEARSAY',
@@ -25,8 +22,8 @@ export const mistake: Mistake = {
     'Call ctx.verify on every single vote before you compare or store it, also on those inside evidence and those embedded in other messages. Then compare the two digests.',
   ],
   source: 'Castro & Liskov 1999, §2',
-  spoils: ['observe', 'verifyEvidence', 'onMessage', 'report'],
-  signs: [
+  affects: ['observe', 'verifyEvidence', 'onMessage', 'report'],
+  signals: [
     {
       kind: 'test',
       weight: 4,

@@ -4,8 +4,8 @@ const certificates = 'lets certificates decide, and no plurality';
 
 /** Less than a certificate is enough for it, and a certificate is. */
 const isContent = ({ rows }: Evidence): boolean =>
-  rows({ test: certificates, got: /^it says that A is (?:prepared|committed)/ }).length > 0 &&
-  rows({ test: certificates, got: /^it says that A is not/ }).length === 0;
+  rows({ test: certificates, kind: 'false-certificate' }).length > 0 &&
+  rows({ test: certificates, kind: 'certificate-missed' }).length === 0;
 
 export const mistake: Mistake = {
   id: 'L18-MAJORITY-VALUE',
@@ -20,8 +20,8 @@ export const mistake: Mistake = {
     'Put the signers of the votes for candidate.digest into a Set, and compare its size with state.config.quorum. Ignore all other digests.',
   ],
   source: 'Castro & Liskov 1999, §4.2',
-  spoils: ['isCertified'],
-  signs: [
+  affects: ['isCertified'],
+  signals: [
     {
       kind: 'test',
       weight: 4,

@@ -28,8 +28,8 @@ export const mistake: Mistake = {
     "In toEmbed, return [accepted] for a prepare; or send a gossip message in onMessage. In onMessage, check everything in ballotsIn(message). When you have evidence, send {type: 'evidence', evidence} to all peers, once.",
   ],
   source: 'Haeberlen, Kouznetsov & Druschel 2007',
-  spoils: ['toEmbed', 'onMessage'],
-  signs: [
+  affects: ['toEmbed', 'onMessage'],
+  signals: [
     {
       kind: 'rule',
       weight: 4,

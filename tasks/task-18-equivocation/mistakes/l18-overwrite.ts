@@ -2,15 +2,14 @@ import type { Evidence, Mistake } from '#mistake';
 
 const finding = 'takes two digests for one place as evidence';
 const keeping = 'keeps the first ballot, whatever comes after it';
-const nothing = /^it gives (?:null|undefined)/;
 
 /** It knows evidence when it sees it, but the first half is gone. */
 const forgets = ({ rows }: Evidence): boolean =>
-  rows({ test: finding, got: nothing }).length === 0 && rows({ test: keeping, got: nothing }).length > 0;
+  rows({ test: finding, kind: 'no-evidence' }).length === 0 && rows({ test: keeping, kind: 'no-evidence' }).length > 0;
 
 /** Two ballots come, and no evidence of them: also where nothing is between them. */
 const neverFinds = ({ rows }: Evidence): boolean =>
-  rows({ test: finding, got: nothing }).length >= 3 && rows({ test: keeping, got: nothing }).length >= 3;
+  rows({ test: finding, kind: 'no-evidence' }).length >= 3 && rows({ test: keeping, kind: 'no-evidence' }).length >= 3;
 
 export const mistake: Mistake = {
   id: 'L18-OVERWRITE',
@@ -24,8 +23,8 @@ export const mistake: Mistake = {
     'Store a vote only if nothing is stored yet for its signer, kind, view and number (??=). Otherwise compare, and keep the stored one.',
   ],
   source: 'Haeberlen, Kouznetsov & Druschel 2007',
-  spoils: ['observe', 'onMessage', 'toEmbed'],
-  signs: [
+  affects: ['observe', 'onMessage', 'toEmbed'],
+  signals: [
     {
       kind: 'test',
       weight: 4,

@@ -2,8 +2,8 @@ import type { Evidence, Mistake } from '#mistake';
 
 /** Nobody accused, and its certificates are right; then somebody is, and fewer votes will do. */
 const shrinks = ({ rows }: Evidence): boolean =>
-  rows({ test: 'counts as before when somebody is accused', got: /^it says that A is (?:prepared|committed)/ }).length >
-    0 && rows({ test: 'lets certificates decide, and no plurality' }).length === 0;
+  rows({ test: 'counts as before when somebody is accused', kind: 'false-certificate' }).length > 0 &&
+  rows({ test: 'lets certificates decide, and no plurality' }).length === 0;
 
 export const mistake: Mistake = {
   id: 'L18-SHRINK-QUORUM',
@@ -18,8 +18,8 @@ export const mistake: Mistake = {
     'Compare with state.config.quorum, and never change it, not even in report.',
   ],
   source: 'Castro & Liskov 1999, §4.2',
-  spoils: ['isCertified', 'onMessage'],
-  signs: [
+  affects: ['isCertified', 'onMessage'],
+  signals: [
     { kind: 'test', weight: 4, says: 'fewer votes are enough as soon as a replica is accused', seen: shrinks },
     {
       kind: 'rule',

@@ -1,7 +1,8 @@
-import { rangeRow, table, test, thresholdRules, verdictsRow, type Row } from '#harness/suite';
+import { rangeRow, table, tagged, test, thresholdRules, verdictsRow, type Row } from '#harness/suite';
 
 const most = (n: number, f: number, because: string): Row => ({
   name: `n = ${n}`,
+  inputs: { n },
   calls: [{ call: 'maxFaults', args: [n] }],
   returns: f,
   because,
@@ -122,33 +123,45 @@ test('knows in which models the bound holds', () =>
   table({
     rule: thresholdRules.model,
     rows: [
-      model(
-        'synchronous, unsigned',
-        true,
-        false,
-        true,
-        'Nobody can prove to others what a replica has said: this is Pease, Shostak & Lamport’s own model.',
+      tagged(
+        'bound-holds',
+        model(
+          'synchronous, unsigned',
+          true,
+          false,
+          true,
+          'Nobody can prove to others what a replica has said: this is Pease, Shostak & Lamport’s own model.',
+        ),
       ),
-      model(
-        'partially synchronous, unsigned',
-        false,
-        false,
-        true,
-        'What a synchronous system can’t tolerate, one with late messages can’t tolerate either.',
+      tagged(
+        'bound-holds',
+        model(
+          'partially synchronous, unsigned',
+          false,
+          false,
+          true,
+          'What a synchronous system can’t tolerate, one with late messages can’t tolerate either.',
+        ),
       ),
-      model(
-        'partially synchronous, signed',
-        false,
-        true,
-        true,
-        'Nobody can tell a slow replica from a silent one, so the others must go on without f. And f of those that answer may lie. Signatures don’t help with that.',
+      tagged(
+        'bound-holds',
+        model(
+          'partially synchronous, signed',
+          false,
+          true,
+          true,
+          'Nobody can tell a slow replica from a silent one, so the others must go on without f. And f of those that answer may lie. Signatures don’t help with that.',
+        ),
       ),
-      model(
-        'synchronous, signed',
-        true,
-        true,
-        false,
-        'A silent replica is known to be faulty, and signed messages can be shown to others. So more than a third may be faulty.',
+      tagged(
+        'bound-lifted',
+        model(
+          'synchronous, signed',
+          true,
+          true,
+          false,
+          'A silent replica is known to be faulty, and signed messages can be shown to others. So more than a third may be faulty.',
+        ),
       ),
     ],
   }));

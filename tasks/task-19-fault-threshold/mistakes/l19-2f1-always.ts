@@ -2,11 +2,9 @@ import type { Evidence, Mistake } from '#mistake';
 
 /** Quorums that are too small and were taken for safe. */
 const tooSmall = ({ rows }: Evidence): readonly { readonly n: number; readonly f: number; readonly quorum: number }[] =>
-  rows({ got: /takes quorums of [\d, ]+ for safe/ }).flatMap(({ name, got }) => {
-    const [, n = '', f = ''] = /n = (\d+), f = (\d+)/.exec(name) ?? [];
-    const [, sizes = ''] = /takes quorums of ([\d, ]+) for safe/.exec(got) ?? [];
-    return sizes.split(', ').map((quorum) => ({ n: Number(n), f: Number(f), quorum: Number(quorum) }));
-  });
+  rows({ kind: 'misjudged-quorums' }).flatMap(({ inputs: { n, f }, details: { safe = [] } }) =>
+    (safe as readonly number[]).map((quorum) => ({ n: Number(n), f: Number(f), quorum })),
+  );
 
 /** All have 2f + 1 at least, and some are so small that two of them share nobody. Where f is 0 that is said of halves, too. */
 const takes2fPlus1 = (evidence: Evidence): boolean => {
@@ -30,8 +28,8 @@ export const mistake: Mistake = {
     'The smallest size depends on n, too: it is the smallest Q for which 2Q - n is above f.',
   ],
   source: 'Malkhi & Reiter 1998; Castro & Liskov 1999, §3',
-  spoils: ['quorumRange', 'verify', 'findAttack'],
-  signs: [
+  affects: ['quorumRange', 'verify', 'findAttack'],
+  signals: [
     {
       kind: 'test',
       weight: 4,

@@ -1,13 +1,15 @@
 import type { Evidence, Mistake } from '#mistake';
 
-const tooLarge = /takes quorums of [\d, ]+ for live/;
+/** Counts the rows in which some quorum size is wrongly believed to be one of these. */
+const countBeliefs = ({ rows }: Evidence, ...beliefs: readonly string[]): number =>
+  rows().filter(({ details }) => beliefs.some((belief) => Array.isArray(details[belief]) && details[belief].length > 0))
+    .length;
 
 /** Again and again, and where they are small all is right. */
-const waitsForTheSilent = ({ rows }: Evidence): boolean =>
-  rows({ got: tooLarge }).length >= 2 && rows({ got: /takes quorums of [\d, ]+ for safe/ }).length === 0;
+const waitsForTheSilent = (evidence: Evidence): boolean =>
+  countBeliefs(evidence, 'live') >= 2 && countBeliefs(evidence, 'safe') === 0;
 
-const refusesTheLive = ({ rows }: Evidence): boolean =>
-  rows({ got: /takes quorums of [\d, ]+ for (unsafe|not live)/ }).length >= 2;
+const refusesTheLive = (evidence: Evidence): boolean => countBeliefs(evidence, 'unsafe', 'not live') >= 2;
 
 export const mistake: Mistake = {
   id: 'L19-AVAIL-DIRECTION',
@@ -22,8 +24,8 @@ export const mistake: Mistake = {
     'A quorum has at most n - f replicas. Check each comparison of the quorum with n - f, and the upper end of the range.',
   ],
   source: 'Malkhi & Reiter 1998; Castro & Liskov 1999, §3',
-  spoils: ['quorumRange', 'verify', 'findAttack'],
-  signs: [
+  affects: ['quorumRange', 'verify', 'findAttack'],
+  signals: [
     {
       kind: 'test',
       weight: 3,

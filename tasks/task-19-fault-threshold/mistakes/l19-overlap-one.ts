@@ -4,11 +4,9 @@ const howMany = 'tells how many faults so many replicas bear';
 
 /** Quorums that are too small and were taken for safe. */
 const tooSmall = ({ rows }: Evidence): readonly { readonly n: number; readonly f: number; readonly quorum: number }[] =>
-  rows({ got: /takes quorums of [\d, ]+ for safe/ }).flatMap(({ name, got }) => {
-    const [, n = '', f = ''] = /n = (\d+), f = (\d+)/.exec(name) ?? [];
-    const [, sizes = ''] = /takes quorums of ([\d, ]+) for safe/.exec(got) ?? [];
-    return sizes.split(', ').map((quorum) => ({ n: Number(n), f: Number(f), quorum: Number(quorum) }));
-  });
+  rows({ kind: 'misjudged-quorums' }).flatMap(({ inputs: { n, f }, details: { safe = [] } }) =>
+    (safe as readonly number[]).map((quorum) => ({ n: Number(n), f: Number(f), quorum })),
+  );
 
 /** Any two share somebody, and where they share one less than is needed isn’t all. */
 const sharesSomebody = (evidence: Evidence): boolean => {
@@ -19,9 +17,7 @@ const sharesSomebody = (evidence: Evidence): boolean => {
 /** As many as crashes are borne. */
 const countsCrashes = ({ rows }: Evidence): boolean => {
   const wrong = rows({ test: howMany });
-  return (
-    wrong.length >= 3 && wrong.every(({ name, value }) => value === Math.floor((Number(/\d+/.exec(name)?.[0]) - 1) / 2))
-  );
+  return wrong.length >= 3 && wrong.every(({ inputs: { n }, value }) => value === Math.floor((Number(n) - 1) / 2));
 };
 
 export const mistake: Mistake = {
@@ -37,8 +33,8 @@ export const mistake: Mistake = {
     'Where you check that the overlap is above 0, check that it is above f.',
   ],
   source: 'Malkhi & Reiter 1998',
-  spoils: ['quorumRange', 'verify'],
-  signs: [
+  affects: ['quorumRange', 'verify'],
+  signals: [
     {
       kind: 'test',
       weight: 4,

@@ -4,11 +4,9 @@ const howMany = 'tells how many faults so many replicas bear';
 
 /** Quorums that are too small and were taken for safe. */
 const tooSmall = ({ rows }: Evidence): readonly { readonly n: number; readonly f: number; readonly quorum: number }[] =>
-  rows({ got: /takes quorums of [\d, ]+ for safe/ }).flatMap(({ name, got }) => {
-    const [, n = '', f = ''] = /n = (\d+), f = (\d+)/.exec(name) ?? [];
-    const [, sizes = ''] = /takes quorums of ([\d, ]+) for safe/.exec(got) ?? [];
-    return sizes.split(', ').map((quorum) => ({ n: Number(n), f: Number(f), quorum: Number(quorum) }));
-  });
+  rows({ kind: 'misjudged-quorums' }).flatMap(({ inputs: { n, f }, details: { safe = [] } }) =>
+    (safe as readonly number[]).map((quorum) => ({ n: Number(n), f: Number(f), quorum })),
+  );
 
 /** Two of them share f: exactly one less than is needed, and never less. Where nobody lies, all is said of majorities. */
 const isOneShort = (evidence: Evidence): boolean => {
@@ -17,7 +15,9 @@ const isOneShort = (evidence: Evidence): boolean => {
 };
 
 const namesHalves = ({ rows }: Evidence): boolean =>
-  rows({ got: /"(least|most)":\d+\.\d+.*which is neither null nor a range/ }).length > 0;
+  rows({ kind: 'malformed-range' }).some(({ details: { least, most } }) =>
+    [least, most].some((size) => typeof size === 'number' && size % 1 > 0),
+  );
 
 /** A third of them, where it must be less than a third. */
 const countsThirds = ({ rows }: Evidence): boolean => {
@@ -25,12 +25,10 @@ const countsThirds = ({ rows }: Evidence): boolean => {
   return (
     wrong.length > 0 &&
     wrong.every(
-      ({ name, value }) =>
+      ({ inputs: { n }, value }) =>
         typeof value === 'number' &&
         [Math.floor, Math.round, Number].some(
-          (round) =>
-            round(Number(/\d+/.exec(name)?.[0]) / 3) === value ||
-            round((Number(/\d+/.exec(name)?.[0]) - 1) / 3) === value,
+          (round) => round(Number(n) / 3) === value || round((Number(n) - 1) / 3) === value,
         ),
     )
   );
@@ -49,8 +47,8 @@ export const mistake: Mistake = {
     'Take half of n + f, round it down, and add one. Test it where n + f is even: (5, 1), (7, 1), (8, 2).',
   ],
   source: 'Malkhi & Reiter 1998; Pease, Shostak & Lamport 1980',
-  spoils: ['quorumRange', 'maxFaults', 'verify'],
-  signs: [
+  affects: ['quorumRange', 'maxFaults', 'verify'],
+  signals: [
     {
       kind: 'test',
       weight: 4,

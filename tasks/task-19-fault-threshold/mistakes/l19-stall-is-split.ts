@@ -1,26 +1,18 @@
 import type { Evidence, Mistake } from '#mistake';
 
-const sizesIn = (name: string): { readonly safe: boolean; readonly live: boolean } => {
-  const [, n = '', f = '', quorum = ''] = /n = (\d+), f = (\d+), quorums of (\d+)/.exec(name) ?? [];
-  return { safe: 2 * Number(quorum) - Number(n) > Number(f), live: Number(quorum) <= Number(n) - Number(f) };
-};
-
 /** Who takes sizes that are fine for something else has other reasons. */
-const believes = ({ rows }: Evidence, belief: RegExp): boolean => rows({ got: belief }).length > 0;
+const believes = ({ rows }: Evidence, belief: string): boolean =>
+  rows().some(({ details }) => Array.isArray(details[belief]) && details[belief].length > 0);
 
 /** Nobody can be split there, and somebody can be stopped. */
 const stallAsSplit = (evidence: Evidence): boolean =>
-  evidence
-    .rows({ got: /^it says that agreement is broken; replayed/ })
-    .some(({ name }) => sizesIn(name).safe && !sizesIn(name).live) &&
-  !believes(evidence, /takes quorums of [\d, ]+ for unsafe/);
+  evidence.rows({ kind: 'failed-attack', details: { breaks: 'agreement', isSafe: true, isLive: false } }).length > 0 &&
+  !believes(evidence, 'unsafe');
 
 /** And here the other way round. */
 const splitAsStall = (evidence: Evidence): boolean =>
-  evidence
-    .rows({ got: /^it says that progress is broken; replayed/ })
-    .some(({ name }) => !sizesIn(name).safe && sizesIn(name).live) &&
-  !believes(evidence, /takes quorums of [\d, ]+ for not live/);
+  evidence.rows({ kind: 'failed-attack', details: { breaks: 'progress', isSafe: false, isLive: true } }).length > 0 &&
+  !believes(evidence, 'not live');
 
 export const mistake: Mistake = {
   id: 'L19-STALL-IS-SPLIT',
@@ -35,8 +27,8 @@ export const mistake: Mistake = {
     'Where two quorums may share f replicas or fewer, let the primary and its friends tell two halves two different things, and say “agreement”. Where n - f replicas are no quorum, let f backups keep silent, and say “progress”.',
   ],
   source: 'Castro & Liskov 1999, §3',
-  spoils: ['findAttack'],
-  signs: [
+  affects: ['findAttack'],
+  signals: [
     {
       kind: 'test',
       weight: 4,

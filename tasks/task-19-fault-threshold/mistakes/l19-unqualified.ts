@@ -2,8 +2,8 @@ import type { Evidence, Mistake } from '#mistake';
 
 const models = 'knows in which models the bound holds';
 
-const holdsAlways = ({ rows }: Evidence): boolean => rows({ test: models, name: /^synchronous, signed/ }).length > 0;
-const liftedByOne = ({ rows }: Evidence): boolean => rows({ test: models, name: /unsigned|partially/ }).length > 0;
+const holdsAlways = ({ rows }: Evidence): boolean => rows({ test: models, tag: 'bound-lifted' }).length > 0;
+const liftedByOne = ({ rows }: Evidence): boolean => rows({ test: models, tag: 'bound-holds' }).length > 0;
 
 export const mistake: Mistake = {
   id: 'L19-UNQUALIFIED',
@@ -18,8 +18,8 @@ export const mistake: Mistake = {
     'The bound fails in just one of the four combinations: the one with both signatures and bounded delays.',
   ],
   source: 'Dwork, Lynch & Stockmeyer 1988; Dolev & Strong 1983',
-  spoils: ['needsThirds'],
-  signs: [
+  affects: ['needsThirds'],
+  signals: [
     {
       kind: 'test',
       weight: 4,

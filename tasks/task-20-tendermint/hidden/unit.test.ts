@@ -1,7 +1,9 @@
 import {
   canonicalText,
   isSignedBy,
+  mismatch,
   table,
+  tagged,
   tendermintRules,
   test,
   votesOn,
@@ -119,7 +121,11 @@ function votes({ type, round, is }: Due, example: Example): ValidatorRow {
   const { self = 'S4', servers = some(4) } = example;
   return validatorRow(example, (outcomes) => {
     const found = votesIn(outcomes, self, type, round);
-    if (found.length > 1 || !is.includes(found[0] ?? 'none')) return told(type, found, round);
+    if (found.length > 1 || !is.includes(found[0] ?? 'none'))
+      return mismatch(found.length === 0 ? 'no-vote' : 'wrong-vote', told(type, found, round), {
+        type,
+        value: found[0],
+      });
     const sent = sentBy(outcomes, self, type, round);
     const unsigned = sent.find(({ message }) => !isSignedBy(self, message));
     if (unsigned) return `its ${type} is ${canonicalText(unsigned.message)}, which it has not signed`;
@@ -156,8 +162,10 @@ function decides(value: Plain, example: Example): ValidatorRow {
     return right
       ? undefined
       : found.length === 0
-        ? 'it decides nothing'
-        : `it decides ${found.map((one) => canonicalText(one.value)).join(' and ')}`;
+        ? mismatch('no-decision', 'it decides nothing')
+        : mismatch('wrong-decision', `it decides ${found.map((one) => canonicalText(one.value)).join(' and ')}`, {
+            value: found[0]?.value,
+          });
   });
 }
 
@@ -178,14 +186,17 @@ function proposes(round: number, value: Plain | undefined, validRound: number, e
       ({ message }) => message as unknown as { readonly value: Plain; readonly validRound: number },
     );
     const [first] = sent;
-    if (!first) return value === null ? undefined : `it proposes nothing in round ${round}`;
+    if (!first) return value === null ? undefined : mismatch('wrong-proposal', `it proposes nothing in round ${round}`);
     const isRight =
       value === undefined
         ? typeof first.value === 'string' && first.value.startsWith(`block 1 of ${self}`)
         : first.value === value;
     return isRight && first.validRound === validRound
       ? undefined
-      : `it proposes ${canonicalText(first.value)} with validRound ${first.validRound} in round ${round}`;
+      : mismatch(
+          'wrong-proposal',
+          `it proposes ${canonicalText(first.value)} with validRound ${first.validRound} in round ${round}`,
+        );
   });
 }
 
@@ -222,42 +233,48 @@ test('proposes in its turn', () =>
         ],
         because: 'It proposes the valid value, with the round in which it has seen that it is valid.',
       }),
-      proposes(1, 'A', 0, {
-        name: 'round 1 at S2, which has precommitted nil in round 0 before it saw that A was valid',
-        self: 'S2',
-        calls: [
-          timedOut('propose', 0),
-          prevotes('A', 0, 'S1', 'S3'),
-          timedOut('prevote', 0),
-          proposal('A', 0),
-          prevotes('A', 0, 'S4'),
-          precommits(null, 0, 'S1', 'S3', 'S4'),
-          timedOut('precommit', 0),
-        ],
-        because:
-          'It is not locked on A, but more than two thirds have prevoted it: others may be locked on it, and would take nothing new.',
-      }),
+      tagged(
+        ['never-locked', 'polka-after-precommit'],
+        proposes(1, 'A', 0, {
+          name: 'round 1 at S2, which has precommitted nil in round 0 before it saw that A was valid',
+          self: 'S2',
+          calls: [
+            timedOut('propose', 0),
+            prevotes('A', 0, 'S1', 'S3'),
+            timedOut('prevote', 0),
+            proposal('A', 0),
+            prevotes('A', 0, 'S4'),
+            precommits(null, 0, 'S1', 'S3', 'S4'),
+            timedOut('precommit', 0),
+          ],
+          because:
+            'It is not locked on A, but more than two thirds have prevoted it: others may be locked on it, and would take nothing new.',
+        }),
+      ),
       proposes(3, 'A', 0, {
         name: 'round 3 at S4, which has locked A in round 0',
         calls: [lockedOnA, over(1), over(2)],
         because:
           'It has seen in round 0 that A is valid, and nothing since. The others look for the prevotes of the round that it names.',
       }),
-      proposes(11, 'B', 10, {
-        name: 'round 11 at S4, which has locked A in round 9, and precommitted nil in round 10 before it saw that B was valid',
-        calls: [
-          locks('A', 9),
-          over(9),
-          timedOut('propose', 10),
-          prevotes(null, 10, 'S1'),
-          prevotes('B', 10, 'S2'),
-          timedOut('prevote', 10),
-          proposal('B', 10),
-          prevotes('B', 10, 'S1', 'S3'),
-          over(10),
-        ],
-        because: 'Round 10 came after round 9, so B is the last value that it has seen to be valid.',
-      }),
+      tagged(
+        'polka-after-precommit',
+        proposes(11, 'B', 10, {
+          name: 'round 11 at S4, which has locked A in round 9, and precommitted nil in round 10 before it saw that B was valid',
+          calls: [
+            locks('A', 9),
+            over(9),
+            timedOut('propose', 10),
+            prevotes(null, 10, 'S1'),
+            prevotes('B', 10, 'S2'),
+            timedOut('prevote', 10),
+            proposal('B', 10),
+            prevotes('B', 10, 'S1', 'S3'),
+            over(10),
+          ],
+          because: 'Round 10 came after round 9, so B is the last value that it has seen to be valid.',
+        }),
+      ),
     ],
   }));
 
@@ -361,82 +378,100 @@ test('prevotes what is proposed, once a round', () =>
     ],
   }));
 
-const hybrid: ValidatorRow = validatorRow(
-  {
-    name: 'nil in round 1, though it is locked; then a new value',
-    calls: [lockedOnA, proposal('B', 1), prevotes(null, 1, 'S1', 'S2', 'S3'), over(1), proposal('C', 2)],
-    because:
-      'A validator that prevotes nil while it is locked can’t take others’ prevotes of nil as proof that nothing is decided: they may be locked on the same value.',
-  },
-  (outcomes) => {
-    const [first, second] = [1, 2].map((round) => votesIn(outcomes, 'S4', 'prevote', round)) as [
-      readonly string[],
-      readonly string[],
-    ];
-    return first.includes('nil') && second.includes('C') ? 'it prevotes nil in round 1, and C in round 2' : undefined;
-  },
+const hybrid: ValidatorRow = tagged(
+  'new-value-after-nil',
+  validatorRow(
+    {
+      name: 'nil in round 1, though it is locked; then a new value',
+      calls: [lockedOnA, proposal('B', 1), prevotes(null, 1, 'S1', 'S2', 'S3'), over(1), proposal('C', 2)],
+      because:
+        'A validator that prevotes nil while it is locked can’t take others’ prevotes of nil as proof that nothing is decided: they may be locked on the same value.',
+    },
+    (outcomes) => {
+      const [first, second] = [1, 2].map((round) => votesIn(outcomes, 'S4', 'prevote', round)) as [
+        readonly string[],
+        readonly string[],
+      ];
+      return first.includes('nil') && second.includes('C') ? 'it prevotes nil in round 1, and C in round 2' : undefined;
+    },
+  ),
 );
 
 test('keeps to what it has locked', () =>
   table({
     rule: tendermintRules.unlocking,
     rows: [
-      prevotesIn(
-        1,
-        'nil',
-        'A',
-      )({
-        name: 'a new value in the next round',
-        calls: [lockedOnA, proposal('B', 1)],
-        because: 'A may be decided in round 0: its own precommit is one of those that count.',
-      }),
-      prevotesIn(
-        1,
-        'nil',
-        'A',
-        'none',
-      )({
-        name: 'said to be valid in round 0, and no prevotes seen',
-        calls: [lockedOnA, proposal('B', 1, 0)],
-        because: 'A proposer may lie about the round in which a value was valid, so only the prevotes prove it.',
-      }),
-      prevotesIn(
-        2,
-        'nil',
-        'A',
-        'none',
-      )({
-        name: 'said to be valid in round 1, and prevotes of two seen',
-        calls: [lockedOnA, proposal('B', 1), prevotes('B', 1, 'S1', 'S2'), over(1), proposal('B', 2, 1)],
-        because: 'Two of four are too few.',
-      }),
-      prevotesIn(
-        2,
-        'nil',
-        'A',
-        'none',
-      )({
-        name: 'said to be valid in round 2 itself',
-        calls: [
-          lockedOnA,
-          timedOut('propose', 1),
-          prevotes(null, 1, 'S1', 'S2'),
-          timedOut('prevote', 1),
-          over(1),
-          proposal('B', 2, 2),
-          prevotes('B', 2, 'S1', 'S2', 'S3'),
-        ],
-        because: 'validRound must be earlier than the current round.',
-      }),
-      prevotesIn(
-        2,
-        'nil',
-        'A',
-      )({
-        name: 'valid in round 0, and locked since round 1',
-        calls: [prevotes('B', 0, 'S1', 'S2', 'S3'), over(0), locks('A', 1), over(1), proposal('B', 2, 0)],
-        because: 'These prevotes are older than its lock: A may be decided in round 1 all the same.',
-      }),
+      tagged(
+        ['new-value-while-locked', 'no-polka'],
+        prevotesIn(
+          1,
+          'nil',
+          'A',
+        )({
+          name: 'a new value in the next round',
+          calls: [lockedOnA, proposal('B', 1)],
+          because: 'A may be decided in round 0: its own precommit is one of those that count.',
+        }),
+      ),
+      tagged(
+        ['no-polka', 'unproven-valid-round'],
+        prevotesIn(
+          1,
+          'nil',
+          'A',
+          'none',
+        )({
+          name: 'said to be valid in round 0, and no prevotes seen',
+          calls: [lockedOnA, proposal('B', 1, 0)],
+          because: 'A proposer may lie about the round in which a value was valid, so only the prevotes prove it.',
+        }),
+      ),
+      tagged(
+        ['no-polka', 'unproven-valid-round'],
+        prevotesIn(
+          2,
+          'nil',
+          'A',
+          'none',
+        )({
+          name: 'said to be valid in round 1, and prevotes of two seen',
+          calls: [lockedOnA, proposal('B', 1), prevotes('B', 1, 'S1', 'S2'), over(1), proposal('B', 2, 1)],
+          because: 'Two of four are too few.',
+        }),
+      ),
+      tagged(
+        'unproven-valid-round',
+        prevotesIn(
+          2,
+          'nil',
+          'A',
+          'none',
+        )({
+          name: 'said to be valid in round 2 itself',
+          calls: [
+            lockedOnA,
+            timedOut('propose', 1),
+            prevotes(null, 1, 'S1', 'S2'),
+            timedOut('prevote', 1),
+            over(1),
+            proposal('B', 2, 2),
+            prevotes('B', 2, 'S1', 'S2', 'S3'),
+          ],
+          because: 'validRound must be earlier than the current round.',
+        }),
+      ),
+      tagged(
+        'polka-before-lock',
+        prevotesIn(
+          2,
+          'nil',
+          'A',
+        )({
+          name: 'valid in round 0, and locked since round 1',
+          calls: [prevotes('B', 0, 'S1', 'S2', 'S3'), over(0), locks('A', 1), over(1), proposal('B', 2, 0)],
+          because: 'These prevotes are older than its lock: A may be decided in round 1 all the same.',
+        }),
+      ),
       prevotesIn(
         4,
         'nil',
@@ -534,14 +569,17 @@ test('locks and precommits what more than two thirds have prevoted', () =>
         calls: [proposal('A', 0), prevotes('A', 0, 'S1')],
         because: 'Two of four are too few.',
       }),
-      precommitsIn(
-        0,
-        'A',
-      )({
-        name: 'three of four, one of which has prevoted nil as well',
-        calls: [proposal('A', 0), prevotes(null, 0, 'S1'), prevotes('A', 0, 'S1', 'S2')],
-        because: 'S1 lies to somebody. But others may have locked A with its prevote, and will ask for it.',
-      }),
+      tagged(
+        'equivocating-voter',
+        precommitsIn(
+          0,
+          'A',
+        )({
+          name: 'three of four, one of which has prevoted nil as well',
+          calls: [proposal('A', 0), prevotes(null, 0, 'S1'), prevotes('A', 0, 'S1', 'S2')],
+          because: 'S1 lies to somebody. But others may have locked A with its prevote, and will ask for it.',
+        }),
+      ),
       precommitsIn(
         0,
         'none',
@@ -596,15 +634,18 @@ test('locks and precommits what more than two thirds have prevoted', () =>
         ],
         because: 'It has precommitted in this round.',
       }),
-      precommitsIn(
-        1,
-        'B',
-        'none',
-      )({
-        name: 'prevotes of round 0 and of round 1',
-        calls: [missed(0), prevotes('A', 0, 'S1', 'S2'), over(0), proposal('A', 1), prevotes('A', 1, 'S1')],
-        because: 'No round has three.',
-      }),
+      tagged(
+        'votes-across-rounds',
+        precommitsIn(
+          1,
+          'B',
+          'none',
+        )({
+          name: 'prevotes of round 0 and of round 1',
+          calls: [missed(0), prevotes('A', 0, 'S1', 'S2'), over(0), proposal('A', 1), prevotes('A', 1, 'S1')],
+          because: 'No round has three.',
+        }),
+      ),
     ],
   }));
 
@@ -724,11 +765,14 @@ test('decides what more than two thirds have precommitted in one round', () =>
         calls: [proposal('A', 0), precommits('A', 0, 'S1', 'S2')],
         because: 'Two of four are too few.',
       }),
-      decides('A', {
-        name: 'three of four, one of which has precommitted nil as well',
-        calls: [proposal('A', 0), precommits(null, 0, 'S1'), precommits('A', 0, 'S1', 'S2', 'S3')],
-        because: 'S1 lies to somebody. But others may have decided A with its precommit, and have moved on.',
-      }),
+      tagged(
+        'equivocating-voter',
+        decides('A', {
+          name: 'three of four, one of which has precommitted nil as well',
+          calls: [proposal('A', 0), precommits(null, 0, 'S1'), precommits('A', 0, 'S1', 'S2', 'S3')],
+          because: 'S1 lies to somebody. But others may have decided A with its precommit, and have moved on.',
+        }),
+      ),
       decides(null, {
         name: 'two of four, one of them twice',
         calls: [proposal('A', 0), precommits('A', 0, 'S1', 'S2', 'S1')],
@@ -749,31 +793,37 @@ test('decides what more than two thirds have precommitted in one round', () =>
         calls: [proposal('A', 0), precommits('A', 0, 'S1', 'S2'), precommits('B', 0, 'S3')],
         because: 'No value has three.',
       }),
-      decides(null, {
-        name: 'one precommit in each of three rounds',
-        calls: [
-          missed(0),
-          proposal('A', 0),
-          precommits('A', 0, 'S1'),
-          over(0),
-          proposal('A', 1),
-          precommits('A', 1, 'S2'),
-          precommits('A', 2, 'S3'),
-        ],
-        because: 'No round has three: in each of them another value may have been locked by the others.',
-      }),
-      decides(null, {
-        name: 'two precommits in round 0, and two in round 1',
-        calls: [
-          missed(0),
-          proposal('A', 0),
-          precommits('A', 0, 'S1', 'S2'),
-          timedOut('precommit', 0),
-          proposal('A', 1),
-          precommits('A', 1, 'S2', 'S3'),
-        ],
-        because: 'No round has three.',
-      }),
+      tagged(
+        'votes-across-rounds',
+        decides(null, {
+          name: 'one precommit in each of three rounds',
+          calls: [
+            missed(0),
+            proposal('A', 0),
+            precommits('A', 0, 'S1'),
+            over(0),
+            proposal('A', 1),
+            precommits('A', 1, 'S2'),
+            precommits('A', 2, 'S3'),
+          ],
+          because: 'No round has three: in each of them another value may have been locked by the others.',
+        }),
+      ),
+      tagged(
+        'votes-across-rounds',
+        decides(null, {
+          name: 'two precommits in round 0, and two in round 1',
+          calls: [
+            missed(0),
+            proposal('A', 0),
+            precommits('A', 0, 'S1', 'S2'),
+            timedOut('precommit', 0),
+            proposal('A', 1),
+            precommits('A', 1, 'S2', 'S3'),
+          ],
+          because: 'No round has three.',
+        }),
+      ),
     ],
   }));
 
@@ -781,23 +831,29 @@ test('decides in whichever round that was', () =>
   table({
     rule: tendermintRules.deciding,
     rows: [
-      decides('A', {
-        name: 'the last precommit of round 0 comes in round 1',
-        calls: [
-          missed(0),
-          proposal('A', 0),
-          precommits('A', 0, 'S1', 'S2'),
-          precommits(null, 0, 'S4'),
-          timedOut('precommit', 0),
-          precommits('A', 0, 'S3'),
-        ],
-        because: 'Three of four have precommitted A in round 0: it is decided, whatever else goes on.',
-      }),
-      decides('A', {
-        name: 'all precommits of round 0 come in round 2',
-        calls: [locks('A', 0), prevotes(null, 2, 'S1', 'S2', 'S3'), precommits('A', 0, 'S1', 'S2', 'S3')],
-        because: 'It is decided since round 0.',
-      }),
+      tagged(
+        ['last-precommit-late', 'earlier-round-precommits'],
+        decides('A', {
+          name: 'the last precommit of round 0 comes in round 1',
+          calls: [
+            missed(0),
+            proposal('A', 0),
+            precommits('A', 0, 'S1', 'S2'),
+            precommits(null, 0, 'S4'),
+            timedOut('precommit', 0),
+            precommits('A', 0, 'S3'),
+          ],
+          because: 'Three of four have precommitted A in round 0: it is decided, whatever else goes on.',
+        }),
+      ),
+      tagged(
+        'earlier-round-precommits',
+        decides('A', {
+          name: 'all precommits of round 0 come in round 2',
+          calls: [locks('A', 0), prevotes(null, 2, 'S1', 'S2', 'S3'), precommits('A', 0, 'S1', 'S2', 'S3')],
+          because: 'It is decided since round 0.',
+        }),
+      ),
       ...(
         [
           ['what follows', []],

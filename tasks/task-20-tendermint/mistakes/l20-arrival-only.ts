@@ -13,17 +13,16 @@ export const mistake: Mistake = {
     'Let all handlers do the same two things: store the message under its round, and call one function that tries all rules until nothing changes. Store votes and proposals of later rounds, too.',
   ],
   source: 'Buchman, Kwon & Milosevic 2018, Algorithm 1, §3.1',
-  signs: [
+  signals: [
     {
       kind: 'test',
       weight: 4,
       says: 'it finds too late, or never, what came in another order',
       seen: ({ rows }) =>
-        rows({
-          test: 'tries every rule, whatever comes last',
-          got: /^it sends no|^it decides nothing|^it prevotes nil|^it precommits nil/,
-        }).length > 0 &&
-        rows({ test: 'decides in whichever round that was', name: /^the last precommit/ }).length === 0,
+        rows({ test: 'tries every rule, whatever comes last' }).some(
+          ({ kind, details: { value } }) =>
+            kind === 'no-vote' || kind === 'no-decision' || (kind === 'wrong-vote' && value === 'nil'),
+        ) && rows({ test: 'decides in whichever round that was', tag: 'last-precommit-late' }).length === 0,
     },
   ],
 };

@@ -13,19 +13,15 @@ export const mistake: Mistake = {
     'Throw away no vote of this height. In the rule for deciding, go through all rounds that you have heard of, not just state.round.',
   ],
   source: 'Buchman, Kwon & Milosevic 2018, Algorithm 1, line 49',
-  signs: [
+  signals: [
     {
       kind: 'test',
       weight: 4,
       says: 'precommits of an earlier round don’t decide',
       seen: ({ rows }) =>
-        rows({
-          test: 'decides in whichever round that was',
-          name: /^the last precommit|^all precommits/,
-          got: /^it decides nothing/,
-        }).length > 0 &&
-        rows({ test: 'decides what more than two thirds', got: /^it decides nothing/ }).length === 0 &&
-        rows({ test: 'decides what more than two thirds have precommitted in one round', got: /^it decides nothing/ })
+        rows({ test: 'decides in whichever round that was', tag: 'earlier-round-precommits', kind: 'no-decision' })
+          .length > 0 &&
+        rows({ test: 'decides what more than two thirds have precommitted in one round', kind: 'no-decision' })
           .length === 0,
     },
   ],

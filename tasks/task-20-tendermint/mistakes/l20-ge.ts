@@ -4,8 +4,8 @@ import type { Evidence, Mistake } from '#mistake';
 const counts = ({ rows }: Evidence): boolean =>
   rows({
     test: 'counts voting power, strictly more than two thirds',
-    got: /^it (?:precommits A|decides "A")|^it sends no precommit|^it decides nothing/,
-  }).length > 0;
+    kind: ['no-vote', 'no-decision', 'wrong-vote', 'wrong-decision'],
+  }).some(({ details: { value } }) => value === undefined || value === 'A');
 
 export const mistake: Mistake = {
   id: 'L20-GE',
@@ -20,7 +20,7 @@ export const mistake: Mistake = {
     'Write one function for quorums: sum ctx.power over the different voters, and return 3 * sum > 2 * ctx.totalPower. Use it for prevotes and precommits alike.',
   ],
   source: 'Buchman, Kwon & Milosevic 2018, §2.1',
-  signs: [
+  signals: [
     { kind: 'test', weight: 4, says: 'a quorum is reached with two thirds or less of the power', seen: counts },
     {
       kind: 'trace',

@@ -13,14 +13,18 @@ export const mistake: Mistake = {
     'Assign lockedValue and lockedRound in only two places: when you precommit a value, and when a height is decided. Before you prevote a new value, check that lockedRound is -1 or that the value is the locked one.',
   ],
   source: 'Buchman, Kwon & Milosevic 2018, Algorithm 1, lines 12, 38, 53',
-  signs: [
+  signals: [
     {
       kind: 'test',
       weight: 4,
       says: 'one round after its precommit, it prevotes a new value',
       seen: ({ rows }) =>
-        rows({ test: 'keeps to what it has locked', name: 'a new value in the next round', got: /^it prevotes B/ })
-          .length > 0,
+        rows({
+          test: 'keeps to what it has locked',
+          tag: 'new-value-while-locked',
+          kind: 'wrong-vote',
+          details: { value: 'B' },
+        }).length > 0,
     },
     {
       kind: 'trace',

@@ -13,7 +13,7 @@ export const mistake: Mistake = {
     'Assign lockedValue, lockedRound, validValue and validRound before the persist that covers the precommit, and leave them alone in onStart. If you rebuild them from a log, make sure that the log has everything you need.',
   ],
   source: 'CometBFT specification, write-ahead log',
-  signs: [
+  signals: [
     {
       kind: 'trace',
       weight: 4,

@@ -13,13 +13,13 @@ export const mistake: Mistake = {
     'Find the place where you set lockedRound back to -1. The rule for nil (line 44) doesn’t touch the lock: precommit nil, and keep it.',
   ],
   source: 'Buchman, Kwon & Milosevic 2018, Algorithm 1, lines 28, 44',
-  signs: [
+  signals: [
     {
       kind: 'test',
       weight: 4,
       says: 'while it is locked it prevotes nil, and prevotes of nil unlock it',
       seen: ({ rows }) =>
-        rows({ test: 'keeps to what it has locked', name: 'then a new value' }).length > 0 &&
+        rows({ test: 'keeps to what it has locked', tag: 'new-value-after-nil' }).length > 0 &&
         rows({ test: 'keeps to what it has locked' }).length === 1,
     },
     {

@@ -13,7 +13,7 @@ export const mistake: Mistake = {
     'In the branch for validRound ≥ 0, check lockedRound <= validRound before you prevote another value. Otherwise prevote nil.',
   ],
   source: 'Buchman, Kwon & Milosevic 2018, Algorithm 1, line 29',
-  signs: [
+  signals: [
     {
       kind: 'test',
       weight: 4,
@@ -21,14 +21,12 @@ export const mistake: Mistake = {
       seen: ({ rows }) =>
         rows({
           test: 'keeps to what it has locked',
-          name: 'valid in round 0, and locked since round 1',
-          got: /^it prevotes B/,
+          tag: 'polka-before-lock',
+          kind: 'wrong-vote',
+          details: { value: 'B' },
         }).length > 0 &&
-        rows({
-          test: 'keeps to what it has locked',
-          name: /^said to be valid in round [01]|^a new value/,
-          got: /^it prevotes B/,
-        }).length === 0,
+        rows({ test: 'keeps to what it has locked', tag: 'no-polka', kind: 'wrong-vote', details: { value: 'B' } })
+          .length === 0,
     },
     {
       kind: 'trace',

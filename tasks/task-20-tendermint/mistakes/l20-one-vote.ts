@@ -3,10 +3,11 @@ import type { Evidence, Mistake } from '#mistake';
 /** A quorum is missed where one of its validators has said something else before, and nowhere else. */
 const leavesOut = ({ rows }: Evidence): boolean =>
   [
-    { test: 'locks and precommits what more than two thirds have prevoted', got: /^it sends no precommit/ },
-    { test: 'decides what more than two thirds have precommitted in one round', got: /^it decides nothing/ },
+    { test: 'locks and precommits what more than two thirds have prevoted', kind: 'no-vote' },
+    { test: 'decides what more than two thirds have precommitted in one round', kind: 'no-decision' },
   ].some(
-    (missed) => rows(missed).length > 0 && rows(missed).length === rows({ ...missed, name: /nil as well$/ }).length,
+    (missed) =>
+      rows(missed).length > 0 && rows(missed).length === rows({ ...missed, tag: 'equivocating-voter' }).length,
   );
 
 export const mistake: Mistake = {
@@ -22,7 +23,7 @@ export const mistake: Mistake = {
     'Store votes by round, kind and id, with a set of validators for each, instead of one vote for each validator.',
   ],
   source: 'Buchman, Kwon & Milosevic 2018, §2.1, Algorithm 1, line 49',
-  signs: [
+  signals: [
     {
       kind: 'test',
       weight: 4,

@@ -3,13 +3,13 @@ import type { Evidence, Mistake } from '#mistake';
 const pools = ({ rows }: Evidence): boolean =>
   rows({
     test: 'decides what more than two thirds have precommitted in one round',
-    name: /^one precommit in each|in round 0, and two in round 1/,
-    got: /^it decides/,
+    tag: 'votes-across-rounds',
+    kind: 'wrong-decision',
   }).length > 0 ||
   rows({
     test: 'locks and precommits what more than two thirds have prevoted',
-    name: 'prevotes of round 0 and of round 1',
-    got: /^it precommits/,
+    tag: 'votes-across-rounds',
+    kind: 'wrong-vote',
   }).length > 0;
 
 export const mistake: Mistake = {
@@ -25,7 +25,7 @@ export const mistake: Mistake = {
     'Make the round part of the key under which you store votes, and give the quorum function the votes of one round only.',
   ],
   source: 'Buchman, Kwon & Milosevic 2018, Algorithm 1, line 49',
-  signs: [
+  signals: [
     { kind: 'test', weight: 4, says: 'votes of different rounds make a quorum', seen: pools },
     {
       kind: 'trace',

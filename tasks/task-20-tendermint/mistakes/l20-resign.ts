@@ -13,7 +13,7 @@ export const mistake: Mistake = {
     'Keep this order: set step, store the signed message in state.signed, ctx.persist(), ctx.broadcast. In onStart, look at state.step: begin the round only if it is propose.',
   ],
   source: 'CometBFT specification, last signed state',
-  signs: [
+  signals: [
     {
       kind: 'test',
       weight: 4,

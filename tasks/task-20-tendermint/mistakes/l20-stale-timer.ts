@@ -13,7 +13,7 @@ export const mistake: Mistake = {
     'Begin onTimeout like this: if height or round differ from the state’s, return. For propose and prevote, the step must match as well; precommit ends the round in any step.',
   ],
   source: 'Buchman, Kwon & Milosevic 2018, Algorithm 1, lines 57 to 67',
-  signs: [
+  signals: [
     {
       kind: 'test',
       weight: 4,

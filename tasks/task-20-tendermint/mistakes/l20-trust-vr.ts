@@ -13,14 +13,18 @@ export const mistake: Mistake = {
     'For validRound ≥ 0, count the stored prevotes of that round for the proposal’s id. If they are no quorum, or vr isn’t below the current round, do nothing now, and try again when more prevotes arrive.',
   ],
   source: 'Buchman, Kwon & Milosevic 2018, Algorithm 1, line 28',
-  signs: [
+  signals: [
     {
       kind: 'test',
       weight: 4,
       says: 'it gives up its lock because of a proposer’s claim',
       seen: ({ rows }) =>
-        rows({ test: 'keeps to what it has locked', name: /^said to be valid/, got: /^it prevotes B/ }).length > 0 &&
-        rows({ test: 'keeps to what it has locked', name: 'a new value in the next round' }).length === 0,
+        rows({
+          test: 'keeps to what it has locked',
+          tag: 'unproven-valid-round',
+          kind: 'wrong-vote',
+          details: { value: 'B' },
+        }).length > 0 && rows({ test: 'keeps to what it has locked', tag: 'new-value-while-locked' }).length === 0,
     },
     {
       kind: 'trace',

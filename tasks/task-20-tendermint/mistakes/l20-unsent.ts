@@ -13,7 +13,7 @@ export const mistake: Mistake = {
     'In onStart, before anything else: put each message in state.signed into your log of this height, and call ctx.broadcast(message). Don’t sign it again.',
   ],
   source: 'CometBFT specification, write-ahead log',
-  signs: [
+  signals: [
     {
       kind: 'test',
       weight: 4,

@@ -2,10 +2,10 @@ import type { Evidence, Mistake } from '#mistake';
 
 /** What it proposes is right where the valid value is the locked one, and wrong where it isn't. */
 const proposesAnother = ({ rows }: Evidence): boolean => {
-  const wrong = rows({ test: 'proposes in its turn', got: /^it proposes/ });
+  const wrong = rows({ test: 'proposes in its turn', kind: 'wrong-proposal' });
   return (
-    wrong.some(({ name }) => name.includes('before it saw that A was valid')) &&
-    wrong.every(({ name }) => name.includes('before it saw that'))
+    wrong.some(({ tags }) => tags.includes('never-locked')) &&
+    wrong.every(({ tags }) => tags.includes('polka-after-precommit'))
   );
 };
 
@@ -22,7 +22,7 @@ export const mistake: Mistake = {
     'Make only the lock and the precommit depend on step prevote. Propose validValue with validRound, not lockedValue.',
   ],
   source: 'Buchman, Kwon & Milosevic 2018, Algorithm 1, lines 16, 36 to 43',
-  signs: [
+  signals: [
     { kind: 'test', weight: 4, says: 'it proposes the valid value only if it has locked it', seen: proposesAnother },
   ],
 };

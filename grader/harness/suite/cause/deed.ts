@@ -7,6 +7,10 @@ export interface Deed {
   readonly node?: NodeId;
   /** What came, in words. */
   readonly event: string;
+  /** From `eventKeyOf`; absent in a table. */
+  readonly eventKey?: string;
+  /** The reply that was handled, if any. */
+  readonly reply?: unknown;
   /** A write has reached the disk, and what waited for it leaves; or the node hears of that. Who writes at other times goes no other way. */
   readonly of?: 'write' | 'its end';
   /** The message itself, where one came. */

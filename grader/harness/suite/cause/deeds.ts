@@ -5,9 +5,13 @@ import { describeAnswer, describeApplied, describeMessage, describeReply, loreOf
 import { tellCause } from '../../telling/transcript.ts';
 import type { Deed } from './deed.ts';
 import { sentAsLate, sentAtOnce, withoutOmissions } from './permitted.ts';
+import { eventKeyOf } from '../../trace/event-key.ts';
+import { toBoundedJson } from '../mismatch.ts';
+import type { Cause, Deviation } from '../outcome.ts';
 
 /** Where two runs part: what was done there, and what the other did. */
-export interface Difference extends Pick<Deed, 'node' | 'event' | 'function' | 'of'> {
+export interface Difference
+  extends Pick<Deed, 'node' | 'event' | 'function' | 'of'>, Pick<Cause, 'eventKey' | 'reply' | 'deviations'> {
   /** Both are missing where each design may go its own way. */
   readonly did?: string;
   readonly should?: string;
@@ -26,6 +30,8 @@ export function deedsIn(events: readonly TraceEvent[]): readonly Deed[] {
       deeds.push({
         node,
         event: tellCause(node, event.event),
+        eventKey: eventKeyOf(event.event),
+        ...(event.event.kind === 'reply' && { reply: event.event.reply }),
         before,
         after,
         departures: [],
@@ -72,11 +78,13 @@ export function firstDifference(
     // From there on the one is behind the other.
     if (!difference && writesIn(deed) > writesIn(other)) return undefined;
     if (!difference) continue;
-    const { node, event, function: called, of } = deed;
+    const { node, event, eventKey, reply, function: called, of } = deed;
     const isForeign = hasForeignMessage(deed);
     const told = (isForeign ? undefined : comparable(deed, other, difference)) ?? { fields: [] };
     return {
       event,
+      ...(eventKey !== undefined && { eventKey }),
+      ...toBoundedJson({ reply }),
       ...(of && { of }),
       ...(node !== undefined && { node }),
       ...(called !== undefined && { function: called }),
@@ -142,7 +150,9 @@ function stepsOf(deeds: readonly Deed[]): readonly Deed[] {
   return deeds.filter(({ of }) => !of);
 }
 
-type Told = Required<Pick<Difference, 'did' | 'should' | 'fields'>>;
+type Told = Required<Pick<Difference, 'did' | 'should' | 'fields'>> & Pick<Difference, 'deviations'>;
+
+const DEVIATIONS_MAX = 8;
 
 function differenceOf(deed: Deed, other: Deed, inSubstance = false): Told | undefined {
   if (deed.threw !== undefined)
@@ -152,11 +162,16 @@ function differenceOf(deed: Deed, other: Deed, inSubstance = false): Told | unde
   const pairs = [...resultsOf(deed, other), ...fieldsOf(deed, other), ...departuresOf(deed, other, inSubstance)];
   // Long values may be cut short before they part, and then they read alike.
   const apart = pairs.filter(({ did, should }) => did !== should);
-  const told = (of: 'did' | 'should'): string =>
-    [...new Set((apart.length > 0 ? apart : pairs).map((pair) => pair[of]))].join('; ');
+  const shown = apart.length > 0 ? apart : pairs;
+  const told = (of: 'did' | 'should'): string => [...new Set(shown.map((pair) => pair[of]))].join('; ');
   return pairs.length === 0
     ? undefined
-    : { did: told('did'), should: told('should'), fields: [...new Set(pairs.flatMap(({ fields }) => fields))] };
+    : {
+        did: told('did'),
+        should: told('should'),
+        fields: [...new Set(pairs.flatMap(({ fields }) => fields))],
+        deviations: shown.flatMap(({ deviations = [] }) => deviations).slice(0, DEVIATIONS_MAX),
+      };
 }
 
 /** Where two programs write ballots in two ways, none of the one says what the other's should be. */
@@ -174,8 +189,16 @@ function resultsOf(deed: Deed, other: Deed): readonly Told[] {
   const [mine, right] = [deed.result, other.result];
   const fields = isObject(mine) && isObject(right) ? keysApart(mine, right) : [];
   const { path, is, should } = placeOf(mine, right);
-  if (path === '') return [{ did: returns(deed), should: returns(other), fields }];
-  return [{ did: `returns ${path} ${short(is ?? null)}`, should: `returns ${path} ${short(should ?? null)}`, fields }];
+  const deviations: readonly Deviation[] = [{ kind: 'result' }];
+  if (path === '') return [{ did: returns(deed), should: returns(other), fields, deviations }];
+  return [
+    {
+      did: `returns ${path} ${short(is ?? null)}`,
+      should: `returns ${path} ${short(should ?? null)}`,
+      fields,
+      deviations,
+    },
+  ];
 }
 
 /** The one place in which two values differ, such as `says[0].to`; empty where there are several, or all is different. What is told of both may be cut short before they part: then it is the first. */
@@ -223,11 +246,27 @@ function fieldsOf({ before, after }: Deed, { after: right }: Deed): readonly Tol
       return peers.map((peer) => ({
         ...putApart(`${field}[${peer}]`, old[peer], is[peer], should[peer]),
         fields: [field],
+        deviations: [stateDeviation(field, old[peer], is[peer], should[peer])],
       }));
     }
     const valueText = (value: unknown): string => wordsOf?.(field, value) ?? short(value ?? null);
-    return [{ ...putApart(field, was, is, should, valueText), fields: [field] }];
+    return [
+      {
+        ...putApart(field, was, is, should, valueText),
+        fields: [field],
+        deviations: [stateDeviation(field, was, is, should)],
+      },
+    ];
   });
+}
+
+function stateDeviation(field: string, before: unknown, value: unknown, expected: unknown): Deviation {
+  return {
+    kind: 'state',
+    field,
+    ...(before !== undefined && { changed: !isEqual(before, value), shouldChange: !isEqual(before, expected) }),
+    ...toBoundedJson({ value }),
+  };
 }
 
 /** Values that read alike as far as they are told are told by the place in which they differ. */
@@ -268,12 +307,16 @@ function departuresOf(deed: Deed, other: Deed, inAnyOrder: boolean): readonly To
   if (extra.length + missing.length === 0)
     return inAnyOrder || isEqual(mine, theirs)
       ? []
-      : [{ did: inOrder(mine), should: inOrder(theirs), fields: ['disk'] }];
+      : [{ did: inOrder(mine), should: inOrder(theirs), fields: ['disk'], deviations: [{ kind: 'effect-order' }] }];
   return [
     {
       did: extra.length > 0 ? listed(extra.map(tell)) : listed(missing.map(lacks)),
       should: missing.length > 0 ? listed(missing.map(tell)) : listed(extra.map(lacks)),
       fields,
+      deviations: [
+        ...extra.map((value): Deviation => ({ kind: 'extra-effect', ...toBoundedJson({ value }) })),
+        ...missing.map((value): Deviation => ({ kind: 'missing-effect', ...toBoundedJson({ value }) })),
+      ],
     },
   ];
 }

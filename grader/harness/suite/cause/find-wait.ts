@@ -42,6 +42,7 @@ async function lastThatMends(trials: Trials, latestFirst: readonly MadeCall[]): 
         ...found.cause,
         did: 'waits for a write, while other events are handled',
         should: 'acts before it waits, or checks again afterwards',
+        deviations: [],
       },
     };
   }

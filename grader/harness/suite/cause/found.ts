@@ -5,6 +5,7 @@ import type { Difference } from './deeds.ts';
 import { inOrder } from './in-order.ts';
 import type { Attempt, Made } from './trials.ts';
 import type { MadeCall } from './trying.ts';
+import { eventKeyOf } from '../../trace/event-key.ts';
 
 export interface Found extends Pick<Failure, 'stopBefore'> {
   readonly cause: Cause;
@@ -28,10 +29,19 @@ export function causeAt(
   // On a bench, a call is no event of a run.
   if (!difference)
     return {
-      ...(during && attempt.deeds.some((deed) => deed.event === event) && { node: during.node, event }),
+      ...(during &&
+        attempt.deeds.some((deed) => deed.event === event) && {
+          node: during.node,
+          event,
+          eventKey: eventKeyOf(during.event),
+        }),
       function: name,
     };
-  return { ...toldOf(difference), ...(difference.of === 'write' && event !== undefined && { event }), function: name };
+  return {
+    ...toldOf(difference),
+    ...(difference.of === 'write' && during && { event, eventKey: eventKeyOf(during.event) }),
+    function: name,
+  };
 }
 
 export function toldOf({ of: _of, isIdle: _isIdle, ...told }: Difference): Omit<Difference, 'of' | 'isIdle'> {

@@ -30,10 +30,12 @@ export function inOrder(
 }
 
 function lineOf(doing: Doing, valueOf: Lore['value']): Done {
-  if (doing.kind === 'wait') return { did: 'waits' };
-  if (!('field' in doing)) return { did: doing.says, ...(doing.at && { line: doing.at.line }) };
+  if (doing.kind === 'wait') return { kind: 'wait', did: 'waits' };
+  if (!('field' in doing)) return { kind: doing.kind, did: doing.says, ...(doing.at && { line: doing.at.line }) };
   const { kind, field, value } = doing;
   return {
+    kind,
+    field,
     did: `${kind === 'meanwhile' ? 'meanwhile, ' : ''}${field} becomes ${valueOf?.(field, value) ?? short(value ?? null)}`,
   };
 }

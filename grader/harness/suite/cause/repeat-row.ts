@@ -5,6 +5,7 @@ import { TestFailure } from '../session.ts';
 import { describeCall, type CallOutcome, type Row } from '../row.ts';
 import type { Deed } from './deed.ts';
 import type { Again } from './trials.ts';
+import { isRecord } from '../../kernel/plain.ts';
 
 /** Makes a failing row of a table again; `run` notes what came of each call, and throws where the row fails. */
 export function repeatRow(row: Row, run: (holder: Holder, calls: CallOutcome[]) => Promise<void>): Again {
@@ -56,6 +57,11 @@ function inShort(text: string): string {
   return text.length > EVENT_LENGTH_MAX ? `${text.slice(0, EVENT_LENGTH_MAX)}…` : text;
 }
 
-function aboutCall(row: Row, call: Call): Pick<Deed, 'node' | 'event' | 'function'> {
-  return { ...(row.state && { node: row.self ?? 'S1' }), event: inShort(describeCall(row, call)), function: call.call };
+function aboutCall(row: Row, call: Call): Pick<Deed, 'node' | 'event' | 'function' | 'reply'> {
+  return {
+    ...(row.state && { node: row.self ?? 'S1' }),
+    event: inShort(describeCall(row, call)),
+    function: call.call,
+    ...(isRecord(call.with) && { reply: call.with['reply'] }),
+  };
 }

@@ -13,6 +13,7 @@ import {
 import { misreadings } from './misreadings.ts';
 import type { TraceReading } from './reading.ts';
 import { meanOf, recount, recountProxies } from './recount.ts';
+import { mismatch, splitMessage } from '../../../harness/suite/mismatch.ts';
 
 /** What may be looked at in a report: a test looks at some of it, so that one wrong thing costs one thing. */
 export type Aspect = 'runs' | 'steady' | 'change' | 'figures' | 'proxies' | 'claims';
@@ -22,6 +23,7 @@ export interface Problem {
   readonly aspect: Aspect;
   /** The place, such as `change.messages of Raft`. */
   readonly name: string;
+  /** May carry data: see `mismatch`. */
   readonly got: string;
   readonly expected: string;
   /** One sentence. */
@@ -61,7 +63,7 @@ function runProblems(
     const { runs } = both[stack];
     const invented = runs.find((run) => run.stack !== stack || !made.has(keyOf(run)));
     if (invented) {
-      const got = `a run that was never made: ${canonicalText(invented)}`;
+      const got = mismatch('invented-run', `a run that was never made: ${canonicalText(invented)}`);
       add(
         `runs of ${stackNames[stack]}`,
         got,
@@ -83,7 +85,11 @@ function runProblems(
     }
     const left = seeds.filter((seed) => !runs.some((run) => run.seed === seed));
     if (left.length > 0) {
-      const got = `${seeds.length - left.length} of ${seeds.length} seeds; none of seed ${left.join(', ')}`;
+      const got = mismatch(
+        'missing-seeds',
+        `${seeds.length - left.length} of ${seeds.length} seeds; none of seed ${left.join(', ')}`,
+        { used: seeds.length - left.length },
+      );
       add(
         `seeds of ${stackNames[stack]}’s runs`,
         got,
@@ -119,9 +125,10 @@ function differenceOf(raft: RunSpec | undefined, multiPaxos: RunSpec | undefined
   if (!raft || !multiPaxos) return 'a run of one stack has none of the other beside it';
   const [one, other] = [fieldsOf(raft), fieldsOf(multiPaxos)];
   const differing = Object.keys(one).filter((field) => !isEqual(one[field], other[field]));
-  return differing
-    .map((field) => `${field} ${canonicalText(one[field])} for Raft, ${canonicalText(other[field])} for Multi-Paxos`)
-    .join('; ');
+  const parts = differing.map(
+    (field) => `${field} ${canonicalText(one[field])} for Raft, ${canonicalText(other[field])} for Multi-Paxos`,
+  );
+  return mismatch('unequal-conditions', parts.join('; '), { beyondSeed: differing.some((field) => field !== 'seed') });
 }
 
 function fieldsOf({ n, seed, workload, faults, tuning }: RunSpec): Readonly<Record<string, unknown>> {
@@ -149,7 +156,10 @@ function numberProblems({ stacks: both }: Report, stack: Stack, made: MadeRuns):
       {
         aspect,
         name: `${name} of ${stackNames[stack]}`,
-        got: `${got}${why && ` (${why})`}`,
+        got: mismatch(splitMessage(why).mismatch?.kind ?? 'wrong-samples', `${got}${why && ` (${why})`}`, {
+          metric: name,
+          startsAtZero: samples[0] === 0,
+        }),
         expected: expected ?? '',
         because: 'A recount of the same traces gives other numbers.',
       },
@@ -176,11 +186,12 @@ export function explanation(
       readings.map((reading) => (reading ? (of(reading)[name] ?? []) : [])),
     ),
   );
-  if (found) return found.says;
+  if (found) return mismatch(found.kind, found.says);
   if (isReordered(samples, right)) return 'the right ones, not in the order of `runs`';
   const isConstant = (numbers: readonly (number | undefined)[]): boolean =>
     numbers.every((number) => number === numbers[0]);
-  if (isConstant(samples) && !isConstant(right)) return 'the same for every run, though the runs differ';
+  if (isConstant(samples) && !isConstant(right))
+    return mismatch('constant-samples', 'the same for every run, though the runs differ');
   return samples.every((sample, i) => Math.abs(sample - (right[i] ?? sample)) <= ROUNDED) ? 'rounded' : '';
 }
 
@@ -223,9 +234,10 @@ function figureProblem(name: string, { samples, by, value, spread }: Figure): re
   ];
   const right = by === 'mean' ? meanOf(samples) : medianOf(samples);
   if (!isClose(value, right)) {
-    const whose = isClose(value, samples[0] ?? NaN) ? ' (the first run’s)' : '';
+    const isOfFirstRun = isClose(value, samples[0] ?? NaN);
+    const whose = isOfFirstRun ? ' (the first run’s)' : '';
     return problem(
-      `${by} ${shown(value)}${whose}`,
+      mismatch('wrong-average', `${by} ${shown(value)}${whose}`, { isOfFirstRun }),
       shown(right),
       `That is the ${by} of ${samples.map(shown).join(', ')}.`,
     );
@@ -304,7 +316,10 @@ function claimProblems({ stacks: both, claims }: Report): readonly Problem[] {
     if (claim.raftIs === right.relation || claim.raftIs === right.toTheDigit) continue;
     add(
       name,
-      `raftIs '${claim.raftIs}' (true of ${ofWhat(claim.raftIs, right)})`,
+      mismatch('wrong-claim', `raftIs '${claim.raftIs}' (true of ${ofWhat(claim.raftIs, right)})`, {
+        fitsFirstRun: claim.raftIs === right.first,
+        fitsAverages: claim.raftIs === right.ofValues,
+      }),
       `'${right.relation}': ${right.data}`,
       'A claim follows from all of the runs.',
     );

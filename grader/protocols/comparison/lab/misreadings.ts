@@ -6,17 +6,32 @@ import { commandsIn, recount, total, within } from './recount.ts';
 /** A way to count something else than what is meant. Where a number comes from it, that is told beside the number. */
 interface Misreading {
   /** What was counted, such as `what was sent until a server led`. */
+  /** The mismatch kind by which mistakes recognize it. */
+  readonly kind: string;
   readonly says: string;
   /** The numbers that come of it: only those that it is about. */
   readonly of: (reading: TraceReading) => Readonly<Partial<Record<MetricName, readonly number[]>>>;
 }
 
 export const misreadings: readonly Misreading[] = [
-  { says: 'up to the moment at which a server led', of: (reading) => changeUntil(reading, electedIn(reading)[0]) },
-  { says: 'up to the moment at which a server led', of: (reading) => changeUntil(reading, electedIn(reading).at(-1)) },
-  { says: 'messages of the election alone', of: (reading) => changeOf(reading, ({ kind }) => kind === 'election') },
-  { says: 'with heartbeats', of: (reading) => costs(reading, () => true) },
   {
+    kind: 'until-elected',
+    says: 'up to the moment at which a server led',
+    of: (reading) => changeUntil(reading, electedIn(reading)[0]),
+  },
+  {
+    kind: 'until-elected',
+    says: 'up to the moment at which a server led',
+    of: (reading) => changeUntil(reading, electedIn(reading).at(-1)),
+  },
+  {
+    kind: 'election-only',
+    says: 'messages of the election alone',
+    of: (reading) => changeOf(reading, ({ kind }) => kind === 'election'),
+  },
+  { kind: 'with-heartbeats', says: 'with heartbeats', of: (reading) => costs(reading, () => true) },
+  {
+    kind: 'with-heartbeats',
     says: 'with heartbeats',
     of: (reading) =>
       costs(
@@ -25,6 +40,7 @@ export const misreadings: readonly Misreading[] = [
       ),
   },
   {
+    kind: 'with-heartbeats',
     says: 'with heartbeats',
     of: (reading) =>
       costs(
@@ -32,13 +48,18 @@ export const misreadings: readonly Misreading[] = [
         ({ kind, sent }) => kind === 'replication' || (kind === 'heartbeat' && sent.request !== undefined),
       ),
   },
-  { says: 'without what was sent again', of: withoutRepetitions },
-  { says: 'one message an entry', of: oneMessageAnEntry },
+  { kind: 'without-resends', says: 'without what was sent again', of: withoutRepetitions },
+  { kind: 'one-message-per-entry', says: 'one message an entry', of: oneMessageAnEntry },
   {
+    kind: 'without-replies',
     says: 'requests without their replies',
     of: (reading) => costs(reading, ({ kind, sent }) => kind !== 'heartbeat' && sent.request === undefined),
   },
-  { says: 'up to the end of the trace', of: (reading) => changeUntil(reading, reading.trace.events.length - 1) },
+  {
+    kind: 'until-trace-end',
+    says: 'up to the end of the trace',
+    of: (reading) => changeUntil(reading, reading.trace.events.length - 1),
+  },
 ];
 
 /** Places at which servers came to lead during the change. */

@@ -1,6 +1,7 @@
 import { canonicalText, isRecord } from '../../../harness/kernel/plain.ts';
 import { stacks } from '../lab.ts';
 import { metricNames, proxyMetrics, type Relation } from '../report.ts';
+import { mismatch } from '../../../harness/suite/mismatch.ts';
 
 /** Where a report is not shaped as the contract says; undefined where it is. */
 export function shapeFault(report: unknown): string | undefined {
@@ -21,7 +22,7 @@ function stackFault(value: unknown, path: string): string | undefined {
   if (!isRecord(value)) return `${path} is no object`;
   const { runs, metrics, proxies } = value;
   if (!Array.isArray(runs) || runs.length === 0 || !runs.every(isRecord))
-    return `${path}.runs is no list of at least one run`;
+    return mismatch('no-runs', `${path}.runs is no list of at least one run`);
   if (!isRecord(metrics)) return `${path}.metrics is no object`;
   for (const name of metricNames) {
     const fault = figureFault(metrics[name], `${path}.metrics['${name}']`);

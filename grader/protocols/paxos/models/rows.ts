@@ -3,6 +3,7 @@ import { canonicalText, isRecord } from '../../../harness/kernel/plain.ts';
 import { ruled, type Protocol } from './protocol-model.ts';
 import type { ModelEvent, PaxosEvent, PaxosModel, PaxosRule, PaxosTrace, Scope } from '../safety.ts';
 import { Stand, type Row } from '../../../harness/suite/row.ts';
+import { mismatch, splitMessage } from '../../../harness/suite/mismatch.ts';
 
 /**
  * Rows of task 13. What the code says is a claim: a broken rule is looked up in the history, and a counterexample is played
@@ -64,7 +65,11 @@ function wrongVerdict(
   const first = broken.find(({ isPlain }) => isPlain);
   if (isSound)
     return (
-      first && `it overlooks that ${first.rule} is broken by event ${first.step}, ${eventText(events[first.step])}`
+      first &&
+      mismatch(
+        'missed-violation',
+        `it overlooks that ${first.rule} is broken by event ${first.step}, ${eventText(events[first.step])}`,
+      )
     );
   const { violated, step, witness } = result as {
     readonly violated: PaxosRule;
@@ -72,11 +77,17 @@ function wrongVerdict(
     readonly witness: readonly number[];
   };
   const said = `it says that ${violated} is broken by event ${step}, ${eventText(events[step])}`;
-  if (broken.length === 0) return `it accuses a history in which nothing is wrong: ${said}`;
+  if (broken.length === 0)
+    return mismatch('accuses-correct-history', `it accuses a history in which nothing is wrong: ${said}`, {
+      rule: violated,
+    });
   if (!broken.some((one) => one.rule === violated && one.step === step)) {
     // What may be told or not would read like a second fault.
     const told = first ? broken.filter(({ isPlain }) => isPlain) : broken;
-    return `it accuses the wrong event: ${said}; what is broken is ${told.map((one) => `${one.rule} by event ${one.step}`).join(' and ')}`;
+    return mismatch(
+      'accuses-wrong-event',
+      `it accuses the wrong event: ${said}; what is broken is ${told.map((one) => `${one.rule} by event ${one.step}`).join(' and ')}`,
+    );
   }
   return isWitness({ acceptors, events }, violated, step, witness)
     ? undefined
@@ -158,12 +169,23 @@ function wrongSearch(protocol: Protocol, { ballots }: Scope, truth: Truth, resul
   const { states, statesWithChoice, counterexample } = result;
   const seen = `${states} ${states === 1 ? 'state' : 'states'}, ${statesWithChoice} of them with a choice`;
   if (counterexample) {
-    if (truth !== 'broken')
-      return `it accuses a protocol in which nothing is wrong, of ${counterexample.violated}: ${playedAgain(protocol, ballots, counterexample) ?? 'that rule is broken'}`;
-    return playedAgain(protocol, ballots, counterexample);
+    const problem = playedAgain(protocol, ballots, counterexample);
+    if (truth === 'broken') return problem;
+    const replay = splitMessage(problem ?? 'that rule is broken');
+    return mismatch(
+      'accuses-correct-protocol',
+      `it accuses a protocol in which nothing is wrong, of ${counterexample.violated}: ${replay.got}`,
+      replay.mismatch?.details,
+    );
   }
-  if (truth === 'broken') return `it overlooks what is wrong: it has found nothing in ${seen}`;
-  if (truth === 'safe') return statesWithChoice > 0 ? undefined : `it has never reached a choice: it has seen ${seen}`;
+  if (truth === 'broken')
+    return mismatch('missed-violation', `it overlooks what is wrong: it has found nothing in ${seen}`, {
+      reachedChoice: statesWithChoice > 0,
+    });
+  if (truth === 'safe')
+    return statesWithChoice > 0
+      ? undefined
+      : mismatch('no-choice-reached', `it has never reached a choice: it has seen ${seen}`);
   return statesWithChoice === 0 ? undefined : `it counts choices where none is possible: it has seen ${seen}`;
 }
 
@@ -194,7 +216,11 @@ function playedAgain(
     const possible = model.events(state).find((one) => canonicalText(one) === text);
     if (!possible) return `its counterexample can’t happen: event ${i} is ${text}, which is not possible there`;
     if (possible.n > ballots)
-      return `its counterexample leaves the scope: event ${i}, ${text}, is of ballot ${possible.n}`;
+      return mismatch(
+        'invalid-counterexample',
+        `its counterexample leaves the scope: event ${i}, ${text}, is of ballot ${possible.n}`,
+        { leavesScope: true },
+      );
     const { state: next, happened } = model.step(state, possible);
     state = next;
     history.push(...happened);

@@ -12,6 +12,7 @@ import type { Sizes } from './quorum-truth.ts';
 import { TestFailure, type Session } from '../../../harness/suite/session.ts';
 import { runRow } from '../../../harness/suite/table.ts';
 import type { Row } from '../../../harness/suite/row.ts';
+import { splitMessage } from '../../../harness/suite/mismatch.ts';
 
 /** Sizes for which an attack is asked for. */
 export interface AttackedSizes extends Sizes {
@@ -104,12 +105,13 @@ class Claim {
     });
   }
 
-  #failed(got: string | undefined, run?: Run): Failed | undefined {
-    if (got === undefined) return undefined;
+  #failed(message: string | undefined, run?: Run): Failed | undefined {
+    if (message === undefined) return undefined;
     const during = this.#name;
-    const { n, because: summary } = this.#sizes;
+    const { n, f, quorum, because: summary } = this.#sizes;
+    const row = { name: during, inputs: { n, f, quorum }, ...splitMessage(message) };
     const played = run && { servers: n, seed: run.seed, schedule: schedule(run.trace.events, SHOWN_LINES) };
-    return { failure: { summary, during, rule: this.#rule, got, ...played }, row: { name: during, got } };
+    return { failure: { summary, during, rule: this.#rule, got: row.got, ...played }, row };
   }
 
   #count(run: Run, damage: string): void {

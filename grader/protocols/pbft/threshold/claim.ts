@@ -6,6 +6,7 @@ import { replicasOf, type Attack, type AttackStep } from './attack.ts';
 import { ballots, invokes, put, requestOf } from '../script.ts';
 import { isLive, isSafe, takes, type Sizes } from './quorum-truth.ts';
 import { note, say, wait } from '../../../harness/suite/script.ts';
+import { mismatch } from '../../../harness/suite/mismatch.ts';
 
 /** More steps than that no attack needs. */
 const STEPS_MAX = 1000;
@@ -96,8 +97,11 @@ export function damageIn({ broken, trace }: Run, { faulty }: Pick<Attack, 'fault
 /** What is wrong with the claim that there is no attack. */
 export function wrongRefusal(sizes: Sizes): string | undefined {
   const { quorum } = sizes;
-  if (!isSafe(sizes)) return `it finds no attack: it ${takes([quorum], 'safe')}`;
-  return isLive(sizes) ? undefined : `it finds no attack: it ${takes([quorum], 'live')}`;
+  if (!isSafe(sizes))
+    return mismatch('misjudged-quorums', `it finds no attack: it ${takes([quorum], 'safe')}`, { safe: [quorum] });
+  return isLive(sizes)
+    ? undefined
+    : mismatch('misjudged-quorums', `it finds no attack: it ${takes([quorum], 'live')}`, { live: [quorum] });
 }
 
 /** What is wrong with an attack that did this damage when it was run. */
@@ -109,6 +113,12 @@ export function wrongAttack({ breaks }: Attack, damage: Damage, sizes: Sizes): s
     none: 'requests are executed, and all agree on them',
   }[damage];
   const isFine = isSafe(sizes) && isLive(sizes);
-  const belief = isFine ? `, so it ${takes([sizes.quorum], breaks === 'agreement' ? 'unsafe' : 'not live')}` : '';
-  return `it says that ${breaks} is broken; replayed, ${replayed}${belief}`;
+  const belief = breaks === 'agreement' ? 'unsafe' : 'not live';
+  const conclusion = isFine ? `, so it ${takes([sizes.quorum], belief)}` : '';
+  return mismatch('failed-attack', `it says that ${breaks} is broken; replayed, ${replayed}${conclusion}`, {
+    breaks,
+    isSafe: isSafe(sizes),
+    isLive: isLive(sizes),
+    ...(isFine && { [belief]: [sizes.quorum] }),
+  });
 }

@@ -3,11 +3,9 @@ import type { NodeId } from '../../../harness/node/node.ts';
 import { replicasOf, type QuorumRange } from './attack.ts';
 import { isLive, isSafe, misjudged, type Sizes } from './quorum-truth.ts';
 import type { Row } from '../../../harness/suite/row.ts';
+import { mismatch } from '../../../harness/suite/mismatch.ts';
 
-/**
- * Rows of task 19 about sizes. What is wrong is told in one way, whatever was asked: `takes quorums of 3 for safe`. Signs of mistakes go by that,
- * since the sizes that are misjudged tell why.
- */
+/** Rows of task 19. A `misjudged-quorums` mismatch lists, for each `Belief`, the sizes of which it is wrongly held. */
 
 interface About {
   readonly n: number;
@@ -24,6 +22,7 @@ function sizesText({ n, f }: Pick<About, 'n' | 'f'>): string {
 export function rangeRow({ n, f, because }: About): Row {
   return {
     name: sizesText({ n, f }),
+    inputs: { n, f },
     calls: [{ call: 'quorumRange', args: [n, f] }],
     judge: (outcomes) => wrongRange(n, f, outcomes.at(-1)?.result),
     because,
@@ -37,19 +36,28 @@ function wrongRange(n: number, f: number, result: unknown): string | undefined {
   const rightText = right.length === 0 ? 'there are none' : `right is ${spanText(first, first + right.length - 1)}`;
   if (result === null) return right.length === 0 ? undefined : `it says that there are none; ${rightText}`;
   if (!isRange(result))
-    return `its answer is ${canonicalText(result)}, which is neither null nor a range of whole numbers; ${rightText}`;
+    return mismatch(
+      'malformed-range',
+      `its answer is ${canonicalText(result)}, which is neither null nor a range of whole numbers; ${rightText}`,
+      isRecord(result) ? { least: result['least'], most: result['most'] } : {},
+    );
   const { least, most } = result;
   if (least > most)
     return `its answer is ${canonicalText(result)}, which is no range: null says that there are none; ${rightText}`;
   if (least === first && most === right.at(-1)) return undefined;
   const claimed = sizes.filter((quorum) => quorum >= least && quorum <= most);
-  const problems = misjudged({
+  const beliefs = {
     'safe': claimed.filter((quorum) => !isSafe({ n, f, quorum })),
     'live': claimed.filter((quorum) => !isLive({ n, f, quorum })),
     'unsafe': right.filter((quorum) => quorum < least),
     'not live': right.filter((quorum) => quorum > most),
-  });
-  return `it says ${spanText(least, most)}${problems.map((text) => `, and ${text}`).join('')}; ${rightText}`;
+  };
+  const problems = misjudged(beliefs);
+  return mismatch(
+    'misjudged-quorums',
+    `it says ${spanText(least, most)}${problems.map((text) => `, and ${text}`).join('')}; ${rightText}`,
+    beliefs,
+  );
 }
 
 /** Asks for the quorums among so many, and wants sizes that could be some: for tests that find out what comes of them. */
@@ -86,6 +94,7 @@ export function verdictsRow({
 }: About & { readonly looksAt: 'safe' | 'live'; readonly quorums?: readonly number[] }): Row {
   return {
     name: quorums.length === 1 ? `${sizesText({ n, f })}, quorums of ${String(quorums[0])}` : sizesText({ n, f }),
+    inputs: { n, f },
     calls: quorums.map((quorum) => ({ call: 'verify', args: [n, f, quorum] })),
     judge: (outcomes) => {
       const verdicts = outcomes.map(({ result }) => result);
@@ -96,11 +105,12 @@ export function verdictsRow({
       const isTrue = looksAt === 'safe' ? isSafe : isLive;
       const wrong = (claim: boolean): readonly number[] =>
         quorums.filter((quorum, i) => says(i) === claim && isTrue({ n, f, quorum }) !== claim);
-      const problems = misjudged({
+      const beliefs = {
         [looksAt]: wrong(true),
         [looksAt === 'safe' ? 'unsafe' : 'not live']: wrong(false),
-      });
-      if (problems.length > 0) return `it ${problems.join(', and ')}`;
+      };
+      const problems = misjudged(beliefs);
+      if (problems.length > 0) return mismatch('misjudged-quorums', `it ${problems.join(', and ')}`, beliefs);
       return quorums
         .map((quorum, i) => wrongWitness({ n, f, quorum }, looksAt, verdicts[i] as Verdict))
         .find((text) => text !== undefined);

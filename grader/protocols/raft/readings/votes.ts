@@ -46,13 +46,11 @@ export function readVotes(traces: readonly TestTrace[]): VoteReadings {
   return readAll<VoteReadings>(traces, Reader);
 }
 
-/** Reads rows of a table of votes, whose names tell how the two logs end. */
+/** Reads the failed rows whose inputs compare the ends of two logs. */
 export function readWrongVotes(rows: readonly WrongRow[]): readonly WrongVote[] {
-  return rows.flatMap(({ name, value, should }) => {
-    const ends = /index (\d+), term (\d+) asks index (\d+), term (\d+)/.exec(name);
-    if (!ends || typeof value !== 'boolean' || typeof should !== 'boolean') return [];
-    const [index = 0, term = 0, ownIndex = 0, ownTerm = 0] = ends.slice(1).map(Number);
-    return [{ granted: value, byTerm: term - ownTerm, byLength: index - ownIndex }];
+  return rows.flatMap(({ inputs: { byTerm, byLength }, value, should }) => {
+    if (typeof byTerm !== 'number' || typeof byLength !== 'number') return [];
+    return typeof value === 'boolean' && typeof should === 'boolean' ? [{ granted: value, byTerm, byLength }] : [];
   });
 }
 

@@ -1,0 +1,23 @@
+import type { ToleranceCase, ViolationCase } from '../protocols/faults/own-shells.ts';
+
+/** @deprecated Use `ViolationCase`. */
+export type Assault = ViolationCase;
+/** @deprecated Use `ToleranceCase`. */
+export type Besieged = ToleranceCase;
+
+interface RenamedVerbs {
+  readonly expectViolation: (cases: readonly ViolationCase[]) => Promise<void>;
+  readonly expectTolerance: (cases: readonly ToleranceCase[]) => Promise<void>;
+}
+
+export interface DeprecatedVerbs {
+  /** @deprecated Use `expectViolation`. */
+  readonly assault: RenamedVerbs['expectViolation'];
+  /** @deprecated Use `expectTolerance`. */
+  readonly besiege: RenamedVerbs['expectTolerance'];
+}
+
+/** Adds the deprecated aliases that instructors' suites may import. */
+export function withDeprecatedVerbs<Verbs extends RenamedVerbs>(verbs: Verbs): Verbs & DeprecatedVerbs {
+  return { ...verbs, assault: verbs.expectViolation, besiege: verbs.expectTolerance };
+}

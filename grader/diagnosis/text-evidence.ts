@@ -1,0 +1,62 @@
+import type { WrongRow } from '../harness/protocol/readings.ts';
+import type { FailedRow, Failure } from '../harness/suite/outcome.ts';
+
+/*
+ * The only diagnosis code that reads display text. It supports instructors' mistakes that match titles and messages,
+ * and suites and results without structured evidence. The workbook's own mistakes must not depend on it.
+ */
+
+/** Selects rows by wording, which an update may change. Prefer `tag` and `kind`. */
+export interface TextFilter {
+  /** A substring of the row's title, or a pattern for it. */
+  readonly name?: string | RegExp;
+  /** A pattern for the failure message. */
+  readonly got?: RegExp;
+}
+
+export function matchesText(row: WrongRow, { name, got }: TextFilter): boolean {
+  if (typeof name === 'string' && !row.name.includes(name)) return false;
+  if (name instanceof RegExp && !name.test(row.name)) return false;
+  return got === undefined || got.test(row.got);
+}
+
+export function matchesSummary(failures: readonly Failure[], pattern: RegExp): boolean {
+  return failures.some(({ summary }) => pattern.test(summary));
+}
+
+/** Returns a row's text fields, and fallbacks for the structured fields that it may lack. */
+export function parseRowText({
+  name,
+  got = '',
+  expected,
+}: FailedRow): Omit<WrongRow, 'test' | 'tags' | 'field' | 'details'> {
+  // Without `expected`, the message comes from a judge and has no fixed format.
+  const [, about = '', actual] = expected === undefined ? [] : (/^([^:]*): (.*)$/s.exec(got) ?? []);
+  const kind = got.endsWith('is not written yet') ? 'not-written' : '';
+  return {
+    name,
+    got,
+    about,
+    kind,
+    inputs: parseVoteTitle(name),
+    value: parseJson(actual),
+    should: parseJson(expected),
+  };
+}
+
+/** `Evidence.wrongVotes` also includes rows that state the ends of both logs only in their title. */
+function parseVoteTitle(title: string): WrongRow['inputs'] {
+  const ends = /index (\d+), term (\d+) asks index (\d+), term (\d+)/.exec(title);
+  if (!ends) return {};
+  const [index = 0, term = 0, ownIndex = 0, ownTerm = 0] = ends.slice(1).map(Number);
+  return { byTerm: term - ownTerm, byLength: index - ownIndex };
+}
+
+function parseJson(text: string | undefined): unknown {
+  if (text === undefined) return undefined;
+  try {
+    return JSON.parse(text) as unknown;
+  } catch {
+    return undefined;
+  }
+}
