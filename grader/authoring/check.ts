@@ -16,6 +16,8 @@ export interface Judged {
   /** Id of the first diagnosis without the syntax tree, and with it; null where no mistake fits. */
   readonly alone: string | null;
   readonly withCode: string | null;
+  /** For the reference: the unknown tests, rows and tags that the task's mistakes refer to. */
+  readonly mistakeProblems?: readonly string[];
 }
 
 /** All that one run of its variants shows of a task. */
@@ -85,6 +87,7 @@ export function checkTask({ task, title, holder, reaches, judged }: TaskFacts): 
     problems: [
       // A malformed test can fail every variant, which would bury the cause.
       ...(suiteProblems.length > 0 ? suiteProblems : judged.flatMap(problemsOf)),
+      ...judged.flatMap(({ mistakeProblems = [] }) => mistakeProblems),
       ...suiteFaultsIn(judged),
       ...unreached.map(
         (name) => `The reference's run never reaches “${name}”, which task.json says the task is about: script it.`,
@@ -261,7 +264,7 @@ export interface Totals {
   readonly killed: number;
   /** Diagnosed as what was planted, first of all, with the syntax tree. */
   readonly named: number;
-  /** The same of second plants alone, which nobody looked at while the signs were written. */
+  /** The same of second plants alone. */
   readonly second: { readonly mutants: number; readonly named: number };
   readonly designs: number;
   /** Correct designs that the suites did not give full points. */

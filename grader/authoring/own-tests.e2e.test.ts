@@ -65,4 +65,10 @@ test('the example in AUTHORING.md is graded, diagnosed and proven beside the wor
     expect(mutant).toMatchObject({ mistake: 'OURS-THREE', alone: 'OURS-THREE', withCode: 'OURS-THREE' });
     expect(killedBy).toContain('our-seven');
   }
+
+  for (const [path, text] of files)
+    book.write(path, text.replace("tag: 'three-of-seven'", "tag: ['three-of-seven', 'typo']"));
+  const rejected = await grade('dev', 'check', 'task-03', '--brief', '--json');
+  expect(rejected.out).toMatch(/ours-three\.ts:\d+: unknown row tag “typo”/);
+  expect(rejected.code).toBe(1);
 });

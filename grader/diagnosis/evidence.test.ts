@@ -126,3 +126,37 @@ test('the function at fault is evidence, where it is known', () => {
   );
   expect(readEvidence(taskResult(failing({})))?.cause).toBeUndefined();
 });
+
+test('selects rows by tag, kind, field and details', () => {
+  const evidence = rowsOf(
+    { name: 'a', tags: ['x'], mismatch: { kind: 'state', field: 'promised.round' } },
+    { name: 'b', tags: ['x', 'y'], mismatch: { kind: 'late', details: { by: 2 } } },
+    { name: 'c' },
+  );
+  const filters = [
+    { tag: 'x' },
+    { tag: ['y', 'z'] },
+    { withoutTag: 'y' },
+    { kind: 'late' },
+    { field: 'promised' },
+    { field: 'prom' },
+    { details: { by: 2 } },
+  ];
+  const selected = filters.map((filter) =>
+    evidence
+      ?.rows(filter)
+      .map(({ name }) => name)
+      .join(''),
+  );
+  expect(selected).toEqual(['ab', 'b', 'ac', 'b', 'a', '', 'b']);
+});
+
+test('exposes scenario tags and thrown errors', () => {
+  const error = { name: 'TypeError' };
+  const evidence = readEvidence(taskResult(testResult('a', 'learner-error', { summary: '', tags: ['split'], error })));
+  expect([evidence?.failedScenario('split'), evidence?.failedScenario('calm'), evidence?.errors]).toEqual([
+    true,
+    false,
+    [error],
+  ]);
+});

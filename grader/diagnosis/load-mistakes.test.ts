@@ -99,3 +99,10 @@ test('what does not compile, or imports more than types, is told with its place'
     /l9-never\.ts:1:19 does not compile[^]*imports types of #mistake/,
   );
 });
+
+test('accepts the deprecated fields signs and spoils', async () => {
+  const source = mistakeFile().replace('signals:', 'signs:').replace('affects:', 'spoils:');
+  expect(await loadMistakes(workbook({ [NEVER]: source }))).toMatchObject([
+    { affects: ['compact'], signals: [{ says: 'seen' }] },
+  ]);
+});

@@ -149,3 +149,8 @@ test('a part is found by the name that it exports, with its helpers; an unknown 
 test('lines count from 1', () => {
   expect(readCode('\n\nexport function f(s) {\n  s.x = 1;\n}').writes('x')[0]?.line).toBe(4);
 });
+
+test('comments and strings do not affect the direction of a loop', () => {
+  const { loops } = readCode(`while (i > 0) { /* i++ */ i -= 1; } while (i < 9) { print('--'); ++i; }`);
+  expect(loops.map(({ counts }) => counts)).toEqual(['down', 'up']);
+});

@@ -63,12 +63,16 @@ describe('simulate', () => {
   test('names the rule that broke, the seed and the step, and shows the schedule', async () => {
     // Whatever is in the leader's log counts as committed: Raft §5.3 wants a majority.
     const lonely = withCommitment({ nextCommitIndex: (view) => Math.max(view.commitIndex, view.lastDurableSelf) });
-    const scenario: Scenario = { ...calm, faults: { kinds: ['isolate', 'crash'], episodes: 4, forMs: 2000 } };
+    const scenario: Scenario = {
+      ...calm,
+      tags: ['isolation'],
+      faults: { kinds: ['isolate', 'crash'], episodes: 4, forMs: 2000 },
+    };
     const { verdict, failure } = await run(lonely, {}, { scenario, seeds: 30 });
     expect(verdict).toBe('fail');
     expect(['LC', 'SMS']).toContain(failure?.rule?.id);
     expect(failure?.summary).toMatch(/^Broken at event \d+: S/);
-    expect(failure).toMatchObject({ during: calm.name, servers: 3 });
+    expect(failure).toMatchObject({ during: calm.name, servers: 3, tags: ['isolation'] });
     expect(failure?.schedule?.length).toBeGreaterThan(5);
     expect(failure?.step).toBe(failure?.events);
 
@@ -334,6 +338,7 @@ describe('what node code does wrong is named', () => {
     });
     const { failure } = await run(make, followerBinding);
     expect(failure?.summary).toMatch(/nobody awaits.*TypeError: no seq here/);
+    expect(failure?.error).toEqual({ name: 'TypeError', isUnawaited: true });
   });
 
   test('a message storm', async () => {

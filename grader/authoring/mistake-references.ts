@@ -1,0 +1,160 @@
+import { ts } from 'ts-morph';
+import { suggestion } from '../api/validation/schema.ts';
+import type { TestResult } from '../results/model.ts';
+
+/** A name in a mistake's source that the hidden suites must define. */
+export interface Reference {
+  readonly kind: 'test' | 'row title' | 'row tag' | 'scenario tag';
+  readonly name: string;
+  readonly line: number;
+  /** The tests to which the same filter is restricted; empty if it is not. */
+  readonly within: readonly string[];
+}
+
+/** `cases` is absent if the test's rows and scenarios are unknown. Any title or tag is then accepted. */
+export type KnownTest = Pick<TestResult, 'name' | 'cases'>;
+
+const FILTER_KEYS = new Map<string, Reference['kind']>([
+  ['test', 'test'],
+  ['name', 'row title'],
+  ['tag', 'row tag'],
+  ['withoutTag', 'row tag'],
+]);
+const FUNCTIONS = new Map<string, Reference['kind']>([
+  ['failed', 'test'],
+  ['passed', 'test'],
+  ['failedScenario', 'scenario tag'],
+]);
+
+/**
+ * Lists the references in a mistake's source. Reading the source, unlike running the signals, also covers branches
+ * that no mutant reaches. Constants, arrays and helpers' parameters are followed; computed names are skipped.
+ */
+export function findReferences(source: string): readonly Reference[] {
+  const file = ts.createSourceFile('mistake.ts', source, ts.ScriptTarget.Latest, true);
+  const found: Reference[] = [];
+  const add = (kind: Reference['kind'] | undefined, node: ts.Node | undefined, test?: ts.Node): void => {
+    if (!kind) return;
+    const within = resolve(test)
+      .filter(ts.isStringLiteralLike)
+      .map(({ text }) => text);
+    for (const literal of resolve(node).filter(ts.isStringLiteralLike)) {
+      const { line } = file.getLineAndCharacterOfPosition(literal.getStart());
+      found.push({ kind, name: literal.text, line: line + 1, within });
+    }
+  };
+  const nodes = descendantsOf(file);
+  for (const {
+    expression: callee,
+    arguments: [argument],
+  } of nodes.filter(ts.isCallExpression)) {
+    add(FUNCTIONS.get(nameOf(callee)), argument);
+    if (nameOf(callee) === 'rows') {
+      for (const filter of resolve(argument).filter(ts.isObjectLiteralExpression))
+        for (const [key, kind] of FILTER_KEYS) add(kind, propertyOf(filter, key), propertyOf(filter, 'test'));
+    }
+    if (!argument || !ts.isPropertyAccessExpression(callee)) continue;
+    // `names.some(failed)`, `names.includes(row.test)` and `row.tags.includes(tag)`
+    add(FUNCTIONS.get(nameOf(argument)), callee.expression);
+    if (nameOf(callee) !== 'includes') continue;
+    if (nameOf(argument) === 'test') add('test', callee.expression);
+    if (nameOf(callee.expression) === 'tags') add('row tag', argument);
+  }
+  for (const { left, operatorToken, right } of nodes.filter(ts.isBinaryExpression))
+    if (nameOf(left) === 'test' && ['===', '!=='].includes(operatorToken.getText())) add('test', right);
+  return found;
+}
+
+/** Returns a message for each reference that none of the tests defines. */
+export function checkReferences(
+  file: string,
+  references: readonly Reference[],
+  tests: readonly KnownTest[],
+): readonly string[] {
+  const problems = references.flatMap((reference) => {
+    const { kind, name, line } = reference;
+    const known = knownNames(reference, tests);
+    if (!known || known.some((one) => (kind === 'row title' ? one.includes(name) : one === name))) return [];
+    const advice =
+      kind === 'row title' || known.length === 0
+        ? 'Add a tag in the suite and select by that.'
+        : suggestion(name, [...new Set(known)]);
+    return [`${file}:${line}: unknown ${kind} “${name}”. ${advice}`];
+  });
+  return [...new Set(problems)];
+}
+
+/** Returns the valid names for a reference, or undefined if they can't be determined. */
+function knownNames({ kind, within }: Reference, tests: readonly KnownTest[]): readonly string[] | undefined {
+  if (kind === 'test') return tests.map(({ name }) => name);
+  const selected = tests.filter(({ name }) => within.length === 0 || within.includes(name));
+  if (selected.length === 0 || selected.some(({ cases }) => !cases)) return undefined;
+  const declared = selected
+    .flatMap(({ cases = [] }) => cases)
+    .filter((one) => one.kind === (kind === 'scenario tag' ? 'scenario' : 'row'));
+  if (kind !== 'row title') return declared.flatMap(({ tags = [] }) => tags);
+  const titles = declared.map(({ name }) => name);
+  return titles.every((title) => title !== undefined) ? titles : undefined;
+}
+
+function descendantsOf(node: ts.Node): readonly ts.Node[] {
+  const nodes: ts.Node[] = [node];
+  for (const parent of nodes)
+    ts.forEachChild(parent, (child) => {
+      nodes.push(child);
+    });
+  return nodes;
+}
+
+/** Returns `rows` for both `rows` and `evidence.rows`. */
+function nameOf(node: ts.Node): string {
+  if (ts.isPropertyAccessExpression(node)) return node.name.text;
+  return ts.isIdentifier(node) ? node.text : '';
+}
+
+function propertyOf({ properties }: ts.ObjectLiteralExpression, key: string): ts.Node | undefined {
+  const property = properties.find(({ name }) => name && nameOf(name) === key);
+  return property && ts.isPropertyAssignment(property) ? property.initializer : property?.name;
+}
+
+/** Returns the expressions that a node may evaluate to, with arrays flattened. */
+function resolve(node: ts.Node | undefined, seen = new Set<ts.Node>()): readonly ts.Node[] {
+  if (!node || seen.has(node)) return [];
+  seen.add(node);
+  if (ts.isAsExpression(node) || ts.isSatisfiesExpression(node) || ts.isSpreadElement(node))
+    return resolve(node.expression, seen);
+  if (ts.isArrayLiteralExpression(node)) return node.elements.flatMap((element) => resolve(element, seen));
+  return ts.isIdentifier(node)
+    ? valuesBoundTo(node.text, node.parent).flatMap((value) => resolve(value, seen))
+    : [node];
+}
+
+/** Finds the innermost variable or parameter with this name, and returns its initializer or its arguments. */
+function valuesBoundTo(name: string, scope: ts.Node): readonly (ts.Node | undefined)[] {
+  const binds = (declaration: { readonly name: ts.Node }): boolean =>
+    descendantsOf(declaration.name).some((node) => nameOf(node) === name);
+  if (ts.isBlock(scope) || ts.isSourceFile(scope)) {
+    const variable = scope.statements
+      .filter(ts.isVariableStatement)
+      .flatMap(({ declarationList }) => declarationList.declarations)
+      .find(binds);
+    if (variable) return ts.isIdentifier(variable.name) ? [variable.initializer] : [];
+  } else if (ts.isFunctionLike(scope)) {
+    const parameter = scope.parameters.find(binds);
+    if (parameter)
+      return ts.isIdentifier(parameter.name) ? argumentsOf(scope, scope.parameters.indexOf(parameter)) : [];
+  }
+  return ts.isSourceFile(scope) ? [] : valuesBoundTo(name, scope.parent);
+}
+
+function argumentsOf({ name, parent }: ts.SignatureDeclaration, index: number): readonly (ts.Node | undefined)[] {
+  // A callback, as in `names.every((name) => …)`, receives the array's elements.
+  if (ts.isCallExpression(parent) && ts.isPropertyAccessExpression(parent.expression))
+    return index === 0 ? [parent.expression.expression] : [];
+  const helper = ts.isVariableDeclaration(parent) ? parent.name : name;
+  const scope = ts.findAncestor(parent, ts.isBlock) ?? parent.getSourceFile();
+  return descendantsOf(scope)
+    .filter(ts.isCallExpression)
+    .filter(({ expression }) => expression.getText() === helper?.getText())
+    .map((call) => call.arguments[index]);
+}
