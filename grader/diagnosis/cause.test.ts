@@ -68,12 +68,7 @@ test.each([
   ['a commented-out copy precedes it', 'f', ['/*', 'export function f() {}', '*/', 'export function f() {}'], 4],
   ['its object is wrapped', 'log.f', ['export const log = Object.freeze({', 'f() {},', '} satisfies Log);'], 2],
   ['the file nests too deeply', 'f', ['export function f() {}', '('.repeat(100_000)], undefined],
-  [
-    'parsing would take exponential time',
-    'f',
-    ['export function f() {}', 'x = ' + 'a ? (b) : c => '.repeat(60) + '0'],
-    undefined,
-  ],
+  ['parsing would take exponential time', 'f', ['export function f() {}', 'async <T>(a = '.repeat(40)], undefined],
   ['it is only called', 'onBallot', ['onBallot(1);'], undefined],
 ])('the line is that of the declaration: %s', async (_, name, lines, line) => {
   expect((await placedIn(lines.join('\n'), { function: name })).line).toBe(line);

@@ -22,6 +22,7 @@ describe('known kinds of errors are named', () => {
       verdict: 'fail',
       summary: 'quorumMatch is not written yet',
       finding: 'NOT-WRITTEN',
+      unwritten: 'quorumMatch',
     });
   });
 

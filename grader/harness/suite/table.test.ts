@@ -139,8 +139,18 @@ describe('rows of pure functions', () => {
     );
     expect(failure?.during).toBe('row 2');
     expect(failure?.rows).toEqual([
-      { name: 'row 2', got: 'result of add: 2', expected: '4' },
-      { name: 'row 3', got: 'result of add: 3', expected: '5' },
+      {
+        name: 'row 2',
+        got: 'result of add: 2',
+        expected: '4',
+        mismatch: { kind: 'result', field: '', actual: 2, expected: 4, details: { call: 'add' } },
+      },
+      {
+        name: 'row 3',
+        got: 'result of add: 3',
+        expected: '5',
+        mismatch: { kind: 'result', field: '', actual: 3, expected: 5, details: { call: 'add' } },
+      },
     ]);
   });
 

@@ -138,12 +138,8 @@ class Comparison {
 
   failOver(problems: readonly Problem[]): never {
     const [{ name, got, expected, because }] = problems as readonly [Problem, ...Problem[]];
-    const rows = problems.map((problem) => ({
-      name: problem.name,
-      ...splitMessage(problem.got),
-      expected: problem.expected,
-    }));
-    this.fail({ summary: `${name}: ${because}`, got: splitMessage(got).got, expected, rows });
+    const rows = problems.map(({ aspect: _aspect, because: _because, ...row }) => row);
+    this.fail({ summary: `${name}: ${because}`, got, expected, rows });
   }
 
   async #answer(message: Message): Promise<unknown> {

@@ -73,12 +73,6 @@ export const mistake: Mistake = {
         ),
     },
     {
-      kind: 'trace',
-      weight: 1,
-      says: 'a leader committed what only half of the servers or fewer held',
-      seen: ({ commits }) => commits.some(({ copies, servers, hasOwnCopy }) => hasOwnCopy && 2 * copies <= servers),
-    },
-    {
       kind: 'code',
       weight: 1,
       says: 'the leader’s own index is not looked at',

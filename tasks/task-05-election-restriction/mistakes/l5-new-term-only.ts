@@ -1,6 +1,5 @@
 import type { Mistake } from '#mistake';
 
-const oneVote = 'gives one vote a term';
 const beforeAnswer = 'writes its vote to disk before it answers';
 
 export const mistake: Mistake = {
@@ -26,13 +25,6 @@ export const mistake: Mistake = {
         rows({ test: beforeAnswer, tag: 'vote-in-current-term', field: 'voteGranted' }).some(
           ({ value }) => value === false,
         ) && rows({ test: beforeAnswer, tag: 'vote-in-later-term' }).length === 0,
-    },
-    {
-      kind: 'test',
-      weight: 1,
-      says: 'whoever has the vote of the current term is refused when it asks once more',
-      seen: ({ rows }) =>
-        rows({ test: oneVote, tag: 'repeated-request', field: 'voteGranted' }).some(({ value }) => value === false),
     },
   ],
 };

@@ -45,12 +45,6 @@ export const mistake: Mistake = {
         rows({ test: 'adds one entry of its own term, and writes it', kind: 'entry-term' }).length > 0,
     },
     {
-      kind: 'rule',
-      weight: 1,
-      says: 'a leader’s own entries were wrong in a cluster too',
-      seen: ({ broke }) => broke('NO-OP'),
-    },
-    {
       kind: 'code',
       weight: 1,
       says: 'the entry is added without any check',

@@ -23,12 +23,6 @@ export const mistake: Mistake = {
         rows({ test: 'adds one entry of its own term, and writes it', kind: 'entry-term' }).length > 0,
     },
     {
-      kind: 'rule',
-      weight: 1,
-      says: 'a leader’s own entry was wrong, or never became committed',
-      seen: ({ broke }) => broke('NO-OP') || broke('FIRST-ENTRY'),
-    },
-    {
       kind: 'code',
       weight: 1,
       says: 'the entry’s term comes from the log, or from arithmetic',

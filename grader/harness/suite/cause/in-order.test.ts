@@ -9,9 +9,9 @@ const none = { freeFields: [] };
 
 test('what was written before the state had changed is told in order, with its line', () => {
   expect(inOrder([write, { kind: 'wait' }, change('promised'), { kind: 'wait' }], none)).toEqual([
-    { did: 'begins a write to disk', line: 7 },
-    { did: 'waits' },
-    { did: 'promised becomes 2' },
+    { kind: 'write', did: 'begins a write to disk', line: 7 },
+    { kind: 'wait', did: 'waits' },
+    { kind: 'change', field: 'promised', did: 'promised becomes 2' },
   ]);
 });
 

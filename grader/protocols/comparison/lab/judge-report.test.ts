@@ -176,7 +176,7 @@ describe('a report', () => {
       [figureWith('change.messages', () => ({ samples: [NaN] })), /samples is no list of numbers/],
       [figureWith('change.messages', () => ({ by: 'mode' as 'mean' })), /neither 'mean' nor 'median'/],
     ];
-    for (const [report, words] of odd) expect(shapeFault(report)).toMatch(words);
+    for (const [report, words] of odd) expect(shapeFault(report)?.toString()).toMatch(words);
   });
 
   test('is told with the recount beside it', () => {

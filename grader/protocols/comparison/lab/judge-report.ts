@@ -13,7 +13,7 @@ import {
 import { misreadings } from './misreadings.ts';
 import type { TraceReading } from './reading.ts';
 import { meanOf, recount, recountProxies } from './recount.ts';
-import { mismatch, splitMessage } from '../../../harness/suite/mismatch.ts';
+import { mismatch, splitMessage, type Mismatch } from '../../../harness/suite/mismatch.ts';
 
 /** What may be looked at in a report: a test looks at some of it, so that one wrong thing costs one thing. */
 export type Aspect = 'runs' | 'steady' | 'change' | 'figures' | 'proxies' | 'claims';
@@ -23,8 +23,8 @@ export interface Problem {
   readonly aspect: Aspect;
   /** The place, such as `change.messages of Raft`. */
   readonly name: string;
-  /** May carry data: see `mismatch`. */
   readonly got: string;
+  readonly mismatch?: Mismatch;
   readonly expected: string;
   /** One sentence. */
   readonly because: string;
@@ -45,7 +45,7 @@ export function judgeReport(report: Report, options: ComparisonOptions, made: Ma
     ...figureProblems(report),
     ...stacks.flatMap((stack) => proxyProblems(report, stack, made)),
     ...claimProblems(report),
-  ];
+  ].map((problem) => ({ ...problem, ...splitMessage(problem.got) }));
 }
 
 // The runs.
