@@ -19,5 +19,6 @@ export interface DeprecatedVerbs {
 
 /** Adds the deprecated aliases that instructors' suites may import. */
 export function withDeprecatedVerbs<Verbs extends RenamedVerbs>(verbs: Verbs): Verbs & DeprecatedVerbs {
-  return { ...verbs, assault: verbs.expectViolation, besiege: verbs.expectTolerance };
+  const aliases = { assault: verbs.expectViolation, besiege: verbs.expectTolerance };
+  return { ...verbs, ...aliases };
 }

@@ -2,15 +2,6 @@ import type { Mistake, WrongRow } from '#mistake';
 
 const stamping = "stamps a client's command with its own term";
 
-/** By row: the term that the client names, and the term of the entry before. */
-const foreignTerms: readonly (readonly [row: RegExp, terms: readonly string[]])[] = [
-  [/names no term/, ['undefined', '2']],
-  [/heard of term 2/, ['2']],
-  [/invents term 99/, ['99', '2']],
-  [/the first entry/, ['0']],
-  [/two commands/, ['1', '7']],
-];
-
 /** A row's `foreignTerms` are the terms of the client and of the previous entry; null stands for no term. */
 function isForeign({ inputs: { foreignTerms }, details: { actual = null } }: WrongRow): boolean {
   return Array.isArray(foreignTerms) && foreignTerms.includes(actual);

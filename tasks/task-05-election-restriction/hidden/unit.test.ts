@@ -392,7 +392,7 @@ test('gives one vote a term', () =>
         because: 'S3 has this server’s vote of term 5 and keeps it. And the log of S1 is too short anyway.',
       }),
       tagged(
-        ['repeated-request', 'vote-initially-available'],
+        'vote-initially-available',
         row({
           name: 'S1 has the vote of term 5, and asks once more',
           holds: { currentTerm: 5, votedFor: 'S1', log: alike },
