@@ -109,7 +109,7 @@ test('logs are told by their terms, unless these are equal', () => {
 });
 
 test('a stub is not shouted at', () => {
-  const stub: Failure = { summary: 'quorumMatch is not written yet', finding: 'NOT-WRITTEN' };
+  const stub: Failure = { summary: 'quorumMatch is not written yet', unwritten: 'quorumMatch', finding: 'NOT-WRITTEN' };
   const lines = taskLines(taskResult(testResult('one', 'fail', stub), testResult('two', 'fail', stub)), options);
   expect(lines.join('\n')).toMatchInlineSnapshot(`
     "task-03 Commitment                                   0 of 2 tests, 0 of 4 points

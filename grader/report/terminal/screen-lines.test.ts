@@ -95,6 +95,7 @@ test('where nothing has failed, it says what to write next, and no test is liste
   const unwritten = (name: string, line: number): TestResult =>
     failing(`of ${name}`, {
       summary: `${name} is not written yet`,
+      unwritten: name,
       finding: 'NOT-WRITTEN',
       location: { file: '/book/commitment.ts', line, column: 3 },
     });

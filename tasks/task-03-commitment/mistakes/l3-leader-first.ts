@@ -1,6 +1,6 @@
 import type { Evidence, Mistake, WrongRow } from '#mistake';
 
-/** What is on the leader's own disk: the first number of such a row's name. */
+/** The last index on the leader's own disk. */
 const ownIn = ({ inputs: { held } }: WrongRow): number => Number((held as readonly number[])[0]);
 
 /** The answers are right up to the end of the leader's disk, and never go beyond it. */

@@ -1,6 +1,6 @@
 import type { Evidence, Mistake, WrongRow } from '#mistake';
 
-/** What the servers hold, out of the row's name. */
+/** The last index that each server holds, the leader first. */
 const heldIn = ({ inputs: { held } }: WrongRow): number[] => [...(held as readonly number[])];
 
 /** Every wrong answer stands where a sort as text puts the majority, and one at least where a sort of numbers doesn't. */

@@ -21,11 +21,5 @@ export const mistake: Mistake = {
       says: 'the command that was added is not a bare no-op',
       seen: ({ rows }) => rows({ test: 'adds an entry that does nothing', kind: 'not-a-no-op' }).length > 0,
     },
-    {
-      kind: 'rule',
-      weight: 1,
-      says: 'a leader’s own entry was wrong in a cluster too',
-      seen: ({ broke }) => broke('NO-OP'),
-    },
   ],
 };
