@@ -28,16 +28,21 @@ function nodesOf(source: string): readonly ts.Node[] {
 }
 
 function readsText(node: ts.Node): boolean {
-  if (ts.isRegularExpressionLiteral(node)) return true;
+  // Only property names count: local variables may have any name.
+  const { parent } = node;
   if (!ts.isIdentifier(node)) return false;
+  const isProperty = ts.isPropertyAccessExpression(parent)
+    ? parent.name === node
+    : ts.isObjectLiteralElement(parent) || ts.isObjectBindingPattern(parent.parent);
+  if (!isProperty) return false;
   // A row's `should` and an error's `name` are data; a cause's `should` and a row's `name` are text.
   if (node.text === 'should') return node.parent.getText().includes('cause');
   if (node.text === 'name')
     return !ts.findAncestor(node, (outer) => /^(details:|(evidence\.)?errors\.)/.test(outer.getText()));
-  return ['got', 'about', 'did', 'event', 'threw', 'RegExp'].includes(node.text);
+  return ['got', 'about', 'did', 'event', 'threw'].includes(node.text);
 }
 
-test.each(["rows({ name: 'a' })", 'rows().some(({ got }) => got)', 'cause?.should', '/a/'])(
+test.each(["rows({ name: 'a' })", 'rows().some(({ got }) => got)', 'cause?.should', 'evidence.threw(/a/)'])(
   'the text guard detects %s',
   (source) => {
     expect(nodesOf(source).some(readsText)).toBe(true);
