@@ -45,7 +45,7 @@ export const addDevCheck: AddCommand = (yargs, session, finish) =>
         .example([
           ['$0 dev check', 'All tasks'],
           ['$0 dev check task-03 --fresh --seeds 200', 'One task, with many new seeds'],
-          ['$0 dev check --holder both', 'Check that isolation does not change the results'],
+          ['$0 dev check --host both', 'Check that isolation does not change the results'],
         ]),
     async (args) => {
       const folder = mkdtempSync(join(realpathSync(tmpdir()), 'check-'));
