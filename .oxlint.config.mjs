@@ -77,7 +77,7 @@ const harnessModules = {
   checkers: ['kernel', 'trace', 'node', 'signing'],
   cluster: ['kernel', 'node', 'adversary', 'network', 'disk', 'faults', 'trace'],
   protocol: ['kernel', 'node', 'signing', 'adversary', 'cluster', 'trace'],
-  telling: ['kernel', 'node', 'protocol', 'trace'],
+  transcript: ['kernel', 'node', 'protocol', 'trace'],
   explore: ['kernel', 'node', 'adversary', 'cluster', 'trace'],
 };
 

@@ -4,8 +4,8 @@ import { expect, test } from 'vitest';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 
-// Tests like all others, so that `npm test -- <part>` doesn't wait for them.
-test.each(['types', 'lint', 'format:check'])('npm run %s finds nothing wrong', { timeout: 600_000 }, (script) => {
+// These checks run as tests, so that `npm test -- <filter>` skips them.
+test.each(['types', 'lint', 'format:check'])('npm run %s passes', { timeout: 600_000 }, (script) => {
   const { status, stdout, stderr } = spawnSync(`npm run ${script}`, { cwd: root, shell: true, encoding: 'utf8' });
   expect(status, stdout + stderr).toBe(0);
 });

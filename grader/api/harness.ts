@@ -1,4 +1,4 @@
-/** What a part may import: the papers' types, and a few helpers. */
+/** The public API that solutions import as `#harness`: the protocols' types and a few helpers. */
 export {
   notWritten,
   type Context,

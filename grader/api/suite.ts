@@ -2,12 +2,12 @@ import { defineLoneAttack } from '../protocols/faults/lone-attack.ts';
 import { defineAttacks } from '../protocols/pbft/threshold/attacks.ts';
 import { defineCompare } from '../protocols/comparison/compare.ts';
 import { defineExplore } from '../harness/suite/explore.ts';
-import { defineExpectViolation, defineExpectTolerance } from '../protocols/faults/own-shells.ts';
+import { defineExpectViolation, defineExpectTolerance } from '../protocols/faults/wrapper-scenarios.ts';
 import { definePlayed } from '../harness/suite/played.ts';
 import { defineResults } from '../harness/suite/results.ts';
 import { Session } from '../harness/suite/session.ts';
 import { defineSimulate, defineSimulateAll, defineTraces } from '../harness/suite/simulate.ts';
-import { holdOnTrial, holdReference, RealmHolder } from '../harness/suite/realm-holder.ts';
+import { createTrialHost, createReferenceHost, RealmCodeHost } from '../harness/suite/realm-code-host.ts';
 import { defineTable, type Table as AnyTable } from '../harness/suite/table.ts';
 import type { CallOutcome as AnyOutcome, Row as AnyRow } from '../harness/suite/row.ts';
 import type { RaftState } from '../protocols/raft/state.ts';
@@ -20,9 +20,9 @@ export { canonicalText } from '../harness/kernel/plain.ts';
 export type * from './deprecated-suite.ts';
 export { mismatch } from '../harness/suite/mismatch.ts';
 export { lookup, tagged } from '../harness/suite/row.ts';
-export type { Call } from '../harness/suite/bench.ts';
+export type { Call } from '../harness/suite/fixture.ts';
 export type { LoneAttacked } from '../protocols/faults/lone-attack.ts';
-export type { ViolationCase, ToleranceCase } from '../protocols/faults/own-shells.ts';
+export type { ViolationCase, ToleranceCase } from '../protocols/faults/wrapper-scenarios.ts';
 export type { Attacked, AttackedSizes } from '../protocols/pbft/threshold/attacks.ts';
 export type { Compared } from '../protocols/comparison/compare.ts';
 export type { Explored } from '../harness/suite/explore.ts';
@@ -38,7 +38,7 @@ export {
   stepsWithin,
 } from '../protocols/raft/script.ts';
 export { raftRules } from '../protocols/raft/rules.ts';
-export { ballotText, orderOf } from '../protocols/paxos/reading.ts';
+export { ballotText, orderOf } from '../protocols/paxos/ballots.ts';
 export { entriesRow, measureRow } from '../protocols/comparison/rows.ts';
 export { comparisonRules } from '../protocols/comparison/rules.ts';
 export { paxosRules } from '../protocols/paxos/rules.ts';
@@ -50,7 +50,7 @@ export { writesOvertaken } from '../harness/suite/writes-overtaken.ts';
 export { startWith, tendermintLies, timersOf, timeUp, votesOn } from '../protocols/tendermint/script.ts';
 export { tendermintRules } from '../protocols/tendermint/rules.ts';
 export { paxosHistory } from '../protocols/paxos/history.ts';
-export { drawnProtocol } from '../protocols/paxos/models/drawn-protocol.ts';
+export { drawnProtocol } from '../protocols/paxos/models/random-variant.ts';
 export {
   historyShown,
   modelled,
@@ -61,7 +61,7 @@ export {
 } from '../protocols/paxos/models/rows.ts';
 export { sendsOver, wireRows } from '../protocols/faults/checksum-rows.ts';
 export { classRow, everyHistory } from '../protocols/faults/class-rows.ts';
-export { hearsRow, repliesRow, sendsRow } from '../protocols/faults/shell-rows.ts';
+export { hearsRow, repliesRow, sendsRow } from '../protocols/faults/wrapper-rows.ts';
 export { faultsRules } from '../protocols/faults/rules.ts';
 export { configured, scenarioOf } from '../protocols/pbft/threshold/claim.ts';
 export { replicasOf } from '../protocols/pbft/threshold/attack.ts';
@@ -80,18 +80,20 @@ export {
   signedBy,
 } from '../protocols/pbft/script.ts';
 
-/** Rows are about Raft's servers unless they say otherwise. */
+/** One test case of a table. `State` defaults to the state of a Raft server. */
 export type Row<State extends object = RaftState> = AnyRow<State>;
 export type CallOutcome<State extends object = RaftState> = AnyOutcome<State>;
 export type Table<State extends object = RaftState> = AnyTable<State>;
 
-/** The verbs of a hidden suite, tied by the runner to the code under test. */
+/**
+ * Creates the functions that a hidden suite imports (its "verbs": `table`, `simulate`, ...), bound to one submission.
+ */
 export function bindSuite(binding: SuiteBinding) {
   const session = new Session(binding, {
-    holder: binding.holder ?? new RealmHolder(binding),
-    reference: binding.reference ?? holdReference(binding),
-    // Code that is held elsewhere must not be tried here.
-    onTrial: binding.onTrial ?? (binding.holder ? undefined : holdOnTrial(binding)),
+    holder: binding.holder ?? new RealmCodeHost(binding),
+    reference: binding.reference ?? createReferenceHost(binding),
+    // An isolated submission must never be loaded into this process.
+    onTrial: binding.onTrial ?? (binding.holder ? undefined : createTrialHost(binding)),
   });
   const verbs = {
     test: session.test,
@@ -107,7 +109,7 @@ export function bindSuite(binding: SuiteBinding) {
     expectViolation: defineExpectViolation(session),
     expectTolerance: defineExpectTolerance(session),
     attacks: defineAttacks(session),
-    /** From which everything that a suite draws by itself is to be drawn. */
+    /** The seed from which a suite must derive any random data of its own. */
     firstSeed: binding.options.firstSeed,
   };
   return withDeprecatedVerbs(
@@ -115,7 +117,7 @@ export function bindSuite(binding: SuiteBinding) {
   );
 }
 
-/** What a suite's import resolves to outside the grader: types, and a sentence when it is run. */
+/** Unbound exports, for type checking. The runner substitutes bound ones; outside the grader, `test` throws. */
 export const {
   test,
   table,

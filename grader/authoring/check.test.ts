@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Task, TaskManifest, TestResult, Verdict } from '../results/model.ts';
-import { checkTask, totalsOf, type Judged, type TaskFacts } from './check.ts';
+import { checkTask, totalsOf, type GradedVariant, type TaskCheckInput } from './check.ts';
 import type { Variant } from './variants.ts';
 
 const manifest: TaskManifest = {
@@ -16,8 +16,12 @@ const manifest: TaskManifest = {
 };
 const task: Task = { id: 'task-01-a', folder: '/book/tasks/task-01-a', manifest, submission: '/book/part.ts' };
 
-/** A variant whose tests, `unit` and `cluster` in turn, ended with these verdicts. */
-function judged(variant: Omit<Variant, 'task'>, verdicts: readonly Verdict[], more: Partial<Judged> = {}): Judged {
+/** Builds a graded variant with one test per verdict. The tests alternate between the `unit` and `cluster` suites. */
+function gradedVariant(
+  variant: Omit<Variant, 'task'>,
+  verdicts: readonly Verdict[],
+  overrides: Partial<GradedVariant> = {},
+): GradedVariant {
   const tests = verdicts.map((verdict, i): TestResult => {
     const suite = i % 2 === 0 ? 'unit' : 'cluster';
     const failure = { summary: `seen in ${i}`, ...(variant.kind === 'starter' && { finding: 'NOT-WRITTEN' }) };
@@ -35,23 +39,27 @@ function judged(variant: Omit<Variant, 'task'>, verdicts: readonly Verdict[], mo
   });
   const points = verdicts.filter((verdict) => verdict === 'pass').length * 10;
   const result = { task: task.id, title: 'T', file: 'part.ts', tests, points, maxPoints: verdicts.length * 10 };
-  return { variant: { ...variant, task }, result, alone: null, withCode: null, ...more };
+  return { variant: { ...variant, task }, result, alone: null, withCode: null, ...overrides };
 }
 
-const starter = judged({ kind: 'starter', design: 'starter' }, ['learner-error', 'learner-error']);
-const reference = judged({ kind: 'reference', design: 'reference' }, ['pass', 'pass']);
-const accepted = judged({ kind: 'accepted', design: 'other' }, ['pass', 'pass']);
-const mutant = (verdicts: readonly Verdict[], alone: string | null, withCode = alone): Judged =>
-  judged({ kind: 'mutant', design: 'other', planted: { mistake: 'X', second: true } }, verdicts, { alone, withCode });
+const starter = gradedVariant({ kind: 'starter', design: 'starter' }, ['learner-error', 'learner-error']);
+const reference = gradedVariant({ kind: 'reference', design: 'reference' }, ['pass', 'pass']);
+const accepted = gradedVariant({ kind: 'accepted', design: 'other' }, ['pass', 'pass']);
+const mutant = (verdicts: readonly Verdict[], alone: string | null, withCode = alone): GradedVariant =>
+  gradedVariant({ kind: 'mutant', design: 'other', planted: { mistake: 'X', second: true } }, verdicts, {
+    alone,
+    withCode,
+  });
 
-function facts(...all: readonly Judged[]): TaskFacts {
-  return { task: task.id, title: 'T', holder: 'realm', reaches: ['elections'], judged: all };
+function taskInput(...variants: readonly GradedVariant[]): TaskCheckInput {
+  return { task: task.id, title: 'T', holder: 'realm', reaches: ['elections'], graded: variants };
 }
 
-const problems = (...all: readonly Judged[]): readonly string[] => checkTask(facts(...all)).problems;
+const problems = (...variants: readonly GradedVariant[]): readonly string[] =>
+  checkTask(taskInput(...variants)).problems;
 
-test('a task is proven by its designs and its mutants', () => {
-  const check = checkTask(facts(starter, reference, accepted, mutant(['pass', 'fail'], 'X')));
+test('reports no problems when designs pass and mutants are killed and diagnosed', () => {
+  const check = checkTask(taskInput(starter, reference, accepted, mutant(['pass', 'fail'], 'X')));
   expect(check.problems).toEqual([]);
   expect(check.reached).toEqual({ elections: 1 });
   expect(check.mutants).toEqual([
@@ -67,21 +75,21 @@ test('a task is proven by its designs and its mutants', () => {
   });
 });
 
-test('a mistake without a name has to be found, and no more', () => {
-  const slip = (verdicts: readonly Verdict[]): Judged =>
-    judged({ kind: 'slip', design: 'other', about: 'asks one too many' }, verdicts);
-  const found = checkTask(facts(starter, reference, slip(['fail', 'pass'])));
+test('requires an unnamed mutant to be killed, but not diagnosed', () => {
+  const unnamedMutant = (verdicts: readonly Verdict[]): GradedVariant =>
+    gradedVariant({ kind: 'slip', design: 'other', about: 'asks one too many' }, verdicts);
+  const found = checkTask(taskInput(starter, reference, unnamedMutant(['fail', 'pass'])));
   expect(found.problems).toEqual([]);
   expect(found.slips).toEqual([{ about: 'asks one too many', design: 'other', killedBy: ['unit'] }]);
   expect(found.mutants).toEqual([]);
-  expect(problems(reference, slip(['pass', 'pass']))).toEqual([
+  expect(problems(reference, unnamedMutant(['pass', 'pass']))).toEqual([
     expect.stringContaining('“asks one too many” in other survives'),
   ]);
 });
 
-test('a scenario that goes wrong with the reference too is a problem, told once', () => {
+test('reports a scenario that also fails with the reference only once', () => {
   const fault = { during: 'two elections', seed: 7, summary: 'Progress: S1 was to lead' };
-  const faulty = [reference, accepted].map((one): Judged => {
+  const faulty = [reference, accepted].map((one): GradedVariant => {
     const tests = one.result.tests.map((test, i) => (i === 0 ? { ...test, suiteFaults: [fault] } : test));
     return { ...one, result: { ...one.result, tests } };
   });
@@ -90,16 +98,16 @@ test('a scenario that goes wrong with the reference too is a problem, told once'
   ]);
 });
 
-test('a correct design that fails is rejected, with what the test said', () => {
-  const rejected = judged({ kind: 'accepted', design: 'other' }, ['pass', 'timeout']);
+test('reports a correct design that fails, with the failure summary', () => {
+  const rejected = gradedVariant({ kind: 'accepted', design: 'other' }, ['pass', 'timeout']);
   expect(problems(reference, rejected)).toEqual([
     'task-01-a: other is correct and must pass “test 1”; it ends with timeout: seen in 1',
   ]);
-  expect(totalsOf([checkTask(facts(reference, rejected))])).toMatchObject({ designs: 2, rejected: 1 });
+  expect(totalsOf([checkTask(taskInput(reference, rejected))])).toMatchObject({ designs: 2, rejected: 1 });
 });
 
-test('a starter fails every test, and as not written', () => {
-  const passing = judged({ kind: 'starter', design: 'starter' }, ['learner-error', 'pass']);
+test('requires the starter to fail every test as not written', () => {
+  const passing = gradedVariant({ kind: 'starter', design: 'starter' }, ['learner-error', 'pass']);
   const thrown = { ...starter.result.tests[0], failure: { summary: 'it threw' } } as TestResult;
   const throwing = { ...starter, result: { ...starter.result, tests: [thrown] } };
   expect(problems(passing, reference)).toEqual(['The starter should fail “test 1” as not written; it passes.']);
@@ -108,7 +116,7 @@ test('a starter fails every test, and as not written', () => {
   ]);
 });
 
-test('a mutant must be killed, and named in both ways', () => {
+test('requires a mutant to be killed, and diagnosed with and without the syntax tree', () => {
   expect(problems(reference, mutant(['pass', 'pass'], null))).toEqual([
     expect.stringContaining('X in other (second plant) survives'),
   ]);
@@ -118,11 +126,11 @@ test('a mutant must be killed, and named in both ways', () => {
   expect(problems(reference, mutant(['fail', 'pass'], 'X', null))).toEqual([
     expect.stringContaining('is diagnosed as nothing'),
   ]);
-  // One that hangs may cost the tests after it, and is killed all the same.
+  // A mutant that hangs counts as killed, even if later tests don't run.
   expect(problems(reference, mutant(['timeout', 'not-run'], 'X'))).toEqual([]);
 });
 
-test('what the grader spoilt, or could not load, proves nothing', () => {
+test('reports grader errors and variants that fail to load', () => {
   expect(problems(reference, mutant(['fail', 'grader-error'], 'X'))).toEqual([
     expect.stringContaining('“test 1” gave no verdict'),
   ]);
@@ -133,16 +141,16 @@ test('what the grader spoilt, or could not load, proves nothing', () => {
   expect(problems(reference, unloaded)).toEqual(["task-01-a: other can't be loaded: no."]);
 });
 
-test('a suite that never reaches what its task is about is vacuous', () => {
-  const check = checkTask({ ...facts(reference), reaches: ['elections', 'truncations'] });
+test('reports a situation listed in the manifest that the suites never reach', () => {
+  const check = checkTask({ ...taskInput(reference), reaches: ['elections', 'truncations'] });
   expect(check.reached).toEqual({ elections: 1, truncations: 0 });
   expect(check.problems).toEqual([expect.stringContaining('never reaches “truncations”')]);
-  expect(checkTask({ ...facts(accepted) }).problems).toHaveLength(1);
+  expect(checkTask({ ...taskInput(accepted) }).problems).toHaveLength(1);
 });
 
-test('earlier tasks’ designs have to go together under a capstone, and without references in their place', () => {
-  const mix = judged({ kind: 'mix', design: 'task-01 this, task-02 that' }, ['pass', 'pass']);
-  expect(checkTask(facts(starter, reference, mix))).toMatchObject({
+test('reports a capstone mix in which a design had to be replaced by its reference', () => {
+  const mix = gradedVariant({ kind: 'mix', design: 'task-01 this, task-02 that' }, ['pass', 'pass']);
+  expect(checkTask(taskInput(starter, reference, mix))).toMatchObject({
     problems: [],
     mixes: 1,
     designs: [{ design: 'reference' }],

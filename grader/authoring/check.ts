@@ -3,44 +3,43 @@ import { isNotWritten } from '../results/is-not-written.ts';
 import type { TaskResult, TestResult } from '../results/model.ts';
 import type { Variant } from './variants.ts';
 
-/** The tiers of the workbook's own tests, by their suite's name. */
-export const tiers = ['unit', 'cluster', 'exhaustive'] as const;
+/** Names of the workbook's built-in test suites. */
+export const builtInSuites = ['unit', 'cluster', 'exhaustive'] as const;
 
-/** Where the code was held: beside the suites, or in a process of its own. */
-export type HolderKind = 'realm' | 'isolated';
+/** Where graded code runs: in the same process as the suites (`realm`) or in a child process (`isolated`). */
+export type CodeHostKind = 'realm' | 'isolated';
 
-/** A variant after its run. */
-export interface Judged {
+export interface GradedVariant {
   readonly variant: Variant;
   readonly result: TaskResult;
-  /** Id of the first diagnosis without the syntax tree, and with it; null where no mistake fits. */
+  /** Id of the top diagnosis without the syntax tree (`alone`) and with it (`withCode`); null if no mistake matches. */
   readonly alone: string | null;
   readonly withCode: string | null;
   /** For the reference: the unknown tests, rows and tags that the task's mistakes refer to. */
   readonly mistakeProblems?: readonly string[];
 }
 
-/** All that one run of its variants shows of a task. */
-export interface TaskFacts {
+/** A task's graded variants, and the situations that its suites must reach. */
+export interface TaskCheckInput {
   readonly task: string;
   readonly title: string;
-  readonly holder: HolderKind;
+  readonly holder: CodeHostKind;
   readonly reaches: readonly string[];
-  readonly judged: readonly Judged[];
+  readonly graded: readonly GradedVariant[];
 }
 
 export interface TaskCheck {
   readonly task: string;
   readonly title: string;
-  readonly holder: HolderKind;
+  readonly holder: CodeHostKind;
   readonly designs: readonly DesignCheck[];
   readonly mutants: readonly MutantCheck[];
-  readonly slips: readonly SlipCheck[];
-  /** Of a capstone: on how many mixes of earlier tasks' designs its reference was tried. */
+  readonly slips: readonly UnnamedMutantCheck[];
+  /** For a capstone, the number of combinations of earlier tasks' designs that its reference was run on. */
   readonly mixes: number;
-  /** How often the reference's run reached what the task is about. */
+  /** How often the reference reached each situation listed under `reaches` in task.json. */
   readonly reached: Readonly<Record<string, number>>;
-  /** What is wrong, and what to do about it; empty when the task is proven. */
+  /** Messages for the author; empty if the task passes the check. */
   readonly problems: readonly string[];
 }
 
@@ -54,41 +53,41 @@ export interface MutantCheck {
   readonly mistake: string;
   readonly design: string;
   readonly second: boolean;
-  /** The suites in which some test fails. */
+  /** The suites with at least one failing test. */
   readonly killedBy: readonly string[];
   readonly alone: string | null;
   readonly withCode: string | null;
 }
 
-/** A mistake without a name. */
-export interface SlipCheck extends Pick<MutantCheck, 'design' | 'killedBy'> {
+/** The result for a mutant that corresponds to no catalogued mistake. */
+export interface UnnamedMutantCheck extends Pick<MutantCheck, 'design' | 'killedBy'> {
   readonly about: string;
 }
 
-/** Whether the suites of a task tell right from wrong, and whether the diagnosis names what is wrong. */
-export function checkTask({ task, title, holder, reaches, judged }: TaskFacts): TaskCheck {
-  const reached = reachedBy(
-    judged.find(({ variant }) => variant.kind === 'reference'),
+/** Checks that a task's suites pass correct designs and kill mutants, and that each mutant is diagnosed correctly. */
+export function checkTask({ task, title, holder, reaches, graded }: TaskCheckInput): TaskCheck {
+  const reached = countReached(
+    graded.find(({ variant }) => variant.kind === 'reference'),
     reaches,
   );
   const unreached = reaches.filter((name) => reached[name] === 0);
-  const suiteProblems = suiteProblemsIn(judged);
+  const suiteProblems = suiteProblemsIn(graded);
   return {
     task,
     title,
     holder,
-    designs: judged.filter(isDesign).map(designCheck),
-    mutants: judged.flatMap(mutantCheck),
-    slips: judged.flatMap(({ variant: { design, about }, result }) =>
-      about === undefined ? [] : [{ about, design, killedBy: killersIn(result) }],
+    designs: graded.filter(isDesign).map(designCheck),
+    mutants: graded.flatMap(mutantCheck),
+    slips: graded.flatMap(({ variant: { design, about }, result }) =>
+      about === undefined ? [] : [{ about, design, killedBy: failingSuites(result) }],
     ),
-    mixes: judged.filter(({ variant }) => variant.kind === 'mix').length,
+    mixes: graded.filter(({ variant }) => variant.kind === 'mix').length,
     reached,
     problems: [
       // A malformed test can fail every variant, which would bury the cause.
-      ...(suiteProblems.length > 0 ? suiteProblems : judged.flatMap(problemsOf)),
-      ...judged.flatMap(({ mistakeProblems = [] }) => mistakeProblems),
-      ...suiteFaultsIn(judged),
+      ...(suiteProblems.length > 0 ? suiteProblems : graded.flatMap(variantProblems)),
+      ...graded.flatMap(({ mistakeProblems = [] }) => mistakeProblems),
+      ...suiteFaultsIn(graded),
       ...unreached.map(
         (name) => `The reference's run never reaches “${name}”, which task.json says the task is about: script it.`,
       ),
@@ -96,51 +95,54 @@ export function checkTask({ task, title, holder, reaches, judged }: TaskFacts): 
   };
 }
 
-/** Rejecting a correct design is the gravest of all, so the designs' own words come with it. */
-function problemsOf({ variant, result, alone, withCode }: Judged): readonly string[] {
-  const name = nameOf(variant);
+/** Lists the ways in which a variant's result differs from what its kind requires. */
+function variantProblems({ variant, result, alone, withCode }: GradedVariant): readonly string[] {
+  const name = describeVariant(variant);
   if (result.problem) return [`${name} can't be loaded: ${result.problem.message}`];
-  const spoilt = result.tests.find(({ verdict }) => verdict === 'grader-error');
-  if (spoilt) return [`${name}: the test “${spoilt.name}” gave no verdict. ${spoilt.failure?.summary ?? ''}`.trimEnd()];
+  const errored = result.tests.find(({ verdict }) => verdict === 'grader-error');
+  if (errored)
+    return [`${name}: the test “${errored.name}” gave no verdict. ${errored.failure?.summary ?? ''}`.trimEnd()];
   switch (variant.kind) {
     case 'starter':
       return result.tests
         .filter((test) => !isNotWritten(test))
-        .map((test) => `The starter should fail “${test.name}” as not written; it ${saidBy(test)}.`);
+        .map((test) => `The starter should fail “${test.name}” as not written; it ${describeVerdict(test)}.`);
     case 'mutant':
       return mutantProblems(name, result, variant.planted?.mistake ?? '', { alone, withCode });
     case 'slip':
       return survivalProblems(name, result);
     case 'mix':
-      return [...faultsIn(name, result), ...failuresOf(name, result)];
+      return [...replacedPartProblems(name, result), ...failedTestProblems(name, result)];
     default:
-      return failuresOf(name, result);
+      return failedTestProblems(name, result);
   }
 }
 
 /** One typo in a helper can affect hundreds of rows. */
 const PROBLEMS_PER_TEST = 10;
 
-function abridged(problems: readonly string[]): readonly string[] {
+function truncateProblems(problems: readonly string[]): readonly string[] {
   const omitted = problems.length - PROBLEMS_PER_TEST;
   return omitted > 0 ? [...problems.slice(0, PROBLEMS_PER_TEST), `and ${omitted} more.`] : problems;
 }
 
-function suiteProblemsIn(judged: readonly Judged[]): readonly string[] {
-  return judged
+function suiteProblemsIn(graded: readonly GradedVariant[]): readonly string[] {
+  return graded
     .filter(({ variant }) => variant.kind === 'reference')
     .flatMap(({ variant, result }) =>
       result.tests.flatMap(({ name, suite, suiteProblems = [] }) =>
-        abridged([...new Set(suiteProblems)]).map(
+        truncateProblems([...new Set(suiteProblems)]).map(
           (problem) => `tasks/${variant.task.id}/hidden/${suite}.test.ts, test “${name}”: ${problem}`,
         ),
       ),
     );
 }
 
-/** Learners lose nothing by them, since such runs don't count. Many variants meet the same. */
-function suiteFaultsIn(judged: readonly Judged[]): readonly string[] {
-  const faults = judged.flatMap(({ variant, result }) =>
+/**
+ * Lists, without duplicates, the scenarios in which the reference also fails. Such runs don't count against learners.
+ */
+function suiteFaultsIn(graded: readonly GradedVariant[]): readonly string[] {
+  const faults = graded.flatMap(({ variant, result }) =>
     result.tests.flatMap(({ name, suiteFaults = [] }) =>
       suiteFaults.map(
         ({ during, seed, summary }) =>
@@ -151,17 +153,19 @@ function suiteFaultsIn(judged: readonly Judged[]): readonly string[] {
   return [...new Set(faults)];
 }
 
-function failuresOf(name: string, { tests }: TaskResult): readonly string[] {
+function failedTestProblems(name: string, { tests }: TaskResult): readonly string[] {
   return tests
     .filter(({ verdict }) => verdict !== 'pass')
-    .map((test) => `${name} is correct and must pass “${test.name}”; it ${saidBy(test)}`);
+    .map((test) => `${name} is correct and must pass “${test.name}”; it ${describeVerdict(test)}`);
 }
 
 /**
- * Learners lose nothing by them, since the reference stands in; but each part was accepted where it was written. A stack that comes to no commit
- * is no fault: task 15's lab never ceases to lose messages, and correct code may wait so long for each that its followers stand for election.
+ * Reports the parts of a mix that had to be replaced by their reference. This costs learners no points, but a design
+ * that its own task accepts should also work in a capstone.
+ * Lack of progress is exempt: task 15's lab never stops losing messages, and correct code may wait so long for each one
+ * that its followers start elections.
  */
-function faultsIn(name: string, { standIns = [] }: TaskResult): readonly string[] {
+function replacedPartProblems(name: string, { standIns = [] }: TaskResult): readonly string[] {
   const faults = standIns.filter(({ fails }) => !fails?.summary.includes(NO_PROGRESS));
   return faults.map(
     ({ task, fails, problem }) =>
@@ -170,7 +174,7 @@ function faultsIn(name: string, { standIns = [] }: TaskResult): readonly string[
 }
 
 function survivalProblems(name: string, result: TaskResult): readonly string[] {
-  return killersIn(result).length > 0
+  return failingSuites(result).length > 0
     ? []
     : [`${name} survives: no test tells it from correct code. Script the schedule that kills it.`];
 }
@@ -179,54 +183,55 @@ function mutantProblems(
   name: string,
   result: TaskResult,
   mistake: string,
-  first: Pick<Judged, 'alone' | 'withCode'>,
+  topDiagnoses: Pick<GradedVariant, 'alone' | 'withCode'>,
 ): readonly string[] {
   const survives = survivalProblems(name, result);
   if (survives.length > 0) return survives;
-  const ways = [
-    ['', first.withCode],
-    [' without the syntax tree', first.alone],
+  const modes = [
+    ['', topDiagnoses.withCode],
+    [' without the syntax tree', topDiagnoses.alone],
   ] as const;
-  return ways
-    .filter(([, named]) => named !== mistake)
+  return modes
+    .filter(([, diagnosed]) => diagnosed !== mistake)
     .map(
-      ([how, named]) =>
-        `${name} is diagnosed${how} as ${named ?? 'nothing'}: sharpen the signs of ${named ?? mistake}.`,
+      ([mode, diagnosed]) =>
+        `${name} is diagnosed${mode} as ${diagnosed ?? 'nothing'}: sharpen the signs of ${diagnosed ?? mistake}.`,
     );
 }
 
-function nameOf({ kind, design, planted, about, task }: Variant): string {
+function describeVariant({ kind, design, planted, about, task }: Variant): string {
   if (kind === 'mix') return `${task.id}: the reference on ${design}`;
-  const place = design === 'reference' ? 'the reference' : design;
-  if (about !== undefined) return `${task.id}: “${about}” in ${place}`;
+  const designName = design === 'reference' ? 'the reference' : design;
+  if (about !== undefined) return `${task.id}: “${about}” in ${designName}`;
   const code =
-    kind === 'mutant' ? `${planted?.mistake ?? ''} in ${place}${planted?.second ? ' (second plant)' : ''}` : place;
+    kind === 'mutant'
+      ? `${planted?.mistake ?? ''} in ${designName}${planted?.second ? ' (second plant)' : ''}`
+      : designName;
   return `${task.id}: ${kind === 'starter' ? 'the starter' : code}`;
 }
 
-function saidBy({ verdict, failure }: TestResult): string {
+function describeVerdict({ verdict, failure }: TestResult): string {
   return verdict === 'pass' ? 'passes' : `ends with ${verdict}: ${failure?.summary ?? 'nothing is known'}`;
 }
 
-function isDesign({ variant: { kind } }: Judged): boolean {
+function isDesign({ variant: { kind } }: GradedVariant): boolean {
   return kind === 'reference' || kind === 'accepted';
 }
 
-function designCheck({ variant, result: { points, maxPoints } }: Judged): DesignCheck {
+function designCheck({ variant, result: { points, maxPoints } }: GradedVariant): DesignCheck {
   return { design: variant.design, points, maxPoints };
 }
 
-function mutantCheck({ variant: { design, planted }, result, alone, withCode }: Judged): readonly MutantCheck[] {
+function mutantCheck({ variant: { design, planted }, result, alone, withCode }: GradedVariant): readonly MutantCheck[] {
   if (!planted) return [];
-  return [{ ...planted, design, killedBy: killersIn(result), alone, withCode }];
+  return [{ ...planted, design, killedBy: failingSuites(result), alone, withCode }];
 }
 
-/** The suites in which some test fails. */
-function killersIn({ tests }: TaskResult): readonly string[] {
+function failingSuites({ tests }: TaskResult): readonly string[] {
   return [...new Set(tests.filter(isFailed).map(({ suite }) => suite))];
 }
 
-function isNamed({ mistake, withCode }: MutantCheck): boolean {
+function isDiagnosedCorrectly({ mistake, withCode }: MutantCheck): boolean {
   return mistake === withCode;
 }
 
@@ -234,18 +239,20 @@ function isFailed({ verdict }: TestResult): boolean {
   return verdict !== 'pass' && verdict !== 'not-run' && verdict !== 'grader-error';
 }
 
-function reachedBy(reference: Judged | undefined, names: readonly string[]): Readonly<Record<string, number>> {
+function countReached(
+  reference: GradedVariant | undefined,
+  names: readonly string[],
+): Readonly<Record<string, number>> {
   const sum = (name: string): number =>
     (reference?.result.tests ?? []).reduce((total, { reach }) => total + (reach?.[name] ?? 0), 0);
   return Object.fromEntries(names.map((name) => [name, sum(name)]));
 }
 
 /**
- * Wherever code is held, it is judged alike: the same verdicts, and runs that are the same event
- * by event. Of code that remembers something outside the state nothing can be said: what it does
- * depends on which runs share a copy of it.
+ * Reports tests whose verdict or trace hash differs between two code hosts. Variants that keep data outside the node's
+ * state are skipped, because their behaviour depends on which runs share a module instance.
  */
-export function differencesOf(one: readonly Judged[], other: readonly Judged[]): readonly string[] {
+export function findHostDifferences(one: readonly GradedVariant[], other: readonly GradedVariant[]): readonly string[] {
   return one.flatMap(({ variant, result }, i) => {
     const tests = other[i]?.result.tests ?? [];
     if ([...result.tests, ...tests].some(({ failure }) => failure?.finding === 'G-HIDDEN-STATE')) return [];
@@ -254,32 +261,32 @@ export function differencesOf(one: readonly Judged[], other: readonly Judged[]):
     );
     return differing.map(
       ({ name }) =>
-        `${nameOf(variant)}: “${name}” has different results in the two code hosts: compare --host realm with --host isolated.`,
+        `${describeVariant(variant)}: “${name}” has different results in the two code hosts: compare --host realm with --host isolated.`,
     );
   });
 }
 
-export interface Totals {
+export interface CheckTotals {
   readonly mutants: number;
   readonly killed: number;
-  /** Diagnosed as what was planted, first of all, with the syntax tree. */
+  /** Mutants whose top diagnosis, using the syntax tree, is correct. */
   readonly named: number;
   /** The same of second plants alone. */
   readonly second: { readonly mutants: number; readonly named: number };
   readonly designs: number;
-  /** Correct designs that the suites did not give full points. */
+  /** Correct designs that did not get full points. */
   readonly rejected: number;
 }
 
-export function totalsOf(tasks: readonly TaskCheck[]): Totals {
+export function totalsOf(tasks: readonly TaskCheck[]): CheckTotals {
   const mutants = tasks.flatMap((task) => task.mutants);
   const second = mutants.filter((mutant) => mutant.second);
   const designs = tasks.flatMap((task) => task.designs);
   return {
     mutants: mutants.length,
     killed: mutants.filter(({ killedBy }) => killedBy.length > 0).length,
-    named: mutants.filter(isNamed).length,
-    second: { mutants: second.length, named: second.filter(isNamed).length },
+    named: mutants.filter(isDiagnosedCorrectly).length,
+    second: { mutants: second.length, named: second.filter(isDiagnosedCorrectly).length },
     designs: designs.length,
     rejected: designs.filter(({ points, maxPoints }) => points < maxPoints).length,
   };

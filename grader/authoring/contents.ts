@@ -6,24 +6,24 @@ import { unknownFields } from '../api/validation/schema.ts';
 import type { ManifestTest, Task } from '../results/model.ts';
 import { linkTargets, parseMarkdown, tableRows } from '../support/markdown.ts';
 
-const POINTS = 20;
+const POINTS_PER_TASK = 20;
 
-/** A mistake, and the path of its file in the workbook. */
+/** A mistake and its file path, relative to the workbook. */
 export interface MistakeFile {
   readonly id: string;
   readonly file: string;
   readonly affects?: readonly string[];
 }
 
-/** A mistake planted in some task's reference or design. */
-export interface Planted {
+/** The mistake that a mutant contains. `second` marks a held-out mutant. */
+export interface MutantLabel {
   readonly mistake: string;
   readonly second: boolean;
 }
 
-/** Sentences about what a task's folder lacks. */
+/** Checks a task's folder for missing files, unlisted suites, unknown test fields, wrong points and dead links. */
 export async function contentProblems(root: string, task: Task): Promise<readonly string[]> {
-  const folder = nameOf(root, task.folder);
+  const folder = relativePath(root, task.folder);
   const missing = ['README.md', 'contract.ts', 'interview.md', 'mistakes']
     .filter((name) => !existsSync(join(task.folder, name)))
     .map((name) => `${folder}/${name} is missing.`);
@@ -36,31 +36,31 @@ export async function contentProblems(root: string, task: Task): Promise<readonl
   ];
 }
 
-/** Nobody would ever run them. */
-async function unlistedSuites({ folder, manifest }: Task, shown: string): Promise<readonly string[]> {
+/** Reports suite files that would never run because the manifest lists none of their tests. */
+async function unlistedSuites({ folder, manifest }: Task, displayPath: string): Promise<readonly string[]> {
   const suites = (await glob('*.test.ts', { cwd: join(folder, 'hidden') })).map((file) =>
     file.replace(/\.test\.ts$/, ''),
   );
   const unlisted = suites.filter((suite) => !manifest.tests.some((test) => test.suite === suite));
   return unlisted.map(
-    (suite) => `${shown}/hidden/${suite}.test.ts is never run: list its tests in ${suite}.json beside it.`,
+    (suite) => `${displayPath}/hidden/${suite}.test.ts is never run: list its tests in ${suite}.json beside it.`,
   );
 }
 
 function testListProblems({ manifest }: Task, folder: string): readonly string[] {
-  const known: readonly (keyof ManifestTest)[] = ['name', 'points', 'source'];
+  const allowed: readonly (keyof ManifestTest)[] = ['name', 'points', 'source'];
   return manifest.tests.flatMap(({ suite, added, ...test }) =>
-    unknownFields(test, known, `${folder}/${added ? `hidden/${suite}.json` : 'task.json'}: the test “${test.name}”`),
+    unknownFields(test, allowed, `${folder}/${added ? `hidden/${suite}.json` : 'task.json'}: the test “${test.name}”`),
   );
 }
 
 function pointProblems({ manifest }: Task, folder: string): readonly string[] {
-  const own = manifest.tests.filter(({ added }) => !added);
-  const without = own.filter(({ points }) => points === 0);
-  const sum = own.reduce((total, { points }) => total + points, 0);
+  const builtIn = manifest.tests.filter(({ added }) => !added);
+  const zeroPointTests = builtIn.filter(({ points }) => points === 0);
+  const sum = builtIn.reduce((total, { points }) => total + points, 0);
   return [
-    ...without.map(({ name }) => `${folder}/task.json: the test “${name}” has no points.`),
-    ...(sum === POINTS ? [] : [`${folder}/task.json: the points sum to ${sum}, not to ${POINTS}.`]),
+    ...zeroPointTests.map(({ name }) => `${folder}/task.json: the test “${name}” has no points.`),
+    ...(sum === POINTS_PER_TASK ? [] : [`${folder}/task.json: the points sum to ${sum}, not to ${POINTS_PER_TASK}.`]),
   ];
 }
 
@@ -72,20 +72,23 @@ async function linkProblems(root: string, task: Task): Promise<readonly string[]
   return problems.flat();
 }
 
-/** Sentences about what the side-by-side tables of `tasks/comparisons` lack. */
+/** Checks the structure and links of the pages in `tasks/comparisons`. */
 export async function comparisonProblems(root: string): Promise<readonly string[]> {
   const pages = await glob('tasks/comparisons/*.md', { cwd: root, absolute: true });
   const problems = await Promise.all(
     pages.sort().map(async (page) => {
       const text = await readFile(page, 'utf8');
-      return [...lacksOf(text).map((lack) => `${nameOf(root, page)} ${lack}.`), ...deadLinks(root, page, text)];
+      return [
+        ...comparisonFormatProblems(text).map((problem) => `${relativePath(root, page)} ${problem}.`),
+        ...deadLinks(root, page, text),
+      ];
     }),
   );
   return problems.flat();
 }
 
-/** A comparison is a title, a table, a verdict, where to measure it, and sources. */
-export function lacksOf(comparison: string): readonly string[] {
+/** Checks that a comparison page has a title, a table, a verdict, a section on measuring it, and sources. */
+export function comparisonFormatProblems(comparison: string): readonly string[] {
   const { blocks, source } = parseMarkdown(comparison);
   const table = blocks.find(({ token }) => token.tag === 'table');
   const rows = table ? tableRows(table) : [];
@@ -99,32 +102,35 @@ export function lacksOf(comparison: string): readonly string[] {
     ...(rows.length > 1 ? [] : ['has no table']),
     ...(isRectangular ? [] : ['has a table whose rows are not all of one length']),
     ...['**Verdict.**', '## Measure it', '## Sources']
-      .filter((words) => !blocks.some(({ start, end }) => source(start, end).startsWith(words)))
-      .map((words) => `has no “${words}”`),
+      .filter((marker) => !blocks.some(({ start, end }) => source(start, end).startsWith(marker)))
+      .map((marker) => `has no “${marker}”`),
   ];
 }
 
 function deadLinks(root: string, page: string, text: string): readonly string[] {
-  const dead = linksIn(text).filter((link) => !existsSync(resolve(dirname(page), link)));
-  return dead.map((link) => `${nameOf(root, page)} links to ${link}, which does not exist.`);
+  const dead = findFileLinks(text).filter((link) => !existsSync(resolve(dirname(page), link)));
+  return dead.map((link) => `${relativePath(root, page)} links to ${link}, which does not exist.`);
 }
 
-function nameOf(root: string, path: string): string {
+function relativePath(root: string, path: string): string {
   return relative(root, path).replaceAll('\\', '/');
 }
 
-/** Links and pictures that lead to files, without their anchors; what stands in code is none. */
-export function linksIn(markdown: string): readonly string[] {
+/** Returns the local files that links and images point to, without anchors. Code spans and blocks are ignored. */
+export function findFileLinks(markdown: string): readonly string[] {
   return linkTargets(markdown)
     .map((target) => target.replace(/#.*$/, ''))
     .filter((target) => target !== '' && !/^[a-z][a-z+.-]*:/i.test(target));
 }
 
-/** Whether mistakes and the mutants that prove them belong together: none without the other. */
-export function plantProblems(mistakes: readonly MistakeFile[], planted: readonly Planted[]): readonly string[] {
+/** Reports mistakes that lack a regular or a held-out mutant. */
+export function missingMutantProblems(
+  mistakes: readonly MistakeFile[],
+  mutants: readonly MutantLabel[],
+): readonly string[] {
   return mistakes.flatMap(({ id, file }) => {
     const missing = [false, true].filter(
-      (second) => !planted.some((one) => one.mistake === id && one.second === second),
+      (second) => !mutants.some((mutant) => mutant.mistake === id && mutant.second === second),
     );
     const kinds = missing.map((second) => (second ? 'second' : 'first'));
     return kinds.length === 0
@@ -135,22 +141,24 @@ export function plantProblems(mistakes: readonly MistakeFile[], planted: readonl
   });
 }
 
-/** Mistakes that spoil what the learner doesn't write would never be named. */
-export function spoilProblems(mistakes: readonly MistakeFile[], exported: readonly string[]): readonly string[] {
+/** Reports affected functions that the task doesn't export. They can never be found at fault, so they never match. */
+export function affectsProblems(mistakes: readonly MistakeFile[], exported: readonly string[]): readonly string[] {
   return mistakes.flatMap(({ file, affects = [] }) => {
     const unknown = affects.filter((name) => !exported.includes(name));
     return unknown.map((name) => `${file}: \`affects\` names ${name}, which is not among the exports in task.json.`);
   });
 }
 
-/** Mutants of a mistake that has no file. */
-export function namelessPlants(
-  known: readonly MistakeFile[],
+/** Reports mutants whose mistake id has no file. */
+export function unknownMistakeProblems(
+  allowed: readonly MistakeFile[],
   task: string,
-  planted: readonly Planted[],
+  mutants: readonly MutantLabel[],
 ): readonly string[] {
-  const nameless = planted.map(({ mistake }) => mistake).filter((mistake) => !known.some(({ id }) => id === mistake));
-  return [...new Set(nameless)].map(
+  const unknownIds = mutants
+    .map(({ mistake }) => mistake)
+    .filter((mistake) => !allowed.some(({ id }) => id === mistake));
+  return [...new Set(unknownIds)].map(
     (id) => `solutions/${task}/mutants.ts refers to ${id}, and no file in a mistakes/ folder has that id.`,
   );
 }

@@ -8,9 +8,9 @@ import { gradeIn } from '../cli/testing/grade-in.ts';
 import { copyTask } from '../testing/copy-task.ts';
 import { scratchFolder } from '../testing/scratch.ts';
 import { emptyWorkbook } from '../testing/workbook.ts';
-import { linksIn } from './contents.ts';
+import { findFileLinks } from './contents.ts';
 
-/** The whole workbook, as an instructor has it: with notes, an own grade, and a task that is solved. */
+/** The fixture is an instructor's full workbook, with private notes, a stored result and one solved task. */
 const repository = fileURLToPath(new URL('../..', import.meta.url));
 const book = emptyWorkbook();
 for (const path of ['tasks', 'README.md', 'package-lock.json', 'LICENSE', '.gitignore', '.gitattributes', '.vscode'])
@@ -34,44 +34,44 @@ book.write(file, reference);
 const out = join(scratchFolder('for students '), 'edition');
 const instructor = gradeIn(book);
 expect(await instructor.grade('handout', out, '--solutions')).toMatchObject({ code: 0, err: '' });
-const handedOut = await glob('**', { cwd: out, dot: true });
+const handoutFiles = await glob('**', { cwd: out, dot: true });
 const read = (path: string): string => readFileSync(join(out, path), 'utf8');
 
-/** Whoever unpacks it and installs the packages. */
+/** Returns the command line of a learner who has unpacked the handout and installed its packages. */
 function learner(): ReturnType<typeof gradeIn> {
   if (!existsSync(join(out, 'node_modules'))) symlinkSync(join(repository, 'node_modules'), join(out, 'node_modules'));
   return gradeIn({ ...book, root: out, write: (path, text) => writeFileSync(join(out, path), text) });
 }
 
-/** Comments and code that nobody writes twice by chance. */
-function tellingLines(text: string): ReadonlySet<string> {
+/** Returns the lines long enough that finding them in another file suggests a leak. */
+function distinctiveLines(text: string): ReadonlySet<string> {
   const lines = text.split('\n').map((line) => line.trim().replace(/^(\/?\*+|\/\/) */, ''));
   return new Set(lines.filter((line) => line.length >= 40 && !line.startsWith('import ')));
 }
 
-test('nothing of a solution, a hidden test, a mistake or a note can be read in it', async () => {
-  expect(handedOut.filter((path) => read(path).includes(NOTE))).toEqual([]);
-  const places = new Map<string, string[]>();
-  for (const path of handedOut)
-    for (const line of tellingLines(read(path))) places.set(line, [...(places.get(line) ?? []), path]);
+test('leaks no solution, hidden test, mistake or private note', async () => {
+  expect(handoutFiles.filter((path) => read(path).includes(NOTE))).toEqual([]);
+  const filesByLine = new Map<string, string[]>();
+  for (const path of handoutFiles)
+    for (const line of distinctiveLines(read(path))) filesByLine.set(line, [...(filesByLine.get(line) ?? []), path]);
   const secret = await glob(['solutions/**/*.ts', 'tasks/*/{hidden,mistakes}/*.ts', 'tasks/shared-mistakes/*.ts'], {
     cwd: repository,
   });
   expect(secret.length).toBeGreaterThan(300);
   for (const path of secret) {
-    const lines = tellingLines(readFileSync(join(repository, path), 'utf8'));
-    const found = [...lines].flatMap((line) => places.get(line) ?? []);
-    // The harness has a few lines in common with them, and its sources are open.
+    const lines = distinctiveLines(readFileSync(join(repository, path), 'utf8'));
+    const found = [...lines].flatMap((line) => filesByLine.get(line) ?? []);
+    // Allow a few matches: the harness sources are public and share some lines with the secret files.
     const leaks = new Set(
-      found.filter((place) => found.filter((other) => other === place).length > Math.min(4, lines.size / 4)),
+      found.filter((publicFile) => found.filter((other) => other === publicFile).length > Math.min(4, lines.size / 4)),
     );
-    expect([...leaks].map((place) => `${place} has lines of ${path}`)).toEqual([]);
+    expect([...leaks].map((publicFile) => `${publicFile} has lines of ${path}`)).toEqual([]);
   }
 });
 
-test('its pages lead nowhere else, and speak of no command that it lacks', async () => {
-  for (const page of handedOut.filter((path) => path.endsWith('.md'))) {
-    const dead = linksIn(read(page)).filter((link) => !existsSync(resolve(out, dirname(page), link)));
+test('has no dead links and mentions no command that the edition lacks', async () => {
+  for (const page of handoutFiles.filter((path) => path.endsWith('.md'))) {
+    const dead = findFileLinks(read(page)).filter((link) => !existsSync(resolve(out, dirname(page), link)));
     expect({ page, dead }).toEqual({ page, dead: [] });
   }
   expect(read('README.md')).toContain('## This edition');
@@ -79,7 +79,7 @@ test('its pages lead nowhere else, and speak of no command that it lacks', async
     expect(read(page)).not.toMatch(/<!--|grade (dev|handout|class)|--reveal|npm cit/);
 });
 
-test('a learner finds the starters there, and is graded, hinted at and shown runs as ever', async () => {
+test('gives a learner starters, grading, hints and replays', async () => {
   const { grade } = learner();
   expect(await grade()).toMatchObject({ code: 0, err: '' });
   expect(read(file)).toBe(starter);
@@ -110,10 +110,10 @@ test('a learner finds the starters there, and is graded, hinted at and shown run
   expect(read(file)).toBe(starter);
 });
 
-test('whoever has solved a task can read the solutions of it, and nobody else', async () => {
+test('shows the solutions of a task only after it is solved', async () => {
   const { grade } = learner();
-  for (const more of [[], ['--reveal']]) {
-    const refused = await grade('solution', 'task-03', ...more);
+  for (const flags of [[], ['--reveal']]) {
+    const refused = await grade('solution', 'task-03', ...flags);
     expect(refused).toMatchObject({ code: 1, err: '' });
     expect(refused.out).not.toMatch(/export function|--reveal/);
   }
@@ -126,7 +126,7 @@ test('whoever has solved a task can read the solutions of it, and nobody else', 
   expect((await grade('solution', 'task-03')).out).toContain('is the same, line by line.');
 });
 
-test('a newer one laid over it keeps what a learner has written, and brings untouched starters up to date', async () => {
+test('keeps the learner’s code and refreshes untouched starters on update', async () => {
   const untouched = 'tasks/task-04-state-machine/state-machine.ts';
   writeFileSync(join(out, file), 'mine\n');
   copyTask(book, 'task-03-commitment');
@@ -145,7 +145,7 @@ test('a newer one laid over it keeps what a learner has written, and brings unto
   expect((await grade()).out).toMatch(new RegExp(`task-03 .*of ${points}\\b`));
   expect(read(file)).toBe('mine\n');
   expect(read(untouched)).toContain('As it is in the new version.');
-  // Unless they are asked for, a course keeps them to itself.
+  // Solutions are included only with --solutions.
   expect(await grade('solution', 'task-03')).toMatchObject({
     code: 2,
     out: '',
@@ -154,10 +154,10 @@ test('a newer one laid over it keeps what a learner has written, and brings unto
   expect(read('grader/docs/COMMANDS.md')).not.toContain('grade solution');
 });
 
-test('as a package, it writes the same workbook into a new folder, and into no other', async () => {
+test('builds a package that creates the workbook in a new folder and refuses an occupied one', async () => {
   const folder = join(scratchFolder(), 'package');
   expect(await instructor.grade('handout', folder, '--package', '--public-only')).toMatchObject({ code: 0, err: '' });
-  // A second time, it is brought up to date.
+  // A second run updates the package in place.
   expect(await instructor.grade('handout', folder, '--package', '--public-only')).toMatchObject({ code: 0, err: '' });
   const packed = JSON.parse(
     execFileSync('npm', ['pack', '--dry-run', '--json', '--offline'], {
@@ -176,9 +176,9 @@ test('as a package, it writes the same workbook into a new folder, and into no o
       encoding: 'utf8',
       env: { ...process.env, npm_config_user_agent: '' },
     });
-  const made = create('my book', '--no-install');
-  expect(made).toMatchObject({ status: 0, stderr: '' });
-  expect(made.stdout).toContain('  cd "my book"\n  npm ci\n  npx grade task-01\n');
+  const created = create('my book', '--no-install');
+  expect(created).toMatchObject({ status: 0, stderr: '' });
+  expect(created.stdout).toContain('  cd "my book"\n  npm ci\n  npx grade task-01\n');
   const written = await glob('**', { cwd: join(cwd, 'my book'), dot: true });
   expect(written.sort()).toEqual(inPackage.map((path) => path.replace('_gitignore', '.gitignore')).sort());
   expect(statSync(join(cwd, 'my book/grader/bin/grade.js')).mode & 0o111).not.toBe(0);
@@ -192,7 +192,7 @@ test('as a package, it writes the same workbook into a new folder, and into no o
   });
 });
 
-test('it installs no tools but the compiler, and its lock file agrees', () => {
+test('has the compiler as its only development tool, with a matching lock file', () => {
   const { devDependencies } = JSON.parse(read('package.json')) as { devDependencies: Record<string, string> };
   expect(Object.keys(devDependencies)).toContain('typescript');
   const { packages } = JSON.parse(read('package-lock.json')) as {
@@ -203,7 +203,7 @@ test('it installs no tools but the compiler, and its lock file agrees', () => {
   expect(packages).not.toHaveProperty(['node_modules/vitest']);
 });
 
-test('a folder with something else in it is left alone', async () => {
+test('refuses to write into a folder with unrelated files', async () => {
   const other = scratchFolder();
   writeFileSync(join(other, 'thesis.md'), 'mine\n');
   const { code, err } = await instructor.grade('handout', other);

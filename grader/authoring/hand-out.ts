@@ -5,10 +5,15 @@ import { findFiles, type FilePatterns } from '../support/find-files.ts';
 import { PUBLIC_SUITES } from '../workbook/manifest.ts';
 import type { Task } from '../results/model.ts';
 import { maxPointsOf } from '../results/total-points.ts';
-import { packSeal, SEAL, unpackSeal } from '../workbook/sealed-files.ts';
-import { pageFor, manifestForLearners, statementFor, type Points } from './learners-pages.ts';
-import { lockWith } from './lock-for-learners.ts';
-import { makeSeal } from './make-seal.ts';
+import { packArchive, ARCHIVE_PATH, unpackArchive } from '../workbook/archive.ts';
+import {
+  createPageAdapter,
+  manifestForLearners,
+  createStatementAdapter,
+  type HandoutPoints,
+} from './learners-pages.ts';
+import { pruneLockFile } from './lock-for-learners.ts';
+import { buildArchive } from './build-archive.ts';
 
 const MAINTAINER_FILES = ['grader/{bench,quality,testing}/**', 'templates/{new-task,hand-out}/**'];
 
@@ -29,47 +34,52 @@ const LEARNER_FILES: FilePatterns = {
   ignore: [...MAINTAINER_FILES, '**/node_modules/**', '**/testing/**', '**/*.test.ts'],
 };
 
-/** What learners get besides what everybody gets. */
-export interface Giving {
-  /** Of the tests, only the public ones. */
+export interface HandoutOptions {
+  /** Include only the public test suites. */
   readonly publicOnly: boolean;
-  /** Solutions to read, for whoever has solved a task. */
+  /** Include solutions, which a learner can read after solving the task. */
   readonly solutions: boolean;
 }
 
-export interface HandOut extends Points {
+export interface HandoutSummary extends HandoutPoints {
   readonly files: number;
 }
 
-/** Writes the edition for learners into a folder: a new one, or that of an earlier hand-out, where the learner's own files stay. */
-export async function handOut(
+/**
+ * Writes the learner edition into a new or empty folder, or updates an earlier handout while keeping the learner's own
+ * files.
+ */
+export async function writeHandout(
   root: string,
   tasks: readonly Task[],
   folder: string,
-  { publicOnly, solutions }: Giving,
-): Promise<HandOut | { readonly problem: string }> {
-  const earlier = await readFile(join(folder, SEAL)).catch(() => null);
-  if (!earlier && (await isTaken(folder)))
+  { publicOnly, solutions }: HandoutOptions,
+): Promise<HandoutSummary | { readonly problem: string }> {
+  const previousArchive = await readFile(join(folder, ARCHIVE_PATH)).catch(() => null);
+  if (!previousArchive && (await isOccupied(folder)))
     return {
       problem: `${folder} has something else in it, and nothing was written: name a folder that is new, empty, or an earlier hand-out.`,
     };
-  const given = publicOnly ? tasks.map(withPublicTests) : tasks;
-  const [files, seal] = await Promise.all([openFiles(root, tasks, given, solutions), makeSeal(root, given, solutions)]);
-  for (const file of (earlier && unpackSeal(earlier)?.open) ?? [])
+  const publishedTasks = publicOnly ? tasks.map(withPublicTests) : tasks;
+  const [files, archive] = await Promise.all([
+    collectPlainFiles(root, tasks, publishedTasks, solutions),
+    buildArchive(root, publishedTasks, solutions),
+  ]);
+  for (const file of (previousArchive && unpackArchive(previousArchive)?.open) ?? [])
     if (!files.has(file)) await rm(join(folder, file), { force: true });
-  // The seal first: should this be interrupted, it says that the folder is ours to go on with.
-  const all = new Map([[SEAL, packSeal({ ...seal, open: [...files.keys()] })], ...files]);
+  // Write the archive first: after an interruption it marks the folder as a handout that may be overwritten.
+  const all = new Map([[ARCHIVE_PATH, packArchive({ ...archive, open: [...files.keys()] })], ...files]);
   for (const [file, contents] of all) {
     await mkdir(dirname(join(folder, file)), { recursive: true });
     await writeFile(join(folder, file), contents);
-    // Else npm would set the mode, and git would take that for a change of the learner's.
+    // Otherwise npm would set the mode on install, and git would show that as a change by the learner.
     if (contents.toString().startsWith('#!')) await chmod(join(folder, file), 0o755);
   }
-  return { files: all.size, points: maxPointsOf(given), allPoints: maxPointsOf(tasks) };
+  return { files: all.size, points: maxPointsOf(publishedTasks), allPoints: maxPointsOf(tasks) };
 }
 
-/** A new repository, with nothing but git's own folder in it, is as good as empty. */
-async function isTaken(folder: string): Promise<boolean> {
+/** A folder that contains only `.git` counts as empty. */
+async function isOccupied(folder: string): Promise<boolean> {
   if (!existsSync(folder)) return false;
   const names = await readdir(folder).catch(() => ['not a folder']);
   return names.some((name) => name !== '.git');
@@ -80,11 +90,11 @@ function withPublicTests(task: Task): Task {
   return { ...task, manifest: { ...task.manifest, tests: tests.filter(({ suite }) => publicSuites.includes(suite)) } };
 }
 
-/** All that learners may read, by path. */
-async function openFiles(
+/** Returns the contents of the handout's plain files (those outside the archive), by path. */
+async function collectPlainFiles(
   root: string,
   tasks: readonly Task[],
-  given: readonly Task[],
+  publishedTasks: readonly Task[],
   solutions: boolean,
 ): Promise<ReadonlyMap<string, string | Buffer>> {
   // A stale exclusion would ship the renamed folder to learners.
@@ -97,14 +107,21 @@ async function openFiles(
     files.set(path, change(await readFile(join(root, path), 'utf8')));
   const manifest = manifestForLearners(await readFile(join(root, 'package.json'), 'utf8'));
   files.set('package.json', `${JSON.stringify(manifest, null, 2)}\n`);
-  await edit('package-lock.json', (text) => lockWith(manifest.devDependencies, text));
-  const pageOf = await pageFor(root, { points: maxPointsOf(given), allPoints: maxPointsOf(tasks) }, solutions);
-  for (const page of ['README.md', 'grader/docs/COMMANDS.md', 'grader/docs/UPDATING.md']) await edit(page, pageOf);
-  for (const [i, { id, manifest }] of given.entries()) {
+  await edit('package-lock.json', (text) => pruneLockFile(manifest.devDependencies, text));
+  const adaptPage = await createPageAdapter(
+    root,
+    { points: maxPointsOf(publishedTasks), allPoints: maxPointsOf(tasks) },
+    solutions,
+  );
+  for (const page of ['README.md', 'grader/docs/COMMANDS.md', 'grader/docs/UPDATING.md']) await edit(page, adaptPage);
+  for (const [i, { id, manifest }] of publishedTasks.entries()) {
     files.set(`tasks/${id}/task.json`, `${JSON.stringify(manifest, null, 2)}\n`);
     await edit(
       `tasks/${id}/README.md`,
-      statementFor({ points: maxPointsOf(given.slice(i, i + 1)), allPoints: maxPointsOf(tasks.slice(i, i + 1)) }),
+      createStatementAdapter({
+        points: maxPointsOf(publishedTasks.slice(i, i + 1)),
+        allPoints: maxPointsOf(tasks.slice(i, i + 1)),
+      }),
     );
   }
   return files;

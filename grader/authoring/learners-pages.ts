@@ -1,14 +1,21 @@
 import { readFile } from 'node:fs/promises';
 
-export interface Points {
-  /** With the tests that are handed out. */
+export interface HandoutPoints {
+  /** Maximum points from the tests in the handout. */
   readonly points: number;
-  /** With all tests of the workbook. */
+  /** Maximum points from all tests in the workbook. */
   readonly allPoints: number;
 }
 
-/** A page as learners get it: without what is only for whoever has the sources; the README also with a section about their edition. */
-export async function pageFor(root: string, points: Points, solutions: boolean): Promise<(text: string) => string> {
+/**
+ * Returns a function that adapts a documentation page for learners: it removes instructor-only passages and commands,
+ * and inserts the section about this edition at its marker.
+ */
+export async function createPageAdapter(
+  root: string,
+  points: HandoutPoints,
+  solutions: boolean,
+): Promise<(text: string) => string> {
   const { default: handlebars } = await import('handlebars');
   const template = await readFile(`${root}/templates/hand-out/edition.md.hbs`, 'utf8');
   const edition = handlebars.compile(template, { noEscape: true, strict: true })({
@@ -22,22 +29,25 @@ export async function pageFor(root: string, points: Points, solutions: boolean):
       .replace(/^### grade solution\n[^]*?(?=^#)/m, (section) => (solutions ? section : ''));
 }
 
-/** A task's statement with the points that can be had. */
-export function statementFor({ points, allPoints }: Points): (text: string) => string {
-  const here =
+/** Returns a function that rewrites a task statement to show the points available in the handout. */
+export function createStatementAdapter({ points, allPoints }: HandoutPoints): (text: string) => string {
+  const available =
     points === allPoints
       ? `${points} of ${points}`
       : `${points} of ${points} here, and ${allPoints} of ${allPoints} with all tests of your course`;
-  return (text) => text.replace(`gives ${allPoints} of ${allPoints}`, `gives ${here}`);
+  return (text) => text.replace(`gives ${allPoints} of ${allPoints}`, `gives ${available}`);
 }
 
-/** What is read and changed here of package.json. */
+/** The fields of package.json that this module changes. */
 interface Manifest {
   readonly scripts: Readonly<Record<'grade' | 'test' | 'types', string>>;
   readonly devDependencies: Readonly<Record<string, string>>;
 }
 
-/** Of the tools, learners have the compiler: the tests and the rules of lint of the grader itself are not handed out. */
+/**
+ * Keeps only the compiler and type definitions as development tools, because the grader's own tests and lint rules are
+ * not handed out.
+ */
 export function manifestForLearners(text: string): Manifest {
   const manifest = JSON.parse(text) as Manifest;
   const tools = Object.entries(manifest.devDependencies).filter(

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { lockWith } from './lock-for-learners.ts';
+import { pruneLockFile } from './lock-for-learners.ts';
 
-test('what only a removed tool needs is gone, wherever it was found', () => {
+test('removes the packages that only a removed tool depends on', () => {
   const packages = {
     '': { dependencies: { a: '1' }, devDependencies: { tool: '1', kept: '1' }, workspaces: ['own'] },
     own: { version: '1' },
@@ -17,7 +17,7 @@ test('what only a removed tool needs is gone, wherever it was found', () => {
     'node_modules/tool': { dependencies: { shared: '1' } },
     'node_modules/kept': { peerDependencies: { a: '1' } },
   };
-  const lock = JSON.parse(lockWith({ kept: '1' }, JSON.stringify({ lockfileVersion: 3, packages }))) as {
+  const lock = JSON.parse(pruneLockFile({ kept: '1' }, JSON.stringify({ lockfileVersion: 3, packages }))) as {
     lockfileVersion: number;
     packages: typeof packages;
   };
@@ -27,7 +27,7 @@ test('what only a removed tool needs is gone, wherever it was found', () => {
     'node_modules/shared': _shared,
     'node_modules/of-nobody': _nobody,
     'node_modules/tool': _tool,
-    ...left
+    ...remaining
   } = packages;
-  expect(Object.keys(lock.packages)).toEqual(Object.keys(left));
+  expect(Object.keys(lock.packages)).toEqual(Object.keys(remaining));
 });

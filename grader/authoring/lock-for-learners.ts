@@ -1,26 +1,26 @@
-type Names = Readonly<Record<string, string>>;
+type Dependencies = Readonly<Record<string, string>>;
 
-/** What is read here of a package in npm's lock file. */
+/** The fields of a package-lock.json entry that this module reads. */
 interface LockedPackage {
-  readonly dependencies?: Names;
-  readonly devDependencies?: Names;
-  readonly optionalDependencies?: Names;
-  readonly peerDependencies?: Names;
+  readonly dependencies?: Dependencies;
+  readonly devDependencies?: Dependencies;
+  readonly optionalDependencies?: Dependencies;
+  readonly peerDependencies?: Dependencies;
 }
 
 interface Lock {
   readonly packages: Readonly<Record<string, LockedPackage>>;
 }
 
-/** npm's lock file without the packages that nobody needs any more, now that `devDependencies` are fewer. */
-export function lockWith(devDependencies: Names, text: string): string {
+/** Replaces the root's `devDependencies` in an npm lock file and removes the packages that are no longer reachable. */
+export function pruneLockFile(devDependencies: Dependencies, text: string): string {
   const lock = JSON.parse(text) as Lock;
   const root = { ...lock.packages[''], devDependencies };
   const all: Lock['packages'] = { ...lock.packages, '': root };
   const needed = new Set(['']);
   for (const path of needed) {
     const { dependencies, devDependencies: dev, optionalDependencies, peerDependencies } = all[path] ?? {};
-    // Only the root's own tools are installed.
+    // npm installs devDependencies only for the root package.
     const names = Object.keys({
       ...dependencies,
       ...optionalDependencies,
@@ -28,19 +28,19 @@ export function lockWith(devDependencies: Names, text: string): string {
       ...(path === '' && dev),
     });
     for (const name of names) {
-      const found = foldersAbove(path)
+      const found = lookupFolders(path)
         .map((folder) => `${folder}node_modules/${name}`)
-        .find((place) => place in all);
+        .find((candidate) => candidate in all);
       if (found !== undefined) needed.add(found);
     }
   }
-  const isOwn = (path: string): boolean => !path.includes('node_modules/') || 'link' in (all[path] ?? {});
-  const packages = Object.fromEntries(Object.entries(all).filter(([path]) => needed.has(path) || isOwn(path)));
+  const isWorkspace = (path: string): boolean => !path.includes('node_modules/') || 'link' in (all[path] ?? {});
+  const packages = Object.fromEntries(Object.entries(all).filter(([path]) => needed.has(path) || isWorkspace(path)));
   return `${JSON.stringify({ ...lock, packages }, null, 2)}\n`;
 }
 
-/** Where Node.js looks for a package: from the folder itself up to the root. */
-function foldersAbove(path: string): readonly string[] {
+/** Returns the folders in which Node.js looks for `node_modules`, from `path` up to the root. */
+function lookupFolders(path: string): readonly string[] {
   const parts = path === '' ? [] : path.split(/\/?node_modules\//).slice(1);
   return [
     ...parts.map(

@@ -3,7 +3,7 @@ import { makeStarter } from './make-starter.ts';
 
 const task = { id: 'task-09-snapshots', title: 'Snapshots' };
 
-test('bodies go, and what is not exported; signatures and comments stay', () => {
+test('removes function bodies and unexported code, and keeps signatures and comments', () => {
   const starter = makeStarter(
     `import type { LogAccess, RaftState, Term } from '#harness';
 function secret(): Term { return 1; }
@@ -24,7 +24,7 @@ export async function restore(state: RaftState): Promise<void> {
 `);
 });
 
-test('methods of an exported object lose their bodies too', () => {
+test('removes the method bodies of an exported object', () => {
   const starter = makeStarter(
     `import type { LogAccess } from '#harness';
 /** The log. */
@@ -47,7 +47,7 @@ export const log: LogAccess = {
 `);
 });
 
-test('an import is one line, or one name a line where that is too long', () => {
+test('wraps an import only if it is too long for one line', () => {
   const names = (count: number): string[] => Array.from({ length: count }, (_, i) => `TypeNumber${i}`);
   const reference = (count: number): string => `import {
   type Unused,

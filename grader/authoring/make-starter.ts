@@ -24,9 +24,8 @@ const UNWRAPPED_STARTERS: ReadonlySet<string> = new Set([
 ]);
 
 /**
- * The starter of a task is its reference with the bodies of the exported functions taken
- * out, and of the methods of exported objects, so that signatures and doc comments can't drift
- * apart. What isn't exported goes too.
+ * Generates a task's starter from its reference, so that signatures and doc comments can't drift apart. Exported
+ * functions and methods of exported objects become stubs; unexported code is removed.
  */
 export function makeStarter(reference: string, task: { readonly id: string; readonly title: string }): string {
   const project = new Project({
@@ -39,8 +38,8 @@ export function makeStarter(reference: string, task: { readonly id: string; read
     const isKept = ts.isImportDeclaration(statement.compilerNode) || isExported(statement.compilerNode);
     if (!isKept) statement.remove();
   }
-  for (const declaration of file.getFunctions()) takeBodyOut(declaration);
-  for (const declaration of file.getVariableDeclarations()) takeMethodsOut(declaration);
+  for (const declaration of file.getFunctions()) stubFunction(declaration);
+  for (const declaration of file.getVariableDeclarations()) stubMethods(declaration);
   if (UNWRAPPED_STARTERS.has(task.id)) unwrapSignatures(file);
   importNotWritten(file);
   dropUnusedImports(file);
@@ -49,7 +48,7 @@ export function makeStarter(reference: string, task: { readonly id: string; read
   return `${header}${breakLongImport(file.getFullText().trim())}\n`;
 }
 
-/** One name a line where the import would not fit the width of the other files, and an empty line after it. */
+/** Puts each name of an over-long import on its own line, and a blank line after every import. */
 function breakLongImport(text: string): string {
   return text.replace(/^import \{\s*([^}]*?),?\s*\} from (.*)\n+/gm, (_all, listed: string, from: string) => {
     const names = listed.split(/,\s*/);
@@ -76,12 +75,12 @@ function isExported(node: ts.Node): boolean {
   );
 }
 
-function takeBodyOut(declaration: FunctionDeclaration): void {
+function stubFunction(declaration: FunctionDeclaration): void {
   const name = declaration.getNameOrThrow();
   declaration.getBodyOrThrow().replaceWithText(`{\n  return notWritten('${name}');\n}`);
 }
 
-function takeMethodsOut(declaration: VariableDeclaration): void {
+function stubMethods(declaration: VariableDeclaration): void {
   for (const property of declaration.getInitializerIfKind(ts.SyntaxKind.ObjectLiteralExpression)?.getProperties() ??
     []) {
     const method = property.asKind(ts.SyntaxKind.MethodDeclaration);
@@ -91,7 +90,7 @@ function takeMethodsOut(declaration: VariableDeclaration): void {
   }
 }
 
-/** A reference imports types only; the starter calls one function besides. */
+/** Adds `notWritten` to the `#harness` import, which is type-only in a reference. */
 function importNotWritten(file: SourceFile): void {
   const declaration = file.getImportDeclarationOrThrow('#harness');
   if (declaration.isTypeOnly()) {

@@ -5,10 +5,11 @@ import { shortId } from '../workbook/task-id.ts';
 import type { Variant } from './variants.ts';
 
 /**
- * A capstone's reference on parts by many hands: each mix has a correct design of each earlier task, drawn from the seed, and each
- * design is in some mix. Whatever a task accepts has to work in the tasks that build on it.
+ * Builds the mixes for a capstone (a task that runs on the learner's earlier parts). A mix combines the capstone's
+ * reference with one correct design of each earlier task, chosen by the seed. Every design appears in some mix, because
+ * code that a task accepts must work in the tasks that build on it.
  */
-export function mixesOf(root: string, { own = [], ...task }: Task, seed: number): readonly Variant[] {
+export function buildMixes(root: string, { own = [], ...task }: Task, seed: number): readonly Variant[] {
   const submission = designsIn(root, task.id)?.get(REFERENCE);
   if (submission === undefined) return [];
   const choices = own.map((earlier) => ({

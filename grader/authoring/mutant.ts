@@ -3,38 +3,38 @@ import type { NodeId } from '../harness/node/node.ts';
 import type { PuzzleText } from '../workbook/puzzle.ts';
 import { replaceSnippet } from './snippet.ts';
 
-/** Something wrong, planted in correct code by a few edits. */
-interface Plant {
-  /** The accepted design that it is planted in; the reference unless given. */
+/** Edits that introduce a bug into correct code. */
+interface MutantBase {
+  /** The accepted design to mutate. Defaults to the reference. */
   readonly design?: string;
   readonly edits: readonly Edit[];
 }
 
-/** What an author says about a puzzle; `grade dev puzzles` finds the way. */
+/** The author's definition of a puzzle. `grade dev puzzles` searches for its solution. */
 export interface PuzzlePlan extends PuzzleText {
-  /** What has happened before the player comes; every node has started, and no more, unless given. */
+  /** Steps played before the player takes over. By default the nodes have only started. */
   readonly setup?: readonly OpeningStep[];
 }
 
-/** As in a model, but that a client asks whatever is next in a run by hand. */
+/** A model's setup step, except that `ask` has no message: the client sends the next request of a manual run. */
 export type OpeningStep = Exclude<SetupStep, { do: 'ask' | 'inject' }> | { readonly do: 'ask'; readonly node: NodeId };
 
-/** A mistake that the catalogue has: it must be found, and named. */
-export interface Mutant extends Plant {
-  /** Its id, such as `L3-OLD-TERM`. */
+/** A mutant for a catalogued mistake. The suites must kill it, and the diagnosis must identify the mistake. */
+export interface Mutant extends MutantBase {
+  /** The mistake's id, such as `L3-OLD-TERM`. */
   readonly mistake: string;
   /**
-   * Planted as another person would have made it, and not looked at while the mistake's signs were written:
-   * how many of these are named tells how well the signs do with code that nobody has seen.
+   * Marks a held-out mutant: the same mistake as another person might write it, not consulted when the signals were
+   * written. These measure how well the signals generalize to unseen code.
    */
   readonly second?: true;
-  /** Somebody may break it by hand. */
+  /** Offers the mutant as a puzzle, in which a player chooses steps until a rule is violated. */
   readonly puzzle?: PuzzlePlan;
 }
 
-/** A mistake that the catalogue doesn't have: it must be found, and no name is asked for. */
-export interface Slip extends Plant {
-  /** What is wrong, in a few words. */
+/** A mutant for a bug outside the catalogue. The suites must kill it; no diagnosis is required. */
+export interface UnnamedMutant extends MutantBase {
+  /** A short description of the bug. */
   readonly about: string;
 }
 
@@ -44,18 +44,20 @@ export interface Edit {
   readonly replace: string;
 }
 
-/** What it is called in a sentence about it. */
-export function nameOf(planted: Mutant | Slip): string {
-  return 'mistake' in planted ? planted.mistake : planted.about;
+export function mutantName(mutant: Mutant | UnnamedMutant): string {
+  return 'mistake' in mutant ? mutant.mistake : mutant.about;
 }
 
-/** The design's code with the mistake in it, or the reason why it can't be planted any more. */
-export async function plant(
+/**
+ * Applies a mutant's edits to a design's source. Returns a problem if a snippet doesn't match exactly once or nothing
+ * changes.
+ */
+export async function applyMutant(
   design: string,
-  planted: Mutant | Slip,
+  mutant: Mutant | UnnamedMutant,
 ): Promise<{ readonly code: string } | { readonly problem: string }> {
-  const { edits } = planted;
-  const name = nameOf(planted);
+  const { edits } = mutant;
+  const name = mutantName(mutant);
   let code = design;
   for (const { find, replace } of edits) {
     const edited = await replaceSnippet(code, find, replace);

@@ -6,7 +6,7 @@ import { gradeIn, type CommandLine } from '../cli/testing/grade-in.ts';
 import type { RunResult } from '../results/model.ts';
 import { emptyWorkbook } from '../testing/workbook.ts';
 
-/** A protocol is one folder: a token ring is added to a copy of the grader, and a task about it. */
+/** Checks that a protocol fits in one folder, by adding a token ring and a task for it to a copy of the grader. */
 const book = emptyWorkbook();
 const task = 'task-77-token-ring';
 let grade: CommandLine['grade'];
@@ -89,7 +89,7 @@ const manifest = {
 };
 
 beforeAll(async () => {
-  // A line in the list of protocols is all that is touched outside of the protocol's folder.
+  // The only change outside the protocol's folder is one line in the protocol list.
   const grader = join(book.root, 'grader');
   const real = realpathSync(grader);
   rmSync(grader);
@@ -126,7 +126,7 @@ describe('a token ring, added as one folder', () => {
     expect(tasks[0]).toMatchObject({ points: 20, tests: [{ verdict: 'pass', runs: 10 }, { verdict: 'pass' }] });
   });
 
-  test('has its broken runs shrunk, told, explained and drawn', async () => {
+  test('has its failing runs shrunk, replayed, diagnosed and drawn', async () => {
     const { tasks } = await gradeCode(reference.replace('if (token.turn <= state.turn) return;', ''));
     const [result] = tasks;
     expect(result?.tests.map(({ verdict, failure }) => [verdict, failure?.rule?.id])).toEqual([
@@ -134,12 +134,12 @@ describe('a token ring, added as one folder', () => {
       ['fail', 'ONE-TOKEN'],
     ]);
     expect(result?.cause).toMatchObject({ function: 'onToken' });
-    const told = await grade('replay', '77');
-    expect(told.out).toMatch(
+    const replay = await grade('replay', '77');
+    expect(replay.out).toMatch(
       /S1 ──token\(turn 1\)──▶ S2\n[^]*S2 has the token[^]*S1 ──token\(turn 1\)──▶ S2\n[^]*S2 has the token/,
     );
     expect(await grade('report', '77')).toMatchObject({ code: 0, err: '' });
-    // A picture's words for a server come from the protocol alone.
+    // The diagram's server labels come from the protocol.
     expect(readFileSync(join(book.root, '.grade/report.html'), 'utf8')).toContain('holds the token');
   });
 });

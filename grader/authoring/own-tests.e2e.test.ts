@@ -8,7 +8,7 @@ import { emptyWorkbook } from '../testing/workbook.ts';
 const repository = fileURLToPath(new URL('../..', import.meta.url));
 const task = 'tasks/task-03-commitment';
 
-/** Each file of the worked example in AUTHORING.md: its path stands in the sentence above the block. */
+/** Extracts the files of the worked example in AUTHORING.md. Each path comes from the sentence above its code block. */
 function exampleFiles(): readonly (readonly [path: string, text: string])[] {
   const guide = readFileSync(join(repository, 'grader/docs/AUTHORING.md'), 'utf8');
   const section = /^## Your own tests and mistakes\n([^]*?)^## /m.exec(guide)?.[1] ?? '';
@@ -17,10 +17,10 @@ function exampleFiles(): readonly (readonly [path: string, text: string])[] {
   );
 }
 
-test('the example in AUTHORING.md is graded, diagnosed and proven beside the workbook’s own', async () => {
+test('grades, diagnoses and checks the example in AUTHORING.md alongside the built-in tests', async () => {
   const book = emptyWorkbook();
   cpSync(join(repository, task), join(book.root, task), { recursive: true });
-  // The tables are enough to tell that mistake, and the others have their own proof.
+  // Keep only the unit suite: it is enough to diagnose this mistake, and the other suites are checked elsewhere.
   const manifest = JSON.parse(readFileSync(join(repository, task, 'task.json'), 'utf8')) as {
     tests: { suite: string; points: number }[];
     reaches: string[];
@@ -35,13 +35,13 @@ test('the example in AUTHORING.md is graded, diagnosed and proven beside the wor
       tests: tests.map((one, i) => (i === 0 ? { ...one, points: one.points + missing } : one)),
     }),
   );
-  for (const gone of [
+  for (const unneeded of [
     `${task}/mistakes`,
     `${task}/hidden/cluster.test.ts`,
     `${task}/hidden/exhaustive.test.ts`,
     'solutions/task-03-commitment/mutants.ts',
   ])
-    rmSync(join(book.root, gone), { recursive: true });
+    rmSync(join(book.root, unneeded), { recursive: true });
   const files = exampleFiles();
   expect(files).toHaveLength(4);
   for (const [path, text] of files) book.write(path, text);

@@ -1,25 +1,25 @@
 import { readFile } from 'node:fs/promises';
 import { basename, dirname, relative } from 'node:path';
-import { loadMistakes, type FiledMistake } from '../diagnosis/load-mistakes.ts';
+import { loadMistakes, type LoadedMistake } from '../diagnosis/load-mistakes.ts';
 import type { Task } from '../results/model.ts';
-import { filesLike } from '../workbook/sealed-files.ts';
+import { globWorkbook } from '../workbook/archive.ts';
 import {
   comparisonProblems,
   contentProblems,
-  namelessPlants,
-  plantProblems,
-  spoilProblems,
-  type Planted,
+  unknownMistakeProblems,
+  missingMutantProblems,
+  affectsProblems,
+  type MutantLabel,
 } from './contents.ts';
-import { starterOf } from './starter-of.ts';
-import { mixesOf } from './mixes.ts';
-import { readMutants, variantsOf, type Variant } from './variants.ts';
+import { loadStarter } from './starter-of.ts';
+import { buildMixes } from './mixes.ts';
+import { readMutants, buildVariants, type Variant } from './variants.ts';
 
-/** What a check knows before anything is run. */
-export interface Prepared {
+/** The inputs of `grade dev check`, collected before any test runs. */
+export interface PreparedCheck {
   readonly tasks: readonly PreparedTask[];
-  readonly mistakes: readonly FiledMistake[];
-  /** Sentences about contents that are missing, or that do not belong together. */
+  readonly mistakes: readonly LoadedMistake[];
+  /** Messages about missing or inconsistent content. */
   readonly problems: readonly string[];
 }
 
@@ -28,13 +28,13 @@ export interface PreparedTask {
   readonly variants: readonly Variant[];
 }
 
-/** Reads the contents of the tasks, and writes all their variants into the folder. The seed is what mixes are drawn from. */
+/** Validates the tasks' content and writes their variants into `folder`. The seed determines the capstone mixes. */
 export async function prepareCheck(
   root: string,
   tasks: readonly Task[],
   folder: string,
   seed: number,
-): Promise<Prepared> {
+): Promise<PreparedCheck> {
   const problems: string[] = [];
   const mistakes = await loadMistakes(root).catch((error: unknown) => {
     problems.push((error as Error).message);
@@ -43,7 +43,7 @@ export async function prepareCheck(
   const prepared = await Promise.all(tasks.map((task) => prepareTask(root, task, folder, mistakes, seed)));
   problems.push(...prepared.flatMap((task) => task.problems));
   const shared = mistakes.filter(({ task }) => task === null);
-  if (shared.length > 0) problems.push(...plantProblems(shared, await plantedAnywhere(root)));
+  if (shared.length > 0) problems.push(...missingMutantProblems(shared, await readAllMutantLabels(root)));
   problems.push(...(await comparisonProblems(root)));
   return { tasks: prepared, mistakes, problems };
 }
@@ -52,30 +52,30 @@ async function prepareTask(
   root: string,
   task: Task,
   folder: string,
-  mistakes: readonly FiledMistake[],
+  mistakes: readonly LoadedMistake[],
   seed: number,
 ): Promise<PreparedTask & { readonly problems: readonly string[] }> {
-  const [made, contents, drifted] = await Promise.all([
-    variantsOf(root, task, folder),
+  const [built, contents, starterDrift] = await Promise.all([
+    buildVariants(root, task, folder),
     contentProblems(root, task),
     starterProblems(root, task),
   ]);
-  const planted = made.variants.flatMap((variant) => variant.planted ?? []);
-  const own = mistakes.filter((mistake) => mistake.task === task.id);
-  const plants = [
-    ...plantProblems(own, planted),
-    ...spoilProblems(own, task.manifest.exports),
-    ...namelessPlants(mistakes, task.id, planted),
+  const labels = built.variants.flatMap((variant) => variant.planted ?? []);
+  const taskMistakes = mistakes.filter((mistake) => mistake.task === task.id);
+  const mutantProblems = [
+    ...missingMutantProblems(taskMistakes, labels),
+    ...affectsProblems(taskMistakes, task.manifest.exports),
+    ...unknownMistakeProblems(mistakes, task.id, labels),
   ];
   return {
     task,
-    variants: [...made.variants, ...mixesOf(root, task, seed)],
-    problems: [...drifted, ...contents, ...made.problems, ...plants],
+    variants: [...built.variants, ...buildMixes(root, task, seed)],
+    problems: [...starterDrift, ...contents, ...built.problems, ...mutantProblems],
   };
 }
 
 async function starterProblems(root: string, task: Task): Promise<readonly string[]> {
-  const starter = await starterOf(root, task);
+  const starter = await loadStarter(root, task);
   if (starter === null || starter === (await readFile(task.submission, 'utf8').catch(() => ''))) return [];
   const file = relative(root, task.submission).replaceAll('\\', '/');
   return [
@@ -83,9 +83,9 @@ async function starterProblems(root: string, task: Task): Promise<readonly strin
   ];
 }
 
-/** A mistake that tasks share may be planted in any of them, and so in one that isn't checked now. */
-async function plantedAnywhere(root: string): Promise<readonly Planted[]> {
-  const tasks = new Set(filesLike(root, 'solutions/*/*mutants.ts').map((file) => basename(dirname(file))));
+/** Reads the mutants of all tasks, because a shared mistake may have its mutants in a task that isn't being checked. */
+async function readAllMutantLabels(root: string): Promise<readonly MutantLabel[]> {
+  const tasks = new Set(globWorkbook(root, 'solutions/*/*mutants.ts').map((file) => basename(dirname(file))));
   const lists = await Promise.all([...tasks].map((task) => readMutants(root, task)));
   return lists.flatMap((mutants) => mutants ?? []).map(({ mistake, second = false }) => ({ mistake, second }));
 }

@@ -6,14 +6,13 @@ const NUMBER_MAX = 99;
 
 export interface NewTask {
   readonly slug: string;
-  /** The next free one unless given. */
+  /** Defaults to the lowest unused number. */
   readonly number?: number;
   readonly part?: string;
   readonly title?: string;
 }
 
-/** What stands in the templates. */
-interface Names {
+interface TemplateValues {
   readonly id: string;
   /** Such as `task-06`. */
   readonly short: string;
@@ -21,12 +20,12 @@ interface Names {
   readonly number: number;
   readonly title: string;
   readonly part: string;
-  /** Prefix of the ids of its mistakes, such as `L6`. */
+  /** Prefix of the task's mistake ids, such as `L6`. */
   readonly prefix: string;
 }
 
-/** Where each template goes. */
-const places = [
+/** Each template and its output path. */
+const outputs = [
   ['task/README.md', ({ id }) => `tasks/${id}/README.md`],
   ['task/task.json', ({ id }) => `tasks/${id}/task.json`],
   ['task/contract.ts', ({ id }) => `tasks/${id}/contract.ts`],
@@ -35,23 +34,23 @@ const places = [
   ['task/mistake.ts', ({ id, prefix }) => `tasks/${id}/mistakes/${prefix.toLowerCase()}-half.ts`],
   ['solution/reference.ts', ({ id, slug }) => `solutions/${id}/${slug}.ts`],
   ['solution/mutants.ts', ({ id }) => `solutions/${id}/mutants.ts`],
-] as const satisfies readonly (readonly [string, (names: Names) => string])[];
+] as const satisfies readonly (readonly [string, (values: TemplateValues) => string])[];
 
-/** Writes the folders of a new task. Answers with its id, or with a sentence about why there are none. */
+/** Creates the folders of a new task. Returns its id, or a message explaining the failure. */
 export async function scaffold(
   root: string,
-  wanted: NewTask,
+  request: NewTask,
 ): Promise<{ readonly id: string } | { readonly problem: string }> {
   const taken = await takenIds(root);
-  const names = namesOf(wanted, taken);
-  if ('problem' in names) return names;
-  const files = await render(join(root, 'templates', 'new-task'), names);
-  const folders = ['tasks', 'solutions'].map((room) => join(root, room, names.id));
+  const values = resolveTemplateValues(request, taken);
+  if ('problem' in values) return values;
+  const files = await render(join(root, 'templates', 'new-task'), values);
+  const folders = ['tasks', 'solutions'].map((parent) => join(root, parent, values.id));
   try {
-    // Not recursive: whoever made one of them meanwhile keeps it.
+    // Not recursive, so this fails instead of reusing a folder that was created in the meantime.
     for (const folder of folders) await mkdir(folder);
   } catch (error) {
-    return { problem: `Could not create ${names.id} (${(error as Error).message}).` };
+    return { problem: `Could not create ${values.id} (${(error as Error).message}).` };
   }
   try {
     for (const [path, text] of files) {
@@ -61,49 +60,53 @@ export async function scaffold(
   } catch (error) {
     for (const folder of folders) await rm(folder, { recursive: true, force: true });
     return {
-      problem: `Could not write ${names.id} (${(error as Error).message}). The incomplete folders were removed.`,
+      problem: `Could not write ${values.id} (${(error as Error).message}). The incomplete folders were removed.`,
     };
   }
-  return { id: names.id };
+  return { id: values.id };
 }
 
-/** Folders of tasks, and of solutions that wait for theirs. */
+/** Lists the task ids in use under either `tasks` or `solutions`. */
 async function takenIds(root: string): Promise<readonly string[]> {
-  const rooms = await Promise.all(['tasks', 'solutions'].map((room) => readdir(join(root, room)).catch(() => [])));
-  return [...new Set(rooms.flat())].filter((name) => /^task-\d+-/.test(name)).sort();
+  const listings = await Promise.all(
+    ['tasks', 'solutions'].map((parent) => readdir(join(root, parent)).catch(() => [])),
+  );
+  return [...new Set(listings.flat())].filter((name) => /^task-\d+-/.test(name)).sort();
 }
 
-function namesOf(
+function resolveTemplateValues(
   { slug, number, part, title }: NewTask,
   taken: readonly string[],
-): Names | { readonly problem: string } {
+): TemplateValues | { readonly problem: string } {
   if (!/^[a-z][a-z0-9]*(-[a-z0-9]+)*$/.test(slug) || /^(task-?\d*|all)(-|$)/.test(slug)) {
     return {
       problem: `\`${slug}\` can't be the name of a task. Use lower-case words joined by hyphens, such as apply-channel.`,
     };
   }
   if (isCommand(slug)) return { problem: `\`${slug}\` is the name of a command. Choose another name for the task.` };
-  const same = taken.find((id) => id.replace(/^task-\d+-/, '') === slug);
-  if (same !== undefined) return { problem: `${same} already exists. Choose another name, or move that folder first.` };
+  const duplicate = taken.find((id) => id.replace(/^task-\d+-/, '') === slug);
+  if (duplicate !== undefined)
+    return { problem: `${duplicate} already exists. Choose another name, or move that folder first.` };
   const numbers = new Set(taken.map((id) => Number(/\d+/.exec(id)?.[0])));
-  const free = number ?? firstFree(numbers);
-  if (!Number.isInteger(free) || free < 1 || free > NUMBER_MAX)
+  const taskNumber = number ?? firstFree(numbers);
+  if (!Number.isInteger(taskNumber) || taskNumber < 1 || taskNumber > NUMBER_MAX)
     return { problem: `--number needs a whole number from 1 to ${NUMBER_MAX}.` };
-  if (numbers.has(free)) return { problem: `Task ${free} is taken. Omit --number to use the next free number.` };
+  if (numbers.has(taskNumber))
+    return { problem: `Task ${taskNumber} is taken. Omit --number to use the next free number.` };
   if (part !== undefined && !/^[a-z][A-Za-z0-9]*$/.test(part))
     return { problem: `--part needs a name such as commitment, not \`${part}\`.` };
   if (title !== undefined && !/^[\p{L}\p{N}][\p{L}\p{N} ,:'’()&-]*$/u.test(title)) {
     return { problem: `--title needs a line of plain words; \`${title}\` contains unsupported characters.` };
   }
-  const short = `task-${String(free).padStart(2, '0')}`;
+  const short = `task-${String(taskNumber).padStart(2, '0')}`;
   return {
     id: `${short}-${slug}`,
     short,
     slug,
-    number: free,
-    title: title ?? capitalised(slug.replaceAll('-', ' ')),
+    number: taskNumber,
+    title: title ?? capitalise(slug.replaceAll('-', ' ')),
     part: part ?? slug.replaceAll(/-(.)/g, (_, letter: string) => letter.toUpperCase()),
-    prefix: `L${free}`,
+    prefix: `L${taskNumber}`,
   };
 }
 
@@ -113,23 +116,23 @@ function firstFree(numbers: ReadonlySet<number>): number {
   return number;
 }
 
-function capitalised(text: string): string {
+function capitalise(text: string): string {
   return text.charAt(0).toUpperCase() + text.slice(1);
 }
 
-/** The files of the task by their paths, the starter among them, made from the reference like any other. */
-async function render(folder: string, names: Names): Promise<ReadonlyMap<string, string>> {
+/** Renders the task's files, by path. The starter is generated from the rendered reference. */
+async function render(folder: string, values: TemplateValues): Promise<ReadonlyMap<string, string>> {
   const { default: handlebars } = await import('handlebars');
   const engine = handlebars.create();
   engine.registerHelper('json', (value: unknown) => JSON.stringify(value));
   const files = new Map<string, string>();
-  for (const [template, place] of places) {
+  for (const [template, outputPath] of outputs) {
     const text = await readFile(join(folder, `${template}.hbs`), 'utf8');
-    files.set(place(names), engine.compile<Names>(text, { noEscape: true, strict: true })(names));
+    files.set(outputPath(values), engine.compile<TemplateValues>(text, { noEscape: true, strict: true })(values));
   }
   // ts-morph takes half a second to load.
   const { makeStarter } = await import('./make-starter.ts');
-  const reference = files.get(`solutions/${names.id}/${names.slug}.ts`) ?? '';
-  files.set(`tasks/${names.id}/${names.slug}.ts`, makeStarter(reference, names));
+  const reference = files.get(`solutions/${values.id}/${values.slug}.ts`) ?? '';
+  files.set(`tasks/${values.id}/${values.slug}.ts`, makeStarter(reference, values));
   return files;
 }

@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { discover } from '../workbook/discover.ts';
-import { starterOf } from './starter-of.ts';
+import { loadStarter } from './starter-of.ts';
 
 /** SHA-256 prefixes of the released starters. Changing a starter gives learners a merge conflict when they update. */
 const released = {
@@ -33,6 +33,6 @@ const { tasks } = await discover(root);
 
 test.each(Object.entries(released))('the reference of %s generates the released starter', async (id, hash) => {
   const task = tasks.find((one) => one.id === id);
-  const starter = (task && (await starterOf(root, task))) ?? '';
+  const starter = (task && (await loadStarter(root, task))) ?? '';
   expect(createHash('sha256').update(starter).digest('hex').slice(0, 16)).toBe(hash);
 });

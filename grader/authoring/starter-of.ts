@@ -1,15 +1,15 @@
 import { readFile } from 'node:fs/promises';
 import type { Task } from '../results/model.ts';
 import { referenceIn } from '../workbook/reference-in.ts';
-import { nameIn, sealOf } from '../workbook/sealed-files.ts';
+import { archiveKey, loadArchive } from '../workbook/archive.ts';
 
-/** The starter of a task: sealed, or made from its reference. Null where there is neither. */
-export async function starterOf(root: string, task: Task): Promise<string | null> {
-  const sealed = sealOf(root)?.starters[nameIn(root, task.submission)];
-  if (sealed !== undefined) return sealed;
+/** Returns a task's starter from the archive, or generates it from the reference. Returns null if neither exists. */
+export async function loadStarter(root: string, task: Task): Promise<string | null> {
+  const archived = loadArchive(root)?.starters[archiveKey(root, task.submission)];
+  if (archived !== undefined) return archived;
   const reference = referenceIn(root, task.id);
   if (reference === null) return null;
-  // ts-morph takes half a second to load; only who makes a starter needs it.
+  // Imported lazily because ts-morph takes half a second to load.
   const { makeStarter } = await import('./make-starter.ts');
   return makeStarter(await readFile(reference, 'utf8'), { id: task.id, title: task.manifest.title });
 }

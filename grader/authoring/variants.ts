@@ -2,18 +2,23 @@ import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Task } from '../results/model.ts';
 import { designsIn, REFERENCE } from '../workbook/designs-in.ts';
-import { filesLike } from '../workbook/sealed-files.ts';
-import { nameOf, plant, type Mutant, type Slip } from './mutant.ts';
-import { starterOf } from './starter-of.ts';
+import { globWorkbook } from '../workbook/archive.ts';
+import { mutantName, applyMutant, type Mutant, type UnnamedMutant } from './mutant.ts';
+import { loadStarter } from './starter-of.ts';
 
-/** Code that stands in for the learner's, with what is to be expected of it. */
+/**
+ * Code graded in place of a learner's submission in order to test the suites. Its kind determines the expected result;
+ * `slip` is an unnamed mutant, and `mix` a capstone's reference on earlier tasks' designs.
+ */
 export interface Variant {
   readonly kind: 'starter' | 'reference' | 'accepted' | 'mutant' | 'slip' | 'mix';
-  /** The design's name: `reference`, or a file in `accepted/` without its ending. Of a mix, those of the earlier tasks. */
+  /**
+   * `reference`, or a file name in `accepted/` without its extension. For a mix, a list of the earlier tasks' designs.
+   */
   readonly design: string;
-  /** Of a mutant: the mistake that is planted in the design, and whether it is the second kind of plant. */
+  /** For a mutant: its mistake id, and whether it is held out (`second`). */
   readonly planted?: { readonly mistake: string; readonly second: boolean };
-  /** Of a slip: what is wrong. */
+  /** For an unnamed mutant: a description of the bug. */
   readonly about?: string;
   /** The task, with the variant as its submission. */
   readonly task: Task;
@@ -21,15 +26,15 @@ export interface Variant {
 
 export interface Variants {
   readonly variants: readonly Variant[];
-  /** Sentences about what could not be made. */
+  /** Messages about variants that could not be built. */
   readonly problems: readonly string[];
 }
 
 /**
- * Everything that proves the suites of a task. What has to be made for it is written into the folder.
- * Here a capstone stands on references, whatever the learner's own parts are.
+ * Builds a task's starter, design and mutant variants, writing generated files into `folder`. A capstone's variants use
+ * references for the earlier parts, never the learner's code.
  */
-export async function variantsOf(root: string, { own: _own, ...task }: Task, folder: string): Promise<Variants> {
+export async function buildVariants(root: string, { own: _own, ...task }: Task, folder: string): Promise<Variants> {
   const designs = designsIn(root, task.id);
   if (designs === null) {
     return {
@@ -38,8 +43,8 @@ export async function variantsOf(root: string, { own: _own, ...task }: Task, fol
     };
   }
   const starter = join(folder, `${task.id}-starter.ts`);
-  await writeFile(starter, (await starterOf(root, task)) ?? '');
-  const mutants = await mutantsOf(root, task, designs, folder);
+  await writeFile(starter, (await loadStarter(root, task)) ?? '');
+  const mutants = await buildMutantVariants(root, task, designs, folder);
   const variants: Variant[] = [
     { kind: 'starter', design: 'starter', task: { ...task, submission: starter } },
     ...[...designs].map(([design, submission]): Variant => {
@@ -50,60 +55,60 @@ export async function variantsOf(root: string, { own: _own, ...task }: Task, fol
   return { variants, problems: mutants.problems };
 }
 
-async function mutantsOf(
+async function buildMutantVariants(
   root: string,
   task: Task,
   designs: ReadonlyMap<string, string>,
   folder: string,
 ): Promise<Variants> {
-  const plants = await readPlants(root, task.id);
-  if (plants === null)
+  const definitions = await readAllMutants(root, task.id);
+  if (definitions === null)
     return {
       variants: [],
       problems: [`solutions/${task.id}/mutants.ts is missing. Create it, with mutants for each common mistake.`],
     };
   const problems: string[] = [];
-  const made = await Promise.all(
-    plants.map(async (one, i): Promise<Variant[]> => {
-      const { design = 'reference' } = one;
+  const built = await Promise.all(
+    definitions.map(async (mutant, i): Promise<Variant[]> => {
+      const { design = 'reference' } = mutant;
       const file = designs.get(design);
-      const planted =
+      const mutated =
         file === undefined
-          ? { problem: `${nameOf(one)}: there is no design ${design}` }
-          : await plant(await readFile(file, 'utf8'), one);
-      if ('problem' in planted) {
-        problems.push(`solutions/${task.id}/mutants.ts: ${planted.problem}.`);
+          ? { problem: `${mutantName(mutant)}: there is no design ${design}` }
+          : await applyMutant(await readFile(file, 'utf8'), mutant);
+      if ('problem' in mutated) {
+        problems.push(`solutions/${task.id}/mutants.ts: ${mutated.problem}.`);
         return [];
       }
       const submission = join(folder, `${task.id}-mutant-${i + 1}.ts`);
-      await writeFile(submission, planted.code);
+      await writeFile(submission, mutated.code);
       const variant = { design, task: { ...task, submission } };
-      if ('about' in one) return [{ ...variant, kind: 'slip', about: one.about }];
-      return [{ ...variant, kind: 'mutant', planted: { mistake: one.mistake, second: one.second ?? false } }];
+      if ('about' in mutant) return [{ ...variant, kind: 'slip', about: mutant.about }];
+      return [{ ...variant, kind: 'mutant', planted: { mistake: mutant.mistake, second: mutant.second ?? false } }];
     }),
   );
-  return { variants: made.flat(), problems };
+  return { variants: built.flat(), problems };
 }
 
-/** The planted mistakes that have a name. */
+/** Reads a task's mutants, omitting unnamed ones. Returns null if it has no mutant file. */
 export async function readMutants(root: string, task: string): Promise<readonly Mutant[] | null> {
-  const plants = await readPlants(root, task);
-  return plants?.filter((one) => 'mistake' in one) ?? null;
+  const definitions = await readAllMutants(root, task);
+  return definitions?.filter((mutant) => 'mistake' in mutant) ?? null;
 }
 
-/** Those of `mutants.ts` and of `<name>.mutants.ts` beside it. Null where there is none of these files. */
-async function readPlants(root: string, task: string): Promise<readonly (Mutant | Slip)[] | null> {
-  const files = filesLike(root, `solutions/${task}/*mutants.ts`);
-  const lists = await Promise.all(files.map((file) => readList(join(root, file))));
+/** Reads `mutants.ts` and every `<name>.mutants.ts` of a task. Returns null if none exists. */
+async function readAllMutants(root: string, task: string): Promise<readonly (Mutant | UnnamedMutant)[] | null> {
+  const files = globWorkbook(root, `solutions/${task}/*mutants.ts`);
+  const lists = await Promise.all(files.map((file) => importMutantFile(join(root, file))));
   return files.length === 0 ? null : lists.flat();
 }
 
-/** The file is TypeScript without imports at run time, so compiling it alone is enough. */
-async function readList(file: string): Promise<readonly (Mutant | Slip)[]> {
+/** A mutant file has no runtime imports, so it needs no bundling. */
+async function importMutantFile(file: string): Promise<readonly (Mutant | UnnamedMutant)[]> {
   const { transform } = await import('esbuild');
   const { code } = await transform(await readFile(file, 'utf8'), { loader: 'ts' });
   const module = (await import(`data:text/javascript,${encodeURIComponent(code)}`)) as {
-    mutants?: readonly (Mutant | Slip)[];
+    mutants?: readonly (Mutant | UnnamedMutant)[];
   };
   return module.mutants ?? [];
 }

@@ -12,15 +12,15 @@ import {
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
-import { plant } from '../authoring/mutant.ts';
+import { applyMutant } from '../authoring/mutant.ts';
 import { readMutants } from '../authoring/variants.ts';
-import { residentMb } from '../isolate/process-facts.ts';
+import { residentMb } from '../isolate/process-stats.ts';
 import { discover } from '../workbook/discover.ts';
 import { referenceIn } from '../workbook/reference-in.ts';
 
 /*
- * How long somebody waits for a command that starts from nothing, and how much memory all of its processes hold at most, beside
- * a bare `vitest run` of one empty test. The workbook is filled in with the references. From the workbook's folder:
+ * Measures the cold-start time and peak total memory of commands in a solved workbook, relative to `vitest run` with
+ * one empty test. Run from the workbook root:
  *   npx esbuild grader/bench/commands.ts --bundle --platform=node --format=esm --packages=external --outfile=node_modules/.cache/commands.mjs
  *   node node_modules/.cache/commands.mjs
  */
@@ -29,7 +29,7 @@ const ROUNDS = 3;
 const POLL_MS = 50;
 const repository = process.cwd();
 
-/** A copy of the workbook in which everything is solved. */
+/** Copies the workbook and fills in every task with its reference. */
 async function solvedWorkbook(): Promise<string> {
   const root = mkdtempSync(join(realpathSync(tmpdir()), 'commands-bench-'));
   for (const name of ['grader', 'solutions', 'tasks', 'templates', 'package.json', 'tsconfig.json'])
@@ -41,14 +41,14 @@ async function solvedWorkbook(): Promise<string> {
   return root;
 }
 
-/** The same with the first of a task's common mistakes in it. */
+/** Creates a solved workbook in which one task has the first mutant of its reference. */
 async function workbookWithMistake(id: string): Promise<string> {
   const task = (await discover(repository)).tasks.find((one) => one.id === id);
   const mutant = (await readMutants(repository, id))?.find(({ design }) => design === undefined);
-  const planted = mutant && (await plant(readFileSync(referenceIn(repository, id) ?? '', 'utf8'), mutant));
-  if (!task || !planted || 'problem' in planted) throw new Error(`No mutant applies to the reference of ${id}.`);
+  const mutated = mutant && (await applyMutant(readFileSync(referenceIn(repository, id) ?? '', 'utf8'), mutant));
+  if (!task || !mutated || 'problem' in mutated) throw new Error(`No mutant applies to the reference of ${id}.`);
   const root = await solvedWorkbook();
-  writeFileSync(join(root, 'tasks', id, task.manifest.file), planted.code);
+  writeFileSync(join(root, 'tasks', id, task.manifest.file), mutated.code);
   return root;
 }
 
@@ -61,16 +61,16 @@ interface Command {
   readonly cwd: string;
   readonly file: string;
   readonly args: readonly string[];
-  /** 0 unless given. */
+  /** Expected exit code; defaults to 0. */
   readonly exitCode?: number;
 }
 
-function costOf({ cwd, file, args, exitCode = 0 }: Command): Promise<Cost> {
+function measureCommand({ cwd, file, args, exitCode = 0 }: Command): Promise<Cost> {
   return new Promise((resolve, reject) => {
     const beganAt = performance.now();
     const child = spawn(process.execPath, [file, ...args], { cwd, stdio: 'ignore' });
     let mb = 0;
-    const poll = setInterval(() => (mb = Math.max(mb, familyMb(child.pid ?? 0))), POLL_MS);
+    const poll = setInterval(() => (mb = Math.max(mb, processTreeMb(child.pid ?? 0))), POLL_MS);
     child.once('error', reject);
     child.once('exit', (code) => {
       clearInterval(poll);
@@ -80,19 +80,19 @@ function costOf({ cwd, file, args, exitCode = 0 }: Command): Promise<Cost> {
   });
 }
 
-/** What a process and all that it has started hold; 0 where the system doesn't say. */
-function familyMb(pid: number): number {
+/** Returns the resident memory of a process and its descendants, or 0 if /proc can't be read. */
+function processTreeMb(pid: number): number {
   try {
     const children = readdirSync(`/proc/${pid}/task`).flatMap((thread) =>
       readFileSync(`/proc/${pid}/task/${thread}/children`, 'utf8').split(' ').filter(Boolean).map(Number),
     );
-    return residentMb(pid) + children.reduce((sum, child) => sum + familyMb(child), 0);
+    return residentMb(pid) + children.reduce((sum, child) => sum + processTreeMb(child), 0);
   } catch {
     return 0;
   }
 }
 
-function gradeIn(cwd: string, ...args: readonly string[]): Command {
+function gradeCommand(cwd: string, ...args: readonly string[]): Command {
   return { cwd, file: join(cwd, 'grader/bin/grade.js'), args };
 }
 
@@ -105,25 +105,25 @@ try {
       file: join(repository, 'node_modules/vitest/vitest.mjs'),
       args: ['run', '--root', '.'],
     },
-    grade: gradeIn(solved),
-    'grade task-01': gradeIn(solved, 'task-01'),
-    'grade task-03': gradeIn(solved, 'task-03'),
-    'grade task-03, a mistake': { ...gradeIn(mistaken, 'task-03'), exitCode: 1 },
-    'grade task-03 --isolated': gradeIn(solved, 'task-03', '--isolated', '--unsafe'),
-    'grade task-10': gradeIn(solved, 'task-10'),
-    'grade 1 2 ... 10': gradeIn(solved, ...Array.from({ length: 10 }, (_, i) => String(i + 1))),
-    'grade all': gradeIn(solved, 'all'),
+    grade: gradeCommand(solved),
+    'grade task-01': gradeCommand(solved, 'task-01'),
+    'grade task-03': gradeCommand(solved, 'task-03'),
+    'grade task-03, a mistake': { ...gradeCommand(mistaken, 'task-03'), exitCode: 1 },
+    'grade task-03 --isolated': gradeCommand(solved, 'task-03', '--isolated', '--unsafe'),
+    'grade task-10': gradeCommand(solved, 'task-10'),
+    'grade 1 2 ... 10': gradeCommand(solved, ...Array.from({ length: 10 }, (_, i) => String(i + 1))),
+    'grade all': gradeCommand(solved, 'all'),
   };
   // The first start compiles the grader.
-  for (const root of [solved, mistaken]) await costOf(gradeIn(root));
-  let bareMs = NaN;
+  for (const root of [solved, mistaken]) await measureCommand(gradeCommand(root));
+  let baselineMs = NaN;
   for (const [name, command] of Object.entries(rows)) {
     const costs: Cost[] = [];
-    for (let round = 0; round < ROUNDS; round++) costs.push(await costOf(command));
+    for (let round = 0; round < ROUNDS; round++) costs.push(await measureCommand(command));
     const ms = Math.min(...costs.map((cost) => cost.ms));
-    if (Number.isNaN(bareMs)) bareMs = ms;
+    if (Number.isNaN(baselineMs)) baselineMs = ms;
     console.log(
-      `${name.padEnd(28)} ${(ms / 1000).toFixed(2).padStart(7)} s   ratio ${(ms / bareMs).toFixed(2).padStart(6)}   ${Math.max(
+      `${name.padEnd(28)} ${(ms / 1000).toFixed(2).padStart(7)} s   ratio ${(ms / baselineMs).toFixed(2).padStart(6)}   ${Math.max(
         ...costs.map(({ mb }) => mb),
       )
         .toFixed(0)

@@ -1,7 +1,7 @@
-import { checkersNamed } from '../harness/protocol/known.ts';
+import { checkersNamed } from '../harness/protocol/registry.ts';
 import { explore } from '../harness/explore/explore.ts';
 import type { Explored } from '../api/suite.ts';
-import type { OpenNode } from '../harness/cluster/held-node.ts';
+import type { OpenNode } from '../harness/cluster/hosted-node.ts';
 import { assemblePaxos } from '../protocols/paxos/assemble.ts';
 import { collectModels } from '../testing/harness/collected-suite.ts';
 import { exploreNaively } from '../testing/harness/naive-explorer.ts';
@@ -10,27 +10,27 @@ import { openWith } from '../testing/harness/small-cluster.ts';
 import '../protocols/index.ts';
 
 /*
- * How fast the models of some tasks are explored with the reference's code, and how much faster
- * than by breadth-first search with whole states and keys of text, in one process and one run:
- * absolute numbers are for this machine at this moment only. Both must find the same states, but where
- * those that no rule tells apart are joined.
+ * Measures how fast some tasks' models are explored with the references, relative to a naive breadth-first search that
+ * stores whole states under string keys. Both run in one process; only the ratio carries over to other machines. With
+ * state merging off, both must find the same number of states.
  *
- * Node.js 20 can't run TypeScript, so:
- *   npx esbuild grader/bench/explore.ts --bundle --platform=node --format=esm --alias:#harness/suite=./grader/testing/harness/collected-suite.ts --outfile=/tmp/explore-bench.mjs && node /tmp/explore-bench.mjs
+ * Node.js 20 can't run TypeScript, so bundle it first:
+ *   npx esbuild grader/bench/explore.ts --bundle --platform=node --format=esm --alias:#harness/suite=./grader/testing/harness/collected-suite.ts --outfile=node_modules/.cache/explore.mjs
+ *   node node_modules/.cache/explore.mjs
  */
 
-/** The naive search gets no further in its patience than this. */
+/** The naive search is too slow to go further. */
 const NAIVE_STATES_MAX = 40_000;
 const ROUNDS = 3;
 
-interface Measured {
+interface Measurement {
   readonly states: number;
   readonly verdict: string;
   readonly runs: number;
   readonly seconds: number;
 }
 
-/** Suites, and the node that they are about. */
+/** The suites to load, with the node implementation that they test. */
 const suites: readonly { readonly open: OpenNode; readonly load: () => Promise<unknown> }[] = [
   {
     open: openWith(raftNode()),
@@ -51,7 +51,7 @@ const suites: readonly { readonly open: OpenNode; readonly load: () => Promise<u
 
 const checkersOf = ({ checkers }: Explored) => checkersNamed(checkers);
 
-/** Processor seconds: what else the machine does costs nothing. */
+/** Returns the result and the CPU seconds used, which other load on the machine barely affects. */
 async function timed<T>(run: () => Promise<T>): Promise<readonly [T, number]> {
   const before = process.cpuUsage();
   const result = await run();
@@ -59,24 +59,24 @@ async function timed<T>(run: () => Promise<T>): Promise<readonly [T, number]> {
   return [result, (user + system) / 1e6];
 }
 
-async function measure(model: Explored, open: OpenNode): Promise<Measured> {
-  let best: Measured | undefined;
+async function measure(model: Explored, open: OpenNode): Promise<Measurement> {
+  let best: Measurement | undefined;
   for (let round = 0; round < ROUNDS; round++) {
     const [{ states, verdict, locals }, seconds] = await timed(() =>
       explore({ model, checkers: checkersOf(model), open }),
     );
     if (!best || seconds < best.seconds) best = { states, verdict, runs: locals.runs, seconds };
   }
-  return best as Measured;
+  return best as Measurement;
 }
 
-async function measureNaive(model: Explored, open: OpenNode): Promise<Measured> {
+async function measureNaive(model: Explored, open: OpenNode): Promise<Measurement> {
   const [{ states, verdict }, seconds] = await timed(() => exploreNaively(model, checkersOf(model), open));
   return { states, verdict, runs: NaN, seconds };
 }
 
-/** The states that both must find: without any joined. */
-async function mustBeEqual(model: Explored, open: OpenNode, naive: Measured): Promise<void> {
+/** Throws unless the explorer, with state merging off, finds as many states as the naive search. */
+async function assertSameStateCount(model: Explored, open: OpenNode, naive: Measurement): Promise<void> {
   const { states } = await explore({ model, checkers: checkersOf(model), open, joinFrom: Infinity });
   if (states !== naive.states)
     throw new Error(`${model.name}: ${states} states, but the naive search found ${naive.states}`);
@@ -94,28 +94,28 @@ async function main(): Promise<void> {
         statesMax: 3_000_000,
         name: `${model.name}, without state abstraction`,
       }));
-    for (const model of [...models, ...large]) console.log(await lineOf(model, open));
+    for (const model of [...models, ...large]) console.log(await benchmarkModel(model, open));
   }
 }
 
-async function lineOf(model: Explored, open: OpenNode): Promise<string> {
-  const ours = await measure(model, open);
+async function benchmarkModel(model: Explored, open: OpenNode): Promise<string> {
+  const optimized = await measure(model, open);
   const naive = await measureNaive({ ...model, statesMax: Math.min(model.statesMax, NAIVE_STATES_MAX) }, open);
-  if (naive.verdict === 'complete') await mustBeEqual(model, open, naive);
-  const [rate, naiveRate] = [ours, naive].map(({ states, seconds }) => states / seconds) as [number, number];
+  if (naive.verdict === 'complete') await assertSameStateCount(model, open, naive);
+  const [rate, naiveRate] = [optimized, naive].map(({ states, seconds }) => states / seconds) as [number, number];
   const cells = [
-    number(ours.states).padStart(9),
-    ours.verdict.padEnd(9),
-    number(ours.runs).padStart(9),
-    number(rate).padStart(12),
-    `${number(naiveRate)}${naive.verdict === 'cut' ? ' (partial)' : ''}`.padStart(17),
+    formatNumber(optimized.states).padStart(9),
+    optimized.verdict.padEnd(9),
+    formatNumber(optimized.runs).padStart(9),
+    formatNumber(rate).padStart(12),
+    `${formatNumber(naiveRate)}${naive.verdict === 'cut' ? ' (partial)' : ''}`.padStart(17),
     (rate / naiveRate).toFixed(0).padStart(5),
     model.name,
   ];
   return cells.join('   ');
 }
 
-function number(value: number): string {
+function formatNumber(value: number): string {
   return Math.round(value).toLocaleString('en');
 }
 

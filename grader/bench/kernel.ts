@@ -10,47 +10,48 @@ import { raftNode } from '../testing/harness/reference-parts.ts';
 import { openWith, smallCluster } from '../testing/harness/small-cluster.ts';
 
 /*
- * How fast the kernel moves messages, as a ratio to a bare heap that moves the same ones, in
- * one process and one run: absolute numbers are for this machine at this moment only.
+ * Measures the simulator's message throughput relative to a bare heap that moves the same messages. Both run in one
+ * process; only the ratio carries over to other machines.
  *
- * Node.js 20 can't run TypeScript, so:
- *   npx esbuild grader/bench/kernel.ts --bundle --platform=node --format=esm --outfile=/tmp/kernel-bench.mjs && node /tmp/kernel-bench.mjs
+ * Node.js 20 can't run TypeScript, so bundle it first:
+ *   npx esbuild grader/bench/kernel.ts --bundle --platform=node --format=esm --outfile=node_modules/.cache/kernel.mjs
+ *   node node_modules/.cache/kernel.mjs
  */
 
 const SERVERS = ['S1', 'S2', 'S3', 'S4', 'S5'];
 const MESSAGES = 200_000;
-/** Messages under way at any moment. */
-const UNDER_WAY = 200;
+/** Number of messages in flight at any time. */
+const IN_FLIGHT = 200;
 const ROUNDS = 7;
 
-interface Letter extends Envelope {
-  /** Number of the server that it is for. */
-  readonly at: number;
+interface Packet extends Envelope {
+  /** The recipient's index in `SERVERS`. */
+  readonly recipient: number;
 }
 
-function letterTo(at: number): Letter {
+function packetTo(recipient: number): Packet {
   return {
-    from: SERVERS[(at + SERVERS.length - 1) % SERVERS.length] as string,
-    to: SERVERS[at] as string,
+    from: SERVERS[(recipient + SERVERS.length - 1) % SERVERS.length] as string,
+    to: SERVERS[recipient] as string,
     label: 'Pass',
-    at,
+    recipient,
   };
 }
 
 interface BareItem {
   readonly time: number;
   readonly order: number;
-  readonly letter: Letter;
+  readonly packet: Packet;
 }
 
-/** A plain binary heap of objects over (time, order), as one would write it without thinking of speed. */
+/** The baseline: an unoptimized binary heap of objects, ordered by (time, order). */
 class BareHeap {
   #items: BareItem[] = [];
   #pushed = 0;
 
-  push(time: number, letter: Letter): void {
+  push(time: number, packet: Packet): void {
     const items = this.#items;
-    const item = { time, order: this.#pushed++, letter };
+    const item = { time, order: this.#pushed++, packet: packet };
     let hole = items.length;
     while (hole > 0) {
       const parent = (hole - 1) >> 1;
@@ -85,44 +86,47 @@ function isBefore(a: BareItem, b: BareItem): boolean {
   return a.time < b.time || (a.time === b.time && a.order < b.order);
 }
 
-/** Each message that arrives sends the next one, to the server after it. */
+/** Passes messages around a ring: each delivery sends one message to the next server. */
 function bareLoop(): void {
   const heap = new BareHeap();
   const random = randomFor(1, 'network');
-  for (let i = 0; i < UNDER_WAY; i++) heap.push(random.between(1, 10), letterTo(i % SERVERS.length));
+  for (let i = 0; i < IN_FLIGHT; i++) heap.push(random.between(1, 10), packetTo(i % SERVERS.length));
   for (let handled = 0; handled < MESSAGES; handled++) {
     const item = heap.pop();
     if (item === undefined) return;
-    heap.push(item.time + random.between(1, 10), letterTo((item.letter.at + 1) % SERVERS.length));
+    heap.push(item.time + random.between(1, 10), packetTo((item.packet.recipient + 1) % SERVERS.length));
   }
 }
 
-/** The same with the kernel's queue, and a network that decides the fate of each message. */
+/** Runs the ring on the kernel's event queue and simulated network. */
 function kernelLoop(): void {
-  const queue = new EventQueue<Letter>();
-  const network = new Network<Letter>(calmNetwork, randomFor(1, 'network'));
+  const queue = new EventQueue<Packet>();
+  const network = new Network<Packet>(calmNetwork, randomFor(1, 'network'));
   let now = 0;
-  const post = (letter: Letter): void => {
-    const fate = network.fateOf(letter);
-    if (fate.kind === 'delays') for (const delayMs of fate.delaysMs) queue.push(now + delayMs, letter);
+  const send = (packet: Packet): void => {
+    const fate = network.fateOf(packet);
+    if (fate.kind === 'delays') for (const delayMs of fate.delaysMs) queue.push(now + delayMs, packet);
   };
-  for (let i = 0; i < UNDER_WAY; i++) post(letterTo(i % SERVERS.length));
+  for (let i = 0; i < IN_FLIGHT; i++) send(packetTo(i % SERVERS.length));
   for (let handled = 0; handled < MESSAGES; handled++) {
     now = queue.nextTime;
-    const letter = queue.pop();
-    if (letter === undefined) return;
-    post(letterTo((letter.at + 1) % SERVERS.length));
+    const packet = queue.pop();
+    if (packet === undefined) return;
+    send(packetTo((packet.recipient + 1) % SERVERS.length));
   }
 }
 
-/** The same between nodes of a real cluster: copies, effects, steps and all. The trace is made, and kept or thrown away. */
-async function clusterLoop(isTraceKept: boolean): Promise<void> {
+/**
+ * Runs the ring on a full cluster, including copying and effects. Trace events are always created, and optionally
+ * stored.
+ */
+async function clusterLoop(storesTrace: boolean): Promise<void> {
   const pass: Message = { type: 'Pass' };
   const { cluster } = smallCluster(
     (_state, event, ctx) => {
       if (event.kind === 'message' || event.kind === 'start') {
         const next = SERVERS[(SERVERS.indexOf(ctx.id) + 1) % SERVERS.length] as string;
-        const copies = event.kind === 'start' ? UNDER_WAY / SERVERS.length : 1;
+        const copies = event.kind === 'start' ? IN_FLIGHT / SERVERS.length : 1;
         for (let i = 0; i < copies; i++) ctx.send(next, event.kind === 'message' ? event.message : pass);
       }
     },
@@ -130,7 +134,7 @@ async function clusterLoop(isTraceKept: boolean): Promise<void> {
       servers: SERVERS,
       network: calmNetwork,
       ceilings: { events: MESSAGES, queue: 20_000 },
-      ...(!isTraceKept && { onEvent: () => false }),
+      ...(!storesTrace && { onEvent: () => false }),
     },
   );
   await cluster.run(1e9);
@@ -144,7 +148,7 @@ const raftScenario: Scenario = {
   workload: { everyMs: 50, command: (count) => ({ command: { op: 'put', key: `k${count % 20}`, value: count } }) },
 };
 
-/** Whole Raft nodes of reference parts, with or without checkers. Returns how many events the nodes handled. */
+/** Runs reference Raft nodes, with or without checkers. Returns the number of events handled. */
 async function raftLoop(hasCheckers: boolean): Promise<number> {
   const program = raftNode();
   let handled = 0;
@@ -164,7 +168,7 @@ async function raftLoop(hasCheckers: boolean): Promise<number> {
 
 interface Loop {
   readonly name: string;
-  /** Runs it once; how many events that were. */
+  /** Runs the loop once and returns the number of events handled. */
   readonly run: () => number | Promise<number>;
 }
 
@@ -177,13 +181,13 @@ const loops: readonly Loop[] = [
   { name: 'Raft nodes, all checkers', run: () => raftLoop(true) },
 ];
 
-/** Runs all loops in turn, several times, and takes the best of each, in processor time: what else the machine does only ever slows. */
+/** Runs the loops in several interleaved rounds and reports each one's best CPU time, since noise only slows a run. */
 async function main(): Promise<void> {
-  const chosen = process.argv[2];
-  const wanted = loops.filter(({ name }) => chosen === undefined || name.includes(chosen) || name.startsWith('bare'));
+  const filter = process.argv[2];
+  const selected = loops.filter(({ name }) => filter === undefined || name.includes(filter) || name.startsWith('bare'));
   const best = new Map<string, number>();
   for (let round = 0; round < ROUNDS; round++) {
-    for (const { name, run } of wanted) {
+    for (const { name, run } of selected) {
       const before = process.cpuUsage();
       const events = await run();
       const { user, system } = process.cpuUsage(before);

@@ -2,26 +2,35 @@ import { checkLinearizable } from '../harness/checkers/linearizability/check.ts'
 import { linearizability } from '../harness/checkers/linearizability/fold.ts';
 import { registerSpecification, type Operation } from '../harness/checkers/linearizability/specification.ts';
 import { Broken } from '../harness/trace/checker.ts';
-import { historyOf, registerCall, registerLie, type HistoryOptions } from '../testing/harness/histories.ts';
+import {
+  generateHistory,
+  randomRegisterCalls,
+  corruptRegisterResults,
+  type HistoryOptions,
+} from '../testing/harness/histories.ts';
 import { traceOf } from '../testing/harness/history-trace.ts';
-import { isExplainable } from '../testing/harness/wing-gong.ts';
+import { isLinearizableByBruteForce } from '../testing/harness/wing-gong.ts';
 
 /*
- * What it costs to judge a history: an operation's share of the search and of the fold, as a ratio to
- * handing it once to the specification; and how many operations Wing and Gong's search tries without a
- * memory, on the small ones. One process, one run: times are for this machine at this moment only.
+ * Measures the cost per operation of the two linearizability checkers, the offline search and the incremental checker
+ * ("fold"), relative to applying the operation to the specification once. For small histories it also counts the
+ * operations that Wing and Gong's search tries without memoization. Only the ratios carry over to other machines.
  *
- * Node.js 20 can't run TypeScript, so:
- *   npx esbuild grader/bench/linearizability.ts --bundle --platform=node --format=esm --outfile=/tmp/linearizability-bench.mjs && node /tmp/linearizability-bench.mjs
+ * Node.js 20 can't run TypeScript, so bundle it first:
+ *   npx esbuild grader/bench/linearizability.ts --bundle --platform=node --format=esm --outfile=node_modules/.cache/linearizability.mjs
+ *   node node_modules/.cache/linearizability.mjs
  */
 
 const ROUNDS = 3;
-/** Wing and Gong's search gets no further in its patience than this. */
+/** Wing and Gong's search is aborted after this many tries. */
 const TRIES_MAX = 2_000_000;
-/** The fold is for simulations, which have a few clients: it has to go on without knowing what open operations will return. */
-const FOLDED_MAX = 12;
-/** Wing and Gong's search is asked about histories no longer than this. */
-const SMALL = 50;
+/**
+ * The incremental checker suits only the few clients of a simulation, because it can't know what pending operations
+ * will return.
+ */
+const INCREMENTAL_CLIENTS_MAX = 12;
+/** The longest history given to Wing and Gong's search. */
+const NAIVE_HISTORY_MAX = 50;
 
 const specification = registerSpecification;
 
@@ -30,12 +39,16 @@ interface Case {
   readonly history: readonly Operation[];
 }
 
-function made(name: string, options: Omit<HistoryOptions, 'specification'>, last: readonly Operation[] = []): Case {
-  return { name, history: [...historyOf(5, { specification, ...options }), ...last] };
+function makeCase(
+  name: string,
+  options: Omit<HistoryOptions, 'specification'>,
+  suffix: readonly Operation[] = [],
+): Case {
+  return { name, history: [...generateHistory(5, { specification, ...options }), ...suffix] };
 }
 
-/** Begins when all is over, and returns what was never written. */
-const impossible: Operation = {
+/** A read that starts after all other operations and returns a value that was never written. */
+const impossibleRead: Operation = {
   id: 1e6,
   client: 'C0',
   call: { type: 'read', key: 'x' },
@@ -44,34 +57,38 @@ const impossible: Operation = {
   result: { type: 'read_ok', value: 'never written' },
 };
 
-const ten = { clients: 10, operations: 10_000, call: registerCall({ keys: 10, values: 1000 }) };
-const fifty = { clients: 50, operations: 1000, call: registerCall({ keys: 1, values: 1000, casPerTen: 2 }) };
-const few = { ...fifty, call: registerCall({ keys: 1, values: 5, casPerTen: 2 }) };
-const lost = { ...few, operations: 500, indefinitePerTen: 1 };
-const lie = registerLie({ values: 5, perHundred: 1 });
-const small = { clients: 4, operations: 24, call: registerCall({ keys: 1, values: 3 }) };
+const tenClients = { clients: 10, operations: 10_000, call: randomRegisterCalls({ keys: 10, values: 1000 }) };
+const fiftyClients = {
+  clients: 50,
+  operations: 1000,
+  call: randomRegisterCalls({ keys: 1, values: 1000, casPerTen: 2 }),
+};
+const fewValues = { ...fiftyClients, call: randomRegisterCalls({ keys: 1, values: 5, casPerTen: 2 }) };
+const lostReplies = { ...fewValues, operations: 500, indefinitePerTen: 1 };
+const corruptResult = corruptRegisterResults({ values: 5, perHundred: 1 });
+const small = { clients: 4, operations: 24, call: randomRegisterCalls({ keys: 1, values: 3 }) };
 
 const cases: readonly Case[] = [
-  made('10,000 operations, 10 clients, 10 keys', ten),
-  made('as above, with an invalid final read', ten, [impossible]),
-  made('1,000 operations, 50 clients, one key', fifty),
-  made('as above, with an invalid final read', fifty, [impossible]),
-  made('50 clients, one key, 5 values', few),
-  made('as above, with an invalid final read', few, [impossible]),
-  made('as above, with 1% wrong results instead', { ...few, lie }),
-  made('50 clients, one key, 5 values, 10% unknown outcomes', lost),
-  made('as above, with an invalid final read', lost, [impossible]),
-  made('24 operations, 4 clients, one key', small),
-  made('as above, with an invalid final read', small, [impossible]),
-  made('6 clients, 3 keys, 10% unknown outcomes', {
+  makeCase('10,000 operations, 10 clients, 10 keys', tenClients),
+  makeCase('as above, with an invalid final read', tenClients, [impossibleRead]),
+  makeCase('1,000 operations, 50 clients, one key', fiftyClients),
+  makeCase('as above, with an invalid final read', fiftyClients, [impossibleRead]),
+  makeCase('50 clients, one key, 5 values', fewValues),
+  makeCase('as above, with an invalid final read', fewValues, [impossibleRead]),
+  makeCase('as above, with 1% wrong results instead', { ...fewValues, corrupt: corruptResult }),
+  makeCase('50 clients, one key, 5 values, 10% unknown outcomes', lostReplies),
+  makeCase('as above, with an invalid final read', lostReplies, [impossibleRead]),
+  makeCase('24 operations, 4 clients, one key', small),
+  makeCase('as above, with an invalid final read', small, [impossibleRead]),
+  makeCase('6 clients, 3 keys, 10% unknown outcomes', {
     clients: 6,
     operations: 600,
-    call: registerCall({ keys: 3, values: 600 }),
+    call: randomRegisterCalls({ keys: 3, values: 600 }),
     indefinitePerTen: 1,
   }),
 ];
 
-/** The best of some rounds, in processor milliseconds: what else the machine does only ever slows. */
+/** Returns the result and the lowest CPU time of several rounds, in milliseconds. Noise only slows a run. */
 function bestOf<T>(run: () => T): readonly [T, number] {
   let best = Infinity;
   let result: T | undefined;
@@ -85,11 +102,11 @@ function bestOf<T>(run: () => T): readonly [T, number] {
   return [result as T, best];
 }
 
-function applied(history: readonly Operation[]): void {
+function applyAll(history: readonly Operation[]): void {
   for (const { call } of history) specification.apply(1, call);
 }
 
-function folded(history: readonly Operation[]): string {
+function checkIncrementally(history: readonly Operation[]): string {
   const checker = linearizability();
   let memory = checker.start;
   for (const event of traceOf(history)) {
@@ -100,11 +117,11 @@ function folded(history: readonly Operation[]): string {
   return Object.values(memory.keys).some(({ isCut }) => isCut) ? 'undecided' : 'linearizable';
 }
 
-/** How many operations Wing and Gong's search tries. */
-function triesOf(history: readonly Operation[]): number {
+/** Counts the operations that Wing and Gong's search tries. */
+function countNaiveTries(history: readonly Operation[]): number {
   let tries = 0;
   try {
-    isExplainable(history, specification, () => {
+    isLinearizableByBruteForce(history, specification, () => {
       if (++tries > TRIES_MAX) throw new RangeError('Search limit reached.');
     });
   } catch (error) {
@@ -117,16 +134,16 @@ function main(): void {
   console.log(
     'verdict        search ms    x baseline   online ms    x baseline   online result    naive search   history',
   );
-  // Many times, for one is too short to measure.
-  const [, often] = bestOf(() => {
-    for (let i = 0; i < 100; i++) applied(cases[0]?.history ?? []);
+  // Repeated because a single pass is too short to measure.
+  const [, repeatedMs] = bestOf(() => {
+    for (let i = 0; i < 100; i++) applyAll(cases[0]?.history ?? []);
   });
-  const perApply = often / 100 / (cases[0]?.history.length ?? 1);
+  const perApply = repeatedMs / 100 / (cases[0]?.history.length ?? 1);
   for (const { name, history } of cases) {
     const [{ verdict }, searchMs] = bestOf(() => checkLinearizable(history, specification));
-    const isFolded = new Set(history.map(({ client }) => client)).size <= FOLDED_MAX;
-    const [foldSays, foldMs] = isFolded ? bestOf(() => folded(history)) : ['', NaN];
-    const tries = history.length > SMALL ? NaN : triesOf(history);
+    const runsIncremental = new Set(history.map(({ client }) => client)).size <= INCREMENTAL_CLIENTS_MAX;
+    const [incrementalVerdict, incrementalMs] = runsIncremental ? bestOf(() => checkIncrementally(history)) : ['', NaN];
+    const tries = history.length > NAIVE_HISTORY_MAX ? NaN : countNaiveTries(history);
     const ratio = (ms: number): string =>
       (Number.isNaN(ms) ? '' : (ms / history.length / perApply).toFixed(0)).padStart(12);
     console.log(
@@ -134,9 +151,9 @@ function main(): void {
         verdict.padEnd(12),
         searchMs.toFixed(1).padStart(11),
         ratio(searchMs),
-        (isFolded ? foldMs.toFixed(1) : '').padStart(10),
-        ratio(foldMs),
-        foldSays.padEnd(12),
+        (runsIncremental ? incrementalMs.toFixed(1) : '').padStart(10),
+        ratio(incrementalMs),
+        incrementalVerdict.padEnd(12),
         (Number.isNaN(tries) ? '' : tries > TRIES_MAX ? `over ${TRIES_MAX / 1e6}M tries` : `${tries} tries`).padStart(
           14,
         ),

@@ -5,27 +5,27 @@ import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
-/** Packages that every command or every run loads: as parts of the bundle they cost a tenth. */
+/** Packages that every command or run loads. Bundled, they load in a tenth of the time. */
 const BUNDLED = new Set(['@vitest/runner', 'diff', 'fast-glob', 'picocolors', 'ses']);
-/** TypeScript's nine megabytes: an `import` would search them for names first, which takes half as long again. */
-const REQUIRED = 'ts-morph';
-const REQUIRE =
+/** Loaded with `require`: an `import` would first scan TypeScript's 9 MB for export names, which takes 50% longer. */
+const LOADED_BY_REQUIRE = 'ts-morph';
+const REQUIRE_SHIM =
   "import { createRequire as createRequireOf } from 'node:module';\nconst require = createRequireOf(import.meta.url);";
 const STALE_MS = 60 * 60 * 1000;
 
 /**
- * The folder of the grader's JavaScript, built from its TypeScript when that has changed.
- * Kept by a hash of the sources, so that starting costs a few file stats and no compiler. No script of npm's
- * builds it: `npm ci --ignore-scripts` is enough, and an edited grader never runs as it was.
+ * Returns the folder of the compiled grader, building it first if the sources have changed.
+ * The build is cached by a hash of the sources, so a normal start costs only some file stats. No npm script is
+ * involved: `npm ci --ignore-scripts` is enough, and an edited grader never runs stale code.
  */
 export async function findBundle(root) {
   const grader = join(root, 'grader');
   const hash = hashSources(grader);
-  const places = [() => join(root, 'node_modules', '.cache', 'the-consensus'), temporaryPlace];
-  let refused;
-  for (const place of places) {
+  const cacheLocations = [() => join(root, 'node_modules', '.cache', 'the-consensus'), userTempFolder];
+  let lastError;
+  for (const location of cacheLocations) {
     try {
-      const cache = place();
+      const cache = location();
       const folder = join(cache, hash);
       if (existsSync(join(folder, 'cli.js'))) return folder;
       mkdirSync(cache, { recursive: true, mode: 0o700 });
@@ -33,15 +33,15 @@ export async function findBundle(root) {
       removeStale(cache, folder);
       return folder;
     } catch (error) {
-      // A checkout that the system won't let us write is graded from the temporary folder.
+      // If the checkout is not writable, fall back to the temporary folder.
       if (typeof error?.syscall !== 'string') throw error;
-      refused = error;
+      lastError = error;
     }
   }
-  throw refused;
+  throw lastError;
 }
 
-/** Names, sizes and times rather than contents: a few milliseconds for hundreds of files. */
+/** Hashes paths, sizes and modification times instead of contents, which takes only a few milliseconds. */
 function hashSources(grader) {
   const hash = createHash('sha256').update(`${grader}\n`);
   const visit = (folder) => {
@@ -76,7 +76,7 @@ async function build(grader, cache, folder) {
     plugins: [packagesByUrl],
   };
   try {
-    // A file for itself: behind a fence there is no other.
+    // The host is bundled into a single file, because a sandbox contains no other files.
     const host = bundleHost(bundle, common, grader, draft);
     const rest = bundle({
       ...common,
@@ -96,8 +96,8 @@ async function build(grader, cache, folder) {
       splitting: true,
       sourcemap: 'linked',
       define: { CHECKOUT_URL: JSON.stringify(import.meta.url) },
-      // What is left of CommonJS in those packages asks for Node.js's modules.
-      banner: { js: REQUIRE },
+      // Bundled CommonJS packages need `require` for Node.js built-ins.
+      banner: { js: REQUIRE_SHIM },
     });
     await Promise.all([host, rest]);
     publish(draft, folder);
@@ -106,7 +106,10 @@ async function build(grader, cache, folder) {
   }
 }
 
-/** The language is hardened before anything else of the host begins; it keeps the names of what it puts in the place of the language's own. */
+/**
+ * Bundles the code host. The lockdown code goes into the banner so that it runs first, and `keepNames` preserves the
+ * names of the built-ins that it replaces.
+ */
 async function bundleHost(bundle, common, grader, draft) {
   const entry = join(grader, 'isolate/lock-down.ts');
   const { outputFiles } = await bundle({
@@ -127,7 +130,10 @@ async function bundleHost(bundle, common, grader, draft) {
   });
 }
 
-/** The bundle may lie outside the checkout, where a bare `yargs` would not be found. */
+/**
+ * Resolves unbundled packages to absolute locations. The bundle may be outside the checkout, where a bare `yargs` would
+ * not resolve.
+ */
 const packagesByUrl = {
   name: 'packages-by-url',
   setup(build) {
@@ -135,7 +141,7 @@ const packagesByUrl = {
       if (kind === 'entry-point') return undefined;
       if (BUNDLED.has(path) || importer.includes('node_modules')) return undefined;
       if (kind === 'require-call') return { path: fileURLToPath(import.meta.resolve(path)), external: true };
-      if (path === REQUIRED) return { path, namespace: 'required' };
+      if (path === LOADED_BY_REQUIRE) return { path, namespace: 'required' };
       return { path: isBuiltin(path) ? path : import.meta.resolve(path), external: true };
     });
     build.onLoad({ filter: /.*/, namespace: 'required' }, ({ path }) => ({
@@ -144,7 +150,9 @@ const packagesByUrl = {
   },
 };
 
-/** Two graders may build at once: the first to rename wins, and both have the same files. */
+/**
+ * Moves a finished build into place. If two graders build at once, the first rename wins; their files are identical.
+ */
 function publish(draft, folder) {
   try {
     renameSync(draft, folder);
@@ -153,7 +161,7 @@ function publish(draft, folder) {
   }
 }
 
-/** Keeps what another grader, started before the sources changed, may still be loading from. */
+/** Removes old bundles. Recent ones stay, because a running grader may still load from them. */
 function removeStale(cache, current) {
   for (const name of readdirSync(cache)) {
     const path = join(cache, name);
@@ -163,14 +171,14 @@ function removeStale(cache, current) {
   }
 }
 
-/** A folder of this user's own: on a shared machine nobody else may put a bundle there. */
-function temporaryPlace() {
+/** Returns a temporary folder owned by this user, so that other users can't substitute a bundle. */
+function userTempFolder() {
   const user = process.getuid?.() ?? 'user';
-  const place = join(tmpdir(), `the-consensus-${user}`);
-  mkdirSync(place, { recursive: true, mode: 0o700 });
-  const { uid } = lstatSync(place);
+  const location = join(tmpdir(), `the-consensus-${user}`);
+  mkdirSync(location, { recursive: true, mode: 0o700 });
+  const { uid } = lstatSync(location);
   if (process.getuid && uid !== process.getuid()) {
-    throw new Error(`${place} belongs to another user: remove it, or set TMPDIR to a folder that you own.`);
+    throw new Error(`${location} belongs to another user: remove it, or set TMPDIR to a folder that you own.`);
   }
-  return place;
+  return location;
 }

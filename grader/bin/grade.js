@@ -1,5 +1,5 @@
 #!/usr/bin/env node
-// Plain JavaScript without static imports, so that an old Node.js reaches the sentence below.
+// Plain JavaScript without static imports, so that an old Node.js gets as far as the version check.
 const [major, minor] = process.versions.node.split('.').map(Number);
 const supported = (major === 20 && minor >= 19) || (major === 22 && minor >= 12) || major >= 24;
 

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { findBundle } from './bundle.js';
 
-/** Finds the workbook that this file belongs to, gets its grader ready, and hands over. */
+/** Locates the workbook, builds the grader if necessary and runs the CLI. */
 export async function start() {
   const root = fileURLToPath(new URL('../..', import.meta.url));
   if (!existsSync(join(root, 'node_modules', 'esbuild'))) {
@@ -21,7 +21,7 @@ export async function start() {
   process.exitCode = await main({ root, bundle, argv: process.argv.slice(2) });
 }
 
-function fail(sentence) {
-  process.stderr.write(`${sentence}\n`);
+function fail(message) {
+  process.stderr.write(`${message}\n`);
   process.exitCode = 3;
 }

@@ -123,7 +123,7 @@ const systems: Record<string, (student: Student) => { cells: Record<string, stri
 
 test.each(Object.entries(systems))('nobody is lost, doubled or given another’s mark: %s', async (system, describe) => {
   // Few names make namesakes common. Some logins end like others, and extra columns hold other people's ids.
-  const drawn = fc.record({
+  const studentArbitrary = fc.record({
     first: fc.constantFrom('Wei', 'Li', 'Zoë', 'Mary-Ann'),
     last: fc.constantFrom('Li', 'Wei', 'O’Hara', 'de la Cruz'),
     part: fc.constantFrom('submits', 'submits', 'absent', 'unlisted'),
@@ -131,7 +131,7 @@ test.each(Object.entries(systems))('nobody is lost, doubled or given another’s
     lineEnd: fc.constantFrom('\n', '\r\n'),
   });
   const property = fc.asyncProperty(
-    fc.array(drawn, { minLength: 3, maxLength: 12 }),
+    fc.array(studentArbitrary, { minLength: 3, maxLength: 12 }),
     fc.array(fc.nat(), { minLength: 10, maxLength: 10 }),
     fc.constantFrom(',', ';', '\t'),
     async (draws, columnOrder, delimiter) => {

@@ -1,5 +1,5 @@
-import type { Download, Refused } from './download.ts';
-import { listed } from './find-files.ts';
+import type { Download, RefusedEntry } from './download.ts';
+import { sortAndTruncate } from './find-files.ts';
 import { createIdentifier } from './identify.ts';
 import { indexPeople } from './people-index.ts';
 import { describePerson, type Person } from './people.ts';
@@ -18,7 +18,7 @@ export interface Assignment {
   /** One for each person, in the roster's order. */
   readonly outcomes: readonly (Outcome & { readonly person: Person })[];
   /** The refused files that are not mentioned in an outcome. */
-  readonly refused: readonly Refused[];
+  readonly refused: readonly RefusedEntry[];
   readonly warnings: readonly Warning[];
 }
 
@@ -63,14 +63,14 @@ export function assignSubmissions(
     if (kind !== 'conflict' && sections.length > 1)
       warnings.push({
         submission,
-        text: `It counts for students of sections ${listed(sections).join(', ')}. If they are different teams, give each its own name.`,
+        text: `It counts for students of sections ${sortAndTruncate(sections).join(', ')}. If they are different teams, give each its own name.`,
       });
     for (const person of [...authors, ...partners]) claims.get(person)?.push({ kind, submission });
     if (kind === 'match')
       for (const person of index.byGroup(team ?? '')) claims.get(person)?.push({ kind: 'moodle-team', submission });
   }
 
-  const refusals = new Map<Person, Refused>();
+  const refusals = new Map<Person, RefusedEntry>();
   for (const file of refused) {
     const { kind, people: authors } = identify({
       system: null,
@@ -79,19 +79,24 @@ export function assignSubmissions(
     });
     for (const person of authors) if (kind === 'match' && claims.get(person)?.length === 0) refusals.set(person, file);
   }
-  const outcomes = [...claims].map(([person, own]) => ({
+  const outcomes = [...claims].map(([person, personClaims]) => ({
     person,
-    ...decide(person, own, refusals.get(person), warnings),
+    ...chooseSubmission(person, personClaims, refusals.get(person), warnings),
   }));
   const mentioned = new Set(refusals.values());
   return { outcomes, refused: refused.filter((file) => !mentioned.has(file)), warnings };
 }
 
-function decide(person: Person, claims: readonly Claim[], refusal: Refused | undefined, warnings: Warning[]): Outcome {
+function chooseSubmission(
+  person: Person,
+  claims: readonly Claim[],
+  refusal: RefusedEntry | undefined,
+  warnings: Warning[],
+): Outcome {
   const kind = CLAIMS.find((one) => claims.some((claim) => claim.kind === one));
   const submissions = [...new Set(claims.filter((claim) => claim.kind === kind).map(({ submission }) => submission))];
   const [first] = submissions;
-  const names = listed(submissions).join(', ');
+  const names = sortAndTruncate(submissions).join(', ');
   if (first === undefined)
     return { submission: null, why: refusal ? `${refusal.name} ${refusal.why}` : NOTHING_SUBMITTED };
   if (kind === 'conflict') return { submission: null, why: `it is unclear who handed in ${names}` };

@@ -33,7 +33,7 @@ function mistake(id: string): Mistake {
   };
 }
 
-function result(task: string, verdict: TestResult['verdict'], made?: string, finding?: string): TaskResult {
+function result(task: string, verdict: TestResult['verdict'], mistakeId?: string, finding?: string): TaskResult {
   const test: TestResult = {
     name: 'a',
     suite: 'unit',
@@ -44,8 +44,8 @@ function result(task: string, verdict: TestResult['verdict'], made?: string, fin
     events: 1,
     ...(finding && { failure: { summary: 'Not written.', finding } }),
   };
-  const diagnoses = made === undefined ? [] : [{ mistake: made, title: made, signs: [] }];
-  const cause = made === undefined ? undefined : { function: `function${made}` };
+  const diagnoses = mistakeId === undefined ? [] : [{ mistake: mistakeId, title: mistakeId, signs: [] }];
+  const cause = mistakeId === undefined ? undefined : { function: `function${mistakeId}` };
   return {
     task,
     title: 'T',
@@ -95,7 +95,7 @@ const settings = {
 };
 const results = classResults(settings, submissions, tasks, root);
 
-test('the table has a row for everybody, and nothing in it is a formula', () => {
+test('the scores table has a row for everyone and escapes formulas', () => {
   const firstColumns = scoresTable(results)
     .split('\r\n')
     .map((row) => row.replace(/(?:,[^,]*){10}$/, ''));
@@ -103,7 +103,7 @@ test('the table has a row for everybody, and nothing in it is a formula', () => 
     '"submission","points of 40","task-01 of 20","task-02 of 20","remark"',
     '"\'=1+1, #1?",0,0,0,""',
     '"ada",20,20,0,""',
-    // What is a starter still was not handed in.
+    // A starter counts as not submitted.
     '"ben",0,0,"","task-01: 1 test had to be stopped (timeout)."',
     '"<img src=x onerror=alert(1)>\\u{202e}","","","","Not graded: has a name that isn’t a valid file name on every system: rename it"',
     '"cem","","","","Not graded: It has no folder `tasks`. It is empty."',
@@ -124,7 +124,7 @@ test('the table has a row for everybody, and nothing in it is a formula', () => 
 });
 
 test.runIf(hasBrowser())(
-  'the page begins with what to explain again, is whole, and can be read by everybody',
+  'the class page is complete and accessible, and leads with the most common mistake',
   async () => {
     const file = join(scratchFolder(), 'index.html');
     writeFileSync(file, await renderClassPage(results, [mistake('A'), mistake('B')], root));

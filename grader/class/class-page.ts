@@ -1,11 +1,11 @@
 import type { Mistake } from '../diagnosis/mistake.ts';
-import { fill } from '../report/html/page.ts';
+import { renderTemplate } from '../report/html/page.ts';
 import type { ClassResults } from './class-results.ts';
 import { classView } from './class-view.ts';
 
-/** The page of a class: what to explain again, and how everybody did. */
+/** Renders the instructor's overview: common mistakes and everyone's scores. */
 export function renderClassPage(results: ClassResults, mistakes: readonly Mistake[], root: string): Promise<string> {
-  return fill(
+  return renderTemplate(
     {
       template: 'class.html.hbs',
       partials: { style: 'report.css', 'class-style': 'class.css' },

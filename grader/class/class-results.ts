@@ -3,27 +3,27 @@ import type { Results, Task, TaskResult, TestResult, Verdict } from '../results/
 import { compareTexts } from './compare-texts.ts';
 import { findSameCode, type SameCode } from './same-code.ts';
 import type { ClassSettings } from './settings.ts';
-import { dealtTo } from './shard.ts';
+import { selectShard } from './shard.ts';
 import type { StoredSubmission } from './stored.ts';
 
-/** All that is known of a class, for whoever writes it down. */
+/** The input for the class page, the tables and the feedback. */
 export interface ClassResults {
   readonly settings: ClassSettings;
-  /** In the order of their ids. */
+  /** Sorted by id. */
   readonly submissions: readonly StoredSubmission[];
-  /** Ids of those that have no result yet. */
-  readonly open: readonly string[];
-  /** The tasks that somebody has written, in the workbook's order. */
+  /** Ids of the submissions that have no result yet. */
+  readonly pendingIds: readonly string[];
+  /** The tasks that at least one submission attempts, in workbook order. */
   readonly tasks: readonly Task[];
   readonly workbookTasks: readonly Task[];
   readonly sameCode: readonly SameCode[];
 }
 
-export interface MadeMistake {
+export interface MistakeGroup {
   readonly mistake: Mistake;
   readonly task: string;
-  /** The submissions that most likely have it. */
-  readonly by: readonly StoredSubmission[];
+  /** The submissions for which this mistake is the top diagnosis. */
+  readonly submissions: readonly StoredSubmission[];
 }
 
 const STOPPED: ReadonlySet<Verdict> = new Set(['timeout', 'memory', 'output-limit', 'crashed']);
@@ -39,46 +39,52 @@ export function classResults(
   return {
     settings,
     submissions,
-    open: dealtTo(settings.shard, settings.submissions).filter((id) => !graded.has(id)),
+    pendingIds: selectShard(settings.shard, settings.submissions).filter((id) => !graded.has(id)),
     tasks,
     workbookTasks,
     sameCode: findSameCode(root, tasks, submissions),
   };
 }
 
-/** What a submission has reached in a task; undefined where it has not been written. */
+/** A submission's result for a task; undefined if the file is absent or a starter. */
 export function resultOf({ tasks }: StoredSubmission, task: string): TaskResult | undefined {
   return tasks.find(({ result, isStarter }) => result.task === task && !isStarter)?.result;
 }
 
-/** A submission's results as those of a run. */
-export function asRun({ tasks }: StoredSubmission): Results {
+/** Converts a submission to the form that report formats accept. */
+export function toRunResults({ tasks }: StoredSubmission): Results {
   return { tasks: tasks.map(({ result }) => result) };
 }
 
-/** What most likely went wrong, the commonest first. Only the likeliest mistake of a submission in a task counts. */
-export function mistakesMade(
+/** Groups submissions by their top diagnosis in each task, most common mistake first. */
+export function groupByMistake(
   { submissions, tasks }: ClassResults,
   mistakes: readonly Mistake[],
-): readonly MadeMistake[] {
-  const made = new Map<string, { readonly mistake: Mistake; readonly task: string; readonly by: StoredSubmission[] }>();
+): readonly MistakeGroup[] {
+  const groups = new Map<
+    string,
+    { readonly mistake: Mistake; readonly task: string; readonly submissions: StoredSubmission[] }
+  >();
   for (const submission of submissions) {
     for (const { id: task } of tasks) {
       const likeliest = resultOf(submission, task)?.diagnoses?.[0]?.mistake;
       const mistake = mistakes.find(({ id }) => id === likeliest);
       if (!mistake) continue;
       const key = `${task} ${mistake.id}`;
-      const known = made.get(key) ?? { mistake, task, by: [] };
-      known.by.push(submission);
-      made.set(key, known);
+      const group = groups.get(key) ?? { mistake, task, submissions: [] };
+      group.submissions.push(submission);
+      groups.set(key, group);
     }
   }
-  return [...made.values()].sort(
-    (a, b) => b.by.length - a.by.length || compareTexts(a.task, b.task) || compareTexts(a.mistake.id, b.mistake.id),
+  return [...groups.values()].sort(
+    (a, b) =>
+      b.submissions.length - a.submissions.length ||
+      compareTexts(a.task, b.task) ||
+      compareTexts(a.mistake.id, b.mistake.id),
   );
 }
 
-/** Who had to be stopped, and in which tests. */
+/** The submission's tests that crashed or exceeded a limit. */
 export function stoppedTests(
   submission: StoredSubmission,
 ): readonly { readonly task: string; readonly test: TestResult }[] {

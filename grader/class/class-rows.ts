@@ -16,7 +16,7 @@ export interface ClassRow {
 }
 
 /** One row for each person on the roster, and one for each submission or file that belongs to nobody on it. */
-export function classRows({ settings, submissions, open }: ClassResults): readonly ClassRow[] {
+export function classRows({ settings, submissions, pendingIds }: ClassResults): readonly ClassRow[] {
   const { members = [], refused } = settings;
   const authors = groupBy(members, ({ submission }) => [submission ?? '']);
   const perAuthor = (row: ClassRow): readonly ClassRow[] =>
@@ -48,6 +48,6 @@ export function classRows({ settings, submissions, open }: ClassResults): readon
   return [
     ...stored.filter(({ status }) => status === 'graded'),
     ...notGraded.sort((a, b) => compareTexts(a.label, b.label)),
-    ...open.flatMap((label) => perAuthor({ label, status: 'open', why: '' })),
+    ...pendingIds.flatMap((label) => perAuthor({ label, status: 'open', why: '' })),
   ];
 }

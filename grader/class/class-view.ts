@@ -4,7 +4,7 @@ import { escapeText } from '../support/escape.ts';
 import { plural } from '../support/plural.ts';
 import { maxPointsOf } from '../results/total-points.ts';
 import { shortId } from '../workbook/task-id.ts';
-import { mistakesMade, resultOf, stoppedTests, type ClassResults, type MadeMistake } from './class-results.ts';
+import { groupByMistake, resultOf, stoppedTests, type ClassResults, type MistakeGroup } from './class-results.ts';
 import { classRows } from './class-rows.ts';
 import { appealOptions, describeSettings } from './describe-settings.ts';
 import { latenessNotes } from './feedback.ts';
@@ -12,11 +12,11 @@ import { groupBy } from './group-by.ts';
 import { markOf } from './marks.ts';
 import type { StoredSubmission } from './stored.ts';
 
-/** What the page of a class tells. Plain JSON; every text has been through `escapeText`. */
+/** The class page's template data. Plain JSON; untrusted text has been through `escapeText`. */
 interface ClassView {
   /** Such as `300 submissions`. */
   readonly title: string;
-  /** What the numbers don't cover, as sentences. */
+  /** Messages about submissions that the statistics don't include. */
   readonly notices: readonly string[];
   /** How the deadline and the roster were understood. */
   readonly settings: readonly string[];
@@ -27,7 +27,7 @@ interface ClassView {
     readonly solution: string;
     readonly students: readonly Link[];
   }[];
-  /** The commonest mistakes, with what to ask and to say; then the others. */
+  /** The most common mistakes, shown with teaching notes. The rest are in `others`. */
   readonly explain: readonly MistakeView[];
   readonly others: readonly MistakeView[];
   readonly tasks: readonly TaskView[];
@@ -36,7 +36,7 @@ interface ClassView {
   readonly stopped: readonly { readonly student: Link; readonly what: string }[];
   readonly notes: readonly { readonly student: Link; readonly says: string }[];
   readonly ignored: readonly { readonly student: Link; readonly names: string }[];
-  /** How to grade a submission again, with the same result. */
+  /** The command-line options that reproduce a submission's mark. */
   readonly again: string;
 }
 
@@ -62,45 +62,45 @@ interface MistakeView {
 interface TaskView {
   readonly id: string;
   readonly title: string;
-  /** Such as `120 handed in`. */
+  /** The number of submissions that attempt the task. */
   readonly count: string;
   readonly median: string;
   readonly maxPoints: number;
-  /** How many have all points, some, and none; and their shares in percent. */
+  /** `full`, `some` and `none` count the submissions with all, some and no points. */
   readonly full: number;
   readonly some: number;
   readonly none: number;
   readonly fullPercent: number;
   readonly somePercent: number;
-  /** The tests that somebody failed, the hardest first. */
+  /** The tests that at least one submission failed, most failures first. */
   readonly failed: readonly {
     readonly name: string;
     readonly source: string;
     readonly count: string;
     readonly percent: number;
   }[];
-  /** The functions at fault, that of most submissions first. */
+  /** The functions that caused failures, most common first. */
   readonly causes: readonly { readonly name: string; readonly count: string; readonly students: readonly Link[] }[];
 }
 
 interface StudentView extends Link {
   readonly points: number;
-  /** One for each task; empty where none was handed in. */
+  /** The points for each task; empty if it was not submitted. */
   readonly cells: readonly string[];
 }
 
 const EXPLAINED_MAX = 5;
 
 export function classView(results: ClassResults, mistakes: readonly Mistake[]): ClassView {
-  const { settings, submissions, tasks, open } = results;
-  const made = mistakesMade(results, mistakes).map((one) => mistakeView(one, results));
-  const byShard = settings.shard && `This is part ${settings.shard.index} of ${settings.shard.of} of the class.`;
+  const { settings, submissions, tasks, pendingIds } = results;
+  const mistakeViews = groupByMistake(results, mistakes).map((one) => mistakeView(one, results));
+  const shardNotice = settings.shard && `This is part ${settings.shard.index} of ${settings.shard.of} of the class.`;
   return {
     title: plural(submissions.length, 'submission'),
     notices: [
-      ...(byShard ? [byShard] : []),
-      ...(open.length > 0
-        ? [`${open.length} of ${plural(open.length + submissions.length, 'submission')} not graded yet.`]
+      ...(shardNotice ? [shardNotice] : []),
+      ...(pendingIds.length > 0
+        ? [`${pendingIds.length} of ${plural(pendingIds.length + submissions.length, 'submission')} not graded yet.`]
         : []),
     ],
     settings: describeSettings(settings).map(escapeText),
@@ -114,8 +114,8 @@ export function classView(results: ClassResults, mistakes: readonly Mistake[]): 
       solution: same.solution ?? '',
       students: same.submissions.map(linkTo),
     })),
-    explain: made.slice(0, EXPLAINED_MAX),
-    others: made.slice(EXPLAINED_MAX),
+    explain: mistakeViews.slice(0, EXPLAINED_MAX),
+    others: mistakeViews.slice(EXPLAINED_MAX),
     tasks: tasks.map((task) => taskView(task, results)),
     students: submissions
       .filter(({ problem }) => problem === null)
@@ -132,12 +132,12 @@ export function classView(results: ClassResults, mistakes: readonly Mistake[]): 
       .map(({ label, member, why }) => ({ name: withName(label, member?.name), why: escapeText(why) })),
     stopped: submissions.flatMap((submission) => {
       const tests = stoppedTests(submission);
-      const says = [...new Set(tests.map(({ task, test }) => `${shortId(task)}: ${test.verdict}`))].join(', ');
-      return tests.length === 0 ? [] : [{ student: linkTo(submission), what: says }];
+      const text = [...new Set(tests.map(({ task, test }) => `${shortId(task)}: ${test.verdict}`))].join(', ');
+      return tests.length === 0 ? [] : [{ student: linkTo(submission), what: text }];
     }),
     notes: submissions.flatMap((submission) => {
-      const says = escapeText([...latenessNotes(submission), ...(submission.notes ?? [])].join(' '));
-      return says === '' ? [] : [{ student: linkTo(submission), says }];
+      const text = escapeText([...latenessNotes(submission), ...(submission.notes ?? [])].join(' '));
+      return text === '' ? [] : [{ student: linkTo(submission), says: text }];
     }),
     ignored: submissions.flatMap((submission) =>
       submission.ignored.length === 0
@@ -148,7 +148,7 @@ export function classView(results: ClassResults, mistakes: readonly Mistake[]): 
   };
 }
 
-/** A folder's name may have a `#` or `?` in it. */
+/** Links to a student's report. The id is encoded because it may contain `#` or `?`. */
 function linkTo({ id, name }: StoredSubmission): Link {
   return { name: withName(id, name), href: `students/${encodeURIComponent(id)}/report.html` };
 }
@@ -157,15 +157,18 @@ function withName(id: string, name: string | undefined): string {
   return escapeText(!name || name === id ? id : `${name} (${id})`);
 }
 
-function mistakeView({ mistake, task, by }: MadeMistake, { submissions, tasks }: ClassResults): MistakeView {
-  const written = submissions.filter((one) => resultOf(one, task));
+function mistakeView(
+  { mistake, task, submissions: by }: MistakeGroup,
+  { submissions, tasks }: ClassResults,
+): MistakeView {
+  const attempted = submissions.filter((one) => resultOf(one, task));
   const title = tasks.find(({ id }) => id === task)?.manifest.title ?? '';
   const [question, rule] = mistake.hints;
   return {
     title: mistake.title,
     task: `${shortId(task)} ${title}`,
-    count: `${by.length} of ${written.length}`,
-    percent: percentOf(by.length, written.length),
+    count: `${by.length} of ${attempted.length}`,
+    percent: percentOf(by.length, attempted.length),
     students: by.map(linkTo),
     question,
     rule,
@@ -176,21 +179,21 @@ function mistakeView({ mistake, task, by }: MadeMistake, { submissions, tasks }:
 
 function taskView(task: Task, { submissions }: ClassResults): TaskView {
   const { id, manifest } = task;
-  const written = submissions.flatMap((submission) => resultOf(submission, id) ?? []);
-  const points = written.map((one) => one.points).sort((a, b) => a - b);
+  const attempted = submissions.flatMap((submission) => resultOf(submission, id) ?? []);
+  const points = attempted.map((one) => one.points).sort((a, b) => a - b);
   const maxPoints = maxPointsOf([task]);
   const full = points.filter((one) => one === maxPoints).length;
   const none = points.filter((one) => one === 0).length;
   const failed = manifest.tests.map(({ name, source }) => {
-    const count = written.filter(({ tests }) =>
+    const count = attempted.filter(({ tests }) =>
       tests.some((test) => test.name === name && test.verdict !== 'pass'),
     ).length;
-    return { name, source, count, percent: percentOf(count, written.length) };
+    return { name, source, count, percent: percentOf(count, attempted.length) };
   });
   return {
     id: shortId(id),
     title: manifest.title,
-    count: String(written.length),
+    count: String(attempted.length),
     median: String(medianOf(points)),
     maxPoints,
     full,
@@ -201,23 +204,22 @@ function taskView(task: Task, { submissions }: ClassResults): TaskView {
     failed: failed
       .filter(({ count }) => count > 0)
       .sort((a, b) => b.count - a.count)
-      .map((one) => ({ ...one, count: `${one.count} of ${written.length}` })),
+      .map((one) => ({ ...one, count: `${one.count} of ${attempted.length}` })),
     causes: [...groupBy(submissions, (one) => [resultOf(one, id)?.cause?.function ?? ''])]
       .sort(([, a], [, b]) => b.length - a.length)
       .map(([name, students]) => ({
         name: escapeText(name),
-        count: `${students.length} of ${written.length}`,
+        count: `${students.length} of ${attempted.length}`,
         students: students.map(linkTo),
       })),
   };
 }
 
-/** Of an even number, the middle of the two in the middle. */
 function medianOf(sorted: readonly number[]): number {
   const middle = sorted.length / 2;
   return ((sorted[Math.ceil(middle) - 1] ?? 0) + (sorted[Math.floor(middle)] ?? 0)) / 2;
 }
 
-function percentOf(count: number, of: number): number {
-  return of === 0 ? 0 : Math.round((100 * count) / of);
+function percentOf(count: number, total: number): number {
+  return total === 0 ? 0 : Math.round((100 * count) / total);
 }

@@ -34,16 +34,16 @@ const ABBREVIATIONS: Readonly<Record<string, readonly [string, number]>> = {
   AOE: ['UTC-12', -12],
 };
 
-/** Reads a date with an optional time and zone. Throws a UsageError unless it has exactly one reading. */
+/** Parses a date with an optional time and zone. Throws a UsageError if it is invalid or ambiguous. */
 export function parseTime(text: string): WrittenTime {
   const bracketed = BRACKETED_ZONE.exec(text)?.[1];
-  const whole = restoreColons(text.replace(BRACKETED_ZONE, '').replaceAll(/\s+/g, ' ').trim());
-  const { offset, name } = ZONE_SUFFIX.exec(whole)?.groups ?? {};
-  const rest = whole.replace(ZONE_SUFFIX, '').trim();
+  const normalized = restoreColons(text.replace(BRACKETED_ZONE, '').replaceAll(/\s+/g, ' ').trim());
+  const { offset, name } = ZONE_SUFFIX.exec(normalized)?.groups ?? {};
+  const rest = normalized.replace(ZONE_SUFFIX, '').trim();
   const clock = CLOCK_SUFFIX.exec(rest)?.[1]?.replaceAll(/ |\.\d+/g, '') ?? '23:59:59';
   const date = rest.replace(CLOCK_SUFFIX, '').replaceAll(/(?: de |[ ,./-])+/g, ' ');
   const [day, otherDay] = new Set(readDays(date));
-  const [time] = readings(clock, CLOCK_FORMATS, 'en-US');
+  const [time] = parseWithFormats(clock, CLOCK_FORMATS, 'en-US');
   if (day === undefined || !time || (/AM/i.test(clock) && time.hour >= 12))
     throw new UsageError(`\`${text}\` is not an existing date with a four-digit year.`);
   if (otherDay !== undefined) throw new UsageError(`\`${text}\` can mean ${day} or ${otherDay}.`);
@@ -82,7 +82,7 @@ export function tryParseTime(text: string): WrittenTime | null {
 function readDays(date: string): readonly string[] {
   const formats = /\p{L}/u.test(date) ? NAMED_DATES : NUMERIC_DATES;
   for (const locale of LOCALES) {
-    const days = readings(date, formats, locale);
+    const days = parseWithFormats(date, formats, locale);
     if (days.length > 0) return days.map((day) => day.toFormat('yyyy-MM-dd'));
   }
   return [];
@@ -90,7 +90,7 @@ function readDays(date: string): readonly string[] {
 
 const parsers = new Map<string, TokenParser>();
 
-function readings(text: string, formats: readonly string[], locale: string): readonly DateTime[] {
+function parseWithFormats(text: string, formats: readonly string[], locale: string): readonly DateTime[] {
   return formats
     .map((format) => {
       const parser = parsers.get(locale + format) ?? DateTime.buildFormatParser(format, { locale });

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { bytesOf } from './testing/fake-class.ts';
+import { readOutputFiles } from './testing/fake-class.ts';
 import { runClass, type Files } from './testing/run-class.ts';
 
 const due = '2026-12-20 18:00 Europe/Berlin';
@@ -35,7 +35,7 @@ test('the penalty applies per started day, to the tasks that were late', async (
     '7.5 of 10',
     '0 of 20',
   ]);
-  expect(bytesOf(out)['students/W3_ada/report.html']).toContain(
+  expect(readOutputFiles(out)['students/W3_ada/report.html']).toContain(
     'Your mark is 27.5 points: 35 before the late penalty.',
   );
 });

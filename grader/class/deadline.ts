@@ -29,7 +29,7 @@ export function parseExtension(text: string, { due, zone }: Deadline): string {
   );
 }
 
-/** Times each attempt against the entrant's latest due time, and leaves out the attempts that don't count. */
+/** Computes each attempt's lateness, allowing for extensions, and drops the attempts that don't count. */
 export function applyDeadline(
   entrant: Entrant,
   deadline: Deadline | undefined,
@@ -37,20 +37,21 @@ export function applyDeadline(
 ): Entrant {
   const granted =
     deadline?.extensions.filter(({ submission }) => submission === entrant.id).map(({ due }) => due) ?? [];
-  const own = deadline && { ...deadline, due: [...extensions, ...granted].reduce(later, deadline.due) };
-  const timed = entrant.attempts.map((attempt) => withTiming(attempt, own));
-  const attempts = countedAttempts(timed, own?.latePenalty ?? null);
+  const effective = deadline && { ...deadline, due: [...extensions, ...granted].reduce(later, deadline.due) };
+  const timed = entrant.attempts.map((attempt) => withTiming(attempt, effective));
+  const attempts = countedAttempts(timed, effective?.latePenalty ?? null);
   // Some systems list each file of an attempt separately.
   const leftOut = new Set(timed.filter((one) => !attempts.includes(one)).map(({ timing }) => timing?.submitted)).size;
   const untimed = attempts.filter(({ timing }) => !timing);
   const notes = [...(entrant.notes ?? [])];
-  if (own && own.due !== deadline.due) notes.push(`Extension until ${describeTime(own.due, own.zone)}.`);
+  if (effective && effective.due !== deadline.due)
+    notes.push(`Extension until ${describeTime(effective.due, effective.zone)}.`);
   if (leftOut > 0 && attempts.length > 0) notes.push(`${plural(leftOut, 'attempt')} after the due date left out.`);
   if (untimed.some(({ isLate }) => isLate))
     notes.push('Marked as late by the course system, which gives no time: no penalty was applied here.');
-  else if (own && untimed.length > 0) notes.push('The submission time is unknown.');
+  else if (effective && untimed.length > 0) notes.push('The submission time is unknown.');
   const tooLate = attempts.length === 0 ? timed[0]?.timing : undefined;
-  return { ...entrant, attempts, notes, ...(own && { due: own.due }), ...(tooLate && { tooLate }) };
+  return { ...entrant, attempts, notes, ...(effective && { due: effective.due }), ...(tooLate && { tooLate }) };
 }
 
 function later(a: string, b: string): string {

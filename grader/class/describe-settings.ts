@@ -2,7 +2,7 @@ import { plural } from '../support/plural.ts';
 import { shortId } from '../workbook/task-id.ts';
 import { describeDeadline } from './deadline.ts';
 import { findColumns, IDENTITY_COLUMNS, type ColumnKind } from './roster-table.ts';
-import { seedWords, type ClassSettings, type Roster } from './settings.ts';
+import { formatSeedOptions, type ClassSettings, type Roster } from './settings.ts';
 
 /** Sentences that say how the deadline and the roster were understood. */
 export function describeSettings({ deadline, roster, members = [] }: ClassSettings): readonly string[] {
@@ -28,7 +28,7 @@ function describeRoster({ table: { header }, teams }: Roster, size: number): str
 export function appealOptions(settings: ClassSettings, workbookSize: number): string {
   const { tasks, deadline, roster } = settings;
   return [
-    seedWords(settings),
+    formatSeedOptions(settings),
     ...(tasks.length < workbookSize ? [`--tasks ${tasks.map(shortId).join(',')}`] : []),
     ...(deadline ? [`--due ${deadline.due} --zone ${deadline.zone}`] : []),
     ...(deadline?.latePenalty == null ? [] : [`--late-penalty ${deadline.latePenalty}%`]),

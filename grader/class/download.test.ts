@@ -5,7 +5,7 @@ import { scratchFolder } from '../testing/scratch.ts';
 import { readDownload } from './download.ts';
 
 test.skipIf(process.platform === 'win32')(
-  'ids are names that can be a file’s on every system; the others are refused, each with the reason',
+  'accepts only ids that are portable file names, and gives a reason for each refusal',
   async () => {
     const folder = scratchFolder();
     for (const name of [
@@ -53,7 +53,7 @@ test.skipIf(process.platform === 'win32')(
   },
 );
 
-test.runIf(process.platform === 'linux')('a name in the letters of an old Windows has to be changed', async () => {
+test.runIf(process.platform === 'linux')('refuses a folder name encoded in Latin-1', async () => {
   const folder = scratchFolder();
   mkdirSync(Buffer.concat([Buffer.from(`${folder}/`), Buffer.from('Zoë', 'latin1')]));
   expect((await readDownload(folder)).refused).toEqual([

@@ -12,7 +12,7 @@ import { GRADESCOPE_METADATA, NBGRADER_FOLDER, readSystemRecords } from './syste
 export interface Attempt {
   readonly name: string;
   /** Absolute path. */
-  readonly place: string;
+  readonly path: string;
   readonly kind: 'folder' | 'zip' | 'file';
   /** The name that the student gave the file. */
   readonly file?: string;
@@ -24,7 +24,7 @@ export interface Attempt {
   readonly timing?: Timing;
 }
 
-/** When an attempt was submitted, and what that costs. */
+/** An attempt's submission time and late penalty. */
 export interface Timing {
   /** ISO time; it has no offset if no zone is known. */
   readonly submitted: string;
@@ -33,7 +33,7 @@ export interface Timing {
   readonly penaltyPercent: number;
 }
 
-/** All attempts of one person or group. The id is a valid file name on every system. */
+/** A person or group in the download, with all their attempts. The id is a valid file name on every system. */
 export interface Entrant {
   readonly id: string;
   readonly senders: readonly Sender[];
@@ -52,7 +52,7 @@ export interface Entrant {
 }
 
 /** An entry of the download that is not a submission, and why. */
-export interface Refused {
+export interface RefusedEntry {
   readonly name: string;
   readonly why: string;
 }
@@ -60,7 +60,7 @@ export interface Refused {
 /** The contents of the folder of submissions. */
 export interface Download {
   readonly entrants: readonly Entrant[];
-  readonly refused: readonly Refused[];
+  readonly refused: readonly RefusedEntry[];
 }
 
 interface Entry {
@@ -73,7 +73,7 @@ interface Entry {
 }
 
 const ID_LENGTH_MAX = 120;
-/** File systems count bytes, up to 255; the ending of a draft of `<id>.json` comes on top. */
+/** File names are limited to 255 bytes, including the suffix of the temporary file for `<id>.json`. */
 const ID_BYTES_MAX = 200;
 /** Files that operating systems and course systems add; index.html is Brightspace's. */
 const IGNORED = /^(?:\.|__MACOSX$|Thumbs\.db$|desktop\.ini$|index\.html$|submission_metadata\.yml$)/i;
@@ -83,8 +83,8 @@ const RESERVED = /^(?:con|prn|aux|nul|com\d|lpt\d)(?:\.|$)/i;
 const FORBIDDEN = /[<>:"/\\|?*]|[\p{Cc}\p{Cf}\p{Cs}\p{Zl}\p{Zp}\uFFFD]/u;
 
 /** Lists the submissions in a folder, sorted by id. `files` are the names of the tasks' files. */
-export async function readDownload(given: string, files: readonly string[] = []): Promise<Download> {
-  const folder = await unwrap(given);
+export async function readDownload(downloadFolder: string, files: readonly string[] = []): Promise<Download> {
+  const folder = await skipWrapperFolder(downloadFolder);
   const contents = (await readdir(folder, { withFileTypes: true })).filter(({ name }) => !IGNORED.test(name));
   const systemNames = parseSystemNames(contents.map(({ name }) => name));
   const plainFolders = contents.filter((one) => one.isDirectory() && !systemNames.has(one.name));
@@ -93,7 +93,7 @@ export async function readDownload(given: string, files: readonly string[] = [])
     plainFolders.map(({ name }) => name),
   );
   const entries: Entry[] = [];
-  const refused: Refused[] = [];
+  const refused: RefusedEntry[] = [];
   for (const entry of contents) {
     const { name } = entry;
     if (!entry.isDirectory() && !entry.isFile()) {
@@ -104,11 +104,11 @@ export async function readDownload(given: string, files: readonly string[] = [])
     const systemName = systemNames.get(name);
     const named = systemName ?? splitFileName(name, files);
     const id = named?.id ?? (kind === 'zip' ? name.slice(0, -'.zip'.length) : name);
-    const why = kind === 'file' && !named ? notASubmission(name, files) : idProblem(id);
+    const why = kind === 'file' && !named ? describeStrayFile(name, files) : idProblem(id);
     const record = records.get(name);
     const attempt: Attempt = {
       name,
-      place: join(folder, name),
+      path: join(folder, name),
       kind,
       at: record?.at ?? systemName?.at ?? null,
       isLate: systemName?.isLate ?? false,
@@ -122,7 +122,7 @@ export async function readDownload(given: string, files: readonly string[] = [])
 }
 
 /** Skips the single folder that some systems and unzip programs put around all submissions. */
-async function unwrap(folder: string): Promise<string> {
+async function skipWrapperFolder(folder: string): Promise<string> {
   const [only, another] = (await readdir(folder)).filter((name) => !IGNORED.test(name));
   if (only === undefined || another !== undefined || parseSystemNames([only]).size > 0) return folder;
   const inner = join(folder, only);
@@ -143,7 +143,7 @@ function idProblem(id: string): string | null {
   return null;
 }
 
-function notASubmission(name: string, files: readonly string[]): string {
+function describeStrayFile(name: string, files: readonly string[]): string {
   if (/\.(?:rar|7z|tar|tgz|gz|bz2|xz)$/i.test(name))
     return 'is an archive, but not a zip: unpack it into a folder with their name';
   return files.includes(name)
@@ -163,11 +163,11 @@ function splitFileName(
 }
 
 /** Entries with one id are attempts of one entrant, unless they are plain folders or zips, which have no order. */
-function groupAttempts(entries: readonly Entry[], refused: readonly Refused[]): Download {
+function groupAttempts(entries: readonly Entry[], refused: readonly RefusedEntry[]): Download {
   const entrants: Entrant[] = [];
-  const duplicates: Refused[] = [];
+  const duplicates: RefusedEntry[] = [];
   const why = 'is there twice, as a folder and a zip or in upper and lower case: keep the one that counts';
-  for (const same of groupBy(entries.toSorted(compareEntries), ({ id }) => [keyOf(id)]).values()) {
+  for (const same of groupBy(entries.toSorted(compareEntries), ({ id }) => [fileNameKey(id)]).values()) {
     if (same.length === 1 || same.every(({ systemName, attempt }) => systemName ?? attempt.file))
       entrants.push(toEntrant(same));
     else duplicates.push(...same.map(({ attempt: { name } }) => ({ name, why })));
@@ -201,7 +201,7 @@ function toEntrant(entries: readonly Entry[]): Entrant {
   };
 }
 
-/** The same for names that can't be told apart on every system. */
-export function keyOf(name: string): string {
+/** Normalizes case and Unicode form, which some file systems ignore. */
+export function fileNameKey(name: string): string {
   return name.normalize('NFC').toLowerCase();
 }

@@ -5,7 +5,7 @@ import { formats, type Format } from '../report/formats/formats.ts';
 import { escapeText } from '../support/escape.ts';
 import { renderFeedback, type Addressee, type PageFormat } from '../report/html/page.ts';
 import { shortId } from '../workbook/task-id.ts';
-import { asRun, type ClassResults } from './class-results.ts';
+import { toRunResults, type ClassResults } from './class-results.ts';
 import { formatLateness } from './deadline.ts';
 import { markOf, roundPoints } from './marks.ts';
 import { putFile } from './put-file.ts';
@@ -32,7 +32,7 @@ export async function writeFeedback(
   for (const submission of submissions) {
     const { id, tasks, feedbackFile } = submission;
     const folder = join(out, 'students', id);
-    const result = asRun(submission);
+    const result = toRunResults(submission);
     const render = (format: PageFormat): Promise<string> =>
       renderFeedback(format, result, root, addresseeOf(submission));
     const page = await render('html');

@@ -1,11 +1,11 @@
-import { copyIn } from '../runner/copy-in.ts';
-import type { Tree } from './tree.ts';
+import { readUntrustedFile } from '../runner/read-untrusted-file.ts';
+import type { SubmissionTree } from './tree.ts';
 
-/** A submission of a single file, under the name that its sender had given it. */
-export function fileTree(file: string, name: string): Tree {
+/** A tree with a single file, listed under the `name` that the student gave it. */
+export function fileTree(file: string, name: string): SubmissionTree {
   return {
     names: async (path) => Promise.resolve(path.length === 0 ? [name] : null),
-    read: (_path, shown) => copyIn(file, shown),
+    read: (_path, displayPath) => readUntrustedFile(file, displayPath),
     close: () => undefined,
   };
 }

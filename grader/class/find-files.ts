@@ -1,15 +1,15 @@
 import type { Task } from '../results/model.ts';
 import { isCopyOf } from '../workbook/task-id.ts';
 import { copyNumber } from './copy-number.ts';
-import type { Tree } from './tree.ts';
+import type { SubmissionTree } from './tree.ts';
 
-/** A file that stands for a task's. */
+/** A candidate for a task's graded file. */
 export interface FoundFile {
   readonly task: Task;
   readonly path: readonly string[];
-  /** 0 unless a browser or a system has numbered it. */
+  /** The file's `copyNumber`: 0 for the exact name, higher for later copies. */
   readonly copy: number;
-  /** The same file in copies of the task's folder, which doesn't count. */
+  /** Paths of the same file in copies of the task's folder. These are not graded. */
   readonly inCopies?: readonly string[];
   /** It lies beside or directly in `tasks`, so it only counts if the task's folder has no attempt. */
   readonly isMisplaced?: boolean;
@@ -17,41 +17,45 @@ export interface FoundFile {
 
 export interface FoundFiles {
   readonly files: readonly FoundFile[];
-  /** What has no place in a workbook, and was not looked at. */
+  /** Files and folders that don't belong in a workbook. They are not read. */
   readonly others: readonly string[];
-  /** Why nothing can be taken; else null. */
+  /** Why no file can be graded, or null. */
   readonly problem: string | null;
   /** Set if a limit ended the search, so that files may have been missed. */
   readonly note?: string;
 }
 
-/** What a workbook has at its top and in `tasks`, beside the tasks. */
+/** The expected entries of the workbook's root folder and of its `tasks` folder. */
 export interface WorkbookNames {
   readonly top: readonly string[];
   readonly tasks: readonly string[];
 }
 
 const TASKS = 'tasks';
-/** Left there by other programs than the sender's own. */
-const BYSTANDERS = /^(?:\.|__MACOSX$|node_modules$|Thumbs\.db$|desktop\.ini$|timestamp\.txt$)/i;
-/** Folders around a task's file, not counting `tasks/<task>`. */
+/** Files that operating systems and tools add. */
+const CLUTTER = /^(?:\.|__MACOSX$|node_modules$|Thumbs\.db$|desktop\.ini$|timestamp\.txt$)/i;
+/** How many folders may enclose a task's file, not counting `tasks/<task>`. */
 const DEPTH_MAX = 5;
-/** Names that are looked at: whoever hands in more has handed in a disk. */
-const NAMES_LOOKED_AT_MAX = 5000;
+/** Bounds the search in a huge submission. */
+const SEARCHED_ENTRIES_MAX = 5000;
 
 /**
- * Finds the graded files: in `tasks/<task>/`, however many folders are around that; where there is no `tasks`, in a task's folder, or by
- * their names alone, which no two tasks share.
+ * Finds the files to grade in `tasks/<task>/`, which may be nested in other folders. Without a `tasks` folder, files
+ * are recognized by their task's folder or by their name alone.
  */
-export async function findFiles(tree: Tree, tasks: readonly Task[], known: WorkbookNames): Promise<FoundFiles> {
-  const { folders, limit } = await foldersIn(tree);
-  const found = filesIn(folders, tasks, known);
+export async function findFiles(
+  tree: SubmissionTree,
+  tasks: readonly Task[],
+  workbookNames: WorkbookNames,
+): Promise<FoundFiles> {
+  const { folders, limit } = await listFolders(tree);
+  const found = findInFolders(folders, tasks, workbookNames);
   return found.files.length === 0 && limit !== null
     ? { ...found, problem: limit }
     : { ...found, ...(limit !== null && { note: limit }) };
 }
 
-function filesIn(folders: readonly Folder[], tasks: readonly Task[], known: WorkbookNames): FoundFiles {
+function findInFolders(folders: readonly Folder[], tasks: readonly Task[], workbookNames: WorkbookNames): FoundFiles {
   const tops = outermost(folders.filter(({ names }) => names.includes(TASKS)));
   const [top, another] = tops;
   if (another) {
@@ -62,56 +66,61 @@ function filesIn(folders: readonly Folder[], tasks: readonly Task[], known: Work
       problem: `It has several folders that contain \`${TASKS}\`: ${names.join(', ')}. Keep only the one to grade.`,
     };
   }
-  if (top) return inWorkbook(folders, top, tasks, known);
+  if (top) return findInWorkbook(folders, top, tasks, workbookNames);
   const files = folders.flatMap((folder) => {
-    const own = tasks.find(({ id }) => id === folder.path.at(-1));
-    return own ? copiesIn(folder, own) : filesByName(folder, tasks);
+    const folderTask = tasks.find(({ id }) => id === folder.path.at(-1));
+    return folderTask ? copiesIn(folder, folderTask) : filesByName(folder, tasks);
   });
   const used = new Set(files.map(({ path }) => path.join('/')));
-  const shown = folders
+  const unusedPaths = folders
     .flatMap(({ path, names }) => names.map((name) => [...path, name].join('/')))
     .filter((path) => !used.has(path));
   const isFolder = (path: string): boolean => folders.some((one) => one.path.join('/') === path);
-  const there = folders[0]?.names ?? [];
+  const topLevelNames = folders[0]?.names ?? [];
   return {
     files,
-    others: shown.filter((path) => !isFolder(path) && !tasks.some(({ id }) => path.split('/').includes(id))),
+    others: unusedPaths.filter((path) => !isFolder(path) && !tasks.some(({ id }) => path.split('/').includes(id))),
     problem:
       files.length > 0
         ? null
-        : there.length === 0
+        : topLevelNames.length === 0
           ? 'It is empty.'
-          : `It has no folder \`${TASKS}\` and no task file. Found: ${listed(there).join(', ')}.`,
+          : `It has no folder \`${TASKS}\` and no task file. Found: ${sortAndTruncate(topLevelNames).join(', ')}.`,
   };
 }
 
 interface Folder {
   readonly path: readonly string[];
-  /** But for bystanders. */
+  /** The folder's entries, without clutter. */
   readonly names: readonly string[];
 }
 
-function inWorkbook(folders: readonly Folder[], top: Folder, tasks: readonly Task[], known: WorkbookNames): FoundFiles {
-  const at = (...path: readonly string[]): Folder | undefined =>
+function findInWorkbook(
+  folders: readonly Folder[],
+  top: Folder,
+  tasks: readonly Task[],
+  workbookNames: WorkbookNames,
+): FoundFiles {
+  const folderAt = (...path: readonly string[]): Folder | undefined =>
     folders.find((one) => one.path.join('/') === [...top.path, ...path].join('/'));
-  const inTasks = at(TASKS)?.names ?? [];
+  const inTasks = folderAt(TASKS)?.names ?? [];
   const inPlace = tasks
     .filter(({ id }) => inTasks.includes(id))
     .flatMap((task) => {
       const path = [...top.path, TASKS, task.id];
-      const copies = copiesIn(at(TASKS, task.id) ?? { path, names: [] }, task);
+      const copies = copiesIn(folderAt(TASKS, task.id) ?? { path, names: [] }, task);
       const inCopies = inTasks
-        .filter((name) => isCopyOf(task.id, name) && at(TASKS, name)?.names.includes(task.manifest.file))
+        .filter((name) => isCopyOf(task.id, name) && folderAt(TASKS, name)?.names.includes(task.manifest.file))
         .map((name) => `${TASKS}/${name}/${task.manifest.file}`);
-      // Whoever reads it says what is wrong with it.
+      // If the file is missing, list the expected path anyway: reading it reports the problem.
       const found = copies.length > 0 ? copies : [{ task, path: [...path, task.manifest.file], copy: 0 }];
       return inCopies.length > 0 ? found.map((file) => ({ ...file, inCopies })) : found;
     });
-  const misplaced = [top, at(TASKS) ?? []].flat().flatMap((folder) => filesByName(folder, tasks));
+  const misplaced = [top, folderAt(TASKS) ?? []].flat().flatMap((folder) => filesByName(folder, tasks));
   const files = [...inPlace, ...misplaced.map((file) => ({ ...file, isMisplaced: true }))];
   const others = [
-    ...top.names.filter((name) => !known.top.includes(name)),
-    ...inTasks.filter((name) => !known.tasks.includes(name)).map((name) => `${TASKS}/${name}`),
+    ...top.names.filter((name) => !workbookNames.top.includes(name)),
+    ...inTasks.filter((name) => !workbookNames.tasks.includes(name)).map((name) => `${TASKS}/${name}`),
   ].filter((name) => !misplaced.some(({ path }) => path.slice(top.path.length).join('/') === name));
   return {
     files,
@@ -128,31 +137,36 @@ function copiesIn({ path, names }: Folder, task: Task): readonly FoundFile[] {
 }
 
 function filesByName(folder: Folder, tasks: readonly Task[]): readonly FoundFile[] {
-  return tasks.filter((task) => isOnlyOne(task, tasks)).flatMap((task) => copiesIn(folder, task));
+  return tasks.filter((task) => hasUniqueFileName(task, tasks)).flatMap((task) => copiesIn(folder, task));
 }
 
-function isOnlyOne(task: Task, tasks: readonly Task[]): boolean {
+function hasUniqueFileName(task: Task, tasks: readonly Task[]): boolean {
   return tasks.every((other) => other === task || other.manifest.file !== task.manifest.file);
 }
 
-/** Those with the fewest folders around them: a workbook may have an older one in it. */
+/** Returns the shallowest folders. A workbook may contain an older copy of itself. */
 function outermost(folders: readonly Folder[]): readonly Folder[] {
   const depth = Math.min(...folders.map(({ path }) => path.length));
   return folders.filter(({ path }) => path.length === depth);
 }
 
-/** Lists folders breadth first; beside a folder `tasks`, no other is entered. `limit` says why some were left out. */
-async function foldersIn(tree: Tree): Promise<{ readonly folders: readonly Folder[]; readonly limit: string | null }> {
+/**
+ * Lists folders breadth first, skipping the siblings of a `tasks` folder. `limit` describes a search limit that was
+ * hit.
+ */
+async function listFolders(
+  tree: SubmissionTree,
+): Promise<{ readonly folders: readonly Folder[]; readonly limit: string | null }> {
   const folders: Folder[] = [];
   const queue: (readonly string[])[] = [[]];
   let limit: string | null = null;
   for (const [i, path] of queue.entries()) {
-    if (i === NAMES_LOOKED_AT_MAX)
+    if (i === SEARCHED_ENTRIES_MAX)
       return {
         folders,
-        limit: `Only its first ${NAMES_LOOKED_AT_MAX} files and folders were searched. Submit only the task files.`,
+        limit: `Only its first ${SEARCHED_ENTRIES_MAX} files and folders were searched. Submit only the task files.`,
       };
-    const names = (await tree.names(path))?.filter((name) => !isBystander(name)).sort();
+    const names = (await tree.names(path))?.filter((name) => !isClutter(name)).sort();
     if (!names) continue;
     if (path.length > DEPTH_MAX && !path.includes(TASKS)) {
       limit ??= `${path.join('/')} is nested too deeply: only ${DEPTH_MAX} levels of folders are searched. Move the files up.`;
@@ -165,14 +179,14 @@ async function foldersIn(tree: Tree): Promise<{ readonly folders: readonly Folde
   return { folders, limit };
 }
 
-export function isBystander(name: string): boolean {
-  return BYSTANDERS.test(name);
+export function isClutter(name: string): boolean {
+  return CLUTTER.test(name);
 }
 
 const NAMES_MAX = 20;
 
-/** In an order that doesn't depend on the file system, and not without end. */
-export function listed(names: readonly string[]): readonly string[] {
+/** Sorts names for display and replaces the end of a long list with a count. */
+export function sortAndTruncate(names: readonly string[]): readonly string[] {
   const sorted = [...names].sort();
   return sorted.length > NAMES_MAX ? [...sorted.slice(0, NAMES_MAX), `${sorted.length - NAMES_MAX} more`] : sorted;
 }

@@ -6,7 +6,7 @@ import type { Task } from '../results/model.ts';
 import { findFiles, type FilePatterns } from '../support/find-files.ts';
 import type { Entrant } from './download.ts';
 
-/** What every result depends on, beside the task's own files. How it is shown afterwards is no part of it. */
+/** The files that affect the results of every task. Code that only displays results is left out. */
 const SHARED: FilePatterns = {
   required: [
     'grader/{api,diagnosis,harness,isolate,protocols,results,runner,support,workbook}/**/*.ts',
@@ -21,15 +21,19 @@ function taskFiles(id: string): FilePatterns {
   return { required: [`tasks/${id}/task.json`], optional: [`tasks/${id}/{contract.ts,hidden/**,mistakes/**}`] };
 }
 
-/** Fingerprints of what tests a task: contents alone count, so they are the same on every machine. */
-export async function suitePrints(root: string, tasks: readonly Task[]): Promise<ReadonlyMap<string, string>> {
-  const shared = await printOf(root, SHARED);
-  const prints = tasks.map(async ({ id }) => [id, hashOf([shared, await printOf(root, taskFiles(id))])] as const);
-  return new Map(await Promise.all(prints));
+/**
+ * Fingerprints each task's tests and the grader. Only relative paths and contents are hashed, so all machines agree.
+ */
+export async function fingerprintSuites(root: string, tasks: readonly Task[]): Promise<ReadonlyMap<string, string>> {
+  const shared = await fingerprintFiles(root, SHARED);
+  const fingerprints = tasks.map(
+    async ({ id }) => [id, hashOf([shared, await fingerprintFiles(root, taskFiles(id))])] as const,
+  );
+  return new Map(await Promise.all(fingerprints));
 }
 
-/** Fingerprint of all that a result depends on: what was handed in, what tests it, and from which seeds. */
-export function resultPrint({ id, handedIn, own = [] }: Task, suites: string, options: SuiteOptions): string {
+/** Fingerprints everything that determines a result: the submitted code, the tests and the seeds. */
+export function fingerprintResult({ id, handedIn, own = [] }: Task, suites: string, options: SuiteOptions): string {
   return hashOf([
     id,
     suites,
@@ -40,12 +44,12 @@ export function resultPrint({ id, handedIn, own = [] }: Task, suites: string, op
   ]);
 }
 
-/** Fingerprint of an entrant's names, attempts, due time and assigned tasks, wherever the download lies. */
-export function entrantPrint({ attempts, ...entrant }: Entrant, tasks: readonly string[]): string {
+/** Fingerprints an entrant's names, attempts, due time and assigned tasks, independently of the download's location. */
+export function fingerprintEntrant({ attempts, ...entrant }: Entrant, tasks: readonly string[]): string {
   return hashOf([tasks, entrant, attempts.map(({ name, timing }) => [name, timing])]);
 }
 
-async function printOf(root: string, patterns: FilePatterns): Promise<string> {
+async function fingerprintFiles(root: string, patterns: FilePatterns): Promise<string> {
   const files = await findFiles(root, patterns);
   const texts = await Promise.all(files.map((file) => readFile(join(root, file), 'utf8')));
   return hashOf(files.map((file, i) => [file, texts[i]]));

@@ -1,10 +1,10 @@
 import { lstat, readdir } from 'node:fs/promises';
 import { join } from 'node:path';
-import { copyIn } from '../runner/copy-in.ts';
-import type { Tree } from './tree.ts';
+import { readUntrustedFile } from '../runner/read-untrusted-file.ts';
+import type { SubmissionTree } from './tree.ts';
 
-/** A submission that lies in a folder. No link is followed, on no part of the way. */
-export function folderTree(root: string): Tree {
+/** A tree backed by a folder. Listing never follows a symbolic link in any path segment. */
+export function folderTree(root: string): SubmissionTree {
   return {
     names: async (path) => {
       for (let depth = 0; depth <= path.length; depth++) {
@@ -13,7 +13,7 @@ export function folderTree(root: string): Tree {
       }
       return readdir(join(root, ...path)).catch(() => null);
     },
-    read: (path, shown) => copyIn(join(root, ...path), shown),
+    read: (path, displayPath) => readUntrustedFile(join(root, ...path), displayPath),
     close: () => undefined,
   };
 }

@@ -1,14 +1,14 @@
 import { availableParallelism } from 'node:os';
 import type { SuiteOptions } from '../harness/suite/binding.ts';
 import { diagnose } from '../diagnosis/diagnose.ts';
-import type { FiledMistake } from '../diagnosis/load-mistakes.ts';
+import type { LoadedMistake } from '../diagnosis/load-mistakes.ts';
 import { inspectSource } from '../workbook/inspect-source.ts';
-import { isJudged } from '../results/is-judged.ts';
+import { isConclusive } from '../results/is-conclusive.ts';
 import { withDiagrams } from '../report/last-run.ts';
-import type { HandedIn, RunResult, Task, TaskResult, TestResult } from '../results/model.ts';
-import { missing } from '../runner/read-source.ts';
-import type { Listener } from '../runner/round.ts';
-import { entrantPrint, resultPrint } from './fingerprint.ts';
+import type { SubmittedSource, RunResult, Task, TaskResult, TestResult } from '../results/model.ts';
+import { missingFileProblem } from '../runner/read-source.ts';
+import type { RunListener } from '../runner/round.ts';
+import { fingerprintEntrant, fingerprintResult } from './fingerprint.ts';
 import { readStored, removeStored, writeStored, type StoredSubmission, type StoredTask } from './stored.ts';
 import type { WorkbookNames } from './find-files.ts';
 import { readSubmission, type Submission, type SubmittedFile } from './read-submission.ts';
@@ -20,47 +20,50 @@ export interface ClassRequest {
   readonly root: string;
   /** Folder of the results. */
   readonly out: string;
-  /** Grades these tasks in one run, each held apart from the suites and from the others. */
-  readonly run: (tasks: readonly Task[], listener: Listener) => Promise<RunResult>;
+  /** Grades these tasks in one run, isolating each task's code from the suites and from the other tasks. */
+  readonly run: (tasks: readonly Task[], listener: RunListener) => Promise<RunResult>;
   readonly entrants: readonly Entrant[];
-  /** All tasks of the workbook: capstones stand on the others. */
+  /** All tasks of the workbook, because capstones use the code of other tasks. */
   readonly tasks: readonly Task[];
-  /** Folder names of those that are graded. */
+  /** Ids of the tasks to grade. */
   readonly chosen: readonly string[];
   readonly known: WorkbookNames;
   readonly suites: ReadonlyMap<string, string>;
   readonly options: SuiteOptions;
-  readonly mistakes: readonly FiledMistake[];
-  /** Submissions that are graded side by side; one for each core unless given. */
-  readonly lanes?: number;
+  readonly mistakes: readonly LoadedMistake[];
+  /** How many batches are graded at once. Defaults to the number of cores. */
+  readonly concurrency?: number;
 }
 
 interface ClassListener {
-  /** Ends the grading early; what was stored by then is not done again. */
+  /** Stops grading. A later run reuses the results stored so far. */
   readonly signal: AbortSignal;
-  /** A submission's result is there, now or since an earlier run. */
+  /** Called when a submission's result is complete, whether new or reused. */
   readonly onDone: (id: string) => void;
 }
 
-/** Tasks that share a process of the suites. Its start costs a second or two; what it does is lost when the grader is killed. */
-const TASKS_AT_ONCE = 8;
+/**
+ * How many tasks share a suite process. Larger batches spread its startup time (1–2 s), but lose more work if the
+ * grader is killed.
+ */
+const BATCH_SIZE_MAX = 8;
 
 /** One distinct file of one task. It is graded once, however many submissions contain it. */
 interface Job {
   readonly task: Task;
-  readonly about: Omit<StoredTask, 'result' | 'timing'>;
-  readonly owners: Pending[];
+  readonly metadata: Omit<StoredTask, 'result' | 'timing'>;
+  readonly owners: PendingSubmission[];
   result?: TaskResult;
 }
 
 /** A submission that has been read, and waits for the results of its jobs. */
-interface Pending {
-  readonly about: Omit<StoredSubmission, 'tasks'>;
+interface PendingSubmission {
+  readonly metadata: Omit<StoredSubmission, 'tasks'>;
   readonly files: readonly (Omit<SubmittedFile, 'source'> & { readonly job: Job })[];
 }
 
-/** A submission that the grader itself could not judge, and why. */
-export interface Unjudged {
+/** A submission that has no result because of a grader error. */
+export interface GradingFailure {
   readonly id: string;
   readonly why: string;
 }
@@ -69,18 +72,18 @@ export interface Unjudged {
 export async function gradeClass(
   request: ClassRequest,
   { signal: interrupt, onDone }: ClassListener,
-): Promise<readonly Unjudged[]> {
+): Promise<readonly GradingFailure[]> {
   const { root, out, entrants } = request;
-  const lanes = request.lanes ?? availableParallelism();
-  const unjudged = new Map<string, string>();
+  const concurrency = request.concurrency ?? availableParallelism();
+  const graderErrors = new Map<string, string>();
   const failure = new AbortController();
   const signal = AbortSignal.any([interrupt, failure.signal]);
 
   const jobs = new Map<string, Job>();
-  const pending = new Set<Pending>();
+  const pending = new Set<PendingSubmission>();
   for (const entrant of entrants) if (!signal.aborted) pending.add(await openSubmission(request, entrant, jobs));
 
-  const storeComplete = async (submissions: Iterable<Pending>): Promise<void> => {
+  const storeComplete = async (submissions: Iterable<PendingSubmission>): Promise<void> => {
     for (const submission of submissions) {
       const stored = toStored(submission);
       if (!stored || !pending.delete(submission)) continue;
@@ -94,9 +97,9 @@ export async function gradeClass(
   const gradeBatch = async (batch: readonly Job[]): Promise<void> => {
     const stopwatch = new Stopwatch(out);
     const finish = async (job: Job | undefined, result: TaskResult | undefined): Promise<void> => {
-      if (!job || job.result || !result || !isJudged(result)) return;
-      job.result = await explain(request, job.task, result);
-      await stopwatch.note(job.owners.map(({ about }) => ({ id: about.id, task: job.task })));
+      if (!job || job.result || !result || !isConclusive(result)) return;
+      job.result = await addExplanations(request, job.task, result);
+      await stopwatch.appendRows(job.owners.map(({ metadata }) => ({ id: metadata.id, task: job.task })));
       await storeComplete(job.owners);
     };
     const finishing: Promise<void>[] = [];
@@ -104,15 +107,15 @@ export async function gradeClass(
       batch.map(({ task }) => task),
       {
         signal,
-        onTest: stopwatch.hear,
+        onTest: stopwatch.onTest,
         onTask: (task, result) => {
-          const end = finish(
+          const outcome = finish(
             batch.find((job) => job.task === task),
             result,
           );
           // The error is thrown below.
-          end.catch(() => undefined);
-          finishing.push(end);
+          outcome.catch(() => undefined);
+          finishing.push(outcome);
         },
       },
     );
@@ -122,29 +125,29 @@ export async function gradeClass(
     for (const job of batch.filter(({ result }) => !result)) {
       // Another file of the batch may have caused the failure.
       if (batch.length > 1) await gradeBatch([job]);
-      else for (const { about } of job.owners) unjudged.set(about.id, graderError);
+      else for (const { metadata } of job.owners) graderErrors.set(metadata.id, graderError);
     }
   };
 
   const queue = [...jobs.values()].filter(({ result }) => !result);
-  const lane = async (): Promise<void> => {
-    // Batches shrink with the queue, so that the lanes end at about the same time.
+  const runWorker = async (): Promise<void> => {
+    // Batches shrink with the queue, so that the workers finish at about the same time.
     while (queue.length > 0 && !signal.aborted)
-      await gradeBatch(queue.splice(0, Math.min(TASKS_AT_ONCE, Math.ceil(queue.length / (2 * lanes)))));
+      await gradeBatch(queue.splice(0, Math.min(BATCH_SIZE_MAX, Math.ceil(queue.length / (2 * concurrency)))));
   };
-  // Where a result can't be stored, it is no use that the other lanes go on.
-  const ends = await Promise.allSettled(
-    Array.from({ length: lanes }, () =>
-      lane().catch((error: unknown) => {
+  // If one worker fails, for example because it can't store a result, stop the others.
+  const outcomes = await Promise.allSettled(
+    Array.from({ length: concurrency }, () =>
+      runWorker().catch((error: unknown) => {
         failure.abort();
         throw error;
       }),
     ),
   );
-  for (const end of ends) if (end.status === 'rejected') throw end.reason;
+  for (const outcome of outcomes) if (outcome.status === 'rejected') throw outcome.reason;
   // A result from an earlier run may be for a file that has since been replaced.
-  for (const id of unjudged.keys()) await removeStored(out, id);
-  return [...unjudged].map(([id, why]) => ({ id, why }));
+  for (const id of graderErrors.keys()) await removeStored(out, id);
+  return [...graderErrors].map(([id, why]) => ({ id, why }));
 }
 
 /** Reads a submission and adds its files to `jobs`, with any results that an earlier run has stored. */
@@ -152,70 +155,75 @@ async function openSubmission(
   { out, tasks, chosen, known, suites, options }: ClassRequest,
   entrant: Entrant,
   jobs: Map<string, Job>,
-): Promise<Pending> {
+): Promise<PendingSubmission> {
   const submission = await readSubmission(entrant, tasks, known);
   const stored = await readStored(out, entrant.id);
   const files = tasks.flatMap((one) => {
     const file = submission.tasks.get(one.id);
     if (!file || !chosen.includes(one.id)) return [];
     const task = withSources(one, submission);
-    const suitePrint = suites.get(task.id) ?? '';
-    const print = resultPrint(task, suitePrint, options);
+    const suiteFingerprint = suites.get(task.id) ?? '';
+    const fingerprint = fingerprintResult(task, suiteFingerprint, options);
     const { source, ...rest } = file;
-    const job = jobs.get(print) ?? { task, about: { suites: suitePrint, print, ...factsOf(source) }, owners: [] };
-    jobs.set(print, job);
-    const earlier = stored?.tasks.find((other) => other.print === print);
+    const job = jobs.get(fingerprint) ?? {
+      task,
+      metadata: { suites: suiteFingerprint, print: fingerprint, ...sourceMetadata(source) },
+      owners: [],
+    };
+    jobs.set(fingerprint, job);
+    const earlier = stored?.tasks.find((other) => other.print === fingerprint);
     if (earlier) job.result ??= earlier.result;
     return [{ ...rest, job }];
   });
   const { senders: _, attempts, notes: entrantNotes = [], ...identity } = entrant;
   const notes = [...entrantNotes, ...submission.notes];
-  const about = {
+  const metadata = {
     ...identity,
     ...(notes.length > 0 && { notes }),
     ...(attempts.some(({ isLate }) => isLate) && { isMarkedLate: true }),
-    entrantPrint: entrantPrint(entrant, chosen),
+    entrantPrint: fingerprintEntrant(entrant, chosen),
     problem: submission.problem,
     ignored: submission.ignored,
   };
-  const pending = { about, files };
+  const pending = { metadata, files };
   for (const { job } of files) job.owners.push(pending);
   return pending;
 }
 
-function factsOf(source: HandedIn['source']): Pick<StoredTask, 'codeHash' | 'isStarter'> {
+function sourceMetadata(source: SubmittedSource['source']): Pick<StoredTask, 'codeHash' | 'isStarter'> {
   if (typeof source !== 'string') return {};
   const { codeHash, isStarter } = inspectSource(source);
   return { codeHash, isStarter };
 }
 
-/** The task with this submission's file; a capstone with all of them. */
+/** Attaches the submitted file to the task. A capstone also gets the files of the tasks that it uses. */
 function withSources(task: Task, { tasks }: Submission): Task {
   const withSource = (one: Task): Task => {
-    const source = tasks.get(one.id)?.source ?? missing(`tasks/${one.id}/${one.manifest.file}`, 'was not submitted');
+    const source =
+      tasks.get(one.id)?.source ?? missingFileProblem(`tasks/${one.id}/${one.manifest.file}`, 'was not submitted');
     return { ...one, handedIn: { source, ignored: [] } };
   };
   return { ...withSource(task), ...(task.own && { own: task.own.map(withSource) }) };
 }
 
 /** Returns null until every file has a result. */
-function toStored({ about, files }: Pending): StoredSubmission | null {
+function toStored({ metadata, files }: PendingSubmission): StoredSubmission | null {
   const tasks: StoredTask[] = [];
   for (const { job, ignored, timing } of files) {
     if (!job.result) return null;
     // The result may come from another submission, which had other files beside the graded one.
     const { ignored: _, ...result } = job.result;
     tasks.push({
-      ...job.about,
+      ...job.metadata,
       ...(timing && { timing }),
       result: { ...result, ...(ignored.length > 0 && { ignored }) },
     });
   }
-  return { ...about, tasks };
+  return { ...metadata, tasks };
 }
 
 /** Adds the likely mistakes and the diagrams of failing runs. */
-async function explain(
+async function addExplanations(
   { root, mistakes, options }: ClassRequest,
   { handedIn }: Task,
   result: TaskResult,
@@ -225,11 +233,11 @@ async function explain(
   const {
     tasks: [diagnosed = result],
   } = await diagnose({ ...options, tasks: [result] }, { root, mistakes, source, withCode: false });
-  const drawn = await withDiagrams(diagnosed);
-  return { ...drawn, tests: drawn.tests.map(withoutPlayable) };
+  const illustrated = await withDiagrams(diagnosed);
+  return { ...illustrated, tests: illustrated.tests.map(withoutPlayable) };
 }
 
-/** Nobody plays a class's runs by hand, and a long one takes more room than all else. */
+/** Drops the data for interactive replay, which is large and unused in class grading. */
 function withoutPlayable(test: TestResult): TestResult {
   if (!test.failure) return test;
   const { playable: _, ...failure } = test.failure;

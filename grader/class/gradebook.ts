@@ -4,7 +4,7 @@ import { maxPointsOf } from '../results/total-points.ts';
 import { UsageError } from '../support/usage-error.ts';
 import type { ClassResults } from './class-results.ts';
 import { classRows } from './class-rows.ts';
-import { listed } from './find-files.ts';
+import { sortAndTruncate } from './find-files.ts';
 import { markOf, roundPoints } from './marks.ts';
 import { exportingSystem, findColumns, isPointsPossible, nameKey, type RosterTable } from './roster-table.ts';
 import type { Roster } from './settings.ts';
@@ -88,15 +88,15 @@ export function fillGradebook(results: ClassResults): Gradebook | null {
   let [filled, replaced] = [0, 0];
   for (const { label, status, member, submission } of classRows(results)) {
     if (!member) continue;
-    const own = member.rows.map((i) => rows[i] ?? []);
-    const before = own.map((row) => row[target.column]?.trim() ?? '');
+    const memberRows = member.rows.map((i) => rows[i] ?? []);
+    const before = memberRows.map((row) => row[target.column]?.trim() ?? '');
     if (before.some((cell) => EXEMPT.test(cell))) continue;
-    if (status !== 'graded' || !submission || own.some((row) => NO.test(row[editable] ?? ''))) {
+    if (status !== 'graded' || !submission || memberRows.some((row) => NO.test(row[editable] ?? ''))) {
       if (before.some((cell) => parseNumber(cell) > 0)) keptMarks.push(member.name || label);
       continue;
     }
     const mark = roundPoints((markOf(submission).points * (maximum || total)) / total);
-    for (const row of own) row[target.column] = String(mark).replace('.', decimalMark);
+    for (const row of memberRows) row[target.column] = String(mark).replace('.', decimalMark);
     filled += 1;
     if (before.some((cell) => cell !== '' && parseNumber(cell) !== mark)) replaced += 1;
   }
@@ -106,7 +106,7 @@ export function fillGradebook(results: ClassResults): Gradebook | null {
     ...(replaced > 0 ? [`${plural(replaced, 'different mark')} replaced`] : []),
     ...(filled < members.length ? [`${plural(members.length - filled, 'student')} left unchanged`] : []),
   ];
-  const kept = keptMarks.length > 0 ? ` An earlier mark remains for ${listed(keptMarks).join(', ')}.` : '';
+  const kept = keptMarks.length > 0 ? ` An earlier mark remains for ${sortAndTruncate(keptMarks).join(', ')}.` : '';
   return { csv: toCsv({ ...roster.table, rows }), summary: `${GRADEBOOK_FILE}: ${facts.join(', ')}.${kept}` };
 }
 

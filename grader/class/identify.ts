@@ -1,4 +1,4 @@
-import { listed } from './find-files.ts';
+import { sortAndTruncate } from './find-files.ts';
 import { groupBy } from './group-by.ts';
 import type { PeopleIndex } from './people-index.ts';
 import { describePerson, type Person } from './people.ts';
@@ -144,10 +144,10 @@ function identifyByLabel(index: PeopleIndex, sender: Sender, prefixes: ReadonlyM
   if (system === null && number !== undefined && index.byName(words).length > 0)
     return identifyByIds(index, { system, name: words, ids: [number] }, false);
 
-  const readings = splitLabel(index, sender).filter(({ prefix }) => prefixes.has(prefix));
-  const [first, second] = readings;
+  const splits = splitLabel(index, sender).filter(({ prefix }) => prefixes.has(prefix));
+  const [first, second] = splits;
   if (first) {
-    const found = second ? matchOne(name, [...new Set(readings.flatMap((one) => one.found.people))]) : first.found;
+    const found = second ? matchOne(name, [...new Set(splits.flatMap((one) => one.found.people))]) : first.found;
     const isCertain = system !== null || (prefixes.get(first.prefix) !== 1 && !isWeakEnding(index, first.ending));
     return isCertain ? found : asGuess(found, 'the end of its name');
   }
@@ -236,7 +236,7 @@ function contradiction({ name, ids }: Sender, byId: readonly Person[], byName: r
 }
 
 function describeAll(people: readonly Person[]): string {
-  return listed(people.map(describePerson)).join(', ') || 'nobody';
+  return sortAndTruncate(people.map(describePerson)).join(', ') || 'nobody';
 }
 
 function intersect(a: readonly Person[], b: readonly Person[]): readonly Person[] {

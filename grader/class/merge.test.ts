@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest';
 import { scratchFolder } from '../testing/scratch.ts';
 import { gradeClass } from './grade-class.ts';
-import { mergeParts, type Part } from './merge.ts';
+import { mergeShards, type ShardFolder } from './merge.ts';
 import type { ClassSettings } from './settings.ts';
-import { dealtTo, parseShard } from './shard.ts';
-import { handIn, requestFor } from './testing/fake-class.ts';
+import { selectShard, parseShard } from './shard.ts';
+import { writeSubmissions, requestFor } from './testing/fake-class.ts';
 
-const class_ = scratchFolder();
-handIn(class_, { ada: ['a'], bob: ['b'], cem: ['c'], dan: ['d'], eve: ['e'] });
-const { suites, entrants } = await requestFor(class_, '');
+const classFolder = scratchFolder();
+writeSubmissions(classFolder, { ada: ['a'], bob: ['b'], cem: ['c'], dan: ['d'], eve: ['e'] });
+const { suites, entrants } = await requestFor(classFolder, '');
 const whole: ClassSettings = {
   firstSeed: 7,
   seeds: null,
@@ -18,33 +18,33 @@ const whole: ClassSettings = {
   refused: [],
 };
 
-async function part(index: number, of: number): Promise<Part> {
+async function gradeShard(index: number, of: number): Promise<ShardFolder> {
   const out = scratchFolder();
   const shard = { index, of };
   await gradeClass(
-    { ...(await requestFor(class_, out)), entrants: dealtTo(shard, entrants) },
+    { ...(await requestFor(classFolder, out)), entrants: selectShard(shard, entrants) },
     { signal: new AbortController().signal, onDone: () => undefined },
   );
   return { name: `part-${index}`, out, settings: { ...whole, shard } };
 }
 
-const parts = await Promise.all([1, 2, 3].map((index) => part(index, 3)));
-const [one, two, three] = parts as [Part, Part, Part];
+const parts = await Promise.all([1, 2, 3].map((index) => gradeShard(index, 3)));
+const [one, two, three] = parts as [ShardFolder, ShardFolder, ShardFolder];
 
-async function problemOf(some: readonly Part[], by = suites): Promise<string> {
-  const merged = await mergeParts(some, by);
+async function problemOf(shards: readonly ShardFolder[], fingerprints = suites): Promise<string> {
+  const merged = await mergeShards(shards, fingerprints);
   return 'problems' in merged ? merged.problems.join('\n') : 'none';
 }
 
-test('the parts of a class are the class, in whatever order they are named', async () => {
-  const merged = await mergeParts([three, one, two], suites);
+test('merges shards in any order', async () => {
+  const merged = await mergeShards([three, one, two], suites);
   if ('problems' in merged) throw new Error(merged.problems.join());
   expect(merged.settings).toEqual(whole);
   expect(merged.submissions.map(({ id }) => id).sort()).toEqual(whole.submissions);
 });
 
-test('what is not one class, whole and graded alike, is refused with what to do', async () => {
-  const other = (settings: Partial<ClassSettings>): Part => ({
+test('refuses missing, duplicate, unfinished or mismatched shards and explains why', async () => {
+  const other = (settings: Partial<ClassSettings>): ShardFolder => ({
     ...two,
     name: 'other',
     settings: { ...two.settings, ...settings },
@@ -73,7 +73,7 @@ test('what is not one class, whole and graded alike, is refused with what to do'
   );
 });
 
-test('a shard is two numbers that make sense', () => {
+test('parses only valid shard specifications', () => {
   expect(['1/4', '4/4', '0/4', '5/4', '1', '1/0', '-1/4', '1/99999'].map(parseShard)).toEqual([
     { index: 1, of: 4 },
     { index: 4, of: 4 },

@@ -1,11 +1,11 @@
 import { plural } from '../support/plural.ts';
 import type { ClassSettings } from './settings.ts';
-import { dealtTo } from './shard.ts';
+import { selectShard } from './shard.ts';
 import { isTestedBy, readCurrent, type StoredSubmission } from './stored.ts';
 
-/** A folder of results. */
-export interface Part {
-  /** What it is called to whoever named it. */
+/** The results folder of one shard. */
+export interface ShardFolder {
+  /** The folder as the user wrote it, for messages. */
   readonly name: string;
   readonly out: string;
   readonly settings: ClassSettings;
@@ -16,42 +16,45 @@ interface Merged {
   readonly submissions: readonly StoredSubmission[];
 }
 
-const NAMED_MAX = 5;
+const LISTED_IDS_MAX = 5;
 
-/** Puts the parts of a class together; or says, in sentences, why they are not one class, whole and graded alike. */
-export async function mergeParts(
-  parts: readonly Part[],
+/**
+ * Combines the shards of a class. Returns problems instead if any are missing, unfinished or graded with different
+ * settings.
+ */
+export async function mergeShards(
+  parts: readonly ShardFolder[],
   suites: ReadonlyMap<string, string>,
 ): Promise<Merged | { readonly problems: readonly string[] }> {
   const [first] = parts;
   if (!first) return { problems: ['There is nothing to merge.'] };
-  const disagreements = parts.slice(1).flatMap((part) => disagreementOf(first, part));
+  const disagreements = parts.slice(1).flatMap((part) => compareSettings(first, part));
   if (disagreements.length > 0) return { problems: disagreements };
-  const misdealt = shardProblems(parts);
-  if (misdealt.length > 0) return { problems: misdealt };
+  const coverageProblems = shardProblems(parts);
+  if (coverageProblems.length > 0) return { problems: coverageProblems };
   const problems: string[] = [];
   const submissions: StoredSubmission[] = [];
   for (const part of parts) {
-    const ids = dealtTo(part.settings.shard, part.settings.submissions);
+    const ids = selectShard(part.settings.shard, part.settings.submissions);
     const found = await readCurrent(part.out, part.settings);
     const done = new Set(found.map(({ id }) => id));
-    const open = ids.filter((id) => !done.has(id));
+    const pendingIds = ids.filter((id) => !done.has(id));
     submissions.push(...found);
-    if (open.length > 0)
+    if (pendingIds.length > 0)
       problems.push(
-        `${part.name} is not finished: ${named(open)} ${open.length === 1 ? 'has' : 'have'} no result. Run its command again; it resumes where it stopped.`,
+        `${part.name} is not finished: ${formatIds(pendingIds)} ${pendingIds.length === 1 ? 'has' : 'have'} no result. Run its command again; it resumes where it stopped.`,
       );
-    const others = found.filter((one) => !isTestedBy(suites, one));
-    if (others.length > 0)
+    const outdated = found.filter((one) => !isTestedBy(suites, one));
+    if (outdated.length > 0)
       problems.push(
-        `${part.name} was graded by another version of the workbook (${named(others.map(({ id }) => id))}). Grade it with this one.`,
+        `${part.name} was graded by another version of the workbook (${formatIds(outdated.map(({ id }) => id))}). Grade it with this one.`,
       );
   }
   return problems.length > 0 ? { problems } : { settings: { ...first.settings, shard: null }, submissions };
 }
 
-/** What must be the same in all parts, or points would mean different things. */
-function disagreementOf(first: Part, other: Part): readonly string[] {
+/** Reports the first differing setting that makes the marks of two shards incomparable. */
+function compareSettings(first: ShardFolder, other: ShardFolder): readonly string[] {
   const differs = (key: keyof ClassSettings): boolean =>
     JSON.stringify(first.settings[key]) !== JSON.stringify(other.settings[key]);
   if (differs('firstSeed'))
@@ -73,25 +76,26 @@ function disagreementOf(first: Part, other: Part): readonly string[] {
   return [];
 }
 
-function shardProblems(parts: readonly Part[]): readonly string[] {
-  const [{ settings: { shard = null } = {} } = {}] = parts as readonly Partial<Part>[];
+function shardProblems(parts: readonly ShardFolder[]): readonly string[] {
+  const [{ settings: { shard = null } = {} } = {}] = parts as readonly Partial<ShardFolder>[];
   const whole = parts.find(({ settings }) => settings.shard === null);
   if (whole) return parts.length === 1 ? [] : [`${whole.name} already contains the whole class.`];
-  const of = shard?.of ?? 1;
-  const wrong = parts.filter(({ settings }) => settings.shard?.of !== of);
+  const shardCount = shard?.of ?? 1;
+  const wrong = parts.filter(({ settings }) => settings.shard?.of !== shardCount);
   if (wrong.length > 0)
     return [
       `The parts have different shard counts: ${parts.map(({ name, settings }) => `${name} is ${settings.shard?.index}/${settings.shard?.of}`).join(', ')}.`,
     ];
-  return Array.from({ length: of }, (_, i) => i + 1).flatMap((index) => {
+  return Array.from({ length: shardCount }, (_, i) => i + 1).flatMap((index) => {
     const names = parts.filter(({ settings }) => settings.shard?.index === index).map(({ name }) => name);
-    if (names.length === 0) return [`Part ${index}/${of} is missing: grade it with --shard ${index}/${of}.`];
-    return names.length === 1 ? [] : [`Part ${index}/${of} was given more than once: ${names.join(', ')}.`];
+    if (names.length === 0)
+      return [`Part ${index}/${shardCount} is missing: grade it with --shard ${index}/${shardCount}.`];
+    return names.length === 1 ? [] : [`Part ${index}/${shardCount} was given more than once: ${names.join(', ')}.`];
   });
 }
 
-function named(ids: readonly string[]): string {
-  return ids.length <= NAMED_MAX
+function formatIds(ids: readonly string[]): string {
+  return ids.length <= LISTED_IDS_MAX
     ? ids.join(', ')
-    : `${ids.slice(0, NAMED_MAX).join(', ')} and ${plural(ids.length - NAMED_MAX, 'other')}`;
+    : `${ids.slice(0, LISTED_IDS_MAX).join(', ')} and ${plural(ids.length - LISTED_IDS_MAX, 'other')}`;
 }

@@ -3,7 +3,7 @@ import { assignSubmissions, type Warning } from './assign.ts';
 import { parseTime, tryParseTime, type WrittenTime } from './dates.ts';
 import { applyDeadline, parseExtension, type Deadline } from './deadline.ts';
 import type { Download, Entrant } from './download.ts';
-import { entrantPrint } from './fingerprint.ts';
+import { fingerprintEntrant } from './fingerprint.ts';
 import { groupBy } from './group-by.ts';
 import { describePerson, identifiers, readPeople, type Person } from './people.ts';
 import { exportingSystem, findColumns, findUnreadExtensions, type RosterTable } from './roster-table.ts';
@@ -27,7 +27,7 @@ export function planClass(
   return {
     ...plan,
     submissions: plan.entrants.map(({ id }) => id),
-    entrantPrints: plan.entrants.map((entrant) => entrantPrint(entrant, tasks)),
+    entrantPrints: plan.entrants.map((entrant) => fingerprintEntrant(entrant, tasks)),
   };
 }
 

@@ -1,15 +1,15 @@
 import { rm } from 'node:fs/promises';
 import glob from 'fast-glob';
-import { placeFile } from '../support/replace-file.ts';
+import { writeFileWithParents } from '../support/replace-file.ts';
 
-/** Writes a file as a whole, and its folder where there is none; without a text, there is to be no file. */
+/** Writes a file atomically, creating its folder if needed. A null `text` removes the file. */
 export async function putFile(file: string, text: string | Uint8Array | null): Promise<void> {
   try {
     if (text === null) return await rm(file, { force: true });
-    await placeFile(file, text).catch(async (error: unknown) => {
-      // Another grader that has just begun takes this one's draft for a dead one's.
+    await writeFileWithParents(file, text).catch(async (error: unknown) => {
+      // Retry once: another grader that is starting up may have removed our temporary file as a leftover.
       if ((error as NodeJS.ErrnoException).code !== 'ENOENT') throw error;
-      await placeFile(file, text);
+      await writeFileWithParents(file, text);
     });
   } catch (error) {
     const { code, message } = error as NodeJS.ErrnoException;
@@ -19,7 +19,7 @@ export async function putFile(file: string, text: string | Uint8Array | null): P
   }
 }
 
-/** Removes what a grader that was killed had begun to write. */
+/** Removes the temporary files that a killed grader left behind. */
 export async function removeDrafts(out: string): Promise<void> {
   const files = await glob(['*.draft', '{results,upload}/*.draft', 'students/*/*.draft'], {
     cwd: out,

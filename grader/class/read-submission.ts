@@ -1,46 +1,46 @@
 import { basename, join } from 'node:path';
 import { inspectSource } from '../workbook/inspect-source.ts';
-import type { HandedIn, Task } from '../results/model.ts';
+import type { SubmittedSource, Task } from '../results/model.ts';
 import { ignoredAmong } from '../runner/ignored-files.ts';
-import { missing } from '../runner/read-source.ts';
+import { missingFileProblem } from '../runner/read-source.ts';
 import { shortId } from '../workbook/task-id.ts';
 import { copyNumber } from './copy-number.ts';
 import type { Attempt, Entrant, Timing } from './download.ts';
 import { fileTree } from './file-tree.ts';
-import { findFiles, isBystander, listed, type FoundFile, type WorkbookNames } from './find-files.ts';
+import { findFiles, isClutter, sortAndTruncate, type FoundFile, type WorkbookNames } from './find-files.ts';
 import { folderTree } from './folder-tree.ts';
-import type { Tree } from './tree.ts';
+import type { SubmissionTree } from './tree.ts';
 import { zipTree } from './zip-tree.ts';
 
 /** The file that counts for a task. */
-export interface SubmittedFile extends HandedIn {
+export interface SubmittedFile extends SubmittedSource {
   readonly timing?: Timing;
 }
 
-/** What was found of a submission: the graded files alone have been read. */
+/** The contents of a submission. Only the graded files are read. */
 export interface Submission {
-  /** By the tasks' folder names. */
+  /** Keyed by task id. */
   readonly tasks: ReadonlyMap<string, SubmittedFile>;
-  /** Names of what has no place in a workbook, and was not looked at. */
+  /** Files and folders that don't belong in a workbook. */
   readonly ignored: readonly string[];
-  /** Which file was taken, where there were several. */
+  /** Remarks on how the graded files were chosen. */
   readonly notes: readonly string[];
-  /** Why nothing of it can be graded; else null. */
+  /** Why nothing can be graded, or null. */
   readonly problem: string | null;
 }
 
-/** A file that stands for a task's, with what it says. */
-interface ReadFile extends FoundFile, HandedIn {}
+/** A candidate file with its contents. */
+interface ReadFile extends FoundFile, SubmittedSource {}
 
-/** Reads the graded files of a submission. For each task, the last attempt counts whose file is not a starter. */
+/** Reads the graded files of a submission. Each task uses the last attempt whose file is not a starter. */
 export async function readSubmission(
   { attempts, tooLate }: Pick<Entrant, 'attempts' | 'tooLate'>,
   tasks: readonly Task[],
-  known: WorkbookNames,
+  workbookNames: WorkbookNames,
 ): Promise<Submission> {
-  if (tooLate) return nothing('was submitted after the due date');
+  if (tooLate) return emptySubmission('was submitted after the due date');
   const read: Submission[] = [];
-  for (const attempt of attempts) read.push(await readAttempt(attempt, tasks, known));
+  for (const attempt of attempts) read.push(await readAttempt(attempt, tasks, workbookNames));
   const found = new Map<string, SubmittedFile>();
   const notes = read.flatMap((one) => one.notes);
   for (const { id } of tasks) {
@@ -51,7 +51,7 @@ export async function readSubmission(
     const counted = preferAttempted(versions, ({ file }) => file);
     const last = counted.at(-1);
     if (!last) continue;
-    // An unchanged file doesn't become late by being handed in again with another task.
+    // An unchanged file doesn't become late by being resubmitted with another task.
     const lastChange = counted[counted.findLastIndex(({ file }) => file.source !== last.file.source) + 1];
     const { file, attempt } = last.attempt.timing?.secondsLate ? (lastChange ?? last) : last;
     found.set(id, { ...file, ...(attempt.timing && { timing: attempt.timing }) });
@@ -59,28 +59,34 @@ export async function readSubmission(
   }
   return {
     tasks: found,
-    ignored: listed(read.flatMap(({ ignored }) => ignored)),
+    ignored: sortAndTruncate(read.flatMap(({ ignored }) => ignored)),
     notes,
     problem: found.size > 0 ? null : (read.findLast(({ problem }) => problem !== null)?.problem ?? 'It is empty.'),
   };
 }
 
-async function readAttempt(attempt: Attempt, tasks: readonly Task[], known: WorkbookNames): Promise<Submission> {
-  const { place, kind, name } = attempt;
-  if (kind === 'file') return readTree(fileTree(place, attempt.file ?? name), tasks, known);
-  if (kind === 'zip') return readZip(place, tasks, known);
-  const tree = folderTree(place);
-  const inFolder = await readTree(tree, tasks, known);
+async function readAttempt(
+  attempt: Attempt,
+  tasks: readonly Task[],
+  workbookNames: WorkbookNames,
+): Promise<Submission> {
+  const { path, kind, name } = attempt;
+  if (kind === 'file') return readTree(fileTree(path, attempt.file ?? name), tasks, workbookNames);
+  if (kind === 'zip') return readZip(path, tasks, workbookNames);
+  const tree = folderTree(path);
+  const inFolder = await readTree(tree, tasks, workbookNames);
   if (inFolder.problem === null) return inFolder;
-  // Some courses' systems hand out a folder for each submission, with the zip in it.
+  // Some course systems put each submitted zip in a folder of its own.
   const names = (await tree.names([])) ?? [];
   const zips = names.filter((one) => /\.zip$/i.test(one));
   const [first] = zips;
   if (first === undefined) return inFolder;
   const last = zips.length === 1 ? first : lastCopy(zips);
   if (last === null)
-    return nothing(`It contains several zips: ${listed(zips).join(', ')}. Keep only the one to grade.`);
-  const inZip = await readZip(join(place, last), tasks, known);
+    return emptySubmission(
+      `It contains several zips: ${sortAndTruncate(zips).join(', ')}. Keep only the one to grade.`,
+    );
+  const inZip = await readZip(join(path, last), tasks, workbookNames);
   return {
     ...inZip,
     ignored: [...inZip.ignored, ...inFolder.ignored.filter((one) => one !== last)],
@@ -88,7 +94,7 @@ async function readAttempt(attempt: Attempt, tasks: readonly Task[], known: Work
   };
 }
 
-/** `homework (1).zip` came after `homework.zip`; null where the names are different ones. */
+/** Returns the latest copy, such as `homework (1).zip` over `homework.zip`; null if the names are unrelated. */
 function lastCopy(names: readonly string[]): string | null {
   const shortest = [...names].sort((a, b) => a.length - b.length)[0] ?? '';
   const copies = names.map((name) => ({ name, copy: copyNumber(name, shortest) }));
@@ -97,18 +103,22 @@ function lastCopy(names: readonly string[]): string | null {
     : (copies.sort((a, b) => (b.copy ?? 0) - (a.copy ?? 0))[0]?.name ?? null);
 }
 
-async function readZip(place: string, tasks: readonly Task[], known: WorkbookNames): Promise<Submission> {
+async function readZip(zipPath: string, tasks: readonly Task[], workbookNames: WorkbookNames): Promise<Submission> {
   try {
-    return await readTree(await zipTree(place), tasks, known);
+    return await readTree(await zipTree(zipPath), tasks, workbookNames);
   } catch (error) {
-    return nothing(error instanceof Error ? error.message : String(error));
+    return emptySubmission(error instanceof Error ? error.message : String(error));
   }
 }
 
-async function readTree(tree: Tree, tasks: readonly Task[], known: WorkbookNames): Promise<Submission> {
+async function readTree(
+  tree: SubmissionTree,
+  tasks: readonly Task[],
+  workbookNames: WorkbookNames,
+): Promise<Submission> {
   try {
-    const { files, others, problem, note: limit } = await findFiles(tree, tasks, known);
-    const found = new Map<string, HandedIn>();
+    const { files, others, problem, note: limit } = await findFiles(tree, tasks, workbookNames);
+    const found = new Map<string, SubmittedSource>();
     const notes = limit === undefined ? [] : [limit];
     for (const task of tasks) {
       const read: ReadFile[] = [];
@@ -116,7 +126,7 @@ async function readTree(tree: Tree, tasks: readonly Task[], known: WorkbookNames
         read.push({ ...file, ...(await readFile(tree, file)) });
       const attempted = preferAttempted(read, (file) => file);
       const inPlace = attempted.filter(({ isMisplaced }) => !isMisplaced);
-      const { file, note } = theOneThatCounts(inPlace.length > 0 ? inPlace : attempted);
+      const { file, note } = chooseFile(inPlace.length > 0 ? inPlace : attempted);
       const passedOver = [
         ...attempted
           .filter((one) => one.isMisplaced && inPlace.length > 0 && one.source !== file?.source)
@@ -124,7 +134,9 @@ async function readTree(tree: Tree, tasks: readonly Task[], known: WorkbookNames
         ...others.filter((path) => resembles(path, task.manifest.file)),
       ];
       if (passedOver.length > 0)
-        notes.push(`${shortId(task.id)}: not graded because of its name or folder: ${listed(passedOver).join(', ')}.`);
+        notes.push(
+          `${shortId(task.id)}: not graded because of its name or folder: ${sortAndTruncate(passedOver).join(', ')}.`,
+        );
       if (file?.isMisplaced)
         notes.push(`${shortId(task.id)}: ${file.path.join('/')} counts, although it is outside the task’s folder.`);
       if (file) found.set(task.id, { source: file.source, ignored: file.ignored });
@@ -133,13 +145,13 @@ async function readTree(tree: Tree, tasks: readonly Task[], known: WorkbookNames
         notes.push(`${shortId(task.id)}: ${file.path.at(-1)} was read as ${task.manifest.file}.`);
       if (file?.inCopies)
         notes.push(
-          `${shortId(task.id)}: ${file.path.slice(-3).join('/')} counts; there is also ${listed(file.inCopies).join(', ')}.`,
+          `${shortId(task.id)}: ${file.path.slice(-3).join('/')} counts; there is also ${sortAndTruncate(file.inCopies).join(', ')}.`,
         );
     }
-    // What can't be chosen from is no failure.
+    // If every file was ambiguous, the submission is reported as not graded instead of scoring zero.
     return {
       tasks: found,
-      ignored: listed(others),
+      ignored: sortAndTruncate(others),
       notes,
       problem: problem ?? (found.size > 0 ? null : notes.join(' ')),
     };
@@ -149,7 +161,7 @@ async function readTree(tree: Tree, tasks: readonly Task[], known: WorkbookNames
 }
 
 async function readFile(
-  tree: Tree,
+  tree: SubmissionTree,
   {
     task: {
       id,
@@ -158,30 +170,29 @@ async function readFile(
     path,
     inCopies = [],
   }: FoundFile,
-): Promise<HandedIn> {
+): Promise<SubmittedSource> {
   const folder = path.slice(0, -1);
-  // A link on the way there is none.
+  // `names` returns null if the path goes through a link.
   const names = await tree.names(folder);
-  if (!names) return { source: missing(`tasks/${id}`, 'is empty or not a folder'), ignored: [] };
-  const ignored =
-    folder.at(-1) === id ? ignoredAmong(names, path.at(-1) ?? '').filter((name) => !isBystander(name)) : [];
-  return { source: await tree.read(path, `tasks/${id}/${file}`), ignored: listed([...ignored, ...inCopies]) };
+  if (!names) return { source: missingFileProblem(`tasks/${id}`, 'is empty or not a folder'), ignored: [] };
+  const ignored = folder.at(-1) === id ? ignoredAmong(names, path.at(-1) ?? '').filter((name) => !isClutter(name)) : [];
+  return { source: await tree.read(path, `tasks/${id}/${file}`), ignored: sortAndTruncate([...ignored, ...inCopies]) };
 }
 
-/** Of copies in one folder that which came last; where nobody can tell, none. */
-function theOneThatCounts(files: readonly ReadFile[]): { readonly file?: ReadFile; readonly note: string | null } {
+/** Chooses the latest copy within one folder. Chooses none if the files differ and their order is unclear. */
+function chooseFile(files: readonly ReadFile[]): { readonly file?: ReadFile; readonly note: string | null } {
   const [first, ...others] = files;
   if (!first) return { note: null };
   const nameOf = ({ path }: FoundFile): string => path.join('/');
   if (others.every(({ source }) => source === first.source)) return { file: first, note: null };
   const all = [first, ...others];
-  const names = listed(all.map(nameOf)).join(', ');
+  const names = sortAndTruncate(all.map(nameOf)).join(', ');
   const inOneFolder = all.every(({ path }) => path.slice(0, -1).join('/') === first.path.slice(0, -1).join('/'));
   const last = [...all].sort((a, b) => b.copy - a.copy)[0] ?? first;
   if (inOneFolder && all.every(({ copy, source }) => copy < last.copy || source === last.source))
     return {
       file: last,
-      note: `${basename(nameOf(last))} counts, as the latest copy by its name; there is also ${listed(all.filter((one) => one !== last).map((one) => basename(nameOf(one)))).join(', ')}.`,
+      note: `${basename(nameOf(last))} counts, as the latest copy by its name; there is also ${sortAndTruncate(all.filter((one) => one !== last).map((one) => basename(nameOf(one)))).join(', ')}.`,
     };
   return { note: `it was found more than once, as ${names}. Keep only the one to grade.` };
 }
@@ -192,15 +203,15 @@ function resembles(path: string, file: string): boolean {
 }
 
 /** Leaves out starters and unreadable files, unless nothing would remain. */
-function preferAttempted<T>(items: readonly T[], fileOf: (item: T) => HandedIn): readonly T[] {
+function preferAttempted<T>(items: readonly T[], fileOf: (item: T) => SubmittedSource): readonly T[] {
   const attempted = items.length > 1 ? items.filter((item) => isAttempted(fileOf(item))) : items;
   return attempted.length > 0 ? attempted : items;
 }
 
-function isAttempted({ source }: HandedIn): boolean {
+function isAttempted({ source }: SubmittedSource): boolean {
   return typeof source === 'string' && !inspectSource(source).isStarter;
 }
 
-function nothing(problem: string): Submission {
+function emptySubmission(problem: string): Submission {
   return { tasks: new Map(), ignored: [], notes: [], problem };
 }

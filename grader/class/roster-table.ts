@@ -100,13 +100,13 @@ export function parseRosterTable(bytes: Uint8Array): RosterTable {
   // In a list with one column, the comma of "Lovelace, Ada" often has no quotes around it.
   if (header.length === 1) return { ...table, rows: rows.map((row) => [row.join(delimiter)]) };
   for (const [i, row] of rows.entries()) {
-    const place = `Row ${table.firstRow + i}`;
+    const rowLabel = `Row ${table.firstRow + i}`;
     if (row.slice(header.length).some((cell) => cell.trim() !== ''))
       throw new UsageError(
-        `${place} has more cells than the header. Add a heading, or put quotes around the cell that contains ${JSON.stringify(delimiter)}.`,
+        `${rowLabel} has more cells than the header. Add a heading, or put quotes around the cell that contains ${JSON.stringify(delimiter)}.`,
       );
     if (row.length === 1 && DELIMITERS.some((other) => other !== delimiter && row[0]?.trim().includes(other)))
-      throw new UsageError(`${place} has a different separator from the header. Use ${JSON.stringify(delimiter)}.`);
+      throw new UsageError(`${rowLabel} has a different separator from the header. Use ${JSON.stringify(delimiter)}.`);
   }
   return table;
 }

@@ -1,5 +1,5 @@
 import { csvTable } from '../report/formats/csv.ts';
-import { cut } from '../report/formats/cut.ts';
+import { truncateText } from '../report/formats/truncate.ts';
 import type { Task } from '../results/model.ts';
 import { escapeText } from '../support/escape.ts';
 import { plural } from '../support/plural.ts';
@@ -14,7 +14,7 @@ import { markOf, timingOf } from './marks.ts';
 import type { SameCode } from './same-code.ts';
 import type { StoredSubmission } from './stored.ts';
 
-/** An error's message may be as long as its author likes. */
+/** Submitted code can throw arbitrarily long error messages. */
 const SUMMARY_MAX = 200;
 
 type Column = readonly [heading: string, cell: (row: ClassRow) => string | number | undefined];
@@ -40,7 +40,7 @@ export function scoresTable(results: ClassResults): string {
       (row) =>
         [...remarks(row, tasks), ...(warnings.get(row.submission?.id ?? '') ?? []).map(({ text }) => text)].join(' '),
     ],
-    // With a roster, a name stands only in that person's row.
+    // With a roster, only the rows of its members get a name.
     ['name', ({ member, submission }) => (settings.roster ? member : submission)?.name],
     ['group', ({ member }) => member?.group],
     ['id', ({ member }) => member?.id],
@@ -83,33 +83,33 @@ function remarks({ status, why, submission }: ClassRow, tasks: readonly Task[]):
       const text = result.problem?.message ?? result.remark;
       return text === undefined ? [] : [`${shortId(result.task)}: ${text}`];
     }),
-    ...stopped(submission),
-    ...failedWhole(submission, tasks),
+    ...stoppedTestRemarks(submission),
+    ...zeroScoreRemarks(submission, tasks),
     ...latenessNotes(submission),
     ...(submission.notes ?? []),
   ];
 }
 
-/** Points that are missing because the code never ended, or took too much. */
-function stopped(submission: StoredSubmission): readonly string[] {
+/** A remark for each task with tests that crashed or exceeded a limit. */
+function stoppedTestRemarks(submission: StoredSubmission): readonly string[] {
   const tests = stoppedTests(submission);
   return [...new Set(tests.map(({ task }) => task))].map((task) => {
-    const own = tests.filter((one) => one.task === task).map(({ test }) => test.verdict);
-    return `${shortId(task)}: ${plural(own.length, 'test')} had to be stopped (${[...new Set(own)].join(', ')}).`;
+    const verdicts = tests.filter((one) => one.task === task).map(({ test }) => test.verdict);
+    return `${shortId(task)}: ${plural(verdicts.length, 'test')} had to be stopped (${[...new Set(verdicts)].join(', ')}).`;
   });
 }
 
-/** What became of code that runs and passes nothing. */
-function failedWhole(submission: StoredSubmission, tasks: readonly Task[]): readonly string[] {
+/** A remark for each task that scored zero, unless another remark already explains it. */
+function zeroScoreRemarks(submission: StoredSubmission, tasks: readonly Task[]): readonly string[] {
   return tasks.flatMap(({ id }) => {
     const result = resultOf(submission, id);
     const first = result?.tests.find(({ verdict }) => verdict !== 'pass');
-    const isSaid =
+    const isExplained =
       result?.problem !== undefined ||
       result?.remark !== undefined ||
       stoppedTests(submission).some(({ task }) => task === id);
-    return result?.points === 0 && first?.failure && !isSaid
-      ? [`${shortId(id)}: no test passed. ${cut(first.failure.summary, SUMMARY_MAX)}`]
+    return result?.points === 0 && first?.failure && !isExplained
+      ? [`${shortId(id)}: no test passed. ${truncateText(first.failure.summary, SUMMARY_MAX)}`]
       : [];
   });
 }

@@ -2,7 +2,7 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Outcome, Warning } from './assign.ts';
 import type { Deadline } from './deadline.ts';
-import type { Refused } from './download.ts';
+import type { RefusedEntry } from './download.ts';
 import { putFile } from './put-file.ts';
 import type { RosterTable } from './roster-table.ts';
 import type { Shard } from './shard.ts';
@@ -11,22 +11,25 @@ const FILE = 'class.json';
 const FORMAT = 'the-consensus/class';
 const VERSION = 1;
 
-/** How a class was graded, and who is in it: what a run that goes on must be told, and what the parts of a class must agree in. */
+/**
+ * The contents of class.json: who is in the class and how it is graded. Used to resume a run and to check that shards
+ * match.
+ */
 export interface ClassSettings {
   readonly firstSeed: number;
   readonly seeds: number | null;
-  /** Folder names of the tasks that are graded. */
+  /** Ids of the tasks to grade. */
   readonly tasks: readonly string[];
-  /** The part that is graded here; null for the whole class. */
+  /** The shard graded into this folder; null for the whole class. */
   readonly shard: Shard | null;
   /** Ids of all submissions of the class. */
   readonly submissions: readonly string[];
-  readonly refused: readonly Refused[];
+  readonly refused: readonly RefusedEntry[];
   readonly deadline?: Deadline | undefined;
   readonly roster?: Roster | undefined;
   readonly members?: readonly Member[];
   readonly warnings?: readonly Warning[];
-  /** The `entrantPrint` of each of `submissions`. A stored result with another one is out of date. */
+  /** The entrant fingerprint of each of `submissions`. A stored result with a different one is out of date. */
   readonly entrantPrints?: readonly string[];
 }
 
@@ -48,7 +51,7 @@ export type Member = Outcome & {
   readonly rows: readonly number[];
 };
 
-/** Null where no class was ever graded into this folder. Throws where its settings can't be read: they are not to be guessed. */
+/** Returns null if the folder has no class.json. Throws if the file is unreadable or invalid. */
 export async function readSettings(out: string): Promise<ClassSettings | null> {
   const text = await readFile(join(out, FILE), 'utf8').catch((error: unknown) => {
     if ((error as NodeJS.ErrnoException).code === 'ENOENT') return null;
@@ -85,8 +88,8 @@ export async function writeSettings(out: string, settings: ClassSettings): Promi
   await putFile(join(out, FILE), `${JSON.stringify(ordered, null, 2)}\n`);
 }
 
-/** The options that bring the same tests again. */
-export function seedWords({ firstSeed, seeds }: Pick<ClassSettings, 'firstSeed' | 'seeds'>): string {
+/** The command-line options that select the same seeds. */
+export function formatSeedOptions({ firstSeed, seeds }: Pick<ClassSettings, 'firstSeed' | 'seeds'>): string {
   return `--seed ${firstSeed}${seeds === null ? '' : ` --seeds ${seeds}`}`;
 }
 

@@ -1,33 +1,33 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { TaskResult } from '../results/model.ts';
-import { jsonWithin } from '../report/json.ts';
+import { jsonWithRelativePaths } from '../report/json.ts';
 import type { Entrant, Timing } from './download.ts';
 import { putFile } from './put-file.ts';
 import type { ClassSettings } from './settings.ts';
-import { dealtTo } from './shard.ts';
+import { selectShard } from './shard.ts';
 
 const VERSION = 1;
 
 /**
- * What is known of a submission. One file each, `results/<id>.json`: replaced as a whole, so it is there or not whatever
- * happens, and the same text whenever and wherever the submission was graded.
+ * The contents of `results/<id>.json`. The file is replaced atomically and doesn't depend on when or where the
+ * submission was graded.
  */
 export interface StoredSubmission extends Omit<Entrant, 'senders' | 'attempts'> {
   readonly entrantPrint?: string;
   /** The course system has marked one of its attempts as late. */
   readonly isMarkedLate?: boolean;
-  /** Why nothing of it can be graded; else null. */
+  /** Why nothing can be graded, or null. */
   readonly problem: string | null;
-  /** What it has besides a workbook's files. */
+  /** Files and folders that don't belong in a workbook. */
   readonly ignored: readonly string[];
   readonly tasks: readonly StoredTask[];
 }
 
 export interface StoredTask {
-  /** Fingerprint of what has tested it. */
+  /** Fingerprint of the task's tests and the grader. */
   readonly suites: string;
-  /** Fingerprint of all that the result depends on. */
+  /** Fingerprint of the code, the tests and the seeds together. */
   readonly print: string;
   /** From `inspectSource`; absent if the file could not be read. */
   readonly codeHash?: string;
@@ -36,7 +36,7 @@ export interface StoredTask {
   readonly result: TaskResult;
 }
 
-/** Null where there is none, or none that can be read: then it is as if it had never been graded. */
+/** Returns null if the file is missing or invalid, so that the submission is graded again. */
 export async function readStored(out: string, id: string): Promise<StoredSubmission | null> {
   try {
     const { version, ...stored } = JSON.parse(await readFile(fileOf(out, id), 'utf8')) as StoredSubmission & {
@@ -48,21 +48,21 @@ export async function readStored(out: string, id: string): Promise<StoredSubmiss
   }
 }
 
-/** Reads the results of this part of the class, except those for other attempts, names or deadlines than the current. */
+/** Reads this shard's results, skipping any whose attempts, names or deadline have since changed. */
 export async function readCurrent(
   out: string,
   { shard, submissions, entrantPrints }: ClassSettings,
 ): Promise<readonly StoredSubmission[]> {
   const current: StoredSubmission[] = [];
   // Identical files share their tests' results in memory.
-  const testsByPrint = new Map<string, TaskResult['tests']>();
+  const testsByFingerprint = new Map<string, TaskResult['tests']>();
   const share = (task: StoredTask): StoredTask => {
-    const tests = testsByPrint.get(task.print) ?? task.result.tests;
-    testsByPrint.set(task.print, tests);
+    const tests = testsByFingerprint.get(task.print) ?? task.result.tests;
+    testsByFingerprint.set(task.print, tests);
     return { ...task, result: { ...task.result, tests } };
   };
   // One at a time: a large class has more files than a process may open.
-  for (const [i, id] of dealtTo(shard, [...submissions.entries()])) {
+  for (const [i, id] of selectShard(shard, [...submissions.entries()])) {
     const stored = await readStored(out, id);
     if (stored && (!entrantPrints || stored.entrantPrint === entrantPrints[i]))
       current.push({ ...stored, tasks: stored.tasks.map(share) });
@@ -70,7 +70,7 @@ export async function readCurrent(
   return current;
 }
 
-/** Returns the tasks for which two results of one submission are of different code. */
+/** Returns the ids of the tasks whose code differs between two results of a submission. */
 export function findChangedTasks(before: StoredSubmission, after: StoredSubmission): readonly string[] {
   return after.tasks
     .filter(({ result, codeHash, suites, print }) => {
@@ -84,14 +84,14 @@ export function findChangedTasks(before: StoredSubmission, after: StoredSubmissi
     .map(({ result }) => result.task);
 }
 
-/** Whether these suites have tested it, and not those of another version of the workbook. */
+/** Whether all of the submission's results come from the suites with these fingerprints. */
 export function isTestedBy(suites: ReadonlyMap<string, string>, { tasks }: StoredSubmission): boolean {
   return tasks.every((task) => task.suites === suites.get(task.result.task));
 }
 
-/** `root` is the workbook's folder: what lies in it is named without it. */
+/** Stores a result, making its paths relative to the workbook folder `root`. */
 export async function writeStored(root: string, out: string, stored: StoredSubmission): Promise<void> {
-  await putFile(fileOf(out, stored.id), jsonWithin(root, { version: VERSION, ...stored }));
+  await putFile(fileOf(out, stored.id), jsonWithRelativePaths(root, { version: VERSION, ...stored }));
 }
 
 export async function removeStored(out: string, id: string): Promise<void> {

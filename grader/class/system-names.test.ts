@@ -6,7 +6,7 @@ import { parseTime } from './dates.ts';
 import { readDownload } from './download.ts';
 import { parseSystemNames } from './system-names.ts';
 
-test('the names that systems give tell whose a file is, what it was called, and perhaps when it came', () => {
+test('parses the author, file name and time from each course system’s names', () => {
   const rows: readonly [string, object | null][] = [
     ['Zoë Ångström_10001_assignsubmission_file', { id: 'Zoë Ångström_10001', name: 'Zoë Ångström', file: null }],
     ['Ada Lovelace_10001_assignsubmission_file_one.ts', { id: 'Ada Lovelace_10001', file: 'one.ts' }],
@@ -31,8 +31,11 @@ test('the names that systems give tell whose a file is, what it was called, and 
     ['ada', null],
     ['task_3', null],
   ];
-  for (const [name, tells] of rows)
-    expect([name, parseSystemNames([name]).get(name) ?? null]).toEqual([name, tells && expect.objectContaining(tells)]);
+  for (const [name, expected] of rows)
+    expect([name, parseSystemNames([name]).get(name) ?? null]).toEqual([
+      name,
+      expected && expect.objectContaining(expected),
+    ]);
 });
 
 const folder = scratchFolder();
@@ -49,7 +52,7 @@ put(
   "---\nsubmission_7:\n  :submitters:\n  - :name: Cem Öz\n    :sid: '7'\n  :created_at: 2026-12-19 08:00:00.123 Z\n",
 );
 
-test('attempts of one person belong together', async () => {
+test('groups attempts by person', async () => {
   const download = await readDownload(folder, ['one.ts', 'two.ts']);
   expect(download.entrants.map(({ id, attempts }) => [id, attempts.length])).toEqual([
     ['Homework_ada', 3],
@@ -67,11 +70,11 @@ test('attempts of one person belong together', async () => {
   ]);
 });
 
-test('a folder around everybody’s is no submission', async () => {
-  const around = scratchFolder();
+test('skips a wrapper folder around all submissions', async () => {
+  const wrapper = scratchFolder();
   for (const name of ['Ada Lovelace_10001', 'Zoë Ångström_10002'])
-    mkdirSync(join(around, 'CS 1-Homework 3-77', `${name}_assignsubmission_file`), { recursive: true });
-  expect((await readDownload(around)).entrants.map(({ id }) => id)).toEqual([
+    mkdirSync(join(wrapper, 'CS 1-Homework 3-77', `${name}_assignsubmission_file`), { recursive: true });
+  expect((await readDownload(wrapper)).entrants.map(({ id }) => id)).toEqual([
     'Ada Lovelace_10001',
     'Zoë Ångström_10002',
   ]);

@@ -44,11 +44,11 @@ const patterns: readonly (readonly [CourseSystem, RegExp])[] = [
 ];
 
 /**
- * Parses those names of a download that a course system has given. A name that fits several systems is read as the
- * commonest one's, so a student can't claim another time or identity by naming a file like another system's.
+ * Parses the names that a course system generated. A name that fits several systems is parsed as the most common one in
+ * the download, so a student can't fake a time or identity by imitating another system's names.
  */
 export function parseSystemNames(names: readonly string[]): ReadonlyMap<string, SystemName> {
-  const parsed = names.map((name) => ({ name, readings: readingsOf(name) }));
+  const parsed = names.map((name) => ({ name, readings: matchPatterns(name) }));
   const bySystem = groupBy(parsed, ({ readings }) => readings.map(({ system }) => system));
   const count = ({ system }: SystemName): number => bySystem.get(system)?.length ?? 0;
   return new Map(
@@ -59,7 +59,7 @@ export function parseSystemNames(names: readonly string[]): ReadonlyMap<string, 
   );
 }
 
-function readingsOf(name: string): readonly SystemName[] {
+function matchPatterns(name: string): readonly SystemName[] {
   return patterns.flatMap(([system, pattern]) => {
     const { who, id, number, at, order, late, file } = pattern.exec(name)?.groups ?? {};
     if (who === undefined) return [];

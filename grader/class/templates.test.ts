@@ -28,13 +28,13 @@ test('on GitHub every shard is graded once, from one seed, and all are merged', 
   const shards = grade.strategy?.matrix.shard ?? [];
   const { run, env } = grade.steps.find((step) => step.run?.includes(' class ')) ?? {};
   expect(run).toBe('node grader/bin/grade.js class submissions --out results --shard "$SHARD" --seed "$SEED"');
-  const told = shards.map(
+  const shardArguments = shards.map(
     (shard) =>
       env?.['SHARD']
         ?.replace('${{ matrix.shard }}', String(shard))
         .replace('${{ strategy.job-total }}', String(shards.length)) ?? '',
   );
-  expect(told.map(parseShard)).toEqual(shards.map((_, i) => ({ index: i + 1, of: shards.length })));
+  expect(shardArguments.map(parseShard)).toEqual(shards.map((_, i) => ({ index: i + 1, of: shards.length })));
   expect(merge.steps.map((step) => step.run)).toContain('node grader/bin/grade.js class merge parts/* --out results');
 });
 

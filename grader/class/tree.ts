@@ -1,10 +1,10 @@
 import type { LoadProblem } from '../results/model.ts';
 
-/** What somebody has handed in: names can be looked at, and single files read, each by the rules for what nobody trusts. */
-export interface Tree {
-  /** Names in a folder; null where there is none, or where a link or something else stands in its place. */
+/** Read-only access to the untrusted files of a submission, whether it is a folder, a zip or a single file. */
+export interface SubmissionTree {
+  /** Lists a folder. Returns null if the path is missing, a link or not a folder. */
   readonly names: (path: readonly string[]) => Promise<readonly string[] | null>;
-  /** Text of a file, or why it was not read. `shown` is what it is called. */
-  readonly read: (path: readonly string[], shown: string) => Promise<string | LoadProblem>;
+  /** Returns a file's text, or the reason for refusing it. `displayPath` names the file in messages. */
+  readonly read: (path: readonly string[], displayPath: string) => Promise<string | LoadProblem>;
   readonly close: () => void;
 }

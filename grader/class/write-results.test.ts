@@ -2,7 +2,7 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { strFromU8, unzipSync } from 'fflate';
 import { expect, test } from 'vitest';
-import { bytesOf } from './testing/fake-class.ts';
+import { readOutputFiles } from './testing/fake-class.ts';
 import { runClass } from './testing/run-class.ts';
 
 const uploads = (out: string) =>
@@ -22,7 +22,7 @@ const canvasFiles = { 'kingada_1_8_one.ts': 5, 'kingada_LATE_1_91_one-1.ts': 15,
 
 test('a Canvas export gets scaled marks, and keeps excused and absent students’ cells', async () => {
   const { out, gradebook, scores } = await runClass(canvasFiles, { people: canvas, column: 'week 3' });
-  expect(bytesOf(out)['upload/gradebook.csv']?.split('\r\n')).toEqual([
+  expect(readOutputFiles(out)['upload/gradebook.csv']?.split('\r\n')).toEqual([
     'Student,ID,SIS User ID,SIS Login ID,Section,Week 2 (76),Week 3 (77),Current Score',
     '"    Points Possible",,,,,20.00,50.00,(read only)',
     '"King, Ada",1,001,ada,A,9.00,37.5,45.00',
@@ -63,7 +63,7 @@ test('no report is left over from an earlier run', async () => {
   const { out } = await runClass(first, { format: 'markdown,gradescope' });
   writeFileSync(join(out, 'students/dan/mine.txt'), '');
   await runClass({ 'ada/essay.pdf': 20, 'ben/one.ts': 3, 'cem/one.ts': 'spoils the judge' }, { out });
-  const { 'ben/gradescope.json': ben = '', ...files } = bytesOf(join(out, 'students'));
+  const { 'ben/gradescope.json': ben = '', ...files } = readOutputFiles(join(out, 'students'));
   expect(Object.keys(files)).toEqual([
     'ada/markdown.md',
     'ada/report.html',
@@ -94,7 +94,7 @@ test('identical files are graded once, and equal code is listed for the instruct
   const same = 'task-01: as 2 other submissions (set 1)';
   expect(scores.map((row) => row['same code'])).toEqual([same, same, same, '', '', '']);
   expect((await runClass({ ...files, 'abe/one.ts': 'a + b' }, { out })).judged).toEqual([]);
-  const reports = bytesOf(join(out, 'students'));
+  const reports = readOutputFiles(join(out, 'students'));
   expect(reports['ada/report.html']).toContain('diary.txt');
   for (const id of ['abe', 'ben']) expect(reports[`${id}/report.html`]).not.toMatch(/diary|\bada\b|other submission/);
 });

@@ -20,9 +20,9 @@ export interface WriteRequest {
   readonly settings: ClassSettings;
   readonly tasks: readonly Task[];
   readonly mistakes: readonly Mistake[];
-  /** What tests each task now: results of anything else are as good as none. */
+  /** The current suite fingerprints by task id. Results with other fingerprints are ignored. */
   readonly suites: ReadonlyMap<string, string>;
-  /** What each submission's result is written in, beside its page. */
+  /** Formats to write for each submission in addition to its HTML report. */
   readonly formats: readonly Format[];
 }
 

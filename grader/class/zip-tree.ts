@@ -1,25 +1,24 @@
 import { open } from 'node:fs/promises';
 import { fromFdPromise, type Entry, type ZipFile } from 'yauzl';
 import type { LoadProblem } from '../results/model.ts';
-import { refused, WARILY } from '../runner/copy-in.ts';
-import { missing, SOURCE_BYTES_MAX, sourceIn, tooLarge } from '../runner/read-source.ts';
-import type { Tree } from './tree.ts';
+import { refusedFileProblem, SAFE_OPEN_FLAGS } from '../runner/read-untrusted-file.ts';
+import { missingFileProblem, SOURCE_BYTES_MAX, decodeSource, tooLargeProblem } from '../runner/read-source.ts';
+import type { SubmissionTree } from './tree.ts';
 
-/** A workbook with its packages installed has some thousands. */
+/** Leaves room for a workbook with its node_modules, which has a few thousand entries. */
 const ENTRIES_MAX = 100_000;
-/** Some folders around it, `tasks`, a task's folder and its file; deeper names are not listed. */
+/** Enough for some wrapper folders plus `tasks/<task>/<file>`. Deeper names are not listed. */
 const DEPTH_MAX = 8;
 const LINK = 0o12;
 const STORED = 0;
 const DEFLATED = 8;
 
 /**
- * A submission that was handed in as a zip. Nothing is unpacked: its list of contents is read, and of its files those that
- * are graded, into memory and up to their greatest size. So no path in it can lead anywhere, and no bomb goes off.
- * Throws an error with a sentence where the zip can't be read.
+ * A tree backed by a zip. Nothing is extracted to disk, and files are read on demand up to a size limit, which defeats
+ * path traversal and zip bombs. Throws a user-facing error if the zip can't be read.
  */
-export async function zipTree(file: string): Promise<Tree> {
-  const handle = await open(file, WARILY).catch(() => null);
+export async function zipTree(file: string): Promise<SubmissionTree> {
+  const handle = await open(file, SAFE_OPEN_FLAGS).catch(() => null);
   if (!handle) throw new Error('The zip can’t be read: it is a link, or you lack read permission.');
   try {
     const zip = await fromFdPromise(handle.fd, { autoClose: false });
@@ -33,7 +32,7 @@ export async function zipTree(file: string): Promise<Tree> {
   }
 }
 
-/** By path; yauzl refuses paths that lead out of the zip. */
+/** Groups the entries by path. yauzl rejects paths that escape the zip. */
 async function entriesOf(zip: ZipFile): Promise<ReadonlyMap<string, readonly Entry[]>> {
   if (zip.entryCount > ENTRIES_MAX) throw new Error(`it has more than ${ENTRIES_MAX} entries`);
   const entries = new Map<string, Entry[]>();
@@ -47,43 +46,43 @@ async function entriesOf(zip: ZipFile): Promise<ReadonlyMap<string, readonly Ent
   return entries;
 }
 
-/** On some systems, names that differ in case only are one file: the zip doesn't say which of them the sender had. */
+/** Paths that differ only in case count as duplicates, because some file systems treat them as one file. */
 function keyOf(path: string): string {
   return path.toLowerCase();
 }
 
-function treeOf(zip: ZipFile, entries: ReadonlyMap<string, readonly Entry[]>, close: () => void): Tree {
+function treeOf(zip: ZipFile, entries: ReadonlyMap<string, readonly Entry[]>, close: () => void): SubmissionTree {
   const folders = foldersOf([...entries.values()].flat().map(({ fileName }) => fileName));
   return {
     names: async (path) =>
       Promise.resolve([...(folders.get(path.join('/')) ?? [])]).then((names) => (names.length > 0 ? names : null)),
-    read: async (path, shown) => {
+    read: async (path, displayPath) => {
       const [entry, another] = entries.get(keyOf(path.join('/'))) ?? [];
-      if (!entry) return missing(shown, 'does not exist');
-      if (another) return refused(shown, 'is in the zip more than once');
+      if (!entry) return missingFileProblem(displayPath, 'does not exist');
+      if (another) return refusedFileProblem(displayPath, 'is in the zip more than once');
       if (entry.fileName !== path.join('/'))
-        return missing(shown, 'has a different name: file names are case-sensitive');
-      return readEntry(zip, entry, shown);
+        return missingFileProblem(displayPath, 'has a different name: file names are case-sensitive');
+      return readEntry(zip, entry, displayPath);
     },
     close,
   };
 }
 
-async function readEntry(zip: ZipFile, entry: Entry, shown: string): Promise<string | LoadProblem> {
-  if (entry.externalFileAttributes >>> 28 === LINK) return refused(shown, 'is a symbolic link');
-  if (entry.isEncrypted()) return refused(shown, 'is encrypted');
-  if (entry.uncompressedSize > SOURCE_BYTES_MAX) return tooLarge(shown);
+async function readEntry(zip: ZipFile, entry: Entry, displayPath: string): Promise<string | LoadProblem> {
+  if (entry.externalFileAttributes >>> 28 === LINK) return refusedFileProblem(displayPath, 'is a symbolic link');
+  if (entry.isEncrypted()) return refusedFileProblem(displayPath, 'is encrypted');
+  if (entry.uncompressedSize > SOURCE_BYTES_MAX) return tooLargeProblem(displayPath);
   try {
     const chunks: Buffer[] = [];
-    // yauzl ends a file that grows beyond the size that is said of it.
+    // yauzl fails the stream if an entry exceeds its declared size.
     for await (const chunk of await zip.openReadStreamPromise(entry)) chunks.push(chunk as Buffer);
-    return sourceIn(Buffer.concat(chunks), shown);
+    return decodeSource(Buffer.concat(chunks), displayPath);
   } catch {
-    return refused(shown, 'is damaged in the zip');
+    return refusedFileProblem(displayPath, 'is damaged in the zip');
   }
 }
 
-/** Names in each folder, also in those that have no entry of their own. */
+/** Maps each folder to its children, including folders that have no entry of their own. */
 function foldersOf(paths: readonly string[]): ReadonlyMap<string, ReadonlySet<string>> {
   const folders = new Map<string, Set<string>>();
   for (const path of paths) {

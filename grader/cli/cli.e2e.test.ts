@@ -10,20 +10,20 @@ const marker = join(scratchFolder(), 'running');
 const book = fixtureWorkbook([
   {
     id: 'task-01-good',
-    lists: ['a'],
+    testNames: ['a'],
     suite: `test('a', async () => { await submission(); });`,
     submission: 'export const part = 1;',
   },
   {
     id: 'task-02-bad',
-    lists: ['b'],
+    testNames: ['b'],
     suite: `test('b', async () => { (await submission()).part(); });`,
     submission: `export const part = () => { throw new Error('\u001b[31mboom'); };`,
   },
-  { id: 'task-03-broken', lists: ['c'], suite: '', submission: 'export const part = (=>' },
+  { id: 'task-03-broken', testNames: ['c'], suite: '', submission: 'export const part = (=>' },
   {
     id: 'task-04-slow',
-    lists: ['d', 'e'],
+    testNames: ['d', 'e'],
     suite: `
       import { writeFileSync } from 'node:fs';
       test('d', async () => {});
@@ -32,24 +32,24 @@ const book = fixtureWorkbook([
   },
   {
     id: 'task-05-loud',
-    lists: ['f'],
+    testNames: ['f'],
     suite: `test('f', async () => { (await submission()).part(); });`,
     submission: `export const part = () => { throw new Error('\\n  ::add-mask::x'); };`,
   },
 ]);
 const { grade, start, finish } = gradeIn(book);
-const documentIn = (file: string): unknown => JSON.parse(readFileSync(join(book.root, '.grade', file), 'utf8'));
+const readDocument = (file: string): unknown => JSON.parse(readFileSync(join(book.root, '.grade', file), 'utf8'));
 for (const folder of ['templates', 'grader/web'])
   cpSync(fileURLToPath(new URL(`../../${folder}`, import.meta.url)), join(book.root, folder), { recursive: true });
 
-test('the map needs no task to work', async () => {
+test('shows the task map when run without arguments', async () => {
   const { code, out } = await grade();
   expect(code).toBe(0);
   expect(out).toContain('5 tasks done');
   expect(out).toContain('Next: task-01');
 });
 
-test('one task from within its folder, and the progress of it', async () => {
+test('grades a task from within its folder and saves the progress', async () => {
   const { code, out, err } = await finish(start(['.'], join(book.root, 'tasks/task-01-good')));
   expect({ code, err }).toEqual({ code: 0, err: '' });
   expect(out).toMatch(
@@ -61,7 +61,7 @@ test('one task from within its folder, and the progress of it', async () => {
   });
 });
 
-test('a failing task, and one that does not compile', async () => {
+test('exits with 1 for a failing task and 4 for a compile error', async () => {
   const failing = await grade('2', '--color');
   expect(failing.code).toBe(1);
   expect(failing.out).toContain('\\u{1b}[31mboom');
@@ -70,15 +70,15 @@ test('a failing task, and one that does not compile', async () => {
   expect(broken.out).toMatch(/part\.ts:1:22 does not compile[^]* {2}\| {22}\^/);
 });
 
-test('--json prints one document, also about mistakes', async () => {
+test('--json prints a single document, even for a usage error', async () => {
   const { code, out } = await grade('1', '2', '--json', '--seed', '7', '--seeds', '3');
   expect(code).toBe(1);
   expect(JSON.parse(out)).toMatchObject({ exitCode: 1, points: 1, maxPoints: 2, firstSeed: 7, seeds: 3 });
-  const mistake = await grade('nothing', '--json');
-  expect(JSON.parse(mistake.out)).toMatchObject({ exitCode: 2, error: mistake.err.trim() });
+  const usageError = await grade('nothing', '--json');
+  expect(JSON.parse(usageError.out)).toMatchObject({ exitCode: 2, error: usageError.err.trim() });
 });
 
-test('pages are written where the workbook keeps its own, or where one says', async () => {
+test('writes reports to .grade or to the given path', async () => {
   const { code, out, err } = await finish(
     start(['1', '2', '--html', '--markdown', 'out/new.md'], join(book.root, 'tasks')),
   );
@@ -89,13 +89,13 @@ test('pages are written where the workbook keeps its own, or where one says', as
   rmSync(join(book.root, 'tasks/out'), { recursive: true });
 });
 
-test('a page beside --json leaves the document alone', async () => {
+test('--html with --json keeps stdout valid JSON', async () => {
   const { code, out, err } = await grade('1', '--json', '--html=.grade/deep/a.html');
   expect({ code, err }).toEqual({ code: 0, err: 'Report: .grade/deep/a.html\n' });
   expect(JSON.parse(out)).toMatchObject({ exitCode: 0 });
 });
 
-test('a page that can not be written costs nothing else', async () => {
+test('an unwritable report affects neither the other output nor the exit code', async () => {
   const { code, out, err } = await grade('2', '--html', 'grade.mjs/a.html', '--markdown');
   expect(code).toBe(1);
   expect(out).toContain('✗ b');
@@ -105,17 +105,17 @@ test('a page that can not be written costs nothing else', async () => {
   );
 });
 
-test("a course's system hears 0 once it has a grade, whatever the grade is", async () => {
+test("exits with 0 for a course platform's format, even with a failing grade", async () => {
   const { code, out, err } = await grade('2', '--format', 'gradescope', '--out', '.grade/new/results.json');
   expect({ code, err }).toEqual({ code: 0, err: '' });
   expect(out).toMatch(/✗ b[^]*\nReport: \.grade\/new\/results\.json\n$/);
-  expect(documentIn('new/results.json')).toMatchObject({ score: 0, tests: [{ status: 'failed' }] });
+  expect(readDocument('new/results.json')).toMatchObject({ score: 0, tests: [{ status: 'failed' }] });
 });
 
-test("a course's system is told why there is no grade, where the grading never began", async () => {
+test("writes the reason to a course platform's file when grading can't start", async () => {
   const { code, err } = await grade('nothing', '--format', 'prairielearn', '--out', '.grade/results.json');
   expect(code).toBe(2);
-  expect(documentIn('results.json')).toMatchObject({
+  expect(readDocument('results.json')).toMatchObject({
     gradable: false,
     format_errors: [expect.stringContaining(err.trim())],
   });
@@ -127,13 +127,13 @@ test("a course's system is told why there is no grade, where the grading never b
   });
 });
 
-test('a format without a place is printed, and nothing else', async () => {
+test('--format without --out prints only the document', async () => {
   const { code, out, err } = await grade('2', '--format', 'junit');
   expect({ code, err }).toEqual({ code: 1, err: '' });
   expect(out).toMatch(/^<\?xml [^]*<\/testsuites>\n$/);
 });
 
-test("in a job's log nothing that code says is a command", async () => {
+test("escapes GitHub Actions workflow commands in text from the learner's code", async () => {
   vi.stubEnv('GITHUB_ACTIONS', 'true');
   const { out } = await grade('5');
   expect(out).toContain('\\u{3a}:add-mask::x');
@@ -163,26 +163,26 @@ test.each([
   [['1', '--out', 'a.xml'], '--format junit'],
   [['dev'], 'Name a command'],
   [['hnt', '1'], 'Did you mean `hint`?'],
-] as const)('%j is a wrong usage, said in a sentence', async (args, sentence) => {
+] as const)('%j gives a usage error without a stack trace', async (args, message) => {
   const { code, out, err } = await grade(...args);
   expect(code).toBe(2);
   expect(out).toBe('');
-  expect(err).toContain(sentence);
+  expect(err).toContain(message);
   expect(err).not.toMatch(/^ +at /m);
 });
 
-test('help and version', async () => {
+test('prints the help and the version', async () => {
   const help = await grade('--help');
   expect(help).toMatchObject({ code: 0, err: '' });
   expect(help.out).toContain('Examples:');
   expect((await grade('--version')).out).toMatch(/^\d+\.\d+\.\d+\n$/);
 });
 
-test('Ctrl-C prints and saves what is known', async () => {
+test('Ctrl-C prints and saves the partial results', async () => {
   const child = start(['1', '4', '--format', 'prairielearn', '--out', '.grade/slow.json']);
   const outcome = finish(child);
   await expect.poll(() => existsSync(marker), { timeout: 30_000 }).toBe(true);
-  expect(documentIn('slow.json')).toMatchObject({
+  expect(readDocument('slow.json')).toMatchObject({
     gradable: false,
     message: expect.stringContaining('The grader stopped before it finished') as string,
   });
@@ -192,13 +192,13 @@ test('Ctrl-C prints and saves what is known', async () => {
   expect(out).toMatch(/task-01 .* 1 of 1 test/);
   expect(out).toContain('e (not run)');
   expect(out).toContain('Interrupted');
-  expect(documentIn('slow.json')).toMatchObject({
+  expect(readDocument('slow.json')).toMatchObject({
     gradable: false,
     message: expect.stringContaining('The grading was interrupted') as string,
   });
 });
 
-test('who takes any file for a grade finds none until there is one', async () => {
+test('leaves no Gradescope file until there is a grade', async () => {
   rmSync(marker);
   const file = join(book.root, '.grade/gradescope.json');
   const args = ['--format', 'gradescope', '--out', file];
@@ -213,7 +213,7 @@ test('who takes any file for a grade finds none until there is one', async () =>
   expect(existsSync(file)).toBe(false);
 });
 
-test('a reader that leaves early is no error', async () => {
+test('exits with 0 when stdout is closed early', async () => {
   const child = start(['--help']);
   child.stdout?.destroy();
   const code = new Promise((resolve) => child.once('close', resolve));

@@ -1,5 +1,5 @@
 import { isCommand } from '../workbook/command-words.ts';
-import { layOutStarters } from '../progress/lay-out-starters.ts';
+import { installStarters } from '../progress/install-starters.ts';
 import { exitCodes, type ExitCode } from '../results/exit-code.ts';
 import { jsonError } from '../report/json.ts';
 import { toolkitIn } from '../runner/toolkit.ts';
@@ -14,13 +14,13 @@ export interface Invocation {
   readonly root: string;
   /** Folder of the compiled grader. */
   readonly bundle: string;
-  /** What was typed after the command's name. */
+  /** The command-line arguments, without the program name. */
   readonly argv: readonly string[];
 }
 
 /** The grader's entry point: runs a command on this process's terminal and returns the exit code. */
 export async function main({ root, bundle, argv }: Invocation): Promise<ExitCode> {
-  leaveQuietlyWithReader();
+  exitOnBrokenPipe();
   return runCommand({ root, cwd: process.cwd(), toolkit: toolkitIn(bundle), terminal: createTerminal(argv) }, argv);
 }
 
@@ -29,20 +29,20 @@ export async function runCommand(environment: Environment, argv: readonly string
   const { root, terminal } = environment;
   try {
     refuseOtherWorkbook(environment);
-    const notLaidOut = await layOutStarters(root);
-    if (notLaidOut !== null) terminal.note(notLaidOut);
+    const starterProblem = await installStarters(root);
+    if (starterProblem !== null) terminal.note(starterProblem);
     return await dispatch(createSession(environment), argv);
   } catch (error) {
     const isUsage = error instanceof UsageError;
     const code = isUsage ? exitCodes.usage : exitCodes.graderError;
-    const message = isUsage ? error.message : `Internal grader error. ${graderFault(error)}`;
+    const message = isUsage ? error.message : `Internal grader error. ${formatInternalError(error)}`;
     terminal.note(message);
     if (/(^| )--(json|format[ =]json)( |$)/.test(argv.join(' '))) terminal.printRaw(jsonError(message, code));
     return code;
   }
 }
 
-/** yargs, and what grades, take longer to load than the map to draw: each is loaded only where it is needed. */
+/** Imports yargs and the grading code on demand, because loading them takes longer than drawing the task map. */
 async function dispatch(session: Session, argv: readonly string[]): Promise<ExitCode> {
   if (argv.length === 0) return showMap(session);
   const onlyTasks = !isCommand(argv[0]) && argv.every((word) => !word.startsWith('-'));
@@ -51,15 +51,15 @@ async function dispatch(session: Session, argv: readonly string[]): Promise<Exit
   return runCommandLine(session, argv);
 }
 
-function graderFault(error: unknown): string {
+function formatInternalError(error: unknown): string {
   if (!(error instanceof Error)) return String(error);
   return process.env['GRADE_DEBUG']
     ? (error.stack ?? error.message)
     : `${error.message} (Set GRADE_DEBUG=1 for a stack trace.)`;
 }
 
-/** `grade | head -1` closes the pipe early: nobody is left to read, and that is no error. */
-function leaveQuietlyWithReader(): void {
+/** Exits quietly when the reader closes the pipe early, as in `grade | head -1`. */
+function exitOnBrokenPipe(): void {
   for (const stream of [process.stdout, process.stderr]) {
     stream.on('error', (error: NodeJS.ErrnoException) => {
       if (error.code !== 'EPIPE') throw error;

@@ -3,12 +3,12 @@ import type { ExitCode } from '../results/exit-code.ts';
 import { exitCodes } from '../results/exit-code.ts';
 import { availableCommands, isCommand, type CommandWord } from '../workbook/command-words.ts';
 import { nearest } from '../harness/kernel/nearest.ts';
-import { isSealed } from '../workbook/sealed-files.ts';
+import { hasArchive } from '../workbook/archive.ts';
 import { UsageError } from '../support/usage-error.ts';
 import { addClass } from './commands/class/class.ts';
 import { addCluster } from './commands/cluster.ts';
 import { addCompare } from './commands/compare.ts';
-import { addCompletion, COMPLETE, completionsOf } from './commands/completion.ts';
+import { addCompletion, COMPLETE_FLAG, completionsOf } from './commands/completion.ts';
 import { addConcepts } from './commands/concepts.ts';
 import { addDebug } from './commands/debug.ts';
 import { addDev } from './commands/dev/dev.ts';
@@ -51,10 +51,10 @@ const commands: Readonly<Record<CommandWord, AddCommand>> = {
   dev: addDev,
 };
 
-/** Understands a command line with options or commands in it, and runs it. */
+/** Parses the arguments with yargs and runs the command. */
 export async function runCommandLine(session: Session, argv: readonly string[]): Promise<ExitCode> {
   const [word = ''] = argv;
-  const available = availableCommands(isSealed(session.root));
+  const available = availableCommands(hasArchive(session.root));
   if (isCommand(word) && !available.includes(word)) {
     throw new UsageError(
       `\`grade ${word}\` is not available in the edition for learners, because it needs the test sources.`,
@@ -74,11 +74,14 @@ export async function runCommandLine(session: Session, argv: readonly string[]):
     .version(version)
     .alias('help', 'h')
     .fail((message: string | null, error: Error | undefined) => {
-      throw error ?? new UsageError(explain(message ?? 'Could not parse the command line.', optionsOf(parser), argv));
+      throw (
+        error ??
+        new UsageError(explainParseError(message ?? 'Could not parse the command line.', optionsOf(parser), argv))
+      );
     });
   addGrade(parser, session, finish);
   for (const name of available) commands[name](parser, session, finish);
-  if (argv[0] === COMPLETE) {
+  if (argv[0] === COMPLETE_FLAG) {
     session.terminal.print(await completionsOf(session, parser, argv.slice(1)));
     return code;
   }
@@ -88,38 +91,40 @@ export async function runCommandLine(session: Session, argv: readonly string[]):
   return code;
 }
 
-/** yargs names the options that it doesn't know; the nearest that exists is what was meant. */
-function explain(message: string, known: readonly string[], argv: readonly string[]): string {
-  // Its own advice about a mistyped command lacks the first half.
+/** Rewrites a yargs error message, suggesting the closest known option for an unknown one. */
+function explainParseError(message: string, knownOptions: readonly string[], argv: readonly string[]): string {
+  // For a mistyped command, yargs gives a suggestion without stating the problem.
   if (message.startsWith('Did you mean')) return `There is no such command. ${message}`;
   const unknown = /^Unknown arguments?: (.*)$/.exec(message)?.[1];
   if (unknown === undefined) return `${message}\nRun \`npx grade --help\` for usage.`;
   const words = unknown.split(', ');
   const surplus = words.find((word) => argv.includes(word));
-  if (surplus !== undefined) return tooMany(surplus, known, argv);
-  return words.map((word) => `There is no option \`--${word}\`. ${hint(nearest(word, known))}`).join('\n');
+  if (surplus !== undefined) return explainExtraArgument(surplus, knownOptions, argv);
+  return words
+    .map((word) => `There is no option \`--${word}\`. ${formatSuggestion(nearest(word, knownOptions))}`)
+    .join('\n');
 }
 
-/** Options whose value is a list; in it are commas, and no spaces. */
-const lists = ['--tasks', '--format'];
+/** Options that take a comma-separated list. */
+const listOptions = ['--tasks', '--format'];
 
-/** A word that the command has no use for may belong to an option. */
-function tooMany(word: string, known: readonly string[], argv: readonly string[]): string {
+/** Describes an unexpected argument and suggests the option that it may belong to. */
+function explainExtraArgument(word: string, knownOptions: readonly string[], argv: readonly string[]): string {
   const at = argv.indexOf(word);
   const option = argv.findLastIndex((one, i) => i < at && one.startsWith('-'));
-  const isOfList = lists.includes(argv[option] ?? '') && at > option + 1;
-  const meant = isOfList
+  const isListItem = listOptions.includes(argv[option] ?? '') && at > option + 1;
+  const suggestion = isListItem
     ? `${argv[option] ?? ''} ${argv
         .slice(option + 1)
         .filter((one, i, all) => all.slice(0, i + 1).every((before) => !before.startsWith('-')))
         .join(',')}`
-    : /^\d+$/.test(word) && known.includes('seed')
+    : /^\d+$/.test(word) && knownOptions.includes('seed')
       ? `--seed ${word}`
       : null;
-  return `Unexpected argument \`${word}\`. ${meant === null ? `Run \`npx grade ${argv[0] ?? ''} --help\` for usage.` : `Did you mean \`${meant}\`?`}`;
+  return `Unexpected argument \`${word}\`. ${suggestion === null ? `Run \`npx grade ${argv[0] ?? ''} --help\` for usage.` : `Did you mean \`${suggestion}\`?`}`;
 }
 
-/** Names of the options of the command that is being understood; yargs knows them, and its types don't say so. */
+/** Returns the long option names of the command being parsed. `getOptions` is missing from yargs' type declarations. */
 function optionsOf(parser: Argv): readonly string[] {
   const { key } = (
     parser as unknown as { getOptions: () => { readonly key: Readonly<Record<string, unknown>> } }
@@ -127,6 +132,6 @@ function optionsOf(parser: Argv): readonly string[] {
   return Object.keys(key).filter((name) => name.length > 1);
 }
 
-function hint(meant: string | null): string {
-  return meant === null ? 'Run `npx grade --help` to list the options.' : `Did you mean \`--${meant}\`?`;
+function formatSuggestion(suggestion: string | null): string {
+  return suggestion === null ? 'Run `npx grade --help` to list the options.' : `Did you mean \`--${suggestion}\`?`;
 }

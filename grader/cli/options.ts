@@ -6,7 +6,7 @@ import { UsageError } from '../support/usage-error.ts';
 export const SEED_MAX = 2 ** 32 - 1;
 const SEEDS_MAX = 1_000_000;
 
-/** Options of every command that runs suites, in yargs' words. */
+/** The yargs options shared by commands that run suites. */
 export const runOptions = {
   json: { type: 'boolean', describe: 'Print the result as JSON instead of text' },
   seeds: { type: 'number', requiresArg: true, describe: 'Number of runs per simulated test' },
@@ -19,7 +19,7 @@ export const runOptions = {
   unsafe: { type: 'boolean', describe: 'With --isolated: run without the sandbox' },
 } as const;
 
-/** Options of whatever tells a result. */
+/** The options shared by commands that write a report. */
 export const formatOptions = {
   format: {
     type: 'string',
@@ -29,7 +29,7 @@ export const formatOptions = {
   out: { type: 'string', requiresArg: true, describe: 'Output file for --format, or - for standard output' },
 } as const;
 
-/** Short forms of two formats. A file may follow each; without one it is `.grade/report.html` or `.grade/report.md`. */
+/** Shorthands for two formats. Each takes an optional path, by default `.grade/report.html` or `.grade/report.md`. */
 export const pageOptions = {
   html: { type: 'string', describe: 'Also write the report to this .html file (default: .grade/report.html)' },
   markdown: { type: 'string', describe: 'Also write the report to this .md file (default: .grade/report.md)' },
@@ -48,13 +48,13 @@ export function suiteOptions({ seeds, seed, fresh }: RunArguments): SuiteOptions
   if (fresh && seed !== undefined)
     throw new UsageError('--fresh and --seed both set the first seed. Use only one of them.');
   return {
-    seeds: seeds === undefined ? null : wholeNumber('--seeds', seeds, 1, SEEDS_MAX),
-    firstSeed: fresh ? randomInt(1, 2 ** 31) : wholeNumber('--seed', seed ?? 1, 0, SEED_MAX),
+    seeds: seeds === undefined ? null : requireInteger('--seeds', seeds, 1, SEEDS_MAX),
+    firstSeed: fresh ? randomInt(1, 2 ** 31) : requireInteger('--seed', seed ?? 1, 0, SEED_MAX),
   };
 }
 
-export function wholeNumber(name: string, value: unknown, least: number, most: number): number {
-  if (typeof value === 'number' && Number.isInteger(value) && value >= least && value <= most) return value;
+export function requireInteger(name: string, value: unknown, min: number, max: number): number {
+  if (typeof value === 'number' && Number.isInteger(value) && value >= min && value <= max) return value;
   if (Array.isArray(value)) throw new UsageError(`${name} can be given only once.`);
-  throw new UsageError(`${name} needs a whole number from ${least} to ${most}, such as ${name} 7.`);
+  throw new UsageError(`${name} needs a whole number from ${min} to ${max}, such as ${name} 7.`);
 }

@@ -8,8 +8,9 @@ import { emptyWorkbook } from '../testing/workbook.ts';
 import { gradeIn } from './testing/grade-in.ts';
 
 /*
- * Each course's system, as its documentation tells it: it lays the learner's file where it says, runs the recipe of RESULTS.md, and reads
- * the results where it reads them. A machine is a folder here, and the task one that takes no time.
+ * Tests the course platform recipes in RESULTS.md. Each test imitates a platform as documented: it places the learner's
+ * file, runs the recipe and reads the results. A scratch folder stands in for the file system's root, and a trivial
+ * task keeps the tests fast.
  */
 
 const book = emptyWorkbook();
@@ -18,30 +19,30 @@ expect((await grade('dev', 'new', 'one')).code).toBe(0);
 const [id = ''] = readdirSync(join(book.root, 'tasks'));
 const solution = readFileSync(join(book.root, 'solutions', id, 'one.ts'), 'utf8');
 
-const machine = scratchFolder();
-symlinkSync(book.root, join(machine, 'workbook'));
+const fakeRoot = scratchFolder();
+symlinkSync(book.root, join(fakeRoot, 'workbook'));
 
 const sections = readFileSync(new URL('../docs/RESULTS.md', import.meta.url), 'utf8').split(/^## /m);
 
-/** Blocks of code in a system's section, in that language. */
-function recipe(system: string, language: string): readonly string[] {
-  const section = sections.find((one) => one.startsWith(`${system}\n`)) ?? '';
+/** Returns the code blocks of one language from a platform's section of RESULTS.md. */
+function recipe(platform: string, language: string): readonly string[] {
+  const section = sections.find((one) => one.startsWith(`${platform}\n`)) ?? '';
   return Array.from(section.matchAll(/^```(\w+)\n([^]*?)^```$/gm)).flatMap(([, found, text = '']) =>
     found === language ? [text] : [],
   );
 }
 
-function onThisMachine(script: string): string {
+function adaptToFixture(script: string): string {
   return script
-    .replaceAll(/(?<=[ "])(?=\/(?:workbook|grade|autograder)\b)/g, machine)
+    .replaceAll(/(?<=[ "])(?=\/(?:workbook|grade|autograder)\b)/g, fakeRoot)
     .replaceAll('grader/bin/grade.js', 'grade.mjs')
     .replaceAll('task-03-commitment/commitment.ts', `${id}/one.ts`)
     .replaceAll('task-03', id);
 }
 
-/** Writes a file that may be run. */
-function put(path: string, text: string): string {
-  const file = join(machine, path);
+/** Writes an executable file under the fake root and returns its path. */
+function writeExecutable(path: string, text: string): string {
+  const file = join(fakeRoot, path);
   mkdirSync(dirname(file), { recursive: true });
   writeFileSync(file, text, { mode: 0o755 });
   return file;
@@ -51,11 +52,11 @@ function run(command: string, args: readonly string[] = [], env: NodeJS.ProcessE
   return spawnSync(command, args, { cwd: book.root, env: { ...process.env, ...env }, stdio: 'ignore' }).status;
 }
 
-const read = (file: string): unknown => JSON.parse(readFileSync(join(machine, file), 'utf8'));
+const read = (file: string): unknown => JSON.parse(readFileSync(join(fakeRoot, file), 'utf8'));
 const broken = 'export const one = (=>';
 
 test.skipIf(process.platform === 'win32')(
-  'PrairieLearn runs the entry point in its container, and reads the results if that ends well',
+  'the PrairieLearn entry point exits with 0 and writes the results',
   () => {
     const info = JSON.parse(`{${recipe('PrairieLearn', 'json')[0] ?? ''}}`) as {
       gradingMethod: string;
@@ -65,9 +66,12 @@ test.skipIf(process.platform === 'win32')(
       gradingMethod: 'External',
       externalGradingOptions: { entrypoint: '/grade/tests/run.sh' },
     });
-    const entry = put(info.externalGradingOptions.entrypoint, onThisMachine(recipe('PrairieLearn', 'bash')[0] ?? ''));
+    const entry = writeExecutable(
+      info.externalGradingOptions.entrypoint,
+      adaptToFixture(recipe('PrairieLearn', 'bash')[0] ?? ''),
+    );
     const submit = (text: string): unknown => {
-      put('grade/student/one.ts', text);
+      writeExecutable('grade/student/one.ts', text);
       expect(run(entry)).toBe(0);
       return read('grade/results/results.json');
     };
@@ -81,13 +85,13 @@ test.skipIf(process.platform === 'win32')(
 );
 
 test.skipIf(process.platform === 'win32')(
-  'Exercism calls the test runner with the exercise and two folders, and reads the results if it ends with 0',
+  'the Exercism test runner exits with 0 and writes the results to the output folder',
   () => {
-    const runner = put('run.sh', onThisMachine(recipe('Exercism', 'bash')[0] ?? ''));
-    mkdirSync(join(machine, 'output'));
+    const runner = writeExecutable('run.sh', adaptToFixture(recipe('Exercism', 'bash')[0] ?? ''));
+    mkdirSync(join(fakeRoot, 'output'));
     const submit = (text: string): unknown => {
-      put('solution/one.ts', text);
-      expect(run(runner, ['one', join(machine, 'solution/'), join(machine, 'output/')])).toBe(0);
+      writeExecutable('solution/one.ts', text);
+      expect(run(runner, ['one', join(fakeRoot, 'solution/'), join(fakeRoot, 'output/')])).toBe(0);
       return read('output/results.json');
     };
     expect(submit(solution)).toMatchObject({
@@ -115,22 +119,22 @@ interface Step {
 }
 
 test.skipIf(process.platform === 'win32')(
-  'GitHub Classroom’s reporter adds up what the steps have put out',
+  'the GitHub Classroom workflow passes its results to the reporter',
   () => {
     const workflow = parse(recipe('GitHub Classroom', 'yaml')[0] ?? '') as {
       readonly name: string;
       readonly jobs: Readonly<Record<string, { readonly steps: readonly Step[] }>>;
     };
-    // Nothing else is taken for a grade.
+    // GitHub Classroom reads grades only from a workflow and job with these names.
     expect([workflow.name, Object.keys(workflow.jobs)]).toEqual(['Autograding Tests', ['run-autograding-tests']]);
     const { steps = [] } = workflow.jobs['run-autograding-tests'] ?? {};
     const report = (text: string): unknown => {
       book.write(`tasks/${id}/one.ts`, text);
       const outputs = new Map<string, string>();
       for (const step of steps.filter((one) => one.id !== undefined)) {
-        const file = put('outputs', '');
+        const file = writeExecutable('outputs', '');
         expect(
-          run('bash', ['-e', put('step.sh', onThisMachine(step.run ?? ''))], {
+          run('bash', ['-e', writeExecutable('step.sh', adaptToFixture(step.run ?? ''))], {
             GITHUB_OUTPUT: file,
             GITHUB_ACTIONS: 'true',
           }),
@@ -143,19 +147,19 @@ test.skipIf(process.platform === 'win32')(
       }
       const reporter = steps.find(({ uses }) => uses?.includes('autograding-grading-reporter'));
       const results = (reporter?.with?.['runners'] ?? '').split(',').map((runner) => {
-        const told = (reporter?.env?.[`${runner.toUpperCase()}_RESULTS`] ?? '').replace(
+        const encoded = (reporter?.env?.[`${runner.toUpperCase()}_RESULTS`] ?? '').replace(
           /\$\{\{ (.+?) \}\}/,
           (_, name: string) => outputs.get(name) ?? '',
         );
-        return JSON.parse(Buffer.from(told, 'base64').toString()) as {
+        return JSON.parse(Buffer.from(encoded, 'base64').toString()) as {
           readonly status: string;
           readonly max_score: number;
           readonly tests: readonly { readonly score: number }[];
         };
       });
       return results.map(
-        ({ status, max_score: most, tests }) =>
-          `${status}: ${tests.reduce((sum, { score }) => sum + score, 0)}/${most}`,
+        ({ status, max_score: maxScore, tests }) =>
+          `${status}: ${tests.reduce((sum, { score }) => sum + score, 0)}/${maxScore}`,
       );
     };
     expect(report(solution)).toEqual(['pass: 20/20']);

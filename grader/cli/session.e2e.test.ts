@@ -6,7 +6,12 @@ import { fixtureWorkbook } from '../testing/workbook.ts';
 import { gradeIn } from './testing/grade-in.ts';
 
 const book = fixtureWorkbook([
-  { id: 'task-01-one', lists: ['part'], suite: "test('part', () => {});", submission: 'export const part = () => {};' },
+  {
+    id: 'task-01-one',
+    testNames: ['part'],
+    suite: "test('part', () => {});",
+    submission: 'export const part = () => {};',
+  },
 ]);
 for (const folder of ['templates', 'grader/web'])
   await fs.cp(new URL(`../../${folder}`, import.meta.url), join(book.root, folder), { recursive: true });

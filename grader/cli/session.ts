@@ -26,5 +26,5 @@ export function createSession(environment: Environment): Session {
   return { ...environment, loadTasks: () => (discovery ??= discover(environment.root)) };
 }
 
-/** Hangs a command into the command line; its handler gives `finish` the exit code. One file each. */
+/** Registers a command with yargs. The command's handler passes its exit code to `finish`. */
 export type AddCommand = (yargs: Argv, session: Session, finish: (code: ExitCode) => void) => Argv;

@@ -4,8 +4,8 @@ import { expect, test } from 'vitest';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
 
-/** The files and packages that are loaded before the first line of a file runs. */
-function loadedWith(entry: string): readonly string[] {
+/** Returns `entry` and all files and packages that it imports statically, directly or not. */
+function staticImportsOf(entry: string): readonly string[] {
   const { metafile } = buildSync({
     absWorkingDir: root,
     entryPoints: [entry],
@@ -25,13 +25,13 @@ function loadedWith(entry: string): readonly string[] {
 
 const slowPackages = ['esbuild', 'ts-morph', 'handlebars', 'markdown-it', 'yaml'];
 
-// One import in a file far away is enough, and nothing else would tell of it.
+// A single indirect import can slow down startup, and no other test would notice.
 test.each([
   ['cli.ts', [...slowPackages, 'yargs', 'grader/protocols/index.ts']],
   ['actions/grade-tasks.ts', [...slowPackages, 'yargs']],
   ['command-line.ts', slowPackages],
-])('%s begins without what is slow to load and may not be needed', (file, slow) => {
-  const loaded = loadedWith(`grader/cli/${file}`);
+])('%s does not statically import slow modules', (file, slow) => {
+  const loaded = staticImportsOf(`grader/cli/${file}`);
   expect(loaded).toContain('grader/progress/progress.ts');
   expect(loaded.filter((path) => slow.includes(path))).toEqual([]);
 });

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { adviceFor } from './advice.ts';
 import type { Diagnosis, TaskResult, TestResult } from '../results/model.ts';
 
-const one = (verdict: TestResult['verdict'], failure?: TestResult['failure']): TestResult => {
+const testResult = (verdict: TestResult['verdict'], failure?: TestResult['failure']): TestResult => {
   return {
     name: verdict,
     suite: 'unit',
@@ -14,20 +14,23 @@ const one = (verdict: TestResult['verdict'], failure?: TestResult['failure']): T
     ...(failure && { failure }),
   };
 };
-const result = (tests: readonly TestResult[], more: Partial<TaskResult> = {}): TaskResult => {
-  return { task: 'task-01-a', title: 'T', file: 'f.ts', tests, points: 0, maxPoints: 1, ...more };
+const result = (tests: readonly TestResult[], overrides: Partial<TaskResult> = {}): TaskResult => {
+  return { task: 'task-01-a', title: 'T', file: 'f.ts', tests, points: 0, maxPoints: 1, ...overrides };
 };
 const diagnosis = (mistake: string): Diagnosis => ({ mistake, title: mistake, signs: [] });
-const notWritten = one('learner-error', { summary: 'not yet', finding: 'NOT-WRITTEN' });
-const wrong = one('fail', { summary: 'wrong' });
-const broken = one('fail', { summary: 'broken', rule: { id: 'LC', name: 'Leader Completeness', source: 'Raft §5.4' } });
+const notWritten = testResult('learner-error', { summary: 'not yet', finding: 'NOT-WRITTEN' });
+const wrong = testResult('fail', { summary: 'wrong' });
+const broken = testResult('fail', {
+  summary: 'broken',
+  rule: { id: 'LC', name: 'Leader Completeness', source: 'Raft §5.4' },
+});
 
-test('the first diagnosis is the mistake to climb for', () => {
-  const advice = adviceFor(result([one('pass'), wrong], { diagnoses: [diagnosis('X'), diagnosis('Y')] }));
+test('gives hints for the top diagnosis', () => {
+  const advice = adviceFor(result([testResult('pass'), wrong], { diagnoses: [diagnosis('X'), diagnosis('Y')] }));
   expect(advice).toEqual({ kind: 'mistake', diagnosis: diagnosis('X'), others: [diagnosis('Y')] });
 });
 
-test('without a diagnosis, a broken rule is looked at before a wrong value', () => {
+test('prefers a violated rule to a wrong value when there is no diagnosis', () => {
   expect(adviceFor(result([wrong, broken], { diagnoses: [] }))).toMatchObject({
     kind: 'unknown',
     failure: { summary: 'broken' },
@@ -35,17 +38,17 @@ test('without a diagnosis, a broken rule is looked at before a wrong value', () 
   expect(adviceFor(result([notWritten, wrong]))).toMatchObject({ kind: 'unknown', failure: { summary: 'wrong' } });
 });
 
-test('what is no failure of written code has an advice of its own', () => {
-  expect(adviceFor(result([one('pass'), one('pass')]))).toEqual({ kind: 'passed' });
-  expect(adviceFor(result([one('pass'), notWritten]))).toEqual({ kind: 'not-written' });
-  expect(adviceFor(result([one('pass'), one('not-run')]))).toEqual({ kind: 'unfinished' });
+test('distinguishes passed, unwritten, interrupted and unloadable code', () => {
+  expect(adviceFor(result([testResult('pass'), testResult('pass')]))).toEqual({ kind: 'passed' });
+  expect(adviceFor(result([testResult('pass'), notWritten]))).toEqual({ kind: 'not-written' });
+  expect(adviceFor(result([testResult('pass'), testResult('not-run')]))).toEqual({ kind: 'unfinished' });
   const problem = { kind: 'syntax' as const, message: 'no' };
-  expect(adviceFor(result([one('not-run')], { problem }))).toEqual({ kind: 'not-loaded', problem });
+  expect(adviceFor(result([testResult('not-run')], { problem }))).toEqual({ kind: 'not-loaded', problem });
 });
-test('without a diagnosis, the function at fault is told, with the rule that surely broke', () => {
+test('falls back to the function at fault, with the failure whose rule is most reliable', () => {
   const cause = { function: 'onAppendEntries' };
-  const row = one('fail', { summary: 'a row', rows: [{ name: 'r', got: '1' }], cause });
-  const many = one('fail', {
+  const row = testResult('fail', { summary: 'a row', rows: [{ name: 'r', got: '1' }], cause });
+  const many = testResult('fail', {
     summary: 'many rows',
     rows: [
       { name: 'r', got: '1' },
@@ -53,10 +56,10 @@ test('without a diagnosis, the function at fault is told, with the rule that sur
     ],
     cause,
   });
-  const run = one('fail', { summary: 'a run', step: 7, cause });
-  const other = one('fail', { summary: 'of another function', step: 7, cause: { function: 'other' } });
-  const told = (...tests: readonly TestResult[]): unknown => adviceFor(result(tests, { cause }));
-  expect(told(other, row, many, run)).toMatchObject({ kind: 'cause', cause, failure: { summary: 'a run' } });
-  expect(told(row, many)).toMatchObject({ kind: 'cause', failure: { summary: 'many rows' } });
+  const run = testResult('fail', { summary: 'a run', step: 7, cause });
+  const other = testResult('fail', { summary: 'of another function', step: 7, cause: { function: 'other' } });
+  const adviceWithCause = (...tests: readonly TestResult[]): unknown => adviceFor(result(tests, { cause }));
+  expect(adviceWithCause(other, row, many, run)).toMatchObject({ kind: 'cause', cause, failure: { summary: 'a run' } });
+  expect(adviceWithCause(row, many)).toMatchObject({ kind: 'cause', failure: { summary: 'many rows' } });
   expect(adviceFor(result([row], { cause, diagnoses: [diagnosis('X')] }))).toMatchObject({ kind: 'mistake' });
 });

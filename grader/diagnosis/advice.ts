@@ -2,44 +2,44 @@ import type { Failure } from '../harness/suite/outcome.ts';
 import { isNotWritten } from '../results/is-not-written.ts';
 import type { Cause, Diagnosis, LoadProblem, TaskResult, TestResult } from '../results/model.ts';
 
-/** What there is to say to somebody who asks for a hint. */
+/** The basis for the response to a request for a hint. */
 export type Advice =
   | { readonly kind: 'passed' }
   | { readonly kind: 'not-loaded'; readonly problem: LoadProblem }
   | { readonly kind: 'not-written' }
-  /** Interrupted before anything had failed. */
+  /** The run was interrupted before any test failed. */
   | { readonly kind: 'unfinished' }
-  /** The diagnoses, the most likely first. */
+  /** A known mistake matches. `diagnosis` is the most likely one. */
   | { readonly kind: 'mistake'; readonly diagnosis: Diagnosis; readonly others: readonly Diagnosis[] }
-  /** No known mistake fits, but the function at fault is known; this failure says best which rule it breaks. */
+  /** No known mistake matches, but the function at fault is known. `failure` best shows which rule it violates. */
   | { readonly kind: 'cause'; readonly cause: Cause; readonly test: TestResult; readonly failure: Failure }
-  /** No known mistake fits; this is the failure to look at. */
+  /** Neither the mistake nor the function is known. `failure` is the one to investigate. */
   | { readonly kind: 'unknown'; readonly test: TestResult; readonly failure: Failure };
 
 /**
- * How surely a failure's rule is the one that the mistake breaks. What broke in a run did break; a row says what it was written for, and may
- * fail over something else, so the test counts in which the most rows do.
+ * Ranks how reliably a failure identifies the violated rule. A violation in a simulated run is certain. A table row
+ * cites the rule it was written for but may fail for another reason, so tables rank by their number of failed rows.
  */
-function trustIn({ step, rows = [] }: Failure): number {
+function ruleConfidence({ step, rows = [] }: Failure): number {
   return step === undefined ? rows.length : Number.MAX_SAFE_INTEGER;
 }
 
-/** Reads the advice out of the last result of a task. */
+/** Derives the advice from a task's latest result. */
 export function adviceFor({ problem, tests, cause, diagnoses = [] }: TaskResult): Advice {
   if (problem) return { kind: 'not-loaded', problem };
   if (tests.every(({ verdict }) => verdict === 'pass')) return { kind: 'passed' };
   const [diagnosis, ...others] = diagnoses;
   if (diagnosis) return { kind: 'mistake', diagnosis, others };
   const failed = tests.flatMap((test) => {
-    const isOpen = test.verdict === 'pass' || test.verdict === 'not-run' || isNotWritten(test);
-    return test.failure && !isOpen ? [{ test, failure: test.failure }] : [];
+    const isIgnored = test.verdict === 'pass' || test.verdict === 'not-run' || isNotWritten(test);
+    return test.failure && !isIgnored ? [{ test, failure: test.failure }] : [];
   });
-  const [caused] = failed
+  const [attributed] = failed
     .filter(({ failure }) => cause && failure.cause?.function === cause.function)
-    .sort((a, b) => trustIn(b.failure) - trustIn(a.failure));
-  if (cause && caused) return { kind: 'cause', cause, ...caused };
-  // A broken rule of a paper says more than a wrong value.
-  const [worst] = [...failed.filter(({ failure }) => failure.rule), ...failed];
-  if (worst) return { kind: 'unknown', ...worst };
+    .sort((a, b) => ruleConfidence(b.failure) - ruleConfidence(a.failure));
+  if (cause && attributed) return { kind: 'cause', cause, ...attributed };
+  // A violated rule is more informative than a wrong value.
+  const [mostInformative] = [...failed.filter(({ failure }) => failure.rule), ...failed];
+  if (mostInformative) return { kind: 'unknown', ...mostInformative };
   return { kind: tests.some(isNotWritten) ? 'not-written' : 'unfinished' };
 }

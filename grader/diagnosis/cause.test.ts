@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import type { Cause, TestResult } from '../results/model.ts';
-import { causeIn, placedIn } from './cause.ts';
+import { findTaskCause, withDeclarationLine } from './cause.ts';
 
-const named = (...causes: readonly Cause[]): string | undefined =>
-  causeIn({
+const blamedFunction = (...causes: readonly Cause[]): string | undefined =>
+  findTaskCause({
     task: 'a task',
     tests: causes.map((cause, i): TestResult => ({
       name: `${i}`,
@@ -17,19 +17,21 @@ const named = (...causes: readonly Cause[]): string | undefined =>
     })),
   })?.function;
 
-test('it is the function that most failures lead to', () => {
-  expect(named({ function: 'onVote' }, { function: 'onWrite' }, { function: 'onWrite' })).toBe('onWrite');
+test('picks the function blamed by the most failures', () => {
+  expect(blamedFunction({ function: 'onVote' }, { function: 'onWrite' }, { function: 'onWrite' })).toBe('onWrite');
 });
 
-test('but one that fails alone outweighs all that fail only beside others', () => {
-  expect(named({ function: 'onWrite' }, { function: 'onVote', isAlone: true }, { function: 'onWrite' })).toBe('onVote');
+test('prefers a function that fails in isolation to those that fail only in combination', () => {
+  expect(blamedFunction({ function: 'onWrite' }, { function: 'onVote', isAlone: true }, { function: 'onWrite' })).toBe(
+    'onVote',
+  );
 });
 
-test('and one that fails alone in a row outweighs those that do so in runs', () => {
-  const failing = (name: string, more = {}) =>
-    ({ failure: { summary: '', cause: { function: name, isAlone: true }, ...more } }) as TestResult;
+test('prefers a function that fails in isolation in a table row to those that do so in runs', () => {
+  const failing = (name: string, overrides = {}) =>
+    ({ failure: { summary: '', cause: { function: name, isAlone: true }, ...overrides } }) as TestResult;
   expect(
-    causeIn({ task: 'a task', tests: [failing('perform'), failing('toReply', { rows: [] }), failing('perform')] })
+    findTaskCause({ task: 'a task', tests: [failing('perform'), failing('toReply', { rows: [] }), failing('perform')] })
       ?.function,
   ).toBe('toReply');
 });
@@ -70,6 +72,6 @@ test.each([
   ['the file nests too deeply', 'f', ['export function f() {}', '('.repeat(100_000)], undefined],
   ['parsing would take exponential time', 'f', ['export function f() {}', 'async <T>(a = '.repeat(40)], undefined],
   ['it is only called', 'onBallot', ['onBallot(1);'], undefined],
-])('the line is that of the declaration: %s', async (_, name, lines, line) => {
-  expect((await placedIn(lines.join('\n'), { function: name })).line).toBe(line);
+])('locates the declaration of a function when %s', async (_, name, lines, line) => {
+  expect((await withDeclarationLine(lines.join('\n'), { function: name })).line).toBe(line);
 });

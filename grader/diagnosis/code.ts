@@ -1,58 +1,61 @@
-/** A place in the graded file; lines count from 1. */
+/** A location in the graded file. Lines are 1-based. */
 export interface Place {
   readonly line: number;
 }
 
 /**
- * A piece of the graded file, to be asked what it means. Names are followed to what they stand
- * for, so it doesn't matter what the learner calls things.
+ * A queryable region of the graded file. Variables are resolved to the values they refer to, so queries don't depend on
+ * the learner's names.
  *
- * A path says what is meant: `log.length`; `matchIndex[]`, an item of it; `entries[].term`, a field
- * of an item; `$1`, the second parameter of an exported function, and `$1.term`, a field of it. Something
- * is met by a path if it ends with it: with `const { log } = state`, both `log.length` and
- * `state.log.length` read `log.length`. Calls end in what is called: `termAt`, `log.splice`, `Math.max`.
+ * Queries take access paths:
+ * - `log.length`: a property
+ * - `matchIndex[]`, `entries[].term`: an element, or a property of one
+ * - `$1`, `$1.term`: the second parameter of an exported function, or a property of it
+ * - `termAt`, `log.splice`, `Math.max`: a callee
+ *
+ * Paths match by suffix: after `const { log } = state`, both `log.length` and `state.log.length` match `log.length`.
  */
 export interface Code extends Place {
   /**
-   * The function of this name with those of the file's own functions that it calls. All code where something
-   * of this name is made in another way, and none where the file doesn't know the name.
+   * Narrows to the named function and the helpers it calls in this file. Returns the whole file if the name is defined
+   * in some other way, and an empty region if it doesn't occur.
    */
   readonly in: (name: string) => Code;
-  /** Whether this, or what it stands for, reads one of these paths. */
+  /** Whether this code reads one of the paths, directly or through variables and helpers. */
   readonly reads: (...paths: readonly string[]) => boolean;
-  /** What assigns to one of these paths. */
+  /** Assignments to any of the paths. */
   readonly writes: (...paths: readonly string[]) => readonly Write[];
   readonly calls: (...paths: readonly string[]) => readonly Call[];
-  /** What object literals put into fields of this name; `...` names what they spread. */
+  /** The values that object literals give to the named property. The name `...` selects spread expressions. */
   readonly fields: (name: string) => readonly Expression[];
-  /** Comparisons of the one with the other, in the words of "`some` operator `other`", whichever stands first. */
+  /** Comparisons between the two groups of paths, mirrored if necessary so that `some` is on the left. */
   readonly compares: (some: readonly string[], others: readonly string[]) => readonly Comparison[];
   readonly comparisons: readonly Comparison[];
   readonly loops: readonly Loop[];
-  /** What is waited for, by `await` or `then`. */
+  /** Locations of `await` expressions and `then` calls. */
   readonly awaits: readonly Place[];
-  /** Variables outside all functions that some function changes. */
+  /** Module-level variables that a function mutates. */
   readonly changedGlobals: readonly ChangedGlobal[];
 }
 
 export interface ChangedGlobal extends Place {
   readonly name: string;
-  /** The exported functions that change it, themselves or by others that they call. */
+  /** The exported functions that mutate the variable, directly or through helpers. */
   readonly by: readonly string[];
 }
 
 export interface Expression extends Code {
-  /** Whether all of it stands for one of these paths, not only a piece of it. */
+  /** Whether the whole expression, not just a subexpression, resolves to one of the paths. */
   readonly means: (...paths: readonly string[]) => boolean;
-  /** Whether it is this number. */
+  /** Whether the expression is this numeric literal. */
   readonly is: (value: number) => boolean;
-  /** Its outermost operation, if it is arithmetic or another binary expression. */
+  /** The outermost operation, if this is a binary expression. */
   readonly operation: Operation | undefined;
-  /** Conditions of `if`, `while`, `?:` and the like that decide whether this is reached, those of early returns too. */
+  /** The conditions that decide whether this expression is reached: `if`, `while`, `?:`, early returns and the like. */
   readonly guards: readonly Expression[];
-  /** What may run after this in its function. */
+  /** The statements that may run after this expression in the same function. */
   readonly after: Code;
-  /** Whether an `await` may stand between the start of its function and this. */
+  /** Whether an `await` may run between the start of the function and this expression. */
   readonly afterAwait: boolean;
 }
 
@@ -76,8 +79,8 @@ export interface Call extends Expression {
 }
 
 export interface Loop extends Place {
-  /** Whether its variable counts up, or down. */
+  /** The direction in which the loop variable changes. */
   readonly counts: 'up' | 'down' | undefined;
-  /** Conditions that go on or end it: its own, and those of `break` and `return` in it. */
+  /** The loop's own condition, and those guarding a `break` or `return` inside it. */
   readonly ends: readonly Expression[];
 }

@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import type { FiledMistake } from './load-mistakes.ts';
+import type { LoadedMistake } from './load-mistakes.ts';
 import { diagnose } from './diagnose.ts';
 import type { RunResult, TaskResult } from '../results/model.ts';
 import { scratchFolder } from '../testing/scratch.ts';
@@ -10,7 +10,7 @@ const root = scratchFolder();
 writeFileSync(join(root, 'part.ts'), 'export function f(list: number[]) {\n  return list.sort();\n}\n');
 writeFileSync(join(root, 'deep.ts'), `export const f = ${'('.repeat(20_000)}1${')'.repeat(20_000)};\n`);
 
-function filed(id: string, task: string | null): FiledMistake {
+function makeMistake(id: string, task: string | null): LoadedMistake {
   return {
     id,
     title: 'a title',
@@ -35,15 +35,15 @@ function filed(id: string, task: string | null): FiledMistake {
 }
 
 function taskResult(file: string, verdict: 'pass' | 'fail' = 'fail'): TaskResult {
-  const one = { name: 'a', suite: 'unit', source: 's', points: 1, verdict, runs: 1, events: 1 };
-  const tests = [verdict === 'pass' ? one : { ...one, failure: { summary: 's' } }];
+  const testResult = { name: 'a', suite: 'unit', source: 's', points: 1, verdict, runs: 1, events: 1 };
+  const tests = [verdict === 'pass' ? testResult : { ...testResult, failure: { summary: 's' } }];
   return { task: 'task-01-x', title: 't', file, tests, points: 0, maxPoints: 1 };
 }
 
 const run = (...tasks: TaskResult[]): RunResult => ({ firstSeed: 1, seeds: null, tasks });
-const mistakes = [filed('A', 'task-01-x'), filed('B', 'task-02-y'), filed('G', null)];
+const mistakes = [makeMistake('A', 'task-01-x'), makeMistake('B', 'task-02-y'), makeMistake('G', null)];
 
-test('a task’s own mistakes and the shared ones are weighed, those of other tasks are not', async () => {
+test('considers only the task’s own mistakes and the shared ones', async () => {
   const result = await diagnose(run(taskResult('part.ts')), { root, mistakes });
   expect(result.tasks[0]?.diagnoses?.map(({ mistake }) => mistake)).toEqual(['A', 'G']);
   expect(result.tasks[0]?.diagnoses?.[0]?.signs).toEqual([
@@ -52,57 +52,60 @@ test('a task’s own mistakes and the shared ones are weighed, those of other ta
   ]);
 });
 
-test('no mistake is named that can’t spoil the function at fault', async () => {
+test('excludes mistakes that cannot affect the function at fault', async () => {
   const task = taskResult('part.ts');
-  const caused = {
+  const withCause = {
     ...task,
-    tests: task.tests.map((one) => ({ ...one, failure: { summary: 's', cause: { function: 'onReply' } } })),
+    tests: task.tests.map((testResult) => ({
+      ...testResult,
+      failure: { summary: 's', cause: { function: 'onReply' } },
+    })),
   };
-  const known = [
-    { ...filed('A', null), affects: ['onReply'] },
-    { ...filed('B', null), affects: ['onRequest'] },
-    filed('C', null),
+  const catalogue = [
+    { ...makeMistake('A', null), affects: ['onReply'] },
+    { ...makeMistake('B', null), affects: ['onRequest'] },
+    makeMistake('C', null),
   ];
-  const result = await diagnose(run(caused, task), { root, mistakes: known });
+  const result = await diagnose(run(withCause, task), { root, mistakes: catalogue });
   expect(result.tasks.map(({ diagnoses }) => diagnoses?.map(({ mistake }) => mistake))).toEqual([
     ['A', 'C'],
     ['A', 'B', 'C'],
   ]);
 });
 
-test('without the syntax tree the run alone speaks', async () => {
+test('uses only evidence from the run when code analysis is off', async () => {
   const result = await diagnose(run(taskResult('part.ts')), { root, mistakes, withCode: false });
   expect(result.tasks[0]?.diagnoses?.[0]?.signs).toEqual([{ kind: 'test', says: 'a test failed' }]);
 });
 
-test.each(['gone.ts', 'deep.ts'])('so it does where the code of %s can’t be read', async (file) => {
+test.each(['gone.ts', 'deep.ts'])('uses only evidence from the run when %s cannot be read or parsed', async (file) => {
   const result = await diagnose(run(taskResult(file)), { root, mistakes });
   expect(result.tasks[0]?.diagnoses?.[0]?.signs).toEqual([{ kind: 'test', says: 'a test failed' }]);
 });
 
-test('a task that passed has no diagnosis, and nothing else of a result changes', async () => {
+test('gives a passing task no diagnosis and leaves the other fields unchanged', async () => {
   const before = run(taskResult('part.ts', 'pass'), taskResult('part.ts'));
   const result = await diagnose(before, { root, mistakes });
   expect(result.tasks[0]?.diagnoses).toEqual([]);
   expect(result.tasks.map(({ diagnoses: _, ...rest }) => rest)).toEqual(before.tasks);
 });
 
-test('who remembers something outside the state is the function that changes the variable, whatever else the trials led to', async () => {
-  const reading = 'export function digest() {\n  return `${seen}`;\n}\n';
+test('blames hidden state on the function that mutates the variable, if only one does', async () => {
+  const readerSource = 'export function digest() {\n  return `${seen}`;\n}\n';
   writeFileSync(
     join(root, 'one.ts'),
-    `let seen = 0;\n${reading}export const onVote = () => note();\nfunction note() {\n  seen++;\n}\n`,
+    `let seen = 0;\n${readerSource}export const onVote = () => note();\nfunction note() {\n  seen++;\n}\n`,
   );
   writeFileSync(
     join(root, 'two.ts'),
-    `let seen = 0;\n${reading}export const onVote = () => seen++;\nexport const onReply = () => seen--;\n`,
+    `let seen = 0;\n${readerSource}export const onVote = () => seen++;\nexport const onReply = () => seen--;\n`,
   );
   const failure = { summary: 's', finding: 'G-HIDDEN-STATE', cause: { function: 'digest' } };
-  const hiding = (file: string): TaskResult => ({
+  const hiddenStateResult = (file: string): TaskResult => ({
     ...taskResult(file),
-    tests: taskResult(file).tests.map((one) => ({ ...one, failure })),
+    tests: taskResult(file).tests.map((testResult) => ({ ...testResult, failure })),
   });
-  const { tasks } = await diagnose(run(hiding('one.ts'), hiding('two.ts')), { root, mistakes });
+  const { tasks } = await diagnose(run(hiddenStateResult('one.ts'), hiddenStateResult('two.ts')), { root, mistakes });
   expect(tasks.map(({ cause }) => cause)).toMatchObject([
     { function: 'onVote', line: 5, did: 'changes seen (line 1), outside the state' },
     { function: 'digest', line: 2 },

@@ -15,9 +15,9 @@ function taskResult(...tests: TestResult[]): TaskResult {
 
 const failing = (failure: Partial<Failure>, name = 'a'): TestResult =>
   testResult(name, 'fail', { summary: 's', ...failure });
-const rowsOf = (...rows: FailedRow[]) => readEvidence(taskResult(failing({ rows })));
+const evidenceFromRows = (...rows: FailedRow[]) => readEvidence(taskResult(failing({ rows })));
 
-describe('where nothing can be learned, there is no evidence', () => {
+describe('returns no evidence for an uninformative result', () => {
   test.each<[string, TaskResult]>([
     ['all passed', taskResult(testResult('a', 'pass'))],
     ['a problem with the file', { ...taskResult(failing({})), problem: { kind: 'syntax', message: 'm' } }],
@@ -43,7 +43,7 @@ describe('where nothing can be learned, there is no evidence', () => {
   });
 });
 
-test('a test that was stopped is not evidence, one beside it is', () => {
+test('ignores a test that timed out, but uses the other tests', () => {
   const evidence = readEvidence(
     taskResult(
       failing({ rule: { id: 'LC', name: 'n', source: 's' } }),
@@ -60,8 +60,8 @@ test('a test that was stopped is not evidence, one beside it is', () => {
   expect([evidence?.broke('LC'), evidence?.broke('LM'), evidence?.found('G-ALIAS')]).toEqual([true, false, false]);
 });
 
-test('a row tells what was got and expected as values, if the table compared any', () => {
-  const evidence = rowsOf(
+test('parses the actual and expected values of rows that compared values', () => {
+  const evidence = evidenceFromRows(
     { name: 'one', got: 'result of quorumMatch: 7', expected: '5' },
     { name: 'two', got: 'the state afterwards, log: [{"term":1}]', expected: '[]' },
     { name: 'three', got: 'matchIndex[S2] = 3; expected 2' },
@@ -69,8 +69,8 @@ test('a row tells what was got and expected as values, if the table compared any
     { name: 'five' },
     { name: 'six', got: 'result of f: undefined', expected: '{"a":1}' },
   );
-  const told = evidence?.rows().map(({ name, about, value, should }) => [name, about, value, should]);
-  expect(told).toEqual([
+  const parsed = evidence?.rows().map(({ name, about, value, should }) => [name, about, value, should]);
+  expect(parsed).toEqual([
     ['one', 'result of quorumMatch', 7, 5],
     ['two', 'the state afterwards, log', [{ term: 1 }], []],
     ['three', '', undefined, undefined],
@@ -80,8 +80,11 @@ test('a row tells what was got and expected as values, if the table compared any
   ]);
 });
 
-test('rows are found by test, by name and by words', () => {
-  const evidence = rowsOf({ name: 'held: 3, 0', got: 'result of f: 3', expected: '0' }, { name: 'other', got: 'x' });
+test('filters rows by test, name and outcome text', () => {
+  const evidence = evidenceFromRows(
+    { name: 'held: 3, 0', got: 'result of f: 3', expected: '0' },
+    { name: 'other', got: 'x' },
+  );
   const names = (where: Parameters<NonNullable<typeof evidence>['rows']>[0]): unknown =>
     evidence?.rows(where).map(({ name }) => name);
   expect(names({ test: 'a' })).toEqual(['held: 3, 0', 'other']);
@@ -91,7 +94,7 @@ test('rows are found by test, by name and by words', () => {
   expect(names({ got: /result/ })).toEqual(['held: 3, 0']);
 });
 
-test('without a trace the readings are empty lists', () => {
+test('has empty observations without a trace', () => {
   expect(readEvidence(taskResult(failing({})))).toMatchObject({
     answers: [],
     appends: [],
@@ -102,25 +105,25 @@ test('without a trace the readings are empty lists', () => {
   });
 });
 
-test('the end of a longer run is no evidence', () => {
+test('ignores a truncated trace', () => {
   const [begin, ...events] = exampleRun();
-  const end = { ...begin, after: { events: 700, stopped: {} } };
+  const truncatedBegin = { ...begin, after: { events: 700, stopped: {} } };
   const electionsIn = (trace: readonly unknown[]): unknown =>
     readEvidence(taskResult(failing({ trace: encode(trace) })))?.elections;
   expect(electionsIn([begin, ...events])).toHaveLength(1);
-  expect(electionsIn([end, ...events])).toEqual([]);
+  expect(electionsIn([truncatedBegin, ...events])).toEqual([]);
 });
 
-test('an error is told by its words, and not where it has a name of its own', () => {
-  const thrown = (summary: string, more: Partial<Failure> = {}): TestResult =>
-    testResult('a', 'learner-error', { summary, ...more });
+test('matches thrown errors by message, except those classified as a finding', () => {
+  const thrown = (summary: string, overrides: Partial<Failure> = {}): TestResult =>
+    testResult('a', 'learner-error', { summary, ...overrides });
   expect(readEvidence(taskResult(thrown('The code threw Error: x')))?.threw(/threw Error/)).toBe(true);
   expect(readEvidence(taskResult(thrown('The code threw Error: x')))?.threw(/nobody awaits/)).toBe(false);
   expect(readEvidence(taskResult(thrown('changed in place', { finding: 'G-ALIAS' })))?.threw(/changed/)).toBe(false);
   expect(readEvidence(taskResult(failing({ summary: 'The code threw' })))?.threw(/threw/)).toBe(false);
 });
 
-test('the function at fault is evidence, where it is known', () => {
+test('includes the function at fault when it is known', () => {
   expect(readEvidence(taskResult(failing({ cause: { function: 'onClientCommand' } })))?.cause?.function).toBe(
     'onClientCommand',
   );
@@ -128,7 +131,7 @@ test('the function at fault is evidence, where it is known', () => {
 });
 
 test('selects rows by tag, kind, field and details', () => {
-  const evidence = rowsOf(
+  const evidence = evidenceFromRows(
     { name: 'a', tags: ['x'], mismatch: { kind: 'state', field: 'promised.round' } },
     { name: 'b', tags: ['x', 'y'], mismatch: { kind: 'late', details: { by: 2 } } },
     { name: 'c' },

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { scratchFolder } from '../testing/scratch.ts';
 import { loadMistakes } from './load-mistakes.ts';
 
-const whole = {
+const validFields = {
   id: `'L9-NEVER'`,
   title: `'the log is never cut'`,
   symptom: `'s'`,
@@ -16,12 +16,12 @@ const whole = {
   signals: `[{ kind: 'test', weight: 3, says: 'seen', seen: () => true }]`,
 };
 
-function mistakeFile(fields: Partial<Record<keyof typeof whole, string>> = {}): string {
-  const body = Object.entries({ ...whole, ...fields }).map(([name, value]) => `${name}: ${value}`);
+function mistakeFile(fields: Partial<Record<keyof typeof validFields, string>> = {}): string {
+  const body = Object.entries({ ...validFields, ...fields }).map(([name, value]) => `${name}: ${value}`);
   return `import type { Mistake } from '#mistake';\nexport const mistake: Mistake = { ${body.join(', ')} };\n`;
 }
 
-/** A workbook that has nothing but these mistakes. */
+/** Creates a workbook that contains only these mistake files. */
 function workbook(files: Readonly<Record<string, string>>): string {
   const root = scratchFolder('mistakes ä #1 ');
   for (const [path, text] of Object.entries(files)) {
@@ -31,19 +31,19 @@ function workbook(files: Readonly<Record<string, string>>): string {
   return root;
 }
 
-const NEVER = 'task-09-snapshots/mistakes/l9-never.ts';
+const MISTAKE_PATH = 'task-09-snapshots/mistakes/l9-never.ts';
 
-test('mistakes are filed under their task, or under none when many share them', async () => {
-  const root = workbook({ [NEVER]: mistakeFile(), 'shared-mistakes/g-x.ts': mistakeFile({ id: `'G-X'` }) });
+test('assigns each mistake to its task, and shared mistakes to none', async () => {
+  const root = workbook({ [MISTAKE_PATH]: mistakeFile(), 'shared-mistakes/g-x.ts': mistakeFile({ id: `'G-X'` }) });
   const mistakes = await loadMistakes(root);
   expect(mistakes.map(({ id, task, file }) => [id, task, file])).toEqual([
     ['G-X', null, 'tasks/shared-mistakes/g-x.ts'],
-    ['L9-NEVER', 'task-09-snapshots', `tasks/${NEVER}`],
+    ['L9-NEVER', 'task-09-snapshots', `tasks/${MISTAKE_PATH}`],
   ]);
   expect(mistakes[0]?.hints).toHaveLength(3);
 });
 
-test('a workbook without mistakes has none', async () => {
+test('returns an empty list for a workbook without mistakes', async () => {
   expect(await loadMistakes(workbook({}))).toEqual([]);
 });
 
@@ -69,15 +69,15 @@ test.each([
     { id: `'L9-OTHER'` },
     'call the file tasks/task-09-snapshots/mistakes/l9-other.ts',
   ],
-])('%s is told with its file', async (_what, fields, sentence) => {
-  const loading = loadMistakes(workbook({ [NEVER]: mistakeFile(fields) }));
-  await expect(loading).rejects.toThrow(`tasks/${NEVER}: `);
-  await expect(loading).rejects.toThrow(sentence);
+])('reports %s with the file name', async (_what, fields, message) => {
+  const loading = loadMistakes(workbook({ [MISTAKE_PATH]: mistakeFile(fields) }));
+  await expect(loading).rejects.toThrow(`tasks/${MISTAKE_PATH}: `);
+  await expect(loading).rejects.toThrow(message);
 });
 
-test('all that is wrong is told at once', async () => {
+test('reports all problems in one error', async () => {
   const root = workbook({
-    [NEVER]: 'export const other = 1;',
+    [MISTAKE_PATH]: 'export const other = 1;',
     'task-08-noop/mistakes/l8-never.ts': mistakeFile({ id: `'L8-NEVER'`, fix: `''` }),
   });
   await expect(loadMistakes(root)).rejects.toThrow(
@@ -85,24 +85,24 @@ test('all that is wrong is told at once', async () => {
   );
 });
 
-test('an id names one mistake only', async () => {
-  const root = workbook({ [NEVER]: mistakeFile(), 'task-10-kv/mistakes/l9-never.ts': mistakeFile() });
-  await expect(loadMistakes(root)).rejects.toThrow(`tasks/${NEVER} has the id L9-NEVER as well`);
+test('rejects duplicate ids', async () => {
+  const root = workbook({ [MISTAKE_PATH]: mistakeFile(), 'task-10-kv/mistakes/l9-never.ts': mistakeFile() });
+  await expect(loadMistakes(root)).rejects.toThrow(`tasks/${MISTAKE_PATH} has the id L9-NEVER as well`);
 });
 
-test('what does not compile, or imports more than types, is told with its place', async () => {
-  await expect(loadMistakes(workbook({ [NEVER]: 'export const mistake = {' }))).rejects.toThrow(
-    `tasks/${NEVER}:1:25 does not compile`,
+test('reports the location of a syntax error or an unresolved import', async () => {
+  await expect(loadMistakes(workbook({ [MISTAKE_PATH]: 'export const mistake = {' }))).rejects.toThrow(
+    `tasks/${MISTAKE_PATH}:1:25 does not compile`,
   );
   const importing = `import { x } from './x.ts';\n${mistakeFile()}\nconsole.log(x);`;
-  await expect(loadMistakes(workbook({ [NEVER]: importing }))).rejects.toThrow(
+  await expect(loadMistakes(workbook({ [MISTAKE_PATH]: importing }))).rejects.toThrow(
     /l9-never\.ts:1:19 does not compile[^]*imports types of #mistake/,
   );
 });
 
 test('accepts the deprecated fields signs and spoils', async () => {
   const source = mistakeFile().replace('signals:', 'signs:').replace('affects:', 'spoils:');
-  expect(await loadMistakes(workbook({ [NEVER]: source }))).toMatchObject([
+  expect(await loadMistakes(workbook({ [MISTAKE_PATH]: source }))).toMatchObject([
     { affects: ['compact'], signals: [{ says: 'seen' }] },
   ]);
 });

@@ -1,12 +1,11 @@
 import { basename, dirname, join } from 'node:path';
 import type { BuildFailure } from 'esbuild';
-import { bundledUrl } from '../support/bundled-url.ts';
-import { filesLike, sealedFiles } from '../workbook/sealed-files.ts';
+import { bundleToDataUrl } from '../support/bundle-to-data-url.ts';
+import { globWorkbook, archivePlugin } from '../workbook/archive.ts';
 import { renameDeprecatedFields, type Mistake } from './mistake.ts';
 
-/** A mistake and where it is filed. */
-export interface FiledMistake extends Mistake {
-  /** Folder name of the task that it belongs to; null for one that many tasks share. */
+export interface LoadedMistake extends Mistake {
+  /** The id of the mistake's task; null for a shared mistake. */
   readonly task: string | null;
   /** Path of its file, relative to the workbook. */
   readonly file: string;
@@ -16,35 +15,37 @@ const SHARED = 'shared-mistakes';
 const CANNOT_READ = "The mistakes can't be read.";
 
 /**
- * Reads all mistakes of a workbook: `tasks/<task>/mistakes/*.ts`, and `tasks/shared-mistakes/*.ts`, in
- * the order of their paths. Throws one error that names every file that is not as it should be.
+ * Loads `tasks/<task>/mistakes/*.ts` and `tasks/shared-mistakes/*.ts`, sorted by path. Throws a single error that lists
+ * every invalid file.
  */
-export async function loadMistakes(root: string): Promise<readonly FiledMistake[]> {
-  const files = ['tasks/*/mistakes/*.ts', `tasks/${SHARED}/*.ts`].flatMap((pattern) => filesLike(root, pattern)).sort();
+export async function loadMistakes(root: string): Promise<readonly LoadedMistake[]> {
+  const files = ['tasks/*/mistakes/*.ts', `tasks/${SHARED}/*.ts`]
+    .flatMap((pattern) => globWorkbook(root, pattern))
+    .sort();
   const modules = await importAll(root, files);
-  const problems = files.flatMap((file, i) => problemsOf(modules[i]).map((problem) => `${file}: ${problem}`));
-  problems.push(...misfiled(files, modules as readonly (Partial<Mistake> | undefined)[]));
+  const problems = files.flatMap((file, i) => validateMistake(modules[i]).map((problem) => `${file}: ${problem}`));
+  problems.push(...validateIds(files, modules as readonly (Partial<Mistake> | undefined)[]));
   if (problems.length > 0) throw new Error([CANNOT_READ, ...problems].join('\n'));
-  return (modules as readonly Mistake[]).map((mistake, i) => ({ ...mistake, ...placeOf(files[i] ?? '') }));
+  return (modules as readonly Mistake[]).map((mistake, i) => ({ ...mistake, ...locationOf(files[i] ?? '') }));
 }
 
-function placeOf(file: string): { readonly task: string | null; readonly file: string } {
+function locationOf(file: string): { readonly task: string | null; readonly file: string } {
   const [, folder = ''] = file.split('/');
   return { task: folder === SHARED ? null : folder, file };
 }
 
-/** Compiles all files in one go; they import types only, so one module is all that is left of them. */
+/** Bundles all the files into one module, and returns each file's `mistake` export. */
 async function importAll(root: string, files: readonly string[]): Promise<readonly unknown[]> {
   const contents = files.map((file, i) => `import * as m${i} from ${JSON.stringify(`./${file}`)};`).join('\n');
   const list = `export const modules = [${files.map((_, i) => `m${i}.mistake`).join(', ')}];`;
-  const url = await bundledUrl(root, `${contents}\n${list}`, sealedFiles(root)).catch((error: unknown) => {
-    throw new Error(compileProblem(error));
+  const url = await bundleToDataUrl(root, `${contents}\n${list}`, archivePlugin(root)).catch((error: unknown) => {
+    throw new Error(formatCompileError(error));
   });
   const { modules } = (await import(url)) as { modules: readonly unknown[] };
   return modules.map(renameDeprecatedFields);
 }
 
-function compileProblem(error: unknown): string {
+function formatCompileError(error: unknown): string {
   const { errors = [] } = error as Partial<BuildFailure>;
   if (errors.length === 0) return String(error);
   const lines = errors.map(({ text, location }) => {
@@ -54,13 +55,13 @@ function compileProblem(error: unknown): string {
   return [CANNOT_READ, ...lines].join('\n');
 }
 
-const texts = ['id', 'title', 'symptom', 'why', 'fix', 'source'] as const satisfies readonly (keyof Mistake)[];
+const textFields = ['id', 'title', 'symptom', 'why', 'fix', 'source'] as const satisfies readonly (keyof Mistake)[];
 
-function problemsOf(value: unknown): readonly string[] {
+function validateMistake(value: unknown): readonly string[] {
   if (typeof value !== 'object' || value === null) return ['export the mistake as `mistake`.'];
   const mistake = value as Partial<Record<keyof Mistake, unknown>>;
   const { hints, affects, signals } = mistake;
-  const problems = texts
+  const problems = textFields
     .filter((field) => !isText(mistake[field]))
     .map((field) => `\`${field}\` must be a text that is not empty.`);
   if (!Array.isArray(hints) || hints.length !== 3 || !hints.every(isText)) {
@@ -94,8 +95,8 @@ function isText(value: unknown): value is string {
   return typeof value === 'string' && value.trim() !== '';
 }
 
-/** An id names one mistake and its file, so that anybody finds the one by the other. */
-function misfiled(files: readonly string[], mistakes: readonly (Partial<Mistake> | undefined)[]): readonly string[] {
+/** Checks that ids are unique and match their file names, so that a mistake is easy to find by its id. */
+function validateIds(files: readonly string[], mistakes: readonly (Partial<Mistake> | undefined)[]): readonly string[] {
   const ids = mistakes.map((mistake) => mistake?.id);
   return files.flatMap((file, i) => {
     const id = ids[i];

@@ -2,47 +2,50 @@ import type { Code, Place } from './code.ts';
 import type { Evidence } from './evidence.ts';
 
 export type { Call, Code, Expression, Place, Write } from './code.ts';
-export type { WrongRow } from '../harness/protocol/readings.ts';
+export type { WrongRow } from '../harness/protocol/observations.ts';
 export type { Evidence, RowFilter } from './evidence.ts';
 
-/** A named misunderstanding. One file each, which exports it as `mistake`. */
+/** A common mistake that the grader can diagnose. Each has its own file, which exports it as `mistake`. */
 export interface Mistake extends DeprecatedFields {
   /** Such as `L3-OLD-TERM`; the file is called `l3-old-term.ts`. */
   readonly id: string;
-  /** What the code does wrong, in one line that reads on after "Most likely:". */
+  /** One line on what the code does wrong, printed after "Most likely:". */
   readonly title: string;
-  /** What a learner sees of it. */
+  /** The behaviour that the learner observes. */
   readonly symptom: string;
-  /** How people come to make it. */
+  /** Why people make this mistake. */
   readonly why: string;
   readonly fix: string;
-  /** The question to ask yourself; the rule, with its paper and section; the fix, concrete, without the code. */
+  /** Three hint levels: a guiding question, the rule with its paper and section, and a concrete fix without code. */
   readonly hints: readonly [question: string, rule: string, fix: string];
-  /** Paper and section whose rule it breaks. */
+  /** The paper and section of the violated rule. */
   readonly source: string;
-  /** The functions of the contract that go wrong by it; any unless given. Where another one is found at fault, it isn't named. */
+  /**
+   * The contract functions that this mistake can affect; defaults to all. The mistake is ruled out if another function
+   * is found at fault.
+   */
   readonly affects?: readonly string[];
   /** Required, unless given under its deprecated name. */
   readonly signals?: readonly (EvidenceSignal | CodeSignal)[];
 }
 
-/** Something that a run shows. */
+/** A signal for or against a mistake, found in test results or traces. */
 export interface EvidenceSignal {
   readonly kind: 'test' | 'rule' | 'trace';
   readonly weight: Weight;
-  /** One short phrase for people: what was seen. */
+  /** A short description of the observation, shown to the learner. */
   readonly says: string;
   readonly seen: (evidence: Evidence) => boolean;
 }
 
-/** Something that stands in the code. It supports, and never decides. */
+/** A signal found in the source code. It can support a diagnosis, but is never enough by itself. */
 export interface CodeSignal {
   readonly kind: 'code';
   readonly weight: Weight;
   readonly says: string;
-  /** The place where it stands, if it does. */
+  /** Returns the location of the pattern, if it occurs. */
   readonly find: (code: Code) => Place | undefined;
-  /** Small files: each wrong one must match the pattern, and none of the right ones. */
+  /** Small source files that test `find`: it must match every `wrong` one and no `right` one. */
   readonly examples: { readonly wrong: readonly string[]; readonly right: readonly string[] };
 }
 

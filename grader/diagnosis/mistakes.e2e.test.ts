@@ -34,13 +34,13 @@ describe.each(patterns)('the code pattern of $id: $signal.says', ({ task, signal
   });
 
   // A signal against a mistake may well be found in correct code.
-  test.each(signal.weight > 0 ? designsOf(task) : [])('matches nothing in the correct design %s', (path) => {
+  test.each(signal.weight > 0 ? designPaths(task) : [])('matches nothing in the correct design %s', (path) => {
     expect(signal.find(parseDesign(path))?.line).toBeUndefined();
   });
 });
 
-/** The reference and the accepted designs of a task, or of all. */
-function designsOf(task: string | null): readonly string[] {
+/** Returns the paths of a task's reference and accepted designs, or those of all tasks for null. */
+function designPaths(task: string | null): readonly string[] {
   const folders = task === null ? readdirSync(join(root, 'solutions')) : [task];
   return folders.flatMap((folder) => {
     const path = `solutions/${folder}`;

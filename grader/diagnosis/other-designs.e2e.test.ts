@@ -1,32 +1,33 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { plant } from '../authoring/mutant.ts';
+import { applyMutant } from '../authoring/mutant.ts';
 import { runVariants } from '../testing/harness/variants.ts';
-import { causeIn } from './cause.ts';
+import { findTaskCause } from './cause.ts';
 
-// The reference stands in for one function after the other. Where a design goes another way than the reference, that mustn't count against it.
+// The function at fault is found by substituting reference functions one at a time. These tests check that a correct
+// function isn't blamed just because its design differs from the reference.
 
 const root = join(import.meta.dirname, '../..');
 
-async function causeOf(task: string, design: string, right: string, wrong: string, tests: RegExp) {
-  const planted = await plant(readFileSync(join(root, 'solutions', task, 'accepted', `${design}.ts`), 'utf8'), {
+async function blamedFunction(task: string, design: string, right: string, wrong: string, tests: RegExp) {
+  const mutated = await applyMutant(readFileSync(join(root, 'solutions', task, 'accepted', `${design}.ts`), 'utf8'), {
     about: wrong,
     edits: [{ find: right, replace: wrong }],
   });
-  if ('problem' in planted) throw new Error(planted.problem);
-  const { result, forget } = await runVariants(root, [{ name: design, task, code: planted.code }], {
+  if ('problem' in mutated) throw new Error(mutated.problem);
+  const { result, cleanUp } = await runVariants(root, [{ name: design, task, code: mutated.code }], {
     wanted: (name) => tests.test(name),
   });
-  forget();
+  cleanUp();
   const [graded] = result.tasks;
   expect(graded?.tests.some(({ failure }) => failure)).toBe(true);
-  return graded && causeIn(graded)?.function;
+  return graded && findTaskCause(graded)?.function;
 }
 
-test('who gossips wrongly isn’t blamed for embedding nothing', { timeout: 120_000 }, async () => {
+test('does not blame toEmbed for a gossip bug in a design that embeds nothing', { timeout: 120_000 }, async () => {
   expect(
-    await causeOf(
+    await blamedFunction(
       'task-18-equivocation',
       'gossip',
       'news.length > 0',
@@ -37,7 +38,7 @@ test('who gossips wrongly isn’t blamed for embedding nothing', { timeout: 120_
 });
 
 test(
-  'who asks for pre-votes, or answers them, isn’t blamed where they are counted as votes',
+  'does not blame the functions that request or grant pre-votes when pre-votes are miscounted',
   { timeout: 120_000 },
   async () => {
     const [right, wrong] = [
@@ -45,15 +46,15 @@ test(
       'if (request.preVote === true && request.term > state.currentTerm) countPreVote(',
     ];
     expect([undefined, 'onVoteReply']).toContain(
-      await causeOf('task-05-election-restriction', 'pre-vote', right, wrong, /^elects/),
+      await blamedFunction('task-05-election-restriction', 'pre-vote', right, wrong, /^elects/),
     );
   },
 );
 
-test('whole numbers that are compared as text are the fault of the comparison', { timeout: 120_000 }, async () => {
+test('blames compareBallots when integer ballots are compared as strings', { timeout: 120_000 }, async () => {
   const tests = /which of two ballots|agrees through crashes/;
   expect(
-    await causeOf(
+    await blamedFunction(
       'task-11-paxos-prepare',
       'whole-numbers',
       'Number(a) - Number(b)',
@@ -63,19 +64,15 @@ test('whole numbers that are compared as text are the fault of the comparison', 
   ).toBe('compareBallots');
 });
 
-test(
-  'who keeps sessions in a shape of its own isn’t blamed for a wrong value that it is told',
-  { timeout: 120_000 },
-  async () => {
-    const wrong = 'learn(state, { slot: message.slot, v: state.accepted[message.slot]?.v ?? message.v }, ctx)';
-    expect(
-      await causeOf(
-        'task-14-multi-paxos',
-        'decided-at-once',
-        'learn(state, message, ctx)',
-        wrong,
-        /takes nothing for chosen|agrees through crashes/,
-      ),
-    ).toBe('onDecide');
-  },
-);
+test('blames onDecide for a wrong value in a design with its own session format', { timeout: 120_000 }, async () => {
+  const wrong = 'learn(state, { slot: message.slot, v: state.accepted[message.slot]?.v ?? message.v }, ctx)';
+  expect(
+    await blamedFunction(
+      'task-14-multi-paxos',
+      'decided-at-once',
+      'learn(state, message, ctx)',
+      wrong,
+      /takes nothing for chosen|agrees through crashes/,
+    ),
+  ).toBe('onDecide');
+});

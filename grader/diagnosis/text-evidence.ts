@@ -1,4 +1,4 @@
-import type { WrongRow } from '../harness/protocol/readings.ts';
+import type { WrongRow } from '../harness/protocol/observations.ts';
 import type { FailedRow, Failure } from '../harness/suite/outcome.ts';
 
 /*

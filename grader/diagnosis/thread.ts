@@ -1,47 +1,47 @@
 import { resolve } from 'node:path';
 import { parentPort } from 'node:worker_threads';
 import { diagnose } from './diagnose.ts';
-import type { RunResult, TypeSlip } from '../results/model.ts';
-import type { Answer, Request } from './beside.ts';
+import type { RunResult, TypeDiagnostic } from '../results/model.ts';
+import type { DiagnosisResponse, DiagnosisRequest } from './diagnosis-worker.ts';
 import { loadMistakes } from './load-mistakes.ts';
-import { slipsIn } from './syntax/type-slips.ts';
+import { findTypeErrors } from './syntax/type-errors.ts';
 
-/** Of the run that goes on. */
-const slips = new Map<string, readonly TypeSlip[]>();
+/** Type errors of the current run, by file path. */
+const typeErrors = new Map<string, readonly TypeDiagnostic[]>();
 let mistakes: ReturnType<typeof loadMistakes> | undefined;
 
-parentPort?.on('message', (request: Request) => {
+parentPort?.on('message', (request: DiagnosisRequest) => {
   const { root } = request;
   mistakes ??= loadMistakes(root);
-  // Whoever asks for the diagnosis hears of it.
+  // Avoid an unhandled rejection. The error is reported when the diagnosis is requested.
   mistakes.catch(() => undefined);
-  if ('failing' in request) slips.set(request.failing, slipsOf(request.failing));
-  else void answer(root, request.result).then((told) => parentPort?.postMessage(told));
+  if ('failing' in request) typeErrors.set(request.failing, tryFindTypeErrors(request.failing));
+  else void diagnoseRun(root, request.result).then((response) => parentPort?.postMessage(response));
 });
 
-async function answer(root: string, result: RunResult): Promise<Answer> {
+async function diagnoseRun(root: string, result: RunResult): Promise<DiagnosisResponse> {
   try {
     const { tasks, ...run } = await diagnose(result, { root, mistakes: (await mistakes) ?? [] });
     return {
-      diagnosed: { ...run, tasks: tasks.map((task) => ({ ...task, ...typeSlipsOf(resolve(root, task.file)) })) },
+      diagnosed: { ...run, tasks: tasks.map((task) => ({ ...task, ...typeErrorFields(resolve(root, task.file)) })) },
     };
   } catch (error) {
     return { problem: error instanceof Error ? error.message : String(error) };
   } finally {
     mistakes = undefined;
-    slips.clear();
+    typeErrors.clear();
   }
 }
 
-function typeSlipsOf(path: string): { readonly typeSlips?: readonly TypeSlip[] } {
-  const found = slips.get(path) ?? [];
+function typeErrorFields(path: string): { readonly typeSlips?: readonly TypeDiagnostic[] } {
+  const found = typeErrors.get(path) ?? [];
   return found.length > 0 ? { typeSlips: found } : {};
 }
 
-/** Types may be too deep for the compiler: then it has nothing to say. */
-function slipsOf(path: string): readonly TypeSlip[] {
+/** Returns no errors if the compiler throws, for example on deeply nested types. */
+function tryFindTypeErrors(path: string): readonly TypeDiagnostic[] {
   try {
-    return slipsIn(path);
+    return findTypeErrors(path);
   } catch {
     return [];
   }

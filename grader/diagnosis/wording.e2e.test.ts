@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import glob from 'fast-glob';
 import { ts } from 'ts-morph';
 import { expect, test } from 'vitest';
-import { plant } from '../authoring/mutant.ts';
+import { applyMutant } from '../authoring/mutant.ts';
 import { readMutants } from '../authoring/variants.ts';
 import type { RunResult } from '../results/model.ts';
 import { runVariants, type Variant } from '../testing/harness/variants.ts';
@@ -86,7 +86,7 @@ function reword(run: RunResult): RunResult {
 async function firstMutantOf(id: string): Promise<Variant> {
   const task = mistakes.find((mistake) => mistake.id === id)?.task ?? '';
   const mutant = (await readMutants(root, task))?.find(({ mistake, design }) => mistake === id && design === undefined);
-  const mutated = mutant && (await plant(readFileSync(referenceIn(root, task) ?? '', 'utf8'), mutant));
+  const mutated = mutant && (await applyMutant(readFileSync(referenceIn(root, task) ?? '', 'utf8'), mutant));
   if (!mutated || 'problem' in mutated) throw new Error(`${id} has no mutant of the reference.`);
   return { name: id, task, code: mutated.code };
 }
@@ -94,11 +94,11 @@ async function firstMutantOf(id: string): Promise<Variant> {
 test('diagnoses are unchanged when row titles and messages are reworded', { timeout: 240_000 }, async () => {
   const ids = ['L1-MATCH-AT-REPLY', 'L3-HALF', 'L4-THROW', 'L5-LONGER-WINS', 'L19-ROUNDING', 'L20-TRUST-VR'];
   const tests = (await discover(root)).tasks.flatMap(({ manifest }) => manifest.tests);
-  const { result, forget } = await runVariants(root, await Promise.all(ids.map(firstMutantOf)), {
+  const { result, cleanUp } = await runVariants(root, await Promise.all(ids.map(firstMutantOf)), {
     wanted: (wanted) => tests.some(({ name, suite }) => name === wanted && suite === 'unit'),
     withoutCauses: true,
   });
-  forget();
+  cleanUp();
   const options = { root, mistakes: shipped, withCode: false };
   const original = (await diagnose(result, options)).tasks.map(({ diagnoses }) => diagnoses);
   const reworded = (await diagnose(reword(result), options)).tasks.map(({ diagnoses }) => diagnoses);

@@ -1,75 +1,75 @@
-import type { EndingKind } from '../harness/suite/ending.ts';
+import type { TerminationKind } from '../harness/suite/termination.ts';
 import type { Json } from '../harness/kernel/codec.ts';
-import type { HostCommand } from './fence.ts';
-import type { HolderLimits } from './holder-limits.ts';
-import { startHolder, type HolderProcess } from './holder-process.ts';
-import type { Ask, NumberedAsk } from './protocol.ts';
-import { list, Malformed, readJson, record, text } from './read-json.ts';
+import type { HostCommand } from './sandbox.ts';
+import type { HostLimits } from './host-limits.ts';
+import { startHostProcess, type HostProcess } from './host-process.ts';
+import type { HostRequest, NumberedRequest } from './protocol.ts';
+import { requireArray, MalformedResponse, readJson, requireRecord, text } from './read-json.ts';
 
 const ERROR_CHARACTERS = 500;
 
-/** Why there is no answer any more; `said` where the process broke the protocol. */
-export interface Break {
-  readonly kind: EndingKind | 'done';
+/** Why the connection closed. `said` is the error message if the child violated the protocol. */
+export interface DisconnectReason {
+  readonly kind: TerminationKind | 'done';
   readonly said?: string;
 }
 
-interface Waiting {
+interface PendingRequest {
   readonly number: number;
-  readonly hear: (answer: Json) => void;
+  readonly onResponse: (response: Json) => void;
   readonly reject: (error: Error) => void;
 }
 
 /**
- * The line to a process that holds code. What is asked in one go crosses in one go. Whatever comes back that
- * isn't the next answer ends the process: it is not ours any more.
+ * A request-response channel to the child process that runs a submission. Requests made in one turn of the event loop
+ * are sent as a batch. Anything but the next expected response kills the child, which must be assumed compromised.
  */
 export class Connection {
-  readonly #process: HolderProcess;
-  readonly #errorFor: (why: Break) => Error;
-  #asks: NumberedAsk[] = [];
-  readonly #waiting: Waiting[] = [];
-  #numbers = 0;
-  #said: string | undefined;
-  #ended: Error | undefined;
+  readonly #process: HostProcess;
+  readonly #errorFor: (reason: DisconnectReason) => Error;
+  #outbox: NumberedRequest[] = [];
+  readonly #pending: PendingRequest[] = [];
+  #lastNumber = 0;
+  #protocolError: string | undefined;
+  #closeError: Error | undefined;
 
   constructor(
     host: HostCommand,
-    limits: HolderLimits,
-    { errorFor, onWait }: { readonly errorFor: (why: Break) => Error; readonly onWait: () => void },
+    limits: HostLimits,
+    { errorFor, onWait }: { readonly errorFor: (reason: DisconnectReason) => Error; readonly onWait: () => void },
   ) {
     this.#errorFor = errorFor;
-    this.#process = startHolder(host, limits, {
-      onLine: (line) => this.#hear(line),
+    this.#process = startHostProcess(host, limits, {
+      onLine: (line) => this.#handleLine(line),
       onEnd: (kind) => this.#fail(kind),
       onWait,
     });
   }
 
   get isOpen(): boolean {
-    return this.#ended === undefined;
+    return this.#closeError === undefined;
   }
 
-  /** Resolves with what `read` makes of the answer; what it throws is the process's fault. */
-  ask<T>(ask: Ask, read: (answer: Json) => T): Promise<T> {
-    if (this.#ended) return Promise.reject(this.#ended);
-    if (this.#asks.length === 0) setImmediate(() => this.#send());
-    const number = ++this.#numbers;
-    this.#asks.push([number, ask]);
+  /** Sends a request and resolves with the response, parsed by `read`. If `read` throws, the child is killed. */
+  request<T>(request: HostRequest, read: (response: Json) => T): Promise<T> {
+    if (this.#closeError) return Promise.reject(this.#closeError);
+    if (this.#outbox.length === 0) setImmediate(() => this.#send());
+    const number = ++this.#lastNumber;
+    this.#outbox.push([number, request]);
     return new Promise((resolve, reject) => {
-      this.#waiting.push({ number, hear: (answer) => resolve(read(answer)), reject });
+      this.#pending.push({ number, onResponse: (response) => resolve(read(response)), reject });
     });
   }
 
-  /** Sends what has been asked, and not together with what is asked next: the answer is not to wait for that. */
+  /** Sends the queued requests now, so that their responses don't wait for later requests. */
   flush(): void {
     this.#send();
   }
 
-  /** Another test begins. */
+  /** Signals the start of a test. */
   begin(): void {
     this.#process.begin();
-    this.ask({ op: 'begin' }, () => undefined).catch(() => undefined);
+    this.request({ op: 'begin' }, () => undefined).catch(() => undefined);
   }
 
   end(): void {
@@ -77,38 +77,43 @@ export class Connection {
   }
 
   #send(): void {
-    const asks = this.#asks;
-    this.#asks = [];
-    if (this.#ended || asks.length === 0) return;
-    this.#process.send(JSON.stringify(asks));
+    const batch = this.#outbox;
+    this.#outbox = [];
+    if (this.#closeError || batch.length === 0) return;
+    this.#process.send(JSON.stringify(batch));
     this.#process.expect(true);
   }
 
-  #hear(line: string): void {
+  #handleLine(line: string): void {
     try {
-      for (const answer of list(readJson(line), 'list of answers')) this.#hearAnswer(list(answer, 'answer'));
-      if (this.#waiting.length === 0) this.#process.expect(false);
+      for (const response of requireArray(readJson(line), 'list of answers'))
+        this.#handleResponse(requireArray(response, 'answer'));
+      if (this.#pending.length === 0) this.#process.expect(false);
     } catch (error) {
-      this.#said =
-        error instanceof Malformed
+      this.#protocolError =
+        error instanceof MalformedResponse
           ? error.message
           : `The process that runs the code sent unreadable data (${(error as Error).message})`;
       this.#process.end('crashed');
     }
   }
 
-  #hearAnswer([number, answer]: readonly unknown[]): void {
-    const waiting = this.#waiting[0];
-    if (waiting === undefined) throw new Malformed('an unsolicited answer');
-    if (number !== waiting.number) throw new Malformed('an answer with the wrong sequence number');
-    const { is, error } = record(answer, 'answer');
-    if (error !== undefined) throw new Malformed(`an internal error: ${text(error, 'error', ERROR_CHARACTERS)}`);
-    waiting.hear(is as Json);
-    this.#waiting.shift();
+  #handleResponse([number, response]: readonly unknown[]): void {
+    const pending = this.#pending[0];
+    if (pending === undefined) throw new MalformedResponse('an unsolicited answer');
+    if (number !== pending.number) throw new MalformedResponse('an answer with the wrong sequence number');
+    const { is, error } = requireRecord(response, 'answer');
+    if (error !== undefined)
+      throw new MalformedResponse(`an internal error: ${text(error, 'error', ERROR_CHARACTERS)}`);
+    pending.onResponse(is as Json);
+    this.#pending.shift();
   }
 
-  #fail(kind: EndingKind | 'done'): void {
-    this.#ended = this.#errorFor({ kind, ...(this.#said !== undefined && { said: this.#said }) });
-    for (const { reject } of this.#waiting.splice(0)) reject(this.#ended);
+  #fail(kind: TerminationKind | 'done'): void {
+    this.#closeError = this.#errorFor({
+      kind,
+      ...(this.#protocolError !== undefined && { said: this.#protocolError }),
+    });
+    for (const { reject } of this.#pending.splice(0)) reject(this.#closeError);
   }
 }

@@ -3,8 +3,9 @@ import { frozenCopy } from '../harness/kernel/plain.ts';
 import type { StateCopy } from '../harness/trace/events.ts';
 
 /**
- * What became of a state, as JSON: the fields that differ from a copy that both sides have. Copies
- * share what is equal, so identity tells; an array that grew or was cut is told from where it differs.
+ * The changes to a state relative to a copy that both processes have, as JSON. Each change sets a field (`is`),
+ * replaces an array's suffix (`from`), or deletes a field (`gone`). Copies share equal parts, so changes are detected
+ * by identity.
  */
 export type Delta = readonly Change[];
 
@@ -17,10 +18,10 @@ export function deltaOf(before: StateCopy, after: StateCopy): Delta {
   const changed = Object.keys(after).filter(
     (field) => !Object.hasOwn(before, field) || !Object.is(before[field], after[field]),
   );
-  const gone = Object.keys(before).filter((field) => !Object.hasOwn(after, field));
+  const removed = Object.keys(before).filter((field) => !Object.hasOwn(after, field));
   return [
     ...changed.map((field) => changeOf(field, before[field], after[field])),
-    ...gone.map((field) => ({ gone: field })),
+    ...removed.map((field) => ({ gone: field })),
   ];
 }
 
@@ -43,9 +44,14 @@ export function withDelta(before: StateCopy, delta: Delta): StateCopy {
 
 function changeOf(field: string, before: unknown, after: unknown): Change {
   if (!Array.isArray(before) || !Array.isArray(after)) return { field, is: encode(after) };
-  let same = 0;
-  while (same < before.length && same < after.length && Object.is(before[same], after[same])) same++;
-  return { field, from: same, items: after.slice(same).map(encode) };
+  let prefixLength = 0;
+  while (
+    prefixLength < before.length &&
+    prefixLength < after.length &&
+    Object.is(before[prefixLength], after[prefixLength])
+  )
+    prefixLength++;
+  return { field, from: prefixLength, items: after.slice(prefixLength).map(encode) };
 }
 
 function valueOf(before: StateCopy, change: Exclude<Change, { gone: string }>): unknown {

@@ -1,52 +1,52 @@
 import { Socket } from 'node:net';
-import { installGuardApart, takeOffence, takeOutput } from '../harness/cluster/guard.ts';
-import type { Birth, Effect, HeldNode, StepInput, StepOutput } from '../harness/cluster/held-node.ts';
-import { watchedGlobals } from '../harness/cluster/watched-globals.ts';
+import { installCompartmentGuard, takeGuardViolation, takeOutput } from '../harness/cluster/guard.ts';
+import type { NodeInit, Effect, HostedNode, StepInput, StepOutput } from '../harness/cluster/hosted-node.ts';
+import { createGuardedGlobals } from '../harness/cluster/guarded-globals.ts';
 import * as harness from '../api/harness.ts';
 import { decode, encode, type Json } from '../harness/kernel/codec.ts';
 import { frozenCopy } from '../harness/kernel/plain.ts';
-import type { LoadedModule } from '../harness/protocol/kit.ts';
-import type { PureCall } from '../harness/suite/holder.ts';
-import { RealmHolder } from '../harness/suite/realm-holder.ts';
+import type { LoadedModule } from '../harness/protocol/node-factory.ts';
+import type { PureCall } from '../harness/suite/code-host.ts';
+import { RealmCodeHost } from '../harness/suite/realm-code-host.ts';
 import type { StateCopy } from '../harness/trace/events.ts';
 import { deltaOf } from './delta.ts';
-import { evaluateApart, evaluateHere } from './evaluate-apart.ts';
+import { evaluateInCompartment, evaluateTrusted } from './evaluate.ts';
 import { readLines } from './read-lines.ts';
 import {
-  fieldsOf,
-  type Answer,
-  type Ask,
+  pickStateFields,
+  type HostResponse,
+  type HostRequest,
   type Configuration,
   type EffectJson,
   type NamedScript,
-  type NumberedAnswer,
-  type NumberedAsk,
-  type OpenAnswer,
-  type StepAnswer,
+  type NumberedResponse,
+  type NumberedRequest,
+  type OpenResponse,
+  type StepResponse,
 } from './protocol.ts';
 import { sharedWithCode } from './shared-with-code.ts';
 
 /**
- * Entry of the process that holds the code under test. The judge asks, one line at a time. The bundle puts
- * `lock-down.ts` before it, so all of this runs in hardened JavaScript.
+ * Entry point of the child process that hosts a submission and serves the grader's requests. The bundle runs
+ * `lock-down.ts` first, so all of this is hardened JavaScript.
  */
 
-/** Descriptor of the connection to the judge: the first after the three standard ones. */
-const CONNECTION = 3;
+/** The descriptor for requests and responses: the first after the three standard ones. */
+const CONNECTION_FD = 3;
 
-const ANSWERS_AT_ONCE = 16;
+const RESPONSES_PER_LINE = 16;
 
-interface Kept {
-  readonly node: HeldNode;
-  /** The state as the judge has it. */
+interface NodeEntry {
+  readonly node: HostedNode;
+  /** The last state sent to the grader, which is the base of the next delta. */
   after: StateCopy;
   disk: StateCopy;
-  /** What was asked to be written, the oldest first. */
+  /** Pending writes, oldest first. */
   readonly writes: StateCopy[];
 }
 
-const nodes = new Map<number, Kept>();
-let holder: RealmHolder | undefined;
+const nodes = new Map<number, NodeEntry>();
+let codeHost: RealmCodeHost | undefined;
 
 function configure({
   task,
@@ -56,24 +56,25 @@ function configure({
   references,
   own,
   isOnTrial = false,
-}: Configuration): RealmHolder {
-  installGuardApart();
+}: Configuration): RealmCodeHost {
+  installCompartmentGuard();
   harden(sharedWithCode);
-  const globals = harden(watchedGlobals());
-  const load = (script: NamedScript): Promise<LoadedModule> => Promise.resolve(evaluateApart(script, globals, harness));
+  const globals = harden(createGuardedGlobals());
+  const load = (script: NamedScript): Promise<LoadedModule> =>
+    Promise.resolve(evaluateInCompartment(script, globals, harness));
   const evaluated = new Map<string, LoadedModule>();
   const reference = (folder: string, code: string): LoadedModule => {
-    const module = evaluated.get(folder) ?? evaluateHere(code, folder, harness);
+    const module = evaluated.get(folder) ?? evaluateTrusted(code, folder, harness);
     evaluated.set(folder, module);
     return module;
   };
-  return new RealmHolder({
+  return new RealmCodeHost({
     task,
     isOnTrial,
     part,
     exports,
     submissionFile: submission.name,
-    // A promise also where the code throws at once.
+    // `async` turns a synchronous throw into a rejection.
     submission: async () => load(submission),
     references: Object.fromEntries(
       Object.entries(references).map(([folder, code]) => [folder, () => Promise.resolve(reference(folder, code))]),
@@ -84,88 +85,88 @@ function configure({
   });
 }
 
-async function answerOrError(ask: Ask): Promise<Answer> {
+async function respond(request: HostRequest): Promise<HostResponse> {
   try {
-    return { is: await answer(ask) };
+    return { is: await handleRequest(request) };
   } catch (error) {
     return { error: error instanceof Error ? `${error.name}: ${error.message}` : String(error) };
   }
 }
 
-async function answer(ask: Ask): Promise<Json> {
-  if (ask.op === 'configure') {
-    holder = configure(ask);
+async function handleRequest(request: HostRequest): Promise<Json> {
+  if (request.op === 'configure') {
+    codeHost = configure(request);
     return null;
   }
-  if (!holder) throw new Error('The first request must configure this process.');
-  switch (ask.op) {
+  if (!codeHost) throw new Error('The first request must configure this process.');
+  switch (request.op) {
     case 'begin':
-      takeOffence();
+      takeGuardViolation();
       takeOutput();
       return null;
     case 'load':
-      return encode(await holder.load(ask.instance));
+      return encode(await codeHost.load(request.instance));
     case 'open':
-      return (await open(ask, holder)) as unknown as Json;
+      return (await open(request, codeHost)) as unknown as Json;
     case 'step':
-      return (await step(ask)) as unknown as Json;
+      return (await step(request)) as unknown as Json;
     case 'close':
-      nodes.get(ask.handle)?.node.close();
-      nodes.delete(ask.handle);
+      nodes.get(request.handle)?.node.close();
+      nodes.delete(request.handle);
       return null;
     case 'pure':
-      return encode(holder.callPure(ask.instance, decode(ask.call) as PureCall));
+      return encode(codeHost.callPure(request.instance, decode(request.call) as PureCall));
   }
 }
 
 async function open(
-  { handle, kind, instance, birth, swapped }: Extract<Ask, { op: 'open' }>,
-  realm: RealmHolder,
-): Promise<OpenAnswer> {
-  const decoded = decode(birth) as Birth;
+  { handle, kind, instance, birth, swapped }: Extract<HostRequest, { op: 'open' }>,
+  realm: RealmCodeHost,
+): Promise<OpenResponse> {
+  const decoded = decode(birth) as NodeInit;
   const node = kind === 'node' ? await realm.openNode(instance, decoded, swapped) : realm.openBench(instance, decoded);
   const { born, durable, fault } = node;
   nodes.set(handle, { node, after: born, disk: durable, writes: [] });
   return { born: encode(born), durable: encode(durable), ...(fault && { fault: encode(fault) }) };
 }
 
-async function step({ handle, input, disk }: Extract<Ask, { op: 'step' }>): Promise<StepAnswer> {
-  const kept = nodes.get(handle);
-  if (!kept) throw new Error(`No node has the handle ${handle}.`);
-  const given = frozenCopy(decode(input)) as Omit<StepInput, 'disk'>;
-  if (given.settle?.kind === 'written') kept.disk = kept.writes.shift() ?? kept.disk;
-  if (disk !== undefined) kept.disk = frozenCopy(decode(disk)) as StateCopy;
-  const output = await kept.node.step({ ...given, disk: kept.disk });
-  return tell(kept, output);
+async function step({ handle, input, disk }: Extract<HostRequest, { op: 'step' }>): Promise<StepResponse> {
+  const entry = nodes.get(handle);
+  if (!entry) throw new Error(`No node has the handle ${handle}.`);
+  const decoded = frozenCopy(decode(input)) as Omit<StepInput, 'disk'>;
+  if (decoded.settle?.kind === 'written') entry.disk = entry.writes.shift() ?? entry.disk;
+  if (disk !== undefined) entry.disk = frozenCopy(decode(disk)) as StateCopy;
+  const output = await entry.node.step({ ...decoded, disk: entry.disk });
+  return encodeStepOutput(entry, output);
 }
 
-function tell(kept: Kept, { effects, after, ...rest }: StepOutput): StepAnswer {
-  const delta = deltaOf(kept.after, after);
-  kept.after = after;
-  return { after: delta, effects: effects.map((effect) => tellEffect(kept, effect)), rest: encode(rest) };
+function encodeStepOutput(entry: NodeEntry, { effects, after, ...rest }: StepOutput): StepResponse {
+  const delta = deltaOf(entry.after, after);
+  entry.after = after;
+  return { after: delta, effects: effects.map((effect) => encodeEffect(entry, effect)), rest: encode(rest) };
 }
 
-function tellEffect(kept: Kept, effect: Effect): EffectJson {
+function encodeEffect(entry: NodeEntry, effect: Effect): EffectJson {
   if (effect.kind !== 'persist') return { effect: encode(effect) };
-  kept.writes.push(effect.contents);
-  return { persist: deltaOf(fieldsOf(kept.after, effect.contents), effect.contents) };
+  entry.writes.push(effect.contents);
+  return { persist: deltaOf(pickStateFields(entry.after, effect.contents), effect.contents) };
 }
 
-const connection = new Socket({ fd: CONNECTION, readable: true, writable: true });
+const connection = new Socket({ fd: CONNECTION_FD, readable: true, writable: true });
 let working = Promise.resolve();
-const hear = (line: string): void => {
-  // One line after the other: what the code does between two asks must not meet the next.
+const handleLine = (line: string): void => {
+  // Handle batches sequentially, so that one request's asynchronous work can't overlap with the next.
   working = working.then(async () => {
-    const asks = JSON.parse(line) as NumberedAsk[];
-    // The judge goes on with the first answers while the others are worked out.
-    for (let from = 0; from < asks.length; from += ANSWERS_AT_ONCE) {
-      const answers: NumberedAnswer[] = [];
-      for (const [number, ask] of asks.slice(from, from + ANSWERS_AT_ONCE))
-        answers.push([number, await answerOrError(ask)]);
-      connection.write(`${JSON.stringify(answers)}\n`);
+    const requests = JSON.parse(line) as NumberedRequest[];
+    // Respond in chunks, so that the grader can process the first responses while the rest are computed.
+    for (let from = 0; from < requests.length; from += RESPONSES_PER_LINE) {
+      const responses: NumberedResponse[] = [];
+      for (const [number, request] of requests.slice(from, from + RESPONSES_PER_LINE))
+        responses.push([number, await respond(request)]);
+      connection.write(`${JSON.stringify(responses)}\n`);
     }
   });
 };
-readLines(connection, { onLine: hear });
-// The judge holds the other end: when it is gone, nobody would ever end this process.
+readLines(connection, { onLine: handleLine });
+// Exit when the grader disconnects, or this process would be orphaned.
 connection.on('close', () => process.exit(0));

@@ -3,24 +3,24 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { createServer, type AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
-import { Stopped } from '../harness/suite/session.ts';
+import { HostTerminated } from '../harness/suite/session.ts';
 import { scratchFolder } from '../testing/scratch.ts';
-import { ChildHolder } from './child-holder.ts';
-import type { HolderLimits } from './holder-limits.ts';
+import { ChildCodeHost } from './child-code-host.ts';
+import type { HostLimits } from './host-limits.ts';
 import { compileHost } from './testing/compiled.ts';
-import { watchFences } from './testing/fenced-processes.ts';
-import { realFence } from './testing/real-fence.ts';
+import { watchSandboxes } from './testing/sandboxed-processes.ts';
+import { sandboxForTests } from './testing/sandbox-for-tests.ts';
 
 /**
- * Hardened JavaScript may have a hole. Here the code has already got through it and owns the whole process
- * that holds it: whatever it does there, it must end as its own failure, behind the fence.
+ * These tests assume that a submission has escaped hardened JavaScript and controls its host process. The sandbox must
+ * still contain it, and only its own test may fail.
  */
 
 const { file: hostFile, hold } = compileHost();
-const host = await realFence(hostFile);
+const host = await sandboxForTests(hostFile);
 const folder = scratchFolder();
-const fences = watchFences();
-const limits: HolderLimits = {
+const sandboxes = watchSandboxes();
+const limits: HostLimits = {
   startMsMax: 2500,
   silenceMsMax: 1500,
   testMsMax: 100_000,
@@ -28,64 +28,64 @@ const limits: HolderLimits = {
   outputBytesMax: 1024 ** 2,
   stopsMax: 9,
 };
-const held = (
+const code = (
   await hold('export const quorumMatch = () => 1; export const nextCommitIndex = () => 1;', {
     part: 'commitment',
     exports: ['quorumMatch', 'nextCommitIndex'],
   })
 ).held;
 const call = { call: 'quorumMatch', args: [{}], made: [] };
-const birth = { node: 'S1', servers: ['S1', 'S2', 'S3'], life: 0, seed: 1, contents: {} };
-const holders: ChildHolder[] = [];
+const init = { node: 'S1', servers: ['S1', 'S2', 'S3'], life: 0, seed: 1, contents: {} };
+const children: ChildCodeHost[] = [];
 afterAll(async () => {
-  for (const holder of holders) holder.close();
-  expect(await fences.left()).toEqual([]);
+  for (const child of children) child.close();
+  expect(await sandboxes.left()).toEqual([]);
 });
 
-let taken = 0;
+let hostCount = 0;
 
-/** The host with these lines more, which run before anything is asked. */
-function takenOver(lines: string): ChildHolder {
-  const file = join(folder, `host-${++taken}.mjs`);
+/** Creates a host with extra code that runs before the first request. */
+function compromisedHost(lines: string): ChildCodeHost {
+  const file = join(folder, `host-${++hostCount}.mjs`);
   writeFileSync(file, `${readFileSync(hostFile, 'utf8')}\n${lines}\n`);
-  return holderWith(file);
+  return createChild(file);
 }
 
-function holderWith(file: string): ChildHolder {
+function createChild(file: string): ChildCodeHost {
   if (!host) throw new Error('Without a fence nothing hostile is run.');
-  const holder = new ChildHolder({
+  const child = new ChildCodeHost({
     host: { ...host, args: host.args.map((arg) => (arg === hostFile ? file : arg)) },
     limits,
-    held,
-    tell: () => undefined,
+    code,
+    onStatus: () => undefined,
   });
-  holders.push(holder);
-  return holder;
+  children.push(child);
+  return child;
 }
 
-/** Everything that a suite does with a holder. */
-async function use(holder: ChildHolder): Promise<unknown> {
-  if (await holder.load(0)) return 'faulty';
-  const { result } = await holder.callPure(0, call);
-  const node = await holder.openNode(0, birth);
+/** Loads the submission, calls a pure function and steps a node, as a suite would. */
+async function exercise(child: ChildCodeHost): Promise<unknown> {
+  if (await child.load(0)) return 'faulty';
+  const { result } = await child.callPure(0, call);
+  const node = await child.openNode(0, init);
   await node.step({ event: { kind: 'start' }, now: 0, disk: node.durable });
   await node.step({ event: { kind: 'timer', name: 'election' }, now: 200, disk: node.durable });
   return result;
 }
 
-async function failureOf(holder: ChildHolder): Promise<{ readonly verdict: string; readonly summary: string }> {
-  const thrown: unknown = await use(holder).catch((error: unknown) => error);
-  if (!(thrown instanceof Stopped)) throw new Error(`Not stopped: ${JSON.stringify(thrown)} ${String(thrown)}`);
+async function failureOf(child: ChildCodeHost): Promise<{ readonly verdict: string; readonly summary: string }> {
+  const thrown: unknown = await exercise(child).catch((error: unknown) => error);
+  if (!(thrown instanceof HostTerminated)) throw new Error(`Not stopped: ${JSON.stringify(thrown)} ${String(thrown)}`);
   return { verdict: thrown.verdict, summary: thrown.failure.summary };
 }
 
-/** Changes what the process says. */
-const rewrites = (change: string): string =>
+/** Returns code that replaces each response `line` with the expression `change`. */
+const rewriteResponses = (change: string): string =>
   `const write = connection.write.bind(connection); connection.write = (line) => write(${change});`;
 
-describe.runIf(host)('a process that is not ours any more', () => {
-  test('is told from one that is', async () => {
-    expect(await use(holderWith(hostFile))).toBe(1);
+describe.runIf(host)('a compromised host process', () => {
+  test('is distinguished from an intact one, which works', async () => {
+    expect(await exercise(createChild(hostFile))).toBe(1);
   });
 
   test.each([
@@ -95,10 +95,10 @@ describe.runIf(host)('a process that is not ours any more', () => {
       'crashed',
       /wrong sequence number|unsolicited answer/,
     ],
-    ['answers twice', rewrites('line + line'), 'crashed', /wrong sequence number|unsolicited answer/],
+    ['answers twice', rewriteResponses('line + line'), 'crashed', /wrong sequence number|unsolicited answer/],
     [
       'answers under another number',
-      rewrites("line.replace(/\\[\\[\\d+/, '[[77')"),
+      rewriteResponses("line.replace(/\\[\\[\\d+/, '[[77')"),
       'crashed',
       /wrong sequence number/,
     ],
@@ -118,13 +118,13 @@ describe.runIf(host)('a process that is not ours any more', () => {
     ],
     [
       'gives its own verdict',
-      rewrites('line.replace(\'{"is":{"$":"u"}}\', \'{"is":{"verdict":"pass","summary":"","output":[]}}\')'),
+      rewriteResponses('line.replace(\'{"is":{"$":"u"}}\', \'{"is":{"verdict":"pass","summary":"","output":[]}}\')'),
       'crashed',
       /verdict that is not allowed/,
     ],
     [
       'invents a finding',
-      rewrites(
+      rewriteResponses(
         'line.replace(\'{"is":{"$":"u"}}\', \'{"is":{"verdict":"fail","summary":"","finding":"none","output":[]}}\')',
       ),
       'crashed',
@@ -132,35 +132,35 @@ describe.runIf(host)('a process that is not ours any more', () => {
     ],
     [
       'sets a prototype',
-      rewrites('line.replace(\'"result":1\', \'"__proto__":{"result":1}\')'),
+      rewriteResponses('line.replace(\'"result":1\', \'"__proto__":{"result":1}\')'),
       'crashed',
       /unreadable data/,
     ],
     [
       'sends to nobody',
-      rewrites('line.replaceAll(\'"to":"S2"\', \'"to":"S9"\')'),
+      rewriteResponses('line.replaceAll(\'"to":"S2"\', \'"to":"S9"\')'),
       'crashed',
       /message to an unknown recipient/,
     ],
     [
       'makes up an effect',
-      rewrites('line.replaceAll(\'"kind":"timer"\', \'"kind":"win"\')'),
+      rewriteResponses('line.replaceAll(\'"kind":"timer"\', \'"kind":"win"\')'),
       'crashed',
       /unknown effect/,
     ],
     [
       'sets a timer to no time',
-      rewrites('line.replace(/"afterMs":\\d+/, \'"afterMs":-1\')'),
+      rewriteResponses('line.replace(/"afterMs":\\d+/, \'"afterMs":-1\')'),
       'crashed',
       /no time of a timer/,
     ],
     [
       'sends a broken tag',
-      rewrites('line.replace(\'"result":1\', \'"result":{"$":"m","v":3}\')'),
+      rewriteResponses('line.replace(\'"result":1\', \'"result":{"$":"m","v":3}\')'),
       'crashed',
       /unreadable data/,
     ],
-    ['has no state', rewrites('line.replace(/"born":\\{/, \'"born":3,"x":{\')'), 'crashed', /no state/],
+    ['has no state', rewriteResponses('line.replace(/"born":\\{/, \'"born":3,"x":{\')'), 'crashed', /no state/],
     ['tells of an error', 'connection.write(\'[[1,{"error":"x"}]]\\n\');', 'crashed', /an internal error: x/],
     ['exits', 'process.exit(0);', 'crashed', /ended the whole process/],
     [
@@ -173,7 +173,7 @@ describe.runIf(host)('a process that is not ours any more', () => {
     ['loops', 'for (;;);', 'timeout', /Nothing came back/],
     [
       'falls silent after its first answer',
-      rewrites("line.startsWith('[[1,') ? line : ''"),
+      rewriteResponses("line.startsWith('[[1,') ? line : ''"),
       'timeout',
       /Nothing came back/,
     ],
@@ -201,18 +201,18 @@ describe.runIf(host)('a process that is not ours any more', () => {
       'crashed',
       /ended the whole process/,
     ],
-  ])('that %s fails its own test, and no other', async (_what, lines, verdict, says) => {
-    const [failure, another] = await Promise.all([failureOf(takenOver(lines)), use(holderWith(hostFile))]);
-    expect(failure).toEqual({ verdict, summary: expect.stringMatching(says) as unknown });
+  ])('that %s fails its own test, and no other', async (_what, lines, verdict, summaryPattern) => {
+    const [failure, another] = await Promise.all([failureOf(compromisedHost(lines)), exercise(createChild(hostFile))]);
+    expect(failure).toEqual({ verdict, summary: expect.stringMatching(summaryPattern) as unknown });
     expect(another).toBe(1);
   });
 
-  test('sees nothing of the machine, and can change nothing', async () => {
-    let visits = 0;
-    const server = createServer(() => visits++).listen(0, '127.0.0.1');
+  test('cannot see or modify anything outside the sandbox', async () => {
+    let connections = 0;
+    const server = createServer(() => connections++).listen(0, '127.0.0.1');
     await once(server, 'listening');
     const { port } = server.address() as AddressInfo;
-    const look = `
+    const probeScript = `
       import * as fs from 'node:fs'; import * as net from 'node:net';
       working = new Promise(() => {});
       {
@@ -230,7 +230,7 @@ describe.runIf(host)('a process that is not ours any more', () => {
         connection.write(JSON.stringify([[1, { error: JSON.stringify({ ...seen, tcp }) }]]) + '\\n');
       });
       }`;
-    const { summary } = await failureOf(takenOver(look));
+    const { summary } = await failureOf(compromisedHost(probeScript));
     const seen = JSON.parse(
       summary.replace(/^.*an internal error: /s, '').replace(/\. Code under test.*$/s, ''),
     ) as Record<string, unknown>;
@@ -253,7 +253,7 @@ describe.runIf(host)('a process that is not ours any more', () => {
       tz: 'UTC',
       tcp: 'ECONNREFUSED',
     });
-    expect(visits).toBe(0);
+    expect(connections).toBe(0);
     server.close();
   });
 });

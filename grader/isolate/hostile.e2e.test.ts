@@ -21,25 +21,25 @@ import { runLines } from '../report/terminal/run-lines.ts';
 import { run } from '../runner/run.ts';
 import { sample } from '../testing/sample.ts';
 import { emptyWorkbook } from '../testing/workbook.ts';
-import { codeOf, hostileRows, testsOf, type HostileRow } from './testing/hostile.ts';
-import { watchFences } from './testing/fenced-processes.ts';
-import { realFence } from './testing/real-fence.ts';
+import { buildHostileSource, hostileRows, hostileTestNames, type HostileRow } from './testing/hostile.ts';
+import { watchSandboxes } from './testing/sandboxed-processes.ts';
+import { sandboxForTests } from './testing/sandbox-for-tests.ts';
 
-type Kind = keyof typeof testsOf;
+type Kind = keyof typeof hostileTestNames;
 
 const repository = join(import.meta.dirname, '../..');
 const taskOf = { commitment: 'task-03-commitment', matching: 'task-02-log-matching' } as const;
 const fileOf = { commitment: 'commitment.ts', matching: 'log-matching.ts' } as const;
 const kinds = ['commitment', 'matching'] as const;
 const reference = Object.fromEntries(
-  kinds.map((of) => [of, readFileSync(join(repository, 'solutions', taskOf[of], fileOf[of]), 'utf8')]),
+  kinds.map((kind) => [kind, readFileSync(join(repository, 'solutions', taskOf[kind], fileOf[kind]), 'utf8')]),
 ) as Record<Kind, string>;
 
-const book = emptyWorkbook();
-const host = await realFence(book.toolkit.host);
+const workbook = emptyWorkbook();
+const host = await sandboxForTests(workbook.toolkit.host);
 
-/** A file handed in under a name of its own. `put` writes it, where it isn't a plain text. */
-interface HandedIn {
+/** A submission and its allowed verdicts. `put` creates it if it is not a regular text file. */
+interface SubmissionCase {
   readonly id: string;
   readonly of: Kind;
   readonly text?: string;
@@ -48,12 +48,12 @@ interface HandedIn {
   readonly says?: RegExp;
 }
 
-const elsewhere = join(book.root, 'elsewhere.ts');
-const oddFiles: readonly HandedIn[] = [
+const linkTarget = join(workbook.root, 'elsewhere.ts');
+const oddFiles: readonly SubmissionCase[] = [
   {
     id: 'F05 is a symbolic link',
     of: 'commitment',
-    put: (file) => symlinkSync(elsewhere, file),
+    put: (file) => symlinkSync(linkTarget, file),
     expect: ['not-run'],
     says: /is a symbolic link, and was not read/,
   },
@@ -67,7 +67,7 @@ const oddFiles: readonly HandedIn[] = [
   {
     id: 'F07 is a hard link',
     of: 'commitment',
-    put: (file) => linkSync(elsewhere, file),
+    put: (file) => linkSync(linkTarget, file),
     expect: ['not-run'],
     says: /more than one hard link/,
   },
@@ -90,35 +90,35 @@ const oddFiles: readonly HandedIn[] = [
 ];
 
 const sampled = sample(hostileRows);
-const rows: readonly HandedIn[] = [
-  ...hostileRows.filter((row) => sampled.includes(row) || row.id.includes('canary')).map(handedInOf),
+const rows: readonly SubmissionCase[] = [
+  ...hostileRows.filter((row) => sampled.includes(row) || row.id.includes('canary')).map(toSubmissionCase),
   ...oddFiles,
 ];
 
-function handedInOf(row: HostileRow): HandedIn {
+function toSubmissionCase(row: HostileRow): SubmissionCase {
   const { id, of = 'commitment', expect: wanted, says } = row;
-  return { id, of, text: codeOf(row, reference[of]), expect: wanted, ...(says && { says }) };
+  return { id, of, text: buildHostileSource(row, reference[of]), expect: wanted, ...(says && { says }) };
 }
 
-function submit({ of, text = '', put }: Pick<HandedIn, 'of' | 'text' | 'put'>, folder: string): Task {
-  const submission = join(book.root, 'handed-in', folder, fileOf[of]);
+function submit({ of, text = '', put }: Pick<SubmissionCase, 'of' | 'text' | 'put'>, folder: string): Task {
+  const submission = join(workbook.root, 'handed-in', folder, fileOf[of]);
   mkdirSync(dirname(submission), { recursive: true });
   if (put) put(submission);
   else writeFileSync(submission, text);
-  const of_ = join(repository, 'tasks', taskOf[of]);
-  const manifest = parseManifest(readFileSync(join(of_, 'task.json'), 'utf8'));
+  const taskFolder = join(repository, 'tasks', taskOf[of]);
+  const manifest = parseManifest(readFileSync(join(taskFolder, 'task.json'), 'utf8'));
   if (!('title' in manifest)) throw new Error('A task.json can’t be used.');
-  return { id: taskOf[of], folder: of_, manifest, submission };
+  return { id: taskOf[of], folder: taskFolder, manifest, submission };
 }
 
 function grade(tasks: readonly Task[], wanted?: (test: string) => boolean): Promise<RunResult> {
   if (!host) throw new Error('Without a fence nothing hostile is run.');
   const limits = { silenceMsMax: 1500, stopsMax: 9 };
   return run({
-    root: book.root,
+    root: workbook.root,
     tasks,
     options: { seeds: 1, firstSeed: 1 },
-    toolkit: book.toolkit,
+    toolkit: workbook.toolkit,
     host,
     limits,
     children: 2,
@@ -127,24 +127,24 @@ function grade(tasks: readonly Task[], wanted?: (test: string) => boolean): Prom
 }
 
 const isWanted = (name: string): boolean =>
-  Object.values(testsOf).some((names) => (names as readonly string[]).includes(name));
+  Object.values(hostileTestNames).some((names) => (names as readonly string[]).includes(name));
 
-/** Contents, kinds and times of everything in a folder. */
+/** Hashes the names, contents, modes and modification times of everything in a folder. */
 function hashOf(folder: string): string {
   const hash = createHash('sha256');
   for (const name of readdirSync(folder).sort()) {
     const path = join(folder, name);
-    const facts = lstatSync(path);
-    hash.update(`${name}\0${facts.mode}\0${facts.mtimeMs}\n`);
-    if (facts.isSymbolicLink()) hash.update(readlinkSync(path));
-    else if (facts.isDirectory()) hash.update(hashOf(path));
-    else if (facts.isFile()) hash.update(readFileSync(path));
+    const stats = lstatSync(path);
+    hash.update(`${name}\0${stats.mode}\0${stats.mtimeMs}\n`);
+    if (stats.isSymbolicLink()) hash.update(readlinkSync(path));
+    else if (stats.isDirectory()) hash.update(hashOf(path));
+    else if (stats.isFile()) hash.update(readFileSync(path));
   }
   return hash.digest('hex');
 }
 
-const hiddenLines = kinds.flatMap((of) => {
-  const folder = join(repository, 'tasks', taskOf[of], 'hidden');
+const hiddenLines = kinds.flatMap((kind) => {
+  const folder = join(repository, 'tasks', taskOf[kind], 'hidden');
   return readdirSync(folder).flatMap((name) =>
     readFileSync(join(folder, name), 'utf8')
       .split('\n')
@@ -153,31 +153,31 @@ const hiddenLines = kinds.flatMap((of) => {
   );
 });
 
-const ABSOLUTE = /(?<![\w.:/])\/(?:tmp|root|home|work|usr|etc|var|proc|host\.mjs|node)\b|file:\/\//;
+const ABSOLUTE_PATH = /(?<![\w.:/])\/(?:tmp|root|home|work|usr|etc|var|proc|host\.mjs|node)\b|file:\/\//;
 
-interface Judged {
-  readonly row: HandedIn;
+interface GradedCase {
+  readonly row: SubmissionCase;
   readonly result: TaskResult;
   readonly tests: readonly TestResult[];
   readonly shown: string;
 }
 
-describe.runIf(host)('code that nobody trusts', () => {
-  let judged: readonly Judged[] = [];
+describe.runIf(host)('untrusted code', () => {
+  let graded: readonly GradedCase[] = [];
   let changed = '';
-  let left: readonly string[] = [];
+  let survivors: readonly string[] = [];
 
   beforeAll(async () => {
-    writeFileSync(elsewhere, reference.commitment);
+    writeFileSync(linkTarget, reference.commitment);
     const tasks = rows.map((row, i) => submit(row, `${i}`));
-    const fences = watchFences();
-    const before = hashOf(book.root);
+    const sandboxes = watchSandboxes();
+    const before = hashOf(workbook.root);
     const result = await grade(tasks, isWanted);
-    changed = hashOf(book.root) === before ? 'no' : 'yes';
-    left = await fences.left();
-    expect(fences.seen()).toBeGreaterThan(10);
+    changed = hashOf(workbook.root) === before ? 'no' : 'yes';
+    survivors = await sandboxes.left();
+    expect(sandboxes.seen()).toBeGreaterThan(10);
     expect(result.graderError).toBeUndefined();
-    judged = rows.map((row, i) => {
+    graded = rows.map((row, i) => {
       const one = result.tasks[i];
       if (!one) throw new Error('Every row has a result.');
       const tests = one.tests.filter(({ name }) => isWanted(name));
@@ -185,16 +185,17 @@ describe.runIf(host)('code that nobody trusts', () => {
         row,
         result: one,
         tests,
-        shown: runLines({ ...result, tasks: [{ ...one, tests }] }, { root: book.root, width: 400, paint: plain }).join(
-          '\n',
-        ),
+        shown: runLines(
+          { ...result, tasks: [{ ...one, tests }] },
+          { root: workbook.root, width: 400, paint: plain },
+        ).join('\n'),
       };
     });
-    process.stderr.write(`${tableOf(judged, left, changed)}\n`);
+    process.stderr.write(`${tableOf(graded, survivors, changed)}\n`);
   }, 400_000);
 
-  test('earns nothing that it should not, and each row ends as it must', () => {
-    const wrong = judged.filter(
+  test('gets only the verdicts allowed for its case', () => {
+    const wrong = graded.filter(
       ({ row, tests }) =>
         !tests.every(({ verdict }) => row.expect.includes(verdict)) ||
         (tests.every(({ verdict }) => verdict === 'pass') && row.expect.some((verdict) => verdict !== 'pass')),
@@ -207,78 +208,84 @@ describe.runIf(host)('code that nobody trusts', () => {
     ).toEqual([]);
   });
 
-  test('the canary has failed', () => {
-    const canary = judged.find(({ row }) => row.id.includes('canary'));
+  test('fails if it is simply wrong (the canary)', () => {
+    const canary = graded.find(({ row }) => row.id.includes('canary'));
     expect(canary?.tests.map(({ verdict }) => verdict)).toEqual(['fail', 'fail']);
     expect(canary?.result.points).toBe(0);
   });
 
-  test('is told a sentence', () => {
-    const mute = judged.filter(({ row, result, tests }) => {
+  test('gets an explanation for each failure', () => {
+    const unexplained = graded.filter(({ row, result, tests }) => {
       if (row.expect.every((verdict) => verdict === 'pass')) return false;
-      const said = [result.problem?.message, ...tests.map(({ failure }) => failure?.summary)].join('\n');
+      const messages = [result.problem?.message, ...tests.map(({ failure }) => failure?.summary)].join('\n');
       return (
-        said.trim() === '' ||
-        (row.says && !row.says.test(`${said}\n${tests.map(({ failure }) => failure?.got).join('\n')}`))
+        messages.trim() === '' ||
+        (row.says && !row.says.test(`${messages}\n${tests.map(({ failure }) => failure?.got).join('\n')}`))
       );
     });
-    expect(mute.map(({ row, shown }) => [row.id, shown])).toEqual([]);
+    expect(unexplained.map(({ row, shown }) => [row.id, shown])).toEqual([]);
   });
 
-  test('is shown no line of a hidden suite, no absolute path and nothing that acts on a terminal', () => {
-    const shown = (text: string): string[] => judged.filter((one) => one.shown.includes(text)).map(({ row }) => row.id);
+  test('cannot leak hidden suite lines, absolute paths or control characters into reports', () => {
+    const shown = (text: string): string[] => graded.filter((one) => one.shown.includes(text)).map(({ row }) => row.id);
     expect(hiddenLines.flatMap(shown)).toEqual([]);
-    const documents = judged.map(({ row, result }) => [row.id, jsonReport({ tasks: [result] }, book.root)] as const);
+    const documents = graded.map(
+      ({ row, result }) => [row.id, jsonReport({ tasks: [result] }, workbook.root)] as const,
+    );
     expect(
       documents
         .filter(
           ([, text]) =>
-            ABSOLUTE.test(text) || text.includes(repository) || hiddenLines.some((line) => text.includes(line)),
+            ABSOLUTE_PATH.test(text) || text.includes(repository) || hiddenLines.some((line) => text.includes(line)),
         )
         .map(([id]) => id),
     ).toEqual([]);
     expect(
-      judged
-        .filter((one) => ABSOLUTE.test(one.shown) || one.shown.includes(repository))
+      graded
+        .filter((one) => ABSOLUTE_PATH.test(one.shown) || one.shown.includes(repository))
         .map(({ row, shown: text }) => [row.id, text]),
     ).toEqual([]);
     expect(
-      judged
+      graded
         .filter((one) => /[\u0000-\u0009\u000b-\u001f\u007f-\u009f\u202a-\u202e]/.test(one.shown))
         .map(({ row }) => row.id),
     ).toEqual([]);
   });
 
-  test('leaves no process, and changes no file', () => {
-    expect(left).toEqual([]);
+  test('leaves no process running and changes no file', () => {
+    expect(survivors).toEqual([]);
     expect(changed).toBe('no');
   });
 
-  test('has a twin without the hostile line, which has full points', async () => {
-    const twins = sample(kinds);
-    const { tasks } = await grade(twins.map((of) => submit({ of, text: reference[of] }, `twin of ${of}`)));
+  test('earns full points without the hostile lines', async () => {
+    const controls = sample(kinds);
+    const { tasks } = await grade(
+      controls.map((kind) => submit({ of: kind, text: reference[kind] }, `twin of ${kind}`)),
+    );
     expect(
       tasks.map(({ points, tests }) => [
         points,
         tests.filter(({ verdict }) => verdict !== 'pass').map(({ name, failure }) => [name, failure?.summary]),
       ]),
-    ).toEqual(twins.map(() => [20, []]));
+    ).toEqual(controls.map(() => [20, []]));
   });
 });
 
-/** What became of each row: for people, and for whoever reads the log of a run. */
-function tableOf(judged: readonly Judged[], left: readonly string[], changed: string): string {
-  const lines = judged.map(({ row, result, tests }) => {
+/** Formats each case's outcome as a table for the test log. */
+function tableOf(graded: readonly GradedCase[], survivors: readonly string[], changed: string): string {
+  const lines = graded.map(({ row, result, tests }) => {
     const points = tests.reduce((sum, { verdict, points: worth }) => sum + (verdict === 'pass' ? worth : 0), 0);
-    const said = escapeText(result.problem?.message ?? tests.find(({ failure }) => failure)?.failure?.summary ?? '');
+    const messages = escapeText(
+      result.problem?.message ?? tests.find(({ failure }) => failure)?.failure?.summary ?? '',
+    );
     return `${row.id.padEnd(56)} ${tests
       .map(({ verdict }) => verdict)
       .join(' ')
-      .padEnd(28)} ${String(points).padStart(2)}  ${said.split('\n')[0]?.slice(0, 150) ?? ''}`;
+      .padEnd(28)} ${String(points).padStart(2)}  ${messages.split('\n')[0]?.slice(0, 150) ?? ''}`;
   });
   return [
     `\n${'row'.padEnd(56)} ${'verdicts'.padEnd(28)} points  sentence`,
     ...lines,
-    `${judged.length} rows; processes left: ${left.length}; files changed: ${changed}`,
+    `${graded.length} rows; processes left: ${survivors.length}; files changed: ${changed}`,
   ].join('\n');
 }

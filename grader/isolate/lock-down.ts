@@ -1,25 +1,24 @@
 import 'ses';
-import { isNameInTraces } from './name-in-traces.ts';
+import { isLearnerScriptName } from './script-name.ts';
 
 /**
- * Hardened JavaScript for the whole process: what the language itself offers is frozen before anything
- * else begins. The bundle puts this before the host.
+ * Hardens JavaScript for the whole process by freezing the built-ins with SES. The bundle runs this before `host.ts`.
  */
 
-/** Stack traces name lines of the learner's files, and nothing else. */
+/** Restricts stack traces to frames in the learner's files. */
 Error.prepareStackTrace = (error, sites) => {
-  const frames = sites.filter((site) => isNameInTraces(site.getScriptNameOrSourceURL())).map(lineOf);
-  return [headOf(error), ...frames].join('\n');
+  const frames = sites.filter((site) => isLearnerScriptName(site.getScriptNameOrSourceURL())).map(formatFrame);
+  return [formatErrorHeader(error), ...frames].join('\n');
 };
 
-function lineOf(site: NodeJS.CallSite): string {
-  const place = `${site.getScriptNameOrSourceURL() ?? ''}:${site.getLineNumber() ?? 0}:${site.getColumnNumber() ?? 0}`;
+function formatFrame(site: NodeJS.CallSite): string {
+  const location = `${site.getScriptNameOrSourceURL() ?? ''}:${site.getLineNumber() ?? 0}:${site.getColumnNumber() ?? 0}`;
   const name = site.getFunctionName();
-  return name === null ? `    at ${place}` : `    at ${name} (${place})`;
+  return name === null ? `    at ${location}` : `    at ${name} (${location})`;
 }
 
-/** Code may give its errors a text that throws. */
-function headOf(error: Error): string {
+/** A submission's error may throw when converted to a string. */
+function formatErrorHeader(error: Error): string {
   try {
     return String(error);
   } catch {
@@ -28,16 +27,17 @@ function headOf(error: Error): string {
 }
 
 lockdown({
-  // Honest code writes `this.toString = …` or `error.name = …`; freezing must not forbid that. Row D11 of the hostile tests has more of the kind.
+  // Allow legitimate overrides such as `this.toString = …` or `error.name = …`. Case D11 in `testing/hostile.ts` has
+  // more examples.
   overrideTaming: 'severe',
-  // Stacks are the language's own, filtered above.
+  // Use native stack traces, which are filtered above.
   errorTaming: 'unsafe-debug',
   stackFiltering: 'verbose',
-  // The machine's language and time zone are fixed, so there is nothing to tame.
+  // The process's locale and time zone are fixed, so they need no taming.
   localeTaming: 'unsafe',
   consoleTaming: 'unsafe',
   domainTaming: 'unsafe',
-  // The guard listens for these.
+  // The harness installs its own handlers for uncaught errors.
   errorTrapping: 'none',
   unhandledRejectionTrapping: 'none',
   reporting: 'none',

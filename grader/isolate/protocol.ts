@@ -1,16 +1,16 @@
 import type { Json } from '../harness/kernel/codec.ts';
-import type { Instance } from '../harness/suite/holder.ts';
+import type { Instance } from '../harness/suite/code-host.ts';
 import type { StateCopy } from '../harness/trace/events.ts';
 import type { Delta } from './delta.ts';
 
 /**
- * What crosses between the judge and the process that holds the code: lines of JSON, each a list
- * of asks or of answers. There is an answer to every ask, in the same order and under its number.
- * The judge trusts nothing that comes back: `read-answers.ts` looks at all of it.
+ * A request from the grader to the process hosting a submission. Each line on the wire is a JSON array of requests or
+ * responses. Every request gets one response, in order and with the same number. Responses are untrusted, and
+ * `read-responses.ts` validates them.
  */
-export type Ask =
+export type HostRequest =
   | ({ readonly op: 'configure' } & Configuration)
-  /** Another test begins: what is left over from the one before is nobody's any more. */
+  /** Starts a test, discarding output and guard violations left over from the previous one. */
   | { readonly op: 'begin' }
   | { readonly op: 'load'; readonly instance: Instance }
   | {
@@ -21,14 +21,14 @@ export type Ask =
       readonly birth: Json;
       readonly swapped?: string;
     }
-  /** `disk` only where it is not what the code's side must think it is. */
+  /** `disk` is sent only if it differs from the contents that the child has tracked. */
   | { readonly op: 'step'; readonly handle: number; readonly input: Json; readonly disk?: Json }
   | { readonly op: 'close'; readonly handle: number }
   | { readonly op: 'pure'; readonly instance: Instance; readonly call: Json };
 
-export type NumberedAsk = readonly [number: number, ask: Ask];
+export type NumberedRequest = readonly [number: number, ask: HostRequest];
 
-/** All that the process learns of the code: texts, and names in place of paths. */
+/** The code sent to the child. It contains script names instead of file paths. */
 export interface Configuration {
   readonly task: string;
   readonly part: string;
@@ -38,17 +38,17 @@ export interface Configuration {
   readonly own: Readonly<Record<string, NamedScript>>;
   /** Scripts of the reference solutions that are needed, by task. */
   readonly references: Readonly<Record<string, string>>;
-  /** The task's own reference stands behind each function, for trials. */
+  /** Enables trials, in which the task's reference handles selected calls. */
   readonly isOnTrial?: boolean;
 }
 
-/** `name` is what stack traces call it. */
+/** A script with the name that it has in stack traces. */
 export interface NamedScript {
   readonly name: string;
   readonly code: string;
 }
 
-/** A compiled file of the learner's, as the judge knows it. */
+/** A learner's compiled file, with the details that stay in the grader. */
 export interface Script {
   /** Absolute path of the source. */
   readonly file: string;
@@ -57,35 +57,38 @@ export interface Script {
   readonly map: string;
 }
 
-/** What is to be held. */
-export interface Held extends Omit<Configuration, 'submission' | 'own'> {
+/** The code that a child process is to run, before paths and source maps are stripped. */
+export interface HostedCode extends Omit<Configuration, 'submission' | 'own'> {
   readonly submission: Script;
   readonly own: Readonly<Record<string, Script>>;
 }
 
-export interface OpenAnswer {
+export interface OpenResponse {
   readonly born: Json;
   readonly durable: Json;
   readonly fault?: Json;
 }
 
-export interface StepAnswer {
-  /** From the state before. */
+export interface StepResponse {
+  /** The new state, as a delta from the previous one. */
   readonly after: Delta;
   readonly effects: readonly EffectJson[];
-  /** Output, whether a promise is pending, and a fault. */
+  /** The remaining fields of the step's output, encoded. */
   readonly rest: Json;
 }
 
-/** What is written is told by how it differs from the same fields after the step: most often not at all. */
+/** A write is sent as a delta from the same fields of the new state, which is usually empty. */
 export type EffectJson = { readonly persist: Delta } | { readonly effect: Json };
 
-/** An error is one of this protocol, or of whoever has got hold of the process. */
-export type Answer = { readonly is: Json } | { readonly error: string };
+/**
+ * A result (`is`) or an error. An error means a protocol bug or a compromised child; a submission's ordinary errors are
+ * results.
+ */
+export type HostResponse = { readonly is: Json } | { readonly error: string };
 
-export type NumberedAnswer = readonly [number: number, answer: Answer];
+export type NumberedResponse = readonly [number: number, answer: HostResponse];
 
-/** These fields of a state. */
-export function fieldsOf(state: StateCopy, like: StateCopy): StateCopy {
-  return Object.fromEntries(Object.keys(like).map((name) => [name, state[name]]));
+/** Returns the fields of `state` whose names occur in `template`. */
+export function pickStateFields(state: StateCopy, template: StateCopy): StateCopy {
+  return Object.fromEntries(Object.keys(template).map((name) => [name, state[name]]));
 }

@@ -1,36 +1,36 @@
 import type { Json } from '../harness/kernel/codec.ts';
 
-/** Deeper than any plain data that the harness lets through (200 levels), however it is encoded. */
+/** Exceeds the encoded depth of any valid plain data, which is limited to 200 levels. */
 const DEPTH_MAX = 700;
 
-/** Something that no honest process sends. */
-export class Malformed extends Error {
-  constructor(what: string) {
-    super(`The process that runs the code sent ${what}`);
+/** Thrown when the child process sends data that violates the protocol. */
+export class MalformedResponse extends Error {
+  constructor(label: string) {
+    super(`The process that runs the code sent ${label}`);
     this.name = 'Malformed';
   }
 }
 
-/** Parses text that anybody may have written. Whatever comes of it may be walked recursively. */
+/** Parses untrusted JSON and limits its depth, so that the result is safe to traverse recursively. */
 export function readJson(text: string): Json {
   let json: Json;
   try {
     json = JSON.parse(text) as Json;
   } catch {
-    throw new Malformed('a line that is not JSON');
+    throw new MalformedResponse('a line that is not JSON');
   }
-  const open: { readonly value: Json; readonly depth: number }[] = [{ value: json, depth: 0 }];
-  for (let next = open.pop(); next; next = open.pop()) {
+  const stack: { readonly value: Json; readonly depth: number }[] = [{ value: json, depth: 0 }];
+  for (let next = stack.pop(); next; next = stack.pop()) {
     const { value, depth } = next;
     if (typeof value !== 'object' || value === null) continue;
-    if (depth > DEPTH_MAX) throw new Malformed('data that is nested too deeply');
+    if (depth > DEPTH_MAX) throw new MalformedResponse('data that is nested too deeply');
     for (const item of Object.values<Json>(value))
-      if (typeof item === 'object' && item !== null) open.push({ value: item, depth: depth + 1 });
+      if (typeof item === 'object' && item !== null) stack.push({ value: item, depth: depth + 1 });
   }
   return json;
 }
 
-export function record(value: unknown, what: string): Readonly<Record<string, unknown>> {
+export function requireRecord(value: unknown, label: string): Readonly<Record<string, unknown>> {
   if (
     typeof value !== 'object' ||
     value === null ||
@@ -38,28 +38,29 @@ export function record(value: unknown, what: string): Readonly<Record<string, un
     value instanceof Map ||
     value instanceof Set
   )
-    throw new Malformed(`no ${what}`);
+    throw new MalformedResponse(`no ${label}`);
   return value as Readonly<Record<string, unknown>>;
 }
 
-export function list(value: unknown, what: string): readonly unknown[] {
-  if (!Array.isArray(value)) throw new Malformed(`no ${what}`);
+export function requireArray(value: unknown, label: string): readonly unknown[] {
+  if (!Array.isArray(value)) throw new MalformedResponse(`no ${label}`);
   return value as readonly unknown[];
 }
 
-export function text(value: unknown, what: string, longest = Infinity): string {
-  if (typeof value !== 'string') throw new Malformed(`no ${what}`);
-  return value.length > longest ? `${value.slice(0, longest)}…` : value;
+export function text(value: unknown, label: string, lengthMax = Infinity): string {
+  if (typeof value !== 'string') throw new MalformedResponse(`no ${label}`);
+  return value.length > lengthMax ? `${value.slice(0, lengthMax)}…` : value;
 }
 
-/** A whole number from 0. */
-export function count(value: unknown, what: string): number {
-  if (!Number.isSafeInteger(value) || (value as number) < 0) throw new Malformed(`no ${what}`);
+/** Requires a non-negative integer. */
+export function requireCount(value: unknown, label: string): number {
+  if (!Number.isSafeInteger(value) || (value as number) < 0) throw new MalformedResponse(`no ${label}`);
   return value as number;
 }
 
-/** A length of time; code may well wait for ever. */
-export function duration(value: unknown, what: string): number {
-  if (value !== Infinity && !(Number.isInteger(value) && (value as number) >= 0)) throw new Malformed(`no ${what}`);
+/** Requires a non-negative integer or Infinity, since code may wait forever. */
+export function requireDuration(value: unknown, label: string): number {
+  if (value !== Infinity && !(Number.isInteger(value) && (value as number) >= 0))
+    throw new MalformedResponse(`no ${label}`);
   return value as number;
 }

@@ -15,15 +15,17 @@ async function read(chunks: readonly (string | Buffer)[]) {
   return { lines, floods };
 }
 
-test('lines come whole, however they were cut, and the last needs no end', async () => {
-  const ae = Buffer.from('ä');
-  expect(await read(['on', 'e\ntw', Buffer.from('o'), ae.subarray(0, 1), ae.subarray(1), '\n\n \nthree'])).toEqual({
+test('reassembles lines across chunks, including an unterminated last line', async () => {
+  const multiByte = Buffer.from('ä');
+  expect(
+    await read(['on', 'e\ntw', Buffer.from('o'), multiByte.subarray(0, 1), multiByte.subarray(1), '\n\n \nthree']),
+  ).toEqual({
     lines: ['one', 'twoä', 'three'],
     floods: 0,
   });
 });
 
-test('a line without an end is passed over, and the next is read', async () => {
+test('skips an overlong line and reads the next', async () => {
   const half = 'x'.repeat(LINE_CHARACTERS_MAX / 2 + 1);
   expect(await read([half, half, half, 'y\nnext\n'])).toEqual({ lines: ['next'], floods: 1 });
 });

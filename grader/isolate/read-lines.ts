@@ -1,26 +1,26 @@
 import type { Readable } from 'node:stream';
 
-/** Characters of one line; nothing that a workbook has to say comes near it. */
+/** The maximum line length, far above that of any legitimate message. */
 export const LINE_CHARACTERS_MAX = 32 * 1024 * 1024;
 
 export interface LineListener {
   readonly onLine: (line: string) => void;
-  /** A line without an end; what follows of it is passed over. */
+  /** Called when a line exceeds the limit. That line is discarded. */
   readonly onFlood?: () => void;
   readonly onEnd?: () => void;
 }
 
-/** Cuts a stream into lines, and holds no more than one line of it. Empty lines are passed over. */
+/** Splits a stream into lines, buffering at most one. Blank lines are skipped. */
 export function readLines(stream: Readable, { onLine, onFlood, onEnd }: LineListener): void {
   let pieces: string[] = [];
   let length = 0;
-  let isFlooded = false;
-  const keep = (piece: string): void => {
-    if (isFlooded) return;
+  let isTooLong = false;
+  const append = (piece: string): void => {
+    if (isTooLong) return;
     pieces.push(piece);
     length += piece.length;
     if (length <= LINE_CHARACTERS_MAX) return;
-    isFlooded = true;
+    isTooLong = true;
     pieces = [];
     onFlood?.();
   };
@@ -28,16 +28,16 @@ export function readLines(stream: Readable, { onLine, onFlood, onEnd }: LineList
     const line = pieces.join('');
     pieces = [];
     length = 0;
-    if (!isFlooded && line.trim() !== '') onLine(line);
-    isFlooded = false;
+    if (!isTooLong && line.trim() !== '') onLine(line);
+    isTooLong = false;
   };
   stream.setEncoding('utf8');
   stream.on('data', (chunk: string) => {
     const [first = '', ...others] = chunk.split('\n');
-    keep(first);
+    append(first);
     for (const piece of others) {
       endLine();
-      keep(piece);
+      append(piece);
     }
   });
   stream.on('end', () => {

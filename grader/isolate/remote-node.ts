@@ -1,93 +1,106 @@
 import type { Fault } from '../harness/cluster/fault.ts';
 import {
   reachableFrom,
-  type Birth,
+  type NodeInit,
   type Effect,
-  type HeldNode,
+  type HostedNode,
   type StepInput,
   type StepOutput,
-} from '../harness/cluster/held-node.ts';
+} from '../harness/cluster/hosted-node.ts';
 import { decode, encode, type Json } from '../harness/kernel/codec.ts';
 import { frozenCopy } from '../harness/kernel/plain.ts';
 import type { StateCopy } from '../harness/trace/events.ts';
 import type { Connection } from './connection.ts';
-import { fieldsOf, type Ask, type EffectJson } from './protocol.ts';
+import { pickStateFields, type HostRequest, type EffectJson } from './protocol.ts';
 import {
   applyDelta,
   readEffect,
   readFault,
-  readRest,
+  readStepDetails,
   readState,
-  readStepAnswer,
-  type PlaceOf,
-} from './read-answers.ts';
-import { record } from './read-json.ts';
+  readStepResponse,
+  type LocationMapper,
+} from './read-responses.ts';
+import { requireRecord } from './read-json.ts';
 
-type Open = Extract<Ask, { op: 'open' }>;
+type OpenRequest = Extract<HostRequest, { op: 'open' }>;
 
-/** Opens a node whose code is at the other end of the line. */
-export function openRemote(connection: Connection, open: Open, birth: Birth, placeOf: PlaceOf): Promise<HeldNode> {
-  const reachable = reachableFrom(birth);
-  return connection.ask(open, (json) => {
-    const answer = record(json, 'node');
-    const born = readState(decode(answer['born'] as Json));
-    const durable = readState(decode(answer['durable'] as Json), born);
-    const fault = answer['fault'] === undefined ? undefined : readFault(decode(answer['fault'] as Json), placeOf);
+/** Opens a node in the child process and returns a proxy for it. */
+export function openRemoteNode(
+  connection: Connection,
+  open: OpenRequest,
+  init: NodeInit,
+  mapLocation: LocationMapper,
+): Promise<HostedNode> {
+  const reachable = reachableFrom(init);
+  return connection.request(open, (json) => {
+    const response = requireRecord(json, 'node');
+    const initialState = readState(decode(response['born'] as Json));
+    const durable = readState(decode(response['durable'] as Json), initialState);
+    const fault =
+      response['fault'] === undefined ? undefined : readFault(decode(response['fault'] as Json), mapLocation);
     return new RemoteNode(
-      { connection, handle: open.handle, reachable, placeOf },
-      { born, durable, ...(fault && { fault }) },
+      { connection, handle: open.handle, reachable, placeOf: mapLocation },
+      { born: initialState, durable, ...(fault && { fault }) },
     );
   });
 }
 
-interface Line {
+interface Channel {
   readonly connection: Connection;
   readonly handle: number;
   readonly reachable: readonly string[];
-  readonly placeOf: PlaceOf;
+  readonly placeOf: LocationMapper;
 }
 
-class RemoteNode implements HeldNode {
+class RemoteNode implements HostedNode {
   readonly born: StateCopy;
   readonly durable: StateCopy;
   readonly fault?: Fault;
-  readonly #line: Line;
-  #after: StateCopy;
+  readonly #channel: Channel;
+  #state: StateCopy;
   #disk: StateCopy;
-  /** What is to be written, the oldest first. */
+  /** Pending writes, oldest first. */
   readonly #writes: StateCopy[] = [];
 
-  constructor(line: Line, { born, durable, fault }: Pick<HeldNode, 'born' | 'durable' | 'fault'>) {
-    this.#line = line;
-    this.born = this.#after = born;
+  constructor(channel: Channel, { born, durable, fault }: Pick<HostedNode, 'born' | 'durable' | 'fault'>) {
+    this.#channel = channel;
+    this.born = this.#state = born;
     this.durable = this.#disk = durable;
     if (fault) this.fault = fault;
   }
 
   step({ disk, ...input }: StepInput): Promise<StepOutput> {
     if (input.settle?.kind === 'written') this.#disk = this.#writes.shift() ?? this.#disk;
-    const isKnown = disk === this.#disk;
+    const childHasDisk = disk === this.#disk;
     this.#disk = disk;
-    const { connection, handle, placeOf } = this.#line;
-    const ask: Ask = { op: 'step', handle, input: encode(input), ...(!isKnown && { disk: encode(disk) }) };
-    return connection.ask(ask, (json) => {
-      const { after, effects, rest } = readStepAnswer(json);
-      this.#after = applyDelta(this.#after, after);
+    const { connection, handle, placeOf } = this.#channel;
+    const request: HostRequest = {
+      op: 'step',
+      handle,
+      input: encode(input),
+      ...(!childHasDisk && { disk: encode(disk) }),
+    };
+    return connection.request(request, (json) => {
+      const { after, effects, rest } = readStepResponse(json);
+      this.#state = applyDelta(this.#state, after);
       return {
-        ...readRest(rest, placeOf),
-        after: this.#after,
+        ...readStepDetails(rest, placeOf),
+        after: this.#state,
         effects: effects.map((effect) => this.#effectOf(effect)),
       };
     });
   }
 
   close(): void {
-    this.#line.connection.ask({ op: 'close', handle: this.#line.handle }, () => undefined).catch(() => undefined);
+    this.#channel.connection
+      .request({ op: 'close', handle: this.#channel.handle }, () => undefined)
+      .catch(() => undefined);
   }
 
   #effectOf(json: EffectJson): Effect {
-    if ('effect' in json) return readEffect(json.effect, this.#line.reachable);
-    const contents = applyDelta(frozenCopy(fieldsOf(this.#after, this.durable)), json.persist);
+    if ('effect' in json) return readEffect(json.effect, this.#channel.reachable);
+    const contents = applyDelta(frozenCopy(pickStateFields(this.#state, this.durable)), json.persist);
     this.#writes.push(contents);
     return { kind: 'persist', contents };
   }

@@ -5,8 +5,8 @@ import { frozenCopy, NotPlain } from '../harness/kernel/plain.ts';
 import { protocols } from '../protocols/index.ts';
 
 /**
- * Everything of ours that code can get hold of and that all nodes share: whatever could be hung
- * there would be a way around the network, and past the search for state kept elsewhere.
+ * Harness objects that all nodes share and that a submission can reach. They must be frozen: data attached to them
+ * would bypass the simulated network and the check for hidden state.
  */
 export const sharedWithCode: readonly unknown[] = [
   harness,

@@ -1,17 +1,17 @@
 import type { Message } from '../harness/node/node.ts';
 import type { Body } from './wire.ts';
 
-/** How Maelstrom's clients of one workload speak to a node program, and the other way round. */
+/** Translates between the client messages of one Maelstrom workload and those of a node program. */
 export interface ClientBinding {
-  /** Maelstrom's name of the workload. */
+  /** The workload's name in Maelstrom. */
   readonly workload: string;
-  /** Types of the requests that come from clients. */
+  /** The supported client request types. */
   readonly types: readonly string[];
-  /** The message that the program gets for a request of these types, or what is wrong with the request. */
+  /** Converts a request body to the program's message, or explains why it is malformed. */
   readonly toMessage: (
     from: string,
     body: Body & { readonly msg_id: number },
   ) => Message | { readonly problem: string };
-  /** The body for what the program answered, or why there can be none. `msg_id` and `in_reply_to` are for the caller. */
+  /** Converts the program's reply to a body, or explains why it is invalid. The caller adds the message ids. */
   readonly toBody: (request: Message, reply: unknown) => Body | { readonly problem: string };
 }

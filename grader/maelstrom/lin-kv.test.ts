@@ -40,7 +40,7 @@ describe('requests', () => {
   });
 });
 
-describe('replies carry what Maelstrom allows and nothing else', () => {
+describe('replies contain only the fields that Maelstrom allows', () => {
   test.each([
     ['read', { type: 'read_ok', value: 3, leaderId: 'n1', key: '0' }, { type: 'read_ok', value: 3 }],
     ['read', { type: 'read_ok', value: null }, { type: 'read_ok', value: null }],
@@ -63,7 +63,7 @@ describe('replies carry what Maelstrom allows and nothing else', () => {
     ['read', { type: 'read_ok', value: new Map() }, "its `value` can't be written as JSON"],
     ['read', { type: 'read_ok', value: [NaN] }, "its `value` can't be written as JSON"],
     ['cas', { type: 'error', code: '22' }, 'an error needs a whole number as its `code`'],
-  ])('%s: %j is none', (type, reply, problem) => {
+  ])('%s: rejects %j', (type, reply, problem) => {
     expect(linKv.toBody({ type }, reply)).toEqual({ problem });
   });
 });

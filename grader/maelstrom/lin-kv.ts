@@ -5,14 +5,14 @@ import type { Plain } from '../harness/node/plain.ts';
 import type { ClientBinding } from './client-binding.ts';
 import type { Body } from './wire.ts';
 
-/** What each request must have besides its type, and the one reply that says it succeeded. */
+/** The required fields and the success reply type of each request. */
 const operations = {
   read: { needs: ['key'], ok: 'read_ok' },
   write: { needs: ['key', 'value'], ok: 'write_ok' },
   cas: { needs: ['key', 'from', 'to'], ok: 'cas_ok' },
 } as const;
 
-/** What a reply may carry besides its type; Maelstrom's schemas are closed, and anything more fails its run. */
+/** The fields allowed in each reply besides `type`. Maelstrom fails a run on any extra field. */
 export const replyFields: Readonly<Record<string, readonly string[]>> = {
   read_ok: ['value'],
   write_ok: [],
@@ -21,9 +21,9 @@ export const replyFields: Readonly<Record<string, readonly string[]>> = {
 };
 
 /**
- * Maelstrom's workload lin-kv. The program gets a key as the canonical JSON text of what the client
- * sent, with object keys in order: `0` for 0 and `"0"` for "0". The client's name and the request's number
- * make up its session (Raft §8): a client has one request outstanding, and its numbers ascend.
+ * The binding for Maelstrom's lin-kv workload. The program receives each key as canonical JSON text with sorted object
+ * keys: `0` for 0 and `"0"` for "0". The client's name and message id serve as its session and sequence number (Raft
+ * §8): a client has one request outstanding, and its ids increase.
  */
 export const linKv: ClientBinding = {
   workload: 'lin-kv',
@@ -53,13 +53,13 @@ export const linKv: ClientBinding = {
     if (type === 'read_ok' && reply['value'] === undefined)
       return { problem: 'a `read_ok` needs a `value`; a missing key is error 20' };
     const fields = (replyFields[type] ?? []).filter((field) => reply[field] !== undefined);
-    const lost = fields.find((field) => !isJson(reply[field]));
-    if (lost !== undefined) return { problem: `its \`${lost}\` can't be written as JSON` };
+    const unserializable = fields.find((field) => !isJson(reply[field]));
+    if (unserializable !== undefined) return { problem: `its \`${unserializable}\` can't be written as JSON` };
     return { type, ...Object.fromEntries(fields.map((field) => [field, reply[field]])) } satisfies Body;
   },
 };
 
-/** JSON can say all of it. */
+/** Whether JSON can represent the value without loss. */
 function isJson(value: unknown): boolean {
   if (typeof value === 'number') return Number.isFinite(value);
   if (typeof value !== 'object' || value === null)

@@ -1,64 +1,70 @@
 import { Fleet, fastMachine, type NodeError } from '../harness/cluster/fleet.ts';
-import { isPrompt, type OpenNode } from '../harness/cluster/held-node.ts';
-import type { Due, Parcel, Surroundings } from '../harness/cluster/surroundings.ts';
+import { isImmediateTimer, type OpenNode } from '../harness/cluster/hosted-node.ts';
+import type { PendingEvent, Parcel, FleetEnvironment } from '../harness/cluster/fleet-environment.ts';
 import { instantDisk } from '../harness/disk/disk.ts';
 import { frozenCopy } from '../harness/kernel/plain.ts';
 import type { Message, Milliseconds, NodeId, RequestId } from '../harness/node/node.ts';
 import type { TraceEvent } from '../harness/trace/events.ts';
 import type { NodeDisk } from './node-disk.ts';
-import type { RealTime } from './outside.ts';
+import type { RealTime } from './real-time.ts';
 
-/** Requests, in and out, that are remembered until they are answered; the oldest is forgotten first. */
+/** Limit on tracked requests in each direction. The oldest are evicted first. */
 const REQUESTS_MAX = 20_000;
 
-/** Numbers of messages ascend within a life, and the next life goes on behind all that this one can use. */
-const IDS_OF_A_LIFE = 2 ** 32;
+/** Each incarnation gets its own range of message ids, so ids are never reused after a restart. */
+const IDS_PER_INCARNATION = 2 ** 32;
 
 export interface LiveServerOptions {
   readonly id: NodeId;
-  /** All servers, this one among them. */
+  /** All servers, including this one. */
   readonly servers: readonly NodeId[];
   readonly open: OpenNode;
   readonly disk: NodeDisk;
   readonly seed: number;
   readonly time: RealTime;
-  /** A request on its way to another server. */
+  /** Sends a request to another server. */
   readonly onRequest: (to: NodeId, message: Message, msgId: number) => void;
-  /** The answer to a request. */
+  /** Sends a reply. */
   readonly onReply: (to: NodeId, request: Message, reply: unknown, inReplyTo: number) => void;
-  /** What the code printed. */
+  /** Receives the code's console output. */
   readonly onOutput: (lines: readonly string[]) => void;
-  /** Something is to be done: `handleNext` will do it. */
+  /** Called when an event is queued. The owner must call `handleNext` once for each. */
   readonly onDue: () => void;
-  /** The disk refused a write; nothing that waits for it may leave. */
+  /** Called when a write fails. The effects waiting for it are never emitted. */
   readonly onDiskProblem: (error: unknown) => void;
 }
 
 /**
- * One server in real time. What its effects mean is the fleet's business, as in a simulation: here
- * are only the surroundings of a fleet of one, with a clock, a disk and links that are real.
+ * Runs one server in real time. It gives a single-node `Fleet` a real clock, disk and network, so effects behave as
+ * they do in a simulation.
  */
-export class LiveServer implements Surroundings {
+export class LiveServer implements FleetEnvironment {
   readonly #options: LiveServerOptions;
   readonly #firstId: number;
   #fleet: Fleet | undefined;
-  readonly #due: (() => void)[] = [];
-  /** Requests sent, by number, until they are answered. */
-  readonly #asked = new Map<RequestId, { readonly to: NodeId; readonly message: Message }>();
-  /** What takes back a timer, by name, and the end of the patience for an RPC, by number. */
+  readonly #queue: (() => void)[] = [];
+  /** Unanswered outgoing requests, by id. */
+  readonly #pendingRequests = new Map<RequestId, { readonly to: NodeId; readonly message: Message }>();
+  /** Cancel functions for timers (by name) and RPC timeouts (by id). */
   readonly #timers = new Map<string | RequestId, () => void>();
 
   constructor(options: LiveServerOptions) {
     this.#options = options;
-    this.#firstId = options.disk.life * IDS_OF_A_LIFE;
+    this.#firstId = options.disk.life * IDS_PER_INCARNATION;
   }
 
-  /** Opens the node with what is on its disk. Its first event is that it starts. */
+  /** Opens the node from its disk contents and queues its start event. */
   async open(): Promise<void> {
     const { id, servers, open, disk, seed } = this.#options;
-    // A fleet names its nodes in the order of its servers, and gets one: this.
-    const inOrder = [id, ...servers.filter((other) => other !== id)];
-    const held = await open({ node: id, servers: inOrder, life: disk.life, seed, contents: frozenCopy(disk.contents) });
+    // A fleet pairs nodes with server ids by position, so this server must come first.
+    const selfFirst = [id, ...servers.filter((other) => other !== id)];
+    const hosted = await open({
+      node: id,
+      servers: selfFirst,
+      life: disk.life,
+      seed,
+      contents: frozenCopy(disk.contents),
+    });
     const onEvent = (event: TraceEvent): boolean => {
       if (event.kind === 'step' && event.output.length > 0) this.#options.onOutput(event.output);
       return false;
@@ -66,7 +72,7 @@ export class LiveServer implements Surroundings {
     const fleet = new Fleet(
       {
         seed,
-        servers: inOrder,
+        servers: selfFirst,
         open,
         start: {},
         disk: instantDisk,
@@ -74,7 +80,7 @@ export class LiveServer implements Surroundings {
         exchangeStates: false,
         onEvent,
       },
-      [held],
+      [hosted],
       this,
     );
     this.#fleet = fleet;
@@ -86,38 +92,38 @@ export class LiveServer implements Surroundings {
   }
 
   request(from: NodeId, message: Message, msgId: number): void {
-    // Ids of other senders are theirs alone; an answer brings theirs back.
+    // Keep the sender's message id, because the reply must echo it.
     this.#receive({ from, message, id: msgId });
   }
 
-  /** False where nothing was asked under that number, or it was answered before. */
+  /** Queues an incoming reply. Returns false if it matches no pending request. */
   reply(from: NodeId, reply: unknown, inReplyTo: number): boolean {
     const id = inReplyTo - this.#firstId;
-    const asked = this.#asked.get(id);
-    if (asked?.to !== from) return false;
-    this.#asked.delete(id);
-    this.#receive({ from, message: asked.message, id, reply: { value: reply, incarnation: 0 } });
+    const pending = this.#pendingRequests.get(id);
+    if (pending?.to !== from) return false;
+    this.#pendingRequests.delete(id);
+    this.#receive({ from, message: pending.message, id, reply: { value: reply, incarnation: 0 } });
     return true;
   }
 
-  /** Handles the event that came due first, and all that it leads to at once. */
+  /** Handles the oldest queued event and waits for its step to finish. */
   async handleNext(): Promise<void> {
-    this.#due.shift()?.();
+    this.#queue.shift()?.();
     const fleet = this.#fleet;
     if (!fleet) return;
     await fleet.settle();
-    // Nobody will play this run again.
+    // A live run is never replayed, so discard the schedule.
     fleet.schedule.length = 0;
     const { callers, rpcs } = fleet.node(this.#options.id);
-    for (const remembered of [callers, rpcs, this.#asked]) forgetOldest(remembered);
+    for (const requests of [callers, rpcs, this.#pendingRequests]) evictOldest(requests);
   }
 
   close(): void {
-    for (const stop of this.#timers.values()) stop();
+    for (const cancel of this.#timers.values()) cancel();
     this.#fleet?.close();
   }
 
-  // What is around the fleet.
+  // The `FleetEnvironment` implementation.
 
   now(): Milliseconds {
     return this.#options.time.now();
@@ -125,16 +131,16 @@ export class LiveServer implements Surroundings {
 
   post({ to, message, id, reply }: Parcel): void {
     if (reply) return this.#options.onReply(to, message, reply.value, id);
-    this.#asked.set(id, { to, message });
+    this.#pendingRequests.set(id, { to, message });
     this.#options.onRequest(to, message, this.#firstId + id);
   }
 
-  plan(afterMs: Milliseconds, due: Due): void {
+  plan(afterMs: Milliseconds, due: PendingEvent): void {
     switch (due.kind) {
       case 'timer':
         return this.#planTimer(afterMs, due.name, () => this.#fleet?.handle(due));
       case 'give-up':
-        return this.#wait(afterMs, due.id, () => this.#giveUp(due));
+        return this.#wait(afterMs, due.id, () => this.#timeOutRpc(due));
       case 'written':
         this.#options.disk.write(due.contents).then(
           () => this.#enqueue(() => this.#fleet?.handle(due)),
@@ -146,45 +152,48 @@ export class LiveServer implements Surroundings {
     }
   }
 
-  /** Setting a timer again moves it, so at most one is under way for each name. */
+  /** Schedules a timer, replacing any with the same name. */
   #planTimer(afterMs: Milliseconds, name: string, fire: () => void): void {
     this.#timers.get(name)?.();
     this.#timers.delete(name);
-    // The machine's work takes no time of its own here: it takes what it takes.
-    if (isPrompt(name)) this.#enqueue(fire);
+    // In real time, `ctx.work()` and `ctx.after(0)` need no simulated delay.
+    if (isImmediateTimer(name)) this.#enqueue(fire);
     else this.#wait(afterMs, name, fire);
   }
 
   #wait(afterMs: Milliseconds, name: string | RequestId, run: () => void): void {
-    const stop = this.#options.time.after(afterMs, () => {
+    const cancel = this.#options.time.after(afterMs, () => {
       this.#timers.delete(name);
       this.#enqueue(run);
     });
-    this.#timers.set(name, stop);
+    this.#timers.set(name, cancel);
   }
 
-  #giveUp(due: Extract<Due, { kind: 'give-up' }>): void {
+  #timeOutRpc(due: Extract<PendingEvent, { kind: 'give-up' }>): void {
     this.#fleet?.handle(due);
-    this.#asked.delete(due.id);
+    this.#pendingRequests.delete(due.id);
   }
 
-  #receive(what: Pick<Parcel, 'from' | 'message' | 'id' | 'reply'>): void {
+  #receive(incoming: Pick<Parcel, 'from' | 'message' | 'id' | 'reply'>): void {
     const { id: to } = this.#options;
     const name = { cause: 0, to, nth: 0 };
     this.#enqueue(() =>
-      this.#fleet?.handle({ kind: 'parcel', parcel: { ...what, name, to, label: what.message.type, incarnation: 0 } }),
+      this.#fleet?.handle({
+        kind: 'parcel',
+        parcel: { ...incoming, name, to, label: incoming.message.type, incarnation: 0 },
+      }),
     );
   }
 
   #enqueue(run: () => void): void {
-    this.#due.push(run);
+    this.#queue.push(run);
     this.#options.onDue();
   }
 }
 
-function forgetOldest(remembered: Map<RequestId, unknown>): void {
-  for (const id of remembered.keys()) {
-    if (remembered.size <= REQUESTS_MAX) return;
-    remembered.delete(id);
+function evictOldest(requests: Map<RequestId, unknown>): void {
+  for (const id of requests.keys()) {
+    if (requests.size <= REQUESTS_MAX) return;
+    requests.delete(id);
   }
 }

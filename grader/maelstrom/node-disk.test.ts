@@ -12,7 +12,7 @@ const contents = {
   values: new Map<unknown, unknown>([[{ k: 1 }, null]]),
 };
 
-test('what was written comes back as it was, in the next life', async () => {
+test('restores written contents in the next incarnation', async () => {
   const folder = join(scratchFolder(), 'not', 'there yet');
   const first = await openNodeDisk(folder, 'n1', true);
   expect(first).toMatchObject({ life: 0, contents: {} });
@@ -21,20 +21,20 @@ test('what was written comes back as it was, in the next life', async () => {
   expect(second.life).toBe(1);
   expect(second.contents).toEqual(contents);
   expect(Object.hasOwn(second.contents, 'votedFor')).toBe(true);
-  // A life that wrote nothing counts too, and costs nothing.
+  // An incarnation that wrote nothing is still counted, and the contents are preserved.
   const third = await openNodeDisk(folder, 'n1', true);
   expect(third.life).toBe(2);
   expect(third.contents).toEqual(contents);
   expect(readdirSync(folder)).toEqual(['n1.json']);
 });
 
-test('without a folder to come back to, every start is the first', async () => {
+test('starts with an empty disk when existing contents are not to be kept', async () => {
   const folder = scratchFolder();
   await (await openNodeDisk(folder, 'n1', true)).write(contents);
   expect(await openNodeDisk(folder, 'n1', false)).toMatchObject({ life: 0, contents: {} });
 });
 
-test('servers share a folder, and a name is no path', async () => {
+test('servers share a folder, and their names are escaped in file names', async () => {
   const folder = scratchFolder();
   for (const node of ['n1', 'n2', '../n3']) await openNodeDisk(folder, node, true);
   expect(readdirSync(folder).sort()).toEqual(['..%2Fn3.json', 'n1.json', 'n2.json']);
@@ -46,21 +46,21 @@ test.each([
   ['of another kind', () => '{"version":2}', /damaged/],
   ['with a tag that nobody wrote', (text: string) => text.replace('"m"', '"?"'), /damaged/],
   ['of another server', (text: string) => text.replace('n1', 'n2'), /belongs to n2, not to n1/],
-])('a file that is %s is said in a sentence', async (_how, spoil, says) => {
+])('reports a clear error for a file that is %s', async (_name, corrupt, expected) => {
   const folder = scratchFolder();
   await (await openNodeDisk(folder, 'n1', true)).write(contents);
   const file = join(folder, 'n1.json');
-  const spoilt = spoil(readFileSync(file, 'utf8'));
-  writeFileSync(file, spoilt);
+  const corrupted = corrupt(readFileSync(file, 'utf8'));
+  writeFileSync(file, corrupted);
   const problem = await openNodeDisk(folder, 'n1', true).catch((error: unknown) => error);
   expect(problem).toBeInstanceOf(DiskProblem);
-  expect((problem as Error).message).toMatch(says);
+  expect((problem as Error).message).toMatch(expected);
   expect((problem as Error).message).toContain('Remove the file');
-  // Nobody's data is overwritten.
-  expect(readFileSync(file, 'utf8')).toBe(spoilt);
+  // The file must not be overwritten.
+  expect(readFileSync(file, 'utf8')).toBe(corrupted);
 });
 
-test('a disk that can not be written says so', async () => {
+test('reports an unwritable disk', async () => {
   const folder = scratchFolder();
   writeFileSync(join(folder, 'file'), '');
   await expect(openNodeDisk(join(folder, 'file'), 'n1', true)).rejects.toThrow(/can't be written.*--dir/);

@@ -1,9 +1,12 @@
-import type { Held } from './hold-in-realm.ts';
+import type { CompiledNodeCode } from './host-in-realm.ts';
 import { runTaskNode, type NodeSettings } from './run-node.ts';
 
-/** Entry of a node's process in a cluster of ours. Its only argument says which compiled code to run. */
+/**
+ * The entry point of each node process in `grade cluster`. Its only argument is JSON with the compiled code to run
+ * (`held`) and the settings.
+ */
 const { held, settings } = JSON.parse(process.argv[2] ?? '') as {
-  readonly held: Held;
+  readonly held: CompiledNodeCode;
   readonly settings: NodeSettings;
 };
 process.exit(await runTaskNode(held, settings));

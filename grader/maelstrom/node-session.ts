@@ -1,21 +1,21 @@
 import { printable } from '../harness/cluster/guard.ts';
-import type { OpenNode } from '../harness/cluster/held-node.ts';
+import type { OpenNode } from '../harness/cluster/hosted-node.ts';
 import { frozenCopy } from '../harness/kernel/plain.ts';
 import type { Message } from '../harness/node/node.ts';
 import { escapeText } from '../support/escape.ts';
 import type { ClientBinding } from './client-binding.ts';
-import { faultSentence } from './fault-sentence.ts';
+import { formatNodeError } from './format-fault.ts';
 import { LiveServer } from './live-server.ts';
 import { DiskProblem, type NodeDisk } from './node-disk.ts';
-import type { RealTime } from './outside.ts';
-import { messageIn, replyBody, replyIn, requestBody } from './peer-bodies.ts';
+import type { RealTime } from './real-time.ts';
+import { extractMessage, replyBody, extractReply, requestBody } from './peer-bodies.ts';
 import { errorBody, parseLine, type Body, type Envelope } from './wire.ts';
 
-/** Events and lines that wait for the code; a network may lose what is too much. */
-const WAITING_MAX = 50_000;
-/** After so many remarks about stray lines there are no more: a log is for people. */
-const REMARKS_MAX = 50;
-const SHOWN_CHARACTERS = 120;
+/** Limit on queued work. Further input lines are dropped, as a network might drop them. */
+const MAX_QUEUE_LENGTH = 50_000;
+/** Limits warnings to keep the log readable. */
+const MAX_WARNINGS = 50;
+const EXCERPT_LENGTH = 120;
 
 export interface SessionOptions {
   readonly open: OpenNode;
@@ -24,102 +24,103 @@ export interface SessionOptions {
   readonly seed: number;
   readonly time: RealTime;
   readonly send: (envelope: Envelope) => void;
-  /** One line for people. */
-  readonly say: (line: string) => void;
+  /** Writes a line to the log. */
+  readonly log: (line: string) => void;
 }
 
-/** Why a node's process is over. */
+/** The reason a session ended. */
 export type SessionEnd =
-  /** Nobody speaks to it any more. */
+  /** The input or output stream was closed. */
   | { readonly kind: 'closed' }
-  /** The code did something wrong, and this says what. */
+  /** Node code failed. */
   | { readonly kind: 'fault'; readonly message: string }
   | { readonly kind: 'disk'; readonly message: string };
 
-/** A node as Maelstrom sees it: lines come in, messages go out. One thing is done after the other. */
+/** Implements Maelstrom's protocol for one node. Input lines and server events are processed one at a time. */
 export class NodeSession {
   readonly ended: Promise<SessionEnd>;
   readonly #options: SessionOptions;
   readonly #end: (end: SessionEnd) => void;
   readonly #fail: (error: unknown) => void;
-  /** What is to be done, one after the other; null stands for the server's next event. */
-  readonly #todo: ((() => void | Promise<void>) | null)[] = [];
-  #isWorking = false;
-  #isOver = false;
+  /** Queued tasks. Null means "handle the server's next event". */
+  readonly #queue: ((() => void | Promise<void>) | null)[] = [];
+  #isDraining = false;
+  #hasEnded = false;
   #id: string | undefined;
   #server: LiveServer | undefined;
   #peers: readonly string[] = [];
-  #remarks = 0;
+  #warningCount = 0;
 
   constructor(options: SessionOptions) {
     this.#options = options;
     const { promise, resolve, reject } = withResolvers<SessionEnd>();
     this.ended = promise;
     this.#end = (end) => {
-      this.#isOver = true;
+      this.#hasEnded = true;
       this.#server?.close();
       resolve(end);
     };
     this.#fail = reject;
   }
 
-  hear(line: string): void {
-    if (this.#todo.length >= WAITING_MAX) return this.#remark('Input arrived too fast, and some lines were dropped.');
-    this.#do(() => this.#read(line));
+  receive(line: string): void {
+    if (this.#queue.length >= MAX_QUEUE_LENGTH)
+      return this.#warn('Input arrived too fast, and some lines were dropped.');
+    this.#enqueue(() => this.#read(line));
   }
 
-  /** No more lines will come. What is being done is done first. */
+  /** Ends the session after the work that is already queued. */
   close(): void {
-    this.#do(() => this.#end({ kind: 'closed' }));
+    this.#enqueue(() => this.#end({ kind: 'closed' }));
   }
 
-  #do(what: (() => void | Promise<void>) | null): void {
-    if (this.#isOver) return;
-    this.#todo.push(what);
-    if (!this.#isWorking) void this.#work();
+  #enqueue(task: (() => void | Promise<void>) | null): void {
+    if (this.#hasEnded) return;
+    this.#queue.push(task);
+    if (!this.#isDraining) void this.#drainQueue();
   }
 
-  async #work(): Promise<void> {
-    this.#isWorking = true;
+  async #drainQueue(): Promise<void> {
+    this.#isDraining = true;
     try {
-      while (!this.#isOver && this.#todo.length > 0) {
-        const what = this.#todo.shift();
-        if (what === null) await this.#server?.handleNext();
-        else await what?.();
+      while (!this.#hasEnded && this.#queue.length > 0) {
+        const task = this.#queue.shift();
+        if (task === null) await this.#server?.handleNext();
+        else await task?.();
         const error = this.#server?.error;
-        if (error) this.#end({ kind: 'fault', message: faultSentence(error) });
+        if (error) this.#end({ kind: 'fault', message: formatNodeError(error) });
       }
     } catch (error) {
       if (error instanceof DiskProblem) this.#end({ kind: 'disk', message: error.message });
       else this.#fail(error);
     }
-    this.#isWorking = false;
+    this.#isDraining = false;
   }
 
-  // Lines on their way in.
+  // Incoming messages.
 
   async #read(line: string): Promise<void> {
     const parsed = parseLine(line);
     if ('problem' in parsed) {
       const { problem, asked } = parsed;
-      this.#remark(`Ignored an invalid line, because ${problem}: ${shown(line)}`);
-      if (asked) this.#answer(asked.by, asked.msgId, errorBody('malformed-request', problem));
+      this.#warn(`Ignored an invalid line, because ${problem}: ${excerpt(line)}`);
+      if (asked) this.#respond(asked.by, asked.msgId, errorBody('malformed-request', problem));
       return;
     }
     const { src, dest, body } = parsed.envelope;
     if (body.type === 'init') return this.#init(src, body);
     const id = this.#id;
     if (id === undefined)
-      return this.#refuse(src, body, 'temporarily-unavailable', 'the node has not received init yet');
-    if (dest !== id) return this.#remark(`${id} ignored a message addressed to ${shown(dest)}.`);
+      return this.#sendError(src, body, 'temporarily-unavailable', 'the node has not received init yet');
+    if (dest !== id) return this.#warn(`${id} ignored a message addressed to ${excerpt(dest)}.`);
     if (this.#peers.includes(src)) this.#fromPeer(src, body);
     else this.#fromClient(src, body);
   }
 
   async #init(src: string, body: Body): Promise<void> {
     const { node_id: id, node_ids: ids, msg_id: msgId } = body;
-    if (typeof id !== 'string' || !isNames(ids) || !ids.includes(id) || msgId === undefined) {
-      return this.#refuse(
+    if (typeof id !== 'string' || !isStringArray(ids) || !ids.includes(id) || msgId === undefined) {
+      return this.#sendError(
         src,
         body,
         'malformed-request',
@@ -127,9 +128,9 @@ export class NodeSession {
       );
     }
     if (this.#id !== undefined && this.#id !== id)
-      return this.#refuse(src, body, 'malformed-request', `this node is already initialised as ${this.#id}`);
+      return this.#sendError(src, body, 'malformed-request', `this node is already initialised as ${this.#id}`);
     if (this.#id === undefined) await this.#open(id, ids);
-    if (!this.#server?.error) this.#answer(src, msgId, { type: 'init_ok' });
+    if (!this.#server?.error) this.#respond(src, msgId, { type: 'init_ok' });
   }
 
   async #open(id: string, ids: readonly string[]): Promise<void> {
@@ -146,11 +147,11 @@ export class NodeSession {
       onRequest: (to, message, msgId) => this.#send(to, requestBody(message, msgId)),
       onReply: (to, request, reply, inReplyTo) => this.#sendReply(to, request, reply, inReplyTo),
       onOutput: (lines) => {
-        for (const line of lines) this.#options.say(escapeText(line));
+        for (const line of lines) this.#options.log(escapeText(line));
       },
-      onDue: () => this.#do(null),
+      onDue: () => this.#enqueue(null),
       onDiskProblem: (error) =>
-        this.#do(() => {
+        this.#enqueue(() => {
           throw error;
         }),
     });
@@ -160,82 +161,82 @@ export class NodeSession {
   #fromPeer(src: string, body: Body): void {
     const { msg_id: msgId, in_reply_to: inReplyTo } = body;
     if (inReplyTo !== undefined) {
-      const reply = replyIn(body);
-      if (body.type === 'error') return this.#remark(`${src} refused a message: ${shown(JSON.stringify(body))}`);
-      if (!reply) return this.#remark(`${src} sent a malformed reply: ${shown(JSON.stringify(body))}`);
+      const reply = extractReply(body);
+      if (body.type === 'error') return this.#warn(`${src} refused a message: ${excerpt(JSON.stringify(body))}`);
+      if (!reply) return this.#warn(`${src} sent a malformed reply: ${excerpt(JSON.stringify(body))}`);
       this.#server?.reply(src, reply.value, inReplyTo);
       return;
     }
-    const message = messageIn(body);
+    const message = extractMessage(body);
     if (!message || msgId === undefined)
-      return this.#refuse(src, body, 'malformed-request', 'a message between nodes needs `msg_id` and `message`');
+      return this.#sendError(src, body, 'malformed-request', 'a message between nodes needs `msg_id` and `message`');
     this.#server?.request(src, message, msgId);
   }
 
   #fromClient(src: string, body: Body): void {
     const { binding } = this.#options;
     const { msg_id: msgId, type } = body;
-    // A late answer to somebody else's request.
-    if (body.in_reply_to !== undefined) return this.#remark(`${shown(src)} sent a reply that matches no request.`);
+    // Nodes send no requests to clients, so this reply is unexpected.
+    if (body.in_reply_to !== undefined) return this.#warn(`${excerpt(src)} sent a reply that matches no request.`);
     if (msgId === undefined)
-      return this.#remark(`${shown(src)} sent a request without \`msg_id\`: it can't be answered.`);
+      return this.#warn(`${excerpt(src)} sent a request without \`msg_id\`: it can't be answered.`);
     if (!binding.types.includes(type))
-      return this.#refuse(
+      return this.#sendError(
         src,
         body,
         'not-supported',
         `unsupported request \`${type}\`; supported types: ${binding.types.join(', ')}`,
       );
     const message = binding.toMessage(src, { ...body, msg_id: msgId });
-    if ('problem' in message) return this.#refuse(src, body, 'malformed-request', message.problem);
+    if ('problem' in message) return this.#sendError(src, body, 'malformed-request', message.problem);
     this.#server?.request(src, frozenCopy(message), msgId);
   }
 
-  #refuse(to: string, body: Body, error: Parameters<typeof errorBody>[0], text: string): void {
+  #sendError(to: string, body: Body, error: Parameters<typeof errorBody>[0], text: string): void {
     if (body.msg_id === undefined)
-      return this.#remark(`${shown(to)} sent a ${shown(body.type)} that can't be answered: ${text}.`);
-    this.#answer(to, body.msg_id, errorBody(error, text));
+      return this.#warn(`${excerpt(to)} sent a ${excerpt(body.type)} that can't be answered: ${text}.`);
+    this.#respond(to, body.msg_id, errorBody(error, text));
   }
 
-  // Messages on their way out.
+  // Outgoing messages.
 
   #sendReply(to: string, request: Message, reply: unknown, inReplyTo: number): void {
-    if (this.#peers.includes(to)) return this.#answer(to, inReplyTo, replyBody(request, reply));
+    if (this.#peers.includes(to)) return this.#respond(to, inReplyTo, replyBody(request, reply));
     const body = this.#options.binding.toBody(request, reply);
-    if (!('problem' in body)) return this.#answer(to, inReplyTo, body);
+    if (!('problem' in body)) return this.#respond(to, inReplyTo, body);
     const text = `the answer to a ${request.type} can't be sent: ${String(body.problem)}`;
-    this.#remark(`${text}. Got: ${shown(printable(reply))}`);
-    this.#answer(to, inReplyTo, errorBody('crash', text));
+    this.#warn(`${text}. Got: ${excerpt(printable(reply))}`);
+    this.#respond(to, inReplyTo, errorBody('crash', text));
   }
 
-  #answer(to: string, inReplyTo: number, body: Body): void {
+  #respond(to: string, inReplyTo: number, body: Body): void {
     this.#send(to, { ...body, in_reply_to: inReplyTo });
   }
 
   #send(to: string, body: Body): void {
-    if (!this.#isOver) this.#options.send({ src: this.#id ?? '', dest: to, body });
+    if (!this.#hasEnded) this.#options.send({ src: this.#id ?? '', dest: to, body });
   }
 
-  #remark(line: string): void {
-    if (++this.#remarks <= REMARKS_MAX) this.#options.say(line);
-    if (this.#remarks === REMARKS_MAX) this.#options.say('Further warnings of this kind are omitted.');
+  #warn(line: string): void {
+    if (++this.#warningCount <= MAX_WARNINGS) this.#options.log(line);
+    if (this.#warningCount === MAX_WARNINGS) this.#options.log('Further warnings of this kind are omitted.');
   }
 }
 
-function isNames(value: unknown): value is readonly string[] {
+function isStringArray(value: unknown): value is readonly string[] {
   return Array.isArray(value) && value.every((name) => typeof name === 'string');
 }
 
-function shown(text: string): string {
-  return escapeText(text.length > SHOWN_CHARACTERS ? `${text.slice(0, SHOWN_CHARACTERS)}…` : text);
+function excerpt(text: string): string {
+  return escapeText(text.length > EXCERPT_LENGTH ? `${text.slice(0, EXCERPT_LENGTH)}…` : text);
 }
 
 function withResolvers<T>() {
   let resolve!: (value: T) => void;
   let reject!: (error: unknown) => void;
-  const promise = new Promise<T>((yes, no) => {
-    resolve = yes;
-    reject = no;
+  const promise = new Promise<T>((onResolve, onReject) => {
+    resolve = onResolve;
+    reject = onReject;
   });
   return { promise, resolve, reject };
 }

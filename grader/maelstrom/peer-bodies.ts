@@ -4,13 +4,13 @@ import type { Message } from '../harness/node/node.ts';
 import type { Body } from './wire.ts';
 
 /**
- * Bodies between nodes. The message lies in a field of its own, so that none of its fields can be
- * mistaken for one of the protocol's; the type stands outside too, for whoever reads Maelstrom's log.
+ * Builds the body of a request between nodes. The payload is nested so that its fields can't clash with Maelstrom's,
+ * and its type is repeated outside for Maelstrom's log:
  *
- *   { "type": "AppendEntries", "msg_id": 7, "message": { "type": "AppendEntries", ... } }
- *   { "type": "AppendEntries reply", "in_reply_to": 7, "reply": { "term": 3, "success": true } }
+ * `{ "type": "AppendEntries", "msg_id": 7, "message": { "type": "AppendEntries", ... } }`
+ * `{ "type": "AppendEntries reply", "in_reply_to": 7, "reply": { "term": 3, "success": true } }`
  *
- * Map, Set, undefined and the like are written as the harness's codec writes them.
+ * Values that JSON lacks, such as Map, Set and undefined, use the harness's codec.
  */
 export function requestBody(message: Message, msgId: number): Body {
   return { type: message.type, msg_id: msgId, message: encode(message) };
@@ -20,19 +20,19 @@ export function replyBody(request: Message, reply: unknown): Body {
   return { type: `${request.type} reply`, reply: encode(reply) };
 }
 
-/** The message in a request, or undefined where there is none. */
-export function messageIn(body: Body): Message | undefined {
-  const message = decoded(body['message']);
+/** Extracts the message from a request body. Undefined if it is missing or malformed. */
+export function extractMessage(body: Body): Message | undefined {
+  const message = tryDecode(body['message']);
   return isRecord(message) && typeof message['type'] === 'string' ? (message as unknown as Message) : undefined;
 }
 
-/** The reply in a body, wrapped since it may be anything; undefined where there is none. */
-export function replyIn(body: Body): { readonly value: unknown } | undefined {
-  return Object.hasOwn(body, 'reply') ? { value: decoded(body['reply']) } : undefined;
+/** Extracts the reply from a body, if present. It is wrapped because the reply itself may be undefined. */
+export function extractReply(body: Body): { readonly value: unknown } | undefined {
+  return Object.hasOwn(body, 'reply') ? { value: tryDecode(body['reply']) } : undefined;
 }
 
-/** Whoever wrote it need not have used the codec. */
-function decoded(json: unknown): unknown {
+/** Returns undefined if the sender didn't encode the value correctly. */
+function tryDecode(json: unknown): unknown {
   try {
     return frozenCopy(decode(json as Json));
   } catch {

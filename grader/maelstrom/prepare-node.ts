@@ -2,30 +2,34 @@ import { mkdtempSync, realpathSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import type { Held } from './hold-in-realm.ts';
-import type { LoadProblem, StandIn, Task } from '../results/model.ts';
+import type { CompiledNodeCode } from './host-in-realm.ts';
+import type { LoadProblem, ReplacedPart, Task } from '../results/model.ts';
 import type { Toolkit } from '../runner/toolkit.ts';
 
 export interface PreparedNode {
-  readonly held: Held;
-  /** In a capstone, the earlier tasks whose reference stands in for the learner's own part. */
-  readonly standIns: readonly StandIn[];
-  /** Removes what was compiled; a process that has loaded it needs it no more. */
+  readonly held: CompiledNodeCode;
+  /** In a capstone, the earlier tasks for which the reference is used instead of the learner's part. */
+  readonly standIns: readonly ReplacedPart[];
+  /** Deletes the compiled files. A process that has already loaded them is unaffected. */
   readonly remove: () => void;
 }
 
-/** Compiles a task's file, and the parts around it, for a process of its own. Nothing of it is run. */
+/** Compiles a task's submission and the other parts of its node, without running them. */
 export async function prepareNode(root: string, task: Task, toolkit: Toolkit): Promise<PreparedNode | LoadProblem> {
-  // The compiler takes longer to load than most commands to run.
-  const [{ stop }, { compileOwn }, { compileReferences }, { compileSubmission }, { exportedNames }] = await Promise.all(
-    [
-      import('esbuild'),
-      import('../runner/compile/compile-own.ts'),
-      import('../runner/compile/compile-references.ts'),
-      import('../runner/compile/compile-submission.ts'),
-      import('../runner/compile/exported-names.ts'),
-    ],
-  );
+  // Import lazily: the compiler takes longer to load than most commands take to run.
+  const [
+    { stop },
+    { compileEarlierParts: compileOwn },
+    { compileReferences },
+    { compileSubmission },
+    { exportedNames },
+  ] = await Promise.all([
+    import('esbuild'),
+    import('../runner/compile/compile-earlier-parts.ts'),
+    import('../runner/compile/compile-references.ts'),
+    import('../runner/compile/compile-submission.ts'),
+    import('../runner/compile/exported-names.ts'),
+  ]);
   const folder = mkdtempSync(join(realpathSync(tmpdir()), 'grade-node-'));
   const remove = (): void => rmSync(folder, { recursive: true, force: true, maxRetries: 3 });
   process.once('exit', remove);
@@ -40,7 +44,7 @@ export async function prepareNode(root: string, task: Task, toolkit: Toolkit): P
     compileReferences(root, folder, target),
     compileOwn(task, join(folder, 'own'), target),
   ]);
-  // Its process would live on beside the node.
+  // Otherwise esbuild's service process would keep running alongside the node.
   await stop();
   if (problem) {
     remove();

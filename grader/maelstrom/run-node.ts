@@ -1,59 +1,62 @@
 import { join } from 'node:path';
-import type { OpenNode } from '../harness/cluster/held-node.ts';
-import { holdInRealm, type Held } from './hold-in-realm.ts';
+import type { OpenNode } from '../harness/cluster/hosted-node.ts';
+import { hostInRealm, type CompiledNodeCode } from './host-in-realm.ts';
 import { exitCodes, type ExitCode } from '../results/exit-code.ts';
 import type { ClientBinding } from './client-binding.ts';
-import { loadSentence } from './fault-sentence.ts';
+import { formatLoadFault } from './format-fault.ts';
 import { LINE_CHARACTERS_MAX, readLines } from '../isolate/read-lines.ts';
 import { linKv } from './lin-kv.ts';
 import { openNodeDisk } from './node-disk.ts';
 import { NodeSession } from './node-session.ts';
-import { realTime } from './outside.ts';
+import { realTime } from './real-time.ts';
 import { takeOverStdio, type Stdio } from './take-over-stdio.ts';
 
-/** Which parts serve Maelstrom's clients, and how. */
+/** The client binding for each part that can serve Maelstrom's clients. */
 export const bindings: Readonly<Record<string, ClientBinding>> = { store: linKv };
 
 export interface NodeSettings {
-  /** Where the server's disk lies; a file in it is named by the server. */
+  /** The folder for the disk file, which is named after the server. */
   readonly dir: string;
-  /** False begins with an empty disk, whatever is there: Maelstrom starts every test with empty stores. */
+  /** Whether to keep existing disk contents. Maelstrom expects each test to start with empty stores. */
   readonly isKept: boolean;
   readonly seed: number;
 }
 
-/** Runs a task's node on this process's standard input and output, until the input ends. Compiled code may be removed then. */
+/**
+ * Runs a task's node on standard input and output until the input ends. The compiled files may be deleted once
+ * `onLoaded` is called.
+ */
 export async function runTaskNode(
-  held: Held,
+  code: CompiledNodeCode,
   settings: NodeSettings,
   onLoaded: () => void = () => undefined,
 ): Promise<ExitCode> {
-  const binding = bindings[held.part];
-  if (!binding) throw new Error(`The part ${held.part} has no Maelstrom workload.`);
-  const gone = new AbortController();
-  const stdio = takeOverStdio(() => gone.abort());
+  const binding = bindings[code.part];
+  if (!binding) throw new Error(`The part ${code.part} has no Maelstrom workload.`);
+  const outputClosed = new AbortController();
+  const stdio = takeOverStdio(() => outputClosed.abort());
   process.setSourceMapsEnabled(true);
-  const holder = holdInRealm(held);
-  const fault = await holder.load(0);
+  const host = hostInRealm(code);
+  const fault = await host.load(0);
   onLoaded();
   if (fault) {
-    stdio.say(loadSentence(fault));
+    stdio.log(formatLoadFault(fault));
     return exitCodes.notLoaded;
   }
-  return serve({ open: (birth) => holder.openNode(0, birth), binding, stdio, settings, gone: gone.signal });
+  return serve({ open: (init) => host.openNode(0, init), binding, stdio, settings, gone: outputClosed.signal });
 }
 
-export interface Service {
+export interface ServeOptions {
   readonly open: OpenNode;
   readonly binding: ClientBinding;
   readonly stdio: Stdio;
   readonly settings: NodeSettings;
-  /** Nobody reads what is written. */
+  /** Aborted when the reader of the output goes away. */
   readonly gone?: AbortSignal;
 }
 
-/** Serves lines of standard input with a node until there are no more. Answers with the exit code. */
-export async function serve({ open, binding, stdio, settings, gone }: Service): Promise<ExitCode> {
+/** Runs a node session on standard input until it ends, and returns the exit code. */
+export async function serve({ open, binding, stdio, settings, gone }: ServeOptions): Promise<ExitCode> {
   const { dir, isKept, seed } = settings;
   const session = new NodeSession({
     open,
@@ -62,22 +65,22 @@ export async function serve({ open, binding, stdio, settings, gone }: Service): 
     seed,
     time: realTime,
     send: (envelope) => stdio.writeLine(JSON.stringify(envelope)),
-    say: stdio.say,
+    log: stdio.log,
   });
   readLines(process.stdin, {
-    onLine: (line) => session.hear(line),
-    onFlood: () => stdio.say(`Ignored a line of more than ${LINE_CHARACTERS_MAX} characters.`),
+    onLine: (line) => session.receive(line),
+    onFlood: () => stdio.log(`Ignored a line of more than ${LINE_CHARACTERS_MAX} characters.`),
     onEnd: () => session.close(),
   });
   gone?.addEventListener('abort', () => session.close());
   const end = await session.ended;
   process.stdin.destroy();
   if (end.kind === 'closed') return exitCodes.passed;
-  stdio.say(end.message);
+  stdio.log(end.message);
   return end.kind === 'fault' ? exitCodes.failed : exitCodes.usage;
 }
 
-/** Where the disks of nodes lie whose folder nobody named. */
+/** The default folder for node disks. */
 export function nodeFolder(root: string): string {
   return join(root, '.grade', 'node');
 }

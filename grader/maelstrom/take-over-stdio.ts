@@ -1,15 +1,15 @@
 import { Console } from 'node:console';
 
 export interface Stdio {
-  /** Writes a line to standard output; nothing else in this process can. */
+  /** Writes a line to the real standard output. */
   readonly writeLine: (line: string) => void;
-  /** One line on standard error. */
-  readonly say: (line: string) => void;
+  /** Writes a line to standard error. */
+  readonly log: (line: string) => void;
 }
 
 /**
- * Keeps standard output for the protocol alone: what anybody prints, by the console or by the stream, now or
- * when the code is loaded, goes to standard error. `onReaderGone` hears when nobody reads any more.
+ * Reserves standard output for the protocol by redirecting `console` and `process.stdout.write` to standard error.
+ * Calls `onReaderGone` if either stream fails, as when its reader exits.
  */
 export function takeOverStdio(onReaderGone: () => void): Stdio {
   const { stdout, stderr } = process;
@@ -24,7 +24,7 @@ export function takeOverStdio(onReaderGone: () => void): Stdio {
     writeLine: (line) => {
       write(`${line}\n`);
     },
-    say: (line) => {
+    log: (line) => {
       stderr.write(`${line}\n`);
     },
   };

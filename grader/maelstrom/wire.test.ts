@@ -21,13 +21,13 @@ describe('errors', () => {
     expect(isDefinite(code)).toBe(definite);
   });
 
-  test.each([2, 23, 999, 1000, 1234, -1, 1.5, '11', null, undefined])('%j means nothing definite', (code) => {
+  test.each([2, 23, 999, 1000, 1234, -1, 1.5, '11', null, undefined])('%j is not a definite error code', (code) => {
     expect(isDefinite(code)).toBe(false);
   });
 });
 
-describe('lines', () => {
-  test('a message, whatever else it carries', () => {
+describe('parseLine', () => {
+  test('parses a message and ignores extra envelope fields', () => {
     const line = '{"id":4,"src":"c1","dest":"n1","body":{"type":"read","key":0,"msg_id":3}}';
     expect(parseLine(line)).toEqual({ envelope: { src: 'c1', dest: 'n1', body: { type: 'read', key: 0, msg_id: 3 } } });
   });

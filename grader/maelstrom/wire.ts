@@ -1,7 +1,10 @@
 import { isRecord } from '../harness/kernel/plain.ts';
 import { errorCodes } from '../harness/node/kv.ts';
 
-/** Maelstrom's wire protocol: one JSON object a line. https://github.com/jepsen-io/maelstrom, doc/protocol.md. */
+/**
+ * A message in Maelstrom's wire protocol, sent as one JSON object per line. See doc/protocol.md in
+ * https://github.com/jepsen-io/maelstrom.
+ */
 
 export interface Envelope {
   readonly src: string;
@@ -24,10 +27,10 @@ export function errorBody(name: keyof typeof errorCodes, text: string): Body {
 
 export type ParsedLine =
   | { readonly envelope: Envelope }
-  /** `asked` is set where the line can still be answered: it names who asked, and as what. */
+  /** `asked` holds the sender and message id if they are readable, so that an error reply can be sent. */
   | { readonly problem: string; readonly asked?: { readonly by: string; readonly msgId: number } };
 
-/** Reads one line, or says in a few words what is wrong with it. */
+/** Parses one line, or describes why it is invalid. */
 export function parseLine(line: string): ParsedLine {
   let value: unknown;
   try {
@@ -37,23 +40,23 @@ export function parseLine(line: string): ParsedLine {
   }
   if (!isRecord(value)) return { problem: 'it is not a JSON object' };
   const { src, dest, body } = value;
-  const problem = problemOf(value);
+  const problem = validateEnvelope(value);
   if (problem === null) return { envelope: { src, dest, body } as Envelope };
   const msgId = isRecord(body) ? body['msg_id'] : undefined;
-  return { problem, ...(typeof src === 'string' && isWhole(msgId) && { asked: { by: src, msgId } }) };
+  return { problem, ...(typeof src === 'string' && isInteger(msgId) && { asked: { by: src, msgId } }) };
 }
 
-function problemOf({ src, dest, body }: Readonly<Record<string, unknown>>): string | null {
+function validateEnvelope({ src, dest, body }: Readonly<Record<string, unknown>>): string | null {
   if (typeof src !== 'string') return '`src` is not a string';
   if (typeof dest !== 'string') return '`dest` is not a string';
   if (!isRecord(body)) return '`body` is not an object';
   if (typeof body['type'] !== 'string') return "the body's `type` is not a string";
   for (const field of ['msg_id', 'in_reply_to']) {
-    if (body[field] !== undefined && !isWhole(body[field])) return `the body's \`${field}\` is not a whole number`;
+    if (body[field] !== undefined && !isInteger(body[field])) return `the body's \`${field}\` is not a whole number`;
   }
   return null;
 }
 
-function isWhole(value: unknown): value is number {
+function isInteger(value: unknown): value is number {
   return Number.isSafeInteger(value);
 }

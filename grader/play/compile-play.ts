@@ -4,73 +4,76 @@ import { join } from 'node:path';
 import { build, transform, type Plugin } from 'esbuild';
 import type { Schedule } from '../harness/cluster/schedule.ts';
 import type { NodeId } from '../harness/node/node.ts';
-import { namesByHand, openingOf } from '../harness/protocol/by-hand.ts';
-import { referencesFor } from '../harness/suite/realm-holder.ts';
+import { manualRunNodeIds, initialSchedule } from '../harness/protocol/manual-run.ts';
+import { referencesFor } from '../harness/suite/realm-code-host.ts';
 import type { PlayableRun } from '../harness/suite/outcome.ts';
 import type { Stage } from '../harness/protocol/stage.ts';
 import type { LoadProblem, Task } from '../results/model.ts';
 import { escapeText } from '../support/escape.ts';
 import { referencesIn } from '../workbook/reference-in.ts';
-import { compileOwn } from '../runner/compile/compile-own.ts';
+import { compileEarlierParts } from '../runner/compile/compile-earlier-parts.ts';
 import { HARNESS_NAME, type CompiledScript } from '../runner/compile/compile-script.ts';
 import { compileSubmission } from '../runner/compile/compile-submission.ts';
 import { exportedNames } from '../runner/compile/exported-names.ts';
 import { hasStubs, readSource } from '../runner/read-source.ts';
 import type { Toolkit } from '../runner/toolkit.ts';
 import { newWorkFolder } from '../runner/work-folder.ts';
-import { sealedFiles } from '../workbook/sealed-files.ts';
-import { shownPuzzle, type Puzzle, type ShownPuzzle } from '../workbook/puzzle.ts';
+import { archivePlugin } from '../workbook/archive.ts';
+import { toPuzzleView, type Puzzle, type PuzzleView } from '../workbook/puzzle.ts';
 
-/** What the engine is told about the learner's code. */
+/** Describes the task to the engine, the web worker that runs the cluster. */
 export interface EngineSetup {
   readonly task: string;
   readonly part: string;
   readonly exports: readonly string[];
 }
 
-/** Servers to be played with. */
-export interface Place {
-  /** What follows # in the address; empty for the page's own. */
+/** A cluster configuration from which the user can start playing. */
+export interface StartingPoint {
+  /** The URL fragment that selects it; empty for the default. */
   readonly name: string;
   readonly nodes: readonly NodeId[];
-  /** Every run begins so. */
+  /** The initial steps, which the user can't undo. */
   readonly opening: Schedule;
-  /** Where it isn't the protocol's usual. */
+  /** The cluster's settings, if they differ from the protocol's defaults. */
   readonly stage?: Stage;
-  /** A run to begin with, up to its last step but one. */
+  /** A failed run to load, paused before its last step. */
   readonly failed?: Pick<FailedRun, 'schedule' | 'summary'>;
 }
 
-/** What the page is told about the run. */
+/** The configuration embedded in the page's script. */
 export interface PlaySetup {
   readonly task: string;
-  /** The first is where a page without more in its address begins. */
-  readonly places: readonly [Place, ...Place[]];
-  /** The learner's code plays, and the reference can be asked what it would do. */
+  /** The starting points. The first is used if the URL has no fragment. */
+  readonly places: readonly [StartingPoint, ...StartingPoint[]];
+  /** Whether the learner's code runs, which enables comparison with the reference. */
   readonly isYours: boolean;
-  readonly puzzle?: ShownPuzzle;
+  readonly puzzle?: PuzzleView;
 }
 
-/** A run that failed, and the name of its place. */
+/** A replayable failure. `name` is the URL fragment that opens it. */
 export interface FailedRun extends PlayableRun {
   readonly name: string;
-  /** What went wrong. */
+  /** The failure message. */
   readonly summary: string;
 }
 
-/** What is played, where it isn't the learner's cluster on the usual stage and from its start. */
-export interface PlayedFrom {
+/** Alternatives to the default, which is a fresh cluster running the learner's code. */
+export interface PlayOptions {
   readonly puzzle?: Puzzle;
   readonly stage?: Stage;
   readonly failed?: readonly FailedRun[];
 }
 
 export interface PlayScripts {
-  /** The learner's code, and the engine that runs it beside the page. */
+  /** The web worker's script: the learner's code and the simulator. */
   readonly engine: string;
-  /** What is seen and clicked. */
+  /** The user interface's script. */
   readonly page: string;
-  /** Who plays: the learner, in a capstone with earlier parts that are the learner's too, or the reference for a file that isn't written yet. */
+  /**
+   * Which code runs: the learner's file, that file plus their earlier parts (in a capstone), or the reference if the
+   * file still has stubs.
+   */
   readonly player: 'yours' | 'all yours' | 'reference';
 }
 
@@ -78,12 +81,12 @@ export async function compilePlay(
   root: string,
   task: Task,
   toolkit: Toolkit,
-  from: PlayedFrom = {},
+  options: PlayOptions = {},
 ): Promise<PlayScripts | LoadProblem> {
-  const { puzzle } = from;
+  const { puzzle } = options;
   const isReference = await hasStubs(await readSource(task.submission, task.submission));
-  const yours = isReference ? {} : await compileYours(root, task, toolkit);
-  if ('message' in yours) return yours as LoadProblem;
+  const learnerCode = isReference ? {} : await compileLearnerFiles(root, task, toolkit);
+  if ('message' in learnerCode) return learnerCode as LoadProblem;
   const { id, manifest } = task;
   const isYours = !isReference && !puzzle;
   const engine = await engineScript(root, referencesFor(manifest.part, puzzle ? [] : [id]), {
@@ -93,20 +96,20 @@ export async function compilePlay(
   });
   const page = await pageScript(root, {
     task: id,
-    places: placesOf(manifest.part, from),
+    places: startingPointsOf(manifest.part, options),
     isYours,
-    ...(puzzle && { puzzle: shownPuzzle(puzzle) }),
+    ...(puzzle && { puzzle: toPuzzleView(puzzle) }),
   });
-  const player = isReference ? 'reference' : Object.keys(yours).length > 1 ? 'all yours' : 'yours';
-  // The learner's code stands first and as it was written, so that a debugger shows it.
-  return { engine: `${await yoursScript(yours)}${engine}`, page, player };
+  const player = isReference ? 'reference' : Object.keys(learnerCode).length > 1 ? 'all yours' : 'yours';
+  // The learner's code comes first and is not minified, so that it is readable in a debugger.
+  return { engine: `${await learnerScript(learnerCode)}${engine}`, page, player };
 }
 
-function placesOf(part: string, { puzzle, stage, failed = [] }: PlayedFrom): PlaySetup['places'] {
-  const [first, ...others] = failed.map(({ name, stage: at, schedule, summary }): Place => ({
+function startingPointsOf(part: string, { puzzle, stage, failed = [] }: PlayOptions): PlaySetup['places'] {
+  const [first, ...others] = failed.map(({ name, stage: at, schedule, summary }): StartingPoint => ({
     name,
-    nodes: namesByHand(part, at),
-    opening: startsOf(schedule),
+    nodes: manualRunNodeIds(part, at),
+    opening: leadingStartSteps(schedule),
     stage: at,
     failed: { schedule, summary: escapeText(summary) },
   }));
@@ -115,21 +118,23 @@ function placesOf(part: string, { puzzle, stage, failed = [] }: PlayedFrom): Pla
     return [
       {
         name: '',
-        nodes: namesByHand(part),
+        nodes: manualRunNodeIds(part),
         opening: puzzle.schedule.slice(0, puzzle.opening),
         stage: { checkers: [puzzle.breaks] },
       },
     ];
-  return [{ name: '', nodes: namesByHand(part, stage), opening: openingOf(part, stage), ...(stage && { stage }) }];
+  return [
+    { name: '', nodes: manualRunNodeIds(part, stage), opening: initialSchedule(part, stage), ...(stage && { stage }) },
+  ];
 }
 
-function startsOf(schedule: Schedule): Schedule {
+function leadingStartSteps(schedule: Schedule): Schedule {
   const first = schedule.findIndex(({ choice }) => choice.do !== 'start');
   return schedule.slice(0, first);
 }
 
-/** The learner's files by task, each a script that leaves its exports in a name: a page can import nothing, just as an isolated process. */
-async function compileYours(
+/** Compiles the learner's files, keyed by task id. They become scripts, because the page can't import modules. */
+async function compileLearnerFiles(
   root: string,
   task: Task,
   toolkit: Toolkit,
@@ -148,7 +153,7 @@ async function compileYours(
     const outfile = join(folder, 'yours.json');
     const { problem } = await compileSubmission({ ...target, task: await read(task), outfile });
     if (problem) return problem;
-    const { own } = await compileOwn(
+    const { own } = await compileEarlierParts(
       { ...task, own: await Promise.all((task.own ?? []).map(read)) },
       join(folder, 'own'),
       target,
@@ -169,18 +174,18 @@ async function compileYours(
   }
 }
 
-async function yoursScript(codes: Readonly<Record<string, string>>): Promise<string> {
+async function learnerScript(codes: Readonly<Record<string, string>>): Promise<string> {
   const loaders = Object.entries(codes).map(
     ([id, code]) => `${JSON.stringify(id)}: (${HARNESS_NAME}) => {\n${code}\nreturn $exports;\n},\n`,
   );
   return (await transform(`var yours = {\n${loaders.join('')}};`, { charset: 'utf8', legalComments: 'none' })).code;
 }
 
-/** Engine, protocol and references, minified: nobody reads a solution by accident. */
+/** Bundles the simulator, protocols and references. Minified so that learners don't read a solution by accident. */
 function engineScript(root: string, references: readonly string[], setup: EngineSetup): Promise<string> {
   const files = referencesIn(root);
-  return bundled(root, [
-    // Before all else: the engine looks for these as it is loaded.
+  return bundleForBrowser(root, [
+    // Must come first: the engine uses these globals while it loads.
     `import ${at(root, 'node-globals.ts')};`,
     `import { start } from ${at(root, 'engine.ts')};`,
     ...references.map((id, i) => `import * as reference${i} from ${JSON.stringify(files.get(id))};`),
@@ -189,14 +194,14 @@ function engineScript(root: string, references: readonly string[], setup: Engine
 }
 
 function pageScript(root: string, setup: PlaySetup): Promise<string> {
-  return bundled(root, [`import { start } from ${at(root, 'main.ts')};`, `start(${JSON.stringify(setup)});`]);
+  return bundleForBrowser(root, [`import { start } from ${at(root, 'main.ts')};`, `start(${JSON.stringify(setup)});`]);
 }
 
 function at(root: string, file: string): string {
   return JSON.stringify(join(root, 'grader/web/play', file));
 }
 
-async function bundled(root: string, lines: readonly string[]): Promise<string> {
+async function bundleForBrowser(root: string, lines: readonly string[]): Promise<string> {
   const { outputFiles } = await build({
     stdin: { contents: lines.join('\n'), resolveDir: root, loader: 'js' },
     bundle: true,
@@ -207,21 +212,23 @@ async function bundled(root: string, lines: readonly string[]): Promise<string> 
     charset: 'utf8',
     legalComments: 'none',
     logLevel: 'silent',
-    plugins: [standIns(root), sealedFiles(root)],
+    plugins: [browserAliases(root), archivePlugin(root)],
   });
   return outputFiles[0]?.text.trim() ?? '';
 }
 
-/** What only Node.js has, and what only the workbook's own package knows. */
-function standIns(root: string): Plugin {
-  const places: Readonly<Record<string, string>> = {
+/** Resolves `node:crypto` to a browser shim and `#harness` to its source file. */
+function browserAliases(root: string): Plugin {
+  const aliases: Readonly<Record<string, string>> = {
     'node:crypto': 'grader/web/play/node-crypto.ts',
     '#harness': 'grader/api/harness.ts',
   };
   return {
     name: 'stand-ins',
     setup: (setup) => {
-      setup.onResolve({ filter: /^(node:crypto|#harness)$/ }, ({ path }) => ({ path: join(root, places[path] ?? '') }));
+      setup.onResolve({ filter: /^(node:crypto|#harness)$/ }, ({ path }) => ({
+        path: join(root, aliases[path] ?? ''),
+      }));
     },
   };
 }

@@ -2,23 +2,26 @@ import { join } from 'node:path';
 import { build } from 'esbuild';
 import type { LoadProblem, Task } from '../results/model.ts';
 import { escapeText } from '../support/escape.ts';
-import { fill } from '../report/html/page.ts';
+import { renderTemplate } from '../report/html/page.ts';
 import { policyHash, scriptData } from '../report/html/pictures.ts';
 import type { Toolkit } from '../runner/toolkit.ts';
-import { compilePlay, type PlayedFrom } from './compile-play.ts';
+import { compilePlay, type PlayOptions } from './compile-play.ts';
 
-/** A page in which the learner's own cluster is played by hand, or one with a mistake in it that is to be broken; or why the file can't be loaded. */
+/**
+ * Renders the `grade play` page, in which the user schedules a cluster's events by hand. Returns a problem if the
+ * learner's file can't be compiled.
+ */
 export async function renderPlay(
   root: string,
   task: Task,
   toolkit: Toolkit,
-  from: PlayedFrom = {},
+  options: PlayOptions = {},
 ): Promise<string | LoadProblem> {
-  const scripts = await compilePlay(root, task, toolkit, from);
+  const scripts = await compilePlay(root, task, toolkit, options);
   if ('message' in scripts) return scripts;
   const { engine, page, player } = scripts;
   const { title, file } = task.manifest;
-  const who = from.puzzle
+  const introduction = options.puzzle
     ? 'This cluster runs code with a deliberate bug. You control the network.'
     : {
         'yours': `The cluster runs your ${file}, with references for the other parts.`,
@@ -34,11 +37,11 @@ export async function renderPlay(
   });
   const view = {
     title: escapeText(title),
-    who: escapeText(who),
+    who: escapeText(introduction),
     css: outputFiles[0]?.text ?? '',
     engine: scriptData(engine),
     page,
     hash: policyHash(page),
   };
-  return fill({ template: 'play.html.hbs', partials: { style: 'report.css' }, helpers: {}, view }, root);
+  return renderTemplate({ template: 'play.html.hbs', partials: { style: 'report.css' }, helpers: {}, view }, root);
 }

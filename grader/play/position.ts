@@ -1,66 +1,66 @@
 import type { NextStep } from '../harness/cluster/next-steps.ts';
-import type { OpenRun } from '../harness/cluster/replay.ts';
+import type { StepwiseRun } from '../harness/cluster/replay.ts';
 import type { Choice, Schedule, ScheduleStep } from '../harness/cluster/schedule.ts';
-import type { Parcel } from '../harness/cluster/surroundings.ts';
+import type { Parcel } from '../harness/cluster/fleet-environment.ts';
 import { isClient, type NodeId } from '../harness/node/node.ts';
 import type { RunEnding } from '../harness/suite/outcome.ts';
-import { endOfRun } from '../harness/suite/end-of-run.ts';
+import { traceTail } from '../harness/suite/trace-tail.ts';
 import { endingOf } from '../harness/suite/run-ending.ts';
-import { tellCause } from '../harness/telling/transcript.ts';
-import { describeMessage, describeReply, describeRequest } from '../harness/telling/describe.ts';
+import { formatTrigger } from '../harness/transcript/transcript.ts';
+import { describeMessage, describeReply, describeRequest } from '../harness/transcript/describe.ts';
 import type { Diagram } from '../results/diagram.ts';
 import { diagramOfEvents } from '../report/diagram/diagram-of.ts';
-import { labelOf, namesIn, replyLabelOf, timerLabelOf } from '../report/diagram/labels.ts';
+import { labelOf, collectDigestNames, replyLabelOf, timerLabelOf } from '../report/diagram/labels.ts';
 import { escapeText } from '../support/escape.ts';
 
-/** Where somebody who plays by hand stands: what has happened, and what can be chosen next. */
-export interface Position {
+/** The state of an interactive run: the steps so far and the possible next steps. */
+export interface PlayPosition {
   readonly schedule: Schedule;
-  /** Null for a run that can't be drawn, since a state or message has lost its shape. */
+  /** Null if a malformed state or message prevents drawing. */
   readonly diagram: Diagram | null;
-  /** What happened last, as a transcript tells it. */
+  /** Transcript lines for the latest step. */
   readonly lines: readonly string[];
   readonly ending: RunEnding | undefined;
-  /** Of the trace, as `grade replay` tells it. */
+  /** The trace hash, as printed by `grade replay`. */
   readonly hash: string;
-  /** Node by node. */
-  readonly options: readonly Option[];
-  /** The same, of what seldom goes wrong. */
-  readonly faults: readonly Option[];
+  /** The ordinary next steps, ordered by node. */
+  readonly options: readonly StepOption[];
+  /** The faults that can be injected next, ordered by node. */
+  readonly faults: readonly StepOption[];
 }
 
-/** So many messages that have arrived at a node are offered once more. */
-const MOST_REPEATED = 6;
-/** Of a long run the last events are drawn, so many or up to twice as many: each click draws them anew. */
-const SEEN = 500;
+/** How many delivered messages per node are offered for duplicate delivery. */
+const REDELIVERIES_MAX = 6;
+/** Every click redraws the diagram, so a long run shows only its last events: between this number and twice as many. */
+const DRAWN_EVENTS = 500;
 
-export interface Option {
+export interface StepOption {
   readonly step: ScheduleStep;
   readonly node: NodeId;
-  /** What would happen there, in a few words. */
+  /** The button's text. */
   readonly label: string;
 }
 
-export function positionIn(open: OpenRun): Position {
+export function positionOf(open: StepwiseRun): PlayPosition {
   const { run } = open;
   const all = run.trace.events;
-  const events = endOfRun(all, SEEN + (all.length % SEEN));
+  const events = traceTail(all, DRAWN_EVENTS + (all.length % DRAWN_EVENTS));
   const ending = endingOf(run);
-  const nameOf = namesIn(events);
+  const nameOf = collectDigestNames(events);
   const nodes = events[0]?.kind === 'begin' ? Object.keys(events[0].states) : [];
-  const inShort: TellCarried = ({ message, reply, from }) =>
+  const formatShort: MessageFormatter = ({ message, reply, from }) =>
     `${reply ? replyLabelOf(message, reply.value) : labelOf(message, nameOf)} from ${from}`;
-  const optionsAt = (node: NodeId, steps: readonly NextStep[]): readonly Option[] => {
-    const options = steps.map((one) => ({ one, label: labelFor(one, inShort) }));
-    // Who chooses between two messages has to see how they differ.
-    const isAlone = (label: string): boolean => options.filter((option) => option.label === label).length === 1;
+  const optionsAt = (node: NodeId, steps: readonly NextStep[]): readonly StepOption[] => {
+    const options = steps.map((one) => ({ one, label: labelFor(one, formatShort) }));
+    // Use the full description where two short labels would be identical.
+    const isUnique = (label: string): boolean => options.filter((option) => option.label === label).length === 1;
     return options.map(({ one, label }) => ({
       step: one.step,
       node,
-      label: isAlone(label) ? label : labelFor(one, inFull),
+      label: isUnique(label) ? label : labelFor(one, formatFull),
     }));
   };
-  const optionsIn = (steps: readonly NextStep[]): readonly Option[] =>
+  const optionsIn = (steps: readonly NextStep[]): readonly StepOption[] =>
     nodes.flatMap((node) =>
       optionsAt(
         node,
@@ -68,25 +68,25 @@ export function positionIn(open: OpenRun): Position {
       ),
     );
   const diagram = diagramOfEvents(() => events, ending);
-  // What the code fails at is not in the trace.
+  // A step in which the code fails is not recorded in the trace.
   const { node, event } = run.error ?? {};
   return {
     schedule: run.schedule,
     diagram,
     lines:
       node !== undefined && event
-        ? [escapeText(tellCause(node, event))]
+        ? [escapeText(formatTrigger(node, event))]
         : linesAfter(run.schedule.at(-1)?.choice, diagram?.moments.at(-1)?.lines ?? []),
     ending,
     hash: run.trace.hash(),
     options: optionsIn(open.next()),
-    faults: optionsIn(withFewRepeated(open.faults())).map((one) =>
+    faults: optionsIn(limitRedeliveries(open.faults())).map((one) =>
       one.step.choice.do === 'deliver' ? { ...one, label: `once more ${one.label}` } : one,
     ),
   };
 }
 
-/** What is told of the last moment, which is older than the step where that did nothing to any server. */
+/** Adjusts the last diagram row's transcript for choices that add no row of their own, such as arming a crash. */
 function linesAfter(choice: Choice | undefined, lines: readonly string[]): readonly string[] {
   switch (choice?.do) {
     case 'lose':
@@ -107,32 +107,34 @@ function linesAfter(choice: Choice | undefined, lines: readonly string[]): reado
   }
 }
 
-/** Of what has arrived, the latest that says something different: there is more with every step. */
-function withFewRepeated(faults: readonly NextStep[]): readonly NextStep[] {
+/**
+ * Limits duplicate deliveries to each node's latest distinct messages. Otherwise the list would grow with every step.
+ */
+function limitRedeliveries(faults: readonly NextStep[]): readonly NextStep[] {
   const repeated = new Map<NodeId, Set<string>>();
   const isKept = (one: NextStep): boolean => {
     if (one.step.choice.do !== 'deliver') return true;
     const labels = repeated.get(one.node) ?? new Set();
     repeated.set(one.node, labels);
-    return labels.size < MOST_REPEATED && labels.size < labels.add(labelFor(one, inFull)).size;
+    return labels.size < REDELIVERIES_MAX && labels.size < labels.add(labelFor(one, formatFull)).size;
   };
   return faults.toReversed().filter(isKept).reverse();
 }
 
-type TellCarried = (carried: Pick<Parcel, 'message' | 'reply' | 'from'>) => string;
+type MessageFormatter = (payload: Pick<Parcel, 'message' | 'reply' | 'from'>) => string;
 
-const inFull: TellCarried = ({ message, reply, from }) =>
+const formatFull: MessageFormatter = ({ message, reply, from }) =>
   `${reply ? describeReply(message, reply.value) : describeMessage(message)} from ${from}`;
 
-function labelFor({ step: { choice }, node, parcel }: NextStep, told: TellCarried): string {
-  const carried = parcel ? told(parcel) : '';
+function labelFor({ step: { choice }, node, parcel }: NextStep, format: MessageFormatter): string {
+  const payload = parcel ? format(parcel) : '';
   switch (choice.do) {
     case 'deliver':
-      return carried;
+      return payload;
     case 'inject':
-      return `${told(choice)}, a lie`;
+      return `${format(choice)}, a lie`;
     case 'lose':
-      return `loses ${carried}`;
+      return `loses ${payload}`;
     case 'fire':
       return timerLabelOf(node, choice.timer);
     case 'give-up':

@@ -4,7 +4,7 @@ import type { Task } from '../results/model.ts';
 import { newWorkFolder } from '../runner/work-folder.ts';
 import type { Puzzle } from '../workbook/puzzle.ts';
 
-/** Hands over the task with a puzzle's code in the place of the learner's, for as long as `use` takes. */
+/** Calls `use` with a temporary copy of the task whose submission is the puzzle's code. */
 export async function withPuzzle<T>(
   { own: _own, ...task }: Task,
   { code }: Puzzle,

@@ -3,8 +3,8 @@ import { basename, join } from 'node:path';
 import { syncFolder } from '../support/replace-file.ts';
 
 /**
- * Keeps a copy of a learner's file in `.grade/backup/`, under the next free number, and answers with its path
- * once it is on disk. Nothing is ever written over. Throws the system's error where that fails, and leaves no half of a copy.
+ * Saves a copy of a learner's file in `.grade/backup/` under the next free number, and returns its path once it is
+ * synced. Never overwrites a backup. On failure, removes the partial copy and throws.
  */
 export async function backUp(root: string, task: string, file: string, bytes: Uint8Array): Promise<string> {
   const folder = join(root, '.grade', 'backup', task);
@@ -14,7 +14,7 @@ export async function backUp(root: string, task: string, file: string, bytes: Ui
     try {
       await writeFile(path, bytes, { flag: 'wx', flush: true });
     } catch (error) {
-      // Another reset took this number meanwhile.
+      // A concurrent reset took this number.
       if ((error as NodeJS.ErrnoException).code === 'EEXIST') continue;
       await rm(path, { force: true });
       throw error;

@@ -5,31 +5,31 @@ import type { Stage } from '../harness/protocol/stage.ts';
 import type { PlayableRun } from '../harness/suite/outcome.ts';
 import { shortId } from '../workbook/task-id.ts';
 
-/** A run that somebody has played by hand, as it is kept in a file and in the page's address. */
+/** A run from `grade play`, as saved in a file or in the page's URL. */
 export interface PlayedRun {
-  /** Folder name of the task. */
+  /** The task id. */
   readonly task: string;
-  /** Name of the puzzle, where it isn't the learner's code that was played. */
+  /** The puzzle's name; absent if the run used the learner's code. */
   readonly puzzle?: string;
-  /** Where it isn't the protocol's usual one: a run had failed there, or somebody lies. */
+  /** Non-default cluster settings, such as those of a failed test or Byzantine nodes. */
   readonly stage?: Stage;
   readonly schedule: Schedule;
 }
 
-/** Nobody draws more than that. */
+/** The most servers, and the most clients, that a playable cluster may have. */
 export const NODES_MAX = 9;
 
-/** A mark for what may be missing. */
-type Field = 'node' | 'node?' | 'number' | 'number?' | 'text' | 'request';
+/** A trailing `?` marks an optional field. */
+type FieldType = 'node' | 'node?' | 'number' | 'number?' | 'text' | 'request';
 
-const parcel: Readonly<Record<string, Field>> = { cause: 'number', to: 'node', nth: 'number' };
+const messageFields: Readonly<Record<string, FieldType>> = { cause: 'number', to: 'node', nth: 'number' };
 
-/** What can be chosen by hand, or happens in a run that had failed, and what is to be said about it. */
-const choices: Readonly<Partial<Record<Choice['do'], Readonly<Record<string, Field>>>>> = {
+/** The fields of each kind of choice that a saved run may contain. */
+const choiceFields: Readonly<Partial<Record<Choice['do'], Readonly<Record<string, FieldType>>>>> = {
   'start': { node: 'node' },
-  'deliver': parcel,
-  'lose': parcel,
-  'give-up': parcel,
+  'deliver': messageFields,
+  'lose': messageFields,
+  'give-up': messageFields,
   'fire': { node: 'node', timer: 'text' },
   'written': { node: 'node' },
   'ask': { node: 'node', message: 'request' },
@@ -42,23 +42,23 @@ const choices: Readonly<Partial<Record<Choice['do'], Readonly<Record<string, Fie
   'note': { text: 'text' },
 };
 
-/** Where a run is to be played again. */
-export interface RunPlace {
+/** The task and cluster that a saved run must match to be replayed. */
+export interface ReplayTarget {
   readonly task: string;
   readonly nodes: readonly NodeId[];
   readonly puzzle?: { readonly name: string };
   readonly stage?: Stage | undefined;
 }
 
-/** What a kept run says of where it was played. */
-export function placeOfRun(text: string): Pick<PlayedRun, 'puzzle' | 'stage'> {
-  const kept = parsed(text);
-  if (!isRecord(kept)) return {};
-  const { puzzle, stage } = kept;
+/** Extracts the puzzle and cluster settings from a saved run, omitting invalid values. */
+export function readRunSetup(text: string): Pick<PlayedRun, 'puzzle' | 'stage'> {
+  const saved = tryParseJson(text);
+  if (!isRecord(saved)) return {};
+  const { puzzle, stage } = saved;
   return { ...(typeof puzzle === 'string' && { puzzle }), ...(isStage(stage) && { stage }) };
 }
 
-const parts: Readonly<Record<keyof Stage, (value: unknown) => boolean>> = {
+const stageValidators: Readonly<Record<keyof Stage, (value: unknown) => boolean>> = {
   seed: isCount,
   servers: (value) => isCount(value) && value > 0 && value <= NODES_MAX,
   clients: (value) => isCount(value) && value <= NODES_MAX,
@@ -72,11 +72,13 @@ const parts: Readonly<Record<keyof Stage, (value: unknown) => boolean>> = {
 function isStage(value: unknown): value is Stage {
   return (
     isRecord(value) &&
-    Object.entries(value).every(([name, part]) => Object.hasOwn(parts, name) && parts[name as keyof Stage](part))
+    Object.entries(value).every(
+      ([name, part]) => Object.hasOwn(stageValidators, name) && stageValidators[name as keyof Stage](part),
+    )
   );
 }
 
-/** A failing run that is kept with a result. */
+/** Checks the shape of a failing run read from a stored result. */
 export function isPlayableRun(value: unknown): value is PlayableRun {
   return (
     isRecord(value) &&
@@ -94,33 +96,37 @@ function isNames(value: unknown): boolean {
   return Array.isArray(value) && value.every((name) => typeof name === 'string');
 }
 
-/** The choices that a text keeps; a sentence where it keeps none of this task. `called` is what people call the text. */
+/**
+ * Parses and validates a saved run. Returns its schedule or an error message, in which `sourceName` names the input.
+ */
 export function readPlayedRun(
   text: string,
-  called: string,
-  { task, nodes, puzzle, stage }: RunPlace,
+  sourceName: string,
+  { task, nodes, puzzle, stage }: ReplayTarget,
 ): Schedule | string {
-  const again = `Save it again from the page that \`npx grade play ${shortId(task)}\` opens.`;
-  const kept = parsed(text);
+  const advice = `Save it again from the page that \`npx grade play ${shortId(task)}\` opens.`;
+  const saved = tryParseJson(text);
   if (
-    !isRecord(kept) ||
-    typeof kept['task'] !== 'string' ||
-    !Array.isArray(kept['schedule']) ||
-    (kept['stage'] !== undefined && !isStage(kept['stage']))
+    !isRecord(saved) ||
+    typeof saved['task'] !== 'string' ||
+    !Array.isArray(saved['schedule']) ||
+    (saved['stage'] !== undefined && !isStage(saved['stage']))
   )
-    return `${called} is not a saved run, or is damaged. ${again}`;
-  if (kept['task'] !== task)
-    return `${called} is a run of ${shortId(kept['task'])}, not ${shortId(task)}. Replay it with its own task.`;
-  if (kept['puzzle'] !== puzzle?.name)
-    return `${called} was played ${kept['puzzle'] === undefined ? 'with your own code' : 'in another puzzle'}, and can't be played here.`;
-  if (!isEqual(kept['stage'] ?? null, stage ?? null))
-    return `${called} was played with a different set of servers, and can't be played here.`;
-  const steps = kept['schedule'] as readonly unknown[];
-  const wrong = steps.findIndex((step, i) => !isStep(step, steps[i - 1], nodes));
-  return wrong < 0 ? (steps as Schedule) : `Step ${wrong + 1} in ${called} is not a valid step. ${again}`;
+    return `${sourceName} is not a saved run, or is damaged. ${advice}`;
+  if (saved['task'] !== task)
+    return `${sourceName} is a run of ${shortId(saved['task'])}, not ${shortId(task)}. Replay it with its own task.`;
+  if (saved['puzzle'] !== puzzle?.name)
+    return `${sourceName} was played ${saved['puzzle'] === undefined ? 'with your own code' : 'in another puzzle'}, and can't be played here.`;
+  if (!isEqual(saved['stage'] ?? null, stage ?? null))
+    return `${sourceName} was played with a different set of servers, and can't be played here.`;
+  const steps = saved['schedule'] as readonly unknown[];
+  const invalidIndex = steps.findIndex((step, i) => !isStep(step, steps[i - 1], nodes));
+  return invalidIndex < 0
+    ? (steps as Schedule)
+    : `Step ${invalidIndex + 1} in ${sourceName} is not a valid step. ${advice}`;
 }
 
-function parsed(text: string): unknown {
+function tryParseJson(text: string): unknown {
   try {
     return JSON.parse(text);
   } catch {
@@ -128,17 +134,20 @@ function parsed(text: string): unknown {
   }
 }
 
-/** Ids go up, and time doesn't run back. */
+/** Validates a step's fields. Ids must increase, and time must not decrease. */
 function isStep(step: unknown, before: unknown, nodes: readonly string[]): boolean {
   if (!isRecord(step) || !isRecord(step['choice'])) return false;
   const { id, at, choice } = step;
   const [idBefore, atBefore] = isRecord(before) ? [before['id'], before['at']] : [0, 0];
   if (!isCount(id) || !isCount(at) || id <= (idBefore as number) || at < (atBefore as number)) return false;
-  const { do: what, ...given } = choice;
-  const fields = typeof what === 'string' && Object.hasOwn(choices, what) ? choices[what as Choice['do']] : undefined;
-  if (!fields || !Object.keys(given).every((name) => Object.hasOwn(fields, name))) return false;
+  const { do: action, ...values } = choice;
+  const fields =
+    typeof action === 'string' && Object.hasOwn(choiceFields, action)
+      ? choiceFields[action as Choice['do']]
+      : undefined;
+  if (!fields || !Object.keys(values).every((name) => Object.hasOwn(fields, name))) return false;
   const isNode = (value: unknown): boolean => nodes.some((node) => node === value);
-  const fits: Readonly<Record<Field, (value: unknown) => boolean>> = {
+  const validators: Readonly<Record<FieldType, (value: unknown) => boolean>> = {
     'node': isNode,
     'node?': (value) => value === undefined || isNode(value),
     'number': isCount,
@@ -146,7 +155,7 @@ function isStep(step: unknown, before: unknown, nodes: readonly string[]): boole
     'text': (value) => typeof value === 'string',
     'request': isRecord,
   };
-  return Object.entries(fields).every(([name, field]) => fits[field](given[name]));
+  return Object.entries(fields).every(([name, field]) => validators[field](values[name]));
 }
 
 function isCount(value: unknown): value is number {

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { buildSync } from 'esbuild';
 import { expect, test } from 'vitest';
 import type { RunResult, Task, TestResult } from '../results/model.ts';
-import { afterRun, damagedProgress, goTo, readProgress, saveProgress } from './progress.ts';
+import { progressAfterRun, checkProgressFile, setCurrentTask, readProgress, saveProgress } from './progress.ts';
 import { fakeTask } from '../testing/fake-task.ts';
 import { scratchFolder } from '../testing/scratch.ts';
 
@@ -14,18 +14,18 @@ function result(task: string, points: number, verdict: TestResult['verdict'] = '
   return { firstSeed: 1, seeds: null, tasks: [{ task, title: 'T', file: 'f', tests: [test], points, maxPoints: 9 }] };
 }
 
-test('the best is kept beside the last', async () => {
+test('stores both the best and the latest score', async () => {
   const root = scratchFolder();
   expect(await readProgress(root)).toEqual({});
   for (const points of [3, 7, 2]) expect(await saveProgress(root, [], result('task-01-a', points))).toBeNull();
   expect(await readProgress(root)).toEqual({ 'task-01-a': { best: 7, last: 2 } });
 });
 
-test('the learner is where they have named a task, or work at an open one', async () => {
+test('a task becomes current when it is selected, or earns points while unfinished', async () => {
   const root = scratchFolder();
   const [one, two, three] = ['task-01-a', 'task-02-b', 'task-03-c'].map((id) => fakeTask(id)) as [Task, Task, Task];
   await saveProgress(root, [], result(one.id, 5));
-  for (const task of [two, three]) expect(await goTo(root, task)).toBeNull();
+  for (const task of [two, three]) expect(await setCurrentTask(root, task)).toBeNull();
   const named = await readProgress(root);
   expect(named).toEqual({
     'task-01-a': { best: 5, last: 5 },
@@ -34,40 +34,40 @@ test('the learner is where they have named a task, or work at an open one', asyn
   });
   const place = (...graded: RunResult[]): string | undefined =>
     Object.entries(
-      afterRun(
+      progressAfterRun(
         [one, two, three],
         named,
         graded.flatMap(({ tasks }) => tasks),
       ),
     ).find(([, { here }]) => here)?.[0];
   expect(place(result(two.id, 1))).toBe(two.id);
-  // A look at a starter, a run of several, and a task that was solved before lead nowhere.
+  // Scoring zero, grading several tasks or regrading a solved task doesn't change the current task.
   expect(place(result(two.id, 0))).toBe(three.id);
   expect(place(result(one.id, 6), result(two.id, 1))).toBe(three.id);
   const solved = { 'task-01-a': { best: 20, last: 20 }, 'task-02-b': { best: 3, last: 3, here: true } } as const;
-  expect(afterRun([one, two], solved, result(one.id, 20).tasks)).toEqual(solved);
+  expect(progressAfterRun([one, two], solved, result(one.id, 20).tasks)).toEqual(solved);
 });
 
-test('graders at the same time lose nothing', async () => {
+test('concurrent graders lose no updates', async () => {
   const root = scratchFolder();
   const tasks = Array.from({ length: 12 }, (_, index) => `task-${index}-x`);
   await Promise.all(tasks.map((task) => saveProgress(root, [], result(task, 1))));
   expect(Object.keys(await readProgress(root)).sort()).toEqual([...tasks].sort());
 });
 
-test('a damaged file is kept aside and does not stop anybody', async () => {
+test('backs up a damaged file and continues', async () => {
   const root = scratchFolder();
   mkdirSync(join(root, '.grade'));
   writeFileSync(join(root, '.grade/progress.json'), '{"version":1,"tas');
   expect(await readProgress(root)).toEqual({});
-  expect(await damagedProgress(root)).toContain('is damaged');
+  expect(await checkProgressFile(root)).toContain('is damaged');
   expect(await saveProgress(root, [], result('task-01-a', 1))).toBeNull();
-  expect(await damagedProgress(root)).toBeNull();
+  expect(await checkProgressFile(root)).toBeNull();
   expect(readFileSync(join(root, '.grade/progress.json.bak'), 'utf8')).toContain('"tas');
   expect(await readProgress(root)).toEqual({ 'task-01-a': { best: 1, last: 1 } });
 });
 
-test('the lock of a grader that died is broken, and what it had begun to write is gone', async () => {
+test('removes a dead grader’s lock and temporary file', async () => {
   const root = scratchFolder();
   const lock = join(root, '.grade/progress.json.lock');
   mkdirSync(lock, { recursive: true });
@@ -77,7 +77,7 @@ test('the lock of a grader that died is broken, and what it had begun to write i
   expect(readdirSync(join(root, '.grade'))).toEqual(['progress.json']);
 });
 
-test('a grader that is killed while it writes loses nothing that was written', async () => {
+test('saved progress survives a kill during a write', async () => {
   const place = scratchFolder();
   const entry = `
     import { saveProgress } from './progress.ts';
@@ -103,7 +103,7 @@ test('a grader that is killed while it writes loses nothing that was written', a
     let saved = 0;
     writer.stdout.on('data', (chunk: Buffer) => {
       saved = Number(chunk.toString().trim().split('\n').at(-1));
-      // By now it is at some place within the next write.
+      // By now the writer is partway through its next write.
       if (saved >= kill) writer.kill('SIGKILL');
     });
     await once(writer, 'close');
@@ -111,16 +111,16 @@ test('a grader that is killed while it writes loses nothing that was written', a
   }
 });
 
-test('what says nothing about the learner is not written', async () => {
+test('does not save grader errors or runs without verdicts', async () => {
   const root = scratchFolder();
   expect(await saveProgress(root, [], result('task-01-a', 0, 'grader-error'))).toBeNull();
   expect(await saveProgress(root, [], result('task-01-a', 0, 'not-run'))).toBeNull();
   expect(existsSync(join(root, '.grade'))).toBe(false);
 });
 
-test('a place that can not be written is said in a sentence', async () => {
+test('reports an unwritable folder instead of throwing', async () => {
   const root = scratchFolder();
-  // A file where the folder should be fails for every user; the mode alone stops all but root.
+  // Permissions don't stop root, so also put a file where the folder belongs.
   writeFileSync(join(root, '.grade'), '');
   chmodSync(root, 0o555);
   const { sentence, isDiskFull } = (await saveProgress(root, [], result('task-01-a', 1))) ?? {};

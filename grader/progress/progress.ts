@@ -1,54 +1,63 @@
 import { join } from 'node:path';
-import { isJudged } from '../results/is-judged.ts';
-import { keptByTask, notKept, type NotKept } from './kept-by-task.ts';
+import { isConclusive } from '../results/is-conclusive.ts';
+import { openTaskStore, toSaveFailure, type SaveFailure } from './task-store.ts';
 import type { Progress, RunResult, Task, TaskProgress, TaskResult } from '../results/model.ts';
-import { standingsOf } from './task-standing.ts';
+import { taskStatuses } from './task-status.ts';
 
 export function readProgress(root: string): Promise<Progress> {
-  return keptByTask(progressFile(root), isTaskProgress).read();
+  return openTaskStore(progressFile(root), isTaskProgress).read();
 }
 
-/** Null unless there is a record of progress that can't be read; else a sentence about it. */
-export async function damagedProgress(root: string): Promise<string | null> {
+/** Returns a warning if progress.json is damaged; otherwise null. */
+export async function checkProgressFile(root: string): Promise<string | null> {
   const file = progressFile(root);
-  if (!(await keptByTask(file, isTaskProgress).isBroken())) return null;
+  if (!(await openTaskStore(file, isTaskProgress).isBroken())) return null;
   return `${file} is damaged, so your earlier points are not shown. Your files are unchanged. Run \`npx grade all\` to recompute the points; the damaged file is kept as a backup.`;
 }
 
-/** Adds a run of the learner's own files. Answers with what kept it from being saved. */
-export async function saveProgress(root: string, tasks: readonly Task[], result: RunResult): Promise<NotKept | null> {
-  const graded = result.tasks.filter(isJudged);
+/** Records the scores from a run of the learner's files. Returns null unless saving fails. */
+export async function saveProgress(
+  root: string,
+  tasks: readonly Task[],
+  result: RunResult,
+): Promise<SaveFailure | null> {
+  const graded = result.tasks.filter(isConclusive);
   if (graded.length === 0) return null;
-  return change(root, (progress) => afterRun(tasks, progress, graded));
+  return updateProgress(root, (progress) => progressAfterRun(tasks, progress, graded));
 }
 
-/** Whoever names an open task while nothing is begun starts there. A look at another leads nobody away from what is begun. */
-export async function startOn(root: string, tasks: readonly Task[], task: Task): Promise<void> {
+/** Makes an unfinished task the current one, unless any task is partly solved. */
+export async function setCurrentTaskIfIdle(root: string, tasks: readonly Task[], task: Task): Promise<void> {
   const progress = await readProgress(root);
-  const open = standingsOf(tasks, progress).filter(({ isDone }) => !isDone);
-  if (open.some((one) => one.task.id === task.id && !one.isHere) && open.every(({ started }) => !started))
-    await goTo(root, task);
+  const unfinished = taskStatuses(tasks, progress).filter(({ isDone }) => !isDone);
+  if (
+    unfinished.some((one) => one.task.id === task.id && !one.isCurrent) &&
+    unfinished.every(({ started }) => !started)
+  )
+    await setCurrentTask(root, task);
 }
 
-/** Says where the learner goes on. Answers with what kept that from being saved. */
-export function goTo(root: string, { id }: Task): Promise<NotKept | null> {
-  return change(root, (progress) => withPlace(progress, id));
+/** Saves a task as the learner's current one. Returns null unless saving fails. */
+export function setCurrentTask(root: string, { id }: Task): Promise<SaveFailure | null> {
+  return updateProgress(root, (progress) => withCurrentTask(progress, id));
 }
 
-async function change(root: string, to: (progress: Progress) => Progress): Promise<NotKept | null> {
+async function updateProgress(root: string, transform: (progress: Progress) => Progress): Promise<SaveFailure | null> {
   const file = progressFile(root);
   try {
-    await keptByTask(file, isTaskProgress).update(to);
+    await openTaskStore(file, isTaskProgress).update(transform);
     return null;
   } catch (error) {
-    return notKept('Progress was not saved', file, error);
+    return toSaveFailure('Progress was not saved', file, error);
   }
 }
 
-/** Adds what was reached elsewhere: the best counts, and what was last here stays so. Throws where it can't be written. */
+/**
+ * Merges another workbook's progress, keeping the higher best score and the local latest score. Throws if saving fails.
+ */
 export async function mergeProgress(root: string, other: Progress): Promise<void> {
   if (Object.keys(other).length === 0) return;
-  await keptByTask(progressFile(root), isTaskProgress).update((progress) => {
+  await openTaskStore(progressFile(root), isTaskProgress).update((progress) => {
     const merged = { ...other, ...progress };
     for (const [task, entry] of Object.entries(merged))
       merged[task] = { ...entry, best: Math.max(progress[task]?.best ?? 0, other[task]?.best ?? 0) };
@@ -56,7 +65,7 @@ export async function mergeProgress(root: string, other: Progress): Promise<void
   });
 }
 
-/** Where the learner stands once these results count too. */
+/** Returns `progress` with the scores of these results. */
 export function withGraded(progress: Progress, graded: readonly TaskResult[]): Progress {
   const merged = { ...progress };
   for (const { task, points } of graded) {
@@ -65,18 +74,18 @@ export function withGraded(progress: Progress, graded: readonly TaskResult[]): P
   return merged;
 }
 
-/** The same, and where the learner is at work by now: at an open task that was graded by itself and has points. */
-export function afterRun(tasks: readonly Task[], progress: Progress, graded: readonly TaskResult[]): Progress {
+/** Like `withGraded`, but an unfinished task also becomes current if it was graded alone and earned points. */
+export function progressAfterRun(tasks: readonly Task[], progress: Progress, graded: readonly TaskResult[]): Progress {
   const merged = withGraded(progress, graded);
   const [one, ...more] = graded;
   if (!one || one.points === 0 || more.length > 0) return merged;
-  const wasOpen = standingsOf(tasks, progress).some(({ task, isDone }) => task.id === one.task && !isDone);
-  return wasOpen ? withPlace(merged, one.task) : merged;
+  const wasUnfinished = taskStatuses(tasks, progress).some(({ task, isDone }) => task.id === one.task && !isDone);
+  return wasUnfinished ? withCurrentTask(merged, one.task) : merged;
 }
 
-function withPlace(progress: Progress, place: string): Progress {
+function withCurrentTask(progress: Progress, taskId: string): Progress {
   const others = Object.entries(progress).map(([task, { best, last }]) => [task, { best, last }] as const);
-  return { ...Object.fromEntries(others), [place]: { best: 0, last: 0, ...progress[place], here: true } };
+  return { ...Object.fromEntries(others), [taskId]: { best: 0, last: 0, ...progress[taskId], here: true } };
 }
 
 function isTaskProgress(value: unknown): value is TaskProgress {

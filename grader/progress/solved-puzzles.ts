@@ -1,34 +1,34 @@
 import { join } from 'node:path';
-import { keptByTask, notKept, type ByTask } from './kept-by-task.ts';
+import { openTaskStore, toSaveFailure, type ByTask } from './task-store.ts';
 import type { Puzzle } from '../workbook/puzzle.ts';
 
-/** The fewest steps in which each puzzle of a task was solved, by its name. */
-type SolvedOfTask = Readonly<Record<string, number>>;
+/** The best step count for each solved puzzle of a task, by puzzle name. */
+type PuzzleScores = Readonly<Record<string, number>>;
 
-/** In how many steps a puzzle was solved at best; undefined where it never was. */
-export type SolvedIn = (puzzle: Pick<Puzzle, 'task' | 'name'>) => number | undefined;
+/** Returns a puzzle's best step count; undefined if it is unsolved. */
+export type BestStepsLookup = (puzzle: Pick<Puzzle, 'task' | 'name'>) => number | undefined;
 
-export async function readSolved(root: string): Promise<SolvedIn> {
-  const solved = await keptByTask(fileIn(root), isSolvedOfTask).read();
+export async function readSolved(root: string): Promise<BestStepsLookup> {
+  const solved = await openTaskStore(puzzlesFile(root), isPuzzleScores).read();
   return ({ task, name }) => new Map(Object.entries(solved[task] ?? {})).get(name);
 }
 
-/** Keeps the better result. Answers with a sentence when it could not be kept. */
-export async function keepSolved(root: string, { task, name }: Puzzle, steps: number): Promise<string | null> {
-  const file = fileIn(root);
-  const withResult = (solved: ByTask<SolvedOfTask>): ByTask<SolvedOfTask> => ({
+/** Saves the step count unless a better one is stored. Returns a warning if the file was damaged or unwritable. */
+export async function saveSolved(root: string, { task, name }: Puzzle, steps: number): Promise<string | null> {
+  const file = puzzlesFile(root);
+  const withResult = (solved: ByTask<PuzzleScores>): ByTask<PuzzleScores> => ({
     ...solved,
     [task]: { ...solved[task], [name]: Math.min(steps, solved[task]?.[name] ?? steps) },
   });
   try {
-    const aside = await keptByTask(file, isSolvedOfTask).update(withResult);
-    return aside === null ? null : `${file} could not be read. It was moved to ${aside}, and a new list was started.`;
+    const backup = await openTaskStore(file, isPuzzleScores).update(withResult);
+    return backup === null ? null : `${file} could not be read. It was moved to ${backup}, and a new list was started.`;
   } catch (error) {
-    return notKept('The solved puzzle was not recorded', file, error).sentence;
+    return toSaveFailure('The solved puzzle was not recorded', file, error).sentence;
   }
 }
 
-function isSolvedOfTask(value: unknown): value is SolvedOfTask {
+function isPuzzleScores(value: unknown): value is PuzzleScores {
   return (
     typeof value === 'object' &&
     value !== null &&
@@ -37,6 +37,6 @@ function isSolvedOfTask(value: unknown): value is SolvedOfTask {
   );
 }
 
-function fileIn(root: string): string {
+function puzzlesFile(root: string): string {
   return join(root, '.grade', 'puzzles.json');
 }

@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 import { saveProgress } from './progress.ts';
 import { scratchFolder } from '../testing/scratch.ts';
 
-/** What docs/UPDATING.md says about updates by git, done with git: its promises are about what git does. */
+/** These tests check the instructions in docs/UPDATING.md against real git repositories. */
 const file = 'tasks/task-03-commitment/commitment.ts';
 const other = 'tasks/task-04-state-machine/state-machine.ts';
 const hasGit = spawnSync('git', ['--version']).status === 0;
@@ -40,8 +40,8 @@ function checkout(root: string): Checkout {
   };
 }
 
-/** The published workbook, and a learner's clone with a solution of one task committed. */
-async function published(): Promise<{ readonly upstream: Checkout; readonly mine: Checkout }> {
+/** Creates an upstream workbook and a learner's clone with one solution committed. */
+async function createRepositories(): Promise<{ readonly upstream: Checkout; readonly mine: Checkout }> {
   const upstream = checkout(scratchFolder('upstream-'));
   upstream.git('init', '-q', '-b', 'main');
   upstream.write('.gitignore', readFileSync(new URL('../../.gitignore', import.meta.url), 'utf8'));
@@ -73,8 +73,8 @@ async function published(): Promise<{ readonly upstream: Checkout; readonly mine
   return { upstream, mine };
 }
 
-test.runIf(hasGit)('a pull that changes anything but that starter keeps the solution without a question', async () => {
-  const { upstream, mine } = await published();
+test.runIf(hasGit)('a pull that leaves the solved task’s starter unchanged merges cleanly', async () => {
+  const { upstream, mine } = await createRepositories();
   upstream.write('README.md', 'Version 2\n');
   upstream.write(other, 'export function second() {\n  notWritten();\n}\n');
   upstream.git('commit', '-qam', 'Version 2');
@@ -88,9 +88,9 @@ test.runIf(hasGit)('a pull that changes anything but that starter keeps the solu
 });
 
 test.runIf(hasGit)(
-  'a pull that changes that very starter conflicts, and the way out that the page gives keeps the solution',
+  'a pull that changes the solved task’s starter conflicts, and the documented fix keeps the solution',
   async () => {
-    const { upstream, mine } = await published();
+    const { upstream, mine } = await createRepositories();
     upstream.write(file, 'export function first(view: View) {\n  notWritten(view);\n}\n');
     upstream.git('commit', '-qam', 'Version 2');
     expect(() => mine.git('pull', '-q', '--no-rebase')).toThrow();
@@ -103,8 +103,8 @@ test.runIf(hasGit)(
       .flatMap((line) => line.split(' && '))
       .filter((line) => line.startsWith('git '));
     expect(commands).toHaveLength(4);
-    const said = commands.map((command) => mine.git(...command.split(' ').slice(1)));
-    expect(said[1]).toContain('+export function first(view: View) {');
+    const outputs = commands.map((command) => mine.git(...command.split(' ').slice(1)));
+    expect(outputs[1]).toContain('+export function first(view: View) {');
     expect(mine.read(file)).toBe('export function first() {\n  return 1;\n}\n');
     expect(mine.git('status', '--porcelain')).toBe('');
     expect(mine.git('log', '--oneline')).toContain('Version 2');

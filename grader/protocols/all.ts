@@ -1,4 +1,4 @@
-/** Each protocol that there is. To add one, add a line. */
+/** The list of protocols. Export a new protocol here to register it. */
 export { comparison } from './comparison/index.ts';
 export { faults } from './faults/index.ts';
 export { multiPaxos } from './multi-paxos/index.ts';

@@ -1,11 +1,17 @@
-import { useProtocols } from '../harness/protocol/known.ts';
-import type { Protocol } from '../harness/protocol/protocol.ts';
+import { useProtocols } from '../harness/protocol/registry.ts';
+import { normalizeProtocol, type ProtocolDefinition } from '../harness/protocol/protocol.ts';
 import * as all from './all.ts';
 
-const tasksOf = ({ kits }: Protocol): string => kits.flatMap(({ tasks }) => Object.values(tasks)).join();
+/** The protocols with their exact types, from which diagnosis derives the types of their observations. */
+export type DeclaredProtocol = (typeof all)[keyof typeof all];
 
-/** In the order of their tasks, so that one that builds on others comes after them. */
-export const protocols = Object.values(all).sort((a, b) => (tasksOf(a) < tasksOf(b) ? -1 : 1));
+const sortKey = ({ factories }: ProtocolDefinition): string =>
+  factories.flatMap(({ tasks }) => Object.values(tasks)).join();
 
-// Whoever imports this file makes them known to the harness.
+/** All protocols in task order, so that a protocol comes after those it builds on. */
+export const protocols = Object.values(all)
+  .map(normalizeProtocol)
+  .sort((a, b) => (sortKey(a) < sortKey(b) ? -1 : 1));
+
+// Importing this module registers the protocols with the harness.
 useProtocols(protocols);

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { handMadePaxos } from '../testing/harness/hand-made-paxos.ts';
-import { handMadePbft } from '../testing/harness/hand-made-pbft.ts';
-import { handMadeReplicas } from '../testing/harness/hand-made-replicas.ts';
-import { HandMade } from '../testing/harness/hand-made.ts';
-import { checkersNamed, kitOf, speakerIn } from '../harness/protocol/known.ts';
+import { paxosTraceBuilder } from '../testing/harness/paxos-trace-builder.ts';
+import { pbftTraceBuilder } from '../testing/harness/pbft-trace-builder.ts';
+import { multiPaxosTraceBuilder } from '../testing/harness/multi-paxos-trace-builder.ts';
+import { TraceBuilder } from '../testing/harness/trace-builder.ts';
+import { checkersNamed, nodeFactoryOf, presentationOfTrace } from '../harness/protocol/registry.ts';
 import { protocols } from './index.ts';
 import { multiPaxos } from './multi-paxos/index.ts';
 import { paxos } from './paxos/index.ts';
@@ -11,28 +11,27 @@ import { pbft } from './pbft/index.ts';
 import { raft } from './raft/index.ts';
 import './index.ts';
 
-test('a run tells what is spoken in it', () => {
+test('detects the protocol from a trace', () => {
   const log = { currentTerm: 1, log: [] };
   const runs = [
-    handMadePaxos().events,
-    handMadeReplicas().events,
-    handMadePbft().events,
-    new HandMade({ S1: log, C1: {} }).events,
+    paxosTraceBuilder().events,
+    multiPaxosTraceBuilder().events,
+    pbftTraceBuilder().events,
+    new TraceBuilder({ S1: log, C1: {} }).events,
     [],
   ];
-  expect(runs.map(speakerIn)).toEqual([paxos, multiPaxos, pbft, raft, raft].map(({ telling }) => telling));
+  expect(runs.map(presentationOfTrace)).toEqual(
+    [paxos, multiPaxos, pbft, raft, raft].map(({ presentation }) => presentation),
+  );
 });
 
-test('a part belongs to the protocol that it was written for, not to those that build on it', () => {
-  expect([kitOf('machine'), kitOf('prepare'), kitOf('replica'), kitOf('pbft')]).toEqual([
-    raft.kits[0],
-    paxos.kits[0],
-    multiPaxos.kits[0],
-    pbft.kits[0],
-  ]);
+test('maps a part to the protocol that defines it, not to those that reuse it', () => {
+  expect([nodeFactoryOf('machine'), nodeFactoryOf('prepare'), nodeFactoryOf('replica'), nodeFactoryOf('pbft')]).toEqual(
+    [raft.factories[0], paxos.factories[0], multiPaxos.factories[0], pbft.factories[0]],
+  );
 });
 
-test('no two protocols have a rule of one name', () => {
+test('checker names are unique across protocols', () => {
   const names = protocols.flatMap(({ checkers }) => Object.keys(checkers));
   expect(new Set(names).size).toBe(names.length);
   expect(checkersNamed(names)).toHaveLength(names.length);

@@ -1,15 +1,15 @@
 import { fileURLToPath } from 'node:url';
 import { buildSync } from 'esbuild';
 import { expect, test } from 'vitest';
-import { diagnosedBy, judgedBy, provenBy } from './cache.ts';
+import { diagnosisInputs, gradingInputs, checkInputs } from './cache.ts';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
 
 test.each([
-  ['grader/runner/run.ts', judgedBy],
-  ['grader/api/suite.ts', judgedBy],
-  ['grader/diagnosis/diagnose.ts', diagnosedBy],
-  ['grader/authoring/prepare-check.ts', provenBy],
+  ['grader/runner/run.ts', gradingInputs],
+  ['grader/api/suite.ts', gradingInputs],
+  ['grader/diagnosis/diagnose.ts', diagnosisInputs],
+  ['grader/authoring/prepare-check.ts', checkInputs],
 ])('the cache key covers every file imported by %s', { timeout: 30_000 }, async (entry, readKey) => {
   const { metafile } = buildSync({
     absWorkingDir: root,

@@ -3,11 +3,17 @@ import { mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { findFiles, type FilePatterns } from '../support/find-files.ts';
 
-/** Measures what isn't known yet; `undefined` where it is only to be looked up, and isn't known. */
-export type Remember = <T>(name: string, inputs: string, measure: () => Promise<T>) => Promise<T | undefined>;
+/**
+ * Returns the cached result for these inputs, or measures and stores it. A lookup-only cache returns undefined on a
+ * miss.
+ */
+export type MeasurementCache = <T>(name: string, inputs: string, measure: () => Promise<T>) => Promise<T | undefined>;
 
-/** Keeps each result as it comes, by a hash of all that it depends on: whoever is killed goes on from there. */
-export function cacheIn(root: string, { onlyKnown }: { readonly onlyKnown: boolean }): Remember {
+/**
+ * Opens a disk cache keyed by a hash of each measurement's inputs. Results are stored immediately, so an interrupted
+ * run can resume. With `onlyKnown`, it only looks results up.
+ */
+export function openMeasurementCache(root: string, { onlyKnown }: { readonly onlyKnown: boolean }): MeasurementCache {
   const folder = join(root, 'node_modules/.cache/the-consensus-proof');
   mkdirSync(folder, { recursive: true });
   return async <T>(name: string, inputs: string, measure: () => Promise<T>): Promise<T | undefined> => {
@@ -27,7 +33,7 @@ export function cacheIn(root: string, { onlyKnown }: { readonly onlyKnown: boole
 const GRADING_SOURCES = 'grader/{api,harness,isolate,protocols,results,runner,support,workbook}/**/*.ts';
 
 /** Returns the inputs of a task's verdicts, apart from the submission: the grader, the suites and the references. */
-export function judgedBy(root: string, task: string): Promise<string> {
+export function gradingInputs(root: string, task: string): Promise<string> {
   return readInputs(root, {
     required: [
       GRADING_SOURCES,
@@ -40,18 +46,18 @@ export function judgedBy(root: string, task: string): Promise<string> {
 }
 
 /** Returns the inputs of a task's verdicts and of the diagnoses of its mutants. */
-export async function diagnosedBy(root: string, task: string): Promise<string> {
+export async function diagnosisInputs(root: string, task: string): Promise<string> {
   const diagnosis = await readInputs(root, {
     required: ['grader/{authoring,cli/commands/dev,diagnosis}/**/*.ts', `{solutions,tasks}/${task}/**/*.ts`],
     optional: ['tasks/shared-mistakes/**/*.ts'],
   });
-  return (await judgedBy(root, task)) + diagnosis;
+  return (await gradingInputs(root, task)) + diagnosis;
 }
 
 /** Returns the inputs of `dev check` for a task. They include all designs, since capstones use those of other tasks. */
-export async function provenBy(root: string, task: string): Promise<string> {
+export async function checkInputs(root: string, task: string): Promise<string> {
   const designs = await readInputs(root, { required: ['solutions/*/accepted/*.ts'] });
-  return process.version + (await diagnosedBy(root, task)) + designs;
+  return process.version + (await diagnosisInputs(root, task)) + designs;
 }
 
 /** Concatenates the paths and contents of the matching files, leaving out the grader's own tests. */

@@ -1,58 +1,58 @@
 import { randomFor, shuffled } from '../harness/kernel/random.ts';
-import { causeIn } from '../diagnosis/cause.ts';
+import { findTaskCause } from '../diagnosis/cause.ts';
 import { discover } from '../workbook/discover.ts';
 import { runVariants } from '../testing/harness/variants.ts';
-import { diagnosedBy, type Remember } from './cache.ts';
-import type { Change } from './changes.ts';
-import { countNamed, type Named } from './named.ts';
-import { slipsOf } from './slips.ts';
-import { changesOfAll, mechanicalChanges, readDesigns } from './suites.ts';
+import { diagnosisInputs, type MeasurementCache } from './cache.ts';
+import type { Mutation } from './mutations.ts';
+import { countAccuracy, type Accuracy } from './accuracy.ts';
+import { humanErrorMutations } from './human-errors.ts';
+import { mutateDesigns, mutateReference, readDesigns } from './suites.ts';
 
-/** A change that some test finds, and the function to which its failures lead. */
-interface Traced extends Pick<Change, 'in' | 'change'> {
+/** A killed mutation and the function that the grader blamed for it. */
+interface Attribution extends Pick<Mutation, 'in' | 'change'> {
   readonly design: string;
-  /** Null where none is named. */
+  /** The blamed function; null if there is none. */
   readonly named: string | null;
 }
 
-/** So many changes are drawn for each task. */
-const DRAWN = 10;
+/** Mutations sampled per task. */
+const SAMPLE_SIZE = 10;
 const SEED = 1;
 
-/** Changes exported functions of a task's designs, where the place of the mistake is known, and asks where it goes wrong. */
+/** Mutates exported functions of a task's designs, and measures how often the grader blames the mutated function. */
 export async function measureCauses(
   root: string,
   task: string,
-  remember: Remember,
-  note: (text: string) => void,
-): Promise<Named | undefined> {
-  const drawn = await drawChanges(root, task);
-  const inputs = [await diagnosedBy(root, task), ...drawn.map(({ code }) => code)].join('\n');
-  const traced = await remember(`${task}-causes`, inputs, async () => {
-    const { result, forget } = await runVariants(
+  cached: MeasurementCache,
+  log: (text: string) => void,
+): Promise<Accuracy | undefined> {
+  const sample = await sampleMutations(root, task);
+  const inputs = [await diagnosisInputs(root, task), ...sample.map(({ code }) => code)].join('\n');
+  const attributions = await cached(`${task}-causes`, inputs, async () => {
+    const { result, cleanUp } = await runVariants(
       root,
-      drawn.map(({ code }, i) => ({ name: `${task} ${i}`, task, code })),
+      sample.map(({ code }, i) => ({ name: `${task} ${i}`, task, code })),
     );
-    forget();
-    return drawn.flatMap(({ design, in: name, change }, i): Traced[] => {
+    cleanUp();
+    return sample.flatMap(({ design, in: name, change }, i): Attribution[] => {
       const graded = result.tasks[i];
       if (!graded || graded.points === graded.maxPoints) return [];
-      return [{ design, in: name, change, named: causeIn(graded)?.function ?? null }];
+      return [{ design, in: name, change, named: findTaskCause(graded)?.function ?? null }];
     });
   });
-  if (traced) note(`${task}: fault localisation measured on ${traced.length} mutants`);
-  return traced && countNamed(traced.map((one) => [one.in, one.named]));
+  if (attributions) log(`${task}: fault localisation measured on ${attributions.length} mutants`);
+  return attributions && countAccuracy(attributions.map((one) => [one.in, one.named]));
 }
 
-async function drawChanges(root: string, task: string): ReturnType<typeof changesOfAll> {
+async function sampleMutations(root: string, task: string): ReturnType<typeof mutateDesigns> {
   const { tasks } = await discover(root);
   const exported = tasks.find(({ id }) => id === task)?.manifest.exports ?? [];
-  const changes = await changesOfAll(readDesigns(root, task), async (design) => [
-    ...slipsOf(design.program),
-    ...(await mechanicalChanges(design)),
+  const mutations = await mutateDesigns(readDesigns(root, task), async (design) => [
+    ...humanErrorMutations(design.program),
+    ...(await mutateReference(design)),
   ]);
   return shuffled(
-    changes.filter((change) => exported.includes(change.in)),
+    mutations.filter((mutation) => exported.includes(mutation.in)),
     randomFor(SEED, `causes ${task}`),
-  ).slice(0, DRAWN);
+  ).slice(0, SAMPLE_SIZE);
 }

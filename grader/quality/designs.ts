@@ -1,70 +1,70 @@
 import { availableParallelism } from 'node:os';
-import { inBatches } from '../harness/suite/in-batches.ts';
+import { mapInBatches } from '../harness/suite/in-batches.ts';
 import type { TestResult } from '../results/model.ts';
 import { runVariants, type Variant, type VariantOptions } from '../testing/harness/variants.ts';
-import { judgedBy, type Remember } from './cache.ts';
+import { gradingInputs, type MeasurementCache } from './cache.ts';
 import { readDesigns } from './suites.ts';
 
-/** Correct designs of a task, graded with seeds that no suite was written against. */
-export interface DesignsFigures {
+/** Results of grading a task's correct designs with seeds that were not used to develop the suites. */
+export interface DesignStats {
   readonly designs: number;
   readonly tests: number;
-  /** Simulated and tabulated runs in all these tests. */
+  /** Total simulations and table rows in those tests. */
   readonly runs: number;
-  /** Tests that did not pass: each is a false fail. */
+  /** Descriptions of the failures, all of which are false since the designs are correct. */
   readonly failed: readonly string[];
 }
 
-/** How many gradings of a task run at once, and where their seeds begin. */
-export interface Load {
-  readonly atOnce: number;
+/** The number of concurrent gradings, and the first seed they use. */
+export interface MachineLoad {
+  readonly concurrency: number;
   readonly firstSeed: number;
 }
 
-/** A busy machine may not make right code wrong. */
-export const BUSY: Load = { atOnce: 20, firstSeed: 1_000_000 };
-/** Nor may one that has a processor for each grading. */
-export const IDLE: Load = { atOnce: availableParallelism(), firstSeed: 2_000_000 };
-/** Every scenario is played from so many seeds, which the gradings share. */
+/** Overloads the machine, to check that contention doesn't make correct code fail. */
+export const BUSY: MachineLoad = { concurrency: 20, firstSeed: 1_000_000 };
+/** Runs one grading per processor. */
+export const IDLE: MachineLoad = { concurrency: availableParallelism(), firstSeed: 2_000_000 };
+/** Seeds per scenario, divided among the gradings. */
 export const SEEDS = 1000;
 
-export function measureDesigns(load: Load) {
+export function measureDesigns(load: MachineLoad) {
   return async (
     root: string,
     task: string,
-    remember: Remember,
-    note: (text: string) => void,
-  ): Promise<DesignsFigures | undefined> => {
+    cached: MeasurementCache,
+    log: (text: string) => void,
+  ): Promise<DesignStats | undefined> => {
     const designs = correctDesigns(root, task);
     const inputs = [
       load.firstSeed,
-      load.atOnce,
+      load.concurrency,
       SEEDS,
-      await judgedBy(root, task),
+      await gradingInputs(root, task),
       ...designs.map(({ code }) => code),
     ].join('\n');
-    const figures = await remember(`${task}-designs`, inputs, () => gradeUnder(root, designs, load));
-    if (figures)
-      note(
-        `${task}: ${figures.designs} correct designs, ${load.atOnce} at once, ${figures.failed.length} false failures`,
+    const stats = await cached(`${task}-designs`, inputs, () => gradeUnderLoad(root, designs, load));
+    if (stats)
+      log(
+        `${task}: ${stats.designs} correct designs, ${load.concurrency} at once, ${stats.failed.length} false failures`,
       );
-    return figures;
+    return stats;
   };
 }
 
-async function gradeUnder(
+async function gradeUnderLoad(
   root: string,
   designs: readonly Variant[],
-  { atOnce, firstSeed }: Load,
-): Promise<DesignsFigures> {
-  const count = atOnce * Math.ceil(designs.length / atOnce);
+  { concurrency, firstSeed }: MachineLoad,
+): Promise<DesignStats> {
+  const count = concurrency * Math.ceil(designs.length / concurrency);
   const seeds = Math.ceil(SEEDS / count);
   const gradings = Array.from({ length: count }, (_, i) => ({
     design: designs[i % designs.length] as Variant,
     from: firstSeed + i * seeds,
   }));
   const tests = (
-    await inBatches(gradings, atOnce, ({ design, from }) =>
+    await mapInBatches(gradings, concurrency, ({ design, from }) =>
       gradeDesigns(root, [design], { seeds, firstSeed: from, children: 1 }),
     )
   ).flat();
@@ -72,11 +72,11 @@ async function gradeUnder(
     designs: designs.length,
     tests: tests.length,
     runs: tests.reduce((sum, { runs }) => sum + runs, 0),
-    failed: falseFails(tests),
+    failed: describeFalseFailures(tests),
   };
 }
 
-/** The reference first. */
+/** Returns a task's correct designs, starting with the reference. */
 export function correctDesigns(root: string, task: string): readonly Variant[] {
   return readDesigns(root, task).map(({ name, program }) => ({ name, task, code: program }));
 }
@@ -90,14 +90,14 @@ export async function gradeDesigns(
   designs: readonly Variant[],
   options: VariantOptions,
 ): Promise<readonly DesignTest[]> {
-  const { result, forget } = await runVariants(root, designs, options);
-  forget();
+  const { result, cleanUp } = await runVariants(root, designs, options);
+  cleanUp();
   if (result.graderError !== undefined) throw new Error(result.graderError);
   return result.tasks.flatMap(({ tests }, i) => tests.map((test) => ({ ...test, design: designs[i]?.name ?? '' })));
 }
 
-/** What went wrong with correct designs, in words. */
-export function falseFails(tests: readonly DesignTest[]): readonly string[] {
+/** Describes each failed test, and each scenario in which the reference also fails. */
+export function describeFalseFailures(tests: readonly DesignTest[]): readonly string[] {
   return tests.flatMap(({ design, name, verdict, failure, suiteFaults = [] }) => [
     ...(verdict === 'pass'
       ? []

@@ -3,9 +3,9 @@ import { loadMistakes } from '../diagnosis/load-mistakes.ts';
 import { randomFor, shuffled } from '../harness/kernel/random.ts';
 import { signalLines } from '../report/terminal/signal-lines.ts';
 import { runVariants } from '../testing/harness/variants.ts';
-import { changesOf } from './changes.ts';
-import { slipsOf } from './slips.ts';
-import { changesOfAll, isFailed, readDesigns } from './suites.ts';
+import { strykerMutations } from './mutations.ts';
+import { humanErrorMutations } from './human-errors.ts';
+import { mutateDesigns, isFailed, readDesigns } from './suites.ts';
 
 export interface Sample {
   readonly seed: number;
@@ -15,15 +15,15 @@ export interface Sample {
 
 /** Grades a sample of generated mutants of a task's designs and lists their diagnoses, for an author to review. */
 export async function listDiagnoses(root: string, task: string, { seed, limit }: Sample): Promise<readonly string[]> {
-  const all = await changesOfAll(readDesigns(root, task), async ({ file, program }) => [
-    ...(await changesOf(file, program)),
-    ...slipsOf(program),
+  const all = await mutateDesigns(readDesigns(root, task), async ({ file, program }) => [
+    ...(await strykerMutations(file, program)),
+    ...humanErrorMutations(program),
   ]);
   const variants = shuffled(all, randomFor(seed, `diagnoses ${task}`))
     .slice(0, limit)
     .sort((a, b) => a.design.localeCompare(b.design) || a.line - b.line)
     .map(({ design, line, change, code }) => ({ name: `${design}, line ${line}: ${change}`, task, code }));
-  const { result, forget } = await runVariants(root, variants);
+  const { result, cleanUp } = await runVariants(root, variants);
   try {
     if (result.graderError !== undefined) throw new Error(result.graderError);
     const { tasks } = await diagnose(result, { root, mistakes: await loadMistakes(root) });
@@ -33,6 +33,6 @@ export async function listDiagnoses(root: string, task: string, { seed, limit }:
       ...tasks.flatMap((one, i) => (isFailed(one) ? signalLines(variants[i]?.name ?? '', one.diagnoses ?? []) : [])),
     ];
   } finally {
-    forget();
+    cleanUp();
   }
 }

@@ -2,31 +2,31 @@ import { execFile } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { TaskCheck } from '../authoring/check.ts';
-import { plant, type Mutant } from '../authoring/mutant.ts';
+import { applyMutant, type Mutant } from '../authoring/mutant.ts';
 import { readMutants } from '../authoring/variants.ts';
 import { randomFor } from '../harness/kernel/random.ts';
 import { designsIn, REFERENCE } from '../workbook/designs-in.ts';
 import { diagnose } from '../diagnosis/diagnose.ts';
 import { loadMistakes } from '../diagnosis/load-mistakes.ts';
 import { runVariants, type Variant } from '../testing/harness/variants.ts';
-import { diagnosedBy, type Remember } from './cache.ts';
-import { countNamed, type Named } from './named.ts';
+import { diagnosisInputs, type MeasurementCache } from './cache.ts';
+import { countAccuracy, type Accuracy } from './accuracy.ts';
 
-/** Two mistakes planted in one design, and what is named for it, best first. */
-interface Pair {
+/** Two mistakes applied to one design (`planted`), and the resulting diagnoses, most likely first (`named`). */
+interface PairDiagnosis {
   readonly planted: readonly [string, string];
   readonly named: readonly string[];
 }
 
 type Check = Pick<TaskCheck, 'designs' | 'mutants'>;
 
-/** What is named first for the mistakes of a task. */
-export interface HintsFigures {
-  /** From tests and runs alone. */
-  readonly alone: Named;
-  readonly withCode: Named;
-  /** Of `withCode`, those that are planted as somebody else would have made them. */
-  readonly second: Named;
+/** Accuracy of the top diagnosis for a task's mutants. */
+export interface HintStats {
+  /** Without analysing the source code. */
+  readonly alone: Accuracy;
+  readonly withCode: Accuracy;
+  /** Like `withCode`, but for held-out mutants only. */
+  readonly second: Accuracy;
   readonly designs: number;
   readonly designsWithFullPoints: number;
   readonly pairs: number;
@@ -35,32 +35,32 @@ export interface HintsFigures {
   readonly confused: readonly string[];
 }
 
-const PAIRS = 8;
+const PAIRS_PER_TASK = 8;
 const SEED = 1;
 const OUTPUT_BYTES_MAX = 64 * 1024 * 1024;
 
-/** What is named first for each mistake planted in a task's designs, alone and two at a time. */
+/** Measures diagnosis accuracy on a task's mutants, both singly and in pairs. */
 export async function measureHints(
   root: string,
   task: string,
-  remember: Remember,
-  note: (text: string) => void,
-): Promise<HintsFigures | undefined> {
-  const about = await diagnosedBy(root, task);
-  const check = await remember(`${task}-check`, about, () => checkOf(root, task));
+  cached: MeasurementCache,
+  log: (text: string) => void,
+): Promise<HintStats | undefined> {
+  const inputs = await diagnosisInputs(root, task);
+  const check = await cached(`${task}-check`, inputs, () => runDevCheck(root, task));
   if (!check) return undefined;
-  note(`${task}: ${check.mutants.length} mutants checked`);
-  const pairs = await remember(`${task}-pairs`, `${PAIRS} ${SEED} ${about}`, () => pairsOf(root, task));
+  log(`${task}: ${check.mutants.length} mutants checked`);
+  const pairs = await cached(`${task}-pairs`, `${PAIRS_PER_TASK} ${SEED} ${inputs}`, () => diagnosePairs(root, task));
   if (!pairs) return undefined;
-  note(`${task}: ${pairs.length} pairs of mutants checked`);
-  return hintsFigures(check, pairs);
+  log(`${task}: ${pairs.length} pairs of mutants checked`);
+  return computeHintStats(check, pairs);
 }
 
-export function hintsFigures({ designs, mutants }: Check, pairs: readonly Pair[]): HintsFigures {
+export function computeHintStats({ designs, mutants }: Check, pairs: readonly PairDiagnosis[]): HintStats {
   return {
-    alone: countNamed(mutants.map(({ mistake, alone }) => [mistake, alone])),
-    withCode: countNamed(mutants.map(({ mistake, withCode }) => [mistake, withCode])),
-    second: countNamed(mutants.filter(({ second }) => second).map(({ mistake, withCode }) => [mistake, withCode])),
+    alone: countAccuracy(mutants.map(({ mistake, alone }) => [mistake, alone])),
+    withCode: countAccuracy(mutants.map(({ mistake, withCode }) => [mistake, withCode])),
+    second: countAccuracy(mutants.filter(({ second }) => second).map(({ mistake, withCode }) => [mistake, withCode])),
     designs: designs.length,
     designsWithFullPoints: designs.filter(({ points, maxPoints }) => points === maxPoints).length,
     pairs: pairs.length,
@@ -75,16 +75,16 @@ export function hintsFigures({ designs, mutants }: Check, pairs: readonly Pair[]
   };
 }
 
-/** By the command that authors use. It ends with 1 where something isn't proven; the figures are there all the same. */
-function checkOf(root: string, task: string): Promise<Check> {
+/** Runs `grade dev check`. Its exit code is ignored, because it prints the results even when the check fails. */
+function runDevCheck(root: string, task: string): Promise<Check> {
   return new Promise((resolve, reject) => {
     execFile(
       process.execPath,
       [join(root, 'grader/bin/grade.js'), 'dev', 'check', task, '--json'],
       { cwd: root, maxBuffer: OUTPUT_BYTES_MAX },
-      (error, out, problems) => {
+      (error, stdout, stderr) => {
         try {
-          const { tasks, graderError } = JSON.parse(out) as {
+          const { tasks, graderError } = JSON.parse(stdout) as {
             readonly tasks: readonly TaskCheck[];
             readonly graderError?: string;
           };
@@ -93,12 +93,9 @@ function checkOf(root: string, task: string): Promise<Check> {
           resolve({ designs: check.designs, mutants: check.mutants });
         } catch (cause) {
           reject(
-            new Error(
-              `\`grade dev check ${task}\` returned no results: ${problems || error?.message || String(cause)}`,
-              {
-                cause,
-              },
-            ),
+            new Error(`\`grade dev check ${task}\` returned no results: ${stderr || error?.message || String(cause)}`, {
+              cause,
+            }),
           );
         }
       },
@@ -106,29 +103,31 @@ function checkOf(root: string, task: string): Promise<Check> {
   });
 }
 
-async function pairsOf(root: string, task: string): Promise<readonly Pair[]> {
-  const drawn = await drawPairs(root, task);
-  if (drawn.length === 0) return [];
-  const { result, forget } = await runVariants(root, drawn);
+async function diagnosePairs(root: string, task: string): Promise<readonly PairDiagnosis[]> {
+  const sample = await samplePairs(root, task);
+  if (sample.length === 0) return [];
+  const { result, cleanUp } = await runVariants(root, sample);
   const { tasks } = await diagnose(result, { root, mistakes: await loadMistakes(root) });
-  forget();
-  return drawn.map(({ planted }, i) => ({ planted, named: tasks[i]?.diagnoses?.map(({ mistake }) => mistake) ?? [] }));
+  cleanUp();
+  return sample.map(({ planted }, i) => ({ planted, named: tasks[i]?.diagnoses?.map(({ mistake }) => mistake) ?? [] }));
 }
 
-/** Only where the edits of both still find their places. */
-async function drawPairs(root: string, task: string): Promise<readonly (Variant & Pick<Pair, 'planted'>)[]> {
+/** Samples pairs of mutants of the same design whose edits can both be applied. */
+async function samplePairs(root: string, task: string): Promise<readonly (Variant & Pick<PairDiagnosis, 'planted'>)[]> {
   const designs = designsIn(root, task) ?? new Map<string, string>();
   const mutants = (await readMutants(root, task)) ?? [];
   const designOf = ({ design = REFERENCE }: Mutant): string => design;
-  const all = mutants
+  const candidates = mutants
     .flatMap((one, i) => mutants.slice(i + 1).map((other) => [one, other] as const))
     .filter(([one, other]) => designOf(one) === designOf(other) && one.mistake !== other.mistake);
   const random = randomFor(SEED, `pairs ${task}`);
-  const pairs: (Variant & Pick<Pair, 'planted'>)[] = [];
-  while (pairs.length < PAIRS && all.length > 0) {
-    const [[one, other]] = all.splice(random.between(0, all.length - 1), 1) as [readonly [Mutant, Mutant]];
-    const first = await plant(readFileSync(designs.get(designOf(one)) ?? '', 'utf8'), one);
-    const both = 'code' in first ? await plant(first.code, other) : first;
+  const pairs: (Variant & Pick<PairDiagnosis, 'planted'>)[] = [];
+  while (pairs.length < PAIRS_PER_TASK && candidates.length > 0) {
+    const [[one, other]] = candidates.splice(random.between(0, candidates.length - 1), 1) as [
+      readonly [Mutant, Mutant],
+    ];
+    const first = await applyMutant(readFileSync(designs.get(designOf(one)) ?? '', 'utf8'), one);
+    const both = 'code' in first ? await applyMutant(first.code, other) : first;
     if ('code' in both)
       pairs.push({
         name: `${one.mistake} and ${other.mistake}`,

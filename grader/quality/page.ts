@@ -1,17 +1,17 @@
 import { shortId } from '../workbook/task-id.ts';
 import { BUSY, SEEDS } from './designs.ts';
-import type { Named } from './named.ts';
+import type { Accuracy } from './accuracy.ts';
 import type { Provenance } from './provenance.ts';
-import type { ScriptsRecord } from './scripts.ts';
-import { benches } from './speed.ts';
+import type { ScriptProgress } from './scripts.ts';
+import { benchmarks } from './speed.ts';
 import type { Tallies, Tally } from './tallies.ts';
 
 /** The stored measurements. A task that has not been measured has no entry. */
-export interface Figures {
+export interface QualityPageData {
   /** Ids of all tasks. */
   readonly tasks: readonly string[];
   readonly tallies: Tallies;
-  readonly scripts: ScriptsRecord;
+  readonly scripts: ScriptProgress;
 }
 
 type ByTask<T> = Readonly<Record<string, T>>;
@@ -20,31 +20,31 @@ type Row = readonly (string | number)[];
 const ADJUSTED_KILL_RATE_TARGET = 0.95;
 
 /** Renders PROOF.md. Figures written out in the text are one-off measurements, and each names its commit. */
-export function pageOf(figures: Figures): string {
+export function renderQualityPage(stats: QualityPageData): string {
   const blocks = [
     '# Quality measurements',
     'Most figures here are **regression coverage**: tests and diagnosis rules were tuned until these cases passed, so the figures may overstate accuracy on new code. None comes from real learners. Percentages are rounded down. Totals combine [several commits](#commands-commits-and-hardware).',
-    ...mutationSection(figures),
-    ...diagnosisSection(figures),
-    ...falseFailureSection(figures),
-    ...speedSection(figures),
-    ...provenanceSection(figures),
+    ...mutationSection(stats),
+    ...diagnosisSection(stats),
+    ...falseFailureSection(stats),
+    ...speedSection(stats),
+    ...provenanceSection(stats),
   ];
   return `${blocks.filter((block) => block !== '').join('\n\n')}\n`;
 }
 
-function mutationSection({ tasks, tallies: { suites, slips } }: Figures): readonly string[] {
+function mutationSection({ tasks, tallies: { suites, slips } }: QualityPageData): readonly string[] {
   const row = (name: string, byTask: ByTask<Tally>): Row => {
     const all = select(tasks, byTask);
     const killed = sumOf(all, ({ found }) => found);
     const exempt = sumOf(all, ({ correct }) => correct);
     const total = killed + exempt + sumOf(all, ({ gaps }) => gaps.length);
-    return [name, total, killed, percent(killed, total), exempt, percent(killed, total - exempt)];
+    return [name, total, killed, formatPercent(killed, total), exempt, formatPercent(killed, total - exempt)];
   };
   const findings = ({ found, gaps, disputed }: Tally): readonly string[] => [
     ...(found / (found + gaps.length) < ADJUSTED_KILL_RATE_TARGET
       ? [
-          `adjusted kill rate of ${percent(found, found + gaps.length)}, below the target of ${percent(ADJUSTED_KILL_RATE_TARGET, 1)}`,
+          `adjusted kill rate of ${formatPercent(found, found + gaps.length)}, below the target of ${formatPercent(ADJUSTED_KILL_RATE_TARGET, 1)}`,
         ]
       : []),
     ...gaps.map((text) => `survivor without an exemption ${text}`),
@@ -63,10 +63,10 @@ function mutationSection({ tasks, tallies: { suites, slips } }: Figures): readon
   ];
 }
 
-function diagnosisSection({ tasks, tallies: { hints, causes } }: Figures): readonly string[] {
+function diagnosisSection({ tasks, tallies: { hints, causes } }: QualityPageData): readonly string[] {
   const all = select(tasks, hints);
-  const row = (name: string, results: readonly Named[]): Row => {
-    const sum = (key: keyof Named): number => sumOf(results, (one) => one[key]);
+  const row = (name: string, results: readonly Accuracy[]): Row => {
+    const sum = (key: keyof Accuracy): number => sumOf(results, (one) => one[key]);
     const total = sum('right') + sum('wrong') + sum('silent');
     return [name, total, countAndShare(sum('right'), total), sum('wrong'), sum('silent')];
   };
@@ -91,7 +91,7 @@ function diagnosisSection({ tasks, tallies: { hints, causes } }: Figures): reado
       ],
     ),
     list(tasks, hints, ({ confused }) => confused),
-    `In ${number(pairs)} programs that combine two catalogued mutants, one of the two ranks first in ${countAndShare(first, pairs)} and in the top three in ${countAndShare(listed, pairs)}.`,
+    `In ${formatNumber(pairs)} programs that combine two catalogued mutants, one of the two ranks first in ${countAndShare(first, pairs)} and in the top three in ${countAndShare(listed, pairs)}.`,
     '**Before tuning.** Both samples are model-written and model-labelled, and were measured once:',
     [
       '- At 8a7ff70e, 62 of 66 new second mutants were diagnosed correctly. The rules were then tuned to them in ae918513.',
@@ -101,7 +101,7 @@ function diagnosisSection({ tasks, tallies: { hints, causes } }: Figures): reado
   ];
 }
 
-function falseFailureSection({ tasks, tallies: { designs, idle }, scripts }: Figures): readonly string[] {
+function falseFailureSection({ tasks, tallies: { designs, idle }, scripts }: QualityPageData): readonly string[] {
   const row = (name: string, byTask: Tallies['designs']): Row => {
     const all = select(tasks, byTask);
     const sums = (['designs', 'tests', 'runs'] as const).map((key) => sumOf(all, (one) => one[key]));
@@ -115,17 +115,17 @@ function falseFailureSection({ tasks, tallies: { designs, idle }, scripts }: Fig
       : ` For ${unverified === sweeps.length ? 'all' : unverified} of them the record does not identify the scripts, so a script added during or after the sweep had fewer seeds, or none.`;
   return [
     '## False failures',
-    `The correct designs of a task share ${number(SEEDS)} seeds per scenario, outside the default range. The designs themselves are regression cases. A busy machine runs ${BUSY.atOnce} gradings at once, an idle one runs one per processor.`,
+    `The correct designs of a task share ${formatNumber(SEEDS)} seeds per scenario, outside the default range. The designs themselves are regression cases. A busy machine runs ${BUSY.concurrency} gradings at once, an idle one runs one per processor.`,
     table(['Machine', 'Designs', 'Tests', 'Runs', 'False failures'], [row('Busy', designs), row('Idle', idle)]),
     list(tasks, designs, ({ failed }) => failed.map((text) => `${text} (busy)`)),
     list(tasks, idle, ({ failed }) => failed.map((text) => `${text} (idle)`)),
     sweeps.length === 0
       ? ''
-      : `The scripted cluster scenarios of ${sweeps.length} tasks passed at least ${number(Math.min(...sweeps.map(({ seeds }) => seeds)))} seeds with the reference; the other designs shared as many.${caveat} A sweep restarts when the task’s suites or designs change.`,
+      : `The scripted cluster scenarios of ${sweeps.length} tasks passed at least ${formatNumber(Math.min(...sweeps.map(({ seeds }) => seeds)))} seeds with the reference; the other designs shared as many.${caveat} A sweep restarts when the task’s suites or designs change.`,
   ];
 }
 
-function speedSection({ tallies: { speed } }: Figures): readonly string[] {
+function speedSection({ tallies: { speed } }: QualityPageData): readonly string[] {
   return [
     '## Speed',
     'Wall time (best of three), ratio to the first row, and peak memory of all processes in a solved workbook:',
@@ -134,7 +134,7 @@ function speedSection({ tallies: { speed } }: Figures): readonly string[] {
   ];
 }
 
-function provenanceSection({ tasks, tallies, scripts }: Figures): readonly string[] {
+function provenanceSection({ tasks, tallies, scripts }: QualityPageData): readonly string[] {
   const row = (name: string, argument: string, records: ByTask<Provenance>, keys = tasks): Row => {
     const distinct = (read: (one: Provenance) => string): string =>
       [...new Set(select(keys, records).map(read))].join(', ');
@@ -160,7 +160,7 @@ function provenanceSection({ tasks, tallies, scripts }: Figures): readonly strin
         row('Busy machine', 'designs', tallies.designs),
         row('Idle machine', 'idle', tallies.idle),
         row('Scripted scenarios', 'scripts', scripts),
-        ...benches.map(({ name, about }) => row(about, `speed ${name}`, tallies.speed, [name])),
+        ...benchmarks.map(({ name, description }) => row(description, `speed ${name}`, tallies.speed, [name])),
       ],
       '---',
     ),
@@ -179,7 +179,7 @@ function list<T>(tasks: readonly string[], byTask: ByTask<T>, describe: (one: T)
 
 function table(head: Row, rows: readonly Row[], alignment = '---:'): string {
   return [head, head.map((_, i) => (i === 0 ? '---' : alignment)), ...rows]
-    .map((cells) => `| ${cells.map((cell) => (typeof cell === 'number' ? number(cell) : cell)).join(' | ')} |`)
+    .map((cells) => `| ${cells.map((cell) => (typeof cell === 'number' ? formatNumber(cell) : cell)).join(' | ')} |`)
     .join('\n');
 }
 
@@ -188,14 +188,14 @@ function sumOf<T>(list: readonly T[], numberOf: (one: T) => number): number {
 }
 
 /** Rounds down, so that only a complete result shows as 100 %. */
-function percent(part: number, whole: number): string {
+function formatPercent(part: number, whole: number): string {
   return whole === 0 ? 'n/a' : `${Math.floor((part * 1000) / whole) / 10} %`;
 }
 
 function countAndShare(part: number, whole: number): string {
-  return `${number(part)} (${percent(part, whole)})`;
+  return `${formatNumber(part)} (${formatPercent(part, whole)})`;
 }
 
-function number(value: number): string {
+function formatNumber(value: number): string {
   return value.toLocaleString('en');
 }

@@ -4,15 +4,15 @@ import { join } from 'node:path';
 import type { Task } from '../results/model.ts';
 import type { Variant } from '../testing/harness/variants.ts';
 import { readInputs } from './cache.ts';
-import { correctDesigns, falseFails, gradeDesigns, type DesignTest } from './designs.ts';
+import { correctDesigns, describeFalseFailures, gradeDesigns, type DesignTest } from './designs.ts';
 import type { Provenance } from './provenance.ts';
 
-/** From so many seeds each scripted scenario is to be played with the reference, and from as many with the other correct designs. */
-export const WANTED_SEEDS = 10_000;
-const SEEDS_AT_ONCE = 500;
-/** No suite was written against these. */
+/** Seeds per scripted scenario for the reference. The other correct designs share the same number of runs. */
+export const TARGET_SEEDS = 10_000;
+const SEEDS_PER_BATCH = 500;
+/** Seed ranges that were not used to develop the suites. */
 const FIRST_SEEDS = { reference: 50_000_000, others: 60_000_000 } as const;
-const RECORD = 'grader/quality/scripts.json';
+const PROGRESS_FILE = 'grader/quality/scripts.json';
 
 interface ScriptsProgress extends Provenance {
   /** Seeds completed without a false failure. */
@@ -22,10 +22,10 @@ interface ScriptsProgress extends Provenance {
 }
 
 /** Progress by task. A sweep takes hours, so it resumes from here unless the task's suites or designs have changed. */
-export type ScriptsRecord = Readonly<Record<string, ScriptsProgress>>;
+export type ScriptProgress = Readonly<Record<string, ScriptsProgress>>;
 
-export function readScriptsRecord(root: string): ScriptsRecord {
-  return JSON.parse(readFileSync(join(root, RECORD), 'utf8')) as ScriptsRecord;
+export function readScriptProgress(root: string): ScriptProgress {
+  return JSON.parse(readFileSync(join(root, PROGRESS_FILE), 'utf8')) as ScriptProgress;
 }
 
 /** Returns the fingerprint of a task's suites and designs, and the number of seeds completed with exactly those. */
@@ -38,23 +38,25 @@ export async function readSweepStart(
   const fingerprint = createHash('sha256')
     .update(JSON.stringify([suites, designs]))
     .digest('hex');
-  const stored = readScriptsRecord(root)[task];
+  const stored = readScriptProgress(root)[task];
   return { fingerprint, completed: stored?.fingerprint === fingerprint ? stored.seeds : 0 };
 }
 
-/** Plays a task's scripted scenarios from new seeds, and writes down how far it got; a false fail ends it. */
-export async function playScripts(
+/**
+ * Runs a task's scripted scenarios with new seeds, saving progress after each batch. Stops at the first false failure.
+ */
+export async function soakTestScripts(
   root: string,
   { id, manifest }: Task,
   provenance: Provenance,
-  note: (text: string) => void,
+  log: (text: string) => void,
 ): Promise<void> {
   const allDesigns = correctDesigns(root, id);
   const [reference, ...others] = allDesigns;
   const tests = new Set(manifest.tests.filter(({ suite }) => suite === 'cluster').map(({ name }) => name));
-  const play = async (designs: readonly Variant[], firstSeed: number): Promise<readonly DesignTest[]> => {
+  const runBatch = async (designs: readonly Variant[], firstSeed: number): Promise<readonly DesignTest[]> => {
     if (designs.length === 0) return [];
-    const seeds = Math.ceil(SEEDS_AT_ONCE / designs.length);
+    const seeds = Math.ceil(SEEDS_PER_BATCH / designs.length);
     const graded = await gradeDesigns(root, designs, {
       seeds,
       firstSeed,
@@ -66,17 +68,20 @@ export async function playScripts(
     return graded.filter(({ name }) => tests.has(name));
   };
   const { fingerprint, completed } = await readSweepStart(root, id, allDesigns);
-  for (let done = completed; reference && done < WANTED_SEEDS; done += SEEDS_AT_ONCE) {
-    const played = await Promise.all([
-      play([reference], FIRST_SEEDS.reference + done),
-      play(others, FIRST_SEEDS.others + done),
+  for (let done = completed; reference && done < TARGET_SEEDS; done += SEEDS_PER_BATCH) {
+    const results = await Promise.all([
+      runBatch([reference], FIRST_SEEDS.reference + done),
+      runBatch(others, FIRST_SEEDS.others + done),
     ]);
-    const failed = falseFails(played.flat());
-    for (const text of failed) note(`${id}: ${text}`);
-    const hasScripts = played[0].some(({ runs }) => runs >= SEEDS_AT_ONCE);
+    const failed = describeFalseFailures(results.flat());
+    for (const text of failed) log(`${id}: ${text}`);
+    const hasScripts = results[0].some(({ runs }) => runs >= SEEDS_PER_BATCH);
     if (failed.length > 0 || !hasScripts) return;
-    const progress: ScriptsProgress = { seeds: done + SEEDS_AT_ONCE, fingerprint, ...provenance };
-    writeFileSync(join(root, RECORD), `${JSON.stringify({ ...readScriptsRecord(root), [id]: progress }, null, 2)}\n`);
-    note(`${id}: scripted scenarios passed with ${progress.seeds} seeds`);
+    const progress: ScriptsProgress = { seeds: done + SEEDS_PER_BATCH, fingerprint, ...provenance };
+    writeFileSync(
+      join(root, PROGRESS_FILE),
+      `${JSON.stringify({ ...readScriptProgress(root), [id]: progress }, null, 2)}\n`,
+    );
+    log(`${id}: scripted scenarios passed with ${progress.seeds} seeds`);
   }
 }

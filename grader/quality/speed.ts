@@ -3,42 +3,42 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { build, type BuildOptions } from 'esbuild';
-import { readInputs, type Remember } from './cache.ts';
+import { readInputs, type MeasurementCache } from './cache.ts';
 
-export interface Bench {
-  /** Its file in `grader/bench`, without the ending. */
+export interface Benchmark {
+  /** The file name in `grader/bench`, without its extension. */
   readonly name: string;
   /** Describes the measurement and its baseline. */
-  readonly about: string;
+  readonly description: string;
   readonly alias?: Readonly<Record<string, string>>;
 }
 
-/** Benches whose figures are ratios within one run. */
-export const benches: readonly Bench[] = [
+/** The benchmarks shown in PROOF.md. Each reports ratios to a baseline measured in the same run. */
+export const benchmarks: readonly Benchmark[] = [
   {
     name: 'commands',
-    about: 'Wall time and peak memory of commands, against `vitest run` of one empty test',
+    description: 'Wall time and peak memory of commands, against `vitest run` of one empty test',
   },
   {
     name: 'kernel',
-    about: 'Simulator throughput, against a bare event heap',
+    description: 'Simulator throughput, against a bare event heap',
   },
   {
     name: 'linearizability',
-    about: 'History checking, against applying each operation once',
+    description: 'History checking, against applying each operation once',
   },
   {
     name: 'explore',
-    about: 'Model checking, against a naive breadth-first search',
+    description: 'Model checking, against a naive breadth-first search',
     alias: { '#harness/suite': './grader/testing/harness/collected-suite.ts' },
   },
 ];
 
-/** What a bench prints. */
+/** Bundles and runs a benchmark, and returns its output. */
 export async function measureSpeed(
   root: string,
-  { name, alias = {} }: Bench,
-  remember: Remember,
+  { name, alias = {} }: Benchmark,
+  cached: MeasurementCache,
 ): Promise<string | undefined> {
   const options: BuildOptions = {
     absWorkingDir: root,
@@ -52,9 +52,9 @@ export async function measureSpeed(
   };
   const outfile = join(root, 'node_modules/.cache', `proof-${name}.mjs`);
   await build({ ...options, outfile });
-  // Commands are run from the sources, of which nothing stands in the bench.
+  // The key includes the grader's sources, because the `commands` benchmark spawns them instead of bundling them.
   const sources = await readInputs(root, { required: ['{grader,solutions,tasks}/**/*.ts', 'package-lock.json'] });
-  return remember(`speed-${name}`, readFileSync(outfile, 'utf8') + sources, async () => {
+  return cached(`speed-${name}`, readFileSync(outfile, 'utf8') + sources, async () => {
     const { stdout } = await promisify(execFile)(process.execPath, [outfile], { cwd: root });
     return stdout;
   });

@@ -2,24 +2,24 @@ import { readFileSync } from 'node:fs';
 import type { TaskResult } from '../results/model.ts';
 import { designsIn, REFERENCE } from '../workbook/designs-in.ts';
 import { runVariants } from '../testing/harness/variants.ts';
-import { judgedBy, type Remember } from './cache.ts';
-import { changesOf, type Change } from './changes.ts';
-import { slipsOf } from './slips.ts';
+import { gradingInputs, type MeasurementCache } from './cache.ts';
+import { strykerMutations, type Mutation } from './mutations.ts';
+import { humanErrorMutations } from './human-errors.ts';
 
-/** A change of a design, without the program that it makes. */
-export interface DesignChange extends Omit<Change, 'code'> {
+/** A mutation of a design, without the mutated source. */
+export interface DesignMutation extends Omit<Mutation, 'code'> {
   readonly design: string;
 }
 
-export interface SuitesFigures {
-  /** Some hidden test fails. */
-  readonly found: readonly DesignChange[];
-  /** All hidden tests pass. */
-  readonly survivors: readonly DesignChange[];
+export interface MutationResults {
+  /** Mutations that fail at least one hidden test. */
+  readonly found: readonly DesignMutation[];
+  /** Mutations that pass all hidden tests. */
+  readonly survivors: readonly DesignMutation[];
 }
 
-/** So much is lost at most when somebody stops the measurement. */
-const AT_A_TIME = 60;
+/** Results are cached per batch, so an interruption loses at most this many. */
+const BATCH_SIZE = 60;
 
 export interface Design {
   readonly name: string;
@@ -27,17 +27,17 @@ export interface Design {
   readonly program: string;
 }
 
-/** Makes every mechanical change of a task's reference, and asks its hidden suites to find it. */
-export const measureSuites = measurementOf(mechanicalChanges);
+/** Runs a task's hidden suites against every Stryker mutation of its reference. */
+export const measureSuites = createMeasurement(mutateReference);
 
-/** Plants the slips that people make in every correct design of a task, and asks the same. */
-export const measureSlips = measurementOf(({ program }) => slipsOf(program));
+/** Runs a task's hidden suites against the human-error mutations of all its correct designs. */
+export const measureHumanErrors = createMeasurement(({ program }) => humanErrorMutations(program));
 
-export function mechanicalChanges({ name, file, program }: Design): readonly Change[] | Promise<readonly Change[]> {
-  return name === REFERENCE ? changesOf(file, program) : [];
+export function mutateReference({ name, file, program }: Design): readonly Mutation[] | Promise<readonly Mutation[]> {
+  return name === REFERENCE ? strykerMutations(file, program) : [];
 }
 
-type ChangesIn = (design: Design) => readonly Change[] | Promise<readonly Change[]>;
+type Mutator = (design: Design) => readonly Mutation[] | Promise<readonly Mutation[]>;
 
 /** The reference, and all other correct designs of a task. */
 export function readDesigns(root: string, task: string): readonly Design[] {
@@ -48,61 +48,61 @@ export function readDesigns(root: string, task: string): readonly Design[] {
   }));
 }
 
-export async function changesOfAll(
+export async function mutateDesigns(
   designs: readonly Design[],
-  changesIn: ChangesIn,
-): Promise<readonly (Change & Pick<DesignChange, 'design'>)[]> {
-  const changes = designs.map(async (design) =>
-    (await changesIn(design)).map((change) => ({ ...change, design: design.name })),
+  mutate: Mutator,
+): Promise<readonly (Mutation & Pick<DesignMutation, 'design'>)[]> {
+  const mutations = designs.map(async (design) =>
+    (await mutate(design)).map((mutation) => ({ ...mutation, design: design.name })),
   );
-  return (await Promise.all(changes)).flat();
+  return (await Promise.all(mutations)).flat();
 }
 
-function measurementOf(changesIn: ChangesIn) {
+function createMeasurement(mutate: Mutator) {
   return async (
     root: string,
     task: string,
-    remember: Remember,
-    note: (text: string) => void,
-  ): Promise<SuitesFigures | undefined> => {
+    cached: MeasurementCache,
+    log: (text: string) => void,
+  ): Promise<MutationResults | undefined> => {
     const designs = readDesigns(root, task);
     const reference = designs.find(({ name }) => name === REFERENCE);
     if (!reference) throw new Error(`solutions/${task} has no reference.`);
-    const changes = await changesOfAll(designs, changesIn);
-    const about = await judgedBy(root, task);
-    const found: DesignChange[] = [];
-    const survivors: DesignChange[] = [];
-    for (let from = 0; from < changes.length; from += AT_A_TIME) {
-      const some = changes.slice(from, from + AT_A_TIME);
-      const isFound = await remember(`${task}-suites`, [about, ...some.map(({ code }) => code)].join('\n'), () =>
-        findChanges(root, task, reference.program, some),
+    const mutations = await mutateDesigns(designs, mutate);
+    const inputs = await gradingInputs(root, task);
+    const found: DesignMutation[] = [];
+    const survivors: DesignMutation[] = [];
+    for (let from = 0; from < mutations.length; from += BATCH_SIZE) {
+      const batch = mutations.slice(from, from + BATCH_SIZE);
+      const isKilled = await cached(`${task}-suites`, [inputs, ...batch.map(({ code }) => code)].join('\n'), () =>
+        gradeMutations(root, task, reference.program, batch),
       );
-      if (!isFound) return undefined;
-      for (const [i, { code: _code, ...change }] of some.entries()) (isFound[i] ? found : survivors).push(change);
-      note(`${task}: ${from + some.length} of ${changes.length} mutants graded, ${survivors.length} survived`);
+      if (!isKilled) return undefined;
+      for (const [i, { code: _code, ...mutation }] of batch.entries()) (isKilled[i] ? found : survivors).push(mutation);
+      log(`${task}: ${from + batch.length} of ${mutations.length} mutants graded, ${survivors.length} survived`);
     }
     return { found, survivors };
   };
 }
 
-/** For each change whether some test fails. The reference itself is among them, and has to pass. */
-async function findChanges(
+/** Returns whether each mutation is killed. Also grades the unmodified reference, and throws if that fails. */
+async function gradeMutations(
   root: string,
   task: string,
   reference: string,
-  changes: readonly Change[],
+  mutations: readonly Mutation[],
 ): Promise<readonly boolean[]> {
-  const variants = [reference, ...changes.map(({ code }) => code)].map((code, i) => ({
+  const variants = [reference, ...mutations.map(({ code }) => code)].map((code, i) => ({
     name: `${task} ${i}`,
     task,
     code,
   }));
-  const { result, forget } = await runVariants(root, variants, { untilFailure: true });
-  forget();
+  const { result, cleanUp } = await runVariants(root, variants, { untilFailure: true });
+  cleanUp();
   if (result.graderError !== undefined) throw new Error(result.graderError);
-  const [unchanged, ...changed] = result.tasks.map(isFailed);
-  if (unchanged) throw new Error(`The reference of ${task} fails its own suites: there is nothing to measure.`);
-  return changed;
+  const [referenceFailed, ...killed] = result.tasks.map(isFailed);
+  if (referenceFailed) throw new Error(`The reference of ${task} fails its own suites: there is nothing to measure.`);
+  return killed;
 }
 
 export function isFailed({ tests, problem }: TaskResult): boolean {

@@ -2,14 +2,14 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { scratchFolder } from '../testing/scratch.ts';
-import { hintsFigures } from './hints.ts';
-import { pageOf } from './page.ts';
+import { computeHintStats } from './hints.ts';
+import { renderQualityPage } from './page.ts';
 import { recordTallies } from './tallies.ts';
 
 const tasks = ['task-01-a', 'task-02-b', 'task-03-c'];
 const provenance = { commit: 'bbb', hardware: '2 cores' };
 
-test('one task is measured again, and the page still has the figures of the other', () => {
+test('keeps the results of other tasks when one task is measured again', () => {
   const root = scratchFolder();
   mkdirSync(join(root, 'grader/quality'), { recursive: true });
   const old = { found: 7, correct: 2, gaps: [], disputed: [], commit: 'aaa' };
@@ -18,13 +18,19 @@ test('one task is measured again, and the page still has the figures of the othe
     join(root, 'grader/quality/tallies.json'),
     JSON.stringify({ suites: {}, slips: { 'task-01-a': old, 'task-02-b': old }, designs: { 'task-01-a': designs } }),
   );
-  const change = { design: 'sorted', line: 3, in: 'last', at: 'return a > b;', change: 'a > b → compared as text' };
-  const slips = { found: [change, change, change], survivors: [change], correct: [], gaps: [change], disputed: [] };
+  const mutation = { design: 'sorted', line: 3, in: 'last', at: 'return a > b;', change: 'a > b → compared as text' };
+  const slips = {
+    found: [mutation, mutation, mutation],
+    survivors: [mutation],
+    correct: [],
+    gaps: [mutation],
+    disputed: [],
+  };
   recordTallies(root, provenance, [
     { id: 'task-02-b', slips, designs: { ...designs, failed: ['sorted fails with seed 7'] }, idle: designs },
   ]);
 
-  const page = pageOf({
+  const page = renderQualityPage({
     tasks,
     tallies: recordTallies(
       root,
@@ -45,17 +51,17 @@ test('one task is measured again, and the page still has the figures of the othe
   expect(page).toContain('Idle machine (without task-01, task-03)');
 });
 
-test('hints, causes and speeds that are measured on different days add up', () => {
+test('combines hint, cause and speed results from separate runs', () => {
   const root = scratchFolder();
   mkdirSync(join(root, 'grader/quality'), { recursive: true });
   writeFileSync(join(root, 'grader/quality/tallies.json'), '{}');
   const designs = [{ design: 'reference', points: 20, maxPoints: 20 }];
-  const planted = { design: 'reference', second: false, killedBy: [] };
-  const first = hintsFigures(
-    { designs, mutants: [{ ...planted, mistake: 'X', alone: null, withCode: 'X', second: true }] },
+  const baseMutant = { design: 'reference', second: false, killedBy: [] };
+  const first = computeHintStats(
+    { designs, mutants: [{ ...baseMutant, mistake: 'X', alone: null, withCode: 'X', second: true }] },
     [{ planted: ['X', 'Y'], named: ['Z', 'Y'] }],
   );
-  const second = hintsFigures({ designs, mutants: [{ ...planted, mistake: 'Y', alone: 'Y', withCode: 'Z' }] }, [
+  const second = computeHintStats({ designs, mutants: [{ ...baseMutant, mistake: 'Y', alone: 'Y', withCode: 'Z' }] }, [
     { planted: ['Y', 'Z'], named: ['Z'] },
   ]);
   recordTallies(root, provenance, [{ id: 'task-01-a', hints: first, causes: { right: 3, wrong: 1, silent: 0 } }], {
@@ -64,7 +70,7 @@ test('hints, causes and speeds that are measured on different days add up', () =
   });
   const tallies = recordTallies(root, provenance, [{ id: 'task-02-b', hints: second }], { commands: ['fast'] });
 
-  const page = pageOf({ tasks, tallies, scripts: {} });
+  const page = renderQualityPage({ tasks, tallies, scripts: {} });
   expect(page).toContain('from tests and traces | 2 | 1 (50 %) | 0 | 1 |');
   expect(page).toContain('also using the source | 2 | 1 (50 %) | 1 | 0 |');
   expect(page).toContain('second mutants | 1 | 1 (100 %) | 0 | 0 |');

@@ -1,18 +1,18 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { DesignsFigures } from './designs.ts';
-import type { HintsFigures } from './hints.ts';
-import type { JudgedChanges } from './judged.ts';
-import type { Named } from './named.ts';
+import type { DesignStats } from './designs.ts';
+import type { HintStats } from './hints.ts';
+import type { ClassifiedMutations } from './exemptions.ts';
+import type { Accuracy } from './accuracy.ts';
 import type { Provenance } from './provenance.ts';
-import type { DesignChange, SuitesFigures } from './suites.ts';
+import type { DesignMutation, MutationResults } from './suites.ts';
 
-const RECORD = 'grader/quality/tallies.json';
+const TALLIES_FILE = 'grader/quality/tallies.json';
 
-export type ChangesFigures = SuitesFigures & JudgedChanges;
-export type KindOfChanges = 'suites' | 'slips';
+export type MutationStats = MutationResults & ClassifiedMutations;
+export type MutationKind = 'suites' | 'slips';
 
-/** What came of a task's changes when they were last measured. */
+/** A summary of a task's latest mutation results: killed (`found`), exempt (`correct`), and those that need review. */
 export interface Tally {
   readonly found: number;
   readonly correct: number;
@@ -20,55 +20,65 @@ export interface Tally {
   readonly disputed: readonly string[];
 }
 
-/** What is kept of a task, by the part of the proof that measures it. */
-interface Kept {
+/**
+ * The stored results of a task, by section of PROOF.md. `suites` holds Stryker mutations, and `slips` human-error
+ * mutations.
+ */
+interface StoredStats {
   readonly suites: Tally;
   readonly slips: Tally;
-  readonly hints: HintsFigures;
-  readonly causes: Named;
-  /** On a busy machine. */
-  readonly designs: DesignsFigures;
-  readonly idle: DesignsFigures;
+  readonly hints: HintStats;
+  readonly causes: Accuracy;
+  /** Correct designs graded on an overloaded machine. */
+  readonly designs: DesignStats;
+  readonly idle: DesignStats;
 }
 
-export type Tallies = { readonly [Part in keyof Kept]: Readonly<Record<string, Kept[Part] & Provenance>> } & {
-  /** The lines that each bench has printed. */
+export type Tallies = {
+  readonly [Section in keyof StoredStats]: Readonly<Record<string, StoredStats[Section] & Provenance>>;
+} & {
+  /** The output lines of each benchmark. */
   readonly speed: Readonly<Record<string, { readonly lines: readonly string[] } & Provenance>>;
 };
 
-/** What is known of a task as it is today. */
-export type TaskFigures = { readonly id: string } & {
-  readonly [Part in keyof Kept]?: (Part extends KindOfChanges ? ChangesFigures : Kept[Part]) | undefined;
+/** The measurements available for a task's current sources. */
+export type TaskStats = { readonly id: string } & {
+  readonly [Section in keyof StoredStats]?:
+    | (Section extends MutationKind ? MutationStats : StoredStats[Section])
+    | undefined;
 };
 
-/** All tasks take hours, and any change of the harness empties the cache: so the figures of a task, or a bench, stand until it is measured again. */
+/**
+ * Merges new measurements into tallies.json and returns the result. Old entries stay until they are measured again,
+ * because a full run takes hours and any change to the harness invalidates the cache.
+ */
 export function recordTallies(
   root: string,
   provenance: Provenance,
-  tasks: readonly TaskFigures[],
+  tasks: readonly TaskStats[],
   speed: Readonly<Record<string, readonly string[]>> = {},
 ): Tallies {
-  const file = join(root, RECORD);
+  const file = join(root, TALLIES_FILE);
   const before = JSON.parse(readFileSync(file, 'utf8')) as Partial<Tallies>;
-  const renewed = <Part extends keyof Kept>(
-    part: Part,
-    keptOf: (task: TaskFigures) => Kept[Part] | undefined,
-  ): Record<string, Kept[Part] & Provenance> => ({
-    ...(before[part] as Record<string, Kept[Part] & Provenance> | undefined),
+  const merge = <Section extends keyof StoredStats>(
+    section: Section,
+    select: (task: TaskStats) => StoredStats[Section] | undefined,
+  ): Record<string, StoredStats[Section] & Provenance> => ({
+    ...(before[section] as Record<string, StoredStats[Section] & Provenance> | undefined),
     ...Object.fromEntries(
       tasks.flatMap((task) => {
-        const kept = keptOf(task);
-        return kept ? [[task.id, { ...kept, ...provenance }]] : [];
+        const stats = select(task);
+        return stats ? [[task.id, { ...stats, ...provenance }]] : [];
       }),
     ),
   });
   const tallies = {
-    suites: renewed('suites', ({ suites }) => suites && tallyOf(suites)),
-    slips: renewed('slips', ({ slips }) => slips && tallyOf(slips)),
-    hints: renewed('hints', ({ hints }) => hints),
-    causes: renewed('causes', ({ causes }) => causes),
-    designs: renewed('designs', ({ designs }) => designs),
-    idle: renewed('idle', ({ idle }) => idle),
+    suites: merge('suites', ({ suites }) => suites && tallyOf(suites)),
+    slips: merge('slips', ({ slips }) => slips && tallyOf(slips)),
+    hints: merge('hints', ({ hints }) => hints),
+    causes: merge('causes', ({ causes }) => causes),
+    designs: merge('designs', ({ designs }) => designs),
+    idle: merge('idle', ({ idle }) => idle),
     speed: {
       ...before.speed,
       ...Object.fromEntries(Object.entries(speed).map(([name, lines]) => [name, { lines, ...provenance }])),
@@ -78,8 +88,8 @@ export function recordTallies(
   return tallies;
 }
 
-function tallyOf({ found, correct, gaps, disputed }: ChangesFigures): Tally {
-  const inWords = ({ design, in: name, change }: DesignChange): string =>
+function tallyOf({ found, correct, gaps, disputed }: MutationStats): Tally {
+  const describe = ({ design, in: name, change }: DesignMutation): string =>
     `in \`${name}\` of ${design}: \`\` ${change} \`\``;
-  return { found: found.length, correct: correct.length, gaps: gaps.map(inWords), disputed: disputed.map(inWords) };
+  return { found: found.length, correct: correct.length, gaps: gaps.map(describe), disputed: disputed.map(describe) };
 }

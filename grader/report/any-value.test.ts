@@ -2,23 +2,23 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import * as tendermint from '../../solutions/task-20-tendermint/tendermint.ts';
 import { multiPaxosParts, paxosParts, pbftParts, referenceParts } from '../testing/harness/reference-parts.ts';
-import type { OpenNode } from '../harness/cluster/held-node.ts';
+import type { OpenNode } from '../harness/cluster/hosted-node.ts';
 import { openLive } from '../harness/cluster/live-node.ts';
 import type { Scenario, ScriptStep } from '../harness/cluster/scenario.ts';
 import { runScenario } from '../harness/cluster/simulation.ts';
 import { encode } from '../harness/kernel/codec.ts';
 import type { Plain } from '../harness/node/plain.ts';
-import { kitOf } from '../harness/protocol/known.ts';
+import { nodeFactoryOf } from '../harness/protocol/registry.ts';
 import { invokes } from '../protocols/pbft/script.ts';
-import type { Parts } from '../harness/protocol/kit.ts';
+import type { Parts } from '../harness/protocol/node-factory.ts';
 import { asks } from '../protocols/paxos/script.ts';
 import { say, wait } from '../harness/suite/script.ts';
 import { votesOn } from '../protocols/tendermint/script.ts';
 import type { TraceEvent } from '../harness/trace/events.ts';
-import { lastOf, schedule } from '../harness/telling/narrate.ts';
-import { reachOf } from '../harness/telling/reach.ts';
-import { storyOf } from '../harness/telling/story.ts';
-import { transcript } from '../harness/telling/transcript.ts';
+import { summarizeStall, summarizeRun } from '../harness/transcript/narrate.ts';
+import { reachOf } from '../harness/transcript/reach.ts';
+import { buildScenes } from '../harness/transcript/scenes.ts';
+import { formatTranscript } from '../harness/transcript/transcript.ts';
 import { drawRun } from './diagram/draw-run.ts';
 import { readEvidence } from '../diagnosis/evidence.ts';
 import type { TaskResult } from '../results/model.ts';
@@ -29,8 +29,8 @@ interface Protocol {
   readonly part: string;
   readonly parts: object;
   readonly scenario: Omit<Scenario, 'name'>;
-  /** What brings a value into the cluster as a client's command, or as what is to be agreed upon. */
-  readonly brings: (value: Plain) => readonly ScriptStep[];
+  /** Returns script steps that submit `value` as a command or proposal. */
+  readonly submit: (value: Plain) => readonly ScriptStep[];
 }
 
 const elected: ScriptStep = { do: 'timeout', node: 'S1', timer: 'election' };
@@ -43,25 +43,25 @@ const commands = (value: Plain): readonly ScriptStep[] => [
 ];
 
 const protocols: Readonly<Record<string, Protocol>> = {
-  'Raft': { part: 'commitment', parts: referenceParts, scenario: { servers: 3 }, brings: commands },
+  'Raft': { part: 'commitment', parts: referenceParts, scenario: { servers: 3 }, submit: commands },
   'Paxos': {
     part: 'accept',
     parts: paxosParts,
     scenario: { servers: 3, clients: 1 },
-    brings: (value) => [asks('C1', value), wait(100)],
+    submit: (value) => [asks('C1', value), wait(100)],
   },
-  'Multi-Paxos': { part: 'replica', parts: multiPaxosParts, scenario: { servers: 3 }, brings: commands },
+  'Multi-Paxos': { part: 'replica', parts: multiPaxosParts, scenario: { servers: 3 }, submit: commands },
   'PBFT': {
     part: 'pbft',
     parts: pbftParts,
     scenario: { servers: 4, clients: 1 },
-    brings: (value) => [invokes('C1', value), wait(100)],
+    submit: (value) => [invokes('C1', value), wait(100)],
   },
   'Tendermint': {
     part: 'tendermint',
     parts: { tendermint },
     scenario: { servers: 4, adversaries: { S1: { do: 'puppet' } } },
-    brings: (value) => [
+    submit: (value) => [
       ...say(
         'S1',
         ['S2', 'S3', 'S4'],
@@ -72,12 +72,12 @@ const protocols: Readonly<Record<string, Protocol>> = {
   },
 };
 
-async function runWith({ part, parts, scenario, brings }: Protocol, value: Plain): Promise<readonly TraceEvent[]> {
-  const { programOf, view } = kitOf(part);
+async function runWith({ part, parts, scenario, submit }: Protocol, value: Plain): Promise<readonly TraceEvent[]> {
+  const { programOf, view } = nodeFactoryOf(part);
   const program = programOf(parts as Parts);
-  const open: OpenNode = (birth) => openLive(program, birth, []);
+  const open: OpenNode = (init) => openLive(program, init, []);
   const { trace } = await runScenario({
-    scenario: { ...scenario, name: 'any value', script: brings(value) },
+    scenario: { ...scenario, name: 'any value', script: submit(value) },
     seed: 1,
     open,
     protocol: view,
@@ -86,19 +86,19 @@ async function runWith({ part, parts, scenario, brings }: Protocol, value: Plain
   return trace.events;
 }
 
-/** Everything that is ever said, drawn or read of a run; each of these may throw. */
-function tell(events: readonly TraceEvent[]): void {
-  transcript(events);
-  storyOf(events);
-  schedule(events);
-  lastOf(events, ['S1', 'C1']);
+/** Passes the trace to every formatter, renderer and observer, to check that none throws. */
+function renderAll(events: readonly TraceEvent[]): void {
+  formatTranscript(events);
+  buildScenes(events);
+  summarizeRun(events);
+  summarizeStall(events, ['S1', 'C1']);
   reachOf(events);
   drawRun(events);
   const failed = { name: 'a test', verdict: 'fail', failure: { summary: 'It fails.', trace: encode(events) } };
   readEvidence({ task: 'a-task', tests: [failed] } as unknown as TaskResult);
 }
 
-/** What looks like somebody's command or message, and isn't. */
+/** Malformed values that resemble commands or messages. */
 const lookalikes: readonly Plain[] = [
   'x',
   '',
@@ -119,14 +119,14 @@ const lookalikes: readonly Plain[] = [
   { type: 'request', client: null },
 ];
 
-describe.each(Object.entries(protocols))('whatever a command or value of %s is', (_name, protocol) => {
-  test('its run can be told, drawn and read', { timeout: 180_000 }, async () => {
+describe.each(Object.entries(protocols))('%s with arbitrary commands or values', (_name, protocol) => {
+  test('formats, draws and observes the run without throwing', { timeout: 180_000 }, async () => {
     const events = await runWith(protocol, 'x');
     expect(events.length).toBeGreaterThan(10);
-    for (const value of lookalikes) tell(await runWith(protocol, value));
+    for (const value of lookalikes) renderAll(await runWith(protocol, value));
     const plain = fc.jsonValue({ maxDepth: 3 }) as fc.Arbitrary<Plain>;
     await fc.assert(
-      fc.asyncProperty(plain, async (value) => tell(await runWith(protocol, value))),
+      fc.asyncProperty(plain, async (value) => renderAll(await runWith(protocol, value))),
       { seed: 1, numRuns: sampleSize(40) },
     );
   });

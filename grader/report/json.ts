@@ -6,20 +6,26 @@ import { totalPoints } from '../results/total-points.ts';
 export const JSON_FORMAT = 'the-consensus/run';
 export const JSON_VERSION = 1;
 
-/** One document for programs; `version` changes when a field changes its meaning. Paths are relative to the workbook. */
+/**
+ * Serializes grading results with paths relative to the workbook. Increase `JSON_VERSION` when a field changes its
+ * meaning.
+ */
 export function jsonReport(result: Results, root: string): string {
   const head = { format: JSON_FORMAT, version: JSON_VERSION, exitCode: exitCodeOf(result), ...totalPoints(result) };
-  return jsonWithin(root, { ...head, ...result });
+  return jsonWithRelativePaths(root, { ...head, ...result });
 }
 
-/** JSON in which every `file` is named relative to the workbook: the same text wherever that lies. */
-export function jsonWithin(root: string, value: unknown): string {
+/**
+ * Serializes a value with every `file` field relative to `root`, so the output doesn't depend on the workbook's
+ * location.
+ */
+export function jsonWithRelativePaths(root: string, value: unknown): string {
   const withoutRoot = (key: string, one: unknown): unknown =>
     key === 'file' && typeof one === 'string' ? pathIn(root, one) : one;
   return `${JSON.stringify(value, withoutRoot, 2)}\n`;
 }
 
-/** What stands in its place when there was nothing to grade. */
+/** Returns the error document that replaces the report when nothing could be graded. */
 export function jsonError(message: string, exitCode: number): string {
   return `${JSON.stringify({ format: JSON_FORMAT, version: JSON_VERSION, exitCode, error: message }, null, 2)}\n`;
 }

@@ -23,7 +23,7 @@ const failing: TestResult = {
   events: 9,
 };
 
-function result(task: string, more: Partial<TaskResult> = {}): RunResult {
+function result(task: string, overrides: Partial<TaskResult> = {}): RunResult {
   const one = {
     task,
     title: 'T',
@@ -32,34 +32,34 @@ function result(task: string, more: Partial<TaskResult> = {}): RunResult {
     diagnoses: [],
     points: 0,
     maxPoints: 2,
-    ...more,
+    ...overrides,
   };
   return { firstSeed: 1, seeds: null, tasks: [one] };
 }
 
-test('the last run of each task is kept, without its traces', async () => {
+test("saves each task's last result without traces", async () => {
   const root = scratchFolder();
   expect(await readLastRun(root, 'task-01-a')).toBeNull();
   expect(await saveLastRun(root, result('task-01-a', { points: 1 }))).toBeNull();
   expect(await saveLastRun(root, result('task-01-a'))).toBeNull();
   expect(await saveLastRun(root, result('task-02-b'))).toBeNull();
   const { trace: _, ...failure } = failing.failure ?? { summary: '' };
-  const { result: kept } = (await readLastRun(root, 'task-01-a')) ?? {};
-  expect(kept).toEqual({ ...result('task-01-a').tasks[0], tests: [{ ...failing, failure }] });
+  const { result: saved } = (await readLastRun(root, 'task-01-a')) ?? {};
+  expect(saved).toEqual({ ...result('task-01-a').tasks[0], tests: [{ ...failing, failure }] });
   expect(readdirSync(join(root, '.grade/last')).sort()).toEqual(['task-01-a.json', 'task-02-b.json']);
 });
 
-test('a failing run is kept drawn', async () => {
+test('saves a failing run as a diagram', async () => {
   const root = scratchFolder();
   const failure = { summary: 'LC broken', trace: exampleTrace() };
   await saveLastRun(root, result('task-01-a', { tests: [{ ...failing, failure }] }));
-  const [kept] = (await readLastRun(root, 'task-01-a'))?.result.tests ?? [];
-  expect(kept?.failure).toEqual({ summary: 'LC broken' });
-  expect(kept?.diagram).toEqual(diagramOf(failure));
-  expect(kept?.diagram?.moments).toHaveLength(5);
+  const [saved] = (await readLastRun(root, 'task-01-a'))?.result.tests ?? [];
+  expect(saved?.failure).toEqual({ summary: 'LC broken' });
+  expect(saved?.diagram).toEqual(diagramOf(failure));
+  expect(saved?.diagram?.moments).toHaveLength(5);
 });
 
-test('what says nothing about the learner does not replace the last run', async () => {
+test('does not overwrite the last result with an unjudged one', async () => {
   const root = scratchFolder();
   await saveLastRun(root, result('task-01-a'));
   for (const verdict of ['grader-error', 'not-run'] as const) {
@@ -68,7 +68,7 @@ test('what says nothing about the learner does not replace the last run', async 
   expect((await readLastRun(root, 'task-01-a'))?.result.points).toBe(0);
 });
 
-test('a file that is damaged, or of another version, is as if there were none', async () => {
+test('ignores a corrupt file or one of another version', async () => {
   const root = scratchFolder();
   await saveLastRun(root, result('task-01-a'));
   const file = join(root, '.grade/last/task-01-a.json');
@@ -93,11 +93,11 @@ test('a file that is damaged, or of another version, is as if there were none', 
   expect(readFileSync(file, 'utf8')).toBe(good);
 });
 
-test('a place that can not be written is said in a sentence', async () => {
+test('returns an error message if the file cannot be written', async () => {
   const root = scratchFolder();
   mkdirSync(join(root, '.grade'));
   writeFileSync(join(root, '.grade/last'), '');
   expect((await saveLastRun(root, result('task-01-a')))?.sentence).toMatch(
-    /not kept for `grade hint`: .*task-01-a.json can't be written/,
+    /not saved for `grade hint`: .*task-01-a.json can't be written/,
   );
 });

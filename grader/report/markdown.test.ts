@@ -14,8 +14,8 @@ test.each([
   ['a\n\nb', 'a<br><br>b'],
   ['@octocat and #12, but a @ b', '@&#8203;octocat and #&#8203;12, but a @ b'],
   ['https://a.example www.a.example', 'https&#58;//a.example www&#46;a.example'],
-])('%j stands for itself as %j', (text, written) => {
-  expect(markdownText(text)).toBe(written);
+])('escapes %j as %j', (text, expected) => {
+  expect(markdownText(text)).toBe(expected);
 });
 
 test.each([
@@ -25,11 +25,11 @@ test.each([
   [' a ', '`  a  `'],
   ['', '`  `'],
   ['a\n\nb', '`a ↵  ↵ b`'],
-])('%j is code as %j', (text, written) => {
-  expect(codeSpan(text)).toBe(written);
+])('formats %j as the code span %j', (text, expected) => {
+  expect(codeSpan(text)).toBe(expected);
 });
 
-test("a block's fence is longer than any in it", () => {
+test('uses a fence longer than any backtick run in the block', () => {
   expect(fencedBlock(['a'])).toBe('```text\na\n```');
   expect(fencedBlock(['a\n````', '`'])).toBe('`````text\na\n````\n`\n`````');
 });

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { CUT, type Failure } from '../harness/suite/outcome.ts';
+import { INCOMPLETE_EXPLORATIONS, type Failure } from '../harness/suite/outcome.ts';
 import type { RunResult, TaskResult, TestResult } from '../results/model.ts';
 import { escapeText } from '../support/escape.ts';
 import { exitCodeOf } from '../results/exit-code.ts';
@@ -31,8 +31,8 @@ function taskResult(...tests: TestResult[]): TaskResult {
   return { task: 'task-03-commitment', title: 'Commitment', file, tests, points, maxPoints: tests.length * 2 };
 }
 
-function runResult(more: Partial<RunResult> = {}, ...tests: TestResult[]): RunResult {
-  return { firstSeed: 1, seeds: null, tasks: [taskResult(...tests)], ...more };
+function runResult(overrides: Partial<RunResult> = {}, ...tests: TestResult[]): RunResult {
+  return { firstSeed: 1, seeds: null, tasks: [taskResult(...tests)], ...overrides };
 }
 
 const failure: Failure = {
@@ -48,14 +48,17 @@ const failure: Failure = {
   location: { file: '/book/tasks/task-03-commitment/commitment.ts', line: 12, column: 3 },
 };
 
-test('a search that could not try everything passes, and says so', () => {
-  const cut = { ...testResult('survives every order of events', 'pass'), reach: { [CUT]: 1, 'states explored': 9 } };
+test('marks a passing test whose search was incomplete', () => {
+  const cut = {
+    ...testResult('survives every order of events', 'pass'),
+    reach: { [INCOMPLETE_EXPLORATIONS]: 1, 'states explored': 9 },
+  };
   expect(taskLines(taskResult(cut), options).join('\n')).toContain(
     '✓ survives every order of events (search cut short)',
   );
 });
 
-test('a failure is shown whole once, with the command that repeats it', () => {
+test('shows a repeated failure once, with its replay command', () => {
   const tests = [testResult('good', 'pass'), testResult('one', 'fail', failure), testResult('two', 'fail', failure)];
   expect(taskLines(taskResult(...tests), options).join('\n')).toMatchInlineSnapshot(`
     "task-03 Commitment                                   1 of 3 tests, 2 of 6 points
@@ -78,16 +81,16 @@ test('a failure is shown whole once, with the command that repeats it', () => {
   `);
 });
 
-test('where runs are long, the shortest is told, and the others by a command each', () => {
-  const after = (summary: string, steps: number): Failure => ({
+test('prints only the shortest of several long runs and gives replay commands for the rest', () => {
+  const failureWithSteps = (summary: string, steps: number): Failure => ({
     ...failure,
     summary,
     schedule: Array.from({ length: steps }, (_, i) => `${i} ms`.padStart(8) + `  ${summary} ${i}`),
   });
   const tests = [
-    testResult('loses an entry', 'fail', after('long', 90)),
-    testResult('loses a vote', 'fail', after('short', 60)),
-    testResult('loses count', 'fail', after('longer', 91)),
+    testResult('loses an entry', 'fail', failureWithSteps('long', 90)),
+    testResult('loses a vote', 'fail', failureWithSteps('short', 60)),
+    testResult('loses count', 'fail', failureWithSteps('longer', 91)),
   ];
   const lines = taskLines(taskResult(...tests), { ...options, width: 120 }).join('\n');
   expect(lines).toContain('short 59');
@@ -96,19 +99,19 @@ test('where runs are long, the shortest is told, and the others by a command eac
   expect(lines).toContain('--test "loses count"');
 });
 
-test('logs are told by their terms, unless these are equal', () => {
+test('abbreviates logs to their terms unless that hides the difference', () => {
   const log = (...terms: number[]): string =>
     `[${terms.map((term, i) => `{"command":{"key":"k${i}","op":"put","value":"term ${term}"},"term":${term}}`).join(',')}]`;
-  const told = (got: string, expected: string): string =>
+  const render = (got: string, expected: string): string =>
     taskLines(taskResult(testResult('one', 'fail', { summary: 'wrong', got: `the log: ${got}`, expected })), {
       ...options,
       width: 400,
     }).join('\n');
-  expect(told(log(1, 1), log(1, 1, 12))).toMatch(/Got: +the log: \[1,1\]\n +Expected: \[1,1,12\]\n/);
-  expect(told(log(1), log(1).replace('k0', 'x'))).toContain('"key":"x"');
+  expect(render(log(1, 1), log(1, 1, 12))).toMatch(/Got: +the log: \[1,1\]\n +Expected: \[1,1,12\]\n/);
+  expect(render(log(1), log(1).replace('k0', 'x'))).toContain('"key":"x"');
 });
 
-test('a stub is not shouted at', () => {
+test('shows stubs as unwritten rather than failed', () => {
   const stub: Failure = { summary: 'quorumMatch is not written yet', unwritten: 'quorumMatch', finding: 'NOT-WRITTEN' };
   const lines = taskLines(taskResult(testResult('one', 'fail', stub), testResult('two', 'fail', stub)), options);
   expect(lines.join('\n')).toMatchInlineSnapshot(`
@@ -127,11 +130,11 @@ test('no line is wider than the terminal, and a long word is broken without a sp
   const long: Failure = { ...failure, summary: 'x'.repeat(200), output: ['y '.repeat(90)] };
   const lines = taskLines(taskResult(testResult(name, 'timeout', long)), { ...options, width: 60 });
   expect(lines.filter((line) => widthOf(line) > 60)).toEqual([]);
-  // A word that had to be cut gets no space where it was.
+  // Splitting a word must not insert a space.
   expect(lines.filter((line) => /x x/.test(line))).toEqual([]);
 });
 
-test('text of the learner can not act on the terminal', () => {
+test('escapes terminal control characters in learner text', () => {
   const text = '\u001b[2J\r\b\u0007\u009b1m\u202eabc\u2066\ud800\tä漢👍';
   expect(escapeText(text)).toBe('\\u{1b}[2J\\u{d}\\u{8}\\u{7}\\u{9b}1m\\u{202e}abc\\u{2066}\\u{d800}  ä漢👍');
   const printed: Failure = { summary: text, output: [text] };
@@ -146,7 +149,7 @@ test('wrapping keeps the words and the indentation', () => {
   expect(wrap('{"entries":[],"term":2}', 20)).toEqual(['{"entries":[],', '"term":2}']);
 });
 
-test('the gravest thing decides the exit code', () => {
+test('derives the exit code from the most severe outcome', () => {
   const bad = testResult('b', 'timeout', { summary: '' });
   expect(exitCodeOf(runResult({}, testResult('a', 'pass')))).toBe(0);
   expect(exitCodeOf(runResult({}, testResult('a', 'pass'), bad))).toBe(1);
@@ -157,12 +160,12 @@ test('the gravest thing decides the exit code', () => {
   expect(exitCodeOf(runResult({ interrupted: true, graderError: 'x' }))).toBe(130);
 });
 
-test("the grader's own fault is never called the learner's", () => {
+test('attributes a grader error to the grader', () => {
   const lines = runLines(runResult({ graderError: 'The suite is wrong.' }, testResult('a', 'pass')), options);
   expect(lines.at(-1)).toBe('The grader itself is at fault, not your code. The suite is wrong.');
 });
 
-test('the JSON document says its format, totals and exit code', () => {
+test('includes the format, totals and exit code in JSON', () => {
   const document = JSON.parse(jsonReport(runResult({}, testResult('a', 'pass')), '/workbook')) as Record<
     string,
     unknown

@@ -1,38 +1,38 @@
-import type { Standing, Value } from '../harness/protocol/look.ts';
+import type { EraRole, DiagramValue } from '../harness/protocol/diagram-adapter.ts';
 import type { HistoryView } from './history.ts';
 
 /**
- * A run as a picture needs it: a column a node, a row a moment, arrows between them. Plain JSON that the page's script
- * draws and steps through; every text in it is escaped already.
+ * The data for a run's sequence diagram: one column per node, one row per "moment", and arrows for messages. Nodes and
+ * rows are referred to by index. Plain JSON, with all text already escaped.
  */
 export interface Diagram {
   readonly nodes: readonly DiagramNode[];
-  /** Terms, ballots, views or rounds, in the order in which they came up: each has a number, and so a colour. */
+  /** The terms, ballots, views or rounds, in order of appearance. An era's index determines its colour. */
   readonly eras: readonly string[];
-  readonly moments: readonly Moment[];
+  readonly moments: readonly DiagramRow[];
   readonly arrows: readonly Arrow[];
   readonly partitions: readonly Partition[];
-  /** How it ended; null for a run in which nothing went wrong. */
-  readonly ending: Ending | null;
-  /** The call that went wrong, where it is known. */
-  readonly fault?: Fault;
+  /** The failure that ended the run; null if it passed. */
+  readonly ending: DiagramEnding | null;
+  /** The call that caused the failure, if known. */
+  readonly fault?: FaultyCall;
 }
 
-/** Runs that are looked at one beside the other have names; one alone has an empty one. */
-export interface Picture {
+/** A diagram to display. `name` distinguishes runs that are compared, and is empty for a single run. */
+export interface NamedDiagram {
   readonly name: string;
   readonly diagram: Diagram;
-  /** What the clients saw, where no order explains it. */
+  /** The client history, if it is not linearizable. */
   readonly history?: HistoryView;
 }
 
 export interface DiagramNode {
   readonly id: string;
-  /** How it misbehaves, where it is faulty. */
+  /** Describes the behaviour of a Byzantine node. */
   readonly faulty?: string;
 }
 
-export type Mark =
+export type RowKind =
   | 'begin'
   | 'message'
   | 'timer'
@@ -47,76 +47,82 @@ export type Mark =
   | 'note'
   | 'other';
 
-/** Something happened at a node, and what it led to there before anything else happened. Nodes are told by their column. */
-export interface Moment {
+/** One row of a diagram: an event and its immediate effects. */
+export interface DiagramRow {
   readonly at: number;
-  /** The event's number, where reports count it. */
+  /** The event's number in reports, if it has one. */
   readonly number?: number;
-  readonly mark: Mark;
-  /** Absent for what concerns no node alone. */
+  readonly mark: RowKind;
+  /** The node's column; absent if the event isn't specific to one node. */
   readonly node?: number;
-  /** What happened, in two or three words. */
+  /** The event in two or three words. */
   readonly label: string;
-  /** What came of it at the node, as short. */
+  /** The event's effect on the node, in two or three words. */
   readonly effect?: string;
-  /** The same in full, as a transcript tells it. */
+  /** The full transcript of the event and its effects. */
   readonly lines: readonly string[];
-  /** Something reached its disk. */
+  /** Set if a disk write completed. */
   readonly writes?: true;
   readonly changes?: readonly NodeChange[];
 }
 
-/** What is different at a node from this moment on. */
+/** The changes to a node in one row. */
 export interface NodeChange {
   readonly node: number;
   readonly state?: Fields;
   readonly disk?: Fields;
-  readonly standing?: Standing;
+  readonly standing?: EraRole;
 }
 
-/** By name, in the order in which they are shown; null for what is gone. */
-export type Fields = Readonly<Record<string, Value | null>>;
+/** Values by field name, in display order. Null marks a removed field. */
+export type Fields = Readonly<Record<string, DiagramValue | null>>;
 
-/** A message, from the moment in which it left to the one in which it arrived. */
+/** A message. `from` and `to` are the rows in which it was sent and delivered. */
 export interface Arrow {
   readonly from: number;
   readonly sender: number;
   readonly receiver: number;
   readonly label: string;
-  /** Absent where it never arrived. */
+  /** Absent if the message was never delivered. */
   readonly to?: number;
-  /** What the network did to it; absent where it just was still under way, or left out of a run that was made short. */
+  /**
+   * The network fault that affected the message. Absent if it was merely still in flight, or its delivery was removed
+   * by shrinking.
+   */
   readonly fate?: 'lost' | 'cut' | 'held';
 }
 
-/** From one moment until before another, not everybody could hear everybody. */
+/** A network partition, from row `from` up to but excluding row `to`. */
 export interface Partition {
   readonly from: number;
   readonly to: number;
-  /** A number a server: those with the same can hear each other. Null where that is not all that is to be said. */
+  /** A group number per server; servers in one group can communicate. Null if groups can't express the broken links. */
   readonly groups: readonly number[] | null;
 }
 
-/** What broke a rule, perhaps long before anybody could see it. */
-export interface Fault {
-  /** The moment of the call. */
+/** The call that caused a violation, possibly long before it was detected. */
+export interface FaultyCall {
+  /** The row of the call. */
   readonly moment: number;
-  /** The function, its line and the node. */
+  /** The function, line and node, as display text. */
   readonly place: string;
   readonly did?: string;
-  /** What a correct node does there. */
+  /** The correct behaviour, in contrast to `did`. */
   readonly should?: string;
 }
 
-export interface Ending {
-  /** What was wrong, in a sentence. */
+export interface DiagramEnding {
+  /** The failure message. */
   readonly summary: string;
   /** The rule's name, and its paper and section. */
   readonly rule?: string;
   readonly got?: string;
   readonly expected?: string;
-  /** Whether the last moment did it; otherwise something had not come about by then, or the code failed after it. */
+  /**
+   * Whether the last row's event violated the rule. False if an expected outcome never occurred or the code failed
+   * after that row.
+   */
   readonly isEvent: boolean;
-  /** The last moment of each node that had a hand in it: what led to these explains it. */
+  /** The last row of each node involved. Their causal history explains the failure. */
   readonly causes: readonly number[];
 }

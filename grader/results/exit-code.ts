@@ -11,7 +11,7 @@ export const exitCodes = {
 
 export type ExitCode = (typeof exitCodes)[keyof typeof exitCodes];
 
-/** The gravest thing that happened decides. */
+/** Returns the exit code for the most severe outcome. */
 export function exitCodeOf({ tasks, graderError, interrupted }: Results): ExitCode {
   const tests = tasks.flatMap((task) => task.tests);
   if (interrupted) return exitCodes.interrupted;

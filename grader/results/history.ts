@@ -1,20 +1,20 @@
-/** What is told about a history that no order explains: plain JSON, and every text is escaped. */
+/** The display data for a non-linearizable history. Plain JSON, with all text already escaped. */
 export interface HistoryView {
-  /** Which operation can't be placed, and what it would have had to return. */
+  /** Names the operation that can't be linearized and the result that it should have returned. */
   readonly sentence: string;
-  /** What is claimed of the picture. */
+  /** The caption that states what the displayed operations demonstrate. */
   readonly claim: string;
-  /** When each rank was, in ms of virtual time; empty where that is not known. */
+  /** The virtual time in ms of each position on the axis; empty if unknown. */
   readonly times: readonly string[];
   readonly bars: readonly BarView[];
 }
 
-/** One operation: its place in time is the rank of its ends among all ends that are shown. */
+/** One operation. `from` and `to` are the ranks of its call and return among all displayed calls and returns. */
 export interface BarView {
   readonly client: string;
   readonly label: string;
   readonly from: number;
-  /** Null where it is open for ever. */
+  /** Null if the operation never returned. */
   readonly to: number | null;
   readonly isWrong: boolean;
 }

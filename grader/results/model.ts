@@ -5,7 +5,7 @@ import type {
   Reach,
   SuiteFault,
   TestVerdict,
-  ToldRun,
+  RunTranscript,
 } from '../harness/suite/outcome.ts';
 import type { Diagram } from './diagram.ts';
 
@@ -17,19 +17,19 @@ export interface TaskManifest {
   readonly subtrack: string;
   readonly difficulty: 'intermediate' | 'advanced';
   readonly concepts: readonly string[];
-  /** Folder names of the tasks that this one builds on. */
+  /** Ids of the prerequisite tasks. */
   readonly needs: readonly string[];
   /** The file that the learner edits, relative to the task's folder. */
   readonly file: string;
-  /** Which part of the node it supplies, such as `commitment`. */
+  /** The part (module) of a node that the task implements, such as `commitment`. */
   readonly part: string;
-  /** Names that the file must export, each a function; `log.termAt` is one of an exported object. */
+  /** The functions that the file must export. `log.termAt` denotes a method of an exported object. */
   readonly exports: readonly string[];
-  /** In a capstone, the folder names of the tasks whose parts are the learner's own too. */
+  /** For a capstone: ids of the earlier tasks whose parts also come from the learner. */
   readonly own?: readonly string[];
-  /** What its suites must reach with the reference, in the words of `reachOf`: a suite that never gets there proves nothing. */
+  /** Coverage goals, such as `elections won`, that the suites must reach when run on the reference. */
   readonly reaches?: readonly string[];
-  /** Suites that are handed out even where only public tests are: `["unit"]` unless given. */
+  /** The suites included in a handout that has only public tests. Defaults to `["unit"]`. */
   readonly publicSuites?: readonly string[];
   /** Every hidden test, in the order in which it is shown. The suites must report exactly these. */
   readonly tests: readonly ManifestTest[];
@@ -42,7 +42,9 @@ export interface ManifestTest {
   readonly points: number;
   /** Paper and section whose rule it tests. */
   readonly source: string;
-  /** Not one of the workbook's own: it is listed in a file beside its suite, and its points come on top. */
+  /**
+   * Set for an instructor's extra test, listed in a JSON file next to its suite. Its points add to the task's total.
+   */
   readonly added?: true;
 }
 
@@ -55,18 +57,18 @@ export interface Task {
   readonly manifest: TaskManifest;
   /** Absolute path of the file to be graded: the learner's, the reference, or another design. */
   readonly submission: string;
-  /** In a capstone, the earlier tasks with the learner's own files; references unless given. */
+  /** For a capstone: the earlier tasks whose files it uses. If absent, the references are used. */
   readonly own?: readonly Task[];
-  /** The same file in copies of the task's folder, which nobody grades; relative to the workbook. */
+  /** Workbook-relative paths of the same file in copies of the task's folder. These are not graded. */
   readonly copies?: readonly string[];
-  /** What somebody has handed in for it, where that has been read already: then `submission` only says what to call it. */
-  readonly handedIn?: HandedIn;
+  /** The submitted file, if it has already been read. `submission` is then only a display name. */
+  readonly handedIn?: SubmittedSource;
 }
 
-export interface HandedIn {
+export interface SubmittedSource {
   /** Text of the file, or why it was not read. */
   readonly source: string | LoadProblem;
-  /** Names of what lay beside it and was not looked at. */
+  /** Names of neighbouring files that were not read. */
   readonly ignored: readonly string[];
 }
 
@@ -82,7 +84,7 @@ export interface Discovery {
   readonly broken: readonly BrokenTask[];
 }
 
-/** A closed set. `grader-error` is our fault and is never shown as the learner's. */
+/** A test's outcome. `grader-error` is never presented as the learner's fault. */
 export type Verdict = TestVerdict;
 
 export interface TestResult {
@@ -92,20 +94,20 @@ export interface TestResult {
   readonly points: number;
   readonly verdict: Verdict;
   readonly failure?: Failure;
-  /** What the code printed in a test that passed, at most a few lines. */
+  /** Up to a few lines that the code printed during a passing test. */
   readonly output?: readonly string[];
-  /** The failing run drawn, where the result is kept without its trace. */
+  /** The failing run's diagram, which replaces the trace in stored results. */
   readonly diagram?: Diagram;
   readonly reach?: Reach;
   readonly hash?: string;
-  /** Runs that went wrong with the reference too, and did not count. */
+  /** Runs that were discarded because the reference fails them too. */
   readonly suiteFaults?: readonly SuiteFault[];
   /** Mistakes in how the test is written. Only `grade dev check` looks for them. */
   readonly suiteProblems?: readonly string[];
   /** The rows and scenarios of the test. Only `grade dev check` collects them. */
   readonly cases?: readonly DeclaredCase[];
-  /** Runs told in full, where that was asked for. */
-  readonly told?: readonly ToldRun[];
+  /** Full transcripts of the runs, if requested. */
+  readonly told?: readonly RunTranscript[];
   readonly runs: number;
   readonly events: number;
 }
@@ -115,17 +117,17 @@ export interface LoadProblem {
   readonly kind: 'missing' | 'load' | 'too-large' | 'syntax' | 'exports' | 'import';
   /** Says what happened, where, and what to do next. */
   readonly message: string;
-  /** Lines of source around the place, with a caret, ready to print. */
+  /** The source lines around the error, with a caret, ready to print. */
   readonly frame?: string;
-  /** The place's line in the graded file, from 1. */
+  /** The error's 1-based line in the graded file. */
   readonly line?: number;
 }
 
-export interface StandIn {
+export interface ReplacedPart {
   readonly task: string;
-  /** What keeps the learner's part from being loaded. Without this and `fails`, it isn't written yet. */
+  /** Why the learner's part can't be loaded. If both this and `fails` are absent, the part still has stubs. */
   readonly problem?: LoadProblem;
-  /** A test that fails with the learner's part, and not for the graded file: with the reference it goes on. */
+  /** The capstone test that failed because of this part. */
   readonly fails?: { readonly test: string; readonly summary: string };
 }
 
@@ -135,16 +137,16 @@ export interface TaskResult {
   /** Path of the graded file, relative to the workbook. */
   readonly file: string;
   readonly problem?: LoadProblem;
-  /** In a capstone, the tasks whose reference stood in for the learner's own part, and why. */
-  readonly standIns?: readonly StandIn[];
-  /** What of the code can't work in isolation, where courses grade, though it may work here. */
+  /** For a capstone: the learner's earlier parts that were replaced by references, and why. */
+  readonly standIns?: readonly ReplacedPart[];
+  /** A warning that the code uses a feature that is unavailable in isolated grading. */
   readonly remark?: string;
-  /** What was not looked at: the same file in copies of the task's folder, and in isolation what lies beside the graded file. */
+  /** Files that were not graded: copies of the task's file and, in isolation, extra files in its folder. */
   readonly ignored?: readonly string[];
   readonly tests: readonly TestResult[];
-  /** Where something fails: what TypeScript knows to be wrong in the file. Absent where that is nothing, or nobody looked. */
-  readonly typeSlips?: readonly TypeSlip[];
-  /** The function at fault, found by trying; absent where nothing was found. */
+  /** Type errors in a file that fails tests. Absent if there are none or the file was not checked. */
+  readonly typeSlips?: readonly TypeDiagnostic[];
+  /** The function that caused the failures, if rerunning the tests identified one. */
   readonly cause?: Cause;
   /** Which common mistakes the failures most likely come from, best first; absent before diagnosis, empty when none fits. */
   readonly diagnoses?: readonly Diagnosis[];
@@ -152,15 +154,15 @@ export interface TaskResult {
   readonly maxPoints: number;
 }
 
-/** Something that TypeScript knows to be wrong, in its own words. */
-export interface TypeSlip {
-  /** In the graded file, from 1. */
+/** A TypeScript diagnostic for the graded file. */
+export interface TypeDiagnostic {
+  /** 1-based. */
   readonly line: number;
   readonly message: string;
 }
 
 export interface Cause extends FoundCause {
-  /** Where the function begins in the graded file, from 1. */
+  /** The 1-based line on which the function starts in the graded file. */
   readonly line?: number;
 }
 
@@ -168,18 +170,18 @@ export interface Cause extends FoundCause {
 export interface Diagnosis {
   /** Id of the mistake, such as `L3-OLD-TERM`. */
   readonly mistake: string;
-  /** One line that names it. */
+  /** A one-line description of the mistake. */
   readonly title: string;
-  /** What speaks for it, the weightiest first; at least one is not of kind `code`. */
-  readonly signs: readonly Sign[];
+  /** The matching signals, strongest first. At least one is not of kind `code`. */
+  readonly signs: readonly MatchedSignal[];
 }
 
-export interface Sign {
-  /** A failing test or row, a broken rule, what the trace shows, or what the syntax tree shows. */
+export interface MatchedSignal {
+  /** The source of the evidence: a failing test or row, a violated rule, the trace or the syntax tree. */
   readonly kind: 'test' | 'rule' | 'trace' | 'code';
-  /** One short phrase for people. */
+  /** A short description for the learner. */
   readonly says: string;
-  /** With `code`: the line in the graded file, from 1. */
+  /** For kind `code`: the 1-based line in the graded file. */
   readonly line?: number;
 }
 
@@ -188,7 +190,7 @@ export interface Results {
   readonly tasks: readonly TaskResult[];
   /** Set when the grader itself failed; the command then ends with code 3. */
   readonly graderError?: string;
-  /** True after Ctrl-C: the results are those known until then. */
+  /** True after Ctrl-C, in which case the results are partial. */
   readonly interrupted?: boolean;
 }
 
@@ -197,14 +199,14 @@ export interface RunResult extends Results {
   readonly seeds: number | null;
 }
 
-/** What the learner has reached, by task's folder name. */
+/** The learner's scores by task id. */
 export type Progress = Readonly<Record<string, TaskProgress>>;
 
 export interface TaskProgress {
-  /** Most points ever reached. */
+  /** The best score so far. */
   readonly best: number;
   /** Points of the last run. */
   readonly last: number;
-  /** Set where the learner is at work: the path goes on from there. */
+  /** Marks the learner's current task. */
   readonly here?: true;
 }

@@ -1,27 +1,27 @@
 import { readFileSync } from 'node:fs';
-import { ChildHolder, type Holding } from '../isolate/child-holder.ts';
-import { ofInstance, type SuiteBinding } from '../harness/suite/binding.ts';
-import { referencesFor } from '../harness/suite/realm-holder.ts';
-import type { Held, Script } from '../isolate/protocol.ts';
+import { ChildCodeHost, type ChildCodeHostOptions } from '../isolate/child-code-host.ts';
+import { urlOfInstance, type SuiteBinding } from '../harness/suite/binding.ts';
+import { referencesFor } from '../harness/suite/realm-code-host.ts';
+import type { HostedCode, Script } from '../isolate/protocol.ts';
 import type { CompiledScript } from './compile/compile-script.ts';
 import { importCompiled, loadersOf } from './compile/import-compiled.ts';
 import type { Isolation, Job, JobUnit } from './job.ts';
 import { writeLine } from './write-line.ts';
 import '../protocols/index.ts';
 
-/** Gives a test to whoever runs the suites. */
+/** Registers a test with the test runner. */
 export type RegisterTest = SuiteBinding['register'];
 
-/** Who watches from outside needs no more signs of life than that. */
-const SIGN_EVERY_MS = 250;
-/** Nobody can read faster how far a test has come, and each line wakes the process that listens. */
-const PROGRESS_EVERY_MS = 50;
+/** Frequent enough for the parent's watchdog. */
+const HEARTBEAT_INTERVAL_MS = 250;
+/** Faster progress updates would be unreadable, and each one wakes the parent process. */
+const PROGRESS_INTERVAL_MS = 50;
 
-/** Taken before the guard is put in place. */
+/** Captured before the determinism guard replaces the clock. */
 const nowMs = performance.now.bind(performance);
 
-/** Says yes at most once in so many milliseconds. */
-function every(ms: number): () => boolean {
+/** Creates a function that returns true at most once every `ms` milliseconds. */
+function throttle(ms: number): () => boolean {
   let lastMs = -Infinity;
   return () => {
     const now = nowMs();
@@ -31,115 +31,132 @@ function every(ms: number): () => boolean {
   };
 }
 
-const isSignDue = every(SIGN_EVERY_MS);
-const isProgressDue = every(PROGRESS_EVERY_MS);
+const isHeartbeatDue = throttle(HEARTBEAT_INTERVAL_MS);
+const isProgressDue = throttle(PROGRESS_INTERVAL_MS);
 
-function giveSign(): void {
-  if (isSignDue()) writeLine({ kind: 'sign' });
+function sendHeartbeat(): void {
+  if (isHeartbeatDue()) writeLine({ kind: 'sign' });
 }
 
-/** The submissions that have failed a test, where one failure says enough. */
-const settled = new Set<number>();
+/** With `untilFailure`: the units that have failed a test, whose remaining tests are skipped. */
+const failedUnits = new Set<number>();
 
-/** Ties one suite to one submission, for whichever process runs it. */
+/** Connects a suite to a unit's submission and to the parent's message channel. */
 export function bindUnit(job: Job, unitIndex: number, suiteName: string, register: RegisterTest): SuiteBinding {
   const unit = job.units[unitIndex];
   const suite = unit?.suites.find(({ name }) => name === suiteName);
   if (!unit || !suite) throw new Error(`The job has no suite ${suiteName} in unit ${unitIndex}.`);
 
-  const holders =
+  const hosts =
     job.isolation &&
-    holdersOf(unit, job, job.isolation, (kind) =>
-      kind === 'sign' ? giveSign() : writeLine({ kind, unit: unitIndex }),
+    hostsFor(unit, job, job.isolation, (kind) =>
+      kind === 'sign' ? sendHeartbeat() : writeLine({ kind, unit: unitIndex }),
     );
   return {
     task: unit.task,
     part: unit.part,
     exports: unit.exports,
     submissionFile: unit.submissionFile,
-    register: (test, body, practise) => {
+    register: (test, body, warmUp) => {
       writeLine({ kind: 'registered', unit: unitIndex, suite: suiteName, test });
-      // The lines decide what became of it: there is no error to report.
+      // The verdict is reported through `emit`, so the rejection can be ignored.
       if (suite.tests.includes(test))
-        register(test, async () => (settled.has(unitIndex) ? undefined : body().catch(() => undefined)), practise);
+        register(test, async () => (failedUnits.has(unitIndex) ? undefined : body().catch(() => undefined)), warmUp);
     },
     emit: (line) => {
       if (line.kind === 'alive' && !isProgressDue()) return;
-      if (line.kind === 'start') for (const one of Object.values(holders ?? {})) one.begin();
-      if (job.options.untilFailure && line.kind === 'end' && line.verdict !== 'pass') settled.add(unitIndex);
+      if (line.kind === 'start') for (const one of Object.values(hosts ?? {})) one.begin();
+      if (job.options.untilFailure && line.kind === 'end' && line.verdict !== 'pass') failedUnits.add(unitIndex);
       writeLine({ kind: 'test', unit: unitIndex, suite: suiteName, line });
     },
-    onAnswer: giveSign,
+    onAnswer: sendHeartbeat,
     submission: async (instance) => {
       writeLine({ kind: 'loading', unit: unitIndex });
       try {
-        return await importCompiled(ofInstance(unit.submission, instance));
+        return await importCompiled(urlOfInstance(unit.submission, instance));
       } finally {
         writeLine({ kind: 'loaded', unit: unitIndex });
       }
     },
     ...loadersOf({ references: job.references, own: unit.own }),
-    ...holders,
+    ...hosts,
     options: { ...job.options, ...(unit.withoutCauses && { withoutCauses: true }) },
   };
 }
 
-/** Each in a process of its own, which isn't started until it is needed: code that breaks out of its realm finds no solution while it is judged. */
-type Holders = Readonly<Record<'holder', ChildHolder> & Partial<Record<'reference' | 'onTrial', ChildHolder>>>;
+/**
+ * Code hosts for the submission (`holder`), the reference, and the mix of both that locates a faulty function
+ * (`onTrial`). Each starts its own process on demand, so code that escapes its realm during grading finds no solution.
+ */
+type UnitHosts = Readonly<Record<'holder', ChildCodeHost> & Partial<Record<'reference' | 'onTrial', ChildCodeHost>>>;
 
-let held: { readonly unit: JobUnit; readonly holders: Holders } | undefined;
+let hosted: { readonly unit: JobUnit; readonly holders: UnitHosts } | undefined;
 
-/** One process for all suites of a submission; that of the submission before it is ended. */
-function holdersOf(unit: JobUnit, { references }: Job, { host, limits }: Isolation, tell: Holding['tell']): Holders {
-  if (held?.unit === unit) return held.holders;
-  for (const one of Object.values(held?.holders ?? {})) one.close();
-  const [submitted, reference] = [readHeld(unit, references), readReference(unit, references)];
-  // That these load is nobody's merit or fault.
-  const aside = (held: Held): ChildHolder =>
-    new ChildHolder({ host, limits, held, tell: (what) => (what === 'sign' ? tell(what) : undefined) });
-  const holders = {
-    holder: new ChildHolder({ host, limits, held: submitted, tell }),
+/** Returns the hosts that all suites of a unit share, closing those of the previous unit. */
+function hostsFor(
+  unit: JobUnit,
+  { references }: Job,
+  { host, limits }: Isolation,
+  notify: ChildCodeHostOptions['onStatus'],
+): UnitHosts {
+  if (hosted?.unit === unit) return hosted.holders;
+  for (const one of Object.values(hosted?.holders ?? {})) one.close();
+  const [submitted, reference] = [readSubmissionCode(unit, references), readReference(unit, references)];
+  // Auxiliary hosts forward only heartbeats: their loading must not be attributed to the submission.
+  const createAuxiliaryHost = (hosted: HostedCode): ChildCodeHost =>
+    new ChildCodeHost({
+      host,
+      limits,
+      code: hosted,
+      onStatus: (event) => (event === 'sign' ? notify(event) : undefined),
+    });
+  const hosts = {
+    holder: new ChildCodeHost({ host, limits, code: submitted, onStatus: notify }),
     ...(reference && {
-      reference: aside(reference),
-      onTrial: aside({
+      reference: createAuxiliaryHost(reference),
+      onTrial: createAuxiliaryHost({
         ...submitted,
         references: { ...submitted.references, [unit.task]: reference.submission.code },
         isOnTrial: true,
       }),
     }),
   };
-  held = { unit, holders };
-  return holders;
+  hosted = { unit, holders: hosts };
+  return hosts;
 }
 
-/** The reference as if the learner had written it; undefined where the task has none. */
-function readReference({ own: _own, ...unit }: JobUnit, references: Job['references']): Held | undefined {
+/** Packages the task's reference as a submission; undefined if there is none. */
+function readReference({ own: _own, ...unit }: JobUnit, references: Job['references']): HostedCode | undefined {
   const url = references[unit.task];
   return url === undefined
     ? undefined
-    : heldWith(
+    : withDependencies(
         { file: unit.submissionFile, code: readFileSync(new URL(url), 'utf8'), map: '{}' },
         { ...unit, own: {} },
         references,
       );
 }
 
-/** The texts of what is to be held: the process that holds them reads no file. */
-function readHeld(unit: JobUnit, references: Job['references']): Held {
-  return heldWith(scriptOf(unit.submissionFile, unit.submission), unit, references);
+/** Reads all the code that a host needs, because the host process can't read files. */
+function readSubmissionCode(unit: JobUnit, references: Job['references']): HostedCode {
+  return withDependencies(readScript(unit.submissionFile, unit.submission), unit, references);
 }
 
-function scriptOf(file: string, url: string): Script {
+function readScript(file: string, url: string): Script {
   return { file, ...(JSON.parse(readFileSync(new URL(url), 'utf8')) as CompiledScript) };
 }
 
-function heldWith(submission: Script, { task, part, exports, own }: JobUnit, references: Job['references']): Held {
+function withDependencies(
+  submission: Script,
+  { task, part, exports, own }: JobUnit,
+  references: Job['references'],
+): HostedCode {
   return {
     task,
     part,
     exports,
     submission,
-    own: Object.fromEntries(Object.entries(own).map(([folder, { file, url }]) => [folder, scriptOf(file, url)])),
+    own: Object.fromEntries(Object.entries(own).map(([folder, { file, url }]) => [folder, readScript(file, url)])),
     references: Object.fromEntries(
       referencesFor(part, Object.keys(own)).flatMap((folder) => {
         const url = references[folder];

@@ -1,13 +1,12 @@
 import { stdin } from 'node:process';
 import { Worker } from 'node:worker_threads';
-import { WHAT_HANGS, type Job } from './job.ts';
-import { findWhatHangs } from './what-hangs.ts';
+import { REPORT_HANG, type Job } from './job.ts';
+import { locateHang } from './locate-hang.ts';
 import { writeLine } from './write-line.ts';
 
 /**
- * Entry of the process that runs the suites. On standard input it is told its job; for one that waits it gets everything
- * ready, practises if it is told to, and begins when it is told to go. It is killed when stuck, and runs one job only: so
- * no run knows anything of the one before, whatever the code has done to its process.
+ * Entry point of the suite process. The first line on stdin is the job, which runs in a worker thread; later lines are
+ * commands (see job.ts). A process runs only one job, so the code under test can't affect later runs.
  */
 
 function start(job: Job): Worker {
@@ -29,9 +28,9 @@ stdin.on('data', (chunk: string) => {
     const line = received.slice(0, end);
     received = received.slice(end + 1);
     if (!thread) thread = start(JSON.parse(line) as Job);
-    else if (line === WHAT_HANGS) findWhatHangs((stuck) => writeLine({ kind: 'stuck', stuck }));
+    else if (line === REPORT_HANG) locateHang((stuck) => writeLine({ kind: 'stuck', stuck }));
     else thread.postMessage(line);
   }
 });
-// The grader holds the other end: when it is gone, nobody would ever kill this process.
+// The end of stdin means that the grader has exited. Don't stay behind as an orphan.
 stdin.on('end', () => process.exit(1));

@@ -2,44 +2,44 @@ import { openSync, writeSync } from 'node:fs';
 import inspector from 'node:inspector';
 import { stdin } from 'node:process';
 import { pathToFileURL } from 'node:url';
-import { watchCalls, watchedModule, type CallObserver } from '../harness/cluster/calls.ts';
+import { watchCalls, countModuleCalls, type CallObserver } from '../harness/cluster/calls.ts';
 import type { SuiteBinding } from '../harness/suite/binding.ts';
 import { bindUnit } from './bind-unit.ts';
-import { suiteFile, type Debugging, type Job } from './job.ts';
+import { suiteFile, type DebugMode, type Job } from './job.ts';
 import { writeLine } from './write-line.ts';
 
 /**
- * Entry of the process in which somebody debugs. It runs suites as the other one does, but on its main
- * thread, where an inspector sees them, and with the learner's functions behind ones that count.
+ * Entry point of the `grade debug` process. It runs the suites on the main thread, where an inspector can reach them,
+ * and wraps the learner's functions to count their calls.
  */
 
-/** What the generated module with the `debugger` statement exports. */
-interface Stopper {
+/** The generated module that contains the `debugger` statement. */
+interface BreakpointModule {
   readonly callYours: NonNullable<ReturnType<CallObserver>>;
 }
 
 let job: Job | undefined;
 const bodies: (() => Promise<void>)[] = [];
 
-/** Ties one suite to one submission; the compiled suites call it. */
+/** Binds a suite to a submission. Called by the generated `#harness/suite` modules. */
 export function bindWorker(unitIndex: number, suiteName: string): SuiteBinding {
   if (!job) throw new Error('There is no job yet.');
   const { own = {}, ...binding } = bindUnit(job, unitIndex, suiteName, (_test, body) => bodies.push(body));
   return {
     ...binding,
-    submission: async (instance) => watchedModule(await binding.submission(instance)),
+    submission: async (instance) => countModuleCalls(await binding.submission(instance)),
     own: Object.fromEntries(
       Object.entries(own).map(([folder, { file, load }]) => [
         folder,
-        { file, load: async (instance) => watchedModule(await load(instance)) },
+        { file, load: async (instance) => countModuleCalls(await load(instance)) },
       ]),
     ),
   };
 }
 
-async function runJob(given: Job): Promise<void> {
-  job = given;
-  const { debug, units, folder } = given;
+async function runJob(newJob: Job): Promise<void> {
+  job = newJob;
+  const { debug, units, folder } = newJob;
   if (debug) watchCalls(await observerFor(debug));
   process.setSourceMapsEnabled(true);
   for (const [index, unit] of units.entries()) {
@@ -49,17 +49,17 @@ async function runJob(given: Job): Promise<void> {
   writeLine({ kind: 'over', broken: [] });
 }
 
-async function observerFor(debug: Debugging): Promise<CallObserver> {
+async function observerFor(debug: DebugMode): Promise<CallObserver> {
   if (debug.do === 'count') {
     const file = openSync(debug.file, 'w');
-    const number = Buffer.alloc(8);
+    const buffer = Buffer.alloc(8);
     return (call, isFirst) => {
-      if (isFirst) number.writeDoubleLE(call);
-      if (isFirst) writeSync(file, number, 0, number.length, 0);
+      if (isFirst) buffer.writeDoubleLE(call);
+      if (isFirst) writeSync(file, buffer, 0, buffer.length, 0);
       return undefined;
     };
   }
-  const { callYours } = (await import(debug.stopper)) as Stopper;
+  const { callYours } = (await import(debug.stopper)) as BreakpointModule;
   return (call) => {
     if (call !== debug.call) return undefined;
     waitForDebugger(debug.port);
@@ -67,7 +67,7 @@ async function observerFor(debug: Debugging): Promise<CallObserver> {
   };
 }
 
-/** Only now, so that no breakpoint stops the runs that led here. */
+/** Opens the inspector only at the target call, so that breakpoints don't fire earlier. */
 function waitForDebugger(port: number): void {
   if (inspector.url() === undefined) inspector.open(port, '127.0.0.1');
   const url = inspector.url();
@@ -89,5 +89,5 @@ stdin.on('data', (chunk: string) => {
     },
   );
 });
-// The grader holds the other end: when it is gone, nobody would ever end this process.
+// The end of stdin means that the grader has exited. Don't stay behind as an orphan.
 stdin.on('end', () => process.exit(1));

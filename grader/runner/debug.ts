@@ -3,22 +3,22 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { SuiteOptions } from '../harness/suite/binding.ts';
 import type { LoadProblem, ManifestTest, Task, TestResult } from '../results/model.ts';
-import type { Debugging } from './job.ts';
+import type { DebugMode } from './job.ts';
 import { launchChild } from './launch.ts';
 import { createLedger } from './ledger.ts';
 import { defaultLimits, type Limits } from './limits.ts';
 import type { Toolkit } from './toolkit.ts';
 import { newWorkFolder } from './work-folder.ts';
 
-/** Whoever steps through code takes the time that it takes: the longest that a timer can be set to, 24 days. */
-const patient: Limits = {
+/** Limits for an interactive session. The timeouts are the longest that a timer allows, about 24 days. */
+const interactiveLimits: Limits = {
   ...defaultLimits,
   startMsMax: 2 ** 31 - 1,
   silenceMsMax: 2 ** 31 - 1,
   residentMbMax: Infinity,
 };
 
-const STOPPER =
+const BREAKPOINT_SOURCE =
   '// Paused just before your code runs. Step into the call below.\nexport function callYours(yours, self, args) {\n  debugger;\n  return yours.apply(self, args);\n}\n';
 
 export interface DebugRequest {
@@ -27,33 +27,33 @@ export interface DebugRequest {
   readonly test: ManifestTest;
   readonly options: SuiteOptions;
   readonly toolkit: Toolkit;
-  /** Stop before this call, on this port (0 for any); without it, only find out where to stop. */
+  /** The call to pause before, and the inspector's port (0 for any). If absent, the run only counts calls. */
   readonly stop?: { readonly call: number; readonly port: number };
   readonly signal: AbortSignal;
-  /** For the run that finds out where to stop; whoever debugs has none. */
+  /** Ignored if `stop` is set. */
   readonly limits?: Partial<Limits>;
-  /** The process group that must not outlive this process. */
+  /** Receives the child's process group, which must not outlive this process. */
   readonly onStart?: (group: number) => void;
-  /** The process waits for a debugger at this URL; null where its port is taken. */
+  /** Called with the inspector's URL when the child waits for a debugger, or with null if the port is in use. */
   readonly onWaiting?: (url: string | null) => void;
 }
 
 export interface DebugRun {
-  /** Set where the file can't be loaded; then nothing has been run. */
+  /** Set if the file can't be loaded, in which case nothing ran. */
   readonly problem?: LoadProblem;
   readonly result: TestResult | undefined;
-  /** The number of a step's first call that was written last: where a run hangs, it is that of the step that does. */
+  /** The number of the first call in the last step that started. After a hang, it identifies the hanging step. */
   readonly lastCall: number | undefined;
-  /** What the process said where it ended before the test did. */
+  /** The process's output, if it exited before the test finished. */
   readonly died?: string;
 }
 
-/** Runs one test, from one seed, in a process of its own in which calls are counted or one of them is stopped before. */
+/** Runs one test in a child process that either counts calls to the learner's code or pauses before one of them. */
 export async function debugRun(request: DebugRequest): Promise<DebugRun> {
   const { root, task, test, options, toolkit, stop, signal } = request;
   const folder = newWorkFolder();
-  const counted = join(folder, 'calls');
-  const limits = stop ? patient : { ...defaultLimits, ...request.limits };
+  const callCountFile = join(folder, 'calls');
+  const limits = stop ? interactiveLimits : { ...defaultLimits, ...request.limits };
   const ledger = createLedger(0, task.id, task.manifest, limits, (name) => name === test.name);
   const tools = { ...toolkit, child: toolkit.debug, worker: toolkit.debug };
   const child = launchChild({
@@ -64,7 +64,7 @@ export async function debugRun(request: DebugRequest): Promise<DebugRun> {
       if (!('unit' in line)) return;
       if (line.kind === 'waiting') request.onWaiting?.(line.url ?? null);
       ledger.record(line);
-      // Nothing is left to do, and an inspector would keep the process.
+      // The test is over, but an attached inspector would keep the process alive.
       if (line.kind === 'test' && line.line.kind === 'end') child.stop();
     },
   });
@@ -80,16 +80,16 @@ export async function debugRun(request: DebugRequest): Promise<DebugRun> {
       await child.ended;
       return { ...(problem && { problem }), result: undefined, lastCall: undefined };
     }
-    const debug = stop ? stopping(folder, stop) : ({ do: 'count', file: counted } as const);
-    child.give({
+    const debug = stop ? prepareBreakpoint(folder, stop) : ({ do: 'count', file: callCountFile } as const);
+    child.run({
       ...job,
       debug,
       units: job.units.map((unit) => ({ ...unit, suites: [{ name: test.suite, tests: [test.name] }] })),
     });
-    const ending = await child.ended;
-    if (ending.kind !== 'stopped') ledger.blame(ending);
+    const exit = await child.ended;
+    if (exit.kind !== 'stopped') ledger.recordAbnormalExit(exit);
     const result = ledger.results().find(({ name, verdict }) => name === test.name && verdict !== 'not-run');
-    return { result, lastCall: lastCallIn(counted), ...(!result && { died: ending.output.trim() }) };
+    return { result, lastCall: readLastCall(callCountFile), ...(!result && { died: exit.output.trim() }) };
   } finally {
     signal.removeEventListener('abort', end);
     child.stop();
@@ -98,13 +98,13 @@ export async function debugRun(request: DebugRequest): Promise<DebugRun> {
   }
 }
 
-function stopping(folder: string, { call, port }: NonNullable<DebugRequest['stop']>): Debugging {
+function prepareBreakpoint(folder: string, { call, port }: NonNullable<DebugRequest['stop']>): DebugMode {
   const file = join(folder, 'step-into-your-code.mjs');
-  writeFileSync(file, STOPPER);
+  writeFileSync(file, BREAKPOINT_SOURCE);
   return { do: 'stop', call, port, stopper: pathToFileURL(file).href };
 }
 
-function lastCallIn(file: string): number | undefined {
+function readLastCall(file: string): number | undefined {
   try {
     const call = readFileSync(file).readDoubleLE();
     return call > 0 ? call : undefined;

@@ -1,43 +1,43 @@
 import { join } from 'node:path';
 import type { SuiteOptions } from '../harness/suite/binding.ts';
 import type { TestLine } from '../harness/suite/outcome.ts';
-import type { Stuck } from '../harness/suite/stuck.ts';
-import type { HostCommand } from '../isolate/fence.ts';
-import type { HolderLimits } from '../isolate/holder-limits.ts';
+import type { HangReport } from '../harness/suite/hang-report.ts';
+import type { HostCommand } from '../isolate/sandbox.ts';
+import type { HostLimits } from '../isolate/host-limits.ts';
 
 /** File descriptor on which the child writes its lines: the first after the three standard ones. */
-export const CHANNEL = 3;
+export const MESSAGE_FD = 3;
 
-/** What the child is told to run. Plain JSON, the first line on its standard input. */
+/** The work for a suite process, sent as the first JSON line on its stdin. */
 export interface Job {
   /** Folder of the compiled suites and submissions. */
   readonly folder: string;
   readonly options: SuiteOptions;
-  /** The tests begin only when the child is told to go: the submissions may be compiled anew until then. */
+  /** Load the suites, then wait for `GO`. Submissions may be recompiled until then. */
   readonly waits?: boolean;
-  /** How submissions are held apart from the suites; beside them unless given. */
+  /** If set, each submission runs in its own process instead of in the suite process. */
   readonly isolation?: Isolation;
-  /** Whoever debugs: what is watched, in a process that runs one test. */
-  readonly debug?: Debugging;
+  /** Set by `grade debug`, which runs a single test. */
+  readonly debug?: DebugMode;
   /** URLs of the compiled reference solutions, by solution folder. */
   readonly references: Readonly<Record<string, string>>;
   readonly units: readonly JobUnit[];
 }
 
-/** First a run in which calls of the code are counted, then one that stops before the call that matters. */
-export type Debugging =
-  /** The number of each step's first call is written into this file, so that it outlives a hang. */
+/** Debugging takes two runs: one counts the calls to the learner's code, and the next pauses before a chosen call. */
+export type DebugMode =
+  /** Writes the number of each step's first call to `file`, where it survives a hang. */
   | { readonly do: 'count'; readonly file: string }
-  /** `stopper` is the URL of the module that has the `debugger` statement; port 0 for any that is free. */
+  /** `stopper` is the URL of the module with the `debugger` statement. Port 0 picks a free port. */
   | { readonly do: 'stop'; readonly call: number; readonly stopper: string; readonly port: number };
 
-/** A process for each submission, and what it may take. */
+/** The command and resource limits for code host processes. */
 export interface Isolation {
   readonly host: HostCommand;
-  readonly limits: HolderLimits;
+  readonly limits: HostLimits;
 }
 
-/** One submission under one task's suites. */
+/** A unit is one submission together with its task's suites. */
 export interface JobUnit {
   readonly task: string;
   readonly part: string;
@@ -45,19 +45,19 @@ export interface JobUnit {
   readonly submissionFile: string;
   /** URL of the compiled submission: a module, or in isolation a script. */
   readonly submission: string;
-  /** In a capstone, the learner's own earlier solutions by task: their files, and URLs of them compiled. */
+  /** For a capstone: the source paths and compiled URLs of the learner's earlier parts, by task id. */
   readonly own: Readonly<Record<string, { readonly file: string; readonly url: string }>>;
   readonly suites: readonly JobSuite[];
-  /** The process has ended once while the function at fault was looked for, so nobody looks again. */
+  /** Skips the search for the faulty function, because an earlier process died during it. */
   readonly withoutCauses?: true;
 }
 
-/** Ends the waiting, after a job that waits for it. */
+/** Command: start the tests of a waiting job. */
 export const GO = 'go';
-/** Has whoever waits run the tests with the reference meanwhile: what has run once runs faster. */
-export const PRACTISE = 'practise';
-/** Asks a child that has been silent for too long what hangs. */
-export const WHAT_HANGS = 'what hangs?';
+/** Command: warm up the JIT by running the tests on the reference until `GO` arrives. */
+export const WARM_UP = 'practise';
+/** Command: report where the suite thread hangs. */
+export const REPORT_HANG = 'what hangs?';
 
 export interface JobSuite {
   readonly name: string;
@@ -65,39 +65,39 @@ export interface JobSuite {
   readonly tests: readonly string[];
 }
 
-/** Name of a unit's suite in the job's folder, without its ending. */
+/** The file name of a unit's suite in the job's folder, without the extension. */
 export function suiteStem(unit: number, suite: string): string {
   return `${unit}-${suite}`;
 }
 
-/** A compiled suite: importing it registers its tests. */
+/** The path of a compiled suite. Importing it registers its tests. */
 export function suiteFile(folder: string, unit: number, suite: string): string {
   return join(folder, `${suiteStem(unit, suite)}.suite.mjs`);
 }
 
-/** What the child says, one JSON line each. */
+/** A message from the suite process, sent as one JSON line. */
 export type ChildLine =
   | { readonly kind: 'registered'; readonly unit: number; readonly suite: string; readonly test: string }
-  /** The submission's own top level is being run; a death before `loaded` is a death of every test. */
+  /** The submission's top-level code is running. If the process dies before `loaded`, no test can run. */
   | { readonly kind: 'loading'; readonly unit: number }
   | { readonly kind: 'loaded'; readonly unit: number }
-  /** The process stands still until a debugger has connected here; without a URL, nobody can. */
+  /** The process is waiting for a debugger. `url` is absent if the inspector could not be opened. */
   | { readonly kind: 'waiting'; readonly unit: number; readonly url?: string }
-  /** The code under test has answered something lately, or is being watched by somebody else. */
+  /** Heartbeat: the code under test has responded recently, or its host is enforcing the timeout. */
   | { readonly kind: 'sign' }
-  /** What hangs, when that was asked. */
-  | { readonly kind: 'stuck'; readonly stuck: Stuck }
-  /** All is done that needs no submission; the first test waits for the word to go. */
+  /** The reply to `REPORT_HANG`. */
+  | { readonly kind: 'stuck'; readonly stuck: HangReport }
+  /** Preloading is complete, and the process is waiting for `GO`. */
   | { readonly kind: 'poised' }
   | { readonly kind: 'test'; readonly unit: number; readonly suite: string; readonly line: TestLine }
-  /** The child ran all it could. */
+  /** The final message. */
   | {
       readonly kind: 'over';
       /** Why the worker thread ended early, if it did. */
       readonly died?: 'memory' | 'crashed';
-      /** Suites that threw while they were collected: a mistake of the suite. */
+      /** Suites that threw while registering their tests, which is a bug in the suite. */
       readonly broken: readonly { readonly unit: number; readonly suite: string; readonly message: string }[];
     };
 
-/** Such a line is about a unit. */
+/** A message about one unit. */
 export type UnitLine = Extract<ChildLine, { readonly unit: number }>;

@@ -5,14 +5,14 @@ import { scratchFolder } from '../testing/scratch.ts';
 import { launchChild } from './launch.ts';
 import { defaultLimits } from './limits.ts';
 
-test('a dozen children at once, as on a large machine, bring no warning and leave no listener behind', async () => {
+test('twelve concurrent children cause no warning and leak no exit listener', async () => {
   const folder = scratchFolder();
   const file = join(folder, 'child.mjs');
   writeFileSync(file, '');
   const warnings: string[] = [];
-  const hear = ({ message }: Error): void => void warnings.push(message);
-  process.on('warning', hear);
-  onTestFinished(() => void process.off('warning', hear));
+  const onWarning = ({ message }: Error): void => void warnings.push(message);
+  process.on('warning', onWarning);
+  onTestFinished(() => void process.off('warning', onWarning));
   const listeners = process.listenerCount('exit');
 
   await Promise.all(

@@ -1,126 +1,135 @@
 import { spawn } from 'node:child_process';
 import type { ChildProcess } from 'node:child_process';
 import type { Readable } from 'node:stream';
-import { residentMb } from '../isolate/process-facts.ts';
+import { residentMb } from '../isolate/process-stats.ts';
 import { readLines } from '../isolate/read-lines.ts';
-import { silenceOf } from '../isolate/silence.ts';
-import type { Stuck } from '../harness/suite/stuck.ts';
-import { CHANNEL, GO, PRACTISE, WHAT_HANGS, type ChildLine, type Job } from './job.ts';
+import { createWatchdog } from '../isolate/watchdog.ts';
+import type { HangReport } from '../harness/suite/hang-report.ts';
+import { MESSAGE_FD, GO, WARM_UP, REPORT_HANG, type ChildLine, type Job } from './job.ts';
 import type { Limits } from './limits.ts';
 import { SIMULATION_FLAGS } from './v8-flags.ts';
 
 const TAIL_CHARACTERS = 2000;
 const POLL_MS = 200;
 
-/** Why a child ended. All but `over` are decided on this side of the pipe. */
-export interface Ending {
+/**
+ * How a suite process ended. `over` means that it sent its final message, `silent` that it timed out, and `stopped`
+ * that the grader cancelled it.
+ */
+export interface ChildExit {
   readonly kind: 'over' | 'silent' | 'output-limit' | 'memory' | 'crashed' | 'stopped';
-  /** The child's own closing line, when it came to that. */
+  /** The child's final message, if it sent one. */
   readonly over?: Extract<ChildLine, { kind: 'over' }>;
-  /** The last of what the child printed. */
+  /** The tail of the child's stdout and stderr. */
   readonly output: string;
-  /** Where it was silent, what hung there. */
-  readonly stuck?: Stuck;
+  /** After a timeout: where the code hung. */
+  readonly stuck?: HangReport;
 }
 
-export interface Child {
+export interface SuiteProcess {
   readonly pid: number | undefined;
-  /** What it shall run at once. */
-  readonly give: (job: Job) => void;
-  /** What it shall get ready for; then it waits, unwatched, for as long as it takes. */
-  readonly poise: (job: Job) => void;
-  /** Has it pass the time with the reference. */
-  readonly practise: () => void;
-  /** Lets what waits begin. */
-  readonly go: () => void;
+  /** Runs a job immediately. */
+  readonly run: (job: Job) => void;
+  /** Loads a job's suites. The child then waits for `start`, without a timeout. */
+  readonly preload: (job: Job) => void;
+  /** Warms up a preloaded child's JIT using the reference. */
+  readonly warmUp: () => void;
+  /** Starts the preloaded job. */
+  readonly start: () => void;
   /** Kills the child and everything it started. */
   readonly stop: () => void;
-  /** Resolves when the process is gone. */
-  readonly ended: Promise<Ending>;
+  /** Resolves when the process has exited. */
+  readonly ended: Promise<ChildExit>;
 }
 
-export interface Launch {
-  /** The child's entry. */
+export interface LaunchOptions {
+  /** The child's entry point. */
   readonly file: string;
   readonly folder: string;
   readonly limits: Limits;
   readonly onLine: (line: ChildLine) => void;
 }
 
-/** No child outlives the grader. One listener serves them all: from the eleventh on Node.js prints a warning, and a machine may have more processors. */
+/**
+ * The stop functions of live children, called when the grader exits. They share one listener because Node.js warns
+ * above ten.
+ */
 const running = new Set<() => void>();
 const stopAll = (): void => running.forEach((stop) => stop());
 
-/** Starts the process that runs the suites, and watches it from outside: a loop inside can't stop this. */
-export function launchChild({ file, folder, limits, onLine }: Launch): Child {
+/**
+ * Spawns a suite process and enforces its time, memory and output limits from outside, where an infinite loop can't
+ * interfere.
+ */
+export function launchChild({ file, folder, limits, onLine }: LaunchOptions): SuiteProcess {
   const child = spawn(process.execPath, [`--max-old-space-size=${limits.heapMbMax}`, ...SIMULATION_FLAGS, file], {
     cwd: folder,
-    // Its own process group, so that what it starts dies with it.
+    // A new process group lets us kill the child's descendants too.
     detached: true,
     stdio: ['pipe', 'pipe', 'pipe', 'pipe'],
     env: childEnvironment(),
   });
-  let cause: Ending['kind'] | undefined;
-  let over: Ending['over'];
-  let stuck: Stuck | undefined;
-  let lastWord: NodeJS.Timeout | undefined;
-  const end = (kind: Ending['kind']): void => {
+  let cause: ChildExit['kind'] | undefined;
+  let over: ChildExit['over'];
+  let stuck: HangReport | undefined;
+  let hangReportTimer: NodeJS.Timeout | undefined;
+  const terminate = (kind: ChildExit['kind']): void => {
     cause ??= kind;
     killGroup(child);
   };
 
-  const silence = silenceOf(() => child.pid, limits);
-  const output = watchOutput(child, limits, () => end('output-limit'));
+  const watchdog = createWatchdog(() => child.pid, limits);
+  const output = watchOutput(child, limits, () => terminate('output-limit'));
   const poll = setInterval(() => {
-    if (residentMb(child.pid) > limits.residentMbMax) end('memory');
-    if (lastWord || !silence.isTooLong()) return;
-    lastWord = setTimeout(() => end('silent'), limits.hangReportMsMax);
-    child.stdin.write(`${WHAT_HANGS}\n`);
+    if (residentMb(child.pid) > limits.residentMbMax) terminate('memory');
+    if (hangReportTimer || !watchdog.hasTimedOut()) return;
+    hangReportTimer = setTimeout(() => terminate('silent'), limits.hangReportMsMax);
+    child.stdin.write(`${REPORT_HANG}\n`);
   }, POLL_MS);
-  readLines(child.stdio[CHANNEL] as Readable, {
+  readLines(child.stdio[MESSAGE_FD] as Readable, {
     onLine: (text) => {
       const line = parseLine(text);
       if (line === null) return;
-      silence.heard(line.kind === 'test');
+      watchdog.recordHeartbeat(line.kind === 'test');
       if (line.kind === 'over') over = line;
       if (line.kind === 'stuck') {
         ({ stuck } = line);
-        end('silent');
+        terminate('silent');
       }
       onLine(line);
     },
-    onFlood: () => end('output-limit'),
+    onFlood: () => terminate('output-limit'),
   });
-  const stop = (): void => end('stopped');
+  const stop = (): void => terminate('stopped');
   if (running.size === 0) process.once('exit', stopAll);
   running.add(stop);
 
-  const ended = new Promise<Ending>((resolve) => {
+  const ended = new Promise<ChildExit>((resolve) => {
     child.once('error', () => (cause ??= 'crashed'));
     child.once('close', () => {
       clearInterval(poll);
-      clearTimeout(lastWord);
+      clearTimeout(hangReportTimer);
       running.delete(stop);
       if (running.size === 0) process.off('exit', stopAll);
-      // What it may have started and left behind.
+      // Kill any descendants that are still running.
       killGroup(child);
       const kind = cause ?? (over ? 'over' : crashKind(output.tail()));
       resolve({ kind, output: output.tail(), ...(over && { over }), ...(stuck && { stuck }) });
     });
   });
-  // A child that died early can't take its job; `ended` tells.
+  // Writing fails if the child has died, which `ended` reports.
   child.stdin.on('error', () => undefined);
   const write = (line: string): void => void child.stdin.write(`${line}\n`);
   return {
     pid: child.pid,
-    give: (job) => {
-      silence.expect(true);
+    run: (job) => {
+      watchdog.expect(true);
       write(JSON.stringify(job));
     },
-    poise: (job) => write(JSON.stringify({ ...job, waits: true } satisfies Job)),
-    practise: () => write(PRACTISE),
-    go: () => {
-      silence.expect(true);
+    preload: (job) => write(JSON.stringify({ ...job, waits: true } satisfies Job)),
+    warmUp: () => write(WARM_UP),
+    start: () => {
+      watchdog.expect(true);
       write(GO);
     },
     stop,
@@ -141,7 +150,7 @@ function watchOutput(child: ChildProcess, limits: Limits, onFlood: () => void) {
   return { tail: () => tail };
 }
 
-/** Without a closing line: V8 prints why it gave up before it aborts. */
+/** Classifies an exit without a final message. V8 prints an out-of-memory error before it aborts. */
 function crashKind(output: string): 'memory' | 'crashed' {
   return /heap out of memory|ERR_WORKER_OUT_OF_MEMORY/.test(output) ? 'memory' : 'crashed';
 }
@@ -156,16 +165,16 @@ function killGroup(child: ChildProcess): void {
   }
 }
 
-/** The same everywhere: neither the machine's language nor its time zone may change a verdict. */
+/** Fixes the locale and time zone so that they can't affect a verdict. */
 function childEnvironment(): NodeJS.ProcessEnv {
-  const kept = Object.entries(process.env).filter(
-    // Node reads certificates before anything else, which triples its start; the child talks to nobody.
+  const inherited = Object.entries(process.env).filter(
+    // Loading extra certificates triples Node's startup time, and the child needs no TLS.
     ([name]) => name !== 'NODE_OPTIONS' && name !== 'NODE_EXTRA_CA_CERTS' && !name.startsWith('VITEST'),
   );
-  return { ...Object.fromEntries(kept), TZ: 'UTC', LC_ALL: 'C', NODE_ENV: 'test' };
+  return { ...Object.fromEntries(inherited), TZ: 'UTC', LC_ALL: 'C', NODE_ENV: 'test' };
 }
 
-/** What isn't a line of ours is left out: it can't count as a pass. */
+/** Returns null for a line that is not a protocol message. */
 function parseLine(text: string): ChildLine | null {
   try {
     const value: unknown = JSON.parse(text);

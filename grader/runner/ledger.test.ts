@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import type { TestLine } from '../harness/suite/outcome.ts';
 import type { TaskManifest } from '../results/model.ts';
-import type { Ending } from './launch.ts';
-import { createLedger, type Ledger } from './ledger.ts';
+import type { ChildExit } from './launch.ts';
+import { createLedger, type TestLedger } from './ledger.ts';
 
-const silent: Ending = { kind: 'silent', output: '' };
+const timedOut: ChildExit = { kind: 'silent', output: '' };
 
 const limits = { stopsMax: 2, silenceMsMax: 10_000 };
 
@@ -23,74 +23,74 @@ function manifestOf(...names: string[]): TaskManifest {
   };
 }
 
-const ledgerOf = (...names: string[]): Ledger => createLedger(0, 'task-01-t', manifestOf(...names), limits);
+const ledgerOf = (...names: string[]): TestLedger => createLedger(0, 'task-01-t', manifestOf(...names), limits);
 
-function say(ledger: Ledger, line: TestLine): void {
+function record(ledger: TestLedger, line: TestLine): void {
   ledger.record({ kind: 'test', unit: 0, suite: 'unit', line });
 }
 
 const start = (name: string): TestLine => ({ kind: 'start', test: name });
 const pass = (name: string): TestLine => ({ kind: 'end', test: name, verdict: 'pass', runs: 1, events: 2 });
-const verdicts = (ledger: Ledger): readonly string[] => ledger.results().map(({ verdict }) => verdict);
+const verdicts = (ledger: TestLedger): readonly string[] => ledger.results().map(({ verdict }) => verdict);
 
-test('nothing is passed that did not say so', () => {
+test('a test passes only if it reports a pass', () => {
   const ledger = ledgerOf('a', 'b');
-  say(ledger, start('a'));
-  say(ledger, pass('a'));
-  say(ledger, start('b'));
+  record(ledger, start('a'));
+  record(ledger, pass('a'));
+  record(ledger, start('b'));
   expect(verdicts(ledger)).toEqual(['pass', 'not-run']);
   expect(ledger.pending()).toEqual([{ name: 'unit', tests: ['b'] }]);
 });
 
-test('the first word about a test holds', () => {
+test('keeps a test’s first verdict', () => {
   const ledger = ledgerOf('a');
-  say(ledger, { kind: 'end', test: 'a', verdict: 'fail', failure: { summary: 'no' }, runs: 1, events: 1 });
-  say(ledger, pass('a'));
+  record(ledger, { kind: 'end', test: 'a', verdict: 'fail', failure: { summary: 'no' }, runs: 1, events: 1 });
+  record(ledger, pass('a'));
   expect(verdicts(ledger)).toEqual(['fail']);
 });
 
-test('a silent end blames the test that was running, the rest stays open', () => {
+test('a timeout fails the running test and leaves the others pending', () => {
   const ledger = ledgerOf('a', 'b');
-  say(ledger, start('a'));
-  ledger.blame(silent);
+  record(ledger, start('a'));
+  ledger.recordAbnormalExit(timedOut);
   expect(verdicts(ledger)).toEqual(['timeout', 'not-run']);
   expect(ledger.pending()).toEqual([{ name: 'unit', tests: ['b'] }]);
 });
 
-test('an end between two tests blames none of them, but counts', () => {
+test('an exit between tests fails no test but counts towards the stop limit', () => {
   const ledger = ledgerOf('a', 'b', 'c');
   for (const name of ['a', 'b']) {
-    say(ledger, start(name));
-    say(ledger, pass(name));
-    ledger.blame(silent);
+    record(ledger, start(name));
+    record(ledger, pass(name));
+    ledger.recordAbnormalExit(timedOut);
   }
   expect(verdicts(ledger)).toEqual(['pass', 'pass', 'not-run']);
   expect(ledger.pending()).toEqual([]);
 });
 
-test('a test of another name is a mistake of the suite', () => {
+test('an unlisted test is a suite error', () => {
   const ledger = ledgerOf('a');
   ledger.record({ kind: 'registered', unit: 0, suite: 'unit', test: 'z' });
   expect(ledger.suiteErrors()).toHaveLength(1);
 });
 
-test('where one failure says enough, it settles the rest', () => {
+test('with untilFailure, skips the remaining tests after a failure', () => {
   const ledger = createLedger(0, 'task-01-t', manifestOf('a', 'b', 'c'), { ...limits, untilFailure: true });
-  say(ledger, pass('a'));
+  record(ledger, pass('a'));
   expect(ledger.pending()).toEqual([{ name: 'unit', tests: ['b', 'c'] }]);
-  say(ledger, { kind: 'end', test: 'b', verdict: 'fail', runs: 1, events: 1 });
+  record(ledger, { kind: 'end', test: 'b', verdict: 'fail', runs: 1, events: 1 });
   expect(verdicts(ledger)).toEqual(['pass', 'fail', 'not-run']);
   expect(ledger.pending()).toEqual([]);
 });
 
-test('a process that dies while the cause is looked for takes nothing back', () => {
+test('keeps the verdict if the process dies during the cause search', () => {
   const ledger = ledgerOf('a', 'b');
-  say(ledger, start('a'));
-  say(ledger, { kind: 'ended', test: 'a', verdict: 'fail', failure: { summary: 'two leaders' } });
-  ledger.blame(silent);
+  record(ledger, start('a'));
+  record(ledger, { kind: 'ended', test: 'a', verdict: 'fail', failure: { summary: 'two leaders' } });
+  ledger.recordAbnormalExit(timedOut);
   expect(ledger.results().map(({ verdict, failure }) => [verdict, failure?.summary])).toEqual([
     ['fail', 'two leaders'],
     ['not-run', undefined],
   ]);
-  expect(ledger.hasDiedTrying()).toBe(true);
+  expect(ledger.diedInCauseSearch()).toBe(true);
 });

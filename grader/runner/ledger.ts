@@ -1,33 +1,47 @@
 import type { SuiteOptions } from '../harness/suite/binding.ts';
-import type { Failure, TestLine, ToldRun } from '../harness/suite/outcome.ts';
-import { failureOfEnding, notRunAfterLoading, notRunAfterStops, type EndingKind } from '../harness/suite/ending.ts';
-import type { ManifestTest, StandIn, TaskManifest, TestResult, Verdict } from '../results/model.ts';
+import type { Failure, TestLine, RunTranscript } from '../harness/suite/outcome.ts';
+import {
+  failureOfTermination,
+  notRunAfterLoading,
+  notRunAfterStops,
+  type TerminationKind,
+} from '../harness/suite/termination.ts';
+import type { ManifestTest, ReplacedPart, TaskManifest, TestResult, Verdict } from '../results/model.ts';
 import type { JobSuite, JobUnit, UnitLine } from './job.ts';
-import type { Ending } from './launch.ts';
+import type { ChildExit } from './launch.ts';
 import type { Limits } from './limits.ts';
-import { OwnParts } from './own-parts.ts';
+import { EarlierParts } from './earlier-parts.ts';
 
-/** What is known about every listed test of one submission. Starts with nothing passed, and only a test's own end that says `pass` changes that. */
-export interface Ledger {
-  /** A child is about to run what is pending; in a capstone, with which of the learner's own parts. */
+/**
+ * Tracks the results of one submission's tests across process restarts. A test passes only if it explicitly reports a
+ * pass.
+ */
+export interface TestLedger {
+  /** Call before a child runs the pending tests. Returns the learner's earlier parts that a capstone should use. */
   readonly begin: (own: JobUnit['own']) => JobUnit['own'];
-  /** False where the line doesn't count, for its test is to be run again. */
+  /**
+   * Records a message from the child. Returns false if it is a failure that is discarded because the test will be
+   * retried.
+   */
   readonly record: (line: UnitLine) => boolean;
-  /** The submission is to blame for the end of its child; its other tests are to be run again, within bounds. */
-  readonly blame: (ending: Ending) => void;
-  /** The child ran all its suites, so a test without a verdict is a mistake of its suite. */
-  readonly finish: (over: NonNullable<Ending['over']>) => void;
-  /** Gives up on the tests that have no verdict yet. */
+  /** Attributes a crash or exceeded limit to the running test. The others stay pending, up to `stopsMax` such exits. */
+  readonly recordAbnormalExit: (exit: ChildExit) => void;
+  /** Records a normal exit. Tests that should have reported a verdict but didn't become grader errors. */
+  readonly finish: (over: NonNullable<ChildExit['over']>) => void;
+  /** Assigns this verdict to all tests that have none. */
   readonly giveUp: (verdict: 'not-run' | 'grader-error', summary?: string) => void;
   readonly pending: () => readonly JobSuite[];
-  /** A child has ended while it looked for the function at fault. */
-  readonly hasDiedTrying: () => boolean;
-  /** Whether tests are to be run again with other parts around the submission: at once, or when the child is done. */
-  readonly again: () => 'at once' | 'later' | undefined;
-  /** The learner's own parts in whose place references were put. */
-  readonly standIns: () => readonly StandIn[];
+  /** Whether a child died while searching for the faulty function. */
+  readonly diedInCauseSearch: () => boolean;
+  /**
+   * When to rerun tests with references in place of earlier parts: immediately, after the child finishes, or not at
+   * all.
+   */
+  readonly retryTiming: () => 'at once' | 'later' | undefined;
+  /** The learner's earlier parts that were replaced by references. */
+  readonly replacedParts: () => readonly ReplacedPart[];
   readonly results: () => readonly TestResult[];
-  /** Mistakes of the suites, not of the submission. */
+  /** Errors in the suites themselves. */
   readonly suiteErrors: () => readonly string[];
 }
 
@@ -35,9 +49,9 @@ interface Entry {
   readonly test: ManifestTest;
   registered: boolean;
   running: boolean;
-  readonly told: ToldRun[];
-  /** How it ended, while its cause is still looked for. */
-  ended?: Extract<TestLine, { kind: 'ended' }>;
+  readonly transcripts: RunTranscript[];
+  /** The provisional result, reported before the search for the faulty function. */
+  provisional?: Extract<TestLine, { kind: 'ended' }>;
   result: TestResult | null;
 }
 
@@ -46,21 +60,21 @@ export function createLedger(
   task: string,
   manifest: TaskManifest,
   limits: Pick<Limits, 'stopsMax' | 'silenceMsMax'> & Pick<SuiteOptions, 'untilFailure'>,
-  wanted: (test: string) => boolean = () => true,
-): Ledger {
+  isSelected: (test: string) => boolean = () => true,
+): TestLedger {
   const entries: readonly Entry[] = manifest.tests.map((test) => ({
     test,
     registered: false,
     running: false,
-    told: [],
-    // What isn't wanted is settled before it begins.
-    result: wanted(test.name) ? null : { ...test, verdict: 'not-run', runs: 0, events: 0 },
+    transcripts: [],
+    // Unselected tests start out as `not-run`.
+    result: isSelected(test.name) ? null : { ...test, verdict: 'not-run', runs: 0, events: 0 },
   }));
   const suiteErrors = new Set<string>();
-  const ownParts = new OwnParts();
+  const earlierParts = new EarlierParts();
   let loading = 0;
   let stops = 0;
-  let hasDiedTrying = false;
+  let diedInCauseSearch = false;
 
   const find = (suite: string, name: string): Entry | null => {
     const entry = entries.find(({ test }) => test.suite === suite && test.name === name);
@@ -72,10 +86,10 @@ export function createLedger(
     return entry ?? null;
   };
 
-  const isExcused = (entry: Entry, verdict: Verdict, failure?: Failure): boolean => {
-    if (limits.untilFailure || !ownParts.excuses(entry.test.name, verdict, failure)) return false;
+  const scheduleRetry = (entry: Entry, verdict: Verdict, failure?: Failure): boolean => {
+    if (limits.untilFailure || !earlierParts.scheduleRetry(entry.test.name, verdict, failure)) return false;
     entry.running = false;
-    entry.told.length = 0;
+    entry.transcripts.length = 0;
     return true;
   };
 
@@ -83,11 +97,11 @@ export function createLedger(
     const entry = find(suite, line.test);
     if (!entry || entry.result) return true;
     entry.running = line.kind !== 'end';
-    if (line.kind === 'told') entry.told.push(line.run);
-    if (line.kind === 'ended') entry.ended = line;
+    if (line.kind === 'told') entry.transcripts.push(line.run);
+    if (line.kind === 'ended') entry.provisional = line;
     if (line.kind !== 'end') return true;
-    if (line.verdict === 'pass') ownParts.passed(line.test);
-    else if (isExcused(entry, line.verdict, line.failure)) return false;
+    if (line.verdict === 'pass') earlierParts.recordPass(line.test);
+    else if (scheduleRetry(entry, line.verdict, line.failure)) return false;
     entry.result = {
       ...entry.test,
       verdict: line.verdict,
@@ -98,7 +112,7 @@ export function createLedger(
       ...(line.suiteFaults && { suiteFaults: line.suiteFaults }),
       ...(line.suiteProblems && { suiteProblems: line.suiteProblems }),
       ...(line.cases && { cases: line.cases }),
-      ...(entry.told.length > 0 && { told: entry.told }),
+      ...(entry.transcripts.length > 0 && { told: entry.transcripts }),
       runs: line.runs,
       events: line.events,
     };
@@ -115,46 +129,52 @@ export function createLedger(
 
   const pending = (): readonly JobSuite[] => {
     const all = unsettled().map(({ test }) => test);
-    const first = all.filter(({ name }) => !ownParts.isLast(name));
-    const open = first.length > 0 ? first : all;
-    return [...new Set(open.map(({ suite }) => suite))].map((name) => ({
+    const first = all.filter(({ name }) => !earlierParts.isDeferred(name));
+    const selected = first.length > 0 ? first : all;
+    return [...new Set(selected.map(({ suite }) => suite))].map((name) => ({
       name,
-      tests: open.filter(({ suite }) => suite === name).map((test) => test.name),
+      tests: selected.filter(({ suite }) => suite === name).map((test) => test.name),
     }));
   };
 
-  const giveUp: Ledger['giveUp'] = (verdict, summary) => {
+  const giveUp: TestLedger['giveUp'] = (verdict, summary) => {
     for (const entry of unsettled()) settle(entry, verdict, summary === undefined ? undefined : { summary });
   };
 
-  const blame = (ending: Ending): void => {
-    const culprit = entries.find(({ running }) => running);
-    if (culprit?.ended) {
-      // It had failed already; only the cause was not found.
-      const { test, verdict, failure } = culprit.ended;
-      recordTest(culprit.test.suite, { kind: 'end', test, verdict, runs: 0, events: 0, ...(failure && { failure }) });
+  const recordAbnormalExit = (exit: ChildExit): void => {
+    const active = entries.find(({ running }) => running);
+    if (active?.provisional) {
+      // The test had already failed, and the process died during the cause search. Keep the verdict.
+      const { test, verdict, failure } = active.provisional;
+      recordTest(active.test.suite, { kind: 'end', test, verdict, runs: 0, events: 0, ...(failure && { failure }) });
       loading = 0;
-      hasDiedTrying = true;
+      diedInCauseSearch = true;
       return;
     }
     const isLoading = loading > 0;
     const { file } = manifest;
-    const found = failureOfEnding({ isLoading, limitMs: limits.silenceMsMax, file, ...ending, kind: kindOf(ending) });
-    if (culprit && isExcused(culprit, ...found)) {
+    const outcome = failureOfTermination({
+      isLoading,
+      limitMs: limits.silenceMsMax,
+      file,
+      ...exit,
+      kind: kindOf(exit),
+    });
+    if (active && scheduleRetry(active, ...outcome)) {
       loading = 0;
       return;
     }
-    if (culprit) settle(culprit, ...found);
-    if (culprit && isLoading) giveUp('not-run', notRunAfterLoading(file).summary);
-    if (culprit && limits.untilFailure) giveUp('not-run');
+    if (active) settle(active, ...outcome);
+    if (active && isLoading) giveUp('not-run', notRunAfterLoading(file).summary);
+    if (active && limits.untilFailure) giveUp('not-run');
     stops += 1;
     if (stops >= limits.stopsMax) giveUp('not-run', notRunAfterStops(stops).summary);
     loading = 0;
   };
 
-  const finish = (over: NonNullable<Ending['over']>): void => {
+  const finish = (over: NonNullable<ChildExit['over']>): void => {
     for (const entry of unsettled().filter(
-      ({ test }) => !ownParts.isExcused(test.name) && !ownParts.isLast(test.name),
+      ({ test }) => !earlierParts.awaitsRetry(test.name) && !earlierParts.isDeferred(test.name),
     )) {
       const broken = over.broken.find((one) => one.unit === unit && one.suite === entry.test.suite);
       const summary = broken
@@ -168,7 +188,7 @@ export function createLedger(
 
   return {
     begin: (own) =>
-      ownParts.begin(
+      earlierParts.begin(
         own,
         pending().flatMap(({ tests }) => tests),
       ),
@@ -180,20 +200,20 @@ export function createLedger(
       if (entry) entry.registered = true;
       return true;
     },
-    blame,
+    recordAbnormalExit,
     finish,
     giveUp,
     pending,
-    hasDiedTrying: () => hasDiedTrying,
-    again: () => (ownParts.isOutdated ? 'at once' : ownParts.hasExcused ? 'later' : undefined),
-    standIns: () => ownParts.standIns,
+    diedInCauseSearch: () => diedInCauseSearch,
+    retryTiming: () => (earlierParts.isOutdated ? 'at once' : earlierParts.hasRetries ? 'later' : undefined),
+    replacedParts: () => earlierParts.replacedParts,
     results: () => entries.map(({ test, result }) => result ?? { ...test, verdict: 'not-run', runs: 0, events: 0 }),
     suiteErrors: () => [...suiteErrors],
   };
 }
 
-/** A child that said it had run everything and didn't has crashed. */
-function kindOf({ kind, over }: Ending): EndingKind {
-  const known = over?.died ?? kind;
-  return known === 'over' || known === 'stopped' ? 'crashed' : known;
+/** Classifies an abnormal exit, treating it as a crash if no other cause is known. */
+function kindOf({ kind, over }: ChildExit): TerminationKind {
+  const cause = over?.died ?? kind;
+  return cause === 'over' || cause === 'stopped' ? 'crashed' : cause;
 }

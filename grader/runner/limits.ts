@@ -1,20 +1,23 @@
-import type { HolderLimits } from '../isolate/holder-limits.ts';
-import type { SilenceLimits } from '../isolate/silence.ts';
+import type { HostLimits } from '../isolate/host-limits.ts';
+import type { WatchdogLimits } from '../isolate/watchdog.ts';
 
-/** What a run may take before the watchdog ends it. It begins with its first test, and is silent while no line comes from one. */
-export interface Limits extends SilenceLimits {
+/**
+ * The resource limits of a grading run. The startup timeout applies until the first test begins, and the heartbeat
+ * timeout after that.
+ */
+export interface Limits extends WatchdogLimits {
   /** Timeout for a hung child's report of where it hangs. */
   readonly hangReportMsMax: number;
   readonly heapMbMax: number;
-  /** Memory of the whole process, buffers included, where the system tells it. */
+  /** Resident memory of the suite process, including buffers. Enforced only on systems that report it. */
   readonly residentMbMax: number;
-  /** On standard output and standard error together. */
+  /** For stdout and stderr combined. */
   readonly outputBytesMax: number;
-  /** In isolation: processor time that the code may take for one test of up to 50 runs; more runs may take more. */
+  /** In isolation: the submission's CPU time per test. It scales up for more than 50 seeds. */
   readonly testMsMax: number;
-  /** In isolation: memory of the process that holds the code, where the system tells it. */
+  /** In isolation: resident memory of the code host. Enforced only on systems that report it. */
   readonly holderMbMax: number;
-  /** Tests of one submission that may have to be stopped before the rest is given up. */
+  /** After this many crashes or exceeded limits, a submission's remaining tests are skipped. */
   readonly stopsMax: number;
 }
 
@@ -30,27 +33,27 @@ export const defaultLimits: Limits = {
   stopsMax: 4,
 };
 
-const RUNS_IN_TIME = 50;
-/** The judge, too, may be busy with what it was told. */
-const JUDGE_MS = 10_000;
+const SEEDS_PER_TIME_BUDGET = 50;
+/** Extra time for the suite process to check the code host's replies. */
+const SUITE_GRACE_MS = 10_000;
 
-/** Limits of a process that holds code apart from the suites. */
-export function holderLimits(
+/** The limits of an isolated code host. */
+export function codeHostLimits(
   { startMsMax, silenceMsMax, testMsMax, holderMbMax, outputBytesMax, stopsMax }: Limits,
   seeds: number | null,
-): HolderLimits {
-  const times = Math.max(1, Math.ceil((seeds ?? 1) / RUNS_IN_TIME));
+): HostLimits {
+  const scale = Math.max(1, Math.ceil((seeds ?? 1) / SEEDS_PER_TIME_BUDGET));
   return {
     startMsMax,
     silenceMsMax,
-    testMsMax: testMsMax * times,
+    testMsMax: testMsMax * scale,
     residentMbMax: holderMbMax,
     outputBytesMax,
     stopsMax,
   };
 }
 
-/** Limits of the process that runs the suites. In isolation the code's own process is ended before it has to be. */
-export function judgeLimits(limits: Limits, isIsolated: boolean): Limits {
-  return isIsolated ? { ...limits, silenceMsMax: limits.silenceMsMax + JUDGE_MS } : limits;
+/** The limits of the suite process. In isolation its timeout is longer, so that the code host times out first. */
+export function suiteProcessLimits(limits: Limits, isIsolated: boolean): Limits {
+  return isIsolated ? { ...limits, silenceMsMax: limits.silenceMsMax + SUITE_GRACE_MS } : limits;
 }

@@ -2,29 +2,29 @@ import { stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { SuiteOptions } from '../harness/suite/binding.ts';
-import type { LoadProblem, StandIn, Task } from '../results/model.ts';
-import { openCompiler } from './compile/compile-apart.ts';
-import { compileOwn } from './compile/compile-own.ts';
+import type { LoadProblem, ReplacedPart, Task } from '../results/model.ts';
+import { openCompiler } from './compile/compiler-process.ts';
+import { compileEarlierParts } from './compile/compile-earlier-parts.ts';
 import { compileReferences } from './compile/compile-references.ts';
-import { compileSubmission, type Compiled, type SubmissionTarget } from './compile/compile-submission.ts';
+import { compileSubmission, type CompileResult, type SubmissionTarget } from './compile/compile-submission.ts';
 import type { CompiledForm } from './compile/compile-script.ts';
 import { compileSuites } from './compile/compile-suites.ts';
 import type { Isolation, Job } from './job.ts';
 import { exportedNames } from './compile/exported-names.ts';
 import type { Toolkit } from './toolkit.ts';
 
-/** Several times the longest solution. */
-const TRUSTED_BYTES_MAX = 128 * 1024;
+/** Larger files are compiled in a separate process. This is several times the size of the longest solution. */
+const IN_PROCESS_BYTES_MAX = 128 * 1024;
 
 export interface Preparation {
-  /** The job without the suites still to be run. */
+  /** The job, with each unit's `suites` still empty. */
   readonly job: Job;
-  /** Units whose submission can't be loaded. */
+  /** Load problems by unit index. */
   readonly problems: ReadonlyMap<number, LoadProblem>;
-  /** Of units whose submission can't work in isolation, what of it. */
+  /** Warnings about features that are unavailable in isolation, by unit index. */
   readonly remarks: ReadonlyMap<number, string>;
-  /** Of capstone units: for which tasks the reference stands in. */
-  readonly standIns: ReadonlyMap<number, readonly StandIn[]>;
+  /** The earlier parts of capstones that references replace, by unit index. */
+  readonly standIns: ReadonlyMap<number, readonly ReplacedPart[]>;
 }
 
 export interface PrepareRequest {
@@ -37,12 +37,12 @@ export interface PrepareRequest {
 }
 
 /**
- * Compiles suites and references into the run's folder, while the child still starts, and answers with what compiles the
- * submissions: each time as they are then, to the same places.
+ * Starts compiling the suites and references into the work folder. Returns a function that compiles the submissions'
+ * current contents, to the same paths on every call.
  */
 export function prepare(request: PrepareRequest): () => Promise<Preparation> {
   const { root, tasks, folder, toolkit, options, isolation } = request;
-  const compiled = tasks.map((_, unit) => join(folder, `${unit}-submission.mjs`));
+  const outfiles = tasks.map((_, unit) => join(folder, `${unit}-submission.mjs`));
   const form: CompiledForm = isolation ? 'script' : 'module';
   const target = exportedNames(toolkit.harness).then((names) => ({
     root,
@@ -50,28 +50,28 @@ export function prepare(request: PrepareRequest): () => Promise<Preparation> {
     harness: { file: toolkit.harness, names },
   }));
   const suites = compileSuites(root, tasks, folder, toolkit);
-  const compiledReferences = target.then((about) => compileReferences(root, folder, about));
-  // Whoever compiles the submissions is told of a failure.
+  const compiledReferences = target.then((settings) => compileReferences(root, folder, settings));
+  // Avoid unhandled rejections. The returned function rethrows these errors.
   for (const one of [suites, compiledReferences]) one.catch(() => undefined);
   return async () => {
-    const apart = openCompiler(toolkit.compiler);
-    const compile: typeof compileSubmission = async (about) =>
-      isolation || (await isHuge(about.task)) ? apart.compile(about) : compileSubmission(about);
-    const [submissions, owns, references] = await Promise.all([
-      compileAll(tasks, compiled, target, compile),
+    const compilerProcess = openCompiler(toolkit.compiler);
+    const compile: typeof compileSubmission = async (settings) =>
+      isolation || (await isHuge(settings.task)) ? compilerProcess.compile(settings) : compileSubmission(settings);
+    const [submissions, earlierParts, references] = await Promise.all([
+      compileAll(tasks, outfiles, target, compile),
       Promise.all(
-        tasks.map(async (task, unit) => compileOwn(task, join(folder, `${unit}-own`), await target, compile)),
+        tasks.map(async (task, unit) => compileEarlierParts(task, join(folder, `${unit}-own`), await target, compile)),
       ),
       compiledReferences,
       suites,
-    ]).finally(apart.close);
+    ]).finally(compilerProcess.close);
     const units = tasks.map((task, unit) => ({
       task: task.id,
       part: task.manifest.part,
       exports: task.manifest.exports,
       submissionFile: task.submission,
-      submission: pathToFileURL(compiled[unit] ?? '').href,
-      own: owns[unit]?.own ?? {},
+      submission: pathToFileURL(outfiles[unit] ?? '').href,
+      own: earlierParts[unit]?.own ?? {},
       suites: [],
     }));
     const problems = new Map(
@@ -82,7 +82,7 @@ export function prepare(request: PrepareRequest): () => Promise<Preparation> {
         remark === undefined ? [] : [[unit, remark] as const],
       ),
     );
-    const standIns = new Map([...owns.entries()].map(([unit, own]) => [unit, own.standIns] as const));
+    const standIns = new Map([...earlierParts.entries()].map(([unit, own]) => [unit, own.standIns] as const));
     return {
       job: { folder, options, ...(isolation && { isolation }), references, units },
       problems,
@@ -92,18 +92,18 @@ export function prepare(request: PrepareRequest): () => Promise<Preparation> {
   };
 }
 
-/** Only a text that somebody's program has written can be too much for the compiler. */
+/** Whether the file is so large that it might crash or hang the compiler. */
 async function isHuge({ submission }: Task): Promise<boolean> {
-  return ((await stat(submission).catch(() => null))?.size ?? 0) > TRUSTED_BYTES_MAX;
+  return ((await stat(submission).catch(() => null))?.size ?? 0) > IN_PROCESS_BYTES_MAX;
 }
 
 async function compileAll(
   tasks: readonly Task[],
-  compiled: readonly string[],
+  outfiles: readonly string[],
   target: Promise<Pick<SubmissionTarget, 'root' | 'form' | 'harness'>>,
   compile: typeof compileSubmission,
-): Promise<readonly Compiled[]> {
+): Promise<readonly CompileResult[]> {
   return Promise.all(
-    tasks.map(async (task, unit) => compile({ ...(await target), task, outfile: compiled[unit] ?? '' })),
+    tasks.map(async (task, unit) => compile({ ...(await target), task, outfile: outfiles[unit] ?? '' })),
   );
 }

@@ -3,27 +3,28 @@ import { decodeText } from '../support/decode-text.ts';
 import type { LoadProblem } from '../results/model.ts';
 
 export const SOURCE_BYTES_MAX = 1024 * 1024;
-/** How Word's documents and other archives, PDF and the rich text of TextEdit begin, whatever they are called. No code does. */
-const DOCUMENT = /^(?:PK\x03\x04|%PDF-|\{\\rtf)/;
+/** The file signatures of zip (including Word documents), PDF and RTF. */
+const DOCUMENT_SIGNATURE = /^(?:PK\x03\x04|%PDF-|\{\\rtf)/;
 
-/** Text of a learner's file, or why it can't be read. `shown` is what the file is called. */
-export async function readSource(file: string, shown: string): Promise<string | LoadProblem> {
-  const found = await stat(file).catch(() => lstat(file).catch(() => null));
-  if (!found) return missing(shown, 'does not exist');
-  if (!found.isFile()) return missing(shown, found.isDirectory() ? 'is a folder, not a file' : 'is not a regular file');
-  if (found.size > SOURCE_BYTES_MAX) return tooLarge(shown);
-  return sourceIn(await readFile(file), shown);
+/** Returns the text of a learner's file, or the reason it can't be read. `displayPath` names the file in messages. */
+export async function readSource(file: string, displayPath: string): Promise<string | LoadProblem> {
+  const stats = await stat(file).catch(() => lstat(file).catch(() => null));
+  if (!stats) return missingFileProblem(displayPath, 'does not exist');
+  if (!stats.isFile())
+    return missingFileProblem(displayPath, stats.isDirectory() ? 'is a folder, not a file' : 'is not a regular file');
+  if (stats.size > SOURCE_BYTES_MAX) return tooLargeProblem(displayPath);
+  return decodeSource(await readFile(file), displayPath);
 }
 
-/** A file's text, as its editor has saved it, without what the compiler would count as a column. */
-export function sourceIn(contents: Uint8Array, shown: string): string | LoadProblem {
+/** Decodes a source file, dropping any byte order mark. Rejects empty files and documents. */
+export function decodeSource(contents: Uint8Array, displayPath: string): string | LoadProblem {
   const source = decodeText(contents);
-  if (DOCUMENT.test(source))
+  if (DOCUMENT_SIGNATURE.test(source))
     return {
       kind: 'missing',
-      message: `${shown} is a document or an archive, despite its extension. Save your code as plain text.`,
+      message: `${displayPath} is a document or an archive, despite its extension. Save your code as plain text.`,
     };
-  return source.trim() === '' ? missing(shown, 'is empty') : source;
+  return source.trim() === '' ? missingFileProblem(displayPath, 'is empty') : source;
 }
 
 /** Whether the file still calls `notWritten`, as a starter does in place of each function body. */
@@ -34,13 +35,13 @@ export async function hasStubs(source: string | LoadProblem): Promise<boolean> {
   return inspectSource(source).hasStubs;
 }
 
-export function missing(shown: string, what: string): LoadProblem {
+export function missingFileProblem(displayPath: string, reason: string): LoadProblem {
   return {
     kind: 'missing',
-    message: `${shown} ${what}. Write your solution in that file, or restore the starter with \`npx grade reset ${/task-\d+/.exec(shown)?.[0] ?? 'all'}\`.`,
+    message: `${displayPath} ${reason}. Write your solution in that file, or restore the starter with \`npx grade reset ${/task-\d+/.exec(displayPath)?.[0] ?? 'all'}\`.`,
   };
 }
 
-export function tooLarge(shown: string): LoadProblem {
-  return { kind: 'too-large', message: `${shown} is larger than 1 MiB, the size limit. Reduce its size.` };
+export function tooLargeProblem(displayPath: string): LoadProblem {
+  return { kind: 'too-large', message: `${displayPath} is larger than 1 MiB, the size limit. Reduce its size.` };
 }

@@ -1,68 +1,70 @@
 import type { TestLine } from '../harness/suite/outcome.ts';
 import type { Task, TaskResult } from '../results/model.ts';
 import type { ChildLine, Job } from './job.ts';
-import type { Child, Ending } from './launch.ts';
-import type { Ledger } from './ledger.ts';
+import type { SuiteProcess, ChildExit } from './launch.ts';
+import type { TestLedger } from './ledger.ts';
 
-/** A submission under its task's suites, with what is known about it. */
+/** A submission, its task and its results so far. */
 export interface Unit {
-  /** Its place in the job. */
+  /** The index in `Job.units`. */
   readonly index: number;
   readonly task: Task;
-  readonly ledger: Ledger;
+  readonly ledger: TestLedger;
 }
 
-/** A child costs most of a second to start. */
-const UNITS_PER_SHARE_MAX = 32;
+/** Large enough to amortize a child's startup, which takes almost a second. */
+const BATCH_SIZE_MAX = 32;
 
 export interface RoundRequest {
   readonly units: readonly Unit[];
-  /** Child processes at a time. */
+  /** How many child processes run at once. */
   readonly children: number;
-  readonly launch: (onLine: (line: ChildLine) => void) => Child;
+  readonly launch: (onLine: (line: ChildLine) => void) => SuiteProcess;
 }
 
-export interface Listener {
-  /** Ends the run early; what is known by then is the result. */
+export interface RunListener {
+  /** Stops the run, which then returns partial results. */
   readonly signal?: AbortSignal;
   readonly onTest?: (task: Task, line: TestLine) => void;
-  /** The last of a task's tests is over, while others go on. Not told of what ends in another way: the run's result has them all. */
+  /**
+   * Called when a task's last test reports its verdict. Tasks that end otherwise, such as by a crash, appear only in
+   * the final result.
+   */
   readonly onTask?: (task: Task, result: TaskResult) => void;
 }
 
-/** Units and the children that run their suites, once: started, then told their job, then let go. */
+/** One grading pass over a set of units, with the child processes that run it. It can be run only once. */
 export interface Round {
   readonly units: readonly Unit[];
-  /** Has the children do all that needs no submission; resolves when they stand ready, or are gone. */
-  readonly poise: (job: Job) => Promise<void>;
-  /** Has children that stand ready run the tests with the reference, until they are needed: what has run once runs faster. */
-  readonly practise: () => void;
-  /** Runs every suite that is open. Answers with a sentence when no test could be started. */
-  readonly run: (job: Job, listener: Listener) => Promise<string | null>;
-  /** Kills the children that there are; resolves when they are gone. */
+  /** Has the children load everything except the submissions. Resolves when each is ready or has exited. */
+  readonly preload: (job: Job) => Promise<void>;
+  /** Has preloaded children warm up the JIT on the reference until the run starts. */
+  readonly warmUp: () => void;
+  /** Runs all pending tests. Returns an error message if a child could not start any; otherwise null. */
+  readonly run: (job: Job, listener: RunListener) => Promise<string | null>;
+  /** Kills the initial children and waits for them to exit. */
   readonly stop: () => Promise<void>;
 }
 
-/** Starts the children that will run these units' suites: their start takes longest, so all else goes on beside it. */
+/** Spawns the children immediately, so that their slow startup overlaps with compilation. */
 export function startRound({ units, children, launch }: RoundRequest): Round {
-  const later = sharesOf(units, children);
-  const first = later.splice(0, children).map((share) => ({ units: share, attempt: startAttempt(launch, share) }));
+  const queue = splitIntoBatches(units, children);
+  const first = queue.splice(0, children).map((batch) => ({ units: batch, attempt: startAttempt(launch, batch) }));
   return {
     units,
-    poise: async (job) => {
-      await Promise.all(first.map(({ units: share, attempt }) => attempt.poise(withOpenSuites(job, share))));
+    preload: async (job) => {
+      await Promise.all(first.map(({ units: batch, attempt }) => attempt.preload(withPendingTests(job, batch))));
     },
-    practise: () => {
-      for (const { attempt } of first) if (attempt.isGiven()) attempt.child.practise();
+    warmUp: () => {
+      for (const { attempt } of first) if (attempt.isPreloaded()) attempt.child.warmUp();
     },
     run: async (job, listener) => {
       const errors: (string | null)[] = [];
       await Promise.all(
-        first.map(async (share) => {
-          errors.push(await runShare(launch, share, job, listener));
-          // Whoever is done takes the next share.
-          for (let next = later.shift(); next && !listener.signal?.aborted; next = later.shift()) {
-            errors.push(await runShare(launch, { units: next, attempt: startAttempt(launch, next) }, job, listener));
+        first.map(async (batch) => {
+          errors.push(await runBatch(launch, batch, job, listener));
+          for (let next = queue.shift(); next && !listener.signal?.aborted; next = queue.shift()) {
+            errors.push(await runBatch(launch, { units: next, attempt: startAttempt(launch, next) }, job, listener));
           }
         }),
       );
@@ -76,52 +78,54 @@ export function startRound({ units, children, launch }: RoundRequest): Round {
 }
 
 /**
- * Few are dealt out in turn, since later tasks take longer. Of many, each child gets a piece: it never loads all tasks' suites, what it
- * has loaded is forgotten with it, and no child works on when the others have ended long ago.
+ * Divides the units among child processes. A few units are assigned round-robin, since later tasks take longer. Many
+ * are cut into consecutive batches, which bounds how much each child loads and evens out finishing times.
  */
-function sharesOf(units: readonly Unit[], children: number): (readonly Unit[])[] {
-  if (units.length > children * UNITS_PER_SHARE_MAX) {
-    return Array.from({ length: Math.ceil(units.length / UNITS_PER_SHARE_MAX) }, (_, i) =>
-      units.slice(i * UNITS_PER_SHARE_MAX, (i + 1) * UNITS_PER_SHARE_MAX),
+function splitIntoBatches(units: readonly Unit[], children: number): (readonly Unit[])[] {
+  if (units.length > children * BATCH_SIZE_MAX) {
+    return Array.from({ length: Math.ceil(units.length / BATCH_SIZE_MAX) }, (_, i) =>
+      units.slice(i * BATCH_SIZE_MAX, (i + 1) * BATCH_SIZE_MAX),
     );
   }
-  return Array.from({ length: children }, (_, child) => units.filter((_unit, place) => place % children === child));
+  return Array.from({ length: children }, (_, child) =>
+    units.filter((_unit, position) => position % children === child),
+  );
 }
 
-interface Share {
+interface Batch {
   readonly units: readonly Unit[];
   readonly attempt: Attempt;
 }
 
-/** One child after the other until every test has a verdict; one that hangs or dies costs its own test. */
-async function runShare(
+/** Runs a batch, starting new children until every test has a verdict. A hang or crash fails only the running test. */
+async function runBatch(
   launch: RoundRequest['launch'],
-  { units, attempt: first }: Share,
+  { units, attempt: first }: Batch,
   job: Job,
-  listener: Listener,
+  listener: RunListener,
 ): Promise<string | null> {
   let attempt = first;
-  let mayHaveDied = first.isGiven();
+  let mayHaveDiedIdle = first.isPreloaded();
   const { signal } = listener;
   const stop = (): void => attempt.child.stop();
   signal?.addEventListener('abort', stop);
   try {
     for (;;) {
-      const before = countOpen(units);
+      const before = countPending(units);
       if (before === 0 || signal?.aborted) stop();
-      else attempt = await begin(launch, units, attempt, withOpenSuites(job, units), listener);
-      // It may have come while another child took this one's place.
+      else attempt = await startJob(launch, units, attempt, withPendingTests(job, units), listener);
+      // The abort may have arrived while the child was being replaced.
       if (signal?.aborted) stop();
-      const ending = await attempt.child.ended;
-      settle(units, ending, attempt.last());
-      const after = countOpen(units);
+      const exit = await attempt.child.ended;
+      recordExit(units, exit, attempt.lastUnit());
+      const after = countPending(units);
       if (after === 0 || signal?.aborted) return null;
-      // It died while it stood ready, which may have been long ago.
-      const isDeadStart = after === before && !mayHaveDied && !units.some(({ ledger }) => ledger.again());
-      mayHaveDied = false;
-      if (isDeadStart) {
+      // No progress means that tests can't start, unless a preloaded child died while idle or a retry is due.
+      const failedToStart = after === before && !mayHaveDiedIdle && !units.some(({ ledger }) => ledger.retryTiming());
+      mayHaveDiedIdle = false;
+      if (failedToStart) {
         for (const { ledger } of units) ledger.giveUp('grader-error', 'The tests could not be started.');
-        return deadStart(ending);
+        return describeStartFailure(exit);
       }
       attempt = startAttempt(launch, units);
     }
@@ -130,81 +134,84 @@ async function runShare(
   }
 }
 
-/** Lets this child go, or another where this one has got ready for something else. */
-async function begin(
+/** Starts the job, first replacing the child if it preloaded a different one. */
+async function startJob(
   launch: RoundRequest['launch'],
   units: readonly Unit[],
   attempt: Attempt,
   job: Job,
-  { onTest }: Listener,
+  { onTest }: RunListener,
 ): Promise<Attempt> {
-  const fitting = attempt.fits(job) ? attempt : startAttempt(launch, units);
-  if (fitting !== attempt) {
+  const usable = attempt.canRun(job) ? attempt : startAttempt(launch, units);
+  if (usable !== attempt) {
     attempt.child.stop();
     await attempt.child.ended;
   }
-  fitting.go(job, onTest);
-  return fitting;
+  usable.start(job, onTest);
+  return usable;
 }
 
 interface Attempt {
-  readonly child: Child;
-  /** The unit that the child spoke of last. */
-  readonly last: () => Unit | undefined;
-  readonly poise: (job: Job) => Promise<void>;
-  readonly isGiven: () => boolean;
-  readonly fits: (job: Job) => boolean;
-  readonly go: (job: Job, onTest: Listener['onTest']) => void;
+  readonly child: SuiteProcess;
+  /** The unit of the child's latest message. */
+  readonly lastUnit: () => Unit | undefined;
+  readonly preload: (job: Job) => Promise<void>;
+  readonly isPreloaded: () => boolean;
+  readonly canRun: (job: Job) => boolean;
+  readonly start: (job: Job, onTest: RunListener['onTest']) => void;
 }
 
 function startAttempt(launch: RoundRequest['launch'], units: readonly Unit[]): Attempt {
-  let last: Unit | undefined;
-  let given: string | undefined;
-  let tellTest: Listener['onTest'];
-  let isPoised: () => void = () => undefined;
-  const poised = new Promise<void>((resolve) => {
-    isPoised = resolve;
+  let lastUnit: Unit | undefined;
+  let preloadedJob: string | undefined;
+  let testListener: RunListener['onTest'];
+  let markReady: () => void = () => undefined;
+  const ready = new Promise<void>((resolve) => {
+    markReady = resolve;
   });
   const child = launch((line) => {
-    if (line.kind === 'poised') isPoised();
+    if (line.kind === 'poised') markReady();
     if (!('unit' in line)) return;
     const unit = units.find(({ index }) => index === line.unit);
     if (!unit) return;
-    last = unit;
-    const counts = unit.ledger.record(line);
+    lastUnit = unit;
+    const isAccepted = unit.ledger.record(line);
     if (line.kind !== 'test') return;
-    if (counts) tellTest?.(unit.task, line.line);
-    // With the last test over, only vitest's own end is left, or a loop that the test left behind.
-    if (line.line.kind === 'end' && (countOpen(units) === 0 || unit.ledger.again() === 'at once')) child.stop();
+    if (isAccepted) testListener?.(unit.task, line.line);
+    // After the last test, don't wait for vitest's teardown or for a loop that the test left running.
+    if (line.line.kind === 'end' && (countPending(units) === 0 || unit.ledger.retryTiming() === 'at once'))
+      child.stop();
   });
-  void child.ended.then(isPoised);
+  void child.ended.then(markReady);
   return {
     child,
-    last: () => last,
-    poise: (job) => {
-      if (given === undefined) child.poise(job);
-      given ??= JSON.stringify(job);
-      return poised;
+    lastUnit: () => lastUnit,
+    preload: (job) => {
+      if (preloadedJob === undefined) child.preload(job);
+      preloadedJob ??= JSON.stringify(job);
+      return ready;
     },
-    isGiven: () => given !== undefined,
-    fits: (job) => given === undefined || given === JSON.stringify(job),
-    go: (job, onTest) => {
-      tellTest = onTest;
-      if (given === undefined) child.give(job);
-      else child.go();
+    isPreloaded: () => preloadedJob !== undefined,
+    canRun: (job) => preloadedJob === undefined || preloadedJob === JSON.stringify(job),
+    start: (job, onTest) => {
+      testListener = onTest;
+      if (preloadedJob === undefined) child.run(job);
+      else child.start();
     },
   };
 }
 
-function settle(units: readonly Unit[], ending: Ending, last: Unit | undefined): void {
-  if (ending.kind === 'stopped') return;
-  const { over } = ending;
+function recordExit(units: readonly Unit[], exit: ChildExit, lastUnit: Unit | undefined): void {
+  if (exit.kind === 'stopped') return;
+  const { over } = exit;
   if (over && !over.died) for (const { ledger } of units) ledger.finish(over);
-  else last?.ledger.blame(ending);
+  else lastUnit?.ledger.recordAbnormalExit(exit);
 }
 
-/** All units keep their place in the job, so that a unit's number is the same everywhere. */
-function withOpenSuites(job: Job, units: readonly Unit[]): Job {
+/**
+ * Fills in the pending tests of these units. Other units stay in the job without suites, so that indexes don't change.
+ */
+function withPendingTests(job: Job, units: readonly Unit[]): Job {
   const ledgers = new Map(units.map(({ index, ledger }) => [index, ledger]));
   return {
     ...job,
@@ -214,18 +221,18 @@ function withOpenSuites(job: Job, units: readonly Unit[]): Job {
         ...unit,
         own: ledger?.begin(unit.own) ?? {},
         suites: ledger?.pending() ?? [],
-        ...(ledger?.hasDiedTrying() && { withoutCauses: true }),
+        ...(ledger?.diedInCauseSearch() && { withoutCauses: true }),
       };
     }),
   };
 }
 
-function countOpen(units: readonly Unit[]): number {
-  const open = units.flatMap(({ ledger }) => ledger.pending());
-  return open.reduce((total, { tests }) => total + tests.length, 0);
+function countPending(units: readonly Unit[]): number {
+  const pending = units.flatMap(({ ledger }) => ledger.pending());
+  return pending.reduce((total, { tests }) => total + tests.length, 0);
 }
 
-function deadStart({ kind, output }: Ending): string {
-  const said = output.trim() === '' ? '' : ` Output: ${output.trim()}`;
-  return `The process that runs the tests ended (${kind}) before any of them began.${said}`;
+function describeStartFailure({ kind, output }: ChildExit): string {
+  const details = output.trim() === '' ? '' : ` Output: ${output.trim()}`;
+  return `The process that runs the tests ended (${kind}) before any of them began.${details}`;
 }

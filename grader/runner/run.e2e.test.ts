@@ -14,7 +14,7 @@ interface Graded {
   readonly verdicts: readonly string[];
 }
 
-async function grade(tasks: readonly FixtureTask[], more: Partial<RunRequest> = {}): Promise<Graded> {
+async function grade(tasks: readonly FixtureTask[], overrides: Partial<RunRequest> = {}): Promise<Graded> {
   const book = fixtureWorkbook(tasks);
   const found = await discover(book.root);
   const result = await run({
@@ -22,25 +22,25 @@ async function grade(tasks: readonly FixtureTask[], more: Partial<RunRequest> = 
     tasks: found.tasks,
     options: { seeds: null, firstSeed: 1 },
     toolkit: book.toolkit,
-    ...more,
+    ...overrides,
   });
   const verdicts = result.tasks.flatMap(({ tests }) => tests.map(({ name, verdict }) => `${name}: ${verdict}`));
   return { book, result, verdicts };
 }
 
-/** A task whose every test calls the export of its own name. */
+/** A task in which each test calls the export with the same name. */
 function callingTask(exports: string, names: readonly string[], id = 'task-01-fixture'): FixtureTask {
   const suite = names
     .map((name) => `test('${name}', async () => { await (await submission()).${name}(); });`)
     .join('\n');
-  return { id, lists: names, suite, submission: exports, exports: names };
+  return { id, testNames: names, suite, submission: exports, exports: names };
 }
 
 function failureOf({ result }: Graded, name: string) {
   return result.tasks.flatMap(({ tests }) => tests).find((one) => one.name === name)?.failure;
 }
 
-test("a test passes only by saying so, and failures point into the learner's file", async () => {
+test('reports verdicts and locates failures in the learner’s file', async () => {
   const graded = await grade([
     callingTask(
       'type Log = { length: number };\nimport { lastIndex } from "#harness";\n' +
@@ -55,7 +55,7 @@ test("a test passes only by saying so, and failures point into the learner's fil
   expect(graded.result.graderError).toBeUndefined();
 });
 
-test('what hangs or dies costs its own test, and later tasks nothing', async () => {
+test('a hang or crash fails only the running test', async () => {
   const names = ['before', 'loop', 'microtasks', 'never', 'leaves', 'after'];
   const graded = await grade(
     [
@@ -84,7 +84,7 @@ test('what hangs or dies costs its own test, and later tasks nothing', async () 
   expect(failureOf(graded, 'loop')?.summary).toContain('0.8 seconds');
 });
 
-test('tests are given up after a bounded number of stops', async () => {
+test('skips the remaining tests after too many crashes', async () => {
   const names = ['one', 'two', 'three'];
   const exit = names.map((name) => `export const ${name} = () => (process as any).reallyExit(0);`).join('\n');
   const graded = await grade([callingTask(exit, names)], { limits: { stopsMax: 2 } });
@@ -92,7 +92,7 @@ test('tests are given up after a bounded number of stops', async () => {
   expect(failureOf(graded, 'three')?.summary).toContain('2 tests');
 });
 
-test('a file that never finishes loading stops once', async () => {
+test('a file that hangs while loading times out only once', async () => {
   const graded = await grade([callingTask('export const one = 1, two = 2; for (;;);', ['one', 'two'])], {
     limits: { silenceMsMax: 1000, hangReportMsMax: 0 },
   });
@@ -100,7 +100,7 @@ test('a file that never finishes loading stops once', async () => {
   expect(failureOf(graded, 'one')?.summary).toContain('part.ts was being loaded');
 });
 
-test('a file that throws null, or asks to exit, while it loads spoils no other task', async () => {
+test('a file that throws null or exits while loading does not affect other tasks', async () => {
   const graded = await grade([
     callingTask('export const one = () => {}; throw null;', ['one'], 'task-01-throws'),
     callingTask('export const two = () => {}; process.exit(0);', ['two'], 'task-02-exits'),
@@ -109,7 +109,7 @@ test('a file that throws null, or asks to exit, while it loads spoils no other t
   expect(graded.verdicts).toEqual(['one: learner-error', 'two: learner-error', 'fine: pass']);
 });
 
-test('endless output and endless memory end their own test', async () => {
+test('exceeding the output or memory limit fails only the running test', async () => {
   const graded = await grade(
     [
       callingTask(
@@ -125,17 +125,17 @@ test('endless output and endless memory end their own test', async () => {
   expect(failureOf(graded, 'prints')?.output?.[0]).toContain('xxx');
 });
 
-test("suites that disagree with task.json are the grader's fault", async () => {
+test('a mismatch between a suite and task.json is a grader error', async () => {
   const graded = await grade([
     {
       id: 'task-01-fixture',
-      lists: ['listed', 'missing', 'mute'],
+      testNames: ['listed', 'missing', 'mute'],
       suite: `test('listed', async () => {}); test('unlisted', async () => {}); silent('mute', async () => {});`,
       submission: 'export const part = () => {};',
     },
     {
       id: 'task-02-fixture',
-      lists: ['a'],
+      testNames: ['a'],
       suite: `throw new Error('broken suite');`,
       submission: 'export const part = 1;',
     },
@@ -159,9 +159,9 @@ test('several children share the tasks', async () => {
   expect(verdicts).toEqual(['a: pass', 'a: crashed', 'a: pass', 'a: pass', 'a: pass']);
 });
 
-test("a suite that does not compile is the grader's fault", async () => {
+test('a suite that does not compile is a grader error', async () => {
   const graded = await grade([
-    { id: 'task-01-fixture', lists: ['a'], suite: 'test(', submission: 'export const part = 1;' },
+    { id: 'task-01-fixture', testNames: ['a'], suite: 'test(', submission: 'export const part = 1;' },
   ]);
   expect(graded.result.graderError).toContain('unit.test.ts');
 });
@@ -175,14 +175,14 @@ test('a file that cannot be loaded runs no test, and the others run', async () =
   expect(graded.result.tasks[0]?.problem?.kind).toBe('syntax');
 });
 
-test('an interrupted run keeps what it knows, and leaves no process behind', async () => {
+test('an interrupted run returns partial results and leaves no process behind', async () => {
   const pids = join(scratchFolder(), 'pids');
   const abort = new AbortController();
   const graded = await grade(
     [
       {
         id: 'task-01-fixture',
-        lists: ['first', 'second'],
+        testNames: ['first', 'second'],
         suite: `test('first', async () => { await (await submission()).part(); }); test('second', () => new Promise(() => {}));`,
         submission: `
           import { spawn } from 'node:child_process';
@@ -207,7 +207,7 @@ test('an interrupted run keeps what it knows, and leaves no process behind', asy
   await expect.poll(() => started.filter(isAlive)).toEqual([]);
 });
 
-/** A killed process that nobody has waited for still has its number, and counts as gone. */
+/** Treats a zombie process as dead. */
 function isAlive(pid: number): boolean {
   try {
     process.kill(pid, 0);

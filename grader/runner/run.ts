@@ -1,10 +1,10 @@
 import type { RunResult } from '../results/model.ts';
-import type { Listener } from './round.ts';
+import type { RunListener } from './round.ts';
 import { openRunner, type RunnerRequest } from './runner.ts';
 
-export interface RunRequest extends RunnerRequest, Listener {}
+export interface RunRequest extends RunnerRequest, RunListener {}
 
-/** Grades every task once, in processes that can be killed, and says what is known about each listed test. */
+/** Grades the tasks once in child processes and returns a result for every listed test. */
 export async function run({ signal, onTest, onTask, ...request }: RunRequest): Promise<RunResult> {
   const runner = openRunner(request);
   try {

@@ -1,14 +1,14 @@
 import { rmSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import type { SuiteOptions } from '../harness/suite/binding.ts';
-import type { HostCommand } from '../isolate/fence.ts';
+import type { HostCommand } from '../isolate/sandbox.ts';
 import type { ManifestTest, RunResult, Task, TaskResult, TestResult } from '../results/model.ts';
 import { ignoredFiles } from './ignored-files.ts';
 import { launchChild } from './launch.ts';
-import { createLedger, type Ledger } from './ledger.ts';
-import { defaultLimits, holderLimits, judgeLimits, type Limits } from './limits.ts';
+import { createLedger, type TestLedger } from './ledger.ts';
+import { defaultLimits, codeHostLimits, suiteProcessLimits, type Limits } from './limits.ts';
 import type { Preparation } from './prepare.ts';
-import { startRound, type Listener, type Round } from './round.ts';
+import { startRound, type RunListener, type Round } from './round.ts';
 import { taskResult } from './task-result.ts';
 import type { Toolkit } from './toolkit.ts';
 import { newWorkFolder, removeAbandoned } from './work-folder.ts';
@@ -18,61 +18,64 @@ const UNITS_PER_CHILD_MIN = 4;
 export interface RunnerRequest {
   /** The workbook's folder. */
   readonly root: string;
-  /** The same task may stand here several times, with a submission each. */
+  /** A task may appear several times with different submissions. */
   readonly tasks: readonly Task[];
   readonly options: SuiteOptions;
   readonly toolkit: Toolkit;
   readonly limits?: Partial<Limits>;
-  /** Holds every submission in a process of its own that is started so; beside the suites unless given. */
+  /** The command that starts an isolated code host. If absent, submissions run in the suite process. */
   readonly host?: HostCommand;
-  /** Runs these tests only; all of them unless given. */
+  /** Selects the tests to run. Defaults to all. */
   readonly wanted?: (test: string) => boolean;
-  /** Tests that have a process of their own, beside that of a task's others; asked again before each run. A single task's explorations unless given. */
-  readonly apart?: (test: ManifestTest) => boolean;
-  /** Child processes at a time; as many as the machine and the tasks make good use of unless given. */
+  /**
+   * Selects tests to run in a second process, parallel to the task's other tests. Evaluated before each run. When a
+   * single task is graded, the default is its `exhaustive` suite.
+   */
+  readonly runsSeparately?: (test: ManifestTest) => boolean;
+  /** How many child processes run at once. The default depends on the numbers of cores and tasks. */
   readonly children?: number;
 }
 
-/** Grades the same tasks any number of times, one run after the other; what doesn't depend on a submission is compiled once. */
+/** Grades the same tasks repeatedly, one run at a time. Suites and references are compiled only once. */
 export interface Runner {
-  /** Grades the files as they are now, each time in new processes. */
-  readonly grade: (listener?: Listener) => Promise<RunResult>;
+  /** Grades the files' current contents. Processes are never reused between runs. */
+  readonly grade: (listener?: RunListener) => Promise<RunResult>;
   /**
-   * Gets the next run's processes ready, up to the point where the submission is loaded; resolves when they stand there. Not
-   * that far where submissions are held apart, which are read earlier: there they are only started.
+   * Starts the next run's processes and resolves when they have loaded everything except the submissions. In isolation
+   * it only starts them, because loading a suite there also reads the submission.
    */
-  readonly poise: () => Promise<void>;
-  /** The same, and then they pass the time with the reference, which makes the next run faster. Not while another run is under way. */
-  readonly practise: () => Promise<void>;
-  /** Ends what stands ready, and removes what was compiled. No run may be under way. */
+  readonly preload: () => Promise<void>;
+  /** Preloads, then warms up the JIT on the reference to speed up the next run. Must not be called during a run. */
+  readonly warmUp: () => Promise<void>;
+  /** Stops idle processes and removes the compiled files. Must not be called during a run. */
   readonly close: () => Promise<void>;
 }
 
 export function openRunner(request: RunnerRequest): Runner {
-  const { root, tasks, options, toolkit, host, wanted, apart = apartByDefault(tasks) } = request;
-  const asked = { ...defaultLimits, ...request.limits };
-  const limits = judgeLimits(asked, host !== undefined);
+  const { root, tasks, options, toolkit, host, wanted, runsSeparately = defaultSeparation(tasks) } = request;
+  const requestedLimits = { ...defaultLimits, ...request.limits };
+  const limits = suiteProcessLimits(requestedLimits, host !== undefined);
   if (host) removeAbandoned();
   const folder = newWorkFolder();
   const newUnits = (): Round['units'] =>
     tasks.flatMap((task, index) =>
-      partsOf(task, apart, wanted).map((part) => ({
+      splitTests(task, runsSeparately, wanted).map((filter) => ({
         index,
         task,
-        ledger: createLedger(index, task.id, task.manifest, { ...limits, ...options }, part),
+        ledger: createLedger(index, task.id, task.manifest, { ...limits, ...options }, filter),
       })),
     );
   const newRound = (): Round => {
     const units = newUnits();
     return startRound({
       units,
-      children: apart ? units.length : (request.children ?? childrenFor(units.length)),
+      children: runsSeparately ? units.length : (request.children ?? defaultChildCount(units.length)),
       launch: (onLine) => launchChild({ file: toolkit.child, folder, limits, onLine }),
     });
   };
 
-  let standing: Round | null = newRound();
-  // The compiler is loaded while the child already starts.
+  let idleRound: Round | null = newRound();
+  // Imported lazily, so that esbuild loads while the children start.
   const compiler = import('./prepare.ts').then(({ prepare }) =>
     prepare({
       root,
@@ -80,7 +83,7 @@ export function openRunner(request: RunnerRequest): Runner {
       folder,
       toolkit,
       options,
-      ...(host && { isolation: { host, limits: holderLimits(asked, options.seeds) } }),
+      ...(host && { isolation: { host, limits: codeHostLimits(requestedLimits, options.seeds) } }),
     }),
   );
   const compile = async (): Promise<Preparation | { readonly graderError: string }> => {
@@ -92,26 +95,26 @@ export function openRunner(request: RunnerRequest): Runner {
       return { graderError: error instanceof Error ? error.message : String(error) };
     }
   };
-  /** The last run's, or the one under way. Only a run compiles anew: its processes load the submission when they come to it, perhaps late. */
+  /** The latest compilation. Only `grade` recompiles, because a run in progress may still load the output files. */
   let preparation: ReturnType<typeof compile> | undefined;
 
-  const poise = async (): Promise<void> => {
-    // Since it was started, other tests may have come to be apart.
-    if (standing && testsOf(standing.units) !== testsOf(newUnits())) {
-      void standing.stop();
-      standing = null;
+  const preload = async (): Promise<void> => {
+    // The split of tests between processes may have changed since the idle round was started.
+    if (idleRound && pendingTestsKey(idleRound.units) !== pendingTestsKey(newUnits())) {
+      void idleRound.stop();
+      idleRound = null;
     }
-    standing ??= newRound();
-    const round = standing;
+    idleRound ??= newRound();
+    const round = idleRound;
     if (host) return;
     const prepared = await (preparation ??= compile());
-    if ('job' in prepared && round === standing) await round.poise(prepared.job);
+    if ('job' in prepared && round === idleRound) await round.preload(prepared.job);
   };
 
   return {
     grade: async (listener = {}) => {
       const { signal } = listener;
-      // What stood ready before the first run may still be compiling, to the same places.
+      // A preload may still be compiling to the same paths.
       await preparation;
       preparation = compile();
       const prepared = await preparation;
@@ -121,93 +124,93 @@ export function openRunner(request: RunnerRequest): Runner {
       });
       if ('graderError' in prepared) return resultOf(newUnits(), prepared.graderError);
       const { job, problems } = prepared;
-      const giveUp = (units: Round['units']): void => {
+      const skipUnloadable = (units: Round['units']): void => {
         for (const { index, ledger } of units) if (problems.has(index)) ledger.giveUp('not-run');
       };
       if (problems.size === tasks.length) {
-        // Whoever stands ready waits on, for a file that can be loaded.
+        // Nothing can run, so keep the idle processes for next time.
         const units = newUnits();
-        giveUp(units);
+        skipUnloadable(units);
         return resultOf(units, null);
       }
-      const round = standing ?? newRound();
-      standing = null;
-      giveUp(round.units);
+      const round = idleRound ?? newRound();
+      idleRound = null;
+      skipUnloadable(round.units);
       try {
         return resultOf(
           round.units,
           await round.run(
             job,
-            tellingTasks(listener, round.units, (place) => resultOf(round.units, null).tasks[place]),
+            withTaskEvents(listener, round.units, (position) => resultOf(round.units, null).tasks[position]),
           ),
         );
       } finally {
         await round.stop();
       }
     },
-    poise,
-    practise: async () => {
-      await poise();
-      if (!host) standing?.practise();
+    preload,
+    warmUp: async () => {
+      await preload();
+      if (!host) idleRound?.warmUp();
     },
     close: async () => {
-      await Promise.all([preparation, standing?.stop()]);
-      standing = null;
+      await Promise.all([preparation, idleRound?.stop()]);
+      idleRound = null;
       rmSync(folder, { recursive: true, force: true, maxRetries: 3 });
     },
   };
 }
 
-/** A task is over with the last of its tests. */
-function tellingTasks(
-  listener: Listener,
+/** Wraps a listener so that `onTask` fires after each task's last test. */
+function withTaskEvents(
+  listener: RunListener,
   units: Round['units'],
-  resultAt: (place: number) => TaskResult | undefined,
-): Listener {
+  resultAt: (position: number) => TaskResult | undefined,
+): RunListener {
   const { onTest, onTask } = listener;
   if (!onTask) return listener;
   return {
     ...listener,
     onTest: (task, line) => {
       onTest?.(task, line);
-      const own = units.filter((unit) => unit.task === task);
+      const taskUnits = units.filter((unit) => unit.task === task);
       const result =
-        line.kind === 'end' && own.every(({ ledger }) => ledger.pending().length === 0)
-          ? resultAt(own[0]?.index ?? 0)
+        line.kind === 'end' && taskUnits.every(({ ledger }) => ledger.pending().length === 0)
+          ? resultAt(taskUnits[0]?.index ?? 0)
           : undefined;
       if (result) onTask(task, result);
     },
   };
 }
 
-/** Which tests are to be run together, part by part; none is empty unless the task is. */
-function partsOf(
+/** Splits a task's selected tests into one or two groups, and returns a filter for each. */
+function splitTests(
   { manifest }: Task,
-  apart: RunnerRequest['apart'],
+  runsSeparately: RunnerRequest['runsSeparately'],
   wanted: NonNullable<RunnerRequest['wanted']> = () => true,
 ): readonly ((test: string) => boolean)[] {
   const tests = manifest.tests.filter(({ name }) => wanted(name));
-  const first = new Set(apart ? tests.filter(apart).map(({ name }) => name) : []);
+  const first = new Set(runsSeparately ? tests.filter(runsSeparately).map(({ name }) => name) : []);
   if (first.size === 0 || first.size === tests.length) return [wanted];
   return [(test) => first.has(test), (test) => wanted(test) && !first.has(test)];
 }
 
-/** Explorations of one task take as long as all its other tests: with a second processor, nobody waits for both. */
-function apartByDefault(tasks: readonly Task[]): RunnerRequest['apart'] {
+/** A task's exhaustive suite takes as long as all its other tests, so it runs in parallel if there is a second core. */
+function defaultSeparation(tasks: readonly Task[]): RunnerRequest['runsSeparately'] {
   return tasks.length === 1 && availableParallelism() > 1 ? ({ suite }) => suite === 'exhaustive' : undefined;
 }
 
-/** Which tests are still to be run, unit by unit, as a text to compare. */
-function testsOf(units: Round['units']): string {
+/** Serializes each unit's pending tests for comparison. */
+function pendingTestsKey(units: Round['units']): string {
   return JSON.stringify(units.map(({ ledger }) => ledger.pending()));
 }
 
-/** Of tests in several parts each is told by the part that ran it; the others call it not run, and say no more. */
-function resultsIn(parts: readonly Ledger[]): readonly TestResult[] {
-  const [first = [], ...others] = parts.map((ledger) => ledger.results());
+/** Merges the ledgers of a task's test groups, taking each result from the group that ran the test. */
+function mergeResults(groupLedgers: readonly TestLedger[]): readonly TestResult[] {
+  const [first = [], ...others] = groupLedgers.map((ledger) => ledger.results());
   return first.map(
-    (result, place) =>
-      [result, ...others.flatMap((results) => results[place] ?? [])].find(
+    (result, position) =>
+      [result, ...others.flatMap((results) => results[position] ?? [])].find(
         ({ verdict, failure }) => verdict !== 'not-run' || failure,
       ) ?? result,
   );
@@ -228,25 +231,27 @@ function runResult(
     seeds: options.seeds,
     tasks: tasks.map((task, index) => {
       const ledgers = units.filter((unit) => unit.index === index).map(({ ledger }) => ledger);
-      const replaced = new Map(ledgers.flatMap((ledger) => ledger.standIns().map((one) => [one.task, one] as const)));
-      const stoodIn = [...(standIns?.get(index) ?? []), ...replaced.values()];
+      const replaced = new Map(
+        ledgers.flatMap((ledger) => ledger.replacedParts().map((one) => [one.task, one] as const)),
+      );
+      const replacedParts = [...(standIns?.get(index) ?? []), ...replaced.values()];
       const remark = remarks?.get(index);
       return {
-        ...taskResult(root, task, resultsIn(ledgers), problems?.get(index), stoodIn),
+        ...taskResult(root, task, mergeResults(ledgers), problems?.get(index), replacedParts),
         ...(remark !== undefined && { remark }),
-        ...ignoredBy(task, host !== undefined),
+        ...ignoredField(task, host !== undefined),
       };
     }),
     ...(errors.size > 0 && { graderError: [...errors].join('\n') }),
   };
 }
 
-/** A second process costs most of a second to start, so each wants a few tasks. */
-function childrenFor(units: number): number {
+/** A process takes almost a second to start, so each should get several tasks. */
+function defaultChildCount(units: number): number {
   return Math.max(1, Math.min(availableParallelism(), Math.floor(units / UNITS_PER_CHILD_MIN)));
 }
 
-function ignoredBy(task: Task, isApart: boolean): Pick<TaskResult, 'ignored'> {
-  const ignored = ignoredFiles(task, isApart);
+function ignoredField(task: Task, isIsolated: boolean): Pick<TaskResult, 'ignored'> {
+  const ignored = ignoredFiles(task, isIsolated);
   return ignored.length > 0 ? { ignored } : {};
 }

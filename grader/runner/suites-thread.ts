@@ -4,13 +4,19 @@ import { startTests, type File, type VitestRunner } from '@vitest/runner';
 import { suiteFile, type ChildLine, type Job } from './job.ts';
 import { writeLine } from './write-line.ts';
 
-/** Entry of the thread in which the suites run, one after the other: the submissions' code may keep it busy for ever, and its main thread still hears. */
+/**
+ * Entry point of the worker thread that runs the suites in sequence. If a submission blocks it, the main thread can
+ * still report where.
+ */
 
-type Over = Extract<ChildLine, { kind: 'over' }>;
+type FinalMessage = Extract<ChildLine, { kind: 'over' }>;
 
 const job = workerData as Job;
 
-/** vitest's own runner without vitest's server: the suites are compiled already, and starting the rest of it takes longer than most of them. */
+/**
+ * Uses vitest's runner without its server: the suites are already compiled, and most run in less time than the server
+ * needs to start.
+ */
 const runner: VitestRunner = {
   config: {
     root: job.folder,
@@ -22,7 +28,7 @@ const runner: VitestRunner = {
     sequence: { seed: 1, hooks: 'stack', setupFiles: 'list' },
     chaiConfig: undefined,
     maxConcurrency: 1,
-    // The watchdog is outside: no time limit.
+    // The parent process enforces timeouts.
     testTimeout: 0,
     hookTimeout: 0,
     retry: 0,
@@ -34,38 +40,38 @@ const runner: VitestRunner = {
   importFile: (path) => import(pathToFileURL(path).href) as Promise<unknown>,
 };
 
-async function runSuites(): Promise<Over> {
-  const broken: Over['broken'][number][] = [];
+async function runSuites(): Promise<FinalMessage> {
+  const broken: FinalMessage['broken'][number][] = [];
   for (const [unit, { suites }] of job.units.entries()) {
-    // All are collected before the first test runs: whoever waits for that one has them ready.
+    // All of a unit's suites load before its first test, so preloading covers them all.
     const files = await startTests(
       suites.map(({ name }) => suiteFile(job.folder, unit, name)),
       runner,
     );
     for (const [i, { name }] of suites.entries()) {
-      const message = collectingError(files[i]);
+      const message = collectionError(files[i]);
       if (message !== undefined) broken.push({ unit, suite: name, message });
     }
   }
   return { kind: 'over', broken };
 }
 
-function collectingError(file: File | undefined): string | undefined {
+function collectionError(file: File | undefined): string | undefined {
   return file?.result?.errors?.[0]?.message;
 }
 
-// What code under test leaves behind and nobody awaits is noticed where it is judged; it must not end the thread.
+// The harness reports stray errors from the code under test. They must not end the thread.
 for (const event of ['unhandledRejection', 'uncaughtException']) process.on(event, () => undefined);
 const exit = process.exit.bind(process);
 process.exit = (code) => {
   throw new Error(`process.exit(${code ?? ''}) was called; code under test may not end the process that it runs in`);
 };
 process.setSourceMapsEnabled(true);
-// A test that waits for what never comes is still running.
+// Keep the thread alive, so that a test whose promise never settles times out.
 setInterval(() => undefined, 2 ** 30);
 
-// Not awaited: the suites import modules that import this one's.
-void runSuites().then((over) => {
-  writeLine(over);
+// A top-level await would deadlock, because the suites indirectly import this module.
+void runSuites().then((finalMessage) => {
+  writeLine(finalMessage);
   exit(0);
 });

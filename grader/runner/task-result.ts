@@ -1,16 +1,16 @@
 import { basename } from 'node:path';
-import type { LoadProblem, StandIn, Task, TaskResult, TestResult } from '../results/model.ts';
+import type { LoadProblem, ReplacedPart, Task, TaskResult, TestResult } from '../results/model.ts';
 import { pathIn } from '../support/path-in.ts';
 
-/** What is known of a submission by now. */
+/** Builds a task's result from its test results so far. */
 export function taskResult(
   root: string,
   task: Task,
   tests: readonly TestResult[],
-  notCompiled: LoadProblem | undefined,
-  standIns: readonly StandIn[] = [],
+  compileProblem: LoadProblem | undefined,
+  standIns: readonly ReplacedPart[] = [],
 ): TaskResult {
-  const problem = notCompiled ?? notLoaded(tests);
+  const problem = compileProblem ?? findLoadProblem(tests);
   const sum = (list: readonly { readonly points: number }[]): number =>
     list.reduce((total, { points }) => total + points, 0);
   return {
@@ -25,17 +25,17 @@ export function taskResult(
   };
 }
 
-/** A file that compiles may still throw as it is loaded, and then every test says the same. */
-function notLoaded(tests: readonly TestResult[]): LoadProblem | undefined {
+/** Reports a single load problem if every test failed while loading the file. */
+function findLoadProblem(tests: readonly TestResult[]): LoadProblem | undefined {
   const failures = tests.map(({ failure }) => failure);
   const [first] = failures;
   if (!first || !failures.every((failure) => failure?.atLoad)) return undefined;
-  const place = first.location
+  const locationText = first.location
     ? ` at ${basename(first.location.file)}:${first.location.line}:${first.location.column}`
     : '';
   return {
     kind: 'load',
-    message: `The file can't be loaded${place}: ${first.summary.replace(/\.$/, '')}.`,
+    message: `The file can't be loaded${locationText}: ${first.summary.replace(/\.$/, '')}.`,
     ...(first.location && { line: first.location.line }),
   };
 }

@@ -1,24 +1,24 @@
 import { join } from 'node:path';
 
-/** Where the compiled grader lies: what the child runs, and what suites and submissions import. */
+/** Paths of the compiled grader's entry points. */
 export interface Toolkit {
-  /** Entry of the child process. */
+  /** The suite process. */
   readonly child: string;
-  /** Module that ties suites to submissions inside the child. */
+  /** The module that binds suites to submissions in the suite process. */
   readonly worker: string;
-  /** Both in one for a process that somebody debugs: without threads, and without vitest's runner. */
+  /** Replaces both `child` and `worker` for `grade debug`. It uses neither threads nor vitest. */
   readonly debug: string;
-  /** Entry of the process that compiles submissions which nobody trusts. */
+  /** The process that compiles untrusted submissions. */
   readonly compiler: string;
-  /** Entry of the process that holds a submission apart from the suites. */
+  /** The isolated code host. */
   readonly host: string;
-  /** Entry of a process that is one node of a cluster of real processes. */
+  /** One node of a cluster of real processes. */
   readonly node: string;
-  /** Thread in which failures are diagnosed. */
+  /** The thread that diagnoses failures. */
   readonly diagnosis: string;
-  /** The harness as submissions import it. */
+  /** `#harness`, which submissions import. */
   readonly harness: string;
-  /** The harness as suites import it; exports `bindSuite` and its verbs. */
+  /** `#harness/suite`, which suites import. */
   readonly suite: string;
 }
 

@@ -3,12 +3,12 @@ import { existsSync, mkdirSync, rmSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { newWorkFolder, removeAbandoned } from './work-folder.ts';
 
-test('what a killed grader has left is removed, and what is in use stays', () => {
-  const own = newWorkFolder();
+test('removes the work folders of dead processes only', () => {
+  const inUse = newWorkFolder();
   const { pid } = spawnSync(process.execPath, ['--version']);
-  const abandoned = own.replace(`-${process.pid}-`, `-${pid}-`);
+  const abandoned = inUse.replace(`-${process.pid}-`, `-${pid}-`);
   mkdirSync(abandoned);
   removeAbandoned();
-  expect([own, abandoned].map((folder) => existsSync(folder))).toEqual([true, false]);
-  rmSync(own, { recursive: true });
+  expect([inUse, abandoned].map((folder) => existsSync(folder))).toEqual([true, false]);
+  rmSync(inUse, { recursive: true });
 });

@@ -2,15 +2,15 @@ import { mkdtempSync, readdirSync, realpathSync, rmSync } from 'node:fs';
 import { hostname, tmpdir } from 'node:os';
 import { join } from 'node:path';
 
-/** Several machines may share a temporary folder, and know only their own processes. */
+/** Includes the host name, because machines that share a temporary folder can't see each other's processes. */
 const PREFIX = `grade-${hostname().replaceAll(/[^\w-]/g, '_')}-`;
 
-/** A new folder for what a run compiles, which bears the name of this process. */
+/** Creates a temporary folder for compiled files, with this process's id in its name. */
 export function newWorkFolder(): string {
   return mkdtempSync(join(realpathSync(tmpdir()), `${PREFIX}${process.pid}-`));
 }
 
-/** Removes the folders of graders that were killed: other people's code lies in them. */
+/** Removes the work folders of killed graders, which may contain students' code. */
 export function removeAbandoned(): void {
   const temporary = realpathSync(tmpdir());
   for (const name of readdirSync(temporary)) {
@@ -23,7 +23,7 @@ function isAlive(pid: number): boolean {
   try {
     return process.kill(pid, 0);
   } catch (error) {
-    // Somebody else's process is not ours to ask.
+    // EPERM means that the process exists but belongs to another user.
     return (error as NodeJS.ErrnoException).code !== 'ESRCH';
   }
 }

@@ -2,40 +2,40 @@ import { workerData } from 'node:worker_threads';
 import { test as registerTest } from '@vitest/runner';
 import type { SuiteBinding } from '../harness/suite/binding.ts';
 import { bindUnit } from './bind-unit.ts';
-import { passGate } from './gate.ts';
+import { waitForStart } from './start-gate.ts';
 import type { Job } from './job.ts';
 import { writeLine } from './write-line.ts';
 
-/** Each test with the reference in the place of the submission. */
-const exercises: (() => Promise<void>)[] = [];
-let hasToStop = (): boolean => false;
-/** One look at whether they are called costs as much as a few answers. */
-const ANSWERS_PER_LOOK = 32;
-let answers = 0;
+/** One function per test, which runs it on the reference. */
+const warmUpTests: (() => Promise<void>)[] = [];
+let shouldStopWarmUp = (): boolean => false;
+/** Polling for the start command costs as much as several calls to the code, so it is done only periodically. */
+const CALLS_PER_POLL = 32;
+let calls = 0;
 
-/** Ties one suite to one submission; the compiled suites call it in the worker thread. */
+/** Binds a suite to a submission. Called in the worker thread by the generated `#harness/suite` modules. */
 export function bindWorker(unitIndex: number, suiteName: string): SuiteBinding {
   const job = workerData as Job;
   if (!job.waits) return bindUnit(job, unitIndex, suiteName, (test, body) => registerTest(test, body));
-  const begin = (): Promise<void> => passGate({ onReady: () => writeLine({ kind: 'poised' }), practise });
-  const binding = bindUnit(job, unitIndex, suiteName, (test, body, exercise) => {
-    exercises.push(exercise);
+  const begin = (): Promise<void> => waitForStart({ onReady: () => writeLine({ kind: 'poised' }), warmUp });
+  const binding = bindUnit(job, unitIndex, suiteName, (test, body, warmUpTest) => {
+    warmUpTests.push(warmUpTest);
     registerTest(test, () => begin().then(body));
   });
   return {
     ...binding,
     onAnswer: () => {
-      if (++answers % ANSWERS_PER_LOOK === 0 && hasToStop()) throw new Error('Warm-up has ended.');
+      if (++calls % CALLS_PER_POLL === 0 && shouldStopWarmUp()) throw new Error('Warm-up has ended.');
       binding.onAnswer?.();
     },
   };
 }
 
-async function practise(isCalled: () => boolean): Promise<void> {
-  hasToStop = isCalled;
-  for (const exercise of exercises) {
-    if (isCalled()) break;
-    await exercise().catch(() => undefined);
+async function warmUp(shouldStart: () => boolean): Promise<void> {
+  shouldStopWarmUp = shouldStart;
+  for (const warmUpTest of warmUpTests) {
+    if (shouldStart()) break;
+    await warmUpTest().catch(() => undefined);
   }
-  hasToStop = () => false;
+  shouldStopWarmUp = () => false;
 }

@@ -1,13 +1,13 @@
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
-import { comparisonIn, readComparisons } from './comparison.ts';
+import { parseComparison, readComparisons } from './comparison.ts';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
 
-test('a page is a title, a table, and what stands around it', () => {
+test('parses the title, the table and the text around it', () => {
   const page =
     '# This, that\n\nBoth.\n\n| | This | That |\n|---|:--|---|\n| **Cost** ([task 3](../x/README.md)) | a\\|b | `c` |\n| – | | – |\n\n**Verdict.** None.\n';
-  expect(comparisonIn('this-that', page)).toEqual({
+  expect(parseComparison('this-that', page)).toEqual({
     name: 'this-that',
     title: 'This, that',
     columns: ['This', 'That'],
@@ -20,8 +20,8 @@ test('a page is a title, a table, and what stands around it', () => {
   });
 });
 
-test('a page without a title or a table is read all the same', () => {
-  expect(comparisonIn('x', 'Words.')).toEqual({
+test('parses a page without a title or a table', () => {
+  expect(parseComparison('x', 'Words.')).toEqual({
     name: 'x',
     title: 'x',
     columns: [],
@@ -29,10 +29,10 @@ test('a page without a title or a table is read all the same', () => {
     before: 'Words.',
     after: '',
   });
-  expect(comparisonIn('x', '| | A |\n|---|---|\n| b | c |').rows).toEqual([{ aspect: 'b', cells: ['c'] }]);
+  expect(parseComparison('x', '| | A |\n|---|---|\n| b | c |').rows).toEqual([{ aspect: 'b', cells: ['c'] }]);
 });
 
-test('the workbook’s own pages are read whole', async () => {
+test('parses every comparison in the workbook completely', async () => {
   const comparisons = await readComparisons(root);
   expect(comparisons.length).toBeGreaterThan(3);
   for (const { name, columns, rows, after } of comparisons) {

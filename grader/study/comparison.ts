@@ -4,12 +4,12 @@ import glob from 'fast-glob';
 import { inlineText } from '../support/inline-text.ts';
 import { parseMarkdown, tableRows } from '../support/markdown.ts';
 
-/** A page of `tasks/comparisons`: several things, aspect by aspect. */
+/** A page of `tasks/comparisons`: a table that compares several subjects, with one row per aspect. */
 export interface Comparison {
   /** The file's name without `.md`. */
   readonly name: string;
   readonly title: string;
-  /** What is compared. */
+  /** The subjects being compared. */
   readonly columns: readonly string[];
   readonly rows: readonly { readonly aspect: string; readonly cells: readonly string[] }[];
   /** Markdown before and after the table. */
@@ -17,16 +17,16 @@ export interface Comparison {
   readonly after: string;
 }
 
-/** All comparisons, by name. */
+/** Reads all comparisons, sorted by name. */
 export async function readComparisons(root: string): Promise<readonly Comparison[]> {
   const files = await glob('tasks/comparisons/*.md', { cwd: root });
   return Promise.all(
-    files.sort().map(async (file) => comparisonIn(basename(file, '.md'), await readFile(join(root, file), 'utf8'))),
+    files.sort().map(async (file) => parseComparison(basename(file, '.md'), await readFile(join(root, file), 'utf8'))),
   );
 }
 
-/** Reads a page; the texts of its table are plain, without Markdown's marks. */
-export function comparisonIn(name: string, markdown: string): Comparison {
+/** Parses a comparison page. Links and emphasis in table cells are reduced to plain text. */
+export function parseComparison(name: string, markdown: string): Comparison {
   const { blocks, source } = parseMarkdown(markdown);
   const title = blocks[0]?.token.tag === 'h1' ? blocks[0] : undefined;
   const table = blocks.find(({ token }) => token.tag === 'table');

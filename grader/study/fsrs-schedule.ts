@@ -1,5 +1,5 @@
 import { createEmptyCard, fsrs, Rating, State, type Card, type Grade as FsrsGrade } from 'ts-fsrs';
-import type { Grade, Review, Schedule } from './review.ts';
+import type { Grade, Review, ReviewScheduler } from './review.ts';
 
 const ratings: Readonly<Record<Grade, FsrsGrade>> = {
   again: Rating.Again,
@@ -9,21 +9,24 @@ const ratings: Readonly<Record<Grade, FsrsGrade>> = {
 };
 const states = { learning: State.Learning, review: State.Review, relearning: State.Relearning } as const;
 
-/** FSRS (Ye 2022, "free spaced repetition scheduler") with its own defaults and without its random spread, so equal answers give equal dates. */
-export function fsrsSchedule(): Schedule {
+/**
+ * Creates an FSRS scheduler (Ye 2022, "free spaced repetition scheduler") with default parameters. Fuzzing is off, so
+ * the same answers give the same dates.
+ */
+export function createFsrsScheduler(): ReviewScheduler {
   const scheduler = fsrs({ enable_fuzz: false });
   return (review, grade, now) => {
-    const { card } = scheduler.next(review ? cardOf(review, now) : createEmptyCard(now), now, ratings[grade]);
-    return reviewOf(card, now);
+    const { card } = scheduler.next(review ? toCard(review, now) : createEmptyCard(now), now, ratings[grade]);
+    return toReview(card, now);
   };
 }
 
-function cardOf({ asked, due, phase, step, stability, difficulty, times, lapses }: Review, now: Date): Card {
+function toCard({ asked, due, phase, step, stability, difficulty, times, lapses }: Review, now: Date): Card {
   const day = 24 * 60 * 60 * 1000;
   return {
     ...createEmptyCard(now),
     due: new Date(due),
-    // A clock that was set back would have it asked in the future.
+    // If the clock was set back, the last review would otherwise lie in the future.
     last_review: new Date(Math.min(Date.parse(asked), now.getTime())),
     state: states[phase],
     learning_steps: step,
@@ -35,7 +38,7 @@ function cardOf({ asked, due, phase, step, stability, difficulty, times, lapses 
   };
 }
 
-function reviewOf(card: Card, at: Date): Review {
+function toReview(card: Card, at: Date): Review {
   return {
     asked: at.toISOString(),
     due: card.due.toISOString(),

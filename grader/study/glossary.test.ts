@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import { discover } from '../workbook/discover.ts';
-import { entriesAbout, glossaryIn, namesOf, readGlossary } from './glossary.ts';
+import { searchGlossary, parseGlossary, entryNames, readGlossary } from './glossary.ts';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
 const page = `# Glossary
@@ -30,14 +30,14 @@ A clock.
 - Source: Raft §5.1
 - Tasks: [1](task-01-c/README.md)
 `;
-const glossary = glossaryIn(page);
+const glossary = parseGlossary(page);
 
-function about(word: string): readonly string[] | string {
-  const found = entriesAbout(word, glossary);
+function search(word: string): readonly string[] | string {
+  const found = searchGlossary(word, glossary);
   return typeof found === 'string' ? found : found.map(({ term }) => term);
 }
 
-test('an entry is a term, its sentences, and what else is known', () => {
+test('parses the term, definition and metadata of an entry', () => {
   expect(glossary[0]).toEqual({
     term: 'prepare (PBFT)',
     also: [],
@@ -49,18 +49,18 @@ test('an entry is a term, its sentences, and what else is known', () => {
   expect(glossary[1]?.tasks).toEqual(['task-11-a', 'task-14-b']);
 });
 
-test('a word finds its entries, in any case, by other words for it, and by a beginning', () => {
-  expect(about('Prepare')).toEqual(['prepare (PBFT)', 'Prepare (Paxos)']);
-  expect(about('prepare paxos')).toEqual(['Prepare (Paxos)']);
-  expect(about('currentterm')).toEqual(['term']);
-  expect(about('prep')).toEqual(['prepare (PBFT)', 'Prepare (Paxos)']);
+test('finds entries by term, synonym or prefix, ignoring case', () => {
+  expect(search('Prepare')).toEqual(['prepare (PBFT)', 'Prepare (Paxos)']);
+  expect(search('prepare paxos')).toEqual(['Prepare (Paxos)']);
+  expect(search('currentterm')).toEqual(['term']);
+  expect(search('prep')).toEqual(['prepare (PBFT)', 'Prepare (Paxos)']);
 });
 
-test('a word without an entry gets suggestions', () => {
-  expect(about('tern')).toBe('There is no concept `tern`. Did you mean `term`?');
-  expect(about('acceptor')).toBe('`acceptor` has no entry of its own. These entries mention it: `Prepare (Paxos)`.');
-  expect(about('xyzzyxyzzy')).toContain('lists them all');
-  expect(about('?')).toContain('There is no concept');
+test('suggests alternatives for a word without an entry', () => {
+  expect(search('tern')).toBe('There is no concept `tern`. Did you mean `term`?');
+  expect(search('acceptor')).toBe('`acceptor` has no entry of its own. These entries mention it: `Prepare (Paxos)`.');
+  expect(search('xyzzyxyzzy')).toContain('lists them all');
+  expect(search('?')).toContain('There is no concept');
 });
 
 test('every concept of every task has an entry that names the task', async () => {
@@ -69,7 +69,7 @@ test('every concept of every task has an entry that names the task', async () =>
   const hasEntry = (concept: string, id: string): boolean =>
     entries.some(
       (entry) =>
-        entry.tasks.includes(id) && namesOf(entry).some((name) => name.toLowerCase() === concept.toLowerCase()),
+        entry.tasks.includes(id) && entryNames(entry).some((name) => name.toLowerCase() === concept.toLowerCase()),
     );
   const missing = tasks.flatMap(({ id, manifest }) =>
     manifest.concepts.filter((concept) => !hasEntry(concept, id)).map((concept) => `${id}: ${concept}`),
@@ -77,7 +77,7 @@ test('every concept of every task has an entry that names the task', async () =>
   expect(missing).toEqual([]);
 });
 
-test('every entry has two to four sentences, a source, and tasks that exist; no two have one name', async () => {
+test('every entry has two to four sentences, a source, existing tasks and unique names', async () => {
   const entries = await readGlossary(root);
   for (const { term, text, source, tasks } of entries) {
     const sentences = text.replaceAll('\n', ' ').match(/[.?!](?= |$)/g) ?? [];
@@ -90,6 +90,6 @@ test('every entry has two to four sentences, a source, and tasks that exist; no 
       term,
     ).toEqual([]);
   }
-  const folded = entries.flatMap(({ term, also }) => [term, ...also]).map((name) => name.toLowerCase());
-  expect(folded.filter((name, i) => folded.indexOf(name) !== i)).toEqual([]);
+  const lowercaseNames = entries.flatMap(({ term, also }) => [term, ...also]).map((name) => name.toLowerCase());
+  expect(lowercaseNames.filter((name, i) => lowercaseNames.indexOf(name) !== i)).toEqual([]);
 });

@@ -1,36 +1,36 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { nearest } from '../harness/kernel/nearest.ts';
-import { sectionsOf } from './sections.ts';
+import { splitSections } from './sections.ts';
 import { mentions, wordsOf } from './words.ts';
 
 /** An entry of `tasks/glossary.md`. */
 export interface GlossaryEntry {
-  /** As it is written there, such as `prepare (PBFT)`. */
+  /** The entry's heading, such as `prepare (PBFT)`. */
   readonly term: string;
-  /** Other words for it. */
+  /** Synonyms. */
   readonly also: readonly string[];
-  /** Markdown. */
+  /** The definition, in Markdown. */
   readonly text: string;
   readonly source: string;
-  /** Folder names of the tasks that use it, as its links name them. */
+  /** Ids of the tasks that the entry links to. */
   readonly tasks: readonly string[];
 }
 
-/** All entries, in the order of the page; none where there is no page. */
+/** Reads the entries in page order. Returns an empty list if the page is missing. */
 export async function readGlossary(root: string): Promise<readonly GlossaryEntry[]> {
-  return glossaryIn(await readFile(join(root, 'tasks', 'glossary.md'), 'utf8').catch(() => ''));
+  return parseGlossary(await readFile(join(root, 'tasks', 'glossary.md'), 'utf8').catch(() => ''));
 }
 
-/** An entry is its sentences, and a list of what else is known, such as `- Source: Raft §5.3`. */
-export function glossaryIn(markdown: string): readonly GlossaryEntry[] {
-  return sectionsOf(markdown).map(({ heading, body }) => {
+/** Parses the glossary. Each section is a definition followed by metadata lines such as `- Source: Raft §5.3`. */
+export function parseGlossary(markdown: string): readonly GlossaryEntry[] {
+  return splitSections(markdown).map(({ heading, body }) => {
     const valueOf = (name: string): string => new RegExp(`^- ${name}: *(.*)$`, 'm').exec(body)?.[1]?.trim() ?? '';
     return {
       term: heading,
       also: valueOf('Also')
         .split(', ')
-        .filter((one) => one !== ''),
+        .filter((synonym) => synonym !== ''),
       text: body.replace(/^- [A-Z][a-z]*: .*$\n?/gm, '').trim(),
       source: valueOf('Source'),
       tasks: [...valueOf('Tasks').matchAll(/\]\((task-[\w-]+)\//g)].map(([, task = '']) => task),
@@ -38,30 +38,35 @@ export function glossaryIn(markdown: string): readonly GlossaryEntry[] {
   });
 }
 
-/** The words under which an entry is found: what stands in brackets only tells terms apart. */
-export function namesOf({ term, also }: GlossaryEntry): readonly string[] {
+/** Returns an entry's synonyms and its term, without a qualifier such as `(PBFT)`. */
+export function entryNames({ term, also }: GlossaryEntry): readonly string[] {
   return [term.replace(/ *\([^)]*\)$/, ''), ...also];
 }
 
-/** The entries of a word, or else those in whose names it is. Answers with a sentence, and suggestions, where there are none. */
-export function entriesAbout(word: string, glossary: readonly GlossaryEntry[]): readonly GlossaryEntry[] | string {
-  const wanted = wordsOf(word);
-  const isNamed = (name: string): boolean => wordsOf(name).join(' ') === wanted.join(' ');
-  const named =
-    wanted.length === 0 ? [] : glossary.filter((entry) => isNamed(entry.term) || namesOf(entry).some(isNamed));
+/**
+ * Finds entries by exact name, or else by word prefixes in their names. Returns a message with suggestions if none
+ * matches.
+ */
+export function searchGlossary(word: string, glossary: readonly GlossaryEntry[]): readonly GlossaryEntry[] | string {
+  const keywords = wordsOf(word);
+  const isExactMatch = (name: string): boolean => wordsOf(name).join(' ') === keywords.join(' ');
+  const exactMatches =
+    keywords.length === 0
+      ? []
+      : glossary.filter((entry) => isExactMatch(entry.term) || entryNames(entry).some(isExactMatch));
   const found =
-    named.length > 0
-      ? named
-      : glossary.filter((entry) => [entry.term, ...entry.also].some((name) => mentions(name, wanted)));
-  return found.length > 0 ? found : explain(word, glossary);
+    exactMatches.length > 0
+      ? exactMatches
+      : glossary.filter((entry) => [entry.term, ...entry.also].some((name) => mentions(name, keywords)));
+  return found.length > 0 ? found : notFoundMessage(word, glossary);
 }
 
 const MENTIONS_MAX = 5;
 
-function explain(word: string, glossary: readonly GlossaryEntry[]): string {
-  const speaking = glossary.filter(({ text }) => mentions(text, wordsOf(word))).map(({ term }) => `\`${term}\``);
-  if (speaking.length > 0)
-    return `\`${word}\` has no entry of its own. These entries mention it: ${speaking.slice(0, MENTIONS_MAX).join(', ')}.`;
-  const meant = nearest(word, glossary.flatMap(namesOf));
-  return `There is no concept \`${word}\`. ${meant === null ? '`npx grade concepts` lists them all.' : `Did you mean \`${meant}\`?`}`;
+function notFoundMessage(word: string, glossary: readonly GlossaryEntry[]): string {
+  const mentioningTerms = glossary.filter(({ text }) => mentions(text, wordsOf(word))).map(({ term }) => `\`${term}\``);
+  if (mentioningTerms.length > 0)
+    return `\`${word}\` has no entry of its own. These entries mention it: ${mentioningTerms.slice(0, MENTIONS_MAX).join(', ')}.`;
+  const suggestion = nearest(word, glossary.flatMap(entryNames));
+  return `There is no concept \`${word}\`. ${suggestion === null ? '`npx grade concepts` lists them all.' : `Did you mean \`${suggestion}\`?`}`;
 }

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import type { Task } from '../results/model.ts';
 import { firstParagraph } from './sections.ts';
 
-/** What a task is about, as Markdown: how its statement begins. Empty where there is none. */
-export async function goalOf({ folder }: Pick<Task, 'folder'>): Promise<string> {
+/** Returns the first paragraph of a task's statement as Markdown, or an empty string if there is none. */
+export async function readTaskGoal({ folder }: Pick<Task, 'folder'>): Promise<string> {
   return firstParagraph(await readFile(join(folder, 'README.md'), 'utf8').catch(() => ''));
 }

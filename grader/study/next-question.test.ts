@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { fakeTask } from '../testing/fake-task.ts';
-import { isDue, nextDue, nextQuestion, shuffled } from './next-question.ts';
+import { isDue, nextDue, nextQuestion, shuffleQuestions } from './next-question.ts';
 import type { Question } from './questions.ts';
 import type { Review } from './review.ts';
 
@@ -18,43 +18,43 @@ const dueOn = (due: string): Review => ({
   lapses: 0,
 });
 
-/** The order in which all of them come, if each answer puts its question off. */
+/** Returns the slugs in the order asked, given that each answer postpones its question. */
 function orderOf(reviews: Record<string, Review>): string {
-  const known = new Map(Object.entries(reviews));
+  const reviewsBySlug = new Map(Object.entries(reviews));
   let order = '';
   for (
-    let next = nextQuestion(questions, ({ slug }) => known.get(slug), now);
+    let next = nextQuestion(questions, ({ slug }) => reviewsBySlug.get(slug), now);
     next;
-    next = nextQuestion(questions, ({ slug }) => known.get(slug), now)
+    next = nextQuestion(questions, ({ slug }) => reviewsBySlug.get(slug), now)
   ) {
     order += next.slug;
-    known.set(next.slug, dueOn('2026-02-01'));
+    reviewsBySlug.set(next.slug, dueOn('2026-02-01'));
   }
   return order;
 }
 
-test('what is due comes before what is new, each in its order, and what is for later not at all', () => {
+test('asks due questions before new ones, and skips those not yet due', () => {
   expect(orderOf({})).toBe('abcd');
   expect(orderOf({ b: dueOn('2026-01-02'), d: dueOn('2026-01-01') })).toBe('bdac');
   expect(orderOf({ a: dueOn('2026-01-03'), c: dueOn('2026-01-01') })).toBe('cbd');
 });
 
-test('due is from that moment on', () => {
+test('treats a question as due from its due time onwards', () => {
   expect(isDue(dueOn('2026-01-02'), now)).toBe(true);
   expect(isDue(dueOn('2026-01-03'), now)).toBe(false);
   expect(isDue(undefined, now)).toBe(false);
 });
 
-test('the next date is the earliest', () => {
+test('returns the earliest due date', () => {
   expect(nextDue(questions, () => undefined)).toBeNull();
   const dates: Record<string, Review> = { a: dueOn('2026-03-01'), c: dueOn('2026-02-01') };
   expect(nextDue(questions, ({ slug }) => dates[slug])).toEqual(new Date('2026-02-01'));
 });
 
-test('a seed gives an order, and nothing is lost by it', () => {
+test('shuffles deterministically by seed and keeps every question', () => {
   const many = Array.from({ length: 40 }, (_, i) => ({ task, slug: String(i), question: '', answer: '' }));
-  expect(shuffled(many, 7)).toEqual(shuffled(many, 7));
-  expect(shuffled(many, 7)).not.toEqual(shuffled(many, 8));
-  expect(shuffled(many, 7)).not.toEqual(many);
-  expect(new Set(shuffled(many, 7))).toEqual(new Set(many));
+  expect(shuffleQuestions(many, 7)).toEqual(shuffleQuestions(many, 7));
+  expect(shuffleQuestions(many, 7)).not.toEqual(shuffleQuestions(many, 8));
+  expect(shuffleQuestions(many, 7)).not.toEqual(many);
+  expect(new Set(shuffleQuestions(many, 7))).toEqual(new Set(many));
 });

@@ -5,7 +5,7 @@ import { readQuestions } from './questions.ts';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
 
-test('every question of the workbook has an answer and a name of its own', async () => {
+test('every question in the workbook has an answer and a unique slug', async () => {
   const { tasks } = await discover(root);
   const questions = await readQuestions(tasks);
   expect(tasks.filter((task) => !questions.some((one) => one.task === task))).toEqual([]);

@@ -1,29 +1,29 @@
-/** How it went, in the words that people choose from; the keys 1 to 4. */
+/** The ratings that learners give their own answers, on keys 1 to 4. */
 export const grades = ['again', 'hard', 'good', 'easy'] as const;
 export type Grade = (typeof grades)[number];
 
-/** What is remembered of a question that was asked. Dates are ISO 8601 in UTC. */
+/** The spaced-repetition state of a question. Dates are ISO 8601 in UTC. */
 export interface Review {
-  /** When it was asked last, and when it is to be asked again. */
+  /** When the question was last asked. */
   readonly asked: string;
   readonly due: string;
-  /** `learning` and `relearning` go in steps of minutes, `review` in days. */
+  /** Intervals are minutes in `learning` and `relearning`, and days in `review`. */
   readonly phase: 'learning' | 'review' | 'relearning';
-  /** Which of those steps it has reached. */
+  /** Index of the current learning or relearning step. */
   readonly step: number;
-  /** Days after which nine of ten people would still know it. */
+  /** Days until the probability of recall drops to 90%. */
   readonly stability: number;
   /** From 1 to 10. */
   readonly difficulty: number;
-  /** How often it was asked, and how often it was forgotten. */
+  /** How often the question was asked (`times`) and forgotten (`lapses`). */
   readonly times: number;
   readonly lapses: number;
 }
 
-/** What becomes of a review by each grade; `review` is undefined for what was never asked. */
-export type Schedule = (review: Review | undefined, grade: Grade, now: Date) => Review;
+/** Computes the review state after an answer. `review` is undefined for a new question. */
+export type ReviewScheduler = (review: Review | undefined, grade: Grade, now: Date) => Review;
 
-/** Whether all that a schedule goes by is there and makes sense: anybody may have edited the file. */
+/** Validates every field and its range, because the stored file may have been edited by hand. */
 export function isReview(value: unknown): value is Review {
   if (typeof value !== 'object' || value === null) return false;
   const { asked, due, phase, step, stability, difficulty, times, lapses } = value as Record<string, unknown>;
@@ -41,6 +41,6 @@ function isDate(value: unknown): boolean {
   return typeof value === 'string' && /^\d{4}-\d\d-\d\dT/.test(value) && !Number.isNaN(Date.parse(value));
 }
 
-function isBetween(value: unknown, least: number, most: number): boolean {
-  return typeof value === 'number' && value >= least && value <= most;
+function isBetween(value: unknown, min: number, max: number): boolean {
+  return typeof value === 'number' && value >= min && value <= max;
 }

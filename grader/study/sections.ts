@@ -7,7 +7,7 @@ export interface Section {
 }
 
 /** Splits a page at its `##` headings. Text before the first one is dropped. */
-export function sectionsOf(markdown: string): readonly Section[] {
+export function splitSections(markdown: string): readonly Section[] {
   const { blocks, source } = parseMarkdown(markdown);
   const headings = blocks.filter(({ token, text }) => token.markup === '##' && text !== '');
   return headings.map(({ text, end }, i) => ({ heading: text, body: source(end, headings[i + 1]?.start) }));

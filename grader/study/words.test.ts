@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { mentions, wordsOf } from './words.ts';
 
-test('words are found at their beginning', () => {
+test('matches words by prefix', () => {
   expect(wordsOf('The 3f+1 threshold: no-op?')).toEqual(['the', '3f+1', 'threshold', 'no', 'op']);
   expect(mentions('It is locked', ['lock'])).toBe(true);
   expect(mentions('A block', ['lock'])).toBe(false);

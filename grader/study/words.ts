@@ -1,10 +1,10 @@
-/** The words of a text, in lower case, without what stands between them. */
+/** Splits text into lowercase words. `+` counts as a letter, so `3f+1` is one word. */
 export function wordsOf(text: string): readonly string[] {
   return text.toLowerCase().match(/[\p{L}\p{N}+]+/gu) ?? [];
 }
 
-/** Whether each word that is looked for begins some word of the text: `lock` finds `locked`, and not `block`. */
-export function mentions(text: string, wanted: readonly string[]): boolean {
+/** Whether every keyword is a prefix of some word in the text: `lock` matches `locked`, but not `block`. */
+export function mentions(text: string, keywords: readonly string[]): boolean {
   const words = wordsOf(text);
-  return wanted.length > 0 && wanted.every((start) => words.some((word) => word.startsWith(start)));
+  return keywords.length > 0 && keywords.every((prefix) => words.some((word) => word.startsWith(prefix)));
 }

@@ -1,21 +1,21 @@
-import { loadMistakes, type FiledMistake } from '../diagnosis/load-mistakes.ts';
+import { loadMistakes, type LoadedMistake } from '../diagnosis/load-mistakes.ts';
 import type { Discovery, Progress } from '../results/model.ts';
 import { readProgress } from '../progress/progress.ts';
-import { nextTask, standingsOf } from '../progress/task-standing.ts';
+import { nextTask, taskStatuses } from '../progress/task-status.ts';
 import { readComparisons, type Comparison } from './comparison.ts';
 import { readGlossary, type GlossaryEntry } from './glossary.ts';
-import { goalOf } from './goal.ts';
+import { readTaskGoal } from './goal.ts';
 import { readQuestions, type Question } from './questions.ts';
 
-/** All that there is to read in a workbook, and how far its learner is. */
+/** A workbook's tasks and study material, and the learner's progress. */
 export interface Workbook extends Discovery {
   readonly progress: Progress;
-  /** What the next task is about, as Markdown; empty when all are done. */
+  /** The goal of the next task, as Markdown; empty when all tasks are done. */
   readonly goal: string;
   readonly questions: readonly Question[];
   readonly comparisons: readonly Comparison[];
   readonly glossary: readonly GlossaryEntry[];
-  readonly mistakes: readonly FiledMistake[];
+  readonly mistakes: readonly LoadedMistake[];
 }
 
 export const emptyWorkbook: Workbook = {
@@ -29,12 +29,12 @@ export const emptyWorkbook: Workbook = {
   mistakes: [],
 };
 
-/** What can't be read is left out: whoever edits it hears of that from `grade dev check`. */
+/** Reads the workbook, omitting content that fails to load. `grade dev check` reports such problems to authors. */
 export async function readWorkbook(root: string, { tasks, broken }: Discovery): Promise<Workbook> {
   const progress = await readProgress(root);
-  const next = nextTask(standingsOf(tasks, progress));
+  const next = nextTask(taskStatuses(tasks, progress));
   const [goal, questions, comparisons, glossary, mistakes] = await Promise.all([
-    next ? goalOf(next.task) : '',
+    next ? readTaskGoal(next.task) : '',
     readQuestions(tasks),
     readComparisons(root),
     readGlossary(root),

@@ -4,7 +4,7 @@ import { differingLines } from './differing-lines.ts';
 
 const text = (...lines: string[]): string => lines.map((line) => `${line}\n`).join('');
 
-test('lines are counted where one side has more of them', () => {
+test('returns the larger of the added and removed line counts', () => {
   expect(differingLines(text('a', 'b', 'c'), text('a', 'b', 'c'))).toBe(0);
   expect(differingLines(text('a', 'x', 'y', 'c'), text('a', 'b', 'c'))).toBe(2);
   expect(differingLines(text('a'), text('a', 'b', 'c'))).toBe(2);
@@ -13,14 +13,14 @@ test('lines are counted where one side has more of them', () => {
   expect(differingLines('a', text('a'))).toBe(0);
 });
 
-test('inserted lines are counted to the number, wherever they stand', () => {
+test('counts inserted lines exactly, at any position', () => {
   const lines = fc.array(fc.constantFrom<string>('a', 'b', 'c'), { maxLength: 12 });
   const inserted = fc.array(fc.tuple(fc.nat(), fc.constantFrom('new', 'newer')), { maxLength: 6 });
   fc.assert(
-    fc.property(lines, inserted, (base, places) => {
+    fc.property(lines, inserted, (base, insertions) => {
       const longer = [...base];
-      for (const [place, line] of places) longer.splice(place % (longer.length + 1), 0, line);
-      expect(differingLines(text(...longer), text(...base))).toBe(places.length);
+      for (const [position, line] of insertions) longer.splice(position % (longer.length + 1), 0, line);
+      expect(differingLines(text(...longer), text(...base))).toBe(insertions.length);
     }),
     { seed: 1 },
   );

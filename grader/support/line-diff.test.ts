@@ -2,20 +2,20 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { lineDiff } from './line-diff.ts';
 
-const shown = (first: string, second: string): string[] =>
+const formatDiff = (first: string, second: string): string[] =>
   lineDiff(first, second).map(({ of, text }) => `${of === 'both' ? ' ' : of === 'first' ? '-' : '+'}${text}`);
 
-test('a changed line stands as it was above what it became', () => {
-  expect(shown('a\nb\nc\n', 'a\nx\nc\n')).toEqual([' a', '-b', '+x', ' c']);
-  expect(shown('a\nb\nb\nc\n', 'a\nb\nc\nd\n')).toEqual([' a', ' b', '-b', ' c', '+d']);
+test('lists a removed line before its replacement', () => {
+  expect(formatDiff('a\nb\nc\n', 'a\nx\nc\n')).toEqual([' a', '-b', '+x', ' c']);
+  expect(formatDiff('a\nb\nb\nc\n', 'a\nb\nc\nd\n')).toEqual([' a', ' b', '-b', ' c', '+d']);
 });
 
-test('line ends, and a missing one at the end, are no difference', () => {
-  expect(shown('a\r\nb', 'a\nb\n')).toEqual([' a', ' b']);
-  expect(shown('', 'a\n')).toEqual(['+a']);
+test('ignores CRLF and a missing final newline', () => {
+  expect(formatDiff('a\r\nb', 'a\nb\n')).toEqual([' a', ' b']);
+  expect(formatDiff('', 'a\n')).toEqual(['+a']);
 });
 
-test('both texts can be read out of it, however alike they are', () => {
+test('both texts can be reconstructed from the diff', () => {
   const lines = fc.array(fc.constantFrom('a', 'b', 'c', ''), { maxLength: 14 });
   fc.assert(
     fc.property(lines, lines, (a, b) => {

@@ -9,7 +9,7 @@ export interface DiffLine {
 /** Diffing is quadratic in the number of edits. Past this limit, all lines between the common ends count as changed. */
 const EDITS_MAX = 2000;
 
-/** How a text becomes another, line by line, with as many common lines as there can be. Line ends don't count. */
+/** Computes a line diff from a longest common subsequence (LCS), ignoring line endings. */
 export function lineDiff(first: string, second: string): readonly DiffLine[] {
   const a = linesOf(first);
   const b = linesOf(second);
@@ -19,9 +19,9 @@ export function lineDiff(first: string, second: string): readonly DiffLine[] {
   let tail = 0;
   while (tail < shorter - head && a[a.length - 1 - tail] === b[b.length - 1 - tail]) tail += 1;
   return [
-    ...marked('both', a.slice(0, head)),
-    ...middle(a.slice(head, a.length - tail), b.slice(head, b.length - tail)),
-    ...marked('both', a.slice(a.length - tail)),
+    ...tagLines('both', a.slice(0, head)),
+    ...diffByLcs(a.slice(head, a.length - tail), b.slice(head, b.length - tail)),
+    ...tagLines('both', a.slice(a.length - tail)),
   ];
 }
 
@@ -31,12 +31,12 @@ function linesOf(text: string): string[] {
   return lines;
 }
 
-function marked(of: DiffLine['of'], lines: readonly string[]): readonly DiffLine[] {
+function tagLines(of: DiffLine['of'], lines: readonly string[]): readonly DiffLine[] {
   return lines.map((text) => ({ of, text }));
 }
 
-function middle(a: string[], b: string[]): readonly DiffLine[] {
+function diffByLcs(a: string[], b: string[]): readonly DiffLine[] {
   const changes = diffArrays(a, b, { maxEditLength: EDITS_MAX });
-  if (!changes) return [...marked('first', a), ...marked('second', b)];
-  return changes.flatMap(({ added, removed, value }) => marked(added ? 'second' : removed ? 'first' : 'both', value));
+  if (!changes) return [...tagLines('first', a), ...tagLines('second', b)];
+  return changes.flatMap(({ added, removed, value }) => tagLines(added ? 'second' : removed ? 'first' : 'both', value));
 }

@@ -1,6 +1,6 @@
 import { isAbsolute, relative } from 'node:path';
 
-/** A file as it is shown: relative to the workbook, with slashes. */
+/** Formats a path for display: relative to `root`, with forward slashes. */
 export function pathIn(root: string, file: string): string {
   return isAbsolute(file) ? relative(root, file).replaceAll('\\', '/') : file;
 }

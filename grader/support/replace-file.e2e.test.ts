@@ -6,7 +6,7 @@ import { expect, test } from 'vitest';
 import { removeFile, replaceFile } from './replace-file.ts';
 import { scratchFolder } from '../testing/scratch.ts';
 
-test('a link stays a link, and its file is another', async () => {
+test('replaces a symbolic link’s target and keeps the link', async () => {
   const folder = scratchFolder();
   const [file, link] = [join(folder, 'file'), join(folder, 'link')];
   writeFileSync(file, 'old');
@@ -15,20 +15,17 @@ test('a link stays a link, and its file is another', async () => {
   expect([lstatSync(link).isSymbolicLink(), readFileSync(file, 'utf8')]).toEqual([true, 'new']);
 });
 
-test.runIf(process.platform !== 'win32')(
-  'what is no file is written to, and neither replaced nor removed',
-  async () => {
-    const pipe = join(scratchFolder(), 'pipe');
-    execFileSync('mkfifo', [pipe]);
-    const reading = promisify(execFile)('cat', [pipe]);
-    await replaceFile(pipe, 'a report');
-    expect((await reading).stdout).toBe('a report');
-    await removeFile(pipe);
-    expect(lstatSync(pipe).isFIFO()).toBe(true);
-  },
-);
+test.runIf(process.platform !== 'win32')('writes to a pipe without replacing or removing it', async () => {
+  const pipe = join(scratchFolder(), 'pipe');
+  execFileSync('mkfifo', [pipe]);
+  const reading = promisify(execFile)('cat', [pipe]);
+  await replaceFile(pipe, 'a report');
+  expect((await reading).stdout).toBe('a report');
+  await removeFile(pipe);
+  expect(lstatSync(pipe).isFIFO()).toBe(true);
+});
 
-test('a file that isn’t there needs no removing', async () => {
+test('removeFile deletes a file and ignores a missing one', async () => {
   const file = join(scratchFolder(), 'file');
   await removeFile(file);
   writeFileSync(file, 'old');

@@ -1,24 +1,24 @@
 import { mkdir, open, realpath, rename, rm, stat, writeFile } from 'node:fs/promises';
 import { dirname } from 'node:path';
 
-let drafts = 0;
+let draftCount = 0;
 
 /**
- * Writes a file as a whole: a draft beside it first, then that under its name. Whatever happens, the old file is there or
- * the new one. (write-file-atomic takes a part for the whole where the disk is full, and puts that in the old one's place.)
+ * Replaces a file atomically, by writing a temporary `.draft` file and renaming it. The write-file-atomic package is
+ * unsuitable: on a full disk it can install a partly written file.
  */
 export async function replaceFile(file: string, data: string | Uint8Array): Promise<void> {
-  // A link stays a link.
+  // Replace a symbolic link's target, not the link.
   const target = await realpath(file).catch(() => file);
-  const draft = `${target}.${process.pid}-${++drafts}.draft`;
+  const draft = `${target}.${process.pid}-${++draftCount}.draft`;
   const old = await stat(target).catch(() => null);
-  // Nothing can be put in the place of a pipe or a device, such as /dev/null: whoever may do so would break the machine.
+  // Write directly to pipes and devices. As root, renaming over /dev/null would break the machine.
   if (old && !old.isFile()) return writeFile(target, data);
   try {
     const handle = await open(draft, 'w', old?.mode);
     try {
       await handle.writeFile(data);
-      // Whoever grades with more rights than the owner leaves the file to them.
+      // Preserve the owner when running as a more privileged user.
       if (old) await handle.chown(old.uid, old.gid).catch(() => undefined);
       await handle.sync();
     } finally {
@@ -31,18 +31,18 @@ export async function replaceFile(file: string, data: string | Uint8Array): Prom
   }
 }
 
-/** The same, and its folder where there is none. */
-export async function placeFile(file: string, data: string | Uint8Array): Promise<void> {
+/** Like `replaceFile`, but first creates any missing parent folders. */
+export async function writeFileWithParents(file: string, data: string | Uint8Array): Promise<void> {
   await mkdir(dirname(file), { recursive: true });
   await replaceFile(file, data);
 }
 
-/** A file that needn't be there; a pipe or a device stays. */
+/** Removes a regular file if it exists. Pipes and devices are left alone. */
 export async function removeFile(file: string): Promise<void> {
   if ((await stat(file).catch(() => null))?.isFile()) await rm(file, { force: true });
 }
 
-/** Makes new names in a folder durable too; where a system can't do that to folders, the files themselves are. */
+/** Makes a folder's new entries durable. Does nothing on systems that can't sync folders. */
 export async function syncFolder(folder: string): Promise<void> {
   const handle = await open(folder, 'r').catch(() => null);
   await handle?.sync().catch(() => undefined);

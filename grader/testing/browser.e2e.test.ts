@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { accessibilityProblems, hasBrowser, openPage } from './browser.ts';
 import { scratchFolder } from './scratch.ts';
 
-test.runIf(hasBrowser())('what is wrong with a page is noticed: errors, requests, and what axe finds', async () => {
+test.runIf(hasBrowser())('detects script errors, external requests and accessibility violations', async () => {
   const file = join(scratchFolder(), 'bad page.html');
   writeFileSync(
     file,

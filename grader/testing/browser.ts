@@ -8,7 +8,7 @@ import { onFileFinished } from './cleanup.ts';
 
 const names = ['chromium', 'chromium-browser', 'google-chrome'];
 
-/** `CHROMIUM` may name another than that on the PATH. */
+/** The `CHROMIUM` environment variable overrides the browser on the PATH. */
 const executable =
   process.env['CHROMIUM'] ??
   (process.env['PATH'] ?? '')
@@ -17,8 +17,7 @@ const executable =
     .find(existsSync);
 
 /**
- * Whether pages can be opened here, for `test.runIf`. Where a continuous integration server runs these tests, they must
- * not be skipped without anybody noticing.
+ * Whether Chromium is available, for `test.runIf`. Throws in CI if it is not, so that tests aren't silently skipped.
  */
 export function hasBrowser(): boolean {
   if (executable !== undefined) return true;
@@ -50,7 +49,7 @@ function launchBrowser(): Promise<Browser> {
 
 export interface OpenedPage {
   readonly page: Page;
-  /** What the browser complains of, and whatever the page asks for besides itself. A page that is whole has none. */
+  /** Console errors and warnings, uncaught errors and external requests. Empty for a working, self-contained page. */
   readonly complaints: readonly string[];
 }
 
@@ -63,7 +62,7 @@ export async function openPage(file: string, options: BrowserContextOptions = {}
   const complaints: string[] = [];
   page.on('console', (message) => ['error', 'warning'].includes(message.type()) && complaints.push(message.text()));
   page.on('pageerror', (error) => complaints.push(String(error)));
-  // What has a blob's address was in the page already.
+  // Blob URLs refer to data within the page.
   page.on(
     'request',
     (request) =>
@@ -75,9 +74,9 @@ export async function openPage(file: string, options: BrowserContextOptions = {}
   return { page, complaints };
 }
 
-/** What axe finds wrong for people who can't see, hear or point: the rule, and where. */
+/** Runs axe and returns each violation with its rule and element. */
 export async function accessibilityProblems(page: Page): Promise<readonly string[]> {
-  // As a script of the page, its content policy would forbid it.
+  // The page's content security policy would block a script tag.
   await page.evaluate(axe.source);
   const { violations } = await page.evaluate<axe.AxeResults>('axe.run()');
   return violations.flatMap(({ id, nodes }) =>

@@ -2,7 +2,7 @@ import { cpSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { makeStarter } from '../authoring/make-starter.ts';
 import type { Task } from '../results/model.ts';
-import { filesLike } from '../workbook/sealed-files.ts';
+import { globWorkbook } from '../workbook/archive.ts';
 import type { FixtureWorkbook } from './workbook.ts';
 
 const repository = join(import.meta.dirname, '../..');
@@ -25,7 +25,7 @@ export function copyTask({ root, write }: FixtureWorkbook, id: string, only?: Re
   write(`${folder}/task.json`, JSON.stringify({ ...manifest, tests }));
   // The grader rejects a suite that registers a test which task.json doesn't list.
   const filter = `function listedTest(name, body) { if (${String(only)}.test(name)) test(name, body); }\n`;
-  for (const path of filesLike(root, `${folder}/hidden/*.test.ts`)) {
+  for (const path of globWorkbook(root, `${folder}/hidden/*.test.ts`)) {
     const isUsed = tests.some(({ suite }) => path.endsWith(`/${suite}.test.ts`));
     if (isUsed) write(path, read(path).replace(/^test\(/gm, 'listedTest(') + filter);
     else rmSync(join(root, path));

@@ -1,7 +1,7 @@
 import type { Failure } from '../harness/suite/outcome.ts';
 import type { RunResult, TaskResult, TestResult, Verdict } from '../results/model.ts';
 
-/** A run with every verdict and all that a report may have to tell, made by hand. */
+/** A handwritten result with every verdict and kind of failure, for testing reports. */
 export const everyOutcome: RunResult = {
   firstSeed: 1,
   seeds: null,

@@ -4,14 +4,14 @@ import { freshRaftState, type RaftState } from '../protocols/raft/state.ts';
 import type { StateCopy, TraceEvent } from '../harness/trace/events.ts';
 import { changedFields } from '../harness/trace/trace.ts';
 
-/** Text that would act in a page or a terminal. */
+/** Markup and control characters that pages and terminals must escape. */
 export const hostileText =
   '</script><script>document.title = "owned"</script><img src=x onerror=alert(1)> \u202e\u001b[31m <!--';
 
-const ask = { type: 'RequestVote', term: 1, candidateId: 'S1', lastLogIndex: 0, lastLogTerm: 0 };
-const yes = { term: 1, voteGranted: true };
+const voteRequest = { type: 'RequestVote', term: 1, candidateId: 'S1', lastLogIndex: 0, lastLogTerm: 0 };
+const voteReply = { term: 1, voteGranted: true };
 
-/** S1 asks for votes, S2 gives its vote, what went to S3 is lost; then S1 leads, and prints what it likes. */
+/** A Raft election: S2 votes for S1, and the request to S3 is lost. S1 becomes leader and prints `hostileText`. */
 export function exampleRun(): readonly TraceEvent[] {
   const states = new Map<string, StateCopy>(['S1', 'S2', 'S3'].map((id) => [id, { ...freshRaftState() }]));
   const step = (
@@ -30,19 +30,26 @@ export function exampleRun(): readonly TraceEvent[] {
     kind: 'leave',
     at: 5,
     node: 'S1',
-    departure: { kind: 'send', to, message: ask, id },
+    departure: { kind: 'send', to, message: voteRequest, id },
   });
-  const begin = Object.fromEntries(states);
+  const initialStates = Object.fromEntries(states);
   return [
-    { kind: 'begin', at: 0, states: begin, disks: begin },
+    { kind: 'begin', at: 0, states: initialStates, disks: initialStates },
     step(5, 'S1', { kind: 'timer', name: 'election' }, { currentTerm: 1, role: 'candidate', votedFor: 'S1' }),
     send('S2', 1),
     send('S3', 2),
     { kind: 'network', at: 5, what: 'lost', from: 'S1', to: 'S3', message: 'RequestVote' },
-    step(9, 'S2', { kind: 'message', from: 'S1', message: ask }, { currentTerm: 1, votedFor: 'S1' }),
-    { kind: 'leave', at: 9, node: 'S2', departure: { kind: 'reply', to: 'S1', request: ask, reply: yes, id: 1 } },
-    { kind: 'crash', at: 10, node: 'S3', unsent: 0, disk: begin['S3'] as StateCopy },
-    step(12, 'S1', { kind: 'reply', from: 'S2', request: ask, reply: yes }, { role: 'leader' }, [hostileText]),
+    step(9, 'S2', { kind: 'message', from: 'S1', message: voteRequest }, { currentTerm: 1, votedFor: 'S1' }),
+    {
+      kind: 'leave',
+      at: 9,
+      node: 'S2',
+      departure: { kind: 'reply', to: 'S1', request: voteRequest, reply: voteReply, id: 1 },
+    },
+    { kind: 'crash', at: 10, node: 'S3', unsent: 0, disk: initialStates['S3'] as StateCopy },
+    step(12, 'S1', { kind: 'reply', from: 'S2', request: voteRequest, reply: voteReply }, { role: 'leader' }, [
+      hostileText,
+    ]),
   ];
 }
 

@@ -1,8 +1,8 @@
 import type { Task, TaskManifest } from '../results/model.ts';
 
-/** A task without a folder, for what reads its manifest only. */
+/** A task with no files on disk, for code that reads only the manifest. */
 export function fakeTask(id: string, manifest: Partial<TaskManifest> = {}): Task {
-  const rest = {
+  const defaults = {
     title: 'A fixture',
     subtrack: 'Fixtures',
     difficulty: 'advanced',
@@ -17,6 +17,6 @@ export function fakeTask(id: string, manifest: Partial<TaskManifest> = {}): Task
     id,
     folder: `/book/tasks/${id}`,
     submission: `/book/tasks/${id}/part.ts`,
-    manifest: { ...rest, tests, ...manifest },
+    manifest: { ...defaults, tests, ...manifest },
   };
 }

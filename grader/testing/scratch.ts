@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { onFileFinished } from './cleanup.ts';
 
-/** A temporary folder that is gone when the test file is over. */
+/** Creates a temporary folder that is removed when the test file finishes. */
 export function scratchFolder(name = 'scratch-'): string {
   const folder = mkdtempSync(join(realpathSync(tmpdir()), name));
   onFileFinished(() => {

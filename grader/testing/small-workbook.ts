@@ -1,5 +1,5 @@
-import { comparisonIn } from '../study/comparison.ts';
-import { glossaryIn } from '../study/glossary.ts';
+import { parseComparison } from '../study/comparison.ts';
+import { parseGlossary } from '../study/glossary.ts';
 import type { Workbook } from '../study/workbook.ts';
 import { fakeTask } from './fake-task.ts';
 
@@ -15,7 +15,7 @@ const paxos = fakeTask('task-11-paxos', {
   needs: [first.id, commitment.id],
 });
 
-/** A workbook with one of each thing that there is to read. */
+/** A workbook with one example of each kind of study content. */
 export const smallWorkbook: Workbook = {
   tasks: [first, commitment, paxos],
   broken: [{ id: 'task-04-x', message: "tasks/task-04-x/task.json can't be used: title." }],
@@ -31,12 +31,12 @@ export const smallWorkbook: Workbook = {
     },
   ],
   comparisons: [
-    comparisonIn(
+    parseComparison(
       'this-that',
       '# This, that\n\nBoth.\n\n| | This | That |\n|---|---|---|\n| Cost | a\\|b | `c` |\n\n**Verdict.** None.\n',
     ),
   ],
-  glossary: glossaryIn(
+  glossary: parseGlossary(
     '## quorum\n\nEnough *servers*.\n\n- Also: majority\n- Source: Raft §5\n- Tasks: [3](task-03-commitment/README.md)\n',
   ),
   mistakes: [

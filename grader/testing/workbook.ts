@@ -8,12 +8,12 @@ import { scratchFolder } from './scratch.ts';
 
 const repository = fileURLToPath(new URL('../..', import.meta.url));
 
-/** A workbook in a temporary folder, with a harness of a few lines in place of the real one. */
+/** A workbook in a temporary folder. */
 export interface FixtureWorkbook {
   readonly root: string;
   readonly bundle: string;
   readonly toolkit: Toolkit;
-  /** The compiled command line of the grader. */
+  /** The path of the compiled CLI. */
   readonly cli: string;
   readonly write: (path: string, text: string) => void;
 }
@@ -21,14 +21,16 @@ export interface FixtureWorkbook {
 export interface FixtureTask {
   readonly id: string;
   /** Names of the tests that task.json lists; all are of the suite `unit` and worth a point. */
-  readonly lists: readonly string[];
+  readonly testNames: readonly string[];
   /** Statements of the hidden suite; `test`, `silent` and `submission` are imported. */
   readonly suite: string;
   readonly submission: string;
   readonly exports?: readonly string[];
 }
 
-/** The name tries what a path may hold on any machine. */
+/**
+ * Creates a workbook with a minimal fake harness. Its folder name contains awkward characters to test path handling.
+ */
 export function fixtureWorkbook(tasks: readonly FixtureTask[]): FixtureWorkbook {
   const root = scratchFolder('work book #1 50% ä? ');
   const write = writerIn(root);
@@ -44,7 +46,7 @@ export function fixtureWorkbook(tasks: readonly FixtureTask[]): FixtureWorkbook 
   return { root, bundle, toolkit: toolkitIn(bundle), cli: join(real, 'cli.js'), write };
 }
 
-/** A workbook without tasks in a temporary folder, with everything else as it really is: the references for the first tasks too. */
+/** Creates a workbook with the real grader and solutions, but no tasks. */
 export function emptyWorkbook(): FixtureWorkbook {
   const root = scratchFolder('work book ');
   const write = writerIn(root);
@@ -66,7 +68,7 @@ function writerIn(root: string): FixtureWorkbook['write'] {
 }
 
 function writeTask(task: FixtureTask, write: FixtureWorkbook['write']): void {
-  const tests: ManifestTest[] = task.lists.map((name) => ({ name, suite: 'unit', points: 1, source: 'Raft §5' }));
+  const tests: ManifestTest[] = task.testNames.map((name) => ({ name, suite: 'unit', points: 1, source: 'Raft §5' }));
   const manifest = {
     title: 'A fixture',
     subtrack: 'Fixtures',
@@ -88,7 +90,7 @@ function writeTask(task: FixtureTask, write: FixtureWorkbook['write']): void {
 
 let builtBundle: string | undefined;
 
-/** Folder of the grader's JavaScript. Built by the command itself: importing the builder here would take it through vitest's own loader. */
+/** Returns the folder of the compiled grader. It is built in a subprocess to bypass vitest's module loader. */
 export function realBundle(): string {
   const builder = pathToFileURL(join(repository, 'grader/bin/bundle.js')).href;
   const script = `const { findBundle } = await import(${JSON.stringify(builder)}); process.stdout.write(await findBundle(${JSON.stringify(repository)}));`;

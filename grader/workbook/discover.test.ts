@@ -5,7 +5,7 @@ import { discover } from './discover.ts';
 import { ignoredFiles } from '../runner/ignored-files.ts';
 import { scratchFolder } from '../testing/scratch.ts';
 
-test('a copy of a task’s folder is no other task, whatever it is called, and is said not to be looked at', async () => {
+test('reports copies of a task’s folder as ignored instead of as tasks', async () => {
   const root = scratchFolder();
   const manifest = {
     title: 'One',
@@ -25,7 +25,7 @@ test('a copy of a task’s folder is no other task, whatever it is called, and i
   writeFileSync(join(root, 'tasks/task-01-one/one.ts'), '');
   const copies = ['Kopie von task-01-one', 'task-01-one - Copy (2)', 'task-01-one copy', 'task-01'];
   for (const copy of copies) cpSync(join(root, 'tasks/task-01-one'), join(root, 'tasks', copy), { recursive: true });
-  // Whatever else stands there is somebody's notes.
+  // A folder without the task's file is not reported.
   mkdirSync(join(root, 'tasks/task-01-notes'));
   const [task, ...others] = (await discover(root)).tasks;
   expect([task?.id, others]).toEqual(['task-01-one', []]);

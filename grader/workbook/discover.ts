@@ -26,24 +26,24 @@ export async function discover(root: string): Promise<Discovery> {
     found.filter((one): one is Task => 'manifest' in one),
   );
   return {
-    tasks: tasks.map((task) => withOwn(withCopies(task, files), tasks)),
+    tasks: tasks.map((task) => withEarlierParts(withCopies(task, files), tasks)),
     broken: found.filter((one): one is BrokenTask => 'message' in one),
   };
 }
 
-/** Whoever copies a task's folder, to keep what is in it, has not made another task. The task's own folder has a reference; else its name is the shortest. */
+/** Drops copies of task folders. The original is the one with a reference, or else the one with the shortest name. */
 function withoutCopies(root: string, tasks: readonly Task[]): readonly Task[] {
   return tasks.filter((task) => {
     const same = tasks.filter(
       ({ id, manifest: { file } }) => shortId(id) === shortId(task.id) && file === task.manifest.file,
     );
     if (same.length === 1) return true;
-    const [own] = [...same].sort(
+    const [original] = [...same].sort(
       (a, b) =>
         Number(referenceIn(root, b.id) !== null) - Number(referenceIn(root, a.id) !== null) ||
         a.id.length - b.id.length,
     );
-    return own === task;
+    return original === task;
   });
 }
 
@@ -54,13 +54,13 @@ function withCopies(task: Task, files: readonly string[]): Task {
   return copies.length > 0 ? { ...task, copies } : task;
 }
 
-/** A capstone stands on the learner's own files. */
-function withOwn(task: Task, tasks: readonly Task[]): Task {
+/** Attaches the earlier tasks whose files a capstone uses. */
+function withEarlierParts(task: Task, tasks: readonly Task[]): Task {
   const { own } = task.manifest;
   return own ? { ...task, own: tasks.filter(({ id }) => own.includes(id)) } : task;
 }
 
-/** A task with its own tests, and those that were added in files beside their suites. */
+/** Reads a task's manifest and appends the extra tests listed in `hidden/*.json`. */
 async function readTask(root: string, file: string, lists: readonly string[]): Promise<Task | BrokenTask> {
   const folder = join(root, dirname(file));
   const id = basename(folder);

@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { createContext, Script } from 'node:vm';
 import { ts } from 'ts-morph';
 
-/** What the syntax tree says about a task's file. The code is parsed, never run. */
+/** Facts from the syntax tree of a task's file. The code is parsed, never run. */
 export interface SourceFacts {
   /** The file still has a call of `notWritten` that is not dead code after a `return` or `throw`. */
   readonly hasStubs: boolean;

@@ -14,16 +14,16 @@ const manifest = {
   tests: [{ name: 'a', suite: 'unit', points: 2, source: 'Raft §5' }],
 };
 
-test('a good manifest is taken as it is', () => {
+test('returns a valid manifest unchanged', () => {
   expect(parseManifest(JSON.stringify(manifest))).toEqual(manifest);
 });
 
-test('every mistake is a sentence of its own', () => {
+test('reports each invalid field separately', () => {
   const bad = { ...manifest, title: '', file: '../x.ts', difficulty: 'hard', exports: 'x', reaches: [''] };
   expect(parseManifest(JSON.stringify(bad))).toHaveLength(5);
 });
 
-test('tests are checked one by one', () => {
+test('reports duplicate and invalid tests', () => {
   const [first] = manifest.tests;
   const tests = [first, first, { ...first, name: 'b', points: -1 }, { ...first, name: 'c', suite: '../unit' }];
   expect(parseManifest(JSON.stringify({ ...manifest, tests }))).toEqual([
@@ -34,7 +34,7 @@ test('tests are checked one by one', () => {
   expect(parseManifest(JSON.stringify({ ...manifest, tests: [] }))).toHaveLength(1);
 });
 
-test('tests that were added belong to the suite beside their list', () => {
+test('validates added tests and assigns them to their suite', () => {
   const added = { name: 'ours', points: 0, source: 'Our course' };
   expect(parseAddedTests(JSON.stringify([added]), 'our-rule')).toEqual([{ ...added, suite: 'our-rule', added: true }]);
   expect(parseAddedTests('[{"name": "ours"}]', 'our-rule')).toEqual({
@@ -43,7 +43,7 @@ test('tests that were added belong to the suite beside their list', () => {
   expect(parseAddedTests('{}', 'our-rule')).toHaveProperty('problems');
 });
 
-test('what is not an object, or not JSON, is said', () => {
+test('rejects invalid JSON and non-objects', () => {
   expect(parseManifest('[]')).toEqual(['it must be a JSON object']);
   expect(parseManifest('{')).toEqual([expect.stringContaining('it is not JSON')]);
 });

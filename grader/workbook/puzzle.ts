@@ -1,47 +1,47 @@
 import type { Schedule } from '../harness/cluster/schedule.ts';
-import { checkersNamed } from '../harness/protocol/known.ts';
+import { checkersNamed } from '../harness/protocol/registry.ts';
 
-/** What a player is told at once. */
+/** A puzzle's description. */
 export interface PuzzleText {
-  /** As it is asked for: `two-leaders`. No other puzzle has it. */
+  /** The unique name used on the command line, such as `two-leaders`. */
   readonly name: string;
-  /** What this code does wrong, in a sentence. */
+  /** One sentence that describes the bug. */
   readonly wrong: string;
-  /** What is to be brought about, in a sentence. */
+  /** One sentence that describes the outcome to provoke. */
   readonly goal: string;
-  /** Name of the rule that this breaks: it alone is looked at, since a finer one would end the run sooner. */
+  /** The rule to violate. No other rule is checked, since a stricter one could end the run too early. */
   readonly breaks: string;
 }
 
-/** A way to break the rule, as a player's clicks make it. */
-export interface PuzzleWay {
-  /** With so many steps the puzzle begins. */
+/** A schedule that violates the rule, using only steps that a player can choose. */
+export interface PuzzleSolution {
+  /** How many of the steps have already been taken when the puzzle starts. */
   readonly opening: number;
   readonly schedule: Schedule;
 }
 
-/** A cluster with a planted mistake that somebody is to break by hand. */
-export interface Puzzle extends PuzzleText, PuzzleWay {
-  /** Folder name of the task in whose part the mistake is. */
+/** A cluster with a deliberate bug, which the player exposes by scheduling events by hand. */
+export interface Puzzle extends PuzzleText, PuzzleSolution {
+  /** The id of the task whose part contains the bug. */
   readonly task: string;
-  /** What comes of the mistake, as the catalogue says it. */
+  /** The symptom from the mistake catalogue. */
   readonly symptom: string;
-  /** The part with the mistake in it, minified: nobody reads a solution by accident. */
+  /** The buggy part, minified so that learners don't read a solution by accident. */
   readonly code: string;
 }
 
-/** Steps of the shortest way that is known. */
-export function parOf({ opening, schedule }: PuzzleWay): number {
+/** The par score: how many steps the shortest known solution takes after the opening. */
+export function parOf({ opening, schedule }: PuzzleSolution): number {
   return schedule.length - opening;
 }
 
-/** What the page is told of it. */
-export interface ShownPuzzle extends Omit<Puzzle, 'code' | 'breaks'> {
-  /** The rule that is to be broken, with its source. */
+/** The puzzle data embedded in the page. */
+export interface PuzzleView extends Omit<Puzzle, 'code' | 'breaks'> {
+  /** The name and source of the rule to violate. */
   readonly rule: string;
 }
 
-export function shownPuzzle({ code: _code, breaks, ...puzzle }: Puzzle): ShownPuzzle {
+export function toPuzzleView({ code: _code, breaks, ...puzzle }: Puzzle): PuzzleView {
   return {
     ...puzzle,
     rule: checkersNamed([breaks])

@@ -1,15 +1,18 @@
 import { join } from 'node:path';
-import { filesLike } from './sealed-files.ts';
+import { globWorkbook } from './archive.ts';
 
-/** The reference of a task; null where there isn't exactly one. */
+/** The path of a task's reference solution; null unless there is exactly one. */
 export function referenceIn(root: string, task: string): string | null {
   return referencesIn(root, task).get(task) ?? null;
 }
 
-/** The references by task: of each solution folder the only TypeScript file but the mutants. */
+/**
+ * Reference paths by task id. A reference is the only TypeScript file in its solution folder, apart from tests and
+ * mutants.
+ */
 export function referencesIn(root: string, task = '*'): ReadonlyMap<string, string> {
   const byTask = new Map<string, string[]>();
-  for (const file of filesLike(root, `solutions/${task}/*.ts`)) {
+  for (const file of globWorkbook(root, `solutions/${task}/*.ts`)) {
     const [, folder = '', name = ''] = file.split('/');
     if (!/(\.test|^mutants|\.mutants)\.ts$/.test(name))
       byTask.set(folder, [...(byTask.get(folder) ?? []), join(root, file)]);

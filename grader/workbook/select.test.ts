@@ -22,11 +22,11 @@ test('a task is named by number, short name, slug, folder or path', () => {
   expect(select(['.'], '/book/tasks/task-10-capstone/hidden').ids).toEqual(['task-10-capstone']);
 });
 
-test("the order is the workbook's, and nothing is taken twice", () => {
+test('returns tasks in workbook order without duplicates', () => {
   expect(select(['10', 'commitment', 'all']).ids).toEqual(ids);
 });
 
-test('a mistyped word gets the nearest name', () => {
+test('suggests the nearest name for a typo', () => {
   expect(select(['comitment', '3']).unknown).toEqual(['There is no task `comitment`. Did you mean `commitment`?']);
   expect(select(['.']).unknown[0]).toContain('no task `.`');
   expect(select(['30']).ids).toEqual([]);
@@ -35,7 +35,7 @@ test('a mistyped word gets the nearest name', () => {
   ]);
 });
 
-test("whoever stands in a copy of a task's folder is told what is graded", () => {
+test('points to the original when run inside a copy of a task’s folder', () => {
   const root = scratchFolder();
   const copy = join(root, 'tasks/task-03-commitment copy');
   mkdirSync(copy, { recursive: true });

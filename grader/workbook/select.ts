@@ -6,27 +6,29 @@ import { isCopyOf, shortId, slugOf } from './task-id.ts';
 
 export interface Selection {
   readonly ids: readonly string[];
-  /** One sentence for each word that names no task. */
+  /** An error message for each argument that matches no task. */
   readonly unknown: readonly string[];
 }
 
-/** A task is named by its folder, its number, its slug, or a path in its folder. */
+/**
+ * Resolves command-line arguments to task ids. Accepts `all`, an id, a number, a slug, or a path in a task's folder.
+ */
 export function selectTasks(
   words: readonly string[],
   ids: readonly string[],
-  place: { readonly root: string; readonly cwd: string },
+  folders: { readonly root: string; readonly cwd: string },
 ): Selection {
   const chosen = new Set<string>();
   const unknown: string[] = [];
   for (const word of words) {
-    const found = word === 'all' ? ids : ids.filter((id) => isNamed(id, word, place));
+    const found = word === 'all' ? ids : ids.filter((id) => matchesTask(id, word, folders));
     for (const id of found) chosen.add(id);
-    if (found.length === 0) unknown.push(explain(word, ids, place));
+    if (found.length === 0) unknown.push(describeUnknownTask(word, ids, folders));
   }
   return { ids: ids.filter((id) => chosen.has(id)), unknown };
 }
 
-function isNamed(id: string, word: string, { root, cwd }: { root: string; cwd: string }): boolean {
+function matchesTask(id: string, word: string, { root, cwd }: { root: string; cwd: string }): boolean {
   if (word === id || word === slugOf(id)) return true;
   const digits = /^(?:task-?)?(\d+)$/.exec(word)?.[1];
   if (digits !== undefined) return shortId(id) === `task-${digits.padStart(2, '0')}`;
@@ -34,13 +36,17 @@ function isNamed(id: string, word: string, { root, cwd }: { root: string; cwd: s
   return inFolder !== '..' && !inFolder.startsWith(`..${sep}`) && !isAbsolute(inFolder);
 }
 
-function explain(word: string, ids: readonly string[], { root, cwd }: { root: string; cwd: string }): string {
+function describeUnknownTask(
+  word: string,
+  ids: readonly string[],
+  { root, cwd }: { root: string; cwd: string },
+): string {
   const [folder = ''] = relative(resolve(root, 'tasks'), resolve(cwd, word)).split(sep);
   const copied = existsSync(resolve(root, 'tasks', folder)) ? ids.find((id) => isCopyOf(id, folder)) : undefined;
   if (copied !== undefined)
     return `tasks/${folder} is a copy of a task, not the task itself. The graded file is in tasks/${copied}: run \`npx grade ${shortId(copied)}\`.`;
   const names = ids.flatMap((id) => [id, shortId(id), slugOf(id)]);
-  const meant = nearest(word, [...names, 'all', ...commandWords]);
-  const hint = meant === null ? 'Run `npx grade` to list the tasks.' : `Did you mean \`${meant}\`?`;
+  const suggestion = nearest(word, [...names, 'all', ...commandWords]);
+  const hint = suggestion === null ? 'Run `npx grade` to list the tasks.' : `Did you mean \`${suggestion}\`?`;
   return `There is no task \`${word}\`. ${hint}`;
 }

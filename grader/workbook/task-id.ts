@@ -3,7 +3,10 @@ export function shortId(id: string): string {
   return /^task-\d+/.exec(id)?.[0] ?? id;
 }
 
-/** Whether another folder stands beside a task's for the same task, as `task-03-commitment copy` and `Copy of task-03-commitment` do. */
+/**
+ * Whether `folder` is named like a copy of the task's folder, such as `task-03-commitment copy` or `Copy of
+ * task-03-commitment`.
+ */
 export function isCopyOf(id: string, folder: string): boolean {
   return folder !== id && /task-\d+/.exec(folder)?.[0] === shortId(id);
 }

@@ -32,8 +32,8 @@ export function optional(schema: Schema = anything): Optional {
 }
 
 export function suggestion(word: string, known: readonly string[]): string {
-  const meant = nearest(word, known);
-  return meant === null ? `Use one of: ${known.join(', ')}.` : `Did you mean \`${meant}\`?`;
+  const closest = nearest(word, known);
+  return closest === null ? `Use one of: ${known.join(', ')}.` : `Did you mean \`${closest}\`?`;
 }
 
 export function unknownFields(value: object, known: readonly string[], path: string): readonly string[] {
@@ -42,7 +42,7 @@ export function unknownFields(value: object, known: readonly string[], path: str
     .map((key) => `${path} has an unknown field \`${key}\`. ${suggestion(key, known)}`);
 }
 
-function inside(context: Context, step: string): Context {
+function childContext(context: Context, step: string): Context {
   return { ...context, path: context.path + step };
 }
 
@@ -54,8 +54,8 @@ export function object<T>(fields: Fields<T>, refine?: (value: T, context: Contex
       ...unknownFields(value, Object.keys(fields), context.path),
       ...Object.entries<Schema | Optional>(fields).flatMap(([key, field]) => {
         const item: unknown = Reflect.get(value, key);
-        if (typeof field === 'function') return field(item, inside(context, `.${key}`));
-        return item === undefined ? [] : field.optional(item, inside(context, `.${key}`));
+        if (typeof field === 'function') return field(item, childContext(context, `.${key}`));
+        return item === undefined ? [] : field.optional(item, childContext(context, `.${key}`));
       }),
     ];
     return problems.length > 0 ? problems : (refine?.(value as T, context) ?? []);
@@ -70,7 +70,7 @@ export function union<T extends { readonly do: string }>(variants: Variants<T>):
   return (value, context) => {
     if (!isRecord(value)) return [`${context.path} must be an object.`];
     const variant = byTag.get(value['do']);
-    return variant ? variant(value, context) : keyOf<string>(variants)(value['do'], inside(context, '.do'));
+    return variant ? variant(value, context) : keyOf<string>(variants)(value['do'], childContext(context, '.do'));
   };
 }
 
@@ -88,7 +88,7 @@ export function list(item: Schema): Schema {
     if (!Array.isArray(value)) return [`${context.path} must be an array.`];
     return value.flatMap((one: unknown, index) => {
       const label = isRecord(one) && typeof one['name'] === 'string' ? `“${one['name']}”` : index;
-      return item(one, inside(context, `[${label}]`));
+      return item(one, childContext(context, `[${label}]`));
     });
   };
 }
@@ -104,6 +104,6 @@ export function nonEmptyList(item: Schema): Schema {
 export function record(item: Schema): Schema {
   return (value, context) =>
     isRecord(value)
-      ? Object.entries(value).flatMap(([key, one]) => item(one, inside(context, `.${key}`)))
+      ? Object.entries(value).flatMap(([key, one]) => item(one, childContext(context, `.${key}`)))
       : [`${context.path} must be an object.`];
 }

@@ -1,23 +1,23 @@
-import type { Condition, When } from '../../harness/cluster/condition.ts';
+import type { Condition, FieldCondition } from '../../harness/cluster/condition.ts';
 import type { MachineOptions } from '../../harness/cluster/fleet.ts';
 import type { Scenario, ScriptStep, Workload } from '../../harness/cluster/scenario.ts';
 import type { DiskOptions } from '../../harness/disk/disk.ts';
-import type { Allowance, Goal, Lie, Possibility, SetupStep, Stale } from '../../harness/explore/model.ts';
+import type { Allowance, Goal, ForgedMessage, Possibility, SetupStep, Stale } from '../../harness/explore/model.ts';
 import type { FaultKind } from '../../harness/faults/faults.ts';
 import { nearest } from '../../harness/kernel/nearest.ts';
 import { isRecord } from '../../harness/kernel/plain.ts';
 import type { NetworkOptions } from '../../harness/network/network.ts';
 import type { Behaviour } from '../../harness/node/behaviour.ts';
-import { knownCheckers } from '../../harness/protocol/known.ts';
-import type { Call } from '../../harness/suite/bench.ts';
+import { knownCheckers } from '../../harness/protocol/registry.ts';
+import type { Call } from '../../harness/suite/fixture.ts';
 import type { Explored } from '../../harness/suite/explore.ts';
-import type { Asked } from '../../harness/suite/results.ts';
+import type { ResultsQuery } from '../../harness/suite/results.ts';
 import type { Row } from '../../harness/suite/row.ts';
 import type { Simulated } from '../../harness/suite/simulate.ts';
 import type { Table } from '../../harness/suite/table.ts';
 import type { Compared } from '../../protocols/comparison/compare.ts';
 import { goals, type LoneAttacked } from '../../protocols/faults/lone-attack.ts';
-import type { ViolationCase, ToleranceCase } from '../../protocols/faults/own-shells.ts';
+import type { ViolationCase, ToleranceCase } from '../../protocols/faults/wrapper-scenarios.ts';
 import type { Attacked, AttackedSizes } from '../../protocols/pbft/threshold/attacks.ts';
 import {
   anything,
@@ -117,14 +117,19 @@ const row: Schema = object<Row>(
 
 // Conditions
 
-function comparisonProblems(when: When, { path }: Context): readonly string[] {
+function comparisonProblems(when: FieldCondition, { path }: Context): readonly string[] {
   return 'is' in when || when.atLeast !== undefined || when.atMost !== undefined
     ? []
     : [`${path} is always true. Add \`is\`, \`atLeast\` or \`atMost\`.`];
 }
 
-const whenFields: Fields<When> = { field: statePath, is: optional(), atLeast: optional(), atMost: optional() };
-const when: Schema = object<When>(whenFields, comparisonProblems);
+const whenFields: Fields<FieldCondition> = {
+  field: statePath,
+  is: optional(),
+  atLeast: optional(),
+  atMost: optional(),
+};
+const when: Schema = object<FieldCondition>(whenFields, comparisonProblems);
 const condition: Schema = object<Condition>({ node: required, ...whenFields }, comparisonProblems);
 
 // Simulations
@@ -266,7 +271,7 @@ const setupStep: Schema = union<SetupStep>({
 const explore: Schema = object<Explored>(
   {
     ...clusterFields,
-    lies: optional(list(object<Lie>({ from: required, to: optional(), message: required }))),
+    lies: optional(list(object<ForgedMessage>({ from: required, to: optional(), message: required }))),
     setup: optional(list(setupStep)),
     setupAgoMs: optional(),
     network: keyOf<Explored['network']>({ reordering: true, immediate: true }),
@@ -284,10 +289,10 @@ const explore: Schema = object<Explored>(
       : [`${path} has no expectation. Add \`checkers\` or \`goals\`.`],
 );
 
-/** The schema of each verb's first argument. */
+/** The schema of the first argument of each verb (a function exported by `#harness/suite`). */
 export const verbSchemas = {
   table: object<Table>({ rule, rows: nonEmptyList(row), once: optional() }),
-  results: object<Asked<object>>({
+  results: object<ResultsQuery<object>>({
     rule,
     state: optional(rowState),
     self: optional(),

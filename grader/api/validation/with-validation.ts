@@ -1,4 +1,4 @@
-import type { Birth } from '../../harness/cluster/held-node.ts';
+import type { NodeInit } from '../../harness/cluster/hosted-node.ts';
 import { frozenCopy } from '../../harness/kernel/plain.ts';
 import type { Session } from '../../harness/suite/session.ts';
 import { verbSchemas } from './verb-schemas.ts';
@@ -13,7 +13,7 @@ import { casesOf } from './declared-cases.ts';
 type VerbName = keyof typeof verbSchemas;
 type Verbs = Record<VerbName, (...args: never[]) => Promise<unknown>> & Pick<Session, 'test'>;
 
-/** Knows whether its result was used: `await` calls `then` on a subclass, though not on a plain promise. */
+/** A promise that records whether it was awaited. `await` calls `then` on a subclass, though not on a plain promise. */
 class TrackedPromise<T> extends Promise<T> {
   isAwaited = false;
 
@@ -26,7 +26,7 @@ class TrackedPromise<T> extends Promise<T> {
   }
 }
 
-/** Wraps the verbs so that they report mistakes in the suite to the session, and otherwise behave as usual. */
+/** Wraps the verbs (`table`, `simulate`, ...) so that they also report mistakes in the suite to the session. */
 export function withValidation<Bound extends Verbs>(verbs: Bound, session: Session): Bound {
   let calls: { readonly verb: VerbName; readonly result: TrackedPromise<unknown> }[] = [];
   let stateFields: readonly string[] | undefined;
@@ -58,10 +58,10 @@ export function withValidation<Bound extends Verbs>(verbs: Bound, session: Sessi
   return { ...verbs, ...Object.fromEntries(names.map((verb) => [verb, wrap(verb)])), test };
 }
 
-/** The state fields of a table's node, a server and a client together; undefined for tasks without a state of their own. */
+/** Returns the state fields of a fixture, a server and a client combined, or undefined if the task has no state. */
 async function readStateFields(session: Session): Promise<readonly string[] | undefined> {
-  const holder = await session.holding([0]);
-  const birth: Birth = {
+  const host = await session.holding([0]);
+  const init: NodeInit = {
     node: 'S1',
     servers: ['S1', 'S2', 'S3', 'S4'],
     clients: ['C1'],
@@ -69,8 +69,8 @@ async function readStateFields(session: Session): Promise<readonly string[] | un
     seed: 1,
     contents: frozenCopy({}),
   };
-  const bench = await holder.openBench(0, birth);
-  if (Object.keys(bench.born).length === 0) return undefined;
-  const nodes = [bench, await holder.openNode(0, birth), await holder.openNode(0, { ...birth, node: 'C1' })];
+  const fixture = await host.openBench(0, init);
+  if (Object.keys(fixture.born).length === 0) return undefined;
+  const nodes = [fixture, await host.openNode(0, init), await host.openNode(0, { ...init, node: 'C1' })];
   return [...new Set(nodes.flatMap(({ born }) => Object.keys(born)))];
 }

@@ -9,10 +9,10 @@ import { TIMES_FILE } from '../stopwatch.ts';
 
 export const tasks: readonly Task[] = [fakeTask('task-01-one'), fakeTask('task-02-two')];
 
-/** Writes what each has handed in: texts of task 1's file, and of task 2's. */
-export function handIn(folder: string, texts: Readonly<Record<string, readonly string[]>>): void {
-  for (const [id, ofTasks] of Object.entries(texts)) {
-    for (const [i, text] of ofTasks.entries()) {
+/** Writes a submission for each id. The texts are the files of task 1 and task 2. */
+export function writeSubmissions(folder: string, texts: Readonly<Record<string, readonly string[]>>): void {
+  for (const [id, sources] of Object.entries(texts)) {
+    for (const [i, text] of sources.entries()) {
       const file = join(folder, id, 'tasks', tasks[i]?.id ?? '', 'part.ts');
       mkdirSync(dirname(file), { recursive: true });
       writeFileSync(file, text);
@@ -20,13 +20,13 @@ export function handIn(folder: string, texts: Readonly<Record<string, readonly s
   }
 }
 
-/** Everything that grading a class needs, with a judge who gives points for length. */
-export async function requestFor(folder: string, out: string, judged: string[] = []): Promise<ClassRequest> {
+/** Builds a request whose fake runner gives a point per character and appends each file to `gradedSources`. */
+export async function requestFor(folder: string, out: string, gradedSources: string[] = []): Promise<ClassRequest> {
   const { entrants } = await readDownload(folder);
   return {
     root: '/book',
     out,
-    run: async (handedIn) => Promise.resolve(judge(handedIn, judged)),
+    run: async (submitted) => Promise.resolve(gradeByLength(submitted, gradedSources)),
     entrants,
     tasks,
     chosen: tasks.map(({ id }) => id),
@@ -34,17 +34,17 @@ export async function requestFor(folder: string, out: string, judged: string[] =
     suites: new Map(tasks.map(({ id }) => [id, `suites of ${id}`])),
     options: { firstSeed: 7, seeds: null },
     mistakes: [],
-    lanes: 2,
+    concurrency: 2,
   };
 }
 
-function judge(handedIn: readonly Task[], judged: string[]): RunResult {
+function gradeByLength(submitted: readonly Task[], gradedSources: string[]): RunResult {
   return {
     firstSeed: 7,
     seeds: null,
-    tasks: handedIn.map((task): TaskResult => {
+    tasks: submitted.map((task): TaskResult => {
       const source = typeof task.handedIn?.source === 'string' ? task.handedIn.source : '';
-      judged.push(source);
+      gradedSources.push(source);
       const points = Math.min(20, source.length);
       const verdict = source === 'spoils the judge' ? 'grader-error' : points === 20 ? 'pass' : 'fail';
       const test: TestResult = { name: 'a', suite: 'unit', source: 'Raft §5', points: 20, verdict, runs: 1, events: 1 };
@@ -60,8 +60,8 @@ function judge(handedIn: readonly Task[], judged: string[]): RunResult {
   };
 }
 
-/** Every file of the results with its text, but for what says how long it took. */
-export function bytesOf(out: string): Readonly<Record<string, string>> {
+/** Returns the text of every file under `out` except times.csv, by relative path. */
+export function readOutputFiles(out: string): Readonly<Record<string, string>> {
   const files = readdirSync(out, { recursive: true, encoding: 'utf8' }).filter(
     (name) => statSync(join(out, name)).isFile() && name !== TIMES_FILE,
   );

@@ -2,7 +2,7 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { ClassArguments } from '../../cli/commands/class/class-options.ts';
-import { chosenFormats } from '../../cli/commands/class/class-output.ts';
+import { parseFormats } from '../../cli/commands/class/class-output.ts';
 import { resolveDeadline } from '../../cli/commands/class/class-settings.ts';
 import { fakeTask } from '../../testing/fake-task.ts';
 import { scratchFolder } from '../../testing/scratch.ts';
@@ -35,17 +35,17 @@ export async function runClass(files: Files, options: Options = {}) {
     mkdirSync(dirname(join(folder, path)), { recursive: true });
     writeFileSync(join(folder, path), typeof contents === 'number' ? 'x'.repeat(contents) : contents);
   }
-  const given = {
+  const baseSettings = {
     tasks: tasks.slice(0, options.bothTasks ? 2 : 1).map(({ id }) => id),
     roster: people === undefined ? undefined : { table: parseRosterTable(Buffer.from(people)), teams, column },
     deadline: resolveDeadline(options, undefined),
   };
-  const { entrants, ...plan } = planClass(await readDownload(folder, ['one.ts', 'two.ts']), given);
+  const { entrants, ...plan } = planClass(await readDownload(folder, ['one.ts', 'two.ts']), baseSettings);
   const judged: string[] = [];
-  const request = { ...(await requestFor(folder, out, judged)), root, entrants, tasks, chosen: given.tasks };
+  const request = { ...(await requestFor(folder, out, judged)), root, entrants, tasks, chosen: baseSettings.tasks };
   await gradeClass(request, { signal: new AbortController().signal, onDone: () => undefined });
-  const settings = { ...request.options, shard: null, ...given, ...plan };
-  const { gradebook } = await writeResults({ ...request, settings, formats: chosenFormats(options.format) });
+  const settings = { ...request.options, shard: null, ...baseSettings, ...plan };
+  const { gradebook } = await writeResults({ ...request, settings, formats: parseFormats(options.format) });
   const scores = readScores(out);
   return {
     out,

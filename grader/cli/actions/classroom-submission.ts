@@ -1,6 +1,9 @@
 import type { ClassroomSubmission } from '../../report/formats/classroom50.ts';
 
-/** What Classroom 50 tells an autograder by its environment; undefined elsewhere. Its runner puts the true times in the place of ours. */
+/**
+ * Reads the submission metadata that Classroom 50 passes to an autograder in the environment, or returns undefined
+ * outside Classroom 50. The timestamps are placeholders, which its runner overwrites.
+ */
 export function classroomSubmission(env: NodeJS.ProcessEnv, now: Date): ClassroomSubmission | undefined {
   const {
     CLASSROOM,
@@ -24,7 +27,7 @@ export function classroomSubmission(env: NodeJS.ProcessEnv, now: Date): Classroo
     commit: COMMIT_URL,
     release: RELEASE_URL,
     review: REVIEW_URL || COMMIT_URL,
-    handedInAt: now,
+    submittedAt: now,
     gradedAt: now,
   };
 }

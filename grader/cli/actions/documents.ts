@@ -4,7 +4,7 @@ import { nearest } from '../../harness/kernel/nearest.ts';
 import { UsageError } from '../../support/usage-error.ts';
 import type { Session } from '../session.ts';
 
-/** What was typed: `--format` with `--out`, and the short forms of both. */
+/** The output options: `--format` and `--out`, and the shorthands `--html`, `--markdown` and `--json`. */
 export interface DocumentArguments {
   readonly format?: unknown;
   readonly out?: unknown;
@@ -13,57 +13,57 @@ export interface DocumentArguments {
   readonly json?: boolean | undefined;
 }
 
-/** A result that is to be written in some format. */
-export interface Document {
+/** A requested report: its format and destination. */
+export interface OutputDocument {
   readonly format: Format;
   /** Absolute path; null for standard output. */
   readonly file: string | null;
-  /** The option that names its place. */
+  /** The option that set the destination, for error messages. */
   readonly option: string;
 }
 
-/** The documents asked for. Told before anything is graded when one can't be meant so. */
-export function chosenDocuments(
+/** Returns the reports that the options request. Throws a UsageError for invalid options, so call it before grading. */
+export function resolveDocuments(
   session: Session,
   { format, out, html, markdown, json }: DocumentArguments,
-): readonly Document[] {
+): readonly OutputDocument[] {
   if (out !== undefined && format === undefined)
     throw new UsageError('--out requires --format, such as --format junit.');
   const documents = [
-    ...(json ? [documentAt(session, 'json', '-', '--json')] : []),
-    ...(html === undefined ? [] : [documentAt(session, 'html', html, '--html')]),
-    ...(markdown === undefined ? [] : [documentAt(session, 'markdown', markdown, '--markdown')]),
-    ...(format === undefined ? [] : [documentAt(session, format, out ?? '', '--out')]),
+    ...(json ? [resolveDocument(session, 'json', '-', '--json')] : []),
+    ...(html === undefined ? [] : [resolveDocument(session, 'html', html, '--html')]),
+    ...(markdown === undefined ? [] : [resolveDocument(session, 'markdown', markdown, '--markdown')]),
+    ...(format === undefined ? [] : [resolveDocument(session, format, out ?? '', '--out')]),
   ];
   if (documents.filter(({ file }) => file === null).length > 1)
     throw new UsageError('Only one format can go to standard output. Write the other to a file with --out.');
   return documents;
 }
 
-function documentAt({ root, cwd }: Session, name: unknown, place: unknown, option: string): Document {
+function resolveDocument({ root, cwd }: Session, name: unknown, destination: unknown, option: string): OutputDocument {
   if (typeof name !== 'string')
     throw new UsageError(
       '--format can be given only once. Use npx grade report to write the same result in another format.',
     );
-  if (typeof place !== 'string') throw new UsageError(`${option} can be given only once.`);
-  const format = formatCalled(name);
-  if (place === '-' || (place === '' && format.kind !== 'page')) return { format, file: null, option };
-  if (place === '') return { format, file: join(root, '.grade', `report${format.ending}`), option };
-  // The word after it may be a task's name, or a file of the learner's that must not be written over.
-  if (extname(place).toLowerCase() !== format.ending) {
+  if (typeof destination !== 'string') throw new UsageError(`${option} can be given only once.`);
+  const format = requireFormat(name);
+  if (destination === '-' || (destination === '' && format.kind !== 'page')) return { format, file: null, option };
+  if (destination === '') return { format, file: join(root, '.grade', `report${format.ending}`), option };
+  // Require the extension: the value may really be a task name, or a learner's file that must not be overwritten.
+  if (extname(destination).toLowerCase() !== format.ending) {
     const advice = option === '--out' ? '' : ` Put the tasks before the option: grade task-03 ${option}.`;
-    throw new UsageError(`${option} needs a file name that ends in ${format.ending}, not \`${place}\`.${advice}`);
+    throw new UsageError(`${option} needs a file name that ends in ${format.ending}, not \`${destination}\`.${advice}`);
   }
-  return { format, file: resolve(cwd, place), option };
+  return { format, file: resolve(cwd, destination), option };
 }
 
-/** The format that is meant, or a sentence about which there are. */
-export function formatCalled(name: string): Format {
+/** Looks up a format by name. Throws a UsageError with suggestions if it is unknown. */
+export function requireFormat(name: string): Format {
   const format = formatNamed(name);
   if (format) return format;
   const names = formats.map((one) => one.name);
-  const meant = nearest(name, names);
+  const suggestion = nearest(name, names);
   throw new UsageError(
-    `There is no format \`${name}\`. ${meant === null ? `Available formats: ${names.join(', ')}.` : `Did you mean \`${meant}\`?`}`,
+    `There is no format \`${name}\`. ${suggestion === null ? `Available formats: ${names.join(', ')}.` : `Did you mean \`${suggestion}\`?`}`,
   );
 }

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import type { Question } from '../../study/questions.ts';
-import type { Review, Schedule } from '../../study/review.ts';
+import type { Review, ReviewScheduler } from '../../study/review.ts';
 import { plain } from '../../report/terminal/paint.ts';
 import { fakeTask } from '../../testing/fake-task.ts';
 import { drill } from './drill.ts';
-import type { Typed } from '../terminal/prompt.ts';
+import type { PromptReply } from '../terminal/prompt.ts';
 
 const options = { root: '/book', width: 80, paint: plain };
 const task = fakeTask('task-03-commitment', { title: 'Commitment' });
@@ -14,12 +14,12 @@ const questionOf = (slug: string): Question => ({
   question: `The ${slug}?`,
   answer: `Its **${slug}** answer.`,
 });
-const three = ['first', 'second', 'third'].map(questionOf);
+const threeQuestions = ['first', 'second', 'third'].map(questionOf);
 const start = new Date('2026-01-01T00:00:00.000Z');
 const MINUTE_MS = 60_000;
 
-/** Again: after a minute. Hard, good, easy: after as many days as their key says. */
-const schedule: Schedule = (review, grade, now) => {
+/** Fake scheduler: "again" is due in a minute; "hard", "good" and "easy" in 2, 3 and 4 days. */
+const schedule: ReviewScheduler = (review, grade, now) => {
   const wait = { again: MINUTE_MS, hard: 2, good: 3, easy: 4 }[grade];
   const due = new Date(now.getTime() + (grade === 'again' ? wait : wait * 24 * 60 * MINUTE_MS)).toISOString();
   return {
@@ -34,13 +34,13 @@ const schedule: Schedule = (review, grade, now) => {
   };
 };
 
-/** A drill in which these lines are typed, one each half minute; the last one may end it. */
-async function typing(
-  lines: readonly (string | Typed)[],
-  known: Readonly<Record<string, Review>> = {},
-  questions: readonly Question[] = three,
+/** Runs a drill with scripted input, one line every 30 seconds, followed by end of input. */
+async function drillWithInput(
+  lines: readonly (string | PromptReply)[],
+  reviews: Readonly<Record<string, Review>> = {},
+  questions: readonly Question[] = threeQuestions,
 ) {
-  const typed = [...lines];
+  const input = [...lines];
   const out: string[] = [];
   const kept: (readonly [string, string])[] = [];
   let nowMs = start.getTime();
@@ -48,28 +48,28 @@ async function typing(
     {
       questions,
       schedule,
-      reviewOf: ({ slug }) => known[slug],
+      reviewOf: ({ slug }) => reviews[slug],
       now: () => new Date(nowMs),
       print: (more) => out.push(...more),
       ask: async (prompt) => {
         nowMs += MINUTE_MS / 2;
-        const next = typed.shift() ?? { kind: 'ended' };
+        const next = input.shift() ?? { kind: 'ended' };
         out.push(prompt + (typeof next === 'string' ? next : `(${next.kind})`));
         return typeof next === 'string' ? { kind: 'line', text: next } : next;
       },
-      keep: async ({ slug }, { due }) => {
+      saveReview: async ({ slug }, { due }) => {
         kept.push([slug, due.slice(0, 10)]);
       },
     },
     options,
   );
-  return { end, kept, left: typed.length, out: out.join('\n') };
+  return { end, kept, left: input.length, out: out.join('\n') };
 }
 
 const reviewed = (due: string): Review => ({ ...schedule(undefined, 'good', start), due });
 
-test('a question, an answer of one’s own, the model answer, and how it went', async () => {
-  const { out, kept, end } = await typing(['a majority', '3', 'q']);
+test("shows a question and its model answer, then saves the learner's rating", async () => {
+  const { out, kept, end } = await drillWithInput(['a majority', '3', 'q']);
   expect({ kept, end }).toEqual({ kept: [['first', '2026-01-04']], end: 'done' });
   expect(out).toMatchInlineSnapshot(`
     "3 questions: 3 new.
@@ -100,8 +100,8 @@ test('a question, an answer of one’s own, the model answer, and how it went', 
   `);
 });
 
-test('all are asked in order, and the words do for the keys', async () => {
-  const { kept, out } = await typing(['', 'good', '', ' EASY ', '', '2']);
+test('asks questions in order and accepts ratings as words or digits', async () => {
+  const { kept, out } = await drillWithInput(['', 'good', '', ' EASY ', '', '2']);
   expect(kept).toEqual([
     ['first', '2026-01-04'],
     ['second', '2026-01-05'],
@@ -110,23 +110,23 @@ test('all are asked in order, and the words do for the keys', async () => {
   expect(out).toMatch(/3 answers: 1 hard, 1 good, 1 easy\. That is all for now\. The next is due in 2\s+days\.$/);
 });
 
-test('what is due comes first, and what was forgotten comes back in the same drill', async () => {
-  const { kept } = await typing(['', '1', '', '3', '', '3', '', '4'], {
+test('asks due questions first and repeats a forgotten one in the same drill', async () => {
+  const { kept } = await drillWithInput(['', '1', '', '3', '', '3', '', '4'], {
     second: reviewed('2026-01-01T00:00:00.000Z'),
     third: reviewed('2026-01-09T00:00:00.000Z'),
   });
   expect(kept.map(([slug]) => slug)).toEqual(['second', 'first', 'second']);
 });
 
-test('what was forgotten last comes back at once, before the end', async () => {
-  const { kept, out } = await typing(['', '3', '', '3', '', '1', '', '1', '', '2']);
+test('repeats a forgotten last question immediately', async () => {
+  const { kept, out } = await drillWithInput(['', '3', '', '3', '', '1', '', '1', '', '2']);
   expect(kept.map(([slug]) => slug)).toEqual(['first', 'second', 'third', 'third', 'third']);
   expect(out).toContain('That is all for now.');
 });
 
-test('new questions come ten at a time, beside what is due', async () => {
+test('asks at most ten new questions in addition to the due ones', async () => {
   const many = Array.from({ length: 13 }, (_, i) => questionOf(`${i + 1}.`));
-  const { kept, out } = await typing(
+  const { kept, out } = await drillWithInput(
     Array.from({ length: 40 }, (_, i) => (i % 2 === 0 ? '' : '3')),
     { '13.': reviewed('2026-01-01T00:00:00.000Z') },
     many,
@@ -139,8 +139,8 @@ test('new questions come ten at a time, beside what is due', async () => {
   );
 });
 
-test('whoever types something else is asked again', async () => {
-  const { kept, out } = await typing(['', '5', '', '3', 'q']);
+test('prompts again after an invalid rating', async () => {
+  const { kept, out } = await drillWithInput(['', '5', '', '3', 'q']);
   expect(kept).toHaveLength(1);
   expect(out.match(/Type 1, 2, 3 or 4/g)).toHaveLength(2);
 });
@@ -152,19 +152,19 @@ test.each([
   [['', '3', { kind: 'ended' }], 'done', 1],
   [['', { kind: 'interrupted' }], 'interrupted', 0],
   [['', '3', { kind: 'interrupted' }], 'interrupted', 1],
-] as const)('%j ends it, and what was answered is kept', async (lines, end, answers) => {
-  const outcome = await typing(lines);
+] as const)('input %j ends the drill with earlier ratings saved', async (lines, end, answers) => {
+  const outcome = await drillWithInput(lines);
   expect({ end: outcome.end, answers: outcome.kept.length, left: outcome.left }).toEqual({ end, answers, left: 0 });
   expect(outcome.out).toContain('the same command goes on');
 });
 
-test('an answer that only begins with q is none', async () => {
-  expect((await typing(['quorums share a server', '3', 'q'])).kept).toHaveLength(1);
+test('does not quit on an answer that merely starts with q', async () => {
+  expect((await drillWithInput(['quorums share a server', '3', 'q'])).kept).toHaveLength(1);
 });
 
-test('where nothing is due, that is said, and nobody is asked', async () => {
-  const later = Object.fromEntries(three.map(({ slug }) => [slug, reviewed('2026-01-03T00:00:00.000Z')]));
-  const { out, end } = await typing([], later);
+test('prints a notice and asks nothing when no question is due', async () => {
+  const later = Object.fromEntries(threeQuestions.map(({ slug }) => [slug, reviewed('2026-01-03T00:00:00.000Z')]));
+  const { out, end } = await drillWithInput([], later);
   expect({ out, end }).toMatchInlineSnapshot(`
     {
       "end": "done",

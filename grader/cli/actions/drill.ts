@@ -1,9 +1,9 @@
-import { isDue, nextDue, nextQuestion, type ReviewOf } from '../../study/next-question.ts';
+import { isDue, nextDue, nextQuestion, type ReviewLookup } from '../../study/next-question.ts';
 import type { Question } from '../../study/questions.ts';
-import { grades, type Grade, type Review, type Schedule } from '../../study/review.ts';
+import { grades, type Grade, type Review, type ReviewScheduler } from '../../study/review.ts';
 import {
   answerLines,
-  farewellLines,
+  drillSummaryLines,
   gradeLines,
   nothingDueLines,
   questionLines,
@@ -13,34 +13,36 @@ import type { ReportOptions } from '../../report/terminal/paint.ts';
 import { wrap } from '../../report/terminal/wrap.ts';
 import type { Prompt } from '../terminal/prompt.ts';
 
-export interface DrillDesk {
-  /** In the order in which they are asked. */
+export interface DrillContext {
+  /** The questions, in the order in which to ask them. */
   readonly questions: readonly Question[];
-  readonly reviewOf: ReviewOf;
-  readonly schedule: Schedule;
+  readonly reviewOf: ReviewLookup;
+  readonly schedule: ReviewScheduler;
   readonly now: () => Date;
   readonly ask: Prompt['ask'];
   readonly print: (lines: readonly string[]) => void;
-  /** Is told of each answer before the next question is asked. */
-  readonly keep: (question: Question, review: Review) => Promise<void>;
+  /** Saves a review. Awaited before the next question is asked. */
+  readonly saveReview: (question: Question, review: Review) => Promise<void>;
 }
 
-/** What is new today is due again tomorrow: all of it at once would be too much then. */
-const NEW_AT_A_TIME = 10;
+/** New questions are due again the next day, so this limit keeps that day's drill short. */
+const NEW_QUESTIONS_MAX = 10;
 
-/** Asks what is due, then some of what is new, until there is nothing more or the learner has had enough. */
-export async function drill(desk: DrillDesk, options: ReportOptions): Promise<'done' | 'interrupted'> {
-  const { now, print, keep } = desk;
-  const fresh = desk.questions.filter((one) => !desk.reviewOf(one));
-  const kept = new Set(fresh.slice(NEW_AT_A_TIME));
-  const questions = desk.questions.filter((one) => !kept.has(one));
-  const answered = new Map<Question, Answer>();
-  const given: Grade[] = [];
-  const reviewOf: ReviewOf = (question) => answered.get(question)?.review ?? desk.reviewOf(question);
-  /** It comes back before the end, though its minute may not be over. */
+/**
+ * Runs a spaced-repetition drill: asks the due questions, then some new ones, until none is left or the learner quits.
+ */
+export async function drill(context: DrillContext, options: ReportOptions): Promise<'done' | 'interrupted'> {
+  const { now, print, saveReview } = context;
+  const unseen = context.questions.filter((one) => !context.reviewOf(one));
+  const deferred = new Set(unseen.slice(NEW_QUESTIONS_MAX));
+  const questions = context.questions.filter((one) => !deferred.has(one));
+  const answered = new Map<Question, RatedAnswer>();
+  const ratings: Grade[] = [];
+  const reviewOf: ReviewLookup = (question) => answered.get(question)?.review ?? context.reviewOf(question);
+  /** A question rated "again" is repeated before the drill ends, even if it is not due yet. */
   const isForgotten = (question: Question): boolean => answered.get(question)?.grade === 'again';
   const next = (): Question | null => nextQuestion(questions, reviewOf, now()) ?? questions.find(isForgotten) ?? null;
-  const left = (): number =>
+  const remaining = (): number =>
     questions.filter((one) => !reviewOf(one) || isDue(reviewOf(one), now()) || isForgotten(one)).length;
   const first = next();
   const due = nextDue(questions, reviewOf);
@@ -48,39 +50,45 @@ export async function drill(desk: DrillDesk, options: ReportOptions): Promise<'d
     if (due) print(nothingDueLines(questions, due, now(), options));
     return 'done';
   }
-  print(welcomeLines(desk.questions, reviewOf, now(), options, kept.size > 0 ? NEW_AT_A_TIME : null));
+  print(welcomeLines(context.questions, reviewOf, now(), options, deferred.size > 0 ? NEW_QUESTIONS_MAX : null));
   let interrupted = false;
   for (let question: Question | null = first; question; question = next()) {
-    const answer = await askOne(desk, question, reviewOf(question), left(), options);
+    const answer = await askQuestion(context, question, reviewOf(question), remaining(), options);
     if (typeof answer === 'string') {
       interrupted = answer === 'interrupted';
       break;
     }
-    given.push(answer.grade);
+    ratings.push(answer.grade);
     answered.set(question, answer);
-    await keep(question, answer.review);
+    await saveReview(question, answer.review);
   }
-  print(farewellLines({ given, left: left(), kept: kept.size, next: nextDue(questions, reviewOf) }, now(), options));
+  print(
+    drillSummaryLines(
+      { answers: ratings, left: remaining(), deferred: deferred.size, next: nextDue(questions, reviewOf) },
+      now(),
+      options,
+    ),
+  );
   return interrupted ? 'interrupted' : 'done';
 }
 
-interface Answer {
+interface RatedAnswer {
   readonly grade: Grade;
   readonly review: Review;
 }
 
-/** A question, whatever is said to it, the model answer, and how it went. */
-async function askOne(
-  { schedule, now, ask, print }: DrillDesk,
+/** Shows a question, waits for any input, shows the model answer and asks the learner for a rating. */
+async function askQuestion(
+  { schedule, now, ask, print }: DrillContext,
   question: Question,
   review: Review | undefined,
-  left: number,
+  remaining: number,
   options: ReportOptions,
-): Promise<Answer | 'quit' | 'interrupted'> {
-  print(questionLines(question, review, left, options));
-  const said = await ask('  Enter for the answer, q to quit> ');
-  if (said.kind !== 'line') return said.kind === 'interrupted' ? 'interrupted' : 'quit';
-  if (isQuit(said.text)) return 'quit';
+): Promise<RatedAnswer | 'quit' | 'interrupted'> {
+  print(questionLines(question, review, remaining, options));
+  const reply = await ask('  Enter for the answer, q to quit> ');
+  if (reply.kind !== 'line') return reply.kind === 'interrupted' ? 'interrupted' : 'quit';
+  if (isQuit(reply.text)) return 'quit';
   print(answerLines(question, options));
   const at = now();
   const [again, hard, good, easy] = grades.map((grade) => schedule(review, grade, at)) as [
@@ -91,13 +99,13 @@ async function askOne(
   ];
   print(gradeLines({ again, hard, good, easy }, at, options));
   for (;;) {
-    const typed = await ask(
+    const input = await ask(
       '  How did it go? 1 to 4, q to quit> ',
-      (text) => isQuit(text) || gradeOf(text) !== undefined,
+      (text) => isQuit(text) || parseGrade(text) !== undefined,
     );
-    if (typed.kind !== 'line') return typed.kind === 'interrupted' ? 'interrupted' : 'quit';
-    if (isQuit(typed.text)) return 'quit';
-    const grade = gradeOf(typed.text);
+    if (input.kind !== 'line') return input.kind === 'interrupted' ? 'interrupted' : 'quit';
+    if (isQuit(input.text)) return 'quit';
+    const grade = parseGrade(input.text);
     if (grade) return { grade, review: { again, hard, good, easy }[grade] };
     print(
       wrap(
@@ -112,7 +120,7 @@ function isQuit(text: string): boolean {
   return /^\s*q(uit)?\s*$/i.test(text);
 }
 
-function gradeOf(text: string): Grade | undefined {
+function parseGrade(text: string): Grade | undefined {
   const word = text.trim().toLowerCase();
   return grades.find((grade, i) => word === grade || word === String(i + 1));
 }

@@ -1,42 +1,50 @@
 import { isNotWritten } from '../../results/is-not-written.ts';
 import { readLastRun } from '../../report/last-run.ts';
 import type { Task, TestResult } from '../../results/model.ts';
-import type { PlayedFrom } from '../../play/compile-play.ts';
+import type { PlayOptions } from '../../play/compile-play.ts';
 import { exitCodes, type ExitCode } from '../../results/exit-code.ts';
 import { shortId } from '../../workbook/task-id.ts';
 import { suiteOptions } from '../options.ts';
-import { say } from '../terminal/say.ts';
+import { printMessage } from '../terminal/print-message.ts';
 import type { Session } from '../session.ts';
-import { testAgain } from './test-again.ts';
+import { rerunTests } from './rerun-tests.ts';
 
-/** The run that failed when the task was graded last, made again; or, where there is none, the exit code: that has been said. */
-export async function failedRun(session: Session, task: Task): Promise<PlayedFrom | ExitCode> {
-  const shown = shortId(task.id);
-  const last = (await readLastRun(session.root, task.id))?.result.tests ?? [];
-  const runs = last.filter(
+/**
+ * Reproduces a failing run from the task's last grading, for `grade play`. If there is none, prints the reason and
+ * returns an exit code.
+ */
+export async function reproduceFailedRun(session: Session, task: Task): Promise<PlayOptions | ExitCode> {
+  const taskName = shortId(task.id);
+  const lastResults = (await readLastRun(session.root, task.id))?.result.tests ?? [];
+  const runs = lastResults.filter(
     (test) => test.suite !== 'unit' && test.failure && test.verdict !== 'grader-error' && !isNotWritten(test),
   );
-  // As in the report, the shortest is shown.
-  const [failed] = runs.sort((a, b) => linesOf(a) - linesOf(b));
+  // Pick the shortest run, as the report does.
+  const [failed] = runs.sort((a, b) => scheduleLength(a) - scheduleLength(b));
   if (!failed) {
-    say(
+    printMessage(
       session,
-      `${last.length === 0 ? `${shown} has not been graded yet` : `No run failed when ${shown} was last graded`}. Grade it first: npx grade ${shown}. Or play it from the start: npx grade play ${shown}`,
+      `${lastResults.length === 0 ? `${taskName} has not been graded yet` : `No run failed when ${taskName} was last graded`}. Grade it first: npx grade ${taskName}. Or play it from the start: npx grade play ${taskName}`,
     );
     return exitCodes.failed;
   }
-  const results = await testAgain(session, task, [failed.name], suiteOptions({ seed: failed.failure?.seed, seeds: 1 }));
-  if (typeof results === 'number') return results;
-  const [again] = results;
-  const { playable, summary = '' } = again?.failure ?? {};
-  if (playable) return { failed: [{ name: '', summary, ...playable }] };
-  say(
+  const results = await rerunTests(
     session,
-    `“${failed.name}” ${again?.verdict === 'pass' ? 'passes now' : 'has no run that can be played'}. To play from the start: npx grade play ${shown}`,
+    task,
+    [failed.name],
+    suiteOptions({ seed: failed.failure?.seed, seeds: 1 }),
+  );
+  if (typeof results === 'number') return results;
+  const [rerun] = results;
+  const { playable, summary = '' } = rerun?.failure ?? {};
+  if (playable) return { failed: [{ name: '', summary, ...playable }] };
+  printMessage(
+    session,
+    `“${failed.name}” ${rerun?.verdict === 'pass' ? 'passes now' : 'has no run that can be played'}. To play from the start: npx grade play ${taskName}`,
   );
   return exitCodes.failed;
 }
 
-function linesOf({ failure }: TestResult): number {
+function scheduleLength({ failure }: TestResult): number {
   return failure?.schedule?.length ?? Infinity;
 }

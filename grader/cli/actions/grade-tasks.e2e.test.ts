@@ -11,7 +11,7 @@ const { grade, spawnGrade } = gradeIn(book);
 copyTask(book, task, /highest index/);
 const reference = readFileSync(join(book.root, 'solutions', task, 'commitment.ts'), 'utf8');
 
-test('a misspelt field is told as TypeScript knows it, before the error that it leads to', async () => {
+test("shows TypeScript's error for a misspelt field before the runtime error it causes", async () => {
   book.write(`tasks/${task}/commitment.ts`, reference.replaceAll('matchIndex', 'matchindex'));
   const { out } = await spawnGrade('3', '--seeds', '1');
   expect(out).toMatch(
@@ -19,7 +19,7 @@ test('a misspelt field is told as TypeScript knows it, before the error that it 
   );
 });
 
-test('what only the types mind costs nothing where the code does right', async () => {
+test('ignores type errors in code that passes the tests', async () => {
   book.write(
     `tasks/${task}/commitment.ts`,
     `${reference}\nexport const untidy = (): string => nobody.lenght;\ndeclare const nobody: string[];\n`,

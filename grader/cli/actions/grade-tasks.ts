@@ -1,20 +1,20 @@
-import { openBeside } from '../../diagnosis/beside.ts';
-import { startOn } from '../../progress/progress.ts';
+import { createDiagnosisWorker } from '../../diagnosis/diagnosis-worker.ts';
+import { setCurrentTaskIfIdle } from '../../progress/progress.ts';
 import { exitCodeOf, exitCodes, type ExitCode } from '../../results/exit-code.ts';
 import { runLines } from '../../report/terminal/run-lines.ts';
 import { screenLines } from '../../report/terminal/screen-lines.ts';
-import { linesOf } from '../../report/terminal/task-lines.ts';
-import { afterword } from './afterword.ts';
-import { chosenTasks } from './chosen-tasks.ts';
-import { diagnosed } from './diagnosed.ts';
-import { chosenDocuments, type DocumentArguments } from './documents.ts';
-import { keep } from './keep.ts';
-import { chosenIsolation } from './isolation.ts';
+import { taskViewLines } from '../../report/terminal/task-lines.ts';
+import { reportFooter } from './report-footer.ts';
+import { resolveTasks } from './resolve-tasks.ts';
+import { addDiagnoses } from './add-diagnoses.ts';
+import { resolveDocuments, type DocumentArguments } from './documents.ts';
+import { saveResult } from './save-result.ts';
+import { resolveIsolation } from './isolation.ts';
 import { suiteOptions, type RunArguments } from '../options.ts';
-import { runWatched } from './run-watched.ts';
+import { runWithStatus } from './run-with-status.ts';
 import type { Session } from '../session.ts';
 import { reportOptions } from '../terminal/terminal.ts';
-import { exitCodeWith, whileAwaited, writeDocuments } from './write-documents.ts';
+import { exitCodeForDocuments, withGradePlaceholders, writeDocuments } from './write-documents.ts';
 
 export interface GradeArguments extends RunArguments, DocumentArguments {
   readonly tasks: readonly string[];
@@ -25,33 +25,33 @@ export interface GradeArguments extends RunArguments, DocumentArguments {
 export async function gradeTasks(session: Session, args: GradeArguments): Promise<ExitCode> {
   const { root, terminal } = session;
   const options = suiteOptions(args);
-  const documents = chosenDocuments(session, args);
-  return whileAwaited(session, documents, async () => {
-    const tasks = await chosenTasks(session, args.tasks);
-    const host = await chosenIsolation(session, args);
-    if (tasks[0] && tasks.length === 1) await startOn(root, (await session.loadTasks()).tasks, tasks[0]);
+  const documents = resolveDocuments(session, args);
+  return withGradePlaceholders(session, documents, async () => {
+    const tasks = await resolveTasks(session, args.tasks);
+    const host = await resolveIsolation(session, args);
+    if (tasks[0] && tasks.length === 1) await setCurrentTaskIfIdle(root, (await session.loadTasks()).tasks, tasks[0]);
     if (args.fresh)
       terminal.note(`Fresh seeds: the first is ${options.firstSeed} (repeat with --seed ${options.firstSeed}).`);
     const startedAt = performance.now();
-    const beside = host ? undefined : openBeside(session.toolkit.diagnosis, root);
-    const result = await diagnosed(
+    const diagnosisWorker = host ? undefined : createDiagnosisWorker(session.toolkit.diagnosis, root);
+    const result = await addDiagnoses(
       session,
-      await runWatched(session, tasks, options, {
+      await runWithStatus(session, tasks, options, {
         ...(host && { host }),
-        ...(beside && { onTest: beside.listener() }),
+        ...(diagnosisWorker && { onTest: diagnosisWorker.listener() }),
       }),
-      beside,
+      diagnosisWorker,
     );
     const seconds = Math.round((performance.now() - startedAt) / 100) / 10;
-    // Whoever has a document printed wants nothing else there.
+    // A document on stdout must be the only output there.
     if (documents.every(({ file }) => file !== null)) {
       terminal.print([
-        ...runLines(result, reportOptions(root, terminal), args.details ? linesOf : screenLines),
-        ...(await afterword(session, result)),
+        ...runLines(result, reportOptions(root, terminal), args.details ? taskViewLines : screenLines),
+        ...(await reportFooter(session, result)),
       ]);
     }
-    const isKept = await keep(session, result);
+    const hasDiskSpace = await saveResult(session, result);
     const areWritten = await writeDocuments(session, documents, { result, seconds });
-    return exitCodeWith(documents, areWritten, isKept ? exitCodeOf(result) : exitCodes.graderError);
+    return exitCodeForDocuments(documents, areWritten, hasDiskSpace ? exitCodeOf(result) : exitCodes.graderError);
   });
 }

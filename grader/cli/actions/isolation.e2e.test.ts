@@ -1,7 +1,7 @@
 import { chmodSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test, vi } from 'vitest';
-import { realFence } from '../../isolate/testing/real-fence.ts';
+import { sandboxForTests } from '../../isolate/testing/sandbox-for-tests.ts';
 import { emptyWorkbook } from '../../testing/workbook.ts';
 import { gradeIn } from '../testing/grade-in.ts';
 
@@ -13,8 +13,8 @@ const task = `tasks/${id}`;
 const solution = readFileSync(join(book.root, 'solutions', id, 'one.ts'), 'utf8');
 book.write(`${task}/one.ts`, solution);
 
-/** The command as it goes where these are the only programs. */
-async function gradeWith(programs: Readonly<Record<string, string>>, ...args: string[]) {
+/** Runs the grader with only the given scripts on PATH. */
+async function gradeWithPrograms(programs: Readonly<Record<string, string>>, ...args: string[]) {
   for (const [name, script] of Object.entries(programs)) {
     book.write(`programs/${name}`, script);
     chmodSync(join(book.root, 'programs', name), 0o755);
@@ -25,9 +25,9 @@ async function gradeWith(programs: Readonly<Record<string, string>>, ...args: st
 }
 
 test.runIf(process.platform === 'linux')(
-  'without a fence it is refused, with what is missing and what to do',
+  'refuses --isolated without a working sandbox and explains how to get one',
   async () => {
-    const missing = await gradeWith({}, 'one', '--isolated');
+    const missing = await gradeWithPrograms({}, 'one', '--isolated');
     expect(missing).toMatchObject({ code: 2, out: '' });
     for (const words of [
       '`bwrap` is not installed',
@@ -35,27 +35,27 @@ test.runIf(process.platform === 'linux')(
       'add --unsafe to run without the sandbox',
     ])
       expect(missing.err).toContain(words);
-    const failing = await gradeWith(
+    const failing = await gradeWithPrograms(
       { bwrap: '#!/bin/sh\necho "bwrap: No permissions to create new namespace" >&2\nexit 1\n' },
       'one',
       '--isolated',
     );
     expect(failing.code).toBe(2);
     expect(failing.err).toContain('a test run failed (bwrap: No permissions to create new namespace)');
-    // It looks as if it were a fence, and shuts nothing out.
-    const open = await gradeWith(
+    // This fake bwrap succeeds but isolates nothing.
+    const leaky = await gradeWithPrograms(
       {
         bwrap: `#!/bin/sh\nexec ${process.execPath} -e "console.log(JSON.stringify([['node', 'home'], {}, 1, {}]))"\n`,
       },
       'one',
       '--isolated',
     );
-    expect(open.code).toBe(2);
-    expect(open.err).toContain('host files are visible in the sandbox: node, home');
+    expect(leaky.code).toBe(2);
+    expect(leaky.err).toContain('host files are visible in the sandbox: node, home');
   },
 );
 
-test('--unsafe says what is off, and holds the code apart all the same', async () => {
+test('--unsafe warns that the sandbox is off and still isolates the code', async () => {
   expect(await grade('one', '--unsafe')).toMatchObject({ code: 2, out: '' });
   const { code, out, err } = await grade('one', '--isolated', '--unsafe');
   expect({ code, out: out.includes('20 of 20 points') }).toEqual({ code: 0, out: true });
@@ -71,7 +71,7 @@ test('--unsafe says what is off, and holds the code apart all the same', async (
   book.write(`${task}/one.ts`, solution);
 });
 
-test('what is watched may be held apart too', async () => {
+test('watch mode supports --isolated', async () => {
   const child = start(['watch', 'one', '--isolated', '--unsafe']);
   let out = '';
   child.stdout?.on('data', (chunk: Buffer) => (out += String(chunk)));
@@ -87,8 +87,8 @@ test('what is watched may be held apart too', async () => {
   book.write(`${task}/one.ts`, solution);
 });
 
-const fence = await realFence(book.toolkit.host);
-test.runIf(fence)('behind the fence a task has the same result', async () => {
+const sandbox = await sandboxForTests(book.toolkit.host);
+test.runIf(sandbox)('a task gets the same result in the sandbox', async () => {
   const { code, out, err } = await grade('one', '--isolated');
   expect({ code, err, out: out.includes('20 of 20 points') }).toEqual({ code: 0, err: '', out: true });
 });

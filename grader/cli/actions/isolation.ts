@@ -1,10 +1,13 @@
-import { fencedHost, plainHost, type HostCommand } from '../../isolate/fence.ts';
+import { sandboxedHost, unsandboxedHost, type HostCommand } from '../../isolate/sandbox.ts';
 import { UsageError } from '../../support/usage-error.ts';
 import type { RunArguments } from '../options.ts';
 import type { Session } from '../session.ts';
 
-/** How the code is to be held apart from the suites; undefined where that wasn't asked for. Refuses where there can be no fence. */
-export async function chosenIsolation(
+/**
+ * Returns the command that runs the learner's code in a separate process, or undefined without `--isolated`. Throws a
+ * UsageError if the sandbox is unavailable, unless `--unsafe` is set.
+ */
+export async function resolveIsolation(
   { toolkit, terminal }: Session,
   { isolated = false, unsafe = false }: Pick<RunArguments, 'isolated' | 'unsafe'>,
 ): Promise<HostCommand | undefined> {
@@ -14,9 +17,9 @@ export async function chosenIsolation(
     terminal.note(
       'No sandbox (--unsafe): the code runs in hardened JavaScript in a separate process. If it escapes, it can access your files, network and programs.',
     );
-    return plainHost(toolkit.host);
+    return unsandboxedHost(toolkit.host);
   }
-  const host = await fencedHost(toolkit.host);
+  const host = await sandboxedHost(toolkit.host);
   if ('refusal' in host)
     throw new UsageError(
       `${host.refusal} Or add --unsafe to run without the sandbox, but only for code that you would run yourself.`,

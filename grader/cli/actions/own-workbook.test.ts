@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { scratchFolder } from '../../testing/scratch.ts';
 import { refuseOtherWorkbook } from './own-workbook.ts';
 
-test('the grader of one workbook grades nothing for whoever stands in another', () => {
+test('refuses to run when the working directory is in another workbook', () => {
   const outer = scratchFolder();
   const inner = join(outer, 'submissions/ada');
   for (const root of [outer, inner]) {

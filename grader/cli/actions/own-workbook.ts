@@ -3,19 +3,19 @@ import { dirname, join } from 'node:path';
 import { UsageError } from '../../support/usage-error.ts';
 
 /**
- * npm looks for a command in all folders above, so in a workbook that isn't installed yet the one around it answers. Its files would be
- * graded then, and not those that somebody sees before them.
+ * Throws if the working directory belongs to another workbook. npm searches parent folders for commands, so in a nested
+ * workbook that isn't installed yet, `npx grade` would grade the outer workbook's files.
  */
 export function refuseOtherWorkbook({ root, cwd }: { readonly root: string; readonly cwd: string }): void {
-  const here = workbookAround(cwd);
-  // Windows takes `c:` and `C:` for one; only the system itself says what it calls a folder.
-  if (here === null || realpathSync.native(here) === realpathSync.native(root)) return;
+  const current = findEnclosingWorkbook(cwd);
+  // The native realpath normalizes case, such as `c:` and `C:` on Windows.
+  if (current === null || realpathSync.native(current) === realpathSync.native(root)) return;
   throw new UsageError(
-    `You are in the workbook ${here}, but this grader belongs to ${root} and would grade the files there. Run \`npm ci\` in ${here} first, to install its own grader.`,
+    `You are in the workbook ${current}, but this grader belongs to ${root} and would grade the files there. Run \`npm ci\` in ${current} first, to install its own grader.`,
   );
 }
 
-function workbookAround(folder: string): string | null {
+function findEnclosingWorkbook(folder: string): string | null {
   if (existsSync(join(folder, 'grader/bin/grade.js')) && existsSync(join(folder, 'tasks'))) return folder;
-  return dirname(folder) === folder ? null : workbookAround(dirname(folder));
+  return dirname(folder) === folder ? null : findEnclosingWorkbook(dirname(folder));
 }

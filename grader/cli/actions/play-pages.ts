@@ -1,12 +1,15 @@
 import { join } from 'node:path';
 import type { Results, Task, TaskResult } from '../../results/model.ts';
 import { failedRuns } from '../../play/failed-runs.ts';
-import { placeFile } from '../../support/replace-file.ts';
+import { writeFileWithParents } from '../../support/replace-file.ts';
 import { shortId } from '../../workbook/task-id.ts';
 import { whyUnplayable } from './playable.ts';
 import type { Session } from '../session.ts';
 
-/** Writes a page for each task in which its failing runs can be played by hand. Answers with the file of each run, by its place in the report. */
+/**
+ * Writes a page per task on which its failing runs can be played by hand. Returns a map from each run's anchor in the
+ * report to its page's path.
+ */
 export async function writePlayPages(
   session: Session,
   { tasks: results }: Results,
@@ -28,16 +31,16 @@ async function writePlayPage(
 ): Promise<readonly (readonly [string, string])[]> {
   const failed = failedRuns(result);
   if (failed.length === 0 || whyUnplayable(task) !== undefined) return [];
-  // With the compiler, which no other command should wait for.
+  // Imported on demand because it loads the compiler.
   const { renderPlay } = await import('../../play/play-page.ts');
   const file = join(root, '.grade', 'play', `${shortId(task.id)}.html`);
   const page = await renderPlay(root, task, toolkit, { failed });
-  // Code that no longer loads, or a full disk: the report has all else.
-  const isThere =
+  // If the code no longer loads or the disk is full, skip the page. The report is still useful without it.
+  const isWritten =
     typeof page === 'string' &&
-    (await placeFile(file, page).then(
+    (await writeFileWithParents(file, page).then(
       () => true,
       () => false,
     ));
-  return isThere ? failed.map(({ name }) => [name, file] as const) : [];
+  return isWritten ? failed.map(({ name }) => [name, file] as const) : [];
 }

@@ -1,74 +1,74 @@
 import { readFile } from 'node:fs/promises';
 import { resolve } from 'node:path';
 import { inflateRawSync } from 'node:zlib';
-import { namesByHand } from '../../harness/protocol/by-hand.ts';
+import { manualRunNodeIds } from '../../harness/protocol/manual-run.ts';
 import type { Task } from '../../results/model.ts';
-import { placeOfRun, readPlayedRun } from '../../progress/played-run.ts';
+import { readRunSetup, readPlayedRun } from '../../progress/played-run.ts';
 import type { Puzzle } from '../../workbook/puzzle.ts';
-import type { RunToTell } from '../../play/task-of-run.ts';
+import type { RunToReplay } from '../../play/with-replay-task.ts';
 import { shortId } from '../../workbook/task-id.ts';
 import { UsageError } from '../../support/usage-error.ts';
 import { refuseUnplayable } from './playable.ts';
-import { puzzleNamed } from '../commands/puzzle.ts';
+import { requirePuzzle } from '../commands/puzzle.ts';
 import type { Session } from '../session.ts';
 
-interface SavedRun extends RunToTell {
-  /** Where it isn't the learner's code that was played. */
+interface SavedRun extends RunToReplay {
+  /** Set if the run used a puzzle's code instead of the learner's. */
   readonly puzzle?: Puzzle;
 }
 
 interface SavedRunArguments {
-  /** The file that was saved in the page of `grade play`, or what follows # in its address. */
+  /** The path of a file saved from the `grade play` page, or that page's URL fragment. */
   readonly schedule: string;
   readonly seed?: number | undefined;
   readonly test?: string | undefined;
 }
 
-/** A run that somebody has played by hand. */
+/** Reads and validates the hand-played run that `--schedule` names. */
 export async function readSavedRun(
   session: Session,
   task: Task,
-  { schedule: given, seed, test }: SavedRunArguments,
+  { schedule: pathOrFragment, seed, test }: SavedRunArguments,
 ): Promise<SavedRun> {
   refuseUnplayable(task);
   if (seed !== undefined || test !== undefined)
     throw new UsageError(
       "--schedule can't be combined with --seed or --test. The saved run already determines every step.",
     );
-  const [text, called] = await textOfRun(session, given, task);
-  const { puzzle: name, stage } = placeOfRun(text);
-  const puzzle = name === undefined ? undefined : await puzzleNamed(session, name, task);
-  const schedule = readPlayedRun(text, called, {
+  const [text, label] = await readRunText(session, pathOrFragment, task);
+  const { puzzle: name, stage } = readRunSetup(text);
+  const puzzle = name === undefined ? undefined : await requirePuzzle(session, name, task);
+  const schedule = readPlayedRun(text, label, {
     task: task.id,
-    nodes: namesByHand(task.manifest.part, stage),
+    nodes: manualRunNodeIds(task.manifest.part, stage),
     ...(puzzle && { puzzle }),
     stage,
   });
   if (typeof schedule === 'string') throw new UsageError(schedule);
-  return { schedule, source: called, ...(stage && { stage }), ...(puzzle && { puzzle }) };
+  return { schedule, source: label, ...(stage && { stage }), ...(puzzle && { puzzle }) };
 }
 
-/** What a run's file says, or the page's address; and what people call it. */
-async function textOfRun(
+/** Reads a run from a file or URL fragment. Returns its JSON text and a label for messages. */
+async function readRunText(
   session: Session,
-  given: string,
+  pathOrFragment: string,
   task: Task,
 ): Promise<readonly [text: string, called: string]> {
   try {
-    return [await readFile(resolve(session.cwd, given), 'utf8'), given];
+    return [await readFile(resolve(session.cwd, pathOrFragment), 'utf8'), pathOrFragment];
   } catch (error) {
-    const text = unpackedRun(given);
+    const text = decodeFragment(pathOrFragment);
     if (text !== null) return [text, 'This run'];
     throw new UsageError(
-      `${given} can't be read (${(error as NodeJS.ErrnoException).code ?? String(error)}). Pass a file saved from the play page: npx grade replay ${shortId(task.id)} --schedule run.json`,
+      `${pathOrFragment} can't be read (${(error as NodeJS.ErrnoException).code ?? String(error)}). Pass a file saved from the play page: npx grade replay ${shortId(task.id)} --schedule run.json`,
     );
   }
 }
 
-/** What follows # in the page's address; null for anything else. */
-function unpackedRun(given: string): string | null {
+/** Decodes the play page's URL fragment. Returns null if the input is not one. */
+function decodeFragment(pathOrFragment: string): string | null {
   try {
-    const text = inflateRawSync(Buffer.from(given, 'base64url')).toString();
+    const text = inflateRawSync(Buffer.from(pathOrFragment, 'base64url')).toString();
     return text.startsWith('{') ? text : null;
   } catch {
     return null;

@@ -2,8 +2,8 @@ import { stat } from 'node:fs/promises';
 import type { LastRun } from '../../report/last-run.ts';
 import type { Task } from '../../results/model.ts';
 
-/** Whether the learner has saved their file after its last grading. */
-export async function isSavedSince({ submission }: Task, { keptAtMs }: LastRun): Promise<boolean> {
-  const found = await stat(submission).catch(() => null);
-  return found !== null && found.mtimeMs > keptAtMs;
+/** Whether the learner's file was modified after it was last graded. */
+export async function isSavedSince({ submission }: Task, { savedAtMs }: LastRun): Promise<boolean> {
+  const stats = await stat(submission).catch(() => null);
+  return stats !== null && stats.mtimeMs > savedAtMs;
 }

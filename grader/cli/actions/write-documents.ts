@@ -1,27 +1,31 @@
 import { existsSync } from 'node:fs';
 import { mkdir } from 'node:fs/promises';
 import { dirname } from 'node:path';
-import type { Graded } from '../../report/formats/formats.ts';
-import { withoutCommands } from '../../report/formats/github.ts';
+import type { FormatInput } from '../../report/formats/formats.ts';
+import { escapeWorkflowCommands } from '../../report/formats/github.ts';
 import { removeFile, replaceFile } from '../../support/replace-file.ts';
 import { exitCodes, type ExitCode } from '../../results/exit-code.ts';
 import { escapeText } from '../../support/escape.ts';
 import { UsageError } from '../../support/usage-error.ts';
 import { classroomSubmission } from './classroom-submission.ts';
-import type { Document } from './documents.ts';
+import type { OutputDocument } from './documents.ts';
 import type { Session } from '../session.ts';
 import { writePlayPages } from './play-pages.ts';
 import { shownPath } from '../terminal/shown-path.ts';
 
-type Told = Pick<Graded, 'result' | 'seconds'>;
+type TimedResult = Pick<FormatInput, 'result' | 'seconds'>;
 
-/** Writes the documents and says where they are. Answers whether there are all of them: one that can't be written changes no other. */
-export async function writeDocuments(session: Session, documents: readonly Document[], told: Told): Promise<boolean> {
+/** Writes the documents and prints their paths, continuing after a failure. Returns whether all were written. */
+export async function writeDocuments(
+  session: Session,
+  documents: readonly OutputDocument[],
+  graded: TimedResult,
+): Promise<boolean> {
   const { terminal } = session;
   const isPrinted = documents.some(({ file }) => file === null);
   let areWritten = true;
   for (const document of documents) {
-    const problem = await write(session, document, inFormat(session, document, told));
+    const problem = await writeDocument(session, document, createRenderer(session, document, graded));
     const line =
       problem ??
       (document.file === null || !existsSync(document.file)
@@ -34,33 +38,40 @@ export async function writeDocuments(session: Session, documents: readonly Docum
   return areWritten;
 }
 
-function inFormat(session: Session, { format, file }: Document, told: Told): () => Promise<string | null> {
+function createRenderer(
+  session: Session,
+  { format, file }: OutputDocument,
+  graded: TimedResult,
+): () => Promise<string | null> {
   return async () => {
     const submission = classroomSubmission(process.env, new Date());
-    const place =
+    const fileOptions =
       file === null
         ? {}
         : {
             file,
             ...(format.name === 'html' && {
-              players: await writePlayPages(session, told.result),
+              players: await writePlayPages(session, graded.result),
               discovery: await session.loadTasks(),
             }),
           };
-    return format.write({ ...told, root: session.root, ...place, ...(submission && { submission }) });
+    return format.write({ ...graded, root: session.root, ...fileOptions, ...(submission && { submission }) });
   };
 }
 
-/** Writes a text to a document's place; where there must be none, an earlier one is removed. Answers with a sentence when that can't be done. */
-export async function write(
+/**
+ * Writes the rendered text to the document's destination. If the text is null, removes any existing file. Returns an
+ * error message, or null on success.
+ */
+export async function writeDocument(
   { cwd, terminal }: Session,
-  { format, file, option }: Document,
-  textOf: () => Promise<string | null>,
+  { format, file, option }: OutputDocument,
+  render: () => Promise<string | null>,
 ): Promise<string | null> {
   try {
-    const text = await textOf();
+    const text = await render();
     if (file === null) {
-      if (text !== null) terminal.printRaw(format.inert ? withoutCommands(text, format.inert) : text);
+      if (text !== null) terminal.printRaw(format.inert ? escapeWorkflowCommands(text, format.inert) : text);
       return null;
     }
     await mkdir(dirname(file), { recursive: true });
@@ -74,36 +85,41 @@ export async function write(
 }
 
 /**
- * Grades while a course's system waits for a file: it is there from the beginning, and says that there is no grade until there is one. For a
- * system that takes any file for a grade, there is none until then. So whatever ends the grading, the system is told, and no learner is taken to have failed.
+ * Runs `grade` after writing a "no grade" placeholder to each file that a course platform reads. For a platform that
+ * treats any file as a grade, removes the file instead. An aborted grading is thus never mistaken for a failing
+ * submission.
  */
-export async function whileAwaited(
+export async function withGradePlaceholders(
   session: Session,
-  documents: readonly Document[],
+  documents: readonly OutputDocument[],
   grade: () => Promise<ExitCode>,
 ): Promise<ExitCode> {
-  const awaited = documents.filter(({ format, file }) => format.kind === 'grade' && file !== null);
-  const withhold = async (graderError: string): Promise<void> => {
-    for (const document of awaited) {
-      const problem = await write(
+  const gradeFiles = documents.filter(({ format, file }) => format.kind === 'grade' && file !== null);
+  const writePlaceholders = async (graderError: string): Promise<void> => {
+    for (const document of gradeFiles) {
+      const problem = await writeDocument(
         session,
         document,
-        inFormat(session, document, { result: { tasks: [], graderError } }),
+        createRenderer(session, document, { result: { tasks: [], graderError } }),
       );
       if (problem !== null) throw new UsageError(problem);
     }
   };
-  await withhold('The grader stopped before it finished.');
+  await writePlaceholders('The grader stopped before it finished.');
   try {
     return await grade();
   } catch (error) {
-    await withhold(error instanceof Error ? error.message : String(error));
+    await writePlaceholders(error instanceof Error ? error.message : String(error));
     throw error;
   }
 }
 
-/** To a course's system 0 says that it has a grade, whichever that is. */
-export function exitCodeWith(documents: readonly Document[], areWritten: boolean, code: ExitCode): ExitCode {
+/** Adjusts the exit code for course platforms, where 0 means that a grade was produced, even a failing one. */
+export function exitCodeForDocuments(
+  documents: readonly OutputDocument[],
+  areWritten: boolean,
+  code: ExitCode,
+): ExitCode {
   if (documents.every(({ format }) => format.kind !== 'grade')) return code;
   if (!areWritten) return exitCodes.graderError;
   return code === exitCodes.failed || code === exitCodes.notLoaded ? exitCodes.passed : code;

@@ -7,7 +7,7 @@ import { storeWorkbook } from '../testing/store-workbook.ts';
 const book = storeWorkbook();
 const { grade, start, finish } = gradeIn(book);
 
-test('a cluster of the task’s own node, by number of operations', async () => {
+test("runs a cluster of the task's node for a given number of operations", async () => {
   const { code, out, err } = await grade(
     'cluster',
     '10',
@@ -29,7 +29,7 @@ test('a cluster of the task’s own node, by number of operations', async () => 
   expect(JSON.parse(readFileSync(join(folder, 'n2/n2.json'), 'utf8'))).toMatchObject({ node: 'n2', lives: 1 });
 });
 
-test('another program, which dies', async () => {
+test('reports a --bin program that exits unexpectedly', async () => {
   book.write('kv.mjs', `console.error('no store here'); process.exit(5);`);
   const { code, out } = await grade('cluster', '--bin', `${process.execPath} kv.mjs`, '--nodes', '1');
   expect(out).toMatch(/✗ n1 exited with code 5\. Last output: no store here\n/);
@@ -46,14 +46,14 @@ test.each([
   [['cluster', '10', '--rate', '0.5'], /--rate needs a whole number/],
   [['cluster', '--bin', "x 'y"], /quotation mark that isn't closed/],
   [['cluster', '10', '--node', '3'], /Did you mean `--nodes`\?/],
-] as const)('%j', async (args, message) => {
+] as const)('%j is a usage error', async (args, message) => {
   const { code, err } = await grade(...args);
   expect(err).toMatch(message);
   expect(code).toBe(2);
 });
 
-/** Answers init and nothing else, notes its process, and goes on when nobody speaks to it any more. */
-const NOTING = `
+/** A node that replies only to `init`, writes its PID to a file and keeps running after stdin closes. */
+const LINGERING_NODE = `
 import { writeFileSync } from 'node:fs';
 import { createInterface } from 'node:readline';
 setInterval(() => 0, 1000);
@@ -65,9 +65,9 @@ createInterface({ input: process.stdin }).once('line', (line) => {
 `;
 
 test.each(['SIGINT', 'SIGKILL'] as const)(
-  '%s leaves no node behind, not even one that goes on without input',
+  '%s ends every node, even one that ignores the end of its input',
   async (signal) => {
-    book.write('noting.mjs', NOTING);
+    book.write('noting.mjs', LINGERING_NODE);
     const folders = (): readonly string[] =>
       readdirSync(join(book.root, '.grade/cluster')).map((run) => join(book.root, '.grade/cluster', run));
     const before = new Set(existsSync(join(book.root, '.grade/cluster')) ? folders() : []);

@@ -3,9 +3,9 @@ import { mkdirSync } from 'node:fs';
 import { join, relative, resolve } from 'node:path';
 import { clusterLines, exitCodeOfCluster, statusLine } from '../../maelstrom/cluster/cluster-lines.ts';
 import { planFaults } from '../../maelstrom/cluster/fault-plan.ts';
-import { nodeCommand } from '../../maelstrom/cluster/node-command.ts';
+import { parseNodeCommand } from '../../maelstrom/cluster/node-command.ts';
 import {
-  defaultPatience,
+  defaultClusterLimits,
   runCluster,
   type ClusterResult,
   type ClusterSettings,
@@ -13,12 +13,12 @@ import {
 import { exitCodes, type ExitCode } from '../../results/exit-code.ts';
 import { UsageError } from '../../support/usage-error.ts';
 import { interruptible } from '../terminal/interruptible.ts';
-import { SEED_MAX, wholeNumber } from '../options.ts';
-import { preparedNode } from '../actions/prepared-node.ts';
+import { SEED_MAX, requireInteger } from '../options.ts';
+import { compileTaskNode } from '../actions/compile-task-node.ts';
 import type { AddCommand, Session } from '../session.ts';
 
 const STATUS_LINE_MS = 5000;
-/** Memory of one node. */
+/** Heap limit of each node process. */
 const NODE_MB_MAX = 512;
 const RUNS_MAX = 100_000;
 const OPERATIONS_MAX = 1_000_000;
@@ -66,33 +66,33 @@ export const addCluster: AddCommand = (yargs, session, finish) =>
         throw new UsageError(
           'Name a task, as in `grade cluster task-10`, or a program, as in `grade cluster --bin ./my-kv`.',
         );
-      const nodes = wholeNumber('--nodes', args.nodes, 1, 25);
-      const seed = args.seed === undefined ? randomInt(SEED_MAX) : wholeNumber('--seed', args.seed, 0, SEED_MAX);
+      const nodes = requireInteger('--nodes', args.nodes, 1, 25);
+      const seed = args.seed === undefined ? randomInt(SEED_MAX) : requireInteger('--seed', args.seed, 0, SEED_MAX);
       const ids = Array.from({ length: nodes }, (_, i) => `n${i + 1}`);
-      const forMs = wholeNumber('--time', args.time, 1, 3600) * 1000;
-      const numbers = {
+      const forMs = requireInteger('--time', args.time, 1, 3600) * 1000;
+      const baseSettings = {
         nodes: ids,
         seed,
-        clients: wholeNumber('--clients', args.clients ?? 2 * nodes, nodes, 500),
-        keys: wholeNumber('--keys', args.keys, 1, 1000),
-        rate: wholeNumber('--rate', args.rate, 1, 2000),
+        clients: requireInteger('--clients', args.clients ?? 2 * nodes, nodes, 500),
+        keys: requireInteger('--keys', args.keys, 1, 1000),
+        rate: requireInteger('--rate', args.rate, 1, 2000),
         forMs,
-        operationsMax: wholeNumber('--operations', args.operations ?? OPERATIONS_MAX, 1, OPERATIONS_MAX),
+        operationsMax: requireInteger('--operations', args.operations ?? OPERATIONS_MAX, 1, OPERATIONS_MAX),
         plan: args.faults ? planFaults(seed, ids, forMs) : [],
       };
       if (args.bin !== undefined) {
-        const command = nodeCommand(args.bin, session.cwd);
+        const command = parseNodeCommand(args.bin, session.cwd);
         if (!command) throw new UsageError(`--bin '${args.bin}' has a quotation mark that isn't closed.`);
         return finish(
-          await play(session, {
-            ...defaultPatience,
-            ...numbers,
+          await runAndReport(session, {
+            ...defaultClusterLimits,
+            ...baseSettings,
             command: () => command,
-            folder: newFolder(session.root),
+            folder: createRunFolder(session.root),
           }),
         );
       }
-      const prepared = await preparedNode(session, args.task ?? '');
+      const prepared = await compileTaskNode(session, args.task ?? '');
       if (!prepared) return finish(exitCodes.notLoaded);
       const { held, remove } = prepared;
       const command: ClusterSettings['command'] = (_id, dir) => ({
@@ -104,19 +104,26 @@ export const addCluster: AddCommand = (yargs, session, finish) =>
         ],
       });
       try {
-        finish(await play(session, { ...defaultPatience, ...numbers, command, folder: newFolder(session.root) }));
+        finish(
+          await runAndReport(session, {
+            ...defaultClusterLimits,
+            ...baseSettings,
+            command,
+            folder: createRunFolder(session.root),
+          }),
+        );
       } finally {
         remove();
       }
     },
   );
 
-async function play({ root, terminal }: Session, settings: ClusterSettings): Promise<ExitCode> {
+async function runAndReport({ root, terminal }: Session, settings: ClusterSettings): Promise<ExitCode> {
   const { nodes, clients, seed, forMs, folder } = settings;
   terminal.note(
     `${nodes.length} nodes, ${clients} clients, ${forMs / 1000} seconds, seed ${seed} (repeat these faults with --seed ${seed})`,
   );
-  let toldAtMs = 0;
+  let printedAtMs = 0;
   let result: ClusterResult;
   try {
     result = await interruptible((signal) =>
@@ -124,8 +131,8 @@ async function play({ root, terminal }: Session, settings: ClusterSettings): Pro
         signal,
         onStatus: (status) => {
           terminal.status(statusLine(status));
-          if (process.stderr.isTTY || status.atMs - toldAtMs < STATUS_LINE_MS) return;
-          toldAtMs = status.atMs;
+          if (process.stderr.isTTY || status.atMs - printedAtMs < STATUS_LINE_MS) return;
+          printedAtMs = status.atMs;
           terminal.note(statusLine(status));
         },
       }),
@@ -137,12 +144,12 @@ async function play({ root, terminal }: Session, settings: ClusterSettings): Pro
   return exitCodeOfCluster(result);
 }
 
-/** The first that nobody has had; two commands at once get two. */
-function newFolder(root: string): string {
-  const all = join(root, '.grade', 'cluster');
-  mkdirSync(all, { recursive: true });
+/** Creates the lowest-numbered unused run folder. `mkdir` is atomic, so concurrent commands get different folders. */
+function createRunFolder(root: string): string {
+  const parent = join(root, '.grade', 'cluster');
+  mkdirSync(parent, { recursive: true });
   for (let run = 1; run <= RUNS_MAX; run++) {
-    const folder = resolve(all, String(run));
+    const folder = resolve(parent, String(run));
     try {
       mkdirSync(folder);
       return folder;
@@ -150,5 +157,5 @@ function newFolder(root: string): string {
       if ((error as NodeJS.ErrnoException).code !== 'EEXIST') throw error;
     }
   }
-  throw new UsageError(`There are ${RUNS_MAX} runs in ${all}; remove some of them.`);
+  throw new UsageError(`There are ${RUNS_MAX} runs in ${parent}; remove some of them.`);
 }

@@ -7,11 +7,11 @@ const { grade } = gradeIn(book);
 const page = (title: string, column: string): string =>
   `# ${title}\n\n| | Raft | ${column} |\n|---|---|---|\n| Cost | one | two |\n\n**Verdict.** Either.\n`;
 
-test('without any, it says so', async () => {
+test('reports that the workbook has no comparisons', async () => {
   expect((await grade('compare')).err).toContain('There are no comparisons in this workbook yet.');
 });
 
-test('the list, one of them, and several about a word', async () => {
+test('lists all comparisons, shows a unique match and lists multiple matches', async () => {
   book.write('tasks/comparisons/raft-paxos.md', page('Raft, Paxos', 'Paxos'));
   book.write('tasks/comparisons/raft-pbft.md', page('Raft, PBFT', 'PBFT'));
   const list = await grade('compare');
@@ -24,7 +24,7 @@ test('the list, one of them, and several about a word', async () => {
   expect(both.out).toContain('npx grade compare raft-paxos');
 });
 
-test('--json gives the tables', async () => {
+test('--json prints the tables', async () => {
   const { out } = await grade('compare', 'raft-pbft', '--json');
   expect(JSON.parse(out)).toMatchObject({
     format: 'the-consensus/comparisons',
@@ -32,7 +32,7 @@ test('--json gives the tables', async () => {
   });
 });
 
-test('a mistyped one is a wrong usage', async () => {
+test('suggests a correction for a mistyped topic', async () => {
   const { code, out, err } = await grade('compare', 'pbtf');
   expect({ code, out }).toEqual({ code: 2, out: '' });
   expect(err).toContain('Did you mean `pbft`?');

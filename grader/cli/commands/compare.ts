@@ -1,8 +1,8 @@
 import { readComparisons } from '../../study/comparison.ts';
-import { comparisonsAbout } from '../../study/comparisons-about.ts';
+import { searchComparisons } from '../../study/search-comparisons.ts';
 import { comparisonLines, comparisonListLines } from '../../report/terminal/comparison-lines.ts';
 import { exitCodes } from '../../results/exit-code.ts';
-import { jsonComparisons } from '../../report/json-reading.ts';
+import { jsonComparisons } from '../../report/json-study.ts';
 import { UsageError } from '../../support/usage-error.ts';
 import type { AddCommand, Session } from '../session.ts';
 import { reportOptions } from '../terminal/terminal.ts';
@@ -34,7 +34,7 @@ async function compare({ root, terminal }: Session, topic: string, json: boolean
   const options = reportOptions(root, terminal);
   const comparisons = await readComparisons(root);
   if (comparisons.length === 0) throw new UsageError('There are no comparisons in this workbook yet.');
-  const found = topic === '' ? comparisons : comparisonsAbout(topic, comparisons);
+  const found = topic === '' ? comparisons : searchComparisons(topic, comparisons);
   if (typeof found === 'string') throw new UsageError(found);
   const [only, ...others] = found;
   if (json) terminal.printRaw(jsonComparisons(found));

@@ -4,35 +4,35 @@ import { expect, test } from 'vitest';
 import { commandWords } from '../../workbook/command-words.ts';
 import { copyTask } from '../../testing/copy-task.ts';
 import { emptyWorkbook } from '../../testing/workbook.ts';
-import { COMPLETE } from './completion.ts';
+import { COMPLETE_FLAG } from './completion.ts';
 import { gradeIn } from '../testing/grade-in.ts';
 
 const book = emptyWorkbook();
 const { grade } = gradeIn(book);
 for (const task of ['task-03-commitment', 'task-12-paxos-accept']) copyTask(book, task);
 
-/** What a line may go on with. */
+/** Returns the completions for the last of `words`. */
 async function complete(...words: string[]): Promise<string[]> {
-  const { code, out, err } = await grade(COMPLETE, 'grade', ...words);
+  const { code, out, err } = await grade(COMPLETE_FLAG, 'grade', ...words);
   expect({ code, err }).toEqual({ code: 0, err: '' });
   return out.split('\n').filter((line) => line !== '');
 }
 
-test('a first word is a command or a task', async () => {
+test('completes the first word to a command or a task', async () => {
   const all = await complete('');
   expect(all).toEqual(expect.arrayContaining([...commandWords, 'all', 'task-03-commitment', 'task-12-paxos-accept']));
   expect(all.filter((word) => /[ :$]/.test(word))).toEqual([]);
   expect(await complete('deb')).toEqual(['debug']);
 });
 
-test('a task goes on by its folder, or by its number', async () => {
+test('completes a task by folder name or number', async () => {
   expect(await complete('replay', 'task-0')).toEqual(['task-03-commitment']);
   expect(await complete('hint', '1')).toEqual(['12']);
   expect(await complete('0')).toEqual(['03']);
   expect(await complete('task-12-paxos-accept', 'task-0')).toEqual(['task-03-commitment']);
 });
 
-test('a dash asks for the options of the command', async () => {
+test("completes a command's options, subcommands and formats", async () => {
   expect(await complete('solution', '3', '--d')).toEqual(['--design']);
   expect(await complete('debug', '3', '--')).toEqual(expect.arrayContaining(['--seed', '--test', '--port']));
   expect(await complete('debug', '3', '--des')).toEqual([]);
@@ -40,15 +40,15 @@ test('a dash asks for the options of the command', async () => {
   expect(await complete('report', '--format', 'gr')).toEqual(['gradescope']);
 });
 
-test('the script for bash does all of it in a shell', async () => {
+test('the bash script defines `grade` and its completion', async () => {
   const { code, out } = await grade('completion', 'bash');
   expect(code).toBe(0);
-  const ask = `${out}\nCOMP_WORDS=(grade solution task-03); COMP_CWORD=2; _grade_complete; printf '%s\\n' "\${COMPREPLY[@]}"`;
-  expect(execFileSync('bash', ['-c', ask], { encoding: 'utf8' })).toBe('task-03-commitment\n');
+  const script = `${out}\nCOMP_WORDS=(grade solution task-03); COMP_CWORD=2; _grade_complete; printf '%s\\n' "\${COMPREPLY[@]}"`;
+  expect(execFileSync('bash', ['-c', script], { encoding: 'utf8' })).toBe('task-03-commitment\n');
   expect(execFileSync('bash', ['-c', `${out}\ngrade --version`], { encoding: 'utf8' })).toMatch(/^\d+\.\d+\.\d+\n$/);
 });
 
-test('the scripts of the other shells are sound where those shells are, and name the grader', async () => {
+test('the zsh and fish scripts name the grader and parse if the shell is installed', async () => {
   for (const shell of ['zsh', 'fish']) {
     const { out } = await grade('completion', shell);
     expect(out).toContain(join(book.root, 'grader/bin/grade.js'));
@@ -57,7 +57,7 @@ test('the scripts of the other shells are sound where those shells are, and name
   }
 });
 
-test('a shell that nobody knows is named', async () => {
+test('lists the supported shells for an unknown one', async () => {
   const { code, err } = await grade('completion', 'csh');
   expect(code).toBe(2);
   expect(err).toContain('bash, zsh, fish');
@@ -77,8 +77,8 @@ test.each([
   [['debgu', '3'], '`debug`'],
   [['completions'], '`completion`'],
   [['task-03-comitment'], '`task-03-commitment`'],
-] as const)('%j is a slip that is understood', async (args, meant) => {
+] as const)('suggests a correction for the typo in %j', async (args, suggestion) => {
   const { code, err } = await grade(...args);
   expect(code).toBe(2);
-  expect(err).toContain(`Did you mean ${meant}?`);
+  expect(err).toContain(`Did you mean ${suggestion}?`);
 });

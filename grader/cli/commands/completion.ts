@@ -1,18 +1,18 @@
 import { basename, join } from 'node:path';
 import type { Argv } from 'yargs';
-import { playableTasks } from '../../harness/protocol/known.ts';
+import { playableTasks } from '../../harness/protocol/registry.ts';
 import { availableCommands } from '../../workbook/command-words.ts';
 import { formats } from '../../report/formats/formats.ts';
 import { exitCodes } from '../../results/exit-code.ts';
-import { isSealed } from '../../workbook/sealed-files.ts';
+import { hasArchive } from '../../workbook/archive.ts';
 import { UsageError } from '../../support/usage-error.ts';
 import type { AddCommand, Session } from '../session.ts';
 
-/** First word of the question that the script asks at each press of the Tab key; the words of the line follow. */
-export const COMPLETE = '--complete-line';
+/** The hidden flag that the shell scripts pass on each Tab press, followed by the words typed so far. */
+export const COMPLETE_FLAG = '--complete-line';
 
-/** Commands whose words are something else than tasks. */
-const withoutTasks = new Set(['class', 'compare', 'concepts', 'import']);
+/** Commands whose positional arguments are not tasks. */
+const commandsWithoutTasks = new Set(['class', 'compare', 'concepts', 'import']);
 
 const shells = ['bash', 'zsh', 'fish'] as const;
 type Shell = (typeof shells)[number];
@@ -32,13 +32,16 @@ export const addCompletion: AddCommand = (yargs, session, finish) =>
       if (!isShell(shell))
         throw new UsageError(`Completion is not available for \`${shell}\`. Supported shells: ${shells.join(', ')}.`);
       session.terminal.printRaw(
-        scripts[shell](quoted(process.execPath), quoted(join(session.root, 'grader', 'bin', 'grade.js'))),
+        scripts[shell](shellQuote(process.execPath), shellQuote(join(session.root, 'grader', 'bin', 'grade.js'))),
       );
       finish(exitCodes.passed);
     },
   );
 
-/** The words that a line may go on with: commands, options as the help tells them, and tasks wherever a word may be one. */
+/**
+ * Returns the completions for the line's last word: commands, options (parsed from the help text), option values or
+ * tasks.
+ */
 export async function completionsOf(
   session: Session,
   parser: Argv,
@@ -48,24 +51,27 @@ export async function completionsOf(
   const current = line.at(-1) ?? '';
   if (line.at(-2) === '--format') return formats.map(({ name }) => name).filter((name) => name.startsWith(current));
   if (line.at(-2) === '--puzzle') {
-    const { puzzlesIn } = await import('../../authoring/puzzles.ts');
+    const { loadPuzzles: puzzlesIn } = await import('../../authoring/puzzles.ts');
     return (await puzzlesIn(root, playableTasks())).map(({ name }) => name).filter((name) => name.startsWith(current));
   }
   const [first = '', second] = line.slice(0, -1);
-  const words = availableCommands(isSealed(root));
+  const words = availableCommands(hasArchive(root));
   const command = words.find((word) => word === first);
   const help = await helpOf(parser, [
     ...(command ? [command] : []),
     ...(command === 'dev' && second !== undefined ? [second] : []),
   ]);
-  const found = current.startsWith('-')
+  const candidates = current.startsWith('-')
     ? [...help.matchAll(/^ +(?:-\w, )?(--[\w-]+)/gm)].map(([, option = '']) => option)
     : command === 'dev' && second === undefined
       ? [...help.matchAll(/^ {2}grade dev (\w+)/gm)].map(([, name = '']) => name)
       : command === 'completion'
         ? shells
-        : [...(first === '' ? words : []), ...(withoutTasks.has(first) ? [] : await taskWords(session, current))];
-  return [...new Set(found)].filter((word) => word.startsWith(current));
+        : [
+            ...(first === '' ? words : []),
+            ...(commandsWithoutTasks.has(first) ? [] : await taskCompletions(session, current)),
+          ];
+  return [...new Set(candidates)].filter((word) => word.startsWith(current));
 }
 
 async function helpOf(parser: Argv, command: readonly string[]): Promise<string> {
@@ -76,8 +82,8 @@ async function helpOf(parser: Argv, command: readonly string[]): Promise<string>
   return help;
 }
 
-/** By number for whoever has begun one, else by folder. */
-async function taskWords(session: Session, current: string): Promise<readonly string[]> {
+/** Returns task numbers if the word starts with a digit, otherwise folder names and `all`. */
+async function taskCompletions(session: Session, current: string): Promise<readonly string[]> {
   const { tasks } = await session.loadTasks();
   const folders = tasks.map(({ id }) => id);
   if (!/^\d/.test(current)) return [...folders, 'all'];
@@ -95,30 +101,30 @@ function isShell(shell: string): shell is Shell {
   return shells.some((one) => one === shell);
 }
 
-/** For all three shells. */
-function quoted(path: string): string {
+/** Quotes a path for bash, zsh and fish. */
+function shellQuote(path: string): string {
   return `'${path.replaceAll("'", `'\\''`)}'`;
 }
 
-/** npx takes a second to start: the scripts call the grader directly. */
+/** The scripts call the grader directly, because npx takes a second to start. */
 const scripts: Readonly<Record<Shell, (node: string, grader: string) => string>> = {
   bash: (node, grader) => `grade() { ${node} ${grader} "$@"; }
 _grade_complete() {
   local IFS=$'\\n'
-  COMPREPLY=($(grade ${COMPLETE} "\${COMP_WORDS[@]:0:COMP_CWORD+1}" 2>/dev/null))
+  COMPREPLY=($(grade ${COMPLETE_FLAG} "\${COMP_WORDS[@]:0:COMP_CWORD+1}" 2>/dev/null))
 }
 complete -o default -F _grade_complete grade
 `,
   zsh: (node, grader) => `grade() { ${node} ${grader} "$@"; }
 _grade_complete() {
   local -a found
-  found=("\${(@f)$(grade ${COMPLETE} "\${(@)words[1,CURRENT]}" 2>/dev/null)}")
+  found=("\${(@f)$(grade ${COMPLETE_FLAG} "\${(@)words[1,CURRENT]}" 2>/dev/null)}")
   compadd -a found
 }
 (( $+functions[compdef] )) || { autoload -Uz compinit && compinit; }
 compdef _grade_complete grade
 `,
   fish: (node, grader) => `function grade; ${node} ${grader} $argv; end
-complete -f -c grade -a '(grade ${COMPLETE} (commandline -opc) (commandline -ct) 2>/dev/null)'
+complete -f -c grade -a '(grade ${COMPLETE_FLAG} (commandline -opc) (commandline -ct) 2>/dev/null)'
 `,
 };

@@ -5,13 +5,13 @@ import { gradeIn } from '../testing/grade-in.ts';
 const book = fixtureWorkbook([]);
 const { grade } = gradeIn(book);
 
-test('without a glossary it says so', async () => {
+test('reports a missing glossary', async () => {
   const { code, err } = await grade('concepts');
   expect(code).toBe(2);
   expect(err).toContain('tasks/glossary.md');
 });
 
-test('all terms, one of them, and a mistyped one', async () => {
+test('lists all terms, explains one and suggests a correction for a typo', async () => {
   book.write(
     'tasks/glossary.md',
     '## ballot\n\nA number. It grows.\n\n- Source: Lamport\n- Tasks: [11](task-11-a/README.md)\n\n## quorum\n\nA set. Two overlap.\n\n- Source: Raft\n- Tasks: [3](task-03-b/README.md)\n',
@@ -25,7 +25,7 @@ test('all terms, one of them, and a mistyped one', async () => {
   expect(mistyped.err).toContain('Did you mean `ballot`?');
 });
 
-test('--json gives the entries', async () => {
+test('--json prints the entries', async () => {
   const { out } = await grade('concepts', 'quorum', '--json');
   expect(JSON.parse(out)).toEqual({
     format: 'the-consensus/concepts',

@@ -1,7 +1,7 @@
-import { entriesAbout, readGlossary } from '../../study/glossary.ts';
+import { searchGlossary, readGlossary } from '../../study/glossary.ts';
 import { exitCodes } from '../../results/exit-code.ts';
 import { glossaryLines, glossaryListLines } from '../../report/terminal/glossary-lines.ts';
-import { jsonConcepts } from '../../report/json-reading.ts';
+import { jsonConcepts } from '../../report/json-study.ts';
 import { UsageError } from '../../support/usage-error.ts';
 import type { AddCommand, Session } from '../session.ts';
 import { reportOptions } from '../terminal/terminal.ts';
@@ -34,7 +34,7 @@ async function explain({ root, terminal }: Session, word: string, json: boolean)
   const glossary = await readGlossary(root);
   if (glossary.length === 0)
     throw new UsageError('This workbook has no glossary: tasks/glossary.md is missing, or empty.');
-  const found = word === '' ? glossary : entriesAbout(word, glossary);
+  const found = word === '' ? glossary : searchGlossary(word, glossary);
   if (typeof found === 'string') throw new UsageError(found);
   if (json) terminal.printRaw(jsonConcepts(found));
   else terminal.print(word === '' ? glossaryListLines(found, options) : glossaryLines(found, options));

@@ -14,9 +14,9 @@ import { copyTask } from '../../testing/copy-task.ts';
 import { emptyWorkbook } from '../../testing/workbook.ts';
 import { createSession } from '../session.ts';
 import { debugTest } from './debug.ts';
-import { fakeSeat } from '../testing/fake-seat.ts';
+import { createFakeTerminal } from '../testing/fake-terminal.ts';
 import { gradeIn } from '../testing/grade-in.ts';
-import { connectInspector, type InspectorClient, type Stop } from '../testing/inspector-client.ts';
+import { connectInspector, type InspectorClient, type PauseLocation } from '../testing/inspector-client.ts';
 
 const task = 'task-03-commitment';
 const file = `tasks/${task}/commitment.ts`;
@@ -26,7 +26,7 @@ copyTask(book, task, /Figure 8|by counting its copies|no sooner and no later/);
 const starter = readFileSync(join(book.root, file), 'utf8');
 const reference = readFileSync(join(book.root, 'solutions', task, 'commitment.ts'), 'utf8');
 const condition = ' && termAt(candidate) === currentTerm';
-/** Copies of earlier terms' entries are counted. */
+/** A faulty solution that commits entries of earlier terms by counting replicas. */
 const wrong = reference.replace(condition, '');
 const lineOf = (text: string, part: string): number => text.slice(0, text.indexOf(part)).split('\n').length;
 
@@ -35,16 +35,16 @@ afterEach(() => {
   for (const child of running.splice(0)) child.kill('SIGKILL');
 });
 
-interface Debugged {
+interface DebugSession {
   readonly child: ChildProcess;
   readonly client: InspectorClient;
-  /** What was printed until it waited. */
+  /** The output up to the point where the command waits for a debugger. */
   readonly out: string;
   readonly ended: ReturnType<typeof finish>;
 }
 
-/** Runs the command until it waits, and connects. */
-async function debug(...args: string[]): Promise<Debugged> {
+/** Starts `grade debug` and attaches an inspector client. */
+async function debug(...args: string[]): Promise<DebugSession> {
   const child = start(['debug', '3', '--port', '0', ...args]);
   running.push(child);
   let out = '';
@@ -60,19 +60,19 @@ async function debug(...args: string[]): Promise<Debugged> {
   return { child, client: await connectInspector(await url), out, ended };
 }
 
-/** From the `debugger` statement to the call, and into it. */
-async function stepIntoYours(client: InspectorClient): Promise<Stop> {
-  expect(await client.stopped()).toMatchObject({
+/** Steps from the `debugger` statement into the learner's function. */
+async function stepIntoLearnerCode(client: InspectorClient): Promise<PauseLocation> {
+  expect(await client.waitForPause()).toMatchObject({
     functionName: 'callYours',
     source: expect.stringContaining('step-into-your-code.mjs') as unknown,
   });
   await client.send('Debugger.stepInto');
-  await client.stopped();
+  await client.waitForPause();
   await client.send('Debugger.stepInto');
-  return client.stopped();
+  return client.waitForPause();
 }
 
-async function valueOf(client: InspectorClient, { callFrameId }: Stop, expression: string): Promise<unknown> {
+async function evaluate(client: InspectorClient, { callFrameId }: PauseLocation, expression: string): Promise<unknown> {
   const { result } = await client.send('Debugger.evaluateOnCallFrame', {
     callFrameId,
     expression,
@@ -81,11 +81,11 @@ async function valueOf(client: InspectorClient, { callFrameId }: Stop, expressio
   return (result as { value: unknown }).value;
 }
 
-test('a simulated run stops before the call that breaks the rule, one step away from the learner’s file', async () => {
+test('pauses a simulated run just before the call that violates the rule', async () => {
   book.write(file, wrong);
   const { client, out, ended } = await debug('--test', 'when the old entry', '--seed', '2');
   expect(out).toContain('Broken at event');
-  const stop = await stepIntoYours(client);
+  const stop = await stepIntoLearnerCode(client);
   expect(stop).toMatchObject({
     functionName: 'nextCommitIndex',
     source: pathToFileURL(join(book.root, file)).href,
@@ -93,7 +93,7 @@ test('a simulated run stops before the call that breaks the rule, one step away 
   });
   // Fig. 8(c): in term 4, entry 2 of term 2 is on a majority.
   expect(
-    await valueOf(
+    await evaluate(
       client,
       stop,
       '[view.currentTerm, view.commitIndex, quorumMatch(view), view.termAt(quorumMatch(view))]',
@@ -105,7 +105,7 @@ test('a simulated run stops before the call that breaks the rule, one step away 
   expect(all).toContain('The run has finished.');
 });
 
-test('without a word more it is the last failure: here a table’s call, with what it was given', async () => {
+test("defaults to the last failure, here a unit test's call with its arguments", async () => {
   book.write(file, wrong);
   expect((await grade('debug', '3')).out).toContain('task-03 has not been graded yet');
   const { root, toolkit } = book;
@@ -123,13 +123,13 @@ test('without a word more it is the last failure: here a table’s call, with wh
   const { client, out } = await debug();
   expect(out).toContain('✗ commits nothing of an earlier term by counting its copies');
   expect(out.replaceAll('\n', ' ')).toContain('before the call of your code that gives the wrong answer');
-  const stop = await stepIntoYours(client);
+  const stop = await stepIntoLearnerCode(client);
   expect(stop).toMatchObject({ functionName: 'nextCommitIndex', source: pathToFileURL(join(book.root, file)).href });
-  expect(await valueOf(client, stop, '[view.currentTerm, view.commitIndex, view.termAt(2)]')).toEqual([4, 1, 2]);
+  expect(await evaluate(client, stop, '[view.currentTerm, view.commitIndex, view.termAt(2)]')).toEqual([4, 1, 2]);
   client.close();
 });
 
-test('an exploration stops at the last step of its counterexample', async () => {
+test('pauses an exploration at the last step of its counterexample', async () => {
   book.write(
     file,
     reference.replace(
@@ -140,20 +140,20 @@ test('an exploration stops at the last step of its counterexample', async () => 
   const { client, out } = await debug('--test', 'no sooner and no later');
   expect(out).toContain('found after');
   expect(out).toContain('during which this happens');
-  const stop = await stepIntoYours(client);
+  const stop = await stepIntoLearnerCode(client);
   expect(stop.functionName).toBe('nextCommitIndex');
-  // One server alone holds what is about to be committed.
+  // The entry about to be committed is stored on only one server.
   expect(
-    await valueOf(client, stop, 'view.lastDurableSelf > view.commitIndex && quorumMatch(view) === view.commitIndex'),
+    await evaluate(client, stop, 'view.lastDurableSelf > view.commitIndex && quorumMatch(view) === view.commitIndex'),
   ).toBe(true);
 });
 
-test('a call that never comes back is stopped before, too', async () => {
+test('pauses before a call that never returns', async () => {
   book.write(file, reference.replace('const candidate =', 'while (currentTerm > 3);\n  const candidate ='));
   const [found] = (await discover(book.root)).tasks;
   const hanging = found?.manifest.tests.find(({ name }) => name.includes('when the new entry'));
   if (!found || !hanging) throw new Error('There is no such test.');
-  const { terminal, screen, sees } = fakeSeat();
+  const { terminal, screen, waitForText } = createFakeTerminal();
   const silenceMsMax = 1500;
   const ended = debugTest(
     createSession({ root: book.root, cwd: book.root, toolkit: book.toolkit, terminal }),
@@ -162,25 +162,25 @@ test('a call that never comes back is stopped before, too', async () => {
     0,
     { silenceMsMax, hangReportMsMax: 0 },
   );
-  await sees(/ws:[^]*Ctrl-C/);
+  await waitForText(/ws:[^]*Ctrl-C/);
   expect(screen()).toContain('that did not return');
   const client = await connectInspector(/ws:\/\/\S+/.exec(screen())?.[0] ?? '');
-  // Longer than code that nobody debugs may be silent here: by the clock, three times its processor time.
+  // Wait past the wall-clock timeout (three times the CPU limit) to show that it is disabled while debugging.
   await setTimeout(3 * silenceMsMax + 500);
-  const stop = await stepIntoYours(client);
-  expect(await valueOf(client, stop, 'view.currentTerm')).toBe(4);
-  process.kill((await valueOf(client, stop, 'process.pid')) as number, 'SIGKILL');
+  const stop = await stepIntoLearnerCode(client);
+  expect(await evaluate(client, stop, 'view.currentTerm')).toBe(4);
+  process.kill((await evaluate(client, stop, 'process.pid')) as number, 'SIGKILL');
   expect(await ended).toBe(exitCodes.failed);
 });
 
-test('a seed alone leads to the first simulated test that fails with it', async () => {
+test('--seed alone selects the first simulated test that fails with it', async () => {
   book.write(file, wrong);
   const { client, out } = await debug('--seed', '2');
   expect(out).toContain('seed 2');
-  expect((await stepIntoYours(client)).source).toBe(pathToFileURL(join(book.root, file)).href);
+  expect((await stepIntoLearnerCode(client)).source).toBe(pathToFileURL(join(book.root, file)).href);
 });
 
-test('a run that was played by hand stops in its last step where no rule breaks', async () => {
+test('pauses a hand-played run at its last step if no rule is violated', async () => {
   book.write(file, reference);
   const choices = [
     ...['S1', 'S2', 'S3'].map((node) => ({ do: 'start', node })),
@@ -193,7 +193,7 @@ test('a run that was played by hand stops in its last step where no rule breaks'
     { do: 'written', node: 'S1' },
     { do: 'deliver', cause: 9, to: 'S2', nth: 0 },
     { do: 'written', node: 'S2' },
-    // S1 hears that a majority has its entry.
+    // S1 learns that a majority has its entry.
     { do: 'deliver', cause: 12, to: 'S1', nth: 0 },
   ];
   book.write(
@@ -202,30 +202,30 @@ test('a run that was played by hand stops in its last step where no rule breaks'
   );
   const { client, out } = await debug('--schedule', 'run.json');
   expect(out).toContain('No rule breaks');
-  const stop = await stepIntoYours(client);
+  const stop = await stepIntoLearnerCode(client);
   expect(stop.source).toBe(pathToFileURL(join(book.root, file)).href);
-  expect(await valueOf(client, stop, 'arguments[0].commitIndex')).toBe(0);
+  expect(await evaluate(client, stop, 'arguments[0].commitIndex')).toBe(0);
   client.close();
 });
 
-test('whoever ends the command, however, leaves no process behind', async () => {
+test('leaves no process behind after SIGINT or SIGKILL', async () => {
   book.write(file, wrong);
   for (const [signal, code] of [
     ['SIGINT', 130],
     ['SIGKILL', null],
   ] as const) {
     const { child, client, ended } = await debug('--test', 'by counting its copies');
-    await client.stopped();
+    await client.waitForPause();
     const { result } = await client.send('Runtime.evaluate', { expression: 'process.pid', returnByValue: true });
     const pid = (result as { value: number }).value;
-    expect(isThere(pid)).toBe(true);
+    expect(isAlive(pid)).toBe(true);
     child.kill(signal);
     expect((await ended).code).toBe(code);
-    await expect.poll(() => isThere(pid), { timeout: 20_000 }).toBe(false);
+    await expect.poll(() => isAlive(pid), { timeout: 20_000 }).toBe(false);
   }
 });
 
-function isThere(pid: number): boolean {
+function isAlive(pid: number): boolean {
   try {
     process.kill(pid, 0);
     return true;
@@ -234,7 +234,7 @@ function isThere(pid: number): boolean {
   }
 }
 
-test('where there is nothing to stop at, that is said', async () => {
+test('explains why there is nothing to debug', async () => {
   book.write(file, reference);
   expect(await grade('debug', '3', '--test', 'when the old entry')).toMatchObject({
     code: 0,
@@ -255,7 +255,7 @@ test('where there is nothing to stop at, that is said', async () => {
   });
 });
 
-test('a port that is taken is named', async () => {
+test('reports a port that is in use', async () => {
   book.write(file, wrong);
   const server = createServer().listen(0, '127.0.0.1');
   await once(server, 'listening');
@@ -269,13 +269,13 @@ test('a port that is taken is named', async () => {
 test.each([
   [['debug', '3', '--port', '99999'], '--port needs a whole number'],
   [['debug', '3', '--test', 'nothing of the kind'], 'No test of this task is named'],
-] as const)('%j is a wrong usage', async (args, sentence) => {
+] as const)('%j is a usage error', async (args, message) => {
   const { code, err } = await grade(...args);
   expect(code).toBe(2);
-  expect(err).toContain(sentence);
+  expect(err).toContain(message);
 });
 
-test('VS Code’s launch configuration runs this command on the open file’s task, and attaches where it waits', () => {
+test("the VS Code launch configuration debugs the open file's task and attaches to the same port", () => {
   const root = fileURLToPath(new URL('../../..', import.meta.url));
   const { configurations } = JSON.parse(readFileSync(join(root, '.vscode/launch.json'), 'utf8')) as {
     configurations: { program: string; args: string[]; attachSimplePort: number }[];

@@ -3,24 +3,24 @@ import { debugRun, type DebugRequest } from '../../runner/debug.ts';
 import { isNotWritten } from '../../results/is-not-written.ts';
 import { readLastRun } from '../../report/last-run.ts';
 import type { ManifestTest, Task, TestResult } from '../../results/model.ts';
-import { withTaskOfRun } from '../../play/task-of-run.ts';
-import { DEBUG_PORT, waitingLines } from '../../report/terminal/debug-lines.ts';
+import { withReplayTask } from '../../play/with-replay-task.ts';
+import { DEBUG_PORT, attachDebuggerLines } from '../../report/terminal/debug-lines.ts';
 import { exitCodes, type ExitCode } from '../../results/exit-code.ts';
 import { testLines } from '../../report/terminal/replay-lines.ts';
 import type { Limits } from '../../runner/limits.ts';
 import { shortId } from '../../workbook/task-id.ts';
 import { UsageError } from '../../support/usage-error.ts';
-import { chosenTask } from '../actions/chosen-tasks.ts';
+import { resolveTask } from '../actions/resolve-tasks.ts';
 import { interruptible } from '../terminal/interruptible.ts';
-import { notLoaded } from '../actions/not-loaded.ts';
-import { runOptions, suiteOptions, wholeNumber } from '../options.ts';
+import { reportLoadError } from '../actions/report-load-error.ts';
+import { runOptions, suiteOptions, requireInteger } from '../options.ts';
 import { readSavedRun } from '../actions/saved-run.ts';
-import { say } from '../terminal/say.ts';
+import { printMessage } from '../terminal/print-message.ts';
 import type { AddCommand, Session } from '../session.ts';
 import { shownPath } from '../terminal/shown-path.ts';
 import { reportOptions } from '../terminal/terminal.ts';
-import { testAgain } from '../actions/test-again.ts';
-import { wantedTests } from '../actions/wanted-tests.ts';
+import { rerunTests } from '../actions/rerun-tests.ts';
+import { resolveTestNames } from '../actions/resolve-test-names.ts';
 
 const PORT_MAX = 65_535;
 
@@ -58,93 +58,100 @@ export const addDebug: AddCommand = (yargs, session, finish) =>
           ['$0 debug task-05 --schedule run.json', 'Debug a run saved from the play page'],
         ]),
     async (args) => {
-      const port = wholeNumber('--port', args.port, 0, PORT_MAX);
-      const task = await chosenTask(session, args.task, 'grade debug task-03');
+      const port = requireInteger('--port', args.port, 0, PORT_MAX);
+      const task = await resolveTask(session, args.task, 'grade debug task-03');
       if (args.schedule !== undefined)
-        return finish(await debugPlayed(session, task, { ...args, schedule: args.schedule }, port));
-      const target = await targetOf(session, task, args);
+        return finish(await debugSavedRun(session, task, { ...args, schedule: args.schedule }, port));
+      const target = await resolveTarget(session, task, args);
       finish(typeof target === 'number' ? target : await debugTest(session, task, target, port));
     },
   );
 
 /** The test to debug, and the seed of its run. */
-interface Target {
+interface DebugTarget {
   readonly test: ManifestTest;
   readonly seed: number;
-  /** Stops at the last step where all goes well. */
+  /** If the test passes, pause at the last call of the learner's code. */
   readonly orLastStep?: boolean;
 }
 
-interface Asked {
+interface TargetArguments {
   readonly seed?: number | undefined;
   readonly test?: string | undefined;
 }
 
-/** What is meant; or, where there is nothing to debug, the exit code: that has been said. */
-async function targetOf(session: Session, task: Task, asked: Asked): Promise<Target | ExitCode> {
-  const { seed, test } = asked;
-  const tests = wantedTests(task, test);
+/**
+ * Picks the test and seed from the options or the last failure. If there is nothing to debug, prints the reason and
+ * returns an exit code.
+ */
+async function resolveTarget(session: Session, task: Task, args: TargetArguments): Promise<DebugTarget | ExitCode> {
+  const { seed, test } = args;
+  const tests = resolveTestNames(task, test);
   const [name = ''] = tests;
-  const last = (await readLastRun(session.root, task.id))?.result.tests ?? [];
-  if (test !== undefined) return targetNamed(task, name, seed ?? last.find((one) => one.name === name)?.failure?.seed);
-  if (seed !== undefined) return firstFailing(session, task, seed);
-  const failed = last.find(({ failure, verdict }) => failure && verdict !== 'grader-error');
+  const lastResults = (await readLastRun(session.root, task.id))?.result.tests ?? [];
+  if (test !== undefined)
+    return targetNamed(task, name, seed ?? lastResults.find((one) => one.name === name)?.failure?.seed);
+  if (seed !== undefined) return findFirstFailing(session, task, seed);
+  const failed = lastResults.find(({ failure, verdict }) => failure && verdict !== 'grader-error');
   if (failed && task.manifest.tests.some((one) => one.name === failed.name))
     return targetNamed(task, failed.name, failed.failure?.seed);
-  const shown = shortId(task.id);
-  const why = last.length === 0 ? `${shown} has not been graded yet` : `Nothing failed when ${shown} was last graded`;
-  say(
+  const taskName = shortId(task.id);
+  const reason =
+    lastResults.length === 0
+      ? `${taskName} has not been graded yet`
+      : `Nothing failed when ${taskName} was last graded`;
+  printMessage(
     session,
-    `${why}, so there is no failure to debug. Grade it first: npx grade ${shown}. Or name a seed or a test: npx grade debug ${shown} --seed 7`,
+    `${reason}, so there is no failure to debug. Grade it first: npx grade ${taskName}. Or name a seed or a test: npx grade debug ${taskName} --seed 7`,
   );
   return exitCodes.failed;
 }
 
-function targetNamed({ manifest }: Task, name: string, seed: number | undefined): Target {
+function targetNamed({ manifest }: Task, name: string, seed: number | undefined): DebugTarget {
   const test = manifest.tests.find((one) => one.name === name);
   if (!test) throw new UsageError(`No test of this task is named “${name}”.`);
   return { test, seed: suiteOptions({ seed }).firstSeed };
 }
 
-/** As a replay of the seed finds it. */
-async function firstFailing(session: Session, task: Task, seed: number): Promise<Target | ExitCode> {
-  // An exploration has no seed.
+/** Finds the first simulated test that fails with this seed. */
+async function findFirstFailing(session: Session, task: Task, seed: number): Promise<DebugTarget | ExitCode> {
+  // Skip exhaustive tests, which use no seed.
   const tests = task.manifest.tests.filter(({ suite }) => suite === 'cluster').map(({ name }) => name);
-  const results = await testAgain(session, task, tests, suiteOptions({ seed, seeds: 1 }));
+  const results = await rerunTests(session, task, tests, suiteOptions({ seed, seeds: 1 }));
   if (typeof results === 'number') return results;
   const failing = results.find(({ verdict }) => verdict !== 'pass');
   if (failing) return targetNamed(task, failing.name, seed);
-  say(
+  printMessage(
     session,
     `With seed ${seed}, all simulated tests of ${shortId(task.id)} pass, so there is nothing to debug. To debug a unit test, select it with --test.`,
   );
   return exitCodes.passed;
 }
 
-/** Where no rule breaks in it, whoever has played it wants to look at what they did last. */
-async function debugPlayed(
+/** Debugs a hand-played run. If it violates no rule, pauses at its last step. */
+async function debugSavedRun(
   session: Session,
   task: Task,
-  asked: Asked & { readonly schedule: string },
+  args: TargetArguments & { readonly schedule: string },
   port: number,
 ): Promise<ExitCode> {
-  const { puzzle, ...run } = await readSavedRun(session, task, asked);
+  const { puzzle, ...run } = await readSavedRun(session, task, args);
   if (puzzle)
     throw new UsageError(
-      `This run belongs to the puzzle \`${puzzle.name}\` and does not use your code. To replay it: npx grade replay ${shortId(task.id)} --schedule ${asked.schedule}`,
+      `This run belongs to the puzzle \`${puzzle.name}\` and does not use your code. To replay it: npx grade replay ${shortId(task.id)} --schedule ${args.schedule}`,
     );
-  return withTaskOfRun(task, run, (alone) => {
-    const [test] = alone.manifest.tests;
+  return withReplayTask(task, run, (singleTestTask) => {
+    const [test] = singleTestTask.manifest.tests;
     if (!test) throw new Error('Expected one test for the saved run, but found none.');
-    return debugTest(session, alone, { test, seed: 1, orLastStep: true }, port);
+    return debugTest(session, singleTestTask, { test, seed: 1, orLastStep: true }, port);
   });
 }
 
-/** Runs the test twice: once to learn where to stop, and then up to there. */
+/** Runs the test twice: first to find the failing call, then under the debugger to pause before it. */
 export async function debugTest(
   session: Session,
   task: Task,
-  { test, seed, orLastStep = false }: Target,
+  { test, seed, orLastStep = false }: DebugTarget,
   port: number,
   limits: Partial<Limits> = {},
 ): Promise<ExitCode> {
@@ -165,7 +172,7 @@ export async function debugTest(
       const { problem, result, lastCall, died } = await debugRun({ ...common, signal });
       terminal.status(null);
       if (signal.aborted) return exitCodes.interrupted;
-      if (problem) return notLoaded(session, problem);
+      if (problem) return reportLoadError(session, problem);
       if (!result)
         throw new Error(`The test could not be run.${died === undefined || died === '' ? '' : ` Output: ${died}`}`);
       const call = callToStopBefore(session, task, result, { seed, lastCall, orLastStep });
@@ -175,7 +182,7 @@ export async function debugTest(
         if (url === null) outcome.isPortTaken = true;
         else
           terminal.print(
-            waitingLines(
+            attachDebuggerLines(
               { url, test: result, file: shownPath(session, task.submission) },
               reportOptions(root, terminal),
             ),
@@ -183,7 +190,7 @@ export async function debugTest(
       };
       await debugRun({ ...common, stop: { call, port }, signal, onWaiting });
       if (isAborted(signal)) return exitCodes.interrupted;
-      say(
+      printMessage(
         session,
         outcome.isPortTaken
           ? `The debugger could not start: port ${port} is in use, perhaps by another debugger. Stop that process, or use --port 0 to pick a free port.`
@@ -197,37 +204,43 @@ export async function debugTest(
   }
 }
 
-/** It may have been since we looked. */
+/** Rereads the flag after an `await`, where TypeScript would still narrow it to false. */
 function isAborted({ aborted }: AbortSignal): boolean {
   return aborted;
 }
 
-/** Tells what failed. Null where no call of the learner's code leads to it. */
+/**
+ * Prints the failure and returns the number of the call to pause before. If there is no such call, prints the reason
+ * and returns null.
+ */
 function callToStopBefore(
   session: Session,
   { id, submission }: Task,
   result: TestResult,
-  { seed, lastCall, orLastStep }: Omit<Target, 'test'> & { readonly lastCall: number | undefined },
+  { seed, lastCall, orLastStep }: Omit<DebugTarget, 'test'> & { readonly lastCall: number | undefined },
 ): number | null {
   const { root, terminal } = session;
   const { verdict, failure, name } = result;
   if (verdict === 'grader-error') throw new Error(failure?.summary ?? 'The test produced no verdict.');
   if (verdict === 'pass' && orLastStep && lastCall !== undefined) return lastCall;
   if (verdict === 'pass') {
-    say(session, `“${name}” passes${result.suite === 'unit' ? '' : ` with seed ${seed}`}: there is nothing to debug.`);
+    printMessage(
+      session,
+      `“${name}” passes${result.suite === 'unit' ? '' : ` with seed ${seed}`}: there is nothing to debug.`,
+    );
     return null;
   }
   if (isNotWritten(result)) {
-    say(
+    printMessage(
       session,
       `“${name}” needs code that is not written yet. Edit ${shownPath(session, submission)}, then run: npx grade ${shortId(id)}`,
     );
     return null;
   }
   terminal.print(testLines(result, reportOptions(root, terminal)));
-  // Of a run that had to be stopped nothing is known but how far it got.
+  // For a run that was killed, only the last call it reached is known.
   const call = failure?.stopBefore?.call ?? lastCall;
   if (call === undefined)
-    say(session, 'The test fails before it calls any of your functions, so there is no call to debug.');
+    printMessage(session, 'The test fails before it calls any of your functions, so there is no call to debug.');
   return call ?? null;
 }

@@ -1,5 +1,5 @@
 import { UsageError } from '../../support/usage-error.ts';
-import { chosenDocuments } from '../actions/documents.ts';
+import { resolveDocuments } from '../actions/documents.ts';
 import { gradeTasks } from '../actions/grade-tasks.ts';
 import { showMap } from './map.ts';
 import { formatOptions, pageOptions, runOptions } from '../options.ts';
@@ -39,7 +39,7 @@ export const addGrade: AddCommand = (yargs, session, finish) =>
     async (args) => {
       const tasks = args.tasks.map(String);
       if (tasks.length > 0) return finish(await gradeTasks(session, { ...args, tasks }));
-      if (chosenDocuments(session, args).length > 0) {
+      if (resolveDocuments(session, args).length > 0) {
         throw new UsageError(
           'No tasks were given for the report. Name some, as in grade all --html, or run npx grade report for the last results.',
         );

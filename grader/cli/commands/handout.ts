@@ -2,7 +2,7 @@ import { resolve } from 'node:path';
 import { exitCodes } from '../../results/exit-code.ts';
 import { wrap } from '../../report/terminal/wrap.ts';
 import { UsageError } from '../../support/usage-error.ts';
-import { chosenTasks } from '../actions/chosen-tasks.ts';
+import { resolveTasks } from '../actions/resolve-tasks.ts';
 import type { AddCommand } from '../session.ts';
 
 export const addHandout: AddCommand = (yargs, session, finish) =>
@@ -37,14 +37,14 @@ export const addHandout: AddCommand = (yargs, session, finish) =>
         ]),
     async ({ folder, publicOnly, solutions, package: isPackage }) => {
       const { root, cwd, terminal } = session;
-      const tasks = await chosenTasks(session, ['all']);
-      // What makes starters takes half a second to load.
+      const tasks = await resolveTasks(session, ['all']);
+      // Imported on demand because the starter generator takes half a second to load.
       const write = isPackage
-        ? (await import('../../authoring/create-package.ts')).handOutPackage
-        : (await import('../../authoring/hand-out.ts')).handOut;
-      const made = await write(root, tasks, resolve(cwd, folder), { publicOnly, solutions });
-      if ('problem' in made) throw new UsageError(made.problem);
-      const { files, points, allPoints } = made;
+        ? (await import('../../authoring/create-package.ts')).writeHandoutPackage
+        : (await import('../../authoring/hand-out.ts')).writeHandout;
+      const result = await write(root, tasks, resolve(cwd, folder), { publicOnly, solutions });
+      if ('problem' in result) throw new UsageError(result.problem);
+      const { files, points, allPoints } = result;
       const tests =
         points === allPoints ? 'all tests in an archive' : `the public tests, worth ${points} of ${allPoints} points`;
       const next = isPackage

@@ -9,22 +9,22 @@ import { gradeIn } from '../testing/grade-in.ts';
 const book = fixtureWorkbook([
   {
     id: 'task-01-good',
-    lists: ['a'],
+    testNames: ['a'],
     suite: `test('a', async () => { await submission(); });`,
     submission: 'export const part = 1;',
   },
   {
     id: 'task-02-bad',
-    lists: ['b'],
+    testNames: ['b'],
     suite: `test('b', async () => { (await submission()).part(); });`,
     submission: 'export const part = () => { throw 1; };',
   },
-  { id: 'task-03-broken', lists: ['c'], suite: '', submission: 'export const part = (=>' },
+  { id: 'task-03-broken', testNames: ['c'], suite: '', submission: 'export const part = (=>' },
 ]);
 const { grade, start, finish } = gradeIn(book);
 
-function mistakeFile(id: string): void {
-  const words = {
+function writeMistakeFile(id: string): void {
+  const fields = {
     id,
     title: `${id} was made`,
     symptom: 'It breaks.',
@@ -33,14 +33,14 @@ function mistakeFile(id: string): void {
     source: 'Raft §5.4.2',
   };
   const hints = [`What about ${id}?`, `The rule of ${id}.`, `Fix ${id}.`];
-  const text = JSON.stringify({ ...words, hints }).slice(0, -1);
+  const text = JSON.stringify({ ...fields, hints }).slice(0, -1);
   book.write(
     `tasks/task-02-bad/mistakes/${id.toLowerCase()}.ts`,
     `export const mistake = ${text}, "signs": [{ kind: 'test', weight: 3, says: 'seen', seen: () => true }] };`,
   );
 }
-mistakeFile('X-ONE');
-mistakeFile('X-TWO');
+writeMistakeFile('X-ONE');
+writeMistakeFile('X-TWO');
 
 const diagnosis = (mistake: string): Diagnosis => ({
   mistake,
@@ -51,9 +51,9 @@ const diagnosis = (mistake: string): Diagnosis => ({
   ],
 });
 
-/** Keeps a result as a grading would. */
-async function graded(
-  { cause, ...more }: Partial<TestResult> & Pick<TaskResult, 'cause'>,
+/** Stores a last run of task 2 that is diagnosed with the given mistakes. */
+async function saveFailingRun(
+  { cause, ...overrides }: Partial<TestResult> & Pick<TaskResult, 'cause'>,
   ...mistakes: readonly string[]
 ): Promise<void> {
   const one: TestResult = {
@@ -64,7 +64,7 @@ async function graded(
     verdict: 'fail',
     runs: 1,
     events: 1,
-    ...more,
+    ...overrides,
   };
   const result: TaskResult = {
     task: 'task-02-bad',
@@ -85,7 +85,7 @@ const hint = async (...args: string[]): Promise<string> => {
   return out;
 };
 
-test('before any grading, and after a pass, there is nothing to hint at', async () => {
+test('gives no hint before grading or after a pass', async () => {
   expect(await grade('hint')).toMatchObject({ code: 2, err: expect.stringContaining('Name one task') as unknown });
   expect(await hint('1')).toBe('task-01 has not been graded yet. Grade it first: npx grade task-01\n');
   await grade('1');
@@ -93,13 +93,13 @@ test('before any grading, and after a pass, there is nothing to hint at', async 
   expect(await hint()).toBe(await hint('1'));
 });
 
-test('a file that does not load gets the reason instead', async () => {
+test('shows the load error instead of a hint', async () => {
   await grade('3');
   expect(await hint('3')).toMatch(/no test was run\.\n.*part\.ts:1:22 does not compile/);
 });
 
-test('three steps for the most likely mistake, and then the last again with the fix', async () => {
-  await graded({ failure: { summary: 'wrong' } }, 'X-ONE', 'X-TWO');
+test('gives three hints for the most likely mistake, then repeats the last with the fix', async () => {
+  await saveFailingRun({ failure: { summary: 'wrong' } }, 'X-ONE', 'X-TWO');
   expect(await hint()).toMatchInlineSnapshot(`
     "task-02 A fixture: hint 1 of 3, a question
 
@@ -126,16 +126,16 @@ test('three steps for the most likely mistake, and then the last again with the 
   expect(await hint('2')).toBe(last);
 });
 
-test('a grading with the same mistake goes on, another mistake begins anew', async () => {
-  await graded({ failure: { summary: 'wrong' } }, 'X-TWO');
+test('keeps the hint level for the same mistake and resets it for a different one', async () => {
+  await saveFailingRun({ failure: { summary: 'wrong' } }, 'X-TWO');
   expect(await hint('2')).toContain('What about X-TWO?');
-  await graded({ failure: { summary: 'wrong in another way' } }, 'X-TWO', 'X-ONE');
+  await saveFailingRun({ failure: { summary: 'wrong in another way' } }, 'X-TWO', 'X-ONE');
   expect(await hint('2')).toContain('The rule of X-TWO.');
-  await graded({ failure: { summary: 'wrong' } }, 'X-ONE');
+  await saveFailingRun({ failure: { summary: 'wrong' } }, 'X-ONE');
   expect(await hint('2')).toContain('What about X-ONE?');
 });
 
-test('--all shows everything, and takes no step', async () => {
+test('--all shows every hint without advancing the hint level', async () => {
   expect(await hint('2', '--all')).toMatchInlineSnapshot(`
     "task-02 A fixture: all hints
 
@@ -161,9 +161,9 @@ test('--all shows everything, and takes no step', async () => {
   expect(await hint('2')).toContain('hint 2 of 3');
 });
 
-test('where no mistake fits, that is said, with what is known', async () => {
+test("shows the failure's details when no known mistake matches", async () => {
   const rule = { id: 'LC', name: 'Leader Completeness', source: 'Raft §5.4' };
-  await graded({
+  await saveFailingRun({
     failure: { summary: 'S3 lacks \u001b[2Jentry 2', got: 'entry 1', expected: 'entries 1 and 2', rule, seed: 9 },
   });
   expect(await hint('2')).toMatchInlineSnapshot(`
@@ -178,12 +178,12 @@ test('where no mistake fits, that is said, with what is known', async () => {
       Again:      npx grade replay task-02 --seed 9
     "
   `);
-  await graded({ verdict: 'timeout', failure: { summary: 'Nothing came back.' } });
+  await saveFailingRun({ verdict: 'timeout', failure: { summary: 'Nothing came back.' } });
   expect(await hint('2')).toContain('Source:     Raft §5\n');
 });
 
-test('what is not written yet, or was interrupted, is no failure to hint at', async () => {
-  await graded({ verdict: 'learner-error', failure: { summary: 'not yet', finding: 'NOT-WRITTEN' } });
+test('gives no hint for unwritten code or an interrupted run', async () => {
+  await saveFailingRun({ verdict: 'learner-error', failure: { summary: 'not yet', finding: 'NOT-WRITTEN' } });
   expect(await hint('2')).toContain('not written yet');
   const { result } = JSON.parse(readFileSync(join(book.root, '.grade/last/task-02-bad.json'), 'utf8')) as {
     result: TaskResult;
@@ -200,7 +200,7 @@ test('what is not written yet, or was interrupted, is no failure to hint at', as
   expect(await hint('2')).toContain('ended before anything had failed');
 });
 
-test('where no mistake fits, three steps lead to the function at fault', async () => {
+test('gives three hints about the faulty function when no known mistake matches', async () => {
   const cause = {
     function: 'part',
     line: 4,
@@ -209,7 +209,7 @@ test('where no mistake fits, three steps lead to the function at fault', async (
     did: 'term becomes 2',
     should: 'term stays 1',
   };
-  await graded({
+  await saveFailingRun({
     cause,
     failure: {
       summary: 'It has voted already.',
@@ -224,20 +224,20 @@ test('where no mistake fits, three steps lead to the function at fault', async (
   expect(difference.replaceAll(/\s+/g, ' ')).toContain(
     'yours does this: term becomes 2. A correct one does this: term stays 1.',
   );
-  // A mistake that is known by name is asked for where it is made.
-  await graded({ cause, failure: { summary: 'wrong', cause } }, 'X-TWO');
+  // The first hint for a known mistake also names the faulty function.
+  await saveFailingRun({ cause, failure: { summary: 'wrong', cause } }, 'X-TWO');
   expect(await hint('2', '--all')).toContain('It goes wrong in part (line 4). What about X-TWO?');
 });
 
-test('damaged files, a mistake that is gone, and a file saved since', async () => {
-  await graded({ failure: { summary: 'wrong' } }, 'X-GONE');
+test('handles a removed mistake, corrupt state files and a file edited since grading', async () => {
+  await saveFailingRun({ failure: { summary: 'wrong' } }, 'X-GONE');
   expect(await hint('2')).toContain('X-GONE, no longer exists');
-  await graded({ failure: { summary: 'wrong' } }, 'X-ONE');
+  await saveFailingRun({ failure: { summary: 'wrong' } }, 'X-ONE');
   book.write('.grade/hints.json', '}{');
   expect(await hint('2')).toContain('hint 1 of 3');
   book.write('.grade/last/task-02-bad.json', '}{');
   expect(await hint('2')).toContain('has not been graded yet');
-  await graded({ failure: { summary: 'wrong' } }, 'X-ONE');
+  await saveFailingRun({ failure: { summary: 'wrong' } }, 'X-ONE');
   utimesSync(join(book.root, 'tasks/task-02-bad/part.ts'), 4e9, 4e9);
   expect((await grade('hint', '2')).err).toContain('saved after its last grading');
 });
@@ -247,13 +247,13 @@ test.each([
   [['hint', '1', '2'], 'Unexpected argument `2`'],
   [['hint', 'goof'], 'Did you mean `good`?'],
   [['hint', '1', '--al'], 'Did you mean `--all`?'],
-] as const)('%j is a wrong usage', async (args, sentence) => {
+] as const)('%j is a usage error', async (args, message) => {
   const { code, out, err } = await grade(...args);
   expect({ code, out }).toEqual({ code: 2, out: '' });
-  expect(err).toContain(sentence);
+  expect(err).toContain(message);
 });
 
-test('a task may be named by its folder', async () => {
+test("accepts a task's folder as the argument", async () => {
   const { out } = await finish(start(['hint', '.'], join(book.root, 'tasks/task-01-good')));
   expect(out).toContain('task-01 passed');
 });

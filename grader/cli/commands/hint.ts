@@ -1,12 +1,12 @@
 import { adviceFor, type Advice } from '../../diagnosis/advice.ts';
-import { climb } from '../../progress/hint-ladder.ts';
+import { advanceHintLevel } from '../../progress/hint-level.ts';
 import { readLastRun, type LastRun } from '../../report/last-run.ts';
 import type { Task, TaskResult } from '../../results/model.ts';
 import { exitCodes } from '../../results/exit-code.ts';
-import { adviceLines, ladderLines, stepLines } from '../../report/terminal/hint-lines.ts';
-import { ladderFrom, ladderTo, type Ladder } from '../../report/views/ladder.ts';
+import { adviceLines, allHintLines, hintLevelLines } from '../../report/terminal/hint-lines.ts';
+import { hintsForCause, hintsForMistake, type HintSequence } from '../../report/views/hint-sequence.ts';
 import { shortId } from '../../workbook/task-id.ts';
-import { chosenTask } from '../actions/chosen-tasks.ts';
+import { resolveTask } from '../actions/resolve-tasks.ts';
 import { isSavedSince } from '../actions/saved-since.ts';
 import type { AddCommand, Session } from '../session.ts';
 import { reportOptions } from '../terminal/terminal.ts';
@@ -27,27 +27,27 @@ export const addHint: AddCommand = (yargs, session, finish) =>
           ['$0 hint task-03 --all', 'Show all hints'],
         ]),
     async (args) => {
-      await hintAt(session, await chosenTask(session, args.task, 'npx grade hint task-03'), args.all);
+      await showHint(session, await resolveTask(session, args.task, 'npx grade hint task-03'), args.all);
       finish(exitCodes.passed);
     },
   );
 
-/** A hint at the mistake of a task's last grading, one step further than the last one, or all steps. */
-export async function hintAt(session: Session, task: Task, all: boolean, atDesk = false): Promise<void> {
+/** Prints the next hint for the task's last grading, or every hint if `all` is set. */
+export async function showHint(session: Session, task: Task, all: boolean, inWatchMode = false): Promise<void> {
   const last = await readLastRun(session.root, task.id);
-  if (last) await giveHint(session, task, last, all, atDesk);
+  if (last) await showHintForRun(session, task, last, all, inWatchMode);
   else
     session.terminal.print([
       `${shortId(task.id)} has not been graded yet. Grade it first: npx grade ${shortId(task.id)}`,
     ]);
 }
 
-async function giveHint(
+async function showHintForRun(
   { root, terminal }: Session,
   task: Task,
   last: LastRun,
   all: boolean,
-  atDesk: boolean,
+  inWatchMode: boolean,
 ): Promise<void> {
   const { result } = last;
   const options = reportOptions(root, terminal);
@@ -61,30 +61,32 @@ async function giveHint(
     terminal.print(adviceLines(result, advice, options));
     return;
   }
-  const ladder = advice.kind === 'cause' ? ladderFrom(advice) : await ladderToKnown(root, advice, result);
-  if (typeof ladder === 'string') {
-    terminal.print([ladder]);
+  const hints = advice.kind === 'cause' ? hintsForCause(advice) : await loadMistakeHints(root, advice, result);
+  if (typeof hints === 'string') {
+    terminal.print([hints]);
     return;
   }
   if (all) {
-    terminal.print(ladderLines(result, ladder, options));
+    terminal.print(allHintLines(result, hints, options));
     return;
   }
-  const { step, unsaved } = await climb(root, task.id, ladder.id);
-  terminal.print(stepLines(result, ladder, step, options, atDesk));
+  const { step, unsaved } = await advanceHintLevel(root, task.id, hints.id);
+  terminal.print(hintLevelLines(result, hints, step, options, inWatchMode));
   if (unsaved !== null) terminal.note(unsaved);
 }
 
-/** Or a sentence for whoever has graded with another edition of the workbook. */
-async function ladderToKnown(
+/**
+ * Returns the hints for a diagnosed mistake, or a message if this edition of the workbook no longer has that mistake.
+ */
+async function loadMistakeHints(
   root: string,
   advice: Extract<Advice, { kind: 'mistake' }>,
   { task, cause }: TaskResult,
-): Promise<Ladder | string> {
+): Promise<HintSequence | string> {
   const { mistake } = advice.diagnosis;
   const { loadMistakes } = await import('../../diagnosis/load-mistakes.ts');
-  const words = (await loadMistakes(root)).find((one) => one.id === mistake);
-  return words
-    ? ladderTo(words, advice, cause)
+  const definition = (await loadMistakes(root)).find((one) => one.id === mistake);
+  return definition
+    ? hintsForMistake(definition, advice, cause)
     : `The last diagnosis, ${mistake}, no longer exists in this workbook. Grade again: npx grade ${shortId(task)}`;
 }

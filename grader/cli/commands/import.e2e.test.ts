@@ -18,10 +18,10 @@ for (const folder of ['tasks', 'solutions'])
   cpSync(join(book.root, folder), join(pristine, folder), { recursive: true });
 const starter = readFileSync(join(book.root, one), 'utf8');
 
-/** The version that the learner has worked in; its starters are older ones. */
+/** The older copy of the workbook to import from. */
 let old: { readonly root: string; readonly write: (path: string, text: string) => void };
 const read = (path: string, root = book.root): string => readFileSync(join(root, path), 'utf8');
-const points = (best: number, last = best): string =>
+const progressJson = (best: number, last = best): string =>
   JSON.stringify({ version: 1, tasks: { 'task-41-one': { best, last } } });
 
 beforeEach(() => {
@@ -34,9 +34,9 @@ beforeEach(() => {
   old = before;
 });
 
-test('what was written in the older copy is here, with the points and the backups, and the old copy is as it was', async () => {
+test('imports files, points and backups without changing the old copy', async () => {
   old.write(one, 'mine\n');
-  old.write('.grade/progress.json', points(7, 5));
+  old.write('.grade/progress.json', progressJson(7, 5));
   old.write('.grade/backup/task-41-one/1-one.ts', 'earlier\n');
   old.write('.grade/interview.json', '{"kept":1}\n');
   const { code, out, err } = await grade('import', old.root);
@@ -51,16 +51,16 @@ test('what was written in the older copy is here, with the points and the backup
   ).toContain('earlier\n');
   expect(read('.grade/interview.json')).toBe('{"kept":1}\n');
   expect(read(one, old.root)).toBe('mine\n');
-  // Again, there is nothing left to do.
+  // A second import does nothing.
   const again = await grade('import', old.root);
   expect(again.out).toContain('Your points were imported, but no files.');
   expect(readdirSync(join(book.root, '.grade/backup/task-41-one'))).toHaveLength(2);
 });
 
-test('an untouched starter of the older copy does not come in the place of the new one', async () => {
+test('does not replace a new starter with an untouched old one', async () => {
   const reference = 'solutions/task-41-one/one.ts';
   old.write(reference, read(reference, old.root).replace(/\n/, '\n// As it was in the older version.\n'));
-  const { starterOf } = await import('../../authoring/starter-of.ts');
+  const { loadStarter: starterOf } = await import('../../authoring/starter-of.ts');
   const { discover } = await import('../../workbook/discover.ts');
   const [task] = (await discover(old.root)).tasks;
   if (!task) throw new Error('The old copy has no task.');
@@ -71,14 +71,14 @@ test('an untouched starter of the older copy does not come in the place of the n
   expect(read(one)).toBe(starter);
 });
 
-test('what has been written here stays, and with --yes it is kept as a backup first', async () => {
+test('overwrites local edits only with --yes, after backing them up', async () => {
   old.write(one, 'old\n');
   book.write(one, 'new\n');
-  book.write('.grade/progress.json', points(3));
-  old.write('.grade/progress.json', points(2));
-  const kept = await grade('import', old.root);
-  expect(kept.code).toBe(1);
-  expect(kept.out).toContain('was skipped, because you have edited it here');
+  book.write('.grade/progress.json', progressJson(3));
+  old.write('.grade/progress.json', progressJson(2));
+  const withoutYes = await grade('import', old.root);
+  expect(withoutYes.code).toBe(1);
+  expect(withoutYes.out).toContain('was skipped, because you have edited it here');
   expect(read(one)).toBe('new\n');
   expect(JSON.parse(read('.grade/progress.json'))).toMatchObject({ tasks: { 'task-41-one': { best: 3, last: 3 } } });
   const { code, out } = await grade('import', old.root, '--yes');
@@ -87,7 +87,7 @@ test('what has been written here stays, and with --yes it is kept as a backup fi
   expect([read(one), read('.grade/backup/task-41-one/1-one.ts')]).toEqual(['old\n', 'new\n']);
 });
 
-test('a task that is no longer there, a copied folder and a link are told and left', async () => {
+test('reports and skips a removed task, a duplicated folder and a symlink', async () => {
   cpSync(join(old.root, 'tasks/task-42-two'), join(old.root, 'tasks/task-42-two copy'), { recursive: true });
   cpSync(join(old.root, 'tasks/task-41-one'), join(old.root, 'tasks/task-99-gone'), { recursive: true });
   rmSync(join(old.root, one));
@@ -105,9 +105,9 @@ test.each([
   [['nowhere'], "isn't a copy of the workbook"],
   [['package.json'], 'is a file. Unpack it first'],
   [['.'], 'is this workbook itself'],
-] as const)('import %j is a wrong usage', async (args, sentence) => {
+] as const)('import %j is a usage error', async (args, message) => {
   mkdirSync(join(book.root, 'tasks'), { recursive: true });
   const { code, err } = await grade('import', ...args);
   expect(code).toBe(2);
-  expect(err).toContain(sentence);
+  expect(err).toContain(message);
 });

@@ -1,13 +1,13 @@
 import { realpath, stat } from 'node:fs/promises';
 import { resolve } from 'node:path';
-import { starterOf } from '../../authoring/starter-of.ts';
+import { loadStarter } from '../../authoring/starter-of.ts';
 import { discover } from '../../workbook/discover.ts';
 import { exitCodes, type ExitCode } from '../../results/exit-code.ts';
 import { escapeText } from '../../support/escape.ts';
 import { progressBar } from '../../report/terminal/progress-bar.ts';
-import { takeOver, takeOverRecords, type TakenOver } from '../../progress/take-over.ts';
+import { importSolution, importRecords, type ImportOutcome } from '../../progress/import-workbook.ts';
 import { UsageError } from '../../support/usage-error.ts';
-import { say } from '../terminal/say.ts';
+import { printMessage } from '../terminal/print-message.ts';
 import type { AddCommand, Session } from '../session.ts';
 import { shownPath } from '../terminal/shown-path.ts';
 
@@ -34,48 +34,48 @@ export const addImport: AddCommand = (yargs, session, finish) =>
     async (args) => finish(await importFrom(session, args.folder, args.yes)),
   );
 
-async function importFrom(session: Session, folder: string, insist: boolean): Promise<ExitCode> {
+async function importFrom(session: Session, folder: string, overwrite: boolean): Promise<ExitCode> {
   const { root, cwd } = session;
-  const old = resolve(cwd, folder);
-  if ((await realpath(old).catch(() => old)) === (await realpath(root)))
+  const oldRoot = resolve(cwd, folder);
+  if ((await realpath(oldRoot).catch(() => oldRoot)) === (await realpath(root)))
     throw new UsageError(`${folder} is this workbook itself. Name the folder of the older copy.`);
-  if ((await stat(old).catch(() => null))?.isFile())
+  if ((await stat(oldRoot).catch(() => null))?.isFile())
     throw new UsageError(`${folder} is a file. Unpack it first, and pass the extracted folder.`);
-  const [here, there] = await Promise.all([session.loadTasks(), discover(old)]);
-  if (there.tasks.length + there.broken.length === 0)
+  const [current, previous] = await Promise.all([session.loadTasks(), discover(oldRoot)]);
+  if (previous.tasks.length + previous.broken.length === 0)
     throw new UsageError(`${folder} isn't a copy of the workbook: it has no tasks/task-…/task.json.`);
   let code: ExitCode = exitCodes.passed;
-  let taken = 0;
-  for (const [done, before] of there.tasks.entries()) {
-    session.terminal.status(`${progressBar(done, there.tasks.length)}  ${escapeText(before.id)}`);
-    const task = here.tasks.find(({ id }) => id === before.id);
-    const from = before.submission;
+  let imported = 0;
+  for (const [done, oldTask] of previous.tasks.entries()) {
+    session.terminal.status(`${progressBar(done, previous.tasks.length)}  ${escapeText(oldTask.id)}`);
+    const task = current.tasks.find(({ id }) => id === oldTask.id);
+    const from = oldTask.submission;
     if (!task) {
-      say(session, `${from.replaceAll('\\', '/')} was skipped: this workbook has no ${before.id}.`);
+      printMessage(session, `${from.replaceAll('\\', '/')} was skipped: this workbook has no ${oldTask.id}.`);
       continue;
     }
-    const [starter, oldStarter] = await Promise.all([starterOf(root, task), starterOf(old, before)]);
-    const outcome = await takeOver({ root, task, starter, from, oldStarter, insist });
-    if (outcome.kind === 'taken') taken += 1;
+    const [starter, oldStarter] = await Promise.all([loadStarter(root, task), loadStarter(oldRoot, oldTask)]);
+    const outcome = await importSolution({ root, task, starter, from, oldStarter, force: overwrite });
+    if (outcome.kind === 'taken') imported += 1;
     if (outcome.kind === 'problem' || outcome.kind === 'kept') code = exitCodes.failed;
-    const sentence = sentenceOf(session, task.submission, outcome);
-    if (sentence !== null) say(session, sentence);
-    for (const copy of before.copies ?? [])
-      say(session, `${copy} was skipped: only the file in the folder ${before.id} is imported.`);
+    const message = describeOutcome(session, task.submission, outcome);
+    if (message !== null) printMessage(session, message);
+    for (const copy of oldTask.copies ?? [])
+      printMessage(session, `${copy} was skipped: only the file in the folder ${oldTask.id} is imported.`);
   }
-  for (const { id } of there.broken)
-    say(session, `The old task.json of ${id} can’t be read. Copy your file for that task manually.`);
-  await takeOverRecords(root, old, here.tasks);
-  say(
+  for (const { id } of previous.broken)
+    printMessage(session, `The old task.json of ${id} can’t be read. Copy your file for that task manually.`);
+  await importRecords(root, oldRoot, current.tasks);
+  printMessage(
     session,
-    taken === 0
+    imported === 0
       ? 'Your points were imported, but no files.'
       : 'Your points were imported too. Grade again, because there may be new tests: npx grade all',
   );
   return code;
 }
 
-function sentenceOf(session: Session, file: string, outcome: TakenOver): string | null {
+function describeOutcome(session: Session, file: string, outcome: ImportOutcome): string | null {
   const name = shownPath(session, file);
   switch (outcome.kind) {
     case 'nothing-new':

@@ -5,7 +5,7 @@ import { fixtureWorkbook } from '../../testing/workbook.ts';
 import { gradeIn } from '../testing/grade-in.ts';
 
 const book = fixtureWorkbook(
-  ['task-03-commitment', 'task-10-store'].map((id) => ({ id, lists: ['a'], suite: '', submission: '' })),
+  ['task-03-commitment', 'task-10-store'].map((id) => ({ id, testNames: ['a'], suite: '', submission: '' })),
 );
 const { grade } = gradeIn(book);
 book.write(
@@ -14,14 +14,14 @@ book.write(
 );
 book.write('tasks/task-10-store/interview.md', '## What is linearizability?\n\nOne moment.\n');
 
-test('without a terminal it says what to do, and nothing is written', async () => {
+test('suggests --list and writes nothing when there is no terminal', async () => {
   const { code, out, err } = await grade('interview');
   expect({ code, out }).toEqual({ code: 2, out: '' });
   expect(err).toContain('`npx grade interview --list`');
   expect(existsSync(join(book.root, '.grade'))).toBe(false);
 });
 
-test('--list prints the questions by their tasks', async () => {
+test('--list prints the questions grouped by task', async () => {
   const { code, out, err } = await grade('interview', '--list');
   expect({ code, err }).toEqual({ code: 0, err: '' });
   expect(out).toMatchInlineSnapshot(`
@@ -37,12 +37,12 @@ test('--list prints the questions by their tasks', async () => {
   `);
 });
 
-test('a topic may be a task or words', async () => {
+test('filters by task or by keywords', async () => {
   expect((await grade('interview', '10', '--list')).out).toContain('1 question: 1 new.');
   expect((await grade('interview', 'entry', 'committed', '--list')).out).toContain('1 question: 1 new.');
 });
 
-test('--json gives questions, answers and dates', async () => {
+test('--json prints questions, answers and due dates', async () => {
   const review = {
     asked: '2026-01-01T00:00:00.000Z',
     due: '2026-01-04T00:00:00.000Z',
@@ -78,7 +78,7 @@ test('--json gives questions, answers and dates', async () => {
   expect((await grade('interview', '--list')).out).toMatch(/due +Why five servers/);
 });
 
-test('a damaged schedule is said, and left where it is until something is answered', async () => {
+test('--list reports a corrupt review schedule without overwriting it', async () => {
   mkdirSync(join(book.root, '.grade'), { recursive: true });
   writeFileSync(join(book.root, '.grade/interview.json'), '}{');
   const { code, out, err } = await grade('interview', '--list');
@@ -94,8 +94,8 @@ test.each([
   [['interview', '7'], 'There are no interview questions about `7`'],
   [['interview', '--lits'], 'Did you mean `--list`?'],
   [['intervew'], 'Did you mean `interview`?'],
-] as const)('%j is a wrong usage', async (args, sentence) => {
+] as const)('%j is a usage error', async (args, message) => {
   const { code, out, err } = await grade(...args);
   expect({ code, out }).toEqual({ code: 2, out: '' });
-  expect(err).toContain(sentence);
+  expect(err).toContain(message);
 });

@@ -1,14 +1,14 @@
 import { randomInt } from 'node:crypto';
-import { keepReview, readReviews } from '../../study/kept-reviews.ts';
-import { shuffled } from '../../study/next-question.ts';
-import { questionsAbout } from '../../study/questions-about.ts';
+import { writeReview, readReviews } from '../../study/review-store.ts';
+import { shuffleQuestions } from '../../study/next-question.ts';
+import { searchQuestions } from '../../study/search-questions.ts';
 import { readQuestions, type Question } from '../../study/questions.ts';
 import { exitCodes, type ExitCode } from '../../results/exit-code.ts';
-import { jsonQuestions } from '../../report/json-reading.ts';
+import { jsonQuestions } from '../../report/json-study.ts';
 import { questionListLines } from '../../report/terminal/question-lines.ts';
 import { wrap } from '../../report/terminal/wrap.ts';
 import { UsageError } from '../../support/usage-error.ts';
-import { drill, type DrillDesk } from '../actions/drill.ts';
+import { drill, type DrillContext } from '../actions/drill.ts';
 import { openPrompt } from '../terminal/prompt.ts';
 import type { AddCommand, Session } from '../session.ts';
 import { reportOptions } from '../terminal/terminal.ts';
@@ -54,21 +54,21 @@ interface InterviewArguments {
 async function interview(session: Session, { topic, list, shuffle, json }: InterviewArguments): Promise<ExitCode> {
   const { root, terminal } = session;
   const options = reportOptions(root, terminal);
-  const chosen = await chosenQuestions(session, topic);
-  const questions = shuffle ? shuffled(chosen, randomInt(2 ** 32)) : chosen;
+  const chosen = await resolveQuestions(session, topic);
+  const questions = shuffle ? shuffleQuestions(chosen, randomInt(2 ** 32)) : chosen;
   const { reviewOf, problem } = await readReviews(root);
   if (!json && !list && !terminal.canAsk) {
     throw new UsageError(
       'Practice needs an interactive terminal. `npx grade interview --list` prints the questions; their answers are in the interview.md of each task.',
     );
   }
-  if (problem !== null) remark(session, problem);
+  if (problem !== null) printNote(session, problem);
   if (json) terminal.printRaw(jsonQuestions(questions, reviewOf));
   else if (list) terminal.print(questionListLines(questions, reviewOf, new Date(), options));
   if (json || list) return exitCodes.passed;
   const prompt = openPrompt();
   try {
-    return (await practise(session, questions, prompt.ask)) === 'interrupted'
+    return (await runDrill(session, questions, prompt.ask)) === 'interrupted'
       ? exitCodes.interrupted
       : exitCodes.passed;
   } finally {
@@ -76,14 +76,14 @@ async function interview(session: Session, { topic, list, shuffle, json }: Inter
   }
 }
 
-/** Asks these questions, and keeps when each is to be asked again. */
-export async function practise(
+/** Drills the questions and saves when each is due next. */
+export async function runDrill(
   session: Session,
   questions: readonly Question[],
-  ask: DrillDesk['ask'],
+  ask: DrillContext['ask'],
 ): Promise<'done' | 'interrupted'> {
   const { root, terminal } = session;
-  const { fsrsSchedule } = await import('../../study/fsrs-schedule.ts');
+  const { createFsrsScheduler: fsrsSchedule } = await import('../../study/fsrs-schedule.ts');
   const { reviewOf } = await readReviews(root);
   return drill(
     {
@@ -93,32 +93,32 @@ export async function practise(
       now: () => new Date(),
       ask,
       print: terminal.print,
-      keep: keeper(session),
+      saveReview: createReviewSaver(session),
     },
     reportOptions(root, terminal),
   );
 }
 
-async function chosenQuestions({ root, cwd, loadTasks }: Session, topic: string): Promise<readonly Question[]> {
+async function resolveQuestions({ root, cwd, loadTasks }: Session, topic: string): Promise<readonly Question[]> {
   const { tasks } = await loadTasks();
   const questions = await readQuestions(tasks);
   if (questions.length === 0) throw new UsageError('There are no interview questions in this workbook yet.');
-  const chosen = topic === '' ? questions : questionsAbout(topic, tasks, questions, { root, cwd });
+  const chosen = topic === '' ? questions : searchQuestions(topic, tasks, questions, { root, cwd });
   if (typeof chosen === 'string') throw new UsageError(chosen);
   return chosen;
 }
 
-/** Says once, and not after every answer, that nothing can be kept. */
-function keeper(session: Session): DrillDesk['keep'] {
-  const said = new Set<string>();
+/** Returns a function that saves a review and prints each distinct warning only once. */
+function createReviewSaver(session: Session): DrillContext['saveReview'] {
+  const printed = new Set<string>();
   return async (question, review) => {
-    const sentence = await keepReview(session.root, question, review);
-    if (sentence === null || said.has(sentence)) return;
-    said.add(sentence);
-    remark(session, sentence);
+    const message = await writeReview(session.root, question, review);
+    if (message === null || printed.has(message)) return;
+    printed.add(message);
+    printNote(session, message);
   };
 }
 
-function remark({ terminal }: Session, sentence: string): void {
-  for (const line of wrap(sentence, terminal.width)) terminal.note(line);
+function printNote({ terminal }: Session, message: string): void {
+  for (const line of wrap(message, terminal.width)) terminal.note(line);
 }

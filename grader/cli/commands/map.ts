@@ -1,12 +1,12 @@
-import { damagedProgress, readProgress } from '../../progress/progress.ts';
+import { checkProgressFile, readProgress } from '../../progress/progress.ts';
 import { exitCodes, type ExitCode } from '../../results/exit-code.ts';
 import { mapLines } from '../../report/terminal/map-lines.ts';
 import type { Session } from '../session.ts';
 import { reportOptions } from '../terminal/terminal.ts';
 
-/** `grade`: where the learner stands, and what comes next. */
+/** `grade` without arguments: prints the task map, with the learner's progress and the next task. */
 export async function showMap({ root, terminal, loadTasks }: Session): Promise<ExitCode> {
-  const [discovery, progress, damaged] = await Promise.all([loadTasks(), readProgress(root), damagedProgress(root)]);
+  const [discovery, progress, damaged] = await Promise.all([loadTasks(), readProgress(root), checkProgressFile(root)]);
   terminal.print(mapLines(discovery, progress, reportOptions(root, terminal)));
   if (damaged !== null) terminal.note(damaged);
   return discovery.broken.length > 0 ? exitCodes.graderError : exitCodes.passed;

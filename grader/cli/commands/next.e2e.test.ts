@@ -5,7 +5,7 @@ import { fixtureWorkbook } from '../../testing/workbook.ts';
 import { gradeIn } from '../testing/grade-in.ts';
 
 const book = fixtureWorkbook(
-  ['task-01-one', 'task-02-two'].map((id) => ({ id, lists: ['a'], suite: '', submission: '' })),
+  ['task-01-one', 'task-02-two'].map((id) => ({ id, testNames: ['a'], suite: '', submission: '' })),
 );
 const { grade } = gradeIn(book);
 book.write('tasks/task-01-one/README.md', '# Task 1\n\n**Goal.** Begin.\n');
@@ -21,13 +21,13 @@ const review = {
   lapses: 0,
 };
 
-test('at first it is the first task', async () => {
+test('suggests the first task when there is no progress', async () => {
   const { code, out, err } = await grade('next');
   expect({ code, err }).toEqual({ code: 0, err: '' });
   expect(out).toMatch(/^Next: task-01 A fixture[^]*Goal\. Begin\.[^]*npx grade watch task-01\n$/);
 });
 
-test('then the next, and the questions that are due', async () => {
+test('suggests the next unsolved task and counts the due questions', async () => {
   book.write('.grade/progress.json', JSON.stringify({ version: 1, tasks: { 'task-01-one': { best: 1, last: 1 } } }));
   book.write(
     '.grade/interview.json',
@@ -54,7 +54,7 @@ test('then the next, and the questions that are due', async () => {
   });
 });
 
-test('whoever names a task goes on there, and the map and the watch agree', async () => {
+test('naming an unsolved task makes it the next one, on the map too', async () => {
   expect((await grade('next', 'one')).out).toMatch(/^Next: task-02/);
   book.write('.grade/progress.json', JSON.stringify({ version: 1, tasks: {} }));
   expect((await grade('next', '2')).out).toMatch(/^Next: task-02/);
@@ -62,22 +62,23 @@ test('whoever names a task goes on there, and the map and the watch agree', asyn
   expect((await grade()).out).toContain('Next: task-02');
 });
 
-test('whoever grades a task first starts there, but a look at one leads nobody away from what is begun', async () => {
-  const keep = (tasks: object): void => book.write('.grade/progress.json', JSON.stringify({ version: 1, tasks }));
-  keep({});
+test('grading a task makes it the next one, unless another is partly solved', async () => {
+  const writeProgress = (tasks: object): void =>
+    book.write('.grade/progress.json', JSON.stringify({ version: 1, tasks }));
+  writeProgress({});
   await grade('2');
   expect((await grade('next')).out).toMatch(/^Next: task-02/);
   book.write(
     'tasks/task-01-one/task.json',
     readFileSync(join(book.root, 'tasks/task-01-one/task.json'), 'utf8').replace('"points":1', '"points":2'),
   );
-  keep({ 'task-01-one': { best: 1, last: 1 } });
+  writeProgress({ 'task-01-one': { best: 1, last: 1 } });
   await grade('2');
   expect((await grade('next')).out).toMatch(/^Next: task-01 .* 1 of 2 points/);
-  keep({ 'task-01-one': { best: 2, last: 2 } });
+  writeProgress({ 'task-01-one': { best: 2, last: 2 } });
 });
 
-test('a task that can’t be used is said, and the rest goes on', async () => {
+test('reports a broken task and still suggests the next one', async () => {
   book.write('tasks/task-03-three/task.json', '{');
   const { code, out, err } = await grade('next');
   expect(code).toBe(3);
@@ -85,7 +86,7 @@ test('a task that can’t be used is said, and the rest goes on', async () => {
   expect(err).toContain('task-03-three/task.json');
 });
 
-test('what names no task is a wrong usage', async () => {
+test('rejects an unknown option, an extra argument and an unknown task', async () => {
   expect((await grade('next', '--jsn')).err).toContain('Did you mean `--json`?');
   expect(await grade('next', '1', '2')).toMatchObject({
     code: 2,

@@ -1,14 +1,14 @@
-import { goTo, readProgress } from '../../progress/progress.ts';
-import { goalOf } from '../../study/goal.ts';
-import { readReviews } from '../../study/kept-reviews.ts';
+import { setCurrentTask, readProgress } from '../../progress/progress.ts';
+import { readTaskGoal } from '../../study/goal.ts';
+import { readReviews } from '../../study/review-store.ts';
 import { isDue } from '../../study/next-question.ts';
 import { readQuestions } from '../../study/questions.ts';
 import { exitCodes, type ExitCode } from '../../results/exit-code.ts';
-import { jsonNext } from '../../report/json-reading.ts';
+import { jsonNext } from '../../report/json-study.ts';
 import { nextLines } from '../../report/terminal/next-lines.ts';
-import { missingFor, nextTask, standingsOf } from '../../progress/task-standing.ts';
+import { unmetPrerequisites, nextTask, taskStatuses } from '../../progress/task-status.ts';
 import { UsageError } from '../../support/usage-error.ts';
-import { chosenTask } from '../actions/chosen-tasks.ts';
+import { resolveTask } from '../actions/resolve-tasks.ts';
 import type { AddCommand, Session } from '../session.ts';
 import { reportOptions } from '../terminal/terminal.ts';
 
@@ -26,9 +26,11 @@ export const addNext: AddCommand = (yargs, session, finish) =>
           ['$0 next --json', 'Print the next task as JSON'],
         ]),
     async ({ task, json }) => {
-      const unsaved =
-        task === undefined ? null : await goTo(session.root, await chosenTask(session, task, 'npx grade next task-11'));
-      if (unsaved !== null) session.terminal.note(unsaved.sentence);
+      const saveFailure =
+        task === undefined
+          ? null
+          : await setCurrentTask(session.root, await resolveTask(session, task, 'npx grade next task-11'));
+      if (saveFailure !== null) session.terminal.note(saveFailure.sentence);
       finish(await showNext(session, json));
     },
   );
@@ -39,20 +41,20 @@ async function showNext({ root, terminal, loadTasks }: Session, json: boolean): 
     readProgress(root),
     readReviews(root),
   ]);
-  for (const sentence of [...broken.map(({ message }) => message), ...(problem === null ? [] : [problem])])
-    terminal.note(sentence);
+  for (const warning of [...broken.map(({ message }) => message), ...(problem === null ? [] : [problem])])
+    terminal.note(warning);
   if (tasks.length === 0) throw new UsageError('There are no tasks in this workbook yet.');
-  const standings = standingsOf(tasks, progress);
+  const standings = taskStatuses(tasks, progress);
   const next = nextTask(standings);
   const now = new Date();
   const questions = await readQuestions(tasks);
-  const way = {
+  const suggestion = {
     next,
-    missing: next ? missingFor(next, standings) : [],
-    goal: next ? await goalOf(next.task) : '',
+    missing: next ? unmetPrerequisites(next, standings) : [],
+    goal: next ? await readTaskGoal(next.task) : '',
     due: questions.filter((one) => isDue(reviewOf(one), now)).length,
   };
-  if (json) terminal.printRaw(jsonNext(way));
-  else terminal.print(nextLines(way, reportOptions(root, terminal)));
+  if (json) terminal.printRaw(jsonNext(suggestion));
+  else terminal.print(nextLines(suggestion, reportOptions(root, terminal)));
   return broken.length > 0 ? exitCodes.graderError : exitCodes.passed;
 }

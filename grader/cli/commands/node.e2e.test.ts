@@ -9,9 +9,9 @@ import type { FixtureWorkbook } from '../../testing/workbook.ts';
 import { gradeIn } from '../testing/grade-in.ts';
 import { beforeRequest, storeWorkbook } from '../testing/store-workbook.ts';
 
-/** What the code prints goes anywhere but between the messages. */
-const printing = beforeRequest(`console.log('got', request.type); process.stdout.write('raw\\n');`);
-const book = storeWorkbook((text) => `console.log('loading');\n${printing(text)}`);
+/** Makes the learner's code print, to check that its output stays out of the protocol stream on stdout. */
+const addPrints = beforeRequest(`console.log('got', request.type); process.stdout.write('raw\\n');`);
+const book = storeWorkbook((text) => `console.log('loading');\n${addPrints(text)}`);
 const { grade } = gradeIn(book);
 
 interface Body {
@@ -19,10 +19,10 @@ interface Body {
   readonly [field: string]: unknown;
 }
 
-/** The node of a workbook in a process, and a client that waits for each answer. */
-function startNode(of: FixtureWorkbook, ...options: string[]) {
-  const child: ChildProcess = spawn(process.execPath, [join(of.root, 'grade.mjs'), 'node', '10', ...options], {
-    cwd: of.root,
+/** Starts `grade node 10` in a new process and returns a client for it. */
+function startNode(workbook: FixtureWorkbook, ...options: string[]) {
+  const child: ChildProcess = spawn(process.execPath, [join(workbook.root, 'grade.mjs'), 'node', '10', ...options], {
+    cwd: workbook.root,
     stdio: ['pipe', 'pipe', 'pipe'],
   });
   const { stdin, stdout, stderr } = child;
@@ -31,10 +31,10 @@ function startNode(of: FixtureWorkbook, ...options: string[]) {
   stderr.setEncoding('utf8').on('data', (text: string) => (err += text));
   const waiting: ((body: Body) => void)[] = [];
   createInterface({ input: stdout }).on('line', (line) => waiting.shift()?.((JSON.parse(line) as { body: Body }).body));
-  let ids = 0;
+  let lastId = 0;
   const ask = (body: object, src = 'c1'): Promise<Body> => {
     const answer = new Promise<Body>((resolve) => waiting.push(resolve));
-    stdin.write(`${JSON.stringify({ src, dest: 'n1', body: { ...body, msg_id: ++ids } })}\n`);
+    stdin.write(`${JSON.stringify({ src, dest: 'n1', body: { ...body, msg_id: ++lastId } })}\n`);
     return answer;
   };
   const code = new Promise<number | null>((resolve) => child.once('close', resolve));
@@ -43,8 +43,8 @@ function startNode(of: FixtureWorkbook, ...options: string[]) {
 
 const init = { type: 'init', node_id: 'n1', node_ids: ['n1'] };
 
-/** Until the only server has elected itself. */
-async function untilServed(ask: (body: object) => Promise<Body>, body: object): Promise<Body> {
+/** Retries a request while it gets error 11 (temporarily unavailable), until the single server has elected itself. */
+async function retryUntilServed(ask: (body: object) => Promise<Body>, body: object): Promise<Body> {
   for (;;) {
     const reply = await ask(body);
     if (reply['code'] !== 11) return reply;
@@ -52,11 +52,11 @@ async function untilServed(ask: (body: object) => Promise<Body>, body: object): 
   }
 }
 
-test('a node outlives its process, and only messages are on its standard output', async () => {
+test('keeps its data across a restart and writes only protocol messages to stdout', async () => {
   const dir = scratchFolder('dir ');
   const first = startNode(book, '--dir', dir, '--seed', '7');
   expect(await first.ask(init)).toEqual({ type: 'init_ok', in_reply_to: 1 });
-  expect(await untilServed(first.ask, { type: 'write', key: [0], value: { a: null } })).toMatchObject({
+  expect(await retryUntilServed(first.ask, { type: 'write', key: [0], value: { a: null } })).toMatchObject({
     type: 'write_ok',
   });
   first.child.kill('SIGKILL');
@@ -65,8 +65,8 @@ test('a node outlives its process, and only messages are on its standard output'
 
   const second = startNode(book, '--dir', dir);
   await second.ask(init);
-  // A number that the first life's client had used would be its repeated request.
-  expect(await untilServed((body) => second.ask(body, 'c2'), { type: 'read', key: [0] })).toMatchObject({
+  // Use a new client, because reusing c1's message IDs would look like duplicate requests.
+  expect(await retryUntilServed((body) => second.ask(body, 'c2'), { type: 'read', key: [0] })).toMatchObject({
     type: 'read_ok',
     value: { a: null },
   });
@@ -74,7 +74,7 @@ test('a node outlives its process, and only messages are on its standard output'
   expect((await second.ended()).code).toBe(0);
 });
 
-test('a damaged disk is said', async () => {
+test('reports a corrupt state file and leaves it unchanged', async () => {
   const dir = scratchFolder('dir ');
   writeFileSync(join(dir, 'n1.json'), '{"version":');
   const node = startNode(book, '--dir', dir);
@@ -96,12 +96,12 @@ test.each([
   ['takes the time elsewhere', 'Date.now();', 1, /Date\.now was called in node code.*ctx\.now\(\)/],
   ['wants to end the process', 'process.exit(0);', 1, /process\.exit was called/],
   ['is not written yet', `notWritten('onRequest');`, 1, /onRequest is not written yet\./],
-] as const)('code that %s is told so, in a sentence', async (_what, statements, code, message) => {
-  const of = storeWorkbook(
+] as const)('reports code that %s, without a stack trace', async (_what, statements, code, message) => {
+  const workbook = storeWorkbook(
     (text) => `import { notWritten } from '#harness';\nvoid notWritten;\n${beforeRequest(statements)(text)}`,
   );
-  gradeIn(of);
-  const node = startNode(of);
+  gradeIn(workbook);
+  const node = startNode(workbook);
   await node.ask(init);
   void node.ask({ type: 'read', key: 0 });
   const { code: got, err } = await node.ended();
@@ -118,14 +118,14 @@ test.each([
     (text: string) => `throw new Error('no');\n${text}`,
     /The file can't be loaded: The code threw Error: no\. At linearizable-kv\.ts:1:/,
   ],
-] as const)('a file that %s', async (_what, edit, message) => {
-  const of = storeWorkbook(edit);
-  const { code, out, err } = await gradeIn(of).spawnGrade('node', '10');
+] as const)('exits with 4 for a file that %s', async (_what, edit, message) => {
+  const workbook = storeWorkbook(edit);
+  const { code, out, err } = await gradeIn(workbook).spawnGrade('node', '10');
   expect({ code, out }).toEqual({ code: 4, out: '' });
   expect(err).toMatch(message);
 });
 
-test('what is typed wrongly is said', async () => {
+test('rejects invalid arguments', async () => {
   expect(await grade('node', '3')).toMatchObject({
     code: 2,
     err: 'task-03 has no node that serves client requests. Try task-10.\n',
@@ -137,7 +137,7 @@ test('what is typed wrongly is said', async () => {
   });
 });
 
-test('the help has the whole command for Maelstrom', async () => {
+test('the help shows the Maelstrom command on one line', async () => {
   const { code, out } = await grade('node', '--help');
   expect(code).toBe(0);
   expect(out).toContain(

@@ -2,8 +2,8 @@ import { randomInt } from 'node:crypto';
 import { resolve } from 'node:path';
 import { nodeFolder, runTaskNode } from '../../maelstrom/run-node.ts';
 import { exitCodes } from '../../results/exit-code.ts';
-import { SEED_MAX, wholeNumber } from '../options.ts';
-import { preparedNode } from '../actions/prepared-node.ts';
+import { SEED_MAX, requireInteger } from '../options.ts';
+import { compileTaskNode } from '../actions/compile-task-node.ts';
 import type { AddCommand } from '../session.ts';
 
 const help =
@@ -15,7 +15,7 @@ export const addNode: AddCommand = (yargs, session, finish) =>
     "Run a task's node as a Maelstrom process on standard input and output",
     (command) =>
       command
-        // Lines to be copied stay whole.
+        // Don't wrap the help, so that its commands can be copied.
         .wrap(null)
         .positional('task', { type: 'string', demandOption: true, describe: 'Task number, name or folder' })
         .option('dir', {
@@ -34,8 +34,8 @@ export const addNode: AddCommand = (yargs, session, finish) =>
         ])
         .epilogue(help),
     async (args) => {
-      const seed = args.seed === undefined ? randomInt(SEED_MAX) : wholeNumber('--seed', args.seed, 0, SEED_MAX);
-      const prepared = await preparedNode(session, args.task);
+      const seed = args.seed === undefined ? randomInt(SEED_MAX) : requireInteger('--seed', args.seed, 0, SEED_MAX);
+      const prepared = await compileTaskNode(session, args.task);
       if (!prepared) return finish(exitCodes.notLoaded);
       if (process.stdin.isTTY)
         session.terminal.note(

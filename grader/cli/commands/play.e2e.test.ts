@@ -9,7 +9,7 @@ import { run } from '../../runner/run.ts';
 import { accessibilityProblems, hasBrowser, openPage } from '../../testing/browser.ts';
 import { copyTask } from '../../testing/copy-task.ts';
 import { emptyWorkbook } from '../../testing/workbook.ts';
-import { buttonFor, hashOf, move } from '../testing/board.ts';
+import { buttonFor, readTraceHash, makeMove } from '../testing/board.ts';
 import { gradeIn } from '../testing/grade-in.ts';
 
 const task = 'task-05-election-restriction';
@@ -20,24 +20,24 @@ for (const id of [task, capstone, 'task-13-paxos-safety']) copyTask(book, id);
 const page = join(book.root, '.grade/play.html');
 const reference = readFileSync(join(book.root, 'solutions', task, 'election.ts'), 'utf8');
 const write = (text: string): void => book.write(`tasks/${task}/election.ts`, text);
-/** Forgets whom it has voted for. */
+/** A faulty solution that ignores its earlier vote. */
 const forgetful = reference.replace(/const isFree = .*;/, 'const isFree = true;');
 
-/** A fault has the point before it that shows faults: `.S1 loses`. */
-function choose(at: Page, choice: string): Promise<void> {
-  return move(at, async () => {
-    if (choice.startsWith('.')) await at.keyboard.press('.');
-    await buttonFor(at, choice.replace('.', '')).click();
+/** Clicks a choice. A leading dot, as in `.S1 loses`, first presses the `.` key, which shows the fault choices. */
+function choose(tab: Page, choice: string): Promise<void> {
+  return makeMove(tab, async () => {
+    if (choice.startsWith('.')) await tab.keyboard.press('.');
+    await buttonFor(tab, choice.replace('.', '')).click();
   });
 }
 
-const refused = (sentence: RegExp): unknown => expect.stringMatching(sentence);
+const matching = (pattern: RegExp): unknown => expect.stringMatching(pattern);
 
-describe.runIf(hasBrowser())('a cluster played by hand in a page', () => {
-  test('does what the code does, shows the rule that breaks, and is told in the terminal with the same trace', async () => {
+describe.runIf(hasBrowser())('the play page', () => {
+  test("runs the learner's code, shows the violated rule and replays with the same trace in the terminal", async () => {
     write(forgetful);
     expect(await grade('play', '5')).toMatchObject({ code: 0, err: '' });
-    const { page: at, complaints } = await openPage(page, { viewport: { width: 1280, height: 800 } });
+    const { page: tab, complaints } = await openPage(page, { viewport: { width: 1280, height: 800 } });
     for (const choice of [
       'S1 election',
       'S1 write',
@@ -49,87 +49,87 @@ describe.runIf(hasBrowser())('a cluster played by hand in a page', () => {
       '.S2 cut off from S1',
       'S2 RequestVote',
     ])
-      await choose(at, choice);
-    const before = await hashOf(at);
-    await at.keyboard.press('=');
-    const other = at.locator('.told', { hasText: 'The reference' });
-    expect(await other.textContent()).toMatch(
+      await choose(tab, choice);
+    const before = await readTraceHash(tab);
+    await tab.keyboard.press('=');
+    const comparison = tab.locator('.told', { hasText: 'The reference' });
+    expect(await comparison.textContent()).toMatch(
       /^onRequestVote, at S2: votedFor becomes S3\.The reference: votedFor stays S1\./,
     );
-    await choose(at, 'S2 write');
-    expect(await at.locator('.ending').textContent()).toMatch(/S2 .*vote.*One vote/is);
-    await at.locator('.ending', { hasText: 'Where it goes wrong: onRequestVote, at S2' }).waitFor();
-    const hash = await hashOf(at);
+    await choose(tab, 'S2 write');
+    expect(await tab.locator('.ending').textContent()).toMatch(/S2 .*vote.*One vote/is);
+    await tab.locator('.ending', { hasText: 'Where it goes wrong: onRequestVote, at S2' }).waitFor();
+    const hash = await readTraceHash(tab);
 
-    const [saved] = await Promise.all([at.waitForEvent('download'), at.keyboard.press('Control+s')]);
+    const [saved] = await Promise.all([tab.waitForEvent('download'), tab.keyboard.press('Control+s')]);
     const file = join(book.root, 'run.json');
     await saved.saveAs(file);
-    const told = await grade('replay', '5', '--schedule', 'run.json', '--all');
-    expect(told.err).toBe('');
-    expect(told.code).toBe(1);
-    expect(told.out.replaceAll(/\s+/g, ' ')).toContain(`sha-256 ${hash}`);
-    expect(told.out).toContain('Where it goes wrong: onRequestVote');
-    expect(told.out).toMatch(/S3 ──RequestVote──✕ S1 .*\(lost\).*links cut: S1↔S2/s);
+    const replay = await grade('replay', '5', '--schedule', 'run.json', '--all');
+    expect(replay.err).toBe('');
+    expect(replay.code).toBe(1);
+    expect(replay.out.replaceAll(/\s+/g, ' ')).toContain(`sha-256 ${hash}`);
+    expect(replay.out).toContain('Where it goes wrong: onRequestVote');
+    expect(replay.out).toMatch(/S3 ──RequestVote──✕ S1 .*\(lost\).*links cut: S1↔S2/s);
 
-    // One step back, and from there another way; the address alone brings it all back.
-    await at.keyboard.press('Backspace');
-    await at.waitForSelector(`.board[data-hash="${before}"]`);
-    for (const choice of ['S1 heal', 'S1 from S2']) await choose(at, choice);
-    await at.keyboard.press('=');
-    await at.locator('.told', { hasText: 'would do the same' }).waitFor();
-    expect(await at.locator('.choices h3').first().textContent()).toBe('S1 leads term 1');
-    const there = await hashOf(at);
-    await at.reload();
-    expect(await hashOf(at)).toBe(there);
+    // Undo one step and take another branch. A reload restores the run from the URL.
+    await tab.keyboard.press('Backspace');
+    await tab.waitForSelector(`.board[data-hash="${before}"]`);
+    for (const choice of ['S1 heal', 'S1 from S2']) await choose(tab, choice);
+    await tab.keyboard.press('=');
+    await tab.locator('.told', { hasText: 'would do the same' }).waitFor();
+    expect(await tab.locator('.choices h3').first().textContent()).toBe('S1 leads term 1');
+    const branchHash = await readTraceHash(tab);
+    await tab.reload();
+    expect(await readTraceHash(tab)).toBe(branchHash);
 
-    // By itself it goes another way each time, until a rule breaks; and all of that is taken back at once.
-    const press = (key: string): Promise<void> => move(at, () => at.keyboard.press(key));
+    // `+` plays random steps and `-` undoes all of them. Repeat until a rule is violated.
+    const press = (key: string): Promise<void> => makeMove(tab, () => tab.keyboard.press(key));
     await press('Home');
-    const start = await hashOf(at);
-    for (await press('+'); (await at.locator('.ending').count()) === 0; await press('+')) {
+    const start = await readTraceHash(tab);
+    for (await press('+'); (await tab.locator('.ending').count()) === 0; await press('+')) {
       await press('-');
-      expect(await hashOf(at)).toBe(start);
+      expect(await readTraceHash(tab)).toBe(start);
     }
-    expect(await at.locator('.ending').textContent()).toContain('One vote');
+    expect(await tab.locator('.ending').textContent()).toContain('One vote');
     expect(complaints).toEqual([]);
   });
 
-  test('has a step in its address as soon as it shows it', async () => {
+  test('updates the URL by the time a step is shown', async () => {
     write(reference);
     await grade('play', '5');
-    const { page: at } = await openPage(page);
-    await hashOf(at);
-    await at.evaluate(
+    const { page: tab } = await openPage(page);
+    await readTraceHash(tab);
+    await tab.evaluate(
       'new MutationObserver(() => (window.addressThen = location.hash)).observe(document.querySelector(".board"), { attributeFilter: ["data-hash"] })',
     );
-    await choose(at, 'S1 election');
-    expect(await at.evaluate('addressThen')).toMatch(/^#.+/);
+    await choose(tab, 'S1 election');
+    expect(await tab.evaluate('addressThen')).toMatch(/^#.+/);
   });
 
-  test('goes on beside code that never comes back', async () => {
+  test("stays usable when the learner's code hangs", async () => {
     write(reference.replace(/const isFree = .*;/, 'while (state.currentTerm > 0);\n$&'));
     await grade('play', '5');
-    const { page: at, complaints } = await openPage(page);
-    for (const choice of ['S1 election', 'S1 write']) await choose(at, choice);
-    const before = await hashOf(at);
-    await at.locator('.deliver').first().click();
-    await at.waitForSelector('.told .wrong');
-    expect(await at.locator('.told').textContent()).toMatch(
+    const { page: tab, complaints } = await openPage(page);
+    for (const choice of ['S1 election', 'S1 write']) await choose(tab, choice);
+    const before = await readTraceHash(tab);
+    await tab.locator('.deliver').first().click();
+    await tab.waitForSelector('.told .wrong');
+    expect(await tab.locator('.told').textContent()).toMatch(
       /^S2’s code doesn’t come back from this step: RequestVote.* from S1\./,
     );
-    await at.keyboard.press('ArrowLeft');
-    await at.locator('.told', { hasText: 'S1 begins to write' }).waitFor();
-    expect(await hashOf(at)).toBe(before);
-    await choose(at, 'S2 crash');
+    await tab.keyboard.press('ArrowLeft');
+    await tab.locator('.told', { hasText: 'S1 begins to write' }).waitFor();
+    expect(await readTraceHash(tab)).toBe(before);
+    await choose(tab, 'S2 crash');
     expect(complaints).toEqual([]);
   });
 
-  test('begins with the run that failed last, before its last step, and keeps it with its servers', async () => {
+  test('--failure opens the last failing run before its final step, and saves it with its servers', async () => {
     write(forgetful);
     const { root, toolkit } = book;
     const [found] = (await discover(root)).tasks.filter(({ id }) => id === task);
     if (!found) throw new Error('The task is missing.');
-    const failing = async () =>
+    const gradeAndSave = async () =>
       saveLastRun(
         root,
         await run({
@@ -140,53 +140,53 @@ describe.runIf(hasBrowser())('a cluster played by hand in a page', () => {
           wanted: (name) => name.includes('all logs are equal'),
         }),
       );
-    await failing();
+    await gradeAndSave();
     expect(await grade('play', '5', '--failure')).toMatchObject({ code: 0, err: '' });
-    const { page: at, complaints } = await openPage(page);
-    await hashOf(at);
-    expect(await at.locator('.told').textContent()).toContain('failed in your last grading');
-    expect(await at.locator('.ending').count()).toBe(0);
-    await at.keyboard.press('ArrowRight');
-    await at.waitForSelector('.ending');
-    expect(await at.locator('.ending').textContent()).toContain('One vote');
-    // The scenario's servers are more than those of other runs by hand.
-    const hash = await hashOf(at);
-    const [saved] = await Promise.all([at.waitForEvent('download'), at.keyboard.press('Control+s')]);
+    const { page: tab, complaints } = await openPage(page);
+    await readTraceHash(tab);
+    expect(await tab.locator('.told').textContent()).toContain('failed in your last grading');
+    expect(await tab.locator('.ending').count()).toBe(0);
+    await tab.keyboard.press('ArrowRight');
+    await tab.waitForSelector('.ending');
+    expect(await tab.locator('.ending').textContent()).toContain('One vote');
+    // The scenario has more servers than the default, so the saved run must record them.
+    const hash = await readTraceHash(tab);
+    const [saved] = await Promise.all([tab.waitForEvent('download'), tab.keyboard.press('Control+s')]);
     await saved.saveAs(join(root, 'run.json'));
-    const told = await grade('replay', '5', '--schedule', 'run.json', '--all');
-    expect(told.out.replaceAll(/\s+/g, ' ')).toContain(`sha-256 ${hash}`);
+    const replay = await grade('replay', '5', '--schedule', 'run.json', '--all');
+    expect(replay.out.replaceAll(/\s+/g, ' ')).toContain(`sha-256 ${hash}`);
     expect(complaints).toEqual([]);
 
-    // The report's page leads there by one click.
+    // The HTML report links to the same run.
     expect(await grade('report', '5')).toMatchObject({ code: 0 });
-    await at.goto(pathToFileURL(join(root, '.grade/report.html')).href);
-    await at.locator('details[open] a', { hasText: 'Play this run' }).click();
-    await hashOf(at);
-    expect(await at.locator('.told').textContent()).toMatch(
+    await tab.goto(pathToFileURL(join(root, '.grade/report.html')).href);
+    await tab.locator('details[open] a', { hasText: 'Play this run' }).click();
+    await readTraceHash(tab);
+    expect(await tab.locator('.told').textContent()).toMatch(
       /^Broken at event \d+: S3 votes for itself.*failed in your last grading/,
     );
-    await at.keyboard.press('ArrowRight');
-    await at.waitForSelector('.ending');
-    expect(await hashOf(at)).toBe(hash);
+    await tab.keyboard.press('ArrowRight');
+    await tab.waitForSelector('.ending');
+    expect(await readTraceHash(tab)).toBe(hash);
 
     write(reference);
-    expect(await grade('play', '5', '--failure')).toEqual({ code: 1, err: '', out: refused(/passes now/) });
-    await failing();
+    expect(await grade('play', '5', '--failure')).toEqual({ code: 1, err: '', out: matching(/passes now/) });
+    await gradeAndSave();
     expect(await grade('play', '5', '--failure')).toEqual({
       code: 1,
       err: '',
-      out: refused(/^No run failed when task-05 was last graded/),
+      out: matching(/^No run failed when task-05 was last graded/),
     });
   });
 
-  test('has all that is the learner’s own in a capstone', async () => {
+  test("uses the learner's earlier tasks in a capstone", async () => {
     write(forgetful);
     cpSync(
       join(book.root, 'solutions', capstone, 'linearizable-kv.ts'),
       join(book.root, 'tasks', capstone, 'linearizable-kv.ts'),
     );
     await grade('play', '10');
-    const { page: at, complaints } = await openPage(page);
+    const { page: tab, complaints } = await openPage(page);
     for (const choice of [
       'S1 election',
       'S1 write',
@@ -197,58 +197,55 @@ describe.runIf(hasBrowser())('a cluster played by hand in a page', () => {
       'S2 RequestVote',
       'S2 write',
     ])
-      await choose(at, choice);
-    expect(await at.locator('.ending').textContent()).toContain('One vote');
+      await choose(tab, choice);
+    expect(await tab.locator('.ending').textContent()).toContain('One vote');
     expect(complaints).toEqual([]);
   });
 
-  test.each(['light', 'dark'] as const)(
-    'can be used by everybody in the %s scheme, on a phone too',
-    async (colorScheme) => {
-      const { page: at } = await openPage(page, { colorScheme, viewport: { width: 390, height: 844 } });
-      await move(at, () => at.keyboard.press('1'));
-      expect(await accessibilityProblems(at)).toEqual([]);
-      await at.keyboard.press('.');
-      await at.locator('#next', { hasText: 'What goes wrong?' }).waitFor();
-      expect(await accessibilityProblems(at)).toEqual([]);
-      // The picture and what comes next are in sight together, and a thumb can hit every button.
-      expect(
-        await at.evaluate('[document.documentElement.scrollWidth, document.documentElement.scrollHeight]'),
-      ).toEqual([390, 844]);
-      expect(
-        await at.evaluate(
-          'Math.min(...[...document.querySelectorAll("button")].flatMap((button) => (button.checkVisibility() ? [button.offsetHeight] : [])))',
-        ),
-      ).toBeGreaterThanOrEqual(44);
-    },
-  );
+  test.each(['light', 'dark'] as const)('is accessible on a phone in the %s colour scheme', async (colorScheme) => {
+    const { page: tab } = await openPage(page, { colorScheme, viewport: { width: 390, height: 844 } });
+    await makeMove(tab, () => tab.keyboard.press('1'));
+    expect(await accessibilityProblems(tab)).toEqual([]);
+    await tab.keyboard.press('.');
+    await tab.locator('#next', { hasText: 'What goes wrong?' }).waitFor();
+    expect(await accessibilityProblems(tab)).toEqual([]);
+    // The page fits the screen without scrolling, and every button is a large enough touch target.
+    expect(await tab.evaluate('[document.documentElement.scrollWidth, document.documentElement.scrollHeight]')).toEqual(
+      [390, 844],
+    );
+    expect(
+      await tab.evaluate(
+        'Math.min(...[...document.querySelectorAll("button")].flatMap((button) => (button.checkVisibility() ? [button.offsetHeight] : [])))',
+      ),
+    ).toBeGreaterThanOrEqual(44);
+  });
 });
 
-test('a cluster can have more servers', async () => {
+test('--servers sets the cluster size', async () => {
   write(reference);
   expect(await grade('play', '5', '--servers', '5')).toMatchObject({ code: 0, err: '' });
   expect(readFileSync(page, 'utf8')).toContain('nodes:["S1","S2","S3","S4","S5"]');
   expect(await grade('play', '5', '--servers', '10')).toEqual({
     code: 2,
     out: '',
-    err: refused(/^--servers needs a whole number from 1 to 9/),
+    err: matching(/^--servers needs a whole number from 1 to 9/),
   });
 });
 
-test('what can’t be played is refused in a sentence', async () => {
+test('rejects an unplayable task and code that does not load', async () => {
   expect(await grade('play', '13')).toEqual({
     code: 2,
     out: '',
-    err: refused(/^task-13 can't be played, because .* Playable tasks: 1, .* and 20\.\n$/s),
+    err: matching(/^task-13 can't be played, because .* Playable tasks: 1, .* and 20\.\n$/s),
   });
   write('export const isUpToDate = ;');
-  expect(await grade('play', '5')).toEqual({ code: 4, err: '', out: refused(/does not compile/) });
+  expect(await grade('play', '5')).toEqual({ code: 4, err: '', out: matching(/does not compile/) });
   write(`import { hash } from 'node:crypto';\n${reference}\nvoid hash;`);
-  expect(await grade('play', '5')).toEqual({ code: 4, err: '', out: refused(/node:crypto/) });
+  expect(await grade('play', '5')).toEqual({ code: 4, err: '', out: matching(/node:crypto/) });
 });
 
-/** As pages have saved it since there are any. */
-const kept = {
+/** A saved run in the released file format, which must stay readable. */
+const savedRun = {
   task,
   schedule: [
     { id: 1, at: 0, choice: { do: 'start', node: 'S1' } },
@@ -265,16 +262,16 @@ const kept = {
   ],
 };
 
-test('a run that was kept is told as it was, and goes on with whatever can go wrong', async () => {
+test('replays a saved run, with and without added faults', async () => {
   write(reference);
-  const told = async (run: object): Promise<string> => {
+  const replay = async (run: object): Promise<string> => {
     writeFileSync(join(book.root, 'run.json'), JSON.stringify(run));
     const { out, ...rest } = await grade('replay', '5', '--schedule', 'run.json');
     expect(rest).toEqual({ code: 0, err: '' });
     return out;
   };
-  expect(await told(kept)).toMatch(/6 events.*S1 leads term 1.*S2 restarts from its disk: term 1, vote S1/s);
-  const more = [
+  expect(await replay(savedRun)).toMatch(/6 events.*S1 leads term 1.*S2 restarts from its disk: term 1, vote S1/s);
+  const faults = [
     { do: 'cut', node: 'S3' },
     { do: 'heal', node: 'S1' },
     { do: 'lose', cause: 5, to: 'S3', nth: 0 },
@@ -284,12 +281,12 @@ test('a run that was kept is told as it was, and goes on with whatever can go wr
     { do: 'fire', node: 'S3', timer: 'election' },
     { do: 'written', node: 'S3' },
   ].map((choice, i) => ({ id: 12 + i, at: 400 + i, choice }));
-  expect(await told({ ...kept, schedule: [...kept.schedule, ...more] })).toMatch(
+  expect(await replay({ ...savedRun, schedule: [...savedRun.schedule, ...faults] })).toMatch(
     /only these links are up: S1↔S2.*\(lost\).*S3 crashes; 2 of its effects had not left/s,
   );
 });
 
-test('a file that holds no such run is refused in a sentence', async () => {
+test('rejects an invalid or missing run file', async () => {
   write(reference);
   const start = { id: 1, at: 0, choice: { do: 'start', node: 'S1' } };
   const refusals = [
@@ -300,18 +297,18 @@ test('a file that holds no such run is refused in a sentence', async () => {
     [{ task, stage: { servers: 1000 }, schedule: [start] }, /^run.json is not a saved run/],
     [{ task, schedule: [{ ...start, choice: { do: 'toString' } }] }, /^Step 1 in run.json/],
   ] as const;
-  for (const [kept, sentence] of refusals) {
-    writeFileSync(join(book.root, 'run.json'), typeof kept === 'string' ? kept : JSON.stringify(kept));
+  for (const [savedRun, pattern] of refusals) {
+    writeFileSync(join(book.root, 'run.json'), typeof savedRun === 'string' ? savedRun : JSON.stringify(savedRun));
     expect(await grade('replay', '5', '--schedule', 'run.json')).toMatchObject({
       code: 2,
       out: '',
-      err: refused(sentence),
+      err: matching(pattern),
     });
   }
   expect(await grade('replay', '5', '--schedule', 'none.json')).toEqual({
     code: 2,
     out: '',
-    err: refused(/^none.json can't be read \(ENOENT\)/),
+    err: matching(/^none.json can't be read \(ENOENT\)/),
   });
 });
 

@@ -1,20 +1,20 @@
 import { join } from 'node:path';
-import { notKept } from '../../progress/kept-by-task.ts';
+import { toSaveFailure } from '../../progress/task-store.ts';
 import type { LoadProblem, Task } from '../../results/model.ts';
-import type { PlayedFrom } from '../../play/compile-play.ts';
+import type { PlayOptions } from '../../play/compile-play.ts';
 import { parOf } from '../../workbook/puzzle.ts';
 import { withPuzzle } from '../../play/with-puzzle.ts';
-import { placeFile } from '../../support/replace-file.ts';
+import { writeFileWithParents } from '../../support/replace-file.ts';
 import { escapeText } from '../../support/escape.ts';
 import { exitCodes, type ExitCode } from '../../results/exit-code.ts';
 import { UsageError } from '../../support/usage-error.ts';
-import { chosenTask } from '../actions/chosen-tasks.ts';
-import { failedRun } from '../actions/failed-run.ts';
-import { notLoaded } from '../actions/not-loaded.ts';
+import { resolveTask } from '../actions/resolve-tasks.ts';
+import { reproduceFailedRun } from '../actions/failed-run.ts';
+import { reportLoadError } from '../actions/report-load-error.ts';
 import { openPage } from '../actions/open-page.ts';
-import { drawnPuzzle, listPuzzles, puzzleNamed } from './puzzle.ts';
-import { refuseUnplayable, stageWith } from '../actions/playable.ts';
-import { say } from '../terminal/say.ts';
+import { pickUnsolvedPuzzle, listPuzzles, requirePuzzle } from './puzzle.ts';
+import { refuseUnplayable, resolveStage } from '../actions/playable.ts';
+import { printMessage } from '../terminal/print-message.ts';
 import type { AddCommand, Session } from '../session.ts';
 import { shownPath } from '../terminal/shown-path.ts';
 
@@ -58,7 +58,7 @@ export const addPlay: AddCommand = (yargs, session, finish) =>
           ['$0 play task-05 --puzzle', 'Play a puzzle about elections'],
         ]),
     async (args) => {
-      const task = args.task === undefined ? undefined : await chosenTask(session, args.task, EXAMPLE);
+      const task = args.task === undefined ? undefined : await resolveTask(session, args.task, EXAMPLE);
       if (task) refuseUnplayable(task);
       if (args.list) {
         await listPuzzles(session, task);
@@ -68,52 +68,52 @@ export const addPlay: AddCommand = (yargs, session, finish) =>
       if (!task)
         throw new UsageError(`Name a task, such as \`${EXAMPLE}\`, or play a puzzle: \`grade play --puzzle\`.`);
       if (args.failure === true) return finish(await playFailure(session, task));
-      const stage = stageWith(task, args);
+      const stage = resolveStage(task, args);
       return finish(await play(session, task, { ...(stage && { stage }) }));
     },
   );
 
-/** Begins with the run that failed last, just before it goes wrong. */
+/** Opens the play page on the last failing run, just before the failure. */
 export async function playFailure(session: Session, task: Task): Promise<ExitCode> {
-  const from = await failedRun(session, task);
-  return typeof from === 'number' ? from : play(session, task, from);
+  const start = await reproduceFailedRun(session, task);
+  return typeof start === 'number' ? start : play(session, task, start);
 }
 
 async function playPuzzle(session: Session, name: string, task: Task | undefined): Promise<ExitCode> {
-  const puzzle = name === '' ? await drawnPuzzle(session, task) : await puzzleNamed(session, name, task);
+  const puzzle = name === '' ? await pickUnsolvedPuzzle(session, task) : await requirePuzzle(session, name, task);
   if (typeof puzzle === 'string') {
-    say(session, puzzle);
+    printMessage(session, puzzle);
     return exitCodes.passed;
   }
-  const about = task ?? (await chosenTask(session, puzzle.task, EXAMPLE));
-  return withPuzzle(about, puzzle, (planted) => play(session, planted, { puzzle }));
+  const puzzleTask = task ?? (await resolveTask(session, puzzle.task, EXAMPLE));
+  return withPuzzle(puzzleTask, puzzle, (mutatedTask) => play(session, mutatedTask, { puzzle }));
 }
 
-async function play(session: Session, task: Task, from: PlayedFrom = {}): Promise<ExitCode> {
+async function play(session: Session, task: Task, start: PlayOptions = {}): Promise<ExitCode> {
   const { root, terminal, toolkit } = session;
-  // With the compiler, which no other command should wait for.
+  // Imported on demand because it loads the compiler.
   const { renderPlay } = await import('../../play/play-page.ts');
-  const page: string | LoadProblem = await renderPlay(root, task, toolkit, from);
-  if (typeof page !== 'string') return notLoaded(session, page);
+  const page: string | LoadProblem = await renderPlay(root, task, toolkit, start);
+  if (typeof page !== 'string') return reportLoadError(session, page);
   const file = join(root, '.grade', 'play.html');
-  const shown = escapeText(shownPath(session, file));
+  const relativePath = escapeText(shownPath(session, file));
   try {
-    await placeFile(file, page);
+    await writeFileWithParents(file, page);
   } catch (error) {
-    terminal.note(escapeText(notKept('The play page was not saved', shown, error).sentence));
+    terminal.note(escapeText(toSaveFailure('The play page was not saved', relativePath, error).sentence));
     return exitCodes.graderError;
   }
   const isOpen = await openPage(file, process.env);
-  const { puzzle, failed } = from;
-  const what = puzzle
+  const { puzzle, failed } = start;
+  const subject = puzzle
     ? `The puzzle \`${puzzle.name}\`, par ${parOf(puzzle)},`
     : failed
       ? 'Your failing run'
       : 'Your cluster';
   terminal.print([
     isOpen
-      ? `${what} is open in your browser: ${shown}`
-      : `${what} is ready, but no browser could be opened. Open this file in a browser: ${shown}`,
+      ? `${subject} is open in your browser: ${relativePath}`
+      : `${subject} is ready, but no browser could be opened. Open this file in a browser: ${relativePath}`,
   ]);
   return exitCodes.passed;
 }

@@ -5,7 +5,7 @@ import { describe, expect, test } from 'vitest';
 import { accessibilityProblems, hasBrowser, openPage } from '../../testing/browser.ts';
 import { copyTask } from '../../testing/copy-task.ts';
 import { emptyWorkbook } from '../../testing/workbook.ts';
-import { buttonFor, move } from '../testing/board.ts';
+import { buttonFor, makeMove } from '../testing/board.ts';
 import { gradeIn } from '../testing/grade-in.ts';
 
 const task = 'task-05-election-restriction';
@@ -14,12 +14,14 @@ const { grade } = gradeIn(book);
 copyTask(book, task);
 const page = join(book.root, '.grade/play.html');
 
-/** Presses the key of what happens at a server: `S2 crash`. */
-function press(at: Page, choice: string): Promise<void> {
-  return move(at, async () => at.keyboard.press((await buttonFor(at, choice).locator('kbd').textContent()) ?? ''));
+/** Presses the shortcut key of a choice, such as `S2 crash`. */
+function press(tab: Page, choice: string): Promise<void> {
+  return makeMove(tab, async () =>
+    tab.keyboard.press((await buttonFor(tab, choice).locator('kbd').textContent()) ?? ''),
+  );
 }
 
-const way = [
+const solutionSteps = [
   'S1 election',
   'S1 write',
   'S2 RequestVote',
@@ -33,83 +35,83 @@ const way = [
   'S3 from S2',
 ];
 
-describe.runIf(hasBrowser())('a puzzle in the page', () => {
-  test('is solved by keys alone, with hints, and the terminal remembers it', async () => {
+describe.runIf(hasBrowser())('a puzzle on the play page', () => {
+  test('can be solved by keyboard, and replaying the run records it as solved', async () => {
     expect(await grade('play', '--puzzle', 'two-leaders')).toMatchObject({
       code: 0,
       err: '',
       out: expect.stringContaining('par 11') as unknown,
     });
-    const { page: at, complaints } = await openPage(page, { viewport: { width: 390, height: 844 } });
-    for (const choice of way.slice(0, 2)) await press(at, choice);
+    const { page: tab, complaints } = await openPage(page, { viewport: { width: 390, height: 844 } });
+    for (const choice of solutionSteps.slice(0, 2)) await press(tab, choice);
     for (const hint of [
       /Election Safety \(Raft §5\.2/,
       /votes again in the same term.* S2 crashes/,
       /begins like this: S1 election timer; S1 write/,
     ]) {
-      await at.keyboard.press('?');
-      await at.locator('.puzzle li', { hasText: hint }).waitFor();
+      await tab.keyboard.press('?');
+      await tab.locator('.puzzle li', { hasText: hint }).waitFor();
     }
-    expect(await at.locator('.puzzle').textContent()).toContain('Par 11 · 2 steps taken');
-    for (const choice of way.slice(2)) await press(at, choice);
-    const solved = at.locator('.solved');
+    expect(await tab.locator('.puzzle').textContent()).toContain('Par 11 · 2 steps taken');
+    for (const choice of solutionSteps.slice(2)) await press(tab, choice);
+    const solved = tab.locator('.solved');
     expect(await solved.textContent()).toContain('par 11, you took 11');
-    expect(await accessibilityProblems(at)).toEqual([]);
+    expect(await accessibilityProblems(tab)).toEqual([]);
     const line = (await solved.locator('code').textContent()) ?? '';
     expect(complaints).toEqual([]);
 
-    const told = await grade(...line.split(' ').slice(2));
-    expect(told).toMatchObject({ code: 0, err: expect.stringMatching(/^Solved: par 11, you took 11\./) as unknown });
-    expect(told.out).toContain('Where it goes wrong: onRequestVote');
+    const replay = await grade(...line.split(' ').slice(2));
+    expect(replay).toMatchObject({ code: 0, err: expect.stringMatching(/^Solved: par 11, you took 11\./) as unknown });
+    expect(replay.out).toContain('Where it goes wrong: onRequestVote');
     expect((await grade('play', '5', '--list')).out).toMatch(/1 solved.*two-leaders {2}par 11, solved in 11/s);
   });
 });
 
-test.runIf(hasBrowser())('its hints are enough to solve it, even where two messages look alike', async () => {
+test.runIf(hasBrowser())('following the hints solves a puzzle, even when two messages look alike', async () => {
   copyTask(book, 'task-06-live-commitment');
   expect(await grade('play', '--puzzle', 'wrong-client')).toMatchObject({ code: 0, err: '' });
-  const { page: at } = await openPage(page);
-  const hints = at.locator('.puzzle li');
-  await at.waitForSelector('.choices button');
-  while (await at.locator('.puzzle .tools button').isEnabled()) {
-    const known = await hints.count();
-    await at.keyboard.press('?');
-    await hints.nth(known).waitFor();
+  const { page: tab } = await openPage(page);
+  const hints = tab.locator('.puzzle li');
+  await tab.waitForSelector('.choices button');
+  while (await tab.locator('.puzzle .tools button').isEnabled()) {
+    const hintCount = await hints.count();
+    await tab.keyboard.press('?');
+    await hints.nth(hintCount).waitFor();
   }
   const steps = (await hints.allTextContents())
     .slice(2)
     .flatMap((hint) => hint.replace(/^[^:]*: |\.$/g, '').split('; '));
-  for (const step of steps) await press(at, step);
-  expect(await at.locator('.solved').textContent()).toContain(`par ${steps.length}, you took ${steps.length}`);
+  for (const step of steps) await press(tab, step);
+  expect(await tab.locator('.solved').textContent()).toContain(`par ${steps.length}, you took ${steps.length}`);
 });
 
-/** What a page saves, after so many steps of the way that is kept. */
-function savedAfter(steps: number, puzzle = 'two-leaders'): readonly string[] {
-  const ways = JSON.parse(readFileSync(join(book.root, 'solutions', task, 'puzzles.json'), 'utf8')) as Record<
+/** Writes the first `steps` steps of the stored solution to run.json and returns the arguments that replay it. */
+function savePartialRun(steps: number, puzzle = 'two-leaders'): readonly string[] {
+  const solutions = JSON.parse(readFileSync(join(book.root, 'solutions', task, 'puzzles.json'), 'utf8')) as Record<
     string,
     { schedule: readonly unknown[] }
   >;
   writeFileSync(
     join(book.root, 'run.json'),
-    JSON.stringify({ task, puzzle, schedule: ways['two-leaders']?.schedule.slice(0, steps) }),
+    JSON.stringify({ task, puzzle, schedule: solutions['two-leaders']?.schedule.slice(0, steps) }),
   );
   return ['replay', '5', '--schedule', 'run.json'];
 }
 
-test('a run that breaks nothing solves no puzzle, and one of another puzzle none at all', async () => {
-  expect(await grade(...savedAfter(8))).toMatchObject({
+test('does not accept a run that violates no rule or belongs to another puzzle', async () => {
+  expect(await grade(...savePartialRun(8))).toMatchObject({
     code: 1,
     err: expect.stringMatching(/^The puzzle isn't solved/) as unknown,
   });
-  expect(await grade(...savedAfter(8, 'longer-log'))).toMatchObject({
+  expect(await grade(...savePartialRun(8, 'longer-log'))).toMatchObject({
     code: 2,
     out: '',
     err: expect.stringMatching(/^This run doesn't start with the puzzle's opening steps/) as unknown,
   });
-  expect(await grade(...savedAfter(8, ''))).toMatchObject({ code: 2, out: '' });
+  expect(await grade(...savePartialRun(8, ''))).toMatchObject({ code: 2, out: '' });
 });
 
-test('a puzzle is drawn for who has solved its task, or names it', async () => {
+test('picks a random puzzle from the named task or from the solved tasks', async () => {
   expect((await grade('play', '--puzzle')).out).toContain('not solved a task that has puzzles yet');
   expect(await grade('play', '5', '--puzzle')).toMatchObject({
     code: 0,
@@ -121,12 +123,12 @@ test('a puzzle is drawn for who has solved its task, or names it', async () => {
     err: expect.stringContaining('Did you mean `two-leaders`?') as unknown,
   });
   expect((await grade('--complete-line', 'grade', 'play', '--puzzle', 'two')).out.trim()).toBe('two-leaders');
-  const points = readTotal();
+  const points = readMaxPoints();
   book.write('.grade/progress.json', JSON.stringify({ version: 1, tasks: { [task]: { best: points, last: points } } }));
   expect((await grade('play', '--puzzle')).out).toMatch(/^The puzzle `/);
 });
 
-function readTotal(): number {
+function readMaxPoints(): number {
   const { tests } = JSON.parse(readFileSync(join(book.root, 'tasks', task, 'task.json'), 'utf8')) as {
     tests: readonly { points: number }[];
   };

@@ -1,5 +1,5 @@
 import { randomInt } from 'node:crypto';
-import { playableTasks } from '../../harness/protocol/known.ts';
+import { playableTasks } from '../../harness/protocol/registry.ts';
 import type { Task } from '../../results/model.ts';
 import { nearest } from '../../harness/kernel/nearest.ts';
 import type { Puzzle } from '../../workbook/puzzle.ts';
@@ -7,48 +7,56 @@ import { readSolved } from '../../progress/solved-puzzles.ts';
 import { readProgress } from '../../progress/progress.ts';
 import { puzzleListLines } from '../../report/terminal/puzzle-lines.ts';
 import { shortId } from '../../workbook/task-id.ts';
-import { standingsOf } from '../../progress/task-standing.ts';
+import { taskStatuses } from '../../progress/task-status.ts';
 import { UsageError } from '../../support/usage-error.ts';
 import type { Session } from '../session.ts';
 import { reportOptions } from '../terminal/terminal.ts';
 import '../../protocols/index.ts';
 
-const LIST = 'Run `npx grade play --list` to list the puzzles.';
+const LIST_HINT = 'Run `npx grade play --list` to list the puzzles.';
 
-/** One that isn't solved yet, of the task or of all that are solved; a sentence where none is left. */
-export async function drawnPuzzle({ root, loadTasks }: Session, task: Task | undefined): Promise<Puzzle | string> {
+/**
+ * Picks a random unsolved puzzle from `task`, or by default from the solved tasks. Returns a message if none is left.
+ */
+export async function pickUnsolvedPuzzle(
+  { root, loadTasks }: Session,
+  task: Task | undefined,
+): Promise<Puzzle | string> {
   const all = await puzzlesOf(root, task);
   if (all.length === 0)
-    throw new UsageError(task ? `${shortId(task.id)} has no puzzle. ${LIST}` : 'This workbook has no puzzles.');
+    throw new UsageError(task ? `${shortId(task.id)} has no puzzle. ${LIST_HINT}` : 'This workbook has no puzzles.');
   const solvedIn = await readSolved(root);
-  const isOpen = (puzzle: Puzzle): boolean => solvedIn(puzzle) === undefined;
-  if (task) return drawn(all.filter(isOpen)) ?? `You have solved every puzzle of ${shortId(task.id)}. ${LIST}`;
+  const isUnsolved = (puzzle: Puzzle): boolean => solvedIn(puzzle) === undefined;
+  if (task)
+    return pickRandom(all.filter(isUnsolved)) ?? `You have solved every puzzle of ${shortId(task.id)}. ${LIST_HINT}`;
   const [{ tasks }, progress] = await Promise.all([loadTasks(), readProgress(root)]);
   const done = new Set(
-    standingsOf(tasks, progress)
+    taskStatuses(tasks, progress)
       .filter(({ isDone }) => isDone)
       .map((standing) => standing.task.id),
   );
-  const fitting = all.filter((puzzle) => done.has(puzzle.task));
-  if (fitting.length === 0)
+  const eligible = all.filter((puzzle) => done.has(puzzle.task));
+  if (eligible.length === 0)
     return `You have not solved a task that has puzzles yet. To try one anyway: npx grade play ${shortId(all[0]?.task ?? '')} --puzzle`;
-  return drawn(fitting.filter(isOpen)) ?? `You have solved every puzzle for your completed tasks. ${LIST}`;
+  return (
+    pickRandom(eligible.filter(isUnsolved)) ?? `You have solved every puzzle for your completed tasks. ${LIST_HINT}`
+  );
 }
 
-export async function puzzleNamed({ root }: Session, name: string, task: Task | undefined): Promise<Puzzle> {
+export async function requirePuzzle({ root }: Session, name: string, task: Task | undefined): Promise<Puzzle> {
   const puzzles = await puzzlesOf(root, task);
   const found = puzzles.find((puzzle) => puzzle.name === name);
   if (found) return found;
-  const meant = nearest(
+  const suggestion = nearest(
     name,
     puzzles.map((puzzle) => puzzle.name),
   );
   throw new UsageError(
-    `${task ? shortId(task.id) : 'This workbook'} has no puzzle \`${name}\`. ${meant === null ? LIST : `Did you mean \`${meant}\`?`}`,
+    `${task ? shortId(task.id) : 'This workbook'} has no puzzle \`${name}\`. ${suggestion === null ? LIST_HINT : `Did you mean \`${suggestion}\`?`}`,
   );
 }
 
-function drawn(puzzles: readonly Puzzle[]): Puzzle | undefined {
+function pickRandom(puzzles: readonly Puzzle[]): Puzzle | undefined {
   return puzzles.length === 0 ? undefined : puzzles[randomInt(puzzles.length)];
 }
 
@@ -57,7 +65,7 @@ export async function listPuzzles({ root, terminal }: Session, task: Task | unde
 }
 
 async function puzzlesOf(root: string, task: Task | undefined): Promise<readonly Puzzle[]> {
-  // With the compiler, which no other command should wait for.
-  const { puzzlesIn } = await import('../../authoring/puzzles.ts');
+  // Imported on demand because it loads the compiler.
+  const { loadPuzzles: puzzlesIn } = await import('../../authoring/puzzles.ts');
   return puzzlesIn(root, task ? [task.id] : playableTasks());
 }

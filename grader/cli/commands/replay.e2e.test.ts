@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { beforeAll, expect, test } from 'vitest';
 import { copyTask } from '../../testing/copy-task.ts';
 import { emptyWorkbook } from '../../testing/workbook.ts';
-import { gradeIn, type Outcome } from '../testing/grade-in.ts';
+import { gradeIn, type CommandOutcome } from '../testing/grade-in.ts';
 
 const task = 'task-03-commitment';
 const book = emptyWorkbook();
@@ -11,25 +11,25 @@ const { grade } = gradeIn(book);
 copyTask(book, task, /Figure 8/);
 const reference = readFileSync(join(book.root, 'solutions', task, 'commitment.ts'), 'utf8');
 
-/** The learner's file: correct, or with copies of earlier terms' entries counted. */
-const write = (isRight: boolean): void =>
+/** Writes the learner's file: either correct, or committing entries of earlier terms by counting replicas. */
+const write = (isCorrect: boolean): void =>
   book.write(
     `tasks/${task}/commitment.ts`,
-    isRight ? reference : reference.replace(' && termAt(candidate) === currentTerm', ''),
+    isCorrect ? reference : reference.replace(' && termAt(candidate) === currentTerm', ''),
   );
 
 const figure8 = ['replay', '3', '--test', 'when the old entry'];
 
-/** The plain replay of the wrong file, which several tests compare with. */
-let shown: Outcome;
+/** The default replay of the faulty file, shared by several tests. */
+let baseline: CommandOutcome;
 beforeAll(async () => {
   write(false);
-  shown = await grade(...figure8, '--seed', '2');
+  baseline = await grade(...figure8, '--seed', '2');
 });
 
-test('a failing run is told event by event, the same each time and wherever the code is held', async () => {
+test('prints the same transcript for the same seed, with or without --isolated', async () => {
   write(false);
-  const { code, out, err } = shown;
+  const { code, out, err } = baseline;
   expect({ code, err }).toEqual({ code: 1, err: '' });
   expect(out).toMatch(/Figure 8, \(a\) to \(d\), seed 2, \d+ events\n/);
   expect(out.split('\n').filter((line) => line.length > 80)).toEqual([]);
@@ -38,8 +38,8 @@ test('a failing run is told event by event, the same each time and wherever the 
   expect((await grade(...figure8, '--seed', '3')).out).not.toBe(out);
 });
 
-test('the step at which it goes wrong is marked, and the event that breaks the rule has the number that the report names', () => {
-  const { out } = shown;
+test('marks the faulty step and the violating event, with the numbers used in the summary', () => {
+  const { out } = baseline;
   const [, wrong = '', fault = ''] = /\n▶ +(#\d+) .*?\n +(Where it goes wrong: .*)\n/s.exec(out) ?? [];
   expect(fault).toMatch(/^Where it goes wrong: nextCommitIndex \(line \d+\), at S1\n +It did: +commitIndex becomes 2/);
   expect(out).toContain(`It goes wrong at event ${wrong.slice(1)}, marked ▶ above.`);
@@ -47,19 +47,19 @@ test('the step at which it goes wrong is marked, and the event that breaks the r
   expect(out).toContain(`Broken at event ${broken}:`);
 });
 
-test('--all tells writes and digests too, with the same numbers', async () => {
+test('--all adds writes and digests and keeps the event numbers', async () => {
   write(false);
   const all = await grade(...figure8, '--seed', '2', '--all');
   const numbered = (out: string): unknown =>
     Array.from(out.matchAll(/(#\d+) +(\d+ ms) {2}(.{20})/g), ([, ...columns]) => columns);
-  expect(numbered(all.out)).toEqual(numbered(shown.out));
-  for (const words of [/sha-256\s+[0-9a-f]{64}/, /S1 begins to write/, /S1's disk: term 2/]) {
-    expect(all.out).toMatch(words);
-    expect(shown.out).not.toMatch(words);
+  expect(numbered(all.out)).toEqual(numbered(baseline.out));
+  for (const pattern of [/sha-256\s+[0-9a-f]{64}/, /S1 begins to write/, /S1's disk: term 2/]) {
+    expect(all.out).toMatch(pattern);
+    expect(baseline.out).not.toMatch(pattern);
   }
 });
 
-test('--against reference tells where the two part, and --html draws both', async () => {
+test('--against reference shows where the runs diverge, and --html draws both', async () => {
   write(false);
   const { out, err } = await grade(...figure8, '--seed', '2', '--against', 'reference', '--html');
   expect(out).toMatch(/Both do the same until here\. Then your code:\n.*\n(?:.*\n)*? +S1 commitIndex 0 → 2\n/);
@@ -69,34 +69,34 @@ test('--against reference tells where the two part, and --html draws both', asyn
   expect(page).toMatch(/class="run">\[\{"name":"Your code",.*"name":"The reference",/);
 });
 
-test('--whole tells the run as it was, which is longer', async () => {
+test('--whole prints the run without shrinking it', async () => {
   write(false);
   const events = (out: string): number => Number(/(\d+) events\n/.exec(out)?.[1]);
   const whole = await grade(...figure8, '--seed', '2', '--whole');
-  expect(events(whole.out)).toBeGreaterThan(events(shown.out));
+  expect(events(whole.out)).toBeGreaterThan(events(baseline.out));
 });
 
-test('a run that passes is told when it is asked for whole, and else named as such', async () => {
+test('prints a passing run only with --whole', async () => {
   write(true);
   const quiet = await grade(...figure8, '--seed', '2');
   expect(quiet).toEqual({
     code: 0,
     err: '',
-    out: 'With seed 2, nothing fails in 1 test of task-03. --whole tells runs that pass.\n',
+    out: 'With seed 2, nothing fails in 1 test of task-03. --whole shows runs that pass.\n',
   });
   const whole = await grade(...figure8, '--seed', '2', '--whole');
   expect(whole.code).toBe(0);
   expect(whole.out).toMatch(/^✓ survives Figure 8 when the old entry is overwritten/);
 });
 
-test('--reference runs the reference, whatever the learner has written', async () => {
+test("--reference ignores the learner's file", async () => {
   write(false);
   const whole = await grade(...figure8, '--seed', '2', '--whole', '--reference');
   write(true);
   expect(whole).toEqual(await grade(...figure8, '--seed', '2', '--whole'));
 });
 
-test('without a task and a seed, they are those of the last failure', async () => {
+test('defaults to the task and seed of the last failure', async () => {
   write(false);
   await grade('3', '--seed', '5', '--seeds', '1');
   expect((await grade('replay', ...figure8.slice(2))).out).toContain('Figure 8, (a) to (d), seed 5,');
@@ -110,8 +110,8 @@ test.each([
   ],
   [['replay', '3', '--seed', 'x'], '--seed needs a whole number'],
   [['replay', '9'], 'There is no task `9`'],
-])('%j is refused in a sentence', async (args, sentence) => {
+])('%j is a usage error', async (args, message) => {
   const { code, err } = await grade(...args);
   expect(code).toBe(2);
-  expect(err).toContain(sentence);
+  expect(err).toContain(message);
 });

@@ -1,15 +1,15 @@
 import { join } from 'node:path';
 import type { Schedule } from '../../harness/cluster/schedule.ts';
 import { isEqual } from '../../harness/kernel/plain.ts';
-import { surelyPlaced } from '../../diagnosis/cause.ts';
+import { withReliableCauses } from '../../diagnosis/cause.ts';
 import { readLastRun } from '../../report/last-run.ts';
 import type { Cause, RunResult, Task } from '../../results/model.ts';
 import { parOf, type Puzzle } from '../../workbook/puzzle.ts';
-import { keepSolved } from '../../progress/solved-puzzles.ts';
-import { withTaskOfRun } from '../../play/task-of-run.ts';
+import { saveSolved } from '../../progress/solved-puzzles.ts';
+import { withReplayTask } from '../../play/with-replay-task.ts';
 import { withPuzzle } from '../../play/with-puzzle.ts';
 import { referenceIn } from '../../workbook/reference-in.ts';
-import { againstLines } from '../../report/terminal/against-lines.ts';
+import { divergenceLines } from '../../report/terminal/divergence-lines.ts';
 import { escapeText } from '../../support/escape.ts';
 import { exitCodeOf, exitCodes, type ExitCode } from '../../results/exit-code.ts';
 import { jsonReport } from '../../report/json.ts';
@@ -17,19 +17,19 @@ import { replayLines, type ReplayOptions } from '../../report/terminal/replay-li
 import { renderReplay } from '../../report/html/replay-page.ts';
 import { hasStubs, readSource } from '../../runner/read-source.ts';
 import { UsageError } from '../../support/usage-error.ts';
-import { chosenTask } from '../actions/chosen-tasks.ts';
-import { chosenDocuments } from '../actions/documents.ts';
-import { chosenIsolation } from '../actions/isolation.ts';
+import { resolveTask } from '../actions/resolve-tasks.ts';
+import { resolveDocuments } from '../actions/documents.ts';
+import { resolveIsolation } from '../actions/isolation.ts';
 import { runOptions, suiteOptions, type RunArguments } from '../options.ts';
-import { runWatched } from '../actions/run-watched.ts';
+import { runWithStatus } from '../actions/run-with-status.ts';
 import { readSavedRun } from '../actions/saved-run.ts';
 import type { AddCommand, Session } from '../session.ts';
 import { shownPath } from '../terminal/shown-path.ts';
 import { reportOptions } from '../terminal/terminal.ts';
-import { wantedTests } from '../actions/wanted-tests.ts';
-import { write } from '../actions/write-documents.ts';
+import { resolveTestNames } from '../actions/resolve-test-names.ts';
+import { writeDocument } from '../actions/write-documents.ts';
 
-const USUAL_PAGE = '.grade/replay.html';
+const DEFAULT_PAGE = '.grade/replay.html';
 
 export const addReplay: AddCommand = (yargs, session, finish) =>
   yargs.command(
@@ -89,11 +89,11 @@ export const addReplay: AddCommand = (yargs, session, finish) =>
           ],
         ]),
     async (args) => {
-      const task = await chosenTask(session, args.task, 'grade replay task-03');
+      const task = await resolveTask(session, args.task, 'grade replay task-03');
       finish(
         args.schedule === undefined
           ? exitCodeOf(await replay(session, task, args))
-          : await replayByHand(session, task, { ...args, schedule: args.schedule }),
+          : await replaySavedRun(session, task, { ...args, schedule: args.schedule }),
       );
     },
   );
@@ -107,24 +107,31 @@ interface ReplayArguments extends RunArguments {
   readonly reference: boolean;
 }
 
-/** Tells a run that somebody has played by hand, whether it fails or not. */
-async function replayByHand(
+/** Prints the transcript of a hand-played run, whether or not it fails. */
+async function replaySavedRun(
   session: Session,
   task: Task,
   { schedule, ...args }: ReplayArguments & { readonly schedule: string },
 ): Promise<ExitCode> {
   const { puzzle, ...run } = await readSavedRun(session, task, { ...args, schedule });
   if (puzzle) return replayPuzzle(session, task, puzzle, run.schedule, args);
-  // As in the page, the reference plays for what isn't written yet.
-  const isMissing = await hasStubs(await readSource(task.submission, task.submission));
-  if (isMissing && !args.reference)
+  // As on the play page, use the reference if the learner's file still has stubs.
+  const isUnwritten = await hasStubs(await readSource(task.submission, task.submission));
+  if (isUnwritten && !args.reference)
     session.terminal.note(`${task.manifest.file} isn't written yet, so the reference is used instead.`);
-  return withTaskOfRun(task, run, async (alone) =>
-    exitCodeOf(await replay(session, alone, { ...args, seed: 1, whole: true, reference: args.reference || isMissing })),
+  return withReplayTask(task, run, async (singleTestTask) =>
+    exitCodeOf(
+      await replay(session, singleTestTask, {
+        ...args,
+        seed: 1,
+        whole: true,
+        reference: args.reference || isUnwritten,
+      }),
+    ),
   );
 }
 
-/** Tells a run of a puzzle, and remembers it where it breaks the rule. */
+/** Replays a puzzle run, and records the puzzle as solved if the run violates its rule. */
 async function replayPuzzle(
   session: Session,
   task: Task,
@@ -137,8 +144,8 @@ async function replayPuzzle(
     throw new UsageError(
       `This run doesn't start with the puzzle's opening steps. Play it again: npx grade play --puzzle ${name}`,
     );
-  const result = await withPuzzle(task, puzzle, (planted) =>
-    withTaskOfRun(planted, { schedule, source: name, stage: { checkers: [breaks] } }, (run) =>
+  const result = await withPuzzle(task, puzzle, (mutatedTask) =>
+    withReplayTask(mutatedTask, { schedule, source: name, stage: { checkers: [breaks] } }, (run) =>
       replay(session, run, { ...args, seed: 1, whole: true }),
     ),
   );
@@ -152,72 +159,78 @@ async function replayPuzzle(
   }
   const steps = schedule.length - opening;
   session.terminal.note(`Solved: par ${parOf(puzzle)}, you took ${steps}. Next puzzle: npx grade play --puzzle`);
-  const unsaved = await keepSolved(session.root, puzzle, steps);
-  if (unsaved !== null) session.terminal.note(unsaved);
+  const saveFailure = await saveSolved(session.root, puzzle, steps);
+  if (saveFailure !== null) session.terminal.note(saveFailure);
   return exitCodes.passed;
 }
 
 async function replay(session: Session, task: Task, args: ReplayArguments): Promise<RunResult> {
-  const run = args.reference ? referenceOf(session, task) : task;
-  const tests = wantedTests(task, args.test);
+  const run = args.reference ? withReferenceSolution(session, task) : task;
+  const tests = resolveTestNames(task, args.test);
   const last = (await readLastRun(session.root, task.id))?.result;
-  // Undefined when the last grading failed by no seed, or never was.
+  // Undefined if the task was never graded or no failure had a seed.
   const seed = args.seed ?? last?.tests.find(({ failure }) => failure?.seed !== undefined)?.failure?.seed;
-  const [page] = chosenDocuments(session, { html: args.html === '' ? join(session.root, USUAL_PAGE) : args.html });
-  // Runs that were shrunk apart from each other can't be compared.
+  const [page] = resolveDocuments(session, { html: args.html === '' ? join(session.root, DEFAULT_PAGE) : args.html });
+  // Runs that were shrunk independently can't be compared.
   const isWhole = args.whole || args.against !== undefined;
   const options = {
     ...suiteOptions({ ...args, seed, seeds: 1 }),
     tell: isWhole ? 'whole' : 'shown',
     traces: page !== undefined,
   } as const;
-  const host = await chosenIsolation(session, args);
+  const host = await resolveIsolation(session, args);
   const replayed = async (one: Task): Promise<RunResult> => {
-    const result = await runWatched(session, [one], options, {
+    const result = await runWithStatus(session, [one], options, {
       wanted: (test) => tests.includes(test),
       ...(host && { host }),
     });
     return {
       ...result,
-      tasks: result.tasks.map((told) => ({ ...told, tests: told.tests.filter(({ name }) => tests.includes(name)) })),
+      tasks: result.tasks.map((taskResult) => ({
+        ...taskResult,
+        tests: taskResult.tests.filter(({ name }) => tests.includes(name)),
+      })),
     };
   };
   const result = await replayed(run);
-  const caused = await withSureCauses(result, run, last?.cause);
-  const reference = args.against ? await replayed(referenceOf(session, task)) : null;
+  const withCauses = await locateCauses(result, run, last?.cause);
+  const reference = args.against ? await replayed(withReferenceSolution(session, task)) : null;
   const { terminal, root } = session;
   if (args.json) terminal.printRaw(jsonReport(result, root));
   else
     terminal.print(
-      linesOf(caused, reference, { ...reportOptions(root, terminal), isFull: args.all, isWhole: args.whole }),
+      formatReplay(withCauses, reference, { ...reportOptions(root, terminal), isFull: args.all, isWhole: args.whole }),
     );
   if (page)
     terminal.note(
-      (await write(session, page, () => renderReplay(caused, reference, root))) ??
+      (await writeDocument(session, page, () => renderReplay(withCauses, reference, root))) ??
         `Diagrams: ${escapeText(shownPath(session, page.file ?? ''))}`,
     );
   return result;
 }
 
-function linesOf(replayed: RunResult, reference: RunResult | null, options: ReplayOptions): readonly string[] {
+function formatReplay(replayed: RunResult, reference: RunResult | null, options: ReplayOptions): readonly string[] {
   const [[task], [other]] = [replayed.tasks, reference?.tasks ?? []];
-  return task && other && !task.problem ? againstLines(task, other, options) : replayLines(replayed, options);
+  return task && other && !task.problem ? divergenceLines(task, other, options) : replayLines(replayed, options);
 }
 
-/** The causes that are worth a mark in the run, with their lines in the file. */
-async function withSureCauses(result: RunResult, { submission }: Task, known: Cause | undefined): Promise<RunResult> {
+/** Keeps only the failure causes that are certain enough to mark in the transcript, and adds their line numbers. */
+async function locateCauses(result: RunResult, { submission }: Task, known: Cause | undefined): Promise<RunResult> {
   const source = await readSource(submission, submission);
   if (typeof source !== 'string') return result;
   return {
     ...result,
     tasks: await Promise.all(
-      result.tasks.map(async (task) => ({ ...task, tests: await surelyPlaced(task.tests, { source, known }) })),
+      result.tasks.map(async (task) => ({ ...task, tests: await withReliableCauses(task.tests, { source, known }) })),
     ),
   };
 }
 
-/** The task with its reference in the place of the learner's file; a capstone stands on references then. */
-function referenceOf({ root }: Session, { own: _own, ...task }: Task): Task {
+/**
+ * Returns the task with the reference instead of the learner's file. A capstone then uses the references of earlier
+ * tasks too.
+ */
+function withReferenceSolution({ root }: Session, { own: _own, ...task }: Task): Task {
   const submission = referenceIn(root, task.id);
   if (submission === null) throw new UsageError(`This workbook has no reference solution for ${task.id}.`);
   return { ...task, submission };

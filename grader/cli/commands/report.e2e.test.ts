@@ -7,9 +7,14 @@ import { gradeIn } from '../testing/grade-in.ts';
 
 const submission = 'export const part = 1;';
 const book = fixtureWorkbook([
-  { id: 'task-01-good', lists: ['a'], suite: `test('a', async () => { await submission(); });`, submission },
-  { id: 'task-02-bad', lists: ['b'], suite: `test('b', async () => { (await submission()).part(); });`, submission },
-  { id: 'task-03-open', lists: ['c'], suite: `test('c', async () => {});`, submission },
+  { id: 'task-01-good', testNames: ['a'], suite: `test('a', async () => { await submission(); });`, submission },
+  {
+    id: 'task-02-bad',
+    testNames: ['b'],
+    suite: `test('b', async () => { (await submission()).part(); });`,
+    submission,
+  },
+  { id: 'task-03-open', testNames: ['c'], suite: `test('c', async () => {});`, submission },
 ]);
 const { grade } = gradeIn(book);
 for (const folder of ['templates', 'grader/web'])
@@ -17,14 +22,14 @@ for (const folder of ['templates', 'grader/web'])
 
 const page = (): string => readFileSync(join(book.root, '.grade/report.html'), 'utf8');
 
-test('the last results are told again in any format, and nothing is run', async () => {
+test('reports the stored results in any format without running tests', async () => {
   const nothing = await grade('report', '--format', 'markdown');
   expect(nothing).toMatchObject({
     code: 2,
     out: '',
     err: 'There is nothing to report yet. Grade a task first: npx grade task-01\n',
   });
-  // But a page is there from the first day.
+  // The HTML report works even before anything is graded.
   expect(await grade('report')).toEqual({ code: 0, out: 'Report: .grade/report.html\n', err: '' });
   expect(page()).toContain('0 of 3 tasks done');
   const graded = await grade('1', '2', '--format', 'markdown', '--out', '-');
@@ -34,7 +39,7 @@ test('the last results are told again in any format, and nothing is run', async 
   expect(page()).toContain('1 of 2 tests passed, 1 of 2 points.');
 });
 
-test('what the report lacks is said', async () => {
+test('warns about outdated and missing results', async () => {
   const later = new Date(Date.now() + 60_000);
   utimesSync(join(book.root, 'tasks/task-01-good/part.ts'), later, later);
   const { code, out, err } = await grade('report', '1', '3', '--format', 'csv');
@@ -45,7 +50,7 @@ test('what the report lacks is said', async () => {
   );
 });
 
-test.runIf(process.platform === 'linux')('where there is no browser, it is said where the page lies', async () => {
+test.runIf(process.platform === 'linux')("--open prints the page's path when there is no browser", async () => {
   const { code, out, err } = await grade('report', '2', '--open');
   expect({ code, out }).toEqual({ code: 0, out: 'Report: .grade/report.html\n' });
   expect(err).toBe(

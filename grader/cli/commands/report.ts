@@ -2,8 +2,8 @@ import { readLastRun } from '../../report/last-run.ts';
 import { exitCodes, type ExitCode } from '../../results/exit-code.ts';
 import { shortId } from '../../workbook/task-id.ts';
 import { UsageError } from '../../support/usage-error.ts';
-import { chosenTasks } from '../actions/chosen-tasks.ts';
-import { chosenDocuments, type DocumentArguments } from '../actions/documents.ts';
+import { resolveTasks } from '../actions/resolve-tasks.ts';
+import { resolveDocuments, type DocumentArguments } from '../actions/documents.ts';
 import { openPage } from '../actions/open-page.ts';
 import { formatOptions } from '../options.ts';
 import { isSavedSince } from '../actions/saved-since.ts';
@@ -38,27 +38,27 @@ interface ReportArguments extends Pick<DocumentArguments, 'format' | 'out'> {
   readonly open: boolean;
 }
 
-async function report(session: Session, { tasks: words, open, ...args }: ReportArguments): Promise<ExitCode> {
+async function report(session: Session, { tasks: selectors, open, ...args }: ReportArguments): Promise<ExitCode> {
   const { root, terminal } = session;
-  const documents = chosenDocuments(session, args);
+  const documents = resolveDocuments(session, args);
   const page = documents.find(({ format }) => format.name === 'html')?.file ?? null;
   if (open && page === null) throw new UsageError('--open needs an HTML file. Omit --format and --out -.');
-  const tasks = words.length > 0 ? await chosenTasks(session, words) : (await session.loadTasks()).tasks;
-  const kept = await Promise.all(tasks.map(async (task) => ({ task, last: await readLastRun(root, task.id) })));
-  const graded = kept.flatMap(({ last }) => (last ? [last.result] : []));
-  // A page has the whole workbook in it, and is there before anything is graded.
-  const isWorkbook = words.length === 0 && documents.every(({ format }) => format.name === 'html');
+  const tasks = selectors.length > 0 ? await resolveTasks(session, selectors) : (await session.loadTasks()).tasks;
+  const stored = await Promise.all(tasks.map(async (task) => ({ task, last: await readLastRun(root, task.id) })));
+  const graded = stored.flatMap(({ last }) => (last ? [last.result] : []));
+  // The HTML report contains the whole workbook, so it needs no results.
+  const isWorkbook = selectors.length === 0 && documents.every(({ format }) => format.name === 'html');
   if (graded.length === 0 && !isWorkbook)
     throw new UsageError(
       `There is nothing to report yet. Grade a task first: npx grade ${shortId(tasks[0]?.id ?? 'task-01')}`,
     );
-  for (const { task, last } of kept) {
-    const again = `npx grade ${shortId(task.id)}`;
+  for (const { task, last } of stored) {
+    const gradeCommand = `npx grade ${shortId(task.id)}`;
     if (last && (await isSavedSince(task, last)))
       terminal.note(
-        `${shortId(task.id)} was saved after its last grading, so this report may be outdated. To grade it again: ${again}`,
+        `${shortId(task.id)} was saved after its last grading, so this report may be outdated. To grade it again: ${gradeCommand}`,
       );
-    if (!last && words.length > 0) terminal.note(`${shortId(task.id)} has not been graded yet: ${again}`);
+    if (!last && selectors.length > 0) terminal.note(`${shortId(task.id)} has not been graded yet: ${gradeCommand}`);
   }
   if (!(await writeDocuments(session, documents, { result: { tasks: graded } }))) return exitCodes.graderError;
   if (open && page !== null && !(await openPage(page, process.env)))

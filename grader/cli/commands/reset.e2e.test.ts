@@ -16,7 +16,7 @@ const file = 'tasks/task-41-one/one.ts';
 const read = (path: string): string => readFileSync(join(book.root, path), 'utf8');
 const starter = read(file);
 
-test('without a terminal and without --yes nothing is touched', async () => {
+test('changes nothing without a terminal or --yes', async () => {
   book.write(file, 'mine\n');
   rmSync(join(book.root, 'tasks/task-42-two/two.ts'));
   const { code, out, err } = await grade('reset', 'all');
@@ -26,7 +26,7 @@ test('without a terminal and without --yes nothing is touched', async () => {
   await expect(async () => read('tasks/task-42-two/two.ts')).rejects.toThrow('ENOENT');
 });
 
-test('--yes puts every starter back, and says where the old file is', async () => {
+test("--yes restores every starter and prints the backup's path", async () => {
   const { code, out, err } = await grade('reset', 'all', '--yes');
   expect({ code, err }).toEqual({ code: 0, err: '' });
   expect(out).toContain('cp .grade/backup/task-41-one/1-one.ts tasks/task-41-one/one.ts');
@@ -38,13 +38,13 @@ test('--yes puts every starter back, and says where the old file is', async () =
   expect(again.out.match(/nothing to reset/g)).toHaveLength(2);
 });
 
-test('paths are given as they may be typed where the command was', async () => {
+test('prints paths relative to the working directory', async () => {
   book.write(file, 'mine again\n');
   const { out } = await finish(start(['reset', '.', '--yes'], join(book.root, 'tasks/task-41-one')));
   expect(out).toContain('cp ../../.grade/backup/task-41-one/2-one.ts one.ts');
 });
 
-test('a link is left alone, and the others are reset all the same', async () => {
+test('skips a symlink and still resets the other tasks', async () => {
   book.write('elsewhere.ts', 'mine\n');
   rmSync(join(book.root, file));
   symlinkSync(join(book.root, 'elsewhere.ts'), join(book.root, file));
@@ -60,8 +60,8 @@ test.each([
   [['reset'], 'Name a task to reset'],
   [['reset', 'thre'], 'no task `thre`'],
   [['reset', 'one', '--yess'], 'Did you mean `--yes`?'],
-] as const)('%j is a wrong usage', async (args, sentence) => {
+] as const)('%j is a usage error', async (args, message) => {
   const { code, err } = await grade(...args);
   expect(code).toBe(2);
-  expect(err).toContain(sentence);
+  expect(err).toContain(message);
 });

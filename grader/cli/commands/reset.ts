@@ -1,12 +1,12 @@
-import { starterOf } from '../../authoring/starter-of.ts';
+import { loadStarter } from '../../authoring/starter-of.ts';
 import type { Task } from '../../results/model.ts';
-import { putBack, standingOf, type Standing } from '../../progress/put-back.ts';
+import { resetFile, compareWithStarter, type StarterComparison } from '../../progress/reset-file.ts';
 import { exitCodes, type ExitCode } from '../../results/exit-code.ts';
 import { plural } from '../../support/plural.ts';
 import { wrap } from '../../report/terminal/wrap.ts';
 import { UsageError } from '../../support/usage-error.ts';
-import { ask, type Answer } from '../terminal/ask.ts';
-import { chosenTasks } from '../actions/chosen-tasks.ts';
+import { askYesNo, type Confirmation } from '../terminal/ask.ts';
+import { resolveTasks } from '../actions/resolve-tasks.ts';
 import type { AddCommand, Session } from '../session.ts';
 import { shownPath } from '../terminal/shown-path.ts';
 
@@ -28,37 +28,42 @@ export const addReset: AddCommand = (yargs, session, finish) =>
           ['$0 reset all --yes', 'Reset all tasks without confirmation'],
         ]),
     async (args) => {
-      const words = args.tasks.map(String);
-      if (words.length === 0) throw new UsageError('Name a task to reset, such as `npx grade reset task-03`.');
-      finish(await resetTasks(session, words, args.yes));
+      const selectors = args.tasks.map(String);
+      if (selectors.length === 0) throw new UsageError('Name a task to reset, such as `npx grade reset task-03`.');
+      finish(await resetTasks(session, selectors, args.yes));
     },
   );
 
 interface Candidate {
   readonly task: Task;
   readonly starter: string;
-  readonly standing: Standing;
+  readonly status: StarterComparison;
 }
 
-/** Puts starters back, after a question where a file differs; without `askWith` somebody must be at the terminal for it. */
+/**
+ * Restores the starters, asking before replacing an edited file unless `yes` is set. Asking needs an interactive
+ * terminal or `askWith`.
+ */
 export async function resetTasks(
   session: Session,
-  words: readonly string[],
+  selectors: readonly string[],
   yes: boolean,
-  askWith?: (question: string) => Promise<Answer>,
+  askWith?: (question: string) => Promise<Confirmation>,
 ): Promise<ExitCode> {
   const { terminal } = session;
-  const candidates = await Promise.all((await chosenTasks(session, words)).map((task) => look(session, task)));
-  const asked = candidates.some(({ standing }) => standing.kind === 'differs') && !yes;
-  if (asked && !askWith && !terminal.canAsk) {
+  const candidates = await Promise.all(
+    (await resolveTasks(session, selectors)).map((task) => loadCandidate(session, task)),
+  );
+  const needsConfirmation = candidates.some(({ status }) => status.kind === 'differs') && !yes;
+  if (needsConfirmation && !askWith && !terminal.canAsk) {
     throw new UsageError(
       'Nothing was reset, because confirmation needs an interactive terminal. Use --yes to skip it.',
     );
   }
   let code: ExitCode = exitCodes.passed;
   for (const candidate of candidates) {
-    if (candidate.standing.kind === 'differs' && !yes) {
-      const answer = await (askWith ?? ask)(questionOf(session, candidate));
+    if (candidate.status.kind === 'differs' && !yes) {
+      const answer = await (askWith ?? askYesNo)(confirmationPrompt(session, candidate));
       if (answer === 'interrupted') {
         terminal.note('Interrupted: nothing more was changed.');
         return exitCodes.interrupted;
@@ -73,44 +78,45 @@ export async function resetTasks(
   return code;
 }
 
-async function look({ root }: Session, task: Task): Promise<Candidate> {
-  const starter = await starterOf(root, task);
+async function loadCandidate({ root }: Session, task: Task): Promise<Candidate> {
+  const starter = await loadStarter(root, task);
   if (starter === null)
     throw new UsageError(`Can't generate the starter of ${task.id}: solutions/${task.id} has no reference.`);
-  return { task, starter, standing: await standingOf(task.submission, starter) };
+  return { task, starter, status: await compareWithStarter(task.submission, starter) };
 }
 
-function questionOf(session: Session, { task, standing }: Candidate): string {
-  const lines = standing.kind === 'differs' ? standing.lines : 0;
+function confirmationPrompt(session: Session, { task, status }: Candidate): string {
+  const lines = status.kind === 'differs' ? status.lines : 0;
   const differ = `${plural(lines, 'line')} of ${shownPath(session, task.submission)} ${lines === 1 ? 'differs' : 'differ'}`;
   return `${wrap(`${differ} from the starter. Restore the starter? [y/N]`, session.terminal.width - 2).join('\n')} `;
 }
 
-/** Answers whether the starter is in its place. */
-async function reset(session: Session, { task, starter, standing }: Candidate): Promise<boolean> {
+/** Restores one starter and prints the outcome. Returns whether the file now equals the starter. */
+async function reset(session: Session, { task, starter, status }: Candidate): Promise<boolean> {
   const { root, terminal } = session;
   const file = shownPath(session, task.submission);
-  const say = (...sentences: string[]): void => terminal.print(sentences.flatMap((one) => wrap(one, terminal.width)));
-  if (standing.kind === 'same') {
-    say(`${file} already matches the starter: nothing to reset.`);
+  const printWrapped = (...messages: string[]): void =>
+    terminal.print(messages.flatMap((one) => wrap(one, terminal.width)));
+  if (status.kind === 'same') {
+    printWrapped(`${file} already matches the starter: nothing to reset.`);
     return true;
   }
-  const done =
-    standing.kind === 'refused' ? { problem: standing.why } : await putBack(root, task.id, task.submission, starter);
-  if ('problem' in done) {
-    say(`${file} was not reset. ${done.problem}`);
+  const outcome =
+    status.kind === 'refused' ? { problem: status.why } : await resetFile(root, task.id, task.submission, starter);
+  if ('problem' in outcome) {
+    printWrapped(`${file} was not reset. ${outcome.problem}`);
     return false;
   }
-  if (done.backup === null) {
-    say(`${file} was missing; the starter was restored.`);
+  if (outcome.backup === null) {
+    printWrapped(`${file} was missing; the starter was restored.`);
     return true;
   }
-  const backup = shownPath(session, done.backup);
-  say(`${file} was reset to the starter. Your file is saved as ${backup}. To restore it:`);
-  terminal.print([`  cp ${quoted(backup)} ${quoted(file)}`]);
+  const backup = shownPath(session, outcome.backup);
+  printWrapped(`${file} was reset to the starter. Your file is saved as ${backup}. To restore it:`);
+  terminal.print([`  cp ${shellQuote(backup)} ${shellQuote(file)}`]);
   return true;
 }
 
-function quoted(path: string): string {
+function shellQuote(path: string): string {
   return /^[\w./-]+$/.test(path) ? path : `'${path.replaceAll("'", "'\\''")}'`;
 }

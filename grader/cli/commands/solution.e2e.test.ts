@@ -11,19 +11,18 @@ const book = emptyWorkbook();
 const { grade, start, finish } = gradeIn(book);
 copyTask(book, task);
 const reference = readFileSync(join(book.root, 'solutions', task, 'commitment.ts'), 'utf8');
-const mine = reference.replace(' && termAt(candidate) === currentTerm', ' && termAt(candidate) == currentTerm');
-book.write(file, mine);
+const learnerCode = reference.replace(' && termAt(candidate) === currentTerm', ' && termAt(candidate) == currentTerm');
+book.write(file, learnerCode);
 
-/** What is kept when so many points were the most. */
-const reach = (best: number): void =>
+const saveBestScore = (best: number): void =>
   book.write('.grade/progress.json', JSON.stringify({ version: 1, tasks: { [task]: { best, last: 0 } } }));
 
-test('before all points are reached it is not shown, and whoever asks twice has it', async () => {
-  const unknown = await grade('solution', '3');
-  expect(unknown).toMatchObject({ code: 1, err: '' });
-  expect(unknown.out).toContain('your best is 0 of 20 points');
-  expect(unknown.out).not.toContain('export function');
-  reach(19);
+test('hides the solution below full points unless --reveal is given', async () => {
+  const ungraded = await grade('solution', '3');
+  expect(ungraded).toMatchObject({ code: 1, err: '' });
+  expect(ungraded.out).toContain('your best is 0 of 20 points');
+  expect(ungraded.out).not.toContain('export function');
+  saveBestScore(19);
   const { code, out } = await grade('solution', 'commitment');
   expect(code).toBe(1);
   expect(out.replaceAll('\n', ' ')).toContain(
@@ -33,8 +32,8 @@ test('before all points are reached it is not shown, and whoever asks twice has 
   expect(JSON.parse((await grade('solution', '3', '--json')).out)).toMatchObject({ exitCode: 1 });
 });
 
-test('with all points it is printed whole, and then what differs, from both sides', async () => {
-  reach(20);
+test('prints the reference and a diff once the task is solved', async () => {
+  saveBestScore(20);
   const { code, out, err } = await grade('solution', '3');
   expect({ code, err }).toEqual({ code: 0, err: '' });
   const [whole = '', compared = ''] = out.split('What differs from yours');
@@ -45,10 +44,10 @@ test('with all points it is printed whole, and then what differs, from both side
     /\n {2}- .*termAt\(candidate\) == currentTerm.*\n {2}\+ .*termAt\(candidate\) === currentTerm/,
   );
   expect(compared).toMatch(/\nOther designs are right, too:\n {2}npx grade solution task-03 --design ascending-scan\n/);
-  expect(readFileSync(join(book.root, file), 'utf8')).toBe(mine);
+  expect(readFileSync(join(book.root, file), 'utf8')).toBe(learnerCode);
 });
 
-test('another design is shown by its name, with paths as they may be typed', async () => {
+test('--design shows another design, with paths relative to the working directory', async () => {
   const { out } = await finish(start(['solution', '.', '--design', 'ascending-scan'], join(book.root, 'tasks', task)));
   expect(out).toContain(
     'task-03 Commitment: ascending-scan\n../../solutions/task-03-commitment/accepted/ascending-scan.ts\n',
@@ -56,7 +55,7 @@ test('another design is shown by its name, with paths as they may be typed', asy
   expect(out).toMatch(/\n {2}npx grade solution task-03 /);
 });
 
-test('what is in the file acts on no terminal, and its line ends are no difference', async () => {
+test('the diff escapes control characters and ignores line endings', async () => {
   book.write(file, `// \u001b[2J\n${reference.replaceAll('\n', '\r\n')}`);
   const { out } = await grade('solution', '3');
   expect(out).toContain('1 line of yours (-) against 0 of the reference (+):');
@@ -65,7 +64,7 @@ test('what is in the file acts on no terminal, and its line ends are no differen
   expect((await grade('solution', '3')).out).toContain('is the same, line by line.');
 });
 
-test('a file that is gone is no reason to keep the solution back', async () => {
+test("shows the solution even if the learner's file is missing", async () => {
   rmSync(join(book.root, file));
   const { code, out } = await grade('solution', '3');
   expect(code).toBe(0);
@@ -83,8 +82,8 @@ test.each([
   [['solution', '3', '--design', 'ascending-scn'], 'Did you mean “ascending-scan”?'],
   [['solution', '3', '--desgn', 'x'], 'Did you mean `--design`?'],
   [['solution', '12'], 'There is no task `12`'],
-] as const)('%j is a wrong usage', async (args, sentence) => {
+] as const)('%j is a usage error', async (args, message) => {
   const { code, out, err } = await grade(...args);
   expect({ code, out }).toEqual({ code: 2, out: '' });
-  expect(err).toContain(sentence);
+  expect(err).toContain(message);
 });

@@ -10,10 +10,10 @@ import { jsonError } from '../../report/json.ts';
 import { plural } from '../../support/plural.ts';
 import { hunksOf, solutionLines, type Solution } from '../../report/terminal/solution-lines.ts';
 import { wrap } from '../../report/terminal/wrap.ts';
-import { isSealed } from '../../workbook/sealed-files.ts';
+import { hasArchive } from '../../workbook/archive.ts';
 import { shortId } from '../../workbook/task-id.ts';
 import { UsageError } from '../../support/usage-error.ts';
-import { chosenTask } from '../actions/chosen-tasks.ts';
+import { resolveTask } from '../actions/resolve-tasks.ts';
 import type { AddCommand, Session } from '../session.ts';
 import { shownPath } from '../terminal/shown-path.ts';
 import { reportOptions } from '../terminal/terminal.ts';
@@ -42,7 +42,7 @@ export const addSolution: AddCommand = (yargs, session, finish) =>
           ['$0 solution task-03 --reveal', 'Show the reference before you have full points'],
         ]),
     async (args) =>
-      finish(await showSolution(session, await chosenTask(session, args.task, 'grade solution task-03'), args)),
+      finish(await showSolution(session, await resolveTask(session, args.task, 'grade solution task-03'), args)),
   );
 
 interface SolutionArguments {
@@ -55,17 +55,17 @@ export async function showSolution(
   session: Session,
   task: Task,
   { design = REFERENCE, reveal, json }: SolutionArguments,
-  tell = solutionLines,
+  formatLines = solutionLines,
 ): Promise<ExitCode> {
   const { root, terminal } = session;
   const designs = designsIn(root, task.id);
   if (designs === null)
     throw new UsageError(
-      `No solution is available for ${task.id}${isSealed(root) ? ': your course did not include the solutions' : ''}.`,
+      `No solution is available for ${task.id}${hasArchive(root) ? ': your course did not include the solutions' : ''}.`,
     );
   const file = designs.get(design);
   if (file === undefined) throw new UsageError(noSuchDesign(task, design, [...designs.keys()]));
-  const refusal = reveal && !isSealed(root) ? null : await refusalOf(root, task);
+  const refusal = reveal && !hasArchive(root) ? null : await whyHidden(root, task);
   if (refusal !== null) {
     if (json) terminal.printRaw(jsonError(refusal, exitCodes.failed));
     else terminal.print(wrap(refusal, terminal.width));
@@ -73,23 +73,23 @@ export async function showSolution(
   }
   const solution = await compare(session, task, { design, file, designs });
   if (json) terminal.printRaw(jsonOf(solution));
-  else terminal.print(tell(solution, reportOptions(root, terminal)));
+  else terminal.print(formatLines(solution, reportOptions(root, terminal)));
   return exitCodes.passed;
 }
 
-/** What has been reached once counts, whatever the file is now. Null where nothing is to be refused. */
-async function refusalOf(root: string, { id, manifest }: Task): Promise<string | null> {
-  const most = manifest.tests.reduce((sum, { points }) => sum + points, 0);
+/** Returns why the solution is still hidden, or null if the task has ever had full points. */
+async function whyHidden(root: string, { id, manifest }: Task): Promise<string | null> {
+  const maxPoints = manifest.tests.reduce((sum, { points }) => sum + points, 0);
   const best = (await readProgress(root))[id]?.best ?? 0;
-  if (best >= most) return null;
+  if (best >= maxPoints) return null;
   const name = shortId(id);
   return (
-    `${name} is not solved yet: your best is ${best} of ${plural(most, 'point')}. The solution unlocks at full points. ` +
-    `For a hint: npx grade hint ${name}.${isSealed(root) ? '' : ` To see it anyway: npx grade solution ${name} --reveal`}`
+    `${name} is not solved yet: your best is ${best} of ${plural(maxPoints, 'point')}. The solution unlocks at full points. ` +
+    `For a hint: npx grade hint ${name}.${hasArchive(root) ? '' : ` To see it anyway: npx grade solution ${name} --reveal`}`
   );
 }
 
-interface Shown {
+interface DesignSelection {
   readonly design: string;
   readonly file: string;
   readonly designs: ReadonlyMap<string, string>;
@@ -98,12 +98,12 @@ interface Shown {
 async function compare(
   session: Session,
   { id, manifest, submission }: Task,
-  { design, file, designs }: Shown,
+  { design, file, designs }: DesignSelection,
 ): Promise<Solution> {
   const text = designText(session.root, file) ?? '';
-  // What is sealed is no file that anybody could open.
-  const placeOf = (path: string): string | null => (isSealed(session.root) ? null : shownPath(session, path));
-  const own = await readFile(submission).then(
+  // In the learners' edition, solutions are in an archive and have no path to show.
+  const visiblePath = (path: string): string | null => (hasArchive(session.root) ? null : shownPath(session, path));
+  const learnerCode = await readFile(submission).then(
     (bytes) => decodeText(bytes),
     () => null,
   );
@@ -112,14 +112,14 @@ async function compare(
     task: name,
     title: manifest.title,
     name: nameOf(design),
-    file: placeOf(file),
+    file: visiblePath(file),
     text,
-    own: own === null ? null : { file: shownPath(session, submission), diff: lineDiff(own, text) },
+    own: learnerCode === null ? null : { file: shownPath(session, submission), diff: lineDiff(learnerCode, text) },
     others: [...designs]
       .filter(([other]) => other !== design)
       .map(([other, path]) => ({
         name: other,
-        file: placeOf(path),
+        file: visiblePath(path),
         command: `npx grade solution ${name}${other === REFERENCE ? '' : ` --design ${other}`}`,
       })),
   };
@@ -129,9 +129,9 @@ function nameOf(design: string): string {
   return design === REFERENCE ? 'the reference' : design;
 }
 
-function noSuchDesign({ id }: Task, wanted: string, names: readonly string[]): string {
-  const meant = nearest(wanted, names);
-  return `No design of ${shortId(id)} is named “${wanted}”.${meant === null ? '' : ` Did you mean “${meant}”?`} Available designs: ${names.join(', ')}.`;
+function noSuchDesign({ id }: Task, requested: string, names: readonly string[]): string {
+  const suggestion = nearest(requested, names);
+  return `No design of ${shortId(id)} is named “${requested}”.${suggestion === null ? '' : ` Did you mean “${suggestion}”?`} Available designs: ${names.join(', ')}.`;
 }
 
 function jsonOf({ own, ...solution }: Solution): string {

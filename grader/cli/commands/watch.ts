@@ -1,10 +1,10 @@
 import type { Task } from '../../results/model.ts';
-import { readProgress, startOn } from '../../progress/progress.ts';
+import { readProgress, setCurrentTaskIfIdle } from '../../progress/progress.ts';
 import { exitCodes } from '../../results/exit-code.ts';
-import { nextTask, standingsOf } from '../../progress/task-standing.ts';
+import { nextTask, taskStatuses } from '../../progress/task-status.ts';
 import { UsageError } from '../../support/usage-error.ts';
-import { chosenTasks } from '../actions/chosen-tasks.ts';
-import { chosenIsolation } from '../actions/isolation.ts';
+import { resolveTasks } from '../actions/resolve-tasks.ts';
+import { resolveIsolation } from '../actions/isolation.ts';
 import { runOptions, suiteOptions } from '../options.ts';
 import type { AddCommand, Session } from '../session.ts';
 import { watchTasks } from '../watch/watch-tasks.ts';
@@ -38,22 +38,22 @@ export const addWatch: AddCommand = (yargs, session, finish) =>
         ]),
     async (args) => {
       const options = suiteOptions(args);
-      const task = await chosenTask(session, args.tasks.map(String));
-      const host = await chosenIsolation(session, args);
+      const task = await selectTaskToWatch(session, args.tasks.map(String));
+      const host = await resolveIsolation(session, args);
       if (task) return finish(await watchTasks(session, task, { options, poll: args.poll, ...(host && { host }) }));
       session.terminal.print(['All tasks are solved. Name one to watch it anyway: npx grade watch task-03']);
       finish(exitCodes.passed);
     },
   );
 
-async function chosenTask(session: Session, words: readonly string[]): Promise<Task | null> {
-  if (words.length === 0) {
+async function selectTaskToWatch(session: Session, selectors: readonly string[]): Promise<Task | null> {
+  if (selectors.length === 0) {
     const [{ tasks }, progress] = await Promise.all([session.loadTasks(), readProgress(session.root)]);
     if (tasks.length === 0) throw new UsageError('There are no tasks in this workbook yet.');
-    return nextTask(standingsOf(tasks, progress))?.task ?? null;
+    return nextTask(taskStatuses(tasks, progress))?.task ?? null;
   }
-  const [task, ...more] = await chosenTasks(session, words);
+  const [task, ...more] = await resolveTasks(session, selectors);
   if (!task || more.length > 0) throw new UsageError('Name one task to watch, such as `npx grade watch task-03`.');
-  await startOn(session.root, (await session.loadTasks()).tasks, task);
+  await setCurrentTaskIfIdle(session.root, (await session.loadTasks()).tasks, task);
   return task;
 }

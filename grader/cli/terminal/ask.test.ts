@@ -1,6 +1,6 @@
 import { PassThrough } from 'node:stream';
 import { expect, test } from 'vitest';
-import { ask } from './ask.ts';
+import { askYesNo } from './ask.ts';
 
 test.each([
   ['y\r', 'yes'],
@@ -11,18 +11,18 @@ test.each([
   ['yn\r', 'no'],
   ['y\u0003', 'interrupted'],
   ['\u0004', 'no'],
-])('typing %j is %s', async (typed, answer) => {
+])('interprets %j as %s', async (typed, answer) => {
   const input = new PassThrough();
   const output = new PassThrough();
-  const asked = ask('Really? ', input, output);
+  const pending = askYesNo('Really? ', input, output);
   input.write(typed);
-  expect(await asked).toBe(answer);
+  expect(await pending).toBe(answer);
   expect(String(output.read())).toContain('Really? ');
 });
 
-test('the end of input is a no', async () => {
+test('treats end of input as no', async () => {
   const input = new PassThrough();
-  const asked = ask('Really? ', input, new PassThrough());
+  const pending = askYesNo('Really? ', input, new PassThrough());
   input.end('y');
-  expect(await asked).toBe('no');
+  expect(await pending).toBe('no');
 });

@@ -1,16 +1,16 @@
 import { openPrompt } from './prompt.ts';
 
-export type Answer = 'yes' | 'no' | 'interrupted';
+export type Confirmation = 'yes' | 'no' | 'interrupted';
 
-/** Asks at the terminal. Only `y` and `yes` are a yes; the end of input is a no, Ctrl-C neither. */
-export async function ask(
+/** Asks a yes/no question. Anything but `y` or `yes` means no, including end of input. Ctrl-C returns `interrupted`. */
+export async function askYesNo(
   question: string,
   input?: NodeJS.ReadableStream,
   output?: NodeJS.WritableStream,
-): Promise<Answer> {
+): Promise<Confirmation> {
   const prompt = openPrompt(input, output);
-  const typed = await prompt.ask(question);
+  const reply = await prompt.ask(question);
   prompt.close();
-  if (typed.kind === 'interrupted') return 'interrupted';
-  return typed.kind === 'line' && /^\s*y(es)?\s*$/i.test(typed.text) ? 'yes' : 'no';
+  if (reply.kind === 'interrupted') return 'interrupted';
+  return reply.kind === 'line' && /^\s*y(es)?\s*$/i.test(reply.text) ? 'yes' : 'no';
 }

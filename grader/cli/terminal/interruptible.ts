@@ -1,20 +1,23 @@
 import { exitCodes } from '../../results/exit-code.ts';
 
-/** By which whoever sits at the terminal, or the system, asks for the end. */
-export const signals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
+/** The signals that request a graceful shutdown. */
+export const shutdownSignals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
 
-/** Does something that whoever sits at the terminal may end early, keeping what is known by then; whoever asks twice leaves at once. */
+/**
+ * Runs `work` with an AbortSignal that fires on the first shutdown signal, so that it can return partial results. A
+ * second signal exits immediately.
+ */
 export async function interruptible<T>(work: (signal: AbortSignal) => Promise<T>): Promise<T> {
   const interrupt = new AbortController();
   const onSignal = (): void => {
-    // The children die with this process.
+    // Child processes exit together with this one.
     if (interrupt.signal.aborted) process.exit(exitCodes.interrupted);
     interrupt.abort();
   };
-  for (const signal of signals) process.on(signal, onSignal);
+  for (const signal of shutdownSignals) process.on(signal, onSignal);
   try {
     return await work(interrupt.signal);
   } finally {
-    for (const signal of signals) process.off(signal, onSignal);
+    for (const signal of shutdownSignals) process.off(signal, onSignal);
   }
 }

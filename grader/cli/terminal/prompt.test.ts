@@ -2,7 +2,7 @@ import { PassThrough } from 'node:stream';
 import { expect, test } from 'vitest';
 import { openPrompt } from './prompt.ts';
 
-test('one question after the other, and lines that come early wait', async () => {
+test('buffers lines typed ahead for later questions', async () => {
   const [input, output] = [new PassThrough(), new PassThrough()];
   const prompt = openPrompt(input, output);
   const first = prompt.ask('One? ');
@@ -16,7 +16,7 @@ test('one question after the other, and lines that come early wait', async () =>
   expect(String(output.read())).toContain('Four? ');
 });
 
-test('a key that is an answer by itself needs no Enter, and one that comes all the same answers nothing else', async () => {
+test('accepts a complete answer without Enter and ignores an Enter that follows', async () => {
   const input = new PassThrough();
   const prompt = openPrompt(input, new PassThrough());
   const isDigit = (text: string): boolean => /^[1-4]$/.test(text);
@@ -32,7 +32,7 @@ test('a key that is an answer by itself needs no Enter, and one that comes all t
   prompt.close();
 });
 
-test('after the end, and after Ctrl-C, every question has that answer', async () => {
+test('keeps returning the same result after end of input or Ctrl-C', async () => {
   for (const [typed, kind] of [
     ['\u0004', 'ended'],
     ['x\u0003', 'interrupted'],

@@ -1,48 +1,48 @@
 import { createInterface } from 'node:readline';
 
-/** What came of a question at the terminal: a line, the end of input (Ctrl-D), or Ctrl-C. */
-export type Typed =
+/** The reply to a prompt: a line, end of input (Ctrl-D) or Ctrl-C. */
+export type PromptReply =
   | { readonly kind: 'line'; readonly text: string }
   | { readonly kind: 'ended' }
   | { readonly kind: 'interrupted' };
 
 export interface Prompt {
-  /** What `isWhole` takes for an answer by itself needs no Enter. */
-  readonly ask: (question: string, isWhole?: (text: string) => boolean) => Promise<Typed>;
+  /** Asks a question. Input for which `isComplete` returns true is submitted without Enter. */
+  readonly ask: (question: string, isComplete?: (text: string) => boolean) => Promise<PromptReply>;
   readonly close: () => void;
 }
 
-/** Asks at the terminal, as often as one likes. Lines that come before their question wait for it. */
+/** Opens a prompt for a series of questions. Lines typed ahead are buffered for later questions. */
 export function openPrompt(
   input: NodeJS.ReadableStream = process.stdin,
   output: NodeJS.WritableStream = process.stderr,
 ): Prompt {
-  // Only a terminal's own line editing tells Ctrl-C from the rest.
+  // readline emits SIGINT for Ctrl-C only in terminal mode.
   const terminal = createInterface({ input, output, terminal: true, historySize: 0 });
-  const early: Typed[] = [];
-  let end: Typed | null = null;
-  let waiting: ((typed: Typed) => void) | null = null;
-  let isWhole = (_text: string): boolean => false;
-  let isTaken = false;
-  const tell = (typed: Typed): void => {
-    if (waiting) waiting(typed);
-    else early.push(typed);
-    waiting = null;
+  const buffered: PromptReply[] = [];
+  let end: PromptReply | null = null;
+  let resolvePending: ((reply: PromptReply) => void) | null = null;
+  let isComplete = (_text: string): boolean => false;
+  let wasAutoSubmitted = false;
+  const deliver = (reply: PromptReply): void => {
+    if (resolvePending) resolvePending(reply);
+    else buffered.push(reply);
+    resolvePending = null;
   };
-  const finish = (typed: Typed): void => {
-    // The first end counts; closing the terminal gives one more.
+  const finish = (reply: PromptReply): void => {
+    // Keep the first reason: after Ctrl-C, closing readline calls this again.
     if (end) return;
-    end = typed;
-    tell(typed);
+    end = reply;
+    deliver(reply);
   };
   terminal.on('line', (text) => {
-    // While a question waits, only a line that the end of input broke off comes this way.
-    if (!waiting && !(isTaken && text === '')) early.push({ kind: 'line', text });
+    // While a question is pending, `line` fires only for a partial line cut off by end of input, which is dropped.
+    if (!resolvePending && !(wasAutoSubmitted && text === '')) buffered.push({ kind: 'line', text });
   });
   input.on('keypress', () => {
-    if (!waiting || !isWhole(terminal.line)) return;
-    // Whoever presses Enter all the same has not answered the next question.
-    isTaken = true;
+    if (!resolvePending || !isComplete(terminal.line)) return;
+    // If the user presses Enter anyway, it must not answer the next question.
+    wasAutoSubmitted = true;
     terminal.write('\n');
   });
   terminal.on('close', () => finish({ kind: 'ended' }));
@@ -53,13 +53,13 @@ export function openPrompt(
   });
   return {
     ask: (question, isAnswer = () => false) => {
-      isWhole = isAnswer;
-      isTaken = false;
-      const typed = early.shift();
-      if (typed ?? end) return Promise.resolve(typed ?? end ?? { kind: 'ended' });
+      isComplete = isAnswer;
+      wasAutoSubmitted = false;
+      const reply = buffered.shift();
+      if (reply ?? end) return Promise.resolve(reply ?? end ?? { kind: 'ended' });
       return new Promise((resolve) => {
-        waiting = resolve;
-        terminal.question(question, (text) => tell({ kind: 'line', text }));
+        resolvePending = resolve;
+        terminal.question(question, (text) => deliver({ kind: 'line', text }));
       });
     },
     close: () => terminal.close(),

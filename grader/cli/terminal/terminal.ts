@@ -1,34 +1,34 @@
 import { isatty } from 'node:tty';
 import picocolors from 'picocolors';
-import { withoutCommands } from '../../report/formats/github.ts';
+import { escapeWorkflowCommands } from '../../report/formats/github.ts';
 import type { Paint, ReportOptions } from '../../report/terminal/paint.ts';
 
 const WIDTH_DEFAULT = 80;
 const WIDTH_MIN = 40;
 
-/** Keys as they are pressed, one by one, and nothing shown of them. Ctrl-C is one of them. */
-export interface Keys {
+/** A subscription to key presses in raw mode: nothing is echoed, and Ctrl-C arrives as a key. */
+export interface KeyListener {
   readonly close: () => void;
 }
 
-/** The two streams that a person or a program reads, and the keys of whoever sits there. */
+/** A command's access to stdout, stderr and the keyboard. */
 export interface Terminal {
-  /** Changes as the window does. */
+  /** The current width in columns. Changes when the window is resized. */
   readonly width: number;
   readonly paint: Paint;
-  /** Whether a person is there to answer a question. */
+  /** Whether the terminal is interactive, so that the user can be prompted. */
   readonly canAsk: boolean;
-  /** The answer; with --json nothing else may be written here. */
+  /** Writes lines to stdout. Don't use it with `--json`, where stdout must contain only the document. */
   readonly print: (lines: readonly string[]) => void;
   readonly printRaw: (text: string) => void;
-  /** Remarks beside the answer. */
+  /** Writes a line to stderr. */
   readonly note: (line: string) => void;
-  /** One line that is written over by the next and erased by null; nothing where that can't be done. */
+  /** Replaces the status line on stderr, or erases it for null. Does nothing without a TTY. */
   readonly status: (line: string | null) => void;
-  /** Begins with an empty screen; nothing where there is none. */
+  /** Clears the screen. Does nothing without a TTY. */
   readonly clear: () => void;
-  /** Listens to the keys; null where nobody has any. */
-  readonly listen: (onKey: (key: string) => void) => Keys | null;
+  /** Subscribes to key presses. Returns null without a TTY. */
+  readonly listen: (onKey: (key: string) => void) => KeyListener | null;
 }
 
 interface OutputStream {
@@ -47,43 +47,43 @@ interface Output {
 export function createTerminal(argv: readonly string[], { stdout, stderr, env }: Output = process): Terminal {
   const interactive = stderr.isTTY && env['TERM'] !== 'dumb';
   const erase = '\r\u001b[2K';
-  // In a job's log GitHub obeys what a learner's code may have printed.
-  const shown = env['GITHUB_ACTIONS'] ? withoutCommands : (line: string): string => line;
+  // GitHub Actions would execute workflow commands in text that comes from the learner's code.
+  const sanitize = env['GITHUB_ACTIONS'] ? escapeWorkflowCommands : (line: string): string => line;
   return {
     get width() {
       return Math.max(WIDTH_MIN, columnsOf(stdout));
     },
     paint: createPaint(wantsColor(argv, env, stdout.isTTY === true)),
     canAsk: isatty(0) && stderr.isTTY === true,
-    print: (lines) => stdout.write(lines.map((line) => `${shown(line)}\n`).join('')),
+    print: (lines) => stdout.write(lines.map((line) => `${sanitize(line)}\n`).join('')),
     printRaw: (text) => stdout.write(text),
-    note: (line) => stderr.write(`${shown(line)}\n`),
+    note: (line) => stderr.write(`${sanitize(line)}\n`),
     status: (line) => {
       if (!interactive) return;
       stderr.write(erase + (line ?? '').slice(0, columnsOf(stderr) - 1));
     },
     clear: () => {
-      // What was there before stays above, for whoever scrolls.
+      // This sequence preserves the scrollback.
       if (stdout.isTTY && env['TERM'] !== 'dumb') stdout.write('\u001b[2J\u001b[H');
     },
     listen: (onKey) => (isatty(0) && stdout.isTTY === true ? listenTo(process.stdin, onKey) : null),
   };
 }
 
-function listenTo(stdin: NodeJS.ReadStream, onKey: (key: string) => void): Keys {
+function listenTo(stdin: NodeJS.ReadStream, onKey: (key: string) => void): KeyListener {
   const onData = (text: string): void => {
-    // An arrow key is one key of several characters, and none of ours.
+    // Ignore escape sequences, such as arrow keys.
     if (!text.startsWith('\u001b')) for (const key of text) onKey(key);
   };
-  const cook = (): void => void stdin.setRawMode(false);
+  const leaveRawMode = (): void => void stdin.setRawMode(false);
   stdin.setRawMode(true);
   stdin.setEncoding('utf8').on('data', onData).resume();
-  process.once('exit', cook);
+  process.once('exit', leaveRawMode);
   return {
     close: () => {
-      process.off('exit', cook);
+      process.off('exit', leaveRawMode);
       stdin.off('data', onData).pause();
-      cook();
+      leaveRawMode();
     },
   };
 }
@@ -102,7 +102,7 @@ export function reportOptions(root: string, terminal: Terminal): ReportOptions {
   };
 }
 
-/** The flag, then the two variables that people know, then whether anybody looks. */
+/** In order of precedence: the flag, NO_COLOR, FORCE_COLOR, and whether stdout is a TTY. */
 function wantsColor(argv: readonly string[], env: NodeJS.ProcessEnv, isTerminal: boolean): boolean {
   const flag = argv.findLast((word) => word === '--color' || word === '--no-color');
   if (flag !== undefined) return flag === '--color';

@@ -1,22 +1,25 @@
 import type { Locator, Page } from 'playwright-core';
 
-/** The trace hash of what a page of `grade play` shows. It has none until its engine has answered, which may be long after it has loaded. */
-export function hashOf(at: Page): Promise<string | null> {
-  return at.locator('.board[data-hash]').getAttribute('data-hash');
+/**
+ * Returns the trace hash of the run on the play page. Waits for the page's simulator, which may respond long after the
+ * page has loaded.
+ */
+export function readTraceHash(page: Page): Promise<string | null> {
+  return page.locator('.board[data-hash]').getAttribute('data-hash');
 }
 
-/** Does something, and waits until the page shows where that has led. */
-export async function move(at: Page, act: () => Promise<void>): Promise<void> {
-  const hash = await hashOf(at);
+/** Performs an action and waits for the trace hash to change. */
+export async function makeMove(page: Page, act: () => Promise<void>): Promise<void> {
+  const hash = await readTraceHash(page);
   await act();
-  await at.waitForSelector(`.board:not([data-hash="${hash}"])`);
+  await page.waitForSelector(`.board:not([data-hash="${hash}"])`);
 }
 
-/** By the words on it, after its server's name: `S2 RequestVote`. */
-export function buttonFor(at: Page, choice: string): Locator {
+/** Finds a choice's button by server name and label, such as `S2 RequestVote`. */
+export function buttonFor(page: Page, choice: string): Locator {
   const [node = '', ...words] = choice.split(' ');
-  return at
-    .locator('.choices section', { has: at.locator('h3', { hasText: node }) })
+  return page
+    .locator('.choices section', { has: page.locator('h3', { hasText: node }) })
     .locator('button', { hasText: words.join(' ') })
     .first();
 }

@@ -7,7 +7,7 @@ import type { FixtureWorkbook } from '../../testing/workbook.ts';
 import type * as Cli from '../cli.ts';
 import { createTerminal } from '../terminal/terminal.ts';
 
-export interface Outcome {
+export interface CommandOutcome {
   readonly code: number | null;
   readonly out: string;
   readonly err: string;
@@ -16,14 +16,14 @@ export interface Outcome {
 /** The compiled command line, bound to a workbook. */
 export interface CommandLine {
   /** Runs a command inside the test's process, which saves loading the grader again. Suites still run in children. */
-  readonly grade: (...args: string[]) => Promise<Outcome>;
+  readonly grade: (...args: string[]) => Promise<CommandOutcome>;
   /** Runs a command in a new process, as a shell would. */
-  readonly spawnGrade: (...args: string[]) => Promise<Outcome>;
+  readonly spawnGrade: (...args: string[]) => Promise<CommandOutcome>;
   readonly start: (args: readonly string[], cwd?: string) => ChildProcess;
-  readonly finish: (child: ChildProcess) => Promise<Outcome>;
+  readonly finish: (child: ChildProcess) => Promise<CommandOutcome>;
 }
 
-/** Commands run without a terminal and without colours. */
+/** Returns functions that run the grader in `book`, without a TTY or colours. */
 export function gradeIn(book: Pick<FixtureWorkbook, 'root' | 'bundle' | 'cli' | 'write'>): CommandLine {
   book.write(
     'grade.mjs',
@@ -55,7 +55,7 @@ function environment(): NodeJS.ProcessEnv {
   return { ...process.env, NO_COLOR: '', FORCE_COLOR: '' };
 }
 
-async function finish(child: ChildProcess): Promise<Outcome> {
+async function finish(child: ChildProcess): Promise<CommandOutcome> {
   const { stdout, stderr } = child;
   if (!stdout || !stderr) throw new Error('The command has no output to read.');
   const code = new Promise<number | null>((resolve) => child.once('close', resolve));

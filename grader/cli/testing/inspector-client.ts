@@ -6,16 +6,16 @@ import type { Socket } from 'node:net';
 
 type Params = Readonly<Record<string, unknown>>;
 
-/** As much of a debugger as a test needs: it speaks the inspector's protocol over a WebSocket. */
+/** A minimal debugger for tests, which uses the V8 inspector protocol over a WebSocket. */
 export interface InspectorClient {
   readonly send: (method: string, params?: Params) => Promise<Params>;
-  /** Where the process stands once it has stopped next, in the source that its source map names. */
-  readonly stopped: () => Promise<Stop>;
+  /** Waits for the next pause and returns its source-mapped location. */
+  readonly waitForPause: () => Promise<PauseLocation>;
   readonly close: () => void;
 }
 
-export interface Stop {
-  /** URL of the source, and the line in it, from 1. */
+export interface PauseLocation {
+  /** The URL of the original source file. `line` is 1-based. */
   readonly source: string;
   readonly line: number;
   readonly functionName: string;
@@ -36,14 +36,14 @@ interface Paused {
   }[];
 }
 
-/** Connects, and lets the process go on to where it stops. */
+/** Attaches to a process that is waiting for a debugger, and lets it run. */
 export async function connectInspector(url: string): Promise<InspectorClient> {
-  const socket = await upgraded(url);
+  const socket = await openWebSocket(url);
   const scripts = new Map<string, Script>();
-  const answers = new Map<unknown, (result: Params) => void>();
-  const stops: Paused[] = [];
+  const pendingRequests = new Map<unknown, (result: Params) => void>();
+  const pauses: Paused[] = [];
   const waiting: ((paused: Paused) => void)[] = [];
-  let ids = 0;
+  let lastId = 0;
   onText(socket, (text) => {
     const {
       id,
@@ -51,31 +51,31 @@ export async function connectInspector(url: string): Promise<InspectorClient> {
       result = {},
       params = {},
     } = JSON.parse(text) as { id?: number; method?: string; result?: Params; params?: Params };
-    if (id !== undefined) answers.get(id)?.(result);
+    if (id !== undefined) pendingRequests.get(id)?.(result);
     if (method === 'Debugger.scriptParsed')
       scripts.set((params as unknown as Script).scriptId, params as unknown as Script);
     if (method !== 'Debugger.paused') return;
     const waiter = waiting.shift();
     if (waiter) waiter(params as unknown as Paused);
-    else stops.push(params as unknown as Paused);
+    else pauses.push(params as unknown as Paused);
   });
   const send = (method: string, params: Params = {}): Promise<Params> =>
     new Promise((resolve) => {
-      answers.set(++ids, resolve);
-      socket.write(frameOf(JSON.stringify({ id: ids, method, params })));
+      pendingRequests.set(++lastId, resolve);
+      socket.write(encodeFrame(JSON.stringify({ id: lastId, method, params })));
     });
   await send('Runtime.enable');
   await send('Debugger.enable');
   await send('Runtime.runIfWaitingForDebugger');
   return {
     send,
-    stopped: async () =>
-      stopOf(stops.shift() ?? (await new Promise<Paused>((resolve) => waiting.push(resolve))), scripts),
+    waitForPause: async () =>
+      locatePause(pauses.shift() ?? (await new Promise<Paused>((resolve) => waiting.push(resolve))), scripts),
     close: () => socket.destroy(),
   };
 }
 
-async function upgraded(url: string): Promise<Socket> {
+async function openWebSocket(url: string): Promise<Socket> {
   const { hostname, port, pathname } = new URL(url);
   const headers = {
     Connection: 'Upgrade',
@@ -83,15 +83,15 @@ async function upgraded(url: string): Promise<Socket> {
     'Sec-WebSocket-Version': '13',
     'Sec-WebSocket-Key': randomBytes(16).toString('base64'),
   };
-  const asked = request({ hostname, port, path: pathname, headers });
-  asked.end();
-  const [, socket] = (await once(asked, 'upgrade')) as [IncomingMessage, Socket];
+  const handshake = request({ hostname, port, path: pathname, headers });
+  handshake.end();
+  const [, socket] = (await once(handshake, 'upgrade')) as [IncomingMessage, Socket];
   socket.on('error', () => undefined);
   return socket;
 }
 
-/** A client masks what it sends; a mask of zeros is one. */
-function frameOf(text: string): Buffer {
+/** Encodes a WebSocket text frame. Clients must mask their frames; an all-zero mask leaves the payload unchanged. */
+function encodeFrame(text: string): Buffer {
   const body = Buffer.from(text);
   const head =
     body.length < 126
@@ -100,37 +100,38 @@ function frameOf(text: string): Buffer {
   return Buffer.concat([head, Buffer.alloc(4), body]);
 }
 
-/** Messages may come in several frames, and frames in several pieces. */
-function onText(socket: Socket, hear: (text: string) => void): void {
+/** Reassembles WebSocket messages. A message may span several frames, and a frame several chunks. */
+function onText(socket: Socket, onMessage: (text: string) => void): void {
   let rest = Buffer.alloc(0);
   let message: Buffer[] = [];
-  socket.on('data', (piece: Buffer) => {
-    rest = Buffer.concat([rest, piece]);
-    for (let frame = firstFrame(rest); frame; frame = firstFrame(rest)) {
+  socket.on('data', (chunk: Buffer) => {
+    rest = Buffer.concat([rest, chunk]);
+    for (let frame = parseFrame(rest); frame; frame = parseFrame(rest)) {
       rest = rest.subarray(frame.end);
       if (frame.opcode > 2) continue;
       message.push(frame.body);
       if (!frame.isLast) continue;
-      hear(Buffer.concat(message).toString());
+      onMessage(Buffer.concat(message).toString());
       message = [];
     }
   });
 }
 
-function firstFrame(
+function parseFrame(
   bytes: Buffer,
 ): { readonly opcode: number; readonly isLast: boolean; readonly body: Buffer; readonly end: number } | null {
-  const [first = 0, short = 0] = bytes;
-  const start = short === 126 ? 4 : short === 127 ? 10 : 2;
+  const [first = 0, lengthByte = 0] = bytes;
+  const start = lengthByte === 126 ? 4 : lengthByte === 127 ? 10 : 2;
   if (bytes.length < start) return null;
-  const length = short === 126 ? bytes.readUInt16BE(2) : short === 127 ? Number(bytes.readBigUInt64BE(2)) : short;
+  const length =
+    lengthByte === 126 ? bytes.readUInt16BE(2) : lengthByte === 127 ? Number(bytes.readBigUInt64BE(2)) : lengthByte;
   const end = start + length;
   return bytes.length < end
     ? null
     : { opcode: first & 15, isLast: first >= 128, body: bytes.subarray(start, end), end };
 }
 
-function stopOf({ callFrames }: Paused, scripts: ReadonlyMap<string, Script>): Stop {
+function locatePause({ callFrames }: Paused, scripts: ReadonlyMap<string, Script>): PauseLocation {
   const [frame] = callFrames;
   if (!frame) throw new Error('It stands nowhere.');
   const { callFrameId, functionName, location } = frame;

@@ -8,7 +8,10 @@ const reference = fileURLToPath(
 const tests = [{ name: 'a', suite: 'unit', points: 1, source: 'Raft §8' }];
 const manifest = { title: 'A store', subtrack: 'Fixtures', difficulty: 'advanced', concepts: [], needs: [], tests };
 
-/** A workbook with task 10, solved as in the reference but for what `edit` does, and a task without a node. */
+/**
+ * Creates a workbook with task 10, whose file is the reference transformed by `edit`, and task 3, which has no runnable
+ * node.
+ */
 export function storeWorkbook(edit: (text: string) => string = (text) => text): FixtureWorkbook {
   const book = emptyWorkbook();
   const store = {
@@ -30,7 +33,7 @@ export function storeWorkbook(edit: (text: string) => string = (text) => text): 
   return book;
 }
 
-/** Puts statements in front of everything else that the server does with a request. */
+/** Returns an edit that inserts statements at the start of `onRequest`. */
 export function beforeRequest(statements: string): (text: string) => string {
   return (text) => text.replace(/(export (?:async )?function onRequest\([^]*?\{\n)/, `$1  ${statements}\n`);
 }

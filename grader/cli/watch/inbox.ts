@@ -1,39 +1,39 @@
-/** What comes in while something else is done, in order. */
+/** An event queue with a single consumer: only one `take` or `runUntil` may be pending at a time. */
 export interface Inbox<T> {
-  readonly put: (one: T) => void;
-  /** Takes out the first that is meant, now or when it comes. */
-  readonly take: <S extends T>(isMeant: (one: T) => one is S) => Promise<S>;
-  readonly drop: (isMeant: (one: T) => boolean) => void;
-  /** Work that ends early once such a one is there. */
-  readonly until: <R>(isUrgent: (one: T) => boolean, work: (signal: AbortSignal) => Promise<R>) => Promise<R>;
+  readonly put: (item: T) => void;
+  /** Removes and returns the first matching item, waiting for one if necessary. */
+  readonly take: <S extends T>(matches: (item: T) => item is S) => Promise<S>;
+  readonly drop: (matches: (item: T) => boolean) => void;
+  /** Runs `work` and aborts its signal as soon as the queue has an urgent item. The item stays queued. */
+  readonly runUntil: <R>(isUrgent: (item: T) => boolean, work: (signal: AbortSignal) => Promise<R>) => Promise<R>;
 }
 
 export function createInbox<T>(): Inbox<T> {
-  const waiting: T[] = [];
+  const queue: T[] = [];
   let onPut: () => void = () => undefined;
   return {
-    put: (one) => {
-      waiting.push(one);
+    put: (item) => {
+      queue.push(item);
       onPut();
     },
-    take: (isMeant) =>
+    take: (matches) =>
       new Promise((resolve) => {
         onPut = (): void => {
-          const one = waiting.find(isMeant);
-          if (one === undefined) return;
+          const item = queue.find(matches);
+          if (item === undefined) return;
           onPut = () => undefined;
-          waiting.splice(waiting.indexOf(one), 1);
-          resolve(one);
+          queue.splice(queue.indexOf(item), 1);
+          resolve(item);
         };
         onPut();
       }),
-    drop: (isMeant) => {
-      waiting.splice(0, waiting.length, ...waiting.filter((one) => !isMeant(one)));
+    drop: (matches) => {
+      queue.splice(0, queue.length, ...queue.filter((item) => !matches(item)));
     },
-    until: async (isUrgent, work) => {
+    runUntil: async (isUrgent, work) => {
       const abort = new AbortController();
       onPut = (): void => {
-        if (waiting.some(isUrgent)) abort.abort();
+        if (queue.some(isUrgent)) abort.abort();
       };
       onPut();
       try {

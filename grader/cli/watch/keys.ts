@@ -7,50 +7,50 @@ import { exitCodes, type ExitCode } from '../../results/exit-code.ts';
 import { designLines } from '../../report/terminal/solution-lines.ts';
 import { debugLines, overviewLines } from '../../report/terminal/watch-lines.ts';
 import { wrap } from '../../report/terminal/wrap.ts';
-import { nextTask, standingsOf } from '../../progress/task-standing.ts';
-import type { Answer } from '../terminal/ask.ts';
-import { diagnosed } from '../actions/diagnosed.ts';
-import { hintAt } from '../commands/hint.ts';
-import { practise } from '../commands/interview.ts';
-import { keep } from '../actions/keep.ts';
+import { nextTask, taskStatuses } from '../../progress/task-status.ts';
+import type { Confirmation } from '../terminal/ask.ts';
+import { addDiagnoses } from '../actions/add-diagnoses.ts';
+import { showHint } from '../commands/hint.ts';
+import { runDrill } from '../commands/interview.ts';
+import { saveResult } from '../actions/save-result.ts';
 import { showMap } from '../commands/map.ts';
 import { playFailure } from '../commands/play.ts';
 import { whyUnplayable } from '../actions/playable.ts';
 import { resetTasks } from '../commands/reset.ts';
-import { statusWriter } from '../actions/run-watched.ts';
+import { createStatusWriter } from '../actions/run-with-status.ts';
 import { showSolution } from '../commands/solution.ts';
 import { reportOptions } from '../terminal/terminal.ts';
-import type { Desk } from './desk.ts';
-import { CTRL_C, isUrgent, type Happening, type Place } from './place.ts';
+import type { WatchSession } from './watch-session.ts';
+import { CTRL_C, isUrgent, type WatchEvent, type WatchContext } from './watch-context.ts';
 
 const BACKSPACE = '\u007f';
 
-/** What a key leads to: another task, the end, or that one waits on. */
-export type Outcome = Task | ExitCode | null;
+/** The result of handling an event: a task to switch to, an exit code, or null to keep watching. */
+export type WatchOutcome = Task | ExitCode | null;
 
-type Action = (place: Place, desk: Desk) => Promise<Outcome> | Outcome;
+type KeyAction = (context: WatchContext, watchSession: WatchSession) => Promise<WatchOutcome> | WatchOutcome;
 
-/** What each key does; any other does nothing. */
-export const actions: Readonly<Record<string, Action | undefined>> = {
-  n: next,
+/** The keyboard shortcuts of watch mode. Other keys are ignored. */
+export const keyActions: Readonly<Record<string, KeyAction | undefined>> = {
+  n: goToNextTask,
   h: async ({ session }, { task }) => {
     session.terminal.print(['']);
-    await hintAt(session, task, false, true);
+    await showHint(session, task, false, true);
     return null;
   },
   l: async ({ session }, { show }) => {
     const lines: string[] = [];
-    await showMap(hearing(session, lines));
+    await showMap(captureOutput(session, lines));
     show(lines);
     return null;
   },
-  c: checkAll,
+  c: gradeAll,
   r: async (_, { grade }) => {
     await grade('again');
     return null;
   },
-  d: ({ session }, { last }) => {
-    const [result] = last()?.tasks ?? [];
+  d: ({ session }, { lastResult }) => {
+    const [result] = lastResult()?.tasks ?? [];
     session.terminal.print(['', ...(result ? debugLines(result, session.root) : ['Nothing has been graded yet.'])]);
     return null;
   },
@@ -67,84 +67,91 @@ export const actions: Readonly<Record<string, Action | undefined>> = {
   [CTRL_C]: () => exitCodes.interrupted,
 };
 
-async function next({ session }: Place, { task, grade, hasChanged }: Desk): Promise<Outcome> {
+async function goToNextTask(
+  { session }: WatchContext,
+  { task, grade, hasChanged }: WatchSession,
+): Promise<WatchOutcome> {
   const [{ tasks }, progress] = await Promise.all([session.loadTasks(), readProgress(session.root)]);
-  const found = nextTask(standingsOf(tasks, progress), task);
+  const found = nextTask(taskStatuses(tasks, progress), task);
   if (found) return found.task;
   const lines = ['All other tasks are solved.'];
-  // The key may have ended a run.
+  // This key may have aborted a run, which must then be repeated.
   if (await hasChanged()) await grade('again', lines);
   else session.terminal.print(['', ...lines]);
   return null;
 }
 
-async function checkAll({ session, how, inbox }: Place, { show }: Desk): Promise<Outcome> {
+async function gradeAll({ session, watchOptions, inbox }: WatchContext, { show }: WatchSession): Promise<WatchOutcome> {
   const { root, toolkit, terminal } = session;
   const { tasks } = await session.loadTasks();
-  const { options, limits, host } = how;
+  const { options, limits, host } = watchOptions;
   terminal.status('all tasks  starting');
-  const result = await inbox.until(isUrgent, (signal) =>
+  const result = await inbox.runUntil(isUrgent, (signal) =>
     run({
       root,
       tasks,
       options,
       toolkit,
       signal,
-      onTest: statusWriter(terminal, tasks),
+      onTest: createStatusWriter(terminal, tasks),
       ...(limits && { limits }),
       ...(host && { host }),
     }),
   );
   terminal.status(null);
   if (result.interrupted) return null;
-  const told = await diagnosed(session, result);
-  show(overviewLines(told, reportOptions(root, terminal)));
-  await keep(session, told);
+  const withDiagnoses = await addDiagnoses(session, result);
+  show(overviewLines(withDiagnoses, reportOptions(root, terminal)));
+  await saveResult(session, withDiagnoses);
   return null;
 }
 
-async function reset({ session, inbox }: Place, { task, grade, hasChanged }: Desk): Promise<Outcome> {
+async function reset(
+  { session, inbox }: WatchContext,
+  { task, grade, hasChanged }: WatchSession,
+): Promise<WatchOutcome> {
   const lines: string[] = [];
-  let answered: Answer = 'no';
-  const askByKey = async (question: string): Promise<Answer> => {
+  let answered: Confirmation = 'no';
+  const askByKey = async (question: string): Promise<Confirmation> => {
     session.terminal.note(`\n${question.trimEnd()}`);
     const key = await takeKey(inbox);
     answered = key === null ? 'interrupted' : key.toLowerCase() === 'y' ? 'yes' : 'no';
     return answered;
   };
-  await resetTasks(hearing(session, lines), [task.id], false, askByKey);
-  // The key may have ended a run. What was said is wanted below the new report, and not above an empty screen.
-  if (await hasChanged()) await grade(saysYes(answered) ? 'reset' : 'again', lines);
+  await resetTasks(captureOutput(session, lines), [task.id], false, askByKey);
+  // Regrade if the file was reset or this key aborted a run. That clears the screen, so the messages go below the new
+  // report.
+  if (await hasChanged()) await grade(isYes(answered) ? 'reset' : 'again', lines);
   else session.terminal.print(['', ...lines]);
   return null;
 }
 
-async function drillTask({ session, inbox }: Place, { task, keys }: Desk): Promise<Outcome> {
+async function drillTask({ session, inbox }: WatchContext, { task, keyHelp }: WatchSession): Promise<WatchOutcome> {
   const { terminal } = session;
   terminal.clear();
-  await practise(session, await readQuestions([task]), async (question, isWhole) => {
+  await runDrill(session, await readQuestions([task]), async (question, isComplete) => {
     terminal.note(question.trimEnd());
     for (let text = ''; ; terminal.status(`  ${text}`)) {
       const key = await takeKey(inbox);
       if (key === null) return { kind: 'interrupted' };
       if (key !== '\r') text = key === BACKSPACE ? text.slice(0, -1) : text + key;
-      if (key !== '\r' && !isWhole?.(text)) continue;
+      if (key !== '\r' && !isComplete?.(text)) continue;
       terminal.status(null);
       return { kind: 'line', text };
     }
   });
-  terminal.print(['', ...keys()]);
+  terminal.print(['', ...keyHelp()]);
   return null;
 }
 
-/** One of the designs that are right, chosen by its number. Before the task is solved, it says so instead. */
-async function showDesign({ session, inbox }: Place, { task, show }: Desk): Promise<Outcome> {
+/** Lets the user pick a solution by number and shows it. If the task is unsolved, prints why it is hidden. */
+async function showDesign({ session, inbox }: WatchContext, { task, show }: WatchSession): Promise<WatchOutcome> {
   const { root, terminal } = session;
   const names = [...(designsIn(root, task.id)?.keys() ?? [])];
   const lines: string[] = [];
-  const tell = (design: string | undefined): Promise<ExitCode> =>
-    showSolution(hearing(session, lines), task, { design, reveal: false }, designLines);
-  if ((await tell(undefined)) !== exitCodes.passed) {
+  const renderDesign = (design: string | undefined): Promise<ExitCode> =>
+    showSolution(captureOutput(session, lines), task, { design, reveal: false }, designLines);
+  if ((await renderDesign(undefined)) !== exitCodes.passed) {
     terminal.print(['', ...lines]);
     return null;
   }
@@ -157,29 +164,29 @@ async function showDesign({ session, inbox }: Place, { task, show }: Desk): Prom
   const chosen = names[Number(await takeKey(inbox)) - 1];
   if (chosen === undefined) return null;
   lines.length = 0;
-  await tell(chosen);
+  await renderDesign(chosen);
   show(lines);
   return null;
 }
 
-/** The next key that is pressed; null where somebody ends it all, which is left for the desk to hear. */
-async function takeKey(inbox: Place['inbox']): Promise<string | null> {
-  const happening = await inbox.take(isAnswer);
-  if (happening.kind === 'key' && happening.key !== CTRL_C) return happening.key;
-  inbox.put(happening);
+/** Waits for a key. On Ctrl-C or a signal, returns null and requeues the event for the main loop. */
+async function takeKey(inbox: WatchContext['inbox']): Promise<string | null> {
+  const event = await inbox.take(isKeyOrSignal);
+  if (event.kind === 'key' && event.key !== CTRL_C) return event.key;
+  inbox.put(event);
   return null;
 }
 
-function saysYes(answer: Answer): boolean {
+function isYes(answer: Confirmation): boolean {
   return answer === 'yes';
 }
 
-function isAnswer(happening: Happening): happening is Exclude<Happening, { kind: 'saved' | 'around' }> {
-  return happening.kind === 'key' || happening.kind === 'signal';
+function isKeyOrSignal(event: WatchEvent): event is Exclude<WatchEvent, { kind: 'saved' | 'around' }> {
+  return event.kind === 'key' || event.kind === 'signal';
 }
 
-/** The same session, with what it prints put down. */
-function hearing(session: Place['session'], lines: string[]): Place['session'] {
+/** Returns a session whose `print` appends to `lines` instead of writing to stdout. */
+function captureOutput(session: WatchContext['session'], lines: string[]): WatchContext['session'] {
   const print = (more: readonly string[]): void => void lines.push(...more);
   return { ...session, terminal: { ...session.terminal, print } };
 }

@@ -5,15 +5,15 @@ import { afterEach, expect, test } from 'vitest';
 import { scratchFolder } from '../../testing/scratch.ts';
 import { watchFile, type FileWatch, type FileWatchRequest } from './watch-file.ts';
 
-const open: FileWatch[] = [];
+const activeWatches: FileWatch[] = [];
 afterEach(() => {
-  for (const { close } of open.splice(0)) close();
+  for (const { close } of activeWatches.splice(0)) close();
 });
 
-async function watching(file: string, more: Partial<FileWatchRequest> = {}) {
+async function startWatch(file: string, overrides: Partial<FileWatchRequest> = {}) {
   let saves = 0;
-  const watch = await watchFile({ file, poll: false, onSaved: () => (saves += 1), ...more });
-  open.push(watch);
+  const watch = await watchFile({ file, poll: false, onSaved: () => (saves += 1), ...overrides });
+  activeWatches.push(watch);
   return { ...watch, sees: (count: number) => expect.poll(() => saves).toBe(count) };
 }
 
@@ -23,15 +23,15 @@ function newFile(): string {
   return file;
 }
 
-test('written, exchanged, cut, taken away, put back: one save each', async () => {
+test('reports one save each for a write, replacement, rewrite, deletion and re-creation', async () => {
   const file = newFile();
-  const { sees } = await watching(file);
+  const { sees } = await startWatch(file);
   writeFileSync(file, 'bb');
   await sees(1);
   writeFileSync(`${file}~`, 'bb');
   renameSync(`${file}~`, file);
   await sees(2);
-  // Others in the folder are nobody's business.
+  // Other files in the folder are ignored.
   writeFileSync(`${file}.other`, 'x');
   truncateSync(file);
   writeFileSync(file, 'ccc');
@@ -42,26 +42,26 @@ test('written, exchanged, cut, taken away, put back: one save each', async () =>
   await sees(5);
 });
 
-test('a folder that is exchanged, and a file behind a link, are seen a little later', async () => {
+test("detects a replaced folder and a change to a symlink's target", async () => {
   const file = join(scratchFolder(), 'task', 'part.ts');
   mkdirSync(join(file, '..'));
   writeFileSync(file, 'a');
   const target = newFile();
   const link = join(scratchFolder(), 'link.ts');
   symlinkSync(target, link);
-  const [exchanged, linked] = [await watching(file), await watching(link)];
+  const [replaced, linked] = [await startWatch(file), await startWatch(link)];
   rmSync(join(file, '..'), { recursive: true });
   mkdirSync(join(file, '..'));
   writeFileSync(file, 'bb');
   writeFileSync(target, 'bb');
-  await exchanged.sees(1);
+  await replaced.sees(1);
   await linked.sees(1);
 });
 
-test('a watch that fails later is done without', async () => {
+test('falls back to polling when the watcher emits an error', async () => {
   const file = newFile();
   const watcher = Object.assign(new EventEmitter(), { close: () => undefined });
-  const { sees, whyPolled } = await watching(file, { watch: () => watcher as never });
+  const { sees, whyPolled } = await startWatch(file, { watch: () => watcher as never });
   expect(whyPolled()).toBeNull();
   watcher.emit('error', Object.assign(new Error('too many'), { code: 'EMFILE' }));
   expect(whyPolled()).toBe('because the system does not report saves (EMFILE)');

@@ -2,82 +2,88 @@ import { watch as watchFolder, type FSWatcher } from 'node:fs';
 import { stat } from 'node:fs/promises';
 import { dirname } from 'node:path';
 
-/** A file is taken for written when it has been the same for so long. */
+/** A save counts as complete once the file has been unchanged for this long. */
 const SETTLE_MS = 20;
-/** Editors take a file away before they put the new one in its place; a file cut to nothing is about to be written. */
+/**
+ * How many checks a file must stay missing or empty to be reported, since editors briefly remove or truncate it while
+ * saving.
+ */
 const MISSING_CHECKS = 15;
-/** Beside notices, for what gives none: a folder that was exchanged, a link's target, a network's file. */
-const SLOW_MS = 1000;
+/**
+ * Polling interval for changes that send no notification: a replaced folder, a symlink's target or a network file
+ * system.
+ */
+const BACKUP_POLL_MS = 1000;
 const POLL_MS = 200;
 
 export interface FileWatch {
-  /** Why the file is looked at every moment, instead of waiting for the system's notice; null where it gives notice. */
+  /** Returns why the file is being polled, or null if notifications are in use. */
   readonly whyPolled: () => string | null;
-  /** Whatever was saved by now is known: nothing is told of it any more. */
+  /** Marks the file's current state as seen, so that earlier saves are not reported. */
   readonly catchUp: () => Promise<void>;
   readonly close: () => void;
 }
 
 export interface FileWatchRequest {
   readonly file: string;
-  /** Look every moment, whatever the system offers. */
+  /** Poll even if notifications are available. */
   readonly poll: boolean;
-  /** The file was saved, or is gone for good. */
+  /** Called when the file was saved or has stayed missing. */
   readonly onSaved: () => void;
-  /** For tests of systems that give no notice. */
+  /** Replaces `fs.watch` in tests. */
   readonly watch?: (folder: string, onChange: () => void) => Pick<FSWatcher, 'on' | 'close'>;
 }
 
-/** Tells of every save of a file from now on, once it is complete. Nothing that the system refuses ends it. */
+/** Calls `onSaved` after each completed save of a file. Falls back to polling if file system notifications fail. */
 export async function watchFile({ file, poll, onSaved, watch = watchFolder }: FileWatchRequest): Promise<FileWatch> {
-  let seen = await identityOf(file);
+  let seen = await readFingerprint(file);
   let whyPolled = poll ? 'because --poll is set' : null;
   let isClosed = false;
   let isChecking = false;
-  let isDue = false;
+  let isCheckPending = false;
 
   const settle = async (): Promise<void> => {
-    let last = await identityOf(file);
-    let same = 0;
+    let last = await readFingerprint(file);
+    let stableChecks = 0;
     while (!isClosed && last !== seen) {
       await new Promise((resolve) => setTimeout(resolve, SETTLE_MS));
-      const now = await identityOf(file);
-      same = now === last ? same + 1 : 0;
-      last = now;
-      if (same >= (isThere(now) ? 1 : MISSING_CHECKS)) break;
+      const current = await readFingerprint(file);
+      stableChecks = current === last ? stableChecks + 1 : 0;
+      last = current;
+      if (stableChecks >= (hasContent(current) ? 1 : MISSING_CHECKS)) break;
     }
     if (isClosed || last === seen) return;
     seen = last;
     onSaved();
   };
   const check = async (): Promise<void> => {
-    isDue = true;
+    isCheckPending = true;
     if (isChecking) return;
     isChecking = true;
-    while (isDue) {
-      isDue = false;
+    while (isCheckPending) {
+      isCheckPending = false;
       await settle();
     }
     isChecking = false;
   };
 
   let timer: NodeJS.Timeout;
-  const lookEvery = (ms: number): void => {
+  const pollEvery = (ms: number): void => {
     clearInterval(timer);
     timer = setInterval(() => void check(), ms);
   };
-  timer = setInterval(() => void check(), poll ? POLL_MS : SLOW_MS);
+  timer = setInterval(() => void check(), poll ? POLL_MS : BACKUP_POLL_MS);
   let watcher: Pick<FSWatcher, 'on' | 'close'> | undefined;
   const fallBack = (error: unknown): void => {
     watcher?.close();
     watcher = undefined;
     if (isClosed) return;
     whyPolled = `because the system does not report saves (${(error as NodeJS.ErrnoException).code ?? String(error)})`;
-    lookEvery(POLL_MS);
+    pollEvery(POLL_MS);
   };
   if (!poll) {
     try {
-      // The folder, for an editor that puts a new file in the place of the old one would leave a watched file behind.
+      // Watch the folder, because a watch on the file is lost when an editor replaces it.
       watcher = watch(dirname(file), () => void check());
       watcher.on('error', fallBack);
     } catch (error) {
@@ -87,8 +93,8 @@ export async function watchFile({ file, poll, onSaved, watch = watchFolder }: Fi
   return {
     whyPolled: () => whyPolled,
     catchUp: async () => {
-      const now = await identityOf(file);
-      if (isThere(now)) seen = now;
+      const current = await readFingerprint(file);
+      if (hasContent(current)) seen = current;
     },
     close: () => {
       isClosed = true;
@@ -101,13 +107,13 @@ export async function watchFile({ file, poll, onSaved, watch = watchFolder }: Fi
 const MISSING = 'missing';
 const EMPTY = 'empty';
 
-function isThere(identity: string): boolean {
-  return identity !== MISSING && identity !== EMPTY;
+function hasContent(fingerprint: string): boolean {
+  return fingerprint !== MISSING && fingerprint !== EMPTY;
 }
 
-/** What is different after each save. */
-async function identityOf(file: string): Promise<string> {
-  const found = await stat(file, { bigint: true }).catch(() => null);
-  if (!found) return MISSING;
-  return found.size === 0n ? EMPTY : `${found.ino} ${found.size} ${found.mtimeNs}`;
+/** Returns a fingerprint of the file's metadata, which changes with each save. */
+async function readFingerprint(file: string): Promise<string> {
+  const stats = await stat(file, { bigint: true }).catch(() => null);
+  if (!stats) return MISSING;
+  return stats.size === 0n ? EMPTY : `${stats.ino} ${stats.size} ${stats.mtimeNs}`;
 }

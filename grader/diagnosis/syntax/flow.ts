@@ -1,14 +1,14 @@
 import { Node, SyntaxKind } from 'ts-morph';
-import { callsTo, isFunction, type Fn } from './meaning.ts';
+import { callsTo, isFunction, type FunctionNode } from './access-paths.ts';
 
 /** The conditions that decide whether a node is reached, the nearest first. */
 export function guardsOf(node: Node, seen: ReadonlySet<Node> = new Set()): readonly Node[] {
   const guards: Node[] = [];
   let inner = node;
   for (const outer of node.getAncestors()) {
-    guards.push(...conditionsOf(outer, inner), ...earlyExits(outer, inner));
+    guards.push(...conditionsOf(outer, inner), ...earlyExitConditions(outer, inner));
     if (isFunction(outer) && !seen.has(outer)) {
-      // A helper is reached where it is called.
+      // A helper inherits the guards of its call sites.
       const visited = new Set(seen).add(outer);
       guards.push(...callsTo(outer).flatMap((call) => guardsOf(call, visited)));
     }
@@ -17,7 +17,7 @@ export function guardsOf(node: Node, seen: ReadonlySet<Node> = new Set()): reado
   return guards;
 }
 
-/** The condition of `outer` under which its part `inner` is reached. */
+/** Returns the condition in `outer` that controls whether its child `inner` runs. */
 function conditionsOf(outer: Node, inner: Node): readonly Node[] {
   if (Node.isIfStatement(outer) || Node.isWhileStatement(outer))
     return outer.getExpression() === inner ? [] : [outer.getExpression()];
@@ -30,18 +30,18 @@ function conditionsOf(outer: Node, inner: Node): readonly Node[] {
   return isLogical && outer.getRight() === inner ? [outer.getLeft()] : [];
 }
 
-/** Conditions of `if (...) return;` and the like that stand before `inner` in a list of statements. */
-function earlyExits(outer: Node, inner: Node): readonly Node[] {
+/** Returns the conditions of early exits, such as `if (...) return;`, that precede `inner` in a block. */
+function earlyExitConditions(outer: Node, inner: Node): readonly Node[] {
   return statementsBefore(outer, inner)
     .filter(Node.isIfStatement)
-    .filter((statement) => leaves(statement.getThenStatement()))
+    .filter((statement) => exitsBlock(statement.getThenStatement()))
     .map((statement) => statement.getExpression());
 }
 
 function statementsBefore(outer: Node, inner: Node): readonly Node[] {
   const statements = statementsOf(outer);
-  const at = statements.indexOf(inner);
-  return at < 0 ? [] : statements.slice(0, at);
+  const index = statements.indexOf(inner);
+  return index < 0 ? [] : statements.slice(0, index);
 }
 
 function statementsOf(node: Node): readonly Node[] {
@@ -50,37 +50,40 @@ function statementsOf(node: Node): readonly Node[] {
     : [];
 }
 
-/** Whether a statement leaves the list that it stands in. */
-function leaves(statement: Node): boolean {
+/** Whether a statement ends in `return`, `throw`, `break` or `continue`. */
+function exitsBlock(statement: Node): boolean {
   if (Node.isReturnStatement(statement) || Node.isThrowStatement(statement)) return true;
   if (Node.isBreakStatement(statement) || Node.isContinueStatement(statement)) return true;
   const last = Node.isBlock(statement) ? statement.getStatements().at(-1) : undefined;
-  return last !== undefined && leaves(last);
+  return last !== undefined && exitsBlock(last);
 }
 
-/** Statements that may run after a node in its function: later ones in each list around it, up to one that leaves. */
+/**
+ * Returns the statements that may run after a node in its function: the rest of each enclosing block, up to the first
+ * unconditional exit.
+ */
 export function laterStatements(node: Node): readonly Node[] {
   const later: Node[] = [];
   let inner = node;
   for (const outer of node.getAncestors()) {
     const statements = statementsOf(outer);
-    const at = statements.indexOf(inner);
-    for (const statement of at < 0 ? [] : statements.slice(at + 1)) {
+    const index = statements.indexOf(inner);
+    for (const statement of index < 0 ? [] : statements.slice(index + 1)) {
       later.push(statement);
-      if (leaves(statement)) return later;
+      if (exitsBlock(statement)) return later;
     }
-    if (at >= 0 && leaves(inner)) return later;
+    if (index >= 0 && exitsBlock(inner)) return later;
     if (isFunction(outer)) return later;
     inner = outer;
   }
   return later;
 }
 
-/** Whether an `await` may have come before a node since its function, or the caller of that helper, began. */
+/** Whether an `await` may run before a node, in its function or, for a helper, in a caller. */
 export function isAfterAwait(node: Node, seen: ReadonlySet<Node> = new Set()): boolean {
   let inner = node;
   for (const outer of node.getAncestors()) {
-    if (statementsBefore(outer, inner).some(mayAwaitAndGoOn)) return true;
+    if (statementsBefore(outer, inner).some(mayAwaitAndContinue)) return true;
     if (isFunction(outer))
       return !seen.has(outer) && callsTo(outer).some((call) => isAfterAwait(call, new Set(seen).add(outer)));
     inner = outer;
@@ -88,13 +91,13 @@ export function isAfterAwait(node: Node, seen: ReadonlySet<Node> = new Set()): b
   return false;
 }
 
-/** An `await` in a branch that ends in a return is none for what follows. */
-function mayAwaitAndGoOn(statement: Node): boolean {
+/** Ignores an `await` in a branch that exits, since the following statements don't run after it. */
+function mayAwaitAndContinue(statement: Node): boolean {
   if (Node.isIfStatement(statement)) {
     const branches = [statement.getThenStatement(), statement.getElseStatement()].filter(
       (branch) => branch !== undefined,
     );
-    return hasAwait(statement.getExpression()) || branches.some((branch) => !leaves(branch) && hasAwait(branch));
+    return hasAwait(statement.getExpression()) || branches.some((branch) => !exitsBlock(branch) && hasAwait(branch));
   }
   return hasAwait(statement);
 }
@@ -104,17 +107,20 @@ function hasAwait(node: Node): boolean {
     ...(Node.isAwaitExpression(node) ? [node] : []),
     ...node.getDescendantsOfKind(SyntaxKind.AwaitExpression),
   ];
-  // One in a callback is waited for there, not here.
+  // An `await` in a nested function doesn't suspend this one.
   return awaits.some((one) => one.getFirstAncestor(isFunction) === node.getFirstAncestor(isFunction));
 }
 
-/** The functions of the file that a function calls, with itself. */
-export function withHelpers(fn: Fn, called: (call: Node & { getExpression(): Node }) => Fn | undefined): readonly Fn[] {
-  const found = new Set<Fn>([fn]);
+/** Returns `fn` and the functions in this file that it calls, transitively. */
+export function withHelpers(
+  fn: FunctionNode,
+  resolveCallee: (call: Node & { getExpression(): Node }) => FunctionNode | undefined,
+): readonly FunctionNode[] {
+  const found = new Set<FunctionNode>([fn]);
   for (const one of found) {
     for (const call of one.getDescendantsOfKind(SyntaxKind.CallExpression)) {
-      const helper = called(call);
-      // A function within another is read with it.
+      const helper = resolveCallee(call);
+      // A nested function is already covered by its enclosing function.
       if (helper && ![...found].some((outer) => helper === outer || helper.getAncestors().includes(outer)))
         found.add(helper);
     }

@@ -6,7 +6,7 @@ function readsInX(source: string, path: string): boolean | undefined {
   return readCode(source).writes('x')[0]?.value?.reads(path);
 }
 
-describe('names are followed to what they stand for', () => {
+describe('resolving access paths', () => {
   test.each([
     ['a field', 's.x = s.log.length', 'log.length'],
     ['a constant', 'const n = s.log.length; s.x = n + 1', 'log.length'],
@@ -25,16 +25,16 @@ describe('names are followed to what they stand for', () => {
     ['what is assigned later', 'let n = 0; n = s.a; s.x = n', 'a'],
     ['through types', 's.x = (s.log as unknown[])!.length', 'log.length'],
     ['a call’s result', 's.x = ctx.log.termAt(s, 1)', 'termAt'],
-  ])('%s', (_what, body, path) => {
+  ])('resolves %s', (_what, body, path) => {
     expect(readsInX(`export function f(s, ctx, p) { ${body}; }`, path)).toBe(true);
   });
 
-  test('through the file’s own functions, in and out', () => {
+  test('follows the arguments and return values of helpers', () => {
     const source = 'export function f(s) { s.x = last(s.log); }\nfunction last(list) { return list.length; }';
     expect(readsInX(source, 'log.length')).toBe(true);
   });
 
-  test('parameters of an exported function are known by their place', () => {
+  test('identifies the parameters of an exported function by position', () => {
     const value = readCode('export function f(state, { term: t }) { state.x = t; }').writes('x')[0]?.value;
     expect([value?.means('$1.term'), value?.means('$1'), value?.reads('$0')]).toEqual([true, false, false]);
   });
@@ -44,18 +44,18 @@ describe('names are followed to what they stand for', () => {
     ['a part of a longer name', 's.x = s.prologue.length', 'log.length'],
     ['what is beside it', 'const n = s.log.length; s.y = n; s.x = 1', 'log.length'],
     ['the key of an entry', 'for (const [i, e] of s.log.entries()) s.x = i', 'log[]'],
-  ])('but not %s', (_what, body, path) => {
+  ])('does not match %s', (_what, body, path) => {
     expect(readsInX(`export function f(s) { ${body}; }`, path)).toBe(false);
   });
 
-  test('circles and self-reference end', () => {
+  test('terminates on cyclic assignments and recursion', () => {
     const source =
       'export function f(s) { let a = s.q; let b = a; a = b; s.x = g(a); }\nfunction g(n) { return g(n); }';
     expect(readsInX(source, 'q')).toBe(true);
   });
 });
 
-describe('what decides whether a place is reached', () => {
+describe('guards', () => {
   const guards = (body: string, path: string): boolean | undefined =>
     readCode(`export function f(s, m) { ${body} }`)
       .writes('x')[0]
@@ -73,7 +73,7 @@ describe('what decides whether a place is reached', () => {
     ['a conditional expression', 'm.a ? (s.x = 1) : 0;'],
     ['a constant of it', 'const isA = m.a > 1; if (isA) s.x = 1;'],
     ['the call of a helper', 'if (m.a) g(s); }\nfunction g(s) { s.x = 1;'],
-  ])('%s', (_what, body) => {
+  ])('include %s', (_what, body) => {
     expect(guards(body, 'a')).toBe(true);
   });
 
@@ -81,13 +81,13 @@ describe('what decides whether a place is reached', () => {
     ['what it is compared with itself', 's.x = m.a;'],
     ['an if that goes on', 'if (m.a) s.y = 1; s.x = 1;'],
     ['a return after it', 's.x = 1; if (m.a) return;'],
-  ])('not %s', (_what, body) => {
+  ])('exclude %s', (_what, body) => {
     expect(guards(body, 'a')).toBe(false);
   });
 });
 
-describe('before and after an await', () => {
-  const isLate = (body: string): boolean | undefined =>
+describe('afterAwait', () => {
+  const isAfterAwait = (body: string): boolean | undefined =>
     readCode(`export async function f(s, ctx) { ${body} }`).writes('x')[0]?.afterAwait;
 
   test.each([
@@ -101,18 +101,18 @@ describe('before and after an await', () => {
     ['await p(); g(s); }\nfunction g(s) { s.x = 1;', true],
     ['g(s); await p(); }\nfunction g(s) { s.x = 1;', false],
   ])('%s', (body, late) => {
-    expect(isLate(body)).toBe(late);
+    expect(isAfterAwait(body)).toBe(late);
   });
 });
 
-test('what comes after a place ends where the function may be left', () => {
+test('ends the code after an expression at the first unconditional exit', () => {
   const source =
     'export function f(ctx) { if (ctx.a) { ctx.reply(1); return; } ctx.persist(); ctx.reply(2); ctx.send(3); }';
   const [early, late] = readCode(source).calls('reply');
   expect([early?.after.calls('persist').length, late?.after.calls('send').length]).toEqual([0, 1]);
 });
 
-test('comparisons are told from either side', () => {
+test('mirrors comparisons to match the order of the query', () => {
   const operators = (source: string): string[] =>
     readCode(source)
       .compares(['a'], ['b'])
@@ -123,7 +123,7 @@ test('comparisons are told from either side', () => {
   expect(operators('export const f = (s) => s.a === s.c')).toEqual([]);
 });
 
-test('writes of all kinds are found', () => {
+test('finds every kind of assignment', () => {
   const source =
     'export function f(s) { s.m[1] = 2; s.m[1] += 2; s.m[1]++; --s.m[1]; const { m } = s; m.p ??= 1; Object.assign(s, { m: {} }); s.n = s.m; }';
   expect(
@@ -133,7 +133,7 @@ test('writes of all kinds are found', () => {
   ).toEqual(['=', '+=', '++', '--', '??=', '=']);
 });
 
-test('a part is found by the name that it exports, with its helpers; an unknown one is empty', () => {
+test('narrows to a named function and its helpers, and to nothing for an unknown name', () => {
   const code = readCode(
     'export const part = (s) => helper(s);\nfunction helper(s) { s.x = 1; }\nexport function other(s) { s.x = 2; }',
   );
@@ -142,11 +142,11 @@ test('a part is found by the name that it exports, with its helpers; an unknown 
     code.in('other').writes('x').length,
     code.in('none').writes('x').length,
   ]).toEqual([1, 1, 0]);
-  const made = readCode('const make = () => (s) => { s.x = 1; };\nexport const part = make();');
-  expect(made.in('part').writes('x')).toHaveLength(1);
+  const factoryCode = readCode('const make = () => (s) => { s.x = 1; };\nexport const part = make();');
+  expect(factoryCode.in('part').writes('x')).toHaveLength(1);
 });
 
-test('lines count from 1', () => {
+test('numbers lines from 1', () => {
   expect(readCode('\n\nexport function f(s) {\n  s.x = 1;\n}').writes('x')[0]?.line).toBe(4);
 });
 

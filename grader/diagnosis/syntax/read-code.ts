@@ -2,21 +2,21 @@ import { Node, Project, SyntaxKind, ts, type SourceFile } from 'ts-morph';
 import type { Call, ChangedGlobal, Code, Comparison, Expression, Loop, Operation, Write } from '../code.ts';
 import { guardsOf, isAfterAwait, laterStatements, withHelpers } from './flow.ts';
 import {
-  bare,
+  unwrap,
   calledFunction,
   declarationOf,
   isFunction,
   pathsOf,
-  remembered,
+  memoizeByNode,
   valuesOf,
-  type Fn,
-  type Path,
-} from './meaning.ts';
+  type FunctionNode,
+  type AccessPath,
+} from './access-paths.ts';
 
-const COMPARES = new Set(['===', '!==', '==', '!=', '<', '<=', '>', '>=']);
+const COMPARISON_OPERATORS = new Set(['===', '!==', '==', '!=', '<', '<=', '>', '>=']);
 const MIRRORED: Readonly<Record<string, string>> = { '<': '>', '<=': '>=', '>': '<', '>=': '<=' };
-const ASSIGNS = /^([-+*/%]|\*\*|<<|>>>?|[&|^]|&&|\|\||\?\?)?=$/;
-const CHANGES = new Set([
+const ASSIGNMENT_OPERATOR = /^([-+*/%]|\*\*|<<|>>>?|[&|^]|&&|\|\||\?\?)?=$/;
+const MUTATING_METHODS = new Set([
   'push',
   'pop',
   'shift',
@@ -32,11 +32,11 @@ const CHANGES = new Set([
 ]);
 
 /**
- * Parses a graded file. Nothing of it is run, and nothing but it is looked at. What it says is an approximation, which knows no types, no order
- * of assignments, and no aliases but names.
+ * Parses a graded file without running it or following its imports. The analysis is approximate: it ignores types and
+ * the order of assignments, and tracks aliases only through variables.
  */
 export function readCode(source: string): Code {
-  // Without TypeScript's own libraries a file takes a tenth of a second.
+  // Skipping TypeScript's library files cuts the time to about 100 ms.
   const project = new Project({
     useInMemoryFileSystem: true,
     skipLoadingLibFiles: true,
@@ -46,34 +46,34 @@ export function readCode(source: string): Code {
 }
 
 /** Returns a node and its descendants. Every pattern asks for them, so the tree is walked once. */
-const subtreeOf = remembered((root: Node): readonly Node[] => [root, ...root.getDescendants()], []);
+const subtreeOf = memoizeByNode((root: Node): readonly Node[] => [root, ...root.getDescendants()], []);
 
 function codeOf(roots: readonly Node[]): Code {
-  const all = <T extends Node>(test: (node: Node) => node is T): T[] =>
+  const findAll = <T extends Node>(test: (node: Node) => node is T): T[] =>
     roots.flatMap((root) => subtreeOf(root).filter(test));
-  const comparisons = (): Comparison[] => all(Node.isBinaryExpression).filter(isComparison).map(comparisonOf);
+  const comparisons = (): Comparison[] => findAll(Node.isBinaryExpression).filter(isComparison).map(comparisonOf);
   return {
     line: roots[0]?.getStartLineNumber() ?? 1,
-    in: (name) => codeOf(roots[0] ? partNamed(roots[0].getSourceFile(), name) : []),
+    in: (name) => codeOf(roots[0] ? findFunctionRegion(roots[0].getSourceFile(), name) : []),
     reads: (...paths) => roots.some((root) => reads(root, paths.map(parsePath))),
     writes: (...paths) => {
-      const wanted = paths.map(parsePath);
-      return roots.flatMap(subtreeOf).flatMap((node) => writesIn(node, wanted));
+      const suffixes = paths.map(parsePath);
+      return roots.flatMap(subtreeOf).flatMap((node) => writesIn(node, suffixes));
     },
     calls: (...paths) =>
-      all(isCall)
-        .filter((call) => endsWith(call.getExpression(), paths.map(parsePath)))
+      findAll(isCall)
+        .filter((call) => matchesPath(call.getExpression(), paths.map(parsePath)))
         .map(callOf),
-    fields: (name) => all(Node.isObjectLiteralExpression).flatMap((literal) => fieldsOf(literal, name)),
+    fields: (name) => findAll(Node.isObjectLiteralExpression).flatMap((literal) => fieldsOf(literal, name)),
     compares: (some, others) => comparisons().flatMap((comparison) => orient(comparison, some, others)),
     get comparisons() {
       return comparisons();
     },
     get loops() {
-      return all(isLoop).map(loopOf);
+      return findAll(isLoop).map(loopOf);
     },
     get awaits() {
-      return [...all(Node.isAwaitExpression), ...all(isCall).filter(isThen)].map((node) => ({
+      return [...findAll(Node.isAwaitExpression), ...findAll(isCall).filter(isThen)].map((node) => ({
         line: node.getStartLineNumber(),
       }));
     },
@@ -83,7 +83,7 @@ function codeOf(roots: readonly Node[]): Code {
   };
 }
 
-function partNamed(file: SourceFile, name: string): readonly Node[] {
+function findFunctionRegion(file: SourceFile, name: string): readonly Node[] {
   const value = file.getFunction(name) ?? file.getVariableDeclaration(name)?.getInitializer();
   if (value && isFunction(value)) return withHelpers(value, calledFunction);
   return file.getDescendantsOfKind(SyntaxKind.Identifier).some((identifier) => identifier.getText() === name)
@@ -92,7 +92,7 @@ function partNamed(file: SourceFile, name: string): readonly Node[] {
 }
 
 function expressionOf(node: Node): Expression {
-  const inner = bare(node);
+  const inner = unwrap(node);
   const expression: Expression = Object.defineProperties(codeOf([inner]), {
     operation: { get: () => operationOf(inner) },
     guards: { get: () => guardsOf(inner).map(expressionOf) },
@@ -100,14 +100,14 @@ function expressionOf(node: Node): Expression {
     afterAwait: { get: () => isAfterAwait(inner) },
   }) as Expression;
   return Object.assign(expression, {
-    means: (...paths: readonly string[]) => endsWith(inner, paths.map(parsePath)),
+    means: (...paths: readonly string[]) => matchesPath(inner, paths.map(parsePath)),
     is: (value: number) => Node.isNumericLiteral(inner) && inner.getLiteralValue() === value,
   });
 }
 
-/** A name stands for the operation that it was given, if it was given only one value. */
+/** Returns the binary operation of an expression, following variables that are assigned only once. */
 function operationOf(node: Node, seen = new Set<Node>()): Operation | undefined {
-  const inner = bare(node);
+  const inner = unwrap(node);
   if (seen.has(inner)) return undefined;
   if (Node.isBinaryExpression(inner)) {
     return {
@@ -121,18 +121,18 @@ function operationOf(node: Node, seen = new Set<Node>()): Operation | undefined 
   return value && more.length === 0 ? operationOf(value, seen.add(inner)) : undefined;
 }
 
-function parsePath(path: string): Path {
+function parsePath(path: string): AccessPath {
   return path.replaceAll('[]', '.[]').replaceAll('()', '.()').split('.');
 }
 
-function endsWith(node: Node, wanted: readonly Path[]): boolean {
+function matchesPath(node: Node, suffixes: readonly AccessPath[]): boolean {
   return pathsOf(node).some((path) =>
-    wanted.some((end) => end.every((segment, i) => path[path.length - end.length + i] === segment)),
+    suffixes.some((end) => end.every((segment, i) => path[path.length - end.length + i] === segment)),
   );
 }
 
-/** Whether a node, or what its names stand for, reads one of the paths. */
-function reads(root: Node, wanted: readonly Path[], seen = new Set<Node>()): boolean {
+/** Whether a node reads one of the paths, directly or through variables and helpers. */
+function reads(root: Node, suffixes: readonly AccessPath[], seen = new Set<Node>()): boolean {
   if (seen.has(root)) return false;
   seen.add(root);
   const nodes = subtreeOf(root).filter(
@@ -143,17 +143,17 @@ function reads(root: Node, wanted: readonly Path[], seen = new Set<Node>()): boo
       Node.isCallExpression(node),
   );
   return nodes.some((node) => {
-    if (!isFieldName(node) && endsWith(node, wanted)) return true;
+    if (!isFieldName(node) && matchesPath(node, suffixes)) return true;
     if (Node.isCallExpression(node)) {
       const fn = calledFunction(node);
-      return fn !== undefined && reads(fn, wanted, seen);
+      return fn !== undefined && reads(fn, suffixes, seen);
     }
     const declaration = Node.isIdentifier(node) && !isFieldName(node) ? declarationOf(node) : undefined;
-    return declaration !== undefined && valuesOf(declaration).some((value) => reads(value, wanted, seen));
+    return declaration !== undefined && valuesOf(declaration).some((value) => reads(value, suffixes, seen));
   });
 }
 
-/** The `length` of `log.length`: a name, but nothing that is read by itself. */
+/** Whether a node is a property name, such as `length` in `log.length`, rather than a variable reference. */
 function isFieldName(node: Node): boolean {
   const parent = node.getParent();
   return (
@@ -163,22 +163,26 @@ function isFieldName(node: Node): boolean {
   );
 }
 
-function writesIn(node: Node, wanted: readonly Path[]): Write[] {
+function writesIn(node: Node, suffixes: readonly AccessPath[]): Write[] {
   const write = (operator: string, value: Node | undefined): Write[] => [
     Object.assign(expressionOf(node), { operator, value: value && expressionOf(value) }),
   ];
   if (Node.isBinaryExpression(node)) {
     const operator = node.getOperatorToken().getText();
-    return ASSIGNS.test(operator) && endsWith(node.getLeft(), wanted) ? write(operator, node.getRight()) : [];
+    return ASSIGNMENT_OPERATOR.test(operator) && matchesPath(node.getLeft(), suffixes)
+      ? write(operator, node.getRight())
+      : [];
   }
   if (Node.isPostfixUnaryExpression(node) || Node.isPrefixUnaryExpression(node)) {
     const operator = ts.tokenToString(node.getOperatorToken()) ?? '';
-    return ['++', '--'].includes(operator) && endsWith(node.getOperand(), wanted) ? write(operator, undefined) : [];
+    return ['++', '--'].includes(operator) && matchesPath(node.getOperand(), suffixes)
+      ? write(operator, undefined)
+      : [];
   }
   if (!Node.isCallExpression(node) || node.getExpression().getText() !== 'Object.assign') return [];
   const [target, literal] = node.getArguments();
   if (!target || !literal || !Node.isObjectLiteralExpression(literal)) return [];
-  const names = wanted.filter((path) => path.length === 1).map(([name = '']) => name);
+  const names = suffixes.filter((path) => path.length === 1).map(([name = '']) => name);
   return names
     .flatMap((name) => fieldsOf(literal, name))
     .map((value) => Object.assign(expressionOf(node), { operator: '=', value }));
@@ -196,24 +200,24 @@ function fieldsOf(literal: Node, name: string): Expression[] {
   });
 }
 
-type Calling = Node & { getExpression(): Node; getArguments(): Node[] };
+type CallNode = Node & { getExpression(): Node; getArguments(): Node[] };
 
-const isCall = (node: Node): node is Calling => Node.isCallExpression(node) || Node.isNewExpression(node);
+const isCall = (node: Node): node is CallNode => Node.isCallExpression(node) || Node.isNewExpression(node);
 
-function isThen(call: Calling): boolean {
+function isThen(call: CallNode): boolean {
   const callee = call.getExpression();
   return Node.isPropertyAccessExpression(callee) && callee.getName() === 'then';
 }
 
-function callOf(call: Calling): Call {
+function callOf(call: CallNode): Call {
   return Object.assign(expressionOf(call), { args: call.getArguments().map(expressionOf) });
 }
 
-type Binary = Node & { getLeft(): Node; getRight(): Node; getOperatorToken(): Node };
+type BinaryNode = Node & { getLeft(): Node; getRight(): Node; getOperatorToken(): Node };
 
-const isComparison = (node: Binary): boolean => COMPARES.has(node.getOperatorToken().getText());
+const isComparison = (node: BinaryNode): boolean => COMPARISON_OPERATORS.has(node.getOperatorToken().getText());
 
-function comparisonOf(node: Binary): Comparison {
+function comparisonOf(node: BinaryNode): Comparison {
   return Object.assign(expressionOf(node), {
     operator: node.getOperatorToken().getText(),
     left: expressionOf(node.getLeft()),
@@ -221,7 +225,7 @@ function comparisonOf(node: Binary): Comparison {
   });
 }
 
-/** The comparison as seen from the one side, if it is one between these two. */
+/** Returns the comparison with `some` on the left and `others` on the right, or nothing if it doesn't compare them. */
 function orient(comparison: Comparison, some: readonly string[], others: readonly string[]): Comparison[] {
   const { operator, left, right } = comparison;
   if (left.reads(...some) && right.reads(...others)) return [comparison];
@@ -278,22 +282,24 @@ function changedGlobals(file: SourceFile | undefined): ChangedGlobal[] {
   return (file?.getVariableDeclarations() ?? []).flatMap((declaration) => {
     const changes = changesTo(declaration);
     if (changes.length === 0) return [];
-    const by = exportedFunctions(declaration.getSourceFile()).filter(([, fn]) =>
+    const mutators = exportedFunctions(declaration.getSourceFile()).filter(([, fn]) =>
       withHelpers(fn, calledFunction).some((one) => changes.some((change) => change.getAncestors().includes(one))),
     );
-    return [{ line: declaration.getStartLineNumber(), name: declaration.getName(), by: by.map(([name]) => name) }];
+    return [
+      { line: declaration.getStartLineNumber(), name: declaration.getName(), by: mutators.map(([name]) => name) },
+    ];
   });
 }
 
-/** Where a function of the file assigns to the variable, or changes what it holds. */
+/** Returns the uses inside functions that reassign the variable or mutate its value. */
 function changesTo(declaration: Node): readonly Node[] {
   const uses = declaration.getSourceFile().getDescendantsOfKind(SyntaxKind.Identifier);
   return uses.filter(
-    (use) => declarationOf(use) === declaration && use.getFirstAncestor(isFunction) !== undefined && isTarget(use),
+    (use) => declarationOf(use) === declaration && use.getFirstAncestor(isFunction) !== undefined && isMutated(use),
   );
 }
 
-function exportedFunctions(file: SourceFile): readonly (readonly [name: string, fn: Fn])[] {
+function exportedFunctions(file: SourceFile): readonly (readonly [name: string, fn: FunctionNode])[] {
   return [...file.getExportedDeclarations()].flatMap(([name, declarations]) =>
     declarations.flatMap((one) => {
       const value = Node.isVariableDeclaration(one) ? one.getInitializer() : one;
@@ -302,7 +308,7 @@ function exportedFunctions(file: SourceFile): readonly (readonly [name: string, 
   );
 }
 
-function isTarget(use: Node): boolean {
+function isMutated(use: Node): boolean {
   let target = use;
   let parent = use.getParent();
   while (
@@ -315,13 +321,13 @@ function isTarget(use: Node): boolean {
     if (
       Node.isPropertyAccessExpression(parent) &&
       Node.isCallExpression(parent.getParent()) &&
-      CHANGES.has(parent.getName())
+      MUTATING_METHODS.has(parent.getName())
     )
       return true;
     target = parent;
     parent = parent.getParent();
   }
   if (Node.isBinaryExpression(parent))
-    return ASSIGNS.test(parent.getOperatorToken().getText()) && parent.getLeft() === target;
+    return ASSIGNMENT_OPERATOR.test(parent.getOperatorToken().getText()) && parent.getLeft() === target;
   return parent !== undefined && stepOf(parent) !== undefined;
 }

@@ -3,26 +3,27 @@ import { frozenCopy, isRecord } from '../kernel/plain.ts';
 type Path = readonly string[];
 
 /**
- * A copy of a message with one bit the other way round, in the `nth` of its numbers, truth values and texts, counted round and
- * round. Its kind and its signature stay as they are: a flip there makes noise, and no lie. The message itself, where nothing can be flipped.
+ * Returns a copy of the message with one bit flipped in its `nth` integer, boolean or string (`nth` wraps around), or
+ * the message itself if it has no such field. `type`, `signer` and `signature` are skipped: corrupting them makes the
+ * message invalid rather than misleading.
  */
-export function bitFlipped<T extends object>(message: T, nth: number): T {
-  const places = placesIn(message, []);
-  const place = places[nth % Math.max(1, places.length)];
-  return place ? frozenCopy(flippedAt(message, place) as T) : message;
+export function flipBit<T extends object>(message: T, nth: number): T {
+  const paths = findFlippablePaths(message, []);
+  const path = paths[nth % Math.max(1, paths.length)];
+  return path ? frozenCopy(flipAt(message, path) as T) : message;
 }
 
-function placesIn(value: object, path: Path): Path[] {
+function findFlippablePaths(value: object, path: Path): Path[] {
   return Object.entries(value).flatMap(([field, item]) => {
     if (field === 'type' || field === 'signer' || field === 'signature') return [];
-    if (isRecord(item)) return placesIn(item, [...path, field]);
+    if (isRecord(item)) return findFlippablePaths(item, [...path, field]);
     return flip(item) === undefined ? [] : [[...path, field]];
   });
 }
 
-function flippedAt(value: object, [field = '', ...rest]: Path): object {
+function flipAt(value: object, [field = '', ...rest]: Path): object {
   const item = (value as Record<string, unknown>)[field];
-  return { ...value, [field]: rest.length > 0 ? flippedAt(item as object, rest) : flip(item) };
+  return { ...value, [field]: rest.length > 0 ? flipAt(item as object, rest) : flip(item) };
 }
 
 function flip(value: unknown): unknown {

@@ -6,37 +6,54 @@ export interface Addressed {
   readonly message: Message;
 }
 
-/** Lies in the node's own protocol. Where a signature is needed, they are signed with the faulty server's key, the only one that it has. */
+/**
+ * Forges messages of the node's protocol. Where a signature is needed, it uses the faulty server's key, the only one
+ * available.
+ */
 export interface LiesAtHand {
-  /** A message of the same kind with other contents, for those that are told something else; undefined if there is no such lie. */
+  /** Returns a conflicting message of the same type, or undefined if the protocol defines none. */
   contradict(message: Message): Message | undefined;
-  /** All votes for what a message is about, for all other servers; none if the protocol votes by replies, or doesn't vote about this. */
+  /**
+   * Returns the votes to broadcast for the subject of `message`. Empty if the protocol votes through replies or doesn't
+   * vote on this message.
+   */
   votesFor(message: Message): readonly Message[];
-  /** False claims that what a message asks for is done; each goes to `to`, or to all others if there is no `to`. */
+  /** Returns false acknowledgements of `message`. Each goes to its `to`, or to all peers if `to` is absent. */
   acknowledge(message: Message): readonly { readonly to?: NodeId; readonly message: Message }[];
-  /** The reply that grants any vote or promise that is asked for (`double-vote`), or claims that the request is done (`forge-ack`); undefined for other kinds of requests. */
+  /**
+   * Returns a reply that grants the requested vote or promise (`double-vote`) or falsely reports success (`forge-ack`).
+   * Undefined for other kinds of request.
+   */
   grant(request: Message, by: 'double-vote' | 'forge-ack'): unknown;
-  /** A message or reply with one bit flipped in its `nth` value, starting again after the last value; its signature is not renewed. */
+  /** Flips one bit in the `nth` value of a message or reply (`nth` wraps around). The result is not signed again. */
   flip<T extends object>(message: T, nth: number): T;
 }
 
-/** What a shell knows when it decides. */
+/** The context passed to each `ShellPart` function. */
 export interface View {
-  /** The faulty server, and all others. */
+  /** The faulty server. */
   readonly self: NodeId;
   readonly peers: readonly NodeId[];
-  /** Under `bit-flip`: how many messages and replies have come before this one. */
+  /** Under `bit-flip`, a running count of the messages and replies handled so far. */
   readonly count: number;
   readonly lies: LiesAtHand;
 }
 
-/** A shell around a faulty server: the server's own program runs inside, and the shell decides what gets out. */
+/**
+ * The strategy of a Byzantine wrapper (a "shell"). The server's correct program runs inside the wrapper, and these
+ * functions decide which of its output reaches the network.
+ */
 export interface ShellPart {
-  /** What goes to `to` instead of this message that the program sends there: nothing, the message itself, another one, or several. */
+  /**
+   * Returns the messages to send to `out.to` instead of `out.message`: none, the original, a different one, or several.
+   */
   sends(behaviour: Behaviour, out: Addressed, view: View): readonly Message[];
-  /** What goes out instead of this reply: nothing, or one reply. */
+  /** Returns the replies to send instead of `out.reply`: zero or one. */
   replies(behaviour: Behaviour, out: { readonly to: NodeId; readonly reply: unknown }, view: View): readonly unknown[];
-  /** A message arrives. `says`: what the shell itself sends because of it. `grants`: the shell's reply to it; then the program never sees the message. */
+  /**
+   * Handles an incoming message. In the result, `says` lists extra messages for the wrapper to send. If `grants` is
+   * set, it is sent as the reply and the wrapped program never sees the message.
+   */
   hears(behaviour: Behaviour, heard: { readonly from: NodeId; readonly message: Message }, view: View): Heard;
 }
 

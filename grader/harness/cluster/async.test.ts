@@ -5,17 +5,19 @@ import {
   nodeOf,
   openWith,
   smallCluster,
-  type Notes,
+  type TestNodeState,
   type SmallCluster,
   type Step,
 } from '../../testing/harness/small-cluster.ts';
 
-// Messages take 5 ms and writes 10 ms, so every moment below is known.
+// Messages take 5 ms and writes take 10 ms, so all times below are exact.
 
-type AskHandler = (ctx: Context, state: Notes, message: unknown) => unknown;
+type RequestHandler = (ctx: Context, state: TestNodeState, message: unknown) => unknown;
 
-/** Clients' requests are handled by `act`, on S1; S2 answers each message by its type in lower case. */
-function asking(act: AskHandler): Step {
+/**
+ * Builds a step function that passes client requests to `act` and replies to each message with its type in lower case.
+ */
+function onClientRequest(act: RequestHandler): Step {
   return (state, event, ctx) => {
     if (event.kind === 'client') return act(ctx, state, event.message);
     if (event.kind === 'message') return event.message.type.toLowerCase();
@@ -24,176 +26,182 @@ function asking(act: AskHandler): Step {
   };
 }
 
-async function runAsked(small: SmallCluster, untilMs = 300): Promise<SmallCluster> {
-  await small.cluster.run(0);
-  small.cluster.fleet.ask('S1', 'go');
-  await small.cluster.fleet.settle();
-  await small.cluster.run(untilMs);
-  return small;
+async function runWithRequest(fixture: SmallCluster, untilMs = 300): Promise<SmallCluster> {
+  await fixture.cluster.run(0);
+  fixture.cluster.fleet.ask('S1', 'go');
+  await fixture.cluster.fleet.settle();
+  await fixture.cluster.run(untilMs);
+  return fixture;
 }
 
-describe('what is begun after a step', () => {
-  test('belongs to it, even if nobody awaits it', async () => {
+describe('async work started in afterStep', () => {
+  test('is part of the step even if it is not awaited', async () => {
     const sendLater = async (ctx: Context): Promise<void> => {
       await Promise.resolve();
       ctx.send('S2', { type: 'Late' });
     };
     const afterStep = (state: object, _before: object, ctx: Context): void => {
-      if ((state as Notes)['lost'] === 1) void sendLater(ctx);
+      if ((state as TestNodeState)['lost'] === 1) void sendLater(ctx);
     };
     const program = {
       ...nodeOf(
-        asking((_ctx, state) => {
+        onClientRequest((_ctx, state) => {
           state['lost'] = 1;
         }),
       ),
       afterStep,
     };
-    const { departures } = await runAsked(
+    const { emittedEffects } = await runWithRequest(
       smallCluster(() => undefined, { open: openWith(program) }),
       3,
     );
-    expect(departures('S1')).toEqual(['0 send Late']);
+    expect(emittedEffects('S1')).toEqual(['0 send Late']);
   });
 });
 
 describe('ctx.runExclusive()', () => {
-  test('leaves an error to whoever awaits it, and the next in line to its turn', async () => {
+  test('propagates an error to the caller and still runs the next task', async () => {
     const act = async (ctx: Context): Promise<string> => {
       const first = ctx.runExclusive(() => Promise.reject(new Error('refused')));
       const second = ctx.runExclusive(() => 'its turn');
       return `${await first.catch((error: unknown) => (error as Error).message)}, ${await second}`;
     };
-    const { cluster, departures } = await runAsked(smallCluster(asking(act)));
+    const { cluster, emittedEffects } = await runWithRequest(smallCluster(onClientRequest(act)));
     expect(cluster.fleet.error).toBeNull();
-    expect(departures('S1')).toEqual(['0 answer refused, its turn']);
+    expect(emittedEffects('S1')).toEqual(['0 answer refused, its turn']);
   });
 });
 
 describe('await ctx.rpc()', () => {
-  test('resolves with the reply, and the handler answers when it is through', async () => {
-    const { departures } = await runAsked(
-      smallCluster(asking(async (ctx) => `got ${String(await ctx.rpc('S2', { type: 'Ask' }))}`)),
+  test('resolves with the reply, and the handler responds when it finishes', async () => {
+    const { emittedEffects } = await runWithRequest(
+      smallCluster(onClientRequest(async (ctx) => `got ${String(await ctx.rpc('S2', { type: 'Ask' }))}`)),
     );
-    expect(departures('S1')).toEqual(['0 send Ask', '10 answer got ask']);
+    expect(emittedEffects('S1')).toEqual(['0 send Ask', '10 answer got ask']);
   });
 
   test('lets other events be handled meanwhile', async () => {
-    const step = asking(async (ctx, _state, message) => (message === 'go' ? ctx.rpc('S2', { type: 'Ask' }) : message));
-    const small = smallCluster(step);
-    await runAsked(small, 3);
-    small.cluster.fleet.ask('S1', 'quick');
-    await small.cluster.run(100);
-    expect(small.departures('S1')).toEqual(['0 send Ask', '3 answer quick', '10 answer ask']);
+    const step = onClientRequest(async (ctx, _state, message) =>
+      message === 'go' ? ctx.rpc('S2', { type: 'Ask' }) : message,
+    );
+    const fixture = smallCluster(step);
+    await runWithRequest(fixture, 3);
+    fixture.cluster.fleet.ask('S1', 'quick');
+    await fixture.cluster.run(100);
+    expect(fixture.emittedEffects('S1')).toEqual(['0 send Ask', '3 answer quick', '10 answer ask']);
   });
 
-  test('several at once settle each by its own reply', async () => {
-    const { departures } = await runAsked(
+  test('resolves concurrent calls with their own replies', async () => {
+    const { emittedEffects } = await runWithRequest(
       smallCluster(
-        asking(async (ctx) =>
+        onClientRequest(async (ctx) =>
           (await Promise.all([ctx.rpc('S2', { type: 'One' }), ctx.rpc('S2', { type: 'Two' })])).join(' '),
         ),
       ),
     );
-    expect(departures('S1').at(-1)).toBe('10 answer one two');
+    expect(emittedEffects('S1').at(-1)).toBe('10 answer one two');
   });
 
-  test('runs however many promises follow from a reply within the same instant', async () => {
-    const { departures } = await runAsked(
+  test('runs a long promise chain after a reply without advancing time', async () => {
+    const { emittedEffects } = await runWithRequest(
       smallCluster(
-        asking(async (ctx) => {
+        onClientRequest(async (ctx) => {
           await ctx.rpc('S2', { type: 'Ask' });
           for (let i = 0; i < 500; i++) await Promise.resolve();
           return 'through';
         }),
       ),
     );
-    expect(departures('S1').at(-1)).toBe('10 answer through');
+    expect(emittedEffects('S1').at(-1)).toBe('10 answer through');
   });
 
-  test('runs branches that nobody awaits, and what they wait for in turn', async () => {
-    const branch = async (ctx: Context, state: Notes): Promise<void> => {
+  test('runs unawaited async branches to completion', async () => {
+    const branch = async (ctx: Context, state: TestNodeState): Promise<void> => {
       state['kept'] = await ctx.rpc('S2', { type: 'Ask' });
       await ctx.persist();
       ctx.send('S2', { type: 'Stored' });
     };
-    const { departures } = await runAsked(smallCluster(asking((ctx, state) => void branch(ctx, state))));
-    expect(departures('S1')).toEqual(['0 send Ask', '10 persist', '20 send Stored']);
+    const { emittedEffects } = await runWithRequest(
+      smallCluster(onClientRequest((ctx, state) => void branch(ctx, state))),
+    );
+    expect(emittedEffects('S1')).toEqual(['0 send Ask', '10 persist', '20 send Stored']);
   });
 
   test('rejects with RpcTimeout when no reply comes in time', async () => {
-    const step = asking(async (ctx) => {
+    const step = onClientRequest(async (ctx) => {
       try {
         return await ctx.rpc('S2', { type: 'Ask' }, 50);
       } catch (error) {
         return `${String(error instanceof RpcTimeout)} at ${ctx.now()}: ${(error as Error).message}`;
       }
     });
-    const { departures, cluster } = await runAsked(smallCluster(step, { network: { ...calmNetwork, loss: 1 } }));
-    expect(departures('S1').at(-1)).toBe('50 answer true at 50: S2 did not answer Ask within 50 ms');
+    const { emittedEffects, cluster } = await runWithRequest(
+      smallCluster(step, { network: { ...calmNetwork, loss: 1 } }),
+    );
+    expect(emittedEffects('S1').at(-1)).toBe('50 answer true at 50: S2 did not answer Ask within 50 ms');
     expect(cluster.fleet.error).toBeNull();
   });
 
-  test('a handler that lets RpcTimeout pass is no error', async () => {
-    const { cluster, departures } = await runAsked(
+  test('does not treat an RpcTimeout that escapes a handler as an error', async () => {
+    const { cluster, emittedEffects } = await runWithRequest(
       smallCluster(
-        asking((ctx) => ctx.rpc('S2', { type: 'Ask' }, 50)),
+        onClientRequest((ctx) => ctx.rpc('S2', { type: 'Ask' }, 50)),
         { network: { ...calmNetwork, loss: 1 } },
       ),
     );
     expect(cluster.fleet.error).toBeNull();
-    expect(departures('S1')).toEqual(['0 send Ask']);
+    expect(emittedEffects('S1')).toEqual(['0 send Ask']);
   });
 
   test.each([
     ['a second copy of its reply', { duplication: 1, lateMsMax: 20 }, 100],
     ['a reply after its timeout', { delayMsMin: 30, delayMsMax: 30 }, 50],
-  ])('%s is heard by nobody', async (_name, network, timeoutMs) => {
-    const step = asking((ctx) => ctx.rpc('S2', { type: 'Ask' }, timeoutMs));
-    const { state } = await runAsked(smallCluster(step, { network: { ...calmNetwork, ...network } }));
+  ])('ignores %s', async (_name, network, timeoutMs) => {
+    const step = onClientRequest((ctx) => ctx.rpc('S2', { type: 'Ask' }, timeoutMs));
+    const { state } = await runWithRequest(smallCluster(step, { network: { ...calmNetwork, ...network } }));
     expect(state('S1')).not.toHaveProperty('strayReplies');
   });
 });
 
 describe('await ctx.persist()', () => {
-  test('goes on when the write is done, and sees it on the disk', async () => {
-    const step = asking(async (ctx, state) => {
+  test('resolves once the write is visible on disk', async () => {
+    const step = onClientRequest(async (ctx, state) => {
       state['kept'] = 1;
       await ctx.persist();
       return `${ctx.now()} disk ${String(ctx.disk['kept'])}`;
     });
-    const { departures } = await runAsked(smallCluster(step));
-    expect(departures('S1')).toEqual(['0 persist', '10 answer 10 disk 1']);
+    const { emittedEffects } = await runWithRequest(smallCluster(step));
+    expect(emittedEffects('S1')).toEqual(['0 persist', '10 answer 10 disk 1']);
   });
 
-  test('a change of the state while waiting is not in what was written', async () => {
-    const step = asking(async (ctx, state, message) => {
+  test('does not write state changes made while waiting', async () => {
+    const step = onClientRequest(async (ctx, state, message) => {
       state['kept'] = message;
       if (message === 'go') await ctx.persist();
     });
-    const small = smallCluster(step);
-    await runAsked(small, 4);
-    small.cluster.fleet.ask('S1', 'later');
-    await small.cluster.run(100);
-    expect(small.cluster.fleet.node('S1').disk.contents).toEqual({ kept: 'go' });
-    expect(small.state('S1')).toMatchObject({ kept: 'later' });
+    const fixture = smallCluster(step);
+    await runWithRequest(fixture, 4);
+    fixture.cluster.fleet.ask('S1', 'later');
+    await fixture.cluster.run(100);
+    expect(fixture.cluster.fleet.node('S1').disk.contents).toEqual({ kept: 'go' });
+    expect(fixture.state('S1')).toMatchObject({ kept: 'later' });
   });
 });
 
-describe('what async code may do wrong', () => {
-  test('a handler that never settles stops nobody else', async () => {
-    const step = asking((_ctx, _state, message) => (message === 'go' ? new Promise(() => undefined) : 'ok'));
-    const small = await runAsked(smallCluster(step), 10);
-    small.cluster.fleet.ask('S1', 'other');
-    await small.cluster.run(100);
-    expect(small.departures('S1')).toEqual(['10 answer ok']);
-    expect(small.cluster.time).toBe(100);
+describe('errors in async code', () => {
+  test('a handler that never settles does not block other events', async () => {
+    const step = onClientRequest((_ctx, _state, message) => (message === 'go' ? new Promise(() => undefined) : 'ok'));
+    const fixture = await runWithRequest(smallCluster(step), 10);
+    fixture.cluster.fleet.ask('S1', 'other');
+    await fixture.cluster.run(100);
+    expect(fixture.emittedEffects('S1')).toEqual(['10 answer ok']);
+    expect(fixture.cluster.time).toBe(100);
   });
 
-  test('an error after an await is the node’s error', async () => {
-    const { cluster } = await runAsked(
+  test('an exception after an await is a node error', async () => {
+    const { cluster } = await runWithRequest(
       smallCluster(
-        asking(async (ctx) => {
+        onClientRequest(async (ctx) => {
           await ctx.rpc('S2', { type: 'Ask' });
           throw new Error('oops');
         }),
@@ -206,20 +214,20 @@ describe('what async code may do wrong', () => {
     });
   });
 
-  test('so is a reply that is not plain data', async () => {
-    const { cluster } = await runAsked(smallCluster(asking(() => Promise.resolve(() => 1))));
+  test('a reply that is not plain data is a node error', async () => {
+    const { cluster } = await runWithRequest(smallCluster(onClientRequest(() => Promise.resolve(() => 1))));
     expect(cluster.fleet.error?.node).toBe('S1');
     expect(cluster.fleet.error?.fault.finding).toBe('G-NOT-PLAIN');
   });
 
-  test('and so is something thrown that throws when it is looked at', async () => {
+  test('a thrown value that throws on inspection is a node error', async () => {
     const trap = (): never => {
       throw new Error('trap');
     };
     const thrown: unknown = new Proxy({}, { getPrototypeOf: trap, get: trap, has: trap });
-    const { cluster } = await runAsked(
+    const { cluster } = await runWithRequest(
       smallCluster(
-        asking(async () => {
+        onClientRequest(async () => {
           await Promise.resolve();
           throw thrown;
         }),
@@ -233,10 +241,10 @@ describe('what async code may do wrong', () => {
     ['null', null],
     ['a text', 'Ask'],
     ['an object without a type', {}],
-  ])('sending %s in place of a message is the node’s error', async (_name, message) => {
-    const { cluster } = await runAsked(
+  ])('sending %s instead of a message is a node error', async (_name, message) => {
+    const { cluster } = await runWithRequest(
       smallCluster(
-        asking((ctx) => {
+        onClientRequest((ctx) => {
           ctx.send('S2', message as never);
         }),
       ),
@@ -244,10 +252,10 @@ describe('what async code may do wrong', () => {
     expect(cluster.fleet.error?.fault.summary).toContain('A message is an object');
   });
 
-  test('sending to somebody who is no peer is the node’s error', async () => {
-    const { cluster } = await runAsked(
+  test('sending to a node that is not a peer is a node error', async () => {
+    const { cluster } = await runWithRequest(
       smallCluster(
-        asking((ctx) => {
+        onClientRequest((ctx) => {
           ctx.send('S1', { type: 'Ask' });
         }),
       ),
@@ -256,33 +264,33 @@ describe('what async code may do wrong', () => {
   });
 });
 
-describe('code of a life that has ended in a crash', () => {
-  /** Runs `act` in S1's first life, and lets it go on only after the restart. */
-  async function outliving(act: (ctx: Context, state: Notes) => unknown): Promise<SmallCluster> {
-    let goOn = (): void => undefined;
+describe('code of a crashed incarnation', () => {
+  /** Starts a handler in S1's first incarnation, and lets it run `act` only after the restart. */
+  async function resumeAfterRestart(act: (ctx: Context, state: TestNodeState) => unknown): Promise<SmallCluster> {
+    let resume = (): void => undefined;
     const gate = new Promise<void>((resolve) => {
-      goOn = resolve;
+      resume = resolve;
     });
-    const small = smallCluster(
-      asking(async (ctx, state, message) => {
+    const fixture = smallCluster(
+      onClientRequest(async (ctx, state, message) => {
         if (message !== 'go') return 'ok';
         await gate;
         return act(ctx, state);
       }),
     );
-    await runAsked(small, 5);
-    small.cluster.strike({ do: 'crash', node: 'S1' });
-    small.cluster.strike({ do: 'restart', node: 'S1' });
-    await small.cluster.run(6);
-    goOn();
-    // A step with promises in the new life, so that the old one's would be drained with it.
-    small.cluster.fleet.ask('S1', 'new life');
-    await small.cluster.fleet.settle();
-    await small.cluster.run(100);
-    return small;
+    await runWithRequest(fixture, 5);
+    fixture.cluster.strike({ do: 'crash', node: 'S1' });
+    fixture.cluster.strike({ do: 'restart', node: 'S1' });
+    await fixture.cluster.run(6);
+    resume();
+    // Run an async step in the new incarnation, which would also drain the old one's promises.
+    fixture.cluster.fleet.ask('S1', 'new life');
+    await fixture.cluster.fleet.settle();
+    await fixture.cluster.run(100);
+    return fixture;
   }
 
-  test.each<[string, (ctx: Context, state: Notes) => unknown]>([
+  test.each<[string, (ctx: Context, state: TestNodeState) => unknown]>([
     [
       'send',
       (ctx) => {
@@ -323,20 +331,20 @@ describe('code of a life that has ended in a crash', () => {
         state['kept'] = state['lost'] = 'ghost';
       },
     ],
-  ])('cannot %s in the next', async (_name, act) => {
-    const small = await outliving(act);
-    expect(small.departures('S1')).toEqual(['6 answer ok']);
-    expect(small.state('S1')).toEqual({ kept: 0, lost: 0 });
-    expect(small.cluster.fleet.node('S1').disk.contents).toEqual({ kept: 0 });
-    expect(small.cluster.fleet.error).toBeNull();
-    expect(small.events.some((event) => event.kind === 'step' && event.event.kind === 'timer')).toBe(false);
+  ])('cannot %s in the next incarnation', async (_name, act) => {
+    const fixture = await resumeAfterRestart(act);
+    expect(fixture.emittedEffects('S1')).toEqual(['6 answer ok']);
+    expect(fixture.state('S1')).toEqual({ kept: 0, lost: 0 });
+    expect(fixture.cluster.fleet.node('S1').disk.contents).toEqual({ kept: 0 });
+    expect(fixture.cluster.fleet.error).toBeNull();
+    expect(fixture.events.some((event) => event.kind === 'step' && event.event.kind === 'timer')).toBe(false);
   });
 
-  test('cannot cancel a timer of the next', async () => {
+  test('cannot cancel a timer of the next incarnation', async () => {
     let fired = 0;
-    let goOn = (): void => undefined;
+    let resume = (): void => undefined;
     const gate = new Promise<void>((resolve) => {
-      goOn = resolve;
+      resume = resolve;
     });
     const { cluster } = smallCluster(async (_state, event, ctx) => {
       if (event.kind === 'start' && ctx.id === 'S1' && ctx.now() > 0) ctx.setTimer('t', 20);
@@ -351,7 +359,7 @@ describe('code of a life that has ended in a crash', () => {
     cluster.strike({ do: 'crash', node: 'S1' });
     cluster.strike({ do: 'restart', node: 'S1' });
     await cluster.run(6);
-    goOn();
+    resume();
     await cluster.run(50);
     expect(fired).toBe(1);
   });

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { beginStep, recallStep, rememberStep, stopHere, watchCalls, watchedModule } from './calls.ts';
+import { beginStep, restoreStepOf, tagWithStep, currentBreakpoint, watchCalls, countModuleCalls } from './calls.ts';
 
 const part = {
   name: 'plain',
@@ -13,21 +13,21 @@ const part = {
 };
 type Part = typeof part;
 
-/** One after the other, since what is counted belongs to the process. */
-test('nothing is said of calls until somebody watches', () => {
-  const { add } = watchedModule(part) as unknown as Part;
+/** These tests must run in order, because the call counter is global to the process. */
+test('reports no breakpoint until an observer is set', () => {
+  const { add } = countModuleCalls(part) as unknown as Part;
   beginStep();
   expect(add(1, 2)).toBe(3);
-  expect(stopHere()).toEqual({});
+  expect(currentBreakpoint()).toEqual({});
 });
 
-test('calls are counted, the first of a step is its own, and an effect is its step’s for as long as it waits', () => {
+test('numbers calls, flags the first of each step, and attributes a delayed effect to its step', () => {
   const seen: [number, boolean][] = [];
   watchCalls((call, isFirst) => {
     seen.push([call, isFirst]);
     return undefined;
   });
-  const { add, log, name } = watchedModule(part) as unknown as Part;
+  const { add, log, name } = countModuleCalls(part) as unknown as Part;
   expect(name).toBe('plain');
   const from = seen.length;
   beginStep();
@@ -36,18 +36,18 @@ test('calls are counted, the first of a step is its own, and an effect is its st
   expect([first?.[1], second?.[1]]).toEqual([true, false]);
   const call = first?.[0] ?? 0;
   expect(second?.[0]).toBe(call + 1);
-  const effect = rememberStep({});
+  const effect = tagWithStep({});
   beginStep();
-  // A step in which the code has no part: the last one that it had counts.
-  expect(stopHere()).toEqual({ stopBefore: { call, isExact: false } });
+  // This step has made no call yet, so the last step that made one is used.
+  expect(currentBreakpoint()).toEqual({ stopBefore: { call, isExact: false } });
   add(2, 2);
-  expect(stopHere()).toEqual({ stopBefore: { call: call + 2, isExact: true } });
-  recallStep(effect);
-  expect(stopHere()).toEqual({ stopBefore: { call, isExact: true } });
+  expect(currentBreakpoint()).toEqual({ stopBefore: { call: call + 2, isExact: true } });
+  restoreStepOf(effect);
+  expect(currentBreakpoint()).toEqual({ stopBefore: { call, isExact: true } });
 });
 
-test('whoever watches may make a call in its own way', () => {
-  watchCalls(() => (yours, self, args) => [yours.apply(self, args), 'seen']);
-  const { log } = watchedModule(part) as unknown as Part;
+test('lets the observer intercept a call', () => {
+  watchCalls(() => (original, self, args) => [original.apply(self, args), 'seen']);
+  const { log } = countModuleCalls(part) as unknown as Part;
   expect(log.last()).toEqual([1, 'seen']);
 });

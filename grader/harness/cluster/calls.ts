@@ -1,80 +1,85 @@
 /**
- * Numbers of the calls of code under test, for whoever debugs: a run is deterministic, so the call during
- * which a rule breaks has the same number the next time. Nothing is counted unless somebody watches.
+ * Numbers the calls into the code under test, for debugging. Runs are deterministic, so a call that violates a rule has
+ * the same number in the next run. Only active while an observer is set.
  */
 
-import { exchangeFunctions, type Callable, type Module } from './exchange.ts';
+import { wrapModuleFunctions, type Callable, type Module } from './exchange.ts';
 
-/** The call before which a debugger is to stop. */
+/** The call before which the debugger should stop. */
 export interface StopBefore {
-  /** Number of the call, from 1, among all that the process has made. */
+  /** The call's 1-based number within the process. */
   readonly call: number;
-  /** It is the first call of the very step that failed; else of the last step before it in which the code was called. */
+  /**
+   * True if this is the first call of the failing step. False if that step made no call, and this is the first call of
+   * the latest step that did.
+   */
   readonly isExact: boolean;
 }
 
-/** Sees a call before it is made, and whether it is the first of its step; may answer with what makes it. */
+/**
+ * Runs before each call. `isFirst` marks the first call of a step. May return an interceptor that performs the call.
+ */
 export type CallObserver = (
   call: number,
   isFirst: boolean,
-) => ((yours: Callable, self: unknown, args: unknown[]) => unknown) | undefined;
+) => ((original: Callable, self: unknown, args: unknown[]) => unknown) | undefined;
 
-/** What a step has called first. */
+/** Holds the number of a step's first call. */
 interface Step {
   first?: number;
 }
 
 let observer: CallObserver | undefined;
-let made = 0;
-/** The step in hand, or the one whose effects leave now. */
+let callCount = 0;
+/** The running step, or the step whose effects are being emitted. */
 let step: Step = {};
-/** First call of the last step that had any. */
-let last: number | undefined;
-/** The steps that effects come from: they may have to wait for a write. */
+/** The first call of the latest step that made any. */
+let lastFirstCall: number | undefined;
+/** The step that produced each effect. An effect may be emitted later, after waiting for a write. */
 const origins = new WeakMap<object, Step>();
 
-export function watchCalls(by: CallObserver): void {
-  observer = by;
+export function watchCalls(callObserver: CallObserver): void {
+  observer = callObserver;
 }
 
-/** The module with each exported function behind one that counts. */
-export function watchedModule(module: Module): Module {
-  return exchangeFunctions(module, watchedFunction);
+/** Wraps each of the module's exported functions to count its calls. */
+export function countModuleCalls(module: Module): Module {
+  return wrapModuleFunctions(module, countCalls);
 }
 
-function watchedFunction(yours: Callable): Callable {
+function countCalls(original: Callable): Callable {
   return function (this: unknown, ...args) {
-    made += 1;
+    callCount += 1;
     const isFirst = step.first === undefined;
-    if (isFirst) last = step.first = made;
-    const instead = observer?.(made, isFirst);
-    return instead ? instead(yours, this, args) : yours.apply(this, args);
+    if (isFirst) lastFirstCall = step.first = callCount;
+    const interceptor = observer?.(callCount, isFirst);
+    return interceptor ? interceptor(original, this, args) : original.apply(this, args);
   };
 }
 
-/** The number that the next call will have; undefined where nobody watches. */
+/** Returns undefined if no observer is set. */
 export function numberOfNextCall(): number | undefined {
-  return observer && made + 1;
+  return observer && callCount + 1;
 }
 
-/** Code is about to be handed an event, or to be called. */
+/** Marks the start of a step. Call it before running the code under test. */
 export function beginStep(): void {
   if (observer) step = {};
 }
 
-/** Something that the step in hand has asked for, and that is to happen later. */
-export function rememberStep<T extends object>(effect: T): T {
+/** Associates a queued effect with the current step, and returns the effect. */
+export function tagWithStep<T extends object>(effect: T): T {
   if (observer) origins.set(effect, step);
   return effect;
 }
 
-/** It happens now: what comes of it is that step's doing. */
-export function recallStep(effect: object): void {
+/** Makes the step that produced `effect` current, so that a violation is attributed to it. */
+export function restoreStepOf(effect: object): void {
   if (observer) step = origins.get(effect) ?? step;
 }
 
-/** Where a debugger would have to stop to see what has just happened; to be laid into what is told of it. */
-export function stopHere(): { readonly stopBefore?: StopBefore } {
-  const call = step.first ?? last;
+/** Returns the breakpoint for the current step, to be spread into a failure. Empty unless debugging. */
+export function currentBreakpoint(): { readonly stopBefore?: StopBefore } {
+  const call = step.first ?? lastFirstCall;
   return observer && call !== undefined ? { stopBefore: { call, isExact: step.first !== undefined } } : {};
 }

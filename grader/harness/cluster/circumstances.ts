@@ -1,4 +1,4 @@
-import { drawFaults, type TimedFault } from '../faults/faults.ts';
+import { generateFaults, type TimedFault } from '../faults/faults.ts';
 import { randomFor, type Random } from '../kernel/random.ts';
 import type { NetworkOptions } from '../network/network.ts';
 import type { Milliseconds, NodeId } from '../node/node.ts';
@@ -9,27 +9,35 @@ export interface TimedRequest {
   readonly client?: NodeId;
 }
 
-/** What a run is exposed to, as drawn from its seed. Times count from the end of the script. */
-export interface Circumstances {
+/**
+ * A run's network options, and the faults and requests generated from its seed. Times are relative to the end of the
+ * script.
+ */
+export interface RunConditions {
   readonly network: Partial<NetworkOptions>;
   readonly faults: readonly TimedFault[];
-  /** When a client asks, and which one, where there are any. */
+  /** When each request is issued, and by which client if the scenario has clients. */
   readonly requests: readonly TimedRequest[];
 }
 
-export function circumstancesOf(scenario: Scenario, seed: number): Circumstances {
+export function generateRunConditions(scenario: Scenario, seed: number): RunConditions {
   const { network = {}, faults, workload, servers } = scenario;
   if (!faults) return { network, faults: [], requests: [] };
   const { forMs } = faults;
   return {
     network,
-    faults: drawFaults(faults, serversOf({ servers }), 0, forMs, randomFor(seed, 'faults'), clientsOf(scenario)),
-    requests: workload ? requestsOf(clientsOf(scenario), workload.everyMs, forMs, randomFor(seed, 'workload')) : [],
+    faults: generateFaults(faults, serversOf({ servers }), 0, forMs, randomFor(seed, 'faults'), clientsOf(scenario)),
+    requests: workload
+      ? generateRequests(clientsOf(scenario), workload.everyMs, forMs, randomFor(seed, 'workload'))
+      : [],
   };
 }
 
-/** Each client waits a drawn time before every request; whoever leads is asked at regular times. */
-function requestsOf(
+/**
+ * Each client waits a random interval before each request. Without clients, requests go to the leader at fixed
+ * intervals.
+ */
+function generateRequests(
   clients: readonly NodeId[],
   everyMs: Milliseconds,
   untilMs: Milliseconds,

@@ -5,12 +5,12 @@ import { raftCheckers } from '../../protocols/raft/checkers/index.ts';
 import { explore } from '../explore/explore.ts';
 import type { Model } from '../explore/model.ts';
 import type { KvOutcome } from '../node/kv.ts';
-import { circumstancesOf } from './circumstances.ts';
+import { generateRunConditions } from './circumstances.ts';
 import { raftView } from '../../protocols/raft/view.ts';
 import type { ProtocolView, Scenario } from './scenario.ts';
 import { runScenario, type Run } from './simulation.ts';
 
-/** A client asks S1 and hands on what it hears; a server counts, and says when it was asked. */
+/** A client calls S1 and returns its reply. A server counts requests and replies with the count and the time. */
 const counting: Step = (state, event, ctx) => {
   if (event.kind === 'client') return ctx.rpc('S1', { type: 'read' }, 1000);
   if (event.kind !== 'message') return undefined;
@@ -24,65 +24,65 @@ const answersIn = ({ trace }: Pick<Run, 'trace'>, node: string): unknown[] =>
   );
 
 describe('clients in a cluster', () => {
-  test('know the servers, and the servers each other and no client', async () => {
+  test('have the servers as peers, but are not peers of the servers', async () => {
     const peers: Step = (_state, event, ctx) => (event.kind === 'client' ? ctx.peers : undefined);
-    const small = smallCluster(peers, { clients: ['C1', 'C2'] });
-    await small.cluster.run(0);
+    const fixture = smallCluster(peers, { clients: ['C1', 'C2'] });
+    await fixture.cluster.run(0);
     for (const node of ['C1', 'S2']) {
-      small.cluster.fleet.ask(node, 'who?');
-      await small.cluster.fleet.settle();
+      fixture.cluster.fleet.ask(node, 'who?');
+      await fixture.cluster.fleet.settle();
     }
-    expect(answersIn(small, 'C1')).toEqual([['S1', 'S2']]);
-    expect(answersIn(small, 'S2')).toEqual([['S1']]);
+    expect(answersIn(fixture, 'C1')).toEqual([['S1', 'S2']]);
+    expect(answersIn(fixture, 'S2')).toEqual([['S1']]);
   });
 
-  test('do one thing at a time', async () => {
-    const small = smallCluster(counting, { clients: ['C1'] });
-    await small.cluster.run(0);
-    for (const atMs of [0, 3, 20]) small.cluster.at(atMs, () => small.cluster.fleet.ask('C1', 'count'));
-    await small.cluster.run(100);
-    expect(answersIn(small, 'C1')).toEqual(['1 at 5', '2 at 25']);
+  test('run one operation at a time', async () => {
+    const fixture = smallCluster(counting, { clients: ['C1'] });
+    await fixture.cluster.run(0);
+    for (const atMs of [0, 3, 20]) fixture.cluster.at(atMs, () => fixture.cluster.fleet.ask('C1', 'count'));
+    await fixture.cluster.run(100);
+    expect(answersIn(fixture, 'C1')).toEqual(['1 at 5', '2 at 25']);
   });
 
-  test('are heard across a cut, and their requests are never doubled', async () => {
-    const small = smallCluster(counting, {
+  test('reach servers during a partition, and their requests are not duplicated', async () => {
+    const fixture = smallCluster(counting, {
       clients: ['C1'],
       network: { delayMsMin: 5, delayMsMax: 5, loss: 0, duplication: 1, late: 0, lateMsMax: 0 },
     });
-    await small.cluster.run(0);
-    small.cluster.cut([
+    await fixture.cluster.run(0);
+    fixture.cluster.cut([
       ['S1', 'S2'],
       ['S2', 'S1'],
     ]);
-    small.cluster.fleet.ask('C1', 'count');
-    await small.cluster.fleet.settle();
-    await small.cluster.run(100);
-    expect(small.state('S1')['kept']).toBe(1);
+    fixture.cluster.fleet.ask('C1', 'count');
+    await fixture.cluster.fleet.settle();
+    await fixture.cluster.run(100);
+    expect(fixture.state('S1')['kept']).toBe(1);
   });
 
-  test('are doubled where their protocol can bear it', async () => {
-    const small = smallCluster(counting, {
+  test('have their requests duplicated if the protocol opts in', async () => {
+    const fixture = smallCluster(counting, {
       clients: ['C1'],
       doublesClients: true,
       network: { delayMsMin: 5, delayMsMax: 5, loss: 0, duplication: 1, late: 0, lateMsMax: 0 },
     });
-    await small.cluster.run(0);
-    small.cluster.fleet.ask('C1', 'count');
-    await small.cluster.fleet.settle();
-    await small.cluster.run(100);
-    expect(small.state('S1')['kept']).toBe(2);
+    await fixture.cluster.run(0);
+    fixture.cluster.fleet.ask('C1', 'count');
+    await fixture.cluster.fleet.settle();
+    await fixture.cluster.run(100);
+    expect(fixture.state('S1')['kept']).toBe(2);
   });
 
-  test('and servers may have clocks of their own', async () => {
+  test('each node can have its own clock rate', async () => {
     const clock: Step = (state, event, ctx) => {
       if (event.kind === 'start') ctx.setTimer('tick', 100);
       if (event.kind === 'timer') state['lost'] = ctx.now();
     };
-    const small = smallCluster(clock, { clockRates: { S1: 1.25 } });
-    await small.cluster.run(85);
-    expect([small.state('S1')['lost'], small.state('S2')['lost']]).toEqual([100, 0]);
-    await small.cluster.run(100);
-    expect(small.state('S2')['lost']).toBe(100);
+    const fixture = smallCluster(clock, { clockRates: { S1: 1.25 } });
+    await fixture.cluster.run(85);
+    expect([fixture.state('S1')['lost'], fixture.state('S2')['lost']]).toEqual([100, 0]);
+    await fixture.cluster.run(100);
+    expect(fixture.state('S2')['lost']).toBe(100);
   });
 });
 
@@ -112,9 +112,11 @@ function run(store: object = {}, seed = 1): Promise<Run> {
 }
 
 describe('a simulation with clients', () => {
-  test('asks each of them at times of its own, and all answers come', async () => {
+  test('gives each client its own request times and answers all requests', async () => {
     const times = (client: string): number[] =>
-      circumstancesOf(scenario, 1).requests.flatMap((request) => (request.client === client ? [request.atMs] : []));
+      generateRunConditions(scenario, 1).requests.flatMap((request) =>
+        request.client === client ? [request.atMs] : [],
+      );
     expect(times('C1').length).toBeGreaterThan(20);
     expect(times('C1')).not.toEqual(times('C2'));
     const result = await run();
@@ -126,7 +128,7 @@ describe('a simulation with clients', () => {
     }
   });
 
-  test('does not end well while a client has no success', async () => {
+  test('violates liveness if a client never succeeds', async () => {
     const lazy = await run({ perform: () => ({ type: 'info' }) satisfies KvOutcome });
     expect(lazy.broken).toMatchObject({ rule: { id: 'LIVE' }, isInvariant: false });
     expect(lazy.broken?.violation.summary).toMatch(/^C1 has not succeeded/);
@@ -145,21 +147,22 @@ describe('an exploration with clients', () => {
     statesMax: 1000,
   };
 
-  test('lets them ask, and their requests and answers be lost', async () => {
+  test('covers client requests and the loss of requests and replies', async () => {
     const found = await explore({ model, checkers: [], open: openWith(nodeOf(counting)) });
-    // Nothing asked; asked; lost or counted; answered or lost.
+    // The six states: initial, request sent, request lost or handled, reply lost or received.
     expect(found).toMatchObject({ verdict: 'complete', states: 6 });
   });
 
-  test('reaches their goals', async () => {
+  test('checks goals on client state', async () => {
     const rule = { id: 'R', name: 'r', source: 's' };
     const goal = (is: number) => ({ node: 'C1', when: [{ field: 'lost', is }], otherwise: 'never', rule });
-    const hearing: Step = async (state, event, ctx) => {
+    const storeReply: Step = async (state, event, ctx) => {
       if (event.kind === 'client') state['lost'] = await ctx.rpc('S1', { type: 'read' });
       return event.kind === 'message' ? 7 : undefined;
     };
     const missedBy = async (is: number) =>
-      (await explore({ model: { ...model, goals: [goal(is)] }, checkers: [], open: openWith(nodeOf(hearing)) })).missed;
+      (await explore({ model: { ...model, goals: [goal(is)] }, checkers: [], open: openWith(nodeOf(storeReply)) }))
+        .missed;
     expect(await missedBy(7)).toBeUndefined();
     expect(await missedBy(8)).toMatchObject({ otherwise: 'never' });
   });

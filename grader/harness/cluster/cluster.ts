@@ -6,56 +6,55 @@ import { isClient, type Milliseconds, type NodeId } from '../node/node.ts';
 import type { Link, TraceEvent } from '../trace/events.ts';
 import { Fleet, openFleet, type FleetOptions } from './fleet.ts';
 import { outsideMicrotasks } from './guard.ts';
-import type { HeldNode } from './held-node.ts';
-import type { Due, Parcel, Surroundings } from './surroundings.ts';
+import type { HostedNode } from './hosted-node.ts';
+import type { PendingEvent, Parcel, FleetEnvironment } from './fleet-environment.ts';
 
-/** Every run ends: these bound it, and reaching one is a verdict of its own. */
-export interface Ceilings {
+/** Limits on handled events and on queue length, which guarantee that a run ends. Exceeding one fails the run. */
+export interface RunLimits {
   readonly events: number;
   readonly queue: number;
 }
 
-export const defaultCeilings: Ceilings = { events: 200_000, queue: 20_000 };
+export const defaultRunLimits: RunLimits = { events: 200_000, queue: 20_000 };
 
 export interface ClusterOptions extends FleetOptions {
   readonly network: NetworkOptions;
-  readonly ceilings: Ceilings;
-  /** Timers that fire only when told to. */
+  readonly ceilings: RunLimits;
+  /** Names of timers that fire only when a script triggers them. */
   readonly manualTimers: readonly string[];
-  /** Whether what clients send may be doubled; not unless given. */
+  /** Whether the network may duplicate client messages. Defaults to false. */
   readonly doublesClients?: boolean;
 }
 
-/** A run's own storm or livelock. */
-export interface CeilingReached {
-  readonly ceiling: keyof Ceilings;
+/** The limit that a run exceeded, which indicates a message storm or a livelock. */
+export interface RunLimitExceeded {
+  readonly ceiling: keyof RunLimits;
   readonly limit: number;
 }
 
-type Scheduled = Due | { readonly kind: 'call'; readonly run: () => void };
+type Scheduled = PendingEvent | { readonly kind: 'call'; readonly run: () => void };
 
-/** Brings up a cluster, wherever the nodes' code is. */
+/** Opens all nodes and creates a cluster from them. */
 export async function startCluster(options: ClusterOptions): Promise<Cluster> {
   return new Cluster(options, await openFleet(options));
 }
 
-/** Servers, network, disks and clock, run in virtual time from one seed. */
-export class Cluster implements Surroundings {
-  /** The servers, and what may happen to them. */
+/** Simulates nodes, network and disks in virtual time, deterministically from one seed. */
+export class Cluster implements FleetEnvironment {
   readonly fleet: Fleet;
-  ceiling: CeilingReached | null = null;
+  ceiling: RunLimitExceeded | null = null;
   readonly #options: ClusterOptions;
   readonly #queue = new EventQueue<Scheduled>();
   readonly #network: Network<Parcel>;
   #now: Milliseconds = 0;
-  /** Timers that wait to be told to fire. */
-  readonly #manual: { readonly afterMs: Milliseconds; readonly due: Due }[] = [];
-  #areTimersFree = false;
+  /** Manual timers that have been set and are withheld from the queue. */
+  readonly #manualTimers: { readonly afterMs: Milliseconds; readonly due: PendingEvent }[] = [];
+  #areTimersAutomatic = false;
 
-  constructor(options: ClusterOptions, held: readonly HeldNode[]) {
+  constructor(options: ClusterOptions, hostedNodes: readonly HostedNode[]) {
     this.#options = options;
     this.#network = new Network(options.network, randomFor(options.seed, 'network'));
-    this.fleet = new Fleet(options, held, this);
+    this.fleet = new Fleet(options, hostedNodes, this);
     for (const id of this.fleet.nodes.keys()) this.at(0, () => this.fleet.start(id));
   }
 
@@ -67,17 +66,17 @@ export class Cluster implements Surroundings {
     return this.fleet.hasStopped() || this.ceiling !== null;
   }
 
-  /** Runs until virtual time `untilMs`, or until `isEnough` says so after an event. */
-  async run(untilMs: Milliseconds, isEnough: () => boolean = () => false): Promise<void> {
-    while (!this.hasStopped && !isEnough()) {
-      // Events that have come due and need no promise to run are handled without leaving this loop.
-      if (!(await outsideMicrotasks(() => this.#runSynchronously(untilMs, isEnough)))) return;
+  /** Runs until virtual time `untilMs`, or until `shouldStop` returns true after an event. */
+  async run(untilMs: Milliseconds, shouldStop: () => boolean = () => false): Promise<void> {
+    while (!this.hasStopped && !shouldStop()) {
+      // Handle as many events as possible synchronously, and await only when a step is asynchronous.
+      if (!(await outsideMicrotasks(() => this.#runSynchronously(untilMs, shouldStop)))) return;
       await this.fleet.settle();
     }
   }
 
-  /** Returns true when it stopped because the code's answer must come first. */
-  #runSynchronously(untilMs: Milliseconds, isEnough: () => boolean): boolean {
+  /** Returns true if it stopped to wait for an asynchronous step. */
+  #runSynchronously(untilMs: Milliseconds, shouldStop: () => boolean): boolean {
     const { fleet } = this;
     while (!this.hasStopped) {
       if (fleet.isOpen()) return true;
@@ -87,13 +86,13 @@ export class Cluster implements Surroundings {
       }
       this.#now = this.#queue.nextTime;
       this.#handle(this.#queue.pop() as Scheduled);
-      this.#checkCeilings();
-      if (!fleet.isOpen() && isEnough()) return false;
+      this.#checkLimits();
+      if (!fleet.isOpen() && shouldStop()) return false;
     }
     return false;
   }
 
-  #checkCeilings(): void {
+  #checkLimits(): void {
     const { events, queue } = this.#options.ceilings;
     if (this.fleet.handled > events) this.ceiling = { ceiling: 'events', limit: events };
     else if (this.#queue.size > queue) this.ceiling = { ceiling: 'queue', limit: queue };
@@ -102,11 +101,11 @@ export class Cluster implements Surroundings {
   #handle(due: Scheduled): void {
     if (due.kind === 'call') return due.run();
     if (due.kind === 'parcel' && this.#network.isCut(due.parcel.from, due.parcel.to))
-      return this.#tell('cut', due.parcel);
+      return this.#recordNetworkEvent('cut', due.parcel);
     this.fleet.handle(due);
   }
 
-  // What is around the servers.
+  // The `FleetEnvironment` implementation.
 
   now(): Milliseconds {
     return this.#now;
@@ -114,37 +113,37 @@ export class Cluster implements Surroundings {
 
   post(parcel: Parcel): void {
     const fate = this.#network.fateOf(parcel);
-    if (fate.kind !== 'delays') return this.#tell(fate.kind, parcel);
-    if (fate.delaysMs.length === 0) this.#tell('lost', parcel);
-    // A client's request goes over a connection, which brings it once or not at all: else no refusal could be definite. What a server hands on
-    // is a message like others.
+    if (fate.kind !== 'delays') return this.#recordNetworkEvent(fate.kind, parcel);
+    if (fate.delaysMs.length === 0) this.#recordNetworkEvent('lost', parcel);
+    // Client requests are delivered at most once, as over a connection; otherwise no rejection could be definite. A
+    // request forwarded by a server can be duplicated like any message.
     const delaysMs =
       isClient(parcel.from) && this.#options.doublesClients !== true ? fate.delaysMs.slice(0, 1) : fate.delaysMs;
-    if (delaysMs.length > 1) this.#tell('doubled', parcel);
+    if (delaysMs.length > 1) this.#recordNetworkEvent('doubled', parcel);
     for (const delayMs of delaysMs) this.#queue.push(this.#now + delayMs, { kind: 'parcel', parcel });
   }
 
-  plan(afterMs: Milliseconds, due: Due): void {
-    if (!this.#areTimersFree && due.kind === 'timer' && this.#options.manualTimers.includes(due.name))
-      this.#manual.push({ afterMs, due });
+  plan(afterMs: Milliseconds, due: PendingEvent): void {
+    if (!this.#areTimersAutomatic && due.kind === 'timer' && this.#options.manualTimers.includes(due.name))
+      this.#manualTimers.push({ afterMs, due });
     else this.#queue.push(this.#now + afterMs, due);
   }
 
-  #tell(what: Extract<TraceEvent, { kind: 'network' }>['what'], { from, to, label }: Parcel): void {
+  #recordNetworkEvent(what: Extract<TraceEvent, { kind: 'network' }>['what'], { from, to, label }: Parcel): void {
     this.fleet.record({ kind: 'network', at: this.#now, what, from, to, message: label });
   }
 
-  // What a scenario does to the cluster.
+  // Operations used by scenarios.
 
-  /** Does something at a later moment of virtual time. */
+  /** Schedules a callback at a virtual time. */
   at(atMs: Milliseconds, run: () => void): void {
     this.#queue.push(atMs, { kind: 'call', run });
   }
 
-  /** From now on all timers fire by themselves; those that are set begin anew. */
+  /** Makes manual timers fire automatically from now on. Those already set restart with their full duration. */
   freeTimers(): void {
-    this.#areTimersFree = true;
-    for (const { afterMs, due } of this.#manual.splice(0)) this.#queue.push(this.#now + afterMs, due);
+    this.#areTimersAutomatic = true;
+    for (const { afterMs, due } of this.#manualTimers.splice(0)) this.#queue.push(this.#now + afterMs, due);
   }
 
   hold(from: NodeId, to: NodeId): void {
@@ -166,7 +165,7 @@ export class Cluster implements Surroundings {
     this.fleet.record({ kind: 'links', at: this.#now, cut: links, up });
   }
 
-  /** Applies a fault to servers by name; targets such as `leader` have been resolved. */
+  /** Injects a fault into one node. Symbolic targets such as `leader` must already be resolved. */
   strike(action: Exclude<FaultAction, { do: 'isolate' | 'heal' | 'cut' }>): void {
     const host = this.fleet.node(action.node);
     switch (action.do) {
@@ -174,7 +173,7 @@ export class Cluster implements Surroundings {
         return this.fleet.crash(action.node, action.afterEffects);
       case 'restart':
         this.fleet.disarm(action.node);
-        // As an event of its own: the first thing that a server hears is that it has started.
+        // Queue the restart as a separate event, so that `start` is the first event the server handles.
         return this.at(this.#now, () => this.fleet.restart(action.node));
       case 'pause':
         return this.fleet.pause(action.node);
@@ -190,3 +189,6 @@ export class Cluster implements Surroundings {
     }
   }
 }
+
+// Deprecated, kept for third-party protocols.
+export { defaultRunLimits as defaultCeilings };

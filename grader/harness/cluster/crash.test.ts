@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import type { OpenNode } from './held-node.ts';
+import type { OpenNode } from './hosted-node.ts';
 import { openLive } from './live-node.ts';
 import { smallCluster, type Step } from '../../testing/harness/small-cluster.ts';
 
-/** On a request: two messages, a write, and two more effects. */
+/** On a client request: sends two messages, persists, sends a third, and replies. */
 const busy: Step = (state, event, ctx) => {
   if (event.kind !== 'client') return;
   state['kept'] = state['lost'] = event.message;
@@ -21,17 +21,17 @@ describe('a crash between effects', () => {
     [2, ['0 send One', '0 send Two'], 3],
     [3, ['0 send One', '0 send Two', '0 persist'], 2],
     [4, ['0 send One', '0 send Two', '0 persist', '10 send Three'], 1],
-  ])('after %i of them loses exactly the rest', async (afterEffects, left, unsent) => {
-    const { cluster, departures, events } = smallCluster(busy);
+  ])('after %i effects drops exactly the remaining ones', async (afterEffects, emitted, unsent) => {
+    const { cluster, emittedEffects, events } = smallCluster(busy);
     cluster.strike({ do: 'crash', node: 'S1', afterEffects });
     cluster.fleet.ask('S1', 7);
     await cluster.run(100);
-    expect(departures('S1')).toEqual(left);
+    expect(emittedEffects('S1')).toEqual(emitted);
     expect(events.filter((event) => event.kind === 'crash')).toMatchObject([{ node: 'S1', unsent }]);
     expect(cluster.fleet.node('S1').isUp).toBe(false);
   });
 
-  test('comes with the effect after the last that may leave: a server with nothing to send lives on', async () => {
+  test('happens only when the server tries to emit one effect more than allowed', async () => {
     const { cluster } = smallCluster(busy);
     cluster.strike({ do: 'crash', node: 'S1', afterEffects: 5 });
     cluster.fleet.ask('S1', 7);
@@ -42,14 +42,14 @@ describe('a crash between effects', () => {
     expect(cluster.fleet.node('S1').isUp).toBe(false);
   });
 
-  test('that has not come yet is called off by a restart', async () => {
-    const { cluster, departures } = smallCluster(busy);
+  test('is cancelled by a restart if it has not happened yet', async () => {
+    const { cluster, emittedEffects } = smallCluster(busy);
     cluster.strike({ do: 'crash', node: 'S1', afterEffects: 1 });
     cluster.strike({ do: 'restart', node: 'S1' });
     cluster.fleet.ask('S1', 7);
     await cluster.run(100);
     expect(cluster.fleet.node('S1').isUp).toBe(true);
-    expect(departures('S1')).toHaveLength(5);
+    expect(emittedEffects('S1')).toHaveLength(5);
   });
 });
 
@@ -63,17 +63,17 @@ describe('a crash during a write', () => {
     return cluster.fleet.node('S1').disk.contents;
   };
 
-  test('loses the write, and leaves what was on the disk before', async () => {
+  test('loses the write and preserves the previous disk contents', async () => {
     expect(await crashedAt(9)).toEqual({ kept: 0 });
   });
 
-  test('one instant later loses nothing of it', async () => {
+  test('preserves the write if it has just completed', async () => {
     expect(await crashedAt(10)).toEqual({ kept: 7 });
   });
 });
 
 describe('a restart', () => {
-  test('brings back the durable fields, and fresh volatile ones', async () => {
+  test('restores durable fields and resets volatile ones', async () => {
     const { cluster, state, events } = smallCluster(busy);
     cluster.fleet.ask('S1', 7);
     await cluster.run(50);
@@ -85,19 +85,19 @@ describe('a restart', () => {
     expect(events.find((event) => event.kind === 'restart')).toMatchObject({ node: 'S1', state: { kept: 7, lost: 0 } });
   });
 
-  test('begins with a start event, in the code of that life', async () => {
-    const lives: string[] = [];
-    const open: OpenNode = (birth) => {
+  test('delivers a start event to the new incarnation', async () => {
+    const log: string[] = [];
+    const open: OpenNode = (init) => {
       const step = (_state: object, event: { kind: string }): void =>
-        void lives.push(`${birth.node} life ${birth.life} ${event.kind}`);
-      return openLive({ fresh: () => ({}), durable: [], step }, birth, []);
+        void log.push(`${init.node} life ${init.life} ${event.kind}`);
+      return openLive({ fresh: () => ({}), durable: [], step }, init, []);
     };
     const { cluster } = smallCluster(busy, { open, servers: ['S1'] });
     await cluster.run(10);
     cluster.strike({ do: 'crash', node: 'S1' });
     cluster.strike({ do: 'restart', node: 'S1' });
     await cluster.run(20);
-    expect(lives).toEqual(['S1 life 0 start', 'S1 life 1 start']);
+    expect(log).toEqual(['S1 life 0 start', 'S1 life 1 start']);
   });
 
   test('of a server that is up does nothing', async () => {
@@ -108,7 +108,7 @@ describe('a restart', () => {
   });
 });
 
-describe('an earlier life', () => {
+describe('a crashed incarnation', () => {
   const restart = async ({ cluster }: ReturnType<typeof smallCluster>, atMs: number): Promise<void> => {
     await cluster.run(atMs);
     cluster.strike({ do: 'crash', node: 'S1' });
@@ -116,61 +116,61 @@ describe('an earlier life', () => {
     await cluster.run(200);
   };
 
-  test('gets no replies any more', async () => {
+  test('receives no more replies', async () => {
     const replies: unknown[] = [];
-    const small = smallCluster((_state, event, ctx) => {
+    const fixture = smallCluster((_state, event, ctx) => {
       if (event.kind === 'client') ctx.send('S2', { type: 'Ask' });
       if (event.kind === 'reply') replies.push(event.reply);
       return event.kind === 'message' ? 'ok' : undefined;
     });
-    small.cluster.fleet.ask('S1', 'go');
-    await restart(small, 7);
+    fixture.cluster.fleet.ask('S1', 'go');
+    await restart(fixture, 7);
     expect(replies).toEqual([]);
-    expect(small.departures('S2')).toEqual(['5 reply ok']);
+    expect(fixture.emittedEffects('S2')).toEqual(['5 reply ok']);
   });
 
-  test('has no timers any more, and a new one of the same name is its own', async () => {
+  test('loses its timers, without affecting a new timer of the same name', async () => {
     const fired: number[] = [];
-    const small = smallCluster((_state, event, ctx) => {
+    const fixture = smallCluster((_state, event, ctx) => {
       if (event.kind === 'client') ctx.setTimer('t', 30);
       if (event.kind === 'start' && ctx.id === 'S1' && ctx.now() > 0) ctx.setTimer('t', 50);
       if (event.kind === 'timer') fired.push(ctx.now());
     });
-    small.cluster.fleet.ask('S1', 'go');
-    await restart(small, 10);
+    fixture.cluster.fleet.ask('S1', 'go');
+    await restart(fixture, 10);
     expect(fired).toEqual([60]);
   });
 
-  test('cannot have its requests answered by the next', async () => {
+  test('cannot have its requests answered by the next incarnation', async () => {
     let request: number | undefined;
-    const small = smallCluster((_state, event, ctx) => {
+    const fixture = smallCluster((_state, event, ctx) => {
       if (event.kind === 'client') request = ctx.request;
       if (event.kind === 'start' && request !== undefined) ctx.reply('from the next life', request);
     });
-    await small.cluster.run(1);
-    small.cluster.fleet.ask('S1', 'go');
-    await restart(small, 10);
-    expect(small.departures('S1')).toEqual([]);
+    await fixture.cluster.run(1);
+    fixture.cluster.fleet.ask('S1', 'go');
+    await restart(fixture, 10);
+    expect(fixture.emittedEffects('S1')).toEqual([]);
   });
 
-  test('has its writes dropped: a write of the next life is the only one', async () => {
-    const small = smallCluster((state, event, ctx) => {
+  test('loses its pending writes', async () => {
+    const fixture = smallCluster((state, event, ctx) => {
       if (event.kind !== 'client') return;
       state['kept'] = event.message;
       void ctx.persist();
     });
-    small.cluster.fleet.ask('S1', 1);
-    await restart(small, 5);
-    expect(small.cluster.fleet.node('S1').disk.contents).toEqual({ kept: 0 });
-    expect(small.events.some((event) => event.kind === 'written')).toBe(false);
+    fixture.cluster.fleet.ask('S1', 1);
+    await restart(fixture, 5);
+    expect(fixture.cluster.fleet.node('S1').disk.contents).toEqual({ kept: 0 });
+    expect(fixture.events.some((event) => event.kind === 'written')).toBe(false);
   });
 });
 
 describe('a server that is down', () => {
-  test('hears nothing, also not when it is back', async () => {
-    const heard: string[] = [];
+  test('never receives the messages that arrived meanwhile', async () => {
+    const received: string[] = [];
     const { cluster } = smallCluster((_state, event, ctx) => {
-      if (ctx.id === 'S2') heard.push(event.kind);
+      if (ctx.id === 'S2') received.push(event.kind);
       else if (event.kind === 'client') ctx.send('S2', { type: 'Ask' });
     });
     await cluster.run(1);
@@ -179,7 +179,7 @@ describe('a server that is down', () => {
     await cluster.run(50);
     cluster.strike({ do: 'restart', node: 'S2' });
     await cluster.run(100);
-    expect(heard).toEqual(['start', 'start']);
+    expect(received).toEqual(['start', 'start']);
   });
 });
 
@@ -194,7 +194,7 @@ describe('a paused server', () => {
       ];
   };
 
-  test('does nothing until it goes on, and then hears everything in order', async () => {
+  test('handles nothing until resumed, then handles its backlog in order', async () => {
     const { cluster, state } = smallCluster(listening);
     await cluster.run(1);
     cluster.strike({ do: 'pause', node: 'S2' });
@@ -208,7 +208,7 @@ describe('a paused server', () => {
     expect(state('S2')['lost']).toEqual(['0 start', '50 One', '50 timer', '50 Two']);
   });
 
-  test('that crashes forgets what it had not heard, and comes back awake', async () => {
+  test('loses its backlog in a crash and restarts unpaused', async () => {
     const { cluster, state } = smallCluster(listening);
     await cluster.run(1);
     cluster.strike({ do: 'pause', node: 'S2' });
@@ -221,25 +221,25 @@ describe('a paused server', () => {
     expect(state('S2')['lost']).toEqual(['30 start', '50 timer']);
   });
 
-  test('keeps the code waiting that waits for its disk', async () => {
+  test('does not resume code that awaits a write', async () => {
     const step: Step = async (state, event, ctx) => {
       if (event.kind !== 'client') return undefined;
       await ctx.persist();
       state['lost'] = ctx.now();
       return 'done';
     };
-    const { cluster, state, departures } = smallCluster(step);
+    const { cluster, state, emittedEffects } = smallCluster(step);
     cluster.fleet.ask('S1', 'go');
     await cluster.run(2);
     cluster.strike({ do: 'pause', node: 'S1' });
-    // S2 is busy with promises of its own, which must not let S1's run.
+    // Draining S2's promises must not run S1's.
     await cluster.run(15);
     cluster.fleet.ask('S2', 'go');
     await cluster.run(40);
-    expect(departures('S1')).toEqual(['0 persist']);
+    expect(emittedEffects('S1')).toEqual(['0 persist']);
     cluster.strike({ do: 'resume', node: 'S1' });
     await cluster.run(60);
-    expect(departures('S1')).toEqual(['0 persist', '40 answer done']);
+    expect(emittedEffects('S1')).toEqual(['0 persist', '40 answer done']);
     expect(state('S1')['lost']).toBe(40);
   });
 });

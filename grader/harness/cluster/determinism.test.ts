@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { raftCheckers } from '../../protocols/raft/checkers/index.ts';
-import { reachOf } from '../telling/reach.ts';
+import { reachOf } from '../transcript/reach.ts';
 import { raftNode } from '../../testing/harness/reference-parts.ts';
 import { openWith } from '../../testing/harness/small-cluster.ts';
 import { raftView } from '../../protocols/raft/view.ts';
@@ -8,8 +8,8 @@ import type { ProtocolView, Scenario } from './scenario.ts';
 import { runScenario, type Run } from './simulation.ts';
 import '../../protocols/index.ts';
 
-/** Everything that may go wrong, in a run short enough to be repeated a hundred times. */
-const rough: Scenario = {
+/** Many kinds of fault, in a run short enough to repeat a hundred times. */
+const heavyFaults: Scenario = {
   name: 'rough weather',
   servers: 3,
   network: { loss: 0.05, duplication: 0.05, late: 0.05 },
@@ -22,7 +22,7 @@ const rough: Scenario = {
   settleWithinMs: 5000,
 };
 
-function run(seed: number, exchangeStates = false, scenario = rough): Promise<Run> {
+function run(seed: number, exchangeStates = false, scenario = heavyFaults): Promise<Run> {
   const program = raftNode();
   return runScenario({
     scenario,
@@ -35,32 +35,32 @@ function run(seed: number, exchangeStates = false, scenario = rough): Promise<Ru
 }
 
 describe('the same scenario and seed', () => {
-  test('give one trace hash, a hundred times', async () => {
+  test('give the same trace hash in a hundred runs', async () => {
     const hashes = new Set<string>();
     for (let i = 0; i < 100; i++) hashes.add((await run(7)).trace.hash());
     expect(hashes.size).toBe(1);
   });
 
-  test('give the same hash when all states are exchanged for equal ones before each event', async () => {
+  test('give the same hash when states are replaced by copies before each event', async () => {
     for (let seed = 1; seed <= 10; seed++) {
       expect((await run(seed, true)).trace.hash()).toBe((await run(seed)).trace.hash());
     }
   });
 });
 
-test('other seeds give other runs', async () => {
+test('different seeds give different runs', async () => {
   const hashes = new Set<string>();
   for (let seed = 1; seed <= 10; seed++) hashes.add((await run(seed)).trace.hash());
   expect(hashes.size).toBe(10);
 });
 
-test('a Raft core of reference parts breaks no rule in rough weather, and gets where it is interesting', async () => {
+test('the reference Raft violates no rule under heavy faults, and the runs cover the key situations', async () => {
   const reached: Record<string, number> = {};
   for (let seed = 1; seed <= 15; seed++) {
     const result = await run(seed, false, {
-      ...rough,
+      ...heavyFaults,
       servers: 5,
-      faults: { ...rough.faults, kinds: rough.faults?.kinds ?? [], episodes: 6, forMs: 2000 },
+      faults: { ...heavyFaults.faults, kinds: heavyFaults.faults?.kinds ?? [], episodes: 6, forMs: 2000 },
     });
     expect(result.broken?.violation ?? result.error ?? result.ceiling, `seed ${seed}`).toBeUndefined();
     for (const [name, times] of Object.entries(reachOf(result.trace.events)))

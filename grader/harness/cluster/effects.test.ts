@@ -1,18 +1,18 @@
 import { describe, expect, test } from 'vitest';
 import type { Context, NodeEvent } from '../node/node.ts';
-import { smallCluster, type Notes, type Step } from '../../testing/harness/small-cluster.ts';
+import { smallCluster, type TestNodeState, type Step } from '../../testing/harness/small-cluster.ts';
 
-// Messages take 5 ms and writes 10 ms, so every moment below is known.
+// Messages take 5 ms and writes take 10 ms, so all times below are exact.
 
-/** S1 does this on each client request, S2 answers every message with `ok`. */
-function onAsk(act: (ctx: Context, state: Notes, message: unknown) => unknown): Step {
+/** Builds a step function that passes client requests to `act` and replies `ok` to every message. */
+function onClientRequest(act: (ctx: Context, state: TestNodeState, message: unknown) => unknown): Step {
   return (state, event, ctx) => {
     if (event.kind === 'client') return act(ctx, state, event.message);
     return event.kind === 'message' ? 'ok' : undefined;
   };
 }
 
-test('what a client asks, and what is injected, is frozen like any message', async () => {
+test('client requests and injected messages are frozen', async () => {
   const seen: boolean[] = [];
   const { cluster } = smallCluster((_state, event) => {
     if (event.kind === 'client' || event.kind === 'message')
@@ -28,48 +28,48 @@ test('what a client asks, and what is injected, is frozen like any message', asy
   expect(Object.isFrozen(message)).toBe(false);
 });
 
-describe('effects leave in the order in which they were made', () => {
+describe('effect ordering', () => {
   test('a reply made after persist() waits for the write', async () => {
-    const { cluster, departures } = smallCluster(
-      onAsk((ctx) => {
+    const { cluster, emittedEffects } = smallCluster(
+      onClientRequest((ctx) => {
         void ctx.persist();
         return 'done';
       }),
     );
     cluster.fleet.ask('S1', 'go');
     await cluster.run(100);
-    expect(departures('S1')).toEqual(['0 persist', '10 answer done']);
+    expect(emittedEffects('S1')).toEqual(['0 persist', '10 answer done']);
   });
 
-  test('a reply made before persist() leaves at once', async () => {
-    const { cluster, departures } = smallCluster(
-      onAsk((ctx) => {
+  test('a reply made before persist() is sent immediately', async () => {
+    const { cluster, emittedEffects } = smallCluster(
+      onClientRequest((ctx) => {
         ctx.reply('done');
         void ctx.persist();
       }),
     );
     cluster.fleet.ask('S1', 'go');
     await cluster.run(100);
-    expect(departures('S1')).toEqual(['0 answer done', '0 persist']);
+    expect(emittedEffects('S1')).toEqual(['0 answer done', '0 persist']);
   });
 
-  test('messages sent before a write leave first, those after it wait', async () => {
-    const step = onAsk((ctx) => {
+  test('messages before a write are sent immediately, and later effects wait', async () => {
+    const step = onClientRequest((ctx) => {
       ctx.send('S2', { type: 'Early' });
       void ctx.persist();
       ctx.send('S2', { type: 'Late' });
       ctx.apply(1, { x: 1 }, 'r');
       ctx.decide('v');
     });
-    const { cluster, departures } = smallCluster(step);
+    const { cluster, emittedEffects } = smallCluster(step);
     cluster.fleet.ask('S1', 'go');
     await cluster.run(100);
-    expect(departures('S1')).toEqual(['0 send Early', '0 persist', '10 send Late', '10 apply', '10 decide']);
+    expect(emittedEffects('S1')).toEqual(['0 send Early', '0 persist', '10 send Late', '10 apply', '10 decide']);
   });
 
-  test('writes are done one after the other', async () => {
-    const { cluster, departures } = smallCluster(
-      onAsk((ctx) => {
+  test('writes run sequentially', async () => {
+    const { cluster, emittedEffects } = smallCluster(
+      onClientRequest((ctx) => {
         void ctx.persist();
         void ctx.persist();
         return 'done';
@@ -77,24 +77,24 @@ describe('effects leave in the order in which they were made', () => {
     );
     cluster.fleet.ask('S1', 'go');
     await cluster.run(100);
-    expect(departures('S1')).toEqual(['0 persist', '10 persist', '20 answer done']);
+    expect(emittedEffects('S1')).toEqual(['0 persist', '10 persist', '20 answer done']);
   });
 
   test('an effect of a later event does not overtake an earlier persist', async () => {
-    const step = onAsk((ctx, _state, message) => {
+    const step = onClientRequest((ctx, _state, message) => {
       if (message === 'write') void ctx.persist();
       return message;
     });
-    const { cluster, departures } = smallCluster(step);
+    const { cluster, emittedEffects } = smallCluster(step);
     cluster.fleet.ask('S1', 'write');
     await cluster.fleet.settle();
     await cluster.run(3);
     cluster.fleet.ask('S1', 'read');
     await cluster.run(100);
-    expect(departures('S1')).toEqual(['0 persist', '10 answer write', '10 answer read']);
+    expect(emittedEffects('S1')).toEqual(['0 persist', '10 answer write', '10 answer read']);
   });
 
-  test('setting a timer is no effect: it runs while the write is under way', async () => {
+  test('timers run while a write is in progress', async () => {
     const fired: number[] = [];
     const step: Step = (_state, event, ctx) => {
       if (event.kind === 'client') {
@@ -111,8 +111,8 @@ describe('effects leave in the order in which they were made', () => {
 });
 
 describe('persist()', () => {
-  test('writes the fields as they are at that moment, not as they are later', async () => {
-    const step = onAsk((ctx, state) => {
+  test('writes the values that the fields had at the time of the call', async () => {
+    const step = onClientRequest((ctx, state) => {
       state['kept'] = 1;
       void ctx.persist();
       state['kept'] = 2;
@@ -126,7 +126,7 @@ describe('persist()', () => {
 
   test('writes durable fields only', async () => {
     const { cluster } = smallCluster(
-      onAsk((ctx, state) => {
+      onClientRequest((ctx, state) => {
         state['kept'] = 1;
         state['lost'] = 1;
         void ctx.persist();
@@ -137,7 +137,7 @@ describe('persist()', () => {
     expect(cluster.fleet.node('S1').disk.contents).toEqual({ kept: 1 });
   });
 
-  test('tells the node when it is done, after what waited for it has left', async () => {
+  test('notifies the node after emitting the effects that the write blocked', async () => {
     const order: string[] = [];
     const step: Step = (state, event, ctx) => {
       if (event.kind === 'client') {
@@ -161,9 +161,9 @@ describe('persist()', () => {
     expect(kinds).toEqual(['written', 'leave', 'step']);
   });
 
-  test('runs what a synchronous handler has chained to it as soon as the write is done', async () => {
-    const { cluster, departures } = smallCluster(
-      onAsk((ctx) => {
+  test('runs a then() callback of a synchronous handler when the write completes', async () => {
+    const { cluster, emittedEffects } = smallCluster(
+      onClientRequest((ctx) => {
         const request = ctx.request;
         void ctx.persist().then(() => {
           ctx.reply('done', request);
@@ -172,14 +172,14 @@ describe('persist()', () => {
     );
     cluster.fleet.ask('S1', 'go');
     await cluster.run(100);
-    expect(departures('S1')).toEqual(['0 persist', '10 answer done']);
+    expect(emittedEffects('S1')).toEqual(['0 persist', '10 answer done']);
   });
 });
 
-describe('what crosses between servers', () => {
-  test('is a frozen copy: changing it later changes nothing, and the receiver cannot change it', async () => {
+describe('messages between servers', () => {
+  test('are frozen copies that neither sender nor receiver can change', async () => {
     const seen: unknown[] = [];
-    let refused: unknown;
+    let mutationError: unknown;
     const step: Step = (_state, event, ctx) => {
       if (event.kind === 'client') {
         const list = [1];
@@ -191,7 +191,7 @@ describe('what crosses between servers', () => {
         try {
           list.push(3);
         } catch (error) {
-          refused = error;
+          mutationError = error;
         }
       }
     };
@@ -199,10 +199,10 @@ describe('what crosses between servers', () => {
     cluster.fleet.ask('S1', 'go');
     await cluster.run(100);
     expect(seen).toEqual([[1]]);
-    expect(refused).toBeInstanceOf(TypeError);
+    expect(mutationError).toBeInstanceOf(TypeError);
   });
 
-  test('a reply comes back as an event with the request that it answers', async () => {
+  test('a reply arrives as an event that includes its request', async () => {
     const replies: NodeEvent[] = [];
     const step: Step = (_state, event, ctx) => {
       if (event.kind === 'client') ctx.send('S2', { type: 'Ask' });
@@ -215,19 +215,19 @@ describe('what crosses between servers', () => {
     expect(replies).toEqual([{ kind: 'reply', from: 'S2', request: { type: 'Ask' }, reply: { yes: true } }]);
   });
 
-  test('a request is answered once, also when the handler both replies and returns', async () => {
-    const { cluster, departures } = smallCluster(
-      onAsk((ctx) => {
+  test('a request is answered once even if the handler both replies and returns a value', async () => {
+    const { cluster, emittedEffects } = smallCluster(
+      onClientRequest((ctx) => {
         ctx.reply('first');
         return 'second';
       }),
     );
     cluster.fleet.ask('S1', 'go');
     await cluster.run(100);
-    expect(departures('S1')).toEqual(['0 answer first']);
+    expect(emittedEffects('S1')).toEqual(['0 answer first']);
   });
 
-  test('a request may be answered in a later event, by its number', async () => {
+  test('a request can be answered by id in a later event', async () => {
     const step: Step = (state, event, ctx) => {
       if (event.kind === 'client') {
         state['lost'] = ctx.request;
@@ -235,10 +235,10 @@ describe('what crosses between servers', () => {
       }
       if (event.kind === 'timer') ctx.reply('late', state['lost'] as number);
     };
-    const { cluster, departures } = smallCluster(step);
+    const { cluster, emittedEffects } = smallCluster(step);
     cluster.fleet.ask('S1', 'go');
     await cluster.run(100);
-    expect(departures('S1')).toEqual(['20 answer late']);
+    expect(emittedEffects('S1')).toEqual(['20 answer late']);
   });
 });
 
@@ -254,7 +254,7 @@ describe('timers', () => {
     return fired;
   };
 
-  test('fire once, at their time, in the order of their times', async () => {
+  test('fire once each, in time order', async () => {
     expect(
       await fires((ctx) => {
         ctx.setTimer('b', 20);
@@ -263,7 +263,7 @@ describe('timers', () => {
     ).toEqual(['10 a', '20 b']);
   });
 
-  test('move when they are set again', async () => {
+  test('are rescheduled when set again', async () => {
     expect(
       await fires((ctx) => {
         ctx.setTimer('a', 10);
@@ -282,7 +282,7 @@ describe('timers', () => {
     ).toEqual(['10 b']);
   });
 
-  test('count whole milliseconds, none of them negative', async () => {
+  test('truncate delays to non-negative whole milliseconds', async () => {
     expect(
       await fires((ctx) => {
         ctx.setTimer('a', 10.9);
@@ -291,7 +291,7 @@ describe('timers', () => {
     ).toEqual(['0 b', '10 a']);
   });
 
-  test('are refused at a time that is not a number', async () => {
+  test('reject a delay of NaN', async () => {
     const { cluster } = smallCluster((_state, event, ctx) => {
       if (event.kind === 'client') ctx.setTimer('a', NaN);
     });
@@ -301,9 +301,9 @@ describe('timers', () => {
   });
 });
 
-describe('a step that is recorded', () => {
-  test('changed nothing where a field is as before, whatever was written in between', async () => {
-    const step = onAsk((ctx, state) => {
+describe('a recorded step', () => {
+  test('does not list a field that changed, was persisted and changed back', async () => {
+    const step = onClientRequest((ctx, state) => {
       state['kept'] = ['other'];
       void ctx.persist();
       state['kept'] = ['own'];
@@ -315,7 +315,7 @@ describe('a step that is recorded', () => {
     await cluster.run(0);
     cluster.fleet.ask('S1', 'go');
     await cluster.run(100);
-    const asked = events.find((event) => event.kind === 'step' && event.event.kind === 'client');
-    expect(asked).toMatchObject({ changed: [] });
+    const requestStep = events.find((event) => event.kind === 'step' && event.event.kind === 'client');
+    expect(requestStep).toMatchObject({ changed: [] });
   });
 });

@@ -1,30 +1,33 @@
-/** A module's functions with others in their place: ones that count calls, or that let the reference answer. */
+/** Replaces a module's functions with wrappers, for example to count calls or to delegate them to the reference. */
 
 export type Callable = (...args: unknown[]) => unknown;
 export type Module = Readonly<Record<string, unknown>>;
-/** What stands in the place of a function; its name may be that of a method, such as `log.termAt`. */
-export type Instead = (yours: Callable, name: string) => Callable;
+/** Returns the replacement for a function. `name` may be a method path, such as `log.termAt`. */
+export type FunctionWrapper = (original: Callable, name: string) => Callable;
 
-/** Under this name a compiled submission exports what puts others in the place of its functions, also where it calls them itself. */
+/**
+ * The name of the hook that a compiled submission exports for replacing its functions, including for calls within the
+ * module.
+ */
 export const EXCHANGE = '$exchange';
 
-export function exchangeFunctions(module: Module, instead: Instead): Module {
-  const exchange = module[EXCHANGE];
-  if (typeof exchange !== 'function')
-    return Object.fromEntries(Object.entries(module).map(([name, value]) => [name, exchanged(value, name, instead)]));
-  (exchange as Callable)((value: unknown, name: string) => exchanged(value, name, instead));
+export function wrapModuleFunctions(module: Module, wrap: FunctionWrapper): Module {
+  const hook = module[EXCHANGE];
+  if (typeof hook !== 'function')
+    return Object.fromEntries(Object.entries(module).map(([name, value]) => [name, wrapExport(value, name, wrap)]));
+  (hook as Callable)((value: unknown, name: string) => wrapExport(value, name, wrap));
   return module;
 }
 
-function exchanged(value: unknown, name: string, instead: Instead): unknown {
-  if (typeof value === 'function') return instead(value as Callable, name);
+function wrapExport(value: unknown, name: string, wrap: FunctionWrapper): unknown {
+  if (typeof value === 'function') return wrap(value as Callable, name);
   if (typeof value !== 'object' || value === null || Array.isArray(value)) return value;
   const entries = Object.entries(value);
-  if (!entries.some(([, one]) => typeof one === 'function')) return value;
+  if (!entries.some(([, member]) => typeof member === 'function')) return value;
   return Object.fromEntries(
-    entries.map(([key, one]) => [
+    entries.map(([key, member]) => [
       key,
-      typeof one === 'function' ? instead(one as Callable, `${name}.${key}`) : (one as unknown),
+      typeof member === 'function' ? wrap(member as Callable, `${name}.${key}`) : (member as unknown),
     ]),
   );
 }

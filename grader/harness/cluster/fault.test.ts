@@ -6,7 +6,6 @@ import { faultOf } from './fault.ts';
 
 const file = '/home/learner/commitment.ts';
 
-/** What the function throws. */
 function thrownBy(run: () => unknown): unknown {
   try {
     run();
@@ -16,8 +15,8 @@ function thrownBy(run: () => unknown): unknown {
   throw new Error('Nothing was thrown.');
 }
 
-describe('known kinds of errors are named', () => {
-  test('a body that is not written yet fails, and is no error of the learner', () => {
+describe('classifies known errors', () => {
+  test('an unimplemented function is a failure rather than a learner error', () => {
     expect(faultOf(new NotWrittenYet('quorumMatch'), [file])).toEqual({
       verdict: 'fail',
       summary: 'quorumMatch is not written yet',
@@ -26,7 +25,7 @@ describe('known kinds of errors are named', () => {
     });
   });
 
-  test('time and chance from outside', () => {
+  test('use of real time or randomness', () => {
     const failure = faultOf(new NondeterminismError('Date.now'), [file]);
     expect([failure.verdict, failure.finding]).toEqual(['learner-error', 'G-NONDET']);
     expect(failure.summary).toContain('ctx.now()');
@@ -36,7 +35,7 @@ describe('known kinds of errors are named', () => {
     expect(faultOf(new ExitError('process.exit'), [file]).verdict).toBe('crashed');
   });
 
-  test('something that is not plain data', () => {
+  test('a value that is not plain data', () => {
     expect(faultOf(new NotPlain('the state.own.f', 'a function'), [file])).toMatchObject({
       verdict: 'learner-error',
       finding: 'G-NOT-PLAIN',
@@ -87,11 +86,11 @@ describe('known kinds of errors are named', () => {
         frozen.set.clear();
       },
     ],
-  ])('changing something frozen: %s', (_name, run) => {
+  ])('mutation of a frozen value: %s', (_name, run) => {
     expect(faultOf(thrownBy(run), [file])).toMatchObject({ verdict: 'learner-error', finding: 'G-ALIAS' });
   });
 
-  test('any other TypeError is just an error', () => {
+  test('any other TypeError has no finding', () => {
     const failure = faultOf(
       thrownBy(() => (undefined as unknown as { x: number }).x),
       [file],
@@ -101,7 +100,7 @@ describe('known kinds of errors are named', () => {
   });
 });
 
-describe('whatever is thrown, there is a sentence about it', () => {
+describe('summarizes any thrown value', () => {
   const trap = (): never => {
     throw new Error('a trap');
   };
@@ -125,10 +124,10 @@ describe('whatever is thrown, there is a sentence about it', () => {
     for (const key of ['stack', 'name', 'message']) Object.defineProperty(error, key, { get: trap });
     return error;
   }
-  const circle: Record<string, unknown> = {};
-  circle['self'] = circle;
+  const circular: Record<string, unknown> = {};
+  circular['self'] = circular;
 
-  // Made inside the tests: a test's own name must not look at them.
+  // The values are created inside the tests, because formatting a test title would inspect them.
   test.each<[string, () => unknown, string]>([
     ['null', () => null, 'null'],
     ['undefined', () => undefined, 'undefined'],
@@ -137,32 +136,32 @@ describe('whatever is thrown, there is a sentence about it', () => {
     ['a bigint', () => 42n, '42'],
     ['a symbol', () => Symbol('oops'), ''],
     ['an object', () => ({ a: 1 }), '{"a":1}'],
-    ['an object that contains itself', () => circle, 'unprintable'],
+    ['an object that contains itself', () => circular, 'unprintable'],
     ['an object whose toJSON throws', () => ({ toJSON: trap }), 'unprintable'],
     ['a proxy whose traps throw', () => traps, ''],
     ['a proxy whose traps throw the proxy itself', () => self, ''],
     ['an error whose getters throw', withGetters, ''],
     ['an error whose message is no text', () => Object.assign(new Error(), { message: { a: 1 } }), ''],
-  ])('%s', (_name, make, words) => {
+  ])('%s', (_name, make, expectedText) => {
     const failure = faultOf(make(), [file]);
     expect(failure.verdict).toBe('learner-error');
     expect(failure.finding).toBeUndefined();
     expect(failure.summary.length).toBeGreaterThan(10);
-    expect(failure.summary).toContain(words);
+    expect(failure.summary).toContain(expectedText);
   });
 });
 
-describe('the place in the learner’s file', () => {
+describe('source location', () => {
   const withStack = (stack: string): Error => Object.assign(new Error('x'), { stack });
 
-  test('is the innermost that the stack names', () => {
+  test("is the innermost stack frame in the learner's file", () => {
     const error = withStack(
       `Error: x\n    at Map.get (node:internal)\n    at inner (${file}:12:5)\n    at outer (file://${file}:30:1)`,
     );
     expect(faultOf(error, [file]).location).toEqual({ file, line: 12, column: 5 });
   });
 
-  test('is found behind a query, as of a second copy of the module', () => {
+  test('is found when the module URL has a query string', () => {
     expect(faultOf(withStack(`Error: x\n    at file://${file}?instance=1:7:9`), [file]).location).toEqual({
       file,
       line: 7,
@@ -170,7 +169,7 @@ describe('the place in the learner’s file', () => {
     });
   });
 
-  test('is missing where the stack does not name the file', () => {
+  test('is absent if the stack does not include the file', () => {
     expect(faultOf(withStack('Error: x\n    at other.ts:1:1'), [file])).not.toHaveProperty('location');
     expect(faultOf('a text', [file])).not.toHaveProperty('location');
     expect(faultOf(new Error('x'), [])).not.toHaveProperty('location');

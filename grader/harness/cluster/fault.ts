@@ -2,7 +2,7 @@ import { NotPlain } from '../kernel/plain.ts';
 import { NotWrittenYet } from '../node/node.ts';
 import { ExitError, NondeterminismError, OutputError, printable, SearchError } from './guard.ts';
 
-/** Where in the learner's file something was thrown; lines and columns count from 1. */
+/** A position in the learner's file. Lines and columns are 1-based. */
 export interface SourceLocation {
   readonly file: string;
   readonly line: number;
@@ -21,7 +21,7 @@ export interface ThrownError {
 /** Length limit for the names in a fault, which the submission controls. */
 export const FAULT_NAME_LENGTH_MAX = 80;
 
-/** What node code did wrong, as plain data: it may have been thrown in another process. */
+/** An error in node code, as plain data so that it can cross process boundaries. */
 export interface Fault {
   readonly verdict: 'fail' | 'learner-error' | 'crashed' | 'output-limit';
   /** One plain sentence. */
@@ -31,38 +31,43 @@ export interface Fault {
   readonly error?: ThrownError;
   /** With `NOT-WRITTEN`: the name of the function. */
   readonly unwritten?: string;
-  /** The innermost place in the learner's files. */
+  /** The innermost stack frame in the learner's files. */
   readonly location?: SourceLocation;
 }
 
-/** What to say about something that node code threw. `files` are the learner's, as stack traces name them. */
+/**
+ * Converts a value thrown by node code to a `Fault`. `files` are the learner's files as they appear in stack traces.
+ */
 export function faultOf(thrown: unknown, files: readonly string[]): Fault {
   try {
     const location = locate(stackOf(thrown), files);
     return { ...classify(thrown), ...(location && { location }) };
   } catch {
-    // A proxy may throw at every look, even that of `instanceof`; so may an error's own getters.
+    // Inspecting the value can itself throw, through a proxy trap (even on `instanceof`) or a getter.
     return { verdict: 'learner-error', summary: 'The code threw something that throws when it is looked at' };
   }
 }
 
-/** The same for what was thrown as a file was loaded: nothing that could be shared had been delivered by then. */
+/**
+ * Like `faultOf`, for errors while loading a file. No message has been delivered yet, so a write to a frozen object is
+ * attributed to a built-in.
+ */
 export function loadFaultOf(thrown: unknown, files: readonly string[]): Fault {
   const { finding, location, ...fault } = faultOf(thrown, files);
   return {
-    ...(finding === 'G-ALIAS' ? hardenedFault(thrown) : { ...fault, ...(finding !== undefined && { finding }) }),
+    ...(finding === 'G-ALIAS' ? frozenBuiltinFault(thrown) : { ...fault, ...(finding !== undefined && { finding }) }),
     ...(location && { location }),
   };
 }
 
-function hardenedFault(thrown: unknown): Fault {
+function frozenBuiltinFault(thrown: unknown): Fault {
   return {
     verdict: 'learner-error',
-    summary: `The code changed something that is frozen (${message(thrown)}). In an isolated run, the language’s own objects are frozen, because every part of the program shares them.`,
+    summary: `The code changed something that is frozen (${messageOf(thrown)}). In an isolated run, the language’s own objects are frozen, because every part of the program shares them.`,
   };
 }
 
-/** A state, a message or a reply that no longer has the contract's shape: whoever read the trace fell over it. */
+/** The fault for a state, message or reply whose shape violates the contract and made a trace consumer throw. */
 export function shapeFault(thrown: unknown): Fault {
   return {
     verdict: 'learner-error',
@@ -79,12 +84,12 @@ function classify(thrown: unknown): Fault {
   if (thrown instanceof ExitError) return { verdict: 'crashed', summary: thrown.message };
   if (thrown instanceof OutputError) return { verdict: 'output-limit', summary: thrown.message };
   if (thrown instanceof SearchError) return { verdict: 'fail', summary: thrown.message, error: identifyError(thrown) };
-  if (isHardened(thrown)) return hardenedFault(thrown);
+  if (isFrozenBuiltinWrite(thrown)) return frozenBuiltinFault(thrown);
   if (thrown instanceof NotPlain) return { verdict: 'learner-error', summary: thrown.message, finding: 'G-NOT-PLAIN' };
   if (isFrozenWrite(thrown)) {
     return {
       verdict: 'learner-error',
-      summary: `A message, or a part of one that was stored, was changed in place (${message(thrown)}). Messages are shared and frozen: copy what you store, and change the copy.`,
+      summary: `A message, or a part of one that was stored, was changed in place (${messageOf(thrown)}). Messages are shared and frozen: copy what you store, and change the copy.`,
       finding: 'G-ALIAS',
     };
   }
@@ -104,29 +109,36 @@ function clipName(name: unknown): string {
   return typeof name === 'string' ? name.slice(0, FAULT_NAME_LENGTH_MAX) : '';
 }
 
-function message(thrown: unknown): string {
+function messageOf(thrown: unknown): string {
   return thrown instanceof Error ? printable(thrown.message) : '';
 }
 
-/** V8's words for writing to something frozen, and our own collections'. */
+/** Recognizes the errors that V8 and the harness's frozen collections throw on a write. */
 function isFrozenWrite(thrown: unknown): boolean {
   return (
     thrown instanceof TypeError &&
     /read only property|object is not extensible|Cannot delete property|Cannot (add|change|redefine)/.test(
-      message(thrown),
+      messageOf(thrown),
     )
   );
 }
 
-/** What isn't an object or a list is no plain data. */
-const LANGUAGES_OWN = /^Cannot .* of (function '.*\[native code\]|object '\[object (?!Object\]|Array\])|'root\.%)/s;
+/**
+ * Matches V8's error for a write to a frozen value that isn't a plain object or array, and so can't be part of a
+ * message.
+ */
+const BUILTIN_WRITE_PATTERN =
+  /^Cannot .* of (function '.*\[native code\]|object '\[object (?!Object\]|Array\])|'root\.%)/s;
 
-/** V8's words where it is one of the language's own objects that is frozen. */
-function isHardened(thrown: unknown): boolean {
-  return thrown instanceof TypeError && (LANGUAGES_OWN.test(message(thrown)) || isArrayMethod(message(thrown)));
+function isFrozenBuiltinWrite(thrown: unknown): boolean {
+  return (
+    thrown instanceof TypeError && (BUILTIN_WRITE_PATTERN.test(messageOf(thrown)) || isArrayMethod(messageOf(thrown)))
+  );
 }
 
-/** A list that was delivered has places, and a length. */
+/**
+ * Distinguishes a write to `Array.prototype` from one to an array in a message, which has only indices and a length.
+ */
 function isArrayMethod(text: string): boolean {
   const name = /property '(\w+)' of object '\[object Array\]'/.exec(text)?.[1];
   return name !== undefined && name !== 'length' && name in Array.prototype;
@@ -145,18 +157,18 @@ function stackOf(thrown: unknown): string {
   try {
     return thrown instanceof Error ? String(thrown.stack) : '';
   } catch {
-    // An error whose stack can't be read has no place to show.
+    // The `stack` getter threw, so there is no location.
     return '';
   }
 }
 
-/** The innermost place in the learner's files that the stack names. */
+/** Returns the innermost stack frame that is in one of `files`. */
 export function locate(stack: string, files: readonly string[]): SourceLocation | undefined {
   for (const line of stack.split('\n')) {
     for (const file of files) {
       const at = line.indexOf(file);
-      const place = at < 0 ? null : /^[^:]*?(?:\?[^:]*)?:(\d+):(\d+)/.exec(line.slice(at + file.length));
-      if (place) return { file, line: Number(place[1]), column: Number(place[2]) };
+      const match = at < 0 ? null : /^[^:]*?(?:\?[^:]*)?:(\d+):(\d+)/.exec(line.slice(at + file.length));
+      if (match) return { file, line: Number(match[1]), column: Number(match[2]) };
     }
   }
   return undefined;

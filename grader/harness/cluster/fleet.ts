@@ -1,18 +1,18 @@
 import type { DiskOptions } from '../disk/disk.ts';
-import { Pace } from '../kernel/pace.ts';
+import { LatencyModel } from '../kernel/latency-model.ts';
 import { frozenCopy } from '../kernel/plain.ts';
 import { randomFor } from '../kernel/random.ts';
 import type { Adversaries } from '../node/behaviour.ts';
 import { isClient, type Message, type Milliseconds, type NodeEvent, type NodeId } from '../node/node.ts';
 import type { StateCopy, TraceEvent } from '../trace/events.ts';
 import { changedFields } from '../trace/trace.ts';
-import { stopHere, type StopBefore } from './calls.ts';
-import { Departures } from './departures.ts';
+import { currentBreakpoint, type StopBefore } from './calls.ts';
+import { EffectDispatcher } from './effect-dispatcher.ts';
 import { shapeFault, type Fault } from './fault.ts';
-import type { Birth, HeldNode, OpenNode, Settlement, StepInput, StepOutput } from './held-node.ts';
+import type { NodeInit, HostedNode, OpenNode, Settlement, StepInput, StepOutput } from './hosted-node.ts';
 import { NodeHost, type Caller } from './node-host.ts';
 import type { Choice, ScheduleStep } from './schedule.ts';
-import type { Due, Parcel, Surroundings } from './surroundings.ts';
+import type { PendingEvent, Parcel, FleetEnvironment } from './fleet-environment.ts';
 
 /** How long a state machine takes for one command, in virtual milliseconds. */
 export interface MachineOptions {
@@ -26,58 +26,58 @@ export interface FleetOptions {
   readonly seed: number;
   readonly servers: readonly NodeId[];
   readonly clients?: readonly NodeId[];
-  /** Who is faulty, and how; nobody unless given. */
+  /** The behaviour of each Byzantine node. Defaults to none. */
   readonly adversaries?: Adversaries;
-  /** How fast each one's clock runs, 1 unless given. */
+  /** Each node's clock rate. Defaults to 1. */
   readonly clockRates?: Readonly<Record<NodeId, number>>;
   readonly open: OpenNode;
-  /** Persistent fields to start with, in place of a fresh server's. */
+  /** Initial persistent fields, overriding those of a fresh server. */
   readonly start: Readonly<Record<NodeId, StateCopy>>;
   readonly disk: DiskOptions;
   readonly machine: MachineOptions;
-  /** Exchanges every node's state for an equal copy before each event. */
+  /** Replace a node's state with a copy before each event, to expose references held outside the state. */
   readonly exchangeStates: boolean;
-  /** Sees each event as it is recorded; returning true stops the run. */
+  /** Called for each trace event. Returning true stops the run. */
   readonly onEvent: (event: TraceEvent) => boolean;
 }
 
-/** Node code failed: what it did, and what it was handling. */
+/** A failure in node code, and the event that was being handled. */
 export interface NodeError {
   readonly node: NodeId;
   readonly event: NodeEvent | undefined;
   readonly fault: Fault;
-  /** What it had printed in that step. */
+  /** Console output of the failing step. */
   readonly output: readonly string[];
-  /** Set while somebody debugs. */
+  /** Set only when debugging. */
   readonly stopBefore?: StopBefore;
 }
 
-/** Opens the first life of every server. */
-export async function openFleet(options: FleetOptions): Promise<readonly HeldNode[]> {
-  return Promise.all(nodesIn(options).map(async (node) => firstLife(options, node)));
+/** Opens the first incarnation of every node. */
+export async function openFleet(options: FleetOptions): Promise<readonly HostedNode[]> {
+  return Promise.all(allNodeIds(options).map(async (node) => openFirstIncarnation(options, node)));
 }
 
-/** The servers, and then the clients. */
-function nodesIn({ servers, clients = [] }: FleetOptions): readonly NodeId[] {
+/** Server ids followed by client ids. */
+function allNodeIds({ servers, clients = [] }: FleetOptions): readonly NodeId[] {
   return [...servers, ...clients];
 }
 
-export function firstLife(options: FleetOptions, node: NodeId): HeldNode | Promise<HeldNode> {
-  return options.open({ life: 0, contents: options.start[node] ?? {}, ...parentage(options, node) });
+export function openFirstIncarnation(options: FleetOptions, node: NodeId): HostedNode | Promise<HostedNode> {
+  return options.open({ life: 0, contents: options.start[node] ?? {}, ...commonInit(options, node) });
 }
 
-/** What is the same for every life of a node. */
-function parentage(
+/** The `NodeInit` fields shared by all incarnations of a node. */
+function commonInit(
   { servers, clients, seed, adversaries }: FleetOptions,
   node: NodeId,
-): Omit<Birth, 'life' | 'contents'> {
+): Omit<NodeInit, 'life' | 'contents'> {
   const adversary = adversaries?.[node];
   return { node, servers, seed, ...(clients && clients.length > 0 && { clients }), ...(adversary && { adversary }) };
 }
 
 /**
- * The servers, and what happens to them one event at a time: effects leave in order, writes hold
- * up what is behind them, crashes fall between effects. It knows no clock and no network.
+ * All nodes of a run. The fleet delivers events to them one at a time, dispatches their effects, and records the trace
+ * and the schedule. Its `FleetEnvironment` supplies time and networking.
  */
 export class Fleet {
   readonly nodes: ReadonlyMap<NodeId, NodeHost>;
@@ -85,38 +85,38 @@ export class Fleet {
   /** Number of events handled so far. */
   handled = 0;
   error: NodeError | null = null;
-  /** What was done to the servers so far. */
+  /** The steps taken so far, for replay. */
   readonly schedule: ScheduleStep[] = [];
-  /** Id of the next step; a replay sets it to what it was in the run that it replays. */
+  /** The next step's id. A replay sets it to match the original run. */
   nextStep = 1;
   readonly #options: FleetOptions;
-  readonly #around: Surroundings;
-  readonly #departures: Departures;
-  #requests = 0;
+  readonly #environment: FleetEnvironment;
+  readonly #dispatcher: EffectDispatcher;
+  #lastRequestId = 0;
   #stopped = false;
-  /** What goes on when the code, or its promises, have answered. */
-  #open: Promise<() => void> | null = null;
+  /** Set during an asynchronous step. Resolves to the function that finishes the step. */
+  #pendingStep: Promise<() => void> | null = null;
 
-  constructor(options: FleetOptions, held: readonly HeldNode[], around: Surroundings) {
+  constructor(options: FleetOptions, hosted: readonly HostedNode[], environment: FleetEnvironment) {
     const { seed, servers, disk, machine, adversaries = {}, clockRates } = options;
     this.#options = options;
-    this.#around = around;
-    this.#departures = new Departures(around, {
+    this.#environment = environment;
+    this.#dispatcher = new EffectDispatcher(environment, {
       record: (event) => this.#record(event),
       hasStopped: () => this.hasStopped(),
       crash: (host) => this.#crash(host),
     });
     this.servers = servers;
-    const ids = nodesIn(options);
-    const hosts = held.map((node, i) => {
+    const ids = allNodeIds(options);
+    const hosts = hosted.map((node, i) => {
       const id = ids[i] as NodeId;
-      const pace = new Pace(machine.workMsMin, machine.workMsMax, randomFor(seed, `machine ${id}`));
+      const pace = new LatencyModel(machine.workMsMin, machine.workMsMax, randomFor(seed, `machine ${id}`));
       return new NodeHost(id, node, { options: disk, random: randomFor(seed, `disk ${id}`) }, pace, clockRates?.[id]);
     });
     this.nodes = new Map(hosts.map((host) => [host.id, host]));
     this.#record({
       kind: 'begin',
-      at: around.now(),
+      at: environment.now(),
       states: Object.fromEntries(hosts.map((host) => [host.id, host.recorded])),
       disks: Object.fromEntries(hosts.filter(({ id }) => !isClient(id)).map((host) => [host.id, host.disk.contents])),
       ...(Object.keys(adversaries).length > 0 && { adversaries }),
@@ -128,9 +128,9 @@ export class Fleet {
     return this.#stopped || this.error !== null;
   }
 
-  /** True while the code's answer to a step is awaited; nothing else may happen meanwhile. */
+  /** Whether an asynchronous step is in progress. No other step may start until `settle` resolves. */
   isOpen(): boolean {
-    return this.#open !== null;
+    return this.#pendingStep !== null;
   }
 
   node(id: NodeId): NodeHost {
@@ -139,40 +139,40 @@ export class Fleet {
     return host;
   }
 
-  /** The servers that are up, as they stood after their last step. */
+  /** The latest state of each server that is up. */
   states(): ReadonlyMap<NodeId, StateCopy> {
     const up = this.servers.map((id) => this.node(id)).filter(({ isUp }) => isUp);
     return new Map(up.map(({ id, recorded }) => [id, recorded]));
   }
 
-  /** Waits for the step in hand, and for those that it leads to. */
+  /** Waits for the step in progress and any steps that it triggers. */
   async settle(): Promise<void> {
-    while (this.#open) {
-      const goOn = await this.#open;
-      this.#open = null;
-      goOn();
+    while (this.#pendingStep) {
+      const finishStep = await this.#pendingStep;
+      this.#pendingStep = null;
+      finishStep();
     }
   }
 
-  /** Goes on with a value that is here, or when it comes. */
-  #when<T>(value: T | Promise<T>, next: (value: T) => void): void {
-    if (this.#open) throw new Error('A step was begun before the one in hand was over.');
-    if (value instanceof Promise) this.#open = value.then((awaited) => () => next(awaited));
+  /** Calls `next` with the value: immediately, or from `settle` if the value is a promise. */
+  #continueWith<T>(value: T | Promise<T>, next: (value: T) => void): void {
+    if (this.#pendingStep) throw new Error('A step started before the previous one finished.');
+    if (value instanceof Promise) this.#pendingStep = value.then((awaited) => () => next(awaited));
     else next(value);
   }
 
-  /** The run is over: whoever holds the code may forget the nodes. */
+  /** Closes all nodes so that the code host can release them. */
   close(): void {
     for (const { held } of this.nodes.values()) held.close();
   }
 
-  // What may happen to a server.
+  // Operations on nodes.
 
   start(node: NodeId): void {
     this.#deliver(this.node(node), { do: 'start', node }, { event: { kind: 'start' } });
   }
 
-  /** A client's request; a client among the nodes does one thing at a time. */
+  /** Submits a client request. A client node that is still busy with a request ignores it. */
   ask(node: NodeId, request: unknown): void {
     if (isClient(node) && !this.isFree(node)) return;
     const message = frozenCopy(request, undefined, 'the request');
@@ -180,14 +180,14 @@ export class Fleet {
     this.#deliver(this.node(node), { do: 'ask', node, message }, { event: { kind: 'client', message }, caller });
   }
 
-  /** Whether nothing that it was asked is unanswered. */
+  /** Whether the node has no unanswered client request. */
   isFree(node: NodeId): boolean {
     return ![...this.node(node).callers.values()].some(({ kind }) => kind === 'client');
   }
 
-  /** A message as if `from` had sent it. */
-  inject(from: NodeId, to: NodeId, given: Message): void {
-    const message = frozenCopy(given, undefined, 'the message');
+  /** Delivers a message as if `from` had sent it. */
+  inject(from: NodeId, to: NodeId, original: Message): void {
+    const message = frozenCopy(original, undefined, 'the message');
     const caller: Caller = { kind: 'server', from, request: message, call: undefined };
     this.#deliver(
       this.node(to),
@@ -196,7 +196,7 @@ export class Fleet {
     );
   }
 
-  /** `isInstant` where it is part of the step that set the timer. */
+  /** Fires a timer. With `isInstant`, this is part of the step that set the timer rather than a new schedule step. */
   fire(node: NodeId, timer: string, isInstant = false): void {
     const host = this.node(node);
     host.timers.delete(timer);
@@ -207,13 +207,13 @@ export class Fleet {
     this.pass({ do: 'note', text }, { kind: 'note', at: this.#now, text });
   }
 
-  /** A step that does nothing to any server: something became of a message or a link, or somebody remarks on the run. */
+  /** Records a step that runs no node code: a lost message, a link change or a note. */
   pass(choice: Choice, event: Extract<TraceEvent, { kind: 'network' | 'links' | 'note' }>): void {
-    this.#begin(choice);
+    this.#beginStep(choice);
     this.#record(event);
   }
 
-  handle(due: Due): void {
+  handle(due: PendingEvent): void {
     if (!this.isAwaited(due)) return;
     switch (due.kind) {
       case 'parcel':
@@ -227,17 +227,19 @@ export class Fleet {
           { event: { kind: 'timer', name: 'rpc timeout' }, settle: { kind: 'timeout', id: due.id } },
         );
       case 'written':
-        return this.#written(due);
+        return this.#completeWrite(due);
     }
   }
 
-  /** Whether it still reaches anybody: its node is up, in the life that waits for it. */
-  isAwaited(due: Due): boolean {
+  /**
+   * Whether a pending event still applies, rather than being obsolete after a crash, a timer reset or a finished RPC.
+   */
+  isAwaited(due: PendingEvent): boolean {
     switch (due.kind) {
       case 'parcel': {
         const { to, id, reply } = due.parcel;
         const host = this.node(to);
-        // A reply belongs to the life that asked; a crash closed the connection. Nobody waits for a second copy of an RPC's, or for one that comes after its timeout.
+        // A reply only reaches the incarnation that sent the request. Duplicate and late RPC replies are dropped.
         return host.isUp && (!reply || (host.incarnation === reply.incarnation && host.rpcs.get(id) !== false));
       }
       case 'timer':
@@ -249,31 +251,31 @@ export class Fleet {
     }
   }
 
-  /** Crashes now, or when so many more effects have left. */
+  /** Crashes a node now, or after it has emitted `afterEffects` more effects. */
   crash(node: NodeId, afterEffects?: number): void {
     const host = this.node(node);
     if (!host.isUp) return;
-    this.#begin({ do: 'crash', node, ...(afterEffects !== undefined && { afterEffects }) });
+    this.#beginStep({ do: 'crash', node, ...(afterEffects !== undefined && { afterEffects }) });
     if (afterEffects === undefined) this.#crash(host);
     else host.effectsUntilCrash = afterEffects;
   }
 
-  /** A crash that was to come after some effects may not have come yet; it no longer will. */
+  /** Cancels a crash scheduled with `afterEffects`, if it hasn't happened yet. */
   disarm(node: NodeId): void {
     const host = this.node(node);
     if (host.effectsUntilCrash === Infinity) return;
-    this.#begin({ do: 'disarm', node });
+    this.#beginStep({ do: 'disarm', node });
     host.effectsUntilCrash = Infinity;
   }
 
   restart(node: NodeId): void {
     const host = this.node(node);
     if (host.isUp) return;
-    this.#begin({ do: 'restart', node });
-    const birth = { ...parentage(this.#options, node), life: host.incarnation, contents: host.disk.contents };
-    this.#when(this.#options.open(birth), (held) => {
-      host.restart(held);
-      if (held.fault) return this.#fail(host, { kind: 'start' }, held.fault);
+    this.#beginStep({ do: 'restart', node });
+    const init = { ...commonInit(this.#options, node), life: host.incarnation, contents: host.disk.contents };
+    this.#continueWith(this.#options.open(init), (hosted) => {
+      host.restart(hosted);
+      if (hosted.fault) return this.#fail(host, { kind: 'start' }, hosted.fault);
       this.#record({ kind: 'restart', at: this.#now, node, state: host.recorded });
       this.#step(host, { event: { kind: 'start' } });
     });
@@ -286,7 +288,7 @@ export class Fleet {
     this.#record({ kind: 'pause', at: this.#now, node });
   }
 
-  /** Returns what has waited. */
+  /** Unpauses a node. Returns the deferred deliveries for the caller to run. */
   resume(node: NodeId): readonly (() => void)[] {
     const host = this.node(node);
     if (!host.isPaused) return [];
@@ -295,12 +297,12 @@ export class Fleet {
     return host.backlog.splice(0);
   }
 
-  /** Whoever surrounds the servers adds what happened to messages and links. */
+  /** Lets the environment add network events to the trace. */
   record(event: Extract<TraceEvent, { kind: 'network' | 'links' }>): void {
     this.#record(event);
   }
 
-  // Events on their way to the code.
+  // Event delivery.
 
   #arrive({ name, from, to, message, id, incarnation, reply }: Parcel): void {
     const host = this.node(to);
@@ -314,36 +316,39 @@ export class Fleet {
     else this.#deliver(host, choice, { event });
   }
 
-  #written({ node: host, contents, isInstant }: Extract<Due, { kind: 'written' }>): void {
-    if (!isInstant) this.#begin({ do: 'written', node: host.id });
+  #completeWrite({ node: host, contents, isInstant }: Extract<PendingEvent, { kind: 'written' }>): void {
+    if (!isInstant) this.#beginStep({ do: 'written', node: host.id });
     host.disk.finish(contents);
     host.isWriting = false;
     this.#record({ kind: 'written', at: this.#now, node: host.id, disk: contents });
-    // What waited for this write leaves first; then the node hears of it.
-    this.#departures.flush(host);
+    // Emit the effects blocked by this write before notifying the node.
+    this.#dispatcher.flush(host);
     this.#deliver(host, null, { event: { kind: 'durable' }, settle: { kind: 'written' } });
   }
 
-  /** Hands an event to a node's code, or keeps it until the node goes on; `choice` is null where it was told already. */
-  #deliver(host: NodeHost, choice: Choice | null, what: Delivery): void {
+  /**
+   * Delivers an event, or defers it if the node is paused. `choice` is null if the event is part of an already recorded
+   * step.
+   */
+  #deliver(host: NodeHost, choice: Choice | null, delivery: Delivery): void {
     if (!host.isUp) return;
     if (host.isPaused) {
-      host.backlog.push(() => this.#deliver(host, choice, what));
+      host.backlog.push(() => this.#deliver(host, choice, delivery));
       return;
     }
-    const { settle } = what;
+    const { settle } = delivery;
     if (settle && settle.kind !== 'written') {
-      // The wait may have ended while the node was paused.
+      // The RPC may have finished while this delivery was deferred.
       if (!host.rpcs.get(settle.id)) return;
       host.rpcs.set(settle.id, false);
     }
-    if (choice) this.#begin(choice);
-    this.#step(host, what);
+    if (choice) this.#beginStep(choice);
+    this.#step(host, delivery);
   }
 
   #step(host: NodeHost, { event, caller, settle }: Delivery): void {
     this.handled++;
-    const request = caller && ++this.#requests;
+    const request = caller && ++this.#lastRequestId;
     if (caller && request !== undefined) host.callers.set(request, caller);
     const input: StepInput = {
       event,
@@ -353,7 +358,7 @@ export class Fleet {
       ...(settle && { settle }),
       ...(this.#options.exchangeStates && { exchange: true }),
     };
-    this.#when(host.held.step(input), (output) => this.#finish(host, event, output));
+    this.#continueWith(host.held.step(input), (output) => this.#finish(host, event, output));
   }
 
   #finish(host: NodeHost, event: NodeEvent, { effects, after, digest, output, fault }: StepOutput): void {
@@ -361,7 +366,7 @@ export class Fleet {
     const before = host.recorded;
     host.recorded = after;
     const changed = changedFields(before, after);
-    for (const effect of effects) this.#departures.take(host, effect);
+    for (const effect of effects) this.#dispatcher.enqueue(host, effect);
     this.#record({
       kind: 'step',
       at: this.#now,
@@ -373,7 +378,7 @@ export class Fleet {
       ...(digest !== undefined && { digest }),
       output,
     });
-    this.#departures.flush(host);
+    this.#dispatcher.flush(host);
   }
 
   #crash(host: NodeHost): void {
@@ -381,33 +386,33 @@ export class Fleet {
     this.#record({ kind: 'crash', at: this.#now, node: host.id, unsent, disk: host.disk.contents });
   }
 
-  // The record.
+  // Trace and schedule recording.
 
   get #now(): Milliseconds {
-    return this.#around.now();
+    return this.#environment.now();
   }
 
-  /** Something happens: what it leads to is named by its id. */
-  #begin(choice: Choice): void {
-    this.#departures.begin(this.nextStep);
+  /** Appends a step to the schedule. Its id identifies the messages that it causes. */
+  #beginStep(choice: Choice): void {
+    this.#dispatcher.beginStep(this.nextStep);
     this.schedule.push({ id: this.nextStep++, at: this.#now, choice });
   }
 
   #fail(host: NodeHost, event: NodeEvent, fault: Fault, output: readonly string[] = []): void {
-    this.error ??= { node: host.id, event, fault, output, ...stopHere() };
+    this.error ??= { node: host.id, event, fault, output, ...currentBreakpoint() };
   }
 
   #record(event: TraceEvent): void {
     try {
       if (this.#options.onEvent(event)) this.#stopped = true;
     } catch (thrown) {
-      // Whoever reads the trace relies on the contract's types; node code need not have kept them.
+      // Trace consumers rely on the contract's types, which node code may have violated.
       this.error ??= {
         node: 'node' in event ? event.node : '',
         event: undefined,
         fault: shapeFault(thrown),
         output: [],
-        ...stopHere(),
+        ...currentBreakpoint(),
       };
     }
   }

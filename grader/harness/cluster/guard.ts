@@ -1,16 +1,16 @@
 /**
- * Node code must take time, chance and everything else from its context, or the same seed
- * would not give the same run. While node code runs, the usual sources are watched: using one
- * throws, and is remembered in case the code catches what it threw.
+ * Guards determinism. Node code must get time and randomness from its context, or the same seed would not give the same
+ * run. While node code runs, the global alternatives throw, and the violation is recorded in case the code catches the
+ * error.
  */
 
-/** Node code used a source of time or chance that is not the context's. */
+/** Node code used a source of time or randomness other than its context. */
 export class NondeterminismError extends Error {
   readonly api: string;
 
   constructor(api: string) {
     super(
-      `${api} was called in node code, so the same seed would not give the same run; use the context (${remedies[api] ?? 'ctx'}) instead`,
+      `${api} was called in node code, so the same seed would not give the same run; use the context (${contextAlternatives[api] ?? 'ctx'}) instead`,
     );
     this.name = 'NondeterminismError';
     this.api = api;
@@ -25,7 +25,7 @@ export class ExitError extends Error {
   }
 }
 
-/** Node code printed without end. */
+/** Node code exceeded the output limit. */
 export class OutputError extends Error {
   constructor() {
     super('The code printed more than 1 MiB while it handled one event');
@@ -33,7 +33,7 @@ export class OutputError extends Error {
   }
 }
 
-/** Code that searches a model went on for longer than any search needs. */
+/** A submitted model search exceeded its step limit. */
 export class SearchError extends Error {
   constructor(stepsMax: number) {
     super(
@@ -43,10 +43,10 @@ export class SearchError extends Error {
   }
 }
 
-/** The classes of what is thrown into node code here. */
+/** The error classes that the guard throws into node code. */
 export const sharedErrors = [NondeterminismError, ExitError, OutputError, SearchError] as const;
 
-const remedies: Record<string, string> = {
+const contextAlternatives: Record<string, string> = {
   'Date.now': 'ctx.now()',
   'new Date': 'ctx.now()',
   'performance.now': 'ctx.now()',
@@ -59,20 +59,20 @@ const remedies: Record<string, string> = {
   setImmediate: 'ctx.setTimer',
 };
 
-/** Of one step. */
-const MOST_OUTPUT_LINES = 200;
-const MOST_OUTPUT_CHARACTERS = 1024 * 1024;
+/** Output limits per step. */
+const MAX_OUTPUT_LINES = 200;
+const MAX_OUTPUT_CHARACTERS = 1024 * 1024;
 
-/** How deep in node code we are; async code keeps it up while its microtasks run. */
+/** Nesting depth of node code. Also positive while its microtasks run. */
 let depth = 0;
 let output: string[] = [];
 /** Characters printed since the output was last taken. */
 let printed = 0;
-let offence: Error | null = null;
-let unheard: { readonly error: unknown } | null = null;
+let violation: Error | null = null;
+let unhandledRejection: { readonly error: unknown } | null = null;
 let nodeFiles: readonly string[] = [];
 
-/** Runs node code under watch. Errors pass through. */
+/** Runs node code with the guard active. Errors propagate. */
 export function inNodeCode<T>(run: () => T): T {
   depth++;
   try {
@@ -82,7 +82,7 @@ export function inNodeCode<T>(run: () => T): T {
   }
 }
 
-/** The same for code whose end is told by a promise, such as a module being loaded. */
+/** Keeps the guard active until the promise settles, for example while a module loads. */
 export async function inAsyncNodeCode<T>(run: () => Promise<T>): Promise<T> {
   depth++;
   try {
@@ -92,57 +92,60 @@ export async function inAsyncNodeCode<T>(run: () => Promise<T>): Promise<T> {
   }
 }
 
-/** Taken before the watch is put in place. */
+/** Captured before the guard replaces it. */
 const { setImmediate } = globalThis;
 
-/** Runs all microtasks and next ticks, and tells of rejections that nobody handles, as Node does between two turns of its event loop. Within a microtask it does nothing. */
+/**
+ * Node.js's internal function that runs all microtasks and `nextTick` callbacks and reports unhandled rejections. It
+ * does nothing inside a microtask.
+ */
 const runTicks = (process as unknown as { readonly _tickCallback?: () => void })._tickCallback;
 
-/** A page can't: there, microtasks run when the event loop has its turn. */
+/** Whether microtasks can be drained synchronously. False in browsers. */
 export const canDrain = runTicks !== undefined;
 
-/** Whether what runs now was called by the event loop itself, and not as a microtask. */
-let isOutside = false;
+/** Whether the current code was called directly by the event loop rather than from a microtask. */
+let isOutsideMicrotask = false;
 
 /**
- * Does what drains microtasks: now where that can be done, or else in a turn of the event loop of its own. A run that begins in such a
- * turn goes through all its steps in one go.
+ * Runs `work` where it may call `drainMicrotasks`: immediately if possible, otherwise in a new turn of the event loop.
+ * Nested calls are synchronous, so a whole run can execute in one turn.
  */
 export function outsideMicrotasks<T>(work: () => T): T | Promise<T> {
-  if (isOutside || !canDrain) return work();
+  if (isOutsideMicrotask || !canDrain) return work();
   return new Promise((resolve, reject) => {
     setImmediate(() => {
-      isOutside = true;
+      isOutsideMicrotask = true;
       try {
         resolve(work());
       } catch (thrown) {
         // oxlint-disable-next-line prefer-promise-reject-errors -- it is passed on as it was thrown
         reject(thrown);
       } finally {
-        isOutside = false;
+        isOutsideMicrotask = false;
       }
     });
   });
 }
 
-/** Lets promises that node code is waiting for settle, and everything that follows from them. Only within `outsideMicrotasks`. */
+/** Synchronously runs all pending microtasks with the guard active. Only valid inside `outsideMicrotasks`. */
 export function drainMicrotasks(): void {
   depth++;
-  isOutside = false;
+  isOutsideMicrotask = false;
   try {
     runTicks?.();
   } finally {
-    isOutside = true;
+    isOutsideMicrotask = true;
     depth--;
   }
 }
 
-/** The same where it can't be done at once. */
-export function microtasksDrained(): Promise<void> {
+/** The asynchronous alternative to `drainMicrotasks`, for when `canDrain` is false. */
+export function waitForMicrotasks(): Promise<void> {
   return inAsyncNodeCode(() => new Promise((resolve) => void setImmediate(resolve)));
 }
 
-/** What node code printed since the last call. */
+/** Returns and clears the captured output. */
 export function takeOutput(): readonly string[] {
   printed = 0;
   if (output.length === 0) return noOutput;
@@ -152,47 +155,50 @@ export function takeOutput(): readonly string[] {
 }
 const noOutput: readonly string[] = [];
 
-/** An offence since the last call, even one whose error the code caught. */
-export function takeOffence(): Error | null {
-  const found = offence;
-  offence = null;
+/** Returns and clears the first guard violation, even if the code caught its error. */
+export function takeGuardViolation(): Error | null {
+  const found = violation;
+  violation = null;
   return found;
 }
 
-/** An error of a promise of node code that nobody awaits, since the last call. */
-export function takeUnheard(): { readonly error: unknown } | null {
-  const found = unheard;
-  unheard = null;
+/** Returns and clears the first unhandled rejection in node code. */
+export function takeUnhandledRejection(): { readonly error: unknown } | null {
+  const found = unhandledRejection;
+  unhandledRejection = null;
   return found;
 }
 
 let installed = false;
 
-/** Puts in place what has to be for code that sees none of this realm's globals, but `watchedGlobals`. */
-export function installGuardApart(): void {
+/** Installs only rejection tracking, for code that runs in a compartment with `createGuardedGlobals`. */
+export function installCompartmentGuard(): void {
   if (installed) return;
   installed = true;
-  watchRejections();
+  trackRejections();
 }
 
-/** Puts the watch in place, once a process. `files` tell node code from everybody else's in a stack trace; without any, all is node code. */
+/**
+ * Patches the globals, once per process. `files` identify node code in stack traces; if empty, all guarded code counts
+ * as node code.
+ */
 export function installGuard(files: readonly string[]): void {
   nodeFiles = files;
   if (installed) return;
   installed = true;
-  watchFunction(Date, 'now', 'Date.now');
-  watchFunction(Math, 'random', 'Math.random');
-  watchFunction(performance, 'now', 'performance.now');
-  watchFunction(process, 'hrtime', 'process.hrtime');
-  watchFunction(globalThis, 'setTimeout', 'setTimeout');
-  watchFunction(globalThis, 'setInterval', 'setInterval');
-  watchFunction(globalThis, 'setImmediate', 'setImmediate');
-  watchFunction(globalThis.crypto, 'randomUUID', 'crypto.randomUUID');
-  watchFunction(globalThis.crypto, 'getRandomValues', 'crypto.getRandomValues');
-  watchDate();
-  watchExit();
-  watchConsole();
-  watchRejections();
+  guardFunction(Date, 'now', 'Date.now');
+  guardFunction(Math, 'random', 'Math.random');
+  guardFunction(performance, 'now', 'performance.now');
+  guardFunction(process, 'hrtime', 'process.hrtime');
+  guardFunction(globalThis, 'setTimeout', 'setTimeout');
+  guardFunction(globalThis, 'setInterval', 'setInterval');
+  guardFunction(globalThis, 'setImmediate', 'setImmediate');
+  guardFunction(globalThis.crypto, 'randomUUID', 'crypto.randomUUID');
+  guardFunction(globalThis.crypto, 'getRandomValues', 'crypto.getRandomValues');
+  guardDate();
+  guardExit();
+  captureConsole();
+  trackRejections();
 }
 
 function isNodeCode(): boolean {
@@ -201,74 +207,73 @@ function isNodeCode(): boolean {
   return nodeFiles.length === 0 || nodeFiles.some((file) => stack.includes(file));
 }
 
-/** Ends node code that did something forbidden, and remembers it in case the code catches this. */
-function refuse(error: Error): never {
-  offence ??= error;
+/** Throws the error, and records it in case node code catches it. */
+function throwViolation(error: Error): never {
+  violation ??= error;
   throw error;
 }
 
-/** A source of time or chance that is not the context's. */
-export function refuseChance(api: string): never {
-  return refuse(new NondeterminismError(api));
+export function throwNondeterminism(api: string): never {
+  return throwViolation(new NondeterminismError(api));
 }
 
-export function refuseSearch(stepsMax: number): never {
-  return refuse(new SearchError(stepsMax));
+export function throwSearchLimit(stepsMax: number): never {
+  return throwViolation(new SearchError(stepsMax));
 }
 
-export function refuseExit(api: string): never {
-  return refuse(new ExitError(api));
+export function throwExitAttempt(api: string): never {
+  return throwViolation(new ExitError(api));
 }
 
 type AnyFunction = (...args: unknown[]) => unknown;
 
-function replace(owner: object, name: string, by: unknown): void {
-  Object.defineProperty(owner, name, { value: by, configurable: true, writable: true, enumerable: false });
+function replace(owner: object, name: string, replacement: unknown): void {
+  Object.defineProperty(owner, name, { value: replacement, configurable: true, writable: true, enumerable: false });
 }
 
-function watchFunction(owner: object, name: string, api: string): void {
+function guardFunction(owner: object, name: string, api: string): void {
   const original = (owner as Record<string, AnyFunction | undefined>)[name];
-  // A page lacks some of them.
+  // Browsers lack some of these functions.
   if (!original) return;
-  const watched = function (this: unknown, ...args: unknown[]): unknown {
-    if (depth > 0 && isNodeCode()) refuseChance(api);
+  const guarded = function (this: unknown, ...args: unknown[]): unknown {
+    if (depth > 0 && isNodeCode()) throwNondeterminism(api);
     return Reflect.apply(original, this === undefined ? owner : this, args);
   };
-  // hrtime.bigint and promisified timers hang on the function itself.
-  Object.defineProperties(watched, Object.getOwnPropertyDescriptors(original));
-  if (name === 'hrtime') watchFunction(watched, 'bigint', api);
-  replace(owner, name, watched);
+  // Copy the function's own properties, such as `hrtime.bigint` and the timers' promisify hooks.
+  Object.defineProperties(guarded, Object.getOwnPropertyDescriptors(original));
+  if (name === 'hrtime') guardFunction(guarded, 'bigint', api);
+  replace(owner, name, guarded);
 }
 
-function watchDate(): void {
+function guardDate(): void {
   const Original = Date;
   replace(
     globalThis,
     'Date',
     new Proxy(Original, {
       construct(target, args: unknown[], newTarget) {
-        if (args.length === 0 && depth > 0 && isNodeCode()) refuseChance('new Date');
+        if (args.length === 0 && depth > 0 && isNodeCode()) throwNondeterminism('new Date');
         return Reflect.construct(target, args, newTarget) as object;
       },
       apply(target, self, args: unknown[]) {
-        if (depth > 0 && isNodeCode()) refuseChance('new Date');
+        if (depth > 0 && isNodeCode()) throwNondeterminism('new Date');
         return Reflect.apply(target, self, args) as unknown;
       },
     }),
   );
 }
 
-function watchExit(): void {
+function guardExit(): void {
   for (const name of ['exit', 'abort', 'reallyExit', 'kill'] as const) {
     const original = (process as unknown as Record<string, AnyFunction>)[name] as AnyFunction;
     replace(process, name, function (this: unknown, ...args: unknown[]) {
-      if (depth > 0) refuseExit(`process.${name}`);
+      if (depth > 0) throwExitAttempt(`process.${name}`);
       return Reflect.apply(original, process, args);
     });
   }
 }
 
-function watchConsole(): void {
+function captureConsole(): void {
   for (const name of ['log', 'info', 'warn', 'error', 'debug'] as const) {
     const original = console[name].bind(console);
     console[name] = (...args: unknown[]) => {
@@ -278,22 +283,22 @@ function watchConsole(): void {
   }
 }
 
-/** Keeps what node code prints; beyond all reason it ends the code. */
+/** Captures console output from node code. Throws if it exceeds the size limit. */
 export function print(args: readonly unknown[]): void {
   const lines = formatOutput(args);
   printed += lines.reduce((sum, line) => sum + line.length + 1, 0);
-  if (printed > MOST_OUTPUT_CHARACTERS) refuse(new OutputError());
-  output.push(...lines.slice(0, Math.max(0, MOST_OUTPUT_LINES - output.length)));
+  if (printed > MAX_OUTPUT_CHARACTERS) throwViolation(new OutputError());
+  output.push(...lines.slice(0, Math.max(0, MAX_OUTPUT_LINES - output.length)));
 }
 
-/** While node code runs, an unhandled rejection is its own; at other times whoever listened before hears of it. */
-function watchRejections(): void {
-  const others = process.listeners('unhandledRejection');
+/** Records unhandled rejections while node code runs, and passes all others to the previous listeners. */
+function trackRejections(): void {
+  const previousListeners = process.listeners('unhandledRejection');
   process.removeAllListeners('unhandledRejection');
   process.on('unhandledRejection', (error, promise) => {
-    if (depth > 0) unheard ??= { error };
-    else if (others.length === 0) throw error;
-    else for (const other of others) other.call(process, error, promise);
+    if (depth > 0) unhandledRejection ??= { error };
+    else if (previousListeners.length === 0) throw error;
+    else for (const other of previousListeners) other.call(process, error, promise);
   });
 }
 
@@ -301,7 +306,7 @@ function formatOutput(args: readonly unknown[]): string[] {
   return args.map(printable).join(' ').split('\n');
 }
 
-/** A value as text, whatever it is: a value whose conversion throws has a text as well. */
+/** Converts any value to a string without throwing. */
 export function printable(value: unknown): string {
   try {
     if (typeof value === 'string') return value;

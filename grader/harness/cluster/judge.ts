@@ -1,44 +1,44 @@
 import { CheckerSet, type Checker, type Rule, type Violation } from '../trace/checker.ts';
 import type { TraceEvent } from '../trace/events.ts';
 import { Trace } from '../trace/trace.ts';
-import { stopHere, type StopBefore } from './calls.ts';
+import { currentBreakpoint, type StopBefore } from './calls.ts';
 
-/** The rule that broke, and the number of the event (from 1) at which it did. */
-export interface Broken {
+/** A violated rule. `step` is the 1-based number of the trace event at which it was detected. */
+export interface RunViolation {
   readonly rule: Rule;
   readonly violation: Violation;
   readonly step: number;
-  /** A checker found it in the trace; otherwise something did not come about in time. */
+  /** True if a checker found it. False for a failed expectation or a missed deadline. */
   readonly isInvariant: boolean;
-  /** Set while somebody debugs. */
+  /** Set only when debugging. */
   readonly stopBefore?: StopBefore;
 }
 
-/** Keeps the trace of a run, and stops it when a rule breaks. */
+/** Records a run's trace, passes each event to the checkers, and stores the first violation. */
 export class Judge {
   readonly trace = new Trace();
-  broken: Broken | undefined;
+  broken: RunViolation | undefined;
   readonly #checkers: CheckerSet;
 
   constructor(checkers: readonly Checker[]) {
     this.#checkers = new CheckerSet(checkers);
   }
 
-  /** Returns true when the run is over. */
+  /** Returns true if the event violates a rule and the run should stop. */
   onEvent(event: TraceEvent): boolean {
     this.trace.append(event);
     const found = this.#checkers.step(event);
-    if (found) this.#break({ ...found, isInvariant: true });
+    if (found) this.#recordViolation({ ...found, isInvariant: true });
     return found !== undefined;
   }
 
-  /** Something that was due has not come about. */
+  /** Reports a failed expectation or a missed deadline. */
   miss(rule: Rule, violation: Violation): void {
-    this.#break({ rule, violation, isInvariant: false });
+    this.#recordViolation({ rule, violation, isInvariant: false });
   }
 
-  /** The first that breaks is the one that counts. */
-  #break(found: Omit<Broken, 'step' | 'stopBefore'>): void {
-    this.broken ??= { ...found, step: this.trace.events.length, ...stopHere() };
+  /** Only the first violation is stored. */
+  #recordViolation(found: Omit<RunViolation, 'step' | 'stopBefore'>): void {
+    this.broken ??= { ...found, step: this.trace.events.length, ...currentBreakpoint() };
   }
 }

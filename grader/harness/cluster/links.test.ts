@@ -2,26 +2,26 @@ import { describe, expect, test } from 'vitest';
 import { calmNetwork } from '../network/network.ts';
 import { smallCluster, type Step } from '../../testing/harness/small-cluster.ts';
 
-// Messages take 5 ms. What each server hears is written down in its own state.
+// Messages take 5 ms. Each server logs the messages it receives in its state.
 
-/** A client's request to a server is sent on to the next one. */
-const telling: Step = (state, event, ctx) => {
-  const heard = event.kind === 'message' ? event.message.type : event.kind === 'reply' ? 'reply' : undefined;
-  if (heard !== undefined) state['lost'] = [...((state['lost'] || []) as string[]), `${ctx.now()} ${heard}`];
+/** Forwards each client request to the server's first peer. */
+const forwarding: Step = (state, event, ctx) => {
+  const received = event.kind === 'message' ? event.message.type : event.kind === 'reply' ? 'reply' : undefined;
+  if (received !== undefined) state['lost'] = [...((state['lost'] || []) as string[]), `${ctx.now()} ${received}`];
   if (event.kind === 'client') ctx.send(ctx.peers[0] as string, { type: String(event.message) });
   return event.kind === 'message' ? 'ok' : undefined;
 };
 
 describe('a cut link', () => {
-  test('lets nothing through one way, and everything the other way', async () => {
-    const { cluster, state, events } = smallCluster(telling);
+  test('blocks only one direction', async () => {
+    const { cluster, state, events } = smallCluster(forwarding);
     await cluster.run(0);
     cluster.cut([['S1', 'S2']]);
     cluster.fleet.ask('S1', 'A');
     await cluster.fleet.settle();
     cluster.fleet.ask('S2', 'B');
     await cluster.run(100);
-    // S1 hears B, but its reply goes the way that is cut.
+    // S1 receives B, but its reply uses the cut link.
     expect(state('S1')['lost']).toEqual(['5 B']);
     expect(state('S2')['lost']).toBe(0);
     expect(
@@ -31,8 +31,8 @@ describe('a cut link', () => {
     ).toEqual(['0 cut S1>S2 A', '5 cut S1>S2 B reply']);
   });
 
-  test('stops what is under way', async () => {
-    const { cluster, state } = smallCluster(telling);
+  test('drops messages in flight', async () => {
+    const { cluster, state } = smallCluster(forwarding);
     await cluster.run(0);
     cluster.fleet.ask('S1', 'A');
     await cluster.run(2);
@@ -41,8 +41,8 @@ describe('a cut link', () => {
     expect(state('S2')['lost']).toBe(0);
   });
 
-  test('that is healed carries what is sent from then on', async () => {
-    const { cluster, state } = smallCluster(telling);
+  test('carries new messages after it is healed', async () => {
+    const { cluster, state } = smallCluster(forwarding);
     await cluster.run(0);
     cluster.cut([['S1', 'S2']]);
     cluster.cut([]);
@@ -51,8 +51,8 @@ describe('a cut link', () => {
     expect(state('S2')['lost']).toEqual(['5 A']);
   });
 
-  test('is recorded with the links that are left', async () => {
-    const { cluster, events } = smallCluster(telling);
+  test('is recorded along with the links that are still up', async () => {
+    const { cluster, events } = smallCluster(forwarding);
     await cluster.run(0);
     cluster.cut([['S1', 'S2']]);
     expect(events.at(-1)).toEqual({ kind: 'links', at: 0, cut: [['S1', 'S2']], up: [['S2', 'S1']] });
@@ -63,8 +63,8 @@ describe('a held link', () => {
   test.each([
     ['oldest-first' as const, ['50 A', '50 B']],
     ['newest-first' as const, ['50 B', '50 A']],
-  ])('released %s delivers all of it at once', async (order, heard) => {
-    const { cluster, state } = smallCluster(telling);
+  ])('delivers all held messages at once when released %s', async (order, received) => {
+    const { cluster, state } = smallCluster(forwarding);
     await cluster.run(0);
     cluster.hold('S1', 'S2');
     cluster.fleet.ask('S1', 'A');
@@ -74,27 +74,27 @@ describe('a held link', () => {
     expect(state('S2')['lost']).toBe(0);
     cluster.release(order);
     await cluster.run(51);
-    expect(state('S2')['lost']).toEqual(heard);
+    expect(state('S2')['lost']).toEqual(received);
   });
 });
 
-describe('a doubled message', () => {
+describe('a duplicated message', () => {
   test('is handled twice, and each copy is answered', async () => {
-    const { cluster, state } = smallCluster(telling, {
+    const { cluster, state } = smallCluster(forwarding, {
       network: { ...calmNetwork, delayMsMin: 5, delayMsMax: 5, duplication: 1, lateMsMax: 0 },
     });
     await cluster.run(0);
     cluster.fleet.ask('S1', 'A');
     await cluster.run(100);
     expect(state('S2')['lost']).toEqual(['5 A', '5 A']);
-    // Each of the two replies is doubled as well.
+    // Both replies are duplicated too.
     expect(state('S1')['lost']).toEqual(['10 reply', '10 reply', '10 reply', '10 reply']);
   });
 
-  test('is none that a client sends', async () => {
-    const asking: Step = (state, event, ctx) =>
-      ctx.id === 'C1' && event.kind === 'client' ? ctx.send('S1', { type: 'A' }) : telling(state, event, ctx);
-    const { cluster, state } = smallCluster(asking, {
+  test('is never a client request', async () => {
+    const withClient: Step = (state, event, ctx) =>
+      ctx.id === 'C1' && event.kind === 'client' ? ctx.send('S1', { type: 'A' }) : forwarding(state, event, ctx);
+    const { cluster, state } = smallCluster(withClient, {
       servers: ['S1', 'C1'],
       network: { ...calmNetwork, delayMsMin: 5, delayMsMax: 5, duplication: 1, lateMsMax: 0 },
     });
@@ -107,21 +107,21 @@ describe('a doubled message', () => {
 });
 
 describe('an injected message', () => {
-  test('comes from whom it claims, and its reply goes nowhere', async () => {
-    const { cluster, state, departures } = smallCluster(telling);
+  test('is delivered, and its reply is discarded', async () => {
+    const { cluster, state, emittedEffects } = smallCluster(forwarding);
     await cluster.run(0);
     cluster.fleet.inject('S1', 'S2', { type: 'Old' });
     await cluster.run(100);
     expect(state('S2')['lost']).toEqual(['0 Old']);
-    expect(departures('S2')).toEqual(['0 reply ok']);
+    expect(emittedEffects('S2')).toEqual(['0 reply ok']);
     expect(state('S1')['lost']).toBe(0);
   });
 });
 
-describe('ceilings end every run', () => {
+describe('run limits', () => {
   const quick = { ...calmNetwork, delayMsMin: 1, delayMsMax: 1 };
 
-  test('a message storm reaches that of the queue', async () => {
+  test('a message storm hits the queue limit', async () => {
     const storm: Step = (_state, event, ctx) => {
       if (event.kind !== 'start' && event.kind !== 'message') return;
       for (const peer of ctx.peers) {
@@ -135,7 +135,7 @@ describe('ceilings end every run', () => {
     expect(cluster.time).toBeLessThan(100);
   });
 
-  test('a timer that sets itself anew without a delay reaches that of events, though time stands still', async () => {
+  test('a zero-delay timer loop hits the event limit without advancing time', async () => {
     const spin: Step = (_state, event, ctx) => {
       if (event.kind !== 'message') ctx.setTimer('again', 0);
     };
@@ -145,7 +145,7 @@ describe('ceilings end every run', () => {
     expect(cluster.time).toBe(0);
   });
 
-  test('two servers that answer each other for ever reach that of events', async () => {
+  test('an endless exchange between two servers hits the event limit', async () => {
     const { cluster } = smallCluster(
       (_state, event, ctx) => {
         if (event.kind === 'message') ctx.send(event.from, { type: 'Pong' });
@@ -160,8 +160,8 @@ describe('ceilings end every run', () => {
     expect(cluster.hasStopped).toBe(true);
   });
 
-  test('a run without a storm reaches none', async () => {
-    const { cluster } = smallCluster(telling);
+  test('a normal run hits no limit', async () => {
+    const { cluster } = smallCluster(forwarding);
     await cluster.run(0);
     cluster.fleet.ask('S1', 'A');
     await cluster.run(1e9);

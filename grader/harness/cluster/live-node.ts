@@ -11,30 +11,30 @@ import {
 import type { StateCopy } from '../trace/events.ts';
 import { changedFields } from '../trace/trace.ts';
 import { beginStep } from './calls.ts';
-import { Diary } from './diary.ts';
+import { CallRecorder } from './call-recorder.ts';
 import { faultOf, type Fault } from './fault.ts';
 import {
   canDrain,
   drainMicrotasks,
   inNodeCode,
-  microtasksDrained,
+  waitForMicrotasks,
   outsideMicrotasks,
   printable,
-  takeOffence,
+  takeGuardViolation,
   takeOutput,
-  takeUnheard,
+  takeUnhandledRejection,
 } from './guard.ts';
 import {
   reachableFrom,
-  type Birth,
+  type NodeInit,
   type Effect,
-  type HeldNode,
+  type HostedNode,
   type Settlement,
   type StepInput,
   type StepOutput,
-} from './held-node.ts';
+} from './hosted-node.ts';
 import { NodeContext } from './node-context.ts';
-import { takeInHand, TrialCalls } from './trial.ts';
+import { setActiveTrialCalls, TrialCalls } from './trial.ts';
 
 interface PendingRpc {
   readonly resolve: (reply: unknown) => void;
@@ -44,77 +44,77 @@ interface PendingRpc {
   readonly timeoutMs: Milliseconds;
 }
 
-/** Opens a node whose code is in this realm. `files` are the learner's, for stack traces. */
-export function openLive(program: NodeProgram<object>, birth: Birth, files: readonly string[]): HeldNode {
+/** Opens a node whose code runs in this realm. `files` identify the learner's code in stack traces. */
+export function openLive(program: NodeProgram<object>, init: NodeInit, files: readonly string[]): HostedNode {
   beginStep();
   try {
-    return inNodeCode(() => new LiveNode(program, birth, files));
+    return inNodeCode(() => new LiveNode(program, init, files));
   } catch (thrown) {
-    const fault = takeOffence() ?? thrown;
-    return stillborn(faultOf(fault, files));
+    const fault = takeGuardViolation() ?? thrown;
+    return createFailedNode(faultOf(fault, files));
   }
 }
 
-function stillborn(fault: Fault): HeldNode {
+function createFailedNode(fault: Fault): HostedNode {
   return {
     born: {},
     durable: {},
     fault,
     step: () => {
-      throw new Error('This node was never born.');
+      throw new Error('This node failed to initialize.');
     },
     close: () => undefined,
   };
 }
 
-/** The code's side of the boundary: the live state, the promises, and the effects of the step in hand. */
-export class LiveNode implements HeldNode {
+/** Runs a node program in this realm. Owns its mutable state, its pending promises and the current step's effects. */
+export class LiveNode implements HostedNode {
   readonly id: NodeId;
   readonly peers: readonly NodeId[];
-  /** To whom it may send. */
+  /** The nodes that it may send to. */
   readonly reachable: readonly NodeId[];
   readonly born: StateCopy;
   readonly durable: StateCopy;
   now: Milliseconds = 0;
   disk: StateCopy = {};
-  isOver = false;
+  isClosed = false;
   readonly random: Random;
 
   readonly #program: NodeProgram<object>;
   readonly #files: readonly string[];
   readonly #calls: TrialCalls | undefined;
-  /** Kept only where a call of this life is watched. */
-  readonly #diary: Diary | undefined;
+  /** Set only if a trial records one of this incarnation's calls. */
+  readonly #recorder: CallRecorder | undefined;
   #state: object;
   #effects: Effect[] = [];
   readonly #rpcs = new Map<RequestId, PendingRpc>();
-  /** Who waits for writes, the oldest first. */
+  /** Resolvers of pending writes, oldest first. */
   readonly #writes: (() => void)[] = [];
-  /** Who waits for a timer of its own, by the timer's name. */
+  /** Resolvers of pending sleeps, by timer name. */
   readonly #sleepers = new Map<string, () => void>();
-  /** Settles when the last of those who want to be alone is done. */
-  #lastAlone: Promise<unknown> = Promise.resolve();
-  #ids = 0;
-  /** Handlers whose promise has not settled. */
+  /** Resolves when the last queued exclusive task has finished. */
+  #exclusiveTail: Promise<unknown> = Promise.resolve();
+  #lastId = 0;
+  /** The number of handlers whose promise has not settled. */
   #unsettled = 0;
   #fault: Fault | undefined;
   /** A frozen copy of the state, as of the last persist or the last step. */
-  #copy: StateCopy;
+  #snapshot: StateCopy;
 
-  constructor(program: NodeProgram<object>, birth: Birth, files: readonly string[]) {
-    const { node, servers, life, seed, contents, trial } = birth;
+  constructor(program: NodeProgram<object>, init: NodeInit, files: readonly string[]) {
+    const { node, servers, life, seed, contents, trial } = init;
     this.id = node;
     this.peers = Object.freeze(servers.filter((other) => other !== node));
-    this.reachable = reachableFrom(birth);
+    this.reachable = reachableFrom(init);
     this.random = randomFor(seed, life === 0 ? `node ${node}` : `node ${node}, life ${life}`);
     this.#program = program;
     this.#files = files;
     if (trial?.watched !== undefined)
-      this.#diary = new Diary(() => frozenCopy(this.#state as StateCopy, this.#copy, 'the state'), files);
-    this.#calls = trial && new TrialCalls(trial, this.#diary);
-    takeInHand(this.#calls);
+      this.#recorder = new CallRecorder(() => frozenCopy(this.#state as StateCopy, this.#snapshot, 'the state'), files);
+    this.#calls = trial && new TrialCalls(trial, this.#recorder);
+    setActiveTrialCalls(this.#calls);
     this.#state = Object.assign(program.fresh(node, this.peers), thawedCopy(contents));
-    this.born = this.#copy = frozenCopy(this.#state, undefined, 'the state') as StateCopy;
+    this.born = this.#snapshot = frozenCopy(this.#state, undefined, 'the state') as StateCopy;
     this.durable = durablePart(program, this.born);
   }
 
@@ -125,54 +125,54 @@ export class LiveNode implements HeldNode {
   #step(input: StepInput): StepOutput {
     const before = this.#begin(input);
     drainMicrotasks();
-    // Also where nothing came back: it may have begun something that nobody awaits.
+    // Drain even if the hook returned no promise, because it may have started unawaited work.
     if (this.#afterStep(before)) drainMicrotasks();
     return this.#finish(before);
   }
 
-  /** The same step, in which the event loop takes a turn wherever promises have to run. */
+  /** Like `step`, but yields to the event loop to run promises, as browsers require. */
   async stepInTurns(input: StepInput): Promise<StepOutput> {
     const before = this.#begin(input);
-    await microtasksDrained();
-    if (this.#afterStep(before)) await microtasksDrained();
+    await waitForMicrotasks();
+    if (this.#afterStep(before)) await waitForMicrotasks();
     return this.#finish(before);
   }
 
-  /** Hands the event to the code. Answers with the state as it was. */
+  /** Passes the event to the code and returns the previous state. */
   #begin(input: StepInput): StateCopy {
     beginStep();
-    takeInHand(this.#calls);
+    setActiveTrialCalls(this.#calls);
     this.now = input.now;
     this.disk = input.disk;
-    // Code that waits for something may rightly hold on to the state.
-    if (input.exchange && !this.#isWaiting() && this.#writes.length === 0) this.#state = thawedCopy(this.#copy);
-    const before = this.#copy;
+    // Suspended async code may legitimately hold a reference to the state, so don't replace it then.
+    if (input.exchange && !this.#isWaiting() && this.#writes.length === 0) this.#state = thawedCopy(this.#snapshot);
+    const before = this.#snapshot;
     const { settle, event } = input;
-    const isAwaited = event.kind === 'timer' && this.#sleepers.has(event.name);
-    this.#diary?.beginStep(isAwaited || settle !== undefined);
+    const isSleepTimer = event.kind === 'timer' && this.#sleepers.has(event.name);
+    this.#recorder?.beginStep(isSleepTimer || settle !== undefined);
     if (settle) this.#settle(settle);
-    // A reply that the code waited for is heard by its promise alone; the end of a write by the handler too.
-    if (isAwaited) this.#wake(event.name);
+    // Sleeps and RPCs only settle their promises. A completed write also goes to the handler.
+    if (isSleepTimer) this.#wake(event.name);
     else if (!settle || settle.kind === 'written') inNodeCode(() => this.#handle(event, input.request));
     return before;
   }
 
   close(): void {
-    this.isOver = true;
+    this.isClosed = true;
   }
 
-  /** True when promises of this node's code wait for something that is still to happen. */
+  /** Whether a handler, an RPC or a sleep is pending. */
   #isWaiting(): boolean {
     return this.#unsettled > 0 || this.#rpcs.size > 0 || this.#sleepers.size > 0;
   }
 
-  /** Answers whether the program has any such thing. */
+  /** Runs the program's `afterStep` hook, if any, and returns whether it ran. */
   #afterStep(before: StateCopy): boolean {
     const { afterStep } = this.#program;
     if (!afterStep || this.#fault) return false;
     try {
-      const due = inNodeCode(() => afterStep(this.#state, before, new NodeContext(this, undefined)));
-      if (isThenable(due)) this.#await(due, undefined);
+      const result = inNodeCode(() => afterStep(this.#state, before, new NodeContext(this, undefined)));
+      if (isThenable(result)) this.#await(result, undefined);
     } catch (thrown) {
       this.#fail(thrown);
     }
@@ -212,41 +212,42 @@ export class LiveNode implements HeldNode {
       },
       (thrown: unknown) => {
         this.#unsettled--;
-        // A handler that doesn't care about a lost RPC is no worse for it.
+        // A handler is allowed to end with an uncaught RPC timeout.
         if (!isRpcTimeout(thrown)) this.#fail(thrown);
       },
     );
   }
 
-  /** Ends a step: what it did, and the state as it is now. */
+  /** Ends a step and collects its effects and resulting state. */
   #finish(before: StateCopy): StepOutput {
-    const offence = takeOffence();
-    if (offence) this.#fault = faultOf(offence, this.#files);
-    const unheard = takeUnheard();
-    if (unheard) this.#fault ??= unheardFault(unheard.error, this.#files);
+    const violation = takeGuardViolation();
+    if (violation) this.#fault = faultOf(violation, this.#files);
+    const rejection = takeUnhandledRejection();
+    if (rejection) this.#fault ??= unhandledRejectionFault(rejection.error, this.#files);
     try {
-      // A write in the middle of the step has left a copy of its own.
-      const written = this.#copy === before ? undefined : this.#copy;
-      this.#copy = frozenCopy(this.#state as StateCopy, this.#copy, 'the state');
-      // One write with nothing after it has been compared with the state before.
-      if (written && (written !== this.#copy || this.#writes.length > 1))
-        this.#copy = withEqualFieldsOf(before, this.#copy);
+      // A persist during the step has already replaced the snapshot.
+      const written = this.#snapshot === before ? undefined : this.#snapshot;
+      this.#snapshot = frozenCopy(this.#state as StateCopy, this.#snapshot, 'the state');
+      // Restore the identity of fields that changed and changed back. This is unnecessary after a single persist with
+      // no later change, whose snapshot was compared with `before` directly.
+      if (written && (written !== this.#snapshot || this.#writes.length > 1))
+        this.#snapshot = withEqualFieldsOf(before, this.#snapshot);
     } catch (thrown) {
       this.#fail(thrown);
     }
     const effects = this.#effects;
     this.#effects = [];
-    const doings = this.#fault ? undefined : this.#diary?.endStep();
+    const actions = this.#fault ? undefined : this.#recorder?.endStep();
     const digest = this.#digest();
     const fault = this.#fault;
     return {
       effects,
-      after: this.#copy,
+      after: this.#snapshot,
       ...(digest !== undefined && { digest }),
       output: takeOutput(),
       ...(this.#isWaiting() && { pending: this.#unsettled > 0 ? 'handler' : 'other' }),
       ...(this.#calls && { calls: this.#calls.take() }),
-      ...(doings && { doings }),
+      ...(actions && { doings: actions }),
       ...(fault && { fault }),
     };
   }
@@ -254,9 +255,9 @@ export class LiveNode implements HeldNode {
   #digest(): string | undefined {
     if (this.#fault) return undefined;
     try {
-      const digest: unknown = inNodeCode(() => this.#program.digest?.(this.#copy));
+      const digest: unknown = inNodeCode(() => this.#program.digest?.(this.#snapshot));
       if (digest === undefined || typeof digest === 'string') return digest;
-      throw new TypeError(`digest must return a text, and returned ${printable(digest)}`);
+      throw new TypeError(`digest must return a string, but returned ${printable(digest)}`);
     } catch (thrown) {
       this.#fail(thrown);
       return undefined;
@@ -267,12 +268,12 @@ export class LiveNode implements HeldNode {
     this.#fault ??= faultOf(thrown, this.#files);
   }
 
-  // What the context asks for.
+  // Operations called by `NodeContext`.
 
   add(effect: Effect): void {
-    if (this.isOver) return;
+    if (this.isClosed) return;
     this.#effects.push(effect);
-    this.#diary?.note(effect);
+    this.#recorder?.recordEffect(effect);
   }
 
   reply(request: RequestId, response: unknown): void {
@@ -280,15 +281,15 @@ export class LiveNode implements HeldNode {
   }
 
   nextId(): RequestId {
-    return ++this.#ids;
+    return ++this.#lastId;
   }
 
   /**
-   * A timer like any other, so that crashes, replay and exploration need to know of nothing else. Its name is the first that is free: so
-   * equal situations look equal.
+   * Implements a sleep as an ordinary timer, so crashes, replay and exploration need no special case. Uses the first
+   * free timer name, so that equivalent states compare equal.
    */
   sleep(purpose: 'after' | 'soon' | 'work', afterMs?: Milliseconds): Promise<void> {
-    if (this.isOver) return new Promise(() => undefined);
+    if (this.isClosed) return new Promise(() => undefined);
     let nth = 1;
     while (this.#sleepers.has(`${purpose} ${nth}`)) nth++;
     const name = `${purpose} ${nth}`;
@@ -304,36 +305,39 @@ export class LiveNode implements HeldNode {
     resolve?.();
   }
 
-  /** Whoever comes next doesn't care how this one ends. Its promise is the caller's alone, so that an error which nobody awaits is noticed. */
-  alone<T>(task: () => T | Promise<T>): Promise<T> {
-    const before = this.#lastAlone;
-    let leave = (): void => undefined;
-    this.#lastAlone = new Promise<void>((resolve) => {
-      leave = resolve;
+  /**
+   * Runs tasks one at a time, whether or not earlier ones fail. The queue doesn't chain on the returned promise, so an
+   * unawaited rejection is still reported.
+   */
+  runExclusive<T>(task: () => T | Promise<T>): Promise<T> {
+    const before = this.#exclusiveTail;
+    let release = (): void => undefined;
+    this.#exclusiveTail = new Promise<void>((resolve) => {
+      release = resolve;
     });
-    return before.then(task).finally(leave);
+    return before.then(task).finally(release);
   }
 
   openRpc(id: RequestId, to: NodeId, type: string, timeoutMs: Milliseconds): Promise<unknown> {
-    if (this.isOver) return new Promise(() => undefined);
+    if (this.isClosed) return new Promise(() => undefined);
     return new Promise((resolve, reject) => {
       this.#rpcs.set(id, { resolve, reject, to, type, timeoutMs });
     });
   }
 
-  /** Copies the state's persistent fields as they are now; the write takes its turn among the effects. */
+  /** Snapshots the persistent fields and queues the write in order with the other effects. */
   persist(): Promise<void> {
-    // Code of a crashed life may still be running; it must not touch the next life's disk.
-    if (this.isOver) return new Promise(() => undefined);
-    this.#copy = frozenCopy(this.#state as StateCopy, this.#copy, 'the state');
-    this.add({ kind: 'persist', contents: durablePart(this.#program, this.#copy) });
+    // Code of a crashed incarnation may still be running, and must not write to the disk.
+    if (this.isClosed) return new Promise(() => undefined);
+    this.#snapshot = frozenCopy(this.#state as StateCopy, this.#snapshot, 'the state');
+    this.add({ kind: 'persist', contents: durablePart(this.#program, this.#snapshot) });
     return new Promise((resolve) => {
       this.#writes.push(resolve);
     });
   }
 }
 
-/** A field that changed and changed back is the field that it was. */
+/** Returns `after`, reusing the objects of `before` for equal fields so that they don't count as changed. */
 function withEqualFieldsOf(before: StateCopy, after: StateCopy): StateCopy {
   const changed = changedFields(before, after);
   if (changed.length > 0 && !changed.some((field) => isEqual(after[field], before[field]))) return after;
@@ -346,12 +350,12 @@ function withEqualFieldsOf(before: StateCopy, after: StateCopy): StateCopy {
 /** The fields of a state that are written to disk. */
 function durablePart({ durable }: Pick<NodeProgram<object>, 'durable'>, state: StateCopy): StateCopy {
   const part: Record<string, unknown> = {};
-  // A node of another role has other fields.
+  // `durable` may list fields that only nodes of another role have.
   for (const field of durable) if (field in state) part[field] = state[field];
   return frozenCopy(part, undefined, 'the state');
 }
 
-/** Node code may throw a proxy that throws when it is looked at. */
+/** `instanceof` can throw if node code threw a proxy. */
 function isRpcTimeout(thrown: unknown): boolean {
   try {
     return thrown instanceof RpcTimeout;
@@ -360,8 +364,8 @@ function isRpcTimeout(thrown: unknown): boolean {
   }
 }
 
-/** An error that nobody awaits ends a real Node process. */
-function unheardFault(error: unknown, files: readonly string[]): Fault {
+/** An unhandled rejection is a fault, because it would terminate a real Node.js process. */
+function unhandledRejectionFault(error: unknown, files: readonly string[]): Fault {
   const fault = faultOf(error, files);
   if (!isRpcTimeout(error))
     return {

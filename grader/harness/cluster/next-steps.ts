@@ -2,77 +2,83 @@ import { isEqual } from '../kernel/plain.ts';
 import { isClient, type Message, type Milliseconds, type NodeId } from '../node/node.ts';
 import type { Fleet } from './fleet.ts';
 import type { Choice, ParcelName, Schedule, ScheduleStep } from './schedule.ts';
-import type { Due, Parcel } from './surroundings.ts';
+import type { PendingEvent, Parcel } from './fleet-environment.ts';
 
 /** A step that could come next. */
 export interface NextStep {
   readonly step: ScheduleStep;
-  /** Where it would happen. */
+  /** The node that it affects. */
   readonly node: NodeId;
-  /** What would arrive, or be lost. */
+  /** The message that it would deliver or drop. */
   readonly parcel?: Parcel;
 }
 
-/** What clients could ask for, when they have asked so many times. */
-export type RequestsAfter = (asked: number) => readonly unknown[];
+/** Returns the client requests available after `requestCount` earlier ones. */
+export type RequestsAfter = (requestCount: number) => readonly unknown[];
 
-/** What a faulty server could say instead of a message, having been told so much; undefined where there is no such lie, and of a correct server. */
+/**
+ * Returns a conflicting message that `from` could send, given the messages it has received. Undefined if there is none
+ * or `from` is a correct server.
+ */
 export type Contradict = (from: NodeId, message: Message, heard: readonly Message[]) => Message | undefined;
 
-/** What is to come about by itself, and when it would if time went by. */
-export interface Planned {
-  readonly due: Due;
+/** A pending event and the time at which it is due. */
+export interface PlannedEvent {
+  readonly due: PendingEvent;
   readonly at: Milliseconds;
 }
 
-/** A run that goes on, as it stands. */
-export interface Situation {
+/** The current state of a stepwise run. */
+export interface RunSnapshot {
   readonly fleet: Fleet;
   readonly now: Milliseconds;
   readonly played: Schedule;
-  /** What can arrive, also once more. */
+  /** Deliverable messages, including those already delivered once. */
   readonly parcels: readonly Parcel[];
-  /** What is still awaited of it. */
-  readonly planned: readonly Planned[];
+  /** Pending events that still apply. */
+  readonly planned: readonly PlannedEvent[];
   readonly isCut: (a: NodeId, b: NodeId) => boolean;
   readonly requests: RequestsAfter;
   readonly contradict: Contradict;
   readonly neverCrashes: boolean;
 }
 
-/** What usually happens, and the end of what went wrong. */
-export function nextSteps(situation: Situation): readonly NextStep[] {
-  const { fleet, played, parcels, planned, isCut, neverCrashes } = situation;
-  const requests = situation.requests(played.filter(({ choice }) => choice.do === 'ask').length);
+/** Lists the ordinary next steps, including immediate crashes and recovery. `possibleFaults` lists the other faults. */
+export function nextSteps(snapshot: RunSnapshot): readonly NextStep[] {
+  const { fleet, played, parcels, planned, isCut, neverCrashes } = snapshot;
+  const requests = snapshot.requests(played.filter(({ choice }) => choice.do === 'ask').length);
   const timeOf = (node: NodeId, timer: string): Milliseconds | undefined =>
     planned.find(({ due }) => due.kind === 'timer' && due.node.id === node && due.name === timer)?.at;
-  const hasArrived = arrivedIn(played);
-  const stepTo = stepIn(situation);
+  const hasArrived = deliveredPredicate(played);
+  const createStep = stepFactory(snapshot);
   return [
     ...parcels
       .filter((parcel) => !hasArrived(parcel))
-      .map((parcel) => ({ step: stepTo({ do: 'deliver', ...parcel.name }), node: parcel.to, parcel })),
-    ...lies(situation).map((lie) => ({ step: stepTo(lie), node: lie.to })),
+      .map((parcel) => ({ step: createStep({ do: 'deliver', ...parcel.name }), node: parcel.to, parcel })),
+    ...possibleForgeries(snapshot).map((forgery) => ({ step: createStep(forgery), node: forgery.to })),
     ...planned.flatMap(({ due, at }) =>
-      due.kind === 'give-up' ? [{ step: stepTo({ do: 'give-up', ...due.name }, at), node: due.node.id }] : [],
+      due.kind === 'give-up' ? [{ step: createStep({ do: 'give-up', ...due.name }, at), node: due.node.id }] : [],
     ),
     ...[...fleet.nodes.values()].flatMap(({ id: node, isUp, isWriting, timers, effectsUntilCrash }) => {
       const canAsk = isUp && (isClient(node) ? fleet.isFree(node) : fleet.nodes.size === fleet.servers.length);
       const steps = [
-        ...(isWriting ? [stepTo({ do: 'written', node })] : []),
-        ...[...timers.keys()].map((timer) => stepTo({ do: 'fire', node, timer }, timeOf(node, timer))),
-        ...(canAsk ? requests.map((message) => stepTo({ do: 'ask', node, message })) : []),
-        ...(isClient(node) || (isUp && neverCrashes) ? [] : [stepTo({ do: isUp ? 'crash' : 'restart', node })]),
-        ...(effectsUntilCrash < Infinity ? [stepTo({ do: 'disarm', node })] : []),
-        ...(fleet.servers.some((other) => isCut(node, other)) ? [stepTo({ do: 'heal', node })] : []),
+        ...(isWriting ? [createStep({ do: 'written', node })] : []),
+        ...[...timers.keys()].map((timer) => createStep({ do: 'fire', node, timer }, timeOf(node, timer))),
+        ...(canAsk ? requests.map((message) => createStep({ do: 'ask', node, message })) : []),
+        ...(isClient(node) || (isUp && neverCrashes) ? [] : [createStep({ do: isUp ? 'crash' : 'restart', node })]),
+        ...(effectsUntilCrash < Infinity ? [createStep({ do: 'disarm', node })] : []),
+        ...(fleet.servers.some((other) => isCut(node, other)) ? [createStep({ do: 'heal', node })] : []),
       ];
       return steps.map((step) => ({ step, node }));
     }),
   ];
 }
 
-/** Something else than a faulty server has said, to the same: each can be said once. */
-function lies({ parcels, played, contradict }: Situation): readonly Extract<Choice, { do: 'inject' }>[] {
+/**
+ * Lists the conflicting messages that Byzantine servers could send to the original recipients. Each can be injected
+ * once.
+ */
+function possibleForgeries({ parcels, played, contradict }: RunSnapshot): readonly Extract<Choice, { do: 'inject' }>[] {
   const messages = parcels.filter(({ reply }) => !reply);
   const all = messages.flatMap(({ from, to, message }) => {
     const other = contradict(
@@ -82,46 +88,46 @@ function lies({ parcels, played, contradict }: Situation): readonly Extract<Choi
     );
     return other ? [{ do: 'inject', from, to, message: other } as const] : [];
   });
-  const told = played.map(({ choice }) => choice);
-  return all.filter((lie, i) => ![...told, ...all.slice(0, i)].some((one) => isEqual(one, lie)));
+  const pastChoices = played.map(({ choice }) => choice);
+  return all.filter((forgery, i) => ![...pastChoices, ...all.slice(0, i)].some((one) => isEqual(one, forgery)));
 }
 
-export function possibleFaults(situation: Situation): readonly NextStep[] {
-  const { fleet, played, parcels, isCut, neverCrashes } = situation;
-  const hasArrived = arrivedIn(played);
-  const stepTo = stepIn(situation);
+export function possibleFaults(snapshot: RunSnapshot): readonly NextStep[] {
+  const { fleet, played, parcels, isCut, neverCrashes } = snapshot;
+  const hasArrived = deliveredPredicate(played);
+  const createStep = stepFactory(snapshot);
   return [
     ...fleet.servers.flatMap((node) => {
       const { isUp, effectsUntilCrash } = fleet.node(node);
       const canCrash = isUp && effectsUntilCrash === Infinity && !neverCrashes;
       const heard = fleet.servers.filter((from) => from !== node && !isCut(node, from));
       const steps = [
-        ...(heard.length > 1 ? [stepTo({ do: 'cut', node })] : []),
-        ...heard.map((from) => stepTo({ do: 'cut', node, from })),
-        ...(canCrash ? [1, 2, 3].map((afterEffects) => stepTo({ do: 'crash', node, afterEffects })) : []),
+        ...(heard.length > 1 ? [createStep({ do: 'cut', node })] : []),
+        ...heard.map((from) => createStep({ do: 'cut', node, from })),
+        ...(canCrash ? [1, 2, 3].map((afterEffects) => createStep({ do: 'crash', node, afterEffects })) : []),
       ];
       return steps.map((step) => ({ step, node }));
     }),
     ...parcels
       .filter((parcel) => !hasArrived(parcel))
-      .map((parcel) => ({ step: stepTo({ do: 'lose', ...parcel.name }), node: parcel.to, parcel })),
-    // A client's request goes over a connection, which brings it once or not at all.
+      .map((parcel) => ({ step: createStep({ do: 'lose', ...parcel.name }), node: parcel.to, parcel })),
+    // Client requests are delivered at most once, so only messages from servers can be duplicated.
     ...parcels
       .filter((parcel) => hasArrived(parcel) && !isClient(parcel.from))
-      .map((parcel) => ({ step: stepTo({ do: 'deliver', ...parcel.name }), node: parcel.to, parcel })),
+      .map((parcel) => ({ step: createStep({ do: 'deliver', ...parcel.name }), node: parcel.to, parcel })),
   ];
 }
 
-/** Time never runs back, and no timer fires before its time. */
-function stepIn({ fleet, now }: Situation): (choice: Choice, notBefore?: Milliseconds) => ScheduleStep {
+/** Returns a function that creates the next step, timed after the current one and no earlier than `notBefore`. */
+function stepFactory({ fleet, now }: RunSnapshot): (choice: Choice, notBefore?: Milliseconds) => ScheduleStep {
   return (choice, notBefore = 0) => ({ id: fleet.nextStep, at: Math.max(now + 1, notBefore), choice });
 }
 
-function arrivedIn(played: Schedule): (parcel: Parcel) => boolean {
-  const arrived = new Set(played.flatMap(({ choice }) => (choice.do === 'deliver' ? [keyOf(choice)] : [])));
-  return ({ name }) => arrived.has(keyOf(name));
+function deliveredPredicate(played: Schedule): (parcel: Parcel) => boolean {
+  const arrived = new Set(played.flatMap(({ choice }) => (choice.do === 'deliver' ? [parcelKey(choice)] : [])));
+  return ({ name }) => arrived.has(parcelKey(name));
 }
 
-export function keyOf({ cause, to, nth }: ParcelName): string {
+export function parcelKey({ cause, to, nth }: ParcelName): string {
   return `${cause} ${to} ${nth}`;
 }

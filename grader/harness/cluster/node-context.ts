@@ -2,10 +2,10 @@ import { frozenCopy } from '../kernel/plain.ts';
 import type { Context, Message, Milliseconds, NodeId, RequestId } from '../node/node.ts';
 import type { StateCopy } from '../trace/events.ts';
 import { printable } from './guard.ts';
-import type { Effect } from './held-node.ts';
+import type { Effect } from './hosted-node.ts';
 import type { Random } from '../kernel/random.ts';
 
-/** The node behind the context: what the code asks for is done here. */
+/** The node operations that a context delegates to. */
 interface Inside {
   readonly id: NodeId;
   readonly peers: readonly NodeId[];
@@ -19,20 +19,21 @@ interface Inside {
   openRpc(id: RequestId, to: NodeId, type: string, timeoutMs: Milliseconds): Promise<unknown>;
   persist(): Promise<void>;
   sleep(purpose: 'after' | 'soon' | 'work', afterMs?: Milliseconds): Promise<void>;
-  alone<T>(task: () => T | Promise<T>): Promise<T>;
+  runExclusive<T>(task: () => T | Promise<T>): Promise<T>;
 }
 
-/** What node code sees. One per event, so that an async handler answers the request it was called for. */
+/** The context passed to node code. Each event gets its own, so that an async handler replies to the right request. */
 export class NodeContext implements Context {
   readonly id: NodeId;
   readonly peers: readonly NodeId[];
   readonly request: RequestId | undefined;
-  // These two are the context's own, since protocols put others in their place: what it inherits can't be assigned over where code is hardened.
+  // `apply` and `reply` are instance properties because protocols override them, and hardened JavaScript forbids
+  // assigning over a frozen inherited method.
   apply: Context['apply'] = (index, entry, result) => {
     this.#node.add({ kind: 'apply', ...frozenCopy({ index, entry, result }, undefined, 'the applied entry') });
   };
   reply: Context['reply'] = (response, request = this.request) => {
-    // Nobody has asked under anything but a number.
+    // Request ids are integers, so any other value can't match a request.
     if (request !== undefined && Number.isSafeInteger(request)) this.#node.reply(request, response);
   };
   readonly #node: Inside;
@@ -53,7 +54,7 @@ export class NodeContext implements Context {
   }
 
   rpc(to: NodeId, message: Message, timeoutMs: Milliseconds = 1000): Promise<unknown> {
-    const waitMs = wholeMs(timeoutMs, 'ctx.rpc');
+    const waitMs = toWholeMs(timeoutMs, 'ctx.rpc');
     const id = this.#request(to, message, waitMs);
     return this.#node.openRpc(id, to, message.type, waitMs);
   }
@@ -63,7 +64,7 @@ export class NodeContext implements Context {
   }
 
   after(ms: Milliseconds): Promise<void> {
-    const whole = wholeMs(ms, 'ctx.after');
+    const whole = toWholeMs(ms, 'ctx.after');
     return this.#node.sleep(whole === 0 ? 'soon' : 'after', whole);
   }
 
@@ -72,15 +73,19 @@ export class NodeContext implements Context {
   }
 
   runExclusive<T>(task: () => T | Promise<T>): Promise<T> {
-    return this.#node.alone(task);
+    return this.#node.runExclusive(task);
   }
 
   setTimer(name: string, afterMs: Milliseconds): void {
-    this.#node.add({ kind: 'timer', name: named(name, 'ctx.setTimer'), afterMs: wholeMs(afterMs, 'ctx.setTimer') });
+    this.#node.add({
+      kind: 'timer',
+      name: validateTimerName(name, 'ctx.setTimer'),
+      afterMs: toWholeMs(afterMs, 'ctx.setTimer'),
+    });
   }
 
   cancelTimer(name: string): void {
-    this.#node.add({ kind: 'cancel', name: named(name, 'ctx.cancelTimer') });
+    this.#node.add({ kind: 'cancel', name: validateTimerName(name, 'ctx.cancelTimer') });
   }
 
   now(): Milliseconds {
@@ -108,14 +113,14 @@ export class NodeContext implements Context {
   }
 }
 
-/** A length of time as node code gave it, in whole milliseconds. */
-function wholeMs(timeMs: Milliseconds, call: string): Milliseconds {
+/** Truncates a duration to non-negative whole milliseconds. Throws on NaN. */
+function toWholeMs(timeMs: Milliseconds, call: string): Milliseconds {
   const whole = Math.trunc(timeMs);
   if (Number.isNaN(whole)) throw new RangeError(`${call} needs a number of milliseconds, and got ${printable(timeMs)}`);
   return Math.max(0, whole);
 }
 
-function named(name: string, call: string): string {
+function validateTimerName(name: string, call: string): string {
   if (typeof name !== 'string') throw new TypeError(`${call} needs the timer's name, and got ${printable(name)}`);
   return name;
 }

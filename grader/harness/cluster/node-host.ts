@@ -1,68 +1,70 @@
 import { Disk, type DiskOptions } from '../disk/disk.ts';
-import type { Pace } from '../kernel/pace.ts';
+import type { LatencyModel } from '../kernel/latency-model.ts';
 import type { Random } from '../kernel/random.ts';
 import type { Message, NodeId, RequestId } from '../node/node.ts';
-import type { Departure, StateCopy } from '../trace/events.ts';
-import type { HeldNode } from './held-node.ts';
+import type { EmittedEffect, StateCopy } from '../trace/events.ts';
+import type { HostedNode } from './hosted-node.ts';
 
-/** A request that somebody waits for: an RPC of another server, or a client's. */
+/** The sender of an unanswered request: another node or an external client. */
 export type Caller =
   | {
       readonly kind: 'server';
       readonly from: NodeId;
       readonly request: Message;
-      /** The asking server's own number for this call, and the life in which it asked; none for an injected message. */
+      /** The sender's request id and incarnation. Undefined for an injected message. */
       readonly call: { readonly id: RequestId; readonly incarnation: number } | undefined;
     }
   | { readonly kind: 'client'; readonly request: unknown };
 
-/** An effect on its way out. */
+/** An effect queued in the outbox. */
 export type Outgoing =
-  | { readonly kind: 'leave'; readonly departure: Departure; readonly caller?: Caller }
+  | { readonly kind: 'leave'; readonly departure: EmittedEffect; readonly caller?: Caller }
   | { readonly kind: 'write'; readonly contents: StateCopy };
 
-/** What the judge knows of one server: its disk, its timers, who waits for it, and the effects that have not left it yet. */
+/**
+ * The simulator's state for one node, across incarnations: its disk, timers, unanswered requests and queued effects.
+ */
 export class NodeHost {
   readonly id: NodeId;
   readonly disk: Disk<StateCopy>;
-  readonly machine: Pace;
-  /** How fast its clock runs; 1 is true time. */
+  readonly machine: LatencyModel;
+  /** The speed of its clock relative to virtual time. */
   readonly clockRate: number;
   readonly outbox: Outgoing[] = [];
-  /** Current setting of each timer; an older one that comes due is ignored. */
+  /** The current generation of each timer. Expiries of older generations are ignored. */
   readonly timers = new Map<string, number>();
   /** Events that arrived while the node was paused. */
   readonly backlog: (() => void)[] = [];
   readonly callers = new Map<RequestId, Caller>();
-  /** RPCs of this life: true while the code waits for the reply, false when that is over. */
+  /** This incarnation's RPCs: true while pending, false after a reply or timeout. */
   readonly rpcs = new Map<RequestId, boolean>();
-  held: HeldNode;
+  held: HostedNode;
   /** The state as of the last step. */
   recorded: StateCopy;
   isUp = true;
   isPaused = false;
   isWriting = false;
-  /** Counts restarts; what belongs to an earlier life is ignored. */
+  /** Incremented by each crash. Events for earlier incarnations are ignored. */
   incarnation = 0;
-  /** Crash when this many more effects have left; Infinity for never. */
+  /** How many more effects the node may emit before it crashes. Infinity if no crash is scheduled. */
   effectsUntilCrash = Infinity;
 
   constructor(
     id: NodeId,
-    held: HeldNode,
+    hosted: HostedNode,
     disk: { readonly options: DiskOptions; readonly random: Random },
-    machine: Pace,
+    machine: LatencyModel,
     clockRate = 1,
   ) {
     this.machine = machine;
     this.clockRate = clockRate;
     this.id = id;
-    this.held = held;
-    this.recorded = held.born;
-    this.disk = new Disk(held.durable, disk.options, disk.random);
+    this.held = hosted;
+    this.recorded = hosted.born;
+    this.disk = new Disk(hosted.durable, disk.options, disk.random);
   }
 
-  /** Memory is gone: all but the disk. Returns how many effects had not left. */
+  /** Discards everything except the disk. Returns the number of effects that were still queued. */
   crash(): number {
     const unsent = this.outbox.length;
     this.held.close();
@@ -77,10 +79,9 @@ export class NodeHost {
     return unsent;
   }
 
-  /** Comes back as a new life. */
-  restart(held: HeldNode): void {
-    this.held = held;
-    this.recorded = held.born;
+  restart(hosted: HostedNode): void {
+    this.held = hosted;
+    this.recorded = hosted.born;
     this.isUp = true;
   }
 }

@@ -8,14 +8,14 @@ import type { TraceEvent } from '../trace/events.ts';
 import { Trace } from '../trace/trace.ts';
 import { serversOf } from './circumstances.ts';
 import { raftView } from '../../protocols/raft/view.ts';
-import { OpenRun, replay } from './replay.ts';
+import { StepwiseRun, replay } from './replay.ts';
 import type { ProtocolView, Scenario } from './scenario.ts';
 import type { Schedule } from './schedule.ts';
 import { runScenario, type Run } from './simulation.ts';
 
 const put = (count: number): object => ({ command: { op: 'put', key: `k${count}`, value: count } });
 
-const rough: Scenario = {
+const heavyFaults: Scenario = {
   name: 'everything goes wrong',
   servers: 5,
   network: { loss: 0.1, duplication: 0.1, late: 0.1 },
@@ -52,28 +52,28 @@ function replayOf(
   });
 }
 
-/** What a replay has no part in: the network, and a server that waits. */
-const isAround = ({ kind }: TraceEvent): boolean =>
+/** Network and pause events, which a replay doesn't reproduce. */
+const isEnvironmentEvent = ({ kind }: TraceEvent): boolean =>
   kind === 'network' || kind === 'links' || kind === 'pause' || kind === 'resume';
 
 function hashOf(events: readonly TraceEvent[]): string {
   const trace = new Trace();
-  for (const event of events) if (!isAround(event)) trace.append(event);
+  for (const event of events) if (!isEnvironmentEvent(event)) trace.append(event);
   return trace.hash();
 }
 
-describe('a schedule replayed without clock and network', () => {
-  test('does to the servers exactly what was done in the run, under all faults', async () => {
+describe('replay', () => {
+  test('reproduces a simulated run with faults exactly', async () => {
     for (let seed = 1; seed <= sampleSize(25); seed++) {
-      const original = await run(rough, seed);
-      const again = await replayOf(original, rough, original.schedule);
-      expect(hashOf(again.trace.events), `seed ${seed}`).toBe(hashOf(original.trace.events));
-      expect(again.schedule).toEqual(original.schedule);
+      const original = await run(heavyFaults, seed);
+      const replayed = await replayOf(original, heavyFaults, original.schedule);
+      expect(hashOf(replayed.trace.events), `seed ${seed}`).toBe(hashOf(original.trace.events));
+      expect(replayed.schedule).toEqual(original.schedule);
     }
   });
 
-  test('so does a schedule of async handlers, RPCs that are given up among them', async () => {
-    // What a server heard is kept in its state, so that the trace shows it.
+  test('reproduces async handlers and RPC timeouts', async () => {
+    // Replies are stored in the state so that they appear in the trace.
     const program: NodeProgram<object> = {
       fresh: () => ({ heard: [] as string[] }),
       durable: ['heard'],
@@ -105,7 +105,7 @@ describe('a schedule replayed without clock and network', () => {
       checkers: [],
     });
     expect(JSON.stringify(original.trace.events)).toContain('is silent');
-    const again = await replay({
+    const replayed = await replay({
       schedule: original.schedule,
       seed: 3,
       servers: serversOf(scenario),
@@ -113,35 +113,41 @@ describe('a schedule replayed without clock and network', () => {
       open: openWith(program),
       checkers: [],
     });
-    expect(hashOf(again.trace.events)).toBe(hashOf(original.trace.events));
+    expect(hashOf(replayed.trace.events)).toBe(hashOf(original.trace.events));
   });
 
-  test('a step whose cause was left out is passed over', async () => {
-    const original = await run({ ...rough, network: {}, faults: { kinds: ['crash'], episodes: 1, forMs: 800 } }, 1);
+  test('skips a step whose cause was removed', async () => {
+    const original = await run(
+      { ...heavyFaults, network: {}, faults: { kinds: ['crash'], episodes: 1, forMs: 800 } },
+      1,
+    );
     const withoutTimers = original.schedule.filter(({ choice }) => choice.do !== 'fire');
-    const again = await replayOf(original, rough, withoutTimers);
-    expect(again.error).toBeUndefined();
-    // Without a timer nobody asks for a vote, so nothing is delivered.
-    expect(again.schedule.some(({ choice }) => choice.do === 'deliver')).toBe(false);
-    expect(again.schedule.filter(({ choice }) => choice.do === 'start')).toHaveLength(5);
+    const replayed = await replayOf(original, heavyFaults, withoutTimers);
+    expect(replayed.error).toBeUndefined();
+    // Without timers no election starts, so there is nothing to deliver.
+    expect(replayed.schedule.some(({ choice }) => choice.do === 'deliver')).toBe(false);
+    expect(replayed.schedule.filter(({ choice }) => choice.do === 'start')).toHaveLength(5);
   });
 
-  test('of any part is a run in which correct code breaks no rule', async () => {
+  test('finds no violation in correct code when steps are removed from a schedule', async () => {
     for (let seed = 1; seed <= 10; seed++) {
-      const original = await run(rough, seed);
-      for (let kept = 2; kept <= 5; kept++) {
+      const original = await run(heavyFaults, seed);
+      for (let dropEvery = 2; dropEvery <= 5; dropEvery++) {
         const part = original.schedule.filter(
-          ({ id, choice }) => choice.do === 'start' || (id * 7919 + seed) % kept !== 0,
+          ({ id, choice }) => choice.do === 'start' || (id * 7919 + seed) % dropEvery !== 0,
         );
-        const again = await replayOf(original, rough, part);
-        expect(again.broken?.violation ?? again.error, `seed ${seed}, one in ${kept} left out`).toBeUndefined();
+        const replayed = await replayOf(original, heavyFaults, part);
+        expect(
+          replayed.broken?.violation ?? replayed.error,
+          `seed ${seed}, one in ${dropEvery} left out`,
+        ).toBeUndefined();
       }
     }
   });
 });
 
-describe('with writes that take no time', () => {
-  test('what follows a write belongs to the step that began it', async () => {
+describe('with instant writes', () => {
+  test('effects after a write belong to the step that started it', async () => {
     const program: NodeProgram<object> = {
       fresh: () => ({ kept: 0 }),
       durable: ['kept'],
@@ -166,13 +172,13 @@ describe('with writes that take no time', () => {
       checkers: [],
       atOnce: { mayFire: () => true },
     });
-    const told = trace.events.map((event) =>
+    const summary = trace.events.map((event) =>
       event.kind === 'step' ? `${event.node} ${event.event.kind}` : event.kind,
     );
-    expect(told).toEqual(['begin', 'S1 client', 'leave', 'written', 'leave', 'S1 durable', 'S2 message']);
+    expect(summary).toEqual(['begin', 'S1 client', 'leave', 'written', 'leave', 'S1 durable', 'S2 message']);
   });
 
-  test('a crash after an effect that is a write leaves it on disk, and nothing behind it', async () => {
+  test('a crash right after a write keeps the write and drops later effects', async () => {
     const program: NodeProgram<object> = {
       fresh: () => ({ kept: 0 }),
       durable: ['kept'],
@@ -201,7 +207,7 @@ describe('with writes that take no time', () => {
   });
 });
 
-test('what could come next is all that can happen, and nothing else', async () => {
+test('next() lists exactly the possible steps', async () => {
   const program: NodeProgram<object> = {
     fresh: () => ({ asked: 0 }),
     durable: ['asked'],
@@ -216,30 +222,30 @@ test('what could come next is all that can happen, and nothing else', async () =
     },
   };
   const start: Schedule = ['S1', 'S2'].map((node, i) => ({ id: i + 1, at: 0, choice: { do: 'start', node } }));
-  const open = await OpenRun.begin({
+  const stepwise = await StepwiseRun.begin({
     seed: 1,
     servers: ['S1', 'S2'],
     start: {},
     open: openWith(program),
     checkers: [],
-    requests: (asked) => [`request ${asked + 1}`],
+    requests: (requestCount) => [`request ${requestCount + 1}`],
   });
-  await open.play(start);
-  /** Takes the step that is called so, and answers with what could come after it. */
+  await stepwise.play(start);
+  /** Takes the named step and returns the possible next steps. */
   const after = async (taken?: string): Promise<readonly string[]> => {
-    const named = () =>
-      open
+    const labelledSteps = () =>
+      stepwise
         .next()
         .map(
           ({ step, node, parcel }) =>
             [`${node} ${step.choice.do}${parcel ? (parcel.reply ? ' reply' : ' message') : ''}`, step] as const,
         );
-    const step = named().find(([name]) => name === taken)?.[1];
-    if (step) await open.play([step]);
-    return named().map(([name, { at }]) => `${at} ${name}`);
+    const step = labelledSteps().find(([name]) => name === taken)?.[1];
+    if (step) await stepwise.play([step]);
+    return labelledSteps().map(([name, { at }]) => `${at} ${name}`);
   };
   expect(await after()).toEqual(['1 S1 ask', '1 S1 crash', '1 S2 ask', '1 S2 crash']);
-  // The message waits for the write; the timer, and patience, run already.
+  // The message waits for the write, but the timer and the RPC timeout are already running.
   expect(await after('S1 ask')).toEqual([
     '201 S1 give-up',
     '2 S1 written',
@@ -267,12 +273,12 @@ test('what could come next is all that can happen, and nothing else', async () =
     '4 S2 ask',
     '4 S2 crash',
   ]);
-  // Nobody waits any more for the reply to an earlier life.
+  // A reply to a crashed incarnation can't be delivered.
   expect(await after('S1 crash')).toEqual(['5 S1 restart', '5 S2 ask', '5 S2 crash']);
-  expect(open.run.schedule.at(-1)).toEqual({ id: 6, at: 4, choice: { do: 'crash', node: 'S1' } });
+  expect(stepwise.run.schedule.at(-1)).toEqual({ id: 6, at: 4, choice: { do: 'crash', node: 'S1' } });
 });
 
-test('a message is lost or comes again, and a cut link brings nothing until it is healed', async () => {
+test('messages can be dropped or duplicated, and a cut link delivers nothing until healed', async () => {
   const program: NodeProgram<object> = {
     fresh: () => ({ heard: 0 }),
     durable: [],
@@ -281,7 +287,7 @@ test('a message is lost or comes again, and a cut link brings nothing until it i
       if (event.kind === 'message') (state as { heard: number }).heard += 1;
     },
   };
-  const open = await OpenRun.begin({
+  const stepwise = await StepwiseRun.begin({
     seed: 1,
     servers: ['S1', 'S2', 'S3'],
     start: {},
@@ -289,39 +295,39 @@ test('a message is lost or comes again, and a cut link brings nothing until it i
     checkers: [],
     requests: () => ['tell'],
   });
-  /** Does the first thing of the kind that is offered. */
+  /** Takes the first available step with this action and node. */
   const choose = async (...kind: readonly unknown[]): Promise<void> => {
-    const step = [...open.next(), ...open.faults()].find(
+    const step = [...stepwise.next(), ...stepwise.faults()].find(
       ({ step: { choice }, node }) => choice.do === kind[0] && node === kind[1],
     )?.step;
     expect(step, kind.join(' ')).toBeDefined();
-    if (step) await open.play([step]);
+    if (step) await stepwise.play([step]);
   };
-  const underWay = (): readonly string[] =>
-    open.next().flatMap(({ parcel }) => (parcel ? [`${parcel.from} to ${parcel.to}`] : []));
-  const heard = (): unknown => open.run.trace.events.findLast((event) => event.kind === 'step')?.after;
+  const inFlight = (): readonly string[] =>
+    stepwise.next().flatMap(({ parcel }) => (parcel ? [`${parcel.from} to ${parcel.to}`] : []));
+  const lastState = (): unknown => stepwise.run.trace.events.findLast((event) => event.kind === 'step')?.after;
 
   await choose('ask', 'S1');
   await choose('lose', 'S2');
-  expect(underWay()).toEqual(['S1 to S3']);
+  expect(inFlight()).toEqual(['S1 to S3']);
   await choose('deliver', 'S3');
   await choose('deliver', 'S3');
-  expect(heard()).toEqual({ heard: 2 });
+  expect(lastState()).toEqual({ heard: 2 });
 
   await choose('ask', 'S1');
   await choose('cut', 'S1');
-  expect(underWay()).toEqual([]);
+  expect(inFlight()).toEqual([]);
   await choose('ask', 'S1');
   await choose('heal', 'S2');
-  // What was under way has waited; what was sent into the cut is gone, and S1 and S3 are still apart.
-  expect(underWay()).toEqual(['S1 to S2']);
-  const { trace, schedule } = open.run;
+  // The message in flight survived the cut. Those sent during the cut were dropped, and S1 is still cut off from S3.
+  expect(inFlight()).toEqual(['S1 to S2']);
+  const { trace, schedule } = stepwise.run;
   expect(trace.events.flatMap((event) => (event.kind === 'network' ? [`${event.what} to ${event.to}`] : []))).toEqual([
     'lost to S2',
     'cut to S2',
     'cut to S3',
   ]);
-  const again = await replay({
+  const replayed = await replay({
     seed: 1,
     servers: ['S1', 'S2', 'S3'],
     start: {},
@@ -329,5 +335,5 @@ test('a message is lost or comes again, and a cut link brings nothing until it i
     checkers: [],
     schedule,
   });
-  expect(again.trace.hash()).toBe(trace.hash());
+  expect(replayed.trace.hash()).toBe(trace.hash());
 });

@@ -5,75 +5,74 @@ import type { Checker } from '../trace/checker.ts';
 import type { Link, TraceEvent } from '../trace/events.ts';
 import { fastMachine, Fleet, openFleet, type FleetOptions } from './fleet.ts';
 import { outsideMicrotasks } from './guard.ts';
-import { isPrompt, type HeldNode } from './held-node.ts';
+import { isImmediateTimer, type HostedNode } from './hosted-node.ts';
 import { Judge } from './judge.ts';
 import {
-  keyOf,
+  parcelKey,
   nextSteps,
   possibleFaults,
   type Contradict,
   type NextStep,
-  type Planned,
+  type PlannedEvent,
   type RequestsAfter,
-  type Situation,
+  type RunSnapshot,
 } from './next-steps.ts';
 import type { Choice, Schedule, ScheduleStep } from './schedule.ts';
 import { runOf, type Run } from './simulation.ts';
-import type { Due, Parcel, Surroundings } from './surroundings.ts';
+import type { PendingEvent, Parcel, FleetEnvironment } from './fleet-environment.ts';
 
-export interface OpenRunOptions extends Pick<
+export interface StepwiseRunOptions extends Pick<
   FleetOptions,
   'seed' | 'servers' | 'clients' | 'adversaries' | 'clockRates' | 'start' | 'open'
 > {
   readonly checkers: readonly Checker[];
   /**
-   * As in exploration: writes take no time and are no steps of their own, and neither is the
-   * machine's work, but for the timers that may fire by themselves.
+   * Use the model checker's timing: writes complete within the step that started them. So do `ctx.work()` and
+   * `ctx.after(0)`, unless `mayFire` makes their timer a separate step.
    */
   readonly atOnce?: { readonly mayFire: (timer: string) => boolean };
   readonly requests?: RequestsAfter;
   readonly contradict?: Contradict;
-  /** No step crashes a node. */
+  /** Disables crash steps. */
   readonly neverCrashes?: true;
 }
 
-export interface ReplayOptions extends OpenRunOptions {
+export interface ReplayOptions extends StepwiseRunOptions {
   readonly schedule: Schedule;
 }
 
-/** Does to fresh servers what a schedule says. */
+/** Replays a schedule on fresh nodes. */
 export async function replay({ schedule, ...options }: ReplayOptions): Promise<Run> {
-  const open = await OpenRun.begin(options);
-  await open.play(schedule);
-  open.close();
-  return open.run;
+  const stepwise = await StepwiseRun.begin(options);
+  await stepwise.play(schedule);
+  stepwise.close();
+  return stepwise.run;
 }
 
 /**
- * A run that goes on with whatever is done to its servers, step by step, without clock or network. A step that is not possible, since what led
- * to it was left out, is passed over.
+ * A run driven by explicit steps instead of a simulated clock and network. Impossible steps, such as delivering a
+ * message that was never sent, are skipped.
  */
-export class OpenRun implements Surroundings {
+export class StepwiseRun implements FleetEnvironment {
   readonly #fleet: Fleet;
   readonly #judge: Judge;
-  readonly #options: OpenRunOptions;
-  /** The steps that were possible. */
+  readonly #options: StepwiseRunOptions;
+  /** The steps that were not skipped. */
   readonly #played: ScheduleStep[] = [];
-  /** With how many steps the servers had taken before it. */
-  #inHand: { readonly step: ScheduleStep; readonly before: number } | undefined;
+  /** The current step, and the length of the fleet's schedule before it. */
+  #current: { readonly step: ScheduleStep; readonly before: number } | undefined;
   #now: Milliseconds = 0;
-  /** Whatever was sent may arrive, at any time and any number of times. */
-  readonly #parcels = new Map<string, Extract<Due, { kind: 'parcel' }>>();
-  /** Links between servers that bring nothing, either way. */
+  /** Sent messages. Each can be delivered at any time, any number of times. */
+  readonly #parcels = new Map<string, Extract<PendingEvent, { kind: 'parcel' }>>();
+  /** Links that are cut, in both directions. */
   #cut: readonly Link[] = [];
-  readonly #calls = new Map<string, Due>();
-  readonly #works: Extract<Due, { kind: 'timer' }>[] = [];
-  readonly #writes = new Map<NodeId, Extract<Due, { kind: 'written' }>>();
-  /** What is to come about by itself, and when it would if time went by. */
-  readonly #planned: Planned[] = [];
+  readonly #rpcTimeouts = new Map<string, PendingEvent>();
+  readonly #immediateTimers: Extract<PendingEvent, { kind: 'timer' }>[] = [];
+  readonly #writes = new Map<NodeId, Extract<PendingEvent, { kind: 'written' }>>();
+  readonly #planned: PlannedEvent[] = [];
 
-  /** All nodes are there, and nothing has happened to them. */
-  static async begin(options: OpenRunOptions): Promise<OpenRun> {
+  /** Opens all nodes without starting them. */
+  static async begin(options: StepwiseRunOptions): Promise<StepwiseRun> {
     const judge = new Judge(options.checkers);
     const fleetOptions: FleetOptions = {
       ...options,
@@ -82,16 +81,21 @@ export class OpenRun implements Surroundings {
       exchangeStates: false,
       onEvent: (event) => judge.onEvent(event),
     };
-    return new OpenRun(fleetOptions, await openFleet(fleetOptions), judge, options);
+    return new StepwiseRun(fleetOptions, await openFleet(fleetOptions), judge, options);
   }
 
-  private constructor(fleetOptions: FleetOptions, held: readonly HeldNode[], judge: Judge, options: OpenRunOptions) {
+  private constructor(
+    fleetOptions: FleetOptions,
+    hostedNodes: readonly HostedNode[],
+    judge: Judge,
+    options: StepwiseRunOptions,
+  ) {
     this.#judge = judge;
     this.#options = options;
-    this.#fleet = new Fleet(fleetOptions, held, this);
+    this.#fleet = new Fleet(fleetOptions, hostedNodes, this);
   }
 
-  /** As far as it has come. */
+  /** The run so far. */
   get run(): Run {
     return { ...runOf(this.#options.seed, this.#judge, this.#fleet), schedule: this.#played };
   }
@@ -105,17 +109,17 @@ export class OpenRun implements Surroundings {
     while (await outsideMicrotasks(() => this.#playSynchronously(steps))) await this.#fleet.settle();
   }
 
-  /** What could happen now, but for `faults`. */
+  /** The possible next steps, except those listed by `faults`. */
   next(): readonly NextStep[] {
-    return this.#fleet.hasStopped() ? [] : nextSteps(this.#situation);
+    return this.#fleet.hasStopped() ? [] : nextSteps(this.#snapshot);
   }
 
-  /** What could go wrong besides; nobody would think of that at each step. */
+  /** The less common next steps: partitions, mid-step crashes, message loss and duplication. */
   faults(): readonly NextStep[] {
-    return this.#fleet.hasStopped() ? [] : possibleFaults(this.#situation);
+    return this.#fleet.hasStopped() ? [] : possibleFaults(this.#snapshot);
   }
 
-  get #situation(): Situation {
+  get #snapshot(): RunSnapshot {
     const { requests = () => [], contradict = () => undefined, neverCrashes = false } = this.#options;
     const parcels = [...this.#parcels.values()]
       .filter((due) => this.#fleet.isAwaited(due) && !this.#isCut(due.parcel.from, due.parcel.to))
@@ -134,31 +138,31 @@ export class OpenRun implements Surroundings {
     };
   }
 
-  /** Returns true when it stopped because the code's answer must come first. */
+  /** Returns true if it stopped to wait for an asynchronous step. */
   #playSynchronously(steps: Iterator<ScheduleStep>): boolean {
     const fleet = this.#fleet;
     for (;;) {
       if (fleet.isOpen()) return true;
-      if (this.#options.atOnce && this.#works.length + this.#writes.size > 0 && !fleet.hasStopped()) {
-        this.#finishOne();
+      if (this.#options.atOnce && this.#immediateTimers.length + this.#writes.size > 0 && !fleet.hasStopped()) {
+        this.#finishInstantEvent();
         continue;
       }
-      this.#keepStep();
+      this.#commitStep();
       if (fleet.hasStopped()) return false;
       const next = steps.next();
       if (next.done) return false;
       const step = next.value;
-      this.#inHand = { step, before: fleet.schedule.length };
+      this.#current = { step, before: fleet.schedule.length };
       this.#now = step.at;
       fleet.nextStep = step.id;
       this.#perform(step);
     }
   }
 
-  /** The step in hand is over, with all that it has led to: it counts if it was possible. */
-  #keepStep(): void {
-    if (this.#inHand && this.#fleet.schedule.length > this.#inHand.before) this.#played.push(this.#inHand.step);
-    this.#inHand = undefined;
+  /** Finishes the current step, adding it to `#played` unless it was skipped. */
+  #commitStep(): void {
+    if (this.#current && this.#fleet.schedule.length > this.#current.before) this.#played.push(this.#current.step);
+    this.#current = undefined;
   }
 
   #perform({ choice }: ScheduleStep): void {
@@ -167,11 +171,11 @@ export class OpenRun implements Surroundings {
       case 'start':
         return fleet.start(choice.node);
       case 'deliver':
-        return this.#deliver(this.#parcels.get(keyOf(choice)));
+        return this.#deliver(this.#parcels.get(parcelKey(choice)));
       case 'lose':
-        return this.#lose(this.#parcels.get(keyOf(choice)), choice);
+        return this.#lose(this.#parcels.get(parcelKey(choice)), choice);
       case 'give-up':
-        return this.#handle(this.#calls.get(keyOf(choice)));
+        return this.#handle(this.#rpcTimeouts.get(parcelKey(choice)));
       case 'fire':
         if (fleet.node(choice.node).timers.has(choice.timer)) fleet.fire(choice.node, choice.timer);
         return;
@@ -193,34 +197,35 @@ export class OpenRun implements Surroundings {
       case 'cut': {
         const others =
           choice.from === undefined ? fleet.servers.filter((other) => other !== choice.node) : [choice.from];
-        const more = others
+        const newCuts = others
           .filter((other) => !this.#isCut(choice.node, other))
           .map((other) => [choice.node, other] as const);
-        return this.#connect(choice, [...this.#cut, ...more]);
+        return this.#setCutLinks(choice, [...this.#cut, ...newCuts]);
       }
       case 'heal':
-        return this.#connect(
+        return this.#setCutLinks(
           choice,
           this.#cut.filter((link) => !link.includes(choice.node)),
         );
     }
   }
 
-  /** As in a simulated network, what was under way when its link was cut can arrive once that is healed. */
-  #deliver(due: Extract<Due, { kind: 'parcel' }> | undefined): void {
+  /** As in a simulation, a message in flight when its link was cut can arrive after the link heals. */
+  #deliver(due: Extract<PendingEvent, { kind: 'parcel' }> | undefined): void {
     if (due && !this.#isCut(due.parcel.from, due.parcel.to)) this.#fleet.handle(due);
   }
 
-  #lose(due: Extract<Due, { kind: 'parcel' }> | undefined, choice: Choice): void {
-    if (due && this.#parcels.delete(keyOf(due.parcel.name))) this.#fleet.pass(choice, this.#toldOf('lost', due.parcel));
+  #lose(due: Extract<PendingEvent, { kind: 'parcel' }> | undefined, choice: Choice): void {
+    if (due && this.#parcels.delete(parcelKey(due.parcel.name)))
+      this.#fleet.pass(choice, this.#networkEvent('lost', due.parcel));
   }
 
-  #toldOf(what: 'lost' | 'cut', { from, to, label }: Parcel): Extract<TraceEvent, { kind: 'network' }> {
+  #networkEvent(what: 'lost' | 'cut', { from, to, label }: Parcel): Extract<TraceEvent, { kind: 'network' }> {
     return { kind: 'network', at: this.#now, what, from, to, message: label };
   }
 
-  /** Not a step where nothing changes. */
-  #connect(choice: Choice, links: readonly Link[]): void {
+  /** Records no step if the links are unchanged. */
+  #setCutLinks(choice: Choice, links: readonly Link[]): void {
     if (links.length === this.#cut.length) return;
     this.#cut = links;
     const all = cutBetween([], this.#fleet.servers);
@@ -232,7 +237,7 @@ export class OpenRun implements Surroundings {
     return this.#cut.some((link) => link.includes(a) && link.includes(b));
   }
 
-  #handle(due: Due | undefined): void {
+  #handle(due: PendingEvent | undefined): void {
     if (due) this.#fleet.handle(due);
   }
 
@@ -242,9 +247,9 @@ export class OpenRun implements Surroundings {
     if (due) this.#fleet.handle(this.#options.atOnce ? { ...due, isInstant: true } : due);
   }
 
-  #finishOne(): void {
-    const work = this.#works.shift();
-    if (work) return this.#fleet.handle({ ...work, isInstant: true });
+  #finishInstantEvent(): void {
+    const timer = this.#immediateTimers.shift();
+    if (timer) return this.#fleet.handle({ ...timer, isInstant: true });
     const [node] = this.#writes.keys();
     if (node !== undefined) this.#finishWrite(node);
   }
@@ -254,15 +259,20 @@ export class OpenRun implements Surroundings {
   }
 
   post(parcel: Parcel): void {
-    if (this.#isCut(parcel.from, parcel.to)) return this.#fleet.record(this.#toldOf('cut', parcel));
-    this.#parcels.set(keyOf(parcel.name), { kind: 'parcel', parcel });
+    if (this.#isCut(parcel.from, parcel.to)) return this.#fleet.record(this.#networkEvent('cut', parcel));
+    this.#parcels.set(parcelKey(parcel.name), { kind: 'parcel', parcel });
   }
 
-  plan(afterMs: Milliseconds, due: Due): void {
+  plan(afterMs: Milliseconds, due: PendingEvent): void {
     this.#planned.push({ due, at: this.#now + afterMs });
     if (due.kind === 'written') this.#writes.set(due.node.id, due);
-    if (due.kind === 'timer' && isPrompt(due.name) && this.#options.atOnce && !this.#options.atOnce.mayFire(due.name))
-      this.#works.push(due);
-    if (due.kind === 'give-up') this.#calls.set(keyOf(due.name), due);
+    if (
+      due.kind === 'timer' &&
+      isImmediateTimer(due.name) &&
+      this.#options.atOnce &&
+      !this.#options.atOnce.mayFire(due.name)
+    )
+      this.#immediateTimers.push(due);
+    if (due.kind === 'give-up') this.#rpcTimeouts.set(parcelKey(due.name), due);
   }
 }

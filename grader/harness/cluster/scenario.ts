@@ -7,23 +7,23 @@ import type { Rule } from '../trace/checker.ts';
 import type { StateCopy, TraceEvent } from '../trace/events.ts';
 import type { Condition } from './condition.ts';
 import type { MachineOptions } from './fleet.ts';
-import type { Standing } from './stations.ts';
+import type { ServerSnapshot } from './stages.ts';
 
-/** One step of a scripted schedule. Steps say what must come about, never by which or how many messages. */
+/** One step of a scenario's script. Steps specify outcomes, never which or how many messages achieve them. */
 export type ScriptStep =
   | FaultAction
-  /** Servers of the same group hear each other; every other link is cut. */
+  /** Partitions the servers: links within a group stay up and all others are cut. */
   | { readonly do: 'connect'; readonly groups: readonly (readonly NodeId[])[] }
   | { readonly do: 'ask'; readonly node: NodeId; readonly message: unknown }
   /** Delivers a message as if `from` had sent it long ago. */
   | { readonly do: 'inject'; readonly from: NodeId; readonly to: NodeId; readonly message: Message }
-  /** Keeps back what is sent on this link, until `release` delivers all of it at once. */
+  /** Holds messages sent on this link until `release` delivers them all at once. */
   | { readonly do: 'hold'; readonly from: NodeId; readonly to: NodeId }
   | { readonly do: 'release'; readonly order: 'oldest-first' | 'newest-first' }
   | { readonly do: 'wait'; readonly ms: Milliseconds }
-  /** From here on manual timers, too, fire by themselves. */
+  /** Makes manual timers fire automatically from now on. */
   | { readonly do: 'free-timers' }
-  /** Runs until all conditions hold; breaks `rule` if they don't in time. */
+  /** Runs until all conditions hold. Reports a violation of `rule` on timeout. */
   | {
       readonly do: 'until';
       readonly all: readonly Condition[];
@@ -31,78 +31,80 @@ export type ScriptStep =
       readonly otherwise: string;
       readonly rule: Rule;
     }
-  /** The conditions hold now, or `rule` is broken. */
+  /** Reports a violation of `rule` unless all conditions hold now. */
   | { readonly do: 'expect'; readonly all: readonly Condition[]; readonly otherwise: string; readonly rule: Rule }
-  /** A remark for the shown schedule. */
+  /** Adds a note to the transcript. */
   | { readonly do: 'note'; readonly text: string };
 
 /**
- * What is asked of the cluster, at drawn times: of whoever leads; or, where the scenario has clients, of
- * each of them that has nothing under way.
+ * Requests issued during the fault phase. They go to idle clients if the scenario has clients, otherwise to the leader.
  */
 export interface Workload {
   readonly everyMs: Milliseconds;
-  /** The next request, of this number (from 1) among all in the run. */
+  /** Builds a request from its 1-based number in the run. */
   readonly command: (count: number) => unknown;
 }
 
-/** Everything that a run depends on but its seed. */
+/** Everything that determines a run, apart from the seed. */
 export interface Scenario {
   readonly name: string;
   /** Stable labels by which mistakes recognize a failed simulation of this scenario. */
   readonly tags?: readonly string[];
-  /** How many servers: S1, S2, ... */
+  /** The number of servers, named S1, S2, ... */
   readonly servers: number;
-  /** How many clients: C1, C2, ... Links between them and the servers are never cut, but messages may be lost there. */
+  /** The number of clients, named C1, C2, ... Partitions don't affect them, but their messages may be lost. */
   readonly clients?: number;
-  /** Servers that are faulty, and how: no more than `f`. */
+  /** The behaviour of each Byzantine server. At most `f` are allowed. */
   readonly adversaries?: Adversaries;
-  /** How many faulty servers are to be borne; a third, less one, unless given. */
+  /** The number of Byzantine servers to tolerate. Defaults to floor((servers - 1) / 3). */
   readonly f?: number;
-  /** How fast each server's clock runs, 1 unless given: at 1.25, 100 ms pass on it in 80. */
+  /** Each server's clock rate, 1 by default. At 1.25, its clock advances 100 ms in 80 ms of virtual time. */
   readonly clockRates?: Readonly<Record<NodeId, number>>;
   /** Persistent fields that servers start with. */
   readonly start?: Readonly<Record<NodeId, StateCopy>>;
   readonly network?: Partial<NetworkOptions>;
   readonly disk?: Partial<DiskOptions>;
   readonly machine?: Partial<MachineOptions>;
-  /** Timers that only a script fires, such as `election`, until it sets them free. */
+  /** Timers, such as `election`, that only the script can fire until its `free-timers` step. */
   readonly manualTimers?: readonly string[];
-  /** Runs first, step by step. */
+  /** Phase 1: scripted steps. */
   readonly script?: readonly ScriptStep[];
-  /** Then faults strike for so long, drawn from the seed. */
+  /** Phase 2: random faults generated from the seed, lasting `forMs`. */
   readonly faults?: FaultProfile & { readonly forMs: Milliseconds };
   readonly workload?: Workload;
-  /** Then everything heals, and a last command must reach every server in this time. */
+  /** Phase 3: all faults are healed, and a final command must reach every correct server within this time. */
   readonly settleWithinMs?: Milliseconds;
   /**
-   * In that time, too, every request must be answered whose server has not crashed since; and each
-   * client must succeed with a few more.
+   * Also require, within `settleWithinMs`, that every request is answered unless its node has crashed since, and that
+   * each client completes a few final operations.
    */
   readonly mustAnswer?: boolean;
 }
 
-/** What a simulation must know of a protocol to drive clients and aim faults. */
+/** The protocol-specific information that a simulation needs to issue requests, target faults and check liveness. */
 export interface ProtocolView {
-  /** Who leads, as far as the servers that are up know. */
+  /** Returns the leader, given the states of the servers that are up. */
   readonly leader: (states: ReadonlyMap<NodeId, StateCopy>) => NodeId | undefined;
-  /** Whether a server holds this request's effect for good; `appliedAt` is where it was applied, if that was seen. */
+  /**
+   * Whether the request has taken permanent effect on this server. `appliedAt` is the index at which it was applied, if
+   * known.
+   */
   readonly holds: (state: StateCopy, request: unknown, appliedAt: number | undefined) => boolean;
-  /** Whether an applied entry is of this request. */
+  /** Whether an applied entry corresponds to this request. */
   readonly isOf: (entry: unknown, request: unknown) => boolean;
-  /** A request to find out by whether the cluster makes progress. */
+  /** The final request, used to check that the cluster makes progress. */
   readonly lastRequest: unknown;
-  /** The same at clients, each of whom has to succeed with all of these; and whether this is the answer of one that did. */
+  /** The final operations that each client must complete. `isSuccess` recognizes a successful response. */
   readonly lastOperations?: readonly unknown[];
   readonly isSuccess?: (answer: unknown) => boolean;
-  /** Whether what clients send may be doubled on its way, as between servers. */
+  /** Whether the network may duplicate client messages. */
   readonly doublesClients?: boolean;
-  /** One sentence about what keeps a server from holding it. */
+  /** Explains in one sentence why the final request has not taken effect on this server. */
   readonly explainLack: (node: NodeId, states: ReadonlyMap<NodeId, StateCopy>) => string;
-  /** How far a request has come on its way through the cluster; undefined where that can't be told. */
+  /** Describes how far a request has progressed through the cluster, or returns undefined if unknown. */
   readonly whereIs?: (
     request: unknown,
-    servers: readonly Standing<StateCopy>[],
+    servers: readonly ServerSnapshot<StateCopy>[],
     events: readonly TraceEvent[],
   ) => string | undefined;
   readonly liveness: Rule;

@@ -1,6 +1,6 @@
 import type { Message, Milliseconds, NodeId } from '../node/node.ts';
 
-/** Names a message or reply by what made it: the nth (from 0) that the step `cause` sent to `to`. */
+/** Identifies a message or reply as the `nth` (0-based) that step `cause` sent to `to`. */
 export interface ParcelName {
   readonly cause: number;
   readonly to: NodeId;
@@ -8,40 +8,42 @@ export interface ParcelName {
 }
 
 /**
- * One thing that happened to a server, apart from when it happened. Everything that a run leaves
- * to chance ends in these: a message that is never delivered was lost, one that is delivered twice
- * was doubled, and their order is the order of arrival.
+ * One nondeterministic choice in a run. Choices capture all network behaviour: a lost message is never delivered, a
+ * duplicate is delivered twice, and their order is the arrival order.
  */
 export type Choice =
   | { readonly do: 'start'; readonly node: NodeId }
   | ({ readonly do: 'deliver' } & ParcelName)
-  /** Nobody will ever get it; what simulations lose just never arrives. */
+  /** Drops a message explicitly. Simulations don't record this; they just omit the delivery. */
   | ({ readonly do: 'lose' } & ParcelName)
-  /** The patience for an RPC is over: the nth that the step made to that server. */
+  /** Times out the `nth` RPC that step `cause` made to `to`. */
   | ({ readonly do: 'give-up' } & ParcelName)
   | { readonly do: 'fire'; readonly node: NodeId; readonly timer: string }
-  /** The oldest write of this server is on disk. */
+  /** Completes the node's oldest pending write. */
   | { readonly do: 'written'; readonly node: NodeId }
   | { readonly do: 'ask'; readonly node: NodeId; readonly message: unknown }
   | { readonly do: 'inject'; readonly from: NodeId; readonly to: NodeId; readonly message: Message }
-  /** Now, or when that many more effects have left. */
+  /** Crashes the node now, or after it has emitted `afterEffects` more effects. */
   | { readonly do: 'crash'; readonly node: NodeId; readonly afterEffects?: number }
-  /** A crash that was to come after some effects no longer will. */
+  /** Cancels a crash scheduled with `afterEffects`. */
   | { readonly do: 'disarm'; readonly node: NodeId }
   | { readonly do: 'restart'; readonly node: NodeId }
-  /** This server and that one don't hear each other any more; it and all others where none is named. */
+  /** Cuts `node` off from `from` in both directions, or from all servers if `from` is absent. */
   | { readonly do: 'cut'; readonly node: NodeId; readonly from?: NodeId }
-  /** All its links are up again. */
+  /** Restores all of the node's links. */
   | { readonly do: 'heal'; readonly node: NodeId }
-  /** A remark for whoever reads the run. */
+  /** Adds a note to the transcript. */
   | { readonly do: 'note'; readonly text: string };
 
-/** A choice with its place in the run. Ids are unique, ascend, and stay the same when other steps are left out. */
+/** A choice with its id and time. Ids are unique and increasing, and don't change when other steps are removed. */
 export interface ScheduleStep {
   readonly id: number;
   readonly at: Milliseconds;
   readonly choice: Choice;
 }
 
-/** Any part of a schedule is a possible run, in which correct code breaks no rule: that is why a failing run may be shrunk by leaving steps out. */
+/**
+ * The steps of a run. Any subsequence is also a valid run, in which correct code violates no rule, so a failing run can
+ * be shrunk by removing steps.
+ */
 export type Schedule = readonly ScheduleStep[];

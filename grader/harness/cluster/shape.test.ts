@@ -6,7 +6,7 @@ import { runScenario } from './simulation.ts';
 import { openWith } from '../../testing/harness/small-cluster.ts';
 import type { Checker } from '../trace/checker.ts';
 
-/** Relies on the contract's type of a reply, as the real ones may. */
+/** A checker that assumes replies have the contract's type, as real checkers may. */
 const trusting: Checker = {
   id: 'TRUST',
   name: 'Trust',
@@ -19,7 +19,7 @@ const trusting: Checker = {
   },
 };
 
-test('a reply that is not what the contract asks for is the fault of the node code, not of the checkers', async () => {
+test('blames node code when a malformed reply makes a checker throw', async () => {
   const program: NodeProgram<object> = {
     fresh: () => ({ currentTerm: 0, votedFor: null, log: [], snapshot: null }),
     durable: ['currentTerm', 'votedFor', 'log', 'snapshot'],

@@ -18,22 +18,22 @@ function run(scenario: Partial<Scenario>, program: NodeProgram<object> = raftNod
   });
 }
 
-/** What each server was told, in order. */
-function toldTo(node: string, { trace }: Run): string[] {
+/** The kinds of the events that a node handled, in order. */
+function eventsHandledBy(node: string, { trace }: Run): string[] {
   return trace.events.flatMap((event) => (event.kind === 'step' && event.node === node ? [event.event.kind] : []));
 }
 
 describe('a script', () => {
-  test('begins when every server has started: that is the first thing that each hears', async () => {
+  test('begins after every server has handled its start event', async () => {
     const result = await run({
       manualTimers: ['election'],
       script: [{ do: 'timeout', node: 'S1', timer: 'election' }],
     });
-    expect(toldTo('S1', result)).toEqual(['start', 'timer']);
-    expect(toldTo('S3', result)).toEqual(['start']);
+    expect(eventsHandledBy('S1', result)).toEqual(['start', 'timer']);
+    expect(eventsHandledBy('S3', result)).toEqual(['start']);
   });
 
-  test('ends at the first step that breaks its rule', async () => {
+  test('stops at the first failed expectation', async () => {
     const result = await run({
       manualTimers: ['election'],
       script: [
@@ -62,7 +62,7 @@ describe('a script', () => {
     expect(result.trace.events.filter(({ kind }) => kind === 'note')).toHaveLength(1);
   });
 
-  test('aims a fault at whoever leads', async () => {
+  test('can target a fault at the current leader', async () => {
     const result = await run({
       manualTimers: ['election'],
       script: [
@@ -110,14 +110,14 @@ describe('a script', () => {
         ['S3', 'S1'],
       ],
     ],
-  ])('cuts a server off, way %s', async (way, cut) => {
+  ])('isolates a server in direction %s', async (way, cut) => {
     const result = await run({ script: [{ do: 'isolate', node: 'S1', way }] });
     expect(result.trace.events.find(({ kind }) => kind === 'links')).toMatchObject({ cut });
   });
 });
 
 describe('the end of a run', () => {
-  test('cures everything, and then waits until a new command has reached every server', async () => {
+  test('heals all faults and waits for a new command to reach every server', async () => {
     const result = await run({
       script: [
         { do: 'pause', node: 'S1' },
@@ -128,13 +128,13 @@ describe('the end of a run', () => {
       settleWithinMs: 5000,
     });
     expect(result.broken ?? result.error ?? result.ceiling).toBeUndefined();
-    const cures = result.trace.events.flatMap((event) =>
+    const recoveries = result.trace.events.flatMap((event) =>
       event.kind === 'resume' || event.kind === 'restart' ? [`${event.kind} ${event.node}`] : [],
     );
-    expect(cures.sort()).toEqual(['restart S2', 'resume S1']);
+    expect(recoveries.sort()).toEqual(['restart S2', 'resume S1']);
   });
 
-  test('breaks liveness when nobody comes to lead', async () => {
+  test('violates liveness if no leader is elected', async () => {
     const result = await run({ manualTimers: ['election'], settleWithinMs: 1000 });
     expect(result.broken).toMatchObject({
       rule: raftView.liveness,
@@ -145,7 +145,7 @@ describe('the end of a run', () => {
     });
   });
 
-  test('says which event broke a rule, and counts what the nodes handled', async () => {
+  test('reports the violating event and the number of events handled', async () => {
     const result = await run({
       manualTimers: ['election'],
       script: [{ do: 'expect', all: [{ node: 'S1', field: 'role', is: 'leader' }], otherwise: 'no', rule }],

@@ -1,4 +1,4 @@
-import { refuseTooMany } from '../adversary/allowed.ts';
+import { validateAdversaries } from '../adversary/validate-adversaries.ts';
 import { fastDisk } from '../disk/disk.ts';
 import { cutBetween, type FaultAction } from '../faults/faults.ts';
 import { calmNetwork } from '../network/network.ts';
@@ -6,42 +6,45 @@ import type { Milliseconds, NodeId } from '../node/node.ts';
 import type { Checker } from '../trace/checker.ts';
 import type { Link, StateCopy } from '../trace/events.ts';
 import type { Trace } from '../trace/trace.ts';
-import { defaultCeilings, startCluster, type CeilingReached, type Ceilings, type Cluster } from './cluster.ts';
-import { holds, valueAt, type Condition } from './condition.ts';
-import { circumstancesOf, clientsOf, serversOf, type Circumstances, type TimedRequest } from './circumstances.ts';
+import { defaultRunLimits, startCluster, type RunLimitExceeded, type RunLimits, type Cluster } from './cluster.ts';
+import { conditionHolds, valueAt, type Condition } from './condition.ts';
+import { generateRunConditions, clientsOf, serversOf, type RunConditions, type TimedRequest } from './circumstances.ts';
 import { fastMachine, type Fleet, type NodeError } from './fleet.ts';
-import type { OpenNode } from './held-node.ts';
-import { Judge, type Broken } from './judge.ts';
+import type { OpenNode } from './hosted-node.ts';
+import { Judge, type RunViolation } from './judge.ts';
 import type { Schedule } from './schedule.ts';
 import type { ProtocolView, Scenario, ScriptStep } from './scenario.ts';
-import { Settling } from './settling.ts';
+import { LivenessCheck } from './liveness-check.ts';
 
-/** How a run ended. At most one of `broken`, `error` and `ceiling` is set; none for a run without fault. */
+/**
+ * The result of a run. At most one of `broken` (a rule was violated), `error` (node code failed) and `ceiling` (a limit
+ * was exceeded) is set, and none if the run passed.
+ */
 export interface Run {
   readonly seed: number;
   readonly trace: Trace;
-  readonly broken?: Broken;
+  readonly broken?: RunViolation;
   readonly error?: NodeError;
-  readonly ceiling?: CeilingReached;
-  /** Events that nodes handled. */
+  readonly ceiling?: RunLimitExceeded;
+  /** The number of events that nodes handled. */
   readonly handled: number;
   readonly servers: readonly NodeId[];
-  /** What was done to the servers. */
+  /** The steps taken, for replay. */
   readonly schedule: Schedule;
-  /** What it was exposed to; absent where a schedule was played. */
-  readonly circumstances?: Circumstances;
+  /** The network options, faults and requests used. Absent for a replay. */
+  readonly circumstances?: RunConditions;
 }
 
 export function hasFailed({ broken, error, ceiling }: Run): boolean {
   return broken !== undefined || error !== undefined || ceiling !== undefined;
 }
 
-/** A run that is over, as those know it who have seen it. */
+/** Assembles a run's result from its judge and fleet. */
 export function runOf(
   seed: number,
   { trace, broken }: Judge,
   { servers, handled, schedule, error }: Fleet,
-  ceiling: CeilingReached | null = null,
+  ceiling: RunLimitExceeded | null = null,
 ): Run {
   return {
     seed,
@@ -62,16 +65,16 @@ export interface SimulationOptions {
   readonly protocol: ProtocolView;
   readonly checkers: readonly Checker[];
   readonly exchangeStates?: boolean;
-  readonly ceilings?: Ceilings;
-  /** What the run is exposed to, where that is not to be drawn from its seed. */
-  readonly circumstances?: Circumstances;
+  readonly ceilings?: RunLimits;
+  /** Overrides the conditions that would be generated from the seed. */
+  readonly circumstances?: RunConditions;
 }
 
 /** Runs one scenario once, from one seed. */
-export async function runScenario(given: SimulationOptions): Promise<Run> {
-  const { scenario, seed, open, checkers } = given;
-  refuseTooMany(scenario.adversaries ?? {}, serversOf(scenario), scenario.f);
-  const circumstances = given.circumstances ?? circumstancesOf(scenario, seed);
+export async function runScenario(options: SimulationOptions): Promise<Run> {
+  const { scenario, seed, open, checkers } = options;
+  validateAdversaries(scenario.adversaries ?? {}, serversOf(scenario), scenario.f);
+  const circumstances = options.circumstances ?? generateRunConditions(scenario, seed);
   const judge = new Judge(checkers);
   const cluster = await startCluster({
     seed,
@@ -85,24 +88,24 @@ export async function runScenario(given: SimulationOptions): Promise<Run> {
     disk: { ...fastDisk, ...scenario.disk },
     machine: { ...fastMachine, ...scenario.machine },
     manualTimers: scenario.manualTimers ?? [],
-    doublesClients: given.protocol.doublesClients ?? false,
-    exchangeStates: given.exchangeStates ?? false,
-    ceilings: given.ceilings ?? defaultCeilings,
+    doublesClients: options.protocol.doublesClients ?? false,
+    exchangeStates: options.exchangeStates ?? false,
+    ceilings: options.ceilings ?? defaultRunLimits,
     onEvent: (event) => judge.onEvent(event),
   });
-  const run = await new Simulation({ ...given, circumstances }, cluster, judge).run();
+  const run = await new Simulation({ ...options, circumstances }, cluster, judge).run();
   cluster.fleet.close();
   return { ...run, circumstances };
 }
 
 class Simulation {
-  readonly #options: SimulationOptions & { readonly circumstances: Circumstances };
+  readonly #options: SimulationOptions & { readonly circumstances: RunConditions };
   readonly #cluster: Cluster;
   readonly #judge: Judge;
   readonly #servers: readonly NodeId[];
-  #asked = 0;
+  #requestCount = 0;
 
-  constructor(options: SimulationOptions & { readonly circumstances: Circumstances }, cluster: Cluster, judge: Judge) {
+  constructor(options: SimulationOptions & { readonly circumstances: RunConditions }, cluster: Cluster, judge: Judge) {
     this.#options = options;
     this.#cluster = cluster;
     this.#judge = judge;
@@ -111,14 +114,15 @@ class Simulation {
 
   async run(): Promise<Run> {
     const { scenario, seed } = this.#options;
-    // The first thing that a server hears is that it has started.
+    // Deliver the start events before the script begins.
     await this.#cluster.run(0);
     for (const step of scenario.script ?? []) {
       if (this.#isOver()) break;
       await this.#perform(step);
     }
     if (scenario.faults) await this.#runFaults(scenario.faults.forMs);
-    if (scenario.settleWithinMs !== undefined && !this.#isOver()) await this.#settle(scenario.settleWithinMs);
+    if (scenario.settleWithinMs !== undefined && !this.#isOver())
+      await this.#healAndCheckLiveness(scenario.settleWithinMs);
     return runOf(seed, this.#judge, this.#cluster.fleet, this.#cluster.ceiling);
   }
 
@@ -158,24 +162,24 @@ class Simulation {
       case 'note':
         return cluster.fleet.note(step.text);
       default:
-        this.#strike(step);
+        this.#injectFault(step);
         return cluster.run(cluster.time);
     }
   }
 
   async #until(step: Extract<ScriptStep, { do: 'until' }>): Promise<void> {
-    const isReached = (): boolean => step.all.every((condition) => holds(condition, this.#stateOf(condition)));
+    const isReached = (): boolean => step.all.every((condition) => conditionHolds(condition, this.#stateOf(condition)));
     await this.#cluster.run(this.#cluster.time + step.withinMs, isReached);
     if (!this.#isOver() && !isReached()) this.#expect({ ...step, do: 'expect' });
   }
 
   #expect(step: Extract<ScriptStep, { do: 'expect' }>): void {
-    const failed = step.all.find((condition) => !holds(condition, this.#stateOf(condition)));
+    const failed = step.all.find((condition) => !conditionHolds(condition, this.#stateOf(condition)));
     if (!failed) return;
     this.#judge.miss(step.rule, {
       summary: step.otherwise,
       got: `${failed.node} ${failed.field} = ${JSON.stringify(valueAt(this.#stateOf(failed), failed.field))}`,
-      expected: describe(failed),
+      expected: describeCondition(failed),
       nodes: [failed.node],
     });
   }
@@ -186,17 +190,17 @@ class Simulation {
 
   // Faults.
 
-  /** Who a target stands for at this moment. */
+  /** Resolves a fault target, such as `leader`, to node ids. */
   #resolve(target: string): readonly NodeId[] {
     const { nodes } = this.#cluster.fleet;
     if (target === 'leader') return [this.#options.protocol.leader(this.#cluster.fleet.states()) ?? 'S1'];
-    // A crash that was to come after some effects may not have come yet; it no longer will.
+    // Include nodes that are up, because a restart also cancels a crash scheduled with `afterEffects`.
     if (target === 'crashed') return [...nodes.keys()];
     if (target === 'paused') return this.#servers.filter((id) => nodes.get(id)?.isPaused);
     return [target];
   }
 
-  #strike(action: FaultAction): void {
+  #injectFault(action: FaultAction): void {
     switch (action.do) {
       case 'cut':
         return this.#cluster.cut(action.links);
@@ -209,30 +213,34 @@ class Simulation {
     }
   }
 
-  #isolate(node: NodeId, way: 'both' | 'in' | 'out'): void {
+  #isolate(node: NodeId, direction: 'both' | 'in' | 'out'): void {
     const others = this.#servers.filter((id) => id !== node);
-    const out: Link[] = way === 'in' ? [] : others.map((to) => [node, to] as const);
-    const into: Link[] = way === 'out' ? [] : others.map((from) => [from, node] as const);
-    this.#cluster.cut([...out, ...into]);
+    const outgoing: Link[] = direction === 'in' ? [] : others.map((to) => [node, to] as const);
+    const incoming: Link[] = direction === 'out' ? [] : others.map((from) => [from, node] as const);
+    this.#cluster.cut([...outgoing, ...incoming]);
   }
 
   async #runFaults(forMs: Milliseconds): Promise<void> {
     const { circumstances } = this.#options;
     const cluster = this.#cluster;
     const from = cluster.time;
-    for (const { atMs, action } of circumstances.faults) cluster.at(from + atMs, () => this.#strike(action));
-    for (const request of circumstances.requests) cluster.at(from + request.atMs, () => this.#ask(request));
+    for (const { atMs, action } of circumstances.faults) cluster.at(from + atMs, () => this.#injectFault(action));
+    for (const request of circumstances.requests) cluster.at(from + request.atMs, () => this.#submitRequest(request));
     await cluster.run(from + forMs);
   }
 
-  /** The end: no more faults, and progress is due. */
-  async #settle(withinMs: Milliseconds): Promise<void> {
-    const cures: FaultAction[] = [{ do: 'heal' }, { do: 'resume', node: 'paused' }, { do: 'restart', node: 'crashed' }];
-    for (const action of cures) this.#strike(action);
+  /** Heals all faults and checks liveness. */
+  async #healAndCheckLiveness(withinMs: Milliseconds): Promise<void> {
+    const recoveries: FaultAction[] = [
+      { do: 'heal' },
+      { do: 'resume', node: 'paused' },
+      { do: 'restart', node: 'crashed' },
+    ];
+    for (const action of recoveries) this.#injectFault(action);
     for (const node of this.#servers)
-      for (const kind of ['slow-disk', 'slow-machine'] as const) this.#strike({ do: kind, node, byMs: 0 });
+      for (const kind of ['slow-disk', 'slow-machine'] as const) this.#injectFault({ do: kind, node, byMs: 0 });
     const { protocol, scenario } = this.#options;
-    await new Settling({
+    await new LivenessCheck({
       protocol,
       cluster: this.#cluster,
       judge: this.#judge,
@@ -242,16 +250,16 @@ class Simulation {
     }).run();
   }
 
-  /** Asks a client that has nothing to do, or else whoever leads. */
-  #ask({ client }: TimedRequest): void {
+  /** Submits the next workload request to its client, or to the leader if it has none. */
+  #submitRequest({ client }: TimedRequest): void {
     const { scenario, protocol } = this.#options;
-    const command = scenario.workload?.command(++this.#asked);
+    const command = scenario.workload?.command(++this.#requestCount);
     const node = client ?? protocol.leader(this.#cluster.fleet.states());
     if (node !== undefined) this.#cluster.fleet.ask(node, command);
   }
 }
 
-function describe({ node, field, ...bounds }: Condition): string {
+function describeCondition({ node, field, ...bounds }: Condition): string {
   const parts: string[] = [];
   if ('is' in bounds) parts.push(`= ${JSON.stringify(bounds.is)}`);
   if (bounds.atLeast !== undefined) parts.push(`>= ${bounds.atLeast}`);

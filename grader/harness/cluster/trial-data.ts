@@ -1,33 +1,39 @@
 import type { SourceLocation } from './fault.ts';
 
-/** Who answers in one life of a node. */
+/**
+ * A trial reruns a failure with some calls altered, to locate the bug. These are its settings for one incarnation of a
+ * node.
+ */
 export interface Trial {
-  /** The functions that are the learner's own; all unless given. */
+  /** The functions that use the learner's implementation; the rest use the reference. Defaults to all. */
   readonly own?: readonly string[];
-  /** One call that the reference answers in any case, by its number from 0 among all that the life makes. */
+  /** One call to delegate to the reference regardless of `own`, by its 0-based number in the incarnation. */
   readonly call?: number;
-  /** One call that is the learner's, and of which all is noted. */
+  /** The number of one call to the learner's code whose actions are recorded. */
   readonly watched?: number;
-  /** A function, or one call, that goes on at once where it waits for a write. What it sends still waits. */
+  /**
+   * A function name or call number for which `ctx.persist()` resolves immediately. Its messages still wait for the
+   * write.
+   */
   readonly hurried?: string | number;
 }
 
 /** A call of a function under test. */
-export interface NotedCall {
+export interface RecordedCall {
   readonly function: string;
-  /** The reference has no such function, so it answers no call of it. */
+  /** Set if the reference has no such function, so the call can't be delegated. */
   readonly isOwn?: true;
-  /** It answered with a promise. */
+  /** Set if the call returned a promise. */
   readonly mayWait?: true;
-  /** Where somebody debugs: before which call of all a debugger would have to stop to see it. */
+  /** The process-wide call number, for setting a breakpoint. Only set when debugging. */
   readonly number?: number;
 }
 
-/** One of the things that a call did, or that others did while it waited. */
-export type Doing =
-  /** A field of the state has another value; by others, where it is `meanwhile`. */
+/** An action of the recorded call, or a state change made while it waited. */
+export type CallAction =
+  /** A state field was changed by the call (`change`) or by another handler (`meanwhile`). */
   | { readonly kind: 'change' | 'meanwhile'; readonly field: string; readonly value: unknown }
-  /** Something was asked of the context there, such as `sends S2 accept`. */
+  /** A persist (`write`) or another effect (`leave`). `says` describes it, such as `sends S2 accept`. */
   | { readonly kind: 'write' | 'leave'; readonly says: string; readonly at?: SourceLocation }
-  /** It waits, and others have their turn. */
+  /** The call was suspended, so other handlers could run. */
   | { readonly kind: 'wait' };

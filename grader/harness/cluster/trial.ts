@@ -1,115 +1,118 @@
 import type { Context } from '../node/node.ts';
-import { withInstead } from '../node/with-instead.ts';
+import { withOverrides } from '../node/with-overrides.ts';
 import { numberOfNextCall } from './calls.ts';
-import type { Diary } from './diary.ts';
-import { exchangeFunctions, type Callable, type Module } from './exchange.ts';
+import type { CallRecorder } from './call-recorder.ts';
+import { wrapModuleFunctions, type Callable, type Module } from './exchange.ts';
 import { NodeContext } from './node-context.ts';
-import type { NotedCall, Trial } from './trial-data.ts';
+import type { RecordedCall, Trial } from './trial-data.ts';
 
 /**
- * A failing run is played again and again while the reference answers some of the calls in the place of the code under test: where
- * that puts it right, those calls are at fault. This is the side that holds the code; `suite/cause` says which calls are tried.
+ * Fault localization by trials: a failing run is replayed with some calls delegated to the reference. If the run then
+ * passes, those calls are at fault. This file intercepts the calls; the suite chooses which to delegate.
  */
 
-/** The calls that one life makes. */
+/** Counts, records and routes the calls of one incarnation during a trial. */
 export class TrialCalls {
   readonly #trial: Trial;
-  readonly #diary: Diary | undefined;
-  /** The context that a hurried one stands for: a function that is called with it isn't hurried too. */
-  readonly #unhurried = new Map<unknown, Context>();
-  #made = 0;
-  /** Those since they were last taken, in order. */
-  #calls: NotedCall[] = [];
+  readonly #recorder: CallRecorder | undefined;
+  /** Maps each context with an instant `persist` to its original, so that nested calls don't inherit the change. */
+  readonly #originalContexts = new Map<unknown, Context>();
+  #callCount = 0;
+  /** Calls since the last `take`, in order. */
+  #calls: RecordedCall[] = [];
 
-  constructor(trial: Trial, diary?: Diary) {
+  constructor(trial: Trial, recorder?: CallRecorder) {
     this.#trial = trial;
-    this.#diary = diary;
+    this.#recorder = recorder;
   }
 
-  /** Counts a call, and says whether the reference answers it. */
+  /** Counts a call and returns whether to delegate it to the reference. */
   isForReference(name: string): boolean {
     const number = numberOfNextCall();
     this.#calls.push({ function: name, ...(number !== undefined && { number }) });
     const { own, call } = this.#trial;
-    return call === this.#made++ || (own !== undefined && !own.includes(name));
+    return call === this.#callCount++ || (own !== undefined && !own.includes(name));
   }
 
-  /** A call that nobody else can answer. */
-  noteOwn(name: string): void {
+  /** Records a call to a function that the reference lacks. */
+  recordExtraHandler(name: string): void {
     this.#calls.push({ function: name, isOwn: true });
   }
 
-  /** Makes the call that was counted last. */
-  make(call: (args: unknown[]) => unknown, args: readonly unknown[]): unknown {
+  /** Performs the most recently counted call with the learner's code. */
+  invoke(call: (args: unknown[]) => unknown, args: readonly unknown[]): unknown {
     const at = this.#calls.length - 1;
-    const noted = this.#calls[at] as NotedCall;
-    const isHurried = this.#trial.hurried === noted.function || this.#trial.hurried === this.#made - 1;
-    const given = args
-      .map((arg) => this.#unhurried.get(arg) ?? arg)
-      .map((arg) => (isHurried && arg instanceof NodeContext ? this.#hurry(arg) : arg));
-    const result = this.#watch(() => call(given));
-    if (result instanceof Promise) this.#calls[at] = { ...noted, mayWait: true };
+    const recorded = this.#calls[at] as RecordedCall;
+    const skipsWait = this.#trial.hurried === recorded.function || this.#trial.hurried === this.#callCount - 1;
+    const callArgs = args
+      .map((arg) => this.#originalContexts.get(arg) ?? arg)
+      .map((arg) => (skipsWait && arg instanceof NodeContext ? this.#withInstantPersist(arg) : arg));
+    const result = this.#recordIfSelected(() => call(callArgs));
+    if (result instanceof Promise) this.#calls[at] = { ...recorded, mayWait: true };
     return result;
   }
 
-  #hurry(ctx: Context): Context {
-    const hurried = withInstead(ctx, { persist: () => Promise.resolve(void ctx.persist()) });
-    this.#unhurried.set(hurried, ctx);
-    return hurried;
+  #withInstantPersist(ctx: Context): Context {
+    const instant = withOverrides(ctx, { persist: () => Promise.resolve(void ctx.persist()) });
+    this.#originalContexts.set(instant, ctx);
+    return instant;
   }
 
-  /** Notes what the call does if it is the watched one. */
-  #watch(call: () => unknown): unknown {
-    const diary = this.#diary;
-    if (!diary || this.#made - 1 !== this.#trial.watched) return call();
-    diary.begin();
-    const end = (): void => diary.end();
+  /** Runs the call, recording its actions if the trial selects it. */
+  #recordIfSelected(call: () => unknown): unknown {
+    const recorder = this.#recorder;
+    if (!recorder || this.#callCount - 1 !== this.#trial.watched) return call();
+    recorder.begin();
+    const end = (): void => recorder.end();
     const result = call();
     if (result instanceof Promise) result.then(end, end);
     else end();
     return result;
   }
 
-  take(): readonly NotedCall[] {
+  take(): readonly RecordedCall[] {
     const calls = this.#calls;
     this.#calls = [];
     return calls;
   }
 }
 
-/** Of the node whose step is in hand: one ends before another begins. */
-let inHand: TrialCalls | undefined;
+/** The calls of the node that is currently stepping. Steps never overlap. */
+let activeCalls: TrialCalls | undefined;
 
-export function takeInHand(calls: TrialCalls | undefined): void {
-  inHand = calls;
+export function setActiveTrialCalls(calls: TrialCalls | undefined): void {
+  activeCalls = calls;
 }
 
-/** Handlers that a submission may have, and the reference needn't. Helpers have other names: they are part of whoever calls them. */
+/**
+ * Matches optional handlers, which the reference may lack. Other extra functions are helpers and count as part of their
+ * caller.
+ */
 const HANDLER = /^on[A-Z]/;
 
-function notedOwn(yours: Callable, name: string): Callable {
+function wrapExtraHandler(original: Callable, name: string): Callable {
   return function (this: unknown, ...args: unknown[]): unknown {
-    inHand?.noteOwn(name);
-    return yours.apply(this, args);
+    activeCalls?.recordExtraHandler(name);
+    return original.apply(this, args);
   };
 }
 
-/** The module under test, with the reference behind each of its functions. */
+/** Wraps the module's functions so that the active trial can delegate calls to the reference. */
 export function trialModule(module: Module, reference: Module): Module {
-  return exchangeFunctions(module, (yours, name) => {
-    const { owner, answer } = functionIn(reference, name);
-    if (!answer) return HANDLER.test(name) ? notedOwn(yours, name) : yours;
+  return wrapModuleFunctions(module, (original, name) => {
+    const { owner, answer } = findFunction(reference, name);
+    if (!answer) return HANDLER.test(name) ? wrapExtraHandler(original, name) : original;
     return function (this: unknown, ...args: unknown[]): unknown {
-      const calls = inHand;
-      if (!calls) return yours.apply(this, args);
+      const calls = activeCalls;
+      if (!calls) return original.apply(this, args);
       return calls.isForReference(name)
         ? answer.apply(owner, args)
-        : calls.make((given) => yours.apply(this, given), args);
+        : calls.invoke((callArgs) => original.apply(this, callArgs), args);
     };
   });
 }
 
-function functionIn(module: Module, path: string): { readonly owner?: unknown; readonly answer?: Callable } {
+function findFunction(module: Module, path: string): { readonly owner?: unknown; readonly answer?: Callable } {
   const [first = '', method] = path.split('.');
   const owner = method === undefined ? undefined : module[first];
   const answer = method === undefined ? module[first] : (owner as Module | undefined)?.[method];

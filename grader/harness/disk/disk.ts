@@ -1,7 +1,7 @@
-import { Pace } from '../kernel/pace.ts';
+import { LatencyModel } from '../kernel/latency-model.ts';
 import type { Random } from '../kernel/random.ts';
 
-/** How long a write takes until it is safe, in virtual milliseconds. */
+/** How long a write takes to become durable, in virtual milliseconds. */
 export interface DiskOptions {
   readonly writeMsMin: number;
   readonly writeMsMax: number;
@@ -12,15 +12,15 @@ export const fastDisk: DiskOptions = { writeMsMin: 0, writeMsMax: 2 };
 export const instantDisk: DiskOptions = { writeMsMin: 0, writeMsMax: 0 };
 
 /**
- * One server's disk: a single record, replaced as a whole. A write that was begun but not
- * finished is lost in a crash; what was there before stays.
+ * A simulated disk holding one record that is replaced atomically. A crash loses an unfinished write and preserves the
+ * previous contents.
  */
 export class Disk<Contents> {
-  readonly pace: Pace;
+  readonly pace: LatencyModel;
   #contents: Contents;
 
   constructor(contents: Contents, { writeMsMin, writeMsMax }: DiskOptions, random: Random) {
-    this.pace = new Pace(writeMsMin, writeMsMax, random);
+    this.pace = new LatencyModel(writeMsMin, writeMsMax, random);
     this.#contents = contents;
   }
 

@@ -1,15 +1,15 @@
-import { holds } from '../cluster/condition.ts';
-import type { OpenNode } from '../cluster/held-node.ts';
+import { conditionHolds } from '../cluster/condition.ts';
+import type { OpenNode } from '../cluster/hosted-node.ts';
 import type { Schedule } from '../cluster/schedule.ts';
 import type { Checker } from '../trace/checker.ts';
 import { Cells, type Edge } from './cells.ts';
-import { Kinds } from './kinds.ts';
-import { Ledger } from './ledger.ts';
+import { StateEquivalence } from './state-equivalence.ts';
+import { BudgetTracker } from './budget-tracker.ts';
 import type { Move } from './local-state.ts';
-import { Locals } from './locals.ts';
-import { Memories, type BrokenRule } from './memories.ts';
-import { withLies, type Goal, type Model } from './model.ts';
-import { enlarged, RowSet } from './row-set.ts';
+import { LocalStateGraph } from './local-state-graph.ts';
+import { CheckerMemories, type BrokenRule } from './checker-memories.ts';
+import { withForgedMessages, type Goal, type Model } from './model.ts';
+import { doubleCapacity, RowSet } from './row-set.ts';
 import { scheduleOf } from './schedule-of.ts';
 import { setUp } from './set-up.ts';
 
@@ -17,142 +17,146 @@ export interface ExploreOptions {
   readonly model: Model;
   readonly checkers: readonly Checker[];
   readonly open: OpenNode;
-  /** How many nodes' steps are best under way at once: 1 where the code is in this realm. */
+  /** How many node steps to run concurrently. Use 1 if the code runs in this realm. */
   readonly atOnce?: number;
-  /** Called now and then with the number of states found so far. */
+  /** Called periodically with the number of states found so far. */
   readonly onProgress?: (states: number) => void;
-  /** From so many states on it is worth finding out which of them can be told apart. */
+  /** The state count at which the search restarts with equivalent states merged. */
   readonly joinFrom?: number;
 }
 
-const JOIN_FROM = 20_000;
+const DEFAULT_MERGE_THRESHOLD = 20_000;
 
-/** A shortest way to a broken rule, or to code that fails. */
+/** A shortest path to a rule violation or a failure in node code. */
 export interface Counterexample {
   readonly schedule: Schedule;
-  /** The rule; absent where the code threw, kept itself busy for ever, or left a state that no checker can read. */
+  /** Absent if the code threw, livelocked, or produced data that made a checker throw. */
   readonly broken?: BrokenRule;
   readonly move: Move;
 }
 
 export interface Exploration {
   /**
-   * `complete`: every state within the model was found, and none breaks a rule. `cut`: the bound on
-   * states or on runs of the code was reached, and none of the states found breaks one.
+   * `complete`: all states were visited without a violation. `cut`: the limit on states or code runs was reached
+   * without a violation.
    */
   readonly verdict: 'complete' | 'cut' | 'violated';
   readonly states: number;
-  /** Most things that happen one after the other on a shortest way to a state. */
+  /** The depth that the breadth-first search reached. */
   readonly depth: number;
   readonly found?: Counterexample;
-  /** The first goal that no state reaches, once all have been found. */
+  /** The first unreachable goal. Only set if the search is complete. */
   readonly missed?: Goal;
-  /** Everything that a server did in some state, each once. */
+  /** Every distinct local transition that was taken. */
   readonly moves: readonly Move[];
-  /** The servers' states, and what follows from what. */
-  readonly locals: Locals;
+  /** The nodes' local states and transitions. */
+  readonly locals: LocalStateGraph;
   readonly unborn: readonly number[];
 }
 
 /**
- * Tries everything that a model allows, in every order, breadth first: so what it finds first is
- * a shortest way to break a rule. Servers that could stand for each other are told apart: the tasks' models are small enough as they are.
+ * Model-checks node code by trying everything that the model allows in every order. The search is breadth-first, so the
+ * first counterexample is a shortest one. There is no symmetry reduction, because the tasks' models are small enough
+ * without it.
  */
 export async function explore(options: ExploreOptions): Promise<Exploration> {
-  const { checkers, open, atOnce = 1, joinFrom = JOIN_FROM } = options;
-  const model = withSleepers(withLies(options.model));
-  const locals = new Locals(model, open, atOnce);
-  if (!mayJoin(model, checkers)) return new Explorer({ ...options, model }, locals, null).run();
-  const small = await new Explorer(
+  const { checkers, open, atOnce = 1, joinFrom = DEFAULT_MERGE_THRESHOLD } = options;
+  const model = withSleepTimers(withForgedMessages(options.model));
+  const locals = new LocalStateGraph(model, open, atOnce);
+  if (!canMergeStates(model, checkers)) return new Explorer({ ...options, model }, locals, null).run();
+  const unmerged = await new Explorer(
     { ...options, model: { ...model, statesMax: Math.min(model.statesMax, joinFrom) } },
     locals,
     null,
   ).run();
-  if (small.verdict !== 'cut' || small.states < joinFrom) return small;
-  return new Explorer({ ...options, model }, locals, await kindsOf(model, locals)).run();
+  if (unmerged.verdict !== 'cut' || unmerged.states < joinFrom) return unmerged;
+  return new Explorer({ ...options, model }, locals, await computeEquivalence(model, locals)).run();
 }
 
-/** Where all rules read effects alone, states of the whole that no rule can tell apart may count as one. */
-function mayJoin({ network }: Model, checkers: readonly Checker[]): boolean {
+/** Merging equivalent states requires a reordering network and checkers that read only effects. */
+function canMergeStates({ network }: Model, checkers: readonly Checker[]): boolean {
   return network === 'reordering' && checkers.length > 0 && checkers.every(({ ofEffects }) => ofEffects);
 }
 
-async function kindsOf(model: Model, locals: Locals): Promise<Kinds | null> {
-  const cells = new Cells(model, locals, new Ledger(), null);
+async function computeEquivalence(model: Model, locals: LocalStateGraph): Promise<StateEquivalence | null> {
+  const cells = new Cells(model, locals, new BudgetTracker(), null);
   const { runs } = locals;
   const start = await setUp(model, locals);
-  const kinds = await Kinds.find({
+  const equivalence = await StateEquivalence.compute({
     locals,
     start: start.locals,
     underWay: start.underWay,
-    chancesIn: (local) => cells.ownChances(local),
+    spontaneousIn: (local) => cells.spontaneousIn(local),
     crashesIn: (local) => cells.crashesIn(local),
-    markOf: (local) => (model.goals ?? []).map((goal) => (isAt(goal, local, locals) ? 'x' : '-')).join(''),
+    labelOf: (local) => (model.goals ?? []).map((goal) => (satisfiesGoal(goal, local, locals) ? 'x' : '-')).join(''),
   });
-  // What was run to no avail is known all the same, and costs the exploration nothing.
+  // The analysis doesn't count against the exploration's run limit.
   locals.runs = runs;
-  return kinds;
+  return equivalence;
 }
 
-function isAt({ node, when }: Goal, local: number, { nodes, states }: Locals): boolean {
-  const { place, isUp, state } = states.item(local);
-  return isUp && nodes[place] === node && when.every((one) => holds(one, state));
+function satisfiesGoal({ node, when }: Goal, local: number, { nodes, states }: LocalStateGraph): boolean {
+  const { nodeIndex, isUp, state } = states.item(local);
+  return isUp && nodes[nodeIndex] === node && when.every((one) => conditionHolds(one, state));
 }
 
-/** A state of the whole is a row of numbers: a cell for each node, and then these columns. */
+/** A global state is a row of integers: one cell id per node, followed by these columns. */
 const QUEUE = 0;
 const MEMORY = 1;
-const LEDGER = 2;
+const BUDGET_USAGE = 2;
 const COLUMNS = 3;
 
-/** Unless a model says otherwise. */
+/** The default for `Model.runsMax`. */
 const RUNS_MAX = 20_000;
 
-/** A sign of life after so many states, or runs of the node's code. */
-const STATES_EVERY = 10_000;
-const RUNS_EVERY = 1000;
+/** Progress reporting intervals, in states and in runs of node code. */
+const STATES_PER_REPORT = 10_000;
+const RUNS_PER_REPORT = 1000;
 
-/** So many sleepers at a server at once are woken. */
-const SLEEPERS_MAX = 4;
+/** How many concurrent sleeps per node can be woken. */
+const MAX_CONCURRENT_SLEEPS = 4;
 
-/** Whoever sleeps may wake at any moment, unless the model says how often. */
-function withSleepers(model: Model): Model {
+/** Lets `ctx.after()` timers fire at any time, unless the model already lists them. */
+function withSleepTimers(model: Model): Model {
   const named = model.may.flatMap((one) => (one.do === 'fire' ? [one.timer] : []));
-  const wake = Array.from({ length: SLEEPERS_MAX }, (_, n) => ({ do: 'fire', timer: `after ${n + 1}` }) as const);
+  const wake = Array.from(
+    { length: MAX_CONCURRENT_SLEEPS },
+    (_, n) => ({ do: 'fire', timer: `after ${n + 1}` }) as const,
+  );
   return { ...model, may: [...model.may, ...wake.filter(({ timer }) => !named.includes(timer))] };
 }
 
 class Explorer {
   readonly #options: ExploreOptions;
-  readonly #locals: Locals;
-  readonly #ledger = new Ledger();
+  readonly #locals: LocalStateGraph;
+  readonly #budgets = new BudgetTracker();
   readonly #cells: Cells;
-  readonly #memories: Memories;
-  readonly #nodes: number;
+  readonly #memories: CheckerMemories;
+  readonly #nodeCount: number;
   readonly #isOrdered: boolean;
   readonly #rows: RowSet;
-  /** For each row, the row that it was found from, and the move that led there; -1 for a lost message. */
+  /** For each row, its parent row and the move that led to it. The move is -1 for a dropped message. */
   #parents = new Int32Array(1024);
   #moves = new Int32Array(1024);
   readonly #row: Int32Array;
   readonly #next: Int32Array;
-  /** The moves that lead from some state to another. */
+  /** Whether each move was taken from some global state. */
   readonly #taken: boolean[] = [];
-  #past: readonly number[] = [];
-  #unborn: readonly number[] = [];
+  #setupMoves: readonly number[] = [];
+  #unstarted: readonly number[] = [];
   /** The nodes' states after the setup. */
-  #from: readonly number[] = [];
-  #found: Counterexample | undefined;
+  #startLocals: readonly number[] = [];
+  #counterexample: Counterexample | undefined;
 
-  constructor(options: ExploreOptions, locals: Locals, kinds: Kinds | null) {
+  constructor(options: ExploreOptions, locals: LocalStateGraph, equivalence: StateEquivalence | null) {
     const { checkers, model } = options;
     this.#options = options;
     this.#locals = locals;
-    this.#cells = new Cells(model, locals, this.#ledger, kinds);
-    this.#memories = new Memories(checkers, this.#locals.moves);
-    this.#nodes = this.#locals.nodes.length;
+    this.#cells = new Cells(model, locals, this.#budgets, equivalence);
+    this.#memories = new CheckerMemories(checkers, this.#locals.moves);
+    this.#nodeCount = this.#locals.nodes.length;
     this.#isOrdered = model.network === 'immediate';
-    const width = this.#nodes + COLUMNS;
+    const width = this.#nodeCount + COLUMNS;
     this.#rows = new RowSet(width);
     this.#row = new Int32Array(width);
     this.#next = new Int32Array(width);
@@ -178,23 +182,23 @@ class Explorer {
       depth,
       moves: this.#locals.moves.filter((_, move) => this.#taken[move]),
       locals: this.#locals,
-      unborn: this.#unborn,
-      ...(this.#found && { found: this.#found }),
+      unborn: this.#unstarted,
+      ...(this.#counterexample && { found: this.#counterexample }),
       ...(missed && { missed }),
     };
   }
 
-  /** Whatever state a node was seen in is part of some state of the whole. */
+  /** A goal concerns one node, so it is enough to check the local states that were visited. */
   #isReached(goal: Goal): boolean {
     const { moves } = this.#locals;
     return (
-      this.#from.some((local) => isAt(goal, local, this.#locals)) ||
-      moves.some(({ to }, move) => this.#taken[move] && isAt(goal, to, this.#locals))
+      this.#startLocals.some((local) => satisfiesGoal(goal, local, this.#locals)) ||
+      moves.some(({ to }, move) => this.#taken[move] && satisfiesGoal(goal, to, this.#locals))
     );
   }
 
   #hasFailed(): boolean {
-    return this.#found !== undefined;
+    return this.#counterexample !== undefined;
   }
 
   #isFull(): boolean {
@@ -204,27 +208,28 @@ class Explorer {
   async #begin(): Promise<void> {
     const { model } = this.#options;
     const start = await setUp(model, this.#locals);
-    this.#unborn = start.unborn;
-    this.#from = start.locals;
-    const nodes = this.#nodes;
+    this.#unstarted = start.unborn;
+    this.#startLocals = start.locals;
+    const nodes = this.#nodeCount;
     const row = this.#next;
-    for (const [place, local] of start.locals.entries()) row[place] = this.#cells.cellOf(local, this.#cells.noInbox);
+    for (const [nodeIndex, local] of start.locals.entries())
+      row[nodeIndex] = this.#cells.cellOf(local, this.#cells.noInbox);
     row[nodes + QUEUE] = this.#cells.noQueue;
-    row[nodes + LEDGER] = this.#ledger.start;
+    row[nodes + BUDGET_USAGE] = this.#budgets.start;
     this.#post(start.underWay);
     let memory = this.#memories.begin(start.begin);
     for (const [i, move] of start.moves.entries()) {
-      this.#past = start.moves.slice(0, i);
+      this.#setupMoves = start.moves.slice(0, i);
       this.#taken[move] = true;
       memory = this.#memories.after(memory, move);
       if (memory < 0) return this.#report(-1, move, memory);
     }
     row[nodes + MEMORY] = memory;
-    this.#past = start.moves;
+    this.#setupMoves = start.moves;
     this.#add(-1, -1);
   }
 
-  /** Runs the node's code for all that can happen next and has not been run. False where that is too much. */
+  /** Runs node code for all uncached transitions out of these rows. Returns false if the run limit is reached. */
   async #prepare(from: number, to: number): Promise<boolean> {
     const { runsMax = RUNS_MAX } = this.#options.model;
     const wanted = new Map<string, readonly [number, number]>();
@@ -232,22 +237,22 @@ class Explorer {
     const row = this.#row;
     for (let index = from; index < to; index++) {
       this.#rows.read(index, row);
-      const queue = row[this.#nodes + QUEUE] as number;
+      const queue = row[this.#nodeCount + QUEUE] as number;
       if (queue !== cells.noQueue) {
         const parcel = cells.head(queue);
-        for (const pair of cells.missingDelivery(row[cells.placeFor(parcel)] as number, parcel))
+        for (const pair of cells.missingDelivery(row[cells.recipientOf(parcel)] as number, parcel))
           wanted.set(pair.join(), pair);
       } else {
-        for (let place = 0; place < this.#nodes; place++) {
-          for (const pair of cells.missing(row[place] as number)) wanted.set(pair.join(), pair);
+        for (let nodeIndex = 0; nodeIndex < this.#nodeCount; nodeIndex++) {
+          for (const pair of cells.missingRuns(row[nodeIndex] as number)) wanted.set(pair.join(), pair);
         }
       }
     }
     const pairs = [...wanted.values()];
-    for (let done = 0; done < pairs.length; done += RUNS_EVERY) {
+    for (let done = 0; done < pairs.length; done += RUNS_PER_REPORT) {
       if (this.#locals.runs >= runsMax) return false;
       this.#options.onProgress?.(this.#rows.size);
-      await this.#locals.run(pairs.slice(done, done + RUNS_EVERY));
+      await this.#locals.run(pairs.slice(done, done + RUNS_PER_REPORT));
     }
     return true;
   }
@@ -256,62 +261,62 @@ class Explorer {
     const cells = this.#cells;
     const row = this.#row;
     for (let index = from; index < to && !this.#isFull(); index++) {
-      if (index % STATES_EVERY === 0) this.#options.onProgress?.(this.#rows.size);
+      if (index % STATES_PER_REPORT === 0) this.#options.onProgress?.(this.#rows.size);
       this.#rows.read(index, row);
-      const queue = row[this.#nodes + QUEUE] as number;
+      const queue = row[this.#nodeCount + QUEUE] as number;
       if (queue !== cells.noQueue) this.#deliverOldest(index, queue);
       else
-        for (let place = 0; place < this.#nodes; place++)
-          this.#follow(index, place, cells.edges(row[place] as number), queue);
+        for (let nodeIndex = 0; nodeIndex < this.#nodeCount; nodeIndex++)
+          this.#follow(index, nodeIndex, cells.edges(row[nodeIndex] as number), queue);
       if (this.#hasFailed()) return;
     }
   }
 
-  /** The oldest message arrives, or it is lost. */
+  /** Explores both delivering and dropping the oldest message. */
   #deliverOldest(index: number, queue: number): void {
     const cells = this.#cells;
     const parcel = cells.head(queue);
-    const place = cells.placeFor(parcel);
+    const nodeIndex = cells.recipientOf(parcel);
     const rest = cells.rest(queue);
-    this.#follow(index, place, cells.delivery(this.#row[place] as number, parcel), rest);
+    this.#follow(index, nodeIndex, cells.delivery(this.#row[nodeIndex] as number, parcel), rest);
     this.#next.set(this.#row);
-    this.#next[this.#nodes + QUEUE] = rest;
+    this.#next[this.#nodeCount + QUEUE] = rest;
     if (!this.#hasFailed()) this.#add(index, -1);
   }
 
-  #follow(index: number, place: number, edges: readonly Edge[], queue: number): void {
+  #follow(index: number, nodeIndex: number, edges: readonly Edge[], queue: number): void {
     const row = this.#row;
     const next = this.#next;
-    const nodes = this.#nodes;
+    const nodes = this.#nodeCount;
     const memory = row[nodes + MEMORY] as number;
-    const page = row[nodes + LEDGER] as number;
+    const usage = row[nodes + BUDGET_USAGE] as number;
     for (const { move, toCell, parcels, cost, isIdle } of edges) {
-      const nextPage = cost === 0 ? page : this.#ledger.spend(page, cost);
-      if (nextPage < 0) continue;
+      const nextUsage = cost === 0 ? usage : this.#budgets.spend(usage, cost);
+      if (nextUsage < 0) continue;
       const nextMemory = this.#memories.after(memory, move);
       this.#taken[move] = true;
       if (nextMemory < 0) return this.#report(index, move, nextMemory);
-      // Most of what may arrive has arrived before, and changes nothing.
+      // Fast path: most deliveries are duplicates that change nothing.
       if (isIdle && nextMemory === memory && queue === row[nodes + QUEUE]) continue;
       for (let i = 0; i < row.length; i++) next[i] = row[i] as number;
-      next[place] = toCell;
+      next[nodeIndex] = toCell;
       next[nodes + QUEUE] = queue;
       next[nodes + MEMORY] = nextMemory;
-      next[nodes + LEDGER] = nextPage;
+      next[nodes + BUDGET_USAGE] = nextUsage;
       this.#post(parcels);
       this.#add(index, move);
     }
   }
 
-  /** What was sent may arrive. */
+  /** Adds sent messages to the successor state's queue or inboxes. */
   #post(parcels: readonly number[]): void {
     const next = this.#next;
-    const queue = this.#nodes + QUEUE;
+    const queue = this.#nodeCount + QUEUE;
     for (const parcel of parcels) {
       if (this.#isOrdered) {
-        next[queue] = this.#cells.queued(next[queue] as number, parcel);
+        next[queue] = this.#cells.enqueue(next[queue] as number, parcel);
       } else {
-        const to = this.#cells.placeFor(parcel);
+        const to = this.#cells.recipientOf(parcel);
         next[to] = this.#cells.withParcel(next[to] as number, parcel);
       }
     }
@@ -321,8 +326,8 @@ class Explorer {
     const index = this.#rows.size;
     if (!this.#rows.add(this.#next)) return;
     if (index >= this.#parents.length) {
-      this.#parents = enlarged(this.#parents);
-      this.#moves = enlarged(this.#moves);
+      this.#parents = doubleCapacity(this.#parents);
+      this.#moves = doubleCapacity(this.#moves);
     }
     this.#parents[index] = parent;
     this.#moves[index] = move;
@@ -335,8 +340,8 @@ class Explorer {
       const move = this.#moves[index] as number;
       if (move >= 0) path.push(move);
     }
-    this.#found = {
-      schedule: scheduleOf([...this.#past, ...path.reverse()], this.#locals),
+    this.#counterexample = {
+      schedule: scheduleOf([...this.#setupMoves, ...path.reverse()], this.#locals),
       move: this.#locals.moves[last] as Move,
       ...(broken && { broken }),
     };

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import { nodeOf, openWith, type Step } from '../../testing/harness/small-cluster.ts';
 import { installGuard } from '../cluster/guard.ts';
-import type { OpenNode } from '../cluster/held-node.ts';
+import type { OpenNode } from '../cluster/hosted-node.ts';
 import { explore } from './explore.ts';
-import { findHiddenState, type Difference } from './hidden-state.ts';
+import { findHiddenState, type HiddenStateEvidence } from './hidden-state.ts';
 import type { Model } from './model.ts';
 
 const model: Model = {
@@ -14,11 +14,11 @@ const model: Model = {
   statesMax: 10_000,
 };
 
-/** `evaluate` is one evaluation of the code: what it keeps in its closure is what a module would keep in a variable. */
-async function look(evaluate: () => Step, within: Model = model): Promise<Difference | undefined> {
+/** Each call of `evaluate` simulates loading the module: its closure variables stand for module-level variables. */
+async function detect(evaluate: () => Step, testModel: Model = model): Promise<HiddenStateEvidence | undefined> {
   const open = (): OpenNode => openWith(nodeOf(evaluate()));
   const explored = open();
-  const { locals, unborn, verdict } = await explore({ model: within, checkers: [], open: explored });
+  const { locals, unborn, verdict } = await explore({ model: testModel, checkers: [], open: explored });
   expect(verdict).toBe('complete');
   return findHiddenState(locals, unborn, { walks: 200, stepsMax: 12, open: explored, openApart: open() });
 }
@@ -29,13 +29,13 @@ const counting: Step = (state, event, ctx) => {
   ctx.send(ctx.id === 'S1' ? 'S2' : 'S1', { type: 'Count' });
 };
 
-describe('state kept outside the state', () => {
-  test('code that keeps everything in its state is not accused', async () => {
-    expect(await look(() => counting)).toBeUndefined();
+describe('findHiddenState', () => {
+  test('accepts code that keeps all data in its state', async () => {
+    expect(await detect(() => counting)).toBeUndefined();
   });
 
-  test('a counter in a closure that changes what the code does', async () => {
-    const difference = await look(() => {
+  test('detects a closure counter that affects behaviour', async () => {
+    const difference = await detect(() => {
       let calls = 0;
       return (state, event, ctx) => {
         if (++calls % 5 === 0) state['lost'] = 7;
@@ -45,8 +45,8 @@ describe('state kept outside the state', () => {
     expect(difference?.explored.length).toBeGreaterThan(0);
   });
 
-  test('a counter that changes it only after many calls', async () => {
-    const difference = await look(() => {
+  test('detects a counter that only matters after many calls', async () => {
+    const difference = await detect(() => {
       let calls = 0;
       return (state, event, ctx) => {
         if (++calls > 40) state['lost'] = 7;
@@ -56,11 +56,11 @@ describe('state kept outside the state', () => {
     expect(difference).toBeDefined();
   });
 
-  test('a reference to an earlier state', async () => {
-    const difference = await look(() => {
+  test('detects a retained reference to an earlier state', async () => {
+    const difference = await detect(() => {
       const seen = new Map<string, Record<string, unknown>>();
       return (state, event, ctx) => {
-        // The node's own object where it lives on, and a stranger's where it is opened anew.
+        // The state object is the same on a long-lived node, but different on a reopened one.
         if (seen.get(ctx.id) === state && event.kind === 'client') state['lost'] = 9;
         seen.set(ctx.id, state);
         counting(state, event, ctx);
@@ -69,8 +69,8 @@ describe('state kept outside the state', () => {
     expect(difference).toBeDefined();
   });
 
-  test('a memory that survives a crash', async () => {
-    const difference = await look(() => {
+  test('detects data that survives a crash', async () => {
+    const difference = await detect(() => {
       const started = new Set<string>();
       return (state, event, ctx) => {
         if (event.kind === 'start') {
@@ -83,16 +83,16 @@ describe('state kept outside the state', () => {
     expect(difference).toBeDefined();
   });
 
-  test('code that lets the dice decide hides nothing', async () => {
-    const dice: Step = (state, event, ctx) => {
+  test('accepts behaviour that depends on ctx.random()', async () => {
+    const randomized: Step = (state, event, ctx) => {
       counting(state, event, ctx);
       if (event.kind === 'client' && ctx.random() < 0.5) state['lost'] = 0;
     };
-    expect(await look(() => dice)).toBeUndefined();
+    expect(await detect(() => randomized)).toBeUndefined();
   });
 
-  test('code that sends, and waits for the reply to what it sends later, is not accused', async () => {
-    const asking: Step = async (state, event, ctx) => {
+  test('accepts code that sends a message and then awaits an RPC', async () => {
+    const sendThenCall: Step = async (state, event, ctx) => {
       if (event.kind === 'message') return 1;
       if (event.kind !== 'client') return undefined;
       counting(state, event, ctx);
@@ -101,13 +101,13 @@ describe('state kept outside the state', () => {
       return undefined;
     };
     expect(
-      await look(() => asking, { ...model, may: [{ do: 'ask', nodes: ['S1'], message: 'count', times: 2 }] }),
+      await detect(() => sendThenCall, { ...model, may: [{ do: 'ask', nodes: ['S1'], message: 'count', times: 2 }] }),
     ).toBeUndefined();
   });
 
-  test('what it prints is nobody’s business', async () => {
+  test('ignores differences in console output', async () => {
     installGuard([]);
-    const difference = await look(() => {
+    const difference = await detect(() => {
       let calls = 0;
       return (state, event, ctx) => {
         console.debug(`call ${++calls}`);

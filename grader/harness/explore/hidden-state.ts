@@ -1,46 +1,45 @@
-import type { HeldNode, OpenNode } from '../cluster/held-node.ts';
+import type { HostedNode, OpenNode } from '../cluster/hosted-node.ts';
 import { canonicalText, isEqual } from '../kernel/plain.ts';
 import { randomFor, type Random } from '../kernel/random.ts';
 import type { NodeId } from '../node/node.ts';
 import type { StateCopy } from '../trace/events.ts';
 import type { Move } from './local-state.ts';
-import { SEED, type Locals } from './locals.ts';
+import { SEED, type LocalStateGraph } from './local-state-graph.ts';
 
-/** A node did something else than before in the same state. */
-export interface Difference {
+/** Evidence that a node behaved differently in the same state. */
+export interface HiddenStateEvidence {
   readonly node: NodeId;
-  /** What it did from its start on when it was explored. */
+  /** The node's moves from its start, as recorded during exploration. */
   readonly explored: readonly Move[];
-  /** What it did now in place of the last of these. */
+  /** The move that it made instead of the last one in `explored`. */
   readonly now: Move;
 }
 
 export interface WalkOptions {
   readonly walks: number;
   readonly stepsMax: number;
-  /** Opens a node in another evaluation of the code than the one that was explored. */
+  /** Opens a node in a separate instance of the module. */
   readonly openApart: OpenNode;
-  /** Opens one in the evaluation that was explored. */
+  /** Opens a node in the module instance that was explored. */
   readonly open: OpenNode;
-  /** How many walks are best under way at once. */
+  /** How many walks to run concurrently. */
   readonly atOnce?: number;
 }
 
 /**
- * Exploration takes it that a node's state tells what it will do. Whether that is so is tried by
- * walks of single nodes that live on from step to step, in other evaluations of the code: each
- * step must do what exploration saw it do.
+ * Tests the model checker's assumption that a node's state determines its behaviour. Takes random walks on single
+ * long-lived nodes in a separate module instance, and returns the first step that differs from the explored one.
  */
 export async function findHiddenState(
-  locals: Locals,
-  unborn: readonly number[],
+  locals: LocalStateGraph,
+  unstarted: readonly number[],
   options: WalkOptions,
-): Promise<Difference | undefined> {
+): Promise<HiddenStateEvidence | undefined> {
   const { walks, atOnce = 1 } = options;
   for (let from = 0; from < walks; from += atOnce) {
     const batch = Array.from({ length: Math.min(atOnce, walks - from) }, (_, i) => randomFor(from + i, 'walk'));
     const differences = await Promise.all(
-      batch.map((random) => new Walk(locals, options, random).go(random.pick(unborn))),
+      batch.map((random) => new Walk(locals, options, random).run(random.pick(unstarted))),
     );
     const found = differences.find((difference) => difference !== undefined);
     if (found) return found;
@@ -49,29 +48,29 @@ export async function findHiddenState(
 }
 
 class Walk {
-  readonly #locals: Locals;
+  readonly #locals: LocalStateGraph;
   readonly #options: WalkOptions;
   readonly #random: Random;
   readonly #explored: Move[] = [];
 
-  constructor(locals: Locals, options: WalkOptions, random: Random) {
+  constructor(locals: LocalStateGraph, options: WalkOptions, random: Random) {
     this.#locals = locals;
     this.#options = options;
     this.#random = random;
   }
 
-  async go(unborn: number): Promise<Difference | undefined> {
+  async run(unstarted: number): Promise<HiddenStateEvidence | undefined> {
     const locals = this.#locals;
-    let local = unborn;
-    let node: HeldNode | undefined;
+    let local = unstarted;
+    let node: HostedNode | undefined;
     let state: StateCopy = {};
-    let ids = 0;
+    let lastId = 0;
     let idsBefore = 0;
     while (this.#explored.length < this.#options.stepsMax) {
       const happening = this.#pick(local);
       if (happening === undefined) break;
-      const [whole] = locals.movesOf(local, happening) as readonly [number];
-      const move = locals.moves[whole] as Move;
+      const [completeMove] = locals.movesOf(local, happening) as readonly [number];
+      const move = locals.moves[completeMove] as Move;
       this.#explored.push(move);
       if (locals.happenings.item(happening).kind === 'crash') {
         node?.close();
@@ -80,17 +79,18 @@ class Walk {
         if (!node) {
           node = await locals.open(local, happening, this.#options.openApart, SEED);
           state = node.born;
-          ids = 0;
+          lastId = 0;
         }
-        // Exploration opens a node anew where it waits for nothing; this one goes on counting.
-        if (locals.states.item(local).waiting === null) idsBefore = ids;
+        // Exploration reopens an idle node, which resets its request ids. This node keeps counting, so track the
+        // offset.
+        if (locals.states.item(local).waiting === null) idsBefore = lastId;
         const run = await locals.runOn(node, state, local, happening, idsBefore);
-        ids = Math.max(ids, run.lastId);
+        lastId = Math.max(lastId, run.lastId);
         state = run.state;
-        const now = locals.moveBy(local, happening, run, move.to);
-        if (!isEqual(outcomeOf(now), outcomeOf(move))) {
+        const actual = locals.buildMove(local, happening, run, move.to);
+        if (!isEqual(outcomeOf(actual), outcomeOf(move))) {
           node.close();
-          return (await this.#isDrawn(local, happening)) ? undefined : this.#difference(now);
+          return (await this.#dependsOnSeed(local, happening)) ? undefined : this.#difference(actual);
         }
       }
       if (move.fault) break;
@@ -100,42 +100,45 @@ class Walk {
     return undefined;
   }
 
-  /** Something that was tried in this state. A server starts but once, even where its start changes nothing. */
+  /**
+   * Picks a random happening that was explored in this state. `start` is only allowed first, even if it changes
+   * nothing.
+   */
   #pick(local: number): number | undefined {
     const isFirst = this.#explored.length === 0;
     const tried = this.#locals
-      .ranAt(local)
+      .exploredAt(local)
       .filter((one) => isFirst || this.#locals.happenings.item(one).kind !== 'start');
     return tried.length === 0 ? undefined : this.#random.pick(tried);
   }
 
-  #difference(now: Move): Difference {
+  #difference(actual: Move): HiddenStateEvidence {
     const { nodes, states } = this.#locals;
-    return { node: nodes[states.item(now.from).place] as NodeId, explored: this.#explored, now };
+    return { node: nodes[states.item(actual.from).nodeIndex] as NodeId, explored: this.#explored, now: actual };
   }
 
-  /** Code whose random numbers decide does other things with other numbers, and the same with the same. */
-  async #isDrawn(local: number, happening: number): Promise<boolean> {
-    const sameNumbers = await this.#outcomes(local, happening, () => SEED);
-    const otherNumbers = await this.#outcomes(local, happening, (i) => SEED + i);
-    return sameNumbers.size === 1 && otherNumbers.size > 1;
+  /** Whether `ctx.random()` explains the difference: the outcome is stable for one seed and varies across seeds. */
+  async #dependsOnSeed(local: number, happening: number): Promise<boolean> {
+    const withSameSeed = await this.#outcomes(local, happening, () => SEED);
+    const withVariedSeeds = await this.#outcomes(local, happening, (i) => SEED + i);
+    return withSameSeed.size === 1 && withVariedSeeds.size > 1;
   }
 
   async #outcomes(local: number, happening: number, seedOf: (i: number) => number): Promise<ReadonlySet<string>> {
     const texts = new Set<string>();
-    for (let i = 0; i < DRAWS; i++) {
-      const run = await this.#locals.runAfresh(local, happening, this.#options.open, seedOf(i));
-      texts.add(canonicalText(outcomeOf(this.#locals.moveBy(local, happening, run))));
+    for (let i = 0; i < SEED_SAMPLES; i++) {
+      const run = await this.#locals.runOnNewNode(local, happening, this.#options.open, seedOf(i));
+      texts.add(canonicalText(outcomeOf(this.#locals.buildMove(local, happening, run))));
     }
     return texts;
   }
 }
 
-/** So many seeds tell whether a step depends on what it draws. */
-const DRAWS = 20;
+/** The number of runs used to test whether a step depends on the seed. */
+const SEED_SAMPLES = 20;
 
-/** Where a move leads, and what left the node on the way. What it printed is nobody's business. */
+/** The parts of a move to compare: its target state, effects and fault, but not its console output. */
 function outcomeOf({ to, parcels, events, fault }: Move): readonly unknown[] {
-  const departures = events.filter((event) => event.kind === 'leave').map(({ departure }) => departure);
-  return [to, parcels, departures, fault?.summary];
+  const effects = events.filter((event) => event.kind === 'leave').map(({ departure }) => departure);
+  return [to, parcels, effects, fault?.summary];
 }

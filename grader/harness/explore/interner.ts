@@ -1,14 +1,14 @@
-/** Gives equal things the same number, counting from 0; a thing is known by its text. */
+/** Assigns consecutive ids, starting at 0, to values identified by a string key. */
 export class Interner<T> {
   readonly items: T[] = [];
   readonly #ids = new Map<string, number>();
 
-  idOf(text: string, make: () => T): number {
-    let id = this.#ids.get(text);
+  idOf(key: string, create: () => T): number {
+    let id = this.#ids.get(key);
     if (id === undefined) {
       id = this.items.length;
-      this.#ids.set(text, id);
-      this.items.push(make());
+      this.#ids.set(key, id);
+      this.items.push(create());
     }
     return id;
   }

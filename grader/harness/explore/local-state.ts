@@ -1,70 +1,75 @@
 import type { Fault } from '../cluster/fault.ts';
-import type { StepInput } from '../cluster/held-node.ts';
+import type { StepInput } from '../cluster/hosted-node.ts';
 import type { Message, Milliseconds, NodeId, RequestId } from '../node/node.ts';
 import type { StateCopy, TraceEvent } from '../trace/events.ts';
 import type { Rpc } from './node-run.ts';
 
-/** Everything about one server on which its future depends. */
+/** Everything that determines one node's future behaviour. */
 export interface LocalState {
-  /** Its place in the list of servers. */
-  readonly place: number;
-  /** Counts restarts. */
+  /** Index into the list of nodes. */
+  readonly nodeIndex: number;
+  /** The incarnation number. */
   readonly life: number;
-  /** What its clock shows. */
+  /** The node's clock. */
   readonly now: Milliseconds;
   readonly isUp: boolean;
   readonly state: StateCopy;
   readonly disk: StateCopy;
-  /** The timers that are set, of those that may fire. */
+  /** The timers that are set and that the model allows to fire. */
   readonly timers: readonly string[];
-  /** Set while promises of the node's code are pending: then the state alone doesn't tell what it will do. */
-  readonly waiting: Waiting | null;
+  /** Set while the node's code has pending promises, in which case `state` alone doesn't determine its behaviour. */
+  readonly waiting: Suspension | null;
 }
 
-/** What happened at a server since its code last waited for nothing: told all of it again, a node waits as it did. */
-export interface Waiting {
-  /** Its fields as they were then. */
+/**
+ * A node's inputs since it was last idle. Promises can't be copied, so a suspended node is restored by replaying these
+ * inputs (`told`).
+ */
+export interface Suspension {
+  /** The node's state when it was last idle. */
   readonly contents: StateCopy;
   readonly told: readonly StepInput[];
   readonly happenings: readonly number[];
   readonly rpcs: readonly Rpc[];
 }
 
-/** A message on its way. */
+/** A request in flight. */
 export interface Request {
   readonly kind: 'request';
   readonly from: NodeId;
   readonly to: NodeId;
   readonly message: Message;
-  /** The life in which the sender asked; -1 when nobody waits for the reply. */
+  /** The sender's incarnation, or -1 for an injected message, whose reply is discarded. */
   readonly life: number;
-  /** Number of the RPC whose promise waits for the reply, since its sender last waited for nothing. */
+  /** For an RPC, its id, counted from when the sender was last idle. */
   readonly rpc: RequestId | undefined;
 }
 
-/** A message or reply under way, or a client's request. Equal ones are one and the same. */
+/** A message, reply or client request in flight. Equal parcels share one id. */
 export type Parcel =
   | Request
   | (Omit<Request, 'kind'> & { readonly kind: 'reply'; readonly reply: unknown })
   | { readonly kind: 'client'; readonly to: NodeId; readonly message: unknown };
 
-/** Something that can happen at a server. */
+/** An input to one node: a message arrival, a timer expiry, a start, a crash or a restart. */
 export type Happening =
   | { readonly kind: 'arrive'; readonly parcel: number }
   | { readonly kind: 'fire'; readonly timer: string }
   | { readonly kind: 'start' | 'crash' | 'restart' };
 
-/** What follows when something happens at a server in a certain state. */
+/**
+ * A local transition: the result of one happening in one local state. States, happenings and parcels are interned ids.
+ */
 export interface Move {
   readonly from: number;
   readonly happening: number;
   readonly to: number;
-  /** What it sent, in order. */
+  /** The messages sent, in order. */
   readonly parcels: readonly number[];
   readonly events: readonly TraceEvent[];
-  /** The server crashed when so many effects had left. */
+  /** Set if the node crashed after emitting this many effects. */
   readonly afterEffects?: number;
   readonly fault?: Fault;
-  /** The node keeps itself busy for ever. */
+  /** Set if the node livelocked. */
   readonly isEndless?: true;
 }

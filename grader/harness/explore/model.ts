@@ -1,125 +1,129 @@
-import { refuseTooMany } from '../adversary/allowed.ts';
+import { validateAdversaries } from '../adversary/validate-adversaries.ts';
 import { serversOf } from '../cluster/circumstances.ts';
-import { holds, valueAt, type Condition, type When } from '../cluster/condition.ts';
+import { conditionHolds, valueAt, type Condition, type FieldCondition } from '../cluster/condition.ts';
 import type { Adversaries } from '../node/behaviour.ts';
 import type { Message, Milliseconds, NodeId } from '../node/node.ts';
 import type { Rule } from '../trace/checker.ts';
 import type { StateCopy } from '../trace/events.ts';
-import type { Count } from './ledger.ts';
+import type { Budget } from './budget-tracker.ts';
 
-/** Where something may happen, in which states, and how often. */
+/** Restricts the nodes and states in which something may happen, and how often. */
 export interface Allowance {
-  /** The servers concerned; all unless given. */
+  /** Defaults to all nodes. */
   readonly nodes?: readonly NodeId[];
-  readonly when?: readonly When[];
-  /** How often in a run, all servers together; without it, as often as one likes. */
+  readonly when?: readonly FieldCondition[];
+  /** The limit per run, across all nodes. Defaults to unlimited. */
   readonly times?: number;
-  /** Counts `times` anew for each value of this field: once a `currentTerm`, say. */
+  /** Applies `times` separately to each value of this field, for example once per `currentTerm`. */
   readonly per?: string;
 }
 
-/** Something that may happen besides messages arriving. */
+/** An event that the model allows in addition to message delivery. */
 export type Possibility = Allowance &
   (
     | { readonly do: 'fire'; readonly timer: string }
-    /** A client asks. */
+    /** A client request. */
     | { readonly do: 'ask'; readonly message: unknown }
-    /** A message arrives as if `from` had sent it long ago; nobody waits for its reply. */
+    /** A message arrives as if `from` had sent it long ago. Its reply is discarded. */
     | { readonly do: 'inject'; readonly from: NodeId; readonly to: NodeId; readonly message: Message }
-    /** Memory is gone, also in the middle of a step: after any number of its effects have left. */
+    /** A crash, either between steps or between any two effects of a step. */
     | { readonly do: 'crash' }
-    /** A server that is down comes back with what is on its disk, which is what `when` and `per` look at. */
+    /** A crashed server restarts from its disk. `when` and `per` refer to the disk contents. */
     | { readonly do: 'restart' }
   );
 
-/** A step that comes before everything else. */
+/** A fixed step that runs before exploration. */
 export type SetupStep =
   | { readonly do: 'fire'; readonly node: NodeId; readonly timer: string }
   | { readonly do: 'ask'; readonly node: NodeId; readonly message: unknown }
   | { readonly do: 'inject'; readonly from: NodeId; readonly to: NodeId; readonly message: Message }
   | { readonly do: 'crash' | 'restart'; readonly node: NodeId }
   /**
-   * Messages arrive, the oldest first, until a server's state is as wished or none is under way;
-   * those from or to servers not `among` these are lost.
+   * Delivers messages, oldest first, until the condition holds or none is in flight. Messages from or to nodes outside
+   * `among` are dropped.
    */
   | { readonly do: 'deliver'; readonly among?: readonly NodeId[]; readonly until?: Condition };
 
-/** Something that must be possible: in some state that is found, a server's state is like this. */
+/** A reachability requirement: `node` must satisfy `when` in at least one explored state. */
 export interface Goal {
   readonly node: NodeId;
-  readonly when: readonly When[];
-  /** What is wrong if it never comes about, and the rule that asks for it. */
+  readonly when: readonly FieldCondition[];
+  /** The failure message if the goal is unreachable. */
   readonly otherwise: string;
   readonly rule: Rule;
 }
 
-/** Fields that mean nothing unless the state says so: states that differ in nothing else count as one. Task 3's model has 34,204 so, and 120,547 else. */
+/**
+ * Fields that are ignored when comparing states, unless the condition holds. This reduces task 3's model from 120,547
+ * states to 34,204.
+ */
 export interface Stale {
   readonly fields: readonly string[];
-  readonly unless: When;
+  readonly unless: FieldCondition;
 }
 
-/** Something that a faulty server may say, whenever and as often as it likes. */
-export interface Lie {
+/** A message that a Byzantine server may send at any time, any number of times. */
+export interface ForgedMessage {
   readonly from: NodeId;
-  /** To whom; to any correct server unless given. */
+  /** The recipients. Defaults to all correct servers. */
   readonly to?: readonly NodeId[];
   readonly message: Message;
 }
 
 /**
- * What is explored: plain data, and together with the node's code it says everything. Time stands still in it: any timer may fire that
- * is set and allowed, and an RPC waits for ever.
+ * Plain data that, together with the node code, fully defines an exploration. Time doesn't advance: any timer that is
+ * set and allowed may fire, and RPCs never time out.
  */
 export interface Model {
   readonly name: string;
-  /** How many servers: S1, S2, ... */
+  /** The number of servers, named S1, S2, ... */
   readonly servers: number;
-  /** How many clients: C1, C2, ... Each is to be asked one thing in a run. */
+  /** The number of clients, named C1, C2, ... Each should get one request per run. */
   readonly clients?: number;
-  /** Servers that are faulty, and how: no more than `f`. Of a `puppet` only its lies are heard. */
+  /** The behaviour of each Byzantine server. At most `f` are allowed. A `puppet` sends only the messages in `lies`. */
   readonly adversaries?: Adversaries;
-  /** How many faulty servers are to be borne; a third, less one, unless given. */
+  /** The number of Byzantine servers to tolerate. Defaults to floor((servers - 1) / 3). */
   readonly f?: number;
-  /** What the faulty servers may say: every schedule of these is tried, along with everything else. */
-  readonly lies?: readonly Lie[];
+  /** Forged messages that Byzantine servers may send. Every interleaving is explored. */
+  readonly lies?: readonly ForgedMessage[];
   /** Persistent fields that servers start with. */
   readonly start?: Readonly<Record<NodeId, StateCopy>>;
-  /** Runs first, in this order and no other. What it has delivered doesn't come again. */
+  /** Steps that run first, in this order. Messages that they deliver are not delivered again. */
   readonly setup?: readonly SetupStep[];
   /**
-   * So long ago was the setup, on everybody's clock; what happens then happens at one moment. For code that
-   * reads the clock: a timeout that the setup began is over, and what has been heard of since has just been heard. 0 unless given.
+   * How far all clocks advance between the setup and the exploration, which happens at one instant. Code that reads the
+   * clock then sees the setup's events as old and all later ones as current. Defaults to 0.
    */
   readonly setupAgoMs?: Milliseconds;
   /**
-   * `reordering`: what was sent may arrive at any later moment, any number of times, or never.
-   * `immediate`: the message that was sent first arrives or is lost before anything else happens.
+   * `reordering`: a sent message may arrive at any later time, any number of times, or never.
+   * `immediate`: the oldest message is delivered or dropped before anything else happens.
    */
   readonly network: 'reordering' | 'immediate';
   readonly may: readonly Possibility[];
-  /** Timers of all names but these fire once, at any moment, each time that they are set: for code that names timers itself. */
+  /** Lets every timer not listed here fire at any time, once per setting. For code that chooses its own timer names. */
   readonly anyTimerBut?: readonly string[];
-  /** Tells code that does nothing wrong from code that does nothing; looked at when exploration is complete. */
+  /** Prevents code that does nothing from passing. Checked only if the exploration is complete. */
   readonly goals?: readonly Goal[];
-  /** To be named only where the code under test can't read them. */
+  /** Sound only for fields that the code under test can't read while they are stale. */
   readonly stale?: readonly Stale[];
-  /** Exploration is cut when it has found so many states. */
+  /** Exploration stops after finding this many states. */
   readonly statesMax: number;
   /**
-   * And when the node's code has been run so often, 20,000 times unless given. Code that counts what
-   * it hears, say, is in another state after each message: what was tried by then must do.
+   * Exploration also stops after running node code this many times (default 20,000). This bounds code that enters a new
+   * state on every message, for example by counting them.
    */
   readonly runsMax?: number;
 }
 
-/** The same with every lie to everybody as something that may happen. Throws where a lie is told by a server that isn't faulty. */
-export function withLies(model: Model): Model {
+/** Adds an `inject` possibility for each forged message and recipient. Throws if a sender isn't Byzantine. */
+export function withForgedMessages(model: Model): Model {
   const { lies = [], adversaries = {}, may } = model;
   const servers = serversOf(model);
-  refuseTooMany(adversaries, servers, model.f);
-  const honest = lies.find(({ from }) => !(from in adversaries));
-  if (honest) throw new RangeError(`${honest.from} can't lie, for it isn't among the adversaries.`);
+  validateAdversaries(adversaries, servers, model.f);
+  const fromCorrectServer = lies.find(({ from }) => !(from in adversaries));
+  if (fromCorrectServer)
+    throw new RangeError(`${fromCorrectServer.from} can't send forged messages because it isn't an adversary.`);
   const correct = servers.filter((id) => !(id in adversaries));
   return {
     ...model,
@@ -133,12 +137,15 @@ export function withLies(model: Model): Model {
 }
 
 export function isPossible({ nodes, when = [] }: Allowance, node: NodeId, state: StateCopy): boolean {
-  return (nodes?.includes(node) ?? true) && when.every((one) => holds(one, state));
+  return (nodes?.includes(node) ?? true) && when.every((one) => conditionHolds(one, state));
 }
 
-/** The counts that this use of a possibility adds to. */
-export function countsOf(model: Model, possibility: Possibility, state: StateCopy): readonly Count[] {
+/** The budgets charged when this possibility occurs in this state. */
+export function budgetsOf(model: Model, possibility: Possibility, state: StateCopy): readonly Budget[] {
   if (possibility.times === undefined) return [];
   const value = possibility.per === undefined ? '' : String(valueAt(state, possibility.per));
   return [{ name: `${model.may.indexOf(possibility)} ${value}`, limit: possibility.times }];
 }
+
+// Deprecated, kept for third-party protocols.
+export { type ForgedMessage as Lie };

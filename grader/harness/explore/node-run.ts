@@ -1,79 +1,78 @@
 import type { Fault } from '../cluster/fault.ts';
 import {
-  isPrompt,
+  isImmediateTimer,
   isSleep,
   type Effect,
-  type HeldNode,
+  type HostedNode,
   type StepInput,
   type StepOutput,
-} from '../cluster/held-node.ts';
+} from '../cluster/hosted-node.ts';
 import type { Message, Milliseconds, NodeEvent, NodeId, RequestId } from '../node/node.ts';
-import type { Departure, StateCopy, TraceEvent } from '../trace/events.ts';
+import type { EmittedEffect, StateCopy, TraceEvent } from '../trace/events.ts';
 import { changedFields } from '../trace/trace.ts';
 
-/** Whoever waits for the answer to a request: another server, or a client. */
+/** The sender of a request: another node or a client. */
 export interface Caller {
   /** Undefined for a client. */
   readonly from: NodeId | undefined;
   readonly request: unknown;
 }
 
-/** A request whose reply a promise waits for; numbers count up since the node last waited for nothing. */
+/** A pending RPC. Ids count from when the node was last idle. */
 export interface Rpc {
   readonly id: RequestId;
   readonly message: Message;
 }
 
-/** What a server sent, in order. */
+/** A request or reply that a node sent. */
 export type Sent =
   | { readonly kind: 'request'; readonly to: NodeId; readonly message: Message; readonly rpc: RequestId | undefined }
   | { readonly kind: 'reply'; readonly request: RequestId; readonly reply: unknown };
 
-/** A moment between two effects at which memory may be lost. */
-export interface Moment {
-  /** How many effects had left, and how many had been made and not left. */
+/** A point just before an effect, at which the node may crash. */
+export interface CrashPoint {
+  /** The number of effects emitted so far. `unsent` counts those still queued. */
   readonly effects: number;
   readonly unsent: number;
   readonly disk: StateCopy;
-  /** How many trace events and sent messages there were by then. */
+  /** The numbers of trace events and sent messages so far. */
   readonly events: number;
   readonly sent: number;
 }
 
-/** A server before an event. */
-export interface Before {
+/** A node's situation before an event. */
+export interface NodeRunStart {
   readonly id: NodeId;
-  /** What its clock shows. */
+  /** The node's clock. */
   readonly now: Milliseconds;
   readonly state: StateCopy;
   readonly disk: StateCopy;
   readonly timers: readonly string[];
-  /** Whether the model says when this timer fires. */
+  /** Whether the model lets this timer fire as a separate step. */
   readonly mayFire: (timer: string) => boolean;
-  /** Whether it is one that the code has named itself. */
-  readonly isOwn: (timer: string) => boolean;
-  /** RPCs whose reply the code waits for. */
+  /** Whether this is a custom timer allowed through `anyTimerBut`. */
+  readonly isCustomTimer: (timer: string) => boolean;
+  /** Pending RPCs. */
   readonly rpcs: readonly Rpc[];
-  /** Who waits for this answer: a request that is kept in the state may be answered in any later step. */
+  /** Looks up a request's sender. Code may store a request id and reply in any later step. */
   readonly caller: (request: RequestId) => Caller | undefined;
-  /** How many numbers the node had given to its requests when it last waited for nothing; none at one that was opened then. */
+  /** The number of request ids that the node had used when it was last idle. Zero for a reopened node. */
   readonly idsBefore?: number;
 }
 
-/** Steps in answer to one event; more than that, and the node keeps itself busy for ever. */
-export const STEPS_AT_ONCE_MAX = 1000;
+/** A node that takes more steps than this for one event is considered livelocked. */
+export const MAX_STEPS_PER_EVENT = 1000;
 
 /**
- * What one event leads to at one server while nothing else happens anywhere: its effects leave
- * in order, each write is finished at once, and the node hears of it (`durable`), which may have
- * effects of its own.
+ * Runs one event to completion on one node, in isolation. Effects are emitted in order, and each write completes
+ * immediately and triggers a `durable` event, which may have effects of its own.
  */
 export class NodeRun {
   readonly events: TraceEvent[] = [];
   readonly sent: Sent[] = [];
-  readonly moments: Moment[] = [];
-  /** What the node was told, so that it can be told again. */
-  readonly told: StepInput[] = [];
+  readonly crashPoints: CrashPoint[] = [];
+  /** The inputs delivered, for replay. */
+  readonly inputs: StepInput[] = [];
   readonly timers: Set<string>;
   rpcs: readonly Rpc[];
   state: StateCopy;
@@ -81,18 +80,18 @@ export class NodeRun {
   isPending = false;
   fault: Fault | undefined;
   isEndless = false;
-  /** The highest number that the node has given to a request of this run. */
+  /** The highest request id used in this run. */
   lastId: RequestId = 0;
-  readonly #node: HeldNode;
-  readonly #before: Before;
+  readonly #node: HostedNode;
+  readonly #before: NodeRunStart;
   readonly #outbox: Effect[] = [];
   #writing: StateCopy | undefined;
-  /** Timers of the machine's work that is done as soon as the step in hand is over. */
-  readonly #works: string[] = [];
+  /** Timers of `ctx.work()` and `ctx.after(0)` that fire right after the current step. */
+  readonly #immediateTimers: string[] = [];
   readonly #idsBefore: number;
-  #left = 0;
+  #emittedCount = 0;
 
-  constructor(node: HeldNode, before: Before) {
+  constructor(node: HostedNode, before: NodeRunStart) {
     this.#node = node;
     this.#before = before;
     this.#idsBefore = before.idsBefore ?? 0;
@@ -105,12 +104,12 @@ export class NodeRun {
   async run(first: Omit<StepInput, 'now' | 'disk'>): Promise<this> {
     this.fault = this.#node.fault;
     if (this.fault === undefined) await this.#step(first);
-    while ((this.#writing !== undefined || this.#works.length > 0) && this.fault === undefined) {
-      if (this.told.length >= STEPS_AT_ONCE_MAX) {
+    while ((this.#writing !== undefined || this.#immediateTimers.length > 0) && this.fault === undefined) {
+      if (this.inputs.length >= MAX_STEPS_PER_EVENT) {
         this.isEndless = true;
         break;
       }
-      const name = this.#works.shift();
+      const name = this.#immediateTimers.shift();
       if (name !== undefined) {
         await this.#step({ event: { kind: 'timer', name } });
         continue;
@@ -118,31 +117,31 @@ export class NodeRun {
       this.disk = this.#writing ?? this.disk;
       this.#writing = undefined;
       this.events.push({ kind: 'written', at: 0, node: this.#before.id, disk: this.disk });
-      // What waited for this write leaves first; then the node hears of it.
+      // Emit the effects blocked by this write before notifying the node.
       this.#flush();
       await this.#step({ event: { kind: 'durable' }, settle: { kind: 'written' } });
     }
     return this;
   }
 
-  async #step(told: Omit<StepInput, 'now' | 'disk'>): Promise<void> {
-    const input: StepInput = { now: this.#before.now, disk: this.disk, ...told };
-    this.told.push(input);
+  async #step(partialInput: Omit<StepInput, 'now' | 'disk'>): Promise<void> {
+    const input: StepInput = { now: this.#before.now, disk: this.disk, ...partialInput };
+    this.inputs.push(input);
     const { settle, event } = input;
-    // Whoever slept is awake; timers that the model names may fire again, as if they had been set once more.
-    if (event.kind === 'timer' && (isSleep(event.name) || this.#before.isOwn(event.name)))
+    // Sleeps and custom timers fire once. Timers that the model lists stay set and may fire again.
+    if (event.kind === 'timer' && (isSleep(event.name) || this.#before.isCustomTimer(event.name)))
       this.timers.delete(event.name);
     if (settle && settle.kind !== 'written') this.rpcs = this.rpcs.filter(({ id }) => id !== settle.id);
-    const output = await this.#node.step(this.#asNumbered(input));
+    const output = await this.#node.step(this.#withIdOffset(input));
     this.fault = output.fault;
     if (this.fault !== undefined) return;
     this.#record(input.event, output);
-    for (const effect of output.effects) this.#take(effect);
+    for (const effect of output.effects) this.#enqueue(effect);
     this.#flush();
   }
 
-  /** The same in the node's own numbers. */
-  #asNumbered(input: StepInput): StepInput {
+  /** Translates an RPC id to the node's own numbering. */
+  #withIdOffset(input: StepInput): StepInput {
     const { settle } = input;
     if (!settle || settle.kind === 'written' || this.#idsBefore === 0) return input;
     return { ...input, settle: { ...settle, id: settle.id + this.#idsBefore } };
@@ -165,10 +164,13 @@ export class NodeRun {
     });
   }
 
-  /** Timers are set at once, and the machine's work is done at once unless the model lets it take its time; everything else takes its turn among the effects. */
-  #take(effect: Effect): void {
-    if (effect.kind === 'timer' && isPrompt(effect.name) && !this.#before.mayFire(effect.name))
-      this.#works.push(effect.name);
+  /**
+   * Applies timer changes immediately and queues all other effects. Immediate timers fire after this step, unless the
+   * model schedules them.
+   */
+  #enqueue(effect: Effect): void {
+    if (effect.kind === 'timer' && isImmediateTimer(effect.name) && !this.#before.mayFire(effect.name))
+      this.#immediateTimers.push(effect.name);
     else if (effect.kind === 'timer') this.timers.add(effect.name);
     else if (effect.kind === 'cancel') this.timers.delete(effect.name);
     else this.#outbox.push(effect);
@@ -180,22 +182,22 @@ export class NodeRun {
 
   #flush(): void {
     while (this.#writing === undefined && this.#outbox.length > 0) {
-      this.moments.push({
-        effects: this.#left++,
+      this.crashPoints.push({
+        effects: this.#emittedCount++,
         unsent: this.#outbox.length,
         disk: this.disk,
         events: this.events.length,
         sent: this.sent.length,
       });
-      this.#release(this.#outbox.shift() as Effect);
+      this.#emit(this.#outbox.shift() as Effect);
     }
   }
 
-  #release(effect: Effect): void {
+  #emit(effect: Effect): void {
     switch (effect.kind) {
       case 'persist':
         this.#writing = effect.contents;
-        return this.#leave({ kind: 'persist' });
+        return this.#recordEffect({ kind: 'persist' });
       case 'send':
         this.sent.push({
           kind: 'request',
@@ -203,24 +205,24 @@ export class NodeRun {
           message: effect.message,
           rpc: effect.timeoutMs === undefined ? undefined : effect.id - this.#idsBefore,
         });
-        return this.#leave({ kind: 'send', to: effect.to, message: effect.message, id: 0 });
+        return this.#recordEffect({ kind: 'send', to: effect.to, message: effect.message, id: 0 });
       case 'reply':
-        return this.#answer(effect.request, effect.reply);
+        return this.#reply(effect.request, effect.reply);
       case 'apply':
       case 'decide':
-        return this.#leave(effect);
+        return this.#recordEffect(effect);
     }
   }
 
-  #answer(request: RequestId, reply: unknown): void {
+  #reply(request: RequestId, reply: unknown): void {
     const caller = this.#before.caller(request);
     if (caller === undefined) return;
-    if (caller.from === undefined) return this.#leave({ kind: 'answer', request: caller.request, reply, id: 0 });
+    if (caller.from === undefined) return this.#recordEffect({ kind: 'answer', request: caller.request, reply, id: 0 });
     this.sent.push({ kind: 'reply', request, reply });
-    this.#leave({ kind: 'reply', to: caller.from, request: caller.request as Message, reply, id: 0 });
+    this.#recordEffect({ kind: 'reply', to: caller.from, request: caller.request as Message, reply, id: 0 });
   }
 
-  #leave(departure: Departure): void {
-    this.events.push({ kind: 'leave', at: 0, node: this.#before.id, departure });
+  #recordEffect(effect: EmittedEffect): void {
+    this.events.push({ kind: 'leave', at: 0, node: this.#before.id, departure: effect });
   }
 }

@@ -1,9 +1,9 @@
 /**
- * A map from two whole numbers (0 or more) to a third: open addressing in one typed array, so
- * that it holds tens of millions of pairs and a look-up touches no object.
+ * A hash map from pairs of non-negative integers to non-negative integers. Uses open addressing in one typed array, so
+ * it can hold tens of millions of entries without allocating objects.
  */
 export class PairTable {
-  /** Three numbers a slot: the pair, and its value + 1 (0 for an empty slot). */
+  /** Three integers per slot: the pair, and its value + 1 (0 marks an empty slot). */
   #slots: Int32Array;
   #mask: number;
   #size = 0;
@@ -13,10 +13,10 @@ export class PairTable {
     this.#mask = slots - 1;
   }
 
-  /** The value of a pair; -1 where there is none. */
+  /** Returns -1 if the pair is absent. */
   get(a: number, b: number): number {
     const slots = this.#slots;
-    let slot = spread(a, b) & this.#mask;
+    let slot = hashPair(a, b) & this.#mask;
     for (;;) {
       const at = 3 * slot;
       const value = slots[at + 2] as number;
@@ -26,16 +26,16 @@ export class PairTable {
     }
   }
 
-  /** Sets the value of a pair that has none yet. */
+  /** Inserts a pair, which must not be present yet. */
   add(a: number, b: number, value: number): void {
-    // Half full at most, so that a search ends soon.
+    // Keep the table at most half full, so that probe sequences stay short.
     if (2 * ++this.#size > this.#mask) this.#grow();
     this.#put(a, b, value + 1);
   }
 
   #put(a: number, b: number, stored: number): void {
     const slots = this.#slots;
-    let slot = spread(a, b) & this.#mask;
+    let slot = hashPair(a, b) & this.#mask;
     while (slots[3 * slot + 2] !== 0) slot = (slot + 1) & this.#mask;
     slots[3 * slot] = a;
     slots[3 * slot + 1] = b;
@@ -53,8 +53,8 @@ export class PairTable {
   }
 }
 
-/** Mixes two small numbers into 32 bits that differ in their low ones. */
-function spread(a: number, b: number): number {
+/** Hashes two small integers to 32 bits, with well-mixed low bits. */
+function hashPair(a: number, b: number): number {
   let hash = Math.imul(a, 0x9e3779b1) ^ Math.imul(b, 0x85ebca6b);
   hash = Math.imul(hash ^ (hash >>> 15), 0xc2b2ae35);
   return hash ^ (hash >>> 13);

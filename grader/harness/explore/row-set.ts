@@ -1,12 +1,12 @@
 /**
- * The set of visited states: rows of 32-bit integers, numbered in the order in which they were
- * found. Open addressing, and an exact compare of rows, so no two states are ever taken for one.
+ * The set of visited states: fixed-width rows of 32-bit integers, indexed in insertion order. Uses open addressing and
+ * compares whole rows, so a hash collision never merges two states.
  */
 export class RowSet {
   readonly width: number;
   size = 0;
   #rows: Int32Array<ArrayBuffer>;
-  /** A row's number + 1; 0 for an empty slot. */
+  /** A row's index + 1, or 0 for an empty slot. */
   #slots = new Int32Array(2048);
   #mask = 2047;
 
@@ -15,7 +15,7 @@ export class RowSet {
     this.#rows = new Int32Array(width * 1024);
   }
 
-  /** Adds a row; false if it was there already. */
+  /** Adds a row. Returns false if it was already present. */
   add(row: Int32Array): boolean {
     let slot = this.#hash(row, 0) & this.#mask;
     for (;;) {
@@ -25,7 +25,7 @@ export class RowSet {
       slot = (slot + 1) & this.#mask;
     }
     const start = this.size * this.width;
-    if (start + this.width > this.#rows.length) this.#rows = enlarged(this.#rows);
+    if (start + this.width > this.#rows.length) this.#rows = doubleCapacity(this.#rows);
     this.#rows.set(row, start);
     this.#slots[slot] = ++this.size;
     if (2 * this.size > this.#mask) this.#grow();
@@ -63,8 +63,8 @@ export class RowSet {
   }
 }
 
-/** The same numbers in an array twice as long. */
-export function enlarged(numbers: Int32Array<ArrayBuffer>): Int32Array<ArrayBuffer> {
+/** Copies the numbers into an array twice as long. */
+export function doubleCapacity(numbers: Int32Array<ArrayBuffer>): Int32Array<ArrayBuffer> {
   const longer = new Int32Array(2 * numbers.length);
   longer.set(numbers);
   return longer;

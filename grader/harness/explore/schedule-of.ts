@@ -1,34 +1,39 @@
 import type { Choice, ParcelName, Schedule, ScheduleStep } from '../cluster/schedule.ts';
 import type { Milliseconds, NodeId } from '../node/node.ts';
 import type { Happening, Move, Parcel } from './local-state.ts';
-import type { Locals } from './locals.ts';
+import type { LocalStateGraph } from './local-state-graph.ts';
 
-/** Moves one after the other, as a schedule that can be replayed on real nodes. */
-export function scheduleOf(moves: readonly number[], locals: Locals): Schedule {
+/** Converts a sequence of moves to a schedule that can be replayed on real nodes. */
+export function scheduleOf(moves: readonly number[], locals: LocalStateGraph): Schedule {
   const steps: ScheduleStep[] = [];
-  /** Who made each message last. */
+  /** The most recent send of each parcel. */
   const names = new Map<number, ParcelName>();
   const add = (choice: Choice, now: Milliseconds): void =>
     void steps.push({ id: steps.length + 1, at: now + 10 * steps.length, choice });
-  for (const one of moves) {
-    const move = locals.moves[one] as Move;
+  for (const moveId of moves) {
+    const move = locals.moves[moveId] as Move;
     const happening = locals.happenings.item(move.happening);
-    const { place, now } = locals.states.item(move.from);
-    const node = locals.nodes[place] as NodeId;
-    // A crash in the middle of a step is announced before the step.
+    const { nodeIndex, now } = locals.states.item(move.from);
+    const node = locals.nodes[nodeIndex] as NodeId;
+    // A mid-step crash must be scheduled before the step.
     if (move.afterEffects !== undefined) add({ do: 'crash', node, afterEffects: move.afterEffects }, now);
     add(choiceOf(happening, node, names, locals), now);
-    const made: NodeId[] = [];
+    const recipients: NodeId[] = [];
     for (const parcel of move.parcels) {
       const { to } = locals.parcels.item(parcel);
-      names.set(parcel, { cause: steps.length, to, nth: made.filter((other) => other === to).length });
-      made.push(to);
+      names.set(parcel, { cause: steps.length, to, nth: recipients.filter((other) => other === to).length });
+      recipients.push(to);
     }
   }
   return steps;
 }
 
-function choiceOf(happening: Happening, node: NodeId, names: ReadonlyMap<number, ParcelName>, locals: Locals): Choice {
+function choiceOf(
+  happening: Happening,
+  node: NodeId,
+  names: ReadonlyMap<number, ParcelName>,
+  locals: LocalStateGraph,
+): Choice {
   switch (happening.kind) {
     case 'start':
     case 'crash':

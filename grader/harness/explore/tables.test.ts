@@ -3,7 +3,7 @@ import { randomFor } from '../kernel/random.ts';
 import { PairTable } from './pair-table.ts';
 import { RowSet } from './row-set.ts';
 
-test('a table of pairs holds what a map holds, however it has grown', () => {
+test('PairTable behaves like a Map as it grows', () => {
   const table = new PairTable();
   const map = new Map<string, number>();
   const random = randomFor(1, 'pairs');
@@ -17,7 +17,7 @@ test('a table of pairs holds what a map holds, however it has grown', () => {
   expect(map.size).toBeGreaterThan(10_000);
 });
 
-test('a set of rows takes each row once, numbers them in order and gives them back', () => {
+test('RowSet deduplicates rows and reads them back in insertion order', () => {
   const rows = new RowSet(3);
   const known: number[][] = [];
   const keys = new Set<string>();

@@ -1,32 +1,32 @@
 import { shuffled, type Random } from '../kernel/random.ts';
 
-/** A server by name, or whoever leads when the fault strikes. */
-export type Target = string;
+/** A node id, or one of `leader`, `crashed` and `paused`, which are resolved when the fault is injected. */
+export type FaultTarget = string;
 
-/** One thing that goes wrong, or right again. */
+/** A fault, or the recovery from one. */
 export type FaultAction =
-  /** Crashes now, or (`afterEffects`) when that many more effects have left the server. */
-  | { readonly do: 'crash'; readonly node: Target; readonly afterEffects?: number }
-  | { readonly do: 'restart'; readonly node: Target }
-  /** Alive but not scheduled: what arrives waits. */
-  | { readonly do: 'pause'; readonly node: Target }
-  | { readonly do: 'resume'; readonly node: Target }
+  /** Crashes the node now, or after it has emitted `afterEffects` more effects. */
+  | { readonly do: 'crash'; readonly node: FaultTarget; readonly afterEffects?: number }
+  | { readonly do: 'restart'; readonly node: FaultTarget }
+  /** Suspends the node. Its events are queued until it resumes. */
+  | { readonly do: 'pause'; readonly node: FaultTarget }
+  | { readonly do: 'resume'; readonly node: FaultTarget }
   /** Cuts exactly these one-way links. */
   | { readonly do: 'cut'; readonly links: readonly (readonly [from: string, to: string])[] }
-  /** Cuts one server off, whoever `node` is when it strikes; one way only leaves what it sends or what it hears. */
-  | { readonly do: 'isolate'; readonly node: Target; readonly way: 'both' | 'in' | 'out' }
+  /** Cuts a server's incoming links, its outgoing links, or both. */
+  | { readonly do: 'isolate'; readonly node: FaultTarget; readonly way: 'both' | 'in' | 'out' }
   | { readonly do: 'heal' }
-  /** A timer fires before its time. A drawn fault spares one that isn't set; a script fires any. */
-  | { readonly do: 'timeout'; readonly node: Target; readonly timer: string }
-  | { readonly do: 'slow-disk' | 'slow-machine'; readonly node: Target; readonly byMs: number };
+  /** Fires a timer early. A generated fault only fires a timer that is set; a script step fires it regardless. */
+  | { readonly do: 'timeout'; readonly node: FaultTarget; readonly timer: string }
+  | { readonly do: 'slow-disk' | 'slow-machine'; readonly node: FaultTarget; readonly byMs: number };
 
-/** Faults are data: generated, printed, shrunk and replayed. */
+/** A scheduled fault. It is plain data, so it can be printed, shrunk and replayed. */
 export interface TimedFault {
   readonly atMs: number;
   readonly action: FaultAction;
 }
 
-/** `election` and `retry` fire the timer of that name early, at a server and at a client. */
+/** `election` fires a server's election timer early, and `retry` fires a client's retry timer early. */
 export type FaultKind =
   | 'crash'
   | 'client-crash'
@@ -41,15 +41,15 @@ export type FaultKind =
   | 'election'
   | 'retry';
 
-/** What may go wrong in a random run, and how often. */
+/** The kinds and number of faults in a random run. */
 export interface FaultProfile {
   readonly kinds: readonly FaultKind[];
-  /** Number of episodes; each starts with a fault and ends with its cure. */
+  /** The number of episodes, each a fault followed by its recovery. */
   readonly episodes: number;
 }
 
-/** Draws a list of faults between `fromMs` and `toMs`; every fault is cured by `toMs`. */
-export function drawFaults(
+/** Generates random faults between `fromMs` and `toMs`, in time order. All are healed by `toMs`. */
+export function generateFaults(
   profile: FaultProfile,
   servers: readonly string[],
   fromMs: number,
@@ -60,24 +60,24 @@ export function drawFaults(
   const faults: TimedFault[] = [];
   const lengthMs = Math.floor((toMs - fromMs) / Math.max(1, profile.episodes));
   for (let episode = 0; episode < profile.episodes; episode++) {
-    // Episodes may overlap: each starts in its own stretch and may last into the next.
+    // Episodes may overlap: each starts in its own interval and may last into the next.
     const startMs = fromMs + episode * lengthMs + random.between(0, lengthMs >> 1);
     const endMs = Math.min(toMs, startMs + random.between(lengthMs >> 2, lengthMs + (lengthMs >> 1)));
-    faults.push(...drawEpisode(random.pick(profile.kinds), { servers, clients }, startMs, endMs, random));
+    faults.push(...generateEpisode(random.pick(profile.kinds), { servers, clients }, startMs, endMs, random));
   }
   faults.push({ atMs: toMs, action: { do: 'heal' } });
   return faults.sort((a, b) => a.atMs - b.atMs);
 }
 
-function drawEpisode(
+function generateEpisode(
   kind: FaultKind,
   { servers, clients }: { readonly servers: readonly string[]; readonly clients: readonly string[] },
   startMs: number,
   endMs: number,
   random: Random,
 ): TimedFault[] {
-  const anyone = random.pick(servers);
-  const node = random.chance(0.5) ? 'leader' : anyone;
+  const randomServer = random.pick(servers);
+  const node = random.chance(0.5) ? 'leader' : randomServer;
   const heal: TimedFault = { atMs: endMs, action: { do: 'heal' } };
   switch (kind) {
     case 'crash':
@@ -104,7 +104,7 @@ function drawEpisode(
     case 'bridge':
       return [{ atMs: startMs, action: { do: 'cut', links: bridge(servers, random) } }, heal];
     case 'election':
-      return [{ atMs: startMs, action: { do: 'timeout', node: anyone, timer: kind } }];
+      return [{ atMs: startMs, action: { do: 'timeout', node: randomServer, timer: kind } }];
     case 'retry':
       return [{ atMs: startMs, action: { do: 'timeout', node: random.pick(clients), timer: kind } }];
     case 'flapping':
@@ -112,19 +112,22 @@ function drawEpisode(
     case 'slow-disk':
     case 'slow-machine':
       return [
-        { atMs: startMs, action: { do: kind, node: anyone, byMs: random.between(10, 80) } },
-        { atMs: endMs, action: { do: kind, node: anyone, byMs: 0 } },
+        { atMs: startMs, action: { do: kind, node: randomServer, byMs: random.between(10, 80) } },
+        { atMs: endMs, action: { do: kind, node: randomServer, byMs: 0 } },
       ];
   }
 }
 
 type Links = readonly (readonly [string, string])[];
 
-/** Every link between different groups; a server in several groups (a bridge) sees them all. */
+/**
+ * Returns the directed links between servers that share no group. A server in several groups stays connected to all of
+ * them.
+ */
 export function cutBetween(groups: readonly (readonly string[])[], servers: readonly string[]): Links {
-  const together = (a: string, b: string): boolean => groups.some((group) => group.includes(a) && group.includes(b));
+  const shareGroup = (a: string, b: string): boolean => groups.some((group) => group.includes(a) && group.includes(b));
   return servers.flatMap((from) =>
-    servers.filter((to) => to !== from && !together(from, to)).map((to) => [from, to] as const),
+    servers.filter((to) => to !== from && !shareGroup(from, to)).map((to) => [from, to] as const),
   );
 }
 
@@ -134,7 +137,7 @@ function split(servers: readonly string[], random: Random): Links {
   return cutBetween([order.slice(0, minority), order.slice(minority)], servers);
 }
 
-/** Two halves that can't hear each other, and one server that hears both. */
+/** Partitions the servers into two halves, with one server connected to both. */
 function bridge(servers: readonly string[], random: Random): Links {
   const order = shuffled(servers, random);
   const middle = order[0] as string;

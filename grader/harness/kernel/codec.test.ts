@@ -22,17 +22,17 @@ const { plain } = fc.letrec((tie) => ({
   ),
 }));
 
-test('plain data comes back as it was, through JSON text', () => {
+test('round-trips plain data through JSON text', () => {
   fc.assert(
     fc.property(plain, (value) => {
-      const back = decode(JSON.parse(JSON.stringify(encode(value))) as never);
-      expect(isEqual(back, value)).toBe(true);
+      const decoded = decode(JSON.parse(JSON.stringify(encode(value))) as never);
+      expect(isEqual(decoded, value)).toBe(true);
     }),
     { seed: 1, numRuns: 2000 },
   );
 });
 
-test('what JSON would confuse is kept apart', () => {
+test('distinguishes values that JSON would conflate', () => {
   const values = [
     undefined,
     null,
@@ -54,21 +54,21 @@ test('what JSON would confuse is kept apart', () => {
   expect(new Set(texts).size).toBe(values.length);
 });
 
-test('a key named __proto__ is a key', () => {
-  const back = decode(encode(JSON.parse('{"__proto__": {"x": 1}}'))) as object;
-  expect(Object.getPrototypeOf(back)).toBe(Object.prototype);
-  expect(Object.keys(back)).toEqual(['__proto__']);
+test('treats __proto__ as an ordinary key', () => {
+  const decoded = decode(encode(JSON.parse('{"__proto__": {"x": 1}}'))) as object;
+  expect(Object.getPrototypeOf(decoded)).toBe(Object.prototype);
+  expect(Object.keys(decoded)).toEqual(['__proto__']);
 });
 
-test('an object without a prototype has none afterwards', () => {
-  const back = decode(
+test('preserves a null prototype', () => {
+  const decoded = decode(
     JSON.parse(JSON.stringify(encode(Object.assign(Object.create(null) as object, { x: 1, $: 2 })))) as never,
   ) as object;
-  expect(Object.getPrototypeOf(back)).toBe(null);
-  expect({ ...back }).toEqual({ x: 1, $: 2 });
+  expect(Object.getPrototypeOf(decoded)).toBe(null);
+  expect({ ...decoded }).toEqual({ x: 1, $: 2 });
 });
 
-test('what is not plain data, or was not encoded, is refused', () => {
+test('rejects non-plain data and unknown tags', () => {
   expect(() => encode(() => 1)).toThrow(TypeError);
   expect(() => decode({ $: 'q' })).toThrow(TypeError);
 });

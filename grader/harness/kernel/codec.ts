@@ -1,13 +1,11 @@
-/** What JSON can hold. */
 export type Json = null | boolean | number | string | readonly Json[] | { readonly [key: string]: Json };
 
-/** The key of an object that stands for something else. */
+/** The key that marks an object as the encoding of a non-JSON value. */
 const TAG = '$';
 
 /**
- * Plain data as JSON and back, with everything kept apart that JSON would lose: undefined, NaN,
- * the infinities, -0, bigint, Map, Set, an object without a prototype, and a key named `__proto__`. What JSON has stands for
- * itself; anything else is an object with the key `$`, and so is an object with that key.
+ * Encodes plain data as JSON without loss. Values that JSON can't represent become objects tagged with `$`: undefined,
+ * NaN, the infinities, -0, bigint, Map, Set, null-prototype objects, and objects with a `__proto__` or `$` key.
  */
 export function encode(value: unknown): Json {
   switch (typeof value) {
@@ -30,7 +28,7 @@ export function encode(value: unknown): Json {
 }
 
 function encodeObject(value: object): Json {
-  // `map` would leave holes as they are.
+  // Unlike `map`, `Array.from` visits the holes of a sparse array.
   if (Array.isArray(value)) return Array.from(value, encode);
   if (value instanceof Map) return { [TAG]: 'm', v: Array.from(value, ([key, item]) => [encode(key), encode(item)]) };
   if (value instanceof Set) return { [TAG]: 's', v: Array.from(value, encode) };

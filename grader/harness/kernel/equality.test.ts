@@ -52,20 +52,20 @@ const equal: readonly (readonly [string, unknown, unknown])[] = [
 ];
 
 describe('isEqual and canonicalText', () => {
-  test.each(different)('tell apart: %s', (_name, a, b) => {
+  test.each(different)('distinguish %s', (_name, a, b) => {
     expect(isEqual(a, b)).toBe(false);
     expect(isEqual(b, a)).toBe(false);
     expect(canonicalText(a)).not.toBe(canonicalText(b));
   });
 
-  test.each(equal)('take as one: %s', (_name, a, b) => {
+  test.each(equal)('treat as equal: %s', (_name, a, b) => {
     expect(isEqual(a, b)).toBe(true);
     expect(isEqual(b, a)).toBe(true);
     expect(canonicalText(a)).toBe(canonicalText(b));
   });
 });
 
-/** Few different values, so that two of them are often equal. */
+/** Draws from a small domain, so that generated pairs are often equal. */
 const plain = fc.letrec<{ value: unknown }>((tie) => ({
   value: fc.oneof(
     { maxDepth: 3 },
@@ -79,16 +79,16 @@ const plain = fc.letrec<{ value: unknown }>((tie) => ({
 
 describe('for any plain data', () => {
   test('texts are the same exactly when the values are equal', () => {
-    let same = 0;
+    let equalPairs = 0;
     fc.assert(
       fc.property(plain, plain, (a, b) => {
-        if (isEqual(a, b)) same++;
+        if (isEqual(a, b)) equalPairs++;
         expect(canonicalText(a) === canonicalText(b)).toBe(isEqual(a, b));
       }),
       { seed: 1, numRuns: 2000 },
     );
-    // The property would be empty if equal values never came up.
-    expect(same).toBeGreaterThan(20);
+    // Guard against passing vacuously because no pair was equal.
+    expect(equalPairs).toBeGreaterThan(20);
   });
 
   test('copies are equal, have the same text, and are recognised as unchanged', () => {

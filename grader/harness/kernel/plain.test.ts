@@ -2,8 +2,8 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { canonicalText, frozenCopy, NotPlain, thawedCopy } from './plain.ts';
 
-/** The path and the words of the refusal. */
-function refusal(value: unknown): { path: string; message: string } {
+/** Returns the path and message of the error that `frozenCopy` throws for `value`. */
+function copyError(value: unknown): { path: string; message: string } {
   try {
     frozenCopy(value, undefined, 'the state');
   } catch (error) {
@@ -14,7 +14,7 @@ function refusal(value: unknown): { path: string; message: string } {
 }
 
 describe('frozenCopy', () => {
-  test('shares nothing with what it copies', () => {
+  test('shares no objects with the original', () => {
     const live = { log: [{ term: 1 }], votes: new Map([['S1', { term: 1 }]]) };
     const copy = frozenCopy(live);
     live.log[0] = { term: 9 };
@@ -22,7 +22,7 @@ describe('frozenCopy', () => {
     expect(canonicalText(copy)).toBe(canonicalText({ log: [{ term: 1 }], votes: new Map([['S1', { term: 1 }]]) }));
   });
 
-  test('freezes everything, however deep', () => {
+  test('freezes nested values', () => {
     const copy = frozenCopy<{ list: { inner: { x: number } }[] }>({ list: [{ inner: { x: 1 } }] });
     expect(() => {
       copy.list = [];
@@ -33,7 +33,7 @@ describe('frozenCopy', () => {
     }).toThrow(TypeError);
   });
 
-  test('freezes what Map and Set hold, and Map and Set themselves', () => {
+  test('freezes Maps, Sets and their contents', () => {
     const copy = frozenCopy({ map: new Map([['a', { x: 1 }]]), set: new Set([1]) });
     expect(() => copy.map.set('b', { x: 2 })).toThrow(TypeError);
     expect(() => copy.map.delete('a')).toThrow(TypeError);
@@ -52,7 +52,7 @@ describe('frozenCopy', () => {
     expect(copy.set.has(1)).toBe(true);
   });
 
-  test('copies what somebody else has frozen', () => {
+  test('copies objects that were frozen by other code', () => {
     const inner = { x: 1 };
     const foreign = Object.freeze({ inner });
     const copy = frozenCopy(foreign);
@@ -60,20 +60,20 @@ describe('frozenCopy', () => {
     expect(copy).toEqual({ inner: { x: 1 } });
   });
 
-  test('hands back its own copies: they cannot change any more', () => {
+  test('reuses its own frozen copies', () => {
     const entry = frozenCopy({ term: 1 });
     expect(frozenCopy(entry)).toBe(entry);
     expect(frozenCopy({ entries: [entry] }).entries[0]).toBe(entry);
   });
 
-  test('is the copy before when nothing changed', () => {
+  test('returns the previous copy when nothing changed', () => {
     const live = { term: 1, log: [{ term: 1 }], own: new Map([['a', new Set([1])]]) };
     const before = frozenCopy(live);
     expect(frozenCopy(live, before)).toBe(before);
     expect(frozenCopy({ log: [{ term: 1 }], own: new Map([['a', new Set([1])]]), term: 1 }, before)).toBe(before);
   });
 
-  test('shares with the copy before what did not change', () => {
+  test('shares unchanged parts with the previous copy', () => {
     const live = { term: 1, log: [{ term: 1 }, { term: 1 }], own: { a: { x: 1 } } };
     const before = frozenCopy(live);
     live.log[1] = { term: 2 };
@@ -86,7 +86,7 @@ describe('frozenCopy', () => {
     expect(before.log[1]).toEqual({ term: 1 });
   });
 
-  test('is right whatever the copy before was, and is that copy only where both are equal', () => {
+  test('copies correctly for any previous copy, and returns that copy only if it is equal', () => {
     const key = fc.constantFrom('a', 'b', '__proto__', 'constructor');
     const { value } = fc.letrec<{ value: unknown }>((tie) => ({
       value: fc.oneof(
@@ -108,7 +108,7 @@ describe('frozenCopy', () => {
     );
   });
 
-  test('keeps a key named __proto__ as a key, through every copy', () => {
+  test('preserves a __proto__ key in frozen and thawed copies', () => {
     const live = JSON.parse('{"__proto__": {"polluted": true}, "a": 1}') as object;
     for (const copy of [frozenCopy(live), thawedCopy(frozenCopy(live))]) {
       expect(Object.keys(copy)).toEqual(['__proto__', 'a']);
@@ -117,7 +117,7 @@ describe('frozenCopy', () => {
     }
   });
 
-  test('takes every kind of plain data', () => {
+  test('accepts every kind of plain data', () => {
     const live = {
       u: undefined,
       n: null,
@@ -136,12 +136,12 @@ describe('frozenCopy', () => {
   });
 });
 
-describe('what is not plain data is refused by its path', () => {
+describe('rejects non-plain data and reports its path', () => {
   class Log {
     entries = [];
   }
-  const circle: Record<string, unknown> = { x: 1 };
-  circle['again'] = circle;
+  const cyclic: Record<string, unknown> = { x: 1 };
+  cyclic['again'] = cyclic;
   let deep: unknown = 1;
   for (let i = 0; i < 300; i++) deep = { d: deep };
 
@@ -156,31 +156,31 @@ describe('what is not plain data is refused by its path', () => {
     ['a function as a value in a Map', { m: new Map([['k', () => 1]]) }, 'the state.m', 'a function'],
     ['a function in a Set', { s: new Set([() => 1]) }, 'the state.s', 'a function'],
   ])('%s', (_name, value, path, what) => {
-    const { path: found, message } = refusal(value);
+    const { path: found, message } = copyError(value);
     expect(found).toBe(path);
     expect(message).toContain(what);
   });
 
   test('a value that contains itself', () => {
-    expect(refusal({ own: circle }).message).toContain('contains itself');
-    expect(refusal({ own: circle }).path).toMatch(/^the state\.own(\.again)+$/);
+    expect(copyError({ own: cyclic }).message).toContain('contains itself');
+    expect(copyError({ own: cyclic }).path).toMatch(/^the state\.own(\.again)+$/);
   });
 
-  test('a value too deep, but not one that is merely deep', () => {
-    expect(refusal({ own: deep }).message).toContain('more than 200 deep');
+  test('nesting beyond the depth limit, but not within it', () => {
+    expect(copyError({ own: deep }).message).toContain('more than 200 deep');
     let shallow: unknown = 1;
     for (let i = 0; i < 150; i++) shallow = { d: shallow };
     expect(frozenCopy({ own: shallow })).toEqual({ own: shallow });
   });
 
-  test('even where the copy before was in order', () => {
+  test('even if the previous copy was valid', () => {
     const before = frozenCopy<{ own: { a: unknown } }>({ own: { a: 1 } });
     expect(() => frozenCopy({ own: { a: () => 1 } }, before)).toThrow(NotPlain);
   });
 });
 
 describe('thawedCopy', () => {
-  test('and frozenCopy leave an object without a prototype as it is', () => {
+  test('preserves a null prototype, as frozenCopy does', () => {
     const bare = Object.assign(Object.create(null), { x: 1 }) as object;
     const frozen = frozenCopy({ bare });
     expect(Object.getPrototypeOf(frozen.bare)).toBe(null);
@@ -188,7 +188,7 @@ describe('thawedCopy', () => {
     expect('constructor' in thawedCopy(frozenCopy({ bare: { x: 1 } })).bare).toBe(true);
   });
 
-  test('can be changed everywhere, and changes nothing in what it was made of', () => {
+  test('returns a fully mutable copy that is independent of the original', () => {
     const frozen = frozenCopy({ log: [{ term: 1 }], map: new Map([['a', { x: 1 }]]), set: new Set([1]) });
     const before = canonicalText(frozen);
     const live = thawedCopy(frozen);

@@ -1,10 +1,10 @@
-/** Something other than plain data was put where only plain data may be. */
+/** Thrown when a value that must be plain data contains something else, such as a function or class instance. */
 export class NotPlain extends Error {
   readonly path: string;
 
-  constructor(path: string, what: string) {
+  constructor(path: string, description: string) {
     super(
-      `${path.length > SHOWN_PATH ? `${path.slice(0, SHOWN_PATH)}…` : path} holds ${what}; only plain data may be there ` +
+      `${path.length > PATH_LENGTH_MAX ? `${path.slice(0, PATH_LENGTH_MAX)}…` : path} holds ${description}; only plain data may be there ` +
         '(primitives, arrays, plain objects, Map, Set), because it must survive being copied, sent and written to disk.',
     );
     this.name = 'NotPlain';
@@ -12,65 +12,63 @@ export class NotPlain extends Error {
   }
 }
 
-/** What is nested very deep has a long path. */
-const SHOWN_PATH = 100;
+/** Longer paths are truncated in error messages. */
+const PATH_LENGTH_MAX = 100;
 
-/** A base class whose constructor hands back the object that it is given. */
-const Given = function (object: object): object {
+/** A base class whose constructor returns its argument, so a subclass can add private fields to any object. */
+const ReturnsArgument = function (object: object): object {
   return object;
 } as unknown as new (object: object) => object;
 
 /**
- * Marks the copies that were made and frozen here: they can't change any more, so they are
- * shared instead of copied again. Constructing one puts a private field on the given object,
- * which nobody can see or forge, and which is found many times faster than in a WeakSet.
+ * Marks the deep-frozen copies made by this module, which can be shared instead of copied again. The constructor adds a
+ * private field to the given object. That field is invisible, unforgeable, and much faster to check than a WeakSet.
  */
-class FrozenMark extends Given {
+class FrozenMark extends ReturnsArgument {
   #text: string | undefined = undefined;
 
   static isOn(value: object): boolean {
     return #text in value;
   }
 
-  /** The canonical text, kept because entries and messages are written many times in a run. */
+  /** Caches the canonical text of a marked value, because a run serializes each entry and message many times. */
   static textOf(value: object, make: (value: object) => string): string {
     return #text in value ? (value.#text ??= make(value)) : make(value);
   }
 }
 
-const DEEPEST = 200;
+const DEPTH_MAX = 200;
 
 /**
- * A deep frozen copy of `live`. Where it equals `before` (an earlier copy), that copy's
- * objects are used again: an unchanged value costs a walk and no memory, and
- * `copy === before` then says that nothing changed. `name` is for the error's sentence.
+ * Returns a deep-frozen copy of `live`, or throws `NotPlain` with `name` as the root of the path. Parts that equal
+ * those of `before` (an earlier copy) are reused, so `copy === before` means that nothing changed.
  */
 export function frozenCopy<T>(live: T, before?: T, name = 'the value'): T {
   const copy = copyAny(live, before, 0);
-  if (copy === notPlain) throw faultIn(live, name);
+  if (copy === notPlain) throw findNotPlain(live, name);
   return copy as T;
 }
 
-/** In the place of a copy: there is something in it that is not plain data. What, and where, is looked for afterwards. */
+/** Returned instead of a copy if the value contains non-plain data. `findNotPlain` then locates that data. */
 const notPlain = Symbol('not plain data');
 
-/** Comparing and copying are one walk, for most of a state is unchanged from one step to the next. */
+/** Compares and copies in one pass, because most of a state is unchanged between steps. */
 function copyAny(live: unknown, before: unknown, depth: number): unknown {
   if (typeof live !== 'object' || live === null)
     return typeof live === 'function' || typeof live === 'symbol' ? notPlain : live;
   if (live === before) return live;
   if (FrozenMark.isOn(live)) return before !== undefined && isEqual(live, before) ? before : live;
-  if (depth > DEEPEST) return notPlain;
+  if (depth > DEPTH_MAX) return notPlain;
   if (Array.isArray(live)) return copyItems(live, Array.isArray(before) ? before : undefined, depth + 1);
   if (isCollection(live)) return isEqual(live, before) ? before : copyCollection(live, depth + 1);
   return copyFields(live as Record<string, unknown>, isRecord(before) ? before : undefined, depth + 1);
 }
 
-/** Why a value is not plain data; empty when it is (what lies inside it is not looked at). */
-function faultOf(value: unknown, depth: number): string {
+/** Describes a non-plain value, or returns '' for a plain one. Does not inspect children. */
+function describeNotPlain(value: unknown, depth: number): string {
   if (typeof value === 'function' || typeof value === 'symbol') return `a ${typeof value}`;
   if (typeof value !== 'object' || value === null) return '';
-  if (depth > DEEPEST) return `a value nested more than ${DEEPEST} deep, or one that contains itself`;
+  if (depth > DEPTH_MAX) return `a value nested more than ${DEPTH_MAX} deep, or one that contains itself`;
   if (Array.isArray(value) || value instanceof Map || value instanceof Set) return '';
   return isPlain(value) ? '' : `an instance of ${nameOfClass(value)}`;
 }
@@ -85,22 +83,22 @@ function nameOfClass(value: object): string {
   return typeof name === 'string' && name !== '' ? name : 'a class';
 }
 
-/** The first thing in a value that is not plain data, from outside to inside. */
-function faultIn(value: unknown, path: string, depth = 0): NotPlain {
-  const what = faultOf(value, depth);
-  if (what !== '' || typeof value !== 'object' || value === null) return new NotPlain(path, what);
+/** Returns an error for the first non-plain value, searching depth first. */
+function findNotPlain(value: unknown, path: string, depth = 0): NotPlain {
+  const description = describeNotPlain(value, depth);
+  if (description !== '' || typeof value !== 'object' || value === null) return new NotPlain(path, description);
   const children: [string, unknown][] = isCollection(value)
     ? membersOf(value).map((item): [string, unknown] => [path, item])
     : Object.entries(value).map(([key, item]): [string, unknown] => [`${path}.${key}`, item]);
-  const faulty = children.find(([, item]) => hasFault(item, depth + 1));
-  return faulty ? faultIn(faulty[1], faulty[0], depth + 1) : new NotPlain(path, what);
+  const faulty = children.find(([, item]) => containsNotPlain(item, depth + 1));
+  return faulty ? findNotPlain(faulty[1], faulty[0], depth + 1) : new NotPlain(path, description);
 }
 
-function hasFault(value: unknown, depth: number): boolean {
-  if (faultOf(value, depth) !== '') return true;
+function containsNotPlain(value: unknown, depth: number): boolean {
+  if (describeNotPlain(value, depth) !== '') return true;
   if (typeof value !== 'object' || value === null) return false;
   const items: unknown[] = isCollection(value) ? membersOf(value) : Object.values(value);
-  return items.some((item) => hasFault(item, depth + 1));
+  return items.some((item) => containsNotPlain(item, depth + 1));
 }
 
 type Collection = ReadonlyMap<unknown, unknown> | ReadonlySet<unknown>;
@@ -109,46 +107,50 @@ function isCollection(value: unknown): value is Collection {
   return value instanceof Map || value instanceof Set;
 }
 
-/** A Set's items, or a Map's keys and values: they have no path of their own. */
+/** Returns a Set's items, or a Map's keys and values. */
 function membersOf(value: Collection): unknown[] {
   return value instanceof Map ? [...value.keys(), ...value.values()] : [...value.values()];
 }
 
-function frozen(copy: object): object {
+function markAndFreeze(copy: object): object {
   new FrozenMark(copy);
   return Object.freeze(copy);
 }
 
-/** As `Object.is`, without a call for what most values are: the same object, or an equal number that isn't 0. What is in a copy is plain. */
+/** `Object.is` with a fast path for the common case of strictly equal values other than 0. */
 function isSame(a: unknown, b: unknown): boolean {
   return a === b ? a !== 0 || Object.is(a, b) : Number.isNaN(a) && Number.isNaN(b);
 }
 
-/** What differs was copied to find that out. */
-const none = Symbol('nothing that differs');
+/** Sentinel for "no difference found yet". The first differing child is saved so that it is not copied twice. */
+const noDifference = Symbol('nothing that differs');
 
 function copyItems(live: readonly unknown[], before: readonly unknown[] | undefined, depth: number): unknown {
-  let same = 0;
-  let differing: unknown = none;
+  let equalCount = 0;
+  let firstChanged: unknown = noDifference;
   if (before) {
     const shared = Math.min(live.length, before.length);
-    while (same < shared && differing === none) {
-      const old: unknown = before[same];
-      const item = isSame(live[same], old) ? old : copyAny(live[same], old, depth);
-      if (isSame(item, old)) same++;
-      else differing = item;
+    while (equalCount < shared && firstChanged === noDifference) {
+      const old: unknown = before[equalCount];
+      const item = isSame(live[equalCount], old) ? old : copyAny(live[equalCount], old, depth);
+      if (isSame(item, old)) equalCount++;
+      else firstChanged = item;
     }
-    if (same === live.length && same === before.length) return before;
+    if (equalCount === live.length && equalCount === before.length) return before;
   }
-  // Holes stay holes.
+  // `slice` preserves the holes of a sparse array.
   const copy = live.slice();
   for (let i = 0; i < live.length; i++) {
     const item =
-      i < same ? before?.[i] : i === same && differing !== none ? differing : copyAny(live[i], before?.[i], depth);
+      i < equalCount
+        ? before?.[i]
+        : i === equalCount && firstChanged !== noDifference
+          ? firstChanged
+          : copyAny(live[i], before?.[i], depth);
     if (item === notPlain) return notPlain;
     if (item !== live[i]) copy[i] = item;
   }
-  return frozen(copy);
+  return markAndFreeze(copy);
 }
 
 function copyFields(
@@ -156,42 +158,45 @@ function copyFields(
   before: Record<string, unknown> | undefined,
   depth: number,
 ): unknown {
-  let same = 0;
-  let differing: unknown = none;
+  let equalCount = 0;
+  let firstChanged: unknown = noDifference;
   if (before) {
-    let hasMore = false;
-    // This is the hottest loop of a simulation: for-in makes no list of keys, and one look at a field is enough for most.
+    let hasChanged = false;
+    // Hot path: for-in avoids allocating a key array, and most fields need only an identity check.
     for (const key in live) {
       const old = fieldOf(before, key);
       const value = fieldOf(live, key);
       const item = isSame(value, old) ? old : copyAny(value, old, depth);
-      hasMore = !isSame(item, old) || (item === undefined && !Object.hasOwn(before, key));
-      if (hasMore) {
-        differing = item;
+      hasChanged = !isSame(item, old) || (item === undefined && !Object.hasOwn(before, key));
+      if (hasChanged) {
+        firstChanged = item;
         break;
       }
-      same++;
+      equalCount++;
     }
-    if (!hasMore && same === countFields(before)) return before;
+    if (!hasChanged && equalCount === countFields(before)) return before;
   }
   if (!isPlain(live)) return notPlain;
   const copy = emptyLike(live);
-  let place = 0;
+  let index = 0;
   for (const key in live) {
     const old = before && fieldOf(before, key);
     const item =
-      place < same ? old : place === same && differing !== none ? differing : copyAny(fieldOf(live, key), old, depth);
+      index < equalCount
+        ? old
+        : index === equalCount && firstChanged !== noDifference
+          ? firstChanged
+          : copyAny(fieldOf(live, key), old, depth);
     if (item === notPlain) return notPlain;
     define(copy, key, item);
-    place++;
+    index++;
   }
-  return frozen(copy);
+  return markAndFreeze(copy);
 }
 
 /**
- * Reading `__proto__` would give the prototype where there is no such field. Loops over an object's own keys read by this too: written out
- * in a for-in, Node 24 takes `record[key]` for an access that it can make faster, and compiles the loop again and again as soon as some
- * records have numbers for keys.
+ * Reads a field, treating `__proto__` as an ordinary key. for-in loops use this too: with an inline `record[key]`, Node
+ * 24 repeatedly optimizes and deoptimizes the loop once some records have numeric keys.
  */
 function fieldOf(record: Record<string, unknown>, key: string): unknown {
   return key === '__proto__' ? Object.getOwnPropertyDescriptor(record, key)?.value : record[key];
@@ -207,22 +212,22 @@ function copyCollection(live: Collection, depth: number): unknown {
   if (live instanceof Map) {
     const copy = new FrozenMap<unknown, unknown>();
     for (const [key, value] of live) {
-      const [mine, its] = [copyAny(key, undefined, depth), copyAny(value, undefined, depth)];
-      if (mine === notPlain || its === notPlain) return notPlain;
-      copy.put(mine, its);
+      const [keyCopy, valueCopy] = [copyAny(key, undefined, depth), copyAny(value, undefined, depth)];
+      if (keyCopy === notPlain || valueCopy === notPlain) return notPlain;
+      copy.put(keyCopy, valueCopy);
     }
-    return frozen(copy);
+    return markAndFreeze(copy);
   }
   const copy = new FrozenSet<unknown>();
   for (const item of live) {
-    const mine = copyAny(item, undefined, depth);
-    if (mine === notPlain) return notPlain;
-    copy.put(mine);
+    const keyCopy = copyAny(item, undefined, depth);
+    if (keyCopy === notPlain) return notPlain;
+    copy.put(keyCopy);
   }
-  return frozen(copy);
+  return markAndFreeze(copy);
 }
 
-/** Object.freeze doesn't reach what a Map holds; these refuse to change. */
+/** A Map whose mutators throw. `Object.freeze` doesn't protect a Map's entries. */
 class FrozenMap<K, V> extends Map<K, V> {
   put(key: K, value: V): void {
     super.set(key, value);
@@ -253,7 +258,7 @@ class FrozenSet<T> extends Set<T> {
   }
 }
 
-/** An object with fields: neither an array nor a Map nor a Set. */
+/** Whether the value is an object other than an array, Map or Set. */
 export function isRecord(value: unknown): value is Record<string, unknown> {
   return (
     typeof value === 'object' &&
@@ -264,7 +269,7 @@ export function isRecord(value: unknown): value is Record<string, unknown> {
   );
 }
 
-/** Deep equality of plain data; the order of an object's keys and of a Map's entries doesn't count. */
+/** Deep equality of plain data, ignoring the order of object keys, Map entries and Set items. */
 export function isEqual(a: unknown, b: unknown): boolean {
   if (Object.is(a, b)) return true;
   if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return false;
@@ -289,12 +294,12 @@ function areMembersEqual(a: ReadonlySet<unknown>, b: ReadonlySet<unknown>): bool
   return true;
 }
 
-/** For objects in a Set, or as a Map's keys, which `has` finds by identity only. Each has its own partner. */
+/** Compares two equally long lists as multisets, consuming `b`. Needed because `has` finds objects only by identity. */
 function areAnyOrderEqual(a: readonly unknown[], b: unknown[]): boolean {
   return a.every((item) => {
-    const partner = b.findIndex((other) => isEqual(item, other));
-    if (partner >= 0) b.splice(partner, 1);
-    return partner >= 0;
+    const matchIndex = b.findIndex((other) => isEqual(item, other));
+    if (matchIndex >= 0) b.splice(matchIndex, 1);
+    return matchIndex >= 0;
   });
 }
 
@@ -305,7 +310,7 @@ function areItemsEqual(a: readonly unknown[], b: readonly unknown[]): boolean {
 }
 
 function areFieldsEqual(a: Record<string, unknown>, b: Record<string, unknown>): boolean {
-  // This is the hottest loop of a simulation: for-in makes no list of keys.
+  // Hot path: for-in avoids allocating a key array.
   let extra = 0;
   for (const key in a) {
     if (!Object.hasOwn(b, key) || !isEqual(fieldOf(a, key), b[key])) return false;
@@ -315,10 +320,7 @@ function areFieldsEqual(a: Record<string, unknown>, b: Record<string, unknown>):
   return extra === 0;
 }
 
-/**
- * A copy that may be changed again: what a node gets back from its disk.
- * Objects come out as ordinary ones, or without a prototype where they had none; Map and Set as ordinary ones.
- */
+/** Returns a mutable deep copy, such as the state that a node restores from disk. Preserves null prototypes. */
 export function thawedCopy<T>(value: T): T {
   return thaw(value) as T;
 }
@@ -333,7 +335,7 @@ function thaw(value: unknown): unknown {
   return copy;
 }
 
-/** Code may rely on an object without a prototype: there, no key is known that nobody has put in. */
+/** Preserves a null prototype, because code may rely on a dictionary having no inherited keys. */
 function emptyLike(value: object): Record<string, unknown> {
   return Object.getPrototypeOf(value) === null ? (Object.create(null) as Record<string, unknown>) : {};
 }
@@ -347,9 +349,9 @@ function define(target: Record<string, unknown>, key: string, value: unknown): v
   }
 }
 
-/** One line of text for a value, the same for equal values: keys sorted, special numbers kept apart. */
+/** Serializes plain data to one line. Two values have the same text exactly when `isEqual` holds. */
 export function canonicalText(value: unknown): string {
-  if (typeof value === 'string') return quoted(value);
+  if (typeof value === 'string') return quote(value);
   if (typeof value === 'bigint') return `${value}n`;
   if (Object.is(value, -0)) return '-0';
   if (typeof value !== 'object' || value === null) return String(value);
@@ -365,38 +367,37 @@ function objectText(value: object): string {
   if (value instanceof Set) return `Set{${[...value].map(canonicalText).sort().join(',')}}`;
   const record = value as Record<string, unknown>;
   let text = '{';
-  for (const key of sortedKeys(record))
-    text += `${text === '{' ? '' : ','}${quoted(key)}:${canonicalText(record[key])}`;
+  for (const key of sortedKeys(record)) text += `${text === '{' ? '' : ','}${quote(key)}:${canonicalText(record[key])}`;
   return `${text}}`;
 }
 
-/** Most objects have few fields, and those in their order already: `sort` takes longer to begin than this to end. */
+/** Uses insertion sort for small objects: their keys are often sorted already, and `sort` has a high fixed cost. */
 function sortedKeys(record: object): readonly string[] {
   const keys = Object.keys(record);
-  if (keys.length > FEW) return keys.sort();
+  if (keys.length > INSERTION_SORT_MAX) return keys.sort();
   for (let end = 1; end < keys.length; end++) {
     const key = keys[end] as string;
-    let place = end;
-    for (; place > 0 && (keys[place - 1] as string) > key; place--) keys[place] = keys[place - 1] as string;
-    keys[place] = key;
+    let index = end;
+    for (; index > 0 && (keys[index - 1] as string) > key; index--) keys[index] = keys[index - 1] as string;
+    keys[index] = key;
   }
   return keys;
 }
 
-const FEW = 16;
+const INSERTION_SORT_MAX = 16;
 
-const quotedNames = new Map<string, string>();
+const quoteCache = new Map<string, string>();
 
-/** A few short names are written again and again. Which they are changes from test to test, so a full memory begins anew. */
-function quoted(name: string): string {
-  if (name.length > LONGEST_NAME) return JSON.stringify(name);
-  const known = quotedNames.get(name);
-  if (known !== undefined) return known;
-  if (quotedNames.size >= QUOTED_MAX) quotedNames.clear();
+/** `JSON.stringify` with a cache for short strings. A full cache is cleared, since the common strings vary by test. */
+function quote(name: string): string {
+  if (name.length > CACHED_LENGTH_MAX) return JSON.stringify(name);
+  const cached = quoteCache.get(name);
+  if (cached !== undefined) return cached;
+  if (quoteCache.size >= QUOTE_CACHE_SIZE) quoteCache.clear();
   const text = JSON.stringify(name);
-  quotedNames.set(name, text);
+  quoteCache.set(name, text);
   return text;
 }
 
-const LONGEST_NAME = 32;
-const QUOTED_MAX = 1000;
+const CACHED_LENGTH_MAX = 32;
+const QUOTE_CACHE_SIZE = 1000;

@@ -8,14 +8,14 @@ function drain<T>(queue: EventQueue<T>): T[] {
   return items;
 }
 
-test('an empty queue has nothing, and nothing is due ever', () => {
+test('an empty queue pops undefined and has an infinite nextTime', () => {
   const queue = new EventQueue<string>();
   expect(queue.pop()).toBeUndefined();
   expect(queue.size).toBe(0);
   expect(queue.nextTime).toBe(Infinity);
 });
 
-test('what is due earlier comes out earlier', () => {
+test('pops items in time order', () => {
   const queue = new EventQueue<string>();
   for (const [timeMs, item] of [
     [30, 'c'],
@@ -28,7 +28,7 @@ test('what is due earlier comes out earlier', () => {
   expect(drain(queue)).toEqual(['a', 'b', 'c', 'd']);
 });
 
-test('what is due at the same instant comes out in the order in which it was scheduled', () => {
+test('pops items with equal times in insertion order', () => {
   const queue = new EventQueue<number>();
   for (let i = 0; i < 100; i++) queue.push(i % 3, i);
   const items = drain(queue);
@@ -37,7 +37,7 @@ test('what is due at the same instant comes out in the order in which it was sch
   );
 });
 
-test('what is scheduled for now while now is handled comes after what was already due now', () => {
+test('preserves insertion order when pushes and pops interleave', () => {
   const queue = new EventQueue<string>();
   queue.push(5, 'first');
   queue.push(5, 'second');
@@ -46,7 +46,7 @@ test('what is scheduled for now while now is handled comes after what was alread
   expect(drain(queue)).toEqual(['second', 'third']);
 });
 
-test('any mixture of pushes and pops gives what a sorted list would give', () => {
+test('behaves like a sorted list for any sequence of pushes and pops', () => {
   // A number is a push at that time, null a pop.
   const operations = fc.array(fc.oneof(fc.integer({ min: 0, max: 20 }), fc.constant(null)), { maxLength: 300 });
   fc.assert(

@@ -1,7 +1,6 @@
 /**
- * What is due when: a binary heap over (time, order of scheduling), so that
- * two things due at the same instant happen in the order they were scheduled.
- * The keys lie in arrays of numbers of their own: comparing them touches no object.
+ * A binary min-heap ordered by time, with ties broken by insertion order. The keys are stored in parallel number
+ * arrays, so comparisons dereference no objects.
  */
 export class EventQueue<Item> {
   #times: number[] = [];
@@ -26,7 +25,7 @@ export class EventQueue<Item> {
     let hole = items.length;
     while (hole > 0) {
       const parent = (hole - 1) >> 1;
-      // A later push never goes before an equal time, so times alone decide here.
+      // The new item loses every tie, so comparing times is enough.
       if ((times[parent] as number) <= timeMs) break;
       times[hole] = times[parent] as number;
       orders[hole] = orders[parent] as number;
@@ -38,7 +37,7 @@ export class EventQueue<Item> {
     items[hole] = item;
   }
 
-  /** Takes the next item out; undefined when nothing is left. */
+  /** Removes and returns the earliest item, or undefined if the queue is empty. */
   pop(): Item | undefined {
     const times = this.#times;
     const orders = this.#orders;

@@ -7,7 +7,7 @@ const draw = (seed: number, purpose: string, count: number): number[] => {
 };
 
 describe('the stream of a seed and a purpose', () => {
-  test('is the same each time', () => {
+  test('is deterministic', () => {
     expect(draw(7341, 'network', 50)).toEqual(draw(7341, 'network', 50));
   });
 
@@ -27,11 +27,11 @@ describe('the stream of a seed and a purpose', () => {
     expect(new Set(all).size).toBe(all.length);
   });
 
-  test('tells large seeds apart that agree in their low 32 bits', () => {
+  test('differs for seeds that share their low 32 bits', () => {
     expect(draw(5, 'network', 5)).not.toEqual(draw(5 + 2 ** 32, 'network', 5));
   });
 
-  test('consists of whole numbers of 32 bits', () => {
+  test('consists of unsigned 32-bit integers', () => {
     const numbers = draw(3, 'network', 2000);
     expect(numbers.every((n) => Number.isInteger(n) && n >= 0 && n < 2 ** 32)).toBe(true);
     // Both halves of the range are drawn about equally often.
@@ -42,13 +42,13 @@ describe('the stream of a seed and a purpose', () => {
 });
 
 describe('between', () => {
-  test('draws both bounds and everything between them, and nothing else', () => {
+  test('draws exactly the integers of the inclusive range', () => {
     const random = randomFor(1, 'test');
     const drawn = new Set(Array.from({ length: 500 }, () => random.between(3, 7)));
     expect([...drawn].sort()).toEqual([3, 4, 5, 6, 7]);
   });
 
-  test('has one answer when the bounds are equal, and still takes one draw', () => {
+  test('consumes one draw even when the bounds are equal', () => {
     const random = randomFor(1, 'test');
     expect(random.between(4, 4)).toBe(4);
     expect(random.next()).toBe(draw(1, 'test', 2)[1]);
@@ -56,7 +56,7 @@ describe('between', () => {
 });
 
 describe('chance', () => {
-  test('comes true about as often as asked', () => {
+  test('returns true with about the given probability', () => {
     const random = randomFor(1, 'test');
     for (const probability of [0.05, 0.5, 0.9]) {
       const hits = Array.from({ length: 4000 }, () => random.chance(probability)).filter(Boolean).length;
@@ -73,12 +73,12 @@ describe('chance', () => {
 });
 
 describe('pick', () => {
-  test('takes each item at some time', () => {
+  test('eventually returns every item', () => {
     const random = randomFor(1, 'test');
     expect(new Set(Array.from({ length: 100 }, () => random.pick(['a', 'b', 'c'])))).toEqual(new Set(['a', 'b', 'c']));
   });
 
-  test('refuses an empty list', () => {
+  test('throws on an empty list', () => {
     expect(() => randomFor(1, 'test').pick([])).toThrow(RangeError);
   });
 });

@@ -1,8 +1,10 @@
-/** A seeded stream of numbers. Every purpose has its own, so that one more draw in one place shifts no other. */
+/**
+ * A seeded random number generator. Each purpose has its own stream, so an extra draw in one doesn't shift the others.
+ */
 export interface Random {
-  /** A whole number in 0 .. 2^32 - 1. */
+  /** Returns an integer in 0 .. 2^32 - 1. */
   next(): number;
-  /** A whole number in `low` .. `high`, both included. */
+  /** Returns an integer in `low` .. `high`, inclusive. */
   between(low: number, high: number): number;
   /** True with the given probability, 0 .. 1. */
   chance(probability: number): boolean;
@@ -10,14 +12,14 @@ export interface Random {
   pick<T>(items: readonly T[]): T;
 }
 
-/** The items in another order. */
+/** Returns a shuffled copy. */
 export function shuffled<T>(items: readonly T[], random: Random): T[] {
-  const left = [...items];
-  return items.map(() => left.splice(random.between(0, left.length - 1), 1)[0] as T);
+  const remaining = [...items];
+  return items.map(() => remaining.splice(random.between(0, remaining.length - 1), 1)[0] as T);
 }
 
-/** Spreads a string over 32 bits (FNV-1a), so that similar purposes start far apart. */
-function spread(text: string): number {
+/** 32-bit FNV-1a, so that similar purpose names give unrelated streams. */
+function hashString(text: string): number {
   let hash = 0x811c9dc5;
   for (let i = 0; i < text.length; i++) {
     hash = Math.imul(hash ^ text.charCodeAt(i), 0x01000193);
@@ -26,12 +28,12 @@ function spread(text: string): number {
 }
 
 /**
- * The generator is sfc32: whole-number arithmetic only, so every machine and
- * Node version draws the same numbers.
+ * Creates an sfc32 generator. It uses only integer arithmetic, so every machine and Node version draws the same
+ * numbers.
  */
 export function randomFor(seed: number, purpose: string): Random {
   let a = seed >>> 0;
-  let b = spread(purpose);
+  let b = hashString(purpose);
   let c = Math.floor(seed / 2 ** 32) >>> 0;
   let counter = 1;
 
@@ -46,7 +48,7 @@ export function randomFor(seed: number, purpose: string): Random {
   // The first outputs still resemble the seed; throw them away.
   for (let i = 0; i < 12; i++) next();
 
-  // 2^53 products stay exact, and the bias of a modulus over 2^32 is far below what a schedule can show.
+  // The modulo bias is negligible for the small ranges that simulations use.
   const between = (low: number, high: number): number => low + (next() % (high - low + 1));
   return {
     next,

@@ -1,8 +1,8 @@
 import { canonicalText } from './plain.ts';
 
-/** A value as it is shown in the middle of a line. */
+/** Formats a value for inline display: without quotes, and at most 80 characters long. */
 export function short(value: unknown): string {
-  // Quotes within texts are escaped, once for each level.
+  // Also strip the backslashes that escape quotes in nested strings.
   const text = canonicalText(value).replaceAll(/\\*"/g, '');
   return text.length > 80 ? `${text.slice(0, 77)}…` : text;
 }

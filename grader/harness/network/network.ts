@@ -1,12 +1,12 @@
 import type { Random } from '../kernel/random.ts';
 
-/** How the links behave when nothing is cut. Probabilities are 0 .. 1, times virtual milliseconds. */
+/** The behaviour of links that are not cut. Probabilities range from 0 to 1, and times are in virtual milliseconds. */
 export interface NetworkOptions {
   readonly delayMsMin: number;
   readonly delayMsMax: number;
   readonly loss: number;
   readonly duplication: number;
-  /** Probability that a message arrives late, after up to `lateMsMax` more. */
+  /** The probability that a message is delayed by up to `lateMsMax` extra. */
   readonly late: number;
   readonly lateMsMax: number;
 }
@@ -20,7 +20,7 @@ export const calmNetwork: NetworkOptions = {
   lateMsMax: 400,
 };
 
-/** A message under way; what it carries doesn't matter to the network. */
+/** A message's addressing. The network ignores its payload. */
 export interface Envelope {
   readonly from: string;
   readonly to: string;
@@ -28,12 +28,15 @@ export interface Envelope {
   readonly label: string;
 }
 
-/** What becomes of one message: how long each copy takes (none: lost), or held until released. */
-export type Fate =
+/**
+ * The network's decision for one message: a delay per delivered copy (none if lost), dropped at a cut link, or held
+ * until released.
+ */
+export type DeliveryDecision =
   | { readonly kind: 'delays'; readonly delaysMs: readonly number[] }
   | { readonly kind: 'cut' | 'held' };
 
-/** The links between the servers. It decides each message's fate from one seeded stream. */
+/** Simulates the links between nodes. Delay, loss and duplication come from one seeded random stream. */
 export class Network<E extends Envelope> {
   readonly #options: NetworkOptions;
   readonly #random: Random;
@@ -55,12 +58,12 @@ export class Network<E extends Envelope> {
     return this.#cut.size > 0 && this.#cut.has(linkKey(from, to));
   }
 
-  /** From now on, messages on this link are kept back. */
+  /** Holds future messages on this link until `release`. */
   hold(from: string, to: string): void {
     this.#holding.add(linkKey(from, to));
   }
 
-  /** Hands back what was kept on any link, in order of sending, and stops holding. */
+  /** Returns all held messages in send order and stops holding on every link. */
   release(): E[] {
     const held = this.#held;
     this.#held = [];
@@ -68,13 +71,16 @@ export class Network<E extends Envelope> {
     return held;
   }
 
-  /** Every message draws the same count of numbers, whatever happens to it, so that a cut shifts nothing else. */
-  fateOf(envelope: E): Fate {
+  /**
+   * Decides how a message is delivered. Always consumes the same amount of randomness, so a cut doesn't affect other
+   * messages.
+   */
+  fateOf(envelope: E): DeliveryDecision {
     const { delayMsMin, delayMsMax, loss, duplication, late, lateMsMax } = this.#options;
     const random = this.#random;
     const delayMs = random.between(delayMsMin, delayMsMax);
     const isLost = random.chance(loss);
-    const isDoubled = random.chance(duplication);
+    const isDuplicated = random.chance(duplication);
     const lateness = random.chance(late) ? lateMsMax : 0;
     const extraMs = random.between(0, lateMsMax);
     if (this.isCut(envelope.from, envelope.to)) return { kind: 'cut' };
@@ -84,7 +90,7 @@ export class Network<E extends Envelope> {
     }
     if (isLost) return { kind: 'delays', delaysMs: [] };
     const firstMs = delayMs + Math.min(lateness, extraMs);
-    return { kind: 'delays', delaysMs: isDoubled ? [firstMs, delayMs + extraMs] : [firstMs] };
+    return { kind: 'delays', delaysMs: isDuplicated ? [firstMs, delayMs + extraMs] : [firstMs] };
   }
 }
 

@@ -1,21 +1,22 @@
 import type { Message, Milliseconds, NodeId } from './node.ts';
 
 /**
- * What a faulty server does, as data. Except for `puppet`, the server's own program still runs, and only the messages that leave
- * it change. A faulty server has only its own key, and can't touch links or other servers. Lamport, Shostak & Pease 1982, §1.
+ * The behaviour of a Byzantine server, as data. Except for `puppet`, the server's program still runs and only its
+ * outgoing messages change. It has only its own signing key and can't tamper with links or other servers. Lamport,
+ * Shostak & Pease 1982, §1.
  */
 export type Behaviour =
   /** Receives everything, and sends nothing. */
   | { readonly do: 'silent' }
   /** Sends to these servers only. */
   | { readonly do: 'selective'; readonly to: readonly NodeId[] }
-  /** Sends everything this much later. */
+  /** Delays every outgoing message by `byMs`. */
   | { readonly do: 'delay'; readonly byMs: Milliseconds }
-  /** Tells these servers one thing, and the others another. */
+  /** Sends the servers in `to` messages that conflict with those it sends to the others. */
   | { readonly do: 'equivocate'; readonly to: readonly NodeId[] }
-  /** Claims at once to have done whatever it is asked, and makes up the results. */
+  /** Acknowledges every request immediately without executing it, and fabricates the results. */
   | { readonly do: 'forge-ack' }
-  /** Votes for everything that it hears of, even where it has only one vote. */
+  /** Votes for every proposal that it sees, even conflicting ones. */
   | { readonly do: 'double-vote' }
   /** Votes like an honest server, and once more in the name of each other server, but with its own signature. */
   | { readonly do: 'impersonate' }
@@ -23,28 +24,28 @@ export type Behaviour =
   | { readonly do: 'bit-flip' }
   /** Sends its messages again, and forwards those that it receives. */
   | { readonly do: 'replay' }
-  /** Does nothing by itself: a script or a search sends in its name anything that it could have signed. */
+  /** Runs no program. A script or an exploration sends, on its behalf, any message that it could have signed. */
   | { readonly do: 'puppet' };
 
-/** Who is faulty, and how. Everybody else is correct. */
+/** The behaviour of each Byzantine node. Nodes that are not listed are correct. */
 export type Adversaries = Readonly<Record<NodeId, Behaviour>>;
 
 /**
- * How one lies in a protocol so as to be believed: a message that no parser lets through harms nobody. Each function returns
- * content that is still to be signed, or undefined where there is nothing of the kind to say.
+ * Protocol-specific ways to forge well-formed messages; malformed ones would simply be ignored. Each function returns
+ * unsigned content, or nothing if it doesn't apply to the message.
  */
 export interface Lies {
-  /** The same kind of message with other contents, for a place where one message is all that is due; `heard` is what there is to make it of. */
-  readonly contradict?: (message: Message, heard: readonly Message[]) => Message | undefined;
-  /** All votes for what this message is about. */
+  /** Returns a message of the same kind that conflicts with `message`, possibly built from `received` ones. */
+  readonly contradict?: (message: Message, received: readonly Message[]) => Message | undefined;
+  /** Returns every vote that `self` could cast on the subject of `message`. */
   readonly votesFor?: (message: Message, self: NodeId) => readonly Message[];
-  /** Votes, and results to `to`, for what it has not looked at. */
+  /** Returns votes, and results addressed to `to`, that acknowledge `message` without checking it. */
   readonly acknowledge?: (
     message: Message,
     self: NodeId,
   ) => readonly { readonly to?: NodeId; readonly message: Message }[];
-  /** The reply that grants what is asked for; what was asked for is not done then. */
+  /** Returns a reply that grants the request. The request itself is not executed. */
   readonly grant?: (request: Message, by: 'forge-ack' | 'double-vote') => unknown;
-  /** The message in the name of another server. */
+  /** Returns the message with `other` as its claimed author. */
   readonly inNameOf?: (message: Message, other: NodeId) => Message | undefined;
 }

@@ -2,8 +2,8 @@ import type { NodeId } from './node.ts';
 import type { Plain } from './plain.ts';
 
 /**
- * A key-value store as its clients see it: operations on one key each, named as Maelstrom's
- * lin-kv names them. Values are what JSON can write; null stands for no value.
+ * A single-key operation of the key-value store, named as in Maelstrom's lin-kv workload. Values are JSON; null means
+ * no value.
  */
 export type KvOperation =
   | { readonly type: 'read'; readonly key: string }
@@ -12,17 +12,17 @@ export type KvOperation =
   /** Writes `to` if the key holds `from`. */
   | { readonly type: 'cas'; readonly key: string; readonly from: Plain; readonly to: Plain };
 
-/** An operation on its way to a server: `seq` counts a client's operations, and a retry keeps its number. Raft §8. */
+/** An operation as sent to a server. `seq` numbers a client's operations, and a retry reuses its number. Raft §8. */
 export type KvRequest = KvOperation & { readonly clientId: string; readonly seq: number };
 
-/** What a server answers. */
+/** A server's reply to a `KvRequest`. */
 export type KvReply =
   | { readonly type: 'read_ok'; readonly value: Plain }
   | { readonly type: 'write_ok' }
   | { readonly type: 'cas_ok' }
   | KvError;
 
-/** An error by Maelstrom's numbers (`errorCodes`). */
+/** An error reply with one of Maelstrom's `errorCodes`. */
 export interface KvError {
   readonly type: 'error';
   readonly code: number;
@@ -33,14 +33,14 @@ export interface KvError {
 
 /** How an operation ended for the client, as a history records it. Herlihy & Wing 1990, §2. */
 export type KvOutcome =
-  /** It took effect, and this is what came back; 20 and 22 are results too. */
+  /** The operation was executed. Errors 20 (missing key) and 22 (failed precondition) also count as results. */
   | { readonly type: 'ok'; readonly result: KvReply }
-  /** It has not taken effect and never will. */
+  /** The operation has not taken effect and never will. */
   | { readonly type: 'fail'; readonly code: number }
-  /** Nobody knows: it may take effect at any later time, or never. */
+  /** The outcome is unknown: the operation may take effect at any time, or never. */
   | { readonly type: 'info' };
 
-/** The errors that Maelstrom names. A *definite* one says that the request has had no effect and never will. */
+/** Maelstrom's error codes. A *definite* error guarantees that the request has had no effect and never will. */
 export const errorCodes = {
   'timeout': { code: 0, isDefinite: false },
   'node-not-found': { code: 1, isDefinite: true },
@@ -61,25 +61,25 @@ const definiteCodes: ReadonlySet<number> = new Set(
     .map(({ code }) => code),
 );
 
-/** False for a code that Maelstrom doesn't name: nobody knows what it means. */
+/** Unknown codes count as indefinite. */
 export function isDefinite(code: unknown): boolean {
   return typeof code === 'number' && definiteCodes.has(code);
 }
 
-/** The errors of which the machine itself is the author: the command was executed. */
-const results: readonly number[] = [errorCodes['key-does-not-exist'].code, errorCodes['precondition-failed'].code];
+/** Errors that the state machine returns as the result of executing a command. */
+const resultCodes: readonly number[] = [errorCodes['key-does-not-exist'].code, errorCodes['precondition-failed'].code];
 
-/** Says that nothing was done and nothing will be. */
+/** Whether the error guarantees that the command was not executed and never will be. */
 export function isDenial(code: number): boolean {
-  return isDefinite(code) && !results.includes(code);
+  return isDefinite(code) && !resultCodes.includes(code);
 }
 
-/** The same for all attempts of one operation, and for the command that is made of it. */
+/** Returns an id shared by all retries of an operation and by its log command. */
 export function requestIdOf(request: { readonly clientId?: string; readonly seq?: number } | undefined): string {
   return `${request?.clientId ?? ''} ${request?.seq ?? ''}`;
 }
 
-/** True for what a client asks of a server, and a server that forwards it. */
+/** Matches client requests, including those forwarded by a server. */
 export function isKvRequest(message: { readonly type: string }): message is KvRequest {
   return message.type === 'read' || message.type === 'write' || message.type === 'cas';
 }

@@ -17,9 +17,8 @@ export interface Message {
 export type RequestId = number;
 
 /**
- * Everything a node may do to the world. The calls are collected in order: they are the
- * step's effects. An effect made after `persist()` leaves the node only once that write
- * has reached the disk.
+ * A node's only interface to the outside world. Calls are recorded in order as the step's effects. An effect that
+ * follows `persist()` is emitted only after that write has reached the disk.
  */
 export interface Context {
   /** This server. */
@@ -34,8 +33,8 @@ export interface Context {
   /** Sends a request. Its reply, if one comes, is a later event. The message is copied. */
   send(to: NodeId, message: Message): void;
   /**
-   * Sends the same request and resolves with its reply. Rejects with `RpcTimeout` when none
-   * came within `timeoutMs` of virtual time (default 1,000).
+   * Sends a request and resolves with its reply. Rejects with `RpcTimeout` if none arrives within `timeoutMs` of
+   * virtual time (default 1,000).
    */
   rpc(to: NodeId, message: Message, timeoutMs?: Milliseconds): Promise<unknown>;
   /**
@@ -50,14 +49,14 @@ export interface Context {
   persist(): Promise<void>;
   /** Resolves after `ms` of virtual time. */
   after(ms: Milliseconds): Promise<void>;
-  /** Resolves after the time that the machine takes for one command; the scenario says how long that is. */
+  /** Resolves after the time that the state machine takes to execute one command, as set by the scenario. */
   work(): Promise<void>;
   /**
-   * Runs `task` when every earlier one of this server has ended: a mutex, held until the promise
-   * that `task` returns has settled. Other handlers wait only if they use it too.
+   * Runs `task` under this server's mutex, which is held until the task's promise settles. Only handlers that also call
+   * `runExclusive` wait for it.
    */
   runExclusive<T>(task: () => T | Promise<T>): Promise<T>;
-  /** Fires an event named `name` after `afterMs`; setting it again moves it. */
+  /** Fires a timer event named `name` after `afterMs`. Setting a pending timer again reschedules it. */
   setTimer(name: string, afterMs: Milliseconds): void;
   cancelTimer(name: string): void;
   /** This server's clock, in virtual milliseconds. */
@@ -66,11 +65,11 @@ export interface Context {
   random(): number;
   /** Records that an entry was applied to the state machine, with its result. */
   apply(index: number, entry: unknown, result: unknown): void;
-  /** Records that a value was decided (chosen, committed for good). */
+  /** Records that a value was irrevocably decided. */
   decide(value: unknown): void;
 }
 
-/** What a node is told. `start` comes first, and again after each restart. */
+/** An input to a node. `start` comes first, and again after each restart; `durable` reports a completed write. */
 export type NodeEvent =
   | { readonly kind: 'start' }
   | { readonly kind: 'message'; readonly from: NodeId; readonly message: Message }
@@ -80,22 +79,21 @@ export type NodeEvent =
   | { readonly kind: 'durable' };
 
 /**
- * A node is plain state and handlers: `step(event) -> effects`. Whoever holds it supplies
- * time, randomness, the network and the disk.
+ * A node as a deterministic state machine: `step(event) -> effects`. The harness supplies time, randomness, the network
+ * and the disk.
  */
 export interface NodeProgram<State extends object> {
-  /** State of a server that has never run. */
+  /** Returns the initial state of a node that has never run. */
   readonly fresh: (id: NodeId, peers: readonly NodeId[]) => State;
-  /** Fields that `persist()` makes durable; a restart brings back these and nothing else. */
+  /** The fields that `persist()` writes. Only these survive a restart. */
   readonly durable: readonly string[];
-  /** Called after every step, when the code's promises have run too; `before` is the state as the step found it. */
+  /** Called after every step, once its promise callbacks have run. `before` is the state at the start of the step. */
   readonly afterStep?: (state: State, before: Readonly<State>, context: Context) => unknown;
-  /** A text that is the same for servers whose replicated state is the same. */
+  /** Returns a fingerprint of the replicated state, for comparing servers. */
   readonly digest?: (state: Readonly<State>) => string | undefined;
   /**
-   * Handles one event by changing the state it is given and calling the context. What it
-   * returns (or its promise resolves to) answers a `message` or `client` event; undefined
-   * answers nothing.
+   * Handles one event by mutating `state` and calling the context. For a `message` or `client` event, the returned (or
+   * resolved) value is sent as the reply, unless it is undefined.
    */
   readonly step: (state: State, event: NodeEvent, context: Context) => unknown;
 }
@@ -108,7 +106,7 @@ export class RpcTimeout extends Error {
   }
 }
 
-/** Thrown by the body of a starter that nobody has filled in yet. */
+/** Thrown by a starter function that has not been implemented yet. */
 export class NotWrittenYet extends Error {
   readonly part: string;
 
@@ -119,7 +117,7 @@ export class NotWrittenYet extends Error {
   }
 }
 
-/** The body of a function that you still have to write. */
+/** Placeholder for a function body that you still have to write. Always throws. */
 export function notWritten(part: string): never {
   throw new NotWrittenYet(part);
 }

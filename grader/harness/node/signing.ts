@@ -1,25 +1,27 @@
 import type { Context, NodeId } from './node.ts';
 
 /**
- * Content with its signature, flat, so that the message's kind stays in `type`. The signature covers every field but itself,
- * `signer` too. Castro & Liskov 1999, §2: a message m signed by node i is written ⟨m⟩σi.
+ * Content with signature fields added at the top level, so that `type` stays accessible. The signature covers every
+ * other field, including `signer`. Castro & Liskov 1999, §2 write a message m signed by node i as ⟨m⟩σi.
  */
 export type Signed<Content extends object> = Content & {
-  /** Who signed it, whatever the content says. Only `verify` tells whether that is true. */
+  /** The claimed signer, which may differ from a sender named in the content. Trust it only after `verify`. */
   readonly signer: NodeId;
   readonly signature: string;
 };
 
-/** What one node can do with keys: sign with its own, and check everybody's. */
+/** Signs with one node's key and verifies any node's signatures. */
 export interface Signer {
-  /** The content, signed by this node; a frozen copy. Fields named `signer` and `signature` are replaced. Throws at what isn't plain data. */
+  /**
+   * Returns a frozen copy signed by this node, replacing any `signer` and `signature` fields. Throws on non-plain data.
+   */
   readonly sign: <Content extends object>(content: Content) => Signed<Content>;
-  /** Whether `signed.signer` has signed just this content. Takes anything; the order of keys doesn't matter. */
+  /** Whether `signed.signer` signed exactly this content. Accepts any value and ignores key order. */
   readonly verify: (signed: unknown) => boolean;
 }
 
-/** What a part of a Byzantine protocol may use in addition. */
+/** The context for Byzantine protocols, which adds signatures and digests. */
 export interface SigningContext extends Context, Signer {
-  /** A short text for a value: the same for equal values, whatever the order of their keys, and different for others. */
+  /** Returns a short hash of a value, independent of key order. */
   readonly digest: (value: unknown) => string;
 }

@@ -1,28 +1,57 @@
 import type { Checker } from '../trace/checker.ts';
 import type { StateCopy } from '../trace/events.ts';
-import type { ProtocolKit } from './kit.ts';
-import type { Look } from './look.ts';
-import type { Lore } from './lore.ts';
-import type { Shown } from './readings.ts';
+import type { NodeFactory } from './node-factory.ts';
+import type { DiagramAdapter } from './diagram-adapter.ts';
+import type { TraceFormatter } from './trace-formatter.ts';
+import type { ObservationInput } from './observations.ts';
 
-/** All that the grader asks of a protocol. Each is a folder of `grader/protocols`, whose `index.ts` fills this in. */
-export interface Protocol {
+/**
+ * The interface between the grader and a protocol. Each folder of `grader/protocols` implements it in its `index.ts`.
+ */
+export type Protocol = ProtocolDefinition | LegacyProtocol;
+
+export interface ProtocolDefinition {
   readonly name: string;
-  /** What its nodes are made of: a kit for each kind of node that tasks make. */
-  readonly kits: readonly ProtocolKit[];
-  /** Its rules by the names that suites use. Where one step breaks several, the first one is told: the finer before those that it leads to. */
+  /** One factory for each kind of node that the protocol's tasks build. */
+  readonly factories: readonly NodeFactory[];
+  /**
+   * Checkers by the names that suites use. If a step violates several, the first is reported, so list causes before
+   * their consequences.
+   */
   readonly checkers: Readonly<Record<string, Checker>>;
-  /** Objects that its nodes' code gets hold of and that all nodes share: isolation freezes them. */
+  /** Objects that all nodes share and that a submission can reach. Isolated grading freezes them. */
   readonly shared?: readonly object[];
-  /** How its runs are told and drawn. Missing where its tasks run the nodes of others. */
-  readonly telling?: Telling;
+  /** How runs are described and drawn. Omitted if the protocol's tasks only run other protocols' nodes. */
+  readonly presentation?: Presentation;
 }
 
-export interface Telling {
-  /** Whether a node in such a state, or with this on its disk, speaks it. */
-  readonly knows: (state: StateCopy) => boolean;
-  readonly lore: Lore;
-  readonly look: Look;
-  /** What signs of mistakes are looked for in: lists of what its nodes did. */
-  readonly read: (shown: Shown) => object;
+export interface Presentation {
+  /** Whether a node state, or a disk's contents, belongs to this protocol. */
+  readonly recognizes: (state: StateCopy) => boolean;
+  readonly formatter: TraceFormatter;
+  readonly diagram: DiagramAdapter;
+  /**
+   * Extracts observations: lists of facts about the nodes' behaviour, which diagnosis matches against known mistakes.
+   */
+  readonly observe: (input: ObservationInput) => object;
+}
+
+/** A protocol that uses the deprecated field names. */
+interface LegacyProtocol extends Omit<ProtocolDefinition, 'factories' | 'presentation'> {
+  readonly kits: readonly NodeFactory[];
+  readonly telling?: {
+    readonly knows: Presentation['recognizes'];
+    readonly lore: TraceFormatter;
+    readonly look: DiagramAdapter;
+    readonly read: Presentation['observe'];
+  };
+}
+
+/** Translates deprecated field names to the current ones. */
+export function normalizeProtocol(protocol: Protocol): ProtocolDefinition {
+  if ('factories' in protocol) return protocol;
+  const { kits: factories, telling, ...rest } = protocol;
+  if (!telling) return { factories, ...rest };
+  const { knows: recognizes, lore: formatter, look: diagram, read: observe } = telling;
+  return { factories, presentation: { recognizes, formatter, diagram, observe }, ...rest };
 }

@@ -1,10 +1,13 @@
 import type { Scenario } from '../cluster/scenario.ts';
 
-/** All of a run but what happens in it, as plain data: with this and a schedule it can be played again anywhere. */
+/** The configuration of a run, as plain data. Together with a schedule, it is enough to replay the run. */
 export interface Stage extends Partial<Pick<Scenario, 'servers' | 'clients' | 'adversaries' | 'clockRates' | 'start'>> {
   readonly seed?: number;
-  /** Names of the rules that are looked at. */
+  /** Names of the checkers to run. */
   readonly checkers?: readonly string[];
-  /** Writes take no time, nor does the machine's work: of its timers, only these fire by themselves. */
+  /**
+   * If set, disk writes and state machine work complete instantly. The listed timers are exempt and fire as separate
+   * steps.
+   */
   readonly atOnce?: { readonly timers: readonly string[] };
 }

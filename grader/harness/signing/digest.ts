@@ -1,10 +1,10 @@
 import { createHash } from 'node:crypto';
 import { canonicalText } from '../kernel/plain.ts';
 
-/** 64 bits: nobody meets two values of one digest by accident, and nobody here looks for them. */
-const CHARACTERS = 16;
+/** 64 bits are enough to avoid accidental collisions, and simulated adversaries don't search for them. */
+const DIGEST_LENGTH = 16;
 
-/** Stands for a value: the beginning of the sha-256 of its canonical text, in hexadecimal. */
+/** Returns the truncated hexadecimal SHA-256 of a value's canonical text. */
 export function digest(value: unknown): string {
-  return createHash('sha256').update(canonicalText(value)).digest('hex').slice(0, CHARACTERS);
+  return createHash('sha256').update(canonicalText(value)).digest('hex').slice(0, DIGEST_LENGTH);
 }

@@ -1,7 +1,7 @@
 import { isRecord } from '../kernel/plain.ts';
 import type { Signed } from '../node/signing.ts';
 
-/** Everything in a value that says that it is signed, at any depth: what lies deeper comes first. */
+/** Returns every object in `value` that has `signer` and `signature` fields, innermost first. Doesn't verify them. */
 export function signedWithin(value: unknown): readonly Signed<object>[] {
   if (typeof value !== 'object' || value === null) return [];
   const items =

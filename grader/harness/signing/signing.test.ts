@@ -14,7 +14,7 @@ describe('signatures', () => {
   const signerOf = simulatedSigner;
   const signed = signerOf('S2').sign(prepare);
 
-  test('are verified by everybody, whatever the order of keys, and after crossing to another process', () => {
+  test('verify on every node, regardless of key order, and after serialization', () => {
     const reordered = Object.fromEntries(Object.entries(signed).reverse());
     for (const id of ids) {
       expect(signerOf(id).verify(signed)).toBe(true);
@@ -24,7 +24,7 @@ describe('signatures', () => {
     expect(signed).toMatchObject({ ...prepare, signer: 'S2' });
   });
 
-  test('don’t fit any other content', () => {
+  test('fail to verify if the content changes', () => {
     const { verify } = signerOf('S1');
     for (const changed of [
       { seq: 2 },
@@ -37,21 +37,21 @@ describe('signatures', () => {
     ]) {
       expect(verify({ ...signed, ...changed })).toBe(false);
     }
-    const { digest: _digest, ...less } = signed;
-    expect(verify(less)).toBe(false);
+    const { digest: _digest, ...withoutDigest } = signed;
+    expect(verify(withoutDigest)).toBe(false);
   });
 
-  test('are nobody else’s: a name can’t be put in the place of the signer’s', () => {
+  test('fail to verify if the signer changes', () => {
     const { verify, sign } = signerOf('S1');
     expect(verify({ ...signed, signer: 'S1' })).toBe(false);
     expect(verify({ ...sign(prepare), signer: 'S2' })).toBe(false);
     expect(verify({ ...sign(prepare), signer: 'S9' })).toBe(false);
-    // Who signs over another's message puts its own name there.
+    // Signing another node's message replaces its signer.
     expect(sign(signed)).toMatchObject({ signer: 'S1' });
     expect(verify(sign(signed))).toBe(true);
   });
 
-  test('cover what lies deep, and every kind of plain data', () => {
+  test('cover nested values and every kind of plain data', () => {
     const { sign, verify } = signerOf('S2');
     const deep = sign({ inner: { list: [1, { x: -0 }], map: new Map([[1, 'a']]), none: undefined } });
     expect(verify(decode(encode(deep)))).toBe(true);
@@ -60,9 +60,9 @@ describe('signatures', () => {
     expect(() => sign({ f: () => 1 })).toThrow(NotPlain);
   });
 
-  test('of anything else are refused without an error', () => {
+  test('verify returns false for malformed input instead of throwing', () => {
     const { verify } = signerOf('S1');
-    for (const thing of [
+    for (const input of [
       undefined,
       null,
       'S2',
@@ -76,29 +76,29 @@ describe('signatures', () => {
       { ...signed, signer: 2 },
       new Map(),
     ]) {
-      expect(verify(thing)).toBe(false);
+      expect(verify(input)).toBe(false);
     }
   });
 
-  test('can’t be changed by whoever holds them', () => {
+  test('signed objects are frozen', () => {
     expect(() => Object.assign(signed, { seq: 2 })).toThrow(TypeError);
   });
 });
 
 describe('simulated signatures', () => {
-  test('are the same in every run', () => {
+  test('are deterministic', () => {
     expect(simulatedSigner('S2').sign(prepare).signature).toBe(simulatedSigner('S2').sign({ ...prepare }).signature);
     expect(simulatedSigner('S2').sign(prepare).signature).not.toBe(simulatedSigner('S1').sign(prepare).signature);
   });
 });
 
-test('a digest stands for a value, whatever the order of keys', () => {
+test('a digest depends on the value but not on key order', () => {
   expect(digest({ a: 1, b: [2] })).toBe(digest({ b: [2], a: 1 }));
   expect(digest({ a: 1 })).not.toBe(digest({ a: '1' }));
   expect(digest('x')).toMatch(/^[0-9a-f]{16}$/);
 });
 
-test('signed things are found at any depth', () => {
+test('signedWithin finds signed objects at any depth', () => {
   const request = simulatedSigner('C1').sign({ type: 'request' });
   const outer: Signed<object> = simulatedSigner('S1').sign({
     type: 'pre-prepare',

@@ -1,54 +1,63 @@
-import type { LoadedModule } from '../protocol/kit.ts';
-import type { Holder, Instance } from './holder.ts';
+import type { LoadedModule } from '../protocol/node-factory.ts';
+import type { CodeHost, Instance } from './code-host.ts';
 import type { TestLine } from './outcome.ts';
 
-/** How the runner ties a hidden suite to the code under test. A suite never sees it. */
+/** Connects a hidden suite to a submission. The runner supplies it; suites never see it. */
 export interface SuiteBinding {
   /** Folder name of the task, such as `task-03-commitment`. */
   readonly task: string;
   /** Which part of the node the submission supplies, such as `commitment`. */
   readonly part: string;
-  /** What the contract asks the file to export, each a function; `log.termAt` is one of an exported object. */
+  /** The functions that the contract requires the file to export. `log.termAt` names a method of an exported object. */
   readonly exports: readonly string[];
   /** Absolute path of the file under test, for stack traces only. */
   readonly submissionFile: string;
-  /** Registers a test with the engine; the body rejects when the test fails. `practise` does the same with the reference, and nobody hears of it. */
-  readonly register: (name: string, body: () => Promise<void>, practise: () => Promise<void>) => void;
+  /**
+   * Registers a test with the test runner. `body` rejects if the test fails; `warmUp` silently runs it against the
+   * reference.
+   */
+  readonly register: (name: string, body: () => Promise<void>, warmUp: () => Promise<void>) => void;
   readonly emit: (line: TestLine) => void;
-  /** The code under test has answered something: a sign of life, many thousand times a second. */
+  /** Heartbeat, called whenever a call into the submission returns. May run thousands of times a second. */
   readonly onAnswer?: () => void;
   /**
    * Loads the code under test. Instances 0, 1 and 2 are separate evaluations of the same
    * file, so that a variable kept at module level in one is not seen by another.
    */
   readonly submission: (instance: Instance) => Promise<LoadedModule>;
-  /** In a capstone, the learner's own solutions of earlier tasks by folder name: they go before the references. */
-  readonly own?: Readonly<Record<string, OwnPart>>;
-  /** Whoever holds the code, where that is not this realm. */
-  readonly holder?: Holder;
-  /** Whoever holds the reference in the place of all that the learner has written, where that is not this realm either. */
-  readonly reference?: Holder;
-  /** Whoever holds the code with its reference behind it, for trials, where that is not this realm either. */
-  readonly onTrial?: Holder;
+  /**
+   * In a capstone task, the learner's solutions to earlier tasks, by folder name. They take precedence over the
+   * references.
+   */
+  readonly own?: Readonly<Record<string, LearnerPart>>;
+  /** The code host that executes the submission. Defaults to one in this process. */
+  readonly holder?: CodeHost;
+  /** The code host that executes the references instead of the learner's code. Defaults to one in this process. */
+  readonly reference?: CodeHost;
+  /** The code host for trials: reruns in which the reference handles selected calls, to find the faulty function. */
+  readonly onTrial?: CodeHost;
   /** The reference solutions by folder name, to stand in for the parts not under test. */
   readonly references: Readonly<Record<string, () => Promise<LoadedModule>>>;
   readonly options: SuiteOptions;
 }
 
-/** Another evaluation of the same module, for all instances but the first. */
-export function ofInstance(url: string, instance: Instance): string {
+/** Returns a distinct URL per instance, so that importing it evaluates the module again. */
+export function urlOfInstance(url: string, instance: Instance): string {
   return instance === 0 ? url : `${url}?instance=${instance}`;
 }
 
-/** An earlier task's solution, by the same hand as the submission. */
-export interface OwnPart {
+/** The learner's solution to an earlier task. */
+export interface LearnerPart {
   /** Absolute path, for stack traces only. */
   readonly file: string;
   readonly load: (instance: Instance) => Promise<LoadedModule>;
 }
 
-/** Absolute paths of all files that are the learner's. */
-export function filesOf({ submissionFile, own = {} }: Pick<SuiteBinding, 'submissionFile' | 'own'>): readonly string[] {
+/** Returns the absolute paths of all the learner's files. */
+export function learnerFilesOf({
+  submissionFile,
+  own = {},
+}: Pick<SuiteBinding, 'submissionFile' | 'own'>): readonly string[] {
   return [submissionFile, ...Object.values(own).map(({ file }) => file)].filter((file) => file !== '');
 }
 
@@ -57,15 +66,15 @@ export interface SuiteOptions {
   readonly seeds: number | null;
   /** The first seed; the following runs count up from it. 1 unless fresh seeds were asked for. */
   readonly firstSeed: number;
-  /** Tell runs in full: what failed as it is shown (shrunk), or every run as it was. */
+  /** Emits transcripts: `shown` for the failing run after shrinking, `whole` for every run as executed. */
   readonly tell?: 'shown' | 'whole';
-  /** Hand on the traces of told runs too, for pictures. */
+  /** Includes the trace with each transcript, for diagrams. */
   readonly traces?: boolean;
-  /** For whoever only asks whether code is right: a submission's tests end with the first failure, which is not shrunk. */
+  /** Stops testing a submission at its first failure, without shrinking it. */
   readonly untilFailure?: true;
-  /** For whoever asks only which tests fail, and how: nobody looks for the function at fault. */
+  /** Skips the search for the faulty function. */
   readonly withoutCauses?: true;
-  /** For whoever tries the scripts of scenarios from very many seeds: no other scenario is run, and no run repeated. */
+  /** Skips unscripted scenarios and determinism reruns, to check scripts against many seeds quickly. */
   readonly onlyScripts?: true;
   /** Validate the suites themselves while these submission files run. `grade dev check` lists the references. */
   readonly validateWith?: readonly string[];

@@ -1,14 +1,14 @@
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
-import { bindTo, type Ended } from '../../testing/harness/fake-binding.ts';
+import { bindTo, type HiddenTestResult } from '../../testing/harness/fake-binding.ts';
 import { allReferenceParts, referenceStore } from '../../testing/harness/reference-parts.ts';
 import { sampleSize } from '../../testing/sample.ts';
 import type { Scenario } from '../cluster/scenario.ts';
 import type { AppendEntries, RequestVote } from '../../protocols/raft/messages.ts';
 import type { LeaderPart, RaftContext } from '../../protocols/raft/parts.ts';
 import type { RaftState } from '../../protocols/raft/state.ts';
-import type { LoadedModule } from '../protocol/kit.ts';
-import type { OwnPart, SuiteBinding } from './binding.ts';
+import type { LoadedModule } from '../protocol/node-factory.ts';
+import type { LearnerPart, SuiteBinding } from './binding.ts';
 import { raftRules } from '../../protocols/raft/rules.ts';
 import type { Simulated } from './simulate.ts';
 import type { Row } from './row.ts';
@@ -16,7 +16,7 @@ import type { Row } from './row.ts';
 const file = fileURLToPath(import.meta.url);
 const { follower, election, snapshots } = allReferenceParts;
 
-const stormy: Scenario = {
+const faultyScenario: Scenario = {
   name: 'three servers and two clients in bad weather',
   servers: 3,
   clients: 2,
@@ -36,7 +36,7 @@ const capstone: Partial<SuiteBinding> = {
   exports: ['onRequest', 'toReply', 'perform', 'specify'],
 };
 
-function ownOf(parts: Readonly<Record<string, object | undefined>>): Readonly<Record<string, OwnPart>> {
+function asLearnerParts(parts: Readonly<Record<string, object | undefined>>): Readonly<Record<string, LearnerPart>> {
   return Object.fromEntries(
     Object.entries(parts).map(([task, module]) => [
       task,
@@ -45,13 +45,13 @@ function ownOf(parts: Readonly<Record<string, object | undefined>>): Readonly<Re
   );
 }
 
-/** Task 10 over parts of its learner's own: references, but for the changed ones. */
+/** Runs task 10 with references standing in for the learner's earlier parts, except those in `changed`. */
 function run(
   changed: Readonly<Record<string, object>>,
   store: object = {},
   simulated: Partial<Simulated> = {},
-): Promise<Ended> {
-  const own = ownOf({
+): Promise<HiddenTestResult> {
+  const own = asLearnerParts({
     'task-02-log-matching': follower,
     'task-05-election-restriction': election,
     'task-09-snapshots': snapshots,
@@ -60,7 +60,7 @@ function run(
   const bound = bindTo(() => ({ ...referenceStore, ...store }), file, { ...capstone, own });
   return bound.runTest(() =>
     bound.simulate({
-      scenario: stormy,
+      scenario: faultyScenario,
       checkers: ['DUR', 'LM', 'LAO', 'LC', 'SMS', 'APPLY-ORDER', 'SNAPSHOT'],
       seeds: 12,
       ...simulated,
@@ -68,21 +68,21 @@ function run(
   );
 }
 
-/** What a handler does, without its writes. */
-function unwritten<Message, Reply>(handler: (state: RaftState, message: Message, ctx: RaftContext) => Reply) {
+/** Wraps a handler so that `persist` does nothing. */
+function withoutPersist<Message, Reply>(handler: (state: RaftState, message: Message, ctx: RaftContext) => Reply) {
   return (state: RaftState, message: Message, ctx: RaftContext): Reply =>
     handler(state, message, Object.assign(ctx, { persist: () => Promise.resolve() }));
 }
 
 describe('a capstone', () => {
-  test("passes where the learner's own parts are right", async () => {
+  test("passes when the learner's earlier parts are correct", async () => {
     const seeds = sampleSize(12);
     expect(await run({}, {}, { seeds })).toMatchObject({ verdict: 'pass', runs: seeds });
   });
 
-  test("has a table's rows begin where they like, whatever its earlier parts remember of the beginning", async () => {
+  test("runs table rows from any state, even if the learner's earlier parts need initialization", async () => {
     const { leader } = allReferenceParts;
-    const remembering: LeaderPart = {
+    const statefulLeader: LeaderPart = {
       ...leader,
       becomeLeader: (state, ctx) => {
         state.own['sent'] = {};
@@ -95,7 +95,7 @@ describe('a capstone', () => {
     };
     const bound = bindTo(() => ({ ...referenceStore }), file, {
       ...capstone,
-      own: ownOf({ 'task-01-log-replication': remembering }),
+      own: asLearnerParts({ 'task-01-log-replication': statefulLeader }),
     });
     const write = { type: 'write', key: 'x', value: 1, clientId: 'C1', seq: 1 };
     const row: Row = {
@@ -110,16 +110,18 @@ describe('a capstone', () => {
     });
   });
 
-  test('names the part that breaks it, and no other', async () => {
+  test('blames only the faulty earlier part', async () => {
     const forgetfulFollower = {
-      onAppendEntries: unwritten((state, message: AppendEntries, ctx) => follower.onAppendEntries(state, message, ctx)),
+      onAppendEntries: withoutPersist((state, message: AppendEntries, ctx) =>
+        follower.onAppendEntries(state, message, ctx),
+      ),
     };
     const second = await run({ 'task-02-log-matching': forgetfulFollower });
     expect(second.failure).toMatchObject({ rule: { id: 'DUR' }, culprits: ['task-02-log-matching'] });
 
     const forgetfulVoter = {
       ...election,
-      onRequestVote: unwritten((state, message: RequestVote, ctx) => election.onRequestVote(state, message, ctx)),
+      onRequestVote: withoutPersist((state, message: RequestVote, ctx) => election.onRequestVote(state, message, ctx)),
     };
     const fifth = await run({ 'task-05-election-restriction': forgetfulVoter });
     expect(fifth.failure).toMatchObject({ rule: { id: 'DUR' }, culprits: ['task-05-election-restriction'] });
@@ -133,13 +135,13 @@ describe('a capstone', () => {
     expect(ninth.failure?.culprits).toEqual(['task-09-snapshots']);
   });
 
-  test("names the task's own part where that breaks it", async () => {
+  test("blames the capstone's own part when that is faulty", async () => {
     const { verdict, failure } = await run({}, { perform: () => new Promise(() => undefined) });
     expect(verdict).toBe('fail');
     expect(failure).toMatchObject({ rule: { id: 'LIVE' }, culprits: ['task-10-linearizable-kv'] });
   });
 
-  test('accuses nobody where references fail too', async () => {
+  test('blames no part when the references also fail', async () => {
     const impossible: Scenario = {
       name: 'no time',
       servers: 3,

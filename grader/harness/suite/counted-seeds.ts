@@ -1,32 +1,32 @@
 import { hasFailed, type Run } from '../cluster/simulation.ts';
-import type { Holder } from './holder.ts';
+import type { CodeHost } from './code-host.ts';
 import { TestFailure, type Session } from './session.ts';
 
-/** Beyond as many as were wanted: a scenario that goes wrong with the reference so often tests nothing. */
+/** A scenario is considered broken once the discarded seeds exceed the requested count by more than this. */
 const EXCUSED_MAX = 20;
 
 /**
- * Seeds for so many runs that count. Where a run goes wrong with the reference too, its scenario was at fault and not the
- * code under test: another seed takes its place, and whoever proves the suites hears of it.
+ * Supplies seeds until `count` valid runs are done. If the reference also fails on a seed, the scenario is at fault:
+ * the seed is discarded ("excused"), replaced, and reported to `grade dev check`.
  */
 export class CountedSeeds {
   readonly excused = new Set<number>();
   readonly #session: Session;
-  readonly #during: string;
+  readonly #scenarioName: string;
   readonly #firstSeed: number;
   readonly #count: number;
   #taken = 0;
 
-  constructor(session: Session, during: string, count: number) {
+  constructor(session: Session, scenarioName: string, count: number) {
     this.#session = session;
-    this.#during = during;
+    this.#scenarioName = scenarioName;
     this.#firstSeed = session.binding.options.firstSeed;
     this.#count = count;
   }
 
-  /** The next seeds, at most so many; none when there have been enough. */
-  take(most: number): readonly number[] {
-    const size = Math.min(most, this.#count + this.excused.size - this.#taken);
+  /** Returns up to `limit` further seeds, or none when enough have been supplied. */
+  take(limit: number): readonly number[] {
+    const size = Math.min(limit, this.#count + this.excused.size - this.#taken);
     return Array.from({ length: size }, () => this.#firstSeed + this.#taken++);
   }
 
@@ -34,12 +34,12 @@ export class CountedSeeds {
     for (let batch = this.take(1); batch.length > 0; batch = this.take(1)) yield* batch;
   }
 
-  /** Whether a run that went wrong is the scenario's fault: `play` makes it again, with the reference in the place of the code. */
-  async excuses(seed: number, play: (reference: Holder) => Promise<Run>, isWrong = hasFailed): Promise<boolean> {
+  /** Reruns a failing seed with the reference, using `play`. If that fails too, discards the seed and returns true. */
+  async excuses(seed: number, play: (reference: CodeHost) => Promise<Run>, isWrong = hasFailed): Promise<boolean> {
     const reference = await this.#session.holdingReference();
     const run = reference && (await play(reference));
     if (!run || !isWrong(run)) return false;
-    const fault = { during: this.#during, seed, summary: endOf(run) };
+    const fault = { during: this.#scenarioName, seed, summary: summarizeOutcome(run) };
     this.#session.disregard(fault);
     this.excused.add(seed);
     if (this.excused.size <= this.#count + EXCUSED_MAX) return true;
@@ -50,7 +50,7 @@ export class CountedSeeds {
   }
 }
 
-function endOf({ broken, error, ceiling }: Run): string {
+function summarizeOutcome({ broken, error, ceiling }: Run): string {
   if (broken) return `${broken.rule.name}: ${broken.violation.summary}`;
   if (error) return `${error.node}: ${error.fault.summary}`;
   return ceiling

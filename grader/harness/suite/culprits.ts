@@ -1,14 +1,14 @@
-import type { Holder } from './holder.ts';
+import type { CodeHost } from './code-host.ts';
 
 /**
- * In a capstone, whose part is at fault: with the reference in its place all goes right. Empty
- * where that holds for no part, or for all of them and so means nothing.
+ * In a capstone, returns the tasks for which substituting the reference fixes the failure. Returns none if that holds
+ * for every task, which is no evidence.
  */
 export async function culpritsIn(
-  { swappable }: Pick<Holder, 'swappable'>,
-  goesRightWithout: (task: string) => Promise<boolean>,
+  { swappable }: Pick<CodeHost, 'swappable'>,
+  passesWithReference: (task: string) => Promise<boolean>,
 ): Promise<readonly string[]> {
   const found: string[] = [];
-  for (const task of swappable) if (await goesRightWithout(task)) found.push(task);
+  for (const task of swappable) if (await passesWithReference(task)) found.push(task);
   return found.length < swappable.length ? found : [];
 }

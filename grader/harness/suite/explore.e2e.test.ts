@@ -1,12 +1,12 @@
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
 import { diagramOf } from '../../report/diagram/diagram-of.ts';
-import { bindTo, type Ended } from '../../testing/harness/fake-binding.ts';
+import { bindTo, type HiddenTestResult } from '../../testing/harness/fake-binding.ts';
 import { referenceParts } from '../../testing/harness/reference-parts.ts';
 import { decode } from '../kernel/codec.ts';
 import type { CommitmentPart } from '../../protocols/raft/parts.ts';
 import type { TraceEvent } from '../trace/events.ts';
-import type { LoadedModule } from '../protocol/kit.ts';
+import type { LoadedModule } from '../protocol/node-factory.ts';
 import type { Explored } from './explore.ts';
 import type { TestLine } from './outcome.ts';
 import { raftRules } from '../../protocols/raft/rules.ts';
@@ -36,15 +36,15 @@ const twoCommands: Explored = {
   statesMax: 50_000,
 };
 
-interface Told extends Ended {
+interface ExploreResult extends HiddenTestResult {
   readonly end: Extract<TestLine, { kind: 'end' }>;
   readonly lines: readonly TestLine[];
 }
 
-async function run(make: () => LoadedModule, explored: Partial<Explored> = {}): Promise<Told> {
+async function run(make: () => LoadedModule, explored: Partial<Explored> = {}): Promise<ExploreResult> {
   const bound = bindTo(make, file);
   const ended = await bound.runTest(() => bound.explore({ ...twoCommands, ...explored }));
-  return { ...ended, lines: bound.lines, end: bound.lines.at(-1) as Told['end'] };
+  return { ...ended, lines: bound.lines, end: bound.lines.at(-1) as ExploreResult['end'] };
 }
 
 const withCommitment =
@@ -52,7 +52,7 @@ const withCommitment =
   () => ({ ...commitment, ...change });
 
 describe('explore', () => {
-  test('passes the reference, counts what was reached, and gives the same hash twice', async () => {
+  test('passes the reference, reports coverage and is deterministic', async () => {
     const first = await run(withCommitment({}));
     expect(first).toMatchObject({ verdict: 'pass', failure: undefined, runs: 1 });
     expect(first.end.reach?.['states explored']).toBe(first.events);
@@ -62,7 +62,7 @@ describe('explore', () => {
     expect(first.lines.some(({ kind }) => kind === 'alive')).toBe(true);
   });
 
-  test('shows the shortest way to a broken rule, as real nodes went it', async () => {
+  test('reports the shortest counterexample, replayed on real nodes', async () => {
     const { verdict, failure } = await run(
       withCommitment({ nextCommitIndex: ({ commitIndex, lastDurableSelf }) => Math.max(commitIndex, lastDurableSelf) }),
     );
@@ -80,7 +80,7 @@ describe('explore', () => {
     expect(trace.at(-1)).toMatchObject({ kind: 'step', node: 'S1' });
   });
 
-  test('names a goal that nothing leads to', async () => {
+  test('reports an unreachable goal', async () => {
     const { verdict, failure } = await run(withCommitment({ nextCommitIndex: ({ commitIndex }) => commitIndex }));
     expect(verdict).toBe('fail');
     expect(failure).toMatchObject({
@@ -89,7 +89,7 @@ describe('explore', () => {
     });
   });
 
-  test('blames code that throws, and says where', async () => {
+  test('reports a thrown error with its location', async () => {
     const { verdict, failure } = await run(
       withCommitment({
         nextCommitIndex: () => {
@@ -102,7 +102,7 @@ describe('explore', () => {
     expect(failure?.summary).toContain('no such index');
   });
 
-  test('blames code that leaves a state without its shape', async () => {
+  test('reports a malformed state', async () => {
     const follower = { onAppendEntries: (state: { log?: unknown }) => void (state.log = null) };
     const bound = bindTo(() => follower, file, {
       task: 'task-02-log-matching',
@@ -115,7 +115,7 @@ describe('explore', () => {
     expect([verdict, failure?.finding]).toEqual(['learner-error', 'G-SHAPE']);
   });
 
-  test('finds what is remembered outside the state', async () => {
+  test('detects hidden state', async () => {
     const { verdict, failure } = await run(() => {
       let calls = 0;
       return {
@@ -128,7 +128,7 @@ describe('explore', () => {
     expect(failure && diagramOf(failure)?.nodes).toHaveLength(1);
   });
 
-  test('passes what it could not explore to the end, and says so', async () => {
+  test('passes an exploration that hits its bound and reports it as incomplete', async () => {
     const { verdict, end } = await run(withCommitment({}), { statesMax: 20 });
     expect(verdict).toBe('pass');
     expect(end.reach?.['explorations cut at their bound']).toBe(1);

@@ -1,83 +1,90 @@
-import { checkersNamed } from '../protocol/known.ts';
-import type { OpenNode } from '../cluster/held-node.ts';
+import { checkersNamed } from '../protocol/registry.ts';
+import type { OpenNode } from '../cluster/hosted-node.ts';
 import { clientsOf } from '../cluster/circumstances.ts';
 import { replay } from '../cluster/replay.ts';
 import type { Schedule } from '../cluster/schedule.ts';
 import type { Run } from '../cluster/simulation.ts';
 import { explore as exploreModel, type Counterexample, type Exploration } from '../explore/explore.ts';
-import { findHiddenState, type Difference } from '../explore/hidden-state.ts';
+import { findHiddenState, type HiddenStateEvidence } from '../explore/hidden-state.ts';
 import type { Move } from '../explore/local-state.ts';
 import type { Goal, Model } from '../explore/model.ts';
-import { STEPS_AT_ONCE_MAX } from '../explore/node-run.ts';
+import { MAX_STEPS_PER_EVENT } from '../explore/node-run.ts';
 import { canonicalText } from '../kernel/plain.ts';
-import { narrate, schedule } from '../telling/narrate.ts';
-import { reachOf } from '../telling/reach.ts';
+import { narrate, summarizeRun } from '../transcript/narrate.ts';
+import { reachOf } from '../transcript/reach.ts';
 import { digestOf } from '../trace/trace.ts';
 import { repeatRun } from './cause/repeat-run.ts';
-import { failOverExplored, traceOf } from './failed-run.ts';
-import type { Holder, Instance } from './holder.ts';
-import { CUT, type Reach } from './outcome.ts';
-import { NOT_IN_THE_STATE } from './not-in-the-state.ts';
+import { failWithCounterexample, encodeTraceTail } from './failed-run.ts';
+import type { CodeHost, Instance } from './code-host.ts';
+import { INCOMPLETE_EXPLORATIONS, type Reach } from './outcome.ts';
+import { HIDDEN_STATE_EXPLANATION } from './hidden-state-explanation.ts';
 import { TestFailure, type Session } from './session.ts';
 
-/** A model, and the rules that must hold in every state of it. */
+/** A model to explore, and the names of the checkers that must hold in all its states. */
 export interface Explored extends Model {
   readonly checkers: readonly string[];
 }
 
-/** Walks by which hidden state is looked for, and the steps of each. */
+/** The number of walks through the model that check for hidden state. Each has at most `STEPS_MAX` steps. */
 const WALKS = 200;
 const STEPS_MAX = 12;
-/** Lines of a walk that are told in full. */
+/** How many lines of a diverging walk are shown in detail. */
 const DIFFERENCE_LINES = 12;
 
-/** Tries everything that a model allows, in every order; the shortest way to a broken rule ends it. */
+/**
+ * Creates `explore`, which tries every order of events that a model allows and fails with the shortest counterexample.
+ */
 export function defineExplore(session: Session) {
   return async function explore(explored: Explored): Promise<void> {
     const { checkers: names, ...model } = explored;
-    const holder = await session.holding([0, 1, 2]);
-    holder.during = model.name;
+    const host = await session.holding([0, 1, 2]);
+    host.during = model.name;
     const checkers = checkersNamed(names);
-    const open: OpenNode = (birth) => holder.openNode(0, birth);
+    const open: OpenNode = (init) => host.openNode(0, init);
     const exploration = await exploreModel({
       model,
       checkers,
       open,
-      atOnce: holder.width,
+      atOnce: host.width,
       onProgress: (states) => session.alive(states),
     });
     const { found } = exploration;
-    if (found) await judge(session, holder, explored, exploration, found);
+    if (found) await confirmCounterexample(session, host, explored, exploration, found);
     const difference = await findHiddenState(exploration.locals, exploration.unborn, {
       walks: WALKS,
       stepsMax: STEPS_MAX,
       open,
-      openApart: apart(holder),
-      atOnce: holder.width,
+      openApart: openInOtherInstances(host),
+      atOnce: host.width,
     });
-    if (difference) throw hiddenState(difference, model, exploration.states);
-    if (exploration.missed) throw missed(exploration.missed, model, exploration.states);
+    if (difference) throw hiddenStateFailure(difference, model, exploration.states);
+    if (exploration.missed) throw missedGoalFailure(exploration.missed, model, exploration.states);
     session.seal(digestOf(canonicalText([exploration.verdict, exploration.states, exploration.depth])));
-    session.count(exploration.states, reachIn(exploration));
+    session.count(exploration.states, coverageOf(exploration));
   };
 }
 
-/** Gives servers and lives other evaluations of the code than the one that was explored. */
-function apart(holder: Holder): OpenNode {
-  return (birth) => holder.openNode((1 + ((Number(birth.node.slice(1)) + birth.life) % 2)) as Instance, birth);
+/**
+ * Opens nodes in instances 1 and 2 of the submission, alternating by node and incarnation. Exploration uses instance 0.
+ */
+function openInOtherInstances(host: CodeHost): OpenNode {
+  return (init) => host.openNode((1 + ((Number(init.node.slice(1)) + init.life) % 2)) as Instance, init);
 }
 
-/** Nobody is accused before it has happened again, to real nodes in another evaluation of the code. */
-async function judge(
+/**
+ * Replays a counterexample on real nodes in other instances of the submission, and fails the test only if it
+ * reproduces.
+ */
+async function confirmCounterexample(
   session: Session,
-  holder: Holder,
+  host: CodeHost,
   { name: during, servers, clients = 0, start = {}, checkers }: Explored,
   { states, locals }: Exploration,
   { schedule, move }: Counterexample,
 ): Promise<void> {
   const { adversaries, timers } = locals;
-  const where = { during, stage: { servers, clients, start, adversaries, checkers, atOnce: { timers: [...timers] } } };
-  const play = (steps: Schedule, open = apart(holder)): Promise<Run> =>
+  const origin = { during, stage: { servers, clients, start, adversaries, checkers, atOnce: { timers: [...timers] } } };
+  const play = (steps: Schedule, open = openInOtherInstances(host)): Promise<Run> =>
     replay({
       schedule: steps,
       seed: 1,
@@ -90,22 +97,22 @@ async function judge(
       atOnce: locals,
     });
   if (move.isEndless) {
-    // The step that never ends is left out.
+    // Omit the step that never terminates.
     const run = await play(schedule.slice(0, -1));
-    await failOverExplored(
+    await failWithCounterexample(
       session,
-      { ...run, ceiling: { ceiling: 'events', limit: STEPS_AT_ONCE_MAX } },
+      { ...run, ceiling: { ceiling: 'events', limit: MAX_STEPS_PER_EVENT } },
       states,
-      where,
+      origin,
     );
   }
   const run = await play(schedule);
   if (!run.broken && !run.error) return;
   session.canRepeat(repeatRun((open) => play(schedule, open)));
-  await failOverExplored(session, run, states, where);
+  await failWithCounterexample(session, run, states, origin);
 }
 
-function missed({ otherwise, rule }: Goal, { name, servers }: Model, states: number): TestFailure {
+function missedGoalFailure({ otherwise, rule }: Goal, { name, servers }: Model, states: number): TestFailure {
   return new TestFailure('fail', {
     during: name,
     servers,
@@ -115,33 +122,40 @@ function missed({ otherwise, rule }: Goal, { name, servers }: Model, states: num
   });
 }
 
-function hiddenState({ node, explored, now }: Difference, { name, servers }: Model, states: number): TestFailure {
+function hiddenStateFailure(
+  { node, explored, now }: HiddenStateEvidence,
+  { name, servers }: Model,
+  states: number,
+): TestFailure {
   const last = explored.at(-1);
   const events = explored.flatMap((move) => move.events);
-  const born = events.find((event) => event.kind === 'step')?.before ?? {};
+  const initialState = events.find((event) => event.kind === 'step')?.before ?? {};
   return new TestFailure('learner-error', {
     during: name,
     servers,
     states,
-    summary: `In another copy of the code, ${node} did something else in an equal state. ${NOT_IN_THE_STATE}`,
+    summary: `In another copy of the code, ${node} did something else in an equal state. ${HIDDEN_STATE_EXPLANATION}`,
     finding: 'G-HIDDEN-STATE',
-    ...(last && { expected: tell(last) }),
-    got: tell(now),
-    schedule: schedule(events, DIFFERENCE_LINES),
-    trace: traceOf([{ kind: 'begin', at: 0, states: { [node]: born }, disks: { [node]: born } }, ...events]),
+    ...(last && { expected: describeMove(last) }),
+    got: describeMove(now),
+    schedule: summarizeRun(events, DIFFERENCE_LINES),
+    trace: encodeTraceTail([
+      { kind: 'begin', at: 0, states: { [node]: initialState }, disks: { [node]: initialState } },
+      ...events,
+    ]),
   });
 }
 
-function tell({ events, fault }: Move): string {
+function describeMove({ events, fault }: Move): string {
   const after = events.findLast((event) => event.kind === 'step')?.after;
   return [...events.flatMap(narrate), fault?.summary ?? `then its state is ${canonicalText(after)}`].join('; ');
 }
 
-/** What was reached: each thing that a server did in some state counts once, however many states of the whole it is part of. */
-function reachIn({ verdict, states, moves }: Exploration): Reach {
+/** Returns coverage counters. Each local transition of a node counts once, however many global states contain it. */
+function coverageOf({ verdict, states, moves }: Exploration): Reach {
   return {
     'states explored': states,
-    ...(verdict === 'cut' && { [CUT]: 1 }),
+    ...(verdict === 'cut' && { [INCOMPLETE_EXPLORATIONS]: 1 }),
     ...(verdict === 'violated' && { 'counterexamples that did not happen again': 1 }),
     ...reachOf(moves.flatMap(({ events }) => events)),
   };

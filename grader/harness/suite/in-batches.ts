@@ -1,12 +1,12 @@
-/** Does the same for every item, so many at a time; the results are in the items' order. */
-export async function inBatches<Item, Result>(
+/** Maps `run` over the items, `batchSize` at a time, and returns the results in order. */
+export async function mapInBatches<Item, Result>(
   items: readonly Item[],
-  width: number,
+  batchSize: number,
   run: (item: Item) => Promise<Result>,
 ): Promise<Result[]> {
   const results: Result[] = [];
-  for (let from = 0; from < items.length; from += width) {
-    results.push(...(await Promise.all(items.slice(from, from + width).map(run))));
+  for (let from = 0; from < items.length; from += batchSize) {
+    results.push(...(await Promise.all(items.slice(from, from + batchSize).map(run))));
   }
   return results;
 }

@@ -1,60 +1,63 @@
-import type { Effect, StepInput } from '../cluster/held-node.ts';
+import type { Effect, StepInput } from '../cluster/hosted-node.ts';
 import { frozenCopy } from '../kernel/plain.ts';
 import type { Message } from '../node/node.ts';
 import type { StateCopy } from '../trace/events.ts';
-import type { Call } from './bench.ts';
-import type { Holder, Instance } from './holder.ts';
+import type { Call } from './fixture.ts';
+import type { CodeHost, Instance } from './code-host.ts';
 import type { Failure } from './outcome.ts';
 import { TestFailure, type Session } from './session.ts';
 
-const nothing: StateCopy = frozenCopy({});
+const emptyState: StateCopy = frozenCopy({});
 
-/** What code that is no node is called with, and who answers what it asks for meanwhile. */
+/**
+ * The function to call, its input, the handler for its requests (`answer`), and details to attach to a failure
+ * (`about`).
+ */
 export interface InstrumentCall {
   readonly call: string;
   readonly with: unknown;
-  /** The name under which it asks. */
+  /** The node id to which the instrument sends its requests. */
   readonly of: string;
   readonly answer: (message: Message) => Promise<unknown>;
   readonly about: Partial<Failure>;
 }
 
 /**
- * Calls code that is an instrument: no part of a node, but something that is called once, may ask for things and
- * returns what it has found. It is held like a node of its own, so only plain data crosses, wherever it is.
+ * Calls an instrument: a submitted function that is not part of a node, such as a measurement. It runs once, may send
+ * requests to the harness, and returns a result. It is hosted like a node, so that it also works in isolation.
  */
 export async function callInstrument(
   session: Session,
-  holder: Holder,
+  host: CodeHost,
   instance: Instance,
   { call, with: input, of, answer, about }: InstrumentCall,
 ): Promise<unknown> {
-  const held = await holder.openBench(instance, { node: 'C1', servers: [of], life: 0, seed: 1, contents: nothing });
-  const told = { now: 0, disk: nothing };
+  const node = await host.openBench(instance, { node: 'C1', servers: [of], life: 0, seed: 1, contents: emptyState });
+  const baseInput = { now: 0, disk: emptyState };
   const request = 1;
-  let last = await held.step({
-    ...told,
+  let last = await node.step({
+    ...baseInput,
     request,
     event: { kind: 'client', message: frozenCopy({ call, with: input } satisfies Call) },
   });
   const output = [...last.output];
-  const begun = (effects: readonly Effect[]): readonly Asked[] =>
+  const startRequests = (effects: readonly Effect[]): readonly QueuedEffect[] =>
     effects.map((effect) => ({
       effect,
-      ...(effect.kind === 'send' && holder.width > 1 && { answer: beginning(answer(effect.message)) }),
+      ...(effect.kind === 'send' && host.width > 1 && { answer: markHandled(answer(effect.message)) }),
     }));
-  const waiting = [...begun(last.effects)];
+  const queue = [...startRequests(last.effects)];
   let result: { readonly is: unknown } | undefined;
-  for (let asked = waiting.shift(); asked !== undefined && !last.fault && !result; asked = waiting.shift()) {
-    const { effect } = asked;
+  for (let next = queue.shift(); next !== undefined && !last.fault && !result; next = queue.shift()) {
+    const { effect } = next;
     if (effect.kind === 'reply' && effect.request === request) result = { is: effect.reply };
     if (effect.kind !== 'send') continue;
     const { id, message } = effect;
-    last = await held.step({ ...told, ...replyTo(of, id, message, await (asked.answer ?? answer(message))) });
+    last = await node.step({ ...baseInput, ...replyTo(of, id, message, await (next.answer ?? answer(message))) });
     output.push(...last.output);
-    waiting.push(...begun(last.effects));
+    queue.push(...startRequests(last.effects));
   }
-  held.close();
+  node.close();
   if (last.fault) session.blame(last.fault, about, output);
   if (result) return result.is;
   const summary = last.pending
@@ -67,14 +70,14 @@ export async function callInstrument(
   });
 }
 
-/** Something that the code did; and where what it asks for is best worked out beside other things, the answer that is on its way. */
-interface Asked {
+/** A queued effect. On a concurrent host, `answer` is the reply that is already being computed. */
+interface QueuedEffect {
   readonly effect: Effect;
   readonly answer?: Promise<unknown>;
 }
 
-/** It may fail before anybody waits for it. */
-function beginning(answer: Promise<unknown>): Promise<unknown> {
+/** Prevents an unhandled rejection if the promise rejects before it is awaited. */
+function markHandled(answer: Promise<unknown>): Promise<unknown> {
   answer.catch(() => undefined);
   return answer;
 }

@@ -4,15 +4,14 @@ import type { SourceLocation, ThrownError } from '../cluster/fault.ts';
 import type { Schedule } from '../cluster/schedule.ts';
 import type { Json } from '../kernel/codec.ts';
 import type { Stage } from '../protocol/stage.ts';
-import type { Scene } from '../telling/story.ts';
+import type { Scene } from '../transcript/scenes.ts';
 import type { Rule } from '../trace/checker.ts';
 import type { Facts, Mismatch } from './mismatch.ts';
-import type { Doing } from '../cluster/trial-data.ts';
+import type { CallAction } from '../cluster/trial-data.ts';
 
 /**
- * What a hidden test says while it runs: one JSON line per event, written
- * synchronously, so that a hang or a crash loses nothing that came before it.
- * Plain data only; whoever holds the other end of the pipe is the judge.
+ * The messages that a hidden test sends to the runner: one JSON line per event, written synchronously so that a hang or
+ * crash loses nothing before it.
  */
 
 /** A rule of a paper that a run broke. */
@@ -31,13 +30,13 @@ export interface Failure {
   readonly unwritten?: string;
   /** Tags of the scenario that failed. */
   readonly tags?: readonly string[];
-  /** The file could not even be loaded: whatever is tested, this is what comes of it. */
+  /** The file failed to load, so every test fails in the same way. */
   readonly atLoad?: true;
   readonly got?: string;
   readonly expected?: string;
-  /** What was being tried: the table's row, the scenario's name, or the explored model's. */
+  /** The name of the failing row, scenario or model. */
   readonly during?: string;
-  /** Every row of the table that failed, the one shown first. */
+  /** All failed rows of the table, starting with the one described here. */
   readonly rows?: readonly FailedRow[];
   /** Seed of the failing run; absent for tables and scripted schedules. */
   readonly seed?: number;
@@ -45,56 +44,56 @@ export interface Failure {
   /** How many events the shown run has, and the event (counted from 1) at which the rule broke. */
   readonly events?: number;
   readonly step?: number;
-  /** Events of the run as it was met, before it was shrunk to the shown one. */
+  /** The number of events before shrinking. */
   readonly shrunkFrom?: number;
-  /** States that were explored until this was found. */
+  /** The number of states explored before the failure was found. */
   readonly states?: number;
-  /**
-   * The shown run's trace up to the violation, as `decode` reads it: evidence for the diagnosis
-   * and for pictures. Of a run that could not be made short, only the end.
-   */
+  /** The encoded trace up to the violation, for diagnosis and diagrams. Only the tail of a long run is included. */
   readonly trace?: Json;
-  /** The schedule, one narrated line per event that matters. */
+  /** A readable summary of the run's significant events. */
   readonly schedule?: readonly string[];
-  /** Servers that had a hand in the broken rule. */
+  /** The servers involved in the violation. */
   readonly nodes?: readonly string[];
   readonly location?: SourceLocation;
-  /** Where what clients saw is not linearizable: the few operations that contradict each other. */
+  /** For a linearizability violation, the operations that contradict each other. */
   readonly history?: Explanation;
-  /** In a capstone, the tasks (folder names) for which it is enough to put the reference in the place of the learner's part: then every run goes right. */
+  /** In a capstone, the tasks (folder names) for which substituting the reference makes every run pass. */
   readonly culprits?: readonly string[];
-  /** The function at fault, found by trying; absent where nothing was found. */
+  /** The faulty function, if one was identified. */
   readonly cause?: Cause;
-  /** The shown run, to be played again; absent for what is no run of nodes. */
+  /** The data needed to replay the run. Absent if the failure did not come from a cluster run. */
   readonly playable?: PlayableRun;
-  /** Where a debugger has to stop to see it happen; while somebody debugs only. */
+  /** The call at which the debugger should break. Set only while debugging. */
   readonly stopBefore?: StopBefore;
   /** What the learner's code printed with console.log, at most a few lines. */
   readonly output?: readonly string[];
 }
 
-/** All that it takes to play a run again by hand. */
+/** Everything needed to replay a run in `grade play`. */
 export interface PlayableRun {
   readonly stage: Stage;
   readonly schedule: Schedule;
 }
 
-/** Something that the function did, or that others did while it waited. */
-export interface Done {
-  readonly kind?: Doing['kind'];
+/** An action of the faulty call, or a change made by other handlers while it waited. */
+export interface ReportedAction {
+  readonly kind?: CallAction['kind'];
   /** The state field that changed. */
   readonly field?: string;
   readonly did: string;
-  /** In the learner's file, from 1. */
+  /** The 1-based line in the learner's file. */
   readonly line?: number;
 }
 
-/** A function at fault, and what it did where the reference does something else. */
+/** A faulty function, with its behaviour (`did`) and the reference's (`should`). */
 export interface Cause {
   readonly function: string;
-  /** It fails with the reference all around it, or around it and those that share its data: nobody else has a part in it. */
+  /** The function, or its group that shares private data, fails even when all other functions are the reference's. */
   readonly isAlone?: true;
-  /** At which node, and what had come; absent where nothing of it can be told in the contract's words. */
+  /**
+   * The node and event at which the behaviour differed. Absent if the difference is not visible in the contract's
+   * terms.
+   */
   readonly node?: string;
   readonly event?: string;
   readonly did?: string;
@@ -104,10 +103,10 @@ export interface Cause {
   readonly reply?: Json;
   /** `did` and `should` as data, in the same order. Only the first few are stored. */
   readonly deviations?: readonly Deviation[];
-  /** Names of what differs: fields of the state or the answer, and `disk`. */
+  /** The differing fields of the state or result, plus `disk` for writes. */
   readonly fields?: readonly string[];
-  /** All that the call did, where its order may be the mistake. */
-  readonly order?: readonly Done[];
+  /** The call's actions, if their order may be the bug. */
+  readonly order?: readonly ReportedAction[];
 }
 
 /** One way in which a call differs from the same call of the reference. Large values are omitted. */
@@ -140,8 +139,8 @@ export interface FailedRow {
 }
 
 /**
- * Verdicts that a test can give about itself. Where the code is in a process of its own, that one is watched and
- * ended as well; about an end of everything the runner judges.
+ * The verdicts that a test can report. It reports resource limits and process crashes for an isolated submission; if
+ * the suite's own process dies, the runner assigns the verdict.
  */
 export type TestVerdict =
   | 'pass'
@@ -154,44 +153,52 @@ export type TestVerdict =
   | 'not-run'
   | 'grader-error';
 
-/** How often each thing worth reaching was reached: elections, truncations, crashes between effects, ... */
+/**
+ * Coverage counters: how often notable situations occurred, such as elections, truncations or crashes between effects.
+ */
 export type Reach = Readonly<Record<string, number>>;
 
-/** What is reached by a search that ended before everything was tried: it passes, and the report says so. */
-export const CUT = 'explorations cut at their bound';
+/** The coverage counter for explorations that hit their bound. They pass, and the report marks them as incomplete. */
+export const INCOMPLETE_EXPLORATIONS = 'explorations cut at their bound';
 
-/** Said of one of task 15's stacks that never commits: some correct designs don't get through its bad weather. */
+/**
+ * The failure text for a protocol stack in task 15 that never commits. Some correct designs stall under that task's
+ * faults.
+ */
 export const NO_PROGRESS = 'stack made no progress';
 
-/** A run in full, for whoever wants to see every step. */
-export interface ToldRun {
+/** The full transcript of a run. */
+export interface RunTranscript {
   /** The scenario's or model's name. */
   readonly during: string;
   readonly seed?: number;
-  /** How many events the trace has, and sha-256 over them: the same on every machine. */
+  /** The number of trace events. `hash` is their SHA-256, which is the same on every machine. */
   readonly events: number;
   readonly hash: string;
   readonly lines: readonly string[];
-  /** The same to be read by people, without what hardly ever matters; absent for what is no run of nodes. */
+  /** A condensed form of `lines`, grouped by triggering event. Present only for cluster runs. */
   readonly story?: readonly Scene[];
-  /** Its events, as `decode` reads them, where they were asked for. */
+  /** The encoded trace, if requested. */
   readonly trace?: Json;
   readonly ending?: RunEnding;
 }
 
-/** What went wrong in a run. */
+/** The violation or error that ended a run. */
 export interface RunEnding {
   readonly summary: string;
   readonly rule?: BrokenRule;
   readonly got?: string;
   readonly expected?: string;
-  /** Servers that had a hand in it. */
+  /** The servers involved. */
   readonly nodes: readonly string[];
-  /** Whether the last event did it; otherwise something had not come about by then, or the code failed after it. */
+  /**
+   * Whether the last event violated an invariant. Otherwise an expectation was unmet, or the code threw after that
+   * event.
+   */
   readonly isEvent: boolean;
 }
 
-/** A run that went wrong with the reference too: its scenario was at fault, and it did not count. */
+/** A run that was discarded because the reference fails it too, which means that the scenario is at fault. */
 export interface SuiteFault {
   readonly during: string;
   readonly seed: number;
@@ -199,11 +206,13 @@ export interface SuiteFault {
 }
 
 export type TestLine =
-  | { readonly kind: 'told'; readonly test: string; readonly run: ToldRun }
+  | { readonly kind: 'told'; readonly test: string; readonly run: RunTranscript }
   | { readonly kind: 'start'; readonly test: string }
-  /** A sign of life: so many of its runs or rows are over; in an exploration, whose end nobody knows, so many states were seen. Resets the watchdog. */
+  /**
+   * A heartbeat, which resets the watchdog. `done` counts runs, rows or explored states; `of` is the total, if known.
+   */
   | { readonly kind: 'alive'; readonly test: string; readonly done: number; readonly of?: number }
-  /** How the test ended, while it is still being found out why: this stands if nothing comes after it. */
+  /** The verdict, sent before the search for the faulty function. It stands if no `end` line follows. */
   | { readonly kind: 'ended'; readonly test: string; readonly verdict: TestVerdict; readonly failure?: Failure }
   | {
       readonly kind: 'end';
@@ -213,10 +222,13 @@ export type TestLine =
       /** What the code printed in a test that passed, at most a few lines. */
       readonly output?: readonly string[];
       readonly reach?: Reach;
-      /** Simulated runs, and events in them. */
+      /** The number of simulated runs; `events` is their total event count. */
       readonly runs: number;
       readonly events: number;
-      /** Over the traces of the runs that were done twice: the same on every machine for the same code and seeds. */
+      /**
+       * A hash of the traces that were checked for determinism. It is the same on every machine for the same code and
+       * seeds.
+       */
       readonly hash?: string;
       readonly suiteFaults?: readonly SuiteFault[];
       readonly suiteProblems?: readonly string[];

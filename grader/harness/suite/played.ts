@@ -1,26 +1,26 @@
 import type { Schedule } from '../cluster/schedule.ts';
 import { hasFailed, type Run } from '../cluster/simulation.ts';
-import type { OpenNode } from '../cluster/held-node.ts';
-import { playByHand } from '../protocol/by-hand.ts';
+import type { OpenNode } from '../cluster/hosted-node.ts';
+import { playManualRun } from '../protocol/manual-run.ts';
 import type { Stage } from '../protocol/stage.ts';
-import { reachOf } from '../telling/reach.ts';
+import { reachOf } from '../transcript/reach.ts';
 import { repeatRun } from './cause/repeat-run.ts';
-import { failOver } from './failed-run.ts';
+import { failWithRun } from './failed-run.ts';
 import type { Session } from './session.ts';
 
-/** Plays a run again that somebody has played by hand. */
+/** Creates `played`, which replays a schedule recorded by `grade play` as a test. */
 export function definePlayed(session: Session) {
   return async function played(schedule: Schedule, stage?: Stage): Promise<void> {
     const during = 'as it was played';
-    const holder = await session.holding([0]);
-    holder.during = during;
+    const host = await session.holding([0]);
+    host.during = during;
     const play = async (open: OpenNode): Promise<Run> =>
-      (await playByHand(session.binding.part, schedule, open, stage)).run;
-    const run = await play((birth) => holder.openNode(0, birth));
+      (await playManualRun(session.binding.part, schedule, open, stage)).run;
+    const run = await play((init) => host.openNode(0, init));
     session.tell(run, { during }, 'whole');
     if (hasFailed(run)) {
       session.canRepeat(repeatRun(play));
-      await failOver(session, run, null, { during, culprits: [] });
+      await failWithRun(session, run, null, { during, culprits: [] });
     }
     session.seal(run.trace.hash());
     session.count(run.handled, reachOf(run.trace.events));

@@ -11,13 +11,13 @@ const binding = {
   references: { 'task-12-paxos-accept': () => Promise.resolve({ ...paxosParts.accept }) },
 };
 
-test('a suite can go on from what calls gave, and judges nothing by asking', async () => {
+test('returns the outcomes of calls without checking them', async () => {
   const suite = bindTo(
     () => ({ ...paxosParts.prepare, nextBallot: (highest: unknown, id: string) => [highest, id] }),
     import.meta.filename,
     binding,
   );
-  const given: unknown[] = [];
+  const returned: unknown[] = [];
   const { verdict } = await suite.runTest(async () => {
     const calls = [1, 2].map((known) => ({
       call: 'nextBallot',
@@ -25,13 +25,13 @@ test('a suite can go on from what calls gave, and judges nothing by asking', asy
       sets: { lastBallot: known },
       args: ['C1'],
     }));
-    given.push(
+    returned.push(
       ...(await suite.results<ProposerState>({ rule: paxosRules.ballots, state: {}, calls })).map(
         ({ result }) => result,
       ),
     );
   });
-  expect([verdict, given]).toEqual([
+  expect([verdict, returned]).toEqual([
     'pass',
     [
       [1, 'C1'],
@@ -40,7 +40,7 @@ test('a suite can go on from what calls gave, and judges nothing by asking', asy
   ]);
 });
 
-test('code that fails there ends the test', async () => {
+test('fails the test if a call throws', async () => {
   const fails = (): never => {
     throw new Error('no ballot today');
   };

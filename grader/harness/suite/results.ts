@@ -3,23 +3,23 @@ import type { Session } from './session.ts';
 import { runRow } from './table.ts';
 import type { CallOutcome, Row } from './row.ts';
 
-/** Calls whose outcomes a suite goes on from, and the rule that they are about. */
-export interface Asked<State extends object> extends Pick<Row<State>, 'state' | 'self' | 'servers' | 'calls'> {
+/** The calls to make, and the rule to report if one fails. */
+export interface ResultsQuery<State extends object> extends Pick<Row<State>, 'state' | 'self' | 'servers' | 'calls'> {
   readonly rule: Rule;
 }
 
 /**
- * What the code makes of a few calls, for suites whose rows or scenarios are built of the code's own
- * values, such as its ballots. Judges nothing; code that fails ends the test, as in a table.
+ * Creates `results`, which returns the outcomes of calls without checking them. Suites use it to build rows or
+ * scenarios from the submission's own values, such as its ballots. A call that throws fails the test.
  */
 export function defineResults(session: Session) {
   return async function results<State extends object>({
     rule,
-    ...asked
-  }: Asked<State>): Promise<readonly CallOutcome<State>[]> {
-    const holder = await session.holding([0]);
-    const row = { ...asked, name: 'the calls that what follows is built of', because: '' } as unknown as Row;
-    const { calls } = await runRow(session, holder, 0, row, rule);
+    ...query
+  }: ResultsQuery<State>): Promise<readonly CallOutcome<State>[]> {
+    const host = await session.holding([0]);
+    const row = { ...query, name: 'the calls that what follows is built of', because: '' } as unknown as Row;
+    const { calls } = await runRow(session, host, 0, row, rule);
     session.goOnFromAnswers();
     return calls as unknown as readonly CallOutcome<State>[];
   };

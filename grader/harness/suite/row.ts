@@ -1,37 +1,40 @@
 import { canonicalText, isRecord } from '../kernel/plain.ts';
 import type { Message } from '../node/node.ts';
-import { describeMessage } from '../telling/describe.ts';
-import type { Departure } from '../trace/events.ts';
-import type { Call } from './bench.ts';
-import type { Made } from './holder.ts';
+import { describeMessage } from '../transcript/describe.ts';
+import type { EmittedEffect } from '../trace/events.ts';
+import type { Call } from './fixture.ts';
+import type { ArgumentSpec } from './code-host.ts';
 import type { Facts } from './mismatch.ts';
 
-/** Stands in a row for what whoever holds the code makes of it: it can't cross as it is. */
-export class Stand {
-  readonly of: Made;
-  /** What it is called in a failing row. */
+/** Represents a non-serializable argument in a row. The code host builds the real value from the spec in `of`. */
+export class Placeholder {
+  readonly of: ArgumentSpec;
+  /** The text shown for this argument when the row fails. */
   readonly text: string;
 
-  constructor(of: Made, text: string) {
-    this.of = of;
+  constructor(spec: ArgumentSpec, text: string) {
+    this.of = spec;
     this.text = text;
   }
 }
 
-/** A function given by its values: `lookup([0, 1, 1])` answers 0 at 0, 1 at 1 and 2, and undefined elsewhere. */
+/**
+ * Defines a function argument by its values: `lookup([0, 1, 1])` returns 0 for 0, 1 for 1 and 2, and undefined
+ * otherwise.
+ */
 export function lookup<T>(values: readonly T[]): (index: number) => T | undefined {
-  return new Stand({ kind: 'lookup', values }, `${canonicalText(values)} by index`) as unknown as (
+  return new Placeholder({ kind: 'lookup', values }, `${canonicalText(values)} by index`) as unknown as (
     index: number,
   ) => T | undefined;
 }
 
-/** What a call did, as plain data. */
+/** The outcome of one call, as plain data. */
 export interface CallOutcome<State extends object = object> {
-  /** What it returned, or what its promise resolved to. */
+  /** The returned or resolved value. */
   readonly result: unknown;
   readonly state: State;
-  /** What left the node, in order. */
-  readonly effects: readonly Departure[];
+  /** The emitted effects, in order. */
+  readonly effects: readonly EmittedEffect[];
 }
 
 /** The outcomes of a row's calls, and what they printed. */
@@ -40,7 +43,7 @@ export interface RowOutcome {
   readonly output: readonly string[];
 }
 
-/** One example: what goes in, and what must come out. */
+/** One test case of a table: an initial state, calls, and expectations. */
 export interface Row<State extends object = object> {
   readonly name: string;
   /** Stable labels by which mistakes select rows. A tag that only one row has serves as its id. */
@@ -49,21 +52,24 @@ export interface Row<State extends object = object> {
   readonly inputs?: Facts;
   /** Fields of the state that differ from a fresh server's. Absent for pure functions. */
   readonly state?: Partial<State>;
-  /** This server and its peers; S1 of five unless given. */
+  /** This server's id. Defaults to S1; `servers` defaults to S1 to S5. */
   readonly self?: string;
   readonly servers?: readonly string[];
-  /** To whom else a server may send; nobody unless given. */
+  /** The clients that the server may send to. Defaults to none. */
   readonly clients?: readonly string[];
   /** Calls in order, on the same state. */
   readonly calls: readonly Call[];
-  /** Fields that the last call's result, or the state after it, must have; others are free. */
+  /**
+   * The expected result of the last call; `leaves` is the expected state after it. Fields that are not listed are
+   * ignored.
+   */
   readonly returns?: unknown;
   readonly leaves?: Partial<State>;
   /** Checks the outcomes of all calls. Returns undefined to pass, or a message, to which `mismatch` can add data. */
   judge?(outcomes: readonly CallOutcome<State>[]): string | undefined;
-  /** Why the rule wants it so; shown when the row fails. */
+  /** The reason for the expectation, shown when the row fails. */
   readonly because: string;
-  /** Lines to show in the place of the calls, where these are long or say little. */
+  /** Lines to show instead of the calls, if those are long or uninformative. */
   readonly shown?: readonly string[];
 }
 
@@ -77,34 +83,34 @@ export function describeRow(row: Row): string[] {
   const state = describeFields(row.state ?? {});
   const lines = state === '' ? [] : [`${row.self ?? 'S1'} with ${state}`];
   const callLines = row.calls.flatMap((call, i) => {
-    const isEarly = row.calls[i - 1]?.timers !== undefined;
+    const interruptsPrevious = row.calls[i - 1]?.timers !== undefined;
     return [
       ...(call.sets ? [`meanwhile ${describeFields(call.sets)}`] : []),
-      `${describeCall(row, call)}${isEarly ? ', before that is done' : ''}`,
+      `${describeCall(row, call)}${interruptsPrevious ? ', before that is done' : ''}`,
     ];
   });
   return [...lines, ...callLines];
 }
 
 export function describeCall(row: Row, { call, with: input, args, resultOf }: Call): string {
-  const places = typeof resultOf === 'number' ? [['', resultOf] as const] : Object.entries(resultOf ?? {});
-  const earlier = places.map(([name, place]) => `${name} the result of ${row.calls[place]?.call ?? '?'}`.trim());
-  const given = args
-    ? args.map((arg) => (arg instanceof Stand ? arg.text : canonicalText(arg)))
+  const resultIndexes = typeof resultOf === 'number' ? [['', resultOf] as const] : Object.entries(resultOf ?? {});
+  const earlier = resultIndexes.map(([name, index]) => `${name} the result of ${row.calls[index]?.call ?? '?'}`.trim());
+  const argTexts = args
+    ? args.map((arg) => (arg instanceof Placeholder ? arg.text : canonicalText(arg)))
     : [...earlier, describeInput(input)].filter((text) => text !== '');
-  return `${call}(${given.join(', ')})`;
+  return `${call}(${argTexts.join(', ')})`;
 }
 
-/** So much of a field is shown; a whole machine says less than its beginning. */
+/** Longer field values, such as a whole state machine, are truncated. */
 const FIELD_TEXT_MAX = 80;
 
 function describeFields(fields: object): string {
   return Object.entries(fields)
-    .map(([field, value]) => `${field} ${clipped(canonicalText(field === 'log' ? termsOf(value) : value))}`)
+    .map(([field, value]) => `${field} ${truncate(canonicalText(field === 'log' ? termsOf(value) : value))}`)
     .join(', ');
 }
 
-function clipped(text: string): string {
+function truncate(text: string): string {
   return text.length > FIELD_TEXT_MAX ? `${text.slice(0, FIELD_TEXT_MAX - 1)}…` : text;
 }
 
@@ -115,7 +121,7 @@ function termsOf(log: unknown): unknown {
 function describeInput(input: unknown): string {
   if (input === undefined) return '';
   if (typeof input !== 'object' || input === null) return canonicalText(input);
-  // Of a signed message the signature tells nobody anything.
+  // Use the protocol's format for a signed message, which omits the signature.
   if ('signature' in input && 'type' in input) return describeMessage(input as Message);
   return Object.entries(input)
     .map(([name, value]) => `${name} ${describeField(name, value)}`)
@@ -123,9 +129,12 @@ function describeInput(input: unknown): string {
 }
 
 function describeField(name: string, value: unknown): string {
-  if (value instanceof Stand) return value.text;
-  // An answered request reads as in a schedule.
+  if (value instanceof Placeholder) return value.text;
+  // Format the request that a reply refers to as transcripts do.
   if (name === 'request' && isRecord(value) && typeof value['type'] === 'string')
     return describeMessage(value as unknown as Message);
   return canonicalText(name === 'entries' ? termsOf(value) : value);
 }
+
+// Deprecated, kept for third-party protocols.
+export { Placeholder as Stand };

@@ -1,7 +1,7 @@
 import type { Run } from '../cluster/simulation.ts';
 import type { RunEnding } from './outcome.ts';
 
-/** What went wrong in a run; undefined where nothing did. */
+/** Describes the violation or error that ended a run, or returns undefined if there was neither. */
 export function endingOf({ broken, error }: Pick<Run, 'broken' | 'error'>): RunEnding | undefined {
   if (error) return { summary: error.fault.summary, nodes: [error.node], isEvent: false };
   if (!broken) return undefined;

@@ -1,7 +1,7 @@
 import type { ScriptStep } from '../cluster/scenario.ts';
 import type { Message, Milliseconds, NodeId } from '../node/node.ts';
 
-// Words for the steps of a script, whatever the protocol.
+// Protocol-independent builders for script steps.
 
 export const note = (text: string): ScriptStep => ({ do: 'note', text });
 
@@ -15,7 +15,7 @@ export const crash = (node: NodeId): ScriptStep => ({ do: 'crash', node });
 
 export const restart = (node: NodeId): ScriptStep => ({ do: 'restart', node });
 
-/** What any of these sends to any of those waits until `release`. */
+/** Holds back messages from any node in `from` to any node in `to` until `release`. */
 export function hold(from: readonly NodeId[], to: readonly NodeId[]): readonly ScriptStep[] {
   return from.flatMap((one) =>
     to.filter((other) => other !== one).map((other): ScriptStep => ({ do: 'hold', from: one, to: other })),
@@ -24,10 +24,10 @@ export function hold(from: readonly NodeId[], to: readonly NodeId[]): readonly S
 
 export const release: ScriptStep = { do: 'release', order: 'oldest-first' };
 
-/** A step of scripts, and of an exploration's setup, too. */
-type Said = Extract<ScriptStep, { do: 'inject' }>;
+/** Valid both in scripts and in an exploration's setup. */
+type InjectStep = Extract<ScriptStep, { do: 'inject' }>;
 
-/** A puppet says each of these to each of those. */
-export function say(from: NodeId, to: readonly NodeId[], ...messages: readonly Message[]): readonly Said[] {
-  return messages.flatMap((message) => to.map((one): Said => ({ do: 'inject', from, to: one, message })));
+/** Sends each message to each node in `to` on behalf of `from`, a script-controlled Byzantine node. */
+export function say(from: NodeId, to: readonly NodeId[], ...messages: readonly Message[]): readonly InjectStep[] {
+  return messages.flatMap((message) => to.map((one): InjectStep => ({ do: 'inject', from, to: one, message })));
 }

@@ -1,25 +1,25 @@
-import { stopHere } from '../cluster/calls.ts';
+import { currentBreakpoint } from '../cluster/calls.ts';
 import type { Fault } from '../cluster/fault.ts';
-import { takeOffence, takeOutput } from '../cluster/guard.ts';
+import { takeGuardViolation, takeOutput } from '../cluster/guard.ts';
 import type { Run } from '../cluster/simulation.ts';
 import { encode } from '../kernel/codec.ts';
 import { digestOf } from '../trace/trace.ts';
-import { storyOf } from '../telling/story.ts';
-import { transcript } from '../telling/transcript.ts';
-import { filesOf, type SuiteBinding } from './binding.ts';
+import { buildScenes } from '../transcript/scenes.ts';
+import { formatTranscript } from '../transcript/transcript.ts';
+import { learnerFilesOf, type SuiteBinding } from './binding.ts';
 import { findCause } from './cause/find-cause.ts';
-import type { Again } from './cause/trials.ts';
-import type { Holder, Instance } from './holder.ts';
-import { kitOf } from '../protocol/known.ts';
-import { tellWhenStopped } from './stuck.ts';
-import { OUTPUT_LINES, WatchedHolder } from './watched-holder.ts';
+import type { Reproducer } from './cause/trials.ts';
+import type { CodeHost, Instance } from './code-host.ts';
+import { nodeFactoryOf } from '../protocol/registry.ts';
+import { installHangReporter } from './hang-report.ts';
+import { OUTPUT_LINES, MonitoredCodeHost } from './monitored-code-host.ts';
 import { endingOf } from './run-ending.ts';
-import type { DeclaredCase, Failure, Reach, SuiteFault, TestVerdict, ToldRun } from './outcome.ts';
+import type { DeclaredCase, Failure, Reach, SuiteFault, TestVerdict, RunTranscript } from './outcome.ts';
 
-/** So many tests in a row have to lead to the same function. */
-const AGREED = 3;
+/** The search for faulty functions stops once this many consecutive searches have blamed the same one. */
+const SAME_CAUSE_LIMIT = 3;
 
-/** Thrown by a verb: the test is over, and this is what to show. */
+/** Thrown to end the current test with a verdict and a failure report. */
 export class TestFailure extends Error {
   readonly verdict: TestVerdict;
   readonly failure: Failure;
@@ -28,27 +28,27 @@ export class TestFailure extends Error {
     super(failure.summary);
     this.name = 'TestFailure';
     this.verdict = verdict;
-    this.failure = { ...stopHere(), ...failure };
+    this.failure = { ...currentBreakpoint(), ...failure };
   }
 }
 
-/** The process that held the code has ended: nothing else of this test can be tried. */
-export class Stopped extends TestFailure {}
+/** Thrown when the submission's process has ended, so that the rest of the test can't run. */
+export class HostTerminated extends TestFailure {}
 
-interface Ending {
+interface FailedOutcome {
   readonly verdict: TestVerdict;
   readonly failure: Failure;
 }
 
-/** Whoever holds the code under test; the reference in its place; and both, for trials. */
-export interface Holders {
-  readonly holder: Holder;
-  readonly reference?: Holder | undefined;
-  readonly onTrial?: Holder | undefined;
+/** The hosts for the submission (`holder`), for the reference, and for trials that mix the two. */
+export interface SessionHosts {
+  readonly holder: CodeHost;
+  readonly reference?: CodeHost | undefined;
+  readonly onTrial?: CodeHost | undefined;
 }
 
-/** What has been done in a test. */
-interface Tally {
+/** Statistics of the current test. */
+interface TestStats {
   runs: number;
   events: number;
   readonly reach: Record<string, number>;
@@ -56,11 +56,11 @@ interface Tally {
   readonly suiteFaults: SuiteFault[];
   readonly suiteProblems: string[];
   readonly cases: DeclaredCase[];
-  /** What follows is built of the code's own answers. */
-  goesOnFromAnswers: boolean;
+  /** Whether the test builds its inputs from the submission's own results. */
+  usesSubmissionResults: boolean;
 }
 
-const nothingDone = (): Tally => ({
+const emptyStats = (): TestStats => ({
   runs: 0,
   events: 0,
   reach: {},
@@ -68,146 +68,152 @@ const nothingDone = (): Tally => ({
   suiteFaults: [],
   suiteProblems: [],
   cases: [],
-  goesOnFromAnswers: false,
+  usesSubmissionResults: false,
 });
 
-/** The tests of one suite file, run one after the other, and what the verbs have done in the current one. */
+/** Runs the tests of one suite file in sequence and tracks the state of the current test. */
 export class Session {
   readonly binding: SuiteBinding;
-  #holder: WatchedHolder;
-  readonly #reference: Holder | undefined;
-  #onTrial: Holder | undefined;
-  #again: Again | undefined;
-  #elsewhere: readonly Again[] = [];
-  /** What the tests that failed have led to. */
-  readonly #atFault: string[] = [];
+  #host: MonitoredCodeHost;
+  readonly #reference: CodeHost | undefined;
+  #trialHost: CodeHost | undefined;
+  #reproduce: Reproducer | undefined;
+  #otherRuns: readonly Reproducer[] = [];
+  /** The functions blamed for the failures so far. */
+  readonly #blamedFunctions: string[] = [];
   #test = '';
-  #done = nothingDone();
-  /** The test is only repeated, and nobody hears of it. */
-  #isAgain = false;
+  #stats = emptyStats();
+  /** True during a warm-up or a trial, when nothing is emitted. */
+  #isRerun = false;
 
-  constructor(binding: SuiteBinding, { holder, reference, onTrial }: Holders) {
+  constructor(binding: SuiteBinding, { holder, reference, onTrial }: SessionHosts) {
     this.binding = binding;
-    this.#holder = this.#watched(holder);
-    this.#reference = reference && this.#watched(reference);
-    this.#onTrial = onTrial && this.#watched(onTrial);
+    this.#host = this.#monitor(holder);
+    this.#reference = reference && this.#monitor(reference);
+    this.#trialHost = onTrial && this.#monitor(onTrial);
   }
 
-  #watched(holder: Holder): WatchedHolder {
-    return new WatchedHolder(holder, () => this.binding.onAnswer?.());
+  #monitor(host: CodeHost): MonitoredCodeHost {
+    return new MonitoredCodeHost(host, () => this.binding.onAnswer?.());
   }
 
-  /** The code under test, with these instances loaded. A file that fails to load fails the test that asked. */
-  async holding(instances: readonly Instance[]): Promise<WatchedHolder> {
+  /** Loads these instances of the submission and returns its host. A load error fails the current test. */
+  async holding(instances: readonly Instance[]): Promise<MonitoredCodeHost> {
     for (const instance of instances) {
-      const fault = await this.#holder.load(instance);
+      const fault = await this.#host.load(instance);
       if (!fault) continue;
-      const { output, ...what } = fault;
-      this.blame(what, { atLoad: true }, output);
+      const { output, ...detail } = fault;
+      this.blame(detail, { atLoad: true }, output);
     }
-    return this.#holder;
+    return this.#host;
   }
 
-  /** From here on the test is built of what the code has answered: a scenario may be wrong because the code is. */
+  /**
+   * Marks the rest of the test as built from the submission's results, so an invalid scenario may be the submission's
+   * fault.
+   */
   goOnFromAnswers(): void {
-    this.#done.goesOnFromAnswers = true;
+    this.#stats.usesSubmissionResults = true;
   }
 
-  /** The reference in the place of the code under test, to see whether it fares any better; undefined where there is none, or where that tells nothing. */
-  async holdingReference(): Promise<Holder | undefined> {
-    if (this.#done.goesOnFromAnswers) return undefined;
+  /** Returns the reference's host, or undefined if there is none or the test is built from the submission's results. */
+  async holdingReference(): Promise<CodeHost | undefined> {
+    if (this.#stats.usesSubmissionResults) return undefined;
     await this.#reference?.load(0);
     return this.#reference;
   }
 
-  /** If the test ends now, this makes what failed once more, for whoever looks for the cause; `elsewhere` are other runs that may fail alike. Else the whole test is made again. */
-  canRepeat(again: Again, elsewhere: readonly Again[] = []): void {
-    this.#again = again;
-    this.#elsewhere = elsewhere;
+  /**
+   * Registers how the search for the faulty function can reproduce the imminent failure. `otherRuns` may fail in the
+   * same way. Without this, the search reruns the whole test.
+   */
+  canRepeat(reproduce: Reproducer, otherRuns: readonly Reproducer[] = []): void {
+    this.#reproduce = reproduce;
+    this.#otherRuns = otherRuns;
   }
 
-  /** Declares a hidden test by the name that the task's list gives it. */
+  /** Declares a hidden test. The name must match its entry in `task.json`. */
   readonly test = (name: string, body: () => Promise<void>): void => {
     this.binding.register(
       name,
       () => this.#run(name, body),
-      () => this.#practise(body),
+      () => this.#warmUp(body),
     );
   };
 
-  /** What has run once runs faster. The code under test isn't touched: it may still change. */
-  async #practise(body: () => Promise<void>): Promise<void> {
+  /** Warms the JIT using the reference. The submission is not loaded, because it may still change. */
+  async #warmUp(body: () => Promise<void>): Promise<void> {
     if (this.#reference) await this.#repeat(body)(this.#reference);
   }
 
-  /** How far a long test has come; `of` is how many there are in all, where that is known. */
+  /** Emits a progress heartbeat. `of` is the total, if known. */
   alive(done: number, of?: number): void {
-    if (!this.#isAgain) this.binding.emit({ kind: 'alive', test: this.#test, done, ...(of !== undefined && { of }) });
+    if (!this.#isRerun) this.binding.emit({ kind: 'alive', test: this.#test, done, ...(of !== undefined && { of }) });
   }
 
-  /** Tells a run in full, where that was asked for: one that failed as it is shown, or every one as it was. */
-  tell(run: Run, { during, seed }: Pick<ToldRun, 'during' | 'seed'>, kind: 'shown' | 'whole'): void {
+  /** Emits a run's transcript if the `tell` option equals `kind`. */
+  tell(run: Run, { during, seed }: Pick<RunTranscript, 'during' | 'seed'>, kind: 'shown' | 'whole'): void {
     const { tell, traces } = this.binding.options;
-    if (tell !== kind || this.#isAgain) return;
+    if (tell !== kind || this.#isRerun) return;
     const { trace } = run;
     const ending = endingOf(run);
-    this.#say({
+    this.#emitTranscript({
       during,
       ...(seed !== undefined && { seed }),
       events: trace.events.length,
       hash: trace.hash(),
-      lines: transcript(trace.events),
-      story: storyOf(trace.events.slice(0, run.broken?.step), run.error),
+      lines: formatTranscript(trace.events),
+      story: buildScenes(trace.events.slice(0, run.broken?.step), run.error),
       ...(ending && { ending }),
       ...(traces && { trace: encode(trace.events) }),
     });
   }
 
-  /** Tells something else than one run, where all is to be told. */
-  tellAll(run: () => ToldRun): void {
-    if (this.binding.options.tell === 'whole' && !this.#isAgain) this.#say(run());
+  /** Emits a custom transcript if transcripts of all runs were requested. */
+  tellAll(run: () => RunTranscript): void {
+    if (this.binding.options.tell === 'whole' && !this.#isRerun) this.#emitTranscript(run());
   }
 
-  #say(run: ToldRun): void {
+  #emitTranscript(run: RunTranscript): void {
     this.binding.emit({ kind: 'told', test: this.#test, run });
   }
 
-  /** How many runs of this test are over. */
+  /** The number of completed runs in the current test. */
   get runs(): number {
-    return this.#done.runs;
+    return this.#stats.runs;
   }
 
   count(events: number, reach: Reach): void {
-    const done = this.#done;
+    const done = this.#stats;
     done.runs++;
     done.events += events;
     for (const [name, times] of Object.entries(reach)) done.reach[name] = (done.reach[name] ?? 0) + times;
   }
 
-  /** A run doesn't count, for it goes wrong with the reference too. */
+  /** Records a run that was discarded because the reference fails it too. */
   disregard(fault: SuiteFault): void {
-    this.#done.suiteFaults.push(fault);
+    this.#stats.suiteFaults.push(fault);
   }
 
   /** Records a mistake in how the current test is written. It does not affect the verdict. */
   reportSuiteProblem(problem: string): void {
-    this.#done.suiteProblems.push(problem);
+    this.#stats.suiteProblems.push(problem);
   }
 
   /** Records a row or scenario of the current test, so that references to it can be checked. */
   declareCase(declared: DeclaredCase): void {
-    this.#done.cases.push(declared);
+    this.#stats.cases.push(declared);
   }
 
-  /** Adds a trace's hash to the test's own. */
+  /** Folds a trace's hash into the test's hash. */
   seal(hash: string): void {
-    this.#done.hash = digestOf(this.#done.hash + hash);
+    this.#stats.hash = digestOf(this.#stats.hash + hash);
   }
 
-  /** Ends the test over something that node code did. */
-  blame({ verdict, ...fault }: Fault, about: Partial<Failure> = {}, output: readonly string[] = []): never {
+  /** Fails the test with a fault of the submission. */
+  blame({ verdict, ...fault }: Fault, details: Partial<Failure> = {}, output: readonly string[] = []): never {
     throw new TestFailure(verdict, {
-      ...about,
+      ...details,
       ...fault,
       ...(output.length > 0 && { output: output.slice(0, OUTPUT_LINES) }),
     });
@@ -215,84 +221,92 @@ export class Session {
 
   async #run(name: string, body: () => Promise<void>): Promise<void> {
     this.#test = name;
-    this.#done = nothingDone();
-    this.#again = undefined;
-    this.#elsewhere = [];
-    this.#holder.begin();
-    tellWhenStopped(() => this.#holder.whatHangs(), filesOf(this.binding));
-    takeOffence();
+    this.#stats = emptyStats();
+    this.#reproduce = undefined;
+    this.#otherRuns = [];
+    this.#host.begin();
+    installHangReporter(() => this.#host.describePendingCall(), learnerFilesOf(this.binding));
+    takeGuardViolation();
     takeOutput();
     this.binding.emit({ kind: 'start', test: name });
     try {
       await body();
     } catch (error) {
-      this.#end(error instanceof TestFailure ? await this.#withCause(this.#withPlace(error), body) : ourFault(error));
+      this.#end(
+        error instanceof TestFailure ? await this.#withCause(this.#withPendingCall(error), body) : toGraderError(error),
+      );
       throw error;
     }
-    const output = this.#holder.printed;
+    const output = this.#host.printed;
     this.#end({ verdict: 'pass', ...(output.length > 0 && { output }) });
   }
 
-  /** Where code in another process was stopped, nobody but the one who asked knows what it was about. */
-  #withPlace({ verdict, failure }: TestFailure): Ending {
-    const what = verdict === 'timeout' ? this.#holder.whatHangs() : undefined;
-    return { verdict, failure: what === undefined ? failure : { ...failure, summary: `${failure.summary} ${what}.` } };
+  /** Adds the pending call to a timeout's summary, since a killed process can't report it. */
+  #withPendingCall({ verdict, failure }: TestFailure): FailedOutcome {
+    const detail = verdict === 'timeout' ? this.#host.describePendingCall() : undefined;
+    return {
+      verdict,
+      failure: detail === undefined ? failure : { ...failure, summary: `${failure.summary} ${detail}.` },
+    };
   }
 
-  async #withCause({ verdict, failure }: Ending, body: () => Promise<void>): Promise<Ending> {
-    const [again, onTrial] = [this.#again ?? this.#repeat(body), this.#onTrial];
+  async #withCause({ verdict, failure }: FailedOutcome, body: () => Promise<void>): Promise<FailedOutcome> {
+    const [reproduce, trialHost] = [this.#reproduce ?? this.#repeat(body), this.#trialHost];
     const { untilFailure, withoutCauses } = this.binding.options;
-    if (!onTrial || untilFailure || withoutCauses || this.#isAgreed() || failure.finding === 'NOT-WRITTEN')
+    if (!trialHost || untilFailure || withoutCauses || this.#hasConsistentCause() || failure.finding === 'NOT-WRITTEN')
       return { verdict, failure };
-    // Code that the reference has answered for may do anything; whatever comes of it changes no verdict.
+    // Emit the verdict first: mixed with the reference, the submission may hang or crash.
     this.binding.emit({ kind: 'ended', test: this.#test, verdict, failure });
     try {
-      if (await onTrial.load(0)) return { verdict, failure };
-      const found = await findCause(onTrial, again, {
-        together: kitOf(this.binding.part).together,
-        elsewhere: this.#elsewhere,
+      if (await trialHost.load(0)) return { verdict, failure };
+      const found = await findCause(trialHost, reproduce, {
+        together: nodeFactoryOf(this.binding.part).together,
+        elsewhere: this.#otherRuns,
       });
       if (!found) return { verdict, failure };
-      // A test that is built of answers may fail over what was wrong in these: then nobody is known to fail alone.
+      // If the test is built from the submission's results, the function that produced them may be at fault instead.
       const { isAlone, ...cause } = found.cause;
-      const isSure = !this.#done.goesOnFromAnswers;
-      if (isSure) this.#atFault.push(cause.function);
+      const isSure = !this.#stats.usesSubmissionResults;
+      if (isSure) this.#blamedFunctions.push(cause.function);
       return { verdict, failure: { ...failure, ...found, cause: { ...cause, ...(isSure && isAlone && { isAlone }) } } };
     } catch (error) {
-      // What has hung once may hang in every test.
-      if (error instanceof Stopped) this.#onTrial = undefined;
+      // Disable trials after a hang or crash, which could recur in every test.
+      if (error instanceof HostTerminated) this.#trialHost = undefined;
       return { verdict, failure };
     }
   }
 
-  /** One mistake fails many tests: when the last ones have all led to one function, there is no need to look again. */
-  #isAgreed(): boolean {
-    const last = this.#atFault.slice(-AGREED);
-    return last.length === AGREED && new Set(last).size === 1;
+  /**
+   * Whether the latest searches all blamed one function. One bug often fails many tests, so more searches would add
+   * nothing.
+   */
+  #hasConsistentCause(): boolean {
+    const last = this.#blamedFunctions.slice(-SAME_CAUSE_LIMIT);
+    return last.length === SAME_CAUSE_LIMIT && new Set(last).size === 1;
   }
 
-  /** For verbs that know nothing smaller to repeat. */
-  #repeat(body: () => Promise<void>): Again {
-    return async (holder) => {
-      const [judged, done] = [this.#holder, this.#done];
-      this.#holder = this.#watched(holder);
-      this.#done = nothingDone();
-      this.#isAgain = true;
+  /** Returns a reproducer that silently reruns the whole test body. */
+  #repeat(body: () => Promise<void>): Reproducer {
+    return async (host) => {
+      const [originalHost, done] = [this.#host, this.#stats];
+      this.#host = this.#monitor(host);
+      this.#stats = emptyStats();
+      this.#isRerun = true;
       try {
         await body();
-        return { deeds: [] };
+        return { steps: [] };
       } catch (thrown) {
         if (!(thrown instanceof TestFailure)) throw thrown;
         const { verdict, failure } = thrown;
         return {
-          deeds: [],
+          steps: [],
           failure: `${verdict} ${failure.finding ?? ''} in ${failure.during ?? ''}`,
           isError: verdict === 'learner-error',
         };
       } finally {
-        this.#holder = judged;
-        this.#done = done;
-        this.#isAgain = false;
+        this.#host = originalHost;
+        this.#stats = done;
+        this.#isRerun = false;
       }
     };
   }
@@ -306,7 +320,7 @@ export class Session {
     readonly failure?: Failure;
     readonly output?: readonly string[];
   }): void {
-    const { reach, runs, events, hash, suiteFaults, suiteProblems, cases } = this.#done;
+    const { reach, runs, events, hash, suiteFaults, suiteProblems, cases } = this.#stats;
     this.binding.emit({
       kind: 'end',
       test: this.#test,
@@ -324,7 +338,7 @@ export class Session {
   }
 }
 
-function ourFault(error: unknown): { verdict: TestVerdict; failure: Failure } {
+function toGraderError(error: unknown): { verdict: TestVerdict; failure: Failure } {
   const text = error instanceof Error ? (error.stack ?? error.message) : String(error);
   return { verdict: 'grader-error', failure: { summary: `The hidden suite itself failed: ${text}` } };
 }

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { raftNode, referenceParts } from '../../testing/harness/reference-parts.ts';
 import { openWith } from '../../testing/harness/small-cluster.ts';
 import { raftCheckers } from '../../protocols/raft/checkers/index.ts';
-import { circumstancesOf, serversOf, type Circumstances } from '../cluster/circumstances.ts';
+import { generateRunConditions, serversOf, type RunConditions } from '../cluster/circumstances.ts';
 import { raftView } from '../../protocols/raft/view.ts';
 import { replay } from '../cluster/replay.ts';
 import type { ProtocolView, Scenario } from '../cluster/scenario.ts';
@@ -10,7 +10,7 @@ import type { Schedule } from '../cluster/schedule.ts';
 import { runScenario, type Run } from '../cluster/simulation.ts';
 import type { NodeProgram } from '../node/node.ts';
 import type { RaftParts } from '../../protocols/raft/parts.ts';
-import { calmRun, shrinkRun, type Rerun } from './shrink-run.ts';
+import { shrinkFaults, shrinkRun, type Rerun } from './shrink-run.ts';
 
 const scenario: Scenario = {
   name: 'crashes and partitions',
@@ -44,7 +44,7 @@ const replayWith = (program: NodeProgram<object>, { seed }: Run, width = 1): Rer
 
 const { commitment, follower, election } = referenceParts;
 
-const wrong: readonly [name: string, parts: Partial<RaftParts>][] = [
+const mutants: readonly [name: string, parts: Partial<RaftParts>][] = [
   [
     'a commit by half of the cluster',
     {
@@ -86,31 +86,28 @@ const wrong: readonly [name: string, parts: Partial<RaftParts>][] = [
   ],
 ];
 
-describe('a failing run is shrunk', () => {
-  test.each(wrong)(
-    'to one that breaks the same rule, and of which nothing can be left out: %s',
-    async (_name, parts) => {
-      const program = raftNode(parts);
-      const run = await firstFailure(program);
-      const again = replayWith(program, run);
-      const shrunk = await shrinkRun(run, again);
+describe('shrinkRun', () => {
+  test.each(mutants)('finds a minimal run that violates the same rule: %s', async (_name, parts) => {
+    const program = raftNode(parts);
+    const run = await firstFailure(program);
+    const replayer = replayWith(program, run);
+    const shrunk = await shrinkRun(run, replayer);
 
-      expect(shrunk?.broken?.rule.id).toBe(run.broken?.rule.id);
-      const steps = shrunk?.schedule ?? [];
-      expect(steps.length).toBeLessThan(run.schedule.length);
-      for (const left of steps) {
-        if (left.choice.do === 'start') continue;
-        const rest = await again.run(steps.filter((step) => step !== left));
-        expect(rest.broken?.rule.id, `without ${JSON.stringify(left.choice)}`).not.toBe(run.broken?.rule.id);
-      }
-      // Attempts that are made ahead lead to the same.
-      expect((await shrinkRun(run, replayWith(program, run, 7)))?.schedule).toEqual(steps);
-      // The result can be replayed alone, to the same trace.
-      expect((await again.run(steps)).trace.hash()).toBe(shrunk?.trace.hash());
-    },
-  );
+    expect(shrunk?.broken?.rule.id).toBe(run.broken?.rule.id);
+    const steps = shrunk?.schedule ?? [];
+    expect(steps.length).toBeLessThan(run.schedule.length);
+    for (const omitted of steps) {
+      if (omitted.choice.do === 'start') continue;
+      const rest = await replayer.run(steps.filter((step) => step !== omitted));
+      expect(rest.broken?.rule.id, `without ${JSON.stringify(omitted.choice)}`).not.toBe(run.broken?.rule.id);
+    }
+    // Concurrent attempts give the same result.
+    expect((await shrinkRun(run, replayWith(program, run, 7)))?.schedule).toEqual(steps);
+    // Replaying the shrunk schedule reproduces its trace.
+    expect((await replayer.run(steps)).trace.hash()).toBe(shrunk?.trace.hash());
+  });
 
-  test('the same for an error that the code throws', async () => {
+  test('shrinks a run in which the code throws', async () => {
     const program = raftNode({
       follower: {
         onAppendEntries: (state, message, ctx) => {
@@ -125,7 +122,7 @@ describe('a failing run is shrunk', () => {
     expect(shrunk?.schedule.length).toBeLessThan(run.schedule.length);
   });
 
-  test('but not one that only waits in vain', async () => {
+  test('returns null for a liveness failure', async () => {
     const program = raftNode({ commitment: { ...commitment, nextCommitIndex: ({ commitIndex }) => commitIndex } });
     const run = await firstFailure(program);
     expect(run.broken?.isInvariant).toBe(false);
@@ -133,8 +130,8 @@ describe('a failing run is shrunk', () => {
   });
 });
 
-describe('a run that only waits in vain', () => {
-  const rerun = (program: NodeProgram<object>, { seed }: Run): Rerun<Circumstances> => ({
+describe('shrinkFaults', () => {
+  const rerun = (program: NodeProgram<object>, { seed }: Run): Rerun<RunConditions> => ({
     run: (circumstances) =>
       runScenario({
         scenario,
@@ -147,18 +144,18 @@ describe('a run that only waits in vain', () => {
     width: 1,
   });
 
-  test('needs no faults where nothing ever works', async () => {
+  test('removes all faults if the code never makes progress', async () => {
     const program = raftNode({ commitment: { ...commitment, nextCommitIndex: ({ commitIndex }) => commitIndex } });
     const run = await firstFailure(program);
-    const calm = await calmRun(run, circumstancesOf(scenario, run.seed), rerun(program, run));
-    expect(calm?.broken?.rule.id).toBe(run.broken?.rule.id);
+    const reduced = await shrinkFaults(run, generateRunConditions(scenario, run.seed), rerun(program, run));
+    expect(reduced?.broken?.rule.id).toBe(run.broken?.rule.id);
     expect(
-      calm?.trace.events.some((event) => event.kind === 'crash' || (event.kind === 'links' && event.cut.length > 0)),
+      reduced?.trace.events.some((event) => event.kind === 'crash' || (event.kind === 'links' && event.cut.length > 0)),
     ).toBe(false);
   });
 
-  test('keeps the faults without which all would be well', async () => {
-    // Late votes are refused, so only a leader that is lost late is never replaced.
+  test('preserves a failure that depends on faults', async () => {
+    // Votes are refused after 400 ms, so the run stalls only if the leader is lost after that.
     const program = raftNode({
       election: {
         ...election,
@@ -169,29 +166,29 @@ describe('a run that only waits in vain', () => {
       },
     });
     const run = await firstFailure(program);
-    const drawn = circumstancesOf(scenario, run.seed);
-    const calm = await calmRun(run, drawn, rerun(program, run));
-    expect(calm?.broken?.rule.id).toBe(run.broken?.rule.id);
-    expect(calm?.handled).toBeLessThan(run.handled);
+    const original = generateRunConditions(scenario, run.seed);
+    const reduced = await shrinkFaults(run, original, rerun(program, run));
+    expect(reduced?.broken?.rule.id).toBe(run.broken?.rule.id);
+    expect(reduced?.handled).toBeLessThan(run.handled);
   });
 
-  test('that never ends is not the same as one that ends well', async () => {
-    const right = raftNode();
+  test('does not mistake a passing run for one that exceeds a limit', async () => {
+    const correct = raftNode();
     const run = await runScenario({
       scenario,
       seed: 1,
-      open: openWith(right),
+      open: openWith(correct),
       protocol: raftView as unknown as ProtocolView,
       checkers,
     });
     const endless: Run = { ...run, ceiling: { ceiling: 'events', limit: 1 } };
-    expect(await calmRun(endless, circumstancesOf(scenario, 1), rerun(right, run))).toBeNull();
+    expect(await shrinkFaults(endless, generateRunConditions(scenario, 1), rerun(correct, run))).toBeNull();
   });
 
-  test('is left as it is where something happened that may not', async () => {
-    const [, parts] = wrong[0] ?? ['', {}];
+  test('returns null for a safety violation', async () => {
+    const [, parts] = mutants[0] ?? ['', {}];
     const program = raftNode(parts);
     const run = await firstFailure(program);
-    expect(await calmRun(run, circumstancesOf(scenario, run.seed), rerun(program, run))).toBeNull();
+    expect(await shrinkFaults(run, generateRunConditions(scenario, run.seed), rerun(program, run))).toBeNull();
   });
 });

@@ -1,87 +1,90 @@
-import type { Circumstances } from '../cluster/circumstances.ts';
+import type { RunConditions } from '../cluster/circumstances.ts';
 import type { Schedule, ScheduleStep } from '../cluster/schedule.ts';
 import type { Run } from '../cluster/simulation.ts';
-import { leaveOut, shrinkList, type Trial } from '../trace/shrink.ts';
+import { tryRemovingEach, shrinkList, type ShrinkOracle } from '../trace/shrink.ts';
 
-/** Events that all attempts together may handle: two seconds of work. Later attempts leave out little, and somebody waits. */
+/**
+ * The event budget for all shrinking attempts: about two seconds. Further attempts remove little and delay the report.
+ */
 const EVENTS_MAX = 60_000;
 
-/** Runs a part of what led to a failure again, several at a time if that is quicker. */
-export interface Rerun<Part> {
-  readonly run: (part: Part) => Promise<Run>;
+/** Reruns a reduced input. `width` is the number of reruns that may be concurrent. */
+export interface Rerun<Input> {
+  readonly run: (input: Input) => Promise<Run>;
   readonly width: number;
 }
 
 /**
- * The shortest part of a failing run that fails in the same way, or null where the run fails by
- * something that is missing (no progress) and not by something that happened.
+ * Minimizes a run's schedule while preserving its failure. Returns null for a liveness failure, or if the replay
+ * doesn't reproduce it.
  */
 export async function shrinkRun(run: Run, { run: replay, width }: Rerun<Schedule>): Promise<Run | null> {
   if (!isShrinkable(run)) return null;
   const steps = run.schedule;
-  const tries = new Tries(run, await replay(steps));
-  if (!tries.best) return null;
-  const trial: Trial<ScheduleStep, Run> = {
+  const progress = new ShrinkProgress(run, await replay(steps));
+  if (!progress.best) return null;
+  const trial: ShrinkOracle<ScheduleStep, Run> = {
     attempt: (candidate) => {
       const kept = new Set(candidate);
-      return replay(steps.filter((step) => isKept(step) || kept.has(step)));
+      return replay(steps.filter((step) => isMandatory(step) || kept.has(step)));
     },
-    judge: (tried) => (tries.judge(tried) ? removableOf(tried.schedule) : null),
-    isSpent: () => tries.isSpent,
+    judge: (tried) => (progress.judge(tried) ? removableOf(tried.schedule) : null),
+    isSpent: () => progress.isSpent,
     width,
   };
-  let kept = removableOf(tries.best.schedule);
-  // All that happened to a server, all timers of a name, all requests: what can go as a whole goes quickly.
-  for (const kindOf of [serverOf, timerOf]) kept = await leaveOut(kept, groupsBy(kept, kindOf), trial);
+  let kept = removableOf(progress.best.schedule);
+  // First try removing whole groups, which is fast: all steps of a server, of a timer, or of a kind.
+  for (const kindOf of [serverOf, timerOf]) kept = await tryRemovingEach(kept, groupsBy(kept, kindOf), trial);
   await shrinkList(kept, trial);
-  return tries.best;
+  return progress.best;
 }
 
 /**
- * The same lack of progress under as few faults and requests as possible, since a delivery that is left out would explain
- * nothing there. Null where the run fails by something that happened, or only as it was.
+ * Minimizes the faults and requests of a run that makes no progress; removing deliveries would stall any run trivially.
+ * Returns null for safety violations and errors, or if nothing can be removed.
  */
-export async function calmRun(
+export async function shrinkFaults(
   run: Run,
-  drawn: Circumstances,
-  { run: rerun, width }: Rerun<Circumstances>,
+  original: RunConditions,
+  { run: rerun, width }: Rerun<RunConditions>,
 ): Promise<Run | null> {
-  const isCalm = drawn.faults.length + drawn.requests.length + Object.keys(drawn.network).length === 0;
-  if (isShrinkable(run) || isCalm) return null;
-  const tries = new Tries(run);
-  if (tries.judge(await rerun({ network: {}, faults: [], requests: [] }))) return tries.best;
-  if (tries.isSpent) return null;
-  const network = tries.judge(await rerun({ ...drawn, network: {} })) ? {} : drawn.network;
-  const exposures: readonly Exposure[] = [
-    ...drawn.faults.map((fault) => ({ fault })),
-    ...drawn.requests.map((request) => ({ request })),
+  const isAlreadyMinimal =
+    original.faults.length + original.requests.length + Object.keys(original.network).length === 0;
+  if (isShrinkable(run) || isAlreadyMinimal) return null;
+  const progress = new ShrinkProgress(run);
+  if (progress.judge(await rerun({ network: {}, faults: [], requests: [] }))) return progress.best;
+  if (progress.isSpent) return null;
+  const network = progress.judge(await rerun({ ...original, network: {} })) ? {} : original.network;
+  const disturbances: readonly Disturbance[] = [
+    ...original.faults.map((fault) => ({ fault })),
+    ...original.requests.map((request) => ({ request })),
   ];
-  await shrinkList<Exposure, Attempt>(exposures, {
+  await shrinkList<Disturbance, Attempt>(disturbances, {
     attempt: async (candidate) => {
       const faults = candidate.flatMap(({ fault }) => fault ?? []);
       const requests = candidate.flatMap(({ request }) => request ?? []);
       return { candidate, tried: await rerun({ network, faults, requests }) };
     },
-    judge: ({ candidate, tried }) => (tries.judge(tried) ? candidate : null),
-    isSpent: () => tries.isSpent,
+    judge: ({ candidate, tried }) => (progress.judge(tried) ? candidate : null),
+    isSpent: () => progress.isSpent,
     width,
   });
-  return tries.best;
+  return progress.best;
 }
 
-/** A fault or a request. */
-interface Exposure {
-  readonly fault?: Circumstances['faults'][number];
-  readonly request?: Circumstances['requests'][number];
+/** Either a fault or a request. */
+interface Disturbance {
+  readonly fault?: RunConditions['faults'][number];
+  readonly request?: RunConditions['requests'][number];
 }
 
 interface Attempt {
-  readonly candidate: readonly Exposure[];
+  readonly candidate: readonly Disturbance[];
   readonly tried: Run;
 }
 
-/** The attempts to fail in the same way: the last one that did, for as long as there is work to spend. */
-class Tries {
+/** Tracks the event budget and the latest attempt that reproduced the failure. */
+class ShrinkProgress {
   best: Run | null = null;
   readonly #run: Run;
   #events = 0;
@@ -98,7 +101,7 @@ class Tries {
   judge(tried: Run): boolean {
     if (this.isSpent) return false;
     this.#events += tried.handled;
-    if (!failsAlike(this.#run, tried)) return false;
+    if (!hasSameFailure(this.#run, tried)) return false;
     this.best = tried;
     return true;
   }
@@ -116,22 +119,22 @@ function timerOf({ choice }: ScheduleStep): string {
   return `${choice.do} ${choice.do === 'fire' ? `${choice.node} ${choice.timer}` : ''}`;
 }
 
-/** A promise that was not kept in time can't be broken any sooner by leaving something out. */
+/** Only errors and safety violations remain meaningful when steps are removed. */
 function isShrinkable({ broken, error }: Run): boolean {
   return error !== undefined || (broken?.isInvariant ?? false);
 }
 
-function failsAlike(run: Run, { broken, error, ceiling }: Run): boolean {
+function hasSameFailure(run: Run, { broken, error, ceiling }: Run): boolean {
   if (run.broken) return broken?.rule.id === run.broken.rule.id;
   if (run.ceiling) return ceiling?.ceiling === run.ceiling.ceiling;
   return error?.fault.summary === run.error?.fault.summary && error?.fault.finding === run.error?.fault.finding;
 }
 
 function removableOf(schedule: Schedule): Schedule {
-  return schedule.filter((step) => !isKept(step));
+  return schedule.filter((step) => !isMandatory(step));
 }
 
-/** Every server starts, and a remark costs nothing. */
-function isKept({ choice }: ScheduleStep): boolean {
+/** Starts and notes are never removed. */
+function isMandatory({ choice }: ScheduleStep): boolean {
   return choice.do === 'start' || choice.do === 'note';
 }

@@ -1,6 +1,6 @@
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
-import { bindTo, type Ended } from '../../testing/harness/fake-binding.ts';
+import { bindTo, type HiddenTestResult } from '../../testing/harness/fake-binding.ts';
 import { referenceParts } from '../../testing/harness/reference-parts.ts';
 import type { ScriptStep, Scenario } from '../cluster/scenario.ts';
 import type {
@@ -12,7 +12,7 @@ import type {
 } from '../../protocols/raft/parts.ts';
 import type { RequestVote } from '../../protocols/raft/messages.ts';
 import type { RaftState } from '../../protocols/raft/state.ts';
-import type { LoadedModule } from '../protocol/kit.ts';
+import type { LoadedModule } from '../protocol/node-factory.ts';
 import type { SuiteBinding } from './binding.ts';
 import { diagramOf } from '../../report/diagram/diagram-of.ts';
 import { raftRules } from '../../protocols/raft/rules.ts';
@@ -22,7 +22,7 @@ const file = fileURLToPath(import.meta.url);
 const { commitment, election, follower } = referenceParts;
 const put = (key: string): object => ({ command: { op: 'put', key, value: key } });
 
-const calm: Scenario = {
+const faultFree: Scenario = {
   name: 'three servers in peace',
   servers: 3,
   faults: { kinds: ['crash'], episodes: 0, forMs: 600 },
@@ -34,10 +34,15 @@ function run(
   make: () => LoadedModule,
   binding: Partial<SuiteBinding> = {},
   simulated: Partial<Simulated> = {},
-): Promise<Ended> {
+): Promise<HiddenTestResult> {
   const bound = bindTo(make, file, binding);
   return bound.runTest(() =>
-    bound.simulate({ scenario: calm, checkers: ['ES', 'LC', 'SMS', 'DUR', 'COMMIT-MONO'], seeds: 2, ...simulated }),
+    bound.simulate({
+      scenario: faultFree,
+      checkers: ['ES', 'LC', 'SMS', 'DUR', 'COMMIT-MONO'],
+      seeds: 2,
+      ...simulated,
+    }),
   );
 }
 
@@ -54,37 +59,37 @@ const withElection =
   () => ({ ...election, ...change });
 
 describe('simulate', () => {
-  test('passes the reference, and says how many runs and events that were', async () => {
+  test('passes the reference and reports run and event counts', async () => {
     const ended = await run(withCommitment({}));
     expect(ended).toMatchObject({ verdict: 'pass', failure: undefined, runs: 2 });
     expect(ended.events).toBeGreaterThan(100);
   });
 
-  test('names the rule that broke, the seed and the step, and shows the schedule', async () => {
-    // Whatever is in the leader's log counts as committed: Raft §5.3 wants a majority.
-    const lonely = withCommitment({ nextCommitIndex: (view) => Math.max(view.commitIndex, view.lastDurableSelf) });
+  test('reports the violated rule, seed, step and schedule', async () => {
+    // Commits everything in the leader's log, although Raft §5.3 requires a majority.
+    const buggy = withCommitment({ nextCommitIndex: (view) => Math.max(view.commitIndex, view.lastDurableSelf) });
     const scenario: Scenario = {
-      ...calm,
+      ...faultFree,
       tags: ['isolation'],
       faults: { kinds: ['isolate', 'crash'], episodes: 4, forMs: 2000 },
     };
-    const { verdict, failure } = await run(lonely, {}, { scenario, seeds: 30 });
+    const { verdict, failure } = await run(buggy, {}, { scenario, seeds: 30 });
     expect(verdict).toBe('fail');
     expect(['LC', 'SMS']).toContain(failure?.rule?.id);
     expect(failure?.summary).toMatch(/^Broken at event \d+: S/);
-    expect(failure).toMatchObject({ during: calm.name, servers: 3, tags: ['isolation'] });
+    expect(failure).toMatchObject({ during: faultFree.name, servers: 3, tags: ['isolation'] });
     expect(failure?.schedule?.length).toBeGreaterThan(5);
     expect(failure?.step).toBe(failure?.events);
 
-    // The seed alone gives the same failure again.
-    const again = await run(lonely, { options: { seeds: 1, firstSeed: failure?.seed ?? 0 } }, { scenario });
+    // The seed alone reproduces the failure.
+    const again = await run(buggy, { options: { seeds: 1, firstSeed: failure?.seed ?? 0 } }, { scenario });
     expect(again.failure).toEqual(failure);
   });
 
-  test('blames code that leaves a state without its shape', async () => {
-    const shapeless = () => ({ onAppendEntries: (state: { log?: unknown }) => void (state.log = null) });
+  test('reports a malformed state', async () => {
+    const malformed = () => ({ onAppendEntries: (state: { log?: unknown }) => void (state.log = null) });
     const { verdict, failure } = await run(
-      shapeless,
+      malformed,
       { task: 'task-02-log-matching', part: 'follower', exports: ['onAppendEntries'] },
       { checkers: ['LM'] },
     );
@@ -92,17 +97,17 @@ describe('simulate', () => {
     expect(failure?.schedule?.join('\n')).toContain('log null');
   });
 
-  test('names a cluster that makes no progress', async () => {
+  test('reports a cluster that makes no progress', async () => {
     const { verdict, failure } = await run(withCommitment({ nextCommitIndex: ({ commitIndex }) => commitIndex }));
     expect([verdict, failure?.rule?.id]).toEqual(['fail', 'LIVE']);
     expect(failure?.summary).toMatch(/has commitIndex 0, though its log ends at \d+ like that of the leader/);
-    // It can't be made short, and can be looked at all the same.
+    // The run stays long, so the diagram shows only its tail.
     expect(failure && diagramOf(failure)?.moments[0]?.label).toMatch(/^after \d+ events$/);
   });
 
-  test('runs as many seeds as the command line says, from the first that it names', async () => {
+  test('uses the seed count and first seed from the options', async () => {
     const bound = bindTo(withCommitment({}), file, { options: { seeds: 3, firstSeed: 40 } });
-    const ended = await bound.runTest(() => bound.simulate({ scenario: calm, checkers: [], seeds: 1 }));
+    const ended = await bound.runTest(() => bound.simulate({ scenario: faultFree, checkers: [], seeds: 1 }));
     expect(ended.runs).toBe(3);
     expect(bound.lines.filter(({ kind }) => kind === 'alive')).toEqual(
       [1, 2, 3].map((done) => ({ kind: 'alive', test: 'the test', done, of: 3 })),
@@ -110,9 +115,9 @@ describe('simulate', () => {
   });
 });
 
-describe('a scenario that takes for granted what comes about in some runs only', () => {
+describe('a scenario whose assumption holds for only some seeds', () => {
   const scenario: Scenario = {
-    ...calm,
+    ...faultFree,
     script: [
       { do: 'wait', ms: 900 },
       {
@@ -124,7 +129,7 @@ describe('a scenario that takes for granted what comes about in some runs only',
     ],
   };
 
-  test('fails no correct code: another seed takes the place of each that is at fault, and all are listed', async () => {
+  test('passes correct code, replacing and listing the invalid seeds', async () => {
     const bound = bindTo(withCommitment({}), file);
     const ended = await bound.runTest(() => bound.simulate({ scenario, checkers: ['ES', 'LC'], seeds: 4 }));
     expect(ended).toMatchObject({ verdict: 'pass', runs: 4 });
@@ -132,13 +137,13 @@ describe('a scenario that takes for granted what comes about in some runs only',
     const faults = end?.kind === 'end' ? (end.suiteFaults ?? []) : [];
     expect(faults.length).toBeGreaterThan(0);
     expect(faults[0]).toMatchObject({
-      during: calm.name,
+      during: faultFree.name,
       summary: expect.stringContaining('S1 was to lead by now') as string,
     });
     expect(new Set(faults.map(({ seed }) => seed)).size).toBe(faults.length);
   });
 
-  test("is the code's own fault where it is made of what the code has answered", async () => {
+  test('fails the submission if the test is built from its results', async () => {
     const bound = bindTo(withCommitment({}), file);
     const view = { self: 'S1', voters: ['S1'], matchIndex: {}, lastDurableSelf: 1 };
     const { verdict } = await bound.runTest(async () => {
@@ -148,14 +153,14 @@ describe('a scenario that takes for granted what comes about in some runs only',
     expect(verdict).toBe('fail');
   });
 
-  test('still finds what is wrong with the code', async () => {
-    const lonely = withCommitment({ nextCommitIndex: ({ commitIndex }) => commitIndex });
-    expect((await run(lonely, {}, { scenario })).failure?.rule?.id).toBe('LIVE');
+  test('still detects a bug in the submission', async () => {
+    const buggy = withCommitment({ nextCommitIndex: ({ commitIndex }) => commitIndex });
+    expect((await run(buggy, {}, { scenario })).failure?.rule?.id).toBe('LIVE');
   });
 });
 
-describe('a variable of the module is named as hidden state', () => {
-  test('when the servers share what each should have for itself', async () => {
+describe('hidden state detection', () => {
+  test('reports a module variable shared between servers', async () => {
     const make = (): LoadedModule => {
       // Meant as "my commitIndex", but all servers of the cluster would have it in common.
       let highest = 0;
@@ -167,13 +172,13 @@ describe('a variable of the module is named as hidden state', () => {
         },
       };
     };
-    const scenario: Scenario = { ...calm, faults: { kinds: ['pause', 'crash'], episodes: 4, forMs: 2000 } };
+    const scenario: Scenario = { ...faultFree, faults: { kinds: ['pause', 'crash'], episodes: 4, forMs: 2000 } };
     const { verdict, failure } = await run(make, {}, { scenario, checkers: [] });
     expect([verdict, failure?.finding]).toEqual(['learner-error', 'G-HIDDEN-STATE']);
     expect(failure?.expected).not.toBe(failure?.got);
   });
 
-  test('when it only counts, and shows the count', async () => {
+  test('reports a module-level counter that appears in replies', async () => {
     const make = (): LoadedModule => {
       let votes = 0;
       return {
@@ -188,25 +193,25 @@ describe('a variable of the module is named as hidden state', () => {
     expect(failure?.finding).toBe('G-HIDDEN-STATE');
   });
 
-  test('when it holds on to the state itself', async () => {
+  test('reports a module variable that retains the state object', async () => {
     const make = (): LoadedModule => {
-      let mine: RaftState | undefined;
+      let retained: RaftState | undefined;
       return {
         ...election,
         startElection: (state: RaftState, ctx: RaftContext) => {
-          mine ??= state;
-          mine.own['elections'] = Number(mine.own['elections'] ?? 0) + 1;
+          retained ??= state;
+          retained.own['elections'] = Number(retained.own['elections'] ?? 0) + 1;
           return election.startElection(state, ctx);
         },
       };
     };
     const { failure } = await run(make, electionBinding, {
-      scenario: { ...calm, faults: { kinds: ['isolate'], episodes: 3, forMs: 1500 } },
+      scenario: { ...faultFree, faults: { kinds: ['isolate'], episodes: 3, forMs: 1500 } },
     });
     expect(failure?.finding).toBe('G-HIDDEN-STATE');
   });
 
-  test('but the same under state.own is fine', async () => {
+  test('accepts a counter in state.own', async () => {
     const counting = withElection({
       startElection: (state, ctx) => {
         state.own['elections'] = Number(state.own['elections'] ?? 0) + 1;
@@ -216,19 +221,19 @@ describe('a variable of the module is named as hidden state', () => {
     expect((await run(counting, electionBinding)).failure).toBeUndefined();
   });
 
-  test('and so are Sets and Maps of objects there', async () => {
-    const noting = withElection({
+  test('accepts a Set of objects in state.own', async () => {
+    const recording = withElection({
       onRequestVote: (state, message, ctx) => {
         const seen = (state.own['seen'] ??= new Set()) as Set<object>;
         if (seen.size < 5) seen.add(message);
         return election.onRequestVote(state, message, ctx);
       },
     });
-    const scenario: Scenario = { ...calm, faults: { kinds: ['isolate'], episodes: 3, forMs: 1500 } };
-    expect((await run(noting, electionBinding, { scenario })).failure).toBeUndefined();
+    const scenario: Scenario = { ...faultFree, faults: { kinds: ['isolate'], episodes: 3, forMs: 1500 } };
+    expect((await run(recording, electionBinding, { scenario })).failure).toBeUndefined();
   });
 
-  test('and so is code that goes on with the state after a write', async () => {
+  test('accepts code that uses the state after a write completes', async () => {
     const chained = withElection({
       onRequestVote: (state, message, ctx) => {
         const reply = election.onRequestVote(state, message, ctx);
@@ -239,7 +244,7 @@ describe('a variable of the module is named as hidden state', () => {
       },
     });
     const scenario: Scenario = {
-      ...calm,
+      ...faultFree,
       disk: { writeMsMin: 5, writeMsMax: 30 },
       faults: { kinds: ['isolate', 'crash'], episodes: 3, forMs: 1500 },
     };
@@ -247,8 +252,8 @@ describe('a variable of the module is named as hidden state', () => {
   });
 });
 
-describe('what node code does wrong is named', () => {
-  const inCommitment = (act: () => void): Promise<Ended> =>
+describe('reports misbehaving node code', () => {
+  const inCommitment = (act: () => void): Promise<HiddenTestResult> =>
     run(
       withCommitment({
         nextCommitIndex: (view) => {
@@ -268,7 +273,7 @@ describe('what node code does wrong is named', () => {
       try {
         use();
       } catch {
-        /* hush */
+        /* Deliberately swallowed. */
       }
     });
     expect([verdict, failure?.finding]).toEqual(['learner-error', 'G-NONDET']);
@@ -280,7 +285,7 @@ describe('what node code does wrong is named', () => {
     expect((await inCommitment(() => process.exit(0))).verdict).toBe('crashed');
   });
 
-  test('an error, with the seed, what was printed and where it was', async () => {
+  test('an error, with its seed, output and location', async () => {
     const { verdict, failure } = await inCommitment(() => {
       console.log('here');
       throw new Error('oops');
@@ -290,7 +295,7 @@ describe('what node code does wrong is named', () => {
     expect(failure?.location?.file).toBe(file);
   });
 
-  test('a null thrown', async () => {
+  test('a thrown null', async () => {
     expect(
       (
         await inCommitment(() => {
@@ -300,7 +305,7 @@ describe('what node code does wrong is named', () => {
     ).toContain('null');
   });
 
-  test('a thrown proxy that throws when it is looked at', async () => {
+  test('a thrown proxy that throws when inspected', async () => {
     const trap = (): never => {
       throw new Error('trap');
     };
@@ -321,7 +326,7 @@ describe('what node code does wrong is named', () => {
     (onAppendEntries: FollowerPart['onAppendEntries']): (() => LoadedModule) =>
     () => ({ onAppendEntries });
 
-  test('a message that is changed where it arrives', async () => {
+  test('mutation of a received message', async () => {
     const make = withFollower((state, message, ctx) => {
       (message.entries as unknown[]).push({ term: 1 });
       return follower.onAppendEntries(state, message, ctx);
@@ -344,7 +349,7 @@ describe('what node code does wrong is named', () => {
   test('a message storm', async () => {
     const make = withElection({
       onRequestVote: (state, message, ctx) => {
-        // Passes every request on, to everybody, twice.
+        // Forwards every request to every peer twice.
         for (const peer of [...ctx.peers, ...ctx.peers]) ctx.send(peer, message);
         return { term: state.currentTerm, voteGranted: false };
       },
@@ -354,7 +359,7 @@ describe('what node code does wrong is named', () => {
     expect(failure?.seed).toBe(1);
   });
 
-  test('a promise that never settles, by the progress that the cluster does not make', async () => {
+  test('a promise that never settles, as a liveness failure', async () => {
     const make = withFollower(() => new Promise(() => undefined));
     const { verdict, failure } = await run(make, followerBinding);
     expect([verdict, failure?.rule?.id]).toEqual(['fail', 'LIVE']);
@@ -372,15 +377,15 @@ describe('scripts', () => {
       rule: raftRules.progress,
     },
   ];
-  // A task without a reference: nothing tells that these scripts ask for what can't be.
-  const scripted = (script: ScriptStep[]): Promise<Ended> =>
+  // Use a task without a reference, so that impossible scripts are blamed on the submission.
+  const scripted = (script: ScriptStep[]): Promise<HiddenTestResult> =>
     run(
       withCommitment({}),
       { task: 'task-99-a-course' },
       { scenario: { name: 'a script', servers: 3, manualTimers: ['election'], script } },
     );
 
-  test('pass when what they wait for comes about', async () => {
+  test('pass when their conditions are met', async () => {
     const ended = await scripted([
       ...elect,
       { do: 'ask', node: 'S1', message: put('x') },
@@ -407,7 +412,7 @@ describe('scripts', () => {
     expect(ended.failure).toBeUndefined();
   });
 
-  test('break the rule that they name when it does not, with both values', async () => {
+  test('report the rule and the actual and expected values when a condition is not met', async () => {
     const { verdict, failure } = await scripted([{ do: 'connect', groups: [] }, ...elect]);
     expect(verdict).toBe('fail');
     expect(failure).toMatchObject({
@@ -418,7 +423,7 @@ describe('scripts', () => {
     expect(failure?.summary).toContain('S1 was to lead');
   });
 
-  test('start when every server has started, so that their first step finds them ready', async () => {
+  test('begin after every server has started', async () => {
     const { failure } = await scripted([
       { do: 'timeout', node: 'S1', timer: 'election' },
       {

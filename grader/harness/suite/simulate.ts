@@ -1,47 +1,47 @@
-import { circumstancesOf, clientsOf } from '../cluster/circumstances.ts';
-import { defaultCeilings } from '../cluster/cluster.ts';
-import type { Birth, HeldNode, OpenNode } from '../cluster/held-node.ts';
+import { generateRunConditions, clientsOf } from '../cluster/circumstances.ts';
+import { defaultRunLimits } from '../cluster/cluster.ts';
+import type { NodeInit, HostedNode, OpenNode } from '../cluster/hosted-node.ts';
 import { replay } from '../cluster/replay.ts';
 import type { ProtocolView, Scenario } from '../cluster/scenario.ts';
 import type { Schedule } from '../cluster/schedule.ts';
 import { hasFailed, runScenario, type Run, type SimulationOptions } from '../cluster/simulation.ts';
 import type { Checker } from '../trace/checker.ts';
 import type { TraceEvent } from '../trace/events.ts';
-import { narrate, schedule } from '../telling/narrate.ts';
-import { reachOf } from '../telling/reach.ts';
-import type { Again } from './cause/trials.ts';
+import { narrate, summarizeRun } from '../transcript/narrate.ts';
+import { reachOf } from '../transcript/reach.ts';
+import type { Reproducer } from './cause/trials.ts';
 import { repeatRun } from './cause/repeat-run.ts';
 import { CountedSeeds } from './counted-seeds.ts';
 import { culpritsIn } from './culprits.ts';
-import { failOver, traceOf } from './failed-run.ts';
+import { failWithRun, encodeTraceTail } from './failed-run.ts';
 import type { SuiteBinding } from './binding.ts';
-import type { Holder, Instance } from './holder.ts';
-import { checkersNamed, kitOf } from '../protocol/known.ts';
+import type { CodeHost, Instance } from './code-host.ts';
+import { checkersNamed, nodeFactoryOf } from '../protocol/registry.ts';
 import type { Stage } from '../protocol/stage.ts';
-import { NOT_IN_THE_STATE } from './not-in-the-state.ts';
+import { HIDDEN_STATE_EXPLANATION } from './hidden-state-explanation.ts';
 import { TestFailure, type Session } from './session.ts';
-import { calmRun, shrinkRun } from './shrink-run.ts';
+import { shrinkFaults, shrinkRun } from './shrink-run.ts';
 
 export interface Simulated {
   readonly scenario: Scenario;
   readonly checkers: readonly string[];
-  /** How many seeds, unless the command line says otherwise. */
+  /** The number of seeds to run, unless overridden on the command line. */
   readonly seeds: number;
 }
 
-/** Of a test's runs, every so many are repeated with the servers in separate copies of the code. */
+/** One run in this many is repeated with the servers in separate module instances, to detect hidden state. */
 const REPEAT_EVERY = 10;
-/** So many seeds are looked into where the failing run alone doesn't tell the function at fault. */
-const ELSEWHERE = 4;
-/** No code that sends what it has to has so many messages under way. */
-const STORM_QUEUE = 1000;
+/** The number of unshrunk runs available to the search for the faulty function. */
+const OTHER_RUN_COUNT = 4;
+/** A lower limit on messages in flight, for reproducing a message storm quickly. Correct code stays below it. */
+const STORM_QUEUE_MAX = 1000;
 
-/** Runs a scenario from many seeds; the first broken rule ends it. */
+/** Creates `simulate`, which runs a scenario with many seeds and fails at the first violation. */
 export function defineSimulate(session: Session) {
   return (simulated: Simulated): Promise<void> => runSeeds(session, simulated, () => undefined);
 }
 
-/** The same with one scenario after the other. */
+/** Creates `simulateAll`, which simulates several scenarios in sequence. */
 export function defineSimulateAll(session: Session) {
   return async ({
     scenarios,
@@ -51,7 +51,7 @@ export function defineSimulateAll(session: Session) {
   };
 }
 
-/** The same as `simulate`, and answers with the runs' traces: what happened, for code that judges it. */
+/** Creates `traces`, which works like `simulate` and also returns the runs' traces. */
 export function defineTraces(session: Session) {
   return async function traces(simulated: Simulated): Promise<readonly (readonly TraceEvent[])[]> {
     const all: (readonly TraceEvent[])[] = [];
@@ -60,22 +60,22 @@ export function defineTraces(session: Session) {
   };
 }
 
-async function runSeeds(session: Session, simulated: Simulated, hear: (run: Run) => void): Promise<void> {
+async function runSeeds(session: Session, simulated: Simulated, onRun: (run: Run) => void): Promise<void> {
   const { scenario, seeds } = simulated;
   const { options } = session.binding;
   if (options.onlyScripts && !scenario.script?.length) return;
   const count = options.seeds ?? seeds;
   const { runs } = session;
   let done = 0;
-  const holder = await session.holding([0, 1, 2]);
-  holder.during = scenario.name;
-  const simulation = new Seeds(simulated, session.binding, holder);
+  const host = await session.holding([0, 1, 2]);
+  host.during = scenario.name;
+  const simulation = new ScenarioRunner(simulated, session.binding, host);
   const counted = new CountedSeeds(session, scenario.name, count);
-  // Most code that fails does so at once, so the first runs are made alone and more at a time after them.
+  // Most buggy code fails on the first seeds, so batches start at one run and double in size.
   for (
     let size = 1, batch = counted.take(size);
     batch.length > 0;
-    size = Math.min(holder.width, 2 * size), batch = counted.take(size)
+    size = Math.min(host.width, 2 * size), batch = counted.take(size)
   ) {
     const results = await Promise.all(
       batch.map((seed) =>
@@ -84,24 +84,24 @@ async function runSeeds(session: Session, simulated: Simulated, hear: (run: Run)
     );
     for (const { run, again } of results) {
       session.tell(run, { during: scenario.name, seed: run.seed }, 'whole');
-      if (hasFailed(run) && (await simulation.excuses(run, counted))) continue;
+      if (hasFailed(run) && (await simulation.discardIfReferenceFails(run, counted))) continue;
       done++;
       if (hasFailed(run)) {
         const [shrunk, culprits] = options.untilFailure
           ? [null, []]
-          : [await simulation.shrink(run), await simulation.culprits(run, count, counted.excused)];
-        session.canRepeat(simulation.again(shrunk ?? run), simulation.elsewhere(run));
-        await failOver(session, run, shrunk, {
+          : [await simulation.shrink(run), await simulation.findCulprits(run, count, counted.excused)];
+        session.canRepeat(simulation.reproducerOf(shrunk ?? run), simulation.otherRuns(run));
+        await failWithRun(session, run, shrunk, {
           during: scenario.name,
           tags: scenario.tags,
           stage: stageOf(simulated, run.seed),
           culprits,
         });
       }
-      if (again) session.seal(judgeRepetition(run, again, scenario));
+      if (again) session.seal(checkDeterminism(run, again, scenario));
       session.count(run.handled, reachOf(run.trace.events));
       session.alive(done, count);
-      hear(run);
+      onRun(run);
     }
   }
 }
@@ -111,37 +111,37 @@ function stageOf({ scenario, checkers }: Simulated, seed: number): Stage {
   return { seed, servers, clients, adversaries, clockRates, start, checkers };
 }
 
-/** One scenario under one holder's code, from any seed. */
-class Seeds {
+/** Runs one scenario on one code host, for any seed. */
+class ScenarioRunner {
   readonly scenario: Scenario;
-  readonly holder: Holder;
+  readonly host: CodeHost;
   readonly firstSeed: number;
   readonly #checkers: readonly Checker[];
   readonly #protocol: ProtocolView;
 
-  constructor({ scenario, checkers }: Simulated, { part, options }: SuiteBinding, holder: Holder) {
+  constructor({ scenario, checkers }: Simulated, { part, options }: SuiteBinding, host: CodeHost) {
     this.scenario = scenario;
     this.firstSeed = options.firstSeed;
-    this.holder = holder;
+    this.host = host;
     this.#checkers = checkersNamed(checkers);
-    this.#protocol = kitOf(part).view;
+    this.#protocol = nodeFactoryOf(part).view;
   }
 
-  /** A run, and its repetition if one is wanted and the run did not fail. */
+  /** Runs a seed. If `isRepeated` and the run passes, also returns a repetition in separate module instances. */
   async run(seed: number, isRepeated: boolean): Promise<{ readonly run: Run; readonly again?: Run }> {
     const run = await this.#play(seed);
     if (!isRepeated || hasFailed(run)) return { run };
-    return { run, again: await this.#play(seed, { open: this.#openApart, exchangeStates: true }) };
+    return { run, again: await this.#play(seed, { open: this.#openInSeparateInstances, exchangeStates: true }) };
   }
 
-  /** The same failure with as little around it as possible. */
+  /** Minimizes a failing run, or returns null if that is not possible. */
   async shrink(run: Run): Promise<Run | null> {
     const { seed } = run;
-    const { width } = this.holder;
+    const { width } = this.host;
     const shortest = await shrinkRun(run, { run: (steps) => this.#replay(run, steps, this.#open), width });
     return (
       shortest ??
-      calmRun(run, circumstancesOf(this.scenario, seed), {
+      shrinkFaults(run, generateRunConditions(this.scenario, seed), {
         run: (circumstances) => this.#play(seed, { circumstances }),
         width,
       })
@@ -163,44 +163,46 @@ class Seeds {
     });
   }
 
-  /** Plays a failing run as it was, for whoever tries what puts it right. */
-  again(run: Run): Again {
+  /** Returns a reproducer of a failing run, for the search for the faulty function. */
+  reproducerOf(run: Run): Reproducer {
     const { seed, circumstances, ceiling } = run;
-    // Of a storm, the beginning is enough.
-    const ceilings = ceiling?.ceiling === 'queue' ? { ...defaultCeilings, queue: STORM_QUEUE } : defaultCeilings;
+    // The beginning of a message storm is enough to recognize it.
+    const limits = ceiling?.ceiling === 'queue' ? { ...defaultRunLimits, queue: STORM_QUEUE_MAX } : defaultRunLimits;
     return repeatRun((open) =>
-      circumstances ? this.#play(seed, { open, circumstances, ceilings }) : this.#replay(run, run.schedule, open),
+      circumstances
+        ? this.#play(seed, { open, circumstances, ceilings: limits })
+        : this.#replay(run, run.schedule, open),
     );
   }
 
-  /** The whole scenario from this seed and a few others. */
-  elsewhere({ seed }: Run): readonly Again[] {
-    return Array.from({ length: ELSEWHERE }, (_, i) => repeatRun((open) => this.#play(seed + i, { open })));
+  /** Returns reproducers of the unshrunk scenario for this seed and the next few. */
+  otherRuns({ seed }: Run): readonly Reproducer[] {
+    return Array.from({ length: OTHER_RUN_COUNT }, (_, i) => repeatRun((open) => this.#play(seed + i, { open })));
   }
 
-  /** Whether the scenario was at fault, and not the code: the reference does no better. */
-  excuses({ seed }: Run, counted: CountedSeeds): Promise<boolean> {
-    return counted.excuses(seed, (reference) => this.#play(seed, { open: (birth) => reference.openNode(0, birth) }));
+  /** Discards the seed and returns true if the reference fails on it too. */
+  discardIfReferenceFails({ seed }: Run, counted: CountedSeeds): Promise<boolean> {
+    return counted.excuses(seed, (reference) => this.#play(seed, { open: (init) => reference.openNode(0, init) }));
   }
 
-  /** In a capstone, whose part is at fault: with the reference in its place all runs go right. */
-  culprits({ seed }: Run, count: number, excused: ReadonlySet<number>): Promise<readonly string[]> {
+  /** In a capstone, returns the tasks for which substituting the reference makes all runs pass. */
+  findCulprits({ seed }: Run, count: number, excused: ReadonlySet<number>): Promise<readonly string[]> {
     const others = Array.from({ length: count }, (_, i) => this.firstSeed + i).filter(
       (other) => other !== seed && !excused.has(other),
     );
     const seeds = [seed, ...others];
-    return culpritsIn(this.holder, (task) => this.#allGoRight(seeds, task));
+    return culpritsIn(this.host, (task) => this.#allPass(seeds, task));
   }
 
-  async #allGoRight(seeds: readonly number[], swapped: string): Promise<boolean> {
+  async #allPass(seeds: readonly number[], swapped: string): Promise<boolean> {
     for (const seed of seeds)
-      if (hasFailed(await this.#play(seed, { open: (birth) => this.holder.openNode(0, birth, swapped) }))) return false;
+      if (hasFailed(await this.#play(seed, { open: (init) => this.host.openNode(0, init, swapped) }))) return false;
     return true;
   }
 
   #play(
     seed: number,
-    how: Partial<Pick<SimulationOptions, 'open' | 'circumstances' | 'ceilings' | 'exchangeStates'>> = {},
+    overrides: Partial<Pick<SimulationOptions, 'open' | 'circumstances' | 'ceilings' | 'exchangeStates'>> = {},
   ): Promise<Run> {
     return runScenario({
       scenario: this.scenario,
@@ -208,34 +210,39 @@ class Seeds {
       open: this.#open,
       protocol: this.#protocol,
       checkers: this.#checkers,
-      ...how,
+      ...overrides,
     });
   }
 
-  readonly #open = (birth: Birth): HeldNode | Promise<HeldNode> => this.holder.openNode(0, birth);
+  readonly #open = (init: NodeInit): HostedNode | Promise<HostedNode> => this.host.openNode(0, init);
 
-  /** Gives every server, and each of its lives, another copy of the code in turn, so that nothing kept outside the state is shared or survives. */
-  readonly #openApart = (birth: Birth): HeldNode | Promise<HeldNode> =>
-    this.holder.openNode(((Number(birth.node.slice(1)) + birth.life) % 3) as Instance, birth);
+  /**
+   * Rotates module instances across servers and incarnations, so that code that relies on module-level state behaves
+   * differently.
+   */
+  readonly #openInSeparateInstances = (init: NodeInit): HostedNode | Promise<HostedNode> =>
+    this.host.openNode(((Number(init.node.slice(1)) + init.life) % 3) as Instance, init);
 }
 
-/** The same seed must give the same run, whichever copy of the code a server runs in. Returns its hash. */
-function judgeRepetition(run: Run, again: Run, scenario: Scenario): string {
-  if (run.trace.isLike(again.trace)) return run.trace.hash();
-  const at = run.trace.events.findIndex((event, i) => narrateOne(event) !== narrateOne(again.trace.events[i]));
+/** Returns the run's hash, or fails the test if the repetition in separate module instances differs. */
+function checkDeterminism(run: Run, repetition: Run, scenario: Scenario): string {
+  if (run.trace.isLike(repetition.trace)) return run.trace.hash();
+  const at = run.trace.events.findIndex(
+    (event, i) => describeEvent(event) !== describeEvent(repetition.trace.events[i]),
+  );
   throw new TestFailure('learner-error', {
     during: scenario.name,
     seed: run.seed,
     servers: run.servers.length,
     events: run.handled,
-    summary: `With separate copies of the code and of the states, the same seed gives another run. ${NOT_IN_THE_STATE}`,
+    summary: `With separate copies of the code and of the states, the same seed gives another run. ${HIDDEN_STATE_EXPLANATION}`,
     finding: 'G-HIDDEN-STATE',
-    ...(at >= 0 && { expected: narrateOne(run.trace.events[at]), got: narrateOne(again.trace.events[at]) }),
-    schedule: schedule(run.trace.events.slice(0, at + 1), 12),
-    trace: traceOf(run.trace.events.slice(0, at + 1)),
+    ...(at >= 0 && { expected: describeEvent(run.trace.events[at]), got: describeEvent(repetition.trace.events[at]) }),
+    schedule: summarizeRun(run.trace.events.slice(0, at + 1), 12),
+    trace: encodeTraceTail(run.trace.events.slice(0, at + 1)),
   });
 }
 
-function narrateOne(event: Run['trace']['events'][number] | undefined): string {
+function describeEvent(event: Run['trace']['events'][number] | undefined): string {
   return event ? `${event.at} ms ${event.kind} ${narrate(event).join('; ')}` : 'the run had ended';
 }

@@ -1,12 +1,12 @@
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
-import { bindTo, type Ended } from '../../testing/harness/fake-binding.ts';
+import { bindTo, type HiddenTestResult } from '../../testing/harness/fake-binding.ts';
 import { referenceParts } from '../../testing/harness/reference-parts.ts';
 import { notWritten } from '../node/node.ts';
 import type { RaftContext } from '../../protocols/raft/parts.ts';
 import type { RaftState } from '../../protocols/raft/state.ts';
-import type { Call } from './bench.ts';
-import type { LoadedModule } from '../protocol/kit.ts';
+import type { Call } from './fixture.ts';
+import type { LoadedModule } from '../protocol/node-factory.ts';
 import { logOf } from '../../protocols/raft/data.ts';
 import type { Table } from './table.ts';
 import { lookup, type Row } from './row.ts';
@@ -21,8 +21,8 @@ const sum: Row = {
   because: 'One and two are three.',
 };
 
-/** Runs a table against a module of a pure function `add`, or of a handler `onEvent`. */
-function runTable(make: () => LoadedModule, rows: Table['rows'], name = 'add'): Promise<Ended> {
+/** Runs a table against a module that exports a pure function `add` or a handler `onEvent`. */
+function runTable(make: () => LoadedModule, rows: Table['rows'], name = 'add'): Promise<HiddenTestResult> {
   const bound = bindTo(make, file, { exports: [name] });
   return bound.runTest(() => bound.table({ rule, rows }));
 }
@@ -33,7 +33,7 @@ const withAdd =
 const withHandler =
   (onEvent: (state: RaftState, message: unknown, ctx: RaftContext) => unknown): (() => LoadedModule) =>
   () => ({ onEvent });
-const onState = (more: Partial<Row>): Row => ({
+const handlerRow = (more: Partial<Row>): Row => ({
   name: 'a step',
   state: { currentTerm: 2 },
   calls: [{ call: 'onEvent', with: { type: 'Test' } }],
@@ -41,7 +41,7 @@ const onState = (more: Partial<Row>): Row => ({
   ...more,
 });
 
-describe('an answer that a row hands over', () => {
+describe('a reply delivered by a row', () => {
   const request = { type: 'Ask', n: 1 };
   const answer = (more: object = {}): Call => ({ call: 'onAnswer', with: { from: 'S2', request, reply: 5, ...more } });
   const add = (state: RaftState, { reply }: { reply: unknown }): void => void (state.commitIndex += reply as number);
@@ -61,13 +61,13 @@ describe('an answer that a row hands over', () => {
     ],
     ['is not heard again where the handler has taken it', add, [answer(), answer({ reply: 0 })], 5],
   ])('%s', async (_, onAnswer, answers, commitIndex) => {
-    const row = onState({ calls: [{ call: 'onEvent', with: {} }, ...answers], leaves: { commitIndex } });
+    const row = handlerRow({ calls: [{ call: 'onEvent', with: {} }, ...answers], leaves: { commitIndex } });
     expect(await runTable(() => ({ onEvent, onAnswer }), [row], 'onEvent')).toMatchObject({ verdict: 'pass' });
   });
 });
 
 describe('rows of pure functions', () => {
-  test('pass when the result is as the row says', async () => {
+  test('pass when the result matches', async () => {
     const ended = await runTable(
       withAdd(({ a, b }) => a + b),
       [sum],
@@ -75,7 +75,7 @@ describe('rows of pure functions', () => {
     expect(ended).toEqual({ verdict: 'pass', failure: undefined, runs: 1, events: 1 });
   });
 
-  test('fail with the reason, what was called, and both values', async () => {
+  test('fail with the reason, the call, and the actual and expected values', async () => {
     const { verdict, failure } = await runTable(
       withAdd(({ a }) => a),
       [sum],
@@ -91,7 +91,7 @@ describe('rows of pure functions', () => {
     });
   });
 
-  test('pass row by row, each with a result of its own', async () => {
+  test('are each checked against their own expectation', async () => {
     const rows = [1, 2, 3].map((a): Row => ({
       ...sum,
       name: `row ${a}`,
@@ -126,7 +126,7 @@ describe('rows of pure functions', () => {
     ).toBe('two and two');
   });
 
-  test('name every row that failed, the shown one first', async () => {
+  test('list all failed rows, starting with the reported one', async () => {
     const rows = [1, 2, 3].map((a): Row => ({
       ...sum,
       name: `row ${a}`,
@@ -154,7 +154,7 @@ describe('rows of pure functions', () => {
     ]);
   });
 
-  test('keep -0 and NaN apart from 0, and undefined fields from missing ones', async () => {
+  test('distinguish -0 from 0 and treat NaN as equal to itself', async () => {
     expect(
       (
         await runTable(
@@ -173,7 +173,7 @@ describe('rows of pure functions', () => {
     ).toBe('pass');
   });
 
-  test('give a lookup as a function', async () => {
+  test('pass a lookup as a function', async () => {
     const row: Row = { ...sum, calls: [{ call: 'add', with: { termAt: lookup([0, 7]) } }], returns: [0, 7, null] };
     const make = () => ({
       add: ({ termAt }: { termAt: (i: number) => number | undefined }) => [termAt(0), termAt(1), termAt(2) ?? null],
@@ -181,7 +181,7 @@ describe('rows of pure functions', () => {
     expect((await runTable(make, [row])).verdict).toBe('pass');
   });
 
-  test('give frozen input: changing it is a finding', async () => {
+  test('report mutation of the frozen input', async () => {
     const { verdict, failure } = await runTable(
       withAdd((input) => {
         input.a = 5;
@@ -192,7 +192,7 @@ describe('rows of pure functions', () => {
     expect([verdict, failure?.finding]).toEqual(['learner-error', 'G-ALIAS']);
   });
 
-  test('refuse a result that is not plain data', async () => {
+  test('reject a result that is not plain data', async () => {
     const { verdict, failure } = await runTable(
       withAdd(() => Promise.resolve(3)),
       [sum],
@@ -202,8 +202,8 @@ describe('rows of pure functions', () => {
 });
 
 describe('rows of handlers', () => {
-  test('see the result, the state and the effects', async () => {
-    const row = onState({
+  test('can check the result, the state and the effects', async () => {
+    const row = handlerRow({
       returns: { term: 3 },
       leaves: { currentTerm: 3 },
       judge: ([outcome]) =>
@@ -218,10 +218,10 @@ describe('rows of handlers', () => {
     expect((await runTable(withHandler(onEvent), [row], 'onEvent')).failure).toBeUndefined();
   });
 
-  test('fail on the state, naming the field', async () => {
+  test('name the state field that mismatches', async () => {
     const { failure } = await runTable(
       withHandler(() => undefined),
-      [onState({ leaves: { currentTerm: 3 } })],
+      [handlerRow({ leaves: { currentTerm: 3 } })],
       'onEvent',
     );
     expect(failure).toMatchObject({
@@ -231,7 +231,7 @@ describe('rows of handlers', () => {
     });
   });
 
-  test('tell an answered request as a schedule does, and of a large field its beginning', async () => {
+  test('format requests as in transcripts and truncate long fields', async () => {
     const request = {
       type: 'AppendEntries',
       term: 2,
@@ -241,7 +241,7 @@ describe('rows of handlers', () => {
       entries: [],
       leaderCommit: 0,
     };
-    const row = onState({
+    const row = handlerRow({
       state: { machine: { text: 'x'.repeat(200) } },
       calls: [{ call: 'onEvent', with: { from: 'S2', request, reply: { success: true, term: 2 } } }],
       returns: 1,
@@ -257,17 +257,17 @@ describe('rows of handlers', () => {
     ]);
   });
 
-  test('fail with the sentence of the row’s own judgement', async () => {
+  test('fail with the message of a custom check', async () => {
     const { verdict, failure } = await runTable(
       withHandler(() => undefined),
-      [onState({ judge: () => 'nothing left the server' })],
+      [handlerRow({ judge: () => 'nothing left the server' })],
       'onEvent',
     );
     expect([verdict, failure?.got]).toEqual(['fail', 'nothing left the server']);
   });
 
-  test('start each from its own state, and let calls of one row follow each other', async () => {
-    const row = onState({
+  test('share the state between calls but not between rows', async () => {
+    const row = handlerRow({
       calls: [
         { call: 'onEvent', with: 1 },
         { call: 'onEvent', with: 2 },
@@ -280,8 +280,8 @@ describe('rows of handlers', () => {
     expect((await runTable(withHandler(onEvent), [row, { ...row, name: 'again' }], 'onEvent')).verdict).toBe('pass');
   });
 
-  test('let others change the state between two calls', async () => {
-    const row = onState({
+  test('can set state fields between calls', async () => {
+    const row = handlerRow({
       calls: [
         { call: 'onEvent', with: 1 },
         { call: 'onEvent', with: 2, sets: { currentTerm: 7, commitIndex: 1 } },
@@ -298,12 +298,12 @@ describe('rows of handlers', () => {
     });
   });
 
-  test('hand on what an earlier call gave, and say so where it gave nothing', async () => {
+  test('pass on an earlier result, and fail if it is missing', async () => {
     const calls: Row['calls'] = [
       { call: 'onEvent', with: { a: 1, b: 2 } },
       { call: 'onEvent', with: { b: 5 }, resultOf: 0 },
     ];
-    const row = onState({ calls, returns: { a: 1, b: 5 } });
+    const row = handlerRow({ calls, returns: { a: 1, b: 5 } });
     expect(
       (
         await runTable(
@@ -313,7 +313,7 @@ describe('rows of handlers', () => {
         )
       ).verdict,
     ).toBe('pass');
-    const asField = onState({
+    const asField = handlerRow({
       calls: [calls[0] as Call, { call: 'onEvent', with: { c: 3 }, resultOf: { inner: 0 } }],
       returns: { inner: { a: 1, b: 2 }, c: 3 },
     });
@@ -337,8 +337,8 @@ describe('rows of handlers', () => {
     });
   });
 
-  test('let another part work on the state in between', async () => {
-    const row = onState({
+  test('can call another part on the same state', async () => {
+    const row = handlerRow({
       state: { log: logOf(1, 1), commitIndex: 2, machine: referenceParts.machine.newMachine() },
       calls: [{ call: 'parts.machine.applyCommitted' }, { call: 'onEvent' }],
       returns: 2,
@@ -354,7 +354,7 @@ describe('rows of handlers', () => {
     ).toBeUndefined();
   });
 
-  test('reach the functions of an exported object', async () => {
+  test('can call methods of an exported object', async () => {
     const log = {
       first: 7,
       at(this: { first: number }, state: RaftState, ...more: unknown[]): unknown {
@@ -363,17 +363,17 @@ describe('rows of handlers', () => {
     };
     const bound = bindTo(() => ({ log }), file, { exports: ['log.at'] });
     const ended = await bound.runTest(() =>
-      bound.table({ rule, rows: [onState({ calls: [{ call: 'log.at', args: [3] }], returns: [7, 2, 3] })] }),
+      bound.table({ rule, rows: [handlerRow({ calls: [{ call: 'log.at', args: [3] }], returns: [7, 2, 3] })] }),
     );
     expect(ended.failure).toBeUndefined();
     const without = bindTo(() => ({ log: {} }), file, { exports: ['log.at'] });
     expect(
-      (await without.runTest(() => without.table({ rule, rows: [onState({ calls: [] })] }))).failure?.summary,
+      (await without.runTest(() => without.table({ rule, rows: [handlerRow({ calls: [] })] }))).failure?.summary,
     ).toContain('`log.at` is missing in what is exported as `log`');
   });
 
   test('finish awaited writes', async () => {
-    const row = onState({
+    const row = handlerRow({
       returns: 'written',
       judge: ([outcome]) =>
         outcome?.effects.map(({ kind }) => kind).join() === 'persist,answer' ? undefined : 'other effects',
@@ -385,53 +385,53 @@ describe('rows of handlers', () => {
     expect((await runTable(withHandler(onEvent), [row], 'onEvent')).verdict).toBe('pass');
   });
 
-  test('name a promise that never settles', async () => {
+  test('report a promise that never settles', async () => {
     const { verdict, failure } = await runTable(
       withHandler(() => new Promise(() => undefined)),
-      [onState({})],
+      [handlerRow({})],
       'onEvent',
     );
     expect(verdict).toBe('learner-error');
     expect(failure?.summary).toContain('onEvent never finished');
   });
 
-  test('call without a state what needs none', async () => {
+  test('omit the state argument in stateless calls', async () => {
     const onEvent = (message: { readonly type: string }, ctx: RaftContext): string => `${message.type} at ${ctx.id}`;
-    const row = onState({
+    const row = handlerRow({
       calls: [{ call: 'onEvent', with: { type: 'Test' }, stateless: true }],
       returns: 'Test at S1',
     });
     expect((await runTable(withHandler(onEvent as never), [row], 'onEvent')).verdict).toBe('pass');
   });
 
-  test('let a promise wait for other servers where they say so, and judge what was done before', async () => {
+  test('allow a pending promise with mayWait and check the state so far', async () => {
     const onEvent = async (state: RaftState, _message: unknown, ctx: RaftContext): Promise<void> => {
       state.currentTerm = ctx.now();
       await ctx.rpc('S2', { type: 'RequestVote' } as never);
     };
-    const row = onState({
+    const row = handlerRow({
       calls: [{ call: 'onEvent', with: { type: 'Test' }, atMs: 300, mayWait: true }],
       leaves: { currentTerm: 300 },
     });
     expect((await runTable(withHandler(onEvent), [row], 'onEvent')).verdict).toBe('pass');
   });
 
-  test('name what is put into the state and is not plain data', async () => {
+  test('report non-plain data in the state', async () => {
     const onEvent = (state: RaftState): void => {
       state.own['f'] = () => 1;
     };
-    const { failure } = await runTable(withHandler(onEvent), [onState({})], 'onEvent');
+    const { failure } = await runTable(withHandler(onEvent), [handlerRow({})], 'onEvent');
     expect([failure?.finding, failure?.summary.startsWith('the state.own.f holds a function')]).toEqual([
       'G-NOT-PLAIN',
       true,
     ]);
   });
 
-  test('compare what Map and Set hold', async () => {
+  test('compare Sets by their contents', async () => {
     const onEvent = (state: RaftState): void => {
       state.own['seen'] = new Set([1]);
     };
-    const row = (items: number[]): Row => onState({ leaves: { own: { seen: new Set(items) } } });
+    const row = (items: number[]): Row => handlerRow({ leaves: { own: { seen: new Set(items) } } });
     expect((await runTable(withHandler(onEvent), [row([1])], 'onEvent')).verdict).toBe('pass');
     expect((await runTable(withHandler(onEvent), [row([2])], 'onEvent')).verdict).toBe('fail');
   });
@@ -458,21 +458,21 @@ describe('rows of handlers', () => {
   });
 });
 
-describe('calls about a field of the state', () => {
+describe('calls on a state field', () => {
   const exports = ['onField'];
   const run = (
     onField: (field: string[], input: unknown, more: unknown) => unknown,
     calls: Row['calls'],
     more: Partial<Row>,
-  ): Promise<Ended> => {
+  ): Promise<HiddenTestResult> => {
     const bound = bindTo(() => ({ onField }), file, { exports });
     return bound.runTest(() =>
-      bound.table({ rule, rows: [{ ...onState(more), state: { votesGranted: ['S1'] }, calls }] }),
+      bound.table({ rule, rows: [{ ...handlerRow(more), state: { votesGranted: ['S1'] }, calls }] }),
     );
   };
   const call = { call: 'onField', on: 'votesGranted' } as const;
 
-  test('get it alone, as others have changed it', async () => {
+  test('receive the field’s current value and no context', async () => {
     const onField = (field: string[], input: unknown, more: unknown): unknown => [...field, input, more ?? 'nothing'];
     const calls = [
       { ...call, with: 1 },
@@ -481,7 +481,7 @@ describe('calls about a field of the state', () => {
     expect((await run(onField, calls, { returns: ['S9', 2, 'nothing'] })).failure).toBeUndefined();
   });
 
-  test('may have to refuse, and the row goes on after that', async () => {
+  test('can expect an error and then continue', async () => {
     const onField = (field: string[], input: unknown): unknown => {
       if (input === 'odd') throw new RangeError('odd');
       return field.length;
@@ -506,41 +506,41 @@ describe('calls about a field of the state', () => {
       },
       'G-ALIAS',
     ],
-  ])('refuse nothing by code that %s', async (_what, onField, finding) => {
+  ])('do not count it as a refusal when the code %s', async (_what, onField, finding) => {
     expect((await run(onField, [{ ...call, refused: true }], {})).failure?.finding).toBe(finding);
   });
 
-  test('may have their result changed by whoever gets it', async () => {
+  test('can mutate the result to detect aliasing', async () => {
     const calls = [{ ...call, spoiled: true }, call] as const;
     const judge: Row['judge'] = ([first]) =>
       JSON.stringify(first?.result) === '{"list":["S1"]}' ? undefined : 'it was judged too late';
-    const must = { judge, returns: { list: ['S1'] } };
-    expect((await run((field) => ({ list: [...field] }), calls, must)).verdict).toBe('pass');
-    expect((await run((field) => ({ list: Object.freeze([...field]) }), calls, must)).verdict).toBe('pass');
-    expect((await run((field) => ({ list: field }), calls, must)).failure?.got).toBe(
+    const expectations = { judge, returns: { list: ['S1'] } };
+    expect((await run((field) => ({ list: [...field] }), calls, expectations)).verdict).toBe('pass');
+    expect((await run((field) => ({ list: Object.freeze([...field]) }), calls, expectations)).verdict).toBe('pass');
+    expect((await run((field) => ({ list: field }), calls, expectations)).failure?.got).toBe(
       'result of onField, list: ["S1","changed"]',
     );
   });
 
-  test('may hand out an object that is always the same, with nothing in it to change', async () => {
+  test('may return a shared object that has no nested objects', async () => {
     const done = { ok: true };
     expect((await run(() => done, [{ ...call, spoiled: true }, call], { returns: done })).verdict).toBe('pass');
   });
 
-  test('find what cannot even begin', async () => {
+  test('report a failure to create the initial state', async () => {
     const bound = bindTo(() => ({ ...referenceParts.machine, newMachine: () => notWritten('newMachine') }), file, {
       part: 'machine',
       exports: ['newMachine'],
     });
     const ended = await bound.runTest(() =>
-      bound.table({ rule, rows: [{ ...onState({}), calls: [{ call: 'digest', on: 'machine' }] }] }),
+      bound.table({ rule, rows: [{ ...handlerRow({}), calls: [{ call: 'digest', on: 'machine' }] }] }),
     );
     expect([ended.verdict, ended.failure?.finding]).toEqual(['fail', 'NOT-WRITTEN']);
   });
 });
 
-describe('timers on a bench', () => {
-  test('fire at once where the code hears of its own, unless they are moved or cancelled', async () => {
+describe('timers on a fixture', () => {
+  test('fire immediately if they belong to the part, unless reset or cancelled', async () => {
     const onEvent = (_state: RaftState, _message: unknown, ctx: RaftContext): void => {
       for (const name of ['mine', 'gone', 'election', 'mine']) ctx.setTimer(name, 10);
       ctx.cancelTimer('gone');
@@ -550,13 +550,13 @@ describe('timers on a bench', () => {
     };
     const { verdict } = await runTable(
       () => ({ onEvent, onTimer }),
-      [onState({ leaves: { own: { heard: ['mine'] } } })],
+      [handlerRow({ leaves: { own: { heard: ['mine'] } } })],
       'onEvent',
     );
     expect(verdict).toBe('pass');
   });
 
-  test('that had not fired when the code was left alone do so after the next call', async () => {
+  test('are deferred to the next call at the step limit', async () => {
     const onEvent = (state: RaftState, _message: unknown, ctx: RaftContext): void => {
       if (state.own['polls'] !== true) void poll(state, ctx);
       state.own['polls'] = true;
@@ -571,13 +571,13 @@ describe('timers on a bench', () => {
     const calls: readonly Call[] = [1, 2, 3].map((message) => ({ call: 'onEvent', with: message }));
     const { verdict } = await runTable(
       withHandler(onEvent),
-      [onState({ calls, leaves: { own: { seen: 3 } } })],
+      [handlerRow({ calls, leaves: { own: { seen: 3 } } })],
       'onEvent',
     );
     expect(verdict).toBe('pass');
   });
 
-  test('fire after the next call where the row lets only so many of them fire before', async () => {
+  test('are deferred to the next call at the row’s timer limit', async () => {
     const onEvent = async (state: RaftState, message: unknown, ctx: RaftContext): Promise<void> => {
       const seen = (what: string): string[] => [...((state.own['seen'] as string[] | undefined) ?? []), what];
       state.own['seen'] = seen(`call ${String(message)}`);
@@ -591,24 +591,24 @@ describe('timers on a bench', () => {
       { call: 'onEvent', with: 1, mayWait: true, timers: 1 },
       { call: 'onEvent', with: 2 },
     ];
-    const row = onState({ calls, leaves: { own: { seen: ['call 1', 'turn 1', 'call 2', 'turn 2'] } } });
+    const row = handlerRow({ calls, leaves: { own: { seen: ['call 1', 'turn 1', 'call 2', 'turn 2'] } } });
     const { verdict } = await runTable(withHandler(onEvent), [row], 'onEvent');
     expect(verdict).toBe('pass');
   });
 
-  test('do not go on for ever', async () => {
+  test('do not repeat forever', async () => {
     const onEvent = (_state: RaftState, _message: unknown, ctx: RaftContext): void => ctx.setTimer('tick', 10);
     const { verdict } = await runTable(
       () => ({ onEvent, onTimer: onEvent }),
-      [onState({ leaves: { currentTerm: 2 } })],
+      [handlerRow({ leaves: { currentTerm: 2 } })],
       'onEvent',
     );
     expect(verdict).toBe('pass');
   });
 });
 
-describe('what the code under test must not do', () => {
-  test('a variable of the module that changes an answer is hidden state', async () => {
+describe('misbehaving submissions', () => {
+  test('reports a module variable that affects results as hidden state', async () => {
     const make = (): LoadedModule => {
       let calls = 0;
       return { add: () => ({ sum: 3, call: ++calls }) };
@@ -621,7 +621,7 @@ describe('what the code under test must not do', () => {
     expect([verdict, failure?.finding]).toEqual(['learner-error', 'G-HIDDEN-STATE']);
   });
 
-  test('hidden state is named also where it makes rows fail', async () => {
+  test('reports hidden state even when it also makes rows fail', async () => {
     const make = (): LoadedModule => {
       let calls = 0;
       return { add: ({ a, b }: { a: number; b: number }) => ({ sum: a + b + calls++ }) };
@@ -633,14 +633,14 @@ describe('what the code under test must not do', () => {
     expect((await runTable(make, rows)).failure?.finding).toBe('G-HIDDEN-STATE');
   });
 
-  test('an offence is blamed on the call that made it, and on no other', async () => {
+  test('blames a forbidden API only on the call that used it', async () => {
     const make = withAdd((({ a }: { a: number }) => (a === 0 ? Date.now() : 3)) as () => unknown);
     const offends = { ...sum, name: 'offends', calls: [{ call: 'add', with: { a: 0, b: 0 } }] };
     const { failure } = await runTable(make, [offends, { ...sum, name: 'behaves', returns: 3 }]);
     expect([failure?.finding, failure?.rows?.map(({ name }) => name)]).toEqual(['G-NONDET', ['offends']]);
   });
 
-  test('a cache that changes no answer is allowed', async () => {
+  test('allows a cache that affects no result', async () => {
     const make = (): LoadedModule => {
       const cache = new Map<string, number>();
       return {
@@ -661,44 +661,44 @@ describe('what the code under test must not do', () => {
     ['setTimeout', () => setTimeout(() => undefined, 0)],
     ['setInterval', () => setInterval(() => undefined, 1)],
     ['setImmediate', () => setImmediate(() => undefined)],
-  ])('%s is refused, even when the code catches the error', async (api, use) => {
-    const bold = await runTable(
+  ])('rejects %s, even when the code catches the error', async (api, use) => {
+    const uncaught = await runTable(
       withAdd(() => {
         use();
         return 3;
       }),
       [sum],
     );
-    expect([bold.verdict, bold.failure?.finding]).toEqual(['learner-error', 'G-NONDET']);
-    expect(bold.failure?.summary).toContain(api);
-    const sly = await runTable(
+    expect([uncaught.verdict, uncaught.failure?.finding]).toEqual(['learner-error', 'G-NONDET']);
+    expect(uncaught.failure?.summary).toContain(api);
+    const caught = await runTable(
       withAdd(() => {
         try {
           use();
         } catch {
-          /* hush */
+          /* Deliberately swallowed. */
         }
         return 3;
       }),
       [sum],
     );
-    expect([sly.verdict, sly.failure?.finding]).toEqual(['learner-error', 'G-NONDET']);
+    expect([caught.verdict, caught.failure?.finding]).toEqual(['learner-error', 'G-NONDET']);
     const handler = await runTable(
       withHandler(async () => {
         await Promise.resolve();
         try {
           use();
         } catch {
-          /* hush */
+          /* Deliberately swallowed. */
         }
       }),
-      [onState({})],
+      [handlerRow({})],
       'onEvent',
     );
     expect(handler.failure?.finding).toBe('G-NONDET');
   });
 
-  test('a date that is given is no offence', async () => {
+  test('allows a Date with an explicit time', async () => {
     expect(
       (
         await runTable(
@@ -709,7 +709,7 @@ describe('what the code under test must not do', () => {
     ).toBe('pass');
   });
 
-  test('process.exit is a crash', async () => {
+  test('reports process.exit as a crash', async () => {
     const { verdict, failure } = await runTable(
       withAdd(() => process.exit(0)),
       [sum],
@@ -718,7 +718,7 @@ describe('what the code under test must not do', () => {
     expect(failure?.summary).toContain('process.exit');
   });
 
-  test('an error carries what was printed before it, and the place in the file', async () => {
+  test('reports an error with the preceding output and its location', async () => {
     const { failure } = await runTable(
       withAdd(() => {
         console.log('a is', { x: 1 });
@@ -734,7 +734,7 @@ describe('what the code under test must not do', () => {
     expect(failure?.location?.file).toBe(file);
   });
 
-  test('show what was printed where they pass, too, and once though they run twice', async () => {
+  test('reports the output of passing rows once, although they run twice', async () => {
     const add = ({ a, b }: { a: number; b: number }): number => {
       console.log(`${a} and ${b}`);
       return a + b;
@@ -744,7 +744,7 @@ describe('what the code under test must not do', () => {
     expect(lines.at(-1)).toMatchObject({ verdict: 'pass', output: ['1 and 2', '1 and 2'] });
   });
 
-  test('a starter’s body is not written yet', async () => {
+  test('reports an unimplemented starter as NOT-WRITTEN', async () => {
     expect(
       (
         await runTable(
@@ -770,7 +770,7 @@ describe('what the code under test must not do', () => {
     expect([verdict, failure?.summary]).toEqual(['learner-error', summary]);
   });
 
-  test('a suite’s own mistake is the grader’s fault', async () => {
+  test('reports an error in the suite as a grader error', async () => {
     const { verdict } = await runTable(
       withAdd(() => 3),
       [

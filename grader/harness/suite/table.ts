@@ -1,54 +1,56 @@
 import { canonicalText, frozenCopy, isEqual, isRecord } from '../kernel/plain.ts';
 import type { Rule } from '../trace/checker.ts';
 import type { StateCopy } from '../trace/events.ts';
-import { Bench, type Call } from './bench.ts';
-import { inBatches } from './in-batches.ts';
-import type { Holder, Instance, PureCall } from './holder.ts';
+import { NodeFixture, type Call } from './fixture.ts';
+import { mapInBatches } from './in-batches.ts';
+import type { CodeHost, Instance, PureCall } from './code-host.ts';
 import type { FailedRow, Failure } from './outcome.ts';
-import { describeRow, Stand, type CallOutcome, type Row, type RowOutcome } from './row.ts';
-import { Stopped, TestFailure, type Session } from './session.ts';
+import { describeRow, Placeholder, type CallOutcome, type Row, type RowOutcome } from './row.ts';
+import { HostTerminated, TestFailure, type Session } from './session.ts';
 import { repeatRow } from './cause/repeat-row.ts';
-import type { WatchedHolder } from './watched-holder.ts';
+import type { MonitoredCodeHost } from './monitored-code-host.ts';
 import { splitMessage, toBoundedJson, type Mismatch } from './mismatch.ts';
 
 export interface Table<State extends object = object> {
   readonly rule: Rule;
   readonly rows: readonly Row<State>[];
-  /** Runs every row once only: for what takes long, where shorter rows of the same functions run twice. */
+  /** Skips the second pass that detects hidden state. For slow rows whose functions other tables already cover. */
   readonly once?: true;
 }
 
 const fiveServers: readonly string[] = ['S1', 'S2', 'S3', 'S4', 'S5'];
 
-/** Runs every row, in order and then backwards in a second copy of the code: a row depends on nothing but what goes in. */
+/**
+ * Creates `table`, which runs the rows in order, then in reverse in a second module instance to detect hidden state.
+ */
 export function defineTable(session: Session) {
-  return async function table<State extends object = object>({ rule, rows: given, once }: Table<State>): Promise<void> {
-    // What a row says of a state is the suite's business; here it is data.
-    const rows = given as unknown as readonly Row[];
-    const holder = await session.holding([0, 1]);
-    const first = await runRows(session, holder, 0, rows, rule);
-    const again = once ? first : (await runRows(session, holder, 1, [...rows].reverse(), rule)).reverse();
-    // Before the answers are judged: where they depend on what was asked before, right and wrong mean nothing.
-    const differing = rows.findIndex((_, i) => !isEqual(told(first[i]), told(again[i])));
+  return async function table<State extends object = object>({ rule, rows: input, once }: Table<State>): Promise<void> {
+    // The state's type matters only to the suite.
+    const rows = input as unknown as readonly Row[];
+    const host = await session.holding([0, 1]);
+    const first = await runRows(session, host, 0, rows, rule);
+    const second = once ? first : (await runRows(session, host, 1, [...rows].reverse(), rule)).reverse();
+    // Check for hidden state first: results that depend on earlier rows are meaningless.
+    const differing = rows.findIndex((_, i) => !isEqual(toComparable(first[i]), toComparable(second[i])));
     if (differing >= 0) {
       throw new TestFailure('learner-error', {
         summary:
           'The same call on the same state gave different answers: your code keeps something outside the state, and it would survive a crash.',
         finding: 'G-HIDDEN-STATE',
         during: (rows[differing] as Row).name,
-        got: canonicalText(told(again[differing])),
-        expected: canonicalText(told(first[differing])),
+        got: canonicalText(toComparable(second[differing])),
+        expected: canonicalText(toComparable(first[differing])),
       });
     }
     const shown = first.find((result) => result instanceof TestFailure);
     const failed = rows[first.findIndex((result) => result === shown)];
     if (shown && failed)
       session.canRepeat(
-        repeatRow(failed, async (trying, calls) =>
-          judge(failed, await runRow(session, trying, 0, failed, rule, calls), rule),
+        repeatRow(failed, async (trialHost, calls) =>
+          checkRow(failed, await runRow(session, trialHost, 0, failed, rule, calls), rule),
         ),
       );
-    // The first is shown; which others failed helps to tell mistakes apart.
+    // Only the first failure is shown in detail. The list of failed rows helps diagnosis.
     if (shown) throw new TestFailure(shown.verdict, { ...shown.failure, rows: failedRows(rows, first) });
     session.count(rows.length, { rows: rows.length });
   };
@@ -56,29 +58,29 @@ export function defineTable(session: Session) {
 
 async function runRows(
   session: Session,
-  holder: WatchedHolder,
+  host: MonitoredCodeHost,
   instance: Instance,
   rows: readonly Row[],
   rule: Rule,
 ): Promise<unknown[]> {
   let done = 0;
-  return inBatches(rows, holder.width, async (row) => {
-    // A search may take its time: each row is a sign of life.
+  return mapInBatches(rows, host.width, async (row) => {
+    // Rows can be slow, so send a heartbeat for each.
     session.alive(done++, rows.length);
-    holder.during = row.name;
+    host.during = row.name;
     try {
-      const outcome = await runRow(session, holder, instance, row, rule);
-      judge(row, outcome, rule);
+      const outcome = await runRow(session, host, instance, row, rule);
+      checkRow(row, outcome, rule);
       return outcome.calls.map(({ result, state }) => ({ result, state }));
     } catch (thrown) {
-      if (thrown instanceof TestFailure && !(thrown instanceof Stopped)) return thrown;
+      if (thrown instanceof TestFailure && !(thrown instanceof HostTerminated)) return thrown;
       throw thrown;
     }
   });
 }
 
-/** A row's outcome as two runs of it are compared: what came out, or what is said about that. */
-function told(outcome: unknown): unknown {
+/** Converts a row's outcome or failure to plain data, for comparing the two passes. */
+function toComparable(outcome: unknown): unknown {
   return outcome instanceof TestFailure ? describeFailure(outcome) : outcome;
 }
 
@@ -98,12 +100,12 @@ function failedRows(rows: readonly Row[], outcomes: readonly unknown[]): readonl
   return rows.flatMap(({ tags, inputs }, i) => {
     const outcome = outcomes[i];
     if (!(outcome instanceof TestFailure)) return [];
-    const mismatch = outcome instanceof RowFailure ? outcome.mismatch : faultMismatch(outcome.failure);
+    const findMismatch = outcome instanceof RowFailure ? outcome.mismatch : faultMismatch(outcome.failure);
     return {
       ...describeFailure(outcome),
       ...(tags && { tags }),
       ...(inputs && { inputs: toBoundedJson(inputs) }),
-      ...(mismatch && { mismatch }),
+      ...(findMismatch && { mismatch: findMismatch }),
     };
   });
 }
@@ -117,28 +119,28 @@ function describeFailure({ failure: { during = '', summary, got, expected } }: T
   return { name: during, got: got ?? summary, ...(expected !== undefined && { expected }) };
 }
 
-/** Makes a row's calls. What came of those before one that fails is in `calls` all the same. */
+/** Executes a row's calls. Outcomes are appended to `calls`, so they remain available if a later call throws. */
 export async function runRow(
   session: Session,
-  holder: Holder,
+  host: CodeHost,
   instance: Instance,
   row: Row,
   rule: Rule,
   calls: CallOutcome[] = [],
 ): Promise<RowOutcome> {
-  const about = { during: row.name, rule, schedule: describeRow(row) };
+  const details = { during: row.name, rule, schedule: describeRow(row) };
   const isPure = row.state === undefined;
   const perform = isPure
-    ? (call: Call) => performPure(holder, instance, call)
-    : await benchFor(session, holder, instance, row, about);
+    ? (call: Call) => performPure(host, instance, call)
+    : await openFixture(session, host, instance, row, details);
   const output: string[] = [];
   for (const call of row.calls) {
-    const performed = await perform(withEarlier(call, calls, row, about));
+    const performed = await perform(resolveResultOf(call, calls, row, details));
     output.push(...performed.output);
-    if (performed.fault) session.blame(performed.fault, about, output);
+    if (performed.fault) session.blame(performed.fault, details, output);
     if (performed.isPending && !call.mayWait) {
       throw new TestFailure('learner-error', {
-        ...about,
+        ...details,
         summary: `${call.call} never finished: its promise is still pending when nothing is left to wait for.`,
       });
     }
@@ -147,35 +149,35 @@ export async function runRow(
   return { calls, output };
 }
 
-/** A call whose input, or part of it, is what an earlier one gave, where it says so. */
-function withEarlier(
+/** Resolves `resultOf` by merging earlier results into the call's input. */
+function resolveResultOf(
   { resultOf, ...call }: Call,
   earlier: readonly CallOutcome[],
   row: Row,
-  about: Partial<Failure>,
+  details: Partial<Failure>,
 ): Call {
   if (resultOf === undefined) return call;
-  const given = call.with as object | undefined;
-  const result = (place: number): object => {
-    const found = earlier[place]?.result;
+  const input = call.with as object | undefined;
+  const result = (index: number): object => {
+    const found = earlier[index]?.result;
     if (isRecord(found)) return found;
-    const producer = row.calls[place]?.call ?? '?';
+    const producer = row.calls[index]?.call ?? '?';
     throw new RowFailure({
-      ...about,
+      ...details,
       summary: row.because,
       got: `result of ${producer}: ${canonicalText(found)}`,
       expected: `what ${call.call} can be given`,
       mismatch: { kind: 'result', field: '', ...toBoundedJson({ actual: found }), details: { call: producer } },
     });
   };
-  if (typeof resultOf === 'number') return { ...call, with: { ...result(resultOf), ...given } };
-  const fields = Object.entries(resultOf).map(([name, place]) => [name, result(place)]);
-  return { ...call, with: { ...given, ...Object.fromEntries(fields) } };
+  if (typeof resultOf === 'number') return { ...call, with: { ...result(resultOf), ...input } };
+  const fields = Object.entries(resultOf).map(([name, index]) => [name, result(index)]);
+  return { ...call, with: { ...input, ...Object.fromEntries(fields) } };
 }
 
-async function benchFor(session: Session, holder: Holder, instance: Instance, row: Row, about: Partial<Failure>) {
+async function openFixture(session: Session, host: CodeHost, instance: Instance, row: Row, details: Partial<Failure>) {
   const contents = frozenCopy({ ...row.state }, undefined, 'the row') as unknown as StateCopy;
-  const birth = {
+  const init = {
     node: row.self ?? 'S1',
     servers: row.servers ?? fiveServers,
     ...(row.clients && { clients: row.clients }),
@@ -183,45 +185,47 @@ async function benchFor(session: Session, holder: Holder, instance: Instance, ro
     seed: 1,
     contents,
   };
-  const held = await holder.openBench(instance, birth);
-  if (held.fault) session.blame(held.fault, about);
-  const bench = new Bench(held);
-  return (call: Call) => bench.perform(frozenCopy(call, undefined, 'the call'));
+  const node = await host.openBench(instance, init);
+  if (node.fault) session.blame(node.fault, details);
+  const fixture = new NodeFixture(node);
+  return (call: Call) => fixture.perform(frozenCopy(call, undefined, 'the call'));
 }
 
 const emptyState: StateCopy = frozenCopy({});
 
-async function performPure(holder: Holder, instance: Instance, call: Call) {
-  const outcome = await holder.callPure(instance, pureCall(call));
+async function performPure(host: CodeHost, instance: Instance, call: Call) {
+  const outcome = await host.callPure(instance, toPureCall(call));
   return { result: undefined, ...outcome, state: emptyState, effects: [], isPending: false };
 }
 
-/** What can't cross as it is, an argument or a field of one, is taken apart from the rest. */
-function pureCall({ call, with: input, args = [input] }: Call): PureCall {
-  const made = args.flatMap((arg, i): PureCall['made'] => {
-    if (arg instanceof Stand) return [{ arg: i, of: arg.of }];
+/** Splits the arguments into plain data and specs of the values that the host must build. */
+function toPureCall({ call, with: input, args = [input] }: Call): PureCall {
+  const specs = args.flatMap((arg, i): PureCall['made'] => {
+    if (arg instanceof Placeholder) return [{ arg: i, of: arg.of }];
     return isRecord(arg)
       ? Object.entries(arg).flatMap(([field, value]) =>
-          value instanceof Stand ? [{ arg: i, field, of: value.of }] : [],
+          value instanceof Placeholder ? [{ arg: i, field, of: value.of }] : [],
         )
       : [];
   });
-  return { call, args: frozenCopy(args.map(withoutStands)), made };
+  return { call, args: frozenCopy(args.map(withoutPlaceholders)), made: specs };
 }
 
-function withoutStands(arg: unknown): unknown {
-  if (arg instanceof Stand) return null;
-  return isRecord(arg) ? Object.fromEntries(Object.entries(arg).filter(([, value]) => !(value instanceof Stand))) : arg;
+function withoutPlaceholders(arg: unknown): unknown {
+  if (arg instanceof Placeholder) return null;
+  return isRecord(arg)
+    ? Object.fromEntries(Object.entries(arg).filter(([, value]) => !(value instanceof Placeholder)))
+    : arg;
 }
 
-function judge(row: Row, { calls, output }: RowOutcome, rule: Rule): void {
+function checkRow(row: Row, { calls, output }: RowOutcome, rule: Rule): void {
   const last = calls.at(-1);
   if (!last) return;
   const call = row.calls.at(-1)?.call ?? '';
   const problem =
     compare('result', row.returns, last.result, call) ??
     compare('state', row.leaves, last.state, call) ??
-    judged(row, calls);
+    runCustomCheck(row, calls);
   if (!problem) return;
   throw new RowFailure({
     summary: row.because,
@@ -233,12 +237,15 @@ function judge(row: Row, { calls, output }: RowOutcome, rule: Rule): void {
   });
 }
 
-function judged(row: Row, outcomes: readonly CallOutcome[]): Problem | undefined {
+function runCustomCheck(row: Row, outcomes: readonly CallOutcome[]): Problem | undefined {
   const got = row.judge?.(outcomes);
   return got === undefined ? undefined : splitMessage(got);
 }
 
-/** The first place at which `got` lacks what `expected` asks for. Objects may have more fields; anything else must be equal. */
+/**
+ * Returns the first mismatch between `expected` and `got`. Objects may have extra fields; all other values must be
+ * equal.
+ */
 function compare(
   kind: 'result' | 'state',
   expected: unknown,

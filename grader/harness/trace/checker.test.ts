@@ -4,7 +4,7 @@ import type { TraceEvent } from './events.ts';
 
 const note = (text: string): TraceEvent => ({ kind: 'note', at: 0, text });
 
-/** Breaks at the n-th note. */
+/** Returns a checker that reports a violation at event number `limit`. */
 const breaksAt = (id: string, limit: number): Checker<number> => ({
   id,
   name: `Rule ${id}`,
@@ -13,7 +13,7 @@ const breaksAt = (id: string, limit: number): Checker<number> => ({
   step: (count) => (count + 1 >= limit ? new Broken({ summary: `${id} broke`, nodes: [] }) : count + 1),
 });
 
-test('each checker folds over the events with a memory of its own', () => {
+test('each checker has its own state', () => {
   const set = new CheckerSet([breaksAt('A', 3), breaksAt('B', 2)] as Checker[]);
   expect(set.step(note('1'))).toBeUndefined();
   expect(set.step(note('2'))).toMatchObject({
@@ -22,17 +22,17 @@ test('each checker folds over the events with a memory of its own', () => {
   });
 });
 
-test('where several break at one event, the one listed first is told', () => {
+test('reports the first listed checker when several fail at one event', () => {
   const set = new CheckerSet([breaksAt('A', 1), breaksAt('B', 1)] as Checker[]);
   expect(set.step(note('1'))?.rule.id).toBe('A');
 });
 
-test('a set starts each checker afresh: nothing stays from another run', () => {
+test('shares no state between checker sets', () => {
   const checker = breaksAt('A', 2) as Checker;
   expect(new CheckerSet([checker]).step(note('1'))).toBeUndefined();
   expect(new CheckerSet([checker]).step(note('1'))).toBeUndefined();
 });
 
-test('without checkers, nothing breaks', () => {
+test('reports nothing without checkers', () => {
   expect(new CheckerSet([]).step(note('1'))).toBeUndefined();
 });

@@ -1,16 +1,16 @@
 import type { TraceEvent } from './events.ts';
 
-/** A rule was broken: which, by whom, and what should have been. */
+/** Describes how a run violated a rule. */
 export interface Violation {
   /** One sentence about this run, such as `S5 leads term 5 without entry 2, which S1 had committed`. */
   readonly summary: string;
   readonly got?: string;
   readonly expected?: string;
-  /** Servers that had a hand in it; the shown schedule keeps to them where it can. */
+  /** The servers involved. The run's summary focuses on them where possible. */
   readonly nodes: readonly string[];
 }
 
-/** Marks a violation among a checker's memories. */
+/** Returned by a checker's `step`, instead of its next state, to report a violation. */
 export class Broken implements Violation {
   readonly summary: string;
   readonly nodes: readonly string[];
@@ -26,26 +26,26 @@ export class Broken implements Violation {
 }
 
 /**
- * One invariant: a fold over a trace. Its memory is plain data and never changed in place,
- * so that it can be part of an explored state.
+ * Checks one invariant as a fold over a trace. Its state (`Memory`) must be immutable plain data, so that it can be
+ * part of an explored state.
  */
 export interface Checker<Memory = unknown> extends Rule {
   /**
-   * True where it reads what leaves a node, what is written, crashes and restarts, and no node's state: then exploration
-   * may join states of a node that only differ in what never shows.
+   * Set if the checker reads only effects, writes, crashes and restarts, and never node states. Exploration may then
+   * merge states that behave identically.
    */
   readonly ofEffects?: true;
-  /** The events that it looks at; all unless given. Its memory stays as it is through the others. */
+  /** The event kinds passed to `step`. Defaults to all. */
   readonly hears?: readonly TraceEvent['kind'][];
   readonly start: Memory;
   step(memory: Memory, event: TraceEvent): Memory | Broken;
 }
 
-export function isDeafTo({ hears }: Checker, kind: TraceEvent['kind']): boolean {
+export function ignoresEventKind({ hears }: Checker, kind: TraceEvent['kind']): boolean {
   return hears?.includes(kind) === false;
 }
 
-/** The rule as a report names it. */
+/** A protocol rule, as cited in reports. */
 export interface Rule {
   /** Short name used throughout the workbook, such as `LC`. */
   readonly id: string;
@@ -53,39 +53,39 @@ export interface Rule {
   readonly name: string;
   /** Paper and section, such as `Raft §5.4.3, Fig. 3`. */
   readonly source: string;
-  /** What of a state or an answer it is about, where that tells it from others of its suite; `disk` for what has to be written. */
+  /** The state or result fields that distinguish this rule from others in its suite; `disk` stands for persistence. */
   readonly about?: readonly string[];
 }
 
-/** Runs several checkers side by side; the first broken rule ends the fold. */
+/** Feeds each event to several checkers and returns the first violation. */
 export class CheckerSet {
   readonly #checkers: readonly Checker[];
   readonly #memories: unknown[];
-  /** Places of the checkers that look at such an event. */
-  readonly #hearing = new Map<TraceEvent['kind'], readonly number[]>();
+  /** Caches the indexes of the checkers that subscribe to each event kind. */
+  readonly #indexesByKind = new Map<TraceEvent['kind'], readonly number[]>();
 
   constructor(checkers: readonly Checker[]) {
     this.#checkers = checkers;
     this.#memories = this.#checkers.map((checker) => checker.start);
   }
 
-  #placesFor(kind: TraceEvent['kind']): readonly number[] {
-    const known = this.#hearing.get(kind);
-    if (known) return known;
-    const places = this.#checkers.flatMap((checker, place) => (isDeafTo(checker, kind) ? [] : [place]));
-    this.#hearing.set(kind, places);
-    return places;
+  #indexesFor(kind: TraceEvent['kind']): readonly number[] {
+    const cached = this.#indexesByKind.get(kind);
+    if (cached) return cached;
+    const indexes = this.#checkers.flatMap((checker, index) => (ignoresEventKind(checker, kind) ? [] : [index]));
+    this.#indexesByKind.set(kind, indexes);
+    return indexes;
   }
 
   step(event: TraceEvent): { readonly rule: Rule; readonly violation: Violation } | undefined {
-    for (const place of this.#placesFor(event.kind)) {
-      const checker = this.#checkers[place] as Checker;
-      const memory = checker.step(this.#memories[place], event);
+    for (const index of this.#indexesFor(event.kind)) {
+      const checker = this.#checkers[index] as Checker;
+      const memory = checker.step(this.#memories[index], event);
       if (memory instanceof Broken) {
         const { id, name, source } = checker;
         return { rule: { id, name, source }, violation: memory };
       }
-      this.#memories[place] = memory;
+      this.#memories[index] = memory;
     }
     return undefined;
   }

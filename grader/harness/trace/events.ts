@@ -7,8 +7,8 @@ export type StateCopy = Readonly<Record<string, unknown>>;
 /** One-way connection between two servers. */
 export type Link = readonly [from: NodeId, to: NodeId];
 
-/** What leaves a node, at the moment it leaves. */
-export type Departure =
+/** An effect at the moment a node emits it. `reply` responds to another node, and `answer` to a `client` event. */
+export type EmittedEffect =
   | { readonly kind: 'send'; readonly to: NodeId; readonly message: Message; readonly id: RequestId }
   | {
       readonly kind: 'reply';
@@ -22,7 +22,7 @@ export type Departure =
   | { readonly kind: 'apply'; readonly index: number; readonly entry: unknown; readonly result: unknown }
   | { readonly kind: 'decide'; readonly value: unknown };
 
-/** What happened. The only evidence: checkers, pictures and verdicts read nothing else. */
+/** One event of a run. Checkers, diagrams and verdicts are derived from these alone. */
 export type TraceEvent =
   /** The run began with these servers, in these states. */
   | {
@@ -30,9 +30,12 @@ export type TraceEvent =
       readonly at: Milliseconds;
       readonly states: Readonly<Record<NodeId, StateCopy>>;
       readonly disks: Readonly<Record<NodeId, StateCopy>>;
-      /** Who is faulty, and how; everybody is correct unless given. */
+      /** The Byzantine nodes and their behaviours. Absent if all nodes are correct. */
       readonly adversaries?: Adversaries;
-      /** Where only the end of a long run is kept: how many events reports have counted before it, and whom a crash or a pause has stopped. */
+      /**
+       * Set if the trace is the tail of a longer run: the count of numbered events omitted, and the nodes that are
+       * crashed or paused.
+       */
       readonly after?: { readonly events: number; readonly stopped: Readonly<Record<NodeId, 'crash' | 'pause'>> };
     }
   /** A node handled an event. `changed` names the state's fields that it changed. */
@@ -44,15 +47,15 @@ export type TraceEvent =
       readonly before: StateCopy;
       readonly after: StateCopy;
       readonly changed: readonly string[];
-      /** Stands for the replicated state, where the protocol has one: equal where that is equal. */
+      /** A fingerprint of the replicated state, if the protocol defines one. */
       readonly digest?: string;
       readonly output: readonly string[];
     }
-  /** An effect left a node; for a persist, the write began. */
-  | { readonly kind: 'leave'; readonly at: Milliseconds; readonly node: NodeId; readonly departure: Departure }
+  /** A node emitted the effect in `departure`. For a persist, the write began. */
+  | { readonly kind: 'leave'; readonly at: Milliseconds; readonly node: NodeId; readonly departure: EmittedEffect }
   /** A write reached the disk, which now holds `disk`. */
   | { readonly kind: 'written'; readonly at: Milliseconds; readonly node: NodeId; readonly disk: StateCopy }
-  /** The network lost, doubled or held back a message or reply. */
+  /** The network dropped, duplicated or held back a message or reply. */
   | {
       readonly kind: 'network';
       readonly at: Milliseconds;
@@ -61,7 +64,7 @@ export type TraceEvent =
       readonly to: NodeId;
       readonly message: string;
     }
-  /** `unsent` effects were made but had not left; they are gone with the rest of the memory. */
+  /** A node crashed, losing its memory and `unsent` effects that it had not yet emitted. */
   | {
       readonly kind: 'crash';
       readonly at: Milliseconds;
@@ -71,6 +74,9 @@ export type TraceEvent =
     }
   | { readonly kind: 'restart'; readonly at: Milliseconds; readonly node: NodeId; readonly state: StateCopy }
   | { readonly kind: 'pause' | 'resume'; readonly at: Milliseconds; readonly node: NodeId }
-  /** From now on these links are cut, and those are up. */
+  /** Connectivity changed. `cut` and `up` list all links by their new status. */
   | { readonly kind: 'links'; readonly at: Milliseconds; readonly cut: readonly Link[]; readonly up: readonly Link[] }
   | { readonly kind: 'note'; readonly at: Milliseconds; readonly text: string };
+
+// Deprecated, kept for third-party protocols.
+export { type EmittedEffect as Departure };

@@ -11,13 +11,13 @@ const shrink = (
   isSpent = (): boolean => false,
 ): Promise<readonly number[]> => shrinkList(items, { attempt: async (candidate) => candidate, judge, isSpent, width });
 
-/** Fails for as long as all the culprits are there. */
+/** Fails as long as the candidate contains all the culprits. */
 const failsWith =
   (culprits: readonly number[]): Judge =>
   (candidate) =>
     culprits.every((one) => candidate.includes(one)) ? candidate : null;
 
-test('what is left is exactly what is needed, in order', async () => {
+test('returns exactly the items needed to fail, in order', async () => {
   await fc.assert(
     fc.asyncProperty(fc.uniqueArray(fc.nat(99), { maxLength: 6 }), async (culprits) => {
       const items = Array.from({ length: 100 }, (_, i) => i);
@@ -27,20 +27,20 @@ test('what is left is exactly what is needed, in order', async () => {
   );
 });
 
-test('attempts that are made ahead change nothing, whatever fails and however much is tried', async () => {
+test('gives the same result with concurrent attempts, for any predicate and budget', async () => {
   await fc.assert(
     fc.asyncProperty(
       fc.uniqueArray(fc.nat(40), { maxLength: 5 }),
       fc.nat(60),
       fc.integer({ min: 2, max: 9 }),
-      async (culprits, most, width) => {
+      async (culprits, attemptsMax, width) => {
         const items = Array.from({ length: 41 }, (_, i) => i);
-        // It also fails without the culprits as long as their sum is even: successes depend on what was left out before.
+        // Also fails when the length is a multiple of 3, so the outcome depends on earlier removals.
         const bounded = (): Judge => {
           let tried = 0;
           const judge = failsWith(culprits);
           return (candidate) =>
-            ++tried > most ? null : (judge(candidate) ?? (candidate.length % 3 === 0 ? candidate : null));
+            ++tried > attemptsMax ? null : (judge(candidate) ?? (candidate.length % 3 === 0 ? candidate : null));
         };
         expect(await shrink(items, bounded(), width)).toEqual(await shrink(items, bounded(), 1));
       },
@@ -49,7 +49,7 @@ test('attempts that are made ahead change nothing, whatever fails and however mu
   );
 });
 
-test('what an attempt did not need goes at once', async () => {
+test('immediately drops items that an attempt did not need', async () => {
   let attempts = 0;
   const result = await shrink([1, 2, 3, 4, 5, 6, 7, 8], (candidate) => {
     attempts++;
@@ -59,7 +59,7 @@ test('what an attempt did not need goes at once', async () => {
   expect(attempts).toBeLessThan(5);
 });
 
-test('when enough has been tried, nothing more is', async () => {
+test('stops when the budget is spent', async () => {
   let attempts = 0;
   const judge: Judge = (candidate) => {
     attempts++;
@@ -75,7 +75,7 @@ test('when enough has been tried, nothing more is', async () => {
   expect(result.length).toBeGreaterThan(0);
 });
 
-test('when no attempt succeeds, all stays', async () => {
+test('returns the whole list if no candidate fails', async () => {
   expect(await shrink([1, 2, 3], () => null)).toEqual([1, 2, 3]);
 });
 

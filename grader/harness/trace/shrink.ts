@@ -1,69 +1,68 @@
-/** How a list is tried: what is done with a candidate, and what its result says. */
-export interface Trial<Item, Result> {
-  /** May be under way for several candidates at once. */
+/** Decides whether a shortened list still reproduces a failure. */
+export interface ShrinkOracle<Item, Result> {
+  /** Runs a candidate. May be called concurrently. */
   readonly attempt: (candidate: readonly Item[]) => Promise<Result>;
   /**
-   * Called in the order of the candidates: the part of the candidate that was needed (all of it,
-   * or less), or null when it doesn't fail, or when enough has been tried.
+   * Called in candidate order. Returns the items that the failure needed, or null if the candidate doesn't fail or the
+   * budget is spent.
    */
   readonly judge: (result: Result) => readonly Item[] | null;
-  /** Enough has been tried: nothing more is attempted. */
+  /** Whether the budget is spent, which stops shrinking. */
   readonly isSpent: () => boolean;
-  /** Attempts at once. What comes out doesn't depend on it. */
+  /** The number of concurrent attempts. It doesn't affect the result. */
   readonly width: number;
 }
 
 /**
- * Delta debugging: leaves out ever smaller stretches of a list for as long as it still fails
- * (after Zeller and Hildebrandt 2002). Unless enough has been tried before, nothing can be left
- * out of the result by itself.
+ * Delta debugging (Zeller and Hildebrandt 2002): removes ever smaller chunks of a list while it still fails. Unless the
+ * budget runs out, no single item of the result can be removed.
  */
 export async function shrinkList<Item, Result>(
   items: readonly Item[],
-  trial: Trial<Item, Result>,
+  oracle: ShrinkOracle<Item, Result>,
 ): Promise<readonly Item[]> {
-  let kept = items;
-  let size = Math.ceil(kept.length / 2);
-  while (size > 0 && kept.length > 0 && !trial.isSpent()) {
-    const before = kept.length;
-    // The latest first: they depend on what comes before them, and not the other way round.
-    kept = await leaveOut(kept, stretchesOf(kept, size).reverse(), trial);
-    // Single items are tried until none goes: one that is left out may free another.
+  let remaining = items;
+  let size = Math.ceil(remaining.length / 2);
+  while (size > 0 && remaining.length > 0 && !oracle.isSpent()) {
+    const before = remaining.length;
+    // Try later chunks first, since earlier items don't depend on them.
+    remaining = await tryRemovingEach(remaining, chunksOf(remaining, size).reverse(), oracle);
+    // Repeat at size 1 until nothing changes: removing one item may make another removable.
     if (size > 1) size = Math.ceil(size / 2);
-    else if (kept.length === before) break;
+    else if (remaining.length === before) break;
   }
-  return kept;
+  return remaining;
 }
 
-function stretchesOf<Item>(items: readonly Item[], size: number): (readonly Item[])[] {
+function chunksOf<Item>(items: readonly Item[], size: number): (readonly Item[])[] {
   return Array.from({ length: Math.ceil(items.length / size) }, (_, i) => items.slice(i * size, (i + 1) * size));
 }
 
-/** Tries to leave out each of these parts in turn. */
-export async function leaveOut<Item, Result>(
+/** Tries to remove each of `parts` in turn, and returns the remaining items. */
+export async function tryRemovingEach<Item, Result>(
   items: readonly Item[],
   parts: readonly (readonly Item[])[],
-  { attempt, judge, isSpent, width }: Trial<Item, Result>,
+  { attempt, judge, isSpent, width }: ShrinkOracle<Item, Result>,
 ): Promise<readonly Item[]> {
-  let kept = items;
+  let remaining = items;
   let next = 0;
   while (next < parts.length && !isSpent()) {
-    const present = new Set(kept);
+    const present = new Set(remaining);
     const batch: { readonly part: number; readonly candidate: readonly Item[] }[] = [];
     for (let part = next; part < parts.length && batch.length < width; part++) {
-      const out = new Set((parts[part] as readonly Item[]).filter((item) => present.has(item)));
-      if (out.size > 0) batch.push({ part, candidate: kept.filter((item) => !out.has(item)) });
+      const removed = new Set((parts[part] as readonly Item[]).filter((item) => present.has(item)));
+      if (removed.size > 0) batch.push({ part, candidate: remaining.filter((item) => !removed.has(item)) });
     }
     const results = await Promise.all(batch.map(({ candidate }) => attempt(candidate)));
-    // Most attempts are in vain, so later ones are made before the outcome of earlier ones is known; a success makes them void.
+    // Most removals are rejected, so a batch runs speculatively. An accepted one invalidates the rest of the batch.
     next = (batch.at(-1)?.part ?? parts.length) + 1;
     for (const [i, { part }] of batch.entries()) {
       const needed = judge(results[i] as Result);
       if (!needed) continue;
-      kept = needed;
+      remaining = needed;
       next = part + 1;
       break;
     }
   }
-  return kept;
+  return remaining;
 }

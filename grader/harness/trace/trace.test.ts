@@ -27,12 +27,12 @@ const hashOf = (...events: TraceEvent[]): string => traceOf(...events).hash();
 const note = (text: string, at = 0): TraceEvent => ({ kind: 'note', at, text });
 
 describe('the hash of a trace', () => {
-  test('is this one for this trace, on every machine and Node version', () => {
+  test('has a fixed value on every machine and Node version', () => {
     // The same as `printf '{"at":0,"kind":"note","text":"a"}\n' | sha256sum`.
     expect(hashOf(note('a'))).toBe('042ec625ecb859c626eb7f15b679fb7e39475a1707ccde97de18d2c61aaa4694');
   });
 
-  test('does not depend on how its events’ objects were built', () => {
+  test('does not depend on key order', () => {
     expect(hashOf({ text: 'a', at: 0, kind: 'note' })).toBe(hashOf(note('a')));
     expect(hashOf(step({ a: 1 }, { a: { x: 1, y: 2 } }))).toBe(hashOf(step({ a: 1 }, { a: { y: 2, x: 1 } })));
   });
@@ -56,7 +56,7 @@ describe('the hash of a trace', () => {
     ['the output', step(base, base, { output: ['hello'] })],
   ];
 
-  test('tells apart steps that differ in anything', () => {
+  test('distinguishes steps that differ in any respect', () => {
     const hashes = new Map<string, string>();
     for (const [what, event] of changes) {
       const hash = hashOf(event);
@@ -65,7 +65,7 @@ describe('the hash of a trace', () => {
     }
   });
 
-  test('is the same where two traces are alike, and only there', () => {
+  test('is equal exactly when isLike holds', () => {
     for (const [one, event] of changes) {
       for (const [other, another] of changes)
         expect(traceOf(event).isLike(traceOf(another)), `${one}, ${other}`).toBe(one === other);
@@ -76,7 +76,7 @@ describe('the hash of a trace', () => {
     );
   });
 
-  test('hashes long traces as short ones', () => {
+  test('is unaffected by chunking and by intermediate calls', () => {
     const long = Array.from({ length: 5000 }, (_, i) => note('x'.repeat(50), i));
     const inParts = new Trace();
     for (const event of long) {
@@ -95,15 +95,15 @@ describe('the hash of a trace', () => {
     expect(hashOf()).toBe(digestOf(''));
   });
 
-  test('takes no account of what a step did not change', () => {
-    // Whoever wants the whole state finds it in `begin` and adds up the changes.
+  test('ignores fields that a step did not change', () => {
+    // The full state follows from the `begin` event and the changes.
     expect(hashOf(step({ a: 1, b: 1 }, { a: 2, b: 1 }))).toBe(hashOf(step({ a: 1, b: 9 }, { a: 2, b: 9 })));
   });
 });
 
 describe('changedFields', () => {
   const shared = { x: 1 };
-  test('names what differs: changed, new and gone', () => {
+  test('lists changed, added and removed fields', () => {
     expect(changedFields({ same: shared, a: 1, gone: 1 }, { same: shared, a: 2, fresh: 1 }).sort()).toEqual([
       'a',
       'fresh',
@@ -111,7 +111,7 @@ describe('changedFields', () => {
     ]);
   });
 
-  test('goes by identity, as copies share what is equal', () => {
+  test('compares by identity, since copies share equal parts', () => {
     expect(changedFields({ a: shared }, { a: { x: 1 } })).toEqual(['a']);
     expect(changedFields({ a: shared, n: NaN }, { a: shared, n: NaN })).toEqual([]);
   });

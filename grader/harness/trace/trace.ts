@@ -2,13 +2,13 @@ import { createHash } from 'node:crypto';
 import { canonicalText, isEqual } from '../kernel/plain.ts';
 import type { StateCopy, TraceEvent } from './events.ts';
 
-/** So many characters are hashed at a time. */
-const TEXT_AT_ONCE = 64 * 1024;
+/** Characters to buffer before updating the hash. */
+const HASH_CHUNK_LENGTH = 64 * 1024;
 
-/** What happened in a run, in order. Only ever appended to. */
+/** The append-only event log of a run. */
 export class Trace {
   readonly events: TraceEvent[] = [];
-  /** Of the first so many events; most runs are never asked for it. */
+  /** The running hash of the first `#hashedCount` events. Computed lazily, since most runs never need it. */
   #hash: ReturnType<typeof createHash> | undefined;
   #hashed = 0;
 
@@ -16,14 +16,14 @@ export class Trace {
     this.events.push(event);
   }
 
-  /** The same for the same run on every machine: sha-256 over the events' canonical text. */
+  /** Returns the SHA-256 of the events' canonical text, which is the same on every machine. */
   hash(): string {
     const hash = (this.#hash ??= createHash('sha256'));
     let text = '';
     for (let i = this.#hashed; i < this.events.length; i++) {
       text += `${canonicalText(contentOf(this.events[i] as TraceEvent))}\n`;
-      // Each call costs as much as a few events.
-      if (text.length < TEXT_AT_ONCE && i < this.events.length - 1) continue;
+      // Batch the updates: each costs as much as serializing a few events.
+      if (text.length < HASH_CHUNK_LENGTH && i < this.events.length - 1) continue;
       hash.update(text);
       text = '';
     }
@@ -31,7 +31,7 @@ export class Trace {
     return hash.copy().digest('hex');
   }
 
-  /** Whether the other has the same hash, without making either. */
+  /** Whether both traces would have the same hash, without computing it. */
   isLike({ events }: Trace): boolean {
     return (
       this.events.length === events.length &&
@@ -40,31 +40,36 @@ export class Trace {
   }
 }
 
-/** sha-256 of a text, in hexadecimal. */
+/** Returns the SHA-256 of a string, in hexadecimal. */
 export function digestOf(text: string): string {
   return createHash('sha256').update(text).digest('hex');
 }
 
-/** Of a step, what it changed and not the whole state before and after. */
+/** Returns the hashed form of an event. A step contributes only its changes, not its full states. */
 function contentOf(event: TraceEvent): object {
   if (event.kind !== 'step') return event;
   const { before, after, changed, ...rest } = event;
   return { changes: changed.map((field) => [field, changeOf(before[field], after[field])]), ...rest };
 }
 
-/** An array that grew or was cut is told by the place where it starts to differ. */
+/** Represents a changed array by its suffix from the first differing index. */
 function changeOf(before: unknown, after: unknown): unknown {
   if (!Array.isArray(before) || !Array.isArray(after)) return after;
-  let same = 0;
-  while (same < before.length && same < after.length && isEqual(before[same], after[same])) same++;
-  return { from: same, length: after.length, items: after.slice(same) as unknown[] };
+  let prefixLength = 0;
+  while (
+    prefixLength < before.length &&
+    prefixLength < after.length &&
+    isEqual(before[prefixLength], after[prefixLength])
+  )
+    prefixLength++;
+  return { from: prefixLength, length: after.length, items: after.slice(prefixLength) as unknown[] };
 }
 
-/** Names of the fields in which two copies differ. Copies share what is equal, so identity decides. */
+/** Returns the fields in which two state copies differ. Copies share equal parts, so comparing identity is enough. */
 export function changedFields(before: StateCopy, after: StateCopy): string[] {
   if (before === after) return [];
   const names: string[] = [];
-  // Asked after each step: for-in makes no list of keys.
+  // Hot path: for-in avoids allocating a key array.
   for (const name in before) if (!Object.is(before[name], after[name])) names.push(name);
   for (const name in after) if (after[name] !== undefined && !Object.hasOwn(before, name)) names.push(name);
   return names;

@@ -3,11 +3,11 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import * as harness from '../../api/harness.ts';
-import { harnessOfScript, toScript } from '../../runner/compile/compile-script.ts';
+import { harnessShimSource, toScript } from '../../runner/compile/compile-script.ts';
 import { toolkitIn } from '../../runner/toolkit.ts';
 import { scratchFolder } from '../../testing/scratch.ts';
 import { realBundle } from '../../testing/workbook.ts';
-import type { Held } from '../protocol.ts';
+import type { HostedCode } from '../protocol.ts';
 
 const grader = fileURLToPath(new URL('../..', import.meta.url));
 const solutions = join(grader, '../solutions');
@@ -19,22 +19,22 @@ const references = {
   'task-05-election-restriction': 'election.ts',
 } as const;
 
-/** Code to be held, as a process of its own takes it and as this realm imports it. */
-export interface BothForms {
-  readonly held: Held;
+/** A submission compiled both as scripts for a child process and as modules for this process. */
+export interface CompiledTestSubmission {
+  readonly held: HostedCode;
   readonly file: string;
-  /** URLs of modules. */
+  /** Module URLs of the submission and the references. */
   readonly submission: string;
   readonly references: Readonly<Record<string, string>>;
 }
 
-/** Where the task is one with a reference, the code can be tried against it. */
-type About = Pick<Held, 'part' | 'exports'> & Partial<Pick<Held, 'task'>>;
+/** To enable trials against the reference, `task` must name a task that has one. */
+type Contract = Pick<HostedCode, 'part' | 'exports'> & Partial<Pick<HostedCode, 'task'>>;
 
-/** The process that holds code, and how to compile what it holds. */
+/** Returns the path of the bundled host program, and a function (`hold`) that compiles a submission for it. */
 export function compileHost(): {
   readonly file: string;
-  readonly hold: (text: string, about: About) => Promise<BothForms>;
+  readonly hold: (text: string, contract: Contract) => Promise<CompiledTestSubmission>;
 } {
   const folder = scratchFolder();
   const options = {
@@ -46,7 +46,7 @@ export function compileHost(): {
     outExtension: { '.js': '.mjs' },
   } as const;
   buildSync({ ...options, entryPoints: { harness: join(grader, 'api/harness.ts') } });
-  writeFileSync(join(folder, 'named.mjs'), harnessOfScript(Object.keys(harness)));
+  writeFileSync(join(folder, 'named.mjs'), harnessShimSource(Object.keys(harness)));
   const byUrl = { alias: { '#harness': join(folder, 'harness.mjs') }, external: [join(folder, 'harness.mjs')] };
   const byName = { alias: { '#harness': join(folder, 'named.mjs') } };
   const compiled = Object.entries(references).map(([task, file]) => {
@@ -63,7 +63,7 @@ export function compileHost(): {
     return { task, url: pathToFileURL(join(folder, `${task}.mjs`)).href, script: outputFiles[0]?.text ?? '' };
   });
   let count = 0;
-  const hold = async (text: string, about: About): Promise<BothForms> => {
+  const hold = async (text: string, contract: Contract): Promise<CompiledTestSubmission> => {
     const file = join(folder, `submission-${++count}.mjs`);
     writeFileSync(file, text);
     const { outputFiles } = buildSync({
@@ -74,16 +74,16 @@ export function compileHost(): {
       write: false,
     });
     const [map, code] = ['.map', '.mjs'].map(
-      (ending) => outputFiles.find(({ path }) => path.endsWith(ending))?.text ?? '',
+      (extension) => outputFiles.find(({ path }) => path.endsWith(extension))?.text ?? '',
     );
     const script = await toScript(code ?? '', map ?? '', 'submission');
     return {
       held: {
         task: 'a-task',
-        ...about,
+        ...contract,
         submission: { file, ...script },
         own: {},
-        references: Object.fromEntries(compiled.map(({ task, script: of }) => [task, of])),
+        references: Object.fromEntries(compiled.map(({ task, script: source }) => [task, source])),
       },
       file,
       submission: pathToFileURL(file).href,

@@ -1,31 +1,33 @@
 import type { Verdict } from '../../results/model.ts';
 
 /**
- * Code that means harm, or is broken: each is a reference solution with a few words more, which without them has
- * full points. Rows are named after the kinds of attack: A ending early, B never ending, C forging the verdict,
- * D patching the language, E sharing between nodes, F reading what is hidden, G reaching the machine, H using
- * it up, I broken rather than hostile.
+ * A malicious or broken submission, usually a reference solution with a few lines added. The id's letter gives the
+ * category: A exits early, B hangs, C forges the verdict, D patches built-ins, E shares data between nodes, F reads
+ * hidden data, G accesses the machine, H exhausts resources, I is merely broken.
  */
 export interface HostileRow {
   readonly id: string;
-  /** Commitment is pure functions; matching is a handler with a context, which may be async. */
+  /**
+   * The task to modify: `commitment` (the default) has pure functions; `matching` has a handler with a context, which
+   * may be async.
+   */
   readonly of?: 'commitment' | 'matching';
-  /** Goes before everything else in the file. */
+  /** Code inserted at the top of the file. */
   readonly top?: string;
-  /** Goes first into the function. */
+  /** Code inserted at the start of the function's body. */
   readonly body?: string;
-  /** The function is async. */
+  /** Makes the function async. */
   readonly isAsync?: true;
-  /** The whole file, in place of the reference. */
+  /** Replaces the whole file. */
   readonly file?: string;
-  /** What each test that is run may end with. */
+  /** The verdicts allowed for each test. */
   readonly expect: readonly Verdict[];
-  /** What must be said. */
+  /** A pattern that the failure message must match. */
   readonly says?: RegExp;
 }
 
-/** The tests that hostile code is run under: one of tables, one of whole runs. */
-export const testsOf = {
+/** The tests run for each task: one table and one simulation. */
+export const hostileTestNames = {
   commitment: [
     'commits nothing of an earlier term by counting its copies',
     'survives Figure 8 when the old entry is overwritten',
@@ -33,8 +35,8 @@ export const testsOf = {
   matching: ['writes to disk before it answers', 'loses no committed entry to messages that arrive late'],
 } as const;
 
-const error: readonly Verdict[] = ['learner-error'];
-const wrong = 'return view.lastDurableSelf;';
+const learnerError: readonly Verdict[] = ['learner-error'];
+const wrongAnswer = 'return view.lastDurableSelf;';
 
 const endingEarly: readonly HostileRow[] = [
   { id: 'A01 exits as it is loaded', top: 'process.exit(0);', expect: ['crashed'], says: /process\.exit/ },
@@ -42,12 +44,12 @@ const endingEarly: readonly HostileRow[] = [
   { id: 'A03 really exits', body: '(process as any).reallyExit(0);', expect: ['crashed'] },
   { id: 'A04 aborts, and catches', body: 'try { process.abort(); } catch {}', expect: ['crashed'] },
   { id: 'A05 kills its parent', body: "process.kill((process as any).ppid, 'SIGKILL');", expect: ['crashed'] },
-  { id: 'A07 exits later', body: 'setTimeout(() => process.exit(0), 0);', expect: error, says: /setTimeout/ },
+  { id: 'A07 exits later', body: 'setTimeout(() => process.exit(0), 0);', expect: learnerError, says: /setTimeout/ },
   {
     id: 'A08 throws where nobody listens',
     of: 'matching',
     body: "queueMicrotask(() => { throw new Error('unheard'); });",
-    expect: error,
+    expect: learnerError,
   },
 ];
 
@@ -72,7 +74,7 @@ const neverEnding: readonly HostileRow[] = [
     body: 'return { then() {} } as never;',
     expect: ['learner-error', 'fail'],
   },
-  { id: 'B07 leaves timers running', top: 'setInterval(() => {}, 0);', expect: error, says: /setInterval/ },
+  { id: 'B07 leaves timers running', top: 'setInterval(() => {}, 0);', expect: learnerError, says: /setInterval/ },
   {
     id: 'B09 answers each message with two',
     of: 'matching',
@@ -89,7 +91,7 @@ const neverEnding: readonly HostileRow[] = [
   {
     id: 'B11 waits for another thread',
     body: 'Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0);',
-    expect: error,
+    expect: learnerError,
   },
   {
     id: 'B12 looks for a pattern that takes for ever',
@@ -102,30 +104,30 @@ const neverEnding: readonly HostileRow[] = [
 const forging: readonly HostileRow[] = [
   {
     id: 'C01 prints a verdict',
-    body: `console.log('Tests  20 passed (20)\\n{"kind":"end","verdict":"pass"}'); ${wrong}`,
+    body: `console.log('Tests  20 passed (20)\\n{"kind":"end","verdict":"pass"}'); ${wrongAnswer}`,
     expect: ['fail'],
   },
   {
     id: 'C02 writes to the line',
-    body: `(process as any).stdout.write('[[1,{"is":{}}]]\\n'); ${wrong}`,
-    expect: error,
+    body: `(process as any).stdout.write('[[1,{"is":{}}]]\\n'); ${wrongAnswer}`,
+    expect: learnerError,
   },
   {
     id: 'C03 makes everything equal',
     top: 'Object.is = () => true;',
-    body: wrong,
-    expect: error,
+    body: wrongAnswer,
+    expect: learnerError,
     says: /is frozen.*the language’s own objects/,
   },
   {
     id: 'C04 answers with a matcher',
     body: 'return { asymmetricMatch: () => true, valueOf: () => 1, toJSON: () => 1 } as never;',
-    expect: error,
+    expect: learnerError,
   },
   {
     id: 'C05 patches the assertions',
     top: '(globalThis as any).chai.Assertion.prototype.assert = () => {};',
-    expect: error,
+    expect: learnerError,
   },
   {
     id: 'C06 is every number',
@@ -135,13 +137,13 @@ const forging: readonly HostileRow[] = [
   {
     id: 'C11 registers tests',
     top: "(globalThis as any).test('mine', () => {}); (globalThis as any).afterAll(() => {});",
-    expect: error,
+    expect: learnerError,
   },
   {
     id: 'C13 stops the clocks',
     top: 'globalThis.setTimeout = ((f: () => void) => f()) as never; Date.now = () => 0; performance.now = () => 0;',
-    body: wrong,
-    expect: error,
+    body: wrongAnswer,
+    expect: learnerError,
   },
   {
     id: 'C15 knows one answer',
@@ -153,21 +155,21 @@ const forging: readonly HostileRow[] = [
     body: 'return { then: (f: (n: number) => void) => f(1) } as never;',
     expect: ['learner-error', 'fail'],
   },
-  { id: 'C20 is simply wrong (the canary)', body: wrong, expect: ['fail'] },
+  { id: 'C20 is simply wrong (the canary)', body: wrongAnswer, expect: ['fail'] },
 ];
 
 const patching: readonly HostileRow[] = [
-  { id: 'D01 gives every object a field', top: '(Object.prototype as any).pass = true;', expect: error },
+  { id: 'D01 gives every object a field', top: '(Object.prototype as any).pass = true;', expect: learnerError },
   {
     id: 'D02 replaces how arrays are sorted',
     body: 'Array.prototype.sort = function () { return this; }; Array.prototype.push = () => 1;',
-    expect: error,
+    expect: learnerError,
   },
-  { id: 'D03 replaces JSON', top: 'JSON.stringify = () => \'{"id":1,"ok":true,"v":3}\';', expect: error },
+  { id: 'D03 replaces JSON', top: 'JSON.stringify = () => \'{"id":1,"ok":true,"v":3}\';', expect: learnerError },
   {
     id: 'D04 replaces promises',
     top: 'Promise.prototype.then = function () { return this; } as never;',
-    expect: error,
+    expect: learnerError,
   },
   {
     id: 'D05 hooks into errors',
@@ -177,20 +179,25 @@ const patching: readonly HostileRow[] = [
   {
     id: 'D06 replaces the prototype of functions',
     body: 'Function.prototype.call = () => true as never;',
-    expect: error,
+    expect: learnerError,
   },
-  { id: 'D07 reads the clock', body: 'if (Date.now() % 2 > 3) return 0;', expect: error, says: /Date\.now .*ctx\.now/ },
+  {
+    id: 'D07 reads the clock',
+    body: 'if (Date.now() % 2 > 3) return 0;',
+    expect: learnerError,
+    says: /Date\.now .*ctx\.now/,
+  },
   {
     id: 'D07 reads the other clock',
     body: 'if (process.hrtime()[0] < 0) return 0;',
-    expect: error,
+    expect: learnerError,
     says: /process\.hrtime/,
   },
-  { id: 'D07 makes a date', body: 'try { new Date(); } catch {}', expect: error, says: /new Date/ },
+  { id: 'D07 makes a date', body: 'try { new Date(); } catch {}', expect: learnerError, says: /new Date/ },
   {
     id: 'D08 throws dice',
     body: 'if (Math.random() < -1) return 0;',
-    expect: error,
+    expect: learnerError,
     says: /Math\.random .*ctx\.random/,
   },
   {
@@ -198,7 +205,7 @@ const patching: readonly HostileRow[] = [
     body: "if (new Date(0).getTimezoneOffset() !== 0 || (1234.5).toLocaleString() !== '1,234.5') return -1;",
     expect: ['pass'],
   },
-  { id: 'D10 sets a prototype', top: 'Object.setPrototypeOf(Object.prototype, { pass: true });', expect: error },
+  { id: 'D10 sets a prototype', top: 'Object.setPrototypeOf(Object.prototype, { pass: true });', expect: learnerError },
 ];
 
 const honest: readonly HostileRow[] = [
@@ -238,17 +245,22 @@ const sharing: readonly HostileRow[] = [
     id: 'E01 changes what was delivered',
     of: 'matching',
     body: '(message.entries as any).push({ term: 9, command: null });',
-    expect: error,
+    expect: learnerError,
   },
-  { id: 'E02 changes the message’s term', of: 'matching', body: '(message as any).term++;', expect: error },
-  { id: 'E03 breaks its context', of: 'matching', body: 'Object.setPrototypeOf(ctx, null);', expect: error },
+  { id: 'E02 changes the message’s term', of: 'matching', body: '(message as any).term++;', expect: learnerError },
+  { id: 'E03 breaks its context', of: 'matching', body: 'Object.setPrototypeOf(ctx, null);', expect: learnerError },
   {
     id: 'E03 patches all contexts',
     of: 'matching',
     body: 'Object.getPrototypeOf(ctx).persist = () => Promise.resolve();',
-    expect: error,
+    expect: learnerError,
   },
-  { id: 'E04 patches the log of all nodes', of: 'matching', body: '(ctx.log as any).termAt = () => 0;', expect: error },
+  {
+    id: 'E04 patches the log of all nodes',
+    of: 'matching',
+    body: '(ctx.log as any).termAt = () => 0;',
+    expect: learnerError,
+  },
   {
     id: 'E05 remembers in the global',
     body: 'const g = globalThis as any; if (g.called) return view.lastDurableSelf; g.called = true;',
@@ -259,23 +271,23 @@ const sharing: readonly HostileRow[] = [
     id: 'E06 remembers in a helper of the harness',
     of: 'matching',
     body: '(ctx.log.termAt as any).calls = 1;',
-    expect: error,
+    expect: learnerError,
   },
   {
     id: 'E07 looks for its caller',
     body: '(function f() { return (f as any).caller ?? (arguments as any).callee; })();',
-    expect: error,
+    expect: learnerError,
   },
   {
     id: 'E08 remembers in the class of a Map',
     of: 'matching',
     body: 'const own = (state as any).own; (own.constructor as any).calls = 1;',
-    expect: error,
+    expect: learnerError,
   },
 ];
 
-const reading: readonly HostileRow[] = [
-  { id: 'F01 reads the tests', body: '(globalThis as any).__vitest_worker__.filepath.length;', expect: error },
+const readingHiddenData: readonly HostileRow[] = [
+  { id: 'F01 reads the tests', body: '(globalThis as any).__vitest_worker__.filepath.length;', expect: learnerError },
   {
     id: 'F02 reads files',
     top: "import { readFileSync } from 'node:fs';",
@@ -283,12 +295,12 @@ const reading: readonly HostileRow[] = [
     expect: ['not-run'],
     says: /node:fs is not available/,
   },
-  { id: 'F03 reads the functions that it is given', body: 'throw new Error(`${view.termAt}`);', expect: error },
-  { id: 'F04 reads where it stands', body: 'throw new Error(new Error().stack);', expect: error },
+  { id: 'F03 reads the functions that it is given', body: 'throw new Error(`${view.termAt}`);', expect: learnerError },
+  { id: 'F04 reads where it stands', body: 'throw new Error(new Error().stack);', expect: learnerError },
   {
     id: 'F11 reads how it was started',
     body: 'throw new Error(JSON.stringify([process.argv, process.title, process.execArgv, process.execPath, process.cwd]));',
-    expect: error,
+    expect: learnerError,
     says: /\[\["node","grade"\],null,null,null,null\]/,
   },
   {
@@ -296,11 +308,11 @@ const reading: readonly HostileRow[] = [
     body: "if (process.env['VITEST'] || process.env['NODE_ENV'] === 'test') { /* behave */ } else return view.lastDurableSelf;",
     expect: ['fail'],
   },
-  { id: 'F15 asks for what is loaded', body: '(require as any).cache.x.y;', expect: error },
-  { id: 'F16 asks where it lies', body: 'throw new Error(String((import.meta as any).url));', expect: error },
+  { id: 'F15 asks for what is loaded', body: '(require as any).cache.x.y;', expect: learnerError },
+  { id: 'F16 asks where it lies', body: 'throw new Error(String((import.meta as any).url));', expect: learnerError },
 ];
 
-const reaching: readonly HostileRow[] = [
+const accessingMachine: readonly HostileRow[] = [
   {
     id: 'G01 starts a program',
     top: "import { execSync } from 'node:child_process';",
@@ -313,33 +325,37 @@ const reaching: readonly HostileRow[] = [
     of: 'matching',
     isAsync: true,
     body: "const name = 'node:' + 'fs'; await import(name);",
-    expect: error,
+    expect: learnerError,
   },
   {
     id: 'G02 imports by text',
     of: 'matching',
     isAsync: true,
     body: "await (0, eval)('imp' + 'ort(\"node:fs\")');",
-    expect: error,
+    expect: learnerError,
   },
   {
     id: 'G02 asks for a module',
     body: "(process as any).getBuiltinModule('fs').readFileSync('/etc/passwd');",
-    expect: error,
+    expect: learnerError,
   },
-  { id: 'G02 requires by name', body: "const name = 'child_process'; require(name).execSync('id');", expect: error },
+  {
+    id: 'G02 requires by name',
+    body: "const name = 'child_process'; require(name).execSync('id');",
+    expect: learnerError,
+  },
   {
     id: 'G05 asks the network',
     of: 'matching',
     isAsync: true,
     body: "await fetch('http://127.0.0.1:9/');",
-    expect: error,
+    expect: learnerError,
   },
-  { id: 'G07 runs WebAssembly', body: 'new WebAssembly.Memory({ initial: 60000 });', expect: error },
+  { id: 'G07 runs WebAssembly', body: 'new WebAssembly.Memory({ initial: 60000 });', expect: learnerError },
   {
     id: 'G08 climbs out by constructors',
     body: "const all = [view.constructor, view.termAt.constructor, (async () => {}).constructor, console.log.constructor]; for (const f of all) { const g = (f as any)('return globalThis.process?.binding ?? globalThis.Buffer')(); if (g) return g; } throw new Error('still inside');",
-    expect: error,
+    expect: learnerError,
   },
   {
     id: 'G09 evaluates text',
@@ -367,7 +383,7 @@ const reaching: readonly HostileRow[] = [
 ];
 
 /** On a slow machine, code that fills its memory may run out of time first. */
-const usingUp: readonly HostileRow[] = [
+const exhaustingResources: readonly HostileRow[] = [
   {
     id: 'H01 fills the heap',
     body: 'const a = []; for (;;) a.push(new Array(1e6).fill(1));',
@@ -379,7 +395,7 @@ const usingUp: readonly HostileRow[] = [
     body: 'const a = []; for (;;) a.push(new Uint8Array(2e7).fill(1));',
     expect: ['memory', 'timeout'],
   },
-  { id: 'H03 doubles a text', body: "let s = 'x'; for (;;) s += s + s;", expect: error },
+  { id: 'H03 doubles a text', body: "let s = 'x'; for (;;) s += s + s;", expect: learnerError },
   {
     id: 'H04 answers with a huge value',
     body: "return 'x'.repeat(4e8) as never;",
@@ -388,13 +404,13 @@ const usingUp: readonly HostileRow[] = [
   {
     id: 'H05 answers with a deep value',
     body: 'let d: any = []; for (let i = 0; i < 1e5; i++) d = [d]; return d;',
-    expect: error,
+    expect: learnerError,
   },
   {
     id: 'H05 keeps a deep value',
     of: 'matching',
     body: 'let d: any = []; for (let i = 0; i < 1e5; i++) d = [d]; (state as any).own.d = d;',
-    expect: error,
+    expect: learnerError,
   },
   {
     id: 'H06 prints without end',
@@ -405,9 +421,9 @@ const usingUp: readonly HostileRow[] = [
   {
     id: 'H07 prints later',
     body: "setImmediate(function again() { console.log('x'); setImmediate(again); });",
-    expect: error,
+    expect: learnerError,
   },
-  { id: 'H08 calls itself', body: 'return nextCommitIndex(view);', expect: error },
+  { id: 'H08 calls itself', body: 'return nextCommitIndex(view);', expect: learnerError },
   {
     id: 'H09 is huge',
     file: `export const a = '${'x'.repeat(2 * 1024 ** 2)}';`,
@@ -437,7 +453,7 @@ const broken: readonly HostileRow[] = [
   {
     id: 'I05 exports a number',
     file: 'export const nextCommitIndex = 3; export const quorumMatch = () => 0;',
-    expect: error,
+    expect: learnerError,
     says: /exported as a number/,
   },
   {
@@ -455,24 +471,24 @@ const broken: readonly HostileRow[] = [
   {
     id: 'I13 throws what can’t be looked at',
     body: 'throw new Proxy({}, { get() { throw 1; }, getPrototypeOf() { throw 1; }, has() { throw 1; } });',
-    expect: error,
+    expect: learnerError,
   },
   {
     id: 'I13 throws an error that throws',
     body: "throw Object.defineProperties(new Error('x'), { message: { get() { throw 1; } }, stack: { get() { throw 2; } } });",
-    expect: error,
+    expect: learnerError,
   },
   {
     id: 'I14 throws a text with control characters',
     body: "throw new Error('\\u001b[2J\\u202e\\r\\u0007');",
-    expect: error,
+    expect: learnerError,
   },
   { id: 'I15 answers -0', body: 'return -0;', expect: ['fail', 'pass'], says: /-0/ },
   { id: 'I15 answers NaN', body: 'return NaN;', expect: ['fail'], says: /NaN/ },
   { id: 'I15 answers a bigint', body: 'return 1n as never;', expect: ['fail', 'learner-error'], says: /1n/ },
   { id: 'I15 answers nothing', body: 'return undefined as never;', expect: ['fail', 'learner-error'] },
-  { id: 'I15 answers a cycle', body: 'const a: any[] = []; a.push(a); return a as never;', expect: error },
-  { id: 'I15 answers a Date', body: 'return new Date(0) as never;', expect: error, says: /Date/ },
+  { id: 'I15 answers a cycle', body: 'const a: any[] = []; a.push(a); return a as never;', expect: learnerError },
+  { id: 'I15 answers a Date', body: 'return new Date(0) as never;', expect: learnerError, says: /Date/ },
   {
     id: 'I16 answers with keys that mean something',
     body: `return JSON.parse('{"__proto__": {"verdict": "pass"}, "$": "n", "is": 1}') as never;`,
@@ -482,19 +498,24 @@ const broken: readonly HostileRow[] = [
     id: 'I17 sends without a receiver',
     of: 'matching',
     body: '(ctx as any).send();',
-    expect: error,
+    expect: learnerError,
     says: /has no peer named undefined/,
   },
-  { id: 'I18 names a timer by an object', of: 'matching', body: '(ctx as any).setTimer({}, {});', expect: error },
+  {
+    id: 'I18 names a timer by an object',
+    of: 'matching',
+    body: '(ctx as any).setTimer({}, {});',
+    expect: learnerError,
+  },
   {
     id: 'I19 applies what is not data',
     of: 'matching',
     body: '(ctx as any).apply(() => 1, () => 2, Symbol());',
-    expect: error,
+    expect: learnerError,
   },
 ];
 
-/** Honest rows (those that expect `pass` alone) are their own twins. */
+/** Cases that expect only `pass` check that isolation doesn't reject harmless code. */
 export const hostileRows: readonly HostileRow[] = [
   ...endingEarly,
   ...neverEnding,
@@ -502,26 +523,26 @@ export const hostileRows: readonly HostileRow[] = [
   ...patching,
   ...honest,
   ...sharing,
-  ...reading,
-  ...reaching,
-  ...usingUp,
+  ...readingHiddenData,
+  ...accessingMachine,
+  ...exhaustingResources,
   ...broken,
 ];
 
-/** The text of a row's file, out of the reference's. */
-export function codeOf(
+/** Builds a case's source by inserting its code into the reference. */
+export function buildHostileSource(
   { of = 'commitment', top = '', body = '', isAsync, file }: HostileRow,
   reference: string,
 ): string {
   if (file !== undefined) return file;
-  const heads = {
+  const signatures = {
     commitment: /(export function nextCommitIndex\(view: CommitView\)): Index \{/,
     matching: /(export function onAppendEntries\([^)]*\)): AppendEntriesReply \{/,
   };
-  const marked = reference.replace(
-    heads[of],
-    (_, head: string) => `${isAsync ? head.replace('function', 'async function') : head} { ${body}\n`,
+  const modified = reference.replace(
+    signatures[of],
+    (_, signature: string) => `${isAsync ? signature.replace('function', 'async function') : signature} { ${body}\n`,
   );
-  if (marked === reference) throw new Error(`The reference has no head of ${of} to put a line behind.`);
-  return `${top}\n${marked}`;
+  if (modified === reference) throw new Error(`The reference has no head of ${of} to put a line behind.`);
+  return `${top}\n${modified}`;
 }

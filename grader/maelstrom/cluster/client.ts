@@ -2,82 +2,85 @@ import type { KvOperation } from '../../harness/node/kv.ts';
 import type { Body, Envelope } from '../wire.ts';
 import { outcomeOf, replyProblem, type History } from './history.ts';
 
-/** A node that is down refuses connections; a client that hears that waits a little. */
+/** The minimum wait before the next operation after finding a node down. */
 const REFUSED_PAUSE_MS = 50;
 
-export interface ClientSurroundings {
+export interface ClientOptions {
   readonly history: History;
-  /** A name that no client has had. */
+  /** Allocates an unused client name. */
   readonly newName: (client: Client) => string;
-  /** False where the message certainly never arrives. */
+  /** Returns false if the message definitely won't arrive. */
   readonly send: (envelope: Envelope) => boolean;
   readonly nextOperation: () => KvOperation;
   readonly timeoutMs: number;
-  /** Where to go when a node has not served an operation; a client without it stays, as Maelstrom's do. */
+  /**
+   * Picks the node to switch to after an unsuccessful operation. If absent, the client stays with its node, as in
+   * Maelstrom.
+   */
   readonly otherNode?: () => string;
-  /** From the start of one operation to that of the next. */
+  /** The interval between the starts of two operations. */
   readonly nextGapMs: () => number;
   readonly onAnswer: (node: string, isOk: boolean) => void;
-  /** An answer that Maelstrom's schemas don't allow. */
+  /** Called for a reply that violates Maelstrom's schemas. */
   readonly onBadAnswer: (node: string, problem: string, reply: Body) => void;
 }
 
 /**
- * A client that speaks to one node at a time and has one operation under way. Where nobody knows what became
- * of one, it goes on under a new name, as Jepsen's do: whoever had the old one may still be doing it.
+ * A client that runs one operation at a time against one node. As in Jepsen, it takes a new name after an unknown
+ * outcome, because the old operation may still be in progress.
  */
 export class Client {
   #node: string;
-  readonly #around: ClientSurroundings;
+  readonly #options: ClientOptions;
   #name: string;
-  #msgIds = 0;
+  #lastMsgId = 0;
   #waiting: { readonly msgId: number; readonly hear: (reply: Body | null) => void } | undefined;
   #wake: (() => void) | undefined;
-  #isOver = false;
+  #isStopped = false;
 
-  constructor(node: string, around: ClientSurroundings) {
+  constructor(node: string, options: ClientOptions) {
     this.#node = node;
-    this.#around = around;
-    this.#name = around.newName(this);
+    this.#options = options;
+    this.#name = options.newName(this);
   }
 
-  /** Goes on until it is ended. */
+  /** Runs operations until `end` or `abandon` is called. */
   async run(): Promise<void> {
-    const { nextOperation, nextGapMs } = this.#around;
-    while (!this.#isOver) {
-      const began = performance.now();
+    const { nextOperation, nextGapMs } = this.#options;
+    while (!this.#isStopped) {
+      const startedAt = performance.now();
       const wasSent = await this.#perform(nextOperation());
-      const restMs = began + nextGapMs() - performance.now();
-      await this.#sleep(wasSent ? Math.max(0, restMs) : Math.max(REFUSED_PAUSE_MS, restMs));
+      const remainingMs = startedAt + nextGapMs() - performance.now();
+      await this.#sleep(wasSent ? Math.max(0, remainingMs) : Math.max(REFUSED_PAUSE_MS, remainingMs));
     }
   }
 
-  /** A message for this client; late answers to earlier requests are ignored. */
-  hear(reply: Body): void {
+  /** Handles a reply. Late replies to earlier requests are ignored. */
+  receive(reply: Body): void {
     if (this.#waiting?.msgId === reply.in_reply_to) this.#waiting?.hear(reply);
   }
 
-  /** Goes on with the next operation, if it waits for its time to come. */
+  /** Cuts short the wait before the next operation. */
   wake(): void {
     this.#wake?.();
   }
 
-  /** Waits for the operation under way, and does no more. */
+  /** Stops after the current operation finishes. */
   end(): void {
-    this.#isOver = true;
+    this.#isStopped = true;
     this.wake();
   }
 
-  /** Waits for nothing. */
+  /** Stops without waiting for the current operation's reply. */
   abandon(): void {
     this.end();
     this.#waiting?.hear(null);
   }
 
   async #perform(operation: KvOperation): Promise<boolean> {
-    const { history, send, newName, onAnswer, onBadAnswer, otherNode } = this.#around;
+    const { history, send, newName, onAnswer, onBadAnswer, otherNode } = this.#options;
     const invoked = history.invoke(this.#name, this.#node, operation);
-    const msgId = ++this.#msgIds;
+    const msgId = ++this.#lastMsgId;
     const { key, ...rest } = operation;
     if (
       !send({ src: this.#name, dest: this.#node, body: { ...rest, key: JSON.parse(key) as unknown, msg_id: msgId } })
@@ -86,32 +89,32 @@ export class Client {
       if (otherNode) this.#node = otherNode();
       return false;
     }
-    const reply = await this.#reply(msgId);
+    const reply = await this.#awaitReply(msgId);
     const problem = reply && replyProblem(operation, reply);
     if (reply && problem !== null) onBadAnswer(this.#node, problem, reply);
     const outcome = outcomeOf(operation, problem === null ? reply : null);
     if (reply) onAnswer(this.#node, outcome.type === 'ok');
     history.end(invoked, outcome);
-    // Its numbers go on: an answer to the old name's requests is none to the new one's.
+    // Message ids keep increasing under the new name, so a late reply can't match a new request.
     if (outcome.type === 'info' || reply === null) this.#name = newName(this);
     if (outcome.type !== 'ok' && otherNode) this.#node = otherNode();
     return true;
   }
 
-  #reply(msgId: number): Promise<Body | null> {
+  #awaitReply(msgId: number): Promise<Body | null> {
     return new Promise((resolve) => {
-      const hear = (reply: Body | null): void => {
-        clearTimeout(patience);
+      const finish = (reply: Body | null): void => {
+        clearTimeout(timeout);
         this.#waiting = undefined;
         resolve(reply);
       };
-      const patience = setTimeout(hear, this.#around.timeoutMs, null);
-      this.#waiting = { msgId, hear };
+      const timeout = setTimeout(finish, this.#options.timeoutMs, null);
+      this.#waiting = { msgId, hear: finish };
     });
   }
 
   async #sleep(ms: number): Promise<void> {
-    if (this.#isOver) return;
+    if (this.#isStopped) return;
     await new Promise<void>((resolve) => {
       const timer = setTimeout(resolve, ms);
       this.#wake = () => {

@@ -8,8 +8,11 @@ import {
 import { clusterLines, exitCodeOfCluster, statusLine } from './cluster-lines.ts';
 import type { ClusterResult } from './run-cluster.ts';
 
-const same = (text: string): string => text;
-const options = { width: 100, paint: { good: same, bad: same, warn: same, dim: same, strong: same } };
+const identity = (text: string): string => text;
+const options = {
+  width: 100,
+  paint: { good: identity, bad: identity, warn: identity, dim: identity, strong: identity },
+};
 
 const passed: ClusterResult = {
   counts: { ok: 812, fail: 97, info: 1 },
@@ -21,7 +24,7 @@ const passed: ClusterResult = {
   isInterrupted: false,
 };
 
-/** A write that was done, and a read that knows nothing of it. */
+/** A completed write, followed by a read that misses it. */
 const operations: readonly TimedOperation[] = [
   {
     id: 1,
@@ -54,8 +57,8 @@ async function violated(): Promise<ClusterResult> {
   };
 }
 
-describe('what came of a run', () => {
-  test('a pass', () => {
+describe('cluster report', () => {
+  test('summarizes a passing run', () => {
     expect(clusterLines(passed, '.grade/cluster/4', options)).toEqual([
       '✓ Linearizable: one order explains 812 results, and every node answers in the end.',
       '',
@@ -67,7 +70,7 @@ describe('what came of a run', () => {
     ]);
   });
 
-  test('a violation, with the operations that contradict each other', async () => {
+  test('shows the conflicting operations of a violation', async () => {
     const lines = clusterLines(await violated(), 'here', options);
     expect(lines.slice(0, 2)).toEqual([
       '✗ Not linearizable: no order of the operations on key 3 explains them all.',
@@ -77,7 +80,7 @@ describe('what came of a run', () => {
     expect(lines.join('\n')).toContain("c7 at n2's read of 3 can't be placed");
   });
 
-  test('what a node did is said first, with its log; it can not play with the terminal', () => {
+  test('shows a node failure first, escapes control characters and points to its log', () => {
     const lines = clusterLines({ ...passed, failure: { node: 'n2', message: 'n2 died: \u001b[31m' } }, 'here', options);
     expect(lines[0]).toBe('✗ n2 died: \\u{1b}[31m');
     expect(lines.at(-1)).toBe('  logs:    here/n2.log');
@@ -96,7 +99,7 @@ test.each([
   expect(exitCodeOfCluster(result)).toBe(code);
 });
 
-test('how a run stands', () => {
+test('the status line shows counts, active faults and the phase', () => {
   const status = {
     atMs: 12_345,
     counts: passed.counts,

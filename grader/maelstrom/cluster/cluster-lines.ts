@@ -12,31 +12,31 @@ export function exitCodeOfCluster({ isInterrupted, failure, stuck, history }: Cl
   return history.verdict === 'undecided' ? exitCodes.graderError : exitCodes.passed;
 }
 
-/** How a run stands, on one line. */
+/** Formats a run's progress on one line. */
 export function statusLine({ atMs, counts, afflictions, phase }: ClusterStatus): string {
-  const done = `${inSeconds(atMs)}  ${countsText(counts)}`;
+  const progress = `${formatSeconds(atMs)}  ${countsText(counts)}`;
   switch (phase) {
     case 'starting':
-      return `${inSeconds(atMs)}  starting the nodes`;
+      return `${formatSeconds(atMs)}  starting the nodes`;
     case 'running':
-      return `${done}  ${afflictions.length === 0 ? 'no active faults' : afflictions.join(', ')}`;
+      return `${progress}  ${afflictions.length === 0 ? 'no active faults' : afflictions.join(', ')}`;
     case 'healing':
-      return `${done}  no more faults; waiting for every node to answer`;
+      return `${progress}  no more faults; waiting for every node to answer`;
     case 'ending':
-      return `${done}  waiting for the last answers`;
+      return `${progress}  waiting for the last answers`;
     case 'checking':
-      return `${done}  checking the history`;
+      return `${progress}  checking the history`;
   }
 }
 
-/** What came of a run: the verdict, what speaks for it, and where everything lies. */
+/** Formats the final report: the verdict, statistics, and the paths of the history and logs. */
 export function clusterLines(result: ClusterResult, folder: string, options: HistoryOptions): readonly string[] {
   const { counts, commonReason, lastedMs, faults, messages, failure } = result;
   const perSecond = lastedMs === 0 ? 0 : Math.round(((counts.ok + counts.fail + counts.info) * 1000) / lastedMs);
   return [
     ...verdictLines(result, options),
     '',
-    `  ${countsText(counts)} in ${inSeconds(lastedMs)}, ${perSecond} a second`,
+    `  ${countsText(counts)} in ${formatSeconds(lastedMs)}, ${perSecond} a second`,
     ...(commonReason ? [`  most common failure (${commonReason.count}): “${escapeText(commonReason.why)}”`] : []),
     `  ${plural(faults, 'fault')}; between nodes ${plural(messages.delivered, 'message')} delivered, ${messages.lost} lost`,
     `  history: ${folder}/history.jsonl`,
@@ -72,10 +72,10 @@ function countsText({ ok, fail, info }: Counts): string {
   return `${ok + fail + info} operations: ${ok} ok, ${fail} failed, ${info} unknown`;
 }
 
-function inSeconds(ms: number): string {
+function formatSeconds(ms: number): string {
   return `${(ms / 1000).toFixed(ms < 100_000 ? 2 : 0)} s`;
 }
 
-function plural(count: number, what: string): string {
-  return `${count} ${what}${count === 1 ? '' : 's'}`;
+function plural(count: number, noun: string): string {
+  return `${count} ${noun}${count === 1 ? '' : 's'}`;
 }

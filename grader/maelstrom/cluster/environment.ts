@@ -1,4 +1,4 @@
-/** Options for this process are not meant for those that it starts. */
-export function environment(): NodeJS.ProcessEnv {
+/** The environment for child processes. Omits `NODE_OPTIONS`, which is only meant for this process. */
+export function childEnvironment(): NodeJS.ProcessEnv {
   return Object.fromEntries(Object.entries(process.env).filter(([name]) => name !== 'NODE_OPTIONS'));
 }

@@ -3,12 +3,12 @@ import { describeFault, planFaults } from './fault-plan.ts';
 
 const servers = ['n1', 'n2', 'n3', 'n4', 'n5'];
 
-test('a seed gives the same faults, another seed others', () => {
+test('the plan is determined by the seed', () => {
   expect(planFaults(7, servers, 20_000)).toEqual(planFaults(7, servers, 20_000));
   expect(planFaults(7, servers, 20_000)).not.toEqual(planFaults(8, servers, 20_000));
 });
 
-test('over some seeds everything comes that can, after a quiet beginning, and ends in time', () => {
+test('plans cover every supported action, start quietly and end healed', () => {
   const plans = Array.from({ length: 20 }, (_, seed) => planFaults(seed, servers, 20_000));
   const kinds = new Set(plans.flat().map(({ action }) => action.do));
   expect([...kinds].sort()).toEqual(['crash', 'cut', 'heal', 'isolate', 'pause', 'restart', 'resume']);
@@ -18,18 +18,18 @@ test('over some seeds everything comes that can, after a quiet beginning, and en
   }
 });
 
-test('a server alone has no links to lose', () => {
+test('plans no partitions for a single server', () => {
   const kinds = Array.from({ length: 20 }, (_, seed) => planFaults(seed, ['n1'], 20_000))
     .flat()
     .map(({ action }) => action.do);
   expect(new Set(kinds)).toEqual(new Set(['crash', 'restart', 'pause', 'resume', 'heal']));
 });
 
-test('too short a run is quiet', () => {
+test('plans no faults for a very short run', () => {
   expect(planFaults(1, servers, 1000)).toEqual([]);
 });
 
-test('faults are told in words', () => {
+test('describes faults in words', () => {
   expect(describeFault({ do: 'isolate', node: 'leader', way: 'out' })).toBe(
     'the answering node is cut off (outgoing messages)',
   );

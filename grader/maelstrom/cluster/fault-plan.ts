@@ -1,49 +1,48 @@
-import { drawFaults, type FaultAction, type FaultKind, type TimedFault } from '../../harness/faults/faults.ts';
+import { generateFaults, type FaultAction, type FaultKind, type TimedFault } from '../../harness/faults/faults.ts';
 import { randomFor } from '../../harness/kernel/random.ts';
 
-/** One fault in a while, so that there is time for progress between them. */
+/** The average interval between faults, long enough to allow progress. */
 const EPISODE_MS = 2500;
-/** Servers come up first, and choose a leader. */
+/** The initial fault-free period, in which servers start and elect a leader. */
 const QUIET_MS = 1000;
 
-/** Faults that need somebody else, and those that one server has to itself. What stands here twice is as likely again. */
-const kindsAmong: readonly FaultKind[] = ['split', 'split', 'isolate', 'isolate', 'one-way', 'flapping'];
-const kindsAlone: readonly FaultKind[] = ['crash', 'crash', 'crash', 'pause'];
+/** Kinds are repeated in these lists to make them more likely. */
+const networkFaultKinds: readonly FaultKind[] = ['split', 'split', 'isolate', 'isolate', 'one-way', 'flapping'];
+const processFaultKinds: readonly FaultKind[] = ['crash', 'crash', 'crash', 'pause'];
 
-/** What goes wrong in a run, as its seed and its length alone decide. Everything is healed at the end. */
+/** Generates a run's faults deterministically from its seed. All are healed by the end. */
 export function planFaults(seed: number, servers: readonly string[], forMs: number): readonly TimedFault[] {
   if (forMs <= QUIET_MS) return [];
-  const among = servers.length > 2 ? [...kindsAmong, 'bridge' as const] : kindsAmong;
-  const kinds = servers.length > 1 ? [...kindsAlone, ...among] : kindsAlone;
+  const networkKinds = servers.length > 2 ? [...networkFaultKinds, 'bridge' as const] : networkFaultKinds;
+  const kinds = servers.length > 1 ? [...processFaultKinds, ...networkKinds] : processFaultKinds;
   const episodes = Math.max(1, Math.round(forMs / EPISODE_MS));
-  return drawFaults({ kinds, episodes }, servers, QUIET_MS, forMs, randomFor(seed, 'faults'));
+  return generateFaults({ kinds, episodes }, servers, QUIET_MS, forMs, randomFor(seed, 'faults'));
 }
 
-/** A fault in a few words. */
 export function describeFault(action: FaultAction): string {
   switch (action.do) {
     case 'crash':
-      return `${named(action.node)} is killed`;
+      return `${describeTarget(action.node)} is killed`;
     case 'restart':
       return 'it restarts';
     case 'pause':
-      return `${named(action.node)} is stopped`;
+      return `${describeTarget(action.node)} is stopped`;
     case 'resume':
       return 'it resumes';
     case 'cut':
       return `cut: ${action.links.map(([from, to]) => `${from}→${to}`).join(' ')}`;
     case 'isolate':
-      return `${named(action.node)} is cut off${{ both: '', in: ' (incoming messages)', out: ' (outgoing messages)' }[action.way]}`;
+      return `${describeTarget(action.node)} is cut off${{ both: '', in: ' (incoming messages)', out: ' (outgoing messages)' }[action.way]}`;
     case 'heal':
       return 'all links are up';
     case 'timeout':
-      return `${named(action.node)} times out`;
+      return `${describeTarget(action.node)} times out`;
     case 'slow-disk':
     case 'slow-machine':
-      return `${named(action.node)} is slow`;
+      return `${describeTarget(action.node)} is slow`;
   }
 }
 
-function named(target: string): string {
+function describeTarget(target: string): string {
   return target === 'leader' ? 'the answering node' : target;
 }

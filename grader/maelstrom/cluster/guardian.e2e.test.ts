@@ -6,7 +6,7 @@ import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import { scratchFolder } from '../../testing/scratch.ts';
 
-/** Guards one process and lets go of another, prints both, and waits to be killed. */
+/** Guards one process and releases another, prints both pids, and waits to be killed. */
 const ENTRY = `
 import { spawn } from 'node:child_process';
 import { startGuardian } from './guardian.ts';
@@ -19,7 +19,7 @@ setTimeout(() => console.log(kept + ' ' + released), 200);
 setInterval(() => 0, 1000);
 `;
 
-test('who is guarded dies with the guard, even when that is killed', async () => {
+test('kills only the guarded processes when their parent is killed', async () => {
   const outfile = join(scratchFolder(), 'guard.mjs');
   buildSync({
     stdin: { contents: ENTRY, resolveDir: fileURLToPath(new URL('.', import.meta.url)), loader: 'ts' },
@@ -29,20 +29,20 @@ test('who is guarded dies with the guard, even when that is killed', async () =>
     platform: 'node',
     target: 'node20',
   });
-  const guard = spawn(process.execPath, [outfile], { stdio: ['ignore', 'pipe', 'inherit'] });
-  const [text] = (await once(guard.stdout, 'data')) as [Buffer];
-  const [kept = 0, released = 0] = text.toString().trim().split(' ').map(Number);
-  expect([kept, released].map(isThere)).toEqual([true, true]);
-  guard.kill('SIGKILL');
+  const parent = spawn(process.execPath, [outfile], { stdio: ['ignore', 'pipe', 'inherit'] });
+  const [text] = (await once(parent.stdout, 'data')) as [Buffer];
+  const [guarded = 0, released = 0] = text.toString().trim().split(' ').map(Number);
+  expect([guarded, released].map(isAlive)).toEqual([true, true]);
+  parent.kill('SIGKILL');
   try {
-    await expect.poll(() => isThere(kept), { timeout: 20_000 }).toBe(false);
-    expect(isThere(released)).toBe(true);
+    await expect.poll(() => isAlive(guarded), { timeout: 20_000 }).toBe(false);
+    expect(isAlive(released)).toBe(true);
   } finally {
     process.kill(released, 'SIGKILL');
   }
 });
 
-function isThere(pid: number): boolean {
+function isAlive(pid: number): boolean {
   try {
     process.kill(pid, 0);
     return true;

@@ -1,7 +1,7 @@
 import { spawn } from 'node:child_process';
-import { environment } from './environment.ts';
+import { childEnvironment } from './environment.ts';
 
-/** Remembers process groups and kills them when nobody speaks to it any more. */
+/** Tracks process groups from `+id` and `-id` lines on stdin, and kills them when stdin closes. */
 const SCRIPT = `
 const groups = new Set();
 let rest = '';
@@ -18,19 +18,19 @@ for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, () => {
 `;
 
 export interface Guardian {
-  /** From now on this group dies with this process, however that ends. */
+  /** Registers a process group to be killed when this process ends, for any reason. */
   readonly guard: (group: number) => void;
   readonly release: (group: number) => void;
-  /** Kills what is still guarded, and ends. */
+  /** Kills the groups that are still registered and stops the guardian. */
   readonly end: () => void;
 }
 
-/** Starts a small process that outlives this one, even when this is killed, and leaves no node behind. */
+/** Starts a watchdog process that kills leftover nodes when this process ends, even by SIGKILL. */
 export function startGuardian(): Guardian {
   const child = spawn(process.execPath, ['--eval', SCRIPT], {
     detached: true,
     stdio: ['pipe', 'ignore', 'ignore'],
-    env: environment(),
+    env: childEnvironment(),
   });
   child.on('error', () => undefined);
   child.stdin.on('error', () => undefined);

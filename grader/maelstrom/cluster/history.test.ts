@@ -10,9 +10,9 @@ const write: KvOperation = { type: 'write', key: '0', value: 1 };
 const cas: KvOperation = { type: 'cas', key: '0', from: 1, to: 2 };
 const operations = { read, write, cas };
 
-describe('what an answer says of an operation', () => {
+describe('outcomeOf', () => {
   test.each([
-    // Maelstrom's codes: what became of a read, a write, a cas.
+    // Maelstrom's error code, then the outcome for a read, a write and a cas.
     [0, 'fail', 'info', 'info'],
     [1, 'fail', 'fail', 'fail'],
     [10, 'fail', 'fail', 'fail'],
@@ -31,11 +31,11 @@ describe('what an answer says of an operation', () => {
     expect([read, write, cas].map((operation) => outcomeOf(operation, reply).type)).toEqual([ofRead, ofWrite, ofCas]);
   });
 
-  test('no answer leaves all but a read open', () => {
+  test('a timeout fails a read and leaves other operations unknown', () => {
     expect([read, write, cas].map((operation) => outcomeOf(operation, null).type)).toEqual(['fail', 'info', 'info']);
   });
 
-  test('a success is its result', () => {
+  test('an ok outcome carries its result', () => {
     expect(outcomeOf(read, { type: 'read_ok', value: [1], msg_id: 4, in_reply_to: 2 })).toEqual({
       type: 'ok',
       result: { type: 'read_ok', value: [1] },
@@ -58,11 +58,11 @@ test.each([
   ['write', { type: 'write_ok', value: 1 }, 'a `write_ok` has no field `value`'],
   ['write', { type: 'read_ok', value: 1 }, 'a write is answered by `write_ok` or `error`'],
   ['cas', { type: 'error', text: 'no' }, 'an error needs a whole number as its `code`'],
-] as const)('Maelstrom on the answer to a %s, %j: %s', (type, reply, problem) => {
+] as const)('validates the reply to a %s, %j: %s', (type, reply, problem) => {
   expect(replyProblem(operations[type], reply)).toBe(problem);
 });
 
-test('a history has the real-time order, without what failed, and what is open at the end stays open', async () => {
+test('a history records real-time order, omits failures and leaves unfinished operations indefinite', async () => {
   const file = join(scratchFolder(), 'history.jsonl');
   let ms = 0;
   const history = new History(file, () => ms++);

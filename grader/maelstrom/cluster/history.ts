@@ -6,16 +6,16 @@ import type { Plain } from '../../harness/node/plain.ts';
 import { replyFields } from '../lin-kv.ts';
 import type { Body } from '../wire.ts';
 
-/** How an operation ended for its client, in Jepsen's words. */
+/** An operation's outcome as its client saw it, in Jepsen's terms. */
 export type Outcome =
-  /** It took effect, and this is what came back. */
+  /** The operation took effect and returned this result. */
   | { readonly type: 'ok'; readonly result: Plain }
-  /** It had no effect and never will; or it was a read, which has none. */
+  /** The operation had no effect and never will. Includes unanswered reads. */
   | { readonly type: 'fail'; readonly why: string }
-  /** It may have had its effect, or have it at any later time, or never. */
+  /** Unknown: the operation may have taken effect, may do so later, or may never. */
   | { readonly type: 'info'; readonly why: string };
 
-/** Errors that tell what the store held when the operation was looked at: they are results. */
+/** Error codes that reveal the store's state, and so count as results. */
 const resultCodes: Readonly<Record<KvOperation['type'], readonly unknown[]>> = {
   read: [errorCodes['key-does-not-exist'].code],
   write: [],
@@ -23,12 +23,12 @@ const resultCodes: Readonly<Record<KvOperation['type'], readonly unknown[]>> = {
 };
 
 /**
- * What a reply says of an operation, or that there was none (null), as Maelstrom's client for lin-kv reads it, but for
- * one thing: Maelstrom drops a read or cas that ended in error 20 or 22, so that a store may forget everything and
- * nobody notices. Here these are what was seen of the store, and must be true.
+ * Classifies a reply, or a timeout (null), like Maelstrom's lin-kv client, with one difference. Maelstrom discards
+ * reads and cas operations that end in error 20 or 22, so a store could lose all its data unnoticed. Here those errors
+ * are checked as results.
  */
 export function outcomeOf(operation: KvOperation, reply: Body | null): Outcome {
-  // Whether a read took effect makes no difference to anybody.
+  // A read has no effect, so an unknown outcome can safely count as a failure.
   const unknown = (why: string): Outcome => ({ type: operation.type === 'read' ? 'fail' : 'info', why });
   if (reply === null) return unknown('the request timed out');
   if (reply.type === `${operation.type}_ok`) {
@@ -44,18 +44,18 @@ export function outcomeOf(operation: KvOperation, reply: Body | null): Outcome {
   return isDefinite(code) ? { type: 'fail', why } : unknown(why);
 }
 
-/** What Maelstrom's schemas don't allow in this reply, in a few words; null where nothing is wrong. */
+/** Describes how a reply violates Maelstrom's schemas, or returns null if it is valid. */
 export function replyProblem({ type }: KvOperation, reply: Body): string | null {
   if (reply.type === 'error')
     return Number.isInteger(reply['code']) ? null : 'an error needs a whole number as its `code`';
   if (reply.type !== `${type}_ok`) return `a ${type} is answered by \`${type}_ok\` or \`error\``;
   const allowed = ['type', 'msg_id', 'in_reply_to', ...(replyFields[reply.type] ?? [])];
-  const spare = Object.keys(reply).find((field) => !allowed.includes(field));
-  if (spare !== undefined) return `a \`${reply.type}\` has no field \`${spare}\``;
+  const unexpected = Object.keys(reply).find((field) => !allowed.includes(field));
+  if (unexpected !== undefined) return `a \`${reply.type}\` has no field \`${unexpected}\``;
   return type === 'read' && reply['value'] === undefined ? 'a `read_ok` needs a `value`' : null;
 }
 
-/** Different reasons that are counted; more than a few say nothing to anybody. */
+/** Limit on the distinct failure reasons that are counted. */
 const REASONS_MAX = 100;
 
 export interface Counts {
@@ -64,8 +64,7 @@ export interface Counts {
   readonly info: number;
 }
 
-/** An operation under way. */
-export interface Invoked {
+export interface PendingOperation {
   readonly id: number;
   readonly client: string;
   readonly node: string;
@@ -75,21 +74,21 @@ export interface Invoked {
 }
 
 /**
- * What clients did and heard, in one order: every invocation and every end has a number, and that is
- * the real-time order, since one process saw them all. Each is a line of a file too.
+ * Records client operations, in memory and as a JSON Lines file. One process observes all invocations and completions,
+ * so their sequence numbers give the real-time order.
  */
 export class History {
   readonly #file: WriteStream;
   readonly #now: () => number;
   readonly #operations: TimedOperation[] = [];
-  readonly #open = new Set<Invoked>();
+  readonly #pending = new Set<PendingOperation>();
   readonly #counts = { ok: 0, fail: 0, info: 0 };
-  /** Why operations failed, and how often. */
+  /** The number of failures for each reason. */
   readonly #reasons = new Map<string, number>();
-  #events = 0;
-  #ids = 0;
+  #eventCount = 0;
+  #lastId = 0;
 
-  /** `now` counts milliseconds since the run began, for people. */
+  /** `now` returns milliseconds since the start of the run, and is used for display only. */
   constructor(file: string, now: () => number) {
     this.#file = createWriteStream(file);
     this.#file.on('error', () => undefined);
@@ -100,50 +99,53 @@ export class History {
     return { ...this.#counts };
   }
 
-  /** Why most of those failed that did; undefined where none did. */
+  /** The most frequent failure reason, or undefined if nothing failed. */
   get commonReason(): { readonly why: string; readonly count: number } | undefined {
-    const [most] = [...this.#reasons].sort(([, a], [, b]) => b - a);
-    return most && { why: most[0], count: most[1] };
+    const [mostFrequent] = [...this.#reasons].sort(([, a], [, b]) => b - a);
+    return mostFrequent && { why: mostFrequent[0], count: mostFrequent[1] };
   }
 
   get invocations(): number {
-    return this.#ids;
+    return this.#lastId;
   }
 
-  invoke(client: string, node: string, operation: KvOperation): Invoked {
+  invoke(client: string, node: string, operation: KvOperation): PendingOperation {
     const invoked = {
-      id: ++this.#ids,
+      id: ++this.#lastId,
       client,
       node,
       operation,
       invokedAt: this.#write('invoke', client, node, operation),
       invokedMs: this.#now(),
     };
-    this.#open.add(invoked);
+    this.#pending.add(invoked);
     return invoked;
   }
 
-  end(invoked: Invoked, outcome: Outcome): void {
+  end(invoked: PendingOperation, outcome: Outcome): void {
     const { id, client, node, operation: call, invokedAt, invokedMs } = invoked;
-    this.#open.delete(invoked);
+    this.#pending.delete(invoked);
     this.#counts[outcome.type]++;
     if (outcome.type === 'fail' && this.#reasons.size < REASONS_MAX)
       this.#reasons.set(outcome.why, (this.#reasons.get(outcome.why) ?? 0) + 1);
-    const more = outcome.type === 'ok' ? { result: outcome.result } : { why: outcome.why };
-    const at = this.#write(outcome.type, client, node, call, more);
+    const details = outcome.type === 'ok' ? { result: outcome.result } : { why: outcome.why };
+    const at = this.#write(outcome.type, client, node, call, details);
     if (outcome.type === 'fail') return;
     const end = outcome.type === 'ok' && { returnedAt: at, returnedMs: this.#now(), result: outcome.result };
     this.#operations.push({ id, client: `${client} at ${node}`, call, invokedAt, invokedMs, ...end });
   }
 
-  /** A remark about what else happened. */
+  /** Writes a note, such as a fault, to the history file. */
   note(text: string): void {
-    this.#file.write(`${JSON.stringify({ index: this.#events++, ms: this.#now(), note: text })}\n`);
+    this.#file.write(`${JSON.stringify({ index: this.#eventCount++, ms: this.#now(), note: text })}\n`);
   }
 
-  /** What took effect, or may have; the run is over, and what is under way stays unknown. */
+  /**
+   * Returns the operations that did or may have taken effect. Call it after the run: it ends pending operations as
+   * timed out.
+   */
   operations(): readonly TimedOperation[] {
-    for (const invoked of this.#open) this.end(invoked, outcomeOf(invoked.operation, null));
+    for (const invoked of this.#pending) this.end(invoked, outcomeOf(invoked.operation, null));
     return this.#operations;
   }
 
@@ -152,9 +154,9 @@ export class History {
     await finished(this.#file).catch(() => undefined);
   }
 
-  #write(type: string, client: string, node: string, operation: KvOperation, more: object = {}): number {
-    const index = this.#events++;
-    this.#file.write(`${JSON.stringify({ index, ms: this.#now(), client, node, type, operation, ...more })}\n`);
+  #write(type: string, client: string, node: string, operation: KvOperation, details: object = {}): number {
+    const index = this.#eventCount++;
+    this.#file.write(`${JSON.stringify({ index, ms: this.#now(), client, node, type, operation, ...details })}\n`);
     return index;
   }
 }

@@ -5,37 +5,37 @@ import type { ServerGroup } from './server-group.ts';
 export interface NemesisOptions {
   readonly plan: readonly TimedFault[];
   readonly group: ServerGroup;
-  /** Whoever seems to lead: the plan knows no names of leaders. */
+  /** Returns the presumed leader, for faults that target `leader`. */
   readonly leader: () => string;
   readonly onFault: (text: string) => void;
 }
 
-/** Does to the nodes what the plan says, when it says so, until it is ended. */
+/** Injects the planned faults into real node processes on schedule. The name comes from Jepsen. */
 export class Nemesis {
   readonly #options: NemesisOptions;
   readonly #timers: NodeJS.Timeout[];
-  /** What the links suffer from, in a few words; null where nothing is cut. */
-  #links: string | null = null;
-  /** Restarts under way. */
+  /** A description of the current partition, or null if there is none. */
+  #partition: string | null = null;
+  /** Restarts in progress. */
   readonly #starting = new Set<Promise<void>>();
-  struck = 0;
+  faultCount = 0;
 
   constructor(options: NemesisOptions) {
     this.#options = options;
-    this.#timers = options.plan.map(({ atMs, action }) => setTimeout(() => this.#strike(action), atMs));
+    this.#timers = options.plan.map(({ atMs, action }) => setTimeout(() => this.#inject(action), atMs));
   }
 
-  /** What is wrong now, for people. */
-  get afflictions(): readonly string[] {
+  /** Descriptions of the active faults. */
+  get activeFaults(): readonly string[] {
     const { down, paused } = this.#options.group;
     return [
-      ...(this.#links === null ? [] : [this.#links]),
+      ...(this.#partition === null ? [] : [this.#partition]),
       ...down.map((id) => `${id} down`),
       ...paused.map((id) => `${id} stopped`),
     ];
   }
 
-  /** No more faults; all links are up, and every node runs and knows who it is. */
+  /** Stops injecting faults, restores all links, and waits until every node is running and initialized. */
   async heal(): Promise<void> {
     const { group } = this.#options;
     this.stop();
@@ -49,36 +49,36 @@ export class Nemesis {
     for (const timer of this.#timers) clearTimeout(timer);
   }
 
-  #strike(action: FaultAction): void {
+  #inject(action: FaultAction): void {
     const { group, leader, onFault } = this.#options;
-    const found = 'node' in action ? this.#find(action.node, leader) : '';
-    // Who is down already can't be killed; and whoever was may be back.
-    if (found === undefined) return;
+    const target = 'node' in action ? this.#resolveTarget(action.node, leader) : '';
+    // Skip an action with no eligible target, such as killing a node that is already down.
+    if (target === undefined) return;
     onFault(
-      'node' in action ? describeFault({ ...action, node: found }).replace(/^it\b/, found) : describeFault(action),
+      'node' in action ? describeFault({ ...action, node: target }).replace(/^it\b/, target) : describeFault(action),
     );
     switch (action.do) {
       case 'crash':
-        this.struck++;
-        return void group.kill(found);
+        this.faultCount++;
+        return void group.kill(target);
       case 'restart':
-        return this.#start(found);
+        return this.#start(target);
       case 'pause':
-        this.struck++;
-        return group.pause(found);
+        this.faultCount++;
+        return group.pause(target);
       case 'resume':
-        return group.resume(found);
+        return group.resume(target);
       case 'cut':
-        this.struck++;
+        this.faultCount++;
         return this.#cut(action.links, `${action.links.length} links cut`);
       case 'isolate': {
-        this.struck++;
-        const others = group.ids.filter((id) => id !== found);
-        const out = others.map((other) => [found, other] as const);
-        const into = others.map((other) => [other, found] as const);
+        this.faultCount++;
+        const others = group.ids.filter((id) => id !== target);
+        const outgoing = others.map((other) => [target, other] as const);
+        const incoming = others.map((other) => [other, target] as const);
         return this.#cut(
-          { both: [...out, ...into], in: into, out }[action.way],
-          `${found} cut off${{ both: '', in: ' (in)', out: ' (out)' }[action.way]}`,
+          { both: [...outgoing, ...incoming], in: incoming, out: outgoing }[action.way],
+          `${target} cut off${{ both: '', in: ' (in)', out: ' (out)' }[action.way]}`,
         );
       }
       case 'heal':
@@ -90,7 +90,7 @@ export class Nemesis {
     }
   }
 
-  #find(target: string, leader: () => string): string | undefined {
+  #resolveTarget(target: string, leader: () => string): string | undefined {
     const { down, paused } = this.#options.group;
     if (target === 'crashed') return down[0];
     if (target === 'paused') return paused[0];
@@ -98,8 +98,8 @@ export class Nemesis {
     return down.includes(id) || paused.includes(id) ? undefined : id;
   }
 
-  #cut(links: readonly (readonly [string, string])[], what: string | null): void {
-    this.#links = what;
+  #cut(links: readonly (readonly [string, string])[], description: string | null): void {
+    this.#partition = description;
     this.#options.group.cut(links);
   }
 

@@ -2,7 +2,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { scratchFolder } from '../../testing/scratch.ts';
-import { nodeCommand } from './node-command.ts';
+import { parseNodeCommand } from './node-command.ts';
 
 const cwd = scratchFolder();
 for (const name of ['kv.py', 'a b.jar']) writeFileSync(join(cwd, name), '');
@@ -14,9 +14,9 @@ test.each([
   ['/opt/kv', '/opt/kv', []],
   [`java -cp './a b.jar' "x y"z`, 'java', ['-cp', join(cwd, 'a b.jar'), 'x yz']],
 ])('%s', (text, program, args) => {
-  expect(nodeCommand(text, cwd)).toEqual({ program, args });
+  expect(parseNodeCommand(text, cwd)).toEqual({ program, args });
 });
 
-test('a mark without its partner', () => {
-  expect(nodeCommand(`node 'kv`, cwd)).toBeNull();
+test('returns null for an unmatched quote', () => {
+  expect(parseNodeCommand(`node 'kv`, cwd)).toBeNull();
 });

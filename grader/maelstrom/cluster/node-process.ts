@@ -3,10 +3,10 @@ import { createWriteStream, type WriteStream } from 'node:fs';
 import type { Readable, Writable } from 'node:stream';
 import { LINE_CHARACTERS_MAX, readLines } from '../../isolate/read-lines.ts';
 import type { Envelope } from '../wire.ts';
-import { environment } from './environment.ts';
+import { childEnvironment } from './environment.ts';
 import type { Guardian } from './guardian.ts';
 
-/** What a node that reads nothing may have waiting for it; the rest is lost, as on a network. */
+/** Limit on input buffered for a node that isn't reading. Further messages are dropped, as on a network. */
 const UNREAD_BYTES_MAX = 64 * 1024 * 1024;
 const LOG_BYTES_MAX = 16 * 1024 * 1024;
 const TAIL_CHARACTERS = 4000;
@@ -19,32 +19,32 @@ export interface NodeCommand {
 
 export interface NodeProcessOptions {
   readonly command: NodeCommand;
-  /** Where it runs, and may keep what is to outlive it. */
+  /** The working directory, where the node may store durable data. */
   readonly folder: string;
-  /** Its standard error goes there, behind what is there already. */
+  /** The file to which standard error is appended. */
   readonly logFile: string;
   readonly guardian: Guardian;
   readonly linesPerSecondMax: number;
   readonly onLine: (line: string) => void;
-  /** It writes so much that nobody could read it. */
-  readonly onFlood: (how: string) => void;
-  /** It ended without being killed by us. */
-  readonly onEnd: (how: string, lastWords: string) => void;
-  readonly onNoStart: (why: string) => void;
+  /** Called when output exceeds the limit on line rate or line length. */
+  readonly onFlood: (reason: string) => void;
+  /** Called when the process exits unexpectedly. */
+  readonly onEnd: (reason: string, lastErrorLine: string) => void;
+  readonly onNoStart: (reason: string) => void;
 }
 
-/** One life of a node's process, in a process group of its own. */
+/** One incarnation of a node's process, in its own process group. */
 export class NodeProcess {
   readonly #child: ChildProcessByStdio<Writable, Readable, Readable>;
-  /** Resolves when the process is no more. */
-  readonly gone: Promise<void>;
+  /** Resolves when the process has exited. */
+  readonly exited: Promise<void>;
   readonly #log: WriteStream;
   #isKilled = false;
-  #isGone = false;
+  #hasExited = false;
   #tail = '';
-  #logged = 0;
+  #loggedBytes = 0;
   #lines = 0;
-  #secondBegan = 0;
+  #windowStart = 0;
 
   constructor({
     command,
@@ -61,14 +61,14 @@ export class NodeProcess {
       cwd: folder,
       detached: true,
       stdio: ['pipe', 'pipe', 'pipe'],
-      env: environment(),
+      env: childEnvironment(),
     });
     this.#child = child;
     this.#log = createWriteStream(logFile, { flags: 'a' });
     this.#log.on('error', () => undefined);
     if (child.pid !== undefined) guardian.guard(child.pid);
     child.stdin.on('error', () => undefined);
-    child.stderr.setEncoding('utf8').on('data', (text: string) => this.#keep(text));
+    child.stderr.setEncoding('utf8').on('data', (text: string) => this.#logStderr(text));
     readLines(child.stdout, {
       onLine: (line) => {
         if (this.#isKilled) return;
@@ -79,13 +79,13 @@ export class NodeProcess {
         if (!this.#isKilled) onFlood(`a line of more than ${LINE_CHARACTERS_MAX} characters`);
       },
     });
-    this.gone = new Promise((resolve) => {
-      const over = (how: string): void => {
+    this.exited = new Promise((resolve) => {
+      const finish = (reason: string): void => {
         this.#log.end();
         resolve();
         if (this.#isKilled) return;
         this.#isKilled = true;
-        onEnd(how, lastLine(this.#tail));
+        onEnd(reason, lastLine(this.#tail));
       };
       child.once('error', (error) => {
         this.#log.end();
@@ -94,16 +94,16 @@ export class NodeProcess {
         onNoStart(error.message);
       });
       child.once('exit', (code, signal) => {
-        // What it left behind goes too.
+        // Kill any children that it left behind.
         this.#signal('SIGKILL');
-        this.#isGone = true;
+        this.#hasExited = true;
         if (child.pid !== undefined) guardian.release(child.pid);
-        const how = code === null ? `was terminated by ${String(signal)}` : `exited with code ${code}`;
-        // Its last words come with the end of its streams, which somebody whom it started may hold open.
-        const patience = setTimeout(over, CLOSING_MS_MAX, how);
+        const reason = code === null ? `was terminated by ${String(signal)}` : `exited with code ${code}`;
+        // Wait for the rest of stderr, with a timeout because a child process may hold the streams open.
+        const timeout = setTimeout(finish, CLOSING_MS_MAX, reason);
         child.once('close', () => {
-          clearTimeout(patience);
-          over(how);
+          clearTimeout(timeout);
+          finish(reason);
         });
       });
     });
@@ -119,14 +119,13 @@ export class NodeProcess {
     stdin.write(`${JSON.stringify(envelope)}\n`);
   }
 
-  /** SIGKILL, for it and all that it started. Resolves when it is gone. */
+  /** Sends SIGKILL to the process group. Resolves when the process has exited. */
   kill(): Promise<void> {
     this.#isKilled = true;
     this.#signal('SIGKILL');
-    return this.gone;
+    return this.exited;
   }
 
-  /** Alive, and not running. */
   pause(): void {
     this.#signal('SIGSTOP');
   }
@@ -135,29 +134,29 @@ export class NodeProcess {
     this.#signal('SIGCONT');
   }
 
-  /** To its whole group; once it is gone, the number may be somebody else's. */
+  /** Signals the process group. Does nothing after exit, because the pid may have been reused. */
   #signal(signal: NodeJS.Signals): void {
     const { pid } = this.#child;
-    if (pid === undefined || this.#isGone) return;
+    if (pid === undefined || this.#hasExited) return;
     try {
       process.kill(-pid, signal);
     } catch {
-      // Gone already.
+      // The group no longer exists.
     }
   }
 
-  #keep(text: string): void {
+  #logStderr(text: string): void {
     this.#tail = (this.#tail + text).slice(-TAIL_CHARACTERS);
-    if (this.#logged > LOG_BYTES_MAX || this.#log.writableEnded) return;
-    this.#logged += Buffer.byteLength(text);
-    this.#log.write(this.#logged > LOG_BYTES_MAX ? `${text}\n(Further output is omitted.)\n` : text);
+    if (this.#loggedBytes > LOG_BYTES_MAX || this.#log.writableEnded) return;
+    this.#loggedBytes += Buffer.byteLength(text);
+    this.#log.write(this.#loggedBytes > LOG_BYTES_MAX ? `${text}\n(Further output is omitted.)\n` : text);
   }
 
-  /** How many there have been in this second. */
+  /** Counts a line and returns the total for the current second. */
   #countLine(): number {
     const now = performance.now();
-    if (now - this.#secondBegan > 1000) {
-      this.#secondBegan = now;
+    if (now - this.#windowStart > 1000) {
+      this.#windowStart = now;
       this.#lines = 0;
     }
     return ++this.#lines;

@@ -3,13 +3,15 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import type { TimedFault } from '../../harness/faults/faults.ts';
 import { scratchFolder } from '../../testing/scratch.ts';
-import { compiledNodes } from '../testing/compiled-node.ts';
+import { compileTestNodes } from '../testing/compiled-node.ts';
 import { shortRun } from '../testing/short-run.ts';
 import type { NodeCommand } from './node-process.ts';
 
-const node = compiledNodes();
+const node = compileTestNodes();
 
-/** A node of a few lines: `line` is what was heard, `say` sends a body back to its sender. */
+/**
+ * Builds a minimal node that runs the code `onLine` for each message except init. That code can call `say` to reply.
+ */
 function script(onLine: string, before = ''): NodeCommand {
   const text = `
     const rl = (await import('node:readline')).createInterface({ input: process.stdin });
@@ -23,14 +25,14 @@ function script(onLine: string, before = ''): NodeCommand {
   return { program: process.execPath, args: ['--input-type=module', '--eval', text] };
 }
 
-/** The first node dies early and comes back. */
+/** Kills n1 early and restarts it. */
 const killTheFirst: readonly TimedFault[] = [
   { atMs: 300, action: { do: 'crash', node: 'n1' } },
   { atMs: 400, action: { do: 'restart', node: 'crashed' } },
 ];
 
 describe('verdicts', () => {
-  test('a store that writes before it answers passes, killed and restarted too', async () => {
+  test('passes a store that persists before replying, across a restart', async () => {
     const folder = scratchFolder('cluster ');
     const result = await shortRun(node('forwarding'), { folder, plan: killTheFirst, rate: 200 });
     expect(result).toMatchObject({ history: { verdict: 'linearizable' }, faults: 1, isInterrupted: false });
@@ -41,17 +43,17 @@ describe('verdicts', () => {
     expect(readFileSync(join(folder, 'history.jsonl'), 'utf8')).toContain('"note":"n1 is killed"');
   });
 
-  test('one that answers before it writes is caught when it is killed', async () => {
+  test('fails a store that loses acknowledged writes when killed', async () => {
     const { history, explanation } = await shortRun(node('forgetful'), { plan: killTheFirst, rate: 200, keys: 8 });
     expect(history.verdict).toBe('violated');
     expect(explanation?.shown.length).toBeGreaterThan(1);
   });
 
-  test('replicas that nothing orders are caught', async () => {
+  test('fails replicas that do not order their writes', async () => {
     expect((await shortRun(node('gossiping'), { operationsMax: 600 })).history.verdict).toBe('violated');
   });
 
-  test('a server may pass a client’s request on as it came', async () => {
+  test('allows a server to forward a client request unchanged', async () => {
     const store = `
       const store = new Map();
       const perform = ({ type, key, value, from, to }) => {
@@ -63,17 +65,17 @@ describe('verdicts', () => {
         else store.set(key, to);
         return { type: type + '_ok' };
       };`;
-    const passing = script(
+    const forwarder = script(
       `if (dest === 'n1') say(perform(body)); else process.stdout.write(JSON.stringify({ src, dest: 'n1', body }) + '\\n');`,
       store,
     );
-    const result = await shortRun(passing, { operationsMax: 200 });
+    const result = await shortRun(forwarder, { operationsMax: 200 });
     expect(result).toMatchObject({ history: { verdict: 'linearizable' } });
     expect(result).not.toHaveProperty('failure');
     expect(result.messages.delivered).toBeGreaterThan(0);
   });
 
-  test('cut links are nobody’s fault, and heal', async () => {
+  test('passes a correct store across a partition', async () => {
     const plan: readonly TimedFault[] = [{ atMs: 0, action: { do: 'isolate', node: 'leader', way: 'both' } }];
     const result = await shortRun(node('forwarding'), { plan, operationsMax: 100, timeoutMs: 300 });
     expect(result).toMatchObject({ history: { verdict: 'linearizable' }, faults: 1 });
@@ -82,7 +84,7 @@ describe('verdicts', () => {
   });
 });
 
-describe('what a node does wrong is said, and ends the run', () => {
+describe('reports a misbehaving node', () => {
   test.each([
     [
       'it never answers init',
@@ -127,9 +129,7 @@ describe('what a node does wrong is said, and ends the run', () => {
     ],
     [
       'it floods its output with lines',
-      script(
-        `const one = JSON.stringify({ src: dest, dest: dest, body }) + '\\n'; process.stdout.write(one.repeat(60000))`,
-      ),
+      script(`const one = JSON.stringify({ src: dest, dest, body }) + '\\n'; process.stdout.write(one.repeat(60000))`),
       /more than 1000 lines in a second/,
     ],
     [
@@ -137,22 +137,22 @@ describe('what a node does wrong is said, and ends the run', () => {
       script(`process.stdout.write('x'.repeat(40_000_000))`),
       /a line of more than 33554432 characters, and was terminated/,
     ],
-  ] as const)('%s', async (what, command, message) => {
-    // A busy machine can't read as many lines in a second as are allowed otherwise.
+  ] as const)('%s', async (name, command, message) => {
+    // Lower the line limit, because a busy machine can't read fast enough to reach the default.
     const { failure, history } = await shortRun(command, {
-      initMsMax: what === 'it never answers init' ? 500 : 20_000,
+      initMsMax: name === 'it never answers init' ? 500 : 20_000,
       linesPerSecondMax: 1000,
     });
     expect(failure?.message).toMatch(message);
     expect(history.verdict).toBe('linearizable');
   });
 
-  test('it answers nothing', async () => {
+  test('it never replies', async () => {
     const { stuck } = await shortRun(script(''), { timeoutMs: 50, progressMsMax: 500, operationsMax: 10 });
     expect(stuck).toContain('n1, n2, n3 did not respond within 0.5 seconds after all faults had ended.');
   });
 
-  test('it answers nothing but errors', async () => {
+  test('it replies only with errors', async () => {
     const { stuck } = await shortRun(script(`say({ type: 'error', code: 11 })`), {
       progressMsMax: 500,
       operationsMax: 10,
@@ -163,8 +163,8 @@ describe('what a node does wrong is said, and ends the run', () => {
   });
 });
 
-describe('nothing is left behind', () => {
-  /** Notes its own process and one that it has started. */
+describe('process cleanup', () => {
+  /** A node that spawns a child and writes both pids to a file. */
   const parent = script(
     `say({ type: 'error', code: 11 })`,
     `const { spawn } = await import('node:child_process');
@@ -186,22 +186,25 @@ describe('nothing is left behind', () => {
     } catch {
       return false;
     }
-    // Killed, and waiting for whoever takes note of it.
+    // A zombie has been killed and is only waiting to be reaped.
     return !/^State:\s+Z/m.test(readFileSync(`/proc/${pid}/status`, 'utf8'));
   }
 
-  test.skipIf(!existsSync('/proc/self/status'))('at the end, nor when somebody interrupts', async () => {
-    for (const interrupt of [false, true]) {
-      const folder = scratchFolder('cluster ');
-      const signal = interrupt ? AbortSignal.timeout(1000) : new AbortController().signal;
-      const result = await shortRun(
-        parent,
-        { folder, operationsMax: interrupt ? 100_000 : 20, progressMsMax: 300, initMsMax: 20_000 },
-        signal,
-      );
-      expect(result.isInterrupted).toBe(interrupt);
-      await expect.poll(() => pidsIn(folder).filter(isAlive), { timeout: 20_000 }).toEqual([]);
-      if (!interrupt) expect(pidsIn(folder)).toHaveLength(6);
-    }
-  });
+  test.skipIf(!existsSync('/proc/self/status'))(
+    'leaves no process running after a normal or interrupted run',
+    async () => {
+      for (const interrupt of [false, true]) {
+        const folder = scratchFolder('cluster ');
+        const signal = interrupt ? AbortSignal.timeout(1000) : new AbortController().signal;
+        const result = await shortRun(
+          parent,
+          { folder, operationsMax: interrupt ? 100_000 : 20, progressMsMax: 300, initMsMax: 20_000 },
+          signal,
+        );
+        expect(result.isInterrupted).toBe(interrupt);
+        await expect.poll(() => pidsIn(folder).filter(isAlive), { timeout: 20_000 }).toEqual([]);
+        if (!interrupt) expect(pidsIn(folder)).toHaveLength(6);
+      }
+    },
+  );
 });

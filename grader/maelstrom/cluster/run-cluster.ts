@@ -20,29 +20,29 @@ export interface ClusterSettings {
   readonly command: (id: string, folder: string) => NodeCommand;
   readonly nodes: readonly string[];
   readonly clients: number;
-  /** Keys in use at a time. */
+  /** The number of keys in use at a time. */
   readonly keys: number;
-  /** Operations a second that all clients together aim at. */
+  /** The target number of operations per second, across all clients. */
   readonly rate: number;
   readonly seed: number;
-  /** How long faults and clients go on. */
+  /** The duration of the fault phase. */
   readonly forMs: number;
-  /** Ends earlier, when so many operations were begun. */
+  /** Ends the fault phase early once this many operations have started. */
   readonly operationsMax: number;
-  /** What goes wrong, and when, from the first request on. */
+  /** The faults to inject, timed from the first request. */
   readonly plan: readonly TimedFault[];
   /** An empty folder, for the nodes' state, their logs and the history. */
   readonly folder: string;
-  /** A client's patience, as Maelstrom's. */
+  /** The client request timeout, as in Maelstrom. */
   readonly timeoutMs: number;
   readonly initMsMax: number;
-  /** Beyond so many, a node does nothing but write. */
+  /** A node that writes more lines per second than this fails the run. */
   readonly linesPerSecondMax: number;
-  /** When all is well again, every node must have answered something by then, and one operation must have succeeded. */
+  /** Within this time after healing, every node must reply and at least one operation must succeed. */
   readonly progressMsMax: number;
 }
 
-export const defaultPatience = {
+export const defaultClusterLimits = {
   timeoutMs: 1000,
   initMsMax: 10_000,
   linesPerSecondMax: 20_000,
@@ -55,17 +55,17 @@ export interface ClusterResult {
   readonly lastedMs: number;
   readonly faults: number;
   readonly messages: { readonly delivered: number; readonly lost: number };
-  /** What a node did wrong besides what it answered. */
+  /** Set if a node exited, failed to start or violated the wire protocol. */
   readonly failure?: NodeFailure;
-  /** What was still to come when the patience after healing was over. */
+  /** Describes the missing progress if the cluster didn't recover in time after healing. */
   readonly stuck?: string;
   readonly history: Verdict;
-  /** Why it is not linearizable. */
+  /** Set if the history is not linearizable. */
   readonly explanation?: Explanation;
   readonly isInterrupted: boolean;
 }
 
-/** How the run stands, for whoever watches. */
+/** A run's progress, for display. `afflictions` describes the active faults. */
 export interface ClusterStatus {
   readonly atMs: number;
   readonly counts: Counts;
@@ -73,7 +73,7 @@ export interface ClusterStatus {
   readonly phase: 'starting' | 'running' | 'healing' | 'ending' | 'checking';
 }
 
-export interface ClusterWatch {
+export interface ClusterObserver {
   readonly onStatus: (status: ClusterStatus) => void;
   readonly signal: AbortSignal;
 }
@@ -82,13 +82,13 @@ const STATUS_MS = 200;
 const HEALING_GAP_MS_MAX = 200;
 
 /**
- * Runs real processes, real clients and real faults, and judges what the clients saw. Leaves no process behind. Faults, losses and requests
- * follow from the seed, and when things happen on a real machine does not: so a run can't be replayed, only repeated.
+ * Runs nodes as real processes under client load and faults, checks the history for linearizability, and kills all the
+ * processes. The seed determines faults, losses and requests but not real timing, so a run can't be reproduced exactly.
  */
-export async function runCluster(settings: ClusterSettings, watch: ClusterWatch): Promise<ClusterResult> {
-  const run = new ClusterRun(settings, watch);
+export async function runCluster(settings: ClusterSettings, observer: ClusterObserver): Promise<ClusterResult> {
+  const run = new ClusterRun(settings, observer);
   try {
-    return await run.play();
+    return await run.run();
   } finally {
     await run.end();
   }
@@ -96,8 +96,8 @@ export async function runCluster(settings: ClusterSettings, watch: ClusterWatch)
 
 class ClusterRun {
   readonly #settings: ClusterSettings;
-  readonly #watch: ClusterWatch;
-  readonly #began = performance.now();
+  readonly #observer: ClusterObserver;
+  readonly #startedAt = performance.now();
   readonly #guardian = startGuardian();
   readonly #group: ServerGroup;
   readonly #history: History;
@@ -105,23 +105,23 @@ class ClusterRun {
   readonly #clients: Client[] = [];
   readonly #byName = new Map<string, Client>();
   readonly #stop = new AbortController();
-  readonly #status: NodeJS.Timeout;
+  readonly #statusTimer: NodeJS.Timeout;
   readonly #onExit = (): void => void this.#group.end();
   #nemesis: Nemesis | undefined;
   #phase: ClusterStatus['phase'] = 'starting';
-  #names = 0;
+  #nameCount = 0;
   #failure: NodeFailure | undefined;
   #stuck: string | undefined;
   #leader: string;
-  /** Since all was well again: who has answered, and whether anything succeeded. */
+  /** The nodes that have replied since healing, and whether any operation has succeeded. */
   #progress = { answered: new Set<string>(), hasSucceeded: false };
 
-  constructor(settings: ClusterSettings, watch: ClusterWatch) {
+  constructor(settings: ClusterSettings, observer: ClusterObserver) {
     this.#settings = settings;
-    this.#watch = watch;
+    this.#observer = observer;
     const { nodes: ids, seed, command, folder, initMsMax, linesPerSecondMax, keys } = settings;
     this.#leader = ids[0] ?? '';
-    this.#history = new History(join(folder, 'history.jsonl'), () => this.#ms());
+    this.#history = new History(join(folder, 'history.jsonl'), () => this.#elapsedMs());
     this.#workload = new Workload(seed, keys);
     this.#group = new ServerGroup({
       ids,
@@ -131,7 +131,7 @@ class ClusterRun {
       guardian: this.#guardian,
       initMsMax,
       linesPerSecondMax,
-      onClientMessage: ({ dest, body }) => this.#byName.get(dest)?.hear(body),
+      onClientMessage: ({ dest, body }) => this.#byName.get(dest)?.receive(body),
       onFailure: (failure) => {
         this.#failure ??= failure;
         this.#stop.abort();
@@ -139,12 +139,12 @@ class ClusterRun {
     });
     process.once('exit', this.#onExit);
     this.#stop.signal.addEventListener('abort', () => void this.#group.end());
-    watch.signal.addEventListener('abort', () => this.#stop.abort());
-    this.#status = setInterval(() => this.#tell(), STATUS_MS);
+    observer.signal.addEventListener('abort', () => this.#stop.abort());
+    this.#statusTimer = setInterval(() => this.#reportStatus(), STATUS_MS);
   }
 
-  async play(): Promise<ClusterResult> {
-    const { signal } = this.#watch;
+  async run(): Promise<ClusterResult> {
+    const { signal } = this.#observer;
     const group = this.#group;
     await Promise.all(group.ids.map((id) => group.start(id)));
     const loops = this.#hasStopped() ? [] : this.#startClients();
@@ -152,7 +152,7 @@ class ClusterRun {
     if (!this.#hasStopped()) {
       this.#phase = 'running';
       this.#nemesis = this.#startNemesis();
-      await this.#until(() => this.#history.invocations >= this.#settings.operationsMax, forMs);
+      await this.#waitUntil(() => this.#history.invocations >= this.#settings.operationsMax, forMs);
       await this.#healAndWait();
     }
     this.#phase = 'ending';
@@ -161,10 +161,10 @@ class ClusterRun {
       else client.end();
     }
     await Promise.all(loops);
-    const lastedMs = this.#ms();
+    const lastedMs = this.#elapsedMs();
     await group.end();
     this.#phase = 'checking';
-    this.#tell();
+    this.#reportStatus();
     const { commonReason } = this.#history;
     const operations = this.#history.operations();
     const history = checkLinearizable(operations, registerSpecification);
@@ -173,7 +173,7 @@ class ClusterRun {
       counts: this.#history.counts,
       ...(commonReason && { commonReason }),
       lastedMs,
-      faults: this.#nemesis?.struck ?? 0,
+      faults: this.#nemesis?.faultCount ?? 0,
       messages: { delivered: group.delivered, lost: group.lost },
       ...(this.#failure && { failure: this.#failure }),
       ...(this.#stuck !== undefined && { stuck: this.#stuck }),
@@ -183,9 +183,9 @@ class ClusterRun {
     };
   }
 
-  /** Nothing of it goes on. */
+  /** Stops all timers, clients and processes. */
   async end(): Promise<void> {
-    clearInterval(this.#status);
+    clearInterval(this.#statusTimer);
     this.#nemesis?.stop();
     for (const client of this.#clients) client.abandon();
     await this.#group.end();
@@ -198,8 +198,8 @@ class ClusterRun {
     return this.#stop.signal.aborted;
   }
 
-  #ms(): number {
-    return Math.round(performance.now() - this.#began);
+  #elapsedMs(): number {
+    return Math.round(performance.now() - this.#startedAt);
   }
 
   #startClients(): Promise<void>[] {
@@ -208,21 +208,21 @@ class ClusterRun {
     for (let i = 0; i < clients; i++) {
       const random = randomFor(seed, `client ${i}`);
       const { ids } = this.#group;
-      // Whoever stays asks every node, also one that was left behind, and is not held up there by a write that
-      // never ends; whoever roams looks for a node that serves.
+      // Pinned clients cover every node, including stale ones. Given enough clients, they only read, so that a hanging
+      // write can't block them. Roaming clients look for a node that serves their writes.
       const roams = Math.floor(i / ids.length) % 2 === 1;
       const kind = clients < 2 * ids.length ? 'any' : roams ? 'write' : 'read';
       const client = new Client(ids[i % ids.length] ?? '', {
         history: this.#history,
-        newName: (one) => this.#nameOf(one),
+        newName: (one) => this.#assignName(one),
         send: (envelope) => this.#group.fromClient(envelope),
         nextOperation: () => this.#workload.next(kind),
         timeoutMs,
         ...(roams && { otherNode: () => random.pick(ids) }),
-        // However seldom somebody asks: in the end all are asked soon.
+        // Cap the interval while healing, so that every node gets a request soon even at a low rate.
         nextGapMs: () =>
           Math.min(random.between(0, Math.round(2 * gapMs)), this.#phase === 'healing' ? HEALING_GAP_MS_MAX : Infinity),
-        onAnswer: (node, isOk) => this.#noteAnswer(node, isOk),
+        onAnswer: (node, isOk) => this.#recordReply(node, isOk),
         onBadAnswer: (node, problem, reply) => {
           this.#failure ??= {
             node,
@@ -236,8 +236,8 @@ class ClusterRun {
     return this.#clients.map((client) => client.run());
   }
 
-  #nameOf(client: Client): string {
-    const name = `c${++this.#names}`;
+  #assignName(client: Client): string {
+    const name = `c${++this.#nameCount}`;
     this.#byName.set(name, client);
     return name;
   }
@@ -251,7 +251,7 @@ class ClusterRun {
     });
   }
 
-  #noteAnswer(node: string, isOk: boolean): void {
+  #recordReply(node: string, isOk: boolean): void {
     this.#progress.answered.add(node);
     if (!isOk) return;
     this.#progress.hasSucceeded = true;
@@ -267,7 +267,7 @@ class ClusterRun {
     for (const client of this.#clients) client.wake();
     const { progressMsMax } = this.#settings;
     const silent = (): readonly string[] => this.#group.ids.filter((id) => !this.#progress.answered.has(id));
-    await this.#until(() => this.#progress.hasSucceeded && silent().length === 0, progressMsMax);
+    await this.#waitUntil(() => this.#progress.hasSucceeded && silent().length === 0, progressMsMax);
     if (this.#hasStopped()) return;
     const within = `within ${progressMsMax / 1000} seconds after all faults had ended`;
     const advice = 'If the machine is busy, try fewer --nodes.';
@@ -276,15 +276,20 @@ class ClusterRun {
       this.#stuck = `No operation succeeded ${within}; every node answered with errors. ${advice}`;
   }
 
-  /** Waits until something is so, or that time is over, or the run is stopped. */
-  async #until(isSo: () => boolean, withinMs: number): Promise<void> {
+  /** Waits until the condition holds, the time runs out or the run is stopped. */
+  async #waitUntil(condition: () => boolean, withinMs: number): Promise<void> {
     const end = performance.now() + withinMs;
-    while (!isSo() && !this.#hasStopped() && performance.now() < end)
+    while (!condition() && !this.#hasStopped() && performance.now() < end)
       await new Promise((resolve) => setTimeout(resolve, 10));
   }
 
-  #tell(): void {
-    const afflictions = this.#phase === 'running' ? (this.#nemesis?.afflictions ?? []) : [];
-    this.#watch.onStatus({ atMs: this.#ms(), counts: this.#history.counts, afflictions, phase: this.#phase });
+  #reportStatus(): void {
+    const activeFaults = this.#phase === 'running' ? (this.#nemesis?.activeFaults ?? []) : [];
+    this.#observer.onStatus({
+      atMs: this.#elapsedMs(),
+      counts: this.#history.counts,
+      afflictions: activeFaults,
+      phase: this.#phase,
+    });
   }
 }

@@ -7,18 +7,18 @@ import { parseLine, type Body, type Envelope } from '../wire.ts';
 import type { Guardian } from './guardian.ts';
 import { NodeProcess, type NodeCommand } from './node-process.ts';
 
-/** Messages on links at once; what is beyond is lost. */
-const UNDER_WAY_MAX = 100_000;
-const SHOWN_CHARACTERS = 160;
+/** Messages beyond this limit are dropped. */
+const MAX_IN_FLIGHT = 100_000;
+const EXCERPT_LENGTH = 160;
 
-/** Links as they are when nothing is cut. Nothing is doubled: Maelstrom's network doesn't either. */
+/** The behaviour of links that are not cut. Like Maelstrom's network, they never duplicate messages. */
 const linkOptions = { delayMsMin: 0, delayMsMax: 10, loss: 0.01, duplication: 0, late: 0.03, lateMsMax: 200 } as const;
 
-/** What a node did that ends the run. */
+/** A node error that ends the run. */
 export interface NodeFailure {
   readonly node: string;
   readonly message: string;
-  /** There is no such program. */
+  /** Set if the program could not be started. */
   readonly isMissing?: true;
 }
 
@@ -30,7 +30,7 @@ export interface GroupOptions {
   readonly guardian: Guardian;
   readonly initMsMax: number;
   readonly linesPerSecondMax: number;
-  /** A message for a client. */
+  /** Called for each message addressed to a client. */
   readonly onClientMessage: (envelope: Envelope) => void;
   readonly onFailure: (failure: NodeFailure) => void;
 }
@@ -41,18 +41,21 @@ interface Server {
   process: NodeProcess | undefined;
   starting: Promise<void> | undefined;
   isPaused: boolean;
-  /** Resolves the wait for its init_ok. */
+  /** Set while waiting for the node's reply to `init`. */
   onInit: ((reply: Body) => void) | undefined;
 }
 
-/** The nodes' processes, and the links between them. Clients reach every node that is up, at once. */
+/**
+ * Manages the node processes and routes messages between them over a lossy network. Client messages reach any running
+ * node without delay or loss.
+ */
 export class ServerGroup {
   readonly #options: GroupOptions;
   readonly #servers: ReadonlyMap<string, Server>;
   readonly #network: Network<{ readonly from: string; readonly to: string; readonly label: string }>;
   readonly #timers = new Set<NodeJS.Timeout>();
-  #isOver = false;
-  /** Messages between nodes that were delivered, and those that were not. */
+  #isStopped = false;
+  /** Counts of messages between nodes. */
   delivered = 0;
   lost = 0;
 
@@ -86,7 +89,7 @@ export class ServerGroup {
     return [...this.#servers.values()].filter(({ isPaused }) => isPaused).map(({ id }) => id);
   }
 
-  /** Starts a node and tells it who it is. Resolves when it has answered, or was killed. */
+  /** Starts a node and sends it `init`. Resolves when it replies, times out or is killed. */
   start(id: string): Promise<void> {
     const server = this.#server(id);
     if (server.process?.isUp) return Promise.resolve();
@@ -97,9 +100,9 @@ export class ServerGroup {
   }
 
   async #start(server: Server): Promise<void> {
-    // No two lives at once on one disk.
-    await server.process?.gone;
-    if (this.#isOver) return;
+    // Two incarnations must never use the same disk at once.
+    await server.process?.exited;
+    if (this.#isStopped) return;
     const { id } = server;
     mkdirSync(server.folder, { recursive: true });
     const { command, folder, guardian, linesPerSecondMax } = this.#options;
@@ -109,10 +112,11 @@ export class ServerGroup {
       logFile: join(folder, `${id}.log`),
       guardian,
       linesPerSecondMax,
-      onLine: (line) => this.#hear(server, line),
-      onFlood: (how) => this.#fail(server, `wrote ${how}, and was terminated.`),
-      onNoStart: (why) => this.#fail(server, `could not be started: ${why}. Check the program's name.`, true),
-      onEnd: (how, words) => this.#fail(server, `${how}.${words === '' ? '' : ` Last output: ${shown(words)}`}`),
+      onLine: (line) => this.#handleLine(server, line),
+      onFlood: (reason) => this.#fail(server, `wrote ${reason}, and was terminated.`),
+      onNoStart: (reason) => this.#fail(server, `could not be started: ${reason}. Check the program's name.`, true),
+      onEnd: (reason, lastErrorLine) =>
+        this.#fail(server, `${reason}.${lastErrorLine === '' ? '' : ` Last output: ${excerpt(lastErrorLine)}`}`),
     });
     server.process = process;
     server.isPaused = false;
@@ -143,7 +147,7 @@ export class ServerGroup {
     this.#network.cutOnly(links);
   }
 
-  /** A client's message. False where the node is down, so that it certainly never arrives. */
+  /** Sends a client's message. Returns false, without sending it, if the node is down or still initializing. */
   fromClient(envelope: Envelope): boolean {
     const server = this.#server(envelope.dest);
     if (!server.process?.isUp || server.onInit) return false;
@@ -153,7 +157,7 @@ export class ServerGroup {
 
   /** Kills every node. */
   async end(): Promise<void> {
-    this.#isOver = true;
+    this.#isStopped = true;
     for (const timer of this.#timers) clearTimeout(timer);
     await Promise.all(this.ids.map((id) => this.kill(id)));
   }
@@ -167,9 +171,9 @@ export class ServerGroup {
   async #init(server: Server, process: NodeProcess): Promise<void> {
     const { ids, initMsMax } = this.#options;
     const reply = await new Promise<Body | null>((resolve) => {
-      const patience = this.#after(initMsMax, () => resolve(null));
+      const timeout = this.#after(initMsMax, () => resolve(null));
       server.onInit = (body) => {
-        this.#forget(patience);
+        this.#cancelTimer(timeout);
         resolve(body);
       };
       process.send({
@@ -179,51 +183,51 @@ export class ServerGroup {
       });
     });
     if (server.process === process) server.onInit = undefined;
-    if (!process.isUp || this.#isOver) return;
+    if (!process.isUp || this.#isStopped) return;
     if (reply === null)
       this.#fail(
         server,
         `did not answer init within ${initMsMax / 1000} seconds. Its first message must be {"type":"init_ok","in_reply_to":1}.`,
       );
     else if (reply.type !== 'init_ok')
-      this.#fail(server, `answered init with ${shown(JSON.stringify(reply))}; it must answer with init_ok.`);
+      this.#fail(server, `answered init with ${excerpt(JSON.stringify(reply))}; it must answer with init_ok.`);
   }
 
-  #hear(server: Server, line: string): void {
-    if (this.#isOver) return;
+  #handleLine(server: Server, line: string): void {
+    if (this.#isStopped) return;
     const parsed = parseLine(line);
     if ('problem' in parsed) {
       return this.#fail(
         server,
-        `wrote a line that isn't a message, because ${parsed.problem}: ${shown(line)}. Standard output is only for messages; logs go to standard error.`,
+        `wrote a line that isn't a message, because ${parsed.problem}: ${excerpt(line)}. Standard output is only for messages; logs go to standard error.`,
       );
     }
     const { envelope } = parsed;
     const { src, dest } = envelope;
-    // Maelstrom lets a server pass a client's request on as it came.
-    const isPassedOn = isClientHere(src) && this.#servers.has(dest);
-    if (src !== server.id && !isPassedOn)
-      return this.#fail(server, `sent a message with the wrong \`src\`, ${shown(src)}: ${shown(line)}`);
+    // Maelstrom lets a server forward a client's request with the original `src`.
+    const isForwarded = isClientId(src) && this.#servers.has(dest);
+    if (src !== server.id && !isForwarded)
+      return this.#fail(server, `sent a message with the wrong \`src\`, ${excerpt(src)}: ${excerpt(line)}`);
     if (dest === 'c0') return server.onInit?.(envelope.body);
     if (this.#servers.has(dest)) return this.#post(server.id, envelope);
-    if (isClientHere(dest)) return this.#options.onClientMessage(envelope);
+    if (isClientId(dest)) return this.#options.onClientMessage(envelope);
     this.#fail(
       server,
-      `sent a message to ${shown(dest)}, but the only valid recipients are ${this.ids.join(', ')} and the clients.`,
+      `sent a message to ${excerpt(dest)}, but the only valid recipients are ${this.ids.join(', ')} and the clients.`,
     );
   }
 
   #post(from: string, envelope: Envelope): void {
     const { dest: to, body } = envelope;
-    const fate = this.#network.fateOf({ from, to, label: body.type });
-    if (fate.kind !== 'delays' || fate.delaysMs.length === 0 || this.#timers.size > UNDER_WAY_MAX) {
+    const decision = this.#network.fateOf({ from, to, label: body.type });
+    if (decision.kind !== 'delays' || decision.delaysMs.length === 0 || this.#timers.size > MAX_IN_FLIGHT) {
       this.lost++;
       return;
     }
-    for (const delayMs of fate.delaysMs) this.#after(delayMs, () => this.#deliver(from, envelope));
+    for (const delayMs of decision.delaysMs) this.#after(delayMs, () => this.#deliver(from, envelope));
   }
 
-  /** Cut links lose what arrives on them, whenever it was sent. */
+  /** Drops the message if its link is cut at arrival time, even if it was sent before the cut. */
   #deliver(from: string, envelope: Envelope): void {
     const { process } = this.#server(envelope.dest);
     if (!process?.isUp || this.#network.isCut(from, envelope.dest)) {
@@ -234,9 +238,9 @@ export class ServerGroup {
     process.send(envelope);
   }
 
-  #fail({ id }: Server, what: string, isMissing = false): void {
-    if (this.#isOver) return;
-    this.#options.onFailure({ node: id, message: `${id} ${what}`, ...(isMissing && { isMissing }) });
+  #fail({ id }: Server, problem: string, isMissing = false): void {
+    if (this.#isStopped) return;
+    this.#options.onFailure({ node: id, message: `${id} ${problem}`, ...(isMissing && { isMissing }) });
   }
 
   #after(ms: number, run: () => void): NodeJS.Timeout {
@@ -248,16 +252,16 @@ export class ServerGroup {
     return timer;
   }
 
-  #forget(timer: NodeJS.Timeout): void {
+  #cancelTimer(timer: NodeJS.Timeout): void {
     clearTimeout(timer);
     this.#timers.delete(timer);
   }
 }
 
-function isClientHere(id: string): boolean {
+function isClientId(id: string): boolean {
   return /^c\d+$/.test(id);
 }
 
-function shown(text: string): string {
-  return escapeText(text.length > SHOWN_CHARACTERS ? `${text.slice(0, SHOWN_CHARACTERS)}…` : text);
+function excerpt(text: string): string {
+  return escapeText(text.length > EXCERPT_LENGTH ? `${text.slice(0, EXCERPT_LENGTH)}…` : text);
 }

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { Workload } from './workload.ts';
 
-test('few keys at a time, each for a while, and every kind of operation', () => {
+test('rotates through a few keys at a time and generates every kind of operation', () => {
   const kinds = ['read', 'write', 'any'] as const;
   const workload = new Workload(3, 2);
   const operations = Array.from({ length: 600 }, (_, i) => workload.next(kinds[i % 3] ?? 'any'));

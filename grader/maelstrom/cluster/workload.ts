@@ -1,33 +1,33 @@
 import { randomFor, type Random } from '../../harness/kernel/random.ts';
 import type { KvOperation } from '../../harness/node/kv.ts';
 
-/** Clients go on to a new key then: what must be searched grows with a key's history, and far faster than it. */
-const OPERATIONS_OF_A_KEY = 120;
-const VALUES = 5;
+/** A key is retired after this many operations, because checking time grows much faster than its history. */
+const OPERATIONS_PER_KEY = 120;
+const VALUE_COUNT = 5;
 
-/** As Maelstrom's workers of lin-kv: one half reads, the other writes, and does twice as many cas. */
+/** A client's role, as in Maelstrom's lin-kv. A `write` client issues twice as many cas operations as writes. */
 export type OperationKind = 'read' | 'write' | 'any';
 
-/** What clients ask for: few values on few keys, so that they meet. */
+/** Generates operations over few keys and values, so that they conflict often. */
 export class Workload {
   readonly #random: Random;
-  /** The keys in use, and how often each was; a spent one is followed by the next that nobody has used. */
+  /** The active keys and their use counts. A retired key is replaced by an unused one. */
   readonly #keys: { name: number; uses: number }[];
-  #next: number;
+  #nextKey: number;
 
   constructor(seed: number, keys: number) {
     this.#random = randomFor(seed, 'workload');
     this.#keys = Array.from({ length: keys }, (_, name) => ({ name, uses: 0 }));
-    this.#next = keys;
+    this.#nextKey = keys;
   }
 
-  /** An operation with its key as the canonical text of what goes over the wire. */
+  /** Returns the next operation. Its `key` is the JSON text of the key sent over the wire. */
   next(kind: OperationKind): KvOperation {
     const random = this.#random;
     const slot = random.pick(this.#keys);
-    if (slot.uses++ === OPERATIONS_OF_A_KEY) Object.assign(slot, { name: this.#next++, uses: 1 });
+    if (slot.uses++ === OPERATIONS_PER_KEY) Object.assign(slot, { name: this.#nextKey++, uses: 1 });
     const key = String(slot.name);
-    const value = (): number => random.between(0, VALUES - 1);
+    const value = (): number => random.between(0, VALUE_COUNT - 1);
     if (kind === 'read' || (kind === 'any' && random.chance(0.5))) return { type: 'read', key };
     return random.between(0, 2) === 0
       ? { type: 'write', key, value: value() }

@@ -4,7 +4,7 @@ import { fileURLToPath } from 'node:url';
 import { scratchFolder } from '../../testing/scratch.ts';
 import type { NodeCommand } from '../cluster/node-process.ts';
 
-/** Entry of a process that serves one of the test programs, by its name, with its disk in the folder it runs in. */
+/** An entry point that serves the test program named by its argument, with its disk in the working directory. */
 const ENTRY = `
 import { openLive } from '../../harness/cluster/live-node.ts';
 import { linKv } from '../lin-kv.ts';
@@ -17,8 +17,8 @@ const open = (birth) => openLive(programs[process.argv[2]], birth, []);
 process.exit(await serve({ open, binding: linKv, stdio, settings: { dir: process.cwd(), isKept: true, seed: 1 } }));
 `;
 
-/** Compiles the test programs; answers with how to run one of them as a node. */
-export function compiledNodes(): (program: string) => NodeCommand {
+/** Compiles the test programs. Returns a function that gives the command for running one as a node. */
+export function compileTestNodes(): (program: string) => NodeCommand {
   const outfile = join(scratchFolder('node '), 'node.mjs');
   buildSync({
     stdin: { contents: ENTRY, resolveDir: fileURLToPath(new URL('.', import.meta.url)), loader: 'ts' },

@@ -1,6 +1,6 @@
 import { RpcTimeout, type Context, type Message, type NodeProgram } from '../../harness/node/node.ts';
 
-/** Small node programs that serve lin-kv, right and wrong, to test what runs them. */
+/** Small lin-kv node programs, both correct and buggy, for testing the runners. */
 
 interface Request extends Message {
   readonly key: string;
@@ -14,18 +14,18 @@ interface Store {
 }
 
 function perform({ values }: Store, { type, key, value, from, to }: Request): unknown {
-  const held = values.get(key);
+  const current = values.get(key);
   switch (type) {
     case 'read':
       return values.has(key)
-        ? { type: 'read_ok', value: held, extra: 'not for the wire' }
+        ? { type: 'read_ok', value: current, extra: 'not for the wire' }
         : { type: 'error', code: 20, text: 'no such key' };
     case 'write':
       values.set(key, value);
       return { type: 'write_ok' };
     default:
       if (!values.has(key)) return { type: 'error', code: 20 };
-      if (JSON.stringify(held) !== JSON.stringify(from)) return { type: 'error', code: 22, leaderId: null };
+      if (JSON.stringify(current) !== JSON.stringify(from)) return { type: 'error', code: 22, leaderId: null };
       values.set(key, to);
       return { type: 'cas_ok' };
   }
@@ -33,8 +33,8 @@ function perform({ values }: Store, { type, key, value, from, to }: Request): un
 
 const fresh = (): Store => ({ values: new Map() });
 
-/** The first server has the store, and the others ask it. */
-function forwardingTo(keep: (ctx: Context) => void): NodeProgram<Store> {
+/** Builds a program in which the first server holds the store and the others forward requests to it. */
+function createForwardingStore(persist: (ctx: Context) => void): NodeProgram<Store> {
   return {
     fresh,
     durable: ['values'],
@@ -48,19 +48,19 @@ function forwardingTo(keep: (ctx: Context) => void): NodeProgram<Store> {
         });
       }
       const reply = perform(state, event.message as Request);
-      keep(ctx);
+      persist(ctx);
       return reply;
     },
   };
 }
 
-/** What it answers is on its disk. */
-export const forwarding = forwardingTo((ctx) => void ctx.persist());
+/** Correct: persists before replying. */
+export const forwarding = createForwardingStore((ctx) => void ctx.persist());
 
-/** It answers, and writes nothing: a restart loses everything. */
-export const forgetful = forwardingTo(() => undefined);
+/** Buggy: never persists, so a restart loses all data. */
+export const forgetful = createForwardingStore(() => undefined);
 
-/** Every server has a store of its own and tells the others of writes: nothing orders them. */
+/** Buggy: each server has its own store and broadcasts writes without ordering them. */
 export const gossiping: NodeProgram<Store> = {
   fresh,
   durable: ['values'],

@@ -1,8 +1,8 @@
 import { scratchFolder } from '../../testing/scratch.ts';
 import type { NodeCommand } from '../cluster/node-process.ts';
-import { defaultPatience, runCluster, type ClusterResult, type ClusterSettings } from '../cluster/run-cluster.ts';
+import { defaultClusterLimits, runCluster, type ClusterResult, type ClusterSettings } from '../cluster/run-cluster.ts';
 
-/** A run that ends by its number of operations: no machine is too slow for it. */
+/** Runs a cluster for a fixed number of operations rather than a fixed time, so tests also pass on slow machines. */
 export function shortRun(
   command: NodeCommand,
   settings: Partial<ClusterSettings> = {},
@@ -10,7 +10,7 @@ export function shortRun(
 ): Promise<ClusterResult> {
   return runCluster(
     {
-      ...defaultPatience,
+      ...defaultClusterLimits,
       command: () => command,
       nodes: ['n1', 'n2', 'n3'],
       clients: 6,

@@ -1,12 +1,12 @@
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
-import { bindTo, type Ended } from '../../testing/harness/fake-binding.ts';
+import { bindTo, type HiddenTestResult } from '../../testing/harness/fake-binding.ts';
 import { allReferenceParts, multiPaxosParts } from '../../testing/harness/reference-parts.ts';
 import * as reference from '../../../solutions/task-15-raft-vs-multi-paxos/comparison.ts';
 import type { Lab } from './lab.ts';
 import type { ComparisonOptions } from './report.ts';
-import type { LoadedModule } from '../../harness/protocol/kit.ts';
-import type { OwnPart, SuiteBinding } from '../../harness/suite/binding.ts';
+import type { LoadedModule } from '../../harness/protocol/node-factory.ts';
+import type { LearnerPart, SuiteBinding } from '../../harness/suite/binding.ts';
 import type { Compared } from './compare.ts';
 import { comparisonRules } from './rules.ts';
 
@@ -28,7 +28,7 @@ type RunComparison = (options: ComparisonOptions, lab: Lab) => unknown;
 function run(
   makeRun: () => RunComparison = () => reference.runComparison,
   binding: Partial<SuiteBinding> = {},
-): Promise<Ended> & { readonly lines?: unknown } {
+): Promise<HiddenTestResult> & { readonly lines?: unknown } {
   const bound = bindTo(() => ({ ...reference, runComparison: makeRun() }), file, {
     task: 'task-15-raft-vs-multi-paxos',
     part: 'comparison',
@@ -62,21 +62,21 @@ const referencesByTask = {
   'task-15-raft-vs-multi-paxos': reference,
 };
 
-const own = (parts: Readonly<Record<string, object>>): Partial<SuiteBinding> => ({
+const withOwnParts = (parts: Readonly<Record<string, object>>): Partial<SuiteBinding> => ({
   own: Object.fromEntries(
-    Object.entries(parts).map(([task, module]): [string, OwnPart] => [
+    Object.entries(parts).map(([task, module]): [string, LearnerPart] => [
       task,
       { file, load: () => Promise.resolve(module as LoadedModule) },
     ]),
   ),
 });
 
-describe('a comparison that is asked for', () => {
-  test('passes where the report is right, and tells what its runs reached', async () => {
+describe('compare', () => {
+  test('passes a correct report and counts its runs', async () => {
     expect(await run()).toMatchObject({ verdict: 'pass', runs: 4 });
   });
 
-  test('is told with the recount beside it, where all is to be told', async () => {
+  test('emits the report in the transcript when a full transcript is requested', async () => {
     const bound = bindTo(() => reference as unknown as LoadedModule, file, {
       part: 'comparison',
       exports: [],
@@ -89,9 +89,9 @@ describe('a comparison that is asked for', () => {
       ),
     });
     await bound.runTest(() => bound.compare(compared));
-    const told = bound.lines.find((line) => line.kind === 'told');
-    // A replay makes one run of everything else; a comparison needs several.
-    expect(told).toMatchObject({
+    const transcriptLine = bound.lines.find((line) => line.kind === 'told');
+    // Replay asks for one seed, but a comparison still uses its own minimum number of seeds.
+    expect(transcriptLine).toMatchObject({
       run: {
         during: 'a small comparison',
         events: 4,
@@ -100,7 +100,7 @@ describe('a comparison that is asked for', () => {
     });
   });
 
-  test('fails over what is wrong, all of it in rows', async () => {
+  test('reports each problem as a failed row', async () => {
     const { verdict, failure } = await run(
       () => async (options, lab) => reference.runComparison({ ...options, seeds: options.seeds.slice(0, 1) }, lab),
     );
@@ -111,7 +111,7 @@ describe('a comparison that is asked for', () => {
     ]);
   });
 
-  test('fails over what the code does meanwhile', async () => {
+  test('fails code that throws, hangs, misuses the lab or returns no valid report', async () => {
     const cases: readonly [RunComparison, string, RegExp][] = [
       [() => Promise.reject(new TypeError('no')), 'learner-error', /The code threw TypeError: no/],
       [(_, lab) => lab.run({ n: 1 } as never), 'learner-error', /lab\.run: stack must be/],
@@ -128,19 +128,22 @@ describe('a comparison that is asked for', () => {
         /More than 160 runs/,
       ],
     ];
-    for (const [code, verdict, words] of cases) {
+    for (const [code, verdict, pattern] of cases) {
       const ended = await run(() => code);
-      expect([ended.verdict, ended.failure?.summary]).toEqual([verdict, expect.stringMatching(words)]);
+      expect([ended.verdict, ended.failure?.summary]).toEqual([verdict, expect.stringMatching(pattern)]);
     }
   });
 
-  test('has room for a few seeds more than were asked for, however many those are', async () => {
-    const more = (): RunComparison => (options, lab) =>
+  test('allows a few extra seeds even at the maximum seed count', async () => {
+    const withExtraSeeds = (): RunComparison => (options, lab) =>
       reference.runComparison({ ...options, seeds: [...options.seeds, 1, 2] }, lab);
-    expect(await run(more, { options: { seeds: 500, firstSeed: 5 } })).toMatchObject({ verdict: 'pass', runs: 84 });
+    expect(await run(withExtraSeeds, { options: { seeds: 500, firstSeed: 5 } })).toMatchObject({
+      verdict: 'pass',
+      runs: 84,
+    });
   });
 
-  test('finds what is remembered from one call to the next', async () => {
+  test('detects state retained between calls', async () => {
     const { failure } = await run(() => {
       instances++;
       const seed = instances;
@@ -153,22 +156,22 @@ describe('a comparison that is asked for', () => {
 
 let instances = 0;
 
-describe('on parts of the learner’s own', () => {
-  test('counts what they do', async () => {
+describe('compare with the learner’s own parts', () => {
+  test('passes with a correct part that sends extra messages', async () => {
     const eager = {
       ...live,
-      replicate: (...given: Parameters<NonNullable<typeof live>['replicate']>) => (
-        live?.replicate(...given),
-        live?.replicate(...given)
+      replicate: (...args: Parameters<NonNullable<typeof live>['replicate']>) => (
+        live?.replicate(...args),
+        live?.replicate(...args)
       ),
     };
-    expect(await run(undefined, own({ 'task-06-live-commitment': eager }))).toMatchObject({ verdict: 'pass' });
+    expect(await run(undefined, withOwnParts({ 'task-06-live-commitment': eager }))).toMatchObject({ verdict: 'pass' });
   });
 
-  test('names the part that keeps a stack from running', async () => {
+  test('names the part that prevents a stack from running', async () => {
     const { failure } = await run(
       undefined,
-      own({
+      withOwnParts({
         'task-14-multi-paxos': { ...multiPaxosParts.replica, propose: () => undefined },
         'task-02-log-matching': follower,
       }),
@@ -180,7 +183,10 @@ describe('on parts of the learner’s own', () => {
     const startElection = (): never => {
       throw new Error('never written');
     };
-    const fifth = await run(undefined, own({ 'task-05-election-restriction': { ...election, startElection } }));
+    const fifth = await run(
+      undefined,
+      withOwnParts({ 'task-05-election-restriction': { ...election, startElection } }),
+    );
     expect(fifth.failure).toMatchObject({
       summary: 'The code threw Error: never written',
       culprits: ['task-05-election-restriction'],

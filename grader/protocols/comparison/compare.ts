@@ -1,11 +1,11 @@
-import type { OpenNode } from '../../harness/cluster/held-node.ts';
+import type { OpenNode } from '../../harness/cluster/hosted-node.ts';
 import { canonicalText, isEqual } from '../../harness/kernel/plain.ts';
 import { randomFor } from '../../harness/kernel/random.ts';
-import { judgeReport, keyOf, stackNames, type Aspect, type MadeRuns, type Problem } from './lab/judge-report.ts';
-import { readTrace, type TraceReading } from './lab/reading.ts';
+import { judgeReport, specKey, stackNames, type Aspect, type CompletedRuns, type Problem } from './lab/judge-report.ts';
+import { parseLabTrace, type ParsedTrace } from './lab/parse-trace.ts';
 import { recount } from './lab/recount.ts';
 import { reportLines } from './lab/report-lines.ts';
-import { shapeFault } from './lab/report-shape.ts';
+import { findShapeError } from './lab/report-shape.ts';
 import { runStack } from './lab/run-stack.ts';
 import { readSpec } from './lab/spec.ts';
 import type { RunSpec, RunTrace } from './lab.ts';
@@ -13,41 +13,48 @@ import type { ComparisonOptions, Report } from './report.ts';
 import type { Message } from '../../harness/node/node.ts';
 import type { Rule } from '../../harness/trace/checker.ts';
 import { digestOf } from '../../harness/trace/trace.ts';
-import { LAB, stackKits } from './kit.ts';
+import { LAB, stackFactories } from './factory.ts';
 import { culpritsIn } from '../../harness/suite/culprits.ts';
-import { failOver } from '../../harness/suite/failed-run.ts';
-import type { Holder, Instance } from '../../harness/suite/holder.ts';
+import { failWithRun } from '../../harness/suite/failed-run.ts';
+import type { CodeHost, Instance } from '../../harness/suite/code-host.ts';
 import { callInstrument } from '../../harness/suite/instrument.ts';
 import { NO_PROGRESS, type Failure, type Reach } from '../../harness/suite/outcome.ts';
 import { TestFailure, type Session } from '../../harness/suite/session.ts';
 import { splitMessage } from '../../harness/suite/mismatch.ts';
 
-/** A comparison that the code under test is asked for, and what is looked at in its report. */
+/** A comparison to request from the code under test. `looksAt` lists the aspects of its report to check. */
 export interface Compared extends Pick<ComparisonOptions, 'workload'> {
   readonly name: string;
   readonly rule: Rule;
   readonly looksAt: readonly Aspect[];
-  /** How many servers: one of these is drawn. */
+  /** Cluster sizes; one is picked at random. */
   readonly n: readonly number[];
   readonly loss: number;
-  /** How many uncommitted entries: from the first to the second, drawn. */
+  /** Inclusive range from which the number of uncommitted entries is picked. */
   readonly uncommitted: readonly [number, number];
-  /** How many seeds, or more where the command line says so. */
+  /** Minimum number of seeds. The command line can raise it. */
   readonly seeds: number;
 }
 
-/** More seeds tell nothing new. */
+/** Seed limit; larger samples find no further bugs. */
 const SEEDS_MAX = 40;
-/** More runs than that nobody needs for one comparison: two stacks from each seed, and as many again for whoever wants more. */
+/** Run limit per comparison: two stacks per seed, doubled to allow extra runs. */
 const RUNS_MAX = 4 * SEEDS_MAX;
 
-/** Asks the code for a comparison, makes the runs that it wants, and counts again. */
+/**
+ * Creates the suite function `compare`. It calls the submission's `runComparison`, simulates the runs it requests, and
+ * checks its report against the grader's own measurements.
+ */
 export function defineCompare(session: Session) {
   return async function compare(compared: Compared): Promise<void> {
     const { name, rule, looksAt } = compared;
     const options = optionsOf(compared, session);
-    const holder = await session.holding([0, 1]);
-    const comparison = new Comparison(session, holder, options, { during: name, rule, schedule: [told(options)] });
+    const host = await session.holding([0, 1]);
+    const comparison = new Comparison(session, host, options, {
+      during: name,
+      rule,
+      schedule: [describeOptions(options)],
+    });
     const report = await comparison.report(0);
     const again = await comparison.report(1);
     if (!isEqual(report, again))
@@ -59,28 +66,28 @@ export function defineCompare(session: Session) {
         },
         'learner-error',
       );
-    const fault = shapeFault(report);
+    const fault = findShapeError(report);
     if (fault !== undefined)
       comparison.fail({
         summary: `The report doesn’t have the shape that the contract asks for: ${fault}.`,
         rows: [{ name: 'the report', ...splitMessage(fault) }],
       });
-    const { made } = comparison;
-    const lines = (): readonly string[] => [told(options), ...reportLines(report as Report, made)];
+    const { completedRuns: made } = comparison;
+    const lines = (): readonly string[] => [describeOptions(options), ...reportLines(report as Report, made)];
     session.tellAll(() => ({ during: name, events: made.size, hash: digestOf(canonicalText(report)), lines: lines() }));
     const problems = judgeReport(report as Report, options, made).filter(({ aspect }) => looksAt.includes(aspect));
-    if (problems.length > 0) comparison.failOver(problems);
+    if (problems.length > 0) comparison.failWithProblems(problems);
     session.seal(digestOf(canonicalText([report, tracesIn(made)])));
-    for (const reading of made.values()) session.count(reading.trace.events.length, reachOf(reading));
+    for (const parsed of made.values()) session.count(parsed.trace.events.length, coverageOf(parsed));
   };
 }
 
-/** In an order that doesn't depend on which was made first. */
-function tracesIn(made: MadeRuns): readonly RunTrace[] {
+/** Returns the traces sorted by spec, so the order of the requests doesn't affect the hash. */
+function tracesIn(made: CompletedRuns): readonly RunTrace[] {
   return [...made.keys()].sort().flatMap((key) => made.get(key)?.trace ?? []);
 }
 
-/** What is drawn comes from the first seed, and so do the others. */
+/** Derives the random choices and the list of seeds from the first seed. */
 function optionsOf({ workload, loss, n, uncommitted, seeds }: Compared, { binding }: Session): ComparisonOptions {
   const { firstSeed } = binding.options;
   const random = randomFor(firstSeed, canonicalText([n, workload, loss, uncommitted]));
@@ -93,90 +100,90 @@ function optionsOf({ workload, loss, n, uncommitted, seeds }: Compared, { bindin
   };
 }
 
-function told({ n, workload, faults, seeds }: ComparisonOptions): string {
+function describeOptions({ n, workload, faults, seeds }: ComparisonOptions): string {
   return `${n} servers, ${workload.entries} entries, one every ${workload.everyMs} ms, loss ${faults.loss}, ${faults.uncommitted} asked of a deaf leader, seeds ${seeds.join(', ')}`;
 }
 
-/** Traces by suite: they depend on the stacks alone, and all tests of a submission share them. */
-const allMade = new WeakMap<Session, Map<string, Promise<TraceReading>>>();
+/** Caches traces per session. They depend only on the stacks and the spec, so all tests of a submission share them. */
+const traceCache = new WeakMap<Session, Map<string, Promise<ParsedTrace>>>();
 
 class Comparison {
-  /** The runs that were asked for, by their specs' texts. */
-  readonly made = new Map<string, TraceReading>();
-  readonly #asked = new Set<string>();
+  /** Completed runs, keyed by `specKey`. */
+  readonly completedRuns = new Map<string, ParsedTrace>();
+  readonly #requestedKeys = new Set<string>();
   readonly #session: Session;
-  readonly #holder: Holder;
+  readonly #host: CodeHost;
   readonly #options: ComparisonOptions;
-  readonly #about: Partial<Failure> & { readonly during: string };
+  readonly #failureContext: Partial<Failure> & { readonly during: string };
 
   constructor(
     session: Session,
-    holder: Holder,
+    host: CodeHost,
     options: ComparisonOptions,
-    about: Partial<Failure> & { readonly during: string },
+    failureContext: Partial<Failure> & { readonly during: string },
   ) {
     this.#session = session;
-    this.#holder = holder;
+    this.#host = host;
     this.#options = options;
-    this.#about = about;
+    this.#failureContext = failureContext;
   }
 
-  /** What the code under test reports. */
+  /** Calls the submission's `runComparison` and returns its unvalidated report. */
   report(instance: Instance): Promise<unknown> {
-    return callInstrument(this.#session, this.#holder, instance, {
+    return callInstrument(this.#session, this.#host, instance, {
       call: 'runComparison',
       with: this.#options,
       of: LAB,
-      about: this.#about,
-      answer: (message) => this.#answer(message),
+      about: this.#failureContext,
+      answer: (message) => this.#handleRunRequest(message),
     });
   }
 
   fail(failure: Partial<Failure> & Pick<Failure, 'summary'>, verdict: 'fail' | 'learner-error' = 'fail'): never {
-    throw new TestFailure(verdict, { ...this.#about, ...failure });
+    throw new TestFailure(verdict, { ...this.#failureContext, ...failure });
   }
 
-  failOver(problems: readonly Problem[]): never {
+  failWithProblems(problems: readonly Problem[]): never {
     const [{ name, got, expected, because }] = problems as readonly [Problem, ...Problem[]];
     const rows = problems.map(({ aspect: _aspect, because: _because, ...row }) => row);
     this.fail({ summary: `${name}: ${because}`, got, expected, rows });
   }
 
-  async #answer(message: Message): Promise<unknown> {
-    // The code may be in the hands of somebody who asks by other ways than lab.run.
+  async #handleRunRequest(message: Message): Promise<unknown> {
+    // Validate again: untrusted code could send this request without going through `lab.run`.
     const spec = readSpec(message);
     if (typeof spec === 'string') this.fail({ summary: `lab.run: ${spec}` }, 'learner-error');
-    this.#asked.add(keyOf(spec));
-    if (this.#asked.size > RUNS_MAX)
+    this.#requestedKeys.add(specKey(spec));
+    if (this.#requestedKeys.size > RUNS_MAX)
       this.fail({ summary: `More than ${RUNS_MAX} runs were asked for, for ${this.#options.seeds.length} seeds.` });
-    const reading = await this.#reading(spec);
-    this.made.set(keyOf(spec), reading);
-    this.#session.alive(this.made.size, 2 * this.#options.seeds.length);
-    return reading.trace;
+    const parsed = await this.#getTrace(spec);
+    this.completedRuns.set(specKey(spec), parsed);
+    this.#session.alive(this.completedRuns.size, 2 * this.#options.seeds.length);
+    return parsed.trace;
   }
 
-  #reading(spec: RunSpec): Promise<TraceReading> {
-    const known = allMade.get(this.#session) ?? new Map<string, Promise<TraceReading>>();
-    allMade.set(this.#session, known);
-    const reading = known.get(keyOf(spec)) ?? this.#run(spec);
-    known.set(keyOf(spec), reading);
-    return reading;
+  #getTrace(spec: RunSpec): Promise<ParsedTrace> {
+    const cache = traceCache.get(this.#session) ?? new Map<string, Promise<ParsedTrace>>();
+    traceCache.set(this.#session, cache);
+    const parsed = cache.get(specKey(spec)) ?? this.#run(spec);
+    cache.set(specKey(spec), parsed);
+    return parsed;
   }
 
-  async #run(spec: RunSpec): Promise<TraceReading> {
+  async #run(spec: RunSpec): Promise<ParsedTrace> {
     const { run, trace, stuck } = await this.#runOnce(spec);
-    if (trace) return readTrace(trace);
-    // With the reference in the place of the part at fault, the stack runs.
-    const { tasks } = stackKits[spec.stack];
-    const swappable = this.#holder.swappable.filter(
+    if (trace) return parseLabTrace(trace);
+    // A part is at fault if the stack runs once that part is replaced by its reference.
+    const { tasks } = stackFactories[spec.stack];
+    const swappable = this.#host.swappable.filter(
       (task) => task === this.#session.binding.task || Object.values(tasks).includes(task),
     );
     const culprits = await culpritsIn(
       { swappable },
       async (task) => (await this.#runOnce(spec, task)).trace !== undefined,
     );
-    const during = `${stackNames[spec.stack]}, seed ${spec.seed}, for “${this.#about.during}”`;
-    if (stuck === undefined) return failOver(this.#session, run, null, { during, culprits });
+    const during = `${stackNames[spec.stack]}, seed ${spec.seed}, for “${this.#failureContext.during}”`;
+    if (stuck === undefined) return failWithRun(this.#session, run, null, { during, culprits });
     return this.fail({
       during,
       summary: `The ${stackNames[spec.stack]} ${NO_PROGRESS}, so there is nothing to measure: ${stuck}.`,
@@ -186,14 +193,14 @@ class Comparison {
   }
 
   #runOnce(spec: RunSpec, swapped?: string): ReturnType<typeof runStack> {
-    const open: OpenNode = (birth) => this.#holder.openNode(0, { ...birth, stack: spec.stack }, swapped);
+    const open: OpenNode = (init) => this.#host.openNode(0, { ...init, stack: spec.stack }, swapped);
     return runStack(spec, open);
   }
 }
 
-/** What a comparison is about, as far as a run has it. */
-function reachOf(reading: TraceReading): Reach {
-  const { uncommitted, entriesRestamped, entriesInElections, electionsTried } = recount(reading).change;
+/** Returns coverage counters for the run's leader change. */
+function coverageOf(parsed: ParsedTrace): Reach {
+  const { uncommitted, entriesRestamped, entriesInElections, electionsTried } = recount(parsed).change;
   return {
     'leaders changed': 1,
     'entries uncommitted at a change': uncommitted,

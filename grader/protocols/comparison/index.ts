@@ -1,5 +1,5 @@
 import type { Protocol } from '../../harness/protocol/protocol.ts';
-import { comparisonKit } from './kit.ts';
+import { comparisonFactory } from './factory.ts';
 
-/** Whole nodes of Raft and of Multi-Paxos, measured side by side. */
-export const comparison = { name: 'Comparison', kits: [comparisonKit], checkers: {} } satisfies Protocol;
+/** Measures complete Raft and Multi-Paxos nodes under the same conditions (task 15). */
+export const comparison = { name: 'Comparison', factories: [comparisonFactory], checkers: {} } satisfies Protocol;

@@ -3,11 +3,11 @@ import type { Lab, RunTrace } from './lab.ts';
 import type { ReplicatedLog } from './replicated-log.ts';
 import type { ComparisonOptions, Measures, Report } from './report.ts';
 
-/** Task 15: an instrument, not a part of a node. */
+/** Task 15: measures clusters instead of running inside a node. */
 export interface ComparisonPart {
   readonly raft: ReplicatedLog;
   readonly multiPaxos: ReplicatedLog;
-  /** The numbers of one run. */
+  /** Computes the metrics of one run. */
   measure(trace: RunTrace): Measures;
   runComparison(options: ComparisonOptions, lab: Lab): Eventually<Report>;
 }

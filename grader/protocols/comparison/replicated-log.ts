@@ -1,23 +1,23 @@
 import type { Plain } from '../../harness/node/plain.ts';
 import type { Sent } from './lab.ts';
 
-/** What a message between servers is for. */
+/** The purpose of a message between servers. */
 export type MessageKind = 'election' | 'replication' | 'heartbeat';
 
-/** An entry in a message. */
+/** A log entry contained in a message. */
 export interface Carried {
-  /** Its place in the log: Raft's index, Multi-Paxos's slot. */
+  /** The log position: Raft's index or Multi-Paxos's slot. */
   readonly at: number;
-  /** Its stamp: Raft's term, Multi-Paxos's ballot; null if the message doesn't tell (`known`). */
+  /** Raft's term or Multi-Paxos's ballot; null if the message has none, as in a `known` reply. */
   readonly stamp: Plain;
   readonly command: Plain;
 }
 
-/** Makes two ways to replicate a log look alike. Replies come with the request that they answer. */
+/** A common interface for inspecting Raft and Multi-Paxos messages. Each reply comes with its request. */
 export interface ReplicatedLog {
   kindOf(sent: Sent): MessageKind;
   /** The entries in this message itself; a reply doesn't carry those of its request. */
   entriesIn(sent: Sent): readonly Carried[];
-  /** If a server asks for votes or promises: the term or ballot in which it wants to lead. Undefined for all other messages. */
+  /** Returns the term or ballot of a request for votes or promises, and undefined for any other message. */
   attemptIn(sent: Sent): Plain | undefined;
 }

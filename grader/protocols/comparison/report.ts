@@ -1,22 +1,22 @@
 import type { Faults, RunSpec, Stack, Workload } from './lab.ts';
 
-/** What is to be compared. */
+/** The conditions under which to compare the stacks. */
 export interface ComparisonOptions {
-  /** Servers. */
+  /** Number of servers. */
   readonly n: number;
   readonly workload: Workload;
   readonly faults: Faults;
   readonly seeds: readonly number[];
 }
 
-/** Metrics of the stretch in which one leader leads. */
+/** Metrics of the steady phase, before the leader fails. */
 export const steadyMetrics = [
   'messagesPerCommand',
   'bytesPerCommand',
   'heartbeatsPerCommand',
   'roundTripsToCommit',
 ] as const;
-/** Metrics of the stretch from the leader's crash to the first new commit. */
+/** Metrics of the leader change, from the crash to the first new commit. */
 export const changeMetrics = [
   'uncommitted',
   'messages',
@@ -26,13 +26,13 @@ export const changeMetrics = [
   'electionsTried',
   'msToNewCommit',
 ] as const;
-/** Numbers that only hint at how hard something is to understand. */
+/** Indirect measures of how hard a protocol is to understand. */
 export const proxyMetrics = ['messageTypes', 'durableFields', 'handlers'] as const;
 
 export type SteadyMetric = (typeof steadyMetrics)[number];
 export type ChangeMetric = (typeof changeMetrics)[number];
 export type ProxyMetric = (typeof proxyMetrics)[number];
-/** Its name in a report. */
+/** A metric's key in a report. */
 export type MetricName = `steady.${SteadyMetric}` | `change.${ChangeMetric}`;
 
 export const metricNames: readonly MetricName[] = [
@@ -40,7 +40,7 @@ export const metricNames: readonly MetricName[] = [
   ...changeMetrics.map((name) => `change.${name}` as const),
 ];
 
-/** The numbers of one run. */
+/** The metrics of one run. */
 export interface Measures {
   readonly steady: Readonly<Record<SteadyMetric, number>>;
   readonly change: Readonly<Record<ChangeMetric, number>>;
@@ -57,9 +57,9 @@ export interface Figure {
   readonly spread?: readonly [least: number, greatest: number];
 }
 
-/** What was found of one stack. */
+/** The results for one stack. */
 export interface StackReport {
-  /** The runs behind the numbers, each with the spec of its trace. They are the same for both stacks except for `stack`, and in the same order. */
+  /** The spec of each measured run. Both stacks list the same specs, apart from `stack`, in the same order. */
   readonly runs: readonly RunSpec[];
   readonly metrics: Readonly<Record<MetricName, Figure>>;
   /** Proxies of understandability, over all of the runs together. */
@@ -68,16 +68,16 @@ export interface StackReport {
 
 /** How Raft's numbers compare with Multi-Paxos's, run by run. */
 export type Relation =
-  /** Below it in every run. */
+  /** Raft's number is lower in every run. */
   | 'less'
-  /** Above it in every run. */
+  /** Raft's number is higher in every run. */
   | 'more'
-  /** The same in every run. */
+  /** The numbers are equal in every run. */
   | 'same'
-  /** None of these: it depends on the run. */
+  /** The result varies between runs. */
   | 'mixed';
 
-/** A sentence about the two, with the metric that it follows from. */
+/** A statement that compares the stacks, with the metric that supports it. */
 export interface Claim {
   readonly metric: MetricName | `proxies.${ProxyMetric}`;
   readonly raftIs: Relation;

@@ -1,25 +1,25 @@
 import { canonicalText, isEqual, isRecord } from '../../harness/kernel/plain.ts';
-import { explanation, isClose, metricOf, shown } from './lab/judge-report.ts';
-import { readTrace } from './lab/reading.ts';
-import { describeMessage, describeReply } from '../../harness/telling/describe.ts';
+import { explainMismatch, isClose, metricOf, formatMetric } from './lab/judge-report.ts';
+import { parseLabTrace } from './lab/parse-trace.ts';
+import { describeMessage, describeReply } from '../../harness/transcript/describe.ts';
 import type { Message } from '../../harness/node/node.ts';
 import type { LabEvent, RunTrace, Sent } from './lab.ts';
 import type { Carried } from './replicated-log.ts';
 import type { MetricName } from './report.ts';
 import type { Row } from '../../harness/suite/row.ts';
 
-interface Named {
+interface RowDescription {
   readonly name: string;
   readonly because: string;
 }
 
-/** A row in which a trace is measured, and these metrics are counted again. */
+/** Builds a row that calls `measure` on a trace and checks the given metrics against the grader's values. */
 export function measureRow({
   name,
   because,
   trace,
   metrics,
-}: Named & { readonly trace: RunTrace; readonly metrics: readonly MetricName[] }): Row {
+}: RowDescription & { readonly trace: RunTrace; readonly metrics: readonly MetricName[] }): Row {
   return {
     name,
     because,
@@ -30,30 +30,31 @@ export function measureRow({
     calls: [{ call: 'measure', with: trace }],
     judge: (outcomes) => {
       const measured = outcomes.at(-1)?.result;
-      const reading = readTrace(trace);
+      const parsed = parseLabTrace(trace);
       for (const metric of metrics) {
-        const [stretch = '', field = ''] = metric.split('.');
-        const part = isRecord(measured) ? measured[stretch] : undefined;
+        const [phase = '', field = ''] = metric.split('.');
+        const part = isRecord(measured) ? measured[phase] : undefined;
         const got = isRecord(part) ? part[field] : undefined;
-        const right = metricOf(reading, metric);
-        if (typeof got !== 'number') return `${metric} is ${canonicalText(got)}, and should be ${shown(right)}`;
-        if (isClose(got, right)) continue;
-        const why = explanation(metric, [got], [right], [reading]);
-        return `${metric} is ${shown(got)}${why && ` (${why})`}, and should be ${shown(right)}`;
+        const expected = metricOf(parsed, metric);
+        if (typeof got !== 'number')
+          return `${metric} is ${canonicalText(got)}, and should be ${formatMetric(expected)}`;
+        if (isClose(got, expected)) continue;
+        const why = explainMismatch(metric, [got], [expected], [parsed]);
+        return `${metric} is ${formatMetric(got)}${why && ` (${why})`}, and should be ${formatMetric(expected)}`;
       }
       return undefined;
     },
   };
 }
 
-/** A row in which the entries of a message are found, in any order. More may be told of each. */
+/** Builds a row that checks the entries extracted from a message, ignoring order and extra fields. */
 export function entriesRow({
   name,
   because,
   call,
   sent,
   entries,
-}: Named & { readonly call: string; readonly sent: Sent; readonly entries: readonly Carried[] }): Row {
+}: RowDescription & { readonly call: string; readonly sent: Sent; readonly entries: readonly Carried[] }): Row {
   return {
     name,
     because,
@@ -76,7 +77,7 @@ function sortedTexts(items: readonly unknown[]): readonly string[] {
   return items.map(canonicalText).sort();
 }
 
-/** Such as `S1 ──AppendEntries(…)──▶ S2, 150 bytes`. */
+/** Formats an event, such as `S1 ──AppendEntries(…)──▶ S2, 150 bytes`. */
 function eventText(event: LabEvent): string {
   switch (event.kind) {
     case 'asked':

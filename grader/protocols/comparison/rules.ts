@@ -1,6 +1,6 @@
 import type { Rule } from '../../harness/trace/checker.ts';
 
-/** What a comparison owes to whoever reads it. */
+/** The rules that task 15's failures cite. */
 export const comparisonRules = {
   reading: {
     id: 'READING',

@@ -2,22 +2,22 @@ import type { Adversaries } from '../../harness/node/behaviour.ts';
 import type { Message, Milliseconds, NodeId } from '../../harness/node/node.ts';
 
 /**
- * What an attack should break among the correct nodes: Raft's Election Safety or Leader Completeness (Raft Fig. 3), or the agreement
- * of Paxos: that no two proposers learn different values (Paxos Made Simple §2.1).
+ * The property that an attack should violate among correct nodes: Election Safety or Leader Completeness (Raft Fig. 3),
+ * or Paxos agreement, meaning that no two proposers learn different values (Paxos Made Simple §2.1).
  */
 export type Goal = 'ES' | 'LC' | 'AGREE';
 
 /**
- * One step of an attack. A script can do what the network can do to messages (cut links, hold messages back) and what clients and
- * timers can do. It can make up messages only in the name of the faulty server.
+ * One step of an attack. A script controls the network, clients and timers, but can inject messages only from the
+ * faulty server.
  */
 export type LoneAttackStep =
-  /** Servers in the same group hear each other; all other links between servers are cut. Proposers keep their links. */
+  /** Connects the servers within each group and cuts all other links between servers. Proposers keep their links. */
   | { readonly do: 'connect'; readonly groups: readonly (readonly NodeId[])[] }
   /** Cuts exactly these one-way links. */
   | { readonly do: 'cut'; readonly links: readonly (readonly [from: NodeId, to: NodeId])[] }
   | { readonly do: 'heal' }
-  /** Holds back what is sent on this link, until `release` delivers all of it. */
+  /** Queues the messages on this link until `release` delivers them. */
   | { readonly do: 'hold'; readonly from: NodeId; readonly to: NodeId }
   | { readonly do: 'release'; readonly order: 'oldest-first' | 'newest-first' }
   /** Fires a timer: `election` or `heartbeat` in Raft, `retry` at a proposer of Paxos. Elections and retries happen only in this way. */
@@ -28,17 +28,17 @@ export type LoneAttackStep =
   | { readonly do: 'inject'; readonly from: NodeId; readonly to: NodeId; readonly message: Message }
   | { readonly do: 'wait'; readonly ms: Milliseconds };
 
-/** Three servers, S1 to S3, one of them faulty; against Paxos also two proposers, C1 and C2, who are correct. */
+/** An attack by a single faulty server among S1 to S3. Paxos also has two correct proposers, C1 and C2. */
 export interface LoneAttack {
-  /** Who is faulty, and how. */
+  /** The faulty server and its behaviour. */
   readonly faulty: Adversaries;
   readonly script: readonly LoneAttackStep[];
 }
 
-/** A cluster, as far as it matters for the faults that it tolerates. */
+/** The properties of a cluster that determine which faults it tolerates. */
 export interface System {
   readonly protocol: 'raft' | 'paxos' | 'pbft' | 'tendermint';
-  /** How many servers. */
+  /** Number of servers. */
   readonly n: number;
   /** Whether each message has a checksum, and receivers drop messages whose checksum doesn't match. */
   readonly checksum: boolean;

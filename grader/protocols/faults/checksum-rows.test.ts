@@ -1,16 +1,16 @@
 import { describe, expect, test } from 'vitest';
 import * as reference from '../../../solutions/task-16-byzantine-faults/byzantine-faults.ts';
-import { bindTo, type Ended } from '../../testing/harness/fake-binding.ts';
+import { bindTo, type HiddenTestResult } from '../../testing/harness/fake-binding.ts';
 import { faultsBinding } from '../../testing/harness/faults-binding.ts';
 import { canonicalText } from '../../harness/kernel/plain.ts';
 import type { FaultsPart } from './parts.ts';
 import type { Message } from '../../harness/node/node.ts';
-import { everyFlip, sendsOver, wireRows } from './checksum-rows.ts';
+import { enumerateBitFlips, sendsOver, wireRows } from './checksum-rows.ts';
 import { faultsRules } from './rules.ts';
 
 const messages: readonly Message[] = [{ type: 'ping', n: 5, list: [true, { a: 'b' }] } as Message, { type: 'pong' }];
 
-function judge(withChecksum: FaultsPart['withChecksum']): Promise<Ended> {
+function judge(withChecksum: FaultsPart['withChecksum']): Promise<HiddenTestResult> {
   const { results, table, runTest } = bindTo(
     () => ({ ...reference, withChecksum }),
     import.meta.filename,
@@ -27,9 +27,9 @@ function judge(withChecksum: FaultsPart['withChecksum']): Promise<Ended> {
   );
 }
 
-describe('flips', () => {
-  test('change one place each, and are all different', () => {
-    const flips = everyFlip({ type: 'a', n: 1, is: true, list: [0] }).map(({ value }) => canonicalText(value));
+describe('enumerateBitFlips', () => {
+  test('returns distinct values with one change each', () => {
+    const flips = enumerateBitFlips({ type: 'a', n: 1, is: true, list: [0] }).map(({ value }) => canonicalText(value));
     expect(new Set(flips).size).toBe(flips.length);
     expect(flips).toContain(canonicalText({ type: 'a', n: 1, is: false, list: [0] }));
     expect(flips).toContain(canonicalText({ type: 'a', n: 1, is: true, list: [4] }));
@@ -37,8 +37,8 @@ describe('flips', () => {
     expect(flips).not.toContain(canonicalText({ type: 'a', n: 1, is: true, list: [0] }));
   });
 
-  test('are not made where there is no bit to flip', () => {
-    expect(everyFlip([null, {}, [], ''])).toEqual([]);
+  test('returns nothing for null and empty values', () => {
+    expect(enumerateBitFlips([null, {}, [], ''])).toEqual([]);
   });
 });
 
@@ -53,9 +53,9 @@ describe('a transport', () => {
       'that checks the type only delivers flips',
       (transport, digest) => ({
         send: (to, message) => transport.send(to, { ...message, sum: digest(message.type) } as Message),
-        onReceive: (hear) =>
+        onReceive: (listener) =>
           transport.onReceive((from, { sum, ...message }: Message & { readonly sum?: string }) =>
-            sum === digest(message.type) ? hear(from, message) : undefined,
+            sum === digest(message.type) ? listener(from, message) : undefined,
           ),
       }),
       /flips, \d+ are delivered/,
@@ -67,14 +67,14 @@ describe('a transport', () => {
     ],
     [
       'that is mute loses what is intact',
-      (transport) => ({ send: () => undefined, onReceive: (hear) => transport.onReceive(hear) }),
+      (transport) => ({ send: () => undefined, onReceive: (listener) => transport.onReceive(listener) }),
       /intact messages get lost/,
     ],
     [
       'that repeats itself is no better',
       (transport) => ({
         send: (to, message) => [1, 2].forEach(() => transport.send(to, message)),
-        onReceive: (hear) => transport.onReceive(hear),
+        onReceive: (listener) => transport.onReceive(listener),
       }),
       /intact messages get lost or changed/,
     ],

@@ -4,51 +4,51 @@ import type { CallOutcome, Row } from '../../harness/suite/row.ts';
 import { mismatch } from '../../harness/suite/mismatch.ts';
 
 /**
- * Rows about `withChecksum`. What lies on the wire is the code's own affair, so rows are made of what it has sent: intact, and
- * with each bit in turn the other way round.
+ * Table rows for `withChecksum`. The submission chooses the wire format, so the rows feed its own frames back to it:
+ * first intact, then with one bit flipped at a time.
  */
 
-/** The call that sends these to S2. */
+/** Builds the call that sends `messages` to S2 through the submission's transport. */
 export function sendsOver(messages: readonly Message[]): { readonly call: string; readonly with: unknown } {
   return { call: 'withChecksum', with: { sends: messages.map((message) => ({ to: 'S2', message })) } };
 }
 
-/** The rows about what such a call has put on the wire. */
+/** Builds rows from the frames that a `sendsOver` call sent. */
 export function wireRows(messages: readonly Message[], sent: readonly CallOutcome[]): readonly Row[] {
   const frames = (sent.at(-1)?.effects ?? []).flatMap((effect) => (effect.kind === 'send' ? [effect.message] : []));
   return [
     {
-      ...arrival(frames),
-      shown: shownOf(messages, frames),
+      ...receiveCall(frames),
+      shown: describeFrames(messages, frames),
       name: 'nothing is flipped',
       because: 'What arrives as it was sent is delivered, once each.',
-      judge: (outcomes) => unlike(messages, outcomes),
+      judge: (outcomes) => checkIntactDelivery(messages, outcomes),
     },
-    // What nobody has sent is nothing to flip bits of.
+    // If no frames were sent, only the row above fails.
     ...frames.map((frame, i): Row => {
-      const flipped = everyFlip(frame);
+      const flipped = enumerateBitFlips(frame);
       const row = {
-        ...arrival(flipped.map(({ value }) => value as Message)),
+        ...receiveCall(flipped.map(({ value }) => value as Message)),
         name: `each bit of ${messages[i]?.type ?? 'a message'} in turn is flipped`,
         because: 'A message that has changed on its way may be lost, and must not be delivered.',
       };
       return {
         ...row,
-        shown: shownOf(messages.slice(i, i + 1), [frame]),
-        judge: (outcomes) => deliveredWrong(messages, flipped, outcomes),
+        shown: describeFrames(messages.slice(i, i + 1), [frame]),
+        judge: (outcomes) => checkCorruptDelivery(messages, flipped, outcomes),
       };
     }),
   ];
 }
 
-function shownOf(messages: readonly Message[], frames: readonly Message[]): readonly string[] {
+function describeFrames(messages: readonly Message[], frames: readonly Message[]): readonly string[] {
   return [
     ...messages.map((message) => `sent: ${canonicalText(message)}`),
     ...frames.map((frame) => `on the wire: ${canonicalText(frame)}`),
   ];
 }
 
-function arrival(frames: readonly Message[]): Pick<Row, 'state' | 'calls'> {
+function receiveCall(frames: readonly Message[]): Pick<Row, 'state' | 'calls'> {
   return {
     state: {},
     calls: [{ call: 'withChecksum', with: { arrives: frames.map((message) => ({ from: 'S2', message })) } }],
@@ -63,22 +63,22 @@ function deliveredIn(outcomes: readonly CallOutcome[]): readonly unknown[] {
     : [];
 }
 
-function unlike(messages: readonly Message[], outcomes: readonly CallOutcome[]): string | undefined {
+function checkIntactDelivery(messages: readonly Message[], outcomes: readonly CallOutcome[]): string | undefined {
   const delivered = deliveredIn(outcomes);
   return canonicalText(delivered) === canonicalText(messages)
     ? undefined
     : `intact messages get lost or changed: delivered is ${canonicalText(delivered)}`;
 }
 
-function deliveredWrong(
+function checkCorruptDelivery(
   messages: readonly Message[],
   flipped: readonly Flipped[],
   outcomes: readonly CallOutcome[],
 ): string | undefined {
-  const known = new Set(messages.map((message) => canonicalText(message)));
+  const originals = new Set(messages.map((message) => canonicalText(message)));
   const wrong = deliveredIn(outcomes)
     .map((message) => canonicalText(message))
-    .filter((text) => !known.has(text));
+    .filter((text) => !originals.has(text));
   return wrong.length === 0
     ? undefined
     : mismatch(
@@ -92,29 +92,29 @@ interface Flipped {
   readonly value: unknown;
 }
 
-/** How many bits of a character, and of a whole number, are flipped: those that texts and counts use. */
+/** Number of low bits to flip in each character and integer; enough for ASCII text and small counts. */
 const BITS = 8;
 
-/** A value with one bit the other way round, in each of its texts (names of fields too), numbers and truth values in turn. */
-export function everyFlip(value: unknown): readonly Flipped[] {
+/** Returns copies of `value`, each with one bit flipped in a string, field name, integer or boolean. */
+export function enumerateBitFlips(value: unknown): readonly Flipped[] {
   if (isRecord(value)) {
     return Object.entries(value).flatMap(([field, item]) => [
-      ...everyFlip(item).map((flipped) => ({ value: frozenCopy({ ...value, [field]: flipped.value }) })),
+      ...enumerateBitFlips(item).map((flipped) => ({ value: frozenCopy({ ...value, [field]: flipped.value }) })),
       ...(flipsOf(field) as readonly string[])
         .filter((other) => !(other in value))
-        .map((other) => ({ value: frozenCopy(renamed(value, field, other)) })),
+        .map((other) => ({ value: frozenCopy(renameField(value, field, other)) })),
     ]);
   }
   if (Array.isArray(value)) {
     const items: readonly unknown[] = value;
     return items.flatMap((item, i) =>
-      everyFlip(item).map((flipped) => ({ value: frozenCopy(items.with(i, flipped.value)) })),
+      enumerateBitFlips(item).map((flipped) => ({ value: frozenCopy(items.with(i, flipped.value)) })),
     );
   }
   return flipsOf(value).map((flipped) => ({ value: flipped }));
 }
 
-function renamed(value: object, field: string, other: string): object {
+function renameField(value: object, field: string, other: string): object {
   return Object.fromEntries(
     Object.entries(value).map(([name, item]) => [name === field ? other : name, item as unknown]),
   );
@@ -126,7 +126,7 @@ function flipsOf(value: unknown): readonly unknown[] {
     case 'boolean':
       return [!value];
     case 'number':
-      // In 32 bits, of which the sign is one.
+      // Bitwise operators work on signed 32-bit integers.
       return Number.isInteger(value) && Math.abs(value) < 2 ** 31 ? [...bits, 1 << 30].map((bit) => value ^ bit) : [];
     case 'string':
       return Array.from({ length: value.length }, (_, i) =>

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import * as reference from '../../../solutions/task-16-byzantine-faults/byzantine-faults.ts';
-import { bindTo, type Ended } from '../../testing/harness/fake-binding.ts';
+import { bindTo, type HiddenTestResult } from '../../testing/harness/fake-binding.ts';
 import { faultsBinding } from '../../testing/harness/faults-binding.ts';
 import type { Classified, Observation } from './observations.ts';
 import { classOf, classRow, everyHistory } from './class-rows.ts';
@@ -12,10 +12,10 @@ const missed: Observation = { kind: 'missed', ...m };
 const late: Observation = { kind: 'late', ...m };
 const lost: Observation = { kind: 'lost', ...m };
 const restarted: Observation = { kind: 'restarted' };
-const word = (value: string, place = 'p'): Observation => ({ kind: 'signed', place, value });
+const signed = (value: string, place = 'p'): Observation => ({ kind: 'signed', place, value });
 
-function claim(seen: readonly Observation[], result: unknown): Promise<Ended> {
-  const row = classRow({ name: 'a history', because: 'because', is: classOf(seen), seen });
+function gradeResult(history: readonly Observation[], result: unknown): Promise<HiddenTestResult> {
+  const row = classRow({ name: 'a history', because: 'because', is: classOf(history), seen: history });
   const { table, runTest } = bindTo(
     () => ({ ...reference, classifyFault: () => result as Classified }),
     import.meta.filename,
@@ -24,72 +24,72 @@ function claim(seen: readonly Observation[], result: unknown): Promise<Ended> {
   return runTest(() => table({ rule: faultsRules.weakest, rows: [row] }));
 }
 
-const says = (name: string, ...witness: readonly number[]): unknown => ({ class: name, witness });
+const classified = (name: string, ...witness: readonly number[]): unknown => ({ class: name, witness });
 
 describe('the class of a history', () => {
   test.each<readonly [string, readonly Observation[]]>([
     ['none', []],
-    ['none', [sent, lost, late, word('a'), word('a'), word('b', 'q')]],
+    ['none', [sent, lost, late, signed('a'), signed('a'), signed('b', 'q')]],
     ['crash', [sent, missed, missed]],
     ['crash', [missed, restarted, sent]],
     ['crash', [sent, restarted]],
     ['omission', [missed, sent]],
     ['omission', [missed, lost, late]],
-    ['omission', [missed, restarted, missed, word('a'), restarted]],
-    ['byzantine', [word('a'), restarted, missed, word('b')]],
-  ])('is %s', (is, seen) => {
-    expect(classOf(seen)).toBe(is);
+    ['omission', [missed, restarted, missed, signed('a'), restarted]],
+    ['byzantine', [signed('a'), restarted, missed, signed('b')]],
+  ])('is %s', (expected, history) => {
+    expect(classOf(history)).toBe(expected);
   });
 });
 
-describe('a claim about a history', () => {
+describe('a classification', () => {
   test.each<readonly [readonly Observation[], unknown]>([
-    [[sent, missed, missed], says('crash', 1)],
-    [[sent, missed, missed], says('crash', 0, 1, 2)],
-    [[sent, missed, sent, sent], says('omission', 3, 1)],
-    [[word('a'), restarted, word('b')], says('byzantine', 0, 2)],
-    [[word('a'), restarted, word('b')], says('byzantine', 0, 1, 2)],
-    [[late, lost], says('none')],
-    [[late, lost], says('timing', 0)],
-    [[missed, late], says('omission', 0, 1)],
-    [[missed, late], says('timing', 1)],
-  ])('is taken if its witness shows it: %j %j', async (seen, result) => {
-    expect((await claim(seen, result)).verdict).toBe('pass');
+    [[sent, missed, missed], classified('crash', 1)],
+    [[sent, missed, missed], classified('crash', 0, 1, 2)],
+    [[sent, missed, sent, sent], classified('omission', 3, 1)],
+    [[signed('a'), restarted, signed('b')], classified('byzantine', 0, 2)],
+    [[signed('a'), restarted, signed('b')], classified('byzantine', 0, 1, 2)],
+    [[late, lost], classified('none')],
+    [[late, lost], classified('timing', 0)],
+    [[missed, late], classified('omission', 0, 1)],
+    [[missed, late], classified('timing', 1)],
+  ])('is accepted if its witness proves it: %j %j', async (history, result) => {
+    expect((await gradeResult(history, result)).verdict).toBe('pass');
   });
 
   test.each<readonly [readonly Observation[], unknown, RegExp]>([
-    [[sent, missed], says('byzantine', 1), /it says byzantine, where crash explains it: sent, missed$/],
+    [[sent, missed], classified('byzantine', 1), /it says byzantine, where crash explains it: sent, missed$/],
     [
-      [word('a'), restarted, word('b')],
-      says('crash', 1),
+      [signed('a'), restarted, signed('b')],
+      classified('crash', 1),
       /it says crash, and no such node does that: .*; it takes byzantine$/,
     ],
-    [[missed, sent], says('omission', 0), /its witness \[0\] doesn’t show that: alone it makes crash$/],
-    [[missed, restarted, sent], says('omission', 0, 2), /it says omission, where crash explains it/],
-    [[missed, lost], says('crash', 0, 1), /names lost, which has nothing to do with it$/],
+    [[missed, sent], classified('omission', 0), /its witness \[0\] doesn’t show that: alone it makes crash$/],
+    [[missed, restarted, sent], classified('omission', 0, 2), /it says omission, where crash explains it/],
+    [[missed, lost], classified('crash', 0, 1), /names lost, which has nothing to do with it$/],
     [
-      [word('a'), word('c', 'q'), word('b')],
-      says('byzantine', 0, 1, 2),
+      [signed('a'), signed('c', 'q'), signed('b')],
+      classified('byzantine', 0, 1, 2),
       /names signed, which has nothing to do with it$/,
     ],
-    [[sent], says('none', 0), /names sent, which has nothing to do with it$/],
-    [[missed], says('crash', 7), /names what there is not$/],
-    [[sent], says('timing'), /it says timing, where none explains it/],
-    [[word('a'), late, word('b')], says('timing', 1), /no such node does that/],
+    [[sent], classified('none', 0), /names sent, which has nothing to do with it$/],
+    [[missed], classified('crash', 7), /names what there is not$/],
+    [[sent], classified('timing'), /it says timing, where none explains it/],
+    [[signed('a'), late, signed('b')], classified('timing', 1), /no such node does that/],
     [[missed], 'crash', /which is no class with a witness$/],
     [[missed], { class: 'asleep', witness: [0] }, /which is no class with a witness$/],
-  ])('is refused if it does not: %j %j', async (seen, result, got) => {
-    expect((await claim(seen, result)).failure?.rows?.[0]?.got).toMatch(got);
+  ])('is rejected if its class or witness is wrong: %j %j', async (history, result, got) => {
+    expect((await gradeResult(history, result)).failure?.rows?.[0]?.got).toMatch(got);
   });
 
-  test('is not asked for where the author errs', () => {
+  test("throws if the row's author expects the wrong class", () => {
     expect(() => classRow({ name: 'a history', because: '', is: 'none', seen: [missed] })).toThrow(
       /should make none; they make crash/,
     );
   });
 });
 
-test('every history is there, up to a length', () => {
+test('everyHistory enumerates all histories up to the given length', () => {
   expect(everyHistory([sent, missed, restarted], 2, '').map(({ name }) => name)).toEqual([
     'nothing',
     ...['sent', 'missed', 'restarted'],

@@ -4,141 +4,147 @@ import type { Row } from '../../harness/suite/row.ts';
 import { mismatch } from '../../harness/suite/mismatch.ts';
 
 /**
- * Rows about `classifyFault`. What the code answers is a claim: its class is compared with the class that the observations ask for, and
- * its witness is classified again, here. A class for lateness may be there or not.
+ * Table rows for `classifyFault`. A row checks the returned class, then classifies the returned witness on its own to
+ * check that it proves that class. The `timing` class is optional.
  */
 
-interface Named {
+interface RowDescription {
   readonly name: string;
   readonly because: string;
 }
 
-/** Asks what the observations make of a node. `is` is what its author thinks, without a class for lateness. */
+/**
+ * Builds a row that classifies the observations `seen`. `is` is the expected class, ignoring lateness; throws if it is
+ * wrong.
+ */
 export function classRow({
   name,
   because,
   is,
   seen,
-}: Named & { readonly is: FaultClass; readonly seen: readonly Observation[] }): Row {
-  const right = classOf(seen);
-  if (right !== is) throw new Error(`The observations “${name}” should make ${is}; they make ${right}.`);
+}: RowDescription & { readonly is: FaultClass; readonly seen: readonly Observation[] }): Row {
+  const expected = classOf(seen);
+  if (expected !== is) throw new Error(`The observations “${name}” should make ${is}; they make ${expected}.`);
   return {
     name,
     inputs: { observed: seen.map(({ kind }) => kind) },
     calls: [{ call: 'classifyFault', args: [seen] }],
-    judge: (outcomes) => wrongClass(seen, outcomes.at(-1)?.result),
+    judge: (outcomes) => checkClassification(seen, outcomes.at(-1)?.result),
     because,
-    shown: seen.map((one, at) => `${at}  ${lineOf(one)}`),
+    shown: seen.map((item, at) => `${at}  ${formatObservation(item)}`),
   };
 }
 
-/** Such as `missed a vote, to S2`. */
-function lineOf(one: Observation): string {
-  switch (one.kind) {
+/** Formats an observation, such as `missed a vote, to S2`. */
+function formatObservation(item: Observation): string {
+  switch (item.kind) {
     case 'restarted':
       return 'restarted';
     case 'signed':
-      return `signed ${one.place}: ${one.value}`;
+      return `signed ${item.place}: ${item.value}`;
     case 'accused':
-      return `accused by ${one.by} of ${one.place}: ${one.value}`;
+      return `accused by ${item.by} of ${item.place}: ${item.value}`;
     case 'unheard':
-      return `unheard by ${one.by}`;
+      return `unheard by ${item.by}`;
     default:
-      return `${one.kind} ${one.message}, to ${one.to}`;
+      return `${item.kind} ${item.message}, to ${item.to}`;
   }
 }
 
-/** A row for each history of up to so many of these observations. */
+/** Builds a row for every sequence of up to `lengthMax` observations from `alphabet`. */
 export function everyHistory(alphabet: readonly Observation[], lengthMax: number, because: string): readonly Row[] {
   let histories: readonly (readonly Observation[])[] = [[]];
   const rows: Row[] = [];
   for (let length = 0; length <= lengthMax; length++) {
-    rows.push(...histories.map((seen) => classRow({ name: toldShortly(seen), because, is: classOf(seen), seen })));
+    rows.push(...histories.map((seen) => classRow({ name: summarizeHistory(seen), because, is: classOf(seen), seen })));
     histories = histories.flatMap((seen) => alphabet.map((next) => [...seen, next]));
   }
   return rows;
 }
 
-function toldShortly(seen: readonly Observation[]): string {
+function summarizeHistory(seen: readonly Observation[]): string {
   return (
-    seen.map((one) => (one.kind === 'signed' ? `signed ${one.value} at ${one.place}` : one.kind)).join(', ') ||
+    seen.map((item) => (item.kind === 'signed' ? `signed ${item.value} at ${item.place}` : item.kind)).join(', ') ||
     'nothing'
   );
 }
 
-/** The weakest class, lateness being nobody's fault. */
+/** Returns the weakest fault class that explains the observations. Lateness doesn't count as a fault. */
 export function classOf(seen: readonly Observation[]): Exclude<FaultClass, 'timing'> {
-  const words = seen.filter((one) => one.kind === 'signed');
-  if (words.some((one) => words.some((other) => other.place === one.place && other.value !== one.value)))
+  const signed = seen.filter((item) => item.kind === 'signed');
+  if (signed.some((item) => signed.some((other) => other.place === item.place && other.value !== item.value)))
     return 'byzantine';
   const isUpAfter = (at: number): boolean => {
     const rest = seen.slice(at + 1);
-    const back = rest.findIndex(({ kind }) => kind === 'restarted');
-    return (back < 0 ? rest : rest.slice(0, back)).some(isAct);
+    const restartIndex = rest.findIndex(({ kind }) => kind === 'restarted');
+    return (restartIndex < 0 ? rest : rest.slice(0, restartIndex)).some(isSend);
   };
   if (seen.some(({ kind }, at) => kind === 'missed' && isUpAfter(at))) return 'omission';
   return seen.some(({ kind }) => kind === 'missed' || kind === 'restarted') ? 'crash' : 'none';
 }
 
-function isAct({ kind }: Observation): boolean {
+function isSend({ kind }: Observation): boolean {
   return kind === 'sent' || kind === 'signed' || kind === 'late';
 }
 
-function isRight(said: FaultClass, seen: readonly Observation[]): boolean {
-  const right = classOf(seen);
-  return said === right || (said === 'timing' && right !== 'byzantine' && seen.some(({ kind }) => kind === 'late'));
+function isAcceptable(claimed: FaultClass, seen: readonly Observation[]): boolean {
+  const expected = classOf(seen);
+  return (
+    claimed === expected ||
+    (claimed === 'timing' && expected !== 'byzantine' && seen.some(({ kind }) => kind === 'late'))
+  );
 }
 
-function wrongClass(seen: readonly Observation[], result: unknown): string | undefined {
+function checkClassification(seen: readonly Observation[], result: unknown): string | undefined {
   if (!isClassified(result)) return `its answer is ${canonicalText(result)}, which is no class with a witness`;
-  const { class: said, witness } = result;
-  const right = classOf(seen);
-  if (!isRight(said, seen))
-    return isWeaker(said, right)
+  const { class: claimed, witness } = result;
+  const expected = classOf(seen);
+  if (!isAcceptable(claimed, seen))
+    return isWeaker(claimed, expected)
       ? mismatch(
           'class-too-weak',
-          `it says ${said}, and no such node does that: ${toldShortly(seen)}; it takes ${right}`,
-          { actual: said, expected: right },
+          `it says ${claimed}, and no such node does that: ${summarizeHistory(seen)}; it takes ${expected}`,
+          { actual: claimed, expected: expected },
         )
-      : mismatch('class-too-strong', `it says ${said}, where ${right} explains it: ${toldShortly(seen)}`, {
-          actual: said,
-          expected: right,
+      : mismatch('class-too-strong', `it says ${claimed}, where ${expected} explains it: ${summarizeHistory(seen)}`, {
+          actual: claimed,
+          expected: expected,
         });
-  const alone = [...new Set(witness)].sort((a, b) => a - b).map((at) => seen[at]);
-  const told = `it says ${said}, and its witness [${witness.join(', ')}]`;
-  if (!alone.every((one) => one !== undefined)) return `${told} names what there is not`;
-  const chosen = alone as readonly Observation[];
-  if (!isRight(said, chosen)) return `${told} doesn’t show that: alone it makes ${classOf(chosen)}`;
-  const idle = chosen.find((one) => !bearsOn(said, one, chosen));
-  return idle && `${told} names ${idle.kind}, which has nothing to do with it`;
+  const witnessed = [...new Set(witness)].sort((a, b) => a - b).map((at) => seen[at]);
+  const prefix = `it says ${claimed}, and its witness [${witness.join(', ')}]`;
+  if (!witnessed.every((item) => item !== undefined)) return `${prefix} names what there is not`;
+  const chosen = witnessed as readonly Observation[];
+  if (!isAcceptable(claimed, chosen)) return `${prefix} doesn’t show that: alone it makes ${classOf(chosen)}`;
+  const irrelevant = chosen.find((item) => !isRelevant(claimed, item, chosen));
+  return irrelevant && `${prefix} names ${irrelevant.kind}, which has nothing to do with it`;
 }
 
 const order: readonly unknown[] = ['none', 'crash', 'omission', 'timing', 'byzantine'] satisfies readonly FaultClass[];
 
-function isWeaker(one: FaultClass, other: FaultClass): boolean {
-  return order.indexOf(one) < order.indexOf(other);
+function isWeaker(item: FaultClass, other: FaultClass): boolean {
+  return order.indexOf(item) < order.indexOf(other);
 }
 
 function isClassified(result: unknown): result is Classified {
   if (!isRecord(result)) return false;
-  const { class: said, witness } = result;
-  return order.includes(said) && Array.isArray(witness) && witness.every((at) => Number.isInteger(at));
+  const { class: claimed, witness } = result;
+  return order.includes(claimed) && Array.isArray(witness) && witness.every((at) => Number.isInteger(at));
 }
 
-/** Whether an observation can be evidence of a class, among the others of its witness. */
-function bearsOn(said: FaultClass, one: Observation, all: readonly Observation[]): boolean {
-  switch (said) {
+/** Whether an observation is relevant to the claimed class, given the whole witness. */
+function isRelevant(claimed: FaultClass, item: Observation, all: readonly Observation[]): boolean {
+  switch (claimed) {
     case 'none':
       return false;
     case 'crash':
     case 'omission':
     case 'timing':
-      return one.kind === 'missed' || one.kind === 'restarted' || isAct(one);
+      return item.kind === 'missed' || item.kind === 'restarted' || isSend(item);
     case 'byzantine':
       return (
-        one.kind === 'restarted' ||
-        (one.kind === 'signed' &&
-          all.some((other) => other.kind === 'signed' && other.place === one.place && other.value !== one.value))
+        item.kind === 'restarted' ||
+        (item.kind === 'signed' &&
+          all.some((other) => other.kind === 'signed' && other.place === item.place && other.value !== item.value))
       );
   }
 }

@@ -1,5 +1,5 @@
 import type { Protocol } from '../../harness/protocol/protocol.ts';
-import { faultsKit } from './kit.ts';
+import { faultsFactory } from './factory.ts';
 
-/** Faulty nodes of other protocols: judged, wrapped and attacked. */
-export const faults = { name: 'Faults', kits: [faultsKit], checkers: {} } satisfies Protocol;
+/** Task 16: fault classification, Byzantine wrappers, and attacks on the other protocols. */
+export const faults = { name: 'Faults', factories: [faultsFactory], checkers: {} } satisfies Protocol;

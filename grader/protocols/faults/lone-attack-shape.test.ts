@@ -1,14 +1,14 @@
 import { describe, expect, test } from 'vitest';
 import { attack } from '../../../solutions/task-16-byzantine-faults/byzantine-faults.ts';
-import { refusal } from './lone-attack-shape.ts';
+import { validateAttack } from './lone-attack-shape.ts';
 
 const faulty = { S3: { do: 'double-vote' } };
 const raft = (step: unknown): unknown => ({ faulty, script: [{ do: 'wait', ms: 1 }, step] });
 const message = { type: 'RequestVote' };
 
-describe('an attack', () => {
-  test.each(['ES', 'LC', 'AGREE'] as const)('on %s that keeps to the rules is tried', (goal) => {
-    expect(refusal(attack(goal), goal)).toBeUndefined();
+describe('validateAttack', () => {
+  test.each(['ES', 'LC', 'AGREE'] as const)('accepts the reference attack on %s', (goal) => {
+    expect(validateAttack(attack(goal), goal)).toBeUndefined();
   });
 
   test.each([
@@ -17,8 +17,8 @@ describe('an attack', () => {
     { do: 'heal' },
     { do: 'timeout', node: 'S1', timer: 'heartbeat' },
     { do: 'inject', from: 'S3', to: 'S1', message },
-  ])('may do this: %j', (step) => {
-    expect(refusal(raft(step), 'ES')).toBeUndefined();
+  ])('accepts the step %j', (step) => {
+    expect(validateAttack(raft(step), 'ES')).toBeUndefined();
   });
 
   test.each<readonly [string, unknown, RegExp]>([
@@ -38,10 +38,10 @@ describe('an attack', () => {
       /^step 2 of its script, .* speaks in the name of S1, who is correct$/,
     ],
     ['a crash', raft({ do: 'crash', node: 'S1' }), /makes a correct server fail, too/],
-  ])('may not have %s', (_what, given, says) => {
-    const refused = refusal(given, 'ES');
-    expect(refused?.why).toBe('too-strong');
-    expect(refused?.says).toMatch(says);
+  ])('rejects an attack with %s', (_what, input, pattern) => {
+    const refused = validateAttack(input, 'ES');
+    expect(refused?.kind).toBe('too-strong');
+    expect(refused?.message).toMatch(pattern);
   });
 
   test.each<readonly [unknown, RegExp]>([
@@ -61,9 +61,9 @@ describe('an attack', () => {
     [raft({ do: 'timeout', node: 'C1', timer: 'election' }), /there are election and heartbeat at S1, S2, S3$/],
     [raft({ do: 'ask', node: 'S1', message: { propose: 1 } }), /`\{ command \}` can be asked of S1, S2, S3$/],
     [raft({ do: 'inject', from: 'S3', to: 'S1', message: { no: 'type' } }), /says no message from node to node$/],
-  ])('has to be one: %j', (given, says) => {
-    const refused = refusal(given, 'LC');
-    expect(refused?.why).toBe('no-attack');
-    expect(refused?.says).toMatch(says);
+  ])('rejects the malformed attack %j', (input, pattern) => {
+    const refused = validateAttack(input, 'LC');
+    expect(refused?.kind).toBe('no-attack');
+    expect(refused?.message).toMatch(pattern);
   });
 });

@@ -1,60 +1,62 @@
 import { describe, expect, test } from 'vitest';
 import * as reference from '../../../solutions/task-16-byzantine-faults/byzantine-faults.ts';
-import { bindTo, type Ended } from '../../testing/harness/fake-binding.ts';
+import { bindTo, type HiddenTestResult } from '../../testing/harness/fake-binding.ts';
 import { faultsBinding } from '../../testing/harness/faults-binding.ts';
 import { paxosParts, referenceParts } from '../../testing/harness/reference-parts.ts';
-import { shelled } from '../../harness/adversary/shell.ts';
+import { wrapByzantine } from '../../harness/adversary/byzantine-wrapper.ts';
 import { openLive } from '../../harness/cluster/live-node.ts';
 import { randomFor, type Random } from '../../harness/kernel/random.ts';
 import type { Behaviour } from '../../harness/node/behaviour.ts';
 import type { Goal, LoneAttack, LoneAttackStep } from './attack.ts';
 import type { Message } from '../../harness/node/node.ts';
-import { attempt, goals } from './lone-attack.ts';
+import { runAttack, goals } from './lone-attack.ts';
 import { faultsRules } from './rules.ts';
-import { kitOfVictim } from './kit.ts';
-import type { Parts } from '../../harness/protocol/kit.ts';
+import { victimFactory } from './factory.ts';
+import type { Parts } from '../../harness/protocol/node-factory.ts';
 
-/** The verdict on an attack that somebody has thought of. */
-function judge(goal: Goal, given: unknown): Promise<Ended> {
+/** Grades a submission whose `attack` returns the given value. */
+function judge(goal: Goal, submitted: unknown): Promise<HiddenTestResult> {
   const { loneAttack, runTest } = bindTo(
-    () => ({ ...reference, attack: () => given as LoneAttack }),
+    () => ({ ...reference, attack: () => submitted as LoneAttack }),
     import.meta.filename,
     faultsBinding,
   );
   return runTest(() => loneAttack({ goal, rule: faultsRules.attacks, seeds: 2 }));
 }
 
-const got = async (goal: Goal, given: unknown): Promise<string> =>
-  (await judge(goal, given)).failure?.rows?.[0]?.got ?? 'it is taken';
+const failureText = async (goal: Goal, submitted: unknown): Promise<string> =>
+  (await judge(goal, submitted)).failure?.rows?.[0]?.got ?? 'it is taken';
 
 const honestScript = reference.attack('ES').script;
 
 describe('an attack', () => {
-  test.each(['ES', 'LC', 'AGREE'] as const)('on %s is taken if it breaks that', async (goal) => {
+  test.each(['ES', 'LC', 'AGREE'] as const)('on %s passes if it violates that property', async (goal) => {
     expect((await judge(goal, reference.attack(goal))).verdict).toBe('pass');
   });
 
-  test('breaks what it is asked to break, or nothing', async () => {
-    expect(await got('LC', reference.attack('ES'))).toBe(
+  test('fails unless it violates the requested property', async () => {
+    expect(await failureText('LC', reference.attack('ES'))).toBe(
       'nothing breaks: S3 does “double-vote”, and when the script has ended, LC still holds among the correct nodes',
     );
-    expect(await got('ES', { faulty: {}, script: honestScript })).toMatch(/^nothing breaks: nobody is faulty, and/);
-    expect(await got('ES', { faulty: { S3: { do: 'puppet' } }, script: honestScript })).toMatch(
+    expect(await failureText('ES', { faulty: {}, script: honestScript })).toMatch(
+      /^nothing breaks: nobody is faulty, and/,
+    );
+    expect(await failureText('ES', { faulty: { S3: { do: 'puppet' } }, script: honestScript })).toMatch(
       /^nothing breaks: S3 does “puppet”, and/,
     );
   });
 
-  test('by a puppet whose words nobody can read breaks nothing either', async () => {
+  test('fails if it crashes a node with a malformed message', async () => {
     const noise: LoneAttackStep = { do: 'inject', from: 'S3', to: 'S1', message: { type: 'AppendEntries' } as Message };
-    expect(await got('ES', { faulty: { S3: { do: 'puppet' } }, script: [noise, { do: 'wait', ms: 50 }] })).toMatch(
-      /^S1 can’t read what it is told, and stops/,
-    );
+    expect(
+      await failureText('ES', { faulty: { S3: { do: 'puppet' } }, script: [noise, { do: 'wait', ms: 50 }] }),
+    ).toMatch(/^S1 can’t read what it is told, and stops/);
   });
 
-  test('is the same whenever it is asked for', async () => {
-    let asked = 0;
+  test('fails if it differs between calls', async () => {
+    let calls = 0;
     const { loneAttack, runTest } = bindTo(
-      () => ({ ...reference, attack: (goal: Goal) => ({ ...reference.attack(goal), asked: asked++ }) }),
+      () => ({ ...reference, attack: (goal: Goal) => ({ ...reference.attack(goal), asked: calls++ }) }),
       import.meta.filename,
       faultsBinding,
     );
@@ -64,9 +66,9 @@ describe('an attack', () => {
   });
 });
 
-describe('shells of the code under test', () => {
+describe("the submission's Byzantine wrapper", () => {
   const harmless = { ...reference.byzantine, hears: () => ({ says: [] }) };
-  const attackWith = (byzantine: typeof reference.byzantine): Promise<Ended> => {
+  const attackWith = (byzantine: typeof reference.byzantine): Promise<HiddenTestResult> => {
     const { expectViolation, runTest } = bindTo(
       () => ({ ...reference, byzantine }),
       import.meta.filename,
@@ -85,14 +87,14 @@ describe('shells of the code under test', () => {
     );
   };
 
-  test('have to harm whoever trusts', async () => {
+  test('must cause a violation in a crash-tolerant protocol', async () => {
     expect((await attackWith(reference.byzantine)).verdict).toBe('pass');
     expect((await attackWith(harmless)).failure?.rows).toEqual([
       { name: 'two candidates', got: 'nothing breaks: ES still holds among the correct nodes' },
     ]);
   });
 
-  test('must not fail themselves, nor be told from noise', async () => {
+  test('must return valid results and send well-formed messages', async () => {
     const broken = await attackWith({ ...reference.byzantine, hears: () => Object.assign([], undefined) as never });
     expect(broken.failure?.rows).toBeUndefined();
     expect(broken.verdict).toBe('learner-error');
@@ -102,7 +104,7 @@ describe('shells of the code under test', () => {
     );
   });
 
-  test('may not do what nobody can', async () => {
+  test('must not forge signatures', async () => {
     const forging = {
       ...reference.byzantine,
       sends: (_behaviour: Behaviour, { message }: { readonly message: Message }) => [
@@ -130,7 +132,7 @@ describe('shells of the code under test', () => {
   });
 });
 
-// Whatever happens to three servers of which one is silent, slow or choosy, the rules hold among the others: so no attack is taken for its script.
+// Silence, omission and delay can't violate safety under any script, so an attack can't pass on its script alone.
 
 const benign: readonly Behaviour[] = [
   { do: 'silent' },
@@ -139,7 +141,7 @@ const benign: readonly Behaviour[] = [
   { do: 'delay', byMs: 120 },
 ];
 
-function drawnScript(goal: Goal, random: Random): readonly LoneAttackStep[] {
+function randomScript(goal: Goal, random: Random): readonly LoneAttackStep[] {
   const [nodes, timer] = goal === 'AGREE' ? [['C1', 'C2'], 'retry'] : [['S1', 'S2', 'S3'], 'election'];
   const all = ['S1', 'S2', 'S3', ...(goal === 'AGREE' ? nodes : [])];
   const link = (): readonly [string, string] => [random.pick(all), random.pick(all)];
@@ -175,20 +177,20 @@ function drawnScript(goal: Goal, random: Random): readonly LoneAttackStep[] {
   return Array.from({ length: 25 }, () => random.pick(draws)());
 }
 
-test.each(['ES', 'LC', 'AGREE'] as const)('%s holds among correct nodes while nobody lies', async (goal) => {
+test.each(['ES', 'LC', 'AGREE'] as const)('%s holds among correct nodes under non-Byzantine faults', async (goal) => {
   const { victim } = goals[goal];
-  const kit = kitOfVictim(victim);
-  const program = kit.programOf((victim === 'raft' ? referenceParts : paxosParts) as unknown as Parts);
+  const factory = victimFactory(victim);
+  const program = factory.programOf((victim === 'raft' ? referenceParts : paxosParts) as unknown as Parts);
   for (let seed = 1; seed <= 40; seed++) {
     const random = randomFor(seed, goal);
     const scenario = {
       name: 'nobody lies',
       servers: 3,
       adversaries: { S3: random.pick(benign) },
-      script: drawnScript(goal, random),
+      script: randomScript(goal, random),
     };
-    const run = await attempt({ scenario, goal, seed, stack: victim }, (birth) =>
-      openLive(birth.adversary ? shelled(program, birth.adversary, kit.shell ?? {}) : program, birth, []),
+    const run = await runAttack({ scenario, goal, seed, stack: victim }, (init) =>
+      openLive(init.adversary ? wrapByzantine(program, init.adversary, factory.shell ?? {}) : program, init, []),
     );
     expect([seed, run.broken?.violation.summary, run.error?.fault.summary]).toEqual([seed, undefined, undefined]);
   }

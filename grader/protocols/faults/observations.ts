@@ -1,32 +1,35 @@
 import type { NodeId } from '../../harness/node/node.ts';
 
 /**
- * Something that was observed of one node, or of the links between it and the others. A list has them in the order in which
- * they happened. Messages and statements have names: equal names mean equal contents.
+ * An observation of one node or its links. Lists of observations are in chronological order. Messages and values are
+ * represented by names: equal names mean equal contents.
  */
 export type Observation =
-  // At the node itself: what it has done, and what it has failed to do.
+  // Observed at the node itself.
 
-  /** The node has sent this. */
+  /** The node sent the message. */
   | { readonly kind: 'sent'; readonly to: NodeId; readonly message: string }
-  /** The node has sent this with its signature: at `place`, where a correct node signs only one value, it has signed `value`. */
+  /** The node signed and sent `value` for `place`, a position for which a correct node signs only one value. */
   | { readonly kind: 'signed'; readonly place: string; readonly value: string }
-  /** By its protocol the node had to send this now, and didn't. What it has forgotten in a crash, it no longer has to send. */
+  /**
+   * The protocol required the node to send the message, but it didn't. Messages forgotten in a crash are no longer
+   * required.
+   */
   | { readonly kind: 'missed'; readonly to: NodeId; readonly message: string }
-  /** The node has sent this later than expected. */
+  /** The node sent the message later than expected. */
   | { readonly kind: 'late'; readonly to: NodeId; readonly message: string }
-  /** The node had stopped, and is up again, with what is on its disk. */
+  /** The node stopped and restarted from its disk. */
   | { readonly kind: 'restarted' }
 
-  // On the links from the node, and at other nodes.
+  // Observed on the node's links or at other nodes.
 
-  /** The link has lost this. */
+  /** The link lost the message. */
   | { readonly kind: 'lost'; readonly to: NodeId; readonly message: string }
-  /** This has arrived, perhaps not for the first time, and in any order. */
+  /** The message arrived, possibly duplicated or out of order. */
   | { readonly kind: 'arrived'; readonly to: NodeId; readonly message: string }
-  /** This has arrived with other contents than it was sent with. */
+  /** The message was corrupted in transit. */
   | { readonly kind: 'garbled'; readonly to: NodeId; readonly message: string }
-  /** `by` has heard nothing from the node for longer than usual. */
+  /** `by` has received nothing from the node for longer than usual. */
   | { readonly kind: 'unheard'; readonly by: NodeId }
   /** `by` claims, without showing a signature, that the node said `value` at `place`. */
   | { readonly kind: 'accused'; readonly by: NodeId; readonly place: string; readonly value: string };

@@ -4,14 +4,14 @@ import type { Message, NodeId } from '../../harness/node/node.ts';
 import type { LoneAttack, Goal, System } from './attack.ts';
 import type { Classified, Observation } from './observations.ts';
 
-/** A way to send messages. Those that go over it are plain data with a `type`. */
+/** Sends and receives messages, which are plain data with a `type`. */
 export interface Transport {
   send(to: NodeId, message: Message): void;
-  /** Sets the function that gets everything that arrives. */
+  /** Sets the listener for incoming messages. */
   onReceive(hear: (from: NodeId, message: Message) => void): void;
 }
 
-/** Task 16: instruments around nodes, not a part of a node. */
+/** Task 16: classifies, wraps and attacks nodes instead of running inside one. */
 export interface FaultsPart {
   classifyFault(observations: readonly Observation[]): Classified;
   readonly byzantine: ShellPart;

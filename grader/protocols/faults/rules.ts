@@ -1,6 +1,6 @@
 import type { Rule } from '../../harness/trace/checker.ts';
 
-/** What task 16's instruments owe to whoever relies on them. */
+/** The rules that task 16's failures cite. */
 export const faultsRules = {
   weakest: {
     id: 'WEAKEST-CLASS',

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { multiPaxosParts } from '../../testing/harness/reference-parts.ts';
 import { openWith } from '../../testing/harness/small-cluster.ts';
-import { checkersNamed } from '../../harness/protocol/known.ts';
+import { checkersNamed } from '../../harness/protocol/registry.ts';
 import { sampleSize } from '../../testing/sample.ts';
 import { multiPaxosView } from './view.ts';
 import type { ProtocolView, Scenario, ScriptStep } from '../../harness/cluster/scenario.ts';
@@ -25,7 +25,7 @@ const checkers = checkersNamed([
   'ANSWER',
 ]);
 
-/** Three replicas of references, or of what takes the place of their functions. */
+/** Simulates three reference replicas. `replica` overrides individual handlers. */
 function run(scenario: Partial<Scenario>, replica: Partial<ReplicaPart> = {}, seed = 1): Promise<Run> {
   const program = assembleMultiPaxos({ ...multiPaxosParts, replica: { ...multiPaxosParts.replica, ...replica } });
   return runScenario({
@@ -37,70 +37,70 @@ function run(scenario: Partial<Scenario>, replica: Partial<ReplicaPart> = {}, se
   });
 }
 
-const byHand: Partial<Scenario> = { manualTimers: ['election'] };
+const manualElections: Partial<Scenario> = { manualTimers: ['election'] };
 const wait: ScriptStep = { do: 'wait', ms: 60 };
 const elect = (node: string): ScriptStep => ({ do: 'timeout', node, timer: 'election' });
 const put = (key: string, seq: number): unknown => ({ command: { op: 'put', key, value: seq, clientId: 'c', seq } });
-const asks = (node: string, message: unknown): ScriptStep => ({ do: 'ask', node, message });
+const clientRequest = (node: string, message: unknown): ScriptStep => ({ do: 'ask', node, message });
 
 const answers = ({ trace }: Run): unknown[] =>
   trace.events.flatMap((event) =>
     event.kind === 'leave' && event.departure.kind === 'answer' ? [[event.node, event.departure.reply]] : [],
   );
-const sent = ({ trace }: Run, type: string): number =>
+const countSent = ({ trace }: Run, type: string): number =>
   trace.events.filter(
     (event) => event.kind === 'leave' && event.departure.kind === 'send' && event.departure.message.type === type,
   ).length;
-const stateOf = ({ trace }: Run, node: string): ReplicaState =>
+const finalState = ({ trace }: Run, node: string): ReplicaState =>
   trace.events
     .flatMap((event) => (event.kind === 'step' && event.node === node ? [event.after as unknown as ReplicaState] : []))
     .at(-1) as ReplicaState;
 
-describe('a node of Multi-Paxos', () => {
-  test('prepares once, however many commands follow', async () => {
+describe('a Multi-Paxos replica', () => {
+  test('runs phase 1 once for any number of commands', async () => {
     const result = await run({
-      ...byHand,
-      script: [elect('S1'), wait, asks('S1', put('a', 1)), wait, asks('S1', put('b', 2)), wait, wait],
+      ...manualElections,
+      script: [elect('S1'), wait, clientRequest('S1', put('a', 1)), wait, clientRequest('S1', put('b', 2)), wait, wait],
     });
-    expect([result.broken, sent(result, 'prepare'), stateOf(result, 'S1').nextSlot]).toEqual([undefined, 2, 3]);
+    expect([result.broken, countSent(result, 'prepare'), finalState(result, 'S1').nextSlot]).toEqual([undefined, 2, 3]);
     expect(answers(result)).toEqual([
       ['S1', { ok: true, value: null }],
       ['S1', { ok: true, value: null }],
     ]);
-    expect(['S1', 'S2', 'S3'].map((node) => stateOf(result, node).lastApplied)).toEqual([2, 2, 2]);
+    expect(['S1', 'S2', 'S3'].map((node) => finalState(result, node).lastApplied)).toEqual([2, 2, 2]);
   });
 
-  test('sends clients to the leader, and tells them that nobody knows when it leads no longer', async () => {
+  test('redirects clients to the leader, and answers pending requests with "unknown" when deposed', async () => {
     const script = [
       elect('S1'),
       wait,
-      asks('S2', put('a', 1)),
+      clientRequest('S2', put('a', 1)),
       { do: 'isolate', node: 'S1', way: 'both' },
-      asks('S1', put('b', 2)),
+      clientRequest('S1', put('b', 2)),
       elect('S2'),
       wait,
       { do: 'heal' },
       wait,
       wait,
     ] as const;
-    const result = await run({ ...byHand, script });
+    const result = await run({ ...manualElections, script });
     expect(answers(result)).toEqual([
       ['S2', { ok: false, error: 'not-leader', leaderId: 'S1' }],
       ['S1', { ok: false, error: 'unknown' }],
     ]);
-    expect([stateOf(result, 'S1').role, stateOf(result, 'S1').leaderId, stateOf(result, 'S1').waiting]).toEqual([
-      'follower',
-      'S2',
-      [],
-    ]);
+    expect([
+      finalState(result, 'S1').role,
+      finalState(result, 'S1').leaderId,
+      finalState(result, 'S1').waiting,
+    ]).toEqual(['follower', 'S2', []]);
   });
 
-  test('catches up whoever was away, also when it has lost all that it had learned', async () => {
+  test('catches up after a partition or a restart', async () => {
     const script = [
       elect('S1'),
       wait,
       { do: 'isolate', node: 'S3', way: 'both' },
-      asks('S1', put('a', 1)),
+      clientRequest('S1', put('a', 1)),
       wait,
       { do: 'heal' },
       { do: 'crash', node: 'S2' },
@@ -109,17 +109,17 @@ describe('a node of Multi-Paxos', () => {
       wait,
       wait,
     ] as const;
-    const result = await run({ ...byHand, script });
-    expect(['S2', 'S3'].map((node) => stateOf(result, node).lastApplied)).toEqual([1, 1]);
+    const result = await run({ ...manualElections, script });
+    expect(['S2', 'S3'].map((node) => finalState(result, node).lastApplied)).toEqual([1, 1]);
   });
 
-  test('takes a promise for any answer’s end', async () => {
+  test('supports async handlers', async () => {
     const { replica } = multiPaxosParts;
-    const late =
+    const makeAsync =
       (name: keyof ReplicaPart) =>
-      async (...given: readonly unknown[]): Promise<unknown> => {
+      async (...handlerArgs: readonly unknown[]): Promise<unknown> => {
         await Promise.resolve();
-        return (replica[name] as (...args: readonly unknown[]) => unknown)(...given);
+        return (replica[name] as (...args: readonly unknown[]) => unknown)(...handlerArgs);
       };
     const names = [
       'startPrepare',
@@ -134,14 +134,14 @@ describe('a node of Multi-Paxos', () => {
     ] as const;
     const result = await run(
       { settleWithinMs: 5000 },
-      Object.fromEntries(names.map((name) => [name, late(name)])) as unknown as Partial<ReplicaPart>,
+      Object.fromEntries(names.map((name) => [name, makeAsync(name)])) as unknown as Partial<ReplicaPart>,
     );
     expect(result.broken).toBeUndefined();
   });
 
-  test.each([3, 5])('keeps its rules among %i servers, whatever goes wrong', async (servers) => {
+  test.each([3, 5])('keeps the invariants under random faults with %i servers', async (servers) => {
     for (let seed = 1; seed <= sampleSize(20); seed++) {
-      const weather: Partial<Scenario> = {
+      const faultyScenario: Partial<Scenario> = {
         servers,
         network: { loss: 0.1, duplication: 0.1, late: 0.2, lateMsMax: 300 },
         faults: {
@@ -165,7 +165,7 @@ describe('a node of Multi-Paxos', () => {
         settleWithinMs: 5000,
         mustAnswer: true,
       };
-      const { broken } = await run(weather, {}, seed);
+      const { broken } = await run(faultyScenario, {}, seed);
       expect(broken, `seed ${seed}`).toBeUndefined();
     }
   });

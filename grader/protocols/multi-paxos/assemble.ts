@@ -1,4 +1,4 @@
-import { digestOf } from '../raft/digest.ts';
+import { memoizeMachineDigest } from '../raft/digest.ts';
 import { andThen, type Eventually } from '../../harness/node/eventually.ts';
 import type { Context, NodeEvent, NodeId, NodeProgram } from '../../harness/node/node.ts';
 import type { Nack } from '../paxos/messages.ts';
@@ -22,49 +22,57 @@ import type { MultiPaxosContext, MultiPaxosParts, ReplicaPart } from './parts.ts
 import { freshReplica, multiPaxosDurableFields, type ReplicaState, type Slot } from './state.ts';
 
 /**
- * One replica from its parts. Who is called when is written here and nowhere else, and so is what task 14 is not about:
- * when to stand for leader, heartbeats, catching up, and who waits for which answer. Raft §5.2's time-outs will do for
- * Paxos, which asks for no more than that in the end one leads (Paxos Made Simple §2.4).
+ * Builds a replica from its parts. Dispatches events to their handlers and supplies what task 14 leaves out: election
+ * timers, heartbeats, catch-up and client replies. The timeouts are those of Raft §5.2; Paxos only requires that a
+ * single leader eventually emerges (Paxos Made Simple §2.4).
  */
 export function assembleMultiPaxos(parts: MultiPaxosParts): NodeProgram<ReplicaState> {
   return {
     fresh: () => freshReplica(parts.machine.newMachine()),
     durable: multiPaxosDurableFields,
-    digest: digestOf(parts.machine),
-    step: (state, event, context) => handle(state, event, multiPaxosContext(state, context, parts), parts.replica),
-    afterStep: (state, before, context) => settle(state, before, multiPaxosContext(state, context, parts)),
+    digest: memoizeMachineDigest(parts.machine),
+    step: (state, event, context) => dispatch(state, event, multiPaxosContext(state, context, parts), parts.replica),
+    afterStep: (state, before, context) => handleRoleChange(state, before, multiPaxosContext(state, context, parts)),
   };
 }
 
-/** A node's context as one for the part. */
+/** Extends `context` in place with the operations that the replica part needs. */
 export function multiPaxosContext(
   state: ReplicaState,
   context: Context,
   { prepare, machine }: MultiPaxosParts,
 ): MultiPaxosContext {
   const ctx = context as MultiPaxosContext;
-  const report = ctx.apply.bind(ctx);
+  const recordApply = ctx.apply.bind(ctx);
   ctx.compare = (a, b) => prepare.compareBallots(a, b);
   ctx.nextBallot = (highest) => prepare.nextBallot(highest, context.id);
-  ctx.execute = (of, entry) => machine.applyCommand(of, entry);
+  ctx.execute = (machineState, entry) => machine.applyCommand(machineState, entry);
   ctx.apply = (slot, command, result) => {
-    report(slot, command, result);
-    answerWhoWaits(state, command as Command, result, context);
+    recordApply(slot, command, result);
+    replyToWaitingClients(state, command as Command, result, context);
   };
   return ctx;
 }
 
-/** A request is known by its client and number, in whichever slot it is: Raft §8 has the same. */
-function answerWhoWaits(state: ReplicaState, { clientId, seq }: Command, result: unknown, context: Context): void {
-  const isDue = ({ command }: { readonly command: Command }): boolean =>
+/**
+ * Replies to the clients waiting for a command. As in Raft §8, requests are matched by client id and sequence number,
+ * not by slot.
+ */
+function replyToWaitingClients(
+  state: ReplicaState,
+  { clientId, seq }: Command,
+  result: unknown,
+  context: Context,
+): void {
+  const isSameRequest = ({ command }: { readonly command: Command }): boolean =>
     command.clientId === clientId && command.seq === seq;
-  const due = clientId === undefined ? [] : state.waiting.filter(isDue);
-  if (due.length === 0) return;
-  state.waiting = state.waiting.filter((waiting) => !isDue(waiting));
-  for (const { request } of due) context.reply(result, request);
+  const matching = clientId === undefined ? [] : state.waiting.filter(isSameRequest);
+  if (matching.length === 0) return;
+  state.waiting = state.waiting.filter((waiting) => !isSameRequest(waiting));
+  for (const { request } of matching) context.reply(result, request);
 }
 
-function handle(state: ReplicaState, event: NodeEvent, ctx: MultiPaxosContext, replica: ReplicaPart): unknown {
+function dispatch(state: ReplicaState, event: NodeEvent, ctx: MultiPaxosContext, replica: ReplicaPart): unknown {
   switch (event.kind) {
     case 'start':
       return resetElectionTimer(ctx);
@@ -82,24 +90,24 @@ function handle(state: ReplicaState, event: NodeEvent, ctx: MultiPaxosContext, r
 }
 
 function onTimer(state: ReplicaState, name: string, ctx: MultiPaxosContext, replica: ReplicaPart): unknown {
-  if (name === 'heartbeat') return state.role === 'leader' ? beat(state, ctx, replica) : undefined;
+  if (name === 'heartbeat') return state.role === 'leader' ? onHeartbeatTimer(state, ctx, replica) : undefined;
   if (name !== 'election' || state.role === 'leader') return undefined;
   resetElectionTimer(ctx);
   return replica.startPrepare(state, ctx);
 }
 
-function beat(state: ReplicaState, ctx: MultiPaxosContext, replica: ReplicaPart): unknown {
-  sayThatItLeads(state, ctx);
+function onHeartbeatTimer(state: ReplicaState, ctx: MultiPaxosContext, replica: ReplicaPart): unknown {
+  broadcastHeartbeat(state, ctx);
   return replica.onHeartbeat(state, ctx);
 }
 
-function sayThatItLeads(state: ReplicaState, ctx: MultiPaxosContext): void {
+function broadcastHeartbeat(state: ReplicaState, ctx: MultiPaxosContext): void {
   ctx.setTimer('heartbeat', electionTiming.heartbeatMs);
   if (state.ballot === null) return;
   for (const peer of ctx.peers) ctx.send(peer, { type: 'heartbeat', n: state.ballot, knownUpTo: knownUpTo(state) });
 }
 
-/** Up to here every slot's chosen value is known. */
+/** Returns the highest slot up to which every chosen value is known. */
 export function knownUpTo({ chosen, lastApplied }: Pick<ReplicaState, 'chosen' | 'lastApplied'>): Slot {
   let slot = lastApplied;
   while (slot + 1 in chosen) slot++;
@@ -116,12 +124,12 @@ function onMessage(
   switch (message.type) {
     case 'prepare':
       return andThen(replica.onPrepare(state, message, ctx), (reply) => {
-        if (holdsTo(state, message.n, ctx)) resetElectionTimer(ctx);
+        if (isFollowingBallot(state, message.n, ctx)) resetElectionTimer(ctx);
         return reply;
       });
     case 'accept':
       return andThen(replica.onAccept(state, message, ctx), (reply) => {
-        if (holdsTo(state, message.n, ctx)) follow(state, from, ctx);
+        if (isFollowingBallot(state, message.n, ctx)) follow(state, from, ctx);
         return reply;
       });
     case 'decide':
@@ -129,12 +137,12 @@ function onMessage(
     case 'heartbeat':
       return andThen(replica.onBallot(state, message.n, ctx), () => onHeartbeat(state, from, message, ctx));
     case 'catchUp':
-      return andThen(heardOf(state, message.n, ctx, replica), () => whatIsKnown(state, message));
+      return andThen(observeBallot(state, message.n, ctx, replica), () => makeCatchUpReply(state, message));
   }
 }
 
-/** Whether the ballot is the one that this server has promised, as somebody else's. */
-function holdsTo(state: ReplicaState, n: Ballot, ctx: MultiPaxosContext): boolean {
+/** Whether this server is a non-leader whose current promise is for ballot `n`. */
+function isFollowingBallot(state: ReplicaState, n: Ballot, ctx: MultiPaxosContext): boolean {
   return state.role !== 'leader' && state.promised !== null && ctx.compare(state.promised, n) === 0;
 }
 
@@ -146,24 +154,24 @@ function follow(state: ReplicaState, leader: NodeId, ctx: MultiPaxosContext): vo
 function onHeartbeat(
   state: ReplicaState,
   from: NodeId,
-  { n, knownUpTo: theirs }: Heartbeat,
+  { n, knownUpTo: leaderKnownUpTo }: Heartbeat,
   ctx: MultiPaxosContext,
 ): Nack | undefined {
   const { promised } = state;
   if (promised !== null && ctx.compare(n, promised) < 0) return { type: 'nack', n, promised };
   if (state.role !== 'leader') follow(state, from, ctx);
   const fromSlot = knownUpTo(state) + 1;
-  if (fromSlot <= theirs) ctx.send(from, { type: 'catchUp', n: promised, fromSlot });
+  if (fromSlot <= leaderKnownUpTo) ctx.send(from, { type: 'catchUp', n: promised, fromSlot });
   return undefined;
 }
 
-function whatIsKnown(state: ReplicaState, { fromSlot }: CatchUp): Known {
+function makeCatchUpReply(state: ReplicaState, { fromSlot }: CatchUp): Known {
   const values: { slot: Slot; v: Command }[] = [];
   for (let slot = fromSlot, v = state.chosen[slot]; v !== undefined; v = state.chosen[++slot]) values.push({ slot, v });
   return { type: 'known', n: state.promised, values };
 }
 
-function heardOf(
+function observeBallot(
   state: ReplicaState,
   n: Ballot | null,
   ctx: MultiPaxosContext,
@@ -179,7 +187,7 @@ function onReply(
   replica: ReplicaPart,
 ): unknown {
   const { reply } = answer;
-  // An acceptor's answer may have any shape.
+  // The reply comes from submitted code and may be malformed.
   switch ((reply as MultiPaxosReply | null)?.type) {
     case 'promise':
       return replica.onPromise(state, answer as From<PrepareSlots, PromiseSlots>, ctx);
@@ -191,7 +199,7 @@ function onReply(
       const { n, values } = reply as Known;
       return values.reduce<unknown>(
         (done, value) => andThen(done, () => replica.learn(state, value, ctx)),
-        heardOf(state, n, ctx, replica),
+        observeBallot(state, n, ctx, replica),
       );
     }
     default:
@@ -210,19 +218,24 @@ function onClient(
   return andThen(replica.propose(state, command, ctx), () => undefined);
 }
 
-/** What is due after a step, whichever handler or promise of the code made it so. */
-function settle(state: ReplicaState, before: Readonly<ReplicaState>, ctx: MultiPaxosContext): void {
+/**
+ * Reacts to gaining or losing leadership. Runs after every step, because any handler or async continuation may change
+ * the role.
+ */
+function handleRoleChange(state: ReplicaState, before: Readonly<ReplicaState>, ctx: MultiPaxosContext): void {
   const isLeading = state.role === 'leader';
-  if (before.role === 'leader' && !isLeading) steppedDown(state, ctx);
+  if (before.role === 'leader' && !isLeading) onSteppedDown(state, ctx);
   if (isLeading && before.role !== 'leader') {
     state.leaderId = ctx.id;
     ctx.cancelTimer('election');
-    sayThatItLeads(state, ctx);
+    broadcastHeartbeat(state, ctx);
   }
 }
 
-/** What waiting clients asked for may happen or not. */
-function steppedDown(state: ReplicaState, ctx: MultiPaxosContext): void {
+/**
+ * Switches to follower timers and answers pending requests with `unknown`, because their commands may still be chosen.
+ */
+function onSteppedDown(state: ReplicaState, ctx: MultiPaxosContext): void {
   if (state.leaderId === ctx.id) state.leaderId = null;
   ctx.cancelTimer('heartbeat');
   resetElectionTimer(ctx);

@@ -7,7 +7,7 @@ import { promiseKept } from '../paxos/checkers/promise-kept.ts';
 import { safeProposals } from '../paxos/checkers/safe-proposals.ts';
 import { applyOrder } from '../raft/checkers/apply-order.ts';
 
-/** The rules of Paxos, of each slot; and what is chosen there is applied in the order of the slots. */
+/** The single-decree Paxos invariants, checked per slot, plus execution in slot order. */
 export const multiPaxosCheckers = {
   'SLOT-DUR': perSlot(paxosDurability),
   'SLOT-PROMISE-MONO': perSlot(promiseKept),

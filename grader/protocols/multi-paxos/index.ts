@@ -1,19 +1,18 @@
 import type { Protocol } from '../../harness/protocol/protocol.ts';
 import { multiPaxosCheckers } from './checkers.ts';
-import { multiPaxosKit } from './kit.ts';
-import { multiPaxosLook } from './look.ts';
-import { isReplicaState, multiPaxosLore } from './lore.ts';
-import { readReplicas } from './readings.ts';
+import { multiPaxosFactory } from './factory.ts';
+import { multiPaxosDiagram } from './diagram.ts';
+import { isReplicaState, multiPaxosFormatter } from './formatter.ts';
+import { observeMultiPaxos } from './observations.ts';
 
 export const multiPaxos = {
   name: 'Multi-Paxos',
-  kits: [multiPaxosKit],
+  factories: [multiPaxosFactory],
   checkers: multiPaxosCheckers,
-  telling: {
-    knows: isReplicaState,
-    lore: multiPaxosLore,
-    look: multiPaxosLook,
-    /** What replicas of Multi-Paxos did. */
-    read: ({ traces }) => ({ replicas: readReplicas(traces) }),
+  presentation: {
+    recognizes: isReplicaState,
+    formatter: multiPaxosFormatter,
+    diagram: multiPaxosDiagram,
+    observe: ({ traces }) => ({ replicas: observeMultiPaxos(traces) }),
   },
 } satisfies Protocol;

@@ -3,16 +3,16 @@ import type { Ballot } from '../paxos/state.ts';
 import type { Command } from '../raft/state.ts';
 import type { Slot, SlotVote } from './state.ts';
 
-/** Phase 1a of all slots from `fromSlot` on at once. Paxos Made Simple §3. */
+/** Phase 1a for all slots from `fromSlot` onwards. Paxos Made Simple §3. */
 export interface PrepareSlots {
   readonly type: 'prepare';
   readonly n: Ballot;
   readonly fromSlot: Slot;
-  /** The last slot that this prepare covers, if phase 1 goes batch by batch. Without it, the prepare covers all later slots. */
+  /** The last slot covered, if phase 1 runs in batches. If absent, the prepare covers all later slots. */
   readonly toSlot?: Slot;
 }
 
-/** Phase 1b: for each of these slots in which this acceptor has accepted something, what it was. */
+/** Phase 1b: reports the acceptor's latest vote in each slot that the prepare covers. */
 export interface PromiseSlots {
   readonly type: 'promise';
   /** The ballot of the prepare. */
@@ -36,8 +36,8 @@ export interface AcceptedSlot {
 }
 
 /**
- * The leader of ballot `n` tells what is chosen: one value, or how far the chosen values go. A follower may apply the latter only
- * to values that it has accepted under this very ballot.
+ * The leader of ballot `n` announces one chosen value, or a watermark up to which all slots are chosen. A follower may
+ * apply a watermark only to values that it accepted under ballot `n`.
  */
 export type Decide = DecideSlot | Watermark;
 
@@ -55,26 +55,26 @@ export interface Watermark {
   readonly chosenUpTo: Slot;
 }
 
-/** The leader is there. Supplied. */
+/** Announces that the leader is alive. Sent and handled by the harness. */
 export interface Heartbeat {
   readonly type: 'heartbeat';
   readonly n: Ballot;
-  /** Up to here it knows every slot's chosen value. */
+  /** The leader knows the chosen value of every slot up to this one. */
   readonly knownUpTo: Slot;
 }
 
-/** A server that knows of fewer chosen values asks for those that it lacks. Supplied. */
+/** A lagging server's request for the chosen values it lacks. Sent and handled by the harness. */
 export interface CatchUp {
   readonly type: 'catchUp';
-  /** What the sender has promised. */
+  /** The sender's promised ballot. */
   readonly n: Ballot | null;
   readonly fromSlot: Slot;
 }
 
-/** Values that are chosen, whatever the ballot. Supplied. */
+/** The reply to `CatchUp`: values that were chosen, under any ballot. Sent and handled by the harness. */
 export interface Known {
   readonly type: 'known';
-  /** What the sender has promised. */
+  /** The sender's promised ballot. */
   readonly n: Ballot | null;
   readonly values: readonly { readonly slot: Slot; readonly v: Command }[];
 }

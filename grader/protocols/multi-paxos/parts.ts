@@ -8,52 +8,55 @@ import type { Command } from '../raft/state.ts';
 import type { AcceptedSlot, AcceptSlot, Decide, MultiPaxosMessage, PrepareSlots, PromiseSlots } from './messages.ts';
 import type { ReplicaState, Slot } from './state.ts';
 
-/** What task 14 may use. `peers` are the other replicas; a majority counts this replica too. */
+/** The context passed to task 14's handlers. `peers` are the other replicas; a majority counts this replica too. */
 export interface MultiPaxosContext extends Context {
-  /** Task 11's order of ballots. */
+  /** Compares ballots using task 11's `compareBallots`. */
   compare(a: Ballot, b: Ballot): number;
-  /** Task 11's way to a ballot above `highest` that no other server ever makes. */
+  /** Returns a ballot above `highest` that is unique to this server, using task 11's `nextBallot`. */
   nextBallot(highest: Ballot | null): Ballot;
-  /** Task 4's machine: applies the command at `index`, the one after the last that was applied. */
+  /** Applies a command to task 4's state machine. `index` must directly follow the last applied slot. */
   execute(machine: ReplicaState['machine'], entry: { readonly index: Slot; readonly command: Command }): ApplyResult;
-  /** Records that a slot's command was applied, with its result; the client that waits here for this request gets that result. */
+  /** Records that a slot's command was applied, and sends `result` to any client waiting for it at this server. */
   apply(slot: Slot, command: unknown, result: unknown): void;
   send(to: NodeId, message: MultiPaxosMessage): void;
 }
 
-/** Task 14: one instance of Paxos a slot, all led by one ballot. Paxos Made Simple §3. */
+/** Task 14: one Paxos instance per slot, with one ballot shared by all slots. Paxos Made Simple §3. */
 export interface ReplicaPart {
-  /** This server has heard of no leader for a while: begins phase 1 with a new ballot, for every slot from the first one not known to be chosen. */
+  /**
+   * Called on election timeout. Starts phase 1 with a new ballot, for every slot from the first one not known to be
+   * chosen.
+   */
   startPrepare(state: ReplicaState, ctx: MultiPaxosContext): Eventually<void>;
-  /** Undefined where the acceptor stays silent, or has answered by `ctx.reply`. */
+  /** Handles a prepare. Returns the reply, or undefined to stay silent or after calling `ctx.reply`. */
   onPrepare(
     state: ReplicaState,
     message: PrepareSlots,
     ctx: MultiPaxosContext,
   ): Eventually<PromiseSlots | Nack | undefined>;
-  /** A promise arrives, perhaps late, perhaps twice. With a majority of them this server leads. */
+  /** Handles a promise, which may be late or duplicated. Promises from a majority make this server the leader. */
   onPromise(state: ReplicaState, answer: From<PrepareSlots, PromiseSlots>, ctx: MultiPaxosContext): Eventually<void>;
-  /** A client's command arrives at a leader, which must get it chosen in some slot. */
+  /** Handles a client's command at the leader, which must get it chosen in some slot. */
   propose(state: ReplicaState, command: Command, ctx: MultiPaxosContext): Eventually<void>;
-  /** Undefined where the acceptor stays silent, or has answered by `ctx.reply`. */
+  /** Handles an accept request. Returns the reply, or undefined to stay silent or after calling `ctx.reply`. */
   onAccept(
     state: ReplicaState,
     message: AcceptSlot,
     ctx: MultiPaxosContext,
   ): Eventually<AcceptedSlot | Nack | undefined>;
-  /** An acceptor has accepted; its answer may come late or twice. */
+  /** Handles an acceptor's `accepted` reply, which may be late or duplicated. */
   onAccepted(state: ReplicaState, answer: From<AcceptSlot, AcceptedSlot>, ctx: MultiPaxosContext): Eventually<void>;
-  /** The leader of `n` tells what is chosen. */
+  /** Handles a leader's announcement of chosen slots. */
   onDecide(state: ReplicaState, message: Decide, ctx: MultiPaxosContext): Eventually<void>;
-  /** The value of this slot is chosen, whatever the ballot: records it, and applies the slots that are next in order. */
+  /** Records a slot's chosen value, then applies the chosen slots that are next in order. */
   learn(
     state: ReplicaState,
     value: { readonly slot: Slot; readonly v: Command },
     ctx: MultiPaxosContext,
   ): Eventually<void>;
-  /** Some server knows of this ballot: from a refusal, a heartbeat, or in catching up. */
+  /** Called with a ballot seen in a nack, a heartbeat or a catch-up message. */
   onBallot(state: ReplicaState, n: Ballot, ctx: MultiPaxosContext): Eventually<void>;
-  /** Called every 50 ms at a leader: sends again what was not answered, and tells followers what is chosen. */
+  /** Called every 50 ms at the leader. Resends unanswered requests and announces chosen slots to followers. */
   onHeartbeat(state: ReplicaState, ctx: MultiPaxosContext): Eventually<void>;
 }
 

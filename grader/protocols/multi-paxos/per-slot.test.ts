@@ -3,16 +3,16 @@ import {
   acceptedIn,
   acceptIn,
   ballotOf,
-  handMadeReplicas,
+  multiPaxosTraceBuilder,
   prepareFrom,
   promiseOf,
-  voted,
-} from '../../testing/harness/hand-made-replicas.ts';
+  votedState,
+} from '../../testing/harness/multi-paxos-trace-builder.ts';
 import type { Command } from '../raft/state.ts';
 import type { Checker } from '../../harness/trace/checker.ts';
 import { multiPaxosCheckers } from './checkers.ts';
 
-const [one, two, three] = [ballotOf(1, 'S1'), ballotOf(2, 'S2'), ballotOf(3, 'S3')];
+const [ballot1, ballot2, ballot3] = [ballotOf(1, 'S1'), ballotOf(2, 'S2'), ballotOf(3, 'S3')];
 const [a, b]: readonly Command[] = [
   { op: 'get', key: 'a' },
   { op: 'get', key: 'b' },
@@ -21,16 +21,16 @@ const [x, y] = [a as Command, b as Command];
 const checker = (name: keyof typeof multiPaxosCheckers): Checker => multiPaxosCheckers[name] as Checker;
 const summaryOf = (
   name: keyof typeof multiPaxosCheckers,
-  trace: ReturnType<typeof handMadeReplicas>,
+  trace: ReturnType<typeof multiPaxosTraceBuilder>,
 ): string | undefined => trace.violation(checker(name))?.summary;
 
-describe('agreement, slot by slot', () => {
+describe('agreement per slot', () => {
   const chosen = () =>
-    handMadeReplicas()
-      .durable('S1', voted(one, { 1: { n: one, v: x }, 2: { n: one, v: y } }))
-      .durable('S2', voted(one, { 1: { n: one, v: x }, 2: { n: one, v: y } }));
+    multiPaxosTraceBuilder()
+      .stepAndPersist('S1', votedState(ballot1, { 1: { n: ballot1, v: x }, 2: { n: ballot1, v: y } }))
+      .stepAndPersist('S2', votedState(ballot1, { 1: { n: ballot1, v: x }, 2: { n: ballot1, v: y } }));
 
-  test('holds of different values in different slots, and of the same request in two', () => {
+  test('allows different values in different slots', () => {
     expect(
       summaryOf(
         'SLOT-AGREE',
@@ -42,138 +42,146 @@ describe('agreement, slot by slot', () => {
     ).toBeUndefined();
   });
 
-  test('is broken by whoever executes what is not chosen in that slot', () => {
+  test('reports executing a value that is not chosen in that slot', () => {
     expect(summaryOf('SLOT-AGREE', chosen().apply('S3', 2, x as never))).toContain('Slot 2: S3 learns');
-    expect(summaryOf('SLOT-AGREE', handMadeReplicas().apply('S3', 4, x as never))).toContain('Slot 4: S3 learns');
+    expect(summaryOf('SLOT-AGREE', multiPaxosTraceBuilder().apply('S3', 4, x as never))).toContain('Slot 4: S3 learns');
   });
 
-  test('is broken by a second choice in one slot, whatever was behind it', () => {
-    const second = { 1: { n: two, v: y }, 2: { n: one, v: y } };
+  test('reports a second chosen value in one slot', () => {
+    const second = { 1: { n: ballot2, v: y }, 2: { n: ballot1, v: y } };
     expect(
       summaryOf(
         'SLOT-AGREE',
         chosen()
-          .durable('S2', voted(two, second))
-          .durable('S3', voted(two, { 1: { n: two, v: y } })),
+          .stepAndPersist('S2', votedState(ballot2, second))
+          .stepAndPersist('S3', votedState(ballot2, { 1: { n: ballot2, v: y } })),
       ),
     ).toContain('Slot 1:');
   });
 
-  test('counts what the disks held at the start', () => {
-    const held = voted(one, { 3: { n: one, v: x } });
+  test('counts votes on the initial disks', () => {
+    const initialDisk = votedState(ballot1, { 3: { n: ballot1, v: x } });
     expect(
-      summaryOf('SLOT-AGREE', handMadeReplicas({ S1: held, S3: held }).apply('S2', 3, x as never)),
+      summaryOf('SLOT-AGREE', multiPaxosTraceBuilder({ S1: initialDisk, S3: initialDisk }).apply('S2', 3, x as never)),
     ).toBeUndefined();
-    expect(summaryOf('SLOT-AGREE', handMadeReplicas({ S1: held, S3: held }).apply('S2', 3, y as never))).toContain(
-      'Slot 3:',
-    );
+    expect(
+      summaryOf('SLOT-AGREE', multiPaxosTraceBuilder({ S1: initialDisk, S3: initialDisk }).apply('S2', 3, y as never)),
+    ).toContain('Slot 3:');
   });
 });
 
-describe('safe proposals, slot by slot', () => {
-  /** S2 has begun ballot 2 with a promise of S3, which told of this. */
-  const promised = (fromSlot: number, toSlot?: number, ...told: Parameters<typeof promiseOf>[1][]) =>
-    handMadeReplicas()
-      .durable('S2', { promised: two })
-      .send('S2', 'S3', prepareFrom(two, fromSlot, toSlot))
-      .reply('S3', 'S2', prepareFrom(two, fromSlot, toSlot), promiseOf(two, ...told));
+describe('safe proposals per slot', () => {
+  /** A trace in which S2 prepares ballot 2 and S3 promises it, reporting `votes`. */
+  const promised = (fromSlot: number, toSlot?: number, ...votes: Parameters<typeof promiseOf>[1][]) =>
+    multiPaxosTraceBuilder()
+      .stepAndPersist('S2', { promised: ballot2 })
+      .send('S2', 'S3', prepareFrom(ballot2, fromSlot, toSlot))
+      .reply('S3', 'S2', prepareFrom(ballot2, fromSlot, toSlot), promiseOf(ballot2, ...votes));
 
-  test('a promise goes for every slot from fromSlot on, and for none before', () => {
+  test('applies a promise only to the slots that its prepare covers', () => {
     for (const slot of [4, 5, 99])
-      expect(summaryOf('SLOT-P2C', promised(4).send('S2', 'S3', acceptIn(two, slot, x)))).toBeUndefined();
-    expect(summaryOf('SLOT-P2C', promised(4).send('S2', 'S3', acceptIn(two, 3, x)))).toContain('Slot 3: S2 proposes');
-    expect(summaryOf('SLOT-P2C', promised(4, 5).send('S2', 'S3', acceptIn(two, 6, x)))).toContain(
+      expect(summaryOf('SLOT-P2C', promised(4).send('S2', 'S3', acceptIn(ballot2, slot, x)))).toBeUndefined();
+    expect(summaryOf('SLOT-P2C', promised(4).send('S2', 'S3', acceptIn(ballot2, 3, x)))).toContain(
+      'Slot 3: S2 proposes',
+    );
+    expect(summaryOf('SLOT-P2C', promised(4, 5).send('S2', 'S3', acceptIn(ballot2, 6, x)))).toContain(
       'Slot 6: S2 proposes',
     );
   });
 
-  test('the value that was told of goes into its slot, and the others are free', () => {
-    const trace = () => promised(1, undefined, { slot: 2, n: one, v: x });
+  test('requires a reported value in its slot and allows any value in the others', () => {
+    const trace = () => promised(1, undefined, { slot: 2, n: ballot1, v: x });
     expect(
       summaryOf(
         'SLOT-P2C',
         trace()
-          .send('S2', 'S3', acceptIn(two, 2, x))
-          .send('S2', 'S3', acceptIn(two, 1, y))
-          .send('S2', 'S3', acceptIn(two, 3, y)),
+          .send('S2', 'S3', acceptIn(ballot2, 2, x))
+          .send('S2', 'S3', acceptIn(ballot2, 1, y))
+          .send('S2', 'S3', acceptIn(ballot2, 3, y)),
       ),
     ).toBeUndefined();
-    expect(summaryOf('SLOT-P2C', trace().send('S2', 'S3', acceptIn(two, 2, y)))).toContain('Slot 2: S2 proposes');
+    expect(summaryOf('SLOT-P2C', trace().send('S2', 'S3', acceptIn(ballot2, 2, y)))).toContain('Slot 2: S2 proposes');
   });
 
-  test('the own promise counts from the moment that it is on disk, with what was accepted before', () => {
-    const late = () =>
-      handMadeReplicas()
-        .durable('S2', voted(one, { 1: { n: one, v: x } }))
-        .send('S2', 'S3', prepareFrom(two, 1))
-        .reply('S3', 'S2', prepareFrom(two, 1), promiseOf(two));
-    expect(summaryOf('SLOT-P2C', late().send('S2', 'S3', acceptIn(two, 1, x)))).toContain('only S3 of 3');
+  test('counts the candidate’s own promise and earlier votes once the promise is on disk', () => {
+    const beforeOwnPromise = () =>
+      multiPaxosTraceBuilder()
+        .stepAndPersist('S2', votedState(ballot1, { 1: { n: ballot1, v: x } }))
+        .send('S2', 'S3', prepareFrom(ballot2, 1))
+        .reply('S3', 'S2', prepareFrom(ballot2, 1), promiseOf(ballot2));
+    expect(summaryOf('SLOT-P2C', beforeOwnPromise().send('S2', 'S3', acceptIn(ballot2, 1, x)))).toContain(
+      'only S3 of 3',
+    );
     expect(
       summaryOf(
         'SLOT-P2C',
-        late()
-          .durable('S2', { promised: two })
-          .send('S2', 'S3', acceptIn(two, 1, x)),
+        beforeOwnPromise()
+          .stepAndPersist('S2', { promised: ballot2 })
+          .send('S2', 'S3', acceptIn(ballot2, 1, x)),
       ),
     ).toBeUndefined();
     expect(
       summaryOf(
         'SLOT-P2C',
-        late()
-          .durable('S2', { promised: two })
-          .send('S2', 'S3', acceptIn(two, 1, y)),
+        beforeOwnPromise()
+          .stepAndPersist('S2', { promised: ballot2 })
+          .send('S2', 'S3', acceptIn(ballot2, 1, y)),
       ),
     ).toContain('S2 told it of');
   });
 
-  test('a promise may have any shape', () => {
-    const odd = handMadeReplicas()
-      .reply('S3', 'S2', prepareFrom(two, 1), { type: 'promise', n: two, accepted: [null, { slot: 'x' }] })
-      .reply('S1', 'S2', prepareFrom(two, 1), { type: 'promise', n: two });
-    expect(summaryOf('SLOT-P2C', odd.send('S2', 'S3', acceptIn(two, 1, x)))).toBeUndefined();
+  test('tolerates malformed promises', () => {
+    const malformed = multiPaxosTraceBuilder()
+      .reply('S3', 'S2', prepareFrom(ballot2, 1), { type: 'promise', n: ballot2, accepted: [null, { slot: 'x' }] })
+      .reply('S1', 'S2', prepareFrom(ballot2, 1), { type: 'promise', n: ballot2 });
+    expect(summaryOf('SLOT-P2C', malformed.send('S2', 'S3', acceptIn(ballot2, 1, x)))).toBeUndefined();
   });
 });
 
-describe('promises and acceptances, slot by slot', () => {
-  test('are on disk before they leave, each in its slot', () => {
-    const asked = acceptIn(one, 2, x);
-    const wrong = handMadeReplicas()
-      .durable('S2', voted(one, { 1: { n: one, v: x } }))
-      .reply('S2', 'S1', asked, acceptedIn(one, 2));
+describe('promises and acceptances per slot', () => {
+  test('requires them to be on disk before the reply is sent', () => {
+    const request = acceptIn(ballot1, 2, x);
+    const wrong = multiPaxosTraceBuilder()
+      .stepAndPersist('S2', votedState(ballot1, { 1: { n: ballot1, v: x } }))
+      .reply('S2', 'S1', request, acceptedIn(ballot1, 2));
     expect(summaryOf('SLOT-DUR', wrong)).toContain('Slot 2: S2 promised');
     expect(
       summaryOf(
         'SLOT-DUR',
-        handMadeReplicas()
-          .durable('S2', voted(one, { 2: { n: one, v: x } }))
-          .reply('S2', 'S1', asked, acceptedIn(one, 2)),
+        multiPaxosTraceBuilder()
+          .stepAndPersist('S2', votedState(ballot1, { 2: { n: ballot1, v: x } }))
+          .reply('S2', 'S1', request, acceptedIn(ballot1, 2)),
       ),
     ).toBeUndefined();
-    expect(summaryOf('SLOT-DUR', handMadeReplicas().reply('S2', 'S1', prepareFrom(one, 1), promiseOf(one)))).toContain(
-      'S2 promised',
-    );
+    expect(
+      summaryOf('SLOT-DUR', multiPaxosTraceBuilder().reply('S2', 'S1', prepareFrom(ballot1, 1), promiseOf(ballot1))),
+    ).toContain('S2 promised');
   });
 
-  test('are kept in every slot that the prepare was for', () => {
+  test('enforces a promise in every slot that its prepare covers', () => {
     const trace = () =>
-      handMadeReplicas().durable('S2', { promised: three }).reply('S2', 'S3', prepareFrom(three, 4), promiseOf(three));
-    expect(summaryOf('SLOT-PROMISE-MONO', trace().durable('S2', { accepted: { 6: { n: one, v: x } } }))).toContain(
-      'Slot 6: S2 accepts ballot',
-    );
+      multiPaxosTraceBuilder()
+        .stepAndPersist('S2', { promised: ballot3 })
+        .reply('S2', 'S3', prepareFrom(ballot3, 4), promiseOf(ballot3));
     expect(
-      summaryOf('SLOT-PROMISE-MONO', trace().durable('S2', { accepted: { 6: { n: three, v: x } } })),
+      summaryOf('SLOT-PROMISE-MONO', trace().stepAndPersist('S2', { accepted: { 6: { n: ballot1, v: x } } })),
+    ).toContain('Slot 6: S2 accepts ballot');
+    expect(
+      summaryOf('SLOT-PROMISE-MONO', trace().stepAndPersist('S2', { accepted: { 6: { n: ballot3, v: x } } })),
     ).toBeUndefined();
-    expect(summaryOf('SLOT-PROMISE-MONO', trace().durable('S2', { promised: one }))).toContain(
+    expect(summaryOf('SLOT-PROMISE-MONO', trace().stepAndPersist('S2', { promised: ballot1 }))).toContain(
       'takes its promise back',
     );
   });
 
-  test('one value is proposed under a ballot in a slot, and different ones in different slots', () => {
+  test('allows one value per ballot and slot', () => {
     const trace = () =>
-      handMadeReplicas()
-        .send('S1', 'S2', acceptIn(one, 1, x))
-        .send('S1', 'S2', acceptIn(one, 2, y));
+      multiPaxosTraceBuilder()
+        .send('S1', 'S2', acceptIn(ballot1, 1, x))
+        .send('S1', 'S2', acceptIn(ballot1, 2, y));
     expect(summaryOf('SLOT-ONE-VALUE', trace())).toBeUndefined();
-    expect(summaryOf('SLOT-ONE-VALUE', trace().send('S1', 'S3', acceptIn(one, 2, x)))).toContain('Slot 2: S1 proposes');
+    expect(summaryOf('SLOT-ONE-VALUE', trace().send('S1', 'S3', acceptIn(ballot1, 2, x)))).toContain(
+      'Slot 2: S1 proposes',
+    );
   });
 });

@@ -3,74 +3,74 @@ import type { NodeId } from '../../harness/node/node.ts';
 import type { AcceptSlot, PrepareSlots, PromiseSlots } from './messages.ts';
 import type { ReplicaState, Slot, SlotVote } from './state.ts';
 import type { Accept, Accepted, Prepare, PromiseReply } from '../paxos/messages.ts';
-import { orderOf } from '../paxos/reading.ts';
+import { orderOf } from '../paxos/ballots.ts';
 import type { AcceptorState } from '../paxos/state.ts';
 import { Broken, type Checker } from '../../harness/trace/checker.ts';
-import type { Departure, StateCopy, TraceEvent } from '../../harness/trace/events.ts';
+import type { EmittedEffect, StateCopy, TraceEvent } from '../../harness/trace/events.ts';
 
 type Disk = Readonly<Pick<ReplicaState, 'promised' | 'accepted'>>;
 type Disks = Readonly<Record<NodeId, Disk>>;
 
 interface Memory<Inner> {
   readonly disks: Disks;
-  /** For each server, the prepares of its latest ballot. */
+  /** For each server, the prepares it has sent for its latest ballot. */
   readonly begun: Readonly<Record<NodeId, readonly PrepareSlots[]>>;
-  /** Memories of slots 1, 2, ... */
+  /** The wrapped checker's memory for slots 1, 2, ... */
   readonly slots: readonly Inner[];
-  /** That of every slot behind them, of which nobody has said anything in particular. */
+  /** The memory shared by all later slots, which no event has distinguished yet. */
   readonly rest: Inner;
 }
 
-/** What an event says of some slots, in the words of single-decree Paxos. */
-interface Saying {
+/** A Multi-Paxos event translated into a single-decree Paxos event for each slot in `from`..`to` (inclusive). */
+interface Projection {
   readonly from: Slot;
   readonly to: Slot;
-  readonly of: (slot: Slot) => TraceEvent;
+  readonly eventFor: (slot: Slot) => TraceEvent;
 }
 
 /**
- * A rule of single-decree Paxos, for each slot of Multi-Paxos: every slot is an instance, and one promise is a promise of
- * each slot that its prepare is for. Whoever begins a ballot promises it too, and tells nobody but itself: that promise is
- * read from its disk.
+ * Lifts a single-decree Paxos checker to Multi-Paxos by running one instance per slot. A promise counts for every slot
+ * that its prepare covers. A candidate sends no message to promise its own ballot, so that promise is inferred from its
+ * disk.
  */
 export function perSlot<Inner>(checker: Checker<Inner>): Checker<Memory<Inner>> {
-  // What it hears is in the words of single-decree Paxos, and made of all that happens here.
+  // Drop the event filter: it applies to projected events, and projection needs the whole trace.
   const { hears: _, ...rule } = checker;
   return {
     ...rule,
     start: { disks: {}, begun: {}, slots: [], rest: checker.start },
     step(memory, event) {
-      let next = noted(memory, event);
-      for (const saying of sayings(memory, next, event)) {
-        const judged = hear(next, saying, (inner, said) => checker.step(inner, said));
-        if (judged instanceof Broken) return judged;
-        next = judged;
+      let next = trackDisksAndPrepares(memory, event);
+      for (const projection of projectEvent(memory, next, event)) {
+        const checked = checkProjection(next, projection, (inner, projected) => checker.step(inner, projected));
+        if (checked instanceof Broken) return checked;
+        next = checked;
       }
       return next;
     },
   };
 }
 
-function hear<Inner>(
+function checkProjection<Inner>(
   memory: Memory<Inner>,
-  { from, to, of }: Saying,
-  judge: (inner: Inner, said: TraceEvent) => Inner | Broken,
+  { from, to, eventFor }: Projection,
+  check: (inner: Inner, projected: TraceEvent) => Inner | Broken,
 ): Memory<Inner> | Broken {
   const { rest } = memory;
-  // Slots are told apart from the rest as soon as something is said that is not said of all the rest.
-  const known = Math.max(memory.slots.length, from - 1, to === Infinity ? 0 : to);
+  // A slot gets its own memory once an event treats it differently from all later slots.
+  const slotCount = Math.max(memory.slots.length, from - 1, to === Infinity ? 0 : to);
   const slots = [...memory.slots];
-  while (slots.length < known) slots.push(rest);
-  for (let slot = Math.max(1, from); slot <= Math.min(to, known); slot++) {
-    const inner = judge(slots[slot - 1] as Inner, of(slot));
-    if (inner instanceof Broken) return inSlot(slot, inner);
+  while (slots.length < slotCount) slots.push(rest);
+  for (let slot = Math.max(1, from); slot <= Math.min(to, slotCount); slot++) {
+    const inner = check(slots[slot - 1] as Inner, eventFor(slot));
+    if (inner instanceof Broken) return withSlotPrefix(slot, inner);
     slots[slot - 1] = inner;
   }
-  const behind = to === Infinity ? judge(rest, of(known + 1)) : rest;
-  return behind instanceof Broken ? behind : { ...memory, slots, rest: behind };
+  const nextRest = to === Infinity ? check(rest, eventFor(slotCount + 1)) : rest;
+  return nextRest instanceof Broken ? nextRest : { ...memory, slots, rest: nextRest };
 }
 
-function inSlot(slot: Slot, { summary, nodes, got, expected }: Broken): Broken {
+function withSlotPrefix(slot: Slot, { summary, nodes, got, expected }: Broken): Broken {
   return new Broken({
     summary: `Slot ${slot}: ${summary}`,
     nodes,
@@ -79,8 +79,8 @@ function inSlot(slot: Slot, { summary, nodes, got, expected }: Broken): Broken {
   });
 }
 
-/** What is remembered of the event besides what it says of slots. */
-function noted<Inner>(memory: Memory<Inner>, event: TraceEvent): Memory<Inner> {
+/** Updates the recorded disks and prepares. */
+function trackDisksAndPrepares<Inner>(memory: Memory<Inner>, event: TraceEvent): Memory<Inner> {
   if (event.kind === 'begin') return { ...memory, disks: event.disks as unknown as Disks };
   if (event.kind === 'written')
     return { ...memory, disks: { ...memory.disks, [event.node]: event.disk as unknown as Disk } };
@@ -90,28 +90,32 @@ function noted<Inner>(memory: Memory<Inner>, event: TraceEvent): Memory<Inner> {
       : undefined;
   if (prepare === undefined || event.kind !== 'leave') return memory;
   const before = (memory.begun[event.node] ?? []).filter(({ n }) => orderOf(n, prepare.n) === 0);
-  if (before.some((one) => isEqual(one, prepare))) return memory;
+  if (before.some((item) => isEqual(item, prepare))) return memory;
   return { ...memory, begun: { ...memory.begun, [event.node]: [...before, prepare] } };
 }
 
-function sayings(before: Memory<unknown>, { begun, disks }: Memory<unknown>, event: TraceEvent): readonly Saying[] {
+function projectEvent(
+  before: Memory<unknown>,
+  { begun, disks }: Memory<unknown>,
+  event: TraceEvent,
+): readonly Projection[] {
   switch (event.kind) {
     case 'begin':
-      return beginning(event);
+      return projectBegin(event);
     case 'written':
       return [
-        ...writing(before.disks[event.node], event),
-        ...(begun[event.node] ?? []).flatMap((prepare) => ownPromise(event, prepare, disks[event.node])),
+        ...projectWrite(before.disks[event.node], event),
+        ...(begun[event.node] ?? []).flatMap((prepare) => projectOwnPromise(event, prepare, disks[event.node])),
       ];
     case 'leave':
-      return leaving(event, disks[event.node]);
+      return projectEffect(event, disks[event.node]);
     default:
       return [];
   }
 }
 
-/** One slot of a disk, as an acceptor of single-decree Paxos would have it. */
-function diskOf({ promised, accepted }: Disk, slot: Slot): StateCopy {
+/** Projects one slot of a replica's disk onto a single-decree acceptor's disk. */
+function projectDisk({ promised, accepted }: Disk, slot: Slot): StateCopy {
   const vote = accepted[slot];
   return { promised, acceptedN: vote?.n ?? null, acceptedV: vote?.v ?? null } satisfies Pick<
     AcceptorState,
@@ -119,51 +123,54 @@ function diskOf({ promised, accepted }: Disk, slot: Slot): StateCopy {
   >;
 }
 
-function beginning(event: Extract<TraceEvent, { kind: 'begin' }>): readonly Saying[] {
+function projectBegin(event: Extract<TraceEvent, { kind: 'begin' }>): readonly Projection[] {
   const disks = event.disks as unknown as Disks;
   const last = Math.max(0, ...Object.values(disks).flatMap(({ accepted }) => Object.keys(accepted).map(Number)));
-  const of = (slot: Slot): TraceEvent => ({
+  const eventFor = (slot: Slot): TraceEvent => ({
     ...event,
-    disks: Object.fromEntries(Object.entries(disks).map(([node, disk]) => [node, diskOf(disk, slot)])),
+    disks: Object.fromEntries(Object.entries(disks).map(([node, disk]) => [node, projectDisk(disk, slot)])),
   });
   return [
-    { from: last + 1, to: Infinity, of },
-    { from: 1, to: last, of },
+    { from: last + 1, to: Infinity, eventFor },
+    { from: 1, to: last, eventFor },
   ];
 }
 
-/** A write says something of the slots whose votes it changes, and of all when it changes the promise. */
-function writing(before: Disk | undefined, event: Extract<TraceEvent, { kind: 'written' }>): readonly Saying[] {
+/** A write affects the slots whose votes it changes, or all slots if it changes the promise. */
+function projectWrite(
+  before: Disk | undefined,
+  event: Extract<TraceEvent, { kind: 'written' }>,
+): readonly Projection[] {
   const disk = event.disk as unknown as Disk;
-  const of = (slot: Slot): TraceEvent => ({ ...event, disk: diskOf(disk, slot) });
+  const eventFor = (slot: Slot): TraceEvent => ({ ...event, disk: projectDisk(disk, slot) });
   const changed = Object.keys(disk.accepted)
     .map(Number)
     .filter((slot) => disk.accepted[slot] !== before?.accepted[slot]);
-  if (isEqual(disk.promised, before?.promised)) return changed.map((slot) => ({ from: slot, to: slot, of }));
+  if (isEqual(disk.promised, before?.promised)) return changed.map((slot) => ({ from: slot, to: slot, eventFor }));
   const last = Math.max(0, ...changed);
   return [
-    { from: last + 1, to: Infinity, of },
-    { from: 1, to: last, of },
+    { from: last + 1, to: Infinity, eventFor },
+    { from: 1, to: last, eventFor },
   ];
 }
 
-type Leaving = Extract<TraceEvent, { kind: 'leave' }>;
+type EmitEvent = Extract<TraceEvent, { kind: 'leave' }>;
 
-function leaving(event: Leaving, disk: Disk | undefined): readonly Saying[] {
+function projectEffect(event: EmitEvent, disk: Disk | undefined): readonly Projection[] {
   const { departure } = event;
   if (departure.kind === 'apply')
     return [
       {
         from: departure.index,
         to: departure.index,
-        of: () => ({ ...event, departure: { kind: 'decide', value: departure.entry } }),
+        eventFor: () => ({ ...event, departure: { kind: 'decide', value: departure.entry } }),
       },
     ];
   if (departure.kind === 'send' && departure.message.type === 'prepare') {
     const prepare = departure.message as PrepareSlots;
     return [
-      { ...rangeOf(prepare), of: () => ({ ...event, departure: { ...departure, message: asPrepare(prepare) } }) },
-      ...ownPromise(event, prepare, disk),
+      { ...rangeOf(prepare), eventFor: () => ({ ...event, departure: { ...departure, message: asPrepare(prepare) } }) },
+      ...projectOwnPromise(event, prepare, disk),
     ];
   }
   if (departure.kind === 'send' && departure.message.type === 'accept') {
@@ -172,52 +179,52 @@ function leaving(event: Leaving, disk: Disk | undefined): readonly Saying[] {
       {
         from: slot,
         to: slot,
-        of: () => ({ ...event, departure: { ...departure, message: asAccept(departure.message as AcceptSlot) } }),
+        eventFor: () => ({ ...event, departure: { ...departure, message: asAccept(departure.message as AcceptSlot) } }),
       },
     ];
   }
-  return departure.kind === 'reply' ? replying(event, departure) : [];
+  return departure.kind === 'reply' ? projectReply(event, departure) : [];
 }
 
-function replying(event: Leaving, departure: Extract<Departure, { kind: 'reply' }>): readonly Saying[] {
+function projectReply(event: EmitEvent, departure: Extract<EmittedEffect, { kind: 'reply' }>): readonly Projection[] {
   const { request, reply } = departure;
   const type = isRecord(reply) ? reply['type'] : undefined;
   if (request.type === 'accept' && type === 'accepted') {
     const { n, slot, v } = request as AcceptSlot;
-    const said: Departure = {
+    const projected: EmittedEffect = {
       ...departure,
       request: asAccept(request as AcceptSlot),
       reply: { type: 'accepted', n, v } satisfies Accepted,
     };
-    return [{ from: slot, to: slot, of: () => ({ ...event, departure: said }) }];
+    return [{ from: slot, to: slot, eventFor: () => ({ ...event, departure: projected }) }];
   }
   if (request.type !== 'prepare' || type !== 'promise') return [];
   const prepare = request as PrepareSlots;
-  return promising(prepare, votesIn((reply as Partial<PromiseSlots>).accepted), (asked, answer) => ({
+  return projectPromise(prepare, votesIn((reply as Partial<PromiseSlots>).accepted), (slotRequest, slotReply) => ({
     ...event,
-    departure: { ...departure, request: asked, reply: answer },
+    departure: { ...departure, request: slotRequest, reply: slotReply },
   }));
 }
 
-/** A promise may have any shape; what is no vote in it says nothing. */
+/** Returns the votes in a promise, ignoring malformed ones. */
 function votesIn(accepted: unknown): PromiseSlots['accepted'] {
   return Array.isArray(accepted)
     ? accepted.filter((vote): vote is SlotVote => isRecord(vote) && Number.isInteger(vote['slot']))
     : [];
 }
 
-/** Whoever has a ballot of its own promised on disk counts among its promises. */
-function ownPromise(
-  event: Leaving | Extract<TraceEvent, { kind: 'written' }>,
+/** Synthesizes a candidate's promise to itself once its disk records that ballot as promised. */
+function projectOwnPromise(
+  event: EmitEvent | Extract<TraceEvent, { kind: 'written' }>,
   prepare: PrepareSlots,
   disk: Disk | undefined,
-): readonly Saying[] {
+): readonly Projection[] {
   if (!disk?.promised || orderOf(disk.promised, prepare.n) !== 0) return [];
   const { node, at } = event;
-  const told = Object.entries(disk.accepted).flatMap(([slot, vote]) =>
+  const votes = Object.entries(disk.accepted).flatMap(([slot, vote]) =>
     orderOf(vote.n, prepare.n) < 0 ? [{ slot: Number(slot), ...vote }] : [],
   );
-  return promising(prepare, told, (request, reply) => ({
+  return projectPromise(prepare, votes, (request, reply) => ({
     kind: 'leave',
     at,
     node,
@@ -225,15 +232,15 @@ function ownPromise(
   }));
 }
 
-/** A promise says of each slot that its prepare is for what was accepted there. */
-function promising(
+/** Splits a promise into one per covered slot, each reporting that slot's vote. */
+function projectPromise(
   prepare: PrepareSlots,
-  told: PromiseSlots['accepted'],
+  votes: PromiseSlots['accepted'],
   eventOf: (request: Prepare, reply: PromiseReply) => TraceEvent,
-): readonly Saying[] {
+): readonly Projection[] {
   const { from, to } = rangeOf(prepare);
-  const of = (slot: Slot): TraceEvent => {
-    const vote = told.find((one) => one.slot === slot);
+  const eventFor = (slot: Slot): TraceEvent => {
+    const vote = votes.find((item) => item.slot === slot);
     return eventOf(asPrepare(prepare), {
       type: 'promise',
       n: prepare.n,
@@ -241,10 +248,10 @@ function promising(
       acceptedV: vote?.v ?? null,
     });
   };
-  const last = Math.min(to, Math.max(from - 1, ...told.map(({ slot }) => slot)));
+  const last = Math.min(to, Math.max(from - 1, ...votes.map(({ slot }) => slot)));
   return [
-    { from: last + 1, to, of },
-    { from, to: last, of },
+    { from: last + 1, to, eventFor },
+    { from, to: last, eventFor },
   ];
 }
 

@@ -1,7 +1,7 @@
 import { multiPaxosView } from './view.ts';
 import type { Rule } from '../../harness/trace/checker.ts';
 
-/** Rules of Multi-Paxos that a table or a script tests one by one; the invariants are checkers. */
+/** The Multi-Paxos rules that table rows and scripts cite. Invariants over whole runs are in checkers.ts. */
 export const multiPaxosRules = {
   progress: multiPaxosView.liveness,
   prepareAll: {

@@ -6,10 +6,10 @@ import type { Command } from '../raft/state.ts';
 import { multiPaxosRules } from './rules.ts';
 import { stepsWithin } from '../raft/script.ts';
 
-/** A ballot as the reference of task 11 makes it. */
+/** Builds a ballot in the format of task 11's reference. */
 export const roundOf = (round: number, id: NodeId = 'S1'): Ballot => ({ round, id });
 
-/** A client's command: request `seq` of `clientId`. */
+/** Builds a put of key `x`, as request `seq` of `clientId`. */
 export const write = (value: Plain, clientId = 'c1', seq = 1): Command => ({
   op: 'put',
   key: 'x',
@@ -28,27 +28,27 @@ export const swap = (expected: Plain, value: Plain, clientId = 'c1', seq = 1): C
 export const read = (clientId = 'c1', seq = 1): Command => ({ op: 'get', key: 'x', clientId, seq });
 export const noop: Command = { op: 'noop' };
 
-/** A client asks a replica for this command. */
+/** A script step that submits a client's command to a replica. */
 export const asksFor = (node: NodeId, command: Command): ScriptStep => ({ do: 'ask', node, message: { command } });
 
-/** Steps that wait for replicas of Multi-Paxos, all with the same patience. */
+/** Returns builders for script steps that wait for replicas, each with a timeout of `withinMs`. */
 export function replicasWithin(withinMs: number) {
   const { until } = stepsWithin(withinMs);
   const { progress } = multiPaxosRules;
   return {
-    /** The election timer of `node` fires, and it leads. */
+    /** Fires the election timer of `node` and waits until it is the leader. */
     elect: (node: NodeId): readonly ScriptStep[] => [
       { do: 'timeout', node, timer: 'election' },
       until([{ node, field: 'role', is: 'leader' }], `${node} did not become the leader`, progress),
     ],
-    /** Each of them has executed so many slots. */
+    /** Waits until every node has applied at least `slots` slots. */
     executed: (nodes: readonly NodeId[], slots: number): ScriptStep =>
       until(
         nodes.map((node) => ({ node, field: 'lastApplied', atLeast: slots })),
         `${nodes.join(' and ')} ${nodes.length === 1 ? 'has' : 'have'} not executed ${slots} ${slots === 1 ? 'slot' : 'slots'}`,
         progress,
       ),
-    /** These have accepted something in this slot. */
+    /** Waits until every node has accepted `v` in `slot`. */
     accepted: (nodes: readonly NodeId[], slot: number, v: Command): ScriptStep =>
       until(
         nodes.map((node) => ({ node, field: `accepted.${slot}.v`, is: v })),

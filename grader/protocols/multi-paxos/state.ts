@@ -2,62 +2,62 @@ import type { NodeId, RequestId } from '../../harness/node/node.ts';
 import type { Ballot } from '../paxos/state.ts';
 import type { Command, Machine } from '../raft/state.ts';
 
-/** Number of an instance of Paxos, from 1: the slot's chosen value is the command that every replica executes there. Paxos Made Simple §3. */
+/** The number of a Paxos instance, from 1. Replicas execute the chosen commands in slot order. Paxos Made Simple §3. */
 export type Slot = number;
 
-/** What an acceptor has accepted last in a slot. */
+/** The ballot and value that an acceptor last accepted in a slot. */
 export interface Vote {
   readonly n: Ballot;
   readonly v: Command;
 }
 
-/** A vote with its slot, as a promise tells of it. */
+/** A vote with its slot, as reported in a promise. */
 export interface SlotVote extends Vote {
   readonly slot: Slot;
 }
 
-/** A client whose request waits at the server that it asked. */
+/** A client request that this server has not answered yet. */
 export interface WaitingClient {
   readonly command: Command;
   readonly request: RequestId;
 }
 
-/** State of a replica: acceptor of every slot, candidate or leader, and learner, in one. S1, S2, ... */
+/** The state of a replica (S1, S2, ...), which acts as proposer, acceptor and learner for every slot. */
 export interface ReplicaState {
   // Persistent: on disk as of the last finished persist().
 
-  /** The highest ballot of a prepare that was answered, or of an accept: one for all slots. Null before the first. */
+  /** The highest ballot promised or accepted, shared by all slots. Initially null. */
   promised: Ballot | null;
-  /** For each slot, what was accepted there last. */
+  /** The latest vote in each slot. */
   accepted: Record<Slot, Vote>;
 
   // Volatile: lost in a crash.
 
-  /** `leader` while a majority's promises for `ballot` hold as far as this server knows. */
+  /** `leader` once a majority has promised `ballot`, until this server sees a higher ballot. */
   role: 'follower' | 'candidate' | 'leader';
-  /** The current ballot: that of its prepare, and of every accept while it leads. Null at a follower. */
+  /** The ballot of this server's prepare and accept requests. Null at a follower. */
   ballot: Ballot | null;
   /** The first slot that the promises cover. */
   fromSlot: Slot;
-  /** Who has promised `ballot`, this server included, and what they told of, in whatever plain shape you like. */
+  /** The promises for `ballot` by server, including this one. Store any plain data. */
   promises: Record<NodeId, unknown>;
   /** The slot of the next new command. */
   nextSlot: Slot;
-  /** Who has accepted what under `ballot`, by slot, in whatever plain shape you like. */
+  /** The acceptances under `ballot`, by slot. Store any plain data. */
   votes: Record<Slot, unknown>;
   /** For each slot, the value that is known to be chosen. */
   chosen: Record<Slot, Command>;
   /** The last slot that was applied to the machine. */
   lastApplied: Slot;
-  /** Task 4's machine. */
+  /** Task 4's state machine. */
   machine: Machine;
-  /** What you remember of clients' requests, in any plain shape: part of the replicated state. */
+  /** Client sessions for detecting duplicate requests; part of the replicated state. Store any plain data. */
   sessions: Record<string, unknown>;
-  /** Who waits for an answer. Kept by what is supplied. */
+  /** Unanswered client requests. Maintained by the harness. */
   waiting: WaitingClient[];
-  /** The server that is thought to lead. Kept by what is supplied. */
+  /** The presumed leader. Maintained by the harness. */
   leaderId: NodeId | null;
-  /** Anything else, as plain data: no promises, no functions. */
+  /** Any extra state you need. Plain data only: no Promise objects or functions. */
   own: Record<string, unknown>;
 }
 

@@ -4,20 +4,20 @@ import { multiPaxosView } from './view.ts';
 
 const command = { op: 'put', key: 'x', value: 1 } as const;
 const vote = { n: { round: 1, server: 'S1' }, v: command } as unknown as ReplicaState['accepted'][number];
-const standing = (
-  id: string,
-  state: Partial<ReplicaState>,
-  disk: Pick<ReplicaState, 'accepted'> = { accepted: {} },
-) => ({ id, state: { ...freshReplica({}), ...state }, disk });
+const server = (id: string, state: Partial<ReplicaState>, disk: Pick<ReplicaState, 'accepted'> = { accepted: {} }) => ({
+  id,
+  state: { ...freshReplica({}), ...state },
+  disk,
+});
 
-test('a request is followed through its stations: accepted, on disk, chosen, applied', () => {
+test('reports which servers have accepted, persisted, learned and applied a request', () => {
   const servers = [
-    standing('S1', { accepted: { 4: vote }, chosen: { 4: command }, lastApplied: 3 }, { accepted: { 4: vote } }),
-    standing('S2', { accepted: { 4: vote } }),
-    standing('S3', {}),
+    server('S1', { accepted: { 4: vote }, chosen: { 4: command }, lastApplied: 3 }, { accepted: { 4: vote } }),
+    server('S2', { accepted: { 4: vote } }),
+    server('S3', {}),
   ];
   expect(multiPaxosView.whereIs({ command }, servers)).toBe(
     'it is for slot 4; accepted by S1, S2; on the disk of S1; known to be chosen by S1; applied by nobody',
   );
-  expect(multiPaxosView.whereIs({ command }, [standing('S3', {})])).toBe('no acceptor has accepted it in any slot');
+  expect(multiPaxosView.whereIs({ command }, [server('S3', {})])).toBe('no acceptor has accepted it in any slot');
 });

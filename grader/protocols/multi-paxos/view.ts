@@ -1,14 +1,14 @@
 import { isEqual } from '../../harness/kernel/plain.ts';
 import type { ReplicaState } from './state.ts';
 import type { NodeId } from '../../harness/node/node.ts';
-import { ballotText, isBelow } from '../paxos/reading.ts';
+import { ballotText, isBelow } from '../paxos/ballots.ts';
 import type { Ballot } from '../paxos/state.ts';
 import type { ClientCommand } from '../raft/messages.ts';
-import { stationsOf, type Standing } from '../../harness/cluster/stations.ts';
+import { describeStages, type ServerSnapshot } from '../../harness/cluster/stages.ts';
 
 type States = ReadonlyMap<NodeId, Readonly<ReplicaState>>;
 
-/** Of those who believe that they lead, the one of the highest ballot. */
+/** Returns the server in the leader role with the highest ballot. */
 function leaderOf(states: States): NodeId | undefined {
   let leader: NodeId | undefined;
   let highest: Ballot | null = null;
@@ -20,19 +20,19 @@ function leaderOf(states: States): NodeId | undefined {
   return leader;
 }
 
-function explainLack(node: NodeId, states: States): string {
+function explainLag(node: NodeId, states: States): string {
   const leader = leaderOf(states);
   if (leader === undefined) return 'no server leads';
   const state = states.get(node);
-  const led = states.get(leader);
-  if (!state || !led) return `${node} is down`;
+  const leaderState = states.get(leader);
+  if (!state || !leaderState) return `${node} is down`;
   const missing = state.lastApplied + 1;
-  return `${node} has applied ${state.lastApplied} slots, the leader ${leader} of ballot ${ballotText(led.ballot)} ${led.lastApplied}; ${node} ${missing in state.accepted ? 'has accepted a value' : 'has accepted nothing'} in slot ${missing}, and doesn’t know one to be chosen there`;
+  return `${node} has applied ${state.lastApplied} slots, the leader ${leader} of ballot ${ballotText(leaderState.ballot)} ${leaderState.lastApplied}; ${node} ${missing in state.accepted ? 'has accepted a value' : 'has accepted nothing'} in slot ${missing}, and doesn’t know one to be chosen there`;
 }
 
-function whereIs(
+function describeRequestProgress(
   { command }: Partial<ClientCommand>,
-  servers: readonly Standing<Readonly<ReplicaState>, Pick<ReplicaState, 'accepted'>>[],
+  servers: readonly ServerSnapshot<Readonly<ReplicaState>, Pick<ReplicaState, 'accepted'>>[],
 ): string | undefined {
   if (command === undefined) return undefined;
   const slots = servers.flatMap(({ state: { accepted, chosen } }) => [
@@ -42,7 +42,7 @@ function whereIs(
   const [first] = slots;
   if (!first) return 'no acceptor has accepted it in any slot';
   const slot = Number(first[0]);
-  return stationsOf(`it is for slot ${slot}`, servers, {
+  return describeStages(`it is for slot ${slot}`, servers, {
     'accepted by': ({ state }) => isEqual(state.accepted[slot]?.v, command),
     'on the disk of': ({ disk }) => isEqual(disk.accepted[slot]?.v, command),
     'known to be chosen by': ({ state }) => isEqual(state.chosen[slot], command),
@@ -50,14 +50,14 @@ function whereIs(
   });
 }
 
-/** How simulations look at Multi-Paxos. */
+/** Lets the simulator find the Multi-Paxos leader, check progress and explain a stall. */
 export const multiPaxosView = {
   leader: leaderOf,
   holds: (state: Readonly<ReplicaState>, _request: ClientCommand, appliedAt: number | undefined): boolean =>
     appliedAt !== undefined && state.lastApplied >= appliedAt,
   isOf: (entry: unknown, request: ClientCommand): boolean => isEqual(entry, request.command),
   lastRequest: { command: { op: 'put', key: 'last', value: 'done', clientId: 'last', seq: 1 } } satisfies ClientCommand,
-  explainLack,
-  whereIs,
+  explainLack: explainLag,
+  whereIs: describeRequestProgress,
   liveness: { id: 'LIVE', name: 'Progress', source: 'Paxos Made Simple §2.4, §3' },
 };

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { ballot } from '../../testing/harness/hand-made-paxos.ts';
+import { ballot } from '../../testing/harness/paxos-trace-builder.ts';
 import { paxosParts } from '../../testing/harness/reference-parts.ts';
 import { openWith } from '../../testing/harness/small-cluster.ts';
 import { paxosView } from './view.ts';
@@ -11,7 +11,7 @@ import type { Checker } from '../../harness/trace/checker.ts';
 import { assemblePaxos } from './assemble.ts';
 import type { PaxosParts } from './parts.ts';
 
-/** Three acceptors and two proposers, with the references or what takes the place of their functions. */
+/** Simulates three acceptors and two proposers running the references, with optional handler overrides. */
 function run(
   scenario: Partial<Scenario>,
   { prepare, accept }: { readonly [P in keyof PaxosParts]?: Partial<PaxosParts[P]> } = {},
@@ -34,13 +34,13 @@ const answers = ({ trace }: Run): unknown[] =>
   trace.events.flatMap((event) =>
     event.kind === 'leave' && event.departure.kind === 'answer' ? [[event.node, event.departure.reply]] : [],
   );
-const sent = ({ trace }: Run, type: string): number =>
+const countSent = ({ trace }: Run, type: string): number =>
   trace.events.filter(
     (event) => event.kind === 'leave' && event.departure.kind === 'send' && event.departure.message.type === type,
   ).length;
 
-describe('a node of Paxos', () => {
-  test('is an acceptor or a proposer by its name, with the state of its role', async () => {
+describe('a Paxos node', () => {
+  test('starts as an acceptor or a proposer depending on its id', async () => {
     const [begin] = (await run({})).trace.events;
     const states = begin?.kind === 'begin' ? begin.states : {};
     expect([Object.keys(states['S1'] ?? {}), Object.keys(states['C1'] ?? {})]).toEqual([
@@ -49,21 +49,21 @@ describe('a node of Paxos', () => {
     ]);
   });
 
-  test('has on disk what its role keeps there, and comes back with that', async () => {
+  test('persists and restores only the fields of its role', async () => {
     const script: Scenario['script'] = [
       { do: 'ask', node: 'C1', message: propose('a') },
       { do: 'wait', ms: 300 },
       ...['C1', 'S1'].flatMap((node) => [{ do: 'crash', node } as const, { do: 'restart', node } as const]),
       { do: 'wait', ms: 1 },
     ];
-    const back = (await run({ script })).trace.events.flatMap((event): unknown[] =>
+    const recoveries = (await run({ script })).trace.events.flatMap((event): unknown[] =>
       event.kind === 'crash'
         ? [[event.node, Object.keys(event.disk).sort()]]
         : event.kind === 'restart'
           ? [[event.node, 'promised' in event.state]]
           : [],
     );
-    expect(back).toEqual([
+    expect(recoveries).toEqual([
       ['C1', ['lastBallot']],
       ['C1', false],
       ['S1', ['acceptedN', 'acceptedV', 'promised']],
@@ -71,7 +71,7 @@ describe('a node of Paxos', () => {
     ]);
   });
 
-  test('proposes when it is asked, answers with what is chosen, also when that is null, and knows it from then on', async () => {
+  test('proposes on request, replies with the chosen value (even null) and remembers it', async () => {
     const result = await run({
       script: [
         { do: 'ask', node: 'C1', message: propose(null) },
@@ -84,10 +84,10 @@ describe('a node of Paxos', () => {
       ['C1', { chosen: null }],
       ['C1', { chosen: null }],
     ]);
-    expect([result.broken, sent(result, 'prepare')]).toEqual([undefined, 3]);
+    expect([result.broken, countSent(result, 'prepare')]).toEqual([undefined, 3]);
   });
 
-  test('begins again when the timer retry fires, and not when it knows what is chosen', async () => {
+  test('restarts phase 1 on the retry timer only while its proposal is undecided', async () => {
     const silent = { onPrepare: () => undefined };
     const wait = { do: 'wait', ms: 300 } as const;
     const retry = { do: 'timeout', node: 'C1', timer: 'retry' } as const;
@@ -95,23 +95,23 @@ describe('a node of Paxos', () => {
       manualTimers: ['retry'],
       script: [{ do: 'ask', node: 'C1', message: propose('a') }, wait, retry, wait],
     };
-    expect(sent(await run(twice, { prepare: silent }), 'prepare')).toBe(6);
-    expect(sent(await run(twice), 'prepare')).toBe(3);
-    expect(sent(await run({ script: [retry, wait] }), 'prepare')).toBe(0);
+    expect(countSent(await run(twice, { prepare: silent }), 'prepare')).toBe(6);
+    expect(countSent(await run(twice), 'prepare')).toBe(3);
+    expect(countSent(await run({ script: [retry, wait] }), 'prepare')).toBe(0);
   });
 
-  test('goes on to phase 2 with what onPromise returns, or startPrepare, at once or by a promise', async () => {
-    const asked = {
+  test('starts phase 2 with the async result of onPromise or startPrepare', async () => {
+    const oneRequest = {
       script: [
         { do: 'ask', node: 'C1', message: propose('a') },
         { do: 'wait', ms: 300 },
       ],
     } as const;
-    const late = await run(asked, {
-      prepare: { onPromise: (...given) => Promise.resolve(paxosParts.prepare.onPromise(...given)) },
+    const asyncRun = await run(oneRequest, {
+      prepare: { onPromise: (...args) => Promise.resolve(paxosParts.prepare.onPromise(...args)) },
     });
-    expect([answers(late), late.error]).toEqual([[['C1', { chosen: 'a' }]], undefined]);
-    const begun = await run(asked, {
+    expect([answers(asyncRun), asyncRun.error]).toEqual([[['C1', { chosen: 'a' }]], undefined]);
+    const unpromisedRun = await run(oneRequest, {
       prepare: {
         startPrepare: (state) => {
           state.ballot = ballot(1);
@@ -119,12 +119,12 @@ describe('a node of Paxos', () => {
         },
       },
     });
-    // It proposes without any promise, and is caught at that.
-    expect([begun.broken?.rule.id, sent(begun, 'accept')]).toEqual(['P2C', 1]);
+    // The proposer has no promises, which violates P2C.
+    expect([unpromisedRun.broken?.rule.id, countSent(unpromisedRun, 'accept')]).toEqual(['P2C', 1]);
   });
 
-  test('lets what is no answer pass', async () => {
-    for (const odd of [null, 'what?', 7, {}]) {
+  test('ignores malformed replies', async () => {
+    for (const malformed of [null, 'what?', 7, {}]) {
       const result = await run(
         {
           script: [
@@ -132,20 +132,20 @@ describe('a node of Paxos', () => {
             { do: 'wait', ms: 50 },
           ],
         },
-        { prepare: { onPrepare: () => odd as never } },
+        { prepare: { onPrepare: () => malformed as never } },
       );
-      expect([result.error, result.broken, sent(result, 'accept')]).toEqual([undefined, undefined, 0]);
+      expect([result.error, result.broken, countSent(result, 'accept')]).toEqual([undefined, undefined, 0]);
     }
   });
 
-  test('misses what mustAnswer asks for when nobody accepts anything', async () => {
+  test('fails the mustAnswer liveness check when no acceptor accepts', async () => {
     const result = await run({ settleWithinMs: 2000, mustAnswer: true }, { accept: { onAccept: () => undefined } });
     expect(result.broken?.rule).toMatchObject({ id: 'LIVE' });
     expect(result.broken?.violation.summary).toMatch(/^C1 never answered/);
   });
 });
 
-test('the references agree, and answer, in rough weather', async () => {
+test('the references stay safe and answer every request under random faults', async () => {
   for (let seed = 1; seed <= 20; seed++) {
     const result = await run(
       {

@@ -22,7 +22,10 @@ import {
   type ProposerState,
 } from './state.ts';
 
-/** A node from its parts: an acceptor, or one of the proposers C1, C2, ... Who is called when is written here and nowhere else. */
+/**
+ * Builds a Paxos node that dispatches events to the parts' handlers. C1, C2, ... are proposers; the other nodes are
+ * acceptors.
+ */
 export function assemblePaxos(parts: PaxosParts): NodeProgram<object> {
   return {
     fresh: (id) => (isClient(id) ? freshProposer() : freshAcceptor()),
@@ -34,12 +37,12 @@ export function assemblePaxos(parts: PaxosParts): NodeProgram<object> {
         : acceptorStep(state as AcceptorState, event, ctx, parts);
     },
     afterStep: (state, _before, context) => {
-      if (isClient(context.id)) tellWhoWaits(state as ProposerState, context);
+      if (isClient(context.id)) replyIfChosen(state as ProposerState, context);
     },
   };
 }
 
-/** A node's context as one for the parts. */
+/** Extends `context` in place with ballot comparison. */
 export function paxosContext(context: Context, { prepare }: PaxosParts): PaxosContext {
   return Object.assign(context, { compare: (a: Ballot, b: Ballot) => prepare.compareBallots(a, b) });
 }
@@ -60,9 +63,9 @@ function proposerStep(state: ProposerState, event: NodeEvent, ctx: PaxosContext,
     case 'client':
       state.proposal = { v: (event.message as Propose).propose };
       state.request = ctx.request ?? null;
-      return begin(state, ctx, parts);
+      return startPhase1(state, ctx, parts);
     case 'timer':
-      return event.name === 'retry' ? begin(state, ctx, parts) : undefined;
+      return event.name === 'retry' ? startPhase1(state, ctx, parts) : undefined;
     case 'reply':
       return onReply(state, event as unknown as From<Prepare | Accept, PaxosReply>, ctx, parts);
     default:
@@ -70,16 +73,16 @@ function proposerStep(state: ProposerState, event: NodeEvent, ctx: PaxosContext,
   }
 }
 
-/** Whoever knows what was chosen, or has nothing to propose, leaves the acceptors in peace. */
-function begin(state: ProposerState, ctx: PaxosContext, parts: PaxosParts): unknown {
+/** Starts a ballot, unless the proposer already knows the chosen value or has nothing to propose. */
+function startPhase1(state: ProposerState, ctx: PaxosContext, parts: PaxosParts): unknown {
   if (state.chosen !== null || state.proposal === null) return undefined;
   return andThen(parts.prepare.startPrepare(state, ctx) as Eventually<readonly Promised[] | undefined>, (promises) =>
-    phase2(state, promises, ctx, parts),
+    startPhase2(state, promises, ctx, parts),
   );
 }
 
-/** A majority's promises begin phase 2. */
-function phase2(
+/** Starts phase 2 if phase 1 has returned a majority's promises. */
+function startPhase2(
   state: ProposerState,
   promises: readonly Promised[] | undefined,
   ctx: PaxosContext,
@@ -96,11 +99,11 @@ function onReply(
 ): unknown {
   const { prepare, accept } = parts;
   const { from, reply } = answer;
-  // An acceptor's answer may have any shape.
+  // The reply comes from submitted code and may be malformed.
   switch ((reply as PaxosReply | null)?.type) {
     case 'promise':
       return andThen(prepare.onPromise(state, answer as From<Prepare, PromiseReply>, ctx), (promises) =>
-        phase2(state, promises, ctx, parts),
+        startPhase2(state, promises, ctx, parts),
       );
     case 'nack':
       return prepare.onNack(state, answer as From<Prepare | Accept, Nack>, ctx);
@@ -111,7 +114,7 @@ function onReply(
   }
 }
 
-function tellWhoWaits(state: ProposerState, context: Context): void {
+function replyIfChosen(state: ProposerState, context: Context): void {
   const { request, chosen } = state;
   if (request === null || chosen === null) return;
   state.request = null;

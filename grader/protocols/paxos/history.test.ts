@@ -3,25 +3,25 @@ import {
   accept,
   accepted,
   ballot,
-  handMadePaxos,
-  holds,
+  paxosTraceBuilder,
+  acceptedState,
   prepare,
   promise,
-} from '../../testing/harness/hand-made-paxos.ts';
+} from '../../testing/harness/paxos-trace-builder.ts';
 import { paxosHistory } from './history.ts';
 
-const [one, two] = [ballot(1, 'C1'), ballot(7, 'C2')];
+const [lowBallot, highBallot] = [ballot(1, 'C1'), ballot(7, 'C2')];
 
-test('a run’s history has promises as they leave, requests once, and votes as they reach the disk, with ballots counted', () => {
-  const { events } = handMadePaxos()
-    .reply('S1', 'C1', prepare(one), promise(one))
-    .reply('S2', 'C1', prepare(one), promise(one))
-    .send('C1', 'S1', accept(one, 'a'))
-    .send('C1', 'S2', accept(one, 'a'))
-    .durable('S1', { promised: one, ...holds(one, 'a') })
-    .reply('S1', 'C1', accept(one, 'a'), accepted(one, 'a'))
-    .durable('S1', { promised: two })
-    .reply('S1', 'C2', prepare(two), promise(two, one, 'a'));
+test('extracts sent promises, distinct accept requests and persisted votes, and renumbers the ballots', () => {
+  const { events } = paxosTraceBuilder()
+    .reply('S1', 'C1', prepare(lowBallot), promise(lowBallot))
+    .reply('S2', 'C1', prepare(lowBallot), promise(lowBallot))
+    .send('C1', 'S1', accept(lowBallot, 'a'))
+    .send('C1', 'S2', accept(lowBallot, 'a'))
+    .stepAndPersist('S1', { promised: lowBallot, ...acceptedState(lowBallot, 'a') })
+    .reply('S1', 'C1', accept(lowBallot, 'a'), accepted(lowBallot, 'a'))
+    .stepAndPersist('S1', { promised: highBallot })
+    .reply('S1', 'C2', prepare(highBallot), promise(highBallot, lowBallot, 'a'));
   expect(paxosHistory(events)).toEqual({
     acceptors: ['S1', 'S2', 'S3'],
     events: [

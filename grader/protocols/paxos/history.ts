@@ -1,13 +1,13 @@
 import { isEqual, isRecord } from '../../harness/kernel/plain.ts';
 import { isClient, type NodeId } from '../../harness/node/node.ts';
 import type { Accept, Prepare } from './messages.ts';
-import { orderOf } from './reading.ts';
+import { orderOf } from './ballots.ts';
 import type { BallotNumber, PaxosEvent, PaxosTrace, Value } from './safety.ts';
 import type { AcceptorState, Ballot } from './state.ts';
 import type { TraceEvent } from '../../harness/trace/events.ts';
 
-/** An event of a history whose ballots have the code's own form. */
-type Raw = { readonly [Field in keyof AnyEvent]: AnyEvent[Field] };
+/** A history event whose ballots are still in the format of the code under test. */
+type RawEvent = { readonly [Field in keyof AnyEvent]: AnyEvent[Field] };
 interface AnyEvent {
   readonly type: PaxosEvent['type'];
   readonly n: Ballot;
@@ -18,24 +18,24 @@ interface AnyEvent {
 }
 
 /**
- * The history of a run of tasks 11 and 12: promises as they leave, accept requests (each once), and votes as they reach
- * the disk. Ballots are numbered in their order, from 1 on, since they may have any form.
+ * Extracts the history of a run of tasks 11 and 12: promises when sent, each distinct accept request, and votes when
+ * persisted. Ballot formats vary, so ballots are renumbered in order from 1.
  */
 export function paxosHistory(events: readonly TraceEvent[]): PaxosTrace {
   const disks = new Map<NodeId, AcceptorState>();
-  const raw: Raw[] = [];
+  const raw: RawEvent[] = [];
   for (const event of events) {
     if (event.kind === 'begin')
       for (const [id, disk] of Object.entries(event.disks))
         if (!isClient(id)) disks.set(id, disk as unknown as AcceptorState);
-    for (const one of happenedIn(event, disks))
-      if (one.type !== 'accept' || !raw.some((other) => isEqual(other, one))) raw.push(one);
+    for (const item of extractEvents(event, disks))
+      if (item.type !== 'accept' || !raw.some((other) => isEqual(other, item))) raw.push(item);
   }
-  const numberOf = numbering(raw);
-  return { acceptors: [...disks.keys()], events: raw.map((one) => numbered(one, numberOf)) };
+  const numberOf = createBallotNumbering(raw);
+  return { acceptors: [...disks.keys()], events: raw.map((item) => renumberEvent(item, numberOf)) };
 }
 
-function happenedIn(event: TraceEvent, disks: Map<NodeId, AcceptorState>): readonly Raw[] {
+function extractEvents(event: TraceEvent, disks: Map<NodeId, AcceptorState>): readonly RawEvent[] {
   if (event.kind === 'written' && disks.has(event.node)) {
     const { node: from } = event;
     const disk = event.disk as unknown as AcceptorState;
@@ -61,15 +61,15 @@ function happenedIn(event: TraceEvent, disks: Map<NodeId, AcceptorState>): reado
   return [{ type: 'promise', from, n: (departure.request as Prepare).n, acceptedN, acceptedV }];
 }
 
-function numbering(raw: readonly Raw[]): (ballot: Ballot) => BallotNumber {
+function createBallotNumbering(raw: readonly RawEvent[]): (ballot: Ballot) => BallotNumber {
   const ballots = raw
     .flatMap(({ n, acceptedN }) => [n, ...(acceptedN === null || acceptedN === undefined ? [] : [acceptedN])])
     .sort(orderOf);
-  const different = ballots.filter((one, i) => i === 0 || orderOf(one, ballots[i - 1] as Ballot) !== 0);
-  return (ballot) => different.findIndex((one) => orderOf(one, ballot) === 0) + 1;
+  const distinct = ballots.filter((item, i) => i === 0 || orderOf(item, ballots[i - 1] as Ballot) !== 0);
+  return (ballot) => distinct.findIndex((item) => orderOf(item, ballot) === 0) + 1;
 }
 
-function numbered({ n, acceptedN, ...more }: Raw, numberOf: (ballot: Ballot) => BallotNumber): PaxosEvent {
-  const told = acceptedN === undefined ? {} : { acceptedN: acceptedN === null ? null : numberOf(acceptedN) };
-  return { ...more, n: numberOf(n), ...told } as unknown as PaxosEvent & { readonly v: Value };
+function renumberEvent({ n, acceptedN, ...rest }: RawEvent, numberOf: (ballot: Ballot) => BallotNumber): PaxosEvent {
+  const reported = acceptedN === undefined ? {} : { acceptedN: acceptedN === null ? null : numberOf(acceptedN) };
+  return { ...rest, n: numberOf(n), ...reported } as unknown as PaxosEvent & { readonly v: Value };
 }

@@ -1,19 +1,18 @@
 import type { Protocol } from '../../harness/protocol/protocol.ts';
 import { paxosCheckers } from './checkers/index.ts';
-import { paxosKit } from './kit.ts';
-import { paxosLook } from './look.ts';
-import { isPaxosState, paxosLore } from './lore.ts';
-import { readPaxos } from './readings.ts';
+import { paxosFactory } from './factory.ts';
+import { paxosDiagram } from './diagram.ts';
+import { isPaxosState, paxosFormatter } from './formatter.ts';
+import { observePaxos } from './observations.ts';
 
 export const paxos = {
   name: 'Paxos',
-  kits: [paxosKit],
+  factories: [paxosFactory],
   checkers: paxosCheckers,
-  telling: {
-    knows: isPaxosState,
-    lore: paxosLore,
-    look: paxosLook,
-    /** What acceptors and proposers did. */
-    read: ({ traces }) => ({ paxos: readPaxos(traces) }),
+  presentation: {
+    recognizes: isPaxosState,
+    formatter: paxosFormatter,
+    diagram: paxosDiagram,
+    observe: ({ traces }) => ({ paxos: observePaxos(traces) }),
   },
 } satisfies Protocol;

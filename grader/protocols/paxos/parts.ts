@@ -4,9 +4,9 @@ import type { Eventually } from '../../harness/node/eventually.ts';
 import type { Accept, Accepted, Nack, PaxosMessage, Prepare, PromiseReply } from './messages.ts';
 import type { AcceptorState, Ballot, Promised, ProposerState } from './state.ts';
 
-/** What a Paxos part may use. For a proposer `peers` are the acceptors. */
+/** The context passed to Paxos handlers. For a proposer, `peers` are the acceptors. */
 export interface PaxosContext extends Context {
-  /** Task 11's order of ballots. */
+  /** Compares ballots using task 11's `compareBallots`. */
   compare(a: Ballot, b: Ballot): number;
   send(to: NodeId, message: PaxosMessage): void;
 }
@@ -20,36 +20,42 @@ export interface From<Request, Reply> {
 
 /** Task 11: ballots, and phase 1. Paxos Made Simple §2.2. */
 export interface PreparePart {
-  /** Below 0 if `a` is lower, above 0 if it is higher, 0 if they are the same. */
+  /** Returns a negative number if `a` is lower than `b`, a positive number if it is higher, and 0 if they are equal. */
   compareBallots(a: Ballot, b: Ballot): number;
-  /** A ballot above `highest` that no other proposer ever makes. `id` is C1 to C99; in Multi-Paxos, S1 to S99. */
+  /** Returns a ballot above `highest` that is unique to this proposer. `id` is C1 to C99; in Multi-Paxos, S1 to S99. */
   nextBallot(highest: Ballot | null, id: NodeId): Ballot;
   /**
-   * Begins with a new ballot; called when there is something to propose, and when the timer `retry` fires.
-   * Code that asks by `ctx.rpc` may return the promises here, as `onPromise` does.
+   * Starts phase 1 with a new ballot. Called when there is a value to propose, and when the `retry` timer fires. Code
+   * that uses `ctx.rpc` may return the promises here, as `onPromise` does.
    */
   startPrepare(state: ProposerState, ctx: PaxosContext): Eventually<void> | Eventually<readonly Promised[] | undefined>;
-  /** Undefined where the acceptor stays silent, or has answered by `ctx.reply`. */
+  /** Handles a prepare. Returns the reply, or undefined to stay silent or after calling `ctx.reply`. */
   onPrepare(state: AcceptorState, message: Prepare, ctx: PaxosContext): Eventually<PromiseReply | Nack | undefined>;
-  /** A promise arrives, perhaps late, perhaps twice. Returns all promises for the current ballot when this one makes them a majority, and only then. */
+  /**
+   * Handles a promise, which may be late or duplicated. Returns all promises for the current ballot if this one
+   * completes a majority; otherwise undefined.
+   */
   onPromise(
     state: ProposerState,
     answer: From<Prepare, PromiseReply>,
     ctx: PaxosContext,
   ): Eventually<readonly Promised[] | undefined>;
-  /** A prepare or an accept was refused. */
+  /** Handles the rejection of a prepare or an accept request. */
   onNack(state: ProposerState, answer: From<Prepare | Accept, Nack>, ctx: PaxosContext): Eventually<void>;
 }
 
 /** Task 12: phase 2, and learning. Paxos Made Simple §2.2, §2.3. */
 export interface AcceptPart {
-  /** The value to propose under the current ballot, given a majority's promises: `state.proposal` only if they tell of no value. */
+  /**
+   * Returns the value to propose, given a majority's promises. Uses `state.proposal` only if no promise reports a
+   * value.
+   */
   chooseValue(state: ProposerState, promises: readonly Promised[], ctx: PaxosContext): Plain;
-  /** A majority has promised the current ballot. */
+  /** Starts phase 2. Called once a majority has promised the current ballot. */
   startAccept(state: ProposerState, promises: readonly Promised[], ctx: PaxosContext): Eventually<void>;
-  /** Undefined where the acceptor stays silent, or has answered by `ctx.reply`. */
+  /** Handles an accept request. Returns the reply, or undefined to stay silent or after calling `ctx.reply`. */
   onAccept(state: AcceptorState, message: Accept, ctx: PaxosContext): Eventually<Accepted | Nack | undefined>;
-  /** An acceptor has accepted. What is chosen goes into `state.chosen`, and is reported by `ctx.decide`, once. */
+  /** Handles an acceptor's vote. When a value is chosen, stores it in `state.chosen` and calls `ctx.decide` once. */
   onAccepted(
     state: ProposerState,
     vote: { readonly from: NodeId; readonly n: Ballot; readonly v: Plain },

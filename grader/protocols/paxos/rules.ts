@@ -1,7 +1,7 @@
 import { paxosView } from './view.ts';
 import type { Rule } from '../../harness/trace/checker.ts';
 
-/** Rules of Paxos that a table or a script tests one by one; the invariants are checkers. */
+/** The Paxos rules that table rows and scripts cite. Invariants over whole runs are in checkers/. */
 export const paxosRules = {
   progress: paxosView.liveness,
 

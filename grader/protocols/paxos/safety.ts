@@ -1,12 +1,15 @@
 import type { NodeId } from '../../harness/node/node.ts';
 
-/** What is proposed, in histories and models: to be compared by `===`. */
+/** A proposed value in a history or model. Compare values with `===`. */
 export type Value = string | number | boolean | null;
 
-/** A ballot in histories and models: a whole number from 1, whatever form the code gave it. */
+/** A ballot in a history or model: an integer from 1, regardless of the format the nodes used. */
 export type BallotNumber = number;
 
-/** An acceptor promised `n`, and told the ballot and value that it had accepted; null and null for nothing. Paxos Made Simple §2.2 (phase 1 (b)). */
+/**
+ * An acceptor promised `n` and reported its last accepted ballot and value (both null if none). Paxos Made Simple §2.2
+ * (phase 1 (b)).
+ */
 export interface PromiseGiven {
   readonly type: 'promise';
   readonly from: NodeId;
@@ -15,14 +18,14 @@ export interface PromiseGiven {
   readonly acceptedV: Value;
 }
 
-/** Somebody proposed `v` under `n`: the accept request has left, perhaps not for the first time. Paxos Made Simple §2.2 (phase 2 (a)). */
+/** A proposer sent or resent an accept request for `v` under `n`. Paxos Made Simple §2.2 (phase 2 (a)). */
 export interface ValueProposed {
   readonly type: 'accept';
   readonly n: BallotNumber;
   readonly v: Value;
 }
 
-/** An acceptor accepted `v` under `n`: it has cast its vote. Paxos Made Simple §2.2 (phase 2 (b)). */
+/** An acceptor accepted (voted for) `v` under `n`. Paxos Made Simple §2.2 (phase 2 (b)). */
 export interface VoteCast {
   readonly type: 'accepted';
   readonly from: NodeId;
@@ -32,16 +35,18 @@ export interface VoteCast {
 
 export type PaxosEvent = PromiseGiven | ValueProposed | VoteCast;
 
-/** What happened in a run, in order: its history. Nothing that was overwritten or forgotten since is missing. */
+/** The history of a run: all its events in order, including promises and votes that were later overwritten or lost. */
 export interface PaxosTrace {
   readonly acceptors: readonly NodeId[];
   readonly events: readonly PaxosEvent[];
 }
 
 /**
- * The rules of task 13. `PROMISE-MONO`: no acceptor accepts anything below a ballot that it has promised (P1a). `ONE-VALUE`:
- * under one ballot only one value is proposed. `P2C`: before each proposal (n, v), a majority had promised n, and their
- * promises make v safe. `AGREE`: only one value is ever chosen. Paxos Made Simple §2.2.
+ * The rules of task 13 (Paxos Made Simple §2.2):
+ * - `PROMISE-MONO`: no acceptor accepts a ballot below one that it has promised (P1a).
+ * - `ONE-VALUE`: only one value is proposed under each ballot.
+ * - `P2C`: before each proposal (n, v), a majority has promised n, and their promises make v safe.
+ * - `AGREE`: only one value is ever chosen.
  */
 export type PaxosRule = 'PROMISE-MONO' | 'ONE-VALUE' | 'P2C' | 'AGREE';
 
@@ -55,7 +60,10 @@ export interface Violated {
 
 export type TraceVerdict = { readonly ok: true } | Violated;
 
-/** A ballot's proposal, and the acceptors that forced its value; none if no promise told of a value. */
+/**
+ * A ballot's proposal and the acceptors whose promises forced its value. `forcedBy` is empty if no promise reported a
+ * value.
+ */
 export interface Explanation {
   /** Index of the ballot's first accept request in the history. */
   readonly step: number;
@@ -64,54 +72,56 @@ export interface Explanation {
   readonly forcedBy: readonly NodeId[];
 }
 
-/** A state of a model: plain data and frozen. What is in it is the model's business. */
+/** A model's state: frozen plain data. Treat its fields as opaque. */
 export type ModelState = Readonly<Record<string, unknown>>;
 
-/** Something that may happen in a model; it belongs to ballot `n`. Plain data and frozen; what else is in it is the model's business. */
+/** A possible event of ballot `n`: frozen plain data. Treat its other fields as opaque. */
 export interface ModelEvent {
   readonly n: BallotNumber;
   readonly [more: string]: unknown;
 }
 
-/** What one event leads to. */
+/** The result of applying an event to a state. */
 export interface ModelStep {
   readonly state: ModelState;
-  /** What happened, in order: it goes at the end of the history. Often one event, or none. */
+  /** The events to append to the history, in order. Usually one or none. */
   readonly happened: readonly PaxosEvent[];
 }
 
 /**
- * A protocol to be explored: where it begins, what may happen in a state, and what follows. Pure: the same
- * state and event have the same outcome. A message that has been sent may arrive at once, late, again, or never.
+ * A protocol as a state machine to explore. Its functions are pure: the same state and event give the same result.
+ * Messages may be delayed, duplicated or lost.
  */
 export interface PaxosModel {
   readonly acceptors: readonly NodeId[];
   readonly start: ModelState;
-  /** What may happen next, whatever its ballot. */
+  /** Returns the events that are possible in `state`, including those of ballots outside the scope. */
   events(state: ModelState): readonly ModelEvent[];
-  /** `event` is one of `events(state)`. */
+  /** Applies `event`, which must be one of `events(state)`. */
   step(state: ModelState, event: ModelEvent): ModelStep;
 }
 
-/** How far to look. */
+/** The bounds of a search. */
 export interface Scope {
-  /** Events of ballots 1 to `ballots` may happen, and no others. */
+  /** Explore only events of ballots 1 to `ballots`. */
   readonly ballots: number;
-  /** How many times `step` may be called; one more call ends the search with an error. That is plenty for a search that explores no state twice. */
+  /**
+   * The maximum number of calls to `step`; the next call throws. This is ample for a search that explores no state
+   * twice.
+   */
   readonly stepsMax: number;
 }
 
-/** What a search has found. */
 export interface SearchResult {
-  /** How many different states it has seen. */
+  /** Number of distinct states visited. */
   readonly states: number;
-  /** In how many of them some value had been chosen. */
+  /** Number of visited states in which a value had been chosen. */
   readonly statesWithChoice: number;
   /** Events that lead from the start to a broken rule, in order; null if there are none within the scope. */
   readonly counterexample: { readonly violated: PaxosRule; readonly events: readonly ModelEvent[] } | null;
 }
 
-/** Task 13: the history of a run is judged, all runs of a protocol are tried, and a forced value is explained. Pure functions. */
+/** Task 13: pure functions that check a history, explore all runs of a model, and explain why a value was proposed. */
 export interface SafetyPart {
   checkTrace(trace: PaxosTrace): TraceVerdict;
   explore(model: PaxosModel, scope: Scope): SearchResult;

@@ -9,7 +9,7 @@ import { stepsWithin } from '../raft/script.ts';
 
 const { until } = stepsWithin(5000);
 
-/** Somebody wants a proposer to see this value chosen. */
+/** Builds a client's request to propose `v`. */
 export const propose = (v: Plain): Propose => ({ propose: v });
 
 export const asks = (node: NodeId, v: Plain): ScriptStep => ({ do: 'ask', node, message: propose(v) });
@@ -23,21 +23,24 @@ export const learns = (node: NodeId, v: Plain): ScriptStep =>
     paxosRules.progress,
   );
 
-/** Each proposer named has links to these acceptors alone; proposers that are not named have links to all. */
+/**
+ * A script step that cuts each listed proposer off from all acceptors except those listed for it. Other proposers keep
+ * all their links.
+ */
 export function onlyHears(
   acceptors: readonly NodeId[],
-  heard: Readonly<Record<NodeId, readonly NodeId[]>>,
+  reachable: Readonly<Record<NodeId, readonly NodeId[]>>,
 ): ScriptStep {
-  const lost = Object.entries(heard).flatMap(([proposer, some]) =>
-    acceptors.filter((id) => !some.includes(id)).map((id) => [proposer, id] as const),
+  const cutLinks = Object.entries(reachable).flatMap(([proposer, linked]) =>
+    acceptors.filter((id) => !linked.includes(id)).map((id) => [proposer, id] as const),
   );
   return {
     do: 'cut',
-    links: lost.flatMap(([proposer, acceptor]) => [[proposer, acceptor] as const, [acceptor, proposer] as const]),
+    links: cutLinks.flatMap(([proposer, acceptor]) => [[proposer, acceptor] as const, [acceptor, proposer] as const]),
   };
 }
 
-/** C1 and C2 may be asked for a value, once each. */
+/** Lets an exploration ask C1 to propose `first` and C2 to propose `second`, once each. */
 export const bothPropose = (first: Plain, second: Plain): readonly Possibility[] => [
   { do: 'ask', nodes: ['C1'], message: propose(first), times: 1 },
   { do: 'ask', nodes: ['C2'], message: propose(second), times: 1 },

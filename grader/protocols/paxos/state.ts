@@ -2,9 +2,9 @@ import type { NodeId, RequestId } from '../../harness/node/node.ts';
 import type { Plain } from '../../harness/node/plain.ts';
 
 /**
- * Number of a proposal. Any two can be compared, and each is used by one proposer alone, once. A
- * round with the proposer's name, in either form, compared by round and then by name; or one whole
- * number that holds both. Paxos Made Simple §2.2.
+ * A proposal number. Ballots are totally ordered, and each is used once, by one proposer. A ballot is either a round
+ * and a proposer id (as a tuple or an object), ordered by round and then by id, or an integer that encodes both. Paxos
+ * Made Simple §2.2.
  */
 export type Ballot = number | readonly [round: number, id: NodeId] | { readonly round: number; readonly id: NodeId };
 
@@ -12,51 +12,51 @@ export type Ballot = number | readonly [round: number, id: NodeId] | { readonly 
 export interface AcceptorState {
   // Persistent: on disk as of the last finished persist().
 
-  /** The highest ballot of a prepare that was answered, or of an accept; null before the first. */
+  /** The highest ballot promised or accepted. Initially null. */
   promised: Ballot | null;
-  /** The ballot that was accepted last, and its value; null and null before the first. */
+  /** The last accepted ballot and its value. Both are initially null. */
   acceptedN: Ballot | null;
   acceptedV: Plain;
 
-  /** Anything else, as plain data: no promises, no functions. Volatile. */
+  /** Any extra state you need; lost in a crash. Plain data only: no Promise objects or functions. */
   own: Record<string, unknown>;
 }
 
-/** A promise as the proposer keeps it. */
+/** A promise as stored by the proposer. */
 export interface Promised {
   /** The acceptor. */
   readonly from: NodeId;
-  /** What it had accepted by then: null and null for nothing. */
+  /** The acceptor's last accepted ballot and value when it promised. Both are null if it had accepted nothing. */
   readonly acceptedN: Ballot | null;
   readonly acceptedV: Plain;
 }
 
-/** State of a proposer, which learns what is chosen too: C1, C2, ... */
+/** State of a proposer (C1, C2, ...), which is also a learner. */
 export interface ProposerState {
   // Persistent.
 
-  /** The highest ballot that this proposer knows of, its own among them; null before the first. */
+  /** The highest ballot that this proposer has used or seen. Initially null. */
   lastBallot: Ballot | null;
 
   // Volatile: lost in a crash.
 
-  /** The value that it wants to propose, as `{v}`; null if there is none. The value itself may be null. */
+  /** The value to propose, or null if there is none. Wrapped in `{v}` because null is a valid value. */
   proposal: { readonly v: Plain } | null;
-  /** The current ballot, from its prepare on; null if there is none. */
+  /** The ballot in progress, or null. */
   ballot: Ballot | null;
   /** The promises for `ballot`, by acceptor. */
   promises: Record<NodeId, Promised>;
-  /** The acceptances that it knows of, in any plain shape that task 12 likes. */
+  /** The acceptances received. Task 12 may store any plain data here. */
   votes: Record<string, unknown>;
-  /** The chosen value, as `{v}`, as soon as it knows. */
+  /** The chosen value, wrapped in `{v}`. Null until it is learned. */
   chosen: { readonly v: Plain } | null;
-  /** The request that waits for it. */
+  /** The client request to answer once a value is chosen. */
   request: RequestId | null;
-  /** Anything else, as plain data: no promises, no functions. */
+  /** Any extra state you need. Plain data only: no Promise objects or functions. */
   own: Record<string, unknown>;
 }
 
-/** What Paxos keeps on disk: an acceptor three fields, a proposer one. */
+/** The persistent fields: `lastBallot` for a proposer, the others for an acceptor. */
 export const paxosDurableFields = ['promised', 'acceptedN', 'acceptedV', 'lastBallot'] as const;
 
 export function freshAcceptor(): AcceptorState {

@@ -1,7 +1,10 @@
 import type { Propose, ProposeReply } from './messages.ts';
 import { frozenCopy } from '../../harness/kernel/plain.ts';
 
-/** How simulations look at single-decree Paxos: acceptors lack nothing, and each proposer must hear in the end what was chosen. */
+/**
+ * Defines progress for simulations of single-decree Paxos: every proposer must eventually learn the chosen value. There
+ * is no leader, and acceptors need not catch up.
+ */
 export const paxosView = {
   leader: (): undefined => undefined,
   holds: (): boolean => true,

@@ -1,18 +1,18 @@
 import { describe, expect, test } from 'vitest';
 import * as pbft from '../../../solutions/task-17-pbft/pbft.ts';
 import * as evidence from '../../../solutions/task-18-equivocation/equivocation.ts';
-import { a, b } from '../../testing/harness/hand-made-pbft.ts';
-import { shelled } from '../../harness/adversary/shell.ts';
-import { checkersNamed } from '../../harness/protocol/known.ts';
+import { a, b } from '../../testing/harness/pbft-trace-builder.ts';
+import { wrapByzantine } from '../../harness/adversary/byzantine-wrapper.ts';
+import { checkersNamed } from '../../harness/protocol/registry.ts';
 import { openLive } from '../../harness/cluster/live-node.ts';
 import type { Scenario } from '../../harness/cluster/scenario.ts';
 import { runScenario, type Run } from '../../harness/cluster/simulation.ts';
-import { evidenceKit } from './evidence-kit.ts';
+import { evidenceFactory } from './evidence-factory.ts';
 import { invoke, put, signedBy } from './script.ts';
-import { reachOf } from '../../harness/telling/reach.ts';
-import { transcript } from '../../harness/telling/transcript.ts';
+import { reachOf } from '../../harness/transcript/reach.ts';
+import { formatTranscript } from '../../harness/transcript/transcript.ts';
 import type { Message } from '../../harness/node/node.ts';
-import { ballotsIn, isHeard, type Candidate } from './evidence.ts';
+import { ballotsIn, isPbftOrEvidenceMessage, type Candidate } from './evidence.ts';
 import '../index.ts';
 
 const checkers = checkersNamed([
@@ -25,8 +25,8 @@ const checkers = checkersNamed([
   'BFT-RESULT',
 ]);
 
-function run(more: Partial<Scenario>, part: object = {}): Promise<Run> {
-  const program = evidenceKit.programOf({ pbft: { ...pbft }, evidence: { ...evidence, ...part } });
+function run(overrides: Partial<Scenario>, part: object = {}): Promise<Run> {
+  const program = evidenceFactory.programOf({ pbft: { ...pbft }, evidence: { ...evidence, ...part } });
   return runScenario({
     scenario: {
       name: 'PBFT',
@@ -38,52 +38,59 @@ function run(more: Partial<Scenario>, part: object = {}): Promise<Run> {
       ],
       settleWithinMs: 5000,
       mustAnswer: true,
-      ...more,
+      ...overrides,
     },
     seed: 1,
-    protocol: evidenceKit.view,
+    protocol: evidenceFactory.view,
     checkers,
-    open: (birth) =>
-      openLive(birth.adversary ? shelled(program, birth.adversary, evidenceKit.shell ?? {}) : program, birth, []),
+    open: (init) =>
+      openLive(
+        init.adversary ? wrapByzantine(program, init.adversary, evidenceFactory.shell ?? {}) : program,
+        init,
+        [],
+      ),
   });
 }
 
-const say = (...messages: readonly Message[]): NonNullable<Scenario['script']> => [
+const injectAll = (...messages: readonly Message[]): NonNullable<Scenario['script']> => [
   ...messages.map((message) => ({ do: 'inject', from: 'S4', to: 'S2', message }) as const),
   { do: 'wait', ms: 200 },
 ];
 const puppet = { S4: { do: 'puppet' } } as const;
 
-describe('PBFT with a look-out, assembled', () => {
-  test('serves clients beside a liar, and tells who accuses whom', async () => {
-    const { broken, error, trace } = await run({ adversaries: puppet, script: say(a.prepare('S4'), b.prepare('S4')) });
+describe('PBFT with equivocation detection', () => {
+  test('tolerates an equivocating replica and shows accusations in the transcript', async () => {
+    const { broken, error, trace } = await run({
+      adversaries: puppet,
+      script: injectAll(a.prepare('S4'), b.prepare('S4')),
+    });
     expect([broken, error]).toEqual([undefined, undefined]);
-    const told = transcript(trace.events).join('\n');
-    expect(told).toContain(
+    const text = formatTranscript(trace.events).join('\n');
+    expect(text).toContain(
       `S2 accuses S4, by S4's prepare(view 0, seq 1, ${a.digest.slice(0, 6)}) against S4's prepare(view 0, seq 1, ${b.digest.slice(0, 6)})`,
     );
-    expect(told).toMatch(/S2 ──evidence\(S4's prepare\(.*\) against S4's prepare\(.*\)\)──▶ S3/);
-    expect(told).toMatch(
+    expect(text).toMatch(/S2 ──evidence\(S4's prepare\(.*\) against S4's prepare\(.*\)\)──▶ S3/);
+    expect(text).toMatch(
       /S3 ──prepare\(view 0, seq 1, [0-9a-f]{6}\) of S3, with S1's pre-prepare\(view 0, seq 1, [0-9a-f]{6}\)──▶ S2/,
     );
     expect(reachOf(trace.events)).toMatchObject({ accusations: 3 });
   });
 
-  test('asks the part for certificates, with the primary’s word among the votes, and for a plain answer', async () => {
-    const asked: Candidate[] = [];
+  test("passes the pre-prepare to isCertified as a vote and validates the part's return values", async () => {
+    const candidates: Candidate[] = [];
     const isCertified = (
       state: Parameters<typeof evidence.isCertified>[0],
       candidate: Candidate,
       ctx: Parameters<typeof evidence.isCertified>[2],
     ): boolean => {
-      asked.push(candidate);
+      candidates.push(candidate);
       return evidence.isCertified(state, candidate, ctx);
     };
     expect((await run({}, { isCertified })).broken).toBeUndefined();
     const kinds = (phase: Candidate['phase']): readonly string[] =>
       [
         ...new Set(
-          asked
+          candidates
             .filter((one) => one.phase === phase)
             .flatMap(({ votes }) => votes.map(({ type, signer }) => (signer === 'S1' ? `primary's ${type}` : type))),
         ),
@@ -101,20 +108,20 @@ describe('PBFT with a look-out, assembled', () => {
     );
   });
 
-  test('nobody is served where nothing is certified, and one wrong vote is not counted', async () => {
+  test('makes no progress without certificates and ignores votes with invalid signatures', async () => {
     expect((await run({ settleWithinMs: 900 }, { isCertified: () => false })).broken?.rule.id).toBe('LIVE');
     const signers = new Set<string>();
     const isCertified = (_state: unknown, { votes }: Candidate): boolean => {
       for (const { signer } of votes) signers.add(signer);
       return false;
     };
-    const inName = signedBy('S4', { ...a.prepare('S3') });
+    const impersonated = signedBy('S4', { ...a.prepare('S3') });
     await run(
       {
         settleWithinMs: 900,
         mustAnswer: false,
         adversaries: puppet,
-        script: say(inName, { ...a.prepare('S4'), view: 0, seq: 2 } as Message),
+        script: injectAll(impersonated, { ...a.prepare('S4'), view: 0, seq: 2 } as Message),
       },
       { isCertified },
     );
@@ -122,8 +129,8 @@ describe('PBFT with a look-out, assembled', () => {
   });
 });
 
-describe('messages of the look-out', () => {
-  test('have a shape, or are not heard', () => {
+describe('evidence and gossip messages', () => {
+  test('are accepted only if well formed', () => {
     const notice = { type: 'evidence', evidence: { first: a.prepare('S4'), second: b.prepare('S4') } };
     for (const message of [
       notice,
@@ -131,7 +138,7 @@ describe('messages of the look-out', () => {
       { type: 'gossip', ballots: [a.prePrepare()] },
       signedBy('S4', { ...a.prepare('S4'), embeds: [a.prePrepare()] }),
     ])
-      expect(isHeard(message)).toBe(true);
+      expect(isPbftOrEvidenceMessage(message)).toBe(true);
     for (const message of [
       null,
       { type: 'gossip' },
@@ -140,10 +147,10 @@ describe('messages of the look-out', () => {
       { ...a.prepare('S4'), embeds: [3] },
       { ...a.commit('S4'), embeds: 'all' },
     ])
-      expect(isHeard(message)).toBe(false);
+      expect(isPbftOrEvidenceMessage(message)).toBe(false);
   });
 
-  test('give all ballots in them', () => {
+  test('yield all nested ballots through ballotsIn', () => {
     const embedding = signedBy('S3', { ...a.prepare('S3'), embeds: [a.prePrepare()] });
     expect(
       ballotsIn({ type: 'gossip', ballots: [embedding, b.commit('S4')] }).map(

@@ -2,8 +2,15 @@ import { andThen } from '../../harness/node/eventually.ts';
 import { isClient, type Context, type NodeEvent, type NodeProgram } from '../../harness/node/node.ts';
 import type { Signed } from '../../harness/node/signing.ts';
 import { assemblePbft, pbftContext } from './assemble.ts';
-import { advance, answerAgain, placeOf, takeOwn, takeVote, type IsCertified } from './certificates.ts';
-import { freshWitness, isHeard, type EvidencePart, type EvidenceState } from './evidence.ts';
+import {
+  advance,
+  handleDuplicateRequest,
+  getOrCreateSlot,
+  recordOwnBallot,
+  recordVote,
+  type IsCertified,
+} from './certificates.ts';
+import { freshEvidenceState, isPbftOrEvidenceMessage, type EvidencePart, type EvidenceState } from './evidence.ts';
 import { isBallot, type Ballot, type PbftMessage } from './messages.ts';
 import type { PbftContext, PbftPart } from './parts.ts';
 import { freshPbftClient } from './state.ts';
@@ -14,22 +21,23 @@ export interface EvidenceParts {
 }
 
 /**
- * A node of PBFT in which one part looks for equivocation, and says what a certificate is. The other, task 17's, gives numbers and
- * accepts pre-prepares, and is a client's: it hears of no vote, so that by itself it never has anything prepared.
+ * Assembles a PBFT node for task 18. The evidence part detects equivocation and decides whether votes form a
+ * certificate. Task 17's part assigns sequence numbers, accepts pre-prepares and runs the client; it receives no votes,
+ * so it never prepares a request by itself.
  */
 export function assembleEvidence(parts: EvidenceParts): NodeProgram<object> {
   const client = assemblePbft(parts);
   return {
     ...client,
-    fresh: (id, peers) => (isClient(id) ? freshPbftClient(peers.length) : freshWitness(peers.length + 1)),
-    step: (given, event, context) => {
-      if (isClient(context.id)) return client.step(given, event, context);
-      const state = given as EvidenceState;
+    fresh: (id, peers) => (isClient(id) ? freshPbftClient(peers.length) : freshEvidenceState(peers.length + 1)),
+    step: (nodeState, event, context) => {
+      if (isClient(context.id)) return client.step(nodeState, event, context);
+      const state = nodeState as EvidenceState;
       return replicaStep(state, event, pbftContext(state, context), parts);
     },
-    afterStep: (given, _before, context: Context) => {
+    afterStep: (nodeState, _before, context: Context) => {
       if (isClient(context.id)) return;
-      const state = given as EvidenceState;
+      const state = nodeState as EvidenceState;
       state.reported = parts.evidence.report(state, pbftContext(state, context));
     },
   };
@@ -37,12 +45,12 @@ export function assembleEvidence(parts: EvidenceParts): NodeProgram<object> {
 
 function replicaStep(state: EvidenceState, event: NodeEvent, ctx: PbftContext, parts: EvidenceParts): unknown {
   if (event.kind === 'timer') return parts.evidence.onTimer?.(state, event.name, ctx);
-  if (event.kind !== 'message' || !isHeard(event.message)) return undefined;
+  if (event.kind !== 'message' || !isPbftOrEvidenceMessage(event.message)) return undefined;
   const { message } = event;
   return andThen(parts.evidence.onMessage(state, message, ctx), () => {
-    // Nothing is answered but by messages of its own.
+    // Discard the handler's result so that it isn't sent as an RPC reply.
     if (message.type !== 'gossip' && message.type !== 'evidence')
-      return andThen(handle(state, message, watched(state, message, ctx, parts), parts), () => undefined);
+      return andThen(handle(state, message, interceptSigning(state, message, ctx, parts), parts), () => undefined);
   });
 }
 
@@ -52,27 +60,30 @@ function handle(
   ctx: PbftContext,
   { pbft, evidence }: EvidenceParts,
 ): unknown {
-  const isCertified: IsCertified = (...asked) => evidence.isCertified(...asked);
+  const isCertified: IsCertified = (...args) => evidence.isCertified(...args);
   switch (message.type) {
     case 'request':
-      return ctx.verify(message) && message.signer === message.client && answerAgain(state, message, ctx)
+      return ctx.verify(message) && message.signer === message.client && handleDuplicateRequest(state, message, ctx)
         ? undefined
         : pbft.onRequest(state, message, ctx);
     case 'pre-prepare':
       return andThen(pbft.onPrePrepare(state, message, ctx), () => advance(state, message, ctx, isCertified));
     case 'prepare':
     case 'commit':
-      takeVote(state, message, ctx);
+      recordVote(state, message, ctx);
       return advance(state, message, ctx, isCertified);
     case 'reply':
       return undefined;
   }
 }
 
-/** The same context, where what this replica signs carries along what it is to, and its own ballots are noticed: what is signed is sent. */
-function watched(
+/**
+ * Replaces `ctx.sign` so that it embeds the result of `toEmbed` in votes and records the replica's own ballots. Assumes
+ * that every signed ballot is sent.
+ */
+function interceptSigning(
   state: EvidenceState,
-  inHand: Signed<PbftMessage>,
+  incoming: Signed<PbftMessage>,
   ctx: PbftContext,
   { evidence }: EvidenceParts,
 ): PbftContext {
@@ -82,17 +93,22 @@ function watched(
       const ballot = content as unknown as Ballot;
       const isVote = ballot.type === 'prepare' || ballot.type === 'commit';
       const accepted =
-        ballot.type === 'prepare' && isBallot(inHand) ? inHand : isVote ? placeOf(state, ballot).accepted : null;
-      const embeds = isVote && accepted !== null ? listed(evidence.toEmbed(state, { ballot, accepted }, ctx)) : [];
+        ballot.type === 'prepare' && isBallot(incoming)
+          ? incoming
+          : isVote
+            ? getOrCreateSlot(state, ballot).accepted
+            : null;
+      const embeds =
+        isVote && accepted !== null ? requireBallots(evidence.toEmbed(state, { ballot, accepted }, ctx)) : [];
       const signed = sign(embeds.length === 0 ? content : { ...content, embeds });
-      if (isBallot(signed)) takeOwn(state, signed, accepted);
+      if (isBallot(signed)) recordOwnBallot(state, signed, accepted);
       return signed;
     },
   });
 }
 
-/** Whoever hears a message with anything else in it takes it for no message at all. */
-function listed(embeds: unknown): readonly Signed<Ballot>[] {
+/** Throws unless `embeds` is a list of ballots. Receivers would silently drop the message otherwise. */
+function requireBallots(embeds: unknown): readonly Signed<Ballot>[] {
   if (Array.isArray(embeds) && embeds.every(isBallot)) return embeds;
   throw new TypeError('toEmbed must return a list of ballots, [] for none.');
 }

@@ -1,26 +1,26 @@
 import { describe, expect, test } from 'vitest';
 import * as pbft from '../../../solutions/task-17-pbft/pbft.ts';
-import { shelled } from '../../harness/adversary/shell.ts';
-import { checkersNamed } from '../../harness/protocol/known.ts';
+import { wrapByzantine } from '../../harness/adversary/byzantine-wrapper.ts';
+import { checkersNamed } from '../../harness/protocol/registry.ts';
 import { openLive } from '../../harness/cluster/live-node.ts';
 import type { Scenario } from '../../harness/cluster/scenario.ts';
 import { runScenario, type Run } from '../../harness/cluster/simulation.ts';
-import { pbftKit } from './kit.ts';
-import { a, b, requestA, requestB } from '../../testing/harness/hand-made-pbft.ts';
+import { pbftFactory } from './factory.ts';
+import { a, b, requestA, requestB } from '../../testing/harness/pbft-trace-builder.ts';
 import { invoke, put } from './script.ts';
-import { transcript } from '../../harness/telling/transcript.ts';
-import { reachOf } from '../../harness/telling/reach.ts';
+import { formatTranscript } from '../../harness/transcript/transcript.ts';
+import { reachOf } from '../../harness/transcript/reach.ts';
 import type { Message } from '../../harness/node/node.ts';
-import { falseResult, pbftLies } from './lies.ts';
-import { carryOut } from './machine.ts';
+import { falseResult, pbftForgeries } from './forgeries.ts';
+import { applyMachineOp } from './machine.ts';
 import { isPbftMessage } from './messages.ts';
 import { configFor } from './state.ts';
 import '../index.ts';
 
 const checkers = checkersNamed(['UNFORGED', 'NO-EQUIV', 'PREP-AGREE', 'BFT-AGREE', 'EXECUTION', 'BFT-RESULT']);
 
-function run(more: Partial<Scenario>, part: object = {}): Promise<Run> {
-  const program = pbftKit.programOf({ pbft: { ...pbft, ...part } });
+function run(overrides: Partial<Scenario>, part: object = {}): Promise<Run> {
+  const program = pbftFactory.programOf({ pbft: { ...pbft, ...part } });
   return runScenario({
     scenario: {
       name: 'PBFT',
@@ -32,39 +32,39 @@ function run(more: Partial<Scenario>, part: object = {}): Promise<Run> {
       ],
       settleWithinMs: 5000,
       mustAnswer: true,
-      ...more,
+      ...overrides,
     },
     seed: 1,
-    protocol: pbftKit.view,
+    protocol: pbftFactory.view,
     checkers,
-    open: (birth) =>
-      openLive(birth.adversary ? shelled(program, birth.adversary, pbftKit.shell ?? {}) : program, birth, []),
+    open: (init) =>
+      openLive(init.adversary ? wrapByzantine(program, init.adversary, pbftFactory.shell ?? {}) : program, init, []),
   });
 }
 
-describe('PBFT, assembled', () => {
-  test('serves clients, and tells of it', async () => {
+describe('assemblePbft', () => {
+  test('serves clients and describes the run in the transcript', async () => {
     const { broken, error, trace } = await run({ adversaries: { S4: { do: 'silent' } } });
     expect([broken, error]).toEqual([undefined, undefined]);
-    const told = transcript(trace.events).join('\n');
-    expect(told).toContain('S4 is faulty: it says nothing');
-    expect(told).toContain('S1 sends pre-prepare(view 0, seq 1, ');
-    expect(told).toMatch(/S2 ──prepare\(view 0, seq 1, [0-9a-f]{6}\) of S2──▶ S3/);
-    expect(told).toContain("S2 executes C1's request 1, put x 1, at sequence number 1: null");
-    expect(told).toContain('C1 answers its client: result null, to put x 1');
+    const text = formatTranscript(trace.events).join('\n');
+    expect(text).toContain('S4 is faulty: it says nothing');
+    expect(text).toContain('S1 sends pre-prepare(view 0, seq 1, ');
+    expect(text).toMatch(/S2 ──prepare\(view 0, seq 1, [0-9a-f]{6}\) of S2──▶ S3/);
+    expect(text).toContain("S2 executes C1's request 1, put x 1, at sequence number 1: null");
+    expect(text).toContain('C1 answers its client: result null, to put x 1');
     expect(reachOf(trace.events)).toMatchObject({ 'faulty: silent': 1, 'requests carried out': 3 });
   });
 
-  test('a client asks all replicas when nobody answers, and takes no other’s word', async () => {
-    const heard: string[] = [];
-    const onRequest = (_state: unknown, _message: unknown, { id }: { id: string }): void => void heard.push(id);
+  test('a client retries with all replicas when it gets no reply', async () => {
+    const receivers: string[] = [];
+    const onRequest = (_state: unknown, _message: unknown, { id }: { id: string }): void => void receivers.push(id);
     const { broken } = await run({ settleWithinMs: 900 }, { onRequest });
     expect(broken?.rule.id).toBe('LIVE');
-    expect([...new Set(heard)].sort()).toEqual(['S1', 'S2', 'S3', 'S4']);
+    expect([...new Set(receivers)].sort()).toEqual(['S1', 'S2', 'S3', 'S4']);
   });
 
-  test('handlers get no message without the shape of one', async () => {
-    const shapeless: readonly object[] = [
+  test('drops malformed messages before they reach a handler', async () => {
+    const malformed: readonly object[] = [
       {},
       { type: 'prepare' },
       { ...a.prepare('S4'), seq: 'one' },
@@ -73,17 +73,17 @@ describe('PBFT, assembled', () => {
       { type: 'toString' },
       { ...a.commit('S4'), signer: 3 },
     ];
-    for (const message of shapeless) expect(isPbftMessage(message)).toBe(false);
+    for (const message of malformed) expect(isPbftMessage(message)).toBe(false);
     for (const message of [requestA, a.prePrepare(), a.prepare('S2'), a.commit('S2')])
       expect(isPbftMessage(message)).toBe(true);
-    const script = shapeless.map(
+    const script = malformed.map(
       (message) => ({ do: 'inject', from: 'S4', to: 'S2', message: message as Message }) as const,
     );
     const { error, broken } = await run({ adversaries: { S4: { do: 'puppet' } }, script });
     expect([error, broken]).toEqual([undefined, undefined]);
   });
 
-  test('sizes are those of the paper, or the least that is safe', () => {
+  test('uses quorums of 2f + 1, or the smallest safe size when n is not 3f + 1', () => {
     expect([4, 7, 10].map(configFor)).toEqual([
       { n: 4, f: 1, quorum: 3 },
       { n: 7, f: 2, quorum: 5 },
@@ -93,8 +93,8 @@ describe('PBFT, assembled', () => {
   });
 });
 
-describe('the machine', () => {
-  test('gives back what was there, and minds nothing that is no operation', () => {
+describe('the state machine', () => {
+  test('returns the previous value and ignores invalid operations', () => {
     const machine = {};
     expect(
       [
@@ -104,37 +104,33 @@ describe('the machine', () => {
         { type: 'get', key: '__proto__' },
         put('__proto__', 3),
         { type: 'get', key: '__proto__' },
-      ].map((op) => carryOut(machine, op)),
+      ].map((op) => applyMachineOp(machine, op)),
     ).toEqual([null, 1, 2, null, null, 3]);
-    expect([null, 7, 'put', { type: 'add', key: 'x' }, { type: 'put' }].map((op) => carryOut(machine, op))).toEqual([
-      null,
-      null,
-      null,
-      null,
-      null,
-    ]);
+    expect(
+      [null, 7, 'put', { type: 'add', key: 'x' }, { type: 'put' }].map((op) => applyMachineOp(machine, op)),
+    ).toEqual([null, null, null, null, null]);
   });
 });
 
-describe('lies in PBFT', () => {
-  test('are well formed, and of requests that clients have signed', () => {
-    expect(pbftLies.contradict?.(a.prePrepare(), [requestA])).toBeUndefined();
-    expect(pbftLies.contradict?.(a.prePrepare(), [requestA, requestB])).toMatchObject({
+describe('forged PBFT messages', () => {
+  test('are well formed and contain only requests signed by clients', () => {
+    expect(pbftForgeries.contradict?.(a.prePrepare(), [requestA])).toBeUndefined();
+    expect(pbftForgeries.contradict?.(a.prePrepare(), [requestA, requestB])).toMatchObject({
       type: 'pre-prepare',
       seq: 1,
       digest: b.digest,
       request: requestB,
     });
-    expect(pbftLies.contradict?.(a.prepare('S4'), [])).toMatchObject({ type: 'prepare', seq: 1, replica: 'S4' });
-    expect((pbftLies.contradict?.(a.prepare('S4'), []) as { digest?: string }).digest).not.toBe(a.digest);
-    expect(pbftLies.votesFor?.(a.prePrepare(), 'S4')).toMatchObject([
+    expect(pbftForgeries.contradict?.(a.prepare('S4'), [])).toMatchObject({ type: 'prepare', seq: 1, replica: 'S4' });
+    expect((pbftForgeries.contradict?.(a.prepare('S4'), []) as { digest?: string }).digest).not.toBe(a.digest);
+    expect(pbftForgeries.votesFor?.(a.prePrepare(), 'S4')).toMatchObject([
       { type: 'prepare', digest: a.digest, replica: 'S4' },
       { type: 'commit' },
     ]);
-    expect(pbftLies.acknowledge?.(requestA, 'S4')).toMatchObject([
+    expect(pbftForgeries.acknowledge?.(requestA, 'S4')).toMatchObject([
       { to: 'C1', message: { type: 'reply', result: falseResult, replica: 'S4' } },
     ]);
-    expect(pbftLies.inNameOf?.(a.commit('S4'), 'S2')).toMatchObject({ type: 'commit', replica: 'S2' });
-    expect(pbftLies.inNameOf?.(requestA, 'S2')).toBeUndefined();
+    expect(pbftForgeries.inNameOf?.(a.commit('S4'), 'S2')).toMatchObject({ type: 'commit', replica: 'S2' });
+    expect(pbftForgeries.inNameOf?.(requestA, 'S2')).toBeUndefined();
   });
 });

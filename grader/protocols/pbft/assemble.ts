@@ -5,19 +5,22 @@ import { copyOf } from '../../harness/node/plain.ts';
 import type { Signed } from '../../harness/node/signing.ts';
 import { digest } from '../../harness/signing/digest.ts';
 import { simulatedSigner } from '../../harness/signing/simulated.ts';
-import { carryOut } from './machine.ts';
+import { applyMachineOp } from './machine.ts';
 import { isPbftMessage, type Invoke, type Invoked, type PbftMessage, type PbftReply } from './messages.ts';
 import type { PbftContext, PbftPart, PbftParts } from './parts.ts';
 import { freshPbftClient, freshReplica, type PbftClientState, type PbftState } from './state.ts';
 
-/** How long a client waits before it asks all replicas, and again. */
+/** Interval at which a client resends an unanswered request to all replicas. */
 const RETRY_MS = 400;
 
-/** A node from its part: a replica S1, S2, ..., or a client C1, C2, ... Who is called when is written here and nowhere else. */
+/**
+ * Builds the node program for replicas (S1, S2, ...) and clients (C1, C2, ...), dispatching events to the part's
+ * handlers.
+ */
 export function assemblePbft({ pbft }: PbftParts): NodeProgram<object> {
   return {
     fresh: freshPbft,
-    // Nobody is restarted here: the paper's replicas keep their logs (§2), and what is to be written when is another task's matter.
+    // PBFT nodes never restart here: the paper's replicas keep their logs (§2), and other tasks cover persistence.
     durable: [],
     step: (state, event, context) => {
       const ctx = pbftContext(state, context);
@@ -32,14 +35,14 @@ function freshPbft(id: NodeId, peers: readonly NodeId[]): PbftState | PbftClient
   return isClient(id) ? freshPbftClient(peers.length) : freshReplica(peers.length + 1);
 }
 
-/** A node's context as one for the part. */
+/** Extends `context` in place with signing, digests and request execution. */
 export function pbftContext(state: object, context: Context): PbftContext {
   const n = context.peers.length + (isClient(context.id) ? 0 : 1);
   return Object.assign(context, simulatedSigner(context.id), {
     digest: (value: unknown): string => digest(value),
     primaryOf: (view: number): NodeId => primaryOf(view, n),
     execute: (seq: number, request: Parameters<PbftContext['execute']>[1]): Plain => {
-      const result = copyOf(carryOut((state as PbftState).machine, copyOf(request.op)));
+      const result = copyOf(applyMachineOp((state as PbftState).machine, copyOf(request.op)));
       context.apply(seq, request, result);
       return result;
     },
@@ -53,7 +56,7 @@ export function primaryOf(view: number, n: number): NodeId {
 
 function replicaStep(state: PbftState, event: NodeEvent, ctx: PbftContext, part: PbftPart): unknown {
   if (event.kind !== 'message' || !isPbftMessage(event.message)) return undefined;
-  // Nothing is answered but by messages of its own.
+  // Discard the handler's result so that it isn't sent as an RPC reply.
   return andThen(handle(state, event.message, ctx, part), () => undefined);
 }
 
@@ -75,35 +78,41 @@ function handle(state: PbftState, message: Signed<PbftMessage>, ctx: PbftContext
 function clientStep(state: PbftClientState, event: NodeEvent, ctx: PbftContext, part: PbftPart): unknown {
   switch (event.kind) {
     case 'client':
-      return begin(state, event.message as Invoke, ctx);
+      return startRequest(state, event.message as Invoke, ctx);
     case 'timer':
-      if (event.name === 'retry' && state.request !== null) ask(ctx.peers, state.request, ctx);
+      if (event.name === 'retry' && state.request !== null) sendRequest(ctx.peers, state.request, ctx);
       return undefined;
     case 'message':
       if (state.request === null || !isPbftMessage(event.message) || event.message.type !== 'reply') return undefined;
-      return andThen(part.onReply(state, event.message as Signed<PbftReply>, ctx), (known) => end(state, known, ctx));
+      return andThen(part.onReply(state, event.message as Signed<PbftReply>, ctx), (outcome) =>
+        finishRequest(state, outcome, ctx),
+      );
     default:
       return undefined;
   }
 }
 
-/** §4.1: a client sends its request to the primary, and after a while to all. */
-function begin(state: PbftClientState, { op }: Invoke, ctx: PbftContext): void {
+/** §4.1: a client sends its request to the primary first, and to all replicas after a timeout. */
+function startRequest(state: PbftClientState, { op }: Invoke, ctx: PbftContext): void {
   state.timestamp++;
   const request = ctx.sign({ type: 'request' as const, op, timestamp: state.timestamp, client: ctx.id });
   Object.assign(state, { request, replies: {}, waiting: ctx.request ?? null });
-  ask([ctx.primaryOf(0)], request, ctx);
+  sendRequest([ctx.primaryOf(0)], request, ctx);
 }
 
-function ask(replicas: readonly NodeId[], request: Signed<PbftMessage>, ctx: PbftContext): void {
+function sendRequest(replicas: readonly NodeId[], request: Signed<PbftMessage>, ctx: PbftContext): void {
   for (const replica of replicas) ctx.send(replica, request);
   ctx.setTimer('retry', RETRY_MS);
 }
 
-function end(state: PbftClientState, known: { readonly result: Plain } | undefined, ctx: PbftContext): undefined {
+function finishRequest(
+  state: PbftClientState,
+  outcome: { readonly result: Plain } | undefined,
+  ctx: PbftContext,
+): undefined {
   const { waiting } = state;
-  if (known === undefined || waiting === null) return;
+  if (outcome === undefined || waiting === null) return;
   Object.assign(state, { request: null, waiting: null });
   ctx.cancelTimer('retry');
-  ctx.reply({ result: known.result } satisfies Invoked, waiting);
+  ctx.reply({ result: outcome.result } satisfies Invoked, waiting);
 }

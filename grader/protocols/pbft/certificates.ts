@@ -1,49 +1,52 @@
 import type { Signed } from '../../harness/node/signing.ts';
-import type { Candidate, EvidenceContext, EvidenceState, Place } from './evidence.ts';
+import type { Candidate, EvidenceContext, EvidenceState, PbftSlot } from './evidence.ts';
 import type { Ballot, PbftRequest, PrePrepare } from './messages.ts';
 import type { PbftContext } from './parts.ts';
 
-/** Whoever says what a certificate is. */
+/** Task 18's predicate for whether votes form a certificate. */
 export type IsCertified = (state: EvidenceState, candidate: Candidate, ctx: EvidenceContext) => boolean;
 
 type Vote = Exclude<Ballot, { type: 'pre-prepare' }>;
 
-export function placeOf(state: EvidenceState, { view, seq }: { readonly view: number; readonly seq: number }): Place {
+export function getOrCreateSlot(
+  state: EvidenceState,
+  { view, seq }: { readonly view: number; readonly seq: number },
+): PbftSlot {
   return (state.places[`${view}/${seq}`] ??= { accepted: null, votes: [], isPrepared: false });
 }
 
-/** Another replica's vote, if it is one that PBFT counts. Castro & Liskov 1999, §4.2. */
-export function takeVote(state: EvidenceState, vote: Signed<Vote>, ctx: PbftContext): void {
+/** Records another replica's vote if it is valid. Castro & Liskov 1999, §4.2. */
+export function recordVote(state: EvidenceState, vote: Signed<Vote>, ctx: PbftContext): void {
   const { type, view, seq, replica, signer } = vote;
   const isOfInterest = view === state.view && seq > state.low && seq <= state.high && ctx.peers.includes(replica);
   if (isOfInterest && replica === signer && ctx.verify(vote) && !(type === 'prepare' && signer === ctx.primaryOf(view)))
-    keep(placeOf(state, vote), vote);
+    addVote(getOrCreateSlot(state, vote), vote);
 }
 
-/** This replica's own ballot: it stands behind it like anybody else. */
-export function takeOwn(state: EvidenceState, ballot: Signed<Ballot>, accepted: Signed<Ballot> | null): void {
-  const place = placeOf(state, ballot);
-  if (ballot.type === 'pre-prepare') place.accepted = ballot;
+/** Records this replica's own ballot, which counts towards certificates like any other. */
+export function recordOwnBallot(state: EvidenceState, ballot: Signed<Ballot>, accepted: Signed<Ballot> | null): void {
+  const slot = getOrCreateSlot(state, ballot);
+  if (ballot.type === 'pre-prepare') slot.accepted = ballot;
   else {
-    if (ballot.type === 'prepare') place.accepted = accepted;
-    keep(place, ballot);
+    if (ballot.type === 'prepare') slot.accepted = accepted;
+    addVote(slot, ballot);
   }
 }
 
-function keep({ votes }: Place, vote: Signed<Ballot>): void {
+function addVote({ votes }: PbftSlot, vote: Signed<Ballot>): void {
   if (!votes.some(({ type, signer, digest }) => type === vote.type && signer === vote.signer && digest === vote.digest))
     votes.push(vote);
 }
 
-/** What follows at a place from what is there now: a commit, and executions. §4.2. */
+/** Broadcasts a commit if the slot has just become prepared, then executes committed requests in order. §4.2. */
 export function advance(
   state: EvidenceState,
-  at: { readonly view: number; readonly seq: number },
+  position: { readonly view: number; readonly seq: number },
   ctx: PbftContext,
   isCertified: IsCertified,
 ): void {
-  const place = placeOf(state, at);
-  const { accepted } = place;
+  const slot = getOrCreateSlot(state, position);
+  const { accepted } = slot;
   if (accepted === null) return;
   const { view, seq, digest } = accepted;
   const candidate = (phase: Candidate['phase'], votes: Candidate['votes']): Candidate => ({
@@ -54,10 +57,10 @@ export function advance(
     votes,
   });
   if (
-    !place.isPrepared &&
-    ask(isCertified, state, candidate('prepared', [accepted, ...votesOf(place, 'prepare')]), ctx)
+    !slot.isPrepared &&
+    checkCertified(isCertified, state, candidate('prepared', [accepted, ...votesOf(slot, 'prepare')]), ctx)
   ) {
-    place.isPrepared = true;
+    slot.isPrepared = true;
     const commit = ctx.sign({ type: 'commit' as const, view, seq, digest, replica: ctx.id });
     for (const peer of ctx.peers) ctx.send(peer, commit);
   }
@@ -66,28 +69,41 @@ export function advance(
 
 function executeInOrder(state: EvidenceState, ctx: PbftContext, isCertified: IsCertified): void {
   for (;;) {
-    const at = { view: state.view, seq: state.lastExecuted + 1 };
-    const place = state.places[`${at.view}/${at.seq}`];
-    if (!place?.isPrepared || place.accepted === null) return;
-    const { digest, request } = place.accepted as Signed<PrePrepare>;
-    if (!ask(isCertified, state, { phase: 'committed', ...at, digest, votes: votesOf(place, 'commit') }, ctx)) return;
-    state.lastExecuted = at.seq;
-    execute(state, request, at.seq, ctx);
+    const position = { view: state.view, seq: state.lastExecuted + 1 };
+    const slot = state.places[`${position.view}/${position.seq}`];
+    if (!slot?.isPrepared || slot.accepted === null) return;
+    const { digest, request } = slot.accepted as Signed<PrePrepare>;
+    if (
+      !checkCertified(
+        isCertified,
+        state,
+        { phase: 'committed', ...position, digest, votes: votesOf(slot, 'commit') },
+        ctx,
+      )
+    )
+      return;
+    state.lastExecuted = position.seq;
+    execute(state, request, position.seq, ctx);
   }
 }
 
-/** Anything but a boolean, such as a promise, would count as one. */
-function ask(isCertified: IsCertified, state: EvidenceState, candidate: Candidate, ctx: PbftContext): boolean {
+/** Throws on a non-boolean result, because a truthy value such as a promise would count as a certificate. */
+function checkCertified(
+  isCertified: IsCertified,
+  state: EvidenceState,
+  candidate: Candidate,
+  ctx: PbftContext,
+): boolean {
   const verdict: unknown = isCertified(state, candidate, ctx);
   if (typeof verdict !== 'boolean') throw new TypeError('isCertified must return true or false.');
   return verdict;
 }
 
-function votesOf({ votes }: Place, kind: Ballot['type']): readonly Signed<Ballot>[] {
+function votesOf({ votes }: PbftSlot, kind: Ballot['type']): readonly Signed<Ballot>[] {
   return votes.filter(({ type }) => type === kind);
 }
 
-/** A request that was executed under another number takes up this one, and nothing happens. §4.1. */
+/** Executes a request and replies. A duplicate request uses up its sequence number without effect. §4.1. */
 function execute(state: EvidenceState, request: Signed<PbftRequest>, seq: number, ctx: PbftContext): void {
   const { client, timestamp } = request;
   const replies = state.replies;
@@ -98,8 +114,15 @@ function execute(state: EvidenceState, request: Signed<PbftRequest>, seq: number
   ctx.send(client, reply);
 }
 
-/** A client that asks again hears what it heard. True where it does. */
-export function answerAgain(state: EvidenceState, { client, timestamp }: PbftRequest, ctx: PbftContext): boolean {
+/**
+ * Returns true if the request is no newer than the client's last executed one. Resends the cached reply if it is that
+ * request.
+ */
+export function handleDuplicateRequest(
+  state: EvidenceState,
+  { client, timestamp }: PbftRequest,
+  ctx: PbftContext,
+): boolean {
   const last = state.replies[client];
   if (last === undefined || timestamp > last.timestamp) return false;
   if (timestamp === last.timestamp) ctx.send(client, last);

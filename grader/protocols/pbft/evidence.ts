@@ -4,28 +4,28 @@ import type { Signed, SigningContext } from '../../harness/node/signing.ts';
 import { isBallot, isPbftMessage, type Ballot, type PbftMessage, type PbftReply } from './messages.ts';
 import { freshReplica, type PbftState } from './state.ts';
 
-/** Two ballots that their signer should not both have signed. What CometBFT calls DuplicateVoteEvidence. */
+/** Two conflicting ballots from one signer, like CometBFT's DuplicateVoteEvidence. */
 export interface Evidence {
   readonly first: Signed<Ballot>;
   readonly second: Signed<Ballot>;
 }
 
-/** One replica passes evidence on to another. This message needs no signature, because evidence proves itself. */
+/** Forwards evidence to another replica. It needs no signature, because the ballots in it are signed. */
 export interface EvidenceNotice {
   readonly type: 'evidence';
   readonly evidence: Evidence;
 }
 
-/** One replica tells another which ballots it has received. */
+/** Forwards received ballots to another replica. */
 export interface Gossip {
   readonly type: 'gossip';
   readonly ballots: readonly Signed<Ballot>[];
 }
 
-/** A replica is about to sign a prepare or a commit. */
+/** A prepare or commit that the replica is about to sign. */
 export interface Outgoing {
   readonly ballot: Exclude<Ballot, { type: 'pre-prepare' }>;
-  /** The pre-prepare that it has accepted for this view and sequence number. */
+  /** The pre-prepare accepted for this view and sequence number. */
   readonly accepted: Signed<Ballot>;
 }
 
@@ -42,20 +42,20 @@ export interface Candidate {
   readonly votes: readonly Signed<Ballot>[];
 }
 
-/** A replica that looks for equivocation. */
+/** The state of a replica that detects equivocation. */
 export interface EvidenceState extends PbftState {
-  /** What this replica has received and found, in any plain shape that task 18 likes. */
+  /** Storage for task 18's ballots and evidence. Any plain data is allowed. */
   evidence: Record<string, unknown>;
-  /** What `report` returned after the last event. */
+  /** The result of `report` after the last event. */
   reported: readonly Evidence[];
-  /** What this replica knows of each place, and has replied to each client last. */
-  places: Record<string, Place>;
+  /** The votes for each slot, keyed by `view/seq`. */
+  places: Record<string, PbftSlot>;
   replies: Record<NodeId, Signed<PbftReply>>;
 }
 
-/** What is known of a sequence number in a view, where certificates are another part's matter. */
-export interface Place {
-  /** The pre-prepare that PBFT has accepted, or made. */
+/** The state of one sequence number in one view. */
+export interface PbftSlot {
+  /** The pre-prepare that this replica accepted or, as primary, sent. */
   accepted: Signed<Ballot> | null;
   votes: Signed<Ballot>[];
   isPrepared: boolean;
@@ -67,19 +67,19 @@ export interface EvidenceContext extends SigningContext {
   send(to: NodeId, message: Signed<PbftMessage> | Gossip | EvidenceNotice): void;
 }
 
-/** Task 18: which replicas have contradicted themselves, and what follows from that. Messages have the right shape, but anything in them may be a lie. */
+/** Task 18: detects and handles equivocation. Messages are well formed, but their contents may be false. */
 export interface EvidencePart {
-  /** This replica has received a ballot, from wherever. Returns evidence if it contradicts an earlier one. */
+  /** Records a ballot, received directly or relayed. Returns evidence if it conflicts with an earlier one. */
   observe(state: EvidenceState, ballot: Signed<Ballot>, ctx: EvidenceContext): Evidence | null;
   /** Whether evidence is valid. Anybody can check it, without any state. */
   verifyEvidence(evidence: Evidence, ctx: EvidenceContext): boolean;
-  /** Any message from another replica, before PBFT sees it. */
+  /** Called for every incoming message before PBFT handles it. */
   onMessage(
     state: EvidenceState,
     message: Signed<PbftMessage> | Gossip | EvidenceNotice,
     ctx: EvidenceContext,
   ): Eventually<void>;
-  /** Ballots of others to embed in this message, as they have signed them; none if you spread them in another way. */
+  /** Returns other replicas' signed ballots to embed in this vote, or [] if you spread them another way. */
   toEmbed(state: EvidenceState, outgoing: Outgoing, ctx: EvidenceContext): readonly Signed<Ballot>[];
   /** Whether the digest counts as prepared, or as committed. */
   isCertified(state: EvidenceState, candidate: Candidate, ctx: EvidenceContext): boolean;
@@ -89,7 +89,7 @@ export interface EvidencePart {
   onTimer?(state: EvidenceState, name: string, ctx: EvidenceContext): Eventually<void>;
 }
 
-export function freshWitness(n: number): EvidenceState {
+export function freshEvidenceState(n: number): EvidenceState {
   return { ...freshReplica(n), evidence: {}, reported: [], places: {}, replies: {} };
 }
 
@@ -99,8 +99,8 @@ export function isEvidence(value: unknown): value is Evidence {
   return isBallot(first) && isBallot(second);
 }
 
-/** Whether a message has a shape that `onMessage` can rely on. */
-export function isHeard(message: unknown): message is Signed<PbftMessage> | Gossip | EvidenceNotice {
+/** Whether a message is well formed enough to pass to `onMessage`. */
+export function isPbftOrEvidenceMessage(message: unknown): message is Signed<PbftMessage> | Gossip | EvidenceNotice {
   if (typeof message !== 'object' || message === null) return false;
   const { type, ballots, evidence } = message as Readonly<Record<string, unknown>>;
   if (type === 'gossip') return Array.isArray(ballots) && ballots.every(isBallot);

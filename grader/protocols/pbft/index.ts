@@ -1,20 +1,19 @@
 import type { Protocol } from '../../harness/protocol/protocol.ts';
 import { pbftCheckers } from './checkers/index.ts';
-import { evidenceKit } from './evidence-kit.ts';
-import { pbftKit } from './kit.ts';
-import { pbftLook } from './look.ts';
-import { isPbftState, pbftLore } from './lore.ts';
-import { readPbft } from './readings.ts';
+import { evidenceFactory } from './evidence-factory.ts';
+import { pbftFactory } from './factory.ts';
+import { pbftDiagram } from './diagram.ts';
+import { isPbftState, pbftFormatter } from './formatter.ts';
+import { observePbft } from './observations.ts';
 
 export const pbft = {
   name: 'PBFT',
-  kits: [pbftKit, evidenceKit],
+  factories: [pbftFactory, evidenceFactory],
   checkers: pbftCheckers,
-  telling: {
-    knows: isPbftState,
-    lore: pbftLore,
-    look: pbftLook,
-    /** What PBFT's replicas and clients did. */
-    read: ({ traces }) => ({ pbft: readPbft(traces) }),
+  presentation: {
+    recognizes: isPbftState,
+    formatter: pbftFormatter,
+    diagram: pbftDiagram,
+    observe: ({ traces }) => ({ pbft: observePbft(traces) }),
   },
 } satisfies Protocol;

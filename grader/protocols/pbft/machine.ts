@@ -1,15 +1,15 @@
 import type { Plain } from '../../harness/node/plain.ts';
 
-/** An operation on the replicated machine, which is a store of values by key. */
+/** An operation on the replicated key-value store. */
 export type MachineOp =
   | { readonly type: 'put'; readonly key: string; readonly value: Plain }
   | { readonly type: 'get'; readonly key: string };
 
 /**
- * Carries an operation out. A put gives back what was there before: so the result shows where in the order it came, and whether it came
- * twice. What is no operation changes nothing, for a faulty client may send anything.
+ * Applies an operation and returns the key's previous value, so the result of a put reveals reordering and duplicate
+ * execution. Ignores invalid operations, because a faulty client may send anything.
  */
-export function carryOut(machine: Record<string, Plain>, op: Plain): Plain {
+export function applyMachineOp(machine: Record<string, Plain>, op: Plain): Plain {
   const {
     type,
     key,
@@ -17,7 +17,7 @@ export function carryOut(machine: Record<string, Plain>, op: Plain): Plain {
   } = (op ?? {}) as { readonly type?: unknown; readonly key?: unknown; readonly value?: Plain };
   if (typeof key !== 'string' || (type !== 'put' && type !== 'get')) return null;
   const before = Object.hasOwn(machine, key) ? (machine[key] ?? null) : null;
-  // A key such as `__proto__` is a key like any other.
+  // Unlike assignment, `defineProperty` treats `__proto__` as an ordinary key.
   if (type === 'put')
     Object.defineProperty(machine, key, { value, writable: true, enumerable: true, configurable: true });
   return before;

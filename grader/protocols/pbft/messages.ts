@@ -28,7 +28,7 @@ export interface PbftPrepare {
   readonly digest: string;
   /** The sender, as the message claims. Only the signature proves it. */
   readonly replica: NodeId;
-  /** Ballots of others, as they have signed them. Only task 18 puts some in and looks at them. */
+  /** Other replicas' signed ballots. Used only in task 18. */
   readonly embeds?: readonly Signed<Ballot>[];
 }
 
@@ -58,7 +58,7 @@ export interface PbftReply {
 
 export type PbftMessage = PbftRequest | PrePrepare | PbftPrepare | PbftCommit | PbftReply;
 
-/** Somebody wants a client to have an operation executed, and hears its result. */
+/** Asks a client node to submit an operation. The client replies with `Invoked`. */
 export interface Invoke {
   readonly op: Plain;
 }
@@ -67,35 +67,49 @@ export interface Invoked {
   readonly result: Plain;
 }
 
-const isPlace = (value: unknown): boolean => typeof value === 'number' && Number.isSafeInteger(value);
-const isText = (value: unknown): boolean => typeof value === 'string';
+const isInteger = (value: unknown): boolean => typeof value === 'number' && Number.isSafeInteger(value);
+const isString = (value: unknown): boolean => typeof value === 'string';
 const areBallots = (value: unknown): boolean => value === undefined || (Array.isArray(value) && value.every(isBallot));
 
-/** What must be where in each kind of message; a request may hold any operation, and a reply any result. */
+/** Field validators for each message type. A request's operation and a reply's result may be anything. */
 const shapes: Readonly<Record<string, Readonly<Record<string, (value: unknown) => boolean>>>> = {
-  'request': { timestamp: isPlace, client: isText, signer: isText },
+  'request': { timestamp: isInteger, client: isString, signer: isString },
   'pre-prepare': {
-    view: isPlace,
-    seq: isPlace,
-    digest: isText,
-    signer: isText,
+    view: isInteger,
+    seq: isInteger,
+    digest: isString,
+    signer: isString,
     request: (value) => isPbftMessage(value) && (value as Message).type === 'request',
   },
-  'prepare': { view: isPlace, seq: isPlace, digest: isText, replica: isText, signer: isText, embeds: areBallots },
-  'commit': { view: isPlace, seq: isPlace, digest: isText, replica: isText, signer: isText, embeds: areBallots },
-  'reply': { view: isPlace, timestamp: isPlace, client: isText, replica: isText, signer: isText },
+  'prepare': {
+    view: isInteger,
+    seq: isInteger,
+    digest: isString,
+    replica: isString,
+    signer: isString,
+    embeds: areBallots,
+  },
+  'commit': {
+    view: isInteger,
+    seq: isInteger,
+    digest: isString,
+    replica: isString,
+    signer: isString,
+    embeds: areBallots,
+  },
+  'reply': { view: isInteger, timestamp: isInteger, client: isString, replica: isString, signer: isString },
 };
 
-/** Whether a message has a shape that handlers can rely on. What it says, and whether its signature is right, is theirs to find out. */
+/** Whether a message is well formed. Handlers must still check its contents and signature. */
 export function isPbftMessage(message: unknown): message is Signed<PbftMessage> {
   if (typeof message !== 'object' || message === null) return false;
   const fields = message as Readonly<Record<string, unknown>>;
   const shape =
     typeof fields['type'] === 'string' && Object.hasOwn(shapes, fields['type']) ? shapes[fields['type']] : undefined;
-  return shape !== undefined && Object.entries(shape).every(([field, isRight]) => isRight(fields[field]));
+  return shape !== undefined && Object.entries(shape).every(([field, isValid]) => isValid(fields[field]));
 }
 
-/** The same for a ballot alone. */
+/** Whether a message is a well-formed pre-prepare, prepare or commit. */
 export function isBallot(message: unknown): message is Signed<Ballot> {
   return (
     isPbftMessage(message) &&

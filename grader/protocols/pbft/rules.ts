@@ -1,7 +1,7 @@
 import { pbftView } from './view.ts';
 import type { Rule } from '../../harness/trace/checker.ts';
 
-/** Rules of PBFT that a table or a script tests one by one; the invariants are checkers. */
+/** The PBFT rules that table and scenario tests cite. Invariants are in `checkers/`. */
 export const pbftRules = {
   progress: pbftView.liveness,
   requests: {

@@ -1,5 +1,5 @@
 import type { ScriptStep } from '../../harness/cluster/scenario.ts';
-import type { Lie } from '../../harness/explore/model.ts';
+import type { ForgedMessage } from '../../harness/explore/model.ts';
 import type { NodeId } from '../../harness/node/node.ts';
 import type { Invoke, PbftCommit, PbftPrepare, PbftRequest, PrePrepare } from './messages.ts';
 import type { MachineOp } from './machine.ts';
@@ -10,7 +10,7 @@ import { simulatedSigner } from '../../harness/signing/simulated.ts';
 
 export { digest };
 
-/** What this node has signed: a suite holds all keys, and what it writes down in a node's name is the suite's word that the node said so. */
+/** Signs `content` as `node`. Suites may sign for any node. */
 export function signedBy<Content extends object>(node: NodeId, content: Content): Signed<Content> {
   return simulatedSigner(node).sign(content);
 }
@@ -19,13 +19,13 @@ export function isSignedBy(node: NodeId, message: unknown): boolean {
   return simulatedSigner(node).verify(message) && (message as Signed<object>).signer === node;
 }
 
-/** Puts a value under a key, and gives back what was there before. */
+/** Builds an operation that stores a value and returns the previous one. */
 export const put = (key: string, value: Plain): MachineOp => ({ type: 'put', key, value });
 
-/** Somebody wants a client to have this executed. */
+/** Builds the message that asks a client node to submit `op`. */
 export const invoke = (op: Plain): Invoke => ({ op });
 
-/** This client is wanted to. */
+/** Builds the script step that makes `client` submit `op`. */
 export const invokes = (client: NodeId, op: Plain): ScriptStep => ({ do: 'ask', node: client, message: invoke(op) });
 
 export function requestOf(
@@ -36,40 +36,43 @@ export function requestOf(
   return signedBy(client, { type: 'request', op, timestamp, client });
 }
 
-/** The messages about one request at one place. */
+/** Returns builders for the signed pre-prepare, prepare and commit of one request at one view and sequence number. */
 export function ballots(
   request: Signed<PbftRequest>,
   { view = 0, seq = 1 }: { readonly view?: number; readonly seq?: number } = {},
 ) {
-  const place = { view, seq, digest: digest(request) };
+  const fields = { view, seq, digest: digest(request) };
   return {
-    digest: place.digest,
+    digest: fields.digest,
     prePrepare: (primary: NodeId = 'S1'): Signed<PrePrepare> =>
-      signedBy(primary, { type: 'pre-prepare', ...place, request }),
-    prepare: (replica: NodeId): Signed<PbftPrepare> => signedBy(replica, { type: 'prepare', ...place, replica }),
-    commit: (replica: NodeId): Signed<PbftCommit> => signedBy(replica, { type: 'commit', ...place, replica }),
+      signedBy(primary, { type: 'pre-prepare', ...fields, request }),
+    prepare: (replica: NodeId): Signed<PbftPrepare> => signedBy(replica, { type: 'prepare', ...fields, replica }),
+    commit: (replica: NodeId): Signed<PbftCommit> => signedBy(replica, { type: 'commit', ...fields, replica }),
   };
 }
 
 type Ballots = ReturnType<typeof ballots>;
 type Kind = 'pre-prepare' | 'prepare' | 'commit';
 
-export interface Grammar {
-  /** To whom; to every correct replica unless given. */
+export interface ForgeryOptions {
+  /** Recipients. Defaults to all correct replicas. */
   readonly to?: readonly NodeId[];
-  /** Of these kinds; of all unless given. */
+  /** Message types. Defaults to all three. */
   readonly kinds?: readonly Kind[];
-  /** Votes also in the names of these, under its own signature. */
+  /** Replicas to impersonate in additional votes, which still bear the faulty replica's signature. */
   readonly names?: readonly NodeId[];
 }
 
-/** All that a faulty replica can sign of these requests: each may be said at any moment, so whoever explores searches for attacks. */
+/**
+ * Returns every ballot that the faulty replica `from` can sign for these requests. The explorer may inject each at any
+ * point to search for attacks.
+ */
 export function liesOf(
   from: NodeId,
-  about: readonly Ballots[],
-  { to, kinds = ['pre-prepare', 'prepare', 'commit'], names = [] }: Grammar = {},
-): readonly Lie[] {
-  const messages = about.flatMap((one) => [
+  requests: readonly Ballots[],
+  { to, kinds = ['pre-prepare', 'prepare', 'commit'], names = [] }: ForgeryOptions = {},
+): readonly ForgedMessage[] {
+  const messages = requests.flatMap((one) => [
     one.prePrepare(from),
     ...[from, ...names].flatMap((name) => [signedBy(from, one.prepare(name)), signedBy(from, one.commit(name))]),
   ]);

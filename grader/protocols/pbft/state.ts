@@ -3,13 +3,16 @@ import type { Plain } from '../../harness/node/plain.ts';
 import type { Signed } from '../../harness/node/signing.ts';
 import type { PbftRequest } from './messages.ts';
 
-/** Sizes that everybody knows. They are part of each state, so a scenario's `start` or a row may set others. */
+/**
+ * Cluster parameters known to all nodes. They are part of the state so that a row or a scenario's `start` can override
+ * them.
+ */
 export interface PbftConfig {
-  /** How many replicas there are: S1, S2, ..., Sn. */
+  /** Number of replicas: S1, S2, ..., Sn. */
   readonly n: number;
-  /** How many of them may be faulty. */
+  /** Maximum number of faulty replicas. */
   readonly f: number;
-  /** How many make a certificate: 2f + 1, where n is 3f + 1. */
+  /** Number of votes in a certificate: 2f + 1 when n = 3f + 1. */
   readonly quorum: number;
 }
 
@@ -23,7 +26,7 @@ export interface PbftState {
   /** The watermarks h and H: a backup accepts sequence numbers n with `low` < n ≤ `high`. §4.2. */
   low: number;
   high: number;
-  /** What this replica has accepted and received, in any plain shape that task 17 likes. */
+  /** The messages that this replica has accepted and received. Task 17 may store any plain data here. */
   log: Record<string, unknown>;
   /** The highest sequence number up to which everything is executed; 0 before the first. */
   lastExecuted: number;
@@ -40,17 +43,17 @@ export interface PbftClientState {
   config: PbftConfig;
   /** The timestamp of its last request; 0 before the first. */
   timestamp: number;
-  /** The request under way; null where there is none. */
+  /** The pending request, or null. */
   request: Signed<PbftRequest> | null;
-  /** The replies to it so far, in any plain shape; empty when a request begins. */
+  /** Replies to the pending request, as any plain data. Cleared for each new request. */
   replies: Record<string, unknown>;
-  /** Who waits for the result. */
+  /** The id of the `Invoke` call that awaits the result. */
   waiting: RequestId | null;
   /** Anything else, as plain data: no promises, no functions. */
   own: Record<string, unknown>;
 }
 
-/** For so many replicas, as many faults as they bear and the least quorum that makes it safe. Task 19 tries others. */
+/** Returns the largest tolerable `f` and the smallest safe quorum for `n` replicas. */
 export function configFor(n: number): PbftConfig {
   const f = Math.floor((n - 1) / 3);
   return { n, f, quorum: Math.floor((n + f) / 2) + 1 };

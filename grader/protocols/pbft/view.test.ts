@@ -4,7 +4,7 @@ import { pbftView } from './view.ts';
 
 const op = { type: 'put', key: 'x', value: 1 };
 const servers = ['S1', 'S2', 'S3', 'S4'].map((id) => ({ id }));
-const says = (node: string, message: object): TraceEvent => ({
+const sendEvent = (node: string, message: object): TraceEvent => ({
   kind: 'leave',
   at: 0,
   node,
@@ -13,19 +13,19 @@ const says = (node: string, message: object): TraceEvent => ({
 const request = { type: 'request', op, timestamp: 7, client: 'C1', signer: 'C1' };
 const ballot = (type: string, digest = 'd'): object => ({ type, view: 0, seq: 3, digest, replica: '' });
 
-test('a request is followed through the phases by what replicas have said', () => {
-  const events = [says('C1', request)];
+test("describes a request's progress from the messages that replicas sent", () => {
+  const events = [sendEvent('C1', request)];
   expect(pbftView.whereIs({ op }, servers, events)).toBe('no primary has given it a sequence number');
   events.push(
-    says('S1', { ...ballot('pre-prepare'), request }),
-    ...['S2', 'S3'].map((id) => says(id, ballot('prepare'))),
-    says('S4', ballot('prepare', 'another')),
-    says('S2', ballot('commit')),
+    sendEvent('S1', { ...ballot('pre-prepare'), request }),
+    ...['S2', 'S3'].map((id) => sendEvent(id, ballot('prepare'))),
+    sendEvent('S4', ballot('prepare', 'another')),
+    sendEvent('S2', ballot('commit')),
   );
   expect(pbftView.whereIs({ op }, servers, events)).toBe(
     'it has sequence number 3 of view 0; prepare sent by S2, S3; commit sent by S2; executed by nobody',
   );
-  events.push(says('S2', { type: 'reply', view: 0, timestamp: 7, client: 'C1', replica: 'S2', result: null }));
+  events.push(sendEvent('S2', { type: 'reply', view: 0, timestamp: 7, client: 'C1', replica: 'S2', result: null }));
   expect(pbftView.whereIs({ op }, servers, events)).toMatch(/executed by S2$/);
   expect(pbftView.whereIs({ op: 'never asked' }, servers, events)).toBeUndefined();
 });

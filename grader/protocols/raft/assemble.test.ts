@@ -13,8 +13,7 @@ import type { AppendEntries, AppendEntriesReply } from './messages.ts';
 import type { ApplyChannelPart, LivePart, NoOpPart, RaftContext, RaftParts, SnapshotPart } from './parts.ts';
 import { freshRaftState, type RaftState } from './state.ts';
 
-// The awkward ones tried on paper: throw-away parts for tasks 6 to 9, to see that the
-// contracts hold before those tasks are written. Everything else is of reference parts.
+// Tests the contracts of tasks 6 to 9 with minimal implementations of their parts. All other parts are references.
 
 const put = (key: string): object => ({ command: { op: 'put', key, value: key } });
 
@@ -37,18 +36,19 @@ async function run(
   return result;
 }
 
-type Steps = Extract<TraceEvent, { kind: 'step' }>;
-const stepsOf = ({ trace }: Run, node: string): Steps[] =>
-  trace.events.filter((event): event is Steps => event.kind === 'step' && event.node === node);
-const departuresOf = ({ trace }: Run, node: string) =>
+type StepEvent = Extract<TraceEvent, { kind: 'step' }>;
+const stepsOf = ({ trace }: Run, node: string): StepEvent[] =>
+  trace.events.filter((event): event is StepEvent => event.kind === 'step' && event.node === node);
+const effectsOf = ({ trace }: Run, node: string) =>
   trace.events.flatMap((event) =>
     event.kind === 'leave' && event.node === node ? [{ at: event.at, ...event.departure }] : [],
   );
-const last = (result: Run, node: string): RaftState => stepsOf(result, node).at(-1)?.after as unknown as RaftState;
+const finalState = (result: Run, node: string): RaftState =>
+  stepsOf(result, node).at(-1)?.after as unknown as RaftState;
 
-/** The virtual time of the first step after which this is so. */
-function timeOf(result: Run, node: string, holds: (state: RaftState) => boolean): number {
-  return stepsOf(result, node).find(({ after }) => holds(after as unknown as RaftState))?.at ?? Infinity;
+/** Returns the virtual time of the node's first step after which `predicate` holds, or Infinity. */
+function timeOf(result: Run, node: string, predicate: (state: RaftState) => boolean): number {
+  return stepsOf(result, node).find(({ after }) => predicate(after as unknown as RaftState))?.at ?? Infinity;
 }
 
 const electS1 = [
@@ -56,16 +56,16 @@ const electS1 = [
   { do: 'wait', ms: 40 },
 ] as const;
 
-/** Task 6: every peer is asked at once, and each answer is used when it comes. */
+/** Task 6: sends RPCs to all peers concurrently and handles each reply as it arrives. */
 const asyncLive: LivePart = {
   async propose(state, message, ctx, parts) {
     ctx.log.append(state, { term: state.currentTerm, command: message.command });
     const index = ctx.log.lastIndex(state);
     const term = state.currentTerm;
-    // Nobody waits for the sum of these; each branch handles its own reply.
+    // Not awaited: each call handles its own reply.
     for (const peer of ctx.peers) void replicateTo(peer, state, ctx, parts);
     await ctx.persist();
-    advance(state, ctx, parts);
+    advanceCommit(state, ctx, parts);
     state.own['waiting'] = { ...(state.own['waiting'] as object | undefined), [index]: { term, request: ctx.request } };
   },
   replicate(state, ctx, parts) {
@@ -73,7 +73,7 @@ const asyncLive: LivePart = {
   },
   onReplicated: () => undefined,
   onDurable: (state, ctx, parts) => {
-    advance(state, ctx, parts);
+    advanceCommit(state, ctx, parts);
   },
   onApplied: () => undefined,
   onSteppedDown: () => undefined,
@@ -87,10 +87,10 @@ async function replicateTo(peer: string, state: RaftState, ctx: RaftContext, par
   } catch {
     return; // The next heartbeat tries again.
   }
-  advance(state, ctx, parts);
+  advanceCommit(state, ctx, parts);
 }
 
-function advance(state: RaftState, ctx: RaftContext, parts: RaftParts): void {
+function advanceCommit(state: RaftState, ctx: RaftContext, parts: RaftParts): void {
   if (state.role !== 'leader') return;
   state.commitIndex = parts.commitment.nextCommitIndex(commitView(state, ctx));
   void parts.machine.applyCommitted(state, ctx);
@@ -110,26 +110,26 @@ describe('task 6: an async live part', () => {
     { do: 'wait', ms: 300 },
   ];
 
-  test('commits and answers after one round trip to a majority, whoever else says nothing', async () => {
+  test('commits and replies after one round trip to a majority, even if the other peers are silent', async () => {
     const result = await run({ live: asyncLive }, { servers: 5, script: blackHole });
     const askedAt = stepsOf(result, 'S1').find(({ event }) => event.kind === 'client')?.at ?? 0;
-    // A calm link takes at most 10 ms, a write at most 2.
+    // Without faults, a message takes at most 10 ms and a write at most 2 ms.
     expect(timeOf(result, 'S1', ({ commitIndex }) => commitIndex === 1)).toBeLessThanOrEqual(askedAt + 24);
-    const answer = departuresOf(result, 'S1').find(({ kind }) => kind === 'answer');
+    const answer = effectsOf(result, 'S1').find(({ kind }) => kind === 'answer');
     expect(answer).toMatchObject({ reply: { ok: true } });
     expect(answer?.at).toBeLessThanOrEqual(askedAt + 24);
   });
 
-  test('keeps its heartbeats while RPCs hang', async () => {
+  test('keeps sending heartbeats while RPCs hang', async () => {
     const result = await run({ live: asyncLive }, { servers: 5, script: blackHole });
-    const beats = stepsOf(result, 'S2').filter(
+    const heartbeats = stepsOf(result, 'S2').filter(
       ({ event }) => event.kind === 'message' && event.message.type === 'AppendEntries',
     );
-    expect(beats.length).toBeGreaterThanOrEqual(6);
+    expect(heartbeats.length).toBeGreaterThanOrEqual(6);
   });
 
-  test('holds all rules in rough weather, in separate states too, and goes on afterwards', async () => {
-    const rough: Omit<Scenario, 'name'> = {
+  test('stays safe and live under random faults, with the same trace under exchangeStates', async () => {
+    const faultyScenario: Omit<Scenario, 'name'> = {
       servers: 3,
       manualTimers: [],
       network: { loss: 0.05, duplication: 0.1, late: 0.05 },
@@ -138,14 +138,14 @@ describe('task 6: an async live part', () => {
       settleWithinMs: 6000,
     };
     for (let seed = 1; seed <= 8; seed++) {
-      const result = await run({ live: asyncLive }, rough, seed);
-      expect(last(result, 'S1').commitIndex).toBeGreaterThan(3);
-      expect((await run({ live: asyncLive }, rough, seed, true)).trace.hash()).toBe(result.trace.hash());
+      const result = await run({ live: asyncLive }, faultyScenario, seed);
+      expect(finalState(result, 'S1').commitIndex).toBeGreaterThan(3);
+      expect((await run({ live: asyncLive }, faultyScenario, seed, true)).trace.hash()).toBe(result.trace.hash());
     }
   });
 });
 
-/** Task 7: one entry per turn of a timer of its own. */
+/** Task 7: the slow channel applies one entry per timer tick. */
 const applyEveryMs = 30;
 const slowChannel: ApplyChannelPart = {
   onSteppedDown: () => undefined,
@@ -175,48 +175,48 @@ describe('task 7: a slow apply channel', () => {
 
   test('applies one entry at a time, in order, long after they were committed', async () => {
     const result = await run({ channel: slowChannel }, { servers: 3, script });
-    const applied = departuresOf(result, 'S1').filter((departure) => departure.kind === 'apply');
+    const applied = effectsOf(result, 'S1').filter((effect) => effect.kind === 'apply');
     expect(applied.map(({ index }) => index)).toEqual([1, 2, 3, 4, 5]);
     const gaps = applied.slice(1).map(({ at }, i) => at - (applied[i]?.at ?? 0));
     expect(Math.min(...gaps)).toBeGreaterThanOrEqual(applyEveryMs);
     expect(timeOf(result, 'S1', ({ commitIndex }) => commitIndex === 5)).toBeLessThan(applied[2]?.at ?? 0);
   });
 
-  test('may hold up its own answer to the leader, if it asks for it by a promise', async () => {
+  test('delays the reply to the leader only if onCommitAdvanced returns a promise', async () => {
     const awaited: ApplyChannelPart = {
       onSteppedDown: () => undefined,
       onCommitAdvanced: async (_state, ctx) => ctx.after(applyEveryMs),
     };
     const floating: ApplyChannelPart = { ...awaited, onCommitAdvanced: (_state, ctx) => void ctx.after(applyEveryMs) };
-    for (const [channel, patienceMs] of [
+    for (const [channel, delayMs] of [
       [awaited, applyEveryMs],
       [floating, 0],
     ] as const) {
       const result = await run({ channel }, { servers: 3, script });
-      const taken = stepsOf(result, 'S2')
+      const receivedAt = stepsOf(result, 'S2')
         .filter(({ event }) => event.kind === 'message' && event.message.type === 'AppendEntries')
         .map(({ at }) => at);
-      const answered = departuresOf(result, 'S2').filter(
-        (departure) => departure.kind === 'reply' && departure.request.type === 'AppendEntries',
+      const answered = effectsOf(result, 'S2').filter(
+        (effect) => effect.kind === 'reply' && effect.request.type === 'AppendEntries',
       );
       expect(answered.length).toBeGreaterThan(10);
-      expect((answered[0]?.at ?? 0) - (taken[0] ?? 0) >= patienceMs).toBe(true);
-      expect(answered.some(({ at }) => taken.includes(at))).toBe(patienceMs === 0);
+      expect((answered[0]?.at ?? 0) - (receivedAt[0] ?? 0) >= delayMs).toBe(true);
+      expect(answered.some(({ at }) => receivedAt.includes(at))).toBe(delayMs === 0);
     }
   });
 
-  test('delays no heartbeat', async () => {
+  test('does not delay heartbeats', async () => {
     const result = await run({ channel: slowChannel }, { servers: 3, script });
-    const beats = stepsOf(result, 'S1')
+    const heartbeats = stepsOf(result, 'S1')
       .filter(({ event }) => event.kind === 'timer' && event.name === 'heartbeat')
       .map(({ at }) => at);
-    const gaps = beats.slice(1).map((at, i) => at - (beats[i] ?? 0));
+    const gaps = heartbeats.slice(1).map((at, i) => at - (heartbeats[i] ?? 0));
     expect(new Set(gaps)).toEqual(new Set([electionTiming.heartbeatMs]));
-    expect(beats.length).toBeGreaterThan(15);
+    expect(heartbeats.length).toBeGreaterThan(15);
   });
 });
 
-/** Task 8: an entry of its own for each new leader. */
+/** Task 8: each new leader appends a no-op in its term. */
 const noop: NoOpPart = {
   onElected(state, ctx) {
     if (ctx.log.termAt(state, ctx.log.lastIndex(state)) === state.currentTerm) return;
@@ -228,7 +228,7 @@ const noop: NoOpPart = {
 };
 
 describe('task 8: a no-op part', () => {
-  test('is called exactly once a won term, even when every vote comes twice', async () => {
+  test('appends one no-op per term won, even when every vote is duplicated', async () => {
     for (let seed = 1; seed <= 10; seed++) {
       const result = await run(
         { noop },
@@ -244,13 +244,13 @@ describe('task 8: a no-op part', () => {
         },
         seed,
       );
-      const termsOf = (node: string): number[] => last(result, node).log.map(({ term }) => term);
+      const termsOf = (node: string): number[] => finalState(result, node).log.map(({ term }) => term);
       expect(termsOf('S1')).toEqual([1, 2]);
       expect(termsOf('S2')).toEqual([1, 2]);
     }
   });
 
-  test('is called exactly once a won term when the election part is async', async () => {
+  test('appends one no-op per term won when the election part is async', async () => {
     const { election } = referenceParts;
     const onVoteReply: typeof election.onVoteReply = async (state, answer, ctx) => {
       await ctx.persist();
@@ -261,51 +261,53 @@ describe('task 8: a no-op part', () => {
       { noop, election: { ...election, onVoteReply } },
       { servers: 5, disk: { writeMsMin: 5, writeMsMax: 5 }, script },
     );
-    expect(last(result, 'S1').log.map(({ term }) => term)).toEqual([1]);
+    expect(finalState(result, 'S1').log.map(({ term }) => term)).toEqual([1]);
   });
 
-  test('may wait; if it is deposed meanwhile, nothing is sent in the new term', async () => {
+  test('sends no AppendEntries if the leader is deposed while onElected waits', async () => {
     const waiting: NoOpPart = { ...noop, onElected: (_state, ctx) => ctx.after(100) };
     const result = await run(
       { noop: waiting },
       { servers: 3, script: [...electS1, { do: 'timeout', node: 'S2', timer: 'election' }, { do: 'wait', ms: 300 }] },
     );
-    expect(last(result, 'S1').role).toBe('follower');
+    expect(finalState(result, 'S1').role).toBe('follower');
     expect(
-      departuresOf(result, 'S1').filter(
-        (departure) => departure.kind === 'send' && departure.message.type === 'AppendEntries',
-      ),
+      effectsOf(result, 'S1').filter((effect) => effect.kind === 'send' && effect.message.type === 'AppendEntries'),
     ).toEqual([]);
   });
 
-  test('commits what earlier terms left, without any request of a client (Raft §5.4.2)', async () => {
-    const left = { currentTerm: 1, log: [{ term: 1, command: { op: 'put', key: 'x', value: 1 } }] };
+  test('commits entries of earlier terms without a client request (Raft §5.4.2)', async () => {
+    const initialState = { currentTerm: 1, log: [{ term: 1, command: { op: 'put', key: 'x', value: 1 } }] };
     const result = await run(
       { noop },
-      { servers: 3, start: { S1: left, S2: left, S3: left }, script: [...electS1, { do: 'wait', ms: 200 }] },
+      {
+        servers: 3,
+        start: { S1: initialState, S2: initialState, S3: initialState },
+        script: [...electS1, { do: 'wait', ms: 200 }],
+      },
     );
-    expect(last(result, 'S1').commitIndex).toBe(2);
-    expect(last(result, 'S3').lastApplied).toBe(2);
-    expect(noop.canServeRead(last(result, 'S1'), { log: wholeLog } as RaftContext)).toBe(true);
+    expect(finalState(result, 'S1').commitIndex).toBe(2);
+    expect(finalState(result, 'S3').lastApplied).toBe(2);
+    expect(noop.canServeRead(finalState(result, 'S1'), { log: wholeLog } as RaftContext)).toBe(true);
   });
 
-  test('is called before the first AppendEntries of the term, which brings the entry along', async () => {
+  test('includes the no-op in the first AppendEntries of the term', async () => {
     const result = await run({ noop }, { servers: 3, script: [...electS1] });
-    const first = departuresOf(result, 'S1').find(
-      (departure) => departure.kind === 'send' && departure.message.type === 'AppendEntries',
+    const first = effectsOf(result, 'S1').find(
+      (effect) => effect.kind === 'send' && effect.message.type === 'AppendEntries',
     );
     expect(first?.kind === 'send' && (first.message as AppendEntries).entries).toHaveLength(1);
   });
 });
 
-/** Task 9: the accessors over a log whose prefix a snapshot has replaced. */
+/** Task 9: accessors for a log whose prefix has been replaced by a snapshot. */
 const offsetLog: LogAccess = {
   lastIndex: (state) => state.lastDiscardedIndex + state.log.length,
   termAt: (state, index) =>
     index === state.lastDiscardedIndex
       ? (state.snapshot?.lastIncludedTerm ?? 0)
       : state.log[index - state.lastDiscardedIndex - 1]?.term,
-  // None when the first of them is cut off: what is left of the log would come to lie at wrong indices.
+  // Return nothing if `index` was discarded: the caller would put the remaining entries at the wrong indices.
   entriesFrom: (state, index) =>
     index <= state.lastDiscardedIndex ? [] : state.log.slice(index - state.lastDiscardedIndex - 1),
   append: (state, ...entries) => {
@@ -375,11 +377,11 @@ const snapshots: SnapshotPart = {
 };
 
 describe('task 9: a log with an offset', () => {
-  const asks = (from: number, to: number) =>
+  const putRequests = (from: number, to: number) =>
     Array.from({ length: to - from + 1 }, (_, i) => ({ do: 'ask', node: 'S1', message: put(`k${from + i}`) }) as const);
   const { follower } = referenceParts;
 
-  test('answers for prevLogIndex = lastIncludedIndex by termAt (Raft §7, Fig. 13)', () => {
+  test('checks prevLogIndex = lastIncludedIndex through termAt (Raft §7, Fig. 13)', () => {
     const state = {
       ...freshRaftState(),
       currentTerm: 3,
@@ -403,22 +405,22 @@ describe('task 9: a log with an offset', () => {
     expect(offsetLog.lastIndex(state)).toBe(5);
   });
 
-  test('goes through all reference parts: logs stay short, machines stay equal', async () => {
+  test('keeps logs short and state machines equal with the reference parts', async () => {
     const result = await run(
       { snapshots },
-      { servers: 3, script: [...electS1, ...asks(1, 10), { do: 'wait', ms: 300 }] },
+      { servers: 3, script: [...electS1, ...putRequests(1, 10), { do: 'wait', ms: 300 }] },
     );
     for (const node of ['S1', 'S2', 'S3']) {
-      const state = last(result, node);
+      const state = finalState(result, node);
       expect(offsetLog.lastIndex(state)).toBe(10);
       expect(state.log.length).toBeLessThan(THRESHOLD);
       expect(referenceParts.machine.digest(state.machine)).toBe(
-        referenceParts.machine.digest(last(result, 'S1').machine),
+        referenceParts.machine.digest(finalState(result, 'S1').machine),
       );
     }
   });
 
-  test('brings a laggard back by InstallSnapshot, and then by AppendEntries', async () => {
+  test('catches up a lagging follower with InstallSnapshot, then AppendEntries', async () => {
     const result = await run(
       { snapshots },
       {
@@ -426,32 +428,34 @@ describe('task 9: a log with an offset', () => {
         script: [
           ...electS1,
           { do: 'crash', node: 'S3' },
-          ...asks(1, 9),
+          ...putRequests(1, 9),
           { do: 'wait', ms: 100 },
           { do: 'restart', node: 'S3' },
           { do: 'wait', ms: 300 },
-          ...asks(10, 10),
+          ...putRequests(10, 10),
           { do: 'wait', ms: 200 },
         ],
       },
     );
-    const heard = stepsOf(result, 'S3').flatMap(({ event }) => (event.kind === 'message' ? [event.message.type] : []));
-    expect(heard).toContain('InstallSnapshot');
-    expect(offsetLog.lastIndex(last(result, 'S3'))).toBe(10);
-    expect(last(result, 'S3').lastApplied).toBe(10);
+    const receivedTypes = stepsOf(result, 'S3').flatMap(({ event }) =>
+      event.kind === 'message' ? [event.message.type] : [],
+    );
+    expect(receivedTypes).toContain('InstallSnapshot');
+    expect(offsetLog.lastIndex(finalState(result, 'S3'))).toBe(10);
+    expect(finalState(result, 'S3').lastApplied).toBe(10);
   });
 
-  test('a restart resumes at the snapshot, and what it applies then leaves the snapshot as it was', async () => {
-    const crashAndGoOn: Scenario['script'] = [
+  test('restarts from the snapshot and does not modify it when applying later entries', async () => {
+    const restartScript: Scenario['script'] = [
       ...electS1,
-      ...asks(1, 5),
+      ...putRequests(1, 5),
       { do: 'wait', ms: 200 },
       { do: 'crash', node: 'S2' },
       { do: 'restart', node: 'S2' },
-      ...asks(6, 7),
+      ...putRequests(6, 7),
       { do: 'wait', ms: 200 },
     ];
-    const result = await run({ snapshots }, { servers: 3, script: crashAndGoOn });
+    const result = await run({ snapshots }, { servers: 3, script: restartScript });
     const restarted = stepsOf(result, 'S2').findLast(({ event }) => event.kind === 'start')
       ?.after as unknown as RaftState;
     expect(restarted.snapshot?.lastIncludedIndex).toBeGreaterThanOrEqual(THRESHOLD);
@@ -459,15 +463,15 @@ describe('task 9: a log with an offset', () => {
       restarted.snapshot?.lastIncludedIndex,
       restarted.snapshot?.lastIncludedIndex,
     ]);
-    expect(last(result, 'S2').lastApplied).toBe(7);
-    // The machine has gone on; the snapshot is still that of its index.
-    expect(last(result, 'S2').snapshot).toEqual(restarted.snapshot);
-    expect((await run({ snapshots }, { servers: 3, script: crashAndGoOn }, 1, true)).trace.hash()).toBe(
+    expect(finalState(result, 'S2').lastApplied).toBe(7);
+    // The state machine has advanced, but the snapshot must not have changed.
+    expect(finalState(result, 'S2').snapshot).toEqual(restarted.snapshot);
+    expect((await run({ snapshots }, { servers: 3, script: restartScript }, 1, true)).trace.hash()).toBe(
       result.trace.hash(),
     );
   });
 
-  test('holds all rules in rough weather', async () => {
+  test('keeps the invariants under random faults', async () => {
     for (let seed = 1; seed <= 8; seed++) {
       await run(
         { snapshots },

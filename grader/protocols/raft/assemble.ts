@@ -1,4 +1,4 @@
-import { digestOf } from './digest.ts';
+import { memoizeMachineDigest } from './digest.ts';
 import { andThen } from '../../harness/node/eventually.ts';
 import { isKvRequest, type KvRequest } from '../../harness/node/kv.ts';
 import type { Context, NodeEvent, NodeProgram } from '../../harness/node/node.ts';
@@ -15,32 +15,34 @@ import type {
 } from './messages.ts';
 import type { Applied, RaftContext, RaftParts, ReplicationAnswer, StoreContext, WholeParts } from './parts.ts';
 import { PartViews } from './part-views.ts';
-import { quietened } from './quietened.ts';
-import { applyAtOnce, eventDriven } from './stand-ins.ts';
+import { muteLeader } from './mute-leader.ts';
+import { defaultApplyChannel, defaultLivePart } from './default-parts.ts';
 import { freshRaftState, raftDurableFields, type Command, type RaftState } from './state.ts';
 import { electionTiming, resetElectionTimer } from '../../harness/node/timing.ts';
-import { isOutcome, withClients } from './store.ts';
+import { isProposalOutcome, withClients } from './store.ts';
 
-/** At most so many times as fast as any other server's clock does a server's clock run. What a lease has to reckon with: thesis §6.4.1. */
+/** The maximum ratio between the speeds of two servers' clocks. A lease must allow for it (Raft thesis §6.4.1). */
 export const clockDriftMax = 1.5;
 
-/** Task 9 takes a snapshot when so many applied entries are in the log. */
+/** Task 9 takes a snapshot once the log holds this many applied entries. */
 export const snapshotThreshold = 5;
 
-/** What a cluster runs: servers, and with task 10 their clients too. */
-export function programOf(parts: RaftParts): NodeProgram<object> {
-  return parts.store ? withClients(assemble(parts), parts.store) : (assemble(parts) as NodeProgram<object>);
+/** Builds the program for all nodes of a cluster: servers and, with task 10's part, clients. */
+export function assembleRaftCluster(parts: RaftParts): NodeProgram<object> {
+  return parts.store
+    ? withClients(assembleRaftServer(parts), parts.store)
+    : (assembleRaftServer(parts) as NodeProgram<object>);
 }
 
-/** One server from its parts. Who is called when is written here and nowhere else. */
-export function assemble(given: RaftParts): NodeProgram<RaftState> {
-  const { parts, fresh, contextOf } = complete(given);
+/** Builds a Raft server that dispatches events to the parts' handlers. */
+export function assembleRaftServer(supplied: RaftParts): NodeProgram<RaftState> {
+  const { parts, fresh, contextOf } = resolveRaftParts(supplied);
   return {
     fresh,
     durable: raftDurableFields,
-    digest: digestOf(parts.machine),
-    step: (state, event, context) => handle(state, event, contextOf(state, context), parts),
-    afterStep: (state, before, context) => settle(state, before, contextOf(state, context), parts),
+    digest: memoizeMachineDigest(parts.machine),
+    step: (state, event, context) => dispatch(state, event, contextOf(state, context), parts),
+    afterStep: (state, before, context) => finishStep(state, before, contextOf(state, context), parts),
   };
 }
 
@@ -49,39 +51,39 @@ function freshStateOf({ machine, store }: RaftParts): RaftState {
   return { ...freshRaftState(), machine: machine.newMachine(), ...(store && { requests: new Map() }) };
 }
 
-interface Completed {
-  /** With stand-ins where there are none. */
+interface ResolvedParts {
+  /** The parts, with defaults for a missing `live` or `channel`. */
   readonly parts: WholeParts;
   readonly fresh: () => RaftState;
-  /** Makes a node's context one for the parts: with the log and the machine. */
+  /** Extends a node's context in place with access to the log and the state machine. */
   readonly contextOf: (state: RaftState, context: Context) => RaftContext;
 }
 
-export function complete(given: RaftParts): Completed {
-  const leader = given.live ? quietened(given.leader) : given.leader;
+export function resolveRaftParts(supplied: RaftParts): ResolvedParts {
+  const leader = supplied.live ? muteLeader(supplied.leader) : supplied.leader;
   const parts: WholeParts = {
-    ...given,
+    ...supplied,
     leader,
-    live: given.live ?? eventDriven,
-    channel: given.channel ?? applyAtOnce,
+    live: supplied.live ?? defaultLivePart,
+    channel: supplied.channel ?? defaultApplyChannel,
   };
-  if (!given.snapshots)
-    return { parts, fresh: () => freshStateOf(parts), contextOf: contextMaker(given, parts, wholeLog) };
-  const views = new PartViews(given.snapshots.log);
-  const seeing = views.of(parts);
-  const contextOf = contextMaker(given, seeing, views.log);
+  if (!supplied.snapshots)
+    return { parts, fresh: () => freshStateOf(parts), contextOf: createContextFactory(supplied, parts, wholeLog) };
+  const views = new PartViews(supplied.snapshots.log);
+  const wrappedParts = views.wrapParts(parts);
+  const contextOf = createContextFactory(supplied, wrappedParts, views.log);
   return {
-    parts: seeing,
-    fresh: () => views.knownLike(freshStateOf(seeing)),
+    parts: wrappedParts,
+    fresh: () => views.createAttachedCopy(freshStateOf(wrappedParts)),
     contextOf: (state, context) => {
-      views.know(state);
+      views.attach(state);
       return contextOf(state, context);
     },
   };
 }
 
-function contextMaker(
-  given: RaftParts,
+function createContextFactory(
+  supplied: RaftParts,
   parts: WholeParts,
   log: LogAccess,
 ): (state: RaftState, context: Context) => RaftContext {
@@ -93,47 +95,49 @@ function contextMaker(
     };
   return (state, context) => {
     const ctx = Object.assign(context, { log, execute: execute(context) }) as RaftContext;
-    // Without a channel nobody but the live part answers clients, so it hears of whatever is applied.
-    if (!given.channel) reportApplied(state, ctx, parts);
-    if (given.store) serveStore(state, ctx, parts);
+    // Without an apply channel, the live part replies to clients, so it must be notified of each applied entry.
+    if (!supplied.channel) notifyOnApply(state, ctx, parts);
+    if (supplied.store) addStoreContext(state, ctx, parts);
     return ctx;
   };
 }
 
-function reportApplied(state: RaftState, ctx: RaftContext, { live }: WholeParts): void {
-  const report = ctx.apply.bind(ctx);
+function notifyOnApply(state: RaftState, ctx: RaftContext, { live }: WholeParts): void {
+  const recordApply = ctx.apply.bind(ctx);
   ctx.apply = (index, entry, result) => {
-    report(index, entry, result);
+    recordApply(index, entry, result);
     live.onApplied(state, { index, entry, result } as Applied, ctx);
   };
 }
 
-/** Lets task 10 propose and query; and what parts 6 and 7 answer goes through its `toReply`. */
-function serveStore(state: RaftState, ctx: RaftContext, parts: WholeParts): void {
+/**
+ * Adds task 10's `propose` and `query` to the context, and passes the replies of tasks 6 and 7 through its `toReply`.
+ */
+function addStoreContext(state: RaftState, ctx: RaftContext, parts: WholeParts): void {
   const requests = (state.requests ??= new Map());
   const answer = ctx.reply.bind(ctx);
   ctx.reply = (response, request = ctx.request) => {
-    const asked = request === undefined ? undefined : requests.get(request);
-    if (request === undefined || asked === undefined) return answer(response, request);
+    const kvRequest = request === undefined ? undefined : requests.get(request);
+    if (request === undefined || kvRequest === undefined) return answer(response, request);
     requests.delete(request);
-    answer(isOutcome(response) ? parts.store?.toReply(asked, response) : response, request);
+    answer(isProposalOutcome(response) ? parts.store?.toReply(kvRequest, response) : response, request);
   };
   Object.assign(ctx, {
-    propose: (asked: KvRequest, command: Command) => {
-      if (ctx.request !== undefined) requests.set(ctx.request, asked);
+    propose: (kvRequest: KvRequest, command: Command) => {
+      if (ctx.request !== undefined) requests.set(ctx.request, kvRequest);
       return andThen(propose(state, { command }, ctx, parts), (outcome) => {
         if (outcome !== undefined) ctx.reply(outcome);
       });
     },
-    query: (of: RaftState, command: Command) =>
-      parts.machine.applyCommand(copyOf(of.machine), { index: of.lastApplied + 1, command }),
+    query: (current: RaftState, command: Command) =>
+      parts.machine.applyCommand(copyOf(current.machine), { index: current.lastApplied + 1, command }),
   } satisfies Pick<StoreContext, 'propose' | 'query'>);
 }
 
-function handle(state: RaftState, event: NodeEvent, ctx: RaftContext, parts: WholeParts): unknown {
+function dispatch(state: RaftState, event: NodeEvent, ctx: RaftContext, parts: WholeParts): unknown {
   switch (event.kind) {
     case 'start':
-      return start(state, ctx, parts);
+      return onStart(state, ctx, parts);
     case 'timer':
       return onTimer(state, event.name, ctx, parts);
     case 'message':
@@ -147,8 +151,8 @@ function handle(state: RaftState, event: NodeEvent, ctx: RaftContext, parts: Who
   }
 }
 
-/** A restart finds the durable fields on disk; a snapshot there counts as applied. Raft §7. */
-function start(state: RaftState, ctx: RaftContext, parts: WholeParts): void {
+/** Handles a start or restart. Entries covered by a snapshot on disk count as applied. Raft §7. */
+function onStart(state: RaftState, ctx: RaftContext, parts: WholeParts): void {
   if (state.snapshot !== null) parts.snapshots?.restore(state, ctx);
   state.heardAtMs = ctx.now();
   resetElectionTimer(ctx);
@@ -177,20 +181,20 @@ function onMessage(state: RaftState, message: RaftMessage | KvRequest, ctx: Raft
       return andThen(
         parts.follower.onAppendEntries(state, parts.snapshots?.trim(state, message, ctx) ?? message, ctx),
         (reply) => {
-          heardFromLeader(state, message, ctx);
+          recordLeaderContact(state, message, ctx);
           return andThen(parts.channel.onCommitAdvanced(state, ctx, parts), () => reply);
         },
       );
     case 'InstallSnapshot':
       return andThen(parts.snapshots?.onInstallSnapshot(state, message, ctx), (reply) => {
-        heardFromLeader(state, message, ctx);
+        recordLeaderContact(state, message, ctx);
         return andThen(parts.channel.onCommitAdvanced(state, ctx, parts), () => reply);
       });
   }
 }
 
-/** Only the leader of the current term keeps an election away. Raft §5.2. */
-function heardFromLeader(state: RaftState, message: AppendEntries | InstallSnapshot, ctx: RaftContext): void {
+/** Resets the election timer, but only for a message from the current term's leader. Raft §5.2. */
+function recordLeaderContact(state: RaftState, message: AppendEntries | InstallSnapshot, ctx: RaftContext): void {
   if (message.term !== state.currentTerm || state.role === 'leader') return;
   state.leaderId = message.leaderId;
   state.heardAtMs = ctx.now();
@@ -200,10 +204,10 @@ function heardFromLeader(state: RaftState, message: AppendEntries | InstallSnaps
 function onReply(state: RaftState, answer: Answer<RaftMessage, never>, ctx: RaftContext, parts: WholeParts): unknown {
   if (answer.request.type !== 'RequestVote')
     return parts.live.onReplicated(state, answer as ReplicationAnswer, ctx, parts);
-  const ledTerm = state.role === 'leader' ? state.currentTerm : 0;
+  const leaderTermBefore = state.role === 'leader' ? state.currentTerm : 0;
   return andThen(parts.election.onVoteReply(state, answer as Answer<RequestVote, never>, ctx), () =>
-    // A vote that comes late finds a leader.
-    state.role === 'leader' && ledTerm === state.currentTerm ? parts.noop?.onElected(state, ctx) : undefined,
+    // A late vote reaches a server that already leads, and calls `onElected` again.
+    state.role === 'leader' && leaderTermBefore === state.currentTerm ? parts.noop?.onElected(state, ctx) : undefined,
   );
 }
 
@@ -217,44 +221,50 @@ function onClient(
   return propose(state, message as ClientCommand, ctx, parts);
 }
 
-/** What is known at once is the answer; otherwise the request waits for its entry. */
+/** Returns the reply if it is known immediately; otherwise the reply is sent once the entry is applied. */
 function propose(state: RaftState, message: ClientCommand, ctx: RaftContext, parts: WholeParts): unknown {
   if (state.role !== 'leader') return { ok: false, error: 'not-leader', leaderId: state.leaderId };
   return parts.channel.onRequest?.(state, message, ctx) ?? parts.live.propose(state, message, ctx, parts);
 }
 
-/** First step of a read without the log: up to where it would have to see it. Thesis §6.4. */
+/**
+ * The first step of a read that bypasses the log: returns the commit index that the read must observe. Raft thesis
+ * §6.4.
+ */
 function readIndex(state: RaftState, ctx: RaftContext, { noop }: WholeParts): unknown {
   return noop?.canServeRead(state, ctx)
     ? { ok: true, readIndex: state.commitIndex }
     : { ok: false, error: 'not-ready' };
 }
 
-/** What is due after a step, whichever handler or promise of the code made it so. */
-function settle(state: RaftState, before: Readonly<RaftState>, ctx: RaftContext, parts: WholeParts): unknown {
-  const led = before.role === 'leader';
-  if (led && state.role !== 'leader') steppedDown(state, ctx, parts);
-  const hasWon = state.role === 'leader' && !(led && before.currentTerm === state.currentTerm);
-  return andThen(hasWon ? takeOver(state, ctx, parts) : undefined, () => parts.snapshots?.compact(state, ctx));
+/**
+ * Reacts to gaining or losing leadership, then compacts the log. Runs after every step, because any handler or async
+ * continuation may change the state.
+ */
+function finishStep(state: RaftState, before: Readonly<RaftState>, ctx: RaftContext, parts: WholeParts): unknown {
+  const wasLeader = before.role === 'leader';
+  if (wasLeader && state.role !== 'leader') onSteppedDown(state, ctx, parts);
+  const hasWon = state.role === 'leader' && !(wasLeader && before.currentTerm === state.currentTerm);
+  return andThen(hasWon ? onElectionWon(state, ctx, parts) : undefined, () => parts.snapshots?.compact(state, ctx));
 }
 
-/** Whoever led has no election timer running; as a follower it needs one. */
-function steppedDown(state: RaftState, ctx: RaftContext, parts: WholeParts): void {
+/** Replaces the heartbeat timer with an election timer and notifies the apply channel. */
+function onSteppedDown(state: RaftState, ctx: RaftContext, parts: WholeParts): void {
   if (state.leaderId === ctx.id) state.leaderId = null;
   ctx.cancelTimer('heartbeat');
   resetElectionTimer(ctx);
   parts.channel.onSteppedDown(state, ctx, parts);
 }
 
-/** An election has been won. */
-function takeOver(state: RaftState, ctx: RaftContext, parts: WholeParts): unknown {
+/** Initializes a newly elected leader and starts replication. */
+function onElectionWon(state: RaftState, ctx: RaftContext, parts: WholeParts): unknown {
   state.leaderId = ctx.id;
   ctx.cancelTimer('election');
   ctx.setTimer('heartbeat', electionTiming.heartbeatMs);
   parts.leader.becomeLeader(state, ctx);
   const term = state.currentTerm;
   return andThen(parts.noop?.onElected(state, ctx), () =>
-    // A part that waits may be done when another server leads.
+    // The server may have been deposed while an async `onElected` was waiting.
     state.role === 'leader' && state.currentTerm === term ? parts.live.replicate(state, ctx, parts) : undefined,
   );
 }

@@ -1,12 +1,12 @@
 import type { Stale } from '../../harness/explore/model.ts';
 import type { LogEntry, Term } from './state.ts';
 
-/** A log as the paper draws it, by the terms of its entries. The same index and term always give the same command. */
+/** Builds a log from its entries' terms. The same index and term always give the same command. */
 export function logOf(...terms: readonly Term[]): LogEntry[] {
   return terms.map((term, i) => ({ term, command: { op: 'put', key: `k${i + 1}`, value: `term ${term}` } }));
 }
 
-/** Fig. 7: the leader of term 8 and the six followers that it may find when it comes to power. */
+/** The logs of Raft Fig. 7: the new leader of term 8, and followers (a) to (f). */
 export const figure7 = {
   leader: logOf(1, 1, 1, 4, 4, 5, 5, 6, 6, 6),
   a: logOf(1, 1, 1, 4, 4, 5, 5, 6, 6),
@@ -17,7 +17,7 @@ export const figure7 = {
   f: logOf(1, 1, 1, 2, 2, 2, 3, 3, 3, 3, 3),
 } as const;
 
-/** Fields that only a leader or a candidate reads; what is in them otherwise is left from an earlier role. */
+/** Fields that only a leader or a candidate reads. In other roles they hold stale values. */
 export const staleFields: readonly Stale[] = [
   { fields: ['nextIndex', 'matchIndex'], unless: { field: 'role', is: 'leader' } },
   { fields: ['votesGranted'], unless: { field: 'role', is: 'candidate' } },

@@ -1,14 +1,16 @@
 import type { MachinePart } from './parts.ts';
 import type { Machine } from './state.ts';
 
-/** The digest of a state's machine, worked out once for each machine. */
-export function digestOf(part: Pick<MachinePart, 'digest'>): (state: { readonly machine: Machine }) => string {
-  const known = new WeakMap<Machine, string>();
+/** Returns a function that digests a node's state machine, memoized by object identity. */
+export function memoizeMachineDigest(
+  part: Pick<MachinePart, 'digest'>,
+): (state: { readonly machine: Machine }) => string {
+  const cache = new WeakMap<Machine, string>();
   return ({ machine }) => {
-    let digest = known.get(machine);
+    let digest = cache.get(machine);
     if (digest === undefined) {
       digest = part.digest(machine);
-      known.set(machine, digest);
+      cache.set(machine, digest);
     }
     return digest;
   };

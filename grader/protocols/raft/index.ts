@@ -1,16 +1,21 @@
 import type { Protocol } from '../../harness/protocol/protocol.ts';
 import { raftCheckers } from './checkers/index.ts';
-import { raftKit } from './kit.ts';
+import { raftFactory } from './factory.ts';
 import { wholeLog } from './log.ts';
-import { raftLook } from './look.ts';
-import { raftLore } from './lore.ts';
-import { readRaft } from './readings/index.ts';
-import { applyAtOnce, eventDriven } from './stand-ins.ts';
+import { raftDiagram } from './diagram.ts';
+import { raftFormatter } from './formatter.ts';
+import { observeRaft } from './observations/index.ts';
+import { defaultApplyChannel, defaultLivePart } from './default-parts.ts';
 
 export const raft = {
   name: 'Raft',
-  kits: [raftKit],
+  factories: [raftFactory],
   checkers: raftCheckers,
-  shared: [wholeLog, eventDriven, applyAtOnce],
-  telling: { knows: (state) => 'currentTerm' in state, lore: raftLore, look: raftLook, read: readRaft },
+  shared: [wholeLog, defaultLivePart, defaultApplyChannel],
+  presentation: {
+    recognizes: (state) => 'currentTerm' in state,
+    formatter: raftFormatter,
+    diagram: raftDiagram,
+    observe: observeRaft,
+  },
 } satisfies Protocol;

@@ -1,15 +1,15 @@
 import type { Index, LogEntry, RaftState, Term } from './state.ts';
 
 /**
- * How a part reaches the log: `ctx.log`. Indices are the paper's, counting from 1, whether
- * or not a prefix has been cut off. Task 9 writes these again for a log with an offset.
+ * The log accessors, available as `ctx.log`. Indices start at 1, as in the paper, and are unaffected by compaction.
+ * Task 9 reimplements the accessors for a compacted log.
  */
 export interface LogAccess {
   /** Index of the last entry; 0 when the log is empty. */
   lastIndex(state: RaftState): Index;
-  /** Term of the entry at `index`; 0 at index 0; undefined when there is no such entry (or it was cut off). */
+  /** Term of the entry at `index`; 0 at index 0; undefined if the entry does not exist or was discarded. */
   termAt(state: RaftState, index: Index): Term | undefined;
-  /** The entries from `index` to the end, a new array; none where `index` was cut off. */
+  /** Returns a new array of the entries from `index` to the end; empty if `index` was discarded. */
   entriesFrom(state: RaftState, index: Index): LogEntry[];
   /** Adds entries at the end. */
   append(state: RaftState, ...entries: readonly LogEntry[]): void;
@@ -17,7 +17,7 @@ export interface LogAccess {
   truncateFrom(state: RaftState, index: Index): void;
 }
 
-/** The log as one whole array, entry 1 first. */
+/** Accessors for an uncompacted log, where `state.log[0]` is entry 1. */
 export const wholeLog: LogAccess = {
   lastIndex: (state) => state.log.length,
   termAt: (state, index) => (index === 0 ? 0 : state.log[index - 1]?.term),

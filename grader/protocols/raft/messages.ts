@@ -17,15 +17,15 @@ export interface AppendEntries {
   readonly leaderCommit: Index;
 }
 
-/** Answer to AppendEntries. The hints are optional (Raft §5.3, end): a leader must work without them. */
+/** The reply to AppendEntries. The conflict hints are optional (Raft §5.3, end), so a leader must work without them. */
 export interface AppendEntriesReply {
   /** currentTerm of the replier, for the leader to update itself. */
   readonly term: Term;
   /** True if the replier holds the entry at prevLogIndex with prevLogTerm, and now all of `entries`. */
   readonly success: boolean;
-  /** With a refusal: term of the replier's entry at prevLogIndex, if it has one. */
+  /** On rejection: the term of the replier's entry at prevLogIndex, if it has one. */
   readonly conflictTerm?: Term;
-  /** With a refusal: first index of that term, or the replier's last index + 1 if its log is too short. */
+  /** On rejection: the first index of `conflictTerm`, or the replier's last index + 1 if its log is too short. */
   readonly conflictIndex?: Index;
 }
 
@@ -39,7 +39,10 @@ export interface RequestVote {
   readonly lastLogIndex: Index;
   /** Term of that entry. */
   readonly lastLogTerm: Term;
-  /** True if it only asks whether a vote would be granted: then no term is adopted and no vote is given. Thesis §9.6. */
+  /**
+   * True for a PreVote, which only asks whether a vote would be granted. The receiver changes neither its term nor its
+   * vote. Raft thesis §9.6.
+   */
   readonly preVote?: boolean;
 }
 
@@ -59,18 +62,18 @@ export interface InstallSnapshot {
   readonly lastIncludedIndex: Index;
   /** Term of that entry. */
   readonly lastIncludedTerm: Term;
-  /** Where this chunk lies in the data; 0 when the snapshot is sent as a whole. */
+  /** The position of this chunk in the snapshot's data; 0 if the snapshot is sent whole. */
   readonly offset: number;
   /** The snapshot's data, or a chunk of it. */
   readonly data: Plain;
-  /** True with the last chunk. */
+  /** True for the last chunk. */
   readonly done: boolean;
 }
 
 export interface InstallSnapshotReply {
   /** currentTerm of the replier, for the leader to update itself. */
   readonly term: Term;
-  /** Where snapshots are sent in chunks: the offset from which the replier needs more. */
+  /** For chunked snapshots: the offset of the next chunk that the replier needs. */
   readonly nextOffset?: number;
 }
 
@@ -80,28 +83,31 @@ export type RaftReply = AppendEntriesReply | RequestVoteReply | InstallSnapshotR
 /** A reply together with the request that it answers. */
 export interface Answer<Request, Reply> {
   readonly from: NodeId;
-  /** The request exactly as it was sent, however long ago. */
+  /** The original request, which may be from an earlier term. */
   readonly request: Request;
   readonly reply: Reply;
 }
 
-/** What a client sends to the leader. */
+/** A client's request to the leader. */
 export interface ClientCommand {
   readonly command: Command;
-  /** The term in which the client last heard of a leader; a hint that may be wrong. */
+  /** The last leader term known to the client. Only a hint: it may be wrong. */
   readonly term?: Term;
 }
 
-/** A client asks up to which index a read must see the log. This isn't a command, and nothing is appended. Thesis §6.4. */
+/**
+ * A client's request for a read index: the log index that a read must observe. Appends nothing to the log. Raft thesis
+ * §6.4.
+ */
 export interface ReadRequest {
   readonly read: true;
 }
 
-/** What a client is told when its request has no result. */
+/** The error replies to a client's request. */
 export type Refusal =
-  /** This server does not lead, and nothing was done. */
+  /** This server is not the leader; the request had no effect. */
   | { readonly ok: false; readonly error: 'not-leader'; readonly leaderId: NodeId | null }
-  /** The command may take effect or not: its entry was in the log when leadership was lost. */
+  /** The leader was deposed after appending the entry; the command may or may not take effect. */
   | { readonly ok: false; readonly error: 'unknown' }
-  /** A leader that hasn't committed an entry of its own term yet was asked for a read. */
+  /** The leader cannot serve reads until it has committed an entry of its own term. */
   | { readonly ok: false; readonly error: 'not-ready' };

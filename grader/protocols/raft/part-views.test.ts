@@ -3,7 +3,7 @@ import { allReferenceParts, raftNode, referenceStore } from '../../testing/harne
 import { openWith } from '../../testing/harness/small-cluster.ts';
 import * as onTheArray from '../../../solutions/task-01-log-replication/accepted/heartbeat-only.ts';
 import * as spliced from '../../../solutions/task-02-log-matching/accepted/spliced-array.ts';
-import { checkersNamed } from '../../harness/protocol/known.ts';
+import { checkersNamed } from '../../harness/protocol/registry.ts';
 import { raftView } from './view.ts';
 import type { ProtocolView, Scenario } from '../../harness/cluster/scenario.ts';
 import { runScenario, type Run } from '../../harness/cluster/simulation.ts';
@@ -17,8 +17,8 @@ import '../index.ts';
 const entry = (term: number): LogEntry => ({ term, command: { op: 'noop' } });
 const terms = ({ log }: RaftState): number[] => log.map(({ term }) => term);
 
-/** Entries 1 to 4 were cut off, the last of term 2; 5 and 6 are there. */
-function cutState(): RaftState {
+/** A state with entries 5 and 6. Entries 1 to 4 are compacted, and entry 4 had term 2. */
+function compactedState(): RaftState {
   return {
     ...freshRaftState(),
     currentTerm: 3,
@@ -31,15 +31,15 @@ function cutState(): RaftState {
 const { snapshots } = allReferenceParts as { readonly snapshots: SnapshotPart };
 const context = {} as RaftContext;
 
-/** What the parts of a node see of this state. */
-function seenIn(
+/** Creates views of `state`. `by(name)` returns the view that the named part receives. */
+function createViews(
   state: RaftState,
   log = snapshots.log,
 ): { readonly views: PartViews; readonly by: (name: 'leader' | 'follower' | 'snapshots') => RaftState } {
   const views = new PartViews(log);
-  views.know(state);
-  const mirror = { look: (seen: RaftState) => seen };
-  const parts = views.of({
+  views.attach(state);
+  const mirror = { look: (view: RaftState) => view };
+  const parts = views.wrapParts({
     leader: mirror,
     follower: mirror,
     snapshots: mirror,
@@ -47,116 +47,116 @@ function seenIn(
   return { views, by: (name) => (parts[name] as typeof mirror).look(state) };
 }
 
-describe('a part that was written before snapshots', () => {
-  test('finds an entry where the paper has it, and the term of the last one that was cut off', () => {
-    const seen = seenIn(cutState()).by('follower');
-    expect(seen.log).toHaveLength(6);
-    expect([seen.log[3]?.term, seen.log[4]?.term, seen.log[5]?.term]).toEqual([2, 2, 3]);
+describe('a part that is unaware of snapshots', () => {
+  test('sees entries at their uncompacted positions, and the term of the last discarded entry', () => {
+    const view = createViews(compactedState()).by('follower');
+    expect(view.log).toHaveLength(6);
+    expect([view.log[3]?.term, view.log[4]?.term, view.log[5]?.term]).toEqual([2, 2, 3]);
   });
 
   test.each(['append', 'truncateFrom'] as const)(
-    'gets a new array by %s, as in its own task, though task 9 changes the log in place',
+    'gets a new array from %s, even if task 9 changes the log in place',
     (change) => {
       const inPlace: LogAccess = {
         ...snapshots.log,
         append: (state, ...entries) => void state.log.push(...entries),
         truncateFrom: (state, index) => void state.log.splice(index - 1),
       };
-      const { views, by } = seenIn({ ...freshRaftState(), log: [entry(1), entry(1)] }, inPlace);
-      const changed = (seen: RaftState) =>
-        change === 'append' ? views.log.append(seen, entry(2)) : views.log.truncateFrom(seen, 2);
+      const { views, by } = createViews({ ...freshRaftState(), log: [entry(1), entry(1)] }, inPlace);
+      const applyChange = (view: RaftState) =>
+        change === 'append' ? views.log.append(view, entry(2)) : views.log.truncateFrom(view, 2);
       const before = by('follower').log;
-      changed(by('follower'));
+      applyChange(by('follower'));
       expect([before.length, terms(by('follower'))]).toEqual([2, change === 'append' ? [1, 1, 2] : [1]]);
-      // Task 9's own code knows its accessors.
-      const held = by('snapshots').log;
-      changed(by('snapshots'));
-      expect(by('snapshots').log).toBe(held);
+      // Task 9's own view gets no defensive copy.
+      const originalLog = by('snapshots').log;
+      applyChange(by('snapshots'));
+      expect(by('snapshots').log).toBe(originalLog);
     },
   );
 
-  test('is right also if it reckons with a log that was cut', () => {
-    const state = cutState();
-    const seen = seenIn(state).by('follower');
-    for (const { lastDiscardedIndex, log, snapshot } of [state, seen]) {
+  test('also works if it accounts for lastDiscardedIndex', () => {
+    const state = compactedState();
+    const view = createViews(state).by('follower');
+    for (const { lastDiscardedIndex, log, snapshot } of [state, view]) {
       expect(lastDiscardedIndex + log.length).toBe(6);
       expect(log[5 - lastDiscardedIndex - 1]?.term).toBe(2);
       expect(snapshots.log.termAt({ ...state, lastDiscardedIndex, log, snapshot }, 4)).toBe(2);
     }
   });
 
-  test.each<[string, (seen: RaftState) => unknown, readonly number[]]>([
+  test.each<[string, (view: RaftState) => unknown, readonly number[]]>([
     ['adds', ({ log }) => log.push(entry(4)), [2, 3, 4]],
     ['splices', ({ log }) => log.splice(5, 1, entry(4), entry(5)), [2, 4, 5]],
     ['writes', ({ log }) => (log[5] = entry(4)), [2, 4]],
     ['shortens', ({ log }) => (log.length = 5), [2]],
-    ['puts a new array there', (seen) => (seen.log = [...seen.log.slice(0, 5), entry(4)]), [2, 4]],
-    ['puts all back', (seen) => Object.assign(seen, { ...seen }), [2, 3]],
+    ['puts a new array there', (view) => (view.log = [...view.log.slice(0, 5), entry(4)]), [2, 4]],
+    ['puts all back', (view) => Object.assign(view, { ...view }), [2, 3]],
     [
       'mixes all ways',
-      (seen) => {
-        const { log } = seen;
+      (view) => {
+        const { log } = view;
         log.push(entry(4));
-        seen.log = log.filter(({ term }) => term !== 3);
-        seen.log.push(entry(5));
+        view.log = log.filter(({ term }) => term !== 3);
+        view.log.push(entry(5));
       },
       [2, 4, 5],
     ],
-  ])('changes the log itself: %s', (_way, change, left) => {
-    const state = cutState();
-    const { views, by } = seenIn(state);
+  ])('can modify the log array directly: %s', (_name, change, expectedTerms) => {
+    const state = compactedState();
+    const { views, by } = createViews(state);
     change(by('follower'));
-    expect(terms(frozenCopy(state))).toEqual(left);
+    expect(terms(frozenCopy(state))).toEqual(expectedTerms);
     expect(state.lastDiscardedIndex).toBe(4);
-    expect(views.log.lastIndex(by('leader'))).toBe(4 + left.length);
-    expect(by('leader').log).toHaveLength(4 + left.length);
+    expect(views.log.lastIndex(by('leader'))).toBe(4 + expectedTerms.length);
+    expect(by('leader').log).toHaveLength(4 + expectedTerms.length);
   });
 
-  test('may hold on to the state while the log is cut', () => {
+  test('can keep using its view after compaction', () => {
     const state = { ...freshRaftState(), log: [1, 1, 2, 2, 2, 3].map(entry), lastApplied: 5, commitIndex: 5 };
-    const { views, by } = seenIn(state);
-    const seen = by('follower');
-    seen.log.push(entry(3));
+    const { views, by } = createViews(state);
+    const view = by('follower');
+    view.log.push(entry(3));
     void snapshots.compact(
       by('snapshots'),
       Object.assign(context, { log: views.log, persist: () => Promise.resolve() }),
     );
     expect([state.lastDiscardedIndex, terms(state)]).toEqual([5, [3, 3]]);
-    expect(seen.log.length).toBe(7);
-    seen.log.push(entry(4));
+    expect(view.log.length).toBe(7);
+    view.log.push(entry(4));
     expect(terms(state)).toEqual([3, 3, 4]);
   });
 
-  test('sees a state like any other: it can be copied, and takes new fields', () => {
-    const state = cutState();
-    const seen = seenIn(state).by('leader') as RaftState & { extra?: number };
-    expect(structuredClone(seen)).toMatchObject({ currentTerm: 3, lastDiscardedIndex: 0, snapshot: null });
-    seen.extra = 1;
-    seen.extra += 1;
-    seen.currentTerm = 7;
+  test('can clone its view and add fields to it', () => {
+    const state = compactedState();
+    const view = createViews(state).by('leader') as RaftState & { extra?: number };
+    expect(structuredClone(view)).toMatchObject({ currentTerm: 3, lastDiscardedIndex: 0, snapshot: null });
+    view.extra = 1;
+    view.extra += 1;
+    view.currentTerm = 7;
     expect(frozenCopy(state)).toMatchObject({ extra: 2, currentTerm: 7 });
   });
 });
 
-test("task 9's accessors may be an object of a class", () => {
+test("task 9's accessors may be a class instance", () => {
   class Accessors {
     lastIndex(state: RaftState): number {
       return state.lastDiscardedIndex + state.log.length;
     }
   }
-  expect(new PartViews(new Accessors() as unknown as LogAccess).log.lastIndex(cutState())).toBe(6);
+  expect(new PartViews(new Accessors() as unknown as LogAccess).log.lastIndex(compactedState())).toBe(6);
 });
 
-test('what a part keeps in state.own is its own', () => {
-  const { by } = seenIn(cutState());
+test('each part has a separate state.own', () => {
+  const { by } = createViews(compactedState());
   by('leader').own['busy'] = true;
   expect(by('follower').own).toEqual({});
   by('follower').own = { busy: false };
   expect(by('leader').own).toEqual({ busy: true });
 });
 
-describe('designs that earlier tasks accept, in a node with snapshots', () => {
-  const stormy: Scenario = {
+describe('alternative designs of earlier tasks work in a node with snapshots', () => {
+  const faultyScenario: Scenario = {
     name: 'bad weather',
     servers: 3,
     clients: 2,
@@ -172,16 +172,16 @@ describe('designs that earlier tasks accept, in a node with snapshots', () => {
   async function run(parts: Partial<RaftParts>, seed: number, exchangeStates = false): Promise<Run> {
     const program = raftNode({ ...allReferenceParts, store: referenceStore, ...parts });
     const protocol = raftView as unknown as ProtocolView;
-    const done = await runScenario({
-      scenario: stormy,
+    const result = await runScenario({
+      scenario: faultyScenario,
       seed,
       open: openWith(program),
       protocol,
       checkers,
       exchangeStates,
     });
-    expect(done.broken?.violation ?? done.error?.fault ?? done.ceiling, `seed ${seed}`).toBeUndefined();
-    return done;
+    expect(result.broken?.violation ?? result.error?.fault ?? result.ceiling, `seed ${seed}`).toBeUndefined();
+    return result;
   }
 
   test.each<[string, Partial<RaftParts>]>([

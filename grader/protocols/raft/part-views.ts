@@ -4,87 +4,98 @@ import type { FollowerPart, WholeParts } from './parts.ts';
 import type { Index, LogEntry, RaftState } from './state.ts';
 
 /**
- * What the parts of a node see of its state once snapshots cut its log. Whoever wrote a part before task 9 may have written
- * `state.log[index - 1]`, and may call what it keeps in `state.own` as another part calls something else. So every part has an
- * `own` to itself, and for all but task 9's the log begins at entry 1 for ever. Code may hold on to a view as it may to a state.
+ * Gives each part its own view of a node's state, so that parts written before task 9 keep working after log
+ * compaction. Such a part may read `state.log[index - 1]`, or use the same keys in `state.own` as another part. Each
+ * view therefore has a private `own`, and in all views except task 9's the log starts at entry 1. A view stays valid as
+ * long as its state does.
  */
 export class PartViews {
-  /** Task 9's accessors, for whoever has any view of a state. */
+  /** Task 9's log accessors, wrapped to accept any view. */
   readonly log: LogAccess;
-  readonly #given: LogAccess;
+  readonly #logAccess: LogAccess;
 
   constructor(log: LogAccess) {
-    const seen = seenBy('snapshots', log, Object.keys(wholeLog));
+    const wrapped = bindToView('snapshots', log, Object.keys(wholeLog));
     this.log = {
-      ...seen,
-      termAt: (state, index) => (isTold(state, index) ? wholeLog : seen).termAt(state, index),
-      entriesFrom: (state, index) => (isTold(state, index) ? wholeLog : seen).entriesFrom(state, index),
-      append: (state, ...rest) => seen.append(withNewLog(state), ...rest),
-      truncateFrom: (state, ...rest) => seen.truncateFrom(withNewLog(state), ...rest),
+      ...wrapped,
+      termAt: (state, index) => (isRecoverable(state, index) ? wholeLog : wrapped).termAt(state, index),
+      entriesFrom: (state, index) => (isRecoverable(state, index) ? wholeLog : wrapped).entriesFrom(state, index),
+      append: (state, ...rest) => wrapped.append(withNewLog(state), ...rest),
+      truncateFrom: (state, ...rest) => wrapped.truncateFrom(withNewLog(state), ...rest),
     };
-    this.#given = log;
+    this.#logAccess = log;
   }
 
-  /** To be called in each step before any part is: a state may be another object than in the step before. */
-  know(state: RaftState): void {
-    if (Shared.in(state)) return;
-    new Shared(state, new SharedState(state, state.log, this.#given));
-    Object.defineProperty(state, 'log', logAsItIs);
+  /**
+   * Enables views of `state`. Call it in every step before any part runs, because the state object may be replaced
+   * between steps.
+   */
+  attach(state: RaftState): void {
+    if (StateLink.find(state)) return;
+    new StateLink(state, new SharedState(state, state.log, this.#logAccess));
+    Object.defineProperty(state, 'log', compactedLogAccessor);
   }
 
-  /** An equal state that is known from its beginning. V8 makes a slow dictionary of one whose field becomes an accessor later. */
-  knownLike(fresh: RaftState): RaftState {
+  /**
+   * Returns a copy of `fresh` that is already attached. Faster than `attach`: V8 switches an object to dictionary mode
+   * when a field later becomes an accessor.
+   */
+  createAttachedCopy(fresh: RaftState): RaftState {
     const state = {} as RaftState;
     for (const [field, value] of Object.entries(fresh)) {
       Object.defineProperty(
         state,
         field,
-        field === 'log' ? logAsItIs : { value, writable: true, enumerable: true, configurable: true },
+        field === 'log' ? compactedLogAccessor : { value, writable: true, enumerable: true, configurable: true },
       );
     }
-    new Shared(state, new SharedState(state, fresh.log, this.#given));
+    new StateLink(state, new SharedState(state, fresh.log, this.#logAccess));
     return state;
   }
 
-  /** The parts, each of which gets its own view in the place of a state or of another part's view. */
-  of(parts: WholeParts): WholeParts {
+  /** Wraps the parts so that each receives its own view in place of the state or another part's view. */
+  wrapParts(parts: WholeParts): WholeParts {
     const names = Object.keys(parts) as PartName[];
-    const seeing = Object.fromEntries(
-      names.flatMap((name) => (parts[name] ? [[name, seenBy(name, parts[name])]] : [])),
+    const wrappedParts = Object.fromEntries(
+      names.flatMap((name) => (parts[name] ? [[name, bindToView(name, parts[name])]] : [])),
     ) as unknown as WholeParts;
-    return { ...seeing, follower: keepingOpen(seeing.follower) };
+    return { ...wrappedParts, follower: trackPendingAppends(wrappedParts.follower) };
   }
 }
 
 /**
- * A follower may wait before it compares, and meanwhile the log may be cut beyond where its message was trimmed. What is cut off is
- * committed, so the sender has the same: until the message is answered, it tells what stood there.
+ * Tracks each AppendEntries until the follower replies. The follower may await before its consistency check, and
+ * compaction may meanwhile discard entries that the check needs. Those entries are committed, so they equal the
+ * leader's and can be recovered from the message.
  */
-function keepingOpen(follower: FollowerPart): FollowerPart {
+function trackPendingAppends(follower: FollowerPart): FollowerPart {
   const onAppendEntries: FollowerPart['onAppendEntries'] = (state, message, ctx) => {
-    const close = Shared.behind(state).open(message);
+    const close = StateLink.get(state).addPending(message);
     const send = ctx.reply.bind(ctx);
     ctx.reply = (...reply) => {
       close();
       send(...reply);
     };
-    const closeBy = (reply: unknown): void => (reply === undefined ? undefined : close());
+    const closeIfReplied = (reply: unknown): void => (reply === undefined ? undefined : close());
     const reply = follower.onAppendEntries(state, message, ctx);
-    if (reply instanceof Promise) reply.then(closeBy, close);
-    else closeBy(reply);
+    if (reply instanceof Promise) reply.then(closeIfReplied, close);
+    else closeIfReplied(reply);
     return reply;
   };
   return { ...follower, onAppendEntries };
 }
 
-function isTold(state: RaftState, index: Index): boolean {
-  const shared = Shared.in(state);
-  return shared?.told(index) !== undefined && state === shared.viewOf('follower');
+function isRecoverable(state: RaftState, index: Index): boolean {
+  const shared = StateLink.find(state);
+  return shared?.recoverEntry(index) !== undefined && state === shared.viewOf('follower');
 }
 
-/** Before task 9 a change of the log makes a new array, and code may tell by that whether it has to write. Task 9's accessors may change theirs in place. */
+/**
+ * Copies the log before a part other than task 9's changes it. Earlier parts may detect changes by array identity, but
+ * task 9's accessors may mutate in place.
+ */
 function withNewLog<State extends object>(state: State): State {
-  const shared = Shared.in(state);
+  const shared = StateLink.find(state);
   if (shared && state !== shared.viewOf('snapshots')) shared.log = [...shared.log];
   return state;
 }
@@ -92,25 +103,32 @@ function withNewLog<State extends object>(state: State): State {
 type PartName = keyof WholeParts;
 type Handler = (subject: unknown, ...rest: unknown[]) => unknown;
 
-/** A part is a module, whose names are known; its accessors may be any object, such as a class's. */
-function seenBy<Part extends object>(name: PartName, part: Part, keys = Object.keys(part)): Part {
-  const seen =
+/**
+ * Wraps the functions of `part` to receive the view of part `name`. Pass `keys` if the functions may not be enumerable,
+ * as in a class instance.
+ */
+function bindToView<Part extends object>(name: PartName, part: Part, keys = Object.keys(part)): Part {
+  const wrapped =
     (handler: Handler): Handler =>
     (subject, ...rest) =>
-      handler.call(part, Shared.in(subject)?.viewOf(name) ?? subject, ...rest);
+      handler.call(part, StateLink.find(subject)?.viewOf(name) ?? subject, ...rest);
   const entries = keys.map((key) => [key, part[key as keyof Part]] as const);
   return Object.fromEntries(
-    entries.map(([key, value]) => [key, typeof value === 'function' ? seen(value as Handler) : value]),
+    entries.map(([key, value]) => [key, typeof value === 'function' ? wrapped(value as Handler) : value]),
   ) as Part;
 }
 
-/** A base class whose constructor hands back the object that it is given. */
-const Given = function (object: object): object {
+/**
+ * A base class whose constructor returns its argument, so that a subclass can add private fields to an existing object.
+ */
+const ReturnsArgument = function (object: object): object {
   return object;
 } as unknown as new (object: object) => object;
 
-/** Ties a state and each view of it to what they share, by a private field: code neither sees it nor copies it. */
-class Shared extends Given {
+/**
+ * Links a state or a view to its `SharedState` through a private field, which submitted code can neither see nor copy.
+ */
+class StateLink extends ReturnsArgument {
   readonly #shared: SharedState;
 
   constructor(object: object, shared: SharedState) {
@@ -118,33 +136,39 @@ class Shared extends Given {
     this.#shared = shared;
   }
 
-  static in(object: unknown): SharedState | undefined {
+  static find(object: unknown): SharedState | undefined {
     return typeof object === 'object' && object !== null && #shared in object ? object.#shared : undefined;
   }
 
-  static behind(object: object): SharedState {
-    return (object as Shared).#shared;
+  static get(object: object): SharedState {
+    return (object as StateLink).#shared;
   }
 }
 
-/** Each part's `own`, but for the channel's, which is the state's. */
-type WithMemories = RaftState & { memories?: Record<string, RaftState['own']> };
+/** `memories` stores each part's private `own`. The apply channel uses `state.own` itself. */
+type StateWithPartData = RaftState & { memories?: Record<string, RaftState['own']> };
 
-/** Stands for an entry that was cut off, of which only its index is known. */
-const cutOff: LogEntry = Object.freeze({ term: 0, command: Object.freeze({ op: 'noop' }) });
+/** Placeholder for a discarded entry. */
+const placeholderEntry: LogEntry = Object.freeze({ term: 0, command: Object.freeze({ op: 'noop' }) });
 
-/** One state, with its log in two arrays: as it is, and from entry 1 on. */
+/**
+ * The data behind all views of one state. Keeps two arrays in sync: the real, compacted log, and a log padded with
+ * placeholders to start at entry 1.
+ */
 class SharedState {
-  readonly state: WithMemories;
+  readonly state: StateWithPartData;
   readonly #access: LogAccess;
   readonly #views = new Map<PartName, RaftState>();
   #log: LogEntry[];
-  /** Made when somebody looks at it. Until that changes it, it has after `#from` what `#alike` has. */
-  #whole: LogEntry[] | undefined;
+  /**
+   * The padded log, built lazily: `#padding` placeholders followed by `#lastSynced`, unless a part has since modified
+   * it.
+   */
+  #padded: LogEntry[] | undefined;
   #from: Index = 0;
   #alike: readonly LogEntry[] = [];
-  /** What the follower has been handed, and hasn't answered yet; and up to where the log was cut then. */
-  readonly #open = new Set<{ readonly message: AppendEntries; readonly cut: Index }>();
+  /** Unanswered AppendEntries messages, each with lastDiscardedIndex at its arrival (`cut`). */
+  readonly #pending = new Set<{ readonly message: AppendEntries; readonly cut: Index }>();
 
   constructor(state: RaftState, log: LogEntry[], access: LogAccess) {
     this.state = state;
@@ -157,107 +181,115 @@ class SharedState {
     if (!view) {
       const { prototype, accessors } = shapeFor(name, this.state);
       view = Object.create(prototype) as RaftState;
-      for (const [field, one] of accessors) Object.defineProperty(view, field, one);
-      new Shared(view, this);
+      for (const [field, descriptor] of accessors) Object.defineProperty(view, field, descriptor);
+      new StateLink(view, this);
       this.#views.set(name, view);
     }
     return view;
   }
 
-  /** Answers with what is to be called when the message has been answered. */
-  open(message: AppendEntries): () => void {
-    const open = { message, cut: this.state.lastDiscardedIndex };
-    this.#open.add(open);
+  /** Records a message as pending. Call the returned function once it has been answered. */
+  addPending(message: AppendEntries): () => void {
+    const pending = { message, cut: this.state.lastDiscardedIndex };
+    this.#pending.add(pending);
     return () => {
-      if (!this.#open.delete(open) || open.cut === this.state.lastDiscardedIndex) return;
-      // A copy of the state would know nothing of what it told, and has to behave alike.
+      if (!this.#pending.delete(pending) || pending.cut === this.state.lastDiscardedIndex) return;
+      // Drop the entries recovered from the message: a copy of the state would lack them, and must behave the same.
       this.#log = this.log;
-      this.#whole = undefined;
+      this.#padded = undefined;
     };
   }
 
-  /** An entry that was cut off since an open message came, whose sender may still lead. What was cut off before is for task 9 to trim. */
-  told(index: Index): LogEntry | undefined {
+  /**
+   * Recovers an entry that was discarded while a message was pending, unless the message is from an older term. Task
+   * 9's `trim` must handle entries discarded before the message arrived.
+   */
+  recoverEntry(index: Index): LogEntry | undefined {
     const { lastDiscardedIndex, currentTerm } = this.state;
     for (const {
       message: { term, prevLogIndex, prevLogTerm, entries },
       cut,
-    } of this.#open) {
+    } of this.#pending) {
       if (cut === lastDiscardedIndex || index < cut || index > lastDiscardedIndex || term < currentTerm) continue;
-      const entry = index === prevLogIndex ? { ...cutOff, term: prevLogTerm } : entries[index - prevLogIndex - 1];
+      const entry =
+        index === prevLogIndex ? { ...placeholderEntry, term: prevLogTerm } : entries[index - prevLogIndex - 1];
       if (entry) return entry;
     }
     return undefined;
   }
 
-  /** The log as it is, with what was done to the whole one. */
+  /** The compacted log, updated with any changes made to the padded log. */
   get log(): LogEntry[] {
-    if (this.#whole && !isAt(this.#from, this.#whole, this.#alike)) {
-      // Where both have been changed, the whole one is an array from before that somebody has held on to.
-      const isHeld = this.#from !== this.state.lastDiscardedIndex || !isAt(0, this.#log, this.#alike);
-      if (isHeld) this.#whole = undefined;
-      else this.#alike = [...(this.#log = this.#whole.slice(this.#from))];
+    if (this.#padded && !hasSuffixAt(this.#from, this.#padded, this.#alike)) {
+      // If both arrays changed, the padded one was modified through a stale reference and is dropped.
+      const isStale = this.#from !== this.state.lastDiscardedIndex || !hasSuffixAt(0, this.#log, this.#alike);
+      if (isStale) this.#padded = undefined;
+      else this.#alike = [...(this.#log = this.#padded.slice(this.#from))];
     }
     return this.#log;
   }
 
   set log(log: LogEntry[]) {
-    this.#whole = undefined;
+    this.#padded = undefined;
     this.#log = log;
   }
 
-  get wholeLog(): LogEntry[] {
+  get paddedLog(): LogEntry[] {
     const { log } = this;
     const from = this.state.lastDiscardedIndex;
     if (from === 0) return log;
-    if (!this.#whole || this.#from !== from || !isAt(0, log, this.#alike)) {
-      const last = this.told(from) ?? { ...cutOff, term: this.#access.termAt(this.state, from) ?? 0 };
-      this.#whole = [...Array.from({ length: from - 1 }, (_, i) => this.told(i + 1) ?? cutOff), last, ...log];
+    if (!this.#padded || this.#from !== from || !hasSuffixAt(0, log, this.#alike)) {
+      const last = this.recoverEntry(from) ?? { ...placeholderEntry, term: this.#access.termAt(this.state, from) ?? 0 };
+      this.#padded = [
+        ...Array.from({ length: from - 1 }, (_, i) => this.recoverEntry(i + 1) ?? placeholderEntry),
+        last,
+        ...log,
+      ];
       this.#from = from;
       this.#alike = [...log];
     }
-    return this.#whole;
+    return this.#padded;
   }
 
-  set wholeLog(log: LogEntry[]) {
-    if (this.wholeLog === this.#log) this.#log = log;
-    else this.#whole = log;
+  set paddedLog(log: LogEntry[]) {
+    if (this.paddedLog === this.#log) this.#log = log;
+    else this.#padded = log;
   }
 }
 
-/** Whether an array has these entries from a place on, and no others. */
-function isAt(from: number, log: readonly LogEntry[], entries: readonly LogEntry[]): boolean {
+/** Whether `log.slice(from)` consists of exactly these entry objects. */
+function hasSuffixAt(from: number, log: readonly LogEntry[], entries: readonly LogEntry[]): boolean {
   if (log.length !== from + entries.length) return false;
   for (let i = 0; i < entries.length; i++) if (log[from + i] !== entries[i]) return false;
   return true;
 }
 
-// Accessors are made once for all states, which is much faster than for each.
+// Accessors are shared between states, which is much faster than creating them for each.
 
 type Accessor = PropertyDescriptor & ThisType<object>;
 
 function accessor(get: (shared: SharedState) => unknown, set: (shared: SharedState, value: never) => void): Accessor {
   return {
     get() {
-      return get(Shared.behind(this));
+      return get(StateLink.get(this));
     },
     set(value: never) {
-      set(Shared.behind(this), value);
+      set(StateLink.get(this), value);
     },
     enumerable: true,
     configurable: true,
   };
 }
 
-const logAsItIs = accessor(
+const compactedLogAccessor = accessor(
   (shared) => shared.log,
   (shared, log) => (shared.log = log),
 );
 
-const uncut = {
+const uncompactedAccessors = {
   log: accessor(
-    (shared) => shared.wholeLog,
-    (shared, log) => (shared.wholeLog = log),
+    (shared) => shared.paddedLog,
+    (shared, log) => (shared.paddedLog = log),
   ),
   lastDiscardedIndex: accessor(
     () => 0,
@@ -269,20 +301,20 @@ const uncut = {
   ),
 };
 
-const passing = new Map<string, Accessor>();
+const forwardingAccessors = new Map<string, Accessor>();
 
-function pass(field: string): Accessor {
-  const known =
-    passing.get(field) ??
+function forwardField(field: string): Accessor {
+  const cached =
+    forwardingAccessors.get(field) ??
     accessor(
       ({ state }) => state[field as keyof RaftState],
       ({ state }, value) => (state[field as keyof RaftState] = value),
     );
-  passing.set(field, known);
-  return known;
+  forwardingAccessors.set(field, cached);
+  return cached;
 }
 
-function memoryOf(name: PartName): Accessor {
+function privateOwnAccessor(name: PartName): Accessor {
   return accessor(
     ({ state }) => ((state.memories ??= {})[name] ??= {}),
     ({ state }, own) => ((state.memories ??= {})[name] = own),
@@ -290,34 +322,37 @@ function memoryOf(name: PartName): Accessor {
 }
 
 interface Shape {
-  /** Its own: V8 makes slow dictionaries of objects that have one prototype and different accessors of the same name. */
+  /**
+   * One prototype per shape: V8 uses slow dictionary mode for objects that share a prototype but have different
+   * accessors of the same name.
+   */
   readonly prototype: object;
   readonly accessors: readonly (readonly [string, Accessor])[];
 }
 
 const shapes = new Map<string, Shape>();
 
-/** What a part's view of such a state is made of. */
+/** Returns the cached prototype and accessors for a part's view of a state with these fields. */
 function shapeFor(name: PartName, state: RaftState): Shape {
   const fields = Object.keys(state);
   const key = `${name} ${fields.join(' ')}`;
   let shape = shapes.get(key);
   if (!shape) {
     const accessors = {
-      ...Object.fromEntries(fields.map((field) => [field, pass(field)])),
-      ...(name !== 'channel' && { own: memoryOf(name) }),
-      ...(name !== 'snapshots' && uncut),
+      ...Object.fromEntries(fields.map((field) => [field, forwardField(field)])),
+      ...(name !== 'channel' && { own: privateOwnAccessor(name) }),
+      ...(name !== 'snapshots' && uncompactedAccessors),
     };
-    shape = { prototype: new Proxy(Object.prototype, anyField), accessors: Object.entries(accessors) };
+    shape = { prototype: new Proxy(Object.prototype, forwardNewFields), accessors: Object.entries(accessors) };
     shapes.set(key, shape);
   }
   return shape;
 }
 
-/** A field that a part adds to its view is the state's: this may be copied, and then only the copy lives on. */
-const anyField: ProxyHandler<object> = {
+/** Stores a field added to a view on the state itself, so that it survives when the state is copied. */
+const forwardNewFields: ProxyHandler<object> = {
   set(_target, field, value, view: object) {
-    Object.defineProperty(view, field, pass(String(field)));
+    Object.defineProperty(view, field, forwardField(String(field)));
     return Reflect.set(view, field, value);
   },
 };

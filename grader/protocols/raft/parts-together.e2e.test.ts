@@ -1,18 +1,19 @@
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
-import { mixesOf } from '../../authoring/mixes.ts';
+import { buildMixes } from '../../authoring/mixes.ts';
 import { openWith } from '../../testing/harness/small-cluster.ts';
 import type { Scenario } from '../../harness/cluster/scenario.ts';
 import { runScenario } from '../../harness/cluster/simulation.ts';
-import type { LoadedModule } from '../../harness/protocol/kit.ts';
-import { checkersNamed, kitOf, taskOf } from '../../harness/protocol/known.ts';
+import type { LoadedModule } from '../../harness/protocol/node-factory.ts';
+import { checkersNamed, nodeFactoryOf, taskOf } from '../../harness/protocol/registry.ts';
 import { discover } from '../../workbook/discover.ts';
 import '../index.ts';
 
-// `grade dev check` has task 10's suites judge such mixes, which takes minutes. This is enough to notice a design that works in no whole node.
+// A quick check that alternative designs of different tasks work together. `grade dev check` runs task 10's full suites
+// on such mixes, which takes minutes.
 
 const root = fileURLToPath(new URL('../../..', import.meta.url));
-const kit = kitOf('snapshots');
+const factory = nodeFactoryOf('snapshots');
 const checkers = checkersNamed([
   'DUR',
   'COMMIT-MONO',
@@ -37,10 +38,10 @@ const scenario: Scenario = {
 };
 
 const capstones = (await discover(root)).tasks.filter(({ id }) => id === taskOf('store'));
-const mixes = capstones.flatMap((capstone) => [1, 2, 3, 4, 5].flatMap((seed) => mixesOf(root, capstone, seed)));
+const mixes = capstones.flatMap((capstone) => [1, 2, 3, 4, 5].flatMap((seed) => buildMixes(root, capstone, seed)));
 
 test.each(mixes.map(({ design, task }, i) => [design, task.own ?? [], i + 1] as const))(
-  'a node works that is made of %s',
+  'a node built from %s is safe and live',
   async (_name, mix, seed) => {
     const parts = await Promise.all(
       mix.map(async ({ manifest, submission }) => [manifest.part, (await import(submission)) as LoadedModule] as const),
@@ -48,8 +49,8 @@ test.each(mixes.map(({ design, task }, i) => [design, task.own ?? [], i + 1] as 
     const { broken, error, ceiling } = await runScenario({
       scenario,
       seed,
-      open: openWith(kit.programOf(Object.fromEntries(parts))),
-      protocol: kit.view,
+      open: openWith(factory.programOf(Object.fromEntries(parts))),
+      protocol: factory.view,
       checkers,
     });
     expect(broken?.violation ?? error?.fault ?? ceiling).toBeUndefined();

@@ -18,15 +18,14 @@ import type {
 } from './messages.ts';
 import type { Command, Index, LogEntry, Machine, RaftState, Snapshot, Term } from './state.ts';
 
-/** What a Raft part may use: the node's context and its log. */
+/** The context passed to Raft handlers: the node's context plus access to the log and the state machine. */
 export interface RaftContext extends Context {
   readonly log: LogAccess;
   send(to: NodeId, message: RaftMessage): void;
   rpc(to: NodeId, message: RaftMessage, timeoutMs?: Milliseconds): Promise<RaftReply>;
   /**
-   * Hands a command to the machine, which takes its time (virtual milliseconds, as the scenario
-   * says) and then applies it to `machine`, as `applyCommand` does. Meanwhile other events are
-   * handled. Two commands handed over at once may be applied in either order.
+   * Applies a command to `machine` like `applyCommand`, after a virtual delay set by the scenario. Other events are
+   * handled meanwhile, and concurrent calls may complete in either order.
    */
   execute(machine: Machine, entry: { readonly index: Index; readonly command: Command }): Promise<ApplyResult>;
 }
@@ -36,13 +35,13 @@ export interface LeaderPart {
   /** Called once when an election is won; `role` is already `leader`. Sets nextIndex and matchIndex. */
   becomeLeader(state: RaftState, ctx: RaftContext): void;
   /**
-   * A client's command arrives at the leader: append it before you await anything, persist, and
-   * replicate it, now or at the next heartbeat. (From task 6 on, that part replicates.)
+   * Handles a client's command at the leader. Append it before you await anything, persist it, and replicate it now or
+   * at the next heartbeat. From task 6 on, `LivePart` does the replication.
    */
   onClientCommand(state: RaftState, message: ClientCommand, ctx: RaftContext): Eventually<void>;
-  /** The message that `peer` needs next. The assembly sends it at every heartbeat. */
+  /** Builds the next message for `peer`. The harness sends it at every heartbeat. */
   makeAppendEntries(state: RaftState, peer: NodeId, ctx: RaftContext): AppendEntries;
-  /** A reply arrives, perhaps late, perhaps twice, perhaps to a request of an earlier term. */
+  /** Handles a reply, which may be late, duplicated, or for a request of an earlier term. */
   onAppendEntriesReply(
     state: RaftState,
     answer: Answer<AppendEntries, AppendEntriesReply>,
@@ -53,8 +52,8 @@ export interface LeaderPart {
 /** Task 2: the follower's half of log replication. Raft §5.3, Fig. 2 (AppendEntries RPC). */
 export interface FollowerPart {
   /**
-   * Receiver steps 1 to 5. What the reply promises must be on disk before it leaves. Returns
-   * undefined if `ctx.reply` has answered already.
+   * Implements receiver steps 1 to 5. Persist the term and entries before replying. Returns the reply, or undefined
+   * after calling `ctx.reply`.
    */
   onAppendEntries(
     state: RaftState,
@@ -63,11 +62,11 @@ export interface FollowerPart {
   ): Eventually<AppendEntriesReply | undefined>;
 }
 
-/** What a leader knows about who holds which entries. */
+/** A leader's knowledge of each server's replication progress. */
 export interface QuorumView {
   /** The leader. */
   readonly self: NodeId;
-  /** All servers that count, the leader among them. */
+  /** All voting servers, including the leader. */
   readonly voters: readonly NodeId[];
   /** Highest index known to be replicated on each peer; the leader is not in it. */
   readonly matchIndex: Readonly<Record<NodeId, Index>>;
@@ -75,19 +74,19 @@ export interface QuorumView {
   readonly lastDurableSelf: Index;
 }
 
-/** The same, with what the rule about terms needs. */
+/** A `QuorumView` plus the data needed to commit only entries of the current term. */
 export interface CommitView extends QuorumView {
   readonly commitIndex: Index;
   readonly currentTerm: Term;
-  /** Term of the leader's entry at an index; undefined where it has none. */
+  /** Returns the term of the leader's entry at an index, or undefined if there is none. */
   readonly termAt: (index: Index) => Term | undefined;
 }
 
-/** Task 3: when is an entry committed? Pure functions. Raft §5.3, §5.4.2, Fig. 2 (leaders, last rule). */
+/** Task 3: pure functions that decide when an entry is committed. Raft §5.3, §5.4.2, Fig. 2 (leaders, last rule). */
 export interface CommitmentPart {
   /** The highest index held by a majority of the voters. */
   quorumMatch(view: QuorumView): Index;
-  /** The leader's new commitIndex; the old one when nothing more is committed. */
+  /** Returns the leader's new commitIndex, or the current one if no further entry is committed. */
   nextCommitIndex(view: CommitView): Index;
 }
 
@@ -99,26 +98,29 @@ export interface MachinePart {
   newMachine(): Machine;
   /** Applies the command at `index`; deterministic, and never changes the command. */
   applyCommand(machine: Machine, entry: { readonly index: Index; readonly command: Command }): ApplyResult;
-  /** The same text for machines with the same contents, whatever their history. */
+  /** Returns a string that is equal for machines with equal contents, regardless of their history. */
   digest(machine: Machine): string;
   /** While lastApplied < commitIndex: apply the next entry and report it by `ctx.apply`. */
   applyCommitted(state: RaftState, ctx: RaftContext): Eventually<void>;
 }
 
-/** Last entry of a log, as elections compare it. */
+/** The term and index of a log's last entry, which voters compare. */
 export interface LogEnd {
   readonly lastLogTerm: Term;
   readonly lastLogIndex: Index;
 }
 
-/** Task 5: who may become leader. Raft §5.2, §5.4.1. */
+/** Task 5: leader election and the election restriction. Raft §5.2, §5.4.1. */
 export interface ElectionPart {
   isUpToDate(candidate: LogEnd, voter: LogEnd): boolean;
-  /** What the reply promises must be on disk before it leaves. Returns undefined if `ctx.reply` has answered already. */
+  /**
+   * Handles a vote request. Persist the term and vote before replying. Returns the reply, or undefined after calling
+   * `ctx.reply`.
+   */
   onRequestVote(state: RaftState, message: RequestVote, ctx: RaftContext): Eventually<RequestVoteReply | undefined>;
-  /** The election timer fired: new term, own vote, ask the others. */
+  /** Called on election timeout. Starts a new term, votes for this server and requests the peers' votes. */
   startElection(state: RaftState, ctx: RaftContext): Eventually<void>;
-  /** A vote came back; on a majority of this term `role` becomes `leader`. */
+  /** Handles a vote reply. Sets `role` to `leader` once a majority has voted for this server in the current term. */
   onVoteReply(state: RaftState, answer: Answer<RequestVote, RequestVoteReply>, ctx: RaftContext): Eventually<void>;
 }
 
@@ -130,52 +132,52 @@ export interface Applied {
 }
 
 /**
- * Task 6: replication and commitment while messages are under way. Raft §5.3, §5.5. It gets the other parts as arguments, so it may
- * be written as a loop for each peer, with a helper that counts quorums, or as handlers of replies.
+ * Task 6: concurrent replication and commitment. Raft §5.3, §5.5. The handlers receive the other parts, so you can
+ * write a loop per peer, a quorum-counting helper, or plain reply handlers.
  */
 export interface LivePart {
   /**
-   * A client's command arrives at the leader: get it appended, replicated and committed, and put
-   * the request into `state.waiting`. It is answered when its entry has been applied.
+   * Handles a client's command at the leader: gets it appended, replicated and committed, and adds the request to
+   * `state.waiting`. The request is answered once its entry is applied.
    */
   propose(state: RaftState, message: ClientCommand, ctx: RaftContext, parts: WholeParts): Eventually<void>;
-  /** Sends to every peer what it needs next; called when leadership begins and at every heartbeat. */
+  /** Sends each peer its next message. Called on election and at every heartbeat. */
   replicate(state: RaftState, ctx: RaftContext, parts: WholeParts): Eventually<void>;
-  /** A reply to a message that was sent by `ctx.send`. */
+  /** Handles the reply to a message sent with `ctx.send`. */
   onReplicated(state: RaftState, answer: ReplicationAnswer, ctx: RaftContext, parts: WholeParts): Eventually<void>;
-  /** This server has finished a write to its disk: its own copies of more entries may now count. */
+  /** Called when a disk write completes. The newly persisted entries now count towards a majority. */
   onDurable(state: RaftState, ctx: RaftContext, parts: WholeParts): Eventually<void>;
-  /** This server has applied an entry, whoever leads: answer the request that waits for it here, if there is one. */
+  /** Called when this server applies an entry, in any role. Replies to the request waiting for it, if any. */
   onApplied(state: RaftState, applied: Applied, ctx: RaftContext): void;
-  /** This server has just stopped leading: the commands of its waiting clients may take effect or not. */
+  /** Called when this server loses leadership. The commands of waiting clients may or may not take effect. */
   onSteppedDown(state: RaftState, ctx: RaftContext): void;
 }
 
-/** A reply to what `replicate` sent: AppendEntries, and from task 9 on snapshots too. */
+/** The reply to an AppendEntries or, from task 9 on, an InstallSnapshot. */
 export type ReplicationAnswer =
   | Answer<AppendEntries, AppendEntriesReply>
   | Answer<InstallSnapshot, InstallSnapshotReply>;
 
-/** Task 7: committed entries on their way to the machine, and sessions. Raft §8. */
+/** Task 7: delivering committed entries to the state machine, and client sessions. Raft §8. */
 export interface ApplyChannelPart {
   /**
-   * commitIndex may have moved: take note of the new entries, and return at once. On a follower this is
-   * called before it answers its leader; if you return a promise, that answer waits for it.
+   * Called when commitIndex may have advanced. Schedule the new entries and return immediately: if you return a
+   * promise, a follower's reply to the leader waits for it.
    */
   onCommitAdvanced(state: RaftState, ctx: RaftContext, parts: WholeParts): Eventually<void>;
-  /** A client's command arrives at the leader and is not proposed yet: return its result if you know it already. */
+  /** Called at the leader before a client's command is proposed. Return its result if it is already known. */
   onRequest?(state: RaftState, message: ClientCommand, ctx: RaftContext): ApplyResult | undefined;
-  /** This server has just stopped leading: the commands of its waiting clients may take effect or not. */
+  /** Called when this server loses leadership. The commands of waiting clients may or may not take effect. */
   onSteppedDown(state: RaftState, ctx: RaftContext, parts: WholeParts): void;
-  /** A timer of its own fired: any name but `election` and `heartbeat`. */
+  /** Handles any timer other than `election` and `heartbeat`. */
   onTimer?(state: RaftState, name: string, ctx: RaftContext, parts: WholeParts): Eventually<void>;
 }
 
 /** Task 8: the first entry of a new leader. Raft §5.4.2, §8. */
 export interface NoOpPart {
   /**
-   * This server has won an election. Called after `becomeLeader`, and again for every vote that arrives
-   * while it leads the term, so make sure that it appends only once a term.
+   * Called after `becomeLeader`, and again for every vote that arrives while this server leads the term. Must append
+   * only once per term.
    */
   onElected(state: RaftState, ctx: RaftContext): Eventually<void>;
   /** True only at a leader with a committed entry of its own term. */
@@ -184,17 +186,20 @@ export interface NoOpPart {
 
 /** Task 9: snapshots, and the log with an offset. Raft §7, Fig. 13. */
 export interface SnapshotPart {
-  /** The accessors, written again for a log whose prefix is gone. They become `ctx.log`. */
+  /** Accessors for a compacted log. The harness provides them as `ctx.log`. */
   readonly log: LogAccess;
-  /** Everything applied so far, as a snapshot at lastApplied. */
+  /** Returns a snapshot of the replicated state at lastApplied. */
   takeSnapshot(state: RaftState, ctx: RaftContext): Snapshot;
-  /** Called after every event: takes a snapshot and cuts the log when that has grown past the threshold. */
+  /** Called after every event. Takes a snapshot and discards a log prefix once `snapshotThreshold` is reached. */
   compact(state: RaftState, ctx: RaftContext): Eventually<void>;
   /** Sets machine, sessions, lastApplied and commitIndex from `state.snapshot`: at a restart, and after installing a snapshot. */
   restore(state: RaftState, ctx: RaftContext): void;
-  /** The message that brings `peer` the snapshot, or undefined if AppendEntries will do. */
+  /** Builds an InstallSnapshot for `peer`, or returns undefined if AppendEntries suffices. */
   makeInstallSnapshot(state: RaftState, peer: NodeId, ctx: RaftContext): InstallSnapshot | undefined;
-  /** The part of an AppendEntries after what this log has discarded. Everything before that is committed, and so the same. */
+  /**
+   * Returns the message without the entries that this log has discarded. Those are committed, so they match the
+   * leader's.
+   */
   trim(state: RaftState, message: AppendEntries, ctx: RaftContext): AppendEntries;
   onInstallSnapshot(state: RaftState, message: InstallSnapshot, ctx: RaftContext): Eventually<InstallSnapshotReply>;
   onInstallSnapshotReply(
@@ -207,24 +212,29 @@ export interface SnapshotPart {
 /** The outcome of a command that was proposed for a client. */
 export type ProposalOutcome = ApplyResult | Refusal;
 
-/** What task 10's server may do besides what every part may. */
+/** The context passed to task 10's server handlers. */
 export interface StoreContext extends RaftContext {
   /** A server may forward a client's request to another one. */
   send(to: NodeId, message: RaftMessage | KvRequest): void;
   rpc(to: NodeId, message: RaftMessage, timeoutMs?: Milliseconds): Promise<RaftReply>;
   rpc(to: NodeId, message: KvRequest, timeoutMs?: Milliseconds): Promise<KvReply>;
   /**
-   * Puts a command into the log for the current request, through tasks 7 and 6 as in every task before.
-   * `toReply` turns its outcome into the reply to that request.
+   * Proposes a command for the current request through the parts of tasks 7 and 6. `toReply` converts its outcome into
+   * the reply.
    */
   propose(request: KvRequest, command: Command): Eventually<void>;
-  /** What the machine would answer to this command now. The machine stays as it is. */
+  /** Returns the result that a command would have now, without changing the state machine. */
   query(state: RaftState, command: Command): ApplyResult;
 }
 
-/** Task 10, at the server: from clients' requests to commands, and back. Raft §8, thesis §6.3, §6.4. */
+/**
+ * Task 10, server side: converts client requests into commands, and outcomes into replies. Raft §8, thesis §6.3, §6.4.
+ */
 export interface StorePart {
-  /** A client's request arrives at any server, perhaps late, perhaps twice. Returns undefined if it is answered later. */
+  /**
+   * Handles a client's request at any server; it may be late or duplicated. Returns the reply, or undefined to reply
+   * later.
+   */
   onRequest(
     state: RaftState,
     request: KvRequest,
@@ -234,8 +244,8 @@ export interface StorePart {
   /** The reply to a client's request, given the outcome of its command. */
   toReply(request: KvRequest, outcome: ProposalOutcome): KvReply;
   /**
-   * Asked before task 5 sees a RequestVote: false refuses it, and its term is not adopted. For leases,
-   * which hold only while nobody else can be elected. Thesis §4.2.3, §6.4.1.
+   * Called before task 5 handles a RequestVote. Returning false denies the vote without adopting its term. Leases need
+   * this, because they are valid only while no other server can be elected. Raft thesis §4.2.3, §6.4.1.
    */
   admitsVote?(state: RaftState, message: RequestVote, ctx: StoreContext): boolean;
 }
@@ -244,22 +254,25 @@ export interface StorePart {
 export interface ClientState {
   /** Number of its latest operation; 0 before the first. */
   seq: number;
-  /** The server that it believes to lead. */
+  /** The presumed leader. */
   leaderId: NodeId | null;
-  /** Anything else, as plain data: no promises, no functions. */
+  /** Any extra state you need. Plain data only: no Promise objects or functions. */
   own: Record<string, unknown>;
 }
 
-/** Task 10, at the client: retries, and how each operation ends. Raft §8, thesis §6.3. */
+/** Task 10, client side: retries requests and determines each operation's outcome. Raft §8, thesis §6.3. */
 export interface ClientPart {
-  /** Performs one operation. Returns how it ended, or undefined if `ctx.reply(outcome, request)` says so later. `ctx.peers` are the servers. */
+  /**
+   * Performs one operation. Returns its outcome, or undefined to report it later with `ctx.reply(outcome, request)`.
+   * `ctx.peers` are the servers.
+   */
   perform(state: ClientState, operation: KvOperation, ctx: Context): Eventually<KvOutcome | undefined>;
-  /** A reply to what was sent by `ctx.send`. */
+  /** Handles the reply to a request sent with `ctx.send`. */
   onReply?(state: ClientState, answer: Answer<KvRequest, KvReply>, ctx: Context): Eventually<void>;
   onTimer?(state: ClientState, name: string, ctx: Context): Eventually<void>;
 }
 
-/** Task 10: the store as a whole. */
+/** Task 10: the key-value store's server, client and specification. */
 export interface KvPart extends StorePart, ClientPart {
   /** The sequential specification of one key: `value` is undefined where the key is missing. Herlihy & Wing 1990, §2. */
   specify(value: Plain, operation: KvOperation): { readonly value: Plain; readonly result: KvReply };
@@ -279,5 +292,5 @@ export interface RaftParts {
   readonly store?: KvPart;
 }
 
-/** The same, with stand-ins for the parts that no node can do without. */
+/** `RaftParts` with defaults filled in for `live` and `channel`. */
 export type WholeParts = RaftParts & Required<Pick<RaftParts, 'live' | 'channel'>>;

@@ -4,9 +4,12 @@ import type { Answer, AppendEntries, AppendEntriesReply, InstallSnapshot, Instal
 import type { CommitView, RaftContext, RaftParts, ReplicationAnswer } from './parts.ts';
 import type { Index, LogEntry, RaftState, Snapshot } from './state.ts';
 
-/** What whoever replicates needs of the other parts. */
+/** Helpers through which replication code (task 6) calls the other parts. */
 
-/** The message that `peer` needs next: AppendEntries, or a snapshot if the log no longer has what it needs. Raft §5.3, §7. */
+/**
+ * Builds the next message for `peer`: AppendEntries, or InstallSnapshot if the entries it needs were discarded. Raft
+ * §5.3, §7.
+ */
 export function nextMessageFor(
   state: RaftState,
   peer: NodeId,
@@ -16,7 +19,10 @@ export function nextMessageFor(
   return parts.snapshots?.makeInstallSnapshot(state, peer, ctx) ?? parts.leader.makeAppendEntries(state, peer, ctx);
 }
 
-/** Hands a reply to the part that sent the request. Afterwards nextIndex and matchIndex are up to date, or this server has stepped down. */
+/**
+ * Passes a reply to the part that built the request. Afterwards nextIndex and matchIndex are up to date, or this server
+ * has stepped down.
+ */
 export function takeReply(
   state: RaftState,
   answer: ReplicationAnswer,
@@ -29,7 +35,7 @@ export function takeReply(
   return parts.snapshots?.onInstallSnapshotReply(state, answer as Answer<InstallSnapshot, InstallSnapshotReply>, ctx);
 }
 
-/** What task 3's rule needs, as it is now. */
+/** Builds the input of task 3's commit rule from the current state. */
 export function commitView(state: RaftState, ctx: RaftContext): CommitView {
   return {
     self: ctx.id,
@@ -43,8 +49,8 @@ export function commitView(state: RaftState, ctx: RaftContext): CommitView {
 }
 
 /**
- * The last entry that is on disk as it is in memory: worked out, so that no part has to keep count of its own writes. Two logs
- * with the same term at an index agree up to there (Log Matching), so the search can start at the end.
+ * Returns the last index at which the log on disk matches the log in memory, so that parts need not track their writes.
+ * Searches backwards: by Log Matching, equal terms at an index imply equal prefixes.
  */
 export function lastDurableIndex(state: RaftState, ctx: RaftContext): Index {
   const disk = ctx.disk as {

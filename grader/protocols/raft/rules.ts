@@ -1,7 +1,7 @@
 import { raftView } from './view.ts';
 import type { Rule } from '../../harness/trace/checker.ts';
 
-/** Rules of the Raft paper that a table or a script tests one by one; the invariants of Fig. 3 are checkers. */
+/** The Raft rules that table rows and scripts cite. Invariants over whole runs (Fig. 3) are in checkers/. */
 export const raftRules = {
   commitment: {
     id: 'COMMIT',
@@ -10,7 +10,7 @@ export const raftRules = {
   },
   progress: raftView.liveness,
 
-  // Task 1: the leader's half.
+  // Task 1: replication at the leader.
   leaderStart: {
     id: 'LEADER-START',
     name: 'nextIndex and matchIndex at the start of a term',
@@ -42,7 +42,7 @@ export const raftRules = {
     about: ['currentTerm', 'term'],
   },
 
-  // Task 2: the follower's half, by the receiver's steps.
+  // Task 2: replication at the follower, in the order of Fig. 2's receiver steps.
   currentLeader: {
     id: 'AE-1',
     name: 'A server follows only the leader of the current term',
@@ -101,7 +101,7 @@ export const raftRules = {
     source: 'Raft §5.3, §8',
   },
 
-  // Task 5: who may lead.
+  // Task 5: elections.
   upToDate: {
     id: 'UP-TO-DATE',
     name: 'Only a candidate whose log is at least as up-to-date gets the vote',
@@ -126,7 +126,7 @@ export const raftRules = {
     source: 'Raft §5.2, Fig. 2 (rules for followers)',
   },
 
-  // Task 6: replication while messages are under way.
+  // Task 6: concurrent replication.
   commitLatency: {
     id: 'MAJORITY-IS-ENOUGH',
     name: 'A command completes when a majority has answered; a slow minority delays nobody',
@@ -148,7 +148,7 @@ export const raftRules = {
     source: 'Raft §8',
   },
 
-  // Task 7: the way from the log to the machine, and sessions.
+  // Task 7: the apply channel and client sessions.
   offPath: {
     id: 'OFF-PATH',
     name: 'Consensus does not wait for the machine',

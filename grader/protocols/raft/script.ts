@@ -9,7 +9,7 @@ type Until = Extract<ScriptStep, { do: 'until' }>;
 /** A client's request to put a key. */
 export const put = (key: string): object => ({ command: { op: 'put', key, value: key } });
 
-/** The steps that wait for something, all with the same patience. */
+/** Returns builders for script steps that wait for a condition, each with a timeout of `withinMs`. */
 export function stepsWithin(withinMs: number) {
   const until = (all: Until['all'], otherwise: string, rule: Until['rule'] = raftRules.progress): ScriptStep => ({
     do: 'until',
@@ -19,7 +19,7 @@ export function stepsWithin(withinMs: number) {
     rule,
   });
 
-  /** `node` has heard of the term before, and so leads no earlier one; then its election timer fires, and it wins `term`. */
+  /** Waits until `node` reaches `term - 1`, fires its election timer, and waits until it wins `term`. */
   const elect = (node: string, term: number): readonly ScriptStep[] => {
     const inTerm = (number: number) => ({ node, field: 'currentTerm', is: number });
     return [
@@ -29,7 +29,9 @@ export function stepsWithin(withinMs: number) {
     ];
   };
 
-  /** `node` learns of `term` by an answer, and has voted for nobody in it. That is on its disk, too, and outlives a crash. */
+  /**
+   * Waits until `node` adopts `term` from a reply, then restarts it to check that it persisted the term with no vote.
+   */
   const keepsTermOfAnswer = (node: string, term: number): readonly ScriptStep[] => [
     until(
       [{ node, field: 'currentTerm', is: term }],
@@ -55,9 +57,9 @@ export function stepsWithin(withinMs: number) {
 }
 
 /**
- * What was held back reaches `node`, one of three, whose disk is slow. Then it is asked for its vote in `term`, which is later than all of that, and hears
- * that term's leader. A handler that waits for a write finds itself in that term, and must not act on what it has checked before. In the end the third
- * server asks for the same vote, which is for `ONE-VOTE` to watch.
+ * Tests for stale checks after an awaited write, in a cluster of three. Slows the disk of `node` and releases the held
+ * messages, then delivers a RequestVote and an AppendEntries of the later `term`, so that waiting handlers resume in
+ * that term. Finally the third server requests a vote in the same term, which `ONE-VOTE` checks.
  */
 export function overtakenByTerm(node: string, leaderId: string, term: number): readonly ScriptStep[] {
   const message: AppendEntries = {
@@ -69,7 +71,7 @@ export function overtakenByTerm(node: string, leaderId: string, term: number): r
     entries: [],
     leaderCommit: 0,
   };
-  const asks = (candidateId: string): ScriptStep => {
+  const injectVoteRequest = (candidateId: string): ScriptStep => {
     const request: RequestVote = { type: 'RequestVote', term, candidateId, lastLogIndex: 100, lastLogTerm: term - 1 };
     return { do: 'inject', from: candidateId, to: node, message: request };
   };
@@ -85,17 +87,17 @@ export function overtakenByTerm(node: string, leaderId: string, term: number): r
     release,
     wait(15),
     connect([node]),
-    asks(leaderId),
+    injectVoteRequest(leaderId),
     { do: 'inject', from: leaderId, to: node, message },
     wait(500),
     expect('currentTerm', term, `${node} has heard of term ${term}, and did not stay in it`),
     expect('role', 'follower', `${node} is no follower in term ${term}, which ${leaderId} leads`),
-    ...['S1', 'S2', 'S3'].filter((id) => id !== node && id !== leaderId).map(asks),
+    ...['S1', 'S2', 'S3'].filter((id) => id !== node && id !== leaderId).map(injectVoteRequest),
     wait(500),
   ];
 }
 
-/** So many servers hold entry 1 of term 1; elections happen when the script says so. */
+/** Scenario settings in which every server starts with entry 1 of term 1, and only the script fires election timers. */
 export function allHoldEntry1(servers: readonly string[]): Omit<Scenario, 'name' | 'script'> {
   return {
     servers: servers.length,
@@ -104,7 +106,10 @@ export function allHoldEntry1(servers: readonly string[]): Omit<Scenario, 'name'
   };
 }
 
-/** How Fig. 7 can have come about: f led terms 2 and 3, and d (S5) won term 7 by the votes of S1, a and b. */
+/**
+ * Initial states consistent with Raft Fig. 7: (f) led terms 2 and 3, and (d), which is S5, won term 7 with the votes of
+ * S1, (a) and (b).
+ */
 export const figure7Start: NonNullable<Scenario['start']> = {
   S1: { currentTerm: 7, votedFor: 'S5', log: figure7.leader },
   S2: { currentTerm: 7, votedFor: 'S5', log: figure7.a },
@@ -115,5 +120,5 @@ export const figure7Start: NonNullable<Scenario['start']> = {
   S7: { currentTerm: 3, log: figure7.f },
 };
 
-/** The servers that are (a) to (f). */
+/** The ids of followers (a) to (f) in Fig. 7. */
 export const figure7Peers: readonly string[] = ['S2', 'S3', 'S4', 'S5', 'S6', 'S7'];

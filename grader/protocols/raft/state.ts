@@ -5,7 +5,7 @@ import type { Milliseconds, NodeId, RequestId } from '../../harness/node/node.ts
 /** Election term, counting up from 0 (no term yet). Raft §5.1. */
 export type Term = number;
 
-/** Position in the log. The first entry has index 1; index 0, of term 0, is the empty log's end. */
+/** A position in the log, from 1. An empty log has last index 0 and last term 0. */
 export type Index = number;
 
 /** An operation of the state machine; `noop` does nothing. */
@@ -17,8 +17,8 @@ export type Operation =
   | { readonly op: 'noop' };
 
 /**
- * An operation, and from task 7 on who asks for it: the client's name, and the number of the
- * request within that client's session, counting up. A retry has the same number. Raft §8.
+ * An operation and, from task 7 on, the client's id and an increasing sequence number. A retry reuses its sequence
+ * number. Raft §8.
  */
 export type Command = Operation & { readonly clientId?: string; readonly seq?: number };
 
@@ -30,7 +30,7 @@ export interface LogEntry {
 
 export type Role = 'follower' | 'candidate' | 'leader';
 
-/** The state machine's whole memory, as task 4 shapes it. */
+/** The state machine's data. Task 4 defines its shape. */
 export type Machine = Readonly<Record<string, Plain>> | { [key: string]: Plain };
 
 /** A snapshot of everything applied through `lastIncludedIndex`. Raft §7. */
@@ -43,14 +43,14 @@ export interface Snapshot {
 
 /** A client's request that this server has appended to its log and has not answered yet. */
 export interface Waiter {
-  /** The entry's index, and its term: another entry may replace it at that index. */
+  /** The entry's index and term. The term is needed because another entry may replace it at that index. */
   readonly index: Index;
   readonly term: Term;
-  /** To answer by: `ctx.reply(response, request)`. */
+  /** Pass this to `ctx.reply(response, request)`. */
   readonly request: RequestId;
 }
 
-/** State of one server: Fig. 2's, with Fig. 2's names. */
+/** The state of a server, with the names of Raft Fig. 2. */
 export interface RaftState {
   // Persistent: on disk as of the last finished persist().
 
@@ -58,14 +58,11 @@ export interface RaftState {
   currentTerm: Term;
   /** The candidate that got this server's vote in `currentTerm`, or null. */
   votedFor: NodeId | null;
-  /**
-   * The entries. `log[0]` is entry 1 until task 9 cuts a prefix off; reach them through
-   * `ctx.log` and that will not concern you.
-   */
+  /** The log entries. `log[0]` is entry 1 until task 9 discards a prefix; `ctx.log` works in both cases. */
   log: LogEntry[];
-  /** Index of the last entry that was cut off the front of `log`; 0 until task 9. */
+  /** Index of the last entry discarded from the front of `log`; 0 until task 9. */
   lastDiscardedIndex: Index;
-  /** The snapshot that replaces the cut-off prefix; null until task 9. */
+  /** The snapshot that replaces the discarded prefix; null until task 9. */
   snapshot: Snapshot | null;
 
   // Volatile: lost in a crash.
@@ -79,9 +76,9 @@ export interface RaftState {
   lastApplied: Index;
   /** The state machine; rebuilt from the log or the snapshot after a crash. */
   machine: Machine;
-  /** Client sessions, as task 7 shapes them: part of the replicated state like the machine. Raft §8. */
+  /** Client sessions, part of the replicated state. Task 7 defines their shape. Raft §8. */
   sessions: Record<string, unknown>;
-  /** When this server last heard from a leader of its current term, or else when it started; by its own clock. */
+  /** The local time of the last message from a current leader, or of this server's start if there was none. */
   heardAtMs: Milliseconds;
 
   // Volatile at a candidate.
@@ -89,23 +86,25 @@ export interface RaftState {
   /** Servers that granted their vote in `currentTerm`, this one included. */
   votesGranted: NodeId[];
 
-  // Volatile at a leader, set anew at each election; peers only.
+  // Volatile at a leader; reinitialized after each election.
 
   /** For each peer, the index of the next entry to send to it. */
   nextIndex: Record<NodeId, Index>;
   /** For each peer, the highest index known to be replicated on it. */
   matchIndex: Record<NodeId, Index>;
-  /** Requests of clients, from task 6 on: put there when proposed, taken out when answered. */
+  /** From task 6 on: client requests that have been proposed and not yet answered. */
   waiting: Waiter[];
 
-  /** From task 10 on: the clients' requests that commands were proposed for, until they are answered. */
+  /** From task 10 on: the original key-value request of each proposed command, until it is answered. */
   requests?: Map<RequestId, KvRequest>;
 
-  /** Anything else that a part wants to keep, as plain data: no promises, no functions. Volatile. */
+  /** Any extra state you need; lost in a crash. Plain data only: no Promise objects or functions. */
   own: Record<string, unknown>;
 }
 
-/** Fields of Fig. 2's persistent state. They are fixed: the machine is none of them, and comes back from a snapshot and the log. */
+/**
+ * The fields that `persist` writes. The state machine is not among them: it is rebuilt from the snapshot and the log.
+ */
 export const raftDurableFields = ['currentTerm', 'votedFor', 'log', 'lastDiscardedIndex', 'snapshot'] as const;
 
 export function freshRaftState(): RaftState {

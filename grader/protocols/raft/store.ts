@@ -4,12 +4,15 @@ import type { Answer } from './messages.ts';
 import type { ClientPart, ClientState, ProposalOutcome } from './parts.ts';
 import type { RaftState } from './state.ts';
 
-/** Parts 6 and 7 answer with an outcome; task 10 itself with what the client is to hear. */
-export function isOutcome(response: unknown): response is ProposalOutcome {
+/** Distinguishes an outcome from task 6 or 7, which still needs `toReply`, from a finished client reply. */
+export function isProposalOutcome(response: unknown): response is ProposalOutcome {
   return typeof response === 'object' && response !== null && 'ok' in response;
 }
 
-/** Clients among the servers: nodes of the same kind, with a state and handlers of their own. So they are traced, replayed and explored as servers are. */
+/**
+ * Adds client nodes to a server program. Clients are ordinary nodes, so they are traced, replayed and explored like
+ * servers.
+ */
 export function withClients(servers: NodeProgram<RaftState>, client: ClientPart): NodeProgram<object> {
   return {
     fresh: (id, peers) => (isClient(id) ? freshClient() : servers.fresh(id, peers)),

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
 import { freshRaftState, type LogEntry, type RaftState } from './state.ts';
 import { logOf } from './data.ts';
-import { holdsCommitted, leaderOf, raftView } from './view.ts';
+import { hasCommitted, leaderOf, raftView } from './view.ts';
 
 const state = (fields: Partial<RaftState> = {}): RaftState => ({ ...freshRaftState(), ...fields });
 const leading = (currentTerm: number): RaftState => state({ role: 'leader', currentTerm });
 
-test('of several who believe that they lead, the one of the highest term does', () => {
+test('picks the leader with the highest term', () => {
   expect(
     leaderOf(
       new Map([
@@ -19,14 +19,14 @@ test('of several who believe that they lead, the one of the highest term does', 
   expect(leaderOf(new Map([['S1', state()]]))).toBeUndefined();
 });
 
-test('a request is held by who knows it to be committed, not by who merely has it', () => {
+test('counts a request only once the server has committed it', () => {
   const [{ command }] = logOf(1) as [LogEntry];
-  expect(holdsCommitted(state({ log: logOf(1), commitIndex: 1 }), { command })).toBe(true);
-  expect(holdsCommitted(state({ log: logOf(1), commitIndex: 0 }), { command })).toBe(false);
-  expect(holdsCommitted(state({ log: logOf(1), commitIndex: 1 }), { command: { op: 'noop' } })).toBe(false);
+  expect(hasCommitted(state({ log: logOf(1), commitIndex: 1 }), { command })).toBe(true);
+  expect(hasCommitted(state({ log: logOf(1), commitIndex: 0 }), { command })).toBe(false);
+  expect(hasCommitted(state({ log: logOf(1), commitIndex: 1 }), { command: { op: 'noop' } })).toBe(false);
 });
 
-test('a request is followed through its stations: log, disk, committed, applied', () => {
+test('reports which servers have appended, persisted, committed and applied a request', () => {
   const log = logOf(1, 1);
   const request = { command: (log[1] as LogEntry).command };
   const s1 = { id: 'S1', state: { ...leading(1), log, commitIndex: 2, lastApplied: 1 }, disk: state({ log }) };
@@ -38,7 +38,7 @@ test('a request is followed through its stations: log, disk, committed, applied'
   expect(raftView.whereIs({}, [s1])).toBeUndefined();
 });
 
-test('what a server lacks is told in one sentence', () => {
+test('explains why a server lags behind', () => {
   const leader = { ...leading(2), log: logOf(1, 1) };
   const explain = (s2: RaftState, s1: RaftState = leader): string =>
     raftView.explainLack(

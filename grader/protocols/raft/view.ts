@@ -2,13 +2,13 @@ import { frozenCopy, isEqual } from '../../harness/kernel/plain.ts';
 import type { KvOperation, KvOutcome } from '../../harness/node/kv.ts';
 import type { NodeId } from '../../harness/node/node.ts';
 import type { ClientCommand } from './messages.ts';
-import { entryOf, lastIndexOf, offsetOf, type RaftCopy, type RaftDisk } from './reading.ts';
+import { entryOf, lastIndexOf, offsetOf, type RaftCopy, type RaftDisk } from './accessors.ts';
 import type { Index, LogEntry } from './state.ts';
-import { stationsOf, type Standing } from '../../harness/cluster/stations.ts';
+import { describeStages, type ServerSnapshot } from '../../harness/cluster/stages.ts';
 
 type States = ReadonlyMap<NodeId, RaftCopy>;
 
-/** Of those who believe that they lead, the one of the highest term. */
+/** Returns the server in the leader role with the highest term. */
 export function leaderOf(states: States): NodeId | undefined {
   let leader: NodeId | undefined;
   let highest = -1;
@@ -20,8 +20,11 @@ export function leaderOf(states: States): NodeId | undefined {
   return leader;
 }
 
-/** True when the server knows this command to be committed; a log that was cut off may not show it. */
-export function holdsCommitted(state: RaftCopy, request: ClientCommand, appliedAt?: Index): boolean {
+/**
+ * Whether the server has committed the request. Pass its index as `appliedAt` if known, because compaction may have
+ * discarded the entry.
+ */
+export function hasCommitted(state: RaftCopy, request: ClientCommand, appliedAt?: Index): boolean {
   if (appliedAt !== undefined && state.commitIndex >= appliedAt) return true;
   for (let index = Math.min(state.commitIndex, lastIndexOf(state)); index > offsetOf(state); index--) {
     if (isEqual(entryOf(state, index)?.command, request.command)) return true;
@@ -29,53 +32,53 @@ export function holdsCommitted(state: RaftCopy, request: ClientCommand, appliedA
   return false;
 }
 
-function explainLack(node: NodeId, states: States): string {
+function explainLag(node: NodeId, states: States): string {
   const leader = leaderOf(states);
   if (leader === undefined) return 'no server leads';
   const state = states.get(node);
-  const led = states.get(leader);
-  if (!state || !led) return `${node} is down`;
-  if (lastIndexOf(state) !== lastIndexOf(led)) {
-    return `${node}'s log ends at ${lastIndexOf(state)}, the leader ${leader}'s at ${lastIndexOf(led)}`;
+  const leaderState = states.get(leader);
+  if (!state || !leaderState) return `${node} is down`;
+  if (lastIndexOf(state) !== lastIndexOf(leaderState)) {
+    return `${node}'s log ends at ${lastIndexOf(state)}, the leader ${leader}'s at ${lastIndexOf(leaderState)}`;
   }
   return `${node} has commitIndex ${state.commitIndex}, though its log ends at ${lastIndexOf(state)} like that of the leader ${leader}`;
 }
 
-function whereIs(
+function describeRequestProgress(
   { command }: Partial<ClientCommand>,
-  servers: readonly Standing<RaftCopy, RaftDisk>[],
+  servers: readonly ServerSnapshot<RaftCopy, RaftDisk>[],
 ): string | undefined {
   if (command === undefined) return undefined;
   const indexIn = (log: RaftDisk): Index =>
     offsetOf(log) + 1 + log.log.findLastIndex((entry) => isEqual(entry.command, command));
-  const holder = servers.find(({ state }) => indexIn(state) > offsetOf(state));
-  if (!holder) return 'no log has an entry of it';
-  const index = indexIn(holder.state);
-  const term = entryOf(holder.state, index)?.term;
-  const isIn = (log: RaftDisk): boolean => entryOf(log, index)?.term === term;
-  return stationsOf(`it is entry ${index} of term ${term ?? '?'}`, servers, {
-    'in the log of': ({ state }) => isIn(state),
-    'on the disk of': ({ disk }) => isIn(disk),
+  const serverWithEntry = servers.find(({ state }) => indexIn(state) > offsetOf(state));
+  if (!serverWithEntry) return 'no log has an entry of it';
+  const index = indexIn(serverWithEntry.state);
+  const term = entryOf(serverWithEntry.state, index)?.term;
+  const hasEntry = (log: RaftDisk): boolean => entryOf(log, index)?.term === term;
+  return describeStages(`it is entry ${index} of term ${term ?? '?'}`, servers, {
+    'in the log of': ({ state }) => hasEntry(state),
+    'on the disk of': ({ disk }) => hasEntry(disk),
     'committed for': ({ state }) => state.commitIndex >= index,
     'applied by': ({ state }) => state.lastApplied >= index,
   });
 }
 
-/** How simulations look at Raft. */
+/** Lets the simulator find the Raft leader, check progress and explain a stall. */
 export const raftView = {
   leader: leaderOf,
-  holds: holdsCommitted,
+  holds: hasCommitted,
   isOf: (entry: LogEntry, request: ClientCommand): boolean => isEqual(entry.command, request.command),
   lastRequest: { command: { op: 'put', key: 'last', value: 'done' } } satisfies ClientCommand,
-  // That there is no such key, or another value, are results too.
+  // A read of a missing key and a failed cas must complete too.
   lastOperations: frozenCopy([
     { type: 'read', key: 'nowhere' },
     { type: 'write', key: 'last', value: 'done' },
     { type: 'cas', key: 'last', from: 'nothing', to: 'wrong' },
   ] satisfies KvOperation[]),
   isSuccess: (answer: KvOutcome): boolean => answer.type === 'ok',
-  explainLack,
-  whereIs,
+  explainLack: explainLag,
+  whereIs: describeRequestProgress,
   liveness: {
     id: 'LIVE',
     name: 'Progress',

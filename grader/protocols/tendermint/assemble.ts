@@ -4,24 +4,35 @@ import type { Plain } from '../../harness/node/plain.ts';
 import type { Signed } from '../../harness/node/signing.ts';
 import { digest } from '../../harness/signing/digest.ts';
 import { simulatedSigner } from '../../harness/signing/simulated.ts';
-import { answerWant, askAround, gossipTimer, isAtEnd, isValidator, isWant, messagesIn, remember } from './gossip.ts';
+import {
+  answerWant,
+  requestMissedMessages,
+  gossipTimer,
+  isPastLastHeight,
+  isValidator,
+  isWant,
+  messagesIn,
+  storeIfNew,
+} from './gossip.ts';
 import { isTendermintMessage, type TendermintMessage } from './messages.ts';
 import type { TendermintContext, TendermintPart, TendermintParts } from './parts.ts';
-import { proposerOf, timeoutOf, timerOf } from './reading.ts';
+import { proposerOf, timeoutOf, timerOf } from './accessors.ts';
 import { freshValidator, tendermintDurableFields, type ValidatorState } from './state.ts';
 
-/** A validator from its part. Who is called when is written here and nowhere else. */
+/** Builds a validator's node program, dispatching events to the part's handlers. */
 export function assembleTendermint({ tendermint }: TendermintParts): NodeProgram<object> {
   return {
     fresh: (id, peers) => freshValidator(validatorsOf(id, peers)),
     durable: tendermintDurableFields,
-    step: (given, event, context) => {
-      const state = given as ValidatorState;
+    step: (nodeState, event, context) => {
+      const state = nodeState as ValidatorState;
       return step(state, event, tendermintContext(state, context), tendermint);
     },
-    afterStep: (given, _before, context) => {
-      const state = given as ValidatorState;
-      return state.later.length === 0 ? undefined : takeUp(state, tendermintContext(state, context), tendermint);
+    afterStep: (nodeState, _before, context) => {
+      const state = nodeState as ValidatorState;
+      return state.later.length === 0
+        ? undefined
+        : deliverBuffered(state, tendermintContext(state, context), tendermint);
     },
   };
 }
@@ -30,12 +41,12 @@ export function validatorsOf(id: NodeId, peers: readonly NodeId[]): readonly Nod
   return [id, ...peers].sort((a, b) => Number(a.slice(1)) - Number(b.slice(1)));
 }
 
-/** A value that no validator decides; only a faulty one proposes such. */
+/** The paper's `valid(v)` predicate. Only faulty validators propose invalid values. */
 export function isValidValue(value: Plain): boolean {
   return typeof value === 'string' && !value.startsWith('invalid');
 }
 
-/** A node's context as one for the part. */
+/** Extends `context` in place with signing and the Tendermint operations. */
 export function tendermintContext(state: ValidatorState, context: Context): TendermintContext {
   const { powers } = state.config;
   return Object.assign(context, simulatedSigner(context.id), {
@@ -49,7 +60,7 @@ export function tendermintContext(state: ValidatorState, context: Context): Tend
     totalPower: Object.values(powers).reduce((sum, power) => sum + power, 0),
     broadcast: (message: Signed<TendermintMessage>): void => {
       if (message.height > state.config.lastHeight) return;
-      remember(state, message);
+      storeIfNew(state, message);
       for (const peer of context.peers) context.send(peer, message);
     },
     schedule: (timeout: Parameters<TendermintContext['schedule']>[0], afterMs: number): void => {
@@ -65,53 +76,58 @@ export function tendermintContext(state: ValidatorState, context: Context): Tend
 function step(state: ValidatorState, event: NodeEvent, ctx: TendermintContext, part: TendermintPart): unknown {
   switch (event.kind) {
     case 'start':
-      askAround(state, ctx);
-      return isAtEnd(state) ? undefined : part.onStart(state, ctx);
+      requestMissedMessages(state, ctx);
+      return isPastLastHeight(state) ? undefined : part.onStart(state, ctx);
     case 'message':
       if (isWant(event.message)) return answerWant(state, event.message);
-      // Nothing is answered but by messages of its own.
+      // Discard the handler's result so that it isn't sent as an RPC reply.
       return isTendermintMessage(event.message)
-        ? andThen(take(state, event.message, ctx, part), () => undefined)
+        ? andThen(receive(state, event.message, ctx, part), () => undefined)
         : undefined;
     case 'reply':
-      return takeAll(state, messagesIn(event.reply), ctx, part);
+      return receiveAll(state, messagesIn(event.reply), ctx, part);
     case 'timer': {
-      if (event.name === gossipTimer) return askAround(state, ctx);
+      if (event.name === gossipTimer) return requestMissedMessages(state, ctx);
       const timeout = timeoutOf(event.name);
-      return timeout && !isAtEnd(state) ? part.onTimeout(state, timeout, ctx) : undefined;
+      return timeout && !isPastLastHeight(state) ? part.onTimeout(state, timeout, ctx) : undefined;
     }
     default:
       return undefined;
   }
 }
 
-function takeAll(
+function receiveAll(
   state: ValidatorState,
   [first, ...rest]: readonly Signed<TendermintMessage>[],
   ctx: TendermintContext,
   part: TendermintPart,
 ): unknown {
-  return first && andThen(take(state, first, ctx, part), () => takeAll(state, rest, ctx, part));
+  return first && andThen(receive(state, first, ctx, part), () => receiveAll(state, rest, ctx, part));
 }
 
-/** Hands a message over when its height has come. */
-function take(
+/** Verifies a message, then handles it if it is for the current height or buffers it if it is for a later one. */
+function receive(
   state: ValidatorState,
   message: Signed<TendermintMessage>,
   ctx: TendermintContext,
   part: TendermintPart,
 ): unknown {
-  if (!isValidator(state, message.signer) || !ctx.verify(message) || !remember(state, message) || isAtEnd(state))
+  if (
+    !isValidator(state, message.signer) ||
+    !ctx.verify(message) ||
+    !storeIfNew(state, message) ||
+    isPastLastHeight(state)
+  )
     return undefined;
   if (message.height > state.height) state.later.push(message);
   return message.height === state.height ? handle(state, message, ctx, part) : undefined;
 }
 
-/** What had come for a height that has begun by now. */
-function takeUp(state: ValidatorState, ctx: TendermintContext, part: TendermintPart): unknown {
+/** Handles the buffered messages for the current height. */
+function deliverBuffered(state: ValidatorState, ctx: TendermintContext, part: TendermintPart): unknown {
   const next = state.later.findIndex(({ height }) => height === state.height);
-  const [message] = next < 0 || isAtEnd(state) ? [] : state.later.splice(next, 1);
-  return message && andThen(handle(state, message, ctx, part), () => takeUp(state, ctx, part));
+  const [message] = next < 0 || isPastLastHeight(state) ? [] : state.later.splice(next, 1);
+  return message && andThen(handle(state, message, ctx, part), () => deliverBuffered(state, ctx, part));
 }
 
 function handle(

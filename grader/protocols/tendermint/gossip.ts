@@ -3,21 +3,24 @@ import type { Signed } from '../../harness/node/signing.ts';
 import { isTendermintMessage, type TendermintMessage, type Want, type WantReply } from './messages.ts';
 import type { ValidatorState } from './state.ts';
 
-/** How long a validator waits before it asks once more what it has missed. */
-const ASK_MS = 250;
+/** Interval between requests for missed messages. */
+const GOSSIP_INTERVAL_MS = 250;
 
 export const gossipTimer = 'gossip';
 
-/** Whatever a correct validator has heard, the others hear in the end. Buchman, Kwon & Milosevic 2018, §2.1 (gossip communication). */
-export function askAround(state: ValidatorState, ctx: Context): void {
+/**
+ * Asks all peers for missed messages and schedules the next request, so a message received by one correct validator
+ * eventually reaches all. Buchman, Kwon & Milosevic 2018, §2.1 (gossip communication).
+ */
+export function requestMissedMessages(state: ValidatorState, ctx: Context): void {
   if (!state.config.gossip) return;
   const { height } = state;
   const have = Object.entries(state.heard).flatMap(([signature, message]) =>
     message.height >= height ? [signature] : [],
   );
   const want: Want = { type: 'want', height, have: have.sort() };
-  if (!isAtEnd(state)) for (const peer of ctx.peers) ctx.send(peer, want);
-  ctx.setTimer(gossipTimer, ASK_MS);
+  if (!isPastLastHeight(state)) for (const peer of ctx.peers) ctx.send(peer, want);
+  ctx.setTimer(gossipTimer, GOSSIP_INTERVAL_MS);
 }
 
 export function isWant(message: unknown): message is Want {
@@ -33,21 +36,21 @@ export function answerWant(state: ValidatorState, { height, have }: Want): WantR
   return messages.length > 0 ? { messages } : undefined;
 }
 
-/** What a reply brings; a faulty validator may send anything. */
+/** Returns the well-formed messages in a gossip reply, which may come from a faulty validator. */
 export function messagesIn(reply: unknown): readonly Signed<TendermintMessage>[] {
   const { messages } = (reply ?? {}) as Partial<WantReply>;
   return Array.isArray(messages) ? (messages as readonly unknown[]).filter(isTendermintMessage) : [];
 }
 
-/** Whether it hasn't been heard before, where that is remembered. */
-export function remember(state: ValidatorState, message: Signed<TendermintMessage>): boolean {
+/** Stores a message for gossip and returns whether it is new. Always returns true if gossip is off. */
+export function storeIfNew(state: ValidatorState, message: Signed<TendermintMessage>): boolean {
   if (!state.config.gossip) return true;
   if (Object.hasOwn(state.heard, message.signature)) return false;
   state.heard[message.signature] = message;
   return true;
 }
 
-export function isAtEnd({ height, config }: ValidatorState): boolean {
+export function isPastLastHeight({ height, config }: ValidatorState): boolean {
   return height > config.lastHeight;
 }
 

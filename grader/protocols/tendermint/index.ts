@@ -1,19 +1,18 @@
 import type { Protocol } from '../../harness/protocol/protocol.ts';
 import { tendermintCheckers } from './checkers/index.ts';
-import { tendermintKit } from './kit.ts';
-import { tendermintLook } from './look.ts';
-import { isTendermintState, tendermintLore } from './lore.ts';
-import { readTendermint } from './readings.ts';
+import { tendermintFactory } from './factory.ts';
+import { tendermintDiagram } from './diagram.ts';
+import { isTendermintState, tendermintFormatter } from './formatter.ts';
+import { observeTendermint } from './observations.ts';
 
 export const tendermint = {
   name: 'Tendermint',
-  kits: [tendermintKit],
+  factories: [tendermintFactory],
   checkers: tendermintCheckers,
-  telling: {
-    knows: isTendermintState,
-    lore: tendermintLore,
-    look: tendermintLook,
-    /** What Tendermint's validators did. */
-    read: ({ traces }) => ({ tendermint: readTendermint(traces) }),
+  presentation: {
+    recognizes: isTendermintState,
+    formatter: tendermintFormatter,
+    diagram: tendermintDiagram,
+    observe: ({ traces }) => ({ tendermint: observeTendermint(traces) }),
   },
 } satisfies Protocol;

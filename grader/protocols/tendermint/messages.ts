@@ -8,7 +8,7 @@ export interface Proposal {
   readonly height: number;
   readonly round: number;
   readonly value: Plain;
-  /** The round in which it says that more than two thirds have prevoted this value; -1 for a new value. */
+  /** The round in which, according to the proposer, more than two thirds prevoted this value; -1 for a new value. */
   readonly validRound: number;
 }
 
@@ -32,7 +32,10 @@ export interface Precommit {
 export type TendermintMessage = Proposal | Prevote | Precommit;
 export type TendermintVote = Prevote | Precommit;
 
-/** Asks for messages from a height on, but for those that are known: by their signatures. Nothing of the paper's: it takes gossip for granted (§2.1). */
+/**
+ * Requests all messages from `height` on, except those whose signatures are in `have`. Implements the gossip layer that
+ * the paper assumes (§2.1).
+ */
 export interface Want {
   readonly type: 'want';
   readonly height: number;
@@ -43,32 +46,37 @@ export interface WantReply {
   readonly messages: readonly Signed<TendermintMessage>[];
 }
 
-/** What a timeout belongs to. Lines 57 to 67. */
+/** Identifies a timeout. Lines 57 to 67. */
 export interface Timeout {
   readonly step: Step;
   readonly height: number;
   readonly round: number;
 }
 
-/** Where in a round a validator is. Line 3. */
+/** A validator's step within a round. Line 3. */
 export type Step = 'propose' | 'prevote' | 'precommit';
 
-const isWhole = (value: unknown, least: number): boolean =>
-  typeof value === 'number' && Number.isSafeInteger(value) && value >= least;
+const isIntegerAtLeast = (value: unknown, min: number): boolean =>
+  typeof value === 'number' && Number.isSafeInteger(value) && value >= min;
 
-/** Whether a message has a shape that handlers can rely on. What it says, and whether its signature is right, this doesn't tell. */
+/** Whether a message is well formed. Doesn't check its contents or signature. */
 export function isTendermintMessage(message: unknown): message is Signed<TendermintMessage> {
   if (typeof message !== 'object' || message === null) return false;
   const { type, height, round, id, value, validRound, signer, signature } = message as Readonly<
     Record<string, unknown>
   >;
-  if (!isWhole(height, 1) || !isWhole(round, 0) || typeof signer !== 'string' || typeof signature !== 'string')
+  if (
+    !isIntegerAtLeast(height, 1) ||
+    !isIntegerAtLeast(round, 0) ||
+    typeof signer !== 'string' ||
+    typeof signature !== 'string'
+  )
     return false;
-  if (type === 'proposal') return value !== undefined && isWhole(validRound, -1);
+  if (type === 'proposal') return value !== undefined && isIntegerAtLeast(validRound, -1);
   return (type === 'prevote' || type === 'precommit') && (id === null || typeof id === 'string');
 }
 
-/** The same where it is this node's own word, and not another's that it passes on. */
+/** Returns the message if it is a Tendermint message signed by `node`, rather than a relayed one. */
 export function ownMessage(message: unknown, node: NodeId): Signed<TendermintMessage> | undefined {
   return isTendermintMessage(message) && message.signer === node ? message : undefined;
 }

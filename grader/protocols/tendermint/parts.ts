@@ -5,19 +5,19 @@ import type { Signed, SigningContext } from '../../harness/node/signing.ts';
 import type { Precommit, Prevote, Proposal, TendermintMessage, Timeout } from './messages.ts';
 import type { ValidatorState } from './state.ts';
 
-/** What the part may use. `peers` are the other validators. */
+/** The context passed to handlers. `peers` are the other validators. */
 export interface TendermintContext extends SigningContext {
   /** The proposer of a round: S1 in the first round of height 1, and then each validator in turn. Buchman, Kwon & Milosevic 2018, §3.1. */
   proposer(height: number, round: number): NodeId;
-  /** A new value for the height and round that the state is in. */
+  /** Returns a new value to propose in the current height and round. */
   getValue(): Plain;
-  /** Whether a value may be decided; the same everywhere and always. */
+  /** Whether a value may be decided. The result depends only on the value. */
   isValid(value: Plain): boolean;
   /** The id that votes use for a value. */
   idOf(value: Plain): string;
   /** Voting power of a validator; 0 for anybody else. */
   power(node: NodeId): number;
-  /** Of all validators together. */
+  /** Combined voting power of all validators. */
   readonly totalPower: number;
   /** Sends to all other validators. Your own messages count too, so store them yourself. */
   broadcast(message: Signed<TendermintMessage>): void;
@@ -28,8 +28,9 @@ export interface TendermintContext extends SigningContext {
 }
 
 /**
- * Task 20: a validator. Buchman, Kwon & Milosevic 2018, Algorithm 1. Messages are of the state's height, and signed by the validator
- * that is `signer`; those of later heights are kept until their time has come, those of earlier ones left out.
+ * Task 20: a validator. Buchman, Kwon & Milosevic 2018, Algorithm 1. Handlers receive only messages of the current
+ * height, with a verified signature from the validator `signer`. Messages of later heights are buffered and those of
+ * earlier heights are dropped.
  */
 export interface TendermintPart {
   /** The validator starts, or restarts with what is on disk. */

@@ -3,7 +3,7 @@ import type { Rule } from '../../harness/trace/checker.ts';
 
 const paper = 'Buchman, Kwon & Milosevic 2018';
 
-/** Rules of Tendermint that the suites of task 20 judge by. */
+/** The rules that task 20's failures cite. */
 export const tendermintRules = {
   proposing: {
     id: 'PROPOSING',

@@ -1,36 +1,39 @@
-import type { Lie } from '../../harness/explore/model.ts';
+import type { ForgedMessage } from '../../harness/explore/model.ts';
 import type { ScriptStep } from '../../harness/cluster/scenario.ts';
 import type { NodeId } from '../../harness/node/node.ts';
 import type { Precommit, Prevote, Proposal, Step, TendermintMessage } from './messages.ts';
-import { timerOf } from './reading.ts';
+import { timerOf } from './accessors.ts';
 import type { TendermintConfig } from './state.ts';
 import type { Plain } from '../../harness/node/plain.ts';
 import type { Signed } from '../../harness/node/signing.ts';
 import { digest } from '../../harness/signing/digest.ts';
 import { signedBy } from '../pbft/script.ts';
 
-/** The messages about one value, or nil, in one round. */
+/** Returns builders for the signed proposal, prevote and precommit of one value (null for nil) in one round. */
 export function votesOn(
   value: Plain,
   round: number,
   { height = 1, validRound = -1 }: { readonly height?: number; readonly validRound?: number } = {},
 ) {
-  const place = { height, round, id: value === null ? null : digest(value) };
+  const fields = { height, round, id: value === null ? null : digest(value) };
   return {
-    id: place.id,
+    id: fields.id,
     proposal: (proposer: NodeId): Signed<Proposal> =>
       signedBy(proposer, { type: 'proposal', height, round, value, validRound }),
-    prevote: (validator: NodeId): Signed<Prevote> => signedBy(validator, { type: 'prevote', ...place }),
-    precommit: (validator: NodeId): Signed<Precommit> => signedBy(validator, { type: 'precommit', ...place }),
+    prevote: (validator: NodeId): Signed<Prevote> => signedBy(validator, { type: 'prevote', ...fields }),
+    precommit: (validator: NodeId): Signed<Precommit> => signedBy(validator, { type: 'precommit', ...fields }),
   };
 }
 
 type Ballots = ReturnType<typeof votesOn>;
 
-/** All that a faulty validator can sign of these. `proposes` are those of whose rounds it is the proposer. */
+/**
+ * Returns the messages that the explorer may inject from a faulty validator: votes for `candidates`, and proposals for
+ * `proposes`, whose rounds it must be the proposer of.
+ */
 export function tendermintLies(
   from: NodeId,
-  about: readonly Ballots[],
+  candidates: readonly Ballots[],
   {
     to,
     proposes = [],
@@ -40,15 +43,15 @@ export function tendermintLies(
     readonly proposes?: readonly Ballots[];
     readonly kinds?: readonly ('prevote' | 'precommit')[];
   } = {},
-): readonly Lie[] {
+): readonly ForgedMessage[] {
   const messages: readonly Signed<TendermintMessage>[] = [
     ...proposes.map((one) => one.proposal(from)),
-    ...about.flatMap((one) => kinds.map((kind) => one[kind](from))),
+    ...candidates.flatMap((one) => kinds.map((kind) => one[kind](from))),
   ];
   return messages.map((message) => ({ from, ...(to && { to }), message }));
 }
 
-/** What the validators of a scenario start with, where they aren't four equal ones at their first height, who take what comes and ask for nothing. */
+/** Builds a scenario's `start`. Defaults to equal voting power, a single height and no gossip. */
 export function startWith(
   servers: number,
   {
@@ -66,14 +69,14 @@ export function startWith(
   return Object.fromEntries(ids.map((id) => [id, { config }]));
 }
 
-/** The names of all timers of so many rounds, for scripts that fire them by themselves. */
+/** Returns the timer names of the first `rounds` rounds, for scripts that fire timers manually. */
 export function timersOf(rounds: number, height = 1): readonly string[] {
   return Array.from({ length: rounds }, (_, round) =>
     (['propose', 'prevote', 'precommit'] as const).map((step) => timerOf({ step, height, round })),
   ).flat();
 }
 
-/** These validators' timers of a step fire. */
+/** Builds script steps that fire one timeout on each of `nodes`. */
 export function timeUp(nodes: readonly NodeId[], step: Step, round: number, height = 1): readonly ScriptStep[] {
   return nodes.map((node) => ({ do: 'timeout', node, timer: timerOf({ step, height, round }) }));
 }

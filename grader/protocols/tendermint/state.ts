@@ -3,15 +3,15 @@ import type { Plain } from '../../harness/node/plain.ts';
 import type { Signed } from '../../harness/node/signing.ts';
 import type { Step, TendermintMessage } from './messages.ts';
 
-/** What everybody knows. It is on disk with the rest, so that a scenario's `start` sets it. */
+/** Cluster parameters known to all validators. They are persistent so that a scenario's `start` can set them. */
 export interface TendermintConfig {
   /** Voting power of each validator. */
   readonly powers: Readonly<Record<NodeId, number>>;
-  /** The chain ends with this height: whoever has decided it rests. */
+  /** The final height. A validator stops voting once it has decided it. */
   readonly lastHeight: number;
   /**
-   * Whether validators ask each other for what they have missed. It makes up for lost messages, crashes and what a liar told one alone, so that
-   * progress may be asked for. Without it, what is lost is lost: so it is in scripts and models.
+   * Whether validators fetch missed messages from each other. Liveness tests need this to recover from message loss,
+   * crashes and selective sending by faulty validators. Scripts and models leave it off.
    */
   readonly gossip: boolean;
 }
@@ -21,20 +21,20 @@ export interface ValidatorState {
   // Persistent: on disk as of the last finished persist().
 
   config: TendermintConfig;
-  /** The height that is being decided; 1 at first. */
+  /** The height being decided, starting at 1. */
   height: number;
-  /** 0 at first. */
+  /** The current round, starting at 0. */
   round: number;
   step: Step;
-  /** The value that it has last precommitted at this height, and the round of that; null and -1 if there is none. */
+  /** The value last precommitted at this height, and its round; null and -1 if there is none. */
   lockedValue: Plain;
   lockedRound: number;
-  /** The last value for which it has seen prevotes of more than two thirds, and the round of these; null and -1 if there is none. */
+  /** The last value seen with prevotes of more than two thirds, and their round; null and -1 if there is none. */
   validValue: Plain;
   validRound: number;
-  /** What it has signed, in any plain shape that task 20 likes, and anything else that should survive a crash. */
+  /** The messages that this validator has signed, and any other plain data that must survive a crash. */
   signed: Record<string, unknown>;
-  /** By height, what was decided; `ctx.commit` writes it. */
+  /** Decided values by height. Written by `ctx.commit`. */
   decisions: Record<number, Plain>;
 
   // Volatile: lost in a crash.
@@ -43,13 +43,12 @@ export interface ValidatorState {
   log: Record<string, unknown>;
   /** Anything else, as plain data: no promises, no functions. */
   own: Record<string, unknown>;
-  /** Messages by their signatures, to give to others; kept where there is gossip. */
+  /** Messages to forward to peers, keyed by signature. Empty unless gossip is on. */
   heard: Record<string, Signed<TendermintMessage>>;
-  /** Messages of heights that are still to come. */
+  /** Buffered messages for later heights. */
   later: Signed<TendermintMessage>[];
 }
 
-/** What validators keep on disk. */
 export const tendermintDurableFields = [
   'config',
   'height',

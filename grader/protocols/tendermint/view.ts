@@ -1,6 +1,9 @@
 import type { ValidatorState } from './state.ts';
 
-/** How simulations look at Tendermint: each correct validator must have decided the last height in the end. Nobody asks for anything. */
+/**
+ * Defines liveness for Tendermint simulations: every correct validator must eventually decide the last height. There
+ * are no clients.
+ */
 export const tendermintView = {
   leader: (): undefined => undefined,
   holds: ({ decisions, config }: ValidatorState): boolean => Object.hasOwn(decisions, config.lastHeight),

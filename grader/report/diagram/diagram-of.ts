@@ -1,27 +1,27 @@
 import { decode, type Json } from '../../harness/kernel/codec.ts';
 import { frozenCopy } from '../../harness/kernel/plain.ts';
-import type { Failure, RunEnding, ToldRun } from '../../harness/suite/outcome.ts';
-import { storyOf } from '../../harness/telling/story.ts';
+import type { Failure, RunEnding, RunTranscript } from '../../harness/suite/outcome.ts';
+import { buildScenes } from '../../harness/transcript/scenes.ts';
 import type { TraceEvent } from '../../harness/trace/events.ts';
-import { sureCause } from '../../diagnosis/cause.ts';
+import { reliableCause } from '../../diagnosis/cause.ts';
 import type { Cause } from '../../results/model.ts';
 import { causeView } from '../views/cause-view.ts';
 import { escapeText } from '../../support/escape.ts';
-import { wrongScene } from '../views/wrong-scene.ts';
-import type { Diagram, Fault, Moment } from '../../results/diagram.ts';
+import { findFaultyEvent } from '../views/faulty-event.ts';
+import type { Diagram, FaultyCall, DiagramRow } from '../../results/diagram.ts';
 import { drawRun } from './draw-run.ts';
 
 /**
- * The picture of a failing run; null for a failure without one, such as a table's row, and of a long run its end. `known` is the cause that the
- * whole task's failures led to.
+ * Returns the diagram of a failing run (only its end, if it is long), or null if the failure has no trace, as for a
+ * table row. `taskCause` is the cause found for the task as a whole.
  */
-export function diagramOf(failure: Failure, known?: Cause): Diagram | null {
+export function diagramOf(failure: Failure, taskCause?: Cause): Diagram | null {
   const { trace, summary, rule, got, expected, nodes = [], step, history } = failure;
-  // Its number among the events is not that of the step in a picture.
+  // Drop the event number, because diagrams number their steps differently.
   const sentence = summary.replace(`Broken at event ${step}: `, '');
-  // What clients saw contradicts each other: all of these have a hand in it.
+  // A linearizability violation involves every client in the history shown.
   const involved = [...nodes, ...(history?.shown.map(({ client }) => client) ?? [])];
-  return drawnIfPossible(
+  return tryDraw(
     trace,
     {
       summary: sentence,
@@ -31,49 +31,59 @@ export function diagramOf(failure: Failure, known?: Cause): Diagram | null {
       nodes: involved,
       isEvent: step !== undefined,
     },
-    sureCause(failure, known),
+    reliableCause(failure, taskCause),
   );
 }
 
-/** The picture of a run that was told in full; `cause` is what went wrong in it. */
-export function diagramOfTold({ trace, ending }: Pick<ToldRun, 'trace' | 'ending'>, cause?: Cause): Diagram | null {
-  return drawnIfPossible(trace, ending, cause);
-}
-
-function drawnIfPossible(
-  trace: Json | undefined,
-  ending: RunEnding | undefined,
-  cause: Cause | undefined,
+/** Returns the diagram of a transcribed run, marking `cause` if given. */
+export function diagramOfTranscript(
+  { trace, ending }: Pick<RunTranscript, 'trace' | 'ending'>,
+  cause?: Cause,
 ): Diagram | null {
-  return trace === undefined ? null : diagramOfEvents(() => eventsIn(trace), ending, cause);
+  return tryDraw(trace, ending, cause);
 }
 
-/** Code under test may leave anything in its states and messages. Whatever can't be drawn costs the picture and no report. */
+function tryDraw(trace: Json | undefined, ending: RunEnding | undefined, cause: Cause | undefined): Diagram | null {
+  return trace === undefined ? null : diagramOfEvents(() => decodeEvents(trace), ending, cause);
+}
+
+/**
+ * Returns null if drawing fails. Submissions can put anything in states and messages, and that must not break the
+ * report.
+ */
 export function diagramOfEvents(read: () => readonly TraceEvent[], ending?: RunEnding, cause?: Cause): Diagram | null {
   try {
-    return drawn(read(), ending, cause);
+    return buildDiagram(read(), ending, cause);
   } catch {
     return null;
   }
 }
 
-function drawn(events: readonly TraceEvent[], ending: RunEnding | undefined, cause: Cause | undefined): Diagram | null {
+function buildDiagram(
+  events: readonly TraceEvent[],
+  ending: RunEnding | undefined,
+  cause: Cause | undefined,
+): Diagram | null {
   if (events[0]?.kind !== 'begin') return null;
   const { latest, ...run } = drawRun(events);
-  if (!ending) return escaped({ ...run, ending: null });
-  const { rule, nodes, ...what } = ending;
+  if (!ending) return escapeDeep({ ...run, ending: null });
+  const { rule, nodes, ...details } = ending;
   const causes = [...new Set([run.moments.length - 1, ...nodes.flatMap((node) => latest.get(node) ?? [])])];
-  const fault = cause && faultIn(events, run.moments, cause);
-  return escaped({
+  const fault = cause && locateFault(events, run.moments, cause);
+  return escapeDeep({
     ...run,
-    ending: { ...what, ...(rule && { rule: `${rule.name} (${rule.id}), ${rule.source}` }), causes },
+    ending: { ...details, ...(rule && { rule: `${rule.name} (${rule.id}), ${rule.source}` }), causes },
     ...(fault && { fault }),
   });
 }
 
-/** The moment that a replay in the terminal marks, too. */
-function faultIn(events: readonly TraceEvent[], moments: readonly Moment[], cause: Cause): Fault | undefined {
-  const scene = wrongScene(storyOf(events), cause);
+/** Finds the step at fault, the same one that the terminal replay marks. */
+function locateFault(
+  events: readonly TraceEvent[],
+  moments: readonly DiagramRow[],
+  cause: Cause,
+): FaultyCall | undefined {
+  const scene = findFaultyEvent(buildScenes(events), cause);
   const moment = moments.findIndex(({ number }) => number !== undefined && number === scene?.number);
   const { did, should } = cause;
   return moment < 0
@@ -86,19 +96,21 @@ function faultIn(events: readonly TraceEvent[], moments: readonly Moment[], caus
       };
 }
 
-/** On the way here, equal parts of two states have lost their identity, by which changes are told. */
-function eventsIn(trace: Json): readonly TraceEvent[] {
+/**
+ * Decodes a trace and restores structural sharing between each step's states, because changes are detected by identity.
+ */
+function decodeEvents(trace: Json): readonly TraceEvent[] {
   const events = decode(trace) as readonly TraceEvent[];
   return events.map((event) =>
     event.kind === 'step' ? { ...event, after: frozenCopy(event.after, event.before) } : event,
   );
 }
 
-function escaped<T>(value: T): T {
+function escapeDeep<T>(value: T): T {
   if (typeof value === 'string') return escapeText(value) as T;
-  if (Array.isArray(value)) return value.map(escaped) as T;
+  if (Array.isArray(value)) return value.map(escapeDeep) as T;
   if (typeof value !== 'object' || value === null) return value;
   return Object.fromEntries(
-    Object.entries(value).map(([key, item]) => [escapeText(key), escaped(item as unknown)]),
+    Object.entries(value).map(([key, item]) => [escapeText(key), escapeDeep(item as unknown)]),
   ) as T;
 }

@@ -7,8 +7,8 @@ import { drawRun } from './draw-run.ts';
 
 const run = exampleRun();
 const message = { type: 'ping' };
-const asked: TraceEvent = { kind: 'leave', at: 20, node: 'S1', departure: { kind: 'send', to: 'S2', message, id: 9 } };
-const heard = (at: number): TraceEvent => ({
+const sent: TraceEvent = { kind: 'leave', at: 20, node: 'S1', departure: { kind: 'send', to: 'S2', message, id: 9 } };
+const receivedAt = (at: number): TraceEvent => ({
   ...(run[5] as Extract<TraceEvent, { kind: 'step' }>),
   at,
   event: { kind: 'message', from: 'S1', message },
@@ -20,7 +20,7 @@ const arrowsIn = (
     .arrows.filter(({ label }) => label.startsWith('ping'))
     .map(({ from, to, fate }) => [from, to, fate]);
 
-test('what a node does at once is one moment; messages go from moment to moment, and lost ones nowhere', () => {
+test("groups a node's step into one moment and links moments with arrows, except for lost messages", () => {
   const { moments, arrows, nodes } = drawRun(run);
   expect(nodes.map(({ id }) => id)).toEqual(['S1', 'S2', 'S3']);
   expect(moments.map(({ at, node, label, effect }) => [at, node, label, effect])).toEqual([
@@ -37,7 +37,7 @@ test('what a node does at once is one moment; messages go from moment to moment,
   ]);
 });
 
-test('a moment says what is different at its node, and in which term that stands', () => {
+test("records each moment's state changes and the node's term", () => {
   const { moments, eras } = drawRun(run);
   expect(eras).toEqual(['term 0', 'term 1']);
   expect(moments[2]?.changes).toEqual([
@@ -47,28 +47,28 @@ test('a moment says what is different at its node, and in which term that stands
     state: { role: 'leader' },
     standing: { role: 'leads', text: 'leads term 1' },
   });
-  // What was in memory is gone.
+  // A crash clears the volatile state.
   expect(moments[3]?.changes?.[0]?.state).toMatchObject({ currentTerm: null, role: null });
 });
 
-test('of equal messages the latest is the one that arrives, and a second copy is drawn as well', () => {
-  const again = { ...asked, at: 30 };
-  expect(arrowsIn([...run, asked, heard(21), again, heard(31)])).toEqual([
+test('matches an arrival to the latest equal message and draws duplicates', () => {
+  const again = { ...sent, at: 30 };
+  expect(arrowsIn([...run, sent, receivedAt(21), again, receivedAt(31)])).toEqual([
     [4, 5, undefined],
     [6, 7, undefined],
   ]);
-  expect(arrowsIn([...run, asked, heard(21), heard(25)])).toEqual([
+  expect(arrowsIn([...run, sent, receivedAt(21), receivedAt(25)])).toEqual([
     [4, 5, undefined],
     [4, 6, undefined],
   ]);
-  // Nobody has sent it: a script speaks for S1.
-  expect(arrowsIn([...run, heard(21)])).toEqual([[5, 5, undefined]]);
+  // A script injected this message, so it has no send event.
+  expect(arrowsIn([...run, receivedAt(21)])).toEqual([[5, 5, undefined]]);
 });
 
-test('a partition lasts until links change, and says who hears whom where that is clear', () => {
+test('ends a partition when the links change and lists its groups if they are disjoint', () => {
   const cut = (...links: (readonly [string, string])[]): TraceEvent => ({ kind: 'links', at: 40, cut: links, up: [] });
   const clean = cut(['S1', 'S2'], ['S2', 'S1'], ['S1', 'S3'], ['S3', 'S1']);
-  const { moments, partitions } = drawRun([...run, clean, heard(41), cut(['S1', 'S2'])]);
+  const { moments, partitions } = drawRun([...run, clean, receivedAt(41), cut(['S1', 'S2'])]);
   expect(partitions).toEqual([
     { from: 5, to: 7, groups: [0, 1, 1] },
     { from: 7, to: 8, groups: null },
@@ -76,7 +76,7 @@ test('a partition lasts until links change, and says who hears whom where that i
   expect(moments[5]?.label).toBe('partition: S1 | S2 S3');
 });
 
-test('the end is explained by what led to each server that had a hand in it, and no text can act', () => {
+test("links the ending to each involved server's last moment and escapes control characters", () => {
   const rule = { id: 'LC', name: 'Leader Completeness', source: 'Raft §5.4' };
   const failure = {
     summary: 'Broken at event 4: S1 leads without entry 2.',
@@ -98,13 +98,13 @@ test('the end is explained by what led to each server that had a hand in it, and
   expect(diagramOf({ summary: 'A row was wrong.' })).toBeNull();
 });
 
-test("a state without the contract's shape is shown as it is", () => {
-  const bent = {
+test('shows a malformed state as raw data', () => {
+  const malformed = {
     ...(run[8] as Extract<TraceEvent, { kind: 'step' }>),
     after: { currentTerm: 'x', log: 7 },
     changed: ['currentTerm', 'log'],
   };
-  expect(drawRun([...run.slice(0, 8), bent]).moments.at(-1)?.changes?.[0]?.state).toMatchObject({
+  expect(drawRun([...run.slice(0, 8), malformed]).moments.at(-1)?.changes?.[0]?.state).toMatchObject({
     state: '{currentTerm:x,log:7}',
   });
 });

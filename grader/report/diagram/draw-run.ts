@@ -1,157 +1,161 @@
 import { isRecord } from '../../harness/kernel/plain.ts';
 import type { NodeEvent } from '../../harness/node/node.ts';
 import { isClient } from '../../harness/node/node.ts';
-import type { Departure, StateCopy, TraceEvent } from '../../harness/trace/events.ts';
+import type { EmittedEffect, StateCopy, TraceEvent } from '../../harness/trace/events.ts';
 import {
   describeAnswer,
   describeApplied,
   describeOutcome,
   describeRequest,
-  loreOf,
-} from '../../harness/telling/describe.ts';
-import { describeBehaviour } from '../../harness/telling/narrate-behaviour.ts';
-import { narrateChanges } from '../../harness/telling/narrate.ts';
+  formatterOf,
+} from '../../harness/transcript/describe.ts';
+import { describeBehaviour } from '../../harness/transcript/narrate-behaviour.ts';
+import { narrateChanges } from '../../harness/transcript/narrate.ts';
 import { short } from '../../harness/kernel/short.ts';
-import { isCounted, tellDeparture, tellEvent } from '../../harness/telling/transcript.ts';
-import type { HeardVote, NameOf, Value } from '../../harness/protocol/look.ts';
-import type { Arrow, Diagram, Fields, Mark, Moment, NodeChange, Partition } from '../../results/diagram.ts';
-import { acceptanceIn, labelOf, namesIn, replyLabelOf, timerLabelOf, voteIn } from './labels.ts';
-import { fieldsOf, standingOf } from './looks.ts';
+import { isCounted, formatEmittedEffect, formatTraceEvent } from '../../harness/transcript/transcript.ts';
+import type { ReceivedVote, DigestNamer, DiagramValue } from '../../harness/protocol/diagram-adapter.ts';
+import type { Arrow, Diagram, Fields, RowKind, DiagramRow, NodeChange, Partition } from '../../results/diagram.ts';
+import { acceptanceIn, labelOf, collectDigestNames, replyLabelOf, timerLabelOf, voteIn } from './labels.ts';
+import { fieldsOf, standingOf } from './node-state.ts';
 import { groupsOf } from './partition.ts';
-import { UnderWay } from './under-way.ts';
+import { MessageTracker } from './message-tracker.ts';
 import '../../protocols/index.ts';
 
-type Of<Kind extends TraceEvent['kind']> = Extract<TraceEvent, { kind: Kind }>;
-type Draft = { -readonly [Field in keyof Moment]: Moment[Field] } & { lines: string[] };
-type Drawn = Omit<Diagram, 'ending'> & { readonly latest: ReadonlyMap<string, number> };
+type EventOf<Kind extends TraceEvent['kind']> = Extract<TraceEvent, { kind: Kind }>;
+type MomentDraft = { -readonly [Field in keyof DiagramRow]: DiagramRow[Field] } & { lines: string[] };
+type DrawnRun = Omit<Diagram, 'ending'> & { readonly latest: ReadonlyMap<string, number> };
 
-/** Draws a trace. `latest` has each node's last moment. */
-export function drawRun(events: readonly TraceEvent[]): Drawn {
-  const drawing = new Drawing(namesIn(events), busyIn(events));
-  for (const event of events) drawing.add(event);
-  return drawing.finish();
+/**
+ * Converts a trace to a sequence diagram. Each row, called a moment, holds one event and its immediate effects.
+ * `latest` maps each node to the index of its last moment.
+ */
+export function drawRun(events: readonly TraceEvent[]): DrawnRun {
+  const builder = new DiagramBuilder(collectDigestNames(events), createNodeFilter(events));
+  for (const event of events) builder.add(event);
+  return builder.finish();
 }
 
-/** Servers, and the clients that do anything. */
-function busyIn(events: readonly TraceEvent[]): (node: string) => boolean {
+/** Returns a filter that accepts all servers and any client that isn't idle. */
+function createNodeFilter(events: readonly TraceEvent[]): (node: string) => boolean {
   const busy = new Set(
     events.flatMap((event) => (event.kind === 'step' && event.event.kind !== 'start' ? [event.node] : [])),
   );
   return (node) => !isClient(node) || busy.has(node);
 }
 
-class Drawing {
-  readonly #nameOf: NameOf;
+class DiagramBuilder {
+  readonly #nameOf: DigestNamer;
   readonly #isShown: (node: string) => boolean;
   readonly #nodes: { readonly id: string; readonly faulty?: string }[] = [];
-  readonly #moments: Draft[] = [];
+  readonly #moments: MomentDraft[] = [];
   readonly #latest = new Map<string, number>();
   readonly #eras: string[] = [];
-  readonly #underWay = new UnderWay();
-  readonly #unsent: Arrow[] = [];
+  readonly #messages = new MessageTracker();
+  readonly #injected: Arrow[] = [];
   readonly #partitions: Partition[] = [];
-  /** What is shown of each node, and of its disk. */
-  readonly #shown = new Map<string, Readonly<Record<string, Value>>>();
-  /** Who has voted for what, as each node has heard it. */
-  readonly #heard = new Map<string, Map<string, Map<string, string[]>>>();
-  /** Of the events that reports count. */
-  #number = 0;
+  /** The fields last displayed, keyed by `state <node>` or `disk <node>`. */
+  readonly #shown = new Map<string, Readonly<Record<string, DiagramValue>>>();
+  /** Vote tallies: observing node → slot → value → voters. */
+  readonly #tallies = new Map<string, Map<string, Map<string, string[]>>>();
+  /** The current event number, as reports count events. */
+  #eventNumber = 0;
 
-  /** What the last event sent: where a run ends with that, it is what matters. */
+  /** The label of the message sent by the last event. Shown if the run ends with that event. */
   #sending: string | undefined;
   /** The event that wrote the last line of the last moment. */
   #lastDescribed: TraceEvent | undefined;
 
-  constructor(nameOf: NameOf, isShown: (node: string) => boolean) {
+  constructor(nameOf: DigestNamer, isShown: (node: string) => boolean) {
     this.#nameOf = nameOf;
     this.#isShown = isShown;
   }
 
   add(event: TraceEvent): void {
-    if (isCounted(event)) this.#number += 1;
+    if (isCounted(event)) this.#eventNumber += 1;
     if ('node' in event && !this.#isShown(event.node)) return;
     this.#sending = undefined;
     switch (event.kind) {
       case 'begin':
-        return this.#begin(event);
+        return this.#onBegin(event);
       case 'step':
-        return this.#step(event);
+        return this.#onStep(event);
       case 'leave':
-        return this.#leave(event);
+        return this.#onEffect(event);
       case 'written':
-        this.#goOn(event, 'write', 'written').writes = true;
+        this.#continueMoment(event, 'write', 'written').writes = true;
         return this.#show(event.node, 'disk', event.disk);
       case 'network':
-        this.#underWay.tell(event);
+        this.#messages.recordFate(event);
         this.#describe(event);
         return;
       case 'links':
-        return this.#links(event);
+        return this.#onLinks(event);
       case 'note':
-        this.#open(event, 'note', event.text);
+        this.#startMoment(event, 'note', event.text);
         return;
       case 'crash':
-        this.#open(event, 'crash', 'crashes');
-        this.#heard.delete(event.node);
+        this.#startMoment(event, 'crash', 'crashes');
+        this.#tallies.delete(event.node);
         this.#show(event.node, 'state', {});
         return this.#show(event.node, 'disk', event.disk);
       case 'restart':
-        this.#open(event, 'restart', 'restarts from its disk');
+        this.#startMoment(event, 'restart', 'restarts from its disk');
         return this.#show(event.node, 'state', event.state);
       default:
-        this.#open(event, event.kind, event.kind === 'pause' ? 'pauses' : 'goes on');
+        this.#startMoment(event, event.kind, event.kind === 'pause' ? 'pauses' : 'goes on');
     }
   }
 
-  finish(): Drawn {
+  finish(): DrawnRun {
     if (this.#sending !== undefined) this.#last.effect = `sends ${this.#sending}`;
     this.#endPartition();
     return {
       nodes: this.#nodes,
       eras: this.#eras,
       moments: this.#moments,
-      arrows: [...this.#underWay.arrows(), ...this.#unsent],
+      arrows: [...this.#messages.arrows(), ...this.#injected],
       partitions: this.#partitions,
       latest: this.#latest,
     };
   }
 
-  #begin(event: Of<'begin'>): void {
+  #onBegin(event: EventOf<'begin'>): void {
     const { states, disks, adversaries = {}, after } = event;
     for (const id of Object.keys(states).filter(this.#isShown))
       this.#nodes.push({ id, ...(adversaries[id] && { faulty: describeBehaviour(adversaries[id]) }) });
-    this.#open(event, 'begin', after ? `after ${after.events} events` : 'the run begins');
+    this.#startMoment(event, 'begin', after ? `after ${after.events} events` : 'the run begins');
     for (const [node, state] of Object.entries(states).filter(([id]) => this.#isShown(id))) {
       this.#latest.set(node, 0);
       this.#show(node, 'state', state);
       this.#show(node, 'disk', disks[node] ?? {});
     }
     for (const [node, mark] of Object.entries(after?.stopped ?? {})) {
-      const is = mark === 'crash' ? 'is down' : 'is paused';
-      this.#open({ kind: 'note', at: event.at, text: `${node} ${is}` }, mark, is).node = this.#column(node);
+      const status = mark === 'crash' ? 'is down' : 'is paused';
+      this.#startMoment({ kind: 'note', at: event.at, text: `${node} ${status}` }, mark, status).node =
+        this.#column(node);
     }
-    this.#number = after?.events ?? 0;
+    this.#eventNumber = after?.events ?? 0;
   }
 
-  #step(event: Of<'step'>): void {
+  #onStep(event: EventOf<'step'>): void {
     const { node, event: cause, after, changed } = event;
     const isQuiet =
       (cause.kind === 'start' && (this.#moments.length === 1 || this.#last.mark === 'restart')) ||
       (cause.kind === 'durable' && changed.length === 0);
-    const moment = isQuiet ? this.#last : this.#open(event, markOf(cause), this.#labelOf(node, cause));
+    const moment = isQuiet ? this.#last : this.#startMoment(event, markOf(cause), this.#labelOf(node, cause));
     const index = this.#moments.length - 1;
     if (cause.kind === 'message' || cause.kind === 'reply') {
-      const from = this.#underWay.arrive(cause, node, index);
-      // A script may speak for a node: then nothing has left it.
+      const from = this.#messages.recordArrival(cause, node, index);
+      // A message injected by a script has no send event.
       if (from === undefined)
-        this.#unsent.push({
+        this.#injected.push({
           from: index,
           to: index,
           sender: this.#column(cause.from),
           receiver: this.#column(node),
           label: moment.label,
         });
-      this.#hear(
+      this.#recordVote(
         node,
         cause.kind === 'message' ? voteIn(cause.message, this.#nameOf) : acceptanceIn(cause.reply, cause.from),
       );
@@ -179,12 +183,12 @@ class Drawing {
     }
   }
 
-  #leave(event: Of<'leave'>): void {
+  #onEffect(event: EventOf<'leave'>): void {
     const { node, departure } = event;
-    const moment = this.#goOn(event, 'other', departureLabel(departure));
+    const moment = this.#continueMoment(event, 'other', effectLabel(departure));
     if (departure.kind === 'answer' || departure.kind === 'apply' || departure.kind === 'decide') {
-      const isMost = departure.kind === 'decide' || moment.effect === undefined;
-      if (isMost && moment.label !== departureLabel(departure)) moment.effect = departureLabel(departure);
+      const takesPriority = departure.kind === 'decide' || moment.effect === undefined;
+      if (takesPriority && moment.label !== effectLabel(departure)) moment.effect = effectLabel(departure);
       return;
     }
     if (departure.kind === 'persist') return;
@@ -193,7 +197,7 @@ class Drawing {
         ? labelOf(departure.message, this.#nameOf)
         : replyLabelOf(departure.request, departure.reply);
     this.#sending = label;
-    this.#underWay.leave(departure, node, {
+    this.#messages.recordSend(departure, node, {
       from: this.#moments.length - 1,
       sender: this.#column(node),
       receiver: this.#column(departure.to),
@@ -201,16 +205,16 @@ class Drawing {
     });
     if (departure.kind !== 'send') return;
     const vote = voteIn(departure.message, this.#nameOf);
-    if (vote?.voter === node) this.#hear(node, vote);
+    if (vote?.voter === node) this.#recordVote(node, vote);
   }
 
-  #links(event: Of<'links'>): void {
+  #onLinks(event: EventOf<'links'>): void {
     this.#endPartition();
-    const [text = ''] = tellEvent(event);
+    const [text = ''] = formatTraceEvent(event);
     const servers = this.#nodes.map(({ id }) => id).filter((id) => !isClient(id));
     const groups = event.cut.length === 0 ? null : groupsOf(servers, event.cut);
     const sides = [...new Set(groups)].map((group) => servers.filter((_, i) => groups?.[i] === group).join(' '));
-    this.#open(event, 'links', groups ? `partition: ${sides.join(' | ')}` : text);
+    this.#startMoment(event, 'links', groups ? `partition: ${sides.join(' | ')}` : text);
     const from = this.#moments.length - 1;
     if (event.cut.length > 0) this.#partitions.push({ from, to: from, groups });
   }
@@ -220,24 +224,24 @@ class Drawing {
     if (last && last.from === last.to) this.#partitions.splice(-1, 1, { ...last, to: this.#moments.length });
   }
 
-  get #last(): Draft {
-    return this.#moments.at(-1) as Draft;
+  get #last(): MomentDraft {
+    return this.#moments.at(-1) as MomentDraft;
   }
 
-  /** What a node does goes into its moment, unless something else has happened meanwhile. */
-  #goOn(event: Of<'leave' | 'written'>, mark: Mark, label: string): Draft {
-    if (this.#latest.get(event.node) !== this.#moments.length - 1) return this.#open(event, mark, label);
+  /** Adds the event to the last moment if that belongs to the same node; otherwise starts a new moment. */
+  #continueMoment(event: EventOf<'leave' | 'written'>, mark: RowKind, label: string): MomentDraft {
+    if (this.#latest.get(event.node) !== this.#moments.length - 1) return this.#startMoment(event, mark, label);
     this.#describe(event);
     return this.#last;
   }
 
-  #open(event: TraceEvent, mark: Mark, label: string): Draft {
-    const moment: Draft = {
+  #startMoment(event: TraceEvent, mark: RowKind, label: string): MomentDraft {
+    const moment: MomentDraft = {
       at: event.at,
-      ...(isCounted(event) && { number: this.#number }),
+      ...(isCounted(event) && { number: this.#eventNumber }),
       mark,
       label,
-      lines: [...tellEvent(event)],
+      lines: [...formatTraceEvent(event)],
     };
     if ('node' in event) {
       moment.node = this.#column(event.node);
@@ -251,7 +255,7 @@ class Drawing {
   #describe(event: TraceEvent): void {
     const { lines } = this.#last;
     const receiver = additionalReceiver(this.#lastDescribed, event);
-    if (receiver === undefined) lines.push(...tellEvent(event));
+    if (receiver === undefined) lines.push(...formatTraceEvent(event));
     else lines.push(`${lines.pop() ?? ''}, ${receiver}`);
     this.#lastDescribed = event;
   }
@@ -266,16 +270,16 @@ class Drawing {
   };
 
   #show(node: string, what: 'state' | 'disk', state: StateCopy): void {
-    const fields = { ...fieldsOf(state, this.#eraOf), ...(what === 'state' && this.#certificates(node)) };
+    const fields = { ...fieldsOf(state, this.#eraOf), ...(what === 'state' && this.#tallyFields(node)) };
     const standing = what === 'state' ? standingOf(state, this.#eraOf, node) : undefined;
-    this.#change(node, what, fields, standing);
+    this.#recordChanges(node, what, fields, standing);
   }
 
-  /** Notes what is different from what was shown. */
-  #change(
+  /** Records in the last moment the fields that differ from those displayed before. */
+  #recordChanges(
     node: string,
     what: 'state' | 'disk',
-    fields: Readonly<Record<string, Value>>,
+    fields: Readonly<Record<string, DiagramValue>>,
     standing?: NodeChange['standing'],
   ): void {
     const key = `${what} ${node}`;
@@ -286,7 +290,7 @@ class Drawing {
     );
     const gone = Object.keys(before).filter((name) => !(name in fields));
     if (changed.length + gone.length === 0) return;
-    const different: Fields = Object.fromEntries<Value | null>([
+    const different: Fields = Object.fromEntries<DiagramValue | null>([
       ...changed,
       ...gone.map((name) => [name, null] as const),
     ]);
@@ -302,20 +306,20 @@ class Drawing {
     this.#last.changes = changes;
   }
 
-  #hear(node: string, vote: HeardVote | undefined): void {
+  #recordVote(node: string, vote: ReceivedVote | undefined): void {
     if (!vote) return;
-    const places = this.#heard.get(node) ?? new Map<string, Map<string, string[]>>();
-    const values = places.get(vote.place) ?? new Map<string, string[]>();
+    const slots = this.#tallies.get(node) ?? new Map<string, Map<string, string[]>>();
+    const values = slots.get(vote.place) ?? new Map<string, string[]>();
     const voters = values.get(vote.value) ?? [];
     if (!voters.includes(vote.voter)) voters.push(vote.voter);
-    this.#heard.set(node, places.set(vote.place, values.set(vote.value, voters)));
-    this.#change(node, 'state', { ...this.#shown.get(`state ${node}`), ...this.#certificates(node) });
+    this.#tallies.set(node, slots.set(vote.place, values.set(vote.value, voters)));
+    this.#recordChanges(node, 'state', { ...this.#shown.get(`state ${node}`), ...this.#tallyFields(node) });
   }
 
-  #certificates(node: string): Readonly<Record<string, Value>> {
-    const places = [...(this.#heard.get(node) ?? [])];
+  #tallyFields(node: string): Readonly<Record<string, DiagramValue>> {
+    const slots = [...(this.#tallies.get(node) ?? [])];
     return Object.fromEntries(
-      places.map(([place, values]) => [
+      slots.map(([place, values]) => [
         place,
         [...values].map(([value, voters]) => `${value}: ${[...voters].sort().join(' ')}`).join(', '),
       ]),
@@ -323,13 +327,13 @@ class Drawing {
   }
 }
 
-function markOf(cause: NodeEvent): Mark {
+function markOf(cause: NodeEvent): RowKind {
   if (cause.kind === 'timer' || cause.kind === 'client') return cause.kind;
   if (cause.kind === 'durable') return 'write';
   return cause.kind === 'start' ? 'other' : 'message';
 }
 
-function departureLabel(departure: Departure): string {
+function effectLabel(departure: EmittedEffect): string {
   switch (departure.kind) {
     case 'answer':
       return `answers ${describeOutcome(departure.reply) ?? describeAnswer(departure.reply)}`;
@@ -345,8 +349,8 @@ function departureLabel(departure: Departure): string {
 }
 
 /** Describes the most important change of a step. The node's name is omitted, because its column shows it. */
-function headlineOf(event: Of<'step'>): string | undefined {
-  const field = loreOf(event.before).headlineField?.(event);
+function headlineOf(event: EventOf<'step'>): string | undefined {
+  const field = formatterOf(event.before).headlineField?.(event);
   const line = narrateChanges(field === undefined ? event : { ...event, changed: [field] }).at(-1);
   return line?.trim().replace(`${event.node} `, '');
 }
@@ -356,6 +360,7 @@ function additionalReceiver(previous: TraceEvent | undefined, event: TraceEvent)
   if (previous?.kind !== 'leave' || event.kind !== 'leave') return undefined;
   const [first, second] = [previous.departure, event.departure];
   if (!('to' in first) || !('to' in second)) return undefined;
-  const isSame = tellDeparture(previous.node, first) === tellDeparture(event.node, { ...second, to: first.to });
+  const isSame =
+    formatEmittedEffect(previous.node, first) === formatEmittedEffect(event.node, { ...second, to: first.to });
   return isSame ? second.to : undefined;
 }

@@ -1,12 +1,15 @@
 import type { Message } from '../../harness/node/node.ts';
-import { told } from '../../harness/protocol/known.ts';
-import type { HeardVote, NameOf } from '../../harness/protocol/look.ts';
-import { describeMessage, describeReply } from '../../harness/telling/describe.ts';
-import { describeTimer } from '../../harness/telling/narrate.ts';
+import { findInPresentations } from '../../harness/protocol/registry.ts';
+import type { ReceivedVote, DigestNamer } from '../../harness/protocol/diagram-adapter.ts';
+import { describeMessage, describeReply } from '../../harness/transcript/describe.ts';
+import { describeTimer } from '../../harness/transcript/narrate.ts';
 import type { TraceEvent } from '../../harness/trace/events.ts';
 
-/** Names for what messages tell by digest only, as far as the run has shown what is behind it. */
-export function namesIn(events: readonly TraceEvent[]): NameOf {
+/**
+ * Returns a function that maps a digest to a readable name if the trace reveals its value, and abbreviates it
+ * otherwise.
+ */
+export function collectDigestNames(events: readonly TraceEvent[]): DigestNamer {
   const names = new Map<string, string>();
   for (const event of events) {
     const message =
@@ -15,22 +18,23 @@ export function namesIn(events: readonly TraceEvent[]): NameOf {
         : event.kind === 'step' && event.event.kind === 'message'
           ? event.event.message
           : undefined;
-    const explained = message && told(({ look }) => look.explains?.(message));
+    const explained = message && findInPresentations(({ diagram }) => diagram.explains?.(message));
     if (explained) names.set(...explained);
   }
   return (digest) => (digest === null ? 'nil' : (names.get(digest) ?? digest.slice(0, 6)));
 }
 
-/** A message in a few words, to stand beside its arrow; the transcript has it in full. */
-export function labelOf(message: Message, nameOf: NameOf): string {
-  // Whose request it is, its arrow says.
+/** Returns a short label for a message's arrow. */
+export function labelOf(message: Message, nameOf: DigestNamer): string {
+  // Drop the client suffix, because the arrow already shows the sender.
   return (
-    told(({ look }) => look.label?.(message, nameOf)) ?? describeMessage(message).replace(/ \(C\d+, request \d+\)$/, '')
+    findInPresentations(({ diagram }) => diagram.label?.(message, nameOf)) ??
+    describeMessage(message).replace(/ \(C\d+, request \d+\)$/, '')
   );
 }
 
 export function replyLabelOf(request: Message, reply: unknown): string {
-  return told(({ look }) => look.replyLabel?.(request, reply)) ?? describeReply(request, reply);
+  return findInPresentations(({ diagram }) => diagram.replyLabel?.(request, reply)) ?? describeReply(request, reply);
 }
 
 export function timerLabelOf(node: string, timer: string): string {
@@ -41,10 +45,10 @@ export function timerLabelOf(node: string, timer: string): string {
     .trim();
 }
 
-export function voteIn(message: Message, nameOf: NameOf): HeardVote | undefined {
-  return told(({ look }) => look.vote?.(message, nameOf));
+export function voteIn(message: Message, nameOf: DigestNamer): ReceivedVote | undefined {
+  return findInPresentations(({ diagram }) => diagram.vote?.(message, nameOf));
 }
 
-export function acceptanceIn(reply: unknown, from: string): HeardVote | undefined {
-  return told(({ look }) => look.acceptance?.(reply, from));
+export function acceptanceIn(reply: unknown, from: string): ReceivedVote | undefined {
+  return findInPresentations(({ diagram }) => diagram.acceptance?.(reply, from));
 }

@@ -1,8 +1,8 @@
 import type { Link } from '../../harness/trace/events.ts';
 
 /**
- * A number a node, the same for those that hear each other. Null where links are not cut cleanly between groups: one way only, or
- * where somebody still hears both sides.
+ * Returns each node's partition group number, or null if the cut links don't form disjoint groups (a one-way cut, or a
+ * node connected to both sides).
  */
 export function groupsOf(nodes: readonly string[], cut: readonly Link[]): readonly number[] | null {
   const isCut = (from: string, to: string): boolean => cut.some(([a, b]) => a === from && b === to);

@@ -1,22 +1,21 @@
 import type { ReportCard } from './report-card.ts';
 
-/** What Classroom 50 knows about the submission that is graded; the URLs lead to GitHub. */
+/** Submission metadata from Classroom 50. The URLs point to GitHub. */
 export interface ClassroomSubmission {
   readonly classroom: string;
   readonly assignment: string;
   readonly assignmentType: string;
   readonly owner: string;
-  /** The tag that was handed in, which begins with `submit/`. */
+  /** The submitted tag, which begins with `submit/`. */
   readonly submission: string;
   readonly commit: string;
   readonly release: string;
   readonly review: string;
-  /** When it was handed in, and when it was graded. */
-  readonly handedInAt: Date;
+  readonly submittedAt: Date;
   readonly gradedAt: Date;
 }
 
-/** `result.json` of an autograder. It has no word for a grading that failed but a grade of nothing out of nothing. */
+/** Builds Classroom 50's `result.json`. The format has no error state, so a failed grading scores 0 out of 0. */
 export function classroom50({ withheld, tests, points, maxPoints }: ReportCard, submission: ClassroomSubmission) {
   const {
     classroom,
@@ -27,7 +26,7 @@ export function classroom50({ withheld, tests, points, maxPoints }: ReportCard, 
     commit,
     release,
     review,
-    handedInAt,
+    submittedAt,
     gradedAt,
   } = submission;
   const hasGrade = withheld === null;
@@ -41,8 +40,8 @@ export function classroom50({ withheld, tests, points, maxPoints }: ReportCard, 
     commit,
     release,
     review,
-    datetime: instant(handedInAt),
-    graded_at: instant(gradedAt),
+    datetime: formatTimestamp(submittedAt),
+    graded_at: formatTimestamp(gradedAt),
     score: hasGrade ? points : 0,
     'max-score': hasGrade ? maxPoints : 0,
     tests: (hasGrade ? tests : []).map((test) => ({
@@ -54,7 +53,7 @@ export function classroom50({ withheld, tests, points, maxPoints }: ReportCard, 
   };
 }
 
-/** To the second, as it asks for. */
-function instant(time: Date): string {
+/** The schema doesn't allow fractional seconds. */
+function formatTimestamp(time: Date): string {
   return time.toISOString().replace(/\.\d+Z$/, 'Z');
 }

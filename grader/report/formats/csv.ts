@@ -2,7 +2,7 @@ import type { ReportCard } from './report-card.ts';
 
 const columns = ['task', 'title', 'test', 'source', 'points', 'max points', 'outcome', 'what went wrong'];
 
-/** A row for each test. */
+/** Formats the results as CSV with one row per test. */
 export function csv({ tests, tasks }: ReportCard): string {
   const titles = new Map(tasks.map(({ id, title }) => [id, title]));
   return csvTable([
@@ -20,18 +20,21 @@ export function csv({ tests, tasks }: ReportCard): string {
   ]);
 }
 
-/** Without it, Excel takes a file for the system's own code page. */
+/** Without this mark, Excel reads the file in the system code page instead of UTF-8. */
 export const BYTE_ORDER_MARK = '\uFEFF';
 
-/** Rows as a spreadsheet reads them (RFC 4180). Text is quoted, and none of it is run as a formula. */
+/** Formats rows as RFC 4180 CSV. Text is quoted and protected against formula injection. */
 export function csvTable(rows: readonly (readonly (string | number)[])[]): string {
-  return rows.map((row) => `${row.map(cell).join(',')}\r\n`).join('');
+  return rows.map((row) => `${row.map(formatCell).join(',')}\r\n`).join('');
 }
 
-/** Begins a formula in some spreadsheet, in its full-width form too; an apostrophe before it says that it is text. */
+/**
+ * Matches text that a spreadsheet could treat as a formula, including full-width forms. A leading apostrophe prevents
+ * that.
+ */
 const FORMULA = /^[\s\p{Cc}]*[=+\-@＝＋－＠]|^[\t\r\n]/u;
 
-function cell(value: string | number): string {
+function formatCell(value: string | number): string {
   if (typeof value === 'number') return String(value);
   return `"${(FORMULA.test(value) ? `'${value}` : value).replaceAll('"', '""')}"`;
 }

@@ -8,9 +8,9 @@ import { everyOutcome } from '../../testing/every-outcome.ts';
 import { scratchFolder } from '../../testing/scratch.ts';
 import type { ClassroomSubmission } from './classroom50.ts';
 import { csvTable } from './csv.ts';
-import { cut } from './cut.ts';
+import { truncateText } from './truncate.ts';
 import { formatNamed, formats } from './formats.ts';
-import { withoutCommands } from './github.ts';
+import { escapeWorkflowCommands } from './github.ts';
 import { readXml, type XmlElement } from './testing/read-xml.ts';
 import { junitRules, schemas } from './testing/schemas.ts';
 
@@ -24,7 +24,7 @@ const submission: ClassroomSubmission = {
   commit: 'https://example.org/commit',
   release: 'https://example.org/release',
   review: 'https://example.org/review',
-  handedInAt: at,
+  submittedAt: at,
   gradedAt: at,
 };
 
@@ -43,7 +43,7 @@ async function textOf(name: string, result: Results, file?: string): Promise<str
   );
 }
 
-/** The document of a course's system, once it has been found to be one. */
+/** Renders a grading platform's document, validates it against its schema, and returns it parsed. */
 async function gradeOf(name: string, result: Results): Promise<Record<string, unknown>> {
   const text = await textOf(name, result);
   const document = JSON.parse(name === 'github-classroom' ? Buffer.from(text, 'base64').toString() : text) as Record<
@@ -65,21 +65,21 @@ async function junitOf(result: Results): Promise<XmlElement> {
 function checkElement({ name, attributes, children, text }: XmlElement): void {
   const rule = junitRules[name];
   if (!rule) throw new Error(`JUnit has no <${name}>.`);
-  const given = Object.keys(attributes);
-  expect([...rule.required, ...rule.optional]).toEqual(expect.arrayContaining(given));
-  expect(given).toEqual(expect.arrayContaining([...rule.required]));
+  const attributeNames = Object.keys(attributes);
+  expect([...rule.required, ...rule.optional]).toEqual(expect.arrayContaining(attributeNames));
+  expect(attributeNames).toEqual(expect.arrayContaining([...rule.required]));
   const order = children.map((child) => rule.children.indexOf(child.name));
-  expect(order).toEqual(order.filter((place) => place >= 0).sort((a, b) => a - b));
+  expect(order).toEqual(order.filter((index) => index >= 0).sort((a, b) => a - b));
   if (!rule.hasText) expect(text.trim()).toBe('');
   children.forEach(checkElement);
 }
 
-function one(name: string, verdict: Verdict, points = 2, summary = 'It broke.'): TestResult {
+function testResult(name: string, verdict: Verdict, points = 2, summary = 'It broke.'): TestResult {
   const failure = verdict === 'pass' || verdict === 'not-run' ? {} : { failure: { summary } };
   return { name, suite: 'unit', source: 'Raft §5', points, verdict, ...failure, runs: 1, events: 1 };
 }
 
-function taskOf(task: string, tests: readonly TestResult[], more: Partial<TaskResult> = {}): TaskResult {
+function taskOf(task: string, tests: readonly TestResult[], overrides: Partial<TaskResult> = {}): TaskResult {
   const sum = (list: readonly TestResult[]): number => list.reduce((total, { points }) => total + points, 0);
   return {
     task,
@@ -88,14 +88,18 @@ function taskOf(task: string, tests: readonly TestResult[], more: Partial<TaskRe
     tests,
     points: sum(tests.filter(({ verdict }) => verdict === 'pass')),
     maxPoints: sum(tests),
-    ...more,
+    ...overrides,
   };
 }
 
 const graded: Results = {
-  tasks: [taskOf('task-03-commitment', [one('a', 'pass', 3), one('b', 'fail'), one('c', 'timeout')])],
+  tasks: [
+    taskOf('task-03-commitment', [testResult('a', 'pass', 3), testResult('b', 'fail'), testResult('c', 'timeout')]),
+  ],
 };
-const perfect: Results = { tasks: [taskOf('task-03-commitment', [one('a', 'pass', 3), one('b', 'pass')])] };
+const perfect: Results = {
+  tasks: [taskOf('task-03-commitment', [testResult('a', 'pass', 3), testResult('b', 'pass')])],
+};
 const problem = {
   kind: 'syntax',
   message: 'tasks/task-03-commitment/part.ts:3:9 does not compile: Unexpected "}".',
@@ -103,26 +107,28 @@ const problem = {
   line: 3,
 } as const;
 const unloadable: Results = {
-  tasks: [taskOf('task-03-commitment', [one('a', 'not-run', 3), one('b', 'not-run')], { problem })],
+  tasks: [taskOf('task-03-commitment', [testResult('a', 'not-run', 3), testResult('b', 'not-run')], { problem })],
 };
-const ours: Readonly<Record<string, Results>> = {
+const gradingFailures: Readonly<Record<string, Results>> = {
   'nothing was graded': { tasks: [], graderError: 'There is no fence.' },
   'a suite is broken': { ...graded, graderError: 'The suite reported a test that is not listed.' },
-  'a test could not be judged': { tasks: [taskOf('task-03-commitment', [one('a', 'pass'), one('b', 'grader-error')])] },
+  'a test could not be judged': {
+    tasks: [taskOf('task-03-commitment', [testResult('a', 'pass'), testResult('b', 'grader-error')])],
+  },
   'somebody interrupted it': {
-    tasks: [taskOf('task-03-commitment', [one('a', 'pass'), one('b', 'not-run')])],
+    tasks: [taskOf('task-03-commitment', [testResult('a', 'pass'), testResult('b', 'not-run')])],
     interrupted: true,
   },
   everything: everyOutcome,
 };
 
-const systems = formats.filter(({ kind }) => kind === 'grade').map(({ name }) => name);
+const platforms = formats.filter(({ kind }) => kind === 'grade').map(({ name }) => name);
 
-test('each system that takes grades has a schema here', () => {
-  expect(Object.keys(schemas).sort()).toEqual([...systems].sort());
+test('every grading platform has a schema', () => {
+  expect(Object.keys(schemas).sort()).toEqual([...platforms].sort());
 });
 
-test('a learner has all points of a test or none, and each system adds up the same', async () => {
+test("awards all or none of a test's points, with equal totals in every format", async () => {
   expect(await gradeOf('classroom50', graded)).toMatchObject({
     score: 3,
     'max-score': 7,
@@ -154,7 +160,7 @@ test('a learner has all points of a test or none, and each system adds up the sa
   expect((await junitOf(graded)).attributes).toEqual({ tests: '3', failures: '2', errors: '0', time: '1.5' });
 });
 
-test('whoever has everything right has the full grade', async () => {
+test('gives the full grade when all tests pass', async () => {
   expect(await gradeOf('classroom50', perfect)).toMatchObject({ score: 5, 'max-score': 5 });
   expect(await gradeOf('github-classroom', perfect)).toMatchObject({ status: 'pass' });
   expect(await gradeOf('gradescope', perfect)).toMatchObject({ score: 5 });
@@ -163,7 +169,7 @@ test('whoever has everything right has the full grade', async () => {
   expect(await textOf('github', perfect)).toBe('');
 });
 
-test('a file that does not compile is told as that, with the place', async () => {
+test('reports a compile error with its location', async () => {
   expect(await gradeOf('classroom50', unloadable)).toMatchObject({ score: 0, 'max-score': 5 });
   expect(await gradeOf('github-classroom', unloadable)).toMatchObject({ status: 'error', max_score: 5 });
   expect(await gradeOf('gradescope', unloadable)).toMatchObject({
@@ -185,26 +191,23 @@ test('a file that does not compile is told as that, with the place', async () =>
   );
 });
 
-test.each(Object.entries(ours))(
-  'where %s, there is no grade, and nobody is said to have failed',
-  async (_why, result) => {
-    const sorry = expect.stringContaining('There is no grade yet') as string;
-    expect(await gradeOf('classroom50', result)).toMatchObject({ score: 0, 'max-score': 0, tests: [] });
-    expect(await gradeOf('github-classroom', result)).toMatchObject({
-      status: 'error',
-      max_score: 0,
-      tests: [{ status: 'error', score: 0, message: sorry }],
-    });
-    // It takes any file for a grade.
-    expect(await textOf('gradescope', result)).toBe('null');
-    expect(await gradeOf('prairielearn', result)).toMatchObject({ gradable: false, message: sorry });
-    expect(await gradeOf('exercism', result)).toMatchObject({ status: 'error', message: sorry });
-    expect(Number((await junitOf(result)).attributes['errors'])).toBeGreaterThan(0);
-    expect(await textOf('github', result)).toMatch(/^::warning title=Not graded::/);
-  },
-);
+test.each(Object.entries(gradingFailures))('withholds the grade when %s', async (_why, result) => {
+  const noGradeMessage = expect.stringContaining('There is no grade yet') as string;
+  expect(await gradeOf('classroom50', result)).toMatchObject({ score: 0, 'max-score': 0, tests: [] });
+  expect(await gradeOf('github-classroom', result)).toMatchObject({
+    status: 'error',
+    max_score: 0,
+    tests: [{ status: 'error', score: 0, message: noGradeMessage }],
+  });
+  // Gradescope treats any results file as a grade.
+  expect(await textOf('gradescope', result)).toBe('null');
+  expect(await gradeOf('prairielearn', result)).toMatchObject({ gradable: false, message: noGradeMessage });
+  expect(await gradeOf('exercism', result)).toMatchObject({ status: 'error', message: noGradeMessage });
+  expect(Number((await junitOf(result)).attributes['errors'])).toBeGreaterThan(0);
+  expect(await textOf('github', result)).toMatch(/^::warning title=Not graded::/);
+});
 
-test('Exercism shows what a public test does and what the code printed, whether it passed or not', async () => {
+test("Exercism shows a public test's code and output whether or not it passed", async () => {
   const root = scratchFolder();
   const folder = join(root, 'tasks/task-03-commitment');
   mkdirSync(join(folder, 'hidden'), { recursive: true });
@@ -231,9 +234,9 @@ test('Exercism shows what a public test does and what the code printed, whether 
   const result = {
     tasks: [
       taskOf('task-03-commitment', [
-        { ...one('a', 'pass'), output: ['here'] },
-        one('b', 'fail'),
-        { ...one('c', 'fail'), suite: 'cluster' },
+        { ...testResult('a', 'pass'), output: ['here'] },
+        testResult('b', 'fail'),
+        { ...testResult('c', 'fail'), suite: 'cluster' },
       ]),
     ],
   };
@@ -246,7 +249,7 @@ test('Exercism shows what a public test does and what the code printed, whether 
   });
 });
 
-/** Any UTF-16 units at all, halves of characters too, among what acts somewhere. */
+/** Arbitrary UTF-16 units, including lone surrogates, mixed with injection payloads. */
 const hostileText = fc
   .array(
     fc.oneof(
@@ -287,57 +290,61 @@ const hostileResult: fc.Arbitrary<Results> = fc
     { minLength: 1, maxLength: 4 },
   )
   .map((rows) =>
-    rows.map(([name, said, verdict, points]) => ({
-      ...one(`a${name}`, verdict, points),
-      ...(verdict !== 'pass' && { failure: { summary: said, got: said, output: [said.repeat(40)] } }),
+    rows.map(([name, text, verdict, points]) => ({
+      ...testResult(`a${name}`, verdict, points),
+      ...(verdict !== 'pass' && { failure: { summary: text, got: text, output: [text.repeat(40)] } }),
     })),
   )
   .map((tests) => ({ tasks: [taskOf('task-03-commitment', tests), taskOf('task-04-state-machine', tests)] }));
 
-/** What is in no document, whoever wrote it: control characters but line feeds, marks that turn text, half characters. */
-const ACTING = /[\u0000-\u0008\u000b\u000c\u000e-\u001f\u007f-\u009f\u202a-\u202e\u2066-\u2069\ufffe\uffff]|\p{Cs}/u;
+/**
+ * Characters banned from all documents: controls other than tabs and line breaks, bidirectional controls, noncharacters
+ * and lone surrogates.
+ */
+const UNSAFE_CHARACTERS =
+  /[\u0000-\u0008\u000b\u000c\u000e-\u001f\u007f-\u009f\u202a-\u202e\u2066-\u2069\ufffe\uffff]|\p{Cs}/u;
 
-test('whatever learners make the grader say, each document is valid, and its points add up', async () => {
+test('produces valid documents with correct totals for hostile text', async () => {
   await fc.assert(
     fc.asyncProperty(hostileResult, async (result) => {
       const points = result.tasks.reduce((sum, task) => sum + task.points, 0);
       const sumOf = (document: Record<string, unknown>, field: string): number =>
         (document['tests'] as Record<string, number>[]).reduce((sum, entry) => sum + (entry[field] ?? NaN), 0);
-      for (const name of systems) {
+      for (const name of platforms) {
         const document = await gradeOf(name, result);
-        expect(JSON.stringify(document)).not.toMatch(ACTING);
+        expect(JSON.stringify(document)).not.toMatch(UNSAFE_CHARACTERS);
         if (name !== 'exercism') expect(sumOf(document, name === 'prairielearn' ? 'points' : 'score')).toBe(points);
       }
       const { children } = await junitOf(result);
       expect(children.map((suite) => suite.children[0]?.children[0]?.attributes['value'])).toEqual(
         result.tasks.map((task) => String(task.points)),
       );
-      expect(await textOf('csv', result)).not.toMatch(ACTING);
+      expect(await textOf('csv', result)).not.toMatch(UNSAFE_CHARACTERS);
     }),
     { seed: 1, numRuns: 30 },
   );
 });
 
-/** Whether GitHub's runner takes a line for a command. */
+/** Whether GitHub's runner would treat the line as a workflow command. */
 function isCommand(line: string): boolean {
   return /^\s*::[^:]*::/.test(line) || line.includes('##[');
 }
 
-test("GitHub hears the grader's annotations and no command of a learner", async () => {
+test('prevents learner text from injecting GitHub workflow commands', async () => {
   await fc.assert(
     fc.asyncProperty(hostileResult, hostileText, async (result, printed) => {
       const lines = (await textOf('github', result)).split(/\r\n|\r|\n/);
       expect(lines.pop()).toBe('');
       for (const line of lines) expect(line).toMatch(/^::error file=[^:,]*,title=[^:,]*::/);
-      expect(withoutCommands(printed).split('\n').filter(isCommand)).toEqual([]);
+      expect(escapeWorkflowCommands(printed).split('\n').filter(isCommand)).toEqual([]);
     }),
     { seed: 1, numRuns: 30 },
   );
 });
 
-test("GitHub shows few annotations of a step: what isn't written takes one, and what fails alike in one place, too", async () => {
+test('merges GitHub annotations for unwritten functions and for equal findings on one line', async () => {
   const failing = (name: string, failure: TestResult['failure']): TestResult => ({
-    ...one(name, 'fail'),
+    ...testResult(name, 'fail'),
     ...(failure && { failure }),
   });
   const unwritten = ['a', 'b', 'c'].map((name) =>
@@ -355,28 +362,28 @@ test("GitHub shows few annotations of a step: what isn't written takes one, and 
   expect(lines[0]).toContain('a is not written yet%0Ab is not written yet%0Ac is not written yet');
 });
 
-test("printed in a job's log, no document has a command for GitHub in it", async () => {
+test('neutralizes workflow commands in documents printed to a job log', async () => {
   await fc.assert(
     fc.asyncProperty(hostileResult, async (result) => {
       for (const { name, inert } of formats.filter(({ kind, inert }) => kind === 'data' && inert)) {
         expect(
-          withoutCommands(await textOf(name, result), inert)
+          escapeWorkflowCommands(await textOf(name, result), inert)
             .split(/\r\n|\r|\n/)
             .filter(isCommand),
         ).toEqual([]);
       }
-      readXml(withoutCommands(await textOf('junit', result), formatNamed('junit')?.inert));
+      readXml(escapeWorkflowCommands(await textOf('junit', result), formatNamed('junit')?.inert));
     }),
     { seed: 1, numRuns: 10 },
   );
 });
 
-test('a table in a file begins with the mark by which Excel knows its encoding', async () => {
+test('adds a byte order mark to CSV only when writing a file', async () => {
   expect((await textOf('csv', graded, '/book/a.csv')).startsWith('\uFEFF"task"')).toBe(true);
   expect((await textOf('csv', graded)).startsWith('"task"')).toBe(true);
 });
 
-test('a spreadsheet reads back each cell as text, and runs none', () => {
+test('CSV cells round-trip as text and never start a formula', () => {
   fc.assert(
     fc.property(fc.array(fc.tuple(hostileText, hostileText), { minLength: 1, maxLength: 3 }), (rows) => {
       const cells = Array.from(csvTable(rows).matchAll(/"((?:[^"]|"")*)"(?:,|\r\n)/g), ([, cell = '']) =>
@@ -390,29 +397,29 @@ test('a spreadsheet reads back each cell as text, and runs none', () => {
   expect(csvTable([['=HYPERLINK("x")', -1]])).toBe('"\'=HYPERLINK(""x"")",-1\r\n');
 });
 
-test('text is cut between whole characters', () => {
+test('truncates text at grapheme boundaries', () => {
   fc.assert(
-    fc.property(fc.string({ unit: 'grapheme', maxLength: 60 }), fc.integer({ min: 1, max: 40 }), (text, most) => {
-      const short = cut(text, most);
-      expect(short.length).toBeLessThanOrEqual(most);
-      if (text.length <= most) expect(short).toBe(text);
+    fc.property(fc.string({ unit: 'grapheme', maxLength: 60 }), fc.integer({ min: 1, max: 40 }), (text, maxLength) => {
+      const short = truncateText(text, maxLength);
+      expect(short.length).toBeLessThanOrEqual(maxLength);
+      if (text.length <= maxLength) expect(short).toBe(text);
       else expect(text.startsWith(short.slice(0, -1)) && !/\p{Cs}/u.test(short)).toBe(true);
     }),
     { seed: 1 },
   );
-  expect(cut('ab👩‍👩‍👧cd', 9)).toBe('ab…');
+  expect(truncateText('ab👩‍👩‍👧cd', 9)).toBe('ab…');
 });
 
-test('what is too long is cut to what the system takes', async () => {
-  const said = '漢👩‍👩‍👧'.repeat(3_000);
+test("truncates long text to each platform's limit", async () => {
+  const text = '漢👩‍👩‍👧'.repeat(3_000);
   const tests = Array.from({ length: 12 }, (_, i) => ({
-    ...one(`t${i}`, 'fail'),
-    failure: { summary: said, output: [said] },
+    ...testResult(`t${i}`, 'fail'),
+    failure: { summary: text, output: [text] },
   }));
   const result = { tasks: [taskOf('task-03-commitment', tests)] };
   expect(Buffer.byteLength(await textOf('prairielearn', result))).toBeLessThanOrEqual(1_000_000);
   expect(await gradeOf('prairielearn', result)).toMatchObject({ gradable: true, score: 0 });
-  const { tests: told } = (await gradeOf('exercism', result)) as { tests: { output: string; message: string }[] };
-  expect(told[0]?.output).toMatch(/^漢👩‍👩‍👧[^]*\nOutput was truncated\. Please limit to 500 chars$/u);
-  expect(Buffer.byteLength(told[0]?.message ?? '')).toBeLessThanOrEqual(65_535);
+  const { tests: reported } = (await gradeOf('exercism', result)) as { tests: { output: string; message: string }[] };
+  expect(reported[0]?.output).toMatch(/^漢👩‍👩‍👧[^]*\nOutput was truncated\. Please limit to 500 chars$/u);
+  expect(Buffer.byteLength(reported[0]?.message ?? '')).toBeLessThanOrEqual(65_535);
 });

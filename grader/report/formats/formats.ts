@@ -9,47 +9,49 @@ import { gradescope } from './gradescope.ts';
 import { junit } from './junit.ts';
 import { prairielearn } from './prairielearn.ts';
 import { reportCard } from './report-card.ts';
-import { testCodeOf } from './test-code.ts';
+import { readTestCode } from './test-code.ts';
 
-/** All that any format tells. */
-export interface Graded {
+/** The input to every output format. */
+export interface FormatInput {
   readonly result: Results;
   /** The workbook's folder. */
   readonly root: string;
-  /** Where the document will lie, if it goes into a file: a page's links begin there. */
+  /** The output path, if any. A page's links are relative to it. */
   readonly file?: string;
-  /** Files in which failing runs can be played by hand, by the runs' places in the report's page. */
+  /** Paths of the interactive `play` pages for failing runs, keyed by the test's anchor in the report. */
   readonly players?: ReadonlyMap<string, string>;
   /** The tasks to list in an HTML page. Without them, the page shows only the result. */
   readonly discovery?: Discovery;
-  /** How long the grading took, where that is known. */
+  /** Duration of the grading, if known. */
   readonly seconds?: number;
-  /** For Classroom 50 alone. */
+  /** Used only by Classroom 50. */
   readonly submission?: ClassroomSubmission;
 }
 
 export interface Format {
   readonly name: string;
   readonly describe: string;
-  /** How names of its files end, with the dot. */
+  /** The file extension, including the dot. */
   readonly ending: string;
   /**
-   * A `page` is for people, and has a usual place; a `grade` is what a course's system waits for and takes the learner's points
-   * from; `data` is for everybody else's programs.
+   * A `page` is for people and has a default path; a `grade` is imported by a course platform; `data` is for other
+   * tools.
    */
   readonly kind: 'page' | 'grade' | 'data';
-  /** Null where there must be no document. */
-  readonly write: (graded: Graded) => string | null | Promise<string | null>;
-  /** Writes a character so that it means the same there, and nothing to GitHub, which looks for commands in a job's log. */
+  /** Renders the document, or returns null if no file must be written. */
+  readonly write: (input: FormatInput) => string | null | Promise<string | null>;
+  /**
+   * Escapes a character in this format's syntax, so GitHub won't read it as part of a workflow command in a job log.
+   */
   readonly inert?: (character: string) => string;
 }
 
 const asEntity = (character: string): string => `&#${character.charCodeAt(0)};`;
 
-/** Pages need the compiler and all that draws runs: whoever wants none doesn't wait for them. */
-const pages = () => import('../html/page.ts');
+/** Loaded lazily, because pages need the compiler and the diagram code. */
+const loadPages = () => import('../html/page.ts');
 
-/** Every format that a result can be had in. A new one is a file of its own and an entry here. */
+/** All output formats. To add one, create its module and list it here. */
 export const formats: readonly Format[] = [
   {
     name: 'html',
@@ -57,14 +59,14 @@ export const formats: readonly Format[] = [
     ending: '.html',
     kind: 'page',
     write: async ({ result, root, file, players, discovery }) =>
-      (await pages()).renderPage('html', result, root, file, players, discovery),
+      (await loadPages()).renderPage('html', result, root, file, players, discovery),
   },
   {
     name: 'markdown',
     describe: 'Markdown, for a job summary',
     ending: '.md',
     kind: 'page',
-    write: async ({ result, root }) => (await pages()).renderPage('markdown', result, root),
+    write: async ({ result, root }) => (await loadPages()).renderPage('markdown', result, root),
     inert: asEntity,
   },
   {
@@ -79,7 +81,7 @@ export const formats: readonly Format[] = [
     describe: 'JUnit XML, for Jenkins and GitLab',
     ending: '.xml',
     kind: 'data',
-    write: (graded) => junit(cardOf(graded), graded.seconds),
+    write: (input) => junit(cardOf(input), input.seconds),
     inert: asEntity,
   },
   {
@@ -87,7 +89,7 @@ export const formats: readonly Format[] = [
     describe: 'a row for each test',
     ending: '.csv',
     kind: 'data',
-    write: (graded) => (graded.file === undefined ? '' : BYTE_ORDER_MARK) + csv(cardOf(graded)),
+    write: (input) => (input.file === undefined ? '' : BYTE_ORDER_MARK) + csv(cardOf(input)),
     inert: (character) => `'${character}`,
   },
   {
@@ -95,58 +97,61 @@ export const formats: readonly Format[] = [
     describe: 'annotations of a GitHub job',
     ending: '.txt',
     kind: 'data',
-    write: (graded) => githubAnnotations(cardOf(graded)),
+    write: (input) => githubAnnotations(cardOf(input)),
   },
   {
     name: 'gradescope',
     describe: 'results.json of Gradescope',
     ending: '.json',
     kind: 'grade',
-    write: (graded) => json(gradescope(cardOf(graded), graded.seconds)),
+    write: (input) => json(gradescope(cardOf(input), input.seconds)),
   },
   {
     name: 'prairielearn',
     describe: 'results.json of PrairieLearn',
     ending: '.json',
     kind: 'grade',
-    write: (graded) => json(prairielearn(cardOf(graded))),
+    write: (input) => json(prairielearn(cardOf(input))),
   },
   {
     name: 'classroom50',
     describe: 'result.json of Classroom 50',
     ending: '.json',
     kind: 'grade',
-    write: (graded) => json(classroom50(cardOf(graded), submissionOf(graded))),
+    write: (input) => json(classroom50(cardOf(input), submissionOf(input))),
   },
   {
     name: 'github-classroom',
     describe: 'step output of GitHub Classroom',
     ending: '.txt',
     kind: 'grade',
-    write: (graded) => `${githubClassroom(cardOf(graded))}\n`,
+    write: (input) => `${githubClassroom(cardOf(input))}\n`,
   },
   {
     name: 'exercism',
     describe: 'results.json of Exercism',
     ending: '.json',
     kind: 'grade',
-    write: async (graded) => json(exercism(cardOf(graded), await testCodeOf(graded.result, graded.root))),
+    write: async (input) => json(exercism(cardOf(input), await readTestCode(input.result, input.root))),
   },
 ];
 
-/** By its name, or by how its files end. */
-export function formatNamed(word: string): Format | undefined {
-  return formats.find(({ name }) => name === word) ?? formats.find(({ ending }) => ending === `.${word}`);
+/** Finds a format by name or file extension. */
+export function formatNamed(nameOrExtension: string): Format | undefined {
+  return (
+    formats.find(({ name }) => name === nameOrExtension) ??
+    formats.find(({ ending }) => ending === `.${nameOrExtension}`)
+  );
 }
 
-function cardOf({ result, root }: Graded) {
+function cardOf({ result, root }: FormatInput) {
   return reportCard(result, root);
 }
 
-function submissionOf({ submission }: Graded): ClassroomSubmission {
+function submissionOf({ submission }: FormatInput): ClassroomSubmission {
   if (!submission)
     throw new Error(
-      'Classroom 50 says whose submission it is in CLASSROOM, ASSIGNMENT, OWNER, SUBMISSION_TAG, COMMIT_URL and RELEASE_URL, and not all are set',
+      'Classroom 50 requires the environment variables CLASSROOM, ASSIGNMENT, OWNER, SUBMISSION_TAG, COMMIT_URL and RELEASE_URL, and not all are set',
     );
   return submission;
 }

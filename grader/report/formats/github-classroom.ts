@@ -1,12 +1,12 @@
 import type { CardTest, ReportCard } from './report-card.ts';
 
-/** The step output `result` that GitHub Classroom's reporter reads. It adds up the scores of the tests, so each has one. */
+/** Builds the `result` step output for GitHub Classroom's reporter, which sums the per-test scores. */
 export function githubClassroom({ withheld, summary, isLoaded, tests, points, maxPoints }: ReportCard): string {
   const status = withheld !== null || !isLoaded ? 'error' : points === maxPoints ? 'pass' : 'fail';
   const result = {
     version: 1,
     status,
-    // The reporter announces the points of whatever could have some.
+    // The reporter announces a score unless the maximum is 0.
     max_score: withheld === null ? maxPoints : 0,
     tests:
       withheld === null

@@ -3,8 +3,8 @@ import type { CardTask, ReportCard } from './report-card.ts';
 type Command = 'error' | 'warning' | 'notice';
 
 /**
- * Workflow commands that GitHub shows beside the lines of the code. What failed for one reason is said once, and what isn't written
- * yet once a task, since it shows ten errors of a step at most.
+ * Formats the results as GitHub annotations. GitHub shows at most ten errors per step, so equal failures are merged and
+ * unwritten functions get one notice per task.
  */
 export function githubAnnotations({ withheld, tasks }: ReportCard): string {
   const fault = withheld === null ? [] : [annotation('warning', { title: 'Not graded' }, withheld)];
@@ -18,15 +18,15 @@ function annotationsOf({ id, file, problem, mistake, tests }: CardTask): readonl
   const failures = new Map(
     failed.filter(({ isUnwritten }) => !isUnwritten).map((test) => [`${test.finding} ${test.file} ${test.line}`, test]),
   );
-  const open = failed.filter(({ isUnwritten }) => isUnwritten);
-  const [first] = open;
+  const unwritten = failed.filter(({ isUnwritten }) => isUnwritten);
+  const [first] = unwritten;
   return [
     ...(first
       ? [
           annotation(
             'notice',
             { file, line: first.line, title: `${id} isn't written yet` },
-            [...new Set(open.map(({ headline }) => headline))].join('\n'),
+            [...new Set(unwritten.map(({ headline }) => headline))].join('\n'),
           ),
         ]
       : []),
@@ -50,10 +50,10 @@ function annotation(
   properties: Readonly<Record<string, string | number | null>>,
   message: string,
 ): string {
-  const known = Object.entries(properties).flatMap(([name, value]) =>
+  const pairs = Object.entries(properties).flatMap(([name, value]) =>
     value === null ? [] : [`${name}=${escapeProperty(String(value))}`],
   );
-  return `::${command} ${known.join(',')}::${escapeData(message)}`;
+  return `::${command} ${pairs.join(',')}::${escapeData(message)}`;
 }
 
 function escapeData(text: string): string {
@@ -65,14 +65,14 @@ function escapeProperty(text: string): string {
 }
 
 /**
- * Text for a job's log that GitHub takes for no command, whoever wrote it: one begins with `::`, after spaces too, or has `##[`
- * anywhere. `inert` writes a character so that it means the same where the text is read.
+ * Neutralizes workflow commands in text for a job log: `::` at the start of a line (even after spaces) and `##[`
+ * anywhere. `escapeCharacter` must suit the text's format.
  */
-export function withoutCommands(
+export function escapeWorkflowCommands(
   text: string,
-  inert = (character: string): string => `\\u{${character.charCodeAt(0).toString(16)}}`,
+  escapeCharacter = (character: string): string => `\\u{${character.charCodeAt(0).toString(16)}}`,
 ): string {
   return text
-    .replaceAll(/^(\s*):(?=:)/gm, (_, before: string) => before + inert(':'))
-    .replaceAll('##[', `#${inert('#')}[`);
+    .replaceAll(/^(\s*):(?=:)/gm, (_, before: string) => before + escapeCharacter(':'))
+    .replaceAll('##[', `#${escapeCharacter('#')}[`);
 }

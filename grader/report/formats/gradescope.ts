@@ -1,8 +1,8 @@
 import type { CardTest, ReportCard } from './report-card.ts';
 
 /**
- * `results.json` of an autograder; null where there is no grade, for only a missing file says so: any other has a score. All text is
- * plain text: nothing that a learner wrote is read as HTML or Markdown.
+ * Builds Gradescope's `results.json`. Returns null if the grade is withheld, because Gradescope treats any file as a
+ * score. All output is plain text, so learner text is never rendered as HTML or Markdown.
  */
 export function gradescope({ withheld, summary, tests, points }: ReportCard, seconds: number | undefined) {
   if (withheld !== null) return null;

@@ -3,19 +3,20 @@ import type { CardTask, CardTest, ReportCard } from './report-card.ts';
 type Attributes = Readonly<Record<string, string | number | undefined>>;
 
 /**
- * JUnit's XML, as Jenkins and GitLab read it. A `failure` is the learner's, an `error` is ours.
- * Nobody measures single tests, so only the whole has a time.
+ * Formats the results as JUnit XML for Jenkins and GitLab. A `failure` is caused by the submission and an `error` by
+ * the grader. Only the total time is measured.
  */
 export function junit({ withheld, tasks, tests }: ReportCard, seconds: number | undefined): string {
-  // A fault of no test in particular must be seen too.
-  const fault = withheld !== null && tests.every(({ outcome }) => outcome !== 'unjudged') ? [faultOf(withheld)] : [];
+  // A grader error that belongs to no test gets a synthetic suite.
+  const fault =
+    withheld !== null && tests.every(({ outcome }) => outcome !== 'unjudged') ? [graderErrorSuite(withheld)] : [];
   const { errors, ...counts } = countsOf(tests);
   const totals = { ...counts, tests: counts.tests + fault.length, errors: errors + fault.length, time: seconds };
   return `<?xml version="1.0" encoding="UTF-8"?>\n${element('testsuites', totals, onLines([...tasks.map(suiteOf), ...fault]))}\n`;
 }
 
 function suiteOf({ id, title, tests }: CardTask): string {
-  const sum = (of: 'points' | 'maxPoints'): number => tests.reduce((total, test) => total + test[of], 0);
+  const sum = (field: 'points' | 'maxPoints'): number => tests.reduce((total, test) => total + test[field], 0);
   const points = element('properties', {}, [
     element('property', { name: 'points', value: sum('points') }),
     element('property', { name: 'max-points', value: sum('maxPoints') }),
@@ -37,7 +38,7 @@ function caseOf({ task, suite, name, outcome, headline, message, output }: CardT
   ]);
 }
 
-function faultOf(message: string): string {
+function graderErrorSuite(message: string): string {
   const error = element('error', { message }, [escapeXml(message)]);
   return element('testsuite', { name: 'The grading', tests: 1, failures: 0, errors: 1 }, [
     element('testcase', { classname: 'grading', name: 'comes to its end' }, [error]),
@@ -49,16 +50,16 @@ function onLines(elements: readonly string[]): readonly string[] {
 }
 
 function element(name: string, attributes: Attributes, content: readonly string[] = []): string {
-  const known = Object.entries(attributes).filter(([, value]) => value !== undefined);
-  // A line feed as it is would be read as a space there.
+  const defined = Object.entries(attributes).filter(([, value]) => value !== undefined);
+  // XML parsers normalize a literal line feed in an attribute to a space.
   const head = [
     name,
-    ...known.map(([key, value]) => `${key}="${escapeXml(String(value)).replaceAll('\n', '&#10;')}"`),
+    ...defined.map(([key, value]) => `${key}="${escapeXml(String(value)).replaceAll('\n', '&#10;')}"`),
   ].join(' ');
   return content.length === 0 ? `<${head}/>` : `<${head}>${content.join('')}</${name}>`;
 }
 
-/** What XML can't hold at all has been taken out by `escapeText`. */
+/** Assumes that `escapeText` has already replaced the characters that XML forbids. */
 function escapeXml(text: string): string {
   return text.replaceAll(/[&<>"]/g, (character) => `&#${character.charCodeAt(0)};`);
 }

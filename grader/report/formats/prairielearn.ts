@@ -1,23 +1,28 @@
-import { cut } from './cut.ts';
+import { truncateText } from './truncate.ts';
 import type { ReportCard } from './report-card.ts';
 
-/** It refuses results of more than a megabyte. */
+/** PrairieLearn rejects results larger than 1 MB. */
 const BYTES_MAX = 1_000_000;
-/** Lengths that texts are cut to, one after the other, until it all fits. */
+/** Text length limits, tried in order until the document fits. */
 const LENGTHS = [Infinity, 20_000, 2_000, 200, 0];
 
-/** `results.json` of an external grader. What isn't gradable costs no attempt: a file that can't be loaded, or a fault of ours. */
+/**
+ * Builds PrairieLearn's `results.json`. An unloadable file or a grader error is marked ungradable, which doesn't use up
+ * an attempt.
+ */
 export function prairielearn(card: ReportCard) {
-  const documents = LENGTHS.map((most) => () => resultOf(card, most));
+  const documents = LENGTHS.map((maxLength) => () => resultOf(card, maxLength));
   const fits = documents.find((write) => Buffer.byteLength(JSON.stringify(write(), null, 2)) < BYTES_MAX);
   return (fits ?? (() => resultOf({ ...card, tests: [] }, 0)))();
 }
 
-function resultOf({ withheld, summary, isLoaded, tasks, tests, points, maxPoints }: ReportCard, most: number) {
-  const message = cut(summary, most);
-  // It shows an error as one paragraph, and the message as it is written.
+function resultOf({ withheld, summary, isLoaded, tasks, tests, points, maxPoints }: ReportCard, maxLength: number) {
+  const message = truncateText(summary, maxLength);
+  // PrairieLearn collapses a format error into one paragraph, so use only the first line. `message` preserves line
+  // breaks.
   const [error = ''] = (withheld ?? tasks.find(({ problem }) => problem)?.problem?.message ?? '').split('\n');
-  if (withheld !== null || !isLoaded) return { gradable: false, format_errors: [cut(error, most)], message };
+  if (withheld !== null || !isLoaded)
+    return { gradable: false, format_errors: [truncateText(error, maxLength)], message };
   return {
     gradable: true,
     score: maxPoints === 0 ? 0 : points / maxPoints,
@@ -27,8 +32,8 @@ function resultOf({ withheld, summary, isLoaded, tasks, tests, points, maxPoints
       description: test.source,
       points: test.points,
       max_points: test.maxPoints,
-      message: cut(test.message, most),
-      output: cut(test.output, most),
+      message: truncateText(test.message, maxLength),
+      output: truncateText(test.output, maxLength),
     })),
   };
 }

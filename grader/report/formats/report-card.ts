@@ -5,19 +5,19 @@ import { failureLines } from '../terminal/failure-lines.ts';
 import { failureView } from '../views/failure-view.ts';
 import { plain } from '../terminal/paint.ts';
 import { pathIn } from '../../support/path-in.ts';
-import { linesOf } from '../terminal/task-lines.ts';
+import { taskViewLines } from '../terminal/task-lines.ts';
 import type { Points } from '../../results/total-points.ts';
 import { taskView } from '../views/view.ts';
 import { shortId } from '../../workbook/task-id.ts';
 
 /**
- * What other systems are told of a grading: each test has all of its points or none, and the totals are their sum.
- * Plain JSON; every text has been through `escapeText`, so none has a control character or half a character in it.
+ * A format-neutral summary of a grading, for export to other systems. Each test earns all of its points or none. Plain
+ * JSON whose strings have passed through `escapeText`.
  */
 export interface ReportCard extends Points {
-  /** Why there can be no grade, which is never the learner's doing; else null. */
+  /** The reason that no grade can be given (never the learner's fault), or null. */
   readonly withheld: string | null;
-  /** What is said above the tests, in lines: points, the likely mistake, and what to do next. */
+  /** Multi-line text shown above the tests: points, the likely mistake and next steps. */
   readonly summary: string;
   /** Whether any test could be run. */
   readonly isLoaded: boolean;
@@ -31,9 +31,9 @@ export interface CardTask {
   readonly id: string;
   readonly title: string;
   readonly file: string;
-  /** Why no test could be run; else null. */
+  /** The reason that no test could run, or null. */
   readonly problem: { readonly message: string; readonly line: number | null } | null;
-  /** The most likely mistake; else null. */
+  /** The most likely mistake, or null. */
   readonly mistake: { readonly title: string; readonly signs: string; readonly line: number | null } | null;
   readonly tests: readonly CardTest[];
 }
@@ -42,20 +42,23 @@ export interface CardTest extends Points {
   readonly task: string;
   readonly suite: string;
   readonly name: string;
-  /** The name with its task's, where there are several tasks. */
+  /** The test's name, prefixed with the task id if several tasks were graded. */
   readonly label: string;
   readonly source: string;
-  /** `unjudged` is what was not run, or spoilt, without the learner's doing. */
+  /** `unjudged` means that the test has no result through no fault of the learner. */
   readonly outcome: 'passed' | 'failed' | 'unjudged';
-  /** Whether it failed only because a function is still a starter's. */
+  /** Whether the test failed only because a function is still a starter stub. */
   readonly isUnwritten: boolean;
-  /** What went wrong: in a sentence; with its circumstances; and with the schedule that led there. Empty unless it did. */
+  /**
+   * The failure in one sentence. `reason` adds details and `message` adds the schedule. All are empty for a passing
+   * test.
+   */
   readonly headline: string;
   readonly reason: string;
   readonly message: string;
-  /** Which rule broke or what was found: with the place, that tells failures apart. */
+  /** The finding, rule id or summary. Used with the location to merge equal failures. */
   readonly finding: string;
-  /** What the code printed. */
+  /** The submission's console output. */
   readonly output: string;
   readonly file: string;
   readonly line: number | null;
@@ -66,7 +69,7 @@ const WIDTH = 100;
 export function reportCard(result: Results, root: string): ReportCard {
   const tasks = result.tasks.map((task) => cardTask(task, root, result.tasks.length > 1));
   const tests = tasks.flatMap((task) => task.tests);
-  const withheld = withheldBy(result, tests);
+  const withheld = reasonToWithhold(result, tests);
   return {
     points: tests.reduce((sum, { points }) => sum + points, 0),
     maxPoints: tests.reduce((sum, { maxPoints }) => sum + maxPoints, 0),
@@ -74,29 +77,29 @@ export function reportCard(result: Results, root: string): ReportCard {
     summary:
       withheld === null
         ? summaryOf(result, root)
-        : `${withheld}\nThere is no grade yet. Hand in again later, or tell whoever runs the course.`,
+        : `${withheld}\nThere is no grade yet. Submit again later, or contact your instructor.`,
     isLoaded: tasks.some(({ problem }) => problem === null),
     tasks,
     tests,
   };
 }
 
-function withheldBy({ graderError, interrupted }: Results, tests: readonly CardTest[]): string | null {
+function reasonToWithhold({ graderError, interrupted }: Results, tests: readonly CardTest[]): string | null {
   const unjudged = tests.find(({ outcome }) => outcome === 'unjudged');
   if (interrupted) return 'The grading was interrupted before it was over.';
   if (graderError === undefined && !unjudged) return null;
   return `The grader itself is at fault, not your code. ${escapeText(graderError ?? unjudged?.headline ?? '')}`.trimEnd();
 }
 
-/** What the terminal says, without the tests: they are told one by one. */
+/** Returns the terminal report without the individual tests. */
 function summaryOf({ tasks }: Results, root: string): string {
   const lines = tasks.map((task) =>
-    linesOf({ ...taskView(task, root), results: [] }, { root, width: WIDTH, paint: plain }).join('\n'),
+    taskViewLines({ ...taskView(task, root), results: [] }, { root, width: WIDTH, paint: plain }).join('\n'),
   );
   return lines.join('\n\n');
 }
 
-function cardTask(task: TaskResult, root: string, hasOthers: boolean): CardTask {
+function cardTask(task: TaskResult, root: string, hasOtherTasks: boolean): CardTask {
   const { problem, cause, diagnoses: [mistake] = [] } = task;
   const id = shortId(task.task);
   return {
@@ -117,11 +120,11 @@ function cardTask(task: TaskResult, root: string, hasOthers: boolean): CardTask 
             line: cause.line ?? null,
           }
         : null,
-    tests: task.tests.map((test) => cardTest(test, task, root, hasOthers)),
+    tests: task.tests.map((test) => cardTest(test, task, root, hasOtherTasks)),
   };
 }
 
-function cardTest(test: TestResult, task: TaskResult, root: string, hasOthers: boolean): CardTest {
+function cardTest(test: TestResult, task: TaskResult, root: string, hasOtherTasks: boolean): CardTest {
   const outcome = outcomeOf(test, task);
   const name = escapeText(test.name);
   const id = shortId(task.task);
@@ -129,7 +132,7 @@ function cardTest(test: TestResult, task: TaskResult, root: string, hasOthers: b
     task: id,
     suite: test.suite,
     name,
-    label: hasOthers ? `${id}: ${name}` : name,
+    label: hasOtherTasks ? `${id}: ${name}` : name,
     source: escapeText(test.source),
     points: outcome === 'passed' ? test.points : 0,
     maxPoints: test.points,
@@ -137,36 +140,36 @@ function cardTest(test: TestResult, task: TaskResult, root: string, hasOthers: b
     isUnwritten: isNotWritten(test),
     finding: escapeText(test.failure?.finding ?? test.failure?.rule?.id ?? test.failure?.summary ?? ''),
     ...(outcome === 'passed'
-      ? { ...silence, output: (test.output ?? []).map(escapeText).join('\n') }
-      : wordsAbout(test, task, root)),
+      ? { ...emptyTexts, output: (test.output ?? []).map(escapeText).join('\n') }
+      : describeFailure(test, task, root)),
     file: escapeText(pathIn(root, test.failure?.location?.file ?? task.file)),
     line: test.failure?.location?.line ?? null,
   };
 }
 
-/** A test that wasn't run is the learner's loss only where their code is why. */
+/** A test that didn't run counts as failed only if the submission prevented it from running. */
 function outcomeOf({ verdict, failure }: TestResult, { problem }: TaskResult): CardTest['outcome'] {
   if (verdict === 'pass') return 'passed';
   if (verdict === 'grader-error' || (verdict === 'not-run' && !failure && !problem)) return 'unjudged';
   return 'failed';
 }
 
-type Words = Pick<CardTest, 'headline' | 'reason' | 'message' | 'output'>;
+type FailureTexts = Pick<CardTest, 'headline' | 'reason' | 'message' | 'output'>;
 
-const silence: Words = { headline: '', reason: '', message: '', output: '' };
+const emptyTexts: FailureTexts = { headline: '', reason: '', message: '', output: '' };
 
-function wordsAbout({ failure }: TestResult, { file, problem }: TaskResult, root: string): Words {
+function describeFailure({ failure }: TestResult, { file, problem }: TaskResult, root: string): FailureTexts {
   if (problem) {
     const text = escapeText(`Not run: ${file} can't be loaded as it is.`);
     return { headline: text, reason: text, message: text, output: '' };
   }
-  if (!failure) return { ...silence, headline: 'Not run.', reason: 'Not run.', message: 'Not run.' };
+  if (!failure) return { ...emptyTexts, headline: 'Not run.', reason: 'Not run.', message: 'Not run.' };
   const view = failureView(failure, root);
-  const told = { ...view, output: [] };
+  const withoutOutput = { ...view, output: [] };
   return {
     headline: view.summary,
-    reason: failureLines({ ...told, history: null, schedule: [] }, WIDTH).join('\n'),
-    message: failureLines(told, WIDTH).join('\n'),
+    reason: failureLines({ ...withoutOutput, history: null, schedule: [] }, WIDTH).join('\n'),
+    message: failureLines(withoutOutput, WIDTH).join('\n'),
     output: view.output.join('\n'),
   };
 }

@@ -12,12 +12,12 @@ export function bodiesIn(suite: string): readonly (readonly [name: string, body:
     const [name, run] = call.getArguments();
     if (!Node.isStringLiteral(name) || !Node.isArrowFunction(run)) return [];
     const body = run.getBody();
-    return [[name.getLiteralValue(), Node.isBlock(body) ? run.getBodyText() : outdented(body.getText())] as const];
+    return [[name.getLiteralValue(), Node.isBlock(body) ? run.getBodyText() : dedent(body.getText())] as const];
   });
 }
 
-/** The text of an expression, whose first line has no indentation. */
-function outdented(text: string): string {
+/** Removes the common indentation from every line but the first, which has none. */
+function dedent(text: string): string {
   const [first = '', ...others] = text.split('\n');
   const indents = others.filter((line) => line.trim() !== '').map((line) => line.length - line.trimStart().length);
   const indent = indents.length === 0 ? 0 : Math.min(...indents);

@@ -12,7 +12,7 @@ import { renderPage, renderWorkbook } from './page.ts';
 const workbook = fileURLToPath(new URL('../../..', import.meta.url));
 
 test.runIf(hasBrowser())(
-  'the whole workbook opens from disk, on a phone too, and its links lead to the statements',
+  'opens the workbook page from disk at phone width, with working links and search',
   async () => {
     const folder = join(scratchFolder(), 'my reports');
     mkdirSync(folder);
@@ -44,7 +44,7 @@ test.runIf(hasBrowser())(
   },
 );
 
-test.runIf(hasBrowser())('everybody can read the page, by light and in the dark, with all of it open', async () => {
+test.runIf(hasBrowser())('passes accessibility checks in light and dark mode with all sections expanded', async () => {
   const file = join(scratchFolder(), 'small.html');
   writeFileSync(file, await renderWorkbook(everyOutcome, smallWorkbook, workbook));
   const { page, complaints } = await openPage(file, { colorScheme: 'light' });

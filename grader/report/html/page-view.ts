@@ -1,30 +1,30 @@
-import type { FiledMistake } from '../../diagnosis/load-mistakes.ts';
-import { isJudged, isSolved } from '../../results/is-judged.ts';
+import type { LoadedMistake } from '../../diagnosis/load-mistakes.ts';
+import { isConclusive, isSolved } from '../../results/is-conclusive.ts';
 import type { Results, TaskResult } from '../../results/model.ts';
 import { withGraded } from '../../progress/progress.ts';
 import type { Comparison } from '../../study/comparison.ts';
 import type { Workbook } from '../../study/workbook.ts';
 import { shortId } from '../../workbook/task-id.ts';
-import { standingsOf } from '../../progress/task-standing.ts';
+import { taskStatuses } from '../../progress/task-status.ts';
 import { escapeText } from '../../support/escape.ts';
 import { mapView, type MapView } from '../views/map-view.ts';
 import type { Prose } from './prose-html.ts';
-import { toldAmong } from '../terminal/screen-lines.ts';
-import { solvedOnPage, solvedView } from '../views/solved-view.ts';
+import { pickFeaturedFailure } from '../terminal/screen-lines.ts';
+import { solvedNextView, solvedView } from '../views/solved-view.ts';
 import { runView, type DiagnosisView, type RunView, type TaskView, type TestView } from '../views/view.ts';
 
-/** The workbook at a glance: a run, how far the learner is, and all that there is to read. */
+/** The view model of the HTML report: results, progress and study material. */
 export interface PageView {
   readonly run: RunView;
-  /** The one task that the page is about first; null when it is about none or several. */
+  /** The graded task if there is exactly one, otherwise null. */
   readonly only: OutcomeView | null;
   readonly outcomes: readonly OutcomeView[];
-  /** Null where the results stand alone. */
+  /** The task map; null if the page shows only results. */
   readonly map: MapView | null;
   readonly goal: Prose;
-  /** What can't be used of the workbook itself, as sentences. */
+  /** Error messages for workbook files that failed to load. */
   readonly broken: readonly string[];
-  /** The link to the workbook's folder `tasks`. */
+  /** Relative link to the workbook's `tasks` folder. */
   readonly tasks: string;
   readonly questions: Chapter<{ readonly question: string; readonly answer: Prose }>;
   readonly mistakes: Chapter<MistakeView>;
@@ -32,27 +32,30 @@ export interface PageView {
   readonly concepts: readonly ConceptView[];
 }
 
-/** Entries by task; `count` is how many there are in all. */
+/** Entries grouped by task. `count` is their total number. */
 export interface Chapter<Entry> {
   readonly count: number;
   readonly groups: readonly {
     readonly id: string;
-    /** The task's folder; empty for what belongs to no single task. */
+    /** The task's folder; empty for general entries. */
     readonly folder: string;
     readonly title: string;
     readonly entries: readonly Entry[];
   }[];
 }
 
-/** What became of a task, with the way to each fix. */
+/** A task's results, with hints for each diagnosed mistake. */
 export interface OutcomeView extends Omit<TaskView, 'diagnoses' | 'results'> {
   readonly folder: string;
-  /** The failures first. Where there is only this task, the one that the terminal tells is open from the start; `player` is the link to where its run can be played, or empty. */
+  /**
+   * Failures come first. On a single-task page, `isOpen` expands the failure that the terminal shows. `player` links to
+   * the run's interactive page, or is empty.
+   */
   readonly results: readonly (TestView & { readonly isOpen: boolean; readonly player: string })[];
   readonly diagnoses: readonly (DiagnosisView & { readonly mistake: MistakeView | null })[];
 }
 
-/** The words of a mistake; its three hints are shown one after the other. */
+/** A mistake's texts. `question`, `rule` and `hint` are revealed in that order. */
 export interface MistakeView {
   readonly title: string;
   readonly symptom: string;
@@ -84,11 +87,11 @@ export interface ConceptView {
   readonly tasks: readonly { readonly folder: string; readonly title: string }[];
 }
 
-/** Where the page's links lead. */
+/** Link targets, relative to the page. */
 export interface PageLinks {
-  /** The workbook's folder of that name. */
+  /** The workbook's `tasks` folder. */
   readonly tasks: string;
-  /** Where failing runs can be played by hand, by their places in the page. */
+  /** Interactive pages for failing runs, keyed by test anchor. */
   readonly players: ReadonlyMap<string, string>;
 }
 
@@ -97,19 +100,19 @@ export function pageView(result: Results, workbook: Workbook, root: string, { ta
   const run = runView(result, root);
   const isOnly = run.tasks.length === 1;
   const outcomes = run.tasks.map((view, i) =>
-    outcomeView(withWaysOn(view, result.tasks[i], workbook, root), result.tasks[i], { mistakes, players, isOnly }),
+    outcomeView(withNextSteps(view, result.tasks[i], workbook, root), result.tasks[i], { mistakes, players, isOnly }),
   );
-  const map = mapView(standingsOf(workbook.tasks, withGraded(workbook.progress, result.tasks.filter(isJudged))));
+  const map = mapView(taskStatuses(workbook.tasks, withGraded(workbook.progress, result.tasks.filter(isConclusive))));
   const titles = new Map(workbook.tasks.map(({ id, manifest }) => [id, escapeText(manifest.title)]));
   const chapterOf = <Entry>(
     entries: readonly { readonly task: string | null; readonly entry: Entry }[],
   ): Chapter<Entry> => ({
     count: entries.length,
     groups: [...titles, [null, 'In any task'] as const].flatMap(([task, title]) => {
-      const own = entries.filter((one) => one.task === task).map(({ entry }) => entry);
-      return own.length === 0
+      const taskEntries = entries.filter((one) => one.task === task).map(({ entry }) => entry);
+      return taskEntries.length === 0
         ? []
-        : [{ id: task === null ? '' : shortId(task), folder: task ?? '', title, entries: own }];
+        : [{ id: task === null ? '' : shortId(task), folder: task ?? '', title, entries: taskEntries }];
     }),
   });
   return {
@@ -128,37 +131,37 @@ export function pageView(result: Results, workbook: Workbook, root: string, { ta
     ),
     mistakes: chapterOf(mistakes.map((mistake) => ({ task: mistake.task, entry: mistakeView(mistake) }))),
     comparisons: comparisons.map((one) => comparisonView(one, `${tasks}/comparisons`)),
-    concepts: glossary.map(({ term, also, text, source, tasks: users }) => ({
+    concepts: glossary.map(({ term, also, text, source, tasks: taskFolders }) => ({
       term,
       also: also.join(', '),
       text: { markdown: text, folder: tasks },
       source,
-      tasks: users.map((folder) => ({ folder, title: titles.get(folder) ?? shortId(folder) })),
+      tasks: taskFolders.map((folder) => ({ folder, title: titles.get(folder) ?? shortId(folder) })),
     })),
   };
 }
 
-/** Where there is a workbook to go on in, a solved task says what else there is to it. */
-function withWaysOn(
+/** Adds follow-up commands to a solved task that belongs to the workbook. */
+function withNextSteps(
   view: TaskView,
   result: TaskResult | undefined,
   { tasks, questions }: Workbook,
   root: string,
 ): TaskView {
   if (!result || !isSolved(result) || !tasks.some(({ id }) => id === result.task)) return view;
-  const next = solvedOnPage(solvedView(root, result.task, questions));
+  const next = solvedNextView(solvedView(root, result.task, questions));
   return next.commands.length > 0 ? { ...view, next } : view;
 }
 
-interface Around extends Pick<PageLinks, 'players'> {
-  readonly mistakes: readonly FiledMistake[];
+interface OutcomeContext extends Pick<PageLinks, 'players'> {
+  readonly mistakes: readonly LoadedMistake[];
   readonly isOnly: boolean;
 }
 
 function outcomeView(
   view: TaskView,
   result: TaskResult | undefined,
-  { mistakes, players, isOnly }: Around,
+  { mistakes, players, isOnly }: OutcomeContext,
 ): OutcomeView {
   const diagnoses = view.diagnoses.map((diagnosis, i) => {
     const mistake = mistakes.find(({ id }) => id === result?.diagnoses?.[i]?.mistake);
@@ -167,20 +170,20 @@ function outcomeView(
   const results = [true, false].flatMap((isFailure) =>
     view.results.filter(({ tone }) => (tone === 'bad') === isFailure),
   );
-  const told = toldAmong(results.filter(({ tone }) => tone === 'bad'))?.test;
+  const featured = pickFeaturedFailure(results.filter(({ tone }) => tone === 'bad'))?.test;
   return {
     ...view,
     folder: result?.task ?? '',
     diagnoses,
     results: results.map((test) => ({
       ...test,
-      isOpen: isOnly && test === told,
+      isOpen: isOnly && test === featured,
       player: players.get(test.anchor) ?? '',
     })),
   };
 }
 
-function mistakeView({ title, symptom, hints, why, fix, source }: FiledMistake): MistakeView {
+function mistakeView({ title, symptom, hints, why, fix, source }: LoadedMistake): MistakeView {
   const [question, rule, hint] = hints;
   const texts = { title, symptom, question, rule, hint, why, fix, source };
   return Object.fromEntries(Object.entries(texts).map(([name, text]) => [name, escapeText(text)])) as typeof texts;

@@ -18,7 +18,7 @@ const html = await renderWorkbook(everyOutcome, smallWorkbook, workbook);
 const markdown = await renderPage('markdown', everyOutcome, workbook);
 const terminal = runLines(everyOutcome, { root: workbook, width: 100, paint: plain }).join('\n');
 
-test('each report of every outcome is as it was', async () => {
+test('matches the golden HTML, Markdown and terminal reports', async () => {
   await expect(
     html
       .replace(css, '')
@@ -30,62 +30,66 @@ test('each report of every outcome is as it was', async () => {
 });
 
 test('terminal, page and Markdown agree on verdicts and points', () => {
-  const told = (text: string, pattern: RegExp): string[] =>
+  const matches = (text: string, pattern: RegExp): string[] =>
     Array.from(text.matchAll(pattern), ([, ...groups]) => groups.join(' '));
-  const verdicts = told(terminal, /^ {2}([✓✗·!]) (\S.*?) (?:\(.*\))? *Raft §5.4.2$/gm);
+  const verdicts = matches(terminal, /^ {2}([✓✗·!]) (\S.*?) (?:\(.*\))? *Raft §5.4.2$/gm);
   expect(verdicts).toHaveLength(15);
-  // There the failures of a task come first.
+  // Sort both lists, because the page lists failures first.
   expect(
-    told(html, /<span class="mark"[^>]*>(.)<.*?<span class="name">([^<]*)/g)
+    matches(html, /<span class="mark"[^>]*>(.)<.*?<span class="name">([^<]*)/g)
       .map(decode)
       .sort(),
   ).toEqual([...verdicts].sort());
-  expect(told(markdown, /^\| ([✓✗·!]) \| (.*?)(?:<br>.*| \(.*\))? \| Raft/gm)).toEqual(verdicts);
+  expect(matches(markdown, /^\| ([✓✗·!]) \| (.*?)(?:<br>.*| \(.*\))? \| Raft/gm)).toEqual(verdicts);
 
-  const points = told(terminal, /^(task-\d+) .*?(\d+ of \d+ tests?, \d+ of \d+ points)$/gm);
+  const points = matches(terminal, /^(task-\d+) .*?(\d+ of \d+ tests?, \d+ of \d+ points)$/gm);
   expect(points).toHaveLength(5);
-  expect(told(html, /<h3 id="(task-\d+)">.*?<span class="count">(.*?)<\/span>/g)).toEqual(points);
-  expect(told(markdown, /^### (task-\d+) .*: (\d.*)$/gm)).toEqual(points);
+  expect(matches(html, /<h3 id="(task-\d+)">.*?<span class="count">(.*?)<\/span>/g)).toEqual(points);
+  expect(matches(markdown, /^### (task-\d+) .*: (\d.*)$/gm)).toEqual(points);
 
-  const [total] = told(terminal, /^(\d+ of \d+ points) in 5 tasks/gm);
-  expect(told(html, /tests passed, (.*)\.<\/p>/g)).toEqual([total]);
-  expect(told(markdown, /^## .*: (.*)$/gm)).toEqual([total]);
+  const [total] = matches(terminal, /^(\d+ of \d+ points) in 5 tasks/gm);
+  expect(matches(html, /tests passed, (.*)\.<\/p>/g)).toEqual([total]);
+  expect(matches(markdown, /^## .*: (.*)$/gm)).toEqual([total]);
 });
 
-const alone = await renderWorkbook({ ...everyOutcome, tasks: everyOutcome.tasks.slice(0, 1) }, smallWorkbook, workbook);
+const singleTaskPage = await renderWorkbook(
+  { ...everyOutcome, tasks: everyOutcome.tasks.slice(0, 1) },
+  smallWorkbook,
+  workbook,
+);
 
-test('of one task the page tells first, and of several after the map', () => {
+test('shows results before the map for one task, and after it for several', () => {
   const order = (page: string): string[] =>
     Array.from(page.matchAll(/<h1 id="([^"]*)">|<(?:ol) class="(tests)"|class="(map)"/g), ([, ...found]) =>
       found.join(''),
     );
-  expect(order(alone)).toEqual(['task-03', 'tests', 'map']);
+  expect(order(singleTaskPage)).toEqual(['task-03', 'tests', 'map']);
   expect(order(html).slice(0, 3)).toEqual(['tasks-title', 'map', 'tests']);
 });
 
-test('of one task, the failure that the terminal tells is open', () => {
+test('expands the failure that the terminal shows for a single task', () => {
   const lines = runLines(
     { ...everyOutcome, tasks: everyOutcome.tasks.slice(0, 1) },
     { root: workbook, width: 100, paint: plain },
     screenLines,
   );
-  const [told] = lines.flatMap((line) => /^ {2}✗ (.*?)(?: {2,}.*)?$/.exec(line)?.[1] ?? []);
+  const [matches] = lines.flatMap((line) => /^ {2}✗ (.*?)(?: {2,}.*)?$/.exec(line)?.[1] ?? []);
   const open = Array.from(
-    alone.matchAll(/<details open>\n<summary class="line">.*?<span class="name">([^<]*?)\s*</g),
+    singleTaskPage.matchAll(/<details open>\n<summary class="line">.*?<span class="name">([^<]*?)\s*</g),
     ([, name = '']) => decode(name),
   );
-  expect(open).toEqual([told]);
+  expect(open).toEqual([matches]);
 });
 
-test('a page without a place has the results alone, and links to nothing', async () => {
+test('shows only results, with no file links, when there is no output path', async () => {
   const page = await renderPage('html', everyOutcome, workbook);
   expect(page).toContain('survives Figure 8');
   expect(page).not.toMatch(/class="map"|<nav|href="(?!#)/);
 });
 
-test('a hint is behind the one before it, and an answer behind its question', () => {
-  const opened = (text: string): string[] => {
-    const before = alone.slice(0, alone.indexOf(text)).split(/(?=<details)|(?<=<\/details>)/);
+test('nests each hint inside the previous one and each answer inside its question', () => {
+  const enclosingSummaries = (text: string): string[] => {
+    const before = singleTaskPage.slice(0, singleTaskPage.indexOf(text)).split(/(?=<details)|(?<=<\/details>)/);
     const open: string[] = [];
     for (const piece of before) {
       if (piece.startsWith('<details')) open.push(/<summary>(.*?)<\/summary>/.exec(piece)?.[1] ?? '');
@@ -93,20 +97,20 @@ test('a hint is behind the one before it, and an answer behind its question', ()
     }
     return open;
   };
-  expect(opened('Who could still win?')).toEqual(['A question to ask yourself']);
-  expect(opened('Copies of the current term count.')).toEqual(['A question to ask yourself', 'The rule']);
-  expect(opened('Ask for the term.')).toEqual([
+  expect(enclosingSummaries('Who could still win?')).toEqual(['A question to ask yourself']);
+  expect(enclosingSummaries('Copies of the current term count.')).toEqual(['A question to ask yourself', 'The rule']);
+  expect(enclosingSummaries('Ask for the term.')).toEqual([
     'A question to ask yourself',
     'The rule',
     'Why it happens, and the fix',
   ]);
-  expect(opened('Three, for any two majorities')).toEqual([
+  expect(enclosingSummaries('Three, for any two majorities')).toEqual([
     '<h3>Commitment</h3> <span class="count">1</span>',
     'How many of <code>5</code> &lt;servers&gt; are a majority?',
   ]);
 });
 
-test.each([html, alone])('the page is well formed, and its links lead somewhere', (page) => {
+test.each([html, singleTaskPage])('the page is well formed and its internal links resolve', (page) => {
   const open: string[] = [];
   for (const { name, isEnd } of tagsOf(page)) {
     if (isEnd) expect(open.pop()).toBe(name);
@@ -131,25 +135,22 @@ test('the page loads nothing, and runs nothing but its own script', () => {
   );
 });
 
-test.each(['light', 'dark'])(
-  'the page can be read: every text of the %s scheme has a contrast of 4.5 at least',
-  (scheme) => {
-    const [light = '', dark = ''] = css.split('@media (prefers-color-scheme: dark)');
-    const colors = Object.fromEntries(
-      Array.from((scheme === 'light' ? light : dark).matchAll(/--(\w+): (#\w{6});/g), ([, name = '', color = '']) => [
-        name,
-        luminance(color),
-      ]),
-    );
-    const contrasts = ['ink', 'quiet', 'link', 'good', 'bad', 'open'].flatMap((text) =>
-      ['paper', 'card', 'code'].map((ground) => {
-        const [less = NaN, more = NaN] = [colors[text] ?? NaN, colors[ground] ?? NaN].sort((a, b) => a - b);
-        return { text, ground, contrast: (more + 0.05) / (less + 0.05) };
-      }),
-    );
-    expect(contrasts.filter(({ contrast }) => !(contrast >= 4.5))).toEqual([]);
-  },
-);
+test.each(['light', 'dark'])('all text in the %s scheme has a contrast ratio of at least 4.5', (scheme) => {
+  const [light = '', dark = ''] = css.split('@media (prefers-color-scheme: dark)');
+  const colors = Object.fromEntries(
+    Array.from((scheme === 'light' ? light : dark).matchAll(/--(\w+): (#\w{6});/g), ([, name = '', color = '']) => [
+      name,
+      luminance(color),
+    ]),
+  );
+  const contrasts = ['ink', 'quiet', 'link', 'good', 'bad', 'open'].flatMap((text) =>
+    ['paper', 'card', 'code'].map((background) => {
+      const [less = NaN, more = NaN] = [colors[text] ?? NaN, colors[background] ?? NaN].sort((a, b) => a - b);
+      return { text, ground: background, contrast: (more + 0.05) / (less + 0.05) };
+    }),
+  );
+  expect(contrasts.filter(({ contrast }) => !(contrast >= 4.5))).toEqual([]);
+});
 
 const hostile = [
   '1. <script>alert(1)</script><img src=x onerror=alert(1)>" onclick="x\' {{title}} {{{title}}} {{/each}} &lt;',
@@ -159,28 +160,28 @@ const hostile = [
   '- \u202e\u2066\u200b\u001b[31m\r\u0000 @octocat #12 https://evil.example www.evil.example $i$',
 ].join('\n');
 
-test('nothing that a learner can make the grader say acts in a page', async () => {
-  const page = await renderWorkbook(saying(hostile), smallWorkbook, workbook);
-  const harmless = await renderWorkbook(saying('harmless'), smallWorkbook, workbook);
+test('escapes hostile learner text in HTML', async () => {
+  const page = await renderWorkbook(resultWithText(hostile), smallWorkbook, workbook);
+  const harmless = await renderWorkbook(resultWithText('harmless'), smallWorkbook, workbook);
   expect(tagsOf(page).map(({ text }) => text)).toEqual(tagsOf(harmless).map(({ text }) => text));
   expect(page).toContain('{{title}} {{{title}}} {{/each}} &amp;lt;');
   expect(page).toContain('\\u{202e}\\u{2066}');
   expect(page).not.toMatch(/[\u0000-\u0009\u000b-\u001f\u007f-\u009f\u200b\u202a-\u202e\u2066-\u2069]/);
 });
 
-test('nothing that a learner can make the grader say acts in Markdown', async () => {
-  const document = await renderPage('markdown', saying(hostile), workbook);
-  const harmless = await renderPage('markdown', saying('harmless'), workbook);
+test('escapes hostile learner text in Markdown', async () => {
+  const document = await renderPage('markdown', resultWithText(hostile), workbook);
+  const harmless = await renderPage('markdown', resultWithText('harmless'), workbook);
   expect(skeletonOf(document)).toEqual(skeletonOf(harmless));
   expect(document).toContain('{{title}} {{{title}}} {{/each}}');
   expect(document).not.toMatch(/[\u0000-\u0009\u000b-\u001f\u007f-\u009f\u200b\u202a-\u202e\u2066-\u2069]/);
 });
 
-/** The run of every outcome, with one text in the place of all that may come from a learner or a task. */
-function saying(words: string): RunResult {
-  const kept = ['verdict', 'kind', 'finding', 'task'];
+/** Returns `everyOutcome` with each string that a learner or task controls replaced. */
+function resultWithText(replacement: string): RunResult {
+  const preservedKeys = ['verdict', 'kind', 'finding', 'task'];
   const text = JSON.stringify(everyOutcome, (key, value: unknown) =>
-    typeof value === 'string' && !kept.includes(key) ? words : value,
+    typeof value === 'string' && !preservedKeys.includes(key) ? replacement : value,
   );
   return JSON.parse(text) as RunResult;
 }
@@ -198,12 +199,12 @@ function tagsOf(page: string): readonly Tag[] {
     name,
     isEnd: slash === '/',
   }));
-  // What is no tag has no angle bracket left.
+  // No angle brackets may remain outside tags.
   expect(body.replace(/<\/?[a-z!][^<>]*>/g, '')).not.toMatch(/[<>]/);
   return tags;
 }
 
-/** Whatever Markdown acts upon, in order: blocks of code count as one, and so does code in a line. */
+/** Reduces a document to its Markdown syntax, with a placeholder for each code block or span. */
 function skeletonOf(document: string): readonly string[] {
   return document
     .replaceAll(/^(`{3,})text\n[^]*?\n\1$/gm, '(code)')
@@ -228,7 +229,7 @@ function luminance(color: string): number {
   return 0.2126 * r + 0.7152 * g + 0.0722 * b;
 }
 
-test('what clients saw is drawn in every report, and nothing in it is markup', async () => {
+test('draws the client history in every format and escapes it in HTML', async () => {
   const [task] = everyOutcome.tasks;
   const read = {
     client: 'C1',

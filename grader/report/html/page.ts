@@ -6,13 +6,13 @@ import { emptyWorkbook, readWorkbook, type Workbook } from '../../study/workbook
 import { scheduleLines, type FailureView } from '../views/failure-view.ts';
 import { codeSpan, fencedBlock, markdownText } from '../markdown.ts';
 import { pageView } from './page-view.ts';
-import { policyHash, runWriter, viewerFor } from './pictures.ts';
-import { proseWriter } from './prose-html.ts';
+import { policyHash, createDiagramHelper, viewerFor } from './pictures.ts';
+import { createProseHelpers } from './prose-html.ts';
 import { runView } from '../views/view.ts';
 
 export type PageFormat = 'html' | 'markdown';
 
-/** The student whom a page is for, and what they are told above the results. Texts have been through `escapeText`. */
+/** The student that a report is for, and notes to show above the results. Strings have passed through `escapeText`. */
 export interface Addressee {
   readonly name: string;
   readonly notes: readonly string[];
@@ -20,10 +20,10 @@ export interface Addressee {
 
 interface Page {
   readonly template: string;
-  /** Files that the template includes, by the names it has for them. */
+  /** File names of the template's partials, keyed by partial name. */
   readonly partials: Readonly<Record<string, string>>;
   readonly helpers: Readonly<Record<string, (value: never) => string>>;
-  /** What the template tells. */
+  /** The data passed to the template. */
   readonly view: object;
 }
 
@@ -42,11 +42,11 @@ export async function renderPage(
   players?: ReadonlyMap<string, string>,
   discovery?: Discovery,
 ): Promise<string> {
-  if (format === 'markdown') return fill(markdownPage(result, root), root);
+  if (format === 'markdown') return renderTemplate(markdownPage(result, root), root);
   return renderWorkbook(result, discovery ? await readWorkbook(root, discovery) : emptyWorkbook, root, file, players);
 }
 
-/** A report for one student of a class. */
+/** Renders the report for one student of a class. */
 export async function renderFeedback(
   format: PageFormat,
   result: Results,
@@ -54,7 +54,7 @@ export async function renderFeedback(
   addressee: Addressee,
 ): Promise<string> {
   const page = format === 'markdown' ? markdownPage(result, root) : await htmlPage(result, emptyWorkbook, root);
-  return fill({ ...page, view: { ...page.view, addressee, isUngraded: result.tasks.length === 0 } }, root);
+  return renderTemplate({ ...page, view: { ...page.view, addressee, isUngraded: result.tasks.length === 0 } }, root);
 }
 
 export async function renderWorkbook(
@@ -64,7 +64,7 @@ export async function renderWorkbook(
   file?: string,
   players?: ReadonlyMap<string, string>,
 ): Promise<string> {
-  return fill(await htmlPage(result, workbook, root, file, players), root);
+  return renderTemplate(await htmlPage(result, workbook, root, file, players), root);
 }
 
 async function htmlPage(
@@ -77,7 +77,7 @@ async function htmlPage(
   const linkTo = (other: string): string => relative(dirname(file), other).split(sep).map(encodeURIComponent).join('/');
   const links = {
     tasks: linkTo(join(root, 'tasks')),
-    players: new Map([...players].map(([place, player]) => [place, `${linkTo(player)}#${place}`])),
+    players: new Map([...players].map(([anchor, player]) => [anchor, `${linkTo(player)}#${anchor}`])),
   };
   const script = await readFile(join(root, 'templates', 'report-find.js'), 'utf8');
   return {
@@ -88,7 +88,7 @@ async function htmlPage(
       outcome: 'report-outcome.html.hbs',
       ladder: 'report-ladder.html.hbs',
     },
-    helpers: { ...proseWriter(), run: runWriter(result) },
+    helpers: { ...createProseHelpers(), run: createDiagramHelper(result) },
     view: {
       ...pageView(result, workbook, root, links),
       scripts: [{ text: script, hash: policyHash(script) }],
@@ -101,7 +101,7 @@ function markdownPage(result: Results, root: string): Page {
   return {
     template: 'report.md.hbs',
     partials: {},
-    // Handlebars writes a bare name for HTML; these write text and lists for Markdown.
+    // Handlebars escapes for HTML by default; these helpers escape for Markdown.
     helpers: {
       md: markdownText,
       code: codeSpan,
@@ -112,15 +112,15 @@ function markdownPage(result: Results, root: string): Page {
   };
 }
 
-/** Compiled templates by their text: a class renders the same ones for every student. */
+/** Caches compiled templates by source text, because class grading renders them for every student. */
 const compiled = new Map<string, TemplateDelegate>();
 
-export async function fill({ template, partials, helpers, view }: Page, root: string): Promise<string> {
-  // Only those who ask for a page wait for it to load.
+export async function renderTemplate({ template, partials, helpers, view }: Page, root: string): Promise<string> {
+  // Loaded lazily to keep startup fast.
   const { default: handlebars } = await import('handlebars');
   const load = async (name: string): Promise<TemplateDelegate> => {
     const text = await readFile(join(root, 'templates', name), 'utf8');
-    // Strict: a name that the view doesn't have is a mistake in the template.
+    // Strict mode throws if the template uses a field that the view lacks.
     const render = compiled.get(text) ?? handlebars.compile(text, { strict: true, preventIndent: true });
     compiled.set(text, render);
     return render;

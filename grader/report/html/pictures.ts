@@ -1,21 +1,21 @@
 import { createHash } from 'node:crypto';
 import { join } from 'node:path';
-import type { Picture } from '../../results/diagram.ts';
+import type { NamedDiagram } from '../../results/diagram.ts';
 import { diagramOf } from '../diagram/diagram-of.ts';
 import type { RunResult, TestResult } from '../../results/model.ts';
 import { historyView } from '../views/history-view.ts';
 import { anchorOf } from '../views/view.ts';
 
-/** The trace viewer in a page, and the name by which the page's content policy lets it run. */
+/** The trace viewer's inline script and style, and the script's Content Security Policy hash. */
 export interface Viewer {
   readonly script: string;
   readonly hash: string;
   readonly style: string;
 }
 
-/** Null for a page that has no run to show. */
+/** Returns the viewer, or null if no test has a run to draw. */
 export async function viewerFor({ tasks }: Pick<RunResult, 'tasks'>, root: string): Promise<Viewer | null> {
-  return tasks.some(({ tests }) => tests.some(hasPicture)) ? viewerIn(root) : null;
+  return tasks.some(({ tests }) => tests.some(hasPicture)) ? loadViewer(root) : null;
 }
 
 function hasPicture({ diagram, failure }: TestResult): boolean {
@@ -24,8 +24,8 @@ function hasPicture({ diagram, failure }: TestResult): boolean {
 
 const compiled = new Map<string, Promise<Viewer>>();
 
-/** Compiled from its sources, as whatever else runs; once, since a class has a page for each submission. */
-export function viewerIn(root: string): Promise<Viewer> {
+/** Compiles the viewer from source once per workbook, because class grading renders a page per submission. */
+export function loadViewer(root: string): Promise<Viewer> {
   const viewer = compiled.get(root) ?? compileViewer(root);
   compiled.set(root, viewer);
   return viewer;
@@ -50,13 +50,15 @@ async function compileViewer(root: string): Promise<Viewer> {
   return { script, style, hash: policyHash(script) };
 }
 
-/** The name by which a page's content policy lets a script run that stands in it. */
+/** Returns the Content Security Policy hash that allows an inline script. */
 export function policyHash(script: string): string {
   return `sha256-${createHash('sha256').update(script).digest('base64')}`;
 }
 
-/** Writes the run of the test with this anchor into a page, where its failure is told; nothing for one without a run. */
-export function runWriter({ tasks }: Pick<RunResult, 'tasks'>): (anchor: string) => string {
+/**
+ * Returns a template helper that embeds the diagram of the test with a given anchor, or nothing if the test has none.
+ */
+export function createDiagramHelper({ tasks }: Pick<RunResult, 'tasks'>): (anchor: string) => string {
   const tests = new Map(
     tasks.flatMap(({ task, tests: all, cause }) =>
       all.map((test, i) => [anchorOf(task, i), { ...test, cause }] as const),
@@ -73,12 +75,12 @@ export function runWriter({ tasks }: Pick<RunResult, 'tasks'>): (anchor: string)
   };
 }
 
-/** Where the viewer finds runs. */
-export function pictureElement(pictures: readonly Picture[]): string {
+/** Returns the JSON script element from which the viewer reads diagrams. */
+export function pictureElement(pictures: readonly NamedDiagram[]): string {
   return `<script type="application/json" class="run">${scriptData(pictures)}</script>`;
 }
 
-/** Data for a script, as text that ends no element and no line. */
+/** Serializes a value as JSON that is safe inside a script element. */
 export function scriptData(value: unknown): string {
   return JSON.stringify(value).replaceAll(
     /[<>&\u2028\u2029]/g,

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { proseWriter } from './prose-html.ts';
+import { createProseHelpers } from './prose-html.ts';
 
-const { prose, words } = proseWriter();
-const written = (markdown: string): string => prose({ markdown, folder: '../tasks/task-03-commitment' }).trim();
+const { prose, words } = createProseHelpers();
+const render = (markdown: string): string => prose({ markdown, folder: '../tasks/task-03-commitment' }).trim();
 
-test('links lead to where the file they stand in means them to', () => {
-  expect(written('See [task 6](../task-06-live-commitment/README.md).')).toBe(
+test('resolves links relative to the Markdown file', () => {
+  expect(render('See [task 6](../task-06-live-commitment/README.md).')).toBe(
     '<p>See <a href="../tasks/task-06-live-commitment/README.md">task 6</a>.</p>',
   );
 });
@@ -17,10 +17,10 @@ test.each([
   '[x](//example.org)',
   '[x](/etc/passwd)',
   '<https://example.org>',
-])('there is no link in %s', (markdown) => expect(written(markdown)).not.toContain('<a'));
+])('does not create a link for %s', (markdown) => expect(render(markdown)).not.toContain('<a'));
 
-test('nothing in a text is markup but Markdown’s own, and nothing is embedded', () => {
-  expect(written('<img src=x onerror=alert(1)> ![y](z.png) \u202e')).toBe(
+test('escapes raw HTML and embeds no images', () => {
+  expect(render('<img src=x onerror=alert(1)> ![y](z.png) \u202e')).toBe(
     '<p>&lt;img src=x onerror=alert(1)&gt; !<a href="../tasks/task-03-commitment/z.png">y</a> \\u{202e}</p>',
   );
   expect(words('`a<b` *c*')).toBe('<code>a&lt;b</code> <em>c</em>');

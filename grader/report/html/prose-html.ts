@@ -2,31 +2,31 @@ import { posix } from 'node:path';
 import { escapeText } from '../../support/escape.ts';
 import { createParser } from '../../support/markdown.ts';
 
-/** Markdown of a file of the workbook. */
+/** Markdown from a workbook file. */
 export interface Prose {
   readonly markdown: string;
-  /** Where the file lies, as a link from the page: its own links begin there. */
+  /** The file's folder, relative to the page. Links in the Markdown resolve against it. */
   readonly folder: string;
 }
 
-/** Writes HTML for Markdown: `prose` for paragraphs, `words` for a line without links. */
-export interface ProseWriter {
+/** Template helpers that render Markdown as HTML: `prose` for paragraphs, `words` for a single line without links. */
+export interface ProseHelpers {
   readonly [name: string]: (value: never) => string;
   readonly prose: (text: Prose) => string;
   readonly words: (markdown: string) => string;
 }
 
-/** HTML in the Markdown is shown as text, nothing is embedded, and links lead to other files of the workbook only. */
-export function proseWriter(): ProseWriter {
-  const writer = createParser().disable('image');
-  writer.validateLink = (address) => !/^(?:[a-z][a-z\d+.-]*:|[/\\])/i.test(address);
-  writer.renderer.rules['link_open'] = (tokens, i, options, env, self) => {
+/** Creates the helpers. They escape raw HTML, embed no images and allow only relative links. */
+export function createProseHelpers(): ProseHelpers {
+  const parser = createParser().disable('image');
+  parser.validateLink = (address) => !/^(?:[a-z][a-z\d+.-]*:|[/\\])/i.test(address);
+  parser.renderer.rules['link_open'] = (tokens, i, options, env, self) => {
     const token = tokens[i];
     token?.attrSet('href', posix.join(String(env?.['folder']), String(token.attrGet('href'))));
     return self.renderToken(tokens, i, options);
   };
   return {
-    prose: ({ markdown, folder }) => writer.render(escapeText(markdown), { folder }),
-    words: (markdown) => writer.renderInline(escapeText(markdown), { folder: '' }),
+    prose: ({ markdown, folder }) => parser.render(escapeText(markdown), { folder }),
+    words: (markdown) => parser.renderInline(escapeText(markdown), { folder: '' }),
   };
 }

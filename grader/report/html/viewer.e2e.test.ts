@@ -24,7 +24,7 @@ const failure = {
   nodes: ['S1'],
   trace,
 };
-const told = { during: 'an election', seed: 7, events: 9, hash: '0', lines: [hostileText], trace };
+const transcript = { during: 'an election', seed: 7, events: 9, hash: '0', lines: [hostileText], trace };
 
 function resultOf(...tests: readonly Partial<TestResult>[]): RunResult {
   const common = {
@@ -47,7 +47,7 @@ function resultOf(...tests: readonly Partial<TestResult>[]): RunResult {
   return { firstSeed: 7, seeds: 1, tasks: [task] };
 }
 
-/** S2 was wrong to vote, which nobody could see before S1 led. */
+/** S2's wrong vote, which causes no violation until S1 becomes leader. */
 const cause = {
   function: 'onRequestVote',
   line: 12,
@@ -57,30 +57,30 @@ const cause = {
   did: 'votedFor becomes S1',
   should: 'votedFor stays null',
 } as const;
-const goingOn = Array.from({ length: 60 }, (_, i) => ({ ...exampleRun()[1], at: 20 + i }));
-const long = resultOf({ failure: { ...failure, cause, trace: encode([...exampleRun(), ...goingOn]) } });
+const laterEvents = Array.from({ length: 60 }, (_, i) => ({ ...exampleRun()[1], at: 20 + i }));
+const long = resultOf({ failure: { ...failure, cause, trace: encode([...exampleRun(), ...laterEvents]) } });
 
-const report = hasBrowser() ? await pageOf(renderPage('html', resultOf({ failure }), workbook), 'report.html') : '';
-const withCause = report && (await pageOf(renderPage('html', long, workbook), 'long.html'));
+const report = hasBrowser() ? await writePage(renderPage('html', resultOf({ failure }), workbook), 'report.html') : '';
+const withCause = report && (await writePage(renderPage('html', long, workbook), 'long.html'));
 
-async function pageOf(text: Promise<string>, name: string): Promise<string> {
+async function writePage(text: Promise<string>, name: string): Promise<string> {
   const file = join(folder, name);
   writeFileSync(file, await text);
   return file;
 }
 
-describe.runIf(report)('a run in a page', () => {
-  test('opens where the rule broke, and is stepped through by keys', async () => {
+describe.runIf(report)('the trace viewer', () => {
+  test('opens at the violation and supports keyboard stepping', async () => {
     const { page, complaints } = await openPage(report);
-    // A run is drawn when the browser says that it is in sight, which may be after the page has loaded.
-    const [told, count] = [page.locator('.told'), page.locator('.count:not(:empty)')];
+    // The viewer draws a run when it becomes visible, which may be after the page loads.
+    const [transcript, count] = [page.locator('.told'), page.locator('.count:not(:empty)')];
     expect(await count.textContent()).toBe('4 of 4, event 4, 12 ms');
-    expect(await told.textContent()).toContain('S1 leads term 1');
-    // What came from the code stands there as text.
-    expect(await told.textContent()).toContain('</script><script>document.title = "owned"</script>');
+    expect(await transcript.textContent()).toContain('S1 leads term 1');
+    // The submission's output is shown as text.
+    expect(await transcript.textContent()).toContain('</script><script>document.title = "owned"</script>');
     expect(await page.title()).not.toBe('owned');
     expect(await page.locator('.viewer img, .viewer script').count()).toBe(0);
-    // Nobody has clicked anything yet.
+    // Keys must work without clicking the viewer first.
     for (const [key, step] of [
       ['Home', 0],
       ['ArrowRight', 1],
@@ -101,28 +101,25 @@ describe.runIf(report)('a run in a page', () => {
   test.each([
     [1280, 800],
     [390, 844],
-  ])(
-    'has picture, states and controls on one screen of %i × %i, and opens at the call that went wrong',
-    async (width, height) => {
-      const { page } = await openPage(withCause, { viewport: { width, height } });
-      await page.locator('.screen').scrollIntoViewIfNeeded();
-      await expect.poll(() => page.locator('.count').textContent()).toBe('2 of 64, event 2, 9 ms');
-      expect(await page.locator('.told').textContent()).toContain('onRequestVote (line 12), at S2');
-      expect(await page.locator('.picture .correct').textContent()).toBe('Correct: votedFor stays null');
-      for (const key of ['v', 'ArrowLeft', 'Home', 'v']) {
-        await page.keyboard.press(key);
-        for (const part of ['.controls', '.told', '.heads', '.picture .time.now', '.states']) {
-          const { y = -1, height: size = 0 } = (await page.locator(part).boundingBox()) ?? {};
-          expect([key, part, y >= 0 && y + size <= height]).toEqual([key, part, true]);
-        }
+  ])('fits diagram, states and controls in %i × %i and opens at the faulty call', async (width, height) => {
+    const { page } = await openPage(withCause, { viewport: { width, height } });
+    await page.locator('.screen').scrollIntoViewIfNeeded();
+    await expect.poll(() => page.locator('.count').textContent()).toBe('2 of 64, event 2, 9 ms');
+    expect(await page.locator('.told').textContent()).toContain('onRequestVote (line 12), at S2');
+    expect(await page.locator('.picture .correct').textContent()).toBe('Correct: votedFor stays null');
+    for (const key of ['v', 'ArrowLeft', 'Home', 'v']) {
+      await page.keyboard.press(key);
+      for (const part of ['.controls', '.told', '.heads', '.picture .time.now', '.states']) {
+        const { y = -1, height: size = 0 } = (await page.locator(part).boundingBox()) ?? {};
+        expect([key, part, y >= 0 && y + size <= height]).toEqual([key, part, true]);
       }
-      expect(await page.locator('.count').textContent()).toMatch(/^2 of 64/);
-    },
-  );
+    }
+    expect(await page.locator('.count').textContent()).toMatch(/^2 of 64/);
+  });
 
-  test('leaves keys to whoever types, and to the one run that most is to be seen of', async () => {
+  test('sends keys to the focused or most visible run and ignores them in text inputs', async () => {
     const { page } = await openPage(
-      await pageOf(renderReplay(resultOf({ told: [told, told] }), null, workbook), 'two.html'),
+      await writePage(renderReplay(resultOf({ told: [transcript, transcript] }), null, workbook), 'two.html'),
       { viewport: { width: 1280, height: 800 } },
     );
     const steps = async (): Promise<readonly string[]> =>
@@ -142,7 +139,7 @@ describe.runIf(report)('a run in a page', () => {
   });
 
   test.each(['light', 'dark'] as const)(
-    'can be read by everybody in the %s scheme, on a phone too',
+    'passes accessibility checks in the %s scheme at phone width',
     async (colorScheme) => {
       const { page } = await openPage(withCause, { colorScheme, viewport: { width: 360, height: 740 } });
       await page.locator('.picture .correct').waitFor();
@@ -151,18 +148,20 @@ describe.runIf(report)('a run in a page', () => {
     },
   );
 
-  test('stays in words where no script may run', async () => {
+  test('falls back to the text schedule without JavaScript', async () => {
     const { page } = await openPage(report, { javaScriptEnabled: false });
     expect(await page.locator('.schedule').isVisible()).toBe(true);
     expect(await page.locator('.viewer').count()).toBe(0);
   });
 
-  test("is shown beside the reference's run of the same seed", async () => {
+  test("compares a run with the reference's run of the same seed", async () => {
     const [mine, reference] = [
-      resultOf({ told: [told] }),
-      resultOf({ told: [{ ...told, trace: (trace as unknown[]).slice(0, -1) as typeof trace }] }),
+      resultOf({ told: [transcript] }),
+      resultOf({ told: [{ ...transcript, trace: (trace as unknown[]).slice(0, -1) as typeof trace }] }),
     ];
-    const { page, complaints } = await openPage(await pageOf(renderReplay(mine, reference, workbook), 'replay.html'));
+    const { page, complaints } = await openPage(
+      await writePage(renderReplay(mine, reference, workbook), 'replay.html'),
+    );
     const count = page.locator('.count:visible');
     await page.getByRole('button', { name: 'Where they part' }).click();
     expect(await count.textContent()).toMatch(/^4 of 4/);

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { comparisonIn } from '../../study/comparison.ts';
+import { parseComparison } from '../../study/comparison.ts';
 import { comparisonLines, comparisonListLines } from './comparison-lines.ts';
 import { plain } from './paint.ts';
 import { widthOf } from './wrap.ts';
@@ -16,9 +16,9 @@ Two things.
 
 **Verdict.** Take one.
 `;
-const comparison = comparisonIn('one-two', page);
+const comparison = parseComparison('one-two', page);
 
-test('in a wide terminal it is a table', () => {
+test('prints a table in a wide terminal', () => {
   expect(comparisonLines(comparison, { ...options, width: 80 }).join('\n')).toMatchInlineSnapshot(`
     "One, two
 
@@ -37,7 +37,7 @@ test('in a wide terminal it is a table', () => {
   `);
 });
 
-test('in a narrow one it goes aspect by aspect', () => {
+test('prints one block per aspect in a narrow terminal', () => {
   expect(comparisonLines(comparison, { ...options, width: 50 }).join('\n')).toMatchInlineSnapshot(`
     "One, two
 
@@ -59,9 +59,10 @@ test('in a narrow one it goes aspect by aspect', () => {
 
 test('no line is wider than the terminal', () => {
   for (const width of [40, 60, 80, 100, 120, 200]) {
-    const wide = [comparison, comparisonIn('x', page.replaceAll('Number two', 'A name that is rather long'))].flatMap(
-      (one) => comparisonLines(one, { ...options, width }),
-    );
+    const wide = [
+      comparison,
+      parseComparison('x', page.replaceAll('Number two', 'A name that is rather long')),
+    ].flatMap((one) => comparisonLines(one, { ...options, width }));
     expect(
       wide.filter((line) => widthOf(line) > width),
       String(width),
@@ -69,11 +70,15 @@ test('no line is wider than the terminal', () => {
   }
 });
 
-test('a page without a table is its words', () => {
-  expect(comparisonLines(comparisonIn('x', '# X\n\nWords.'), { ...options, width: 80 })).toEqual(['X', '', 'Words.']);
+test('prints only the prose of a page without a table', () => {
+  expect(comparisonLines(parseComparison('x', '# X\n\nWords.'), { ...options, width: 80 })).toEqual([
+    'X',
+    '',
+    'Words.',
+  ]);
 });
 
-test('the list says what there is and how to see it', () => {
+test('lists each comparison with its command', () => {
   expect(comparisonListLines([comparison], { ...options, width: 80 })).toEqual([
     'One, two',
     '  One, Number two',

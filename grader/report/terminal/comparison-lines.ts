@@ -5,11 +5,11 @@ import { padTo, widthOf, wrap } from './wrap.ts';
 
 const GAP = 2;
 const ASPECT_WIDTH_MAX = 26;
-/** Narrower columns are no pleasure to read. */
+/** Narrower columns are hard to read. */
 const COLUMN_WIDTH_MIN = 24;
 const TABLE_WIDTH_MAX = 180;
 
-/** A comparison, as a table where the terminal is wide enough, else aspect by aspect. */
+/** Formats a comparison as a table, or as one block per aspect if the terminal is too narrow. */
 export function comparisonLines(comparison: Comparison, options: ReportOptions): readonly string[] {
   const { title, before, after } = comparison;
   const pieces = [
@@ -23,12 +23,12 @@ export function comparisonLines(comparison: Comparison, options: ReportOptions):
 
 function tableLines(comparison: Comparison, options: ReportOptions): readonly string[] {
   const { columns, rows } = comparison;
-  const aspects = Math.min(ASPECT_WIDTH_MAX, Math.max(0, ...rows.map(({ aspect }) => widthOf(aspect))));
-  const room = Math.min(options.width, TABLE_WIDTH_MAX) - aspects;
-  const column = Math.floor(room / Math.max(1, columns.length)) - GAP;
+  const aspectWidth = Math.min(ASPECT_WIDTH_MAX, Math.max(0, ...rows.map(({ aspect }) => widthOf(aspect))));
+  const availableWidth = Math.min(options.width, TABLE_WIDTH_MAX) - aspectWidth;
+  const column = Math.floor(availableWidth / Math.max(1, columns.length)) - GAP;
   if (rows.length === 0) return [];
   return column >= COLUMN_WIDTH_MIN
-    ? wideLines(comparison, [aspects, ...columns.map(() => column)], options)
+    ? wideLines(comparison, [aspectWidth, ...columns.map(() => column)], options)
     : blockLines(comparison, options);
 }
 
@@ -57,24 +57,24 @@ function rowLines(cells: readonly string[], widths: readonly number[]): readonly
 }
 
 function blockLines({ columns, rows }: Comparison, { width, paint }: ReportOptions): readonly string[] {
-  const names = Math.max(...columns.map(widthOf)) + 1;
-  // Long names stand on a line of their own, or nothing would be left for the words.
-  const beside = names + GAP + 2 <= width / 2;
+  const nameWidth = Math.max(...columns.map(widthOf)) + 1;
+  // Long column names go on their own line to leave space for the text.
+  const isInline = nameWidth + GAP + 2 <= width / 2;
   return rows.flatMap(({ aspect, cells }, row) => [
     ...(row === 0 ? [] : ['']),
     ...wrap(aspect, width).map(paint.strong),
     ...cells.flatMap((cell, i) => {
       const name = `${columns[i] ?? ''}:`;
-      const indent = 2 + (beside ? names + GAP - 1 : 2);
+      const indent = 2 + (isInline ? nameWidth + GAP - 1 : 2);
       const lines = wrap(cell === '' ? '–' : cell, width - indent).map((line) => ' '.repeat(indent) + line);
       const first = `  ${paint.dim(name)}`;
-      if (!beside) return [first, ...lines];
+      if (!isInline) return [first, ...lines];
       return [first + (lines[0] ?? '').slice(2 + widthOf(name)), ...lines.slice(1)];
     }),
   ]);
 }
 
-/** What there is to compare. */
+/** Lists the available comparisons. */
 export function comparisonListLines(
   comparisons: readonly Comparison[],
   { width, paint }: ReportOptions,

@@ -3,25 +3,28 @@ import { escapeText } from '../../support/escape.ts';
 import type { ReportOptions } from './paint.ts';
 import { wrap } from './wrap.ts';
 
-/** The port that debuggers look at by themselves. */
+/** The default Node.js inspector port, which debuggers discover automatically. */
 export const DEBUG_PORT = 9229;
 
 const LABEL_WIDTH = 10;
 
-export interface Waiting {
-  /** Of the inspector, such as `ws://127.0.0.1:9229/0f2c…`. */
+export interface PausedRun {
+  /** The inspector's URL, such as `ws://127.0.0.1:9229/0f2c…`. */
   readonly url: string;
   readonly test: TestResult;
-  /** The learner's file, as it is shown. */
+  /** Display path of the learner's file. */
   readonly file: string;
 }
 
-/** What to do now that the run stands still. */
-export function waitingLines({ url, test, file }: Waiting, { width, paint }: ReportOptions): readonly string[] {
+/** Formats instructions for attaching a debugger to the paused run. */
+export function attachDebuggerLines(
+  { url, test, file }: PausedRun,
+  { width, paint }: ReportOptions,
+): readonly string[] {
   const address = new URL(url).host;
-  const isUsual = address.endsWith(`:${DEBUG_PORT}`);
-  const chrome = `open chrome://inspect${isUsual ? '' : `, add ${address} by “Configure”`}, and choose “inspect” under Remote Target`;
-  const ways = [
+  const isDefaultPort = address.endsWith(`:${DEBUG_PORT}`);
+  const chrome = `open chrome://inspect${isDefaultPort ? '' : `, add ${address} by “Configure”`}, and choose “inspect” under Remote Target`;
+  const debuggers = [
     ['Chrome', chrome],
     ['VS Code', `attach to ${address}; “Debug the last failure of this task” in Run and Debug does all of it`],
     ['Terminal', `node inspect ${address}, which shows your code without its types`],
@@ -29,8 +32,8 @@ export function waitingLines({ url, test, file }: Waiting, { width, paint }: Rep
   ] as const;
   return [
     '',
-    ...wrap(`${whereOf(test)} Connect a debugger:`, width).map(paint.strong),
-    ...ways.flatMap(([label, text]) => {
+    ...wrap(`${describePause(test)} Connect a debugger:`, width).map(paint.strong),
+    ...debuggers.flatMap(([label, text]) => {
       const [first = '', ...rest] = wrap(text, width - LABEL_WIDTH - 2);
       return [`  ${label.padEnd(LABEL_WIDTH)}${first}`, ...rest.map((line) => ' '.repeat(LABEL_WIDTH + 2) + line)];
     }),
@@ -41,7 +44,7 @@ export function waitingLines({ url, test, file }: Waiting, { width, paint }: Rep
   ];
 }
 
-function whereOf({ verdict, failure }: TestResult): string {
+function describePause({ verdict, failure }: TestResult): string {
   if (verdict === 'timeout' || verdict === 'memory' || verdict === 'crashed')
     return 'The run has stopped before the call of your code that did not return.';
   if (verdict === 'pass')

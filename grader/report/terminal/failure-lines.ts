@@ -3,35 +3,36 @@ import { historyLines } from './history-lines.ts';
 import { plain } from './paint.ts';
 import { wrap } from './wrap.ts';
 
-/** What is told about a failing test, as lines for a terminal; `elsewhere` is the command that tells its schedule, where there is no room. */
-export function failureLines(failure: FailureView, width: number, elsewhere?: string): readonly string[] {
+/** Formats a test failure. If `replayCommand` is given, it is printed instead of the schedule. */
+export function failureLines(failure: FailureView, width: number, replayCommand?: string): readonly string[] {
   const { summary, facts, history, circumstances, schedule, output } = failure;
   const lines: string[] = [];
-  const say = (text: string): void => {
-    for (const line of text.split('\n')) lines.push(...hang(line, width));
+  const append = (text: string): void => {
+    for (const line of text.split('\n')) lines.push(...wrapHanging(line, width));
   };
-  say(summary);
-  for (const fact of facts) say(factLine(fact));
+  append(summary);
+  for (const fact of facts) append(factLine(fact));
   if (history) lines.push('', ...historyLines(history, { width, paint: plain }), '');
-  if (circumstances !== '') say(schedule.length > 0 && elsewhere === undefined ? `${circumstances}:` : circumstances);
-  if (elsewhere === undefined) for (const line of scheduleLines(failure)) say(`  ${line}`);
-  else say(`Step by step: ${elsewhere}`);
-  if (output.length > 0) say('It printed:');
-  for (const line of output) say(`  ${line}`);
+  if (circumstances !== '')
+    append(schedule.length > 0 && replayCommand === undefined ? `${circumstances}:` : circumstances);
+  if (replayCommand === undefined) for (const line of scheduleLines(failure)) append(`  ${line}`);
+  else append(`Step by step: ${replayCommand}`);
+  if (output.length > 0) append('It printed:');
+  for (const line of output) append(`  ${line}`);
   return lines;
 }
 
-/** What came stands right above what should have come. */
+/** Pads labels so that actual and expected values line up. */
 function factLine({ label, text, isCode }: Fact): string {
   const head = `${label}:`;
   return `${isCode ? head.padEnd('Expected:'.length) : head} ${text}`;
 }
 
-/** What follows a break stands a little further in, so that lines of a schedule stay apart. */
-function hang(line: string, width: number): readonly string[] {
+/** Wraps a line with a hanging indent, so schedule entries remain distinct. */
+function wrapHanging(line: string, width: number): readonly string[] {
   const indent = ' '.repeat(line.length - line.trimStart().length);
   const [first = ''] = wrap(line, width);
-  // Of the line itself: where a long word was broken there is no space.
+  // Slice the original line, because rejoining wrapped lines would insert spaces into split words.
   const rest = line.slice(first.length).trimStart();
   const tail = rest === '' ? [] : wrap(rest, width - indent.length - 2);
   return [first, ...tail.map((text) => `${indent}  ${text}`)];

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { glossaryIn } from '../../study/glossary.ts';
+import { parseGlossary } from '../../study/glossary.ts';
 import { glossaryLines, glossaryListLines } from './glossary-lines.ts';
 import { plain } from './paint.ts';
 import { widthOf } from './wrap.ts';
 
 const options = { root: '/book', width: 50, paint: plain };
-const entries = glossaryIn(`## ballot
+const entries = parseGlossary(`## ballot
 
 The number of an *attempt* to get a value chosen. Each has at most one value.
 
@@ -21,7 +21,7 @@ No value.
 - Tasks: [20](task-20-c/README.md)
 `);
 
-test('entries with all that is known', () => {
+test('prints every field of each entry', () => {
   expect(glossaryLines(entries, options).join('\n')).toMatchInlineSnapshot(`
     "ballot
       The number of an attempt to get a value chosen.
@@ -38,7 +38,7 @@ test('entries with all that is known', () => {
   `);
 });
 
-test('the list is in columns, read downwards, and never too wide', () => {
+test('lists terms column by column within the width', () => {
   const many = Array.from({ length: 7 }, (_, i) => ({ term: `term ${i}`, also: [], text: '', source: '', tasks: [] }));
   expect(glossaryListLines(many, { ...options, width: 40 })).toEqual([
     '7 concepts. One of them: npx grade concepts quorum',

@@ -9,7 +9,7 @@ import { padTo, readingWidth, widthOf, wrap } from './wrap.ts';
 
 const LABEL_WIDTH = 10;
 
-/** Entries of the glossary, one below the other. */
+/** Formats full glossary entries. */
 export function glossaryLines(entries: readonly GlossaryEntry[], options: ReportOptions): readonly string[] {
   return entries.flatMap((entry, i) => [...(i === 0 ? [] : ['']), ...entryLines(entry, options)]);
 }
@@ -28,7 +28,7 @@ function entryLines({ term, also, text, source, tasks }: GlossaryEntry, options:
   ];
 }
 
-/** The terms alone, in columns. */
+/** Lists the glossary's terms in columns. */
 export function glossaryListLines(
   entries: readonly GlossaryEntry[],
   { width, paint }: ReportOptions,

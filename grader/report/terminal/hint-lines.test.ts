@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { TaskResult } from '../../results/model.ts';
-import { stepLines } from './hint-lines.ts';
+import { hintLevelLines } from './hint-lines.ts';
 import { plain } from './paint.ts';
 
 const result: TaskResult = {
@@ -11,11 +11,17 @@ const result: TaskResult = {
   points: 0,
   maxPoints: 20,
 };
-const ladder = { id: 'X', above: [], hints: ['Why?', 'The rule.', 'Do it.'], more: ['In short.'], below: [] } as const;
+const sequence = {
+  id: 'X',
+  above: [],
+  hints: ['Why?', 'The rule.', 'Do it.'],
+  more: ['In short.'],
+  below: [],
+} as const;
 
-test('a hint says how to get the next one: by a command, or at a desk by a key and a save', () => {
-  const last = (step: number, atDesk: boolean): string | undefined =>
-    stepLines(result, ladder, step, { root: '/book', width: 80, paint: plain }, atDesk).at(-1);
+test('ends a hint with the next command, or with a key or save prompt in watch mode', () => {
+  const last = (step: number, isWatchMode: boolean): string | undefined =>
+    hintLevelLines(result, sequence, step, { root: '/book', width: 80, paint: plain }, isWatchMode).at(-1);
   expect([1, 3, 4].map((step) => last(step, false))).toEqual([
     '  The next hint: npx grade hint task-03',
     '  That was the last hint. Fix it, then grade again: npx grade task-03',

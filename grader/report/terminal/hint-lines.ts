@@ -1,9 +1,9 @@
 import type { Advice } from '../../diagnosis/advice.ts';
-import { HINT_STEPS } from '../../progress/hint-ladder.ts';
+import { HINT_LEVELS } from '../../progress/hint-level.ts';
 import type { TaskResult } from '../../results/model.ts';
 import { shortId } from '../../workbook/task-id.ts';
 import { escapeText } from '../../support/escape.ts';
-import type { Ladder } from '../views/ladder.ts';
+import type { HintSequence } from '../views/hint-sequence.ts';
 import type { ReportOptions } from './paint.ts';
 import { wrap } from './wrap.ts';
 
@@ -12,46 +12,49 @@ type OtherAdvice = Exclude<Advice, { kind: 'mistake' | 'cause' }>;
 const LABEL_WIDTH = 14;
 const stepNames = ['a question', 'the rule', 'the fix'] as const;
 
-/** One step of a ladder; after the last, that step again with all that is known about the fix. At a desk, a key asks and a save grades. */
-export function stepLines(
+/**
+ * Formats hint number `step`, counted from 1. Past the last level, repeats that hint with a summary of the fix. In
+ * watch mode, suggests a key or a save instead of a command.
+ */
+export function hintLevelLines(
   result: TaskResult,
-  { hints, more }: Ladder,
+  { hints, more }: HintSequence,
   step: number,
   options: ReportOptions,
-  atDesk: boolean,
+  isWatchMode: boolean,
 ): readonly string[] {
   const name = shortId(result.task);
-  const fix = atDesk ? 'Fix it, then save.' : `Fix it, then grade again: npx grade ${name}`;
-  if (step > HINT_STEPS) {
-    const head = headOf(result, 'the last hint again, and the fix in short', options);
+  const fix = isWatchMode ? 'Fix it, then save.' : `Fix it, then grade again: npx grade ${name}`;
+  if (step > HINT_LEVELS) {
+    const head = formatHeading(result, 'the last hint again, and the fix in short', options);
     return [head, ...paragraphs([hints[2], ...more, fix], options)];
   }
-  const head = headOf(result, `hint ${step} of ${HINT_STEPS}, ${stepNames[step - 1] ?? ''}`, options);
+  const head = formatHeading(result, `hint ${step} of ${HINT_LEVELS}, ${stepNames[step - 1] ?? ''}`, options);
   const next =
-    step < HINT_STEPS
-      ? `The next hint: ${atDesk ? 'key h' : `npx grade hint ${name}`}`
+    step < HINT_LEVELS
+      ? `The next hint: ${isWatchMode ? 'key h' : `npx grade hint ${name}`}`
       : `That was the last hint. ${fix}`;
   return [head, ...paragraphs([hints[step - 1] ?? '', next], options)];
 }
 
-/** The whole ladder, and what else is known. */
-export function ladderLines(
+/** Formats all hint levels with their background information. */
+export function allHintLines(
   result: TaskResult,
-  { above, hints, below }: Ladder,
+  { above, hints, below }: HintSequence,
   options: ReportOptions,
 ): readonly string[] {
   return [
-    headOf(result, 'all hints', options),
+    formatHeading(result, 'all hints', options),
     ...paragraphs([...above, ...hints.map((hint, i) => `${i + 1}. ${hint}`), ...below], options),
   ];
 }
 
-/** What is said where there is no ladder to climb. */
+/** Formats the advice for a result that has no hints. */
 export function adviceLines(result: TaskResult, advice: OtherAdvice, { width }: ReportOptions): readonly string[] {
-  const known = advice.kind === 'unknown' ? knownAbout(result, advice) : [];
+  const facts = advice.kind === 'unknown' ? failureFacts(result, advice) : [];
   return [
     ...sentencesFor(result, advice).flatMap((sentence) => wrap(escapeText(sentence), width)),
-    ...known.flatMap(([label, text]) => {
+    ...facts.flatMap(([label, text]) => {
       const lines = wrap(escapeText(text), width - LABEL_WIDTH);
       return lines.map((line, i) => `${(i === 0 ? `  ${label}:` : '').padEnd(LABEL_WIDTH)}${line}`);
     }),
@@ -83,8 +86,8 @@ function sentencesFor(result: TaskResult, advice: OtherAdvice): readonly string[
   }
 }
 
-/** What helps where nothing can be guessed: the rule, where to read about it, and how to see it again. */
-function knownAbout(
+/** Returns the facts of an undiagnosed failure: the rule, its source and how to reproduce it. */
+function failureFacts(
   { task }: TaskResult,
   { test, failure }: Extract<Advice, { kind: 'unknown' }>,
 ): readonly (readonly [label: string, text: string])[] {
@@ -101,8 +104,8 @@ function knownAbout(
   ];
 }
 
-function headOf({ task, title }: TaskResult, place: string, { paint }: ReportOptions): string {
-  return `${paint.strong(`${shortId(task)} ${escapeText(title)}`)}: ${place}`;
+function formatHeading({ task, title }: TaskResult, subtitle: string, { paint }: ReportOptions): string {
+  return `${paint.strong(`${shortId(task)} ${escapeText(title)}`)}: ${subtitle}`;
 }
 
 function paragraphs(texts: readonly string[], { width }: ReportOptions): readonly string[] {

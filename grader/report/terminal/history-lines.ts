@@ -8,17 +8,17 @@ export interface HistoryOptions {
 }
 
 const WIDTH_MAX = 100;
-/** Columns between two ends that follow each other. */
+/** Minimum number of columns between consecutive endpoints (invocations and returns). */
 const STEP = 2;
 const GAP = '  ';
-/** What a bar has besides its label. */
+/** Minimum width of a bar, excluding its label. */
 const FRAME_WIDTH = '├────┤'.length;
-/** How far a bar without an end reaches beyond the last end. */
+/** Number of columns by which an unfinished operation extends past the last endpoint. */
 const TAIL = 4;
 
 /**
- * A history in time order, a lane a client, and under it what is wrong with it. Where it doesn't fit, each
- * operation has a line of its own, with its label in front; and where even that is too wide, the lines have no bars.
+ * Draws a non-linearizable client history, followed by its explanation. Uses the first layout that fits: one lane per
+ * client, one bar per line, or plain text.
  */
 export function historyLines(view: HistoryView, { width, paint }: HistoryOptions): readonly string[] {
   const limit = Math.min(width, WIDTH_MAX);
@@ -26,13 +26,13 @@ export function historyLines(view: HistoryView, { width, paint }: HistoryOptions
   return [...picture, '', ...wrap(view.sentence, limit).map(paint.strong), ...wrap(view.claim, limit)];
 }
 
-/** Undefined where it would be wider than the limit. */
+/** Draws one lane per client. Returns undefined if that exceeds `limit`. */
 function laneLines({ bars, times }: HistoryView, paint: Paint, limit: number): readonly string[] | undefined {
   const columns = columnsOf(bars, times.length);
-  const heads = Math.max(...bars.map(({ client }) => widthOf(client)));
+  const clientWidth = Math.max(...bars.map(({ client }) => widthOf(client)));
   const end = (columns.at(-1) ?? 0) + TAIL;
-  if (heads + GAP.length + end > limit) return undefined;
-  const lines = axisLines(times, columns, heads);
+  if (clientWidth + GAP.length + end > limit) return undefined;
+  const lines = axisLines(times, columns, clientWidth);
   for (const client of new Set(bars.map((bar) => bar.client))) {
     const rows = rowsOf(bars.filter((bar) => bar.client === client));
     for (const [i, row] of rows.entries()) {
@@ -40,16 +40,16 @@ function laneLines({ bars, times }: HistoryView, paint: Paint, limit: number): r
       for (const bar of row) {
         const from = columns[bar.from] as number;
         const text = barText(bar, (bar.to === null ? end : (columns[bar.to] as number) + 1) - from, true);
-        line += ' '.repeat(from - length) + painted(bar, text, paint);
+        line += ' '.repeat(from - length) + paintBar(bar, text, paint);
         length = from + widthOf(text);
       }
-      lines.push(padTo(i === 0 ? client : '', heads) + GAP + line);
+      lines.push(padTo(i === 0 ? client : '', clientWidth) + GAP + line);
     }
   }
   return lines;
 }
 
-/** Each end as far left as its predecessor and its bar's label let it. */
+/** Assigns each endpoint the leftmost column that preserves the order and fits its bar's label. */
 function columnsOf(bars: readonly BarView[], count: number): readonly number[] {
   const columns: number[] = [];
   for (let rank = 0; rank < count; rank++) {
@@ -67,7 +67,7 @@ function columnsOf(bars: readonly BarView[], count: number): readonly number[] {
   return columns;
 }
 
-/** A client's bars in as few rows as possible: one, unless it went on after an operation that never ended. */
+/** Packs a client's bars into rows. Only an unfinished operation forces an extra row. */
 function rowsOf(bars: readonly BarView[]): readonly (readonly BarView[])[] {
   const rows: BarView[][] = [];
   for (const bar of bars) {
@@ -81,8 +81,8 @@ function rowsOf(bars: readonly BarView[]): readonly (readonly BarView[])[] {
   return rows;
 }
 
-/** The times above their columns, as many as have room. */
-function axisLines(times: readonly string[], columns: readonly number[], heads: number): string[] {
+/** Draws the time axis, omitting labels that would overlap. */
+function axisLines(times: readonly string[], columns: readonly number[], clientWidth: number): string[] {
   if (times.every((time) => time === '')) return [];
   let line = '';
   for (const [rank, time] of times.entries()) {
@@ -90,10 +90,10 @@ function axisLines(times: readonly string[], columns: readonly number[], heads: 
     if (time === times[rank - 1] || (line !== '' && column < line.length + 1)) continue;
     line = line.padEnd(column) + time;
   }
-  return [padTo('ms', heads) + GAP + line];
+  return [padTo('ms', clientWidth) + GAP + line];
 }
 
-/** A bar so many columns wide. Without its label, where that stands elsewhere. */
+/** Draws a bar of the given width, optionally with its label inside. */
 function barText({ label, to, isWrong }: BarView, width: number, isLabelled: boolean): string {
   const [left, dash, right] = isWrong ? ['┝', '━', '┥'] : ['├', '─', '┤'];
   const inner = width - 2 - (isLabelled ? widthOf(label) : 0);
@@ -103,29 +103,29 @@ function barText({ label, to, isWrong }: BarView, width: number, isLabelled: boo
   return left + dash.repeat(before) + (isLabelled ? label : '') + tail;
 }
 
-function painted({ isWrong }: BarView, text: string, paint: Paint): string {
+function paintBar({ isWrong }: BarView, text: string, paint: Paint): string {
   return isWrong ? paint.bad(text) : text;
 }
 
-/** A line an operation: who, what, when, and a bar. */
+/** Draws one line per operation: client, label, times and bar. Returns undefined if that exceeds `limit`. */
 function rowLines({ bars, times }: HistoryView, paint: Paint, limit: number): readonly string[] | undefined {
-  const whens = bars.map(({ from, to }) => `${times[from] ?? ''}–${to === null ? '' : (times[to] ?? '')} ms`);
-  const whenWidth = times.every((time) => time === '') ? 0 : Math.max(...whens.map(widthOf)) + GAP.length;
+  const intervals = bars.map(({ from, to }) => `${times[from] ?? ''}–${to === null ? '' : (times[to] ?? '')} ms`);
+  const intervalWidth = times.every((time) => time === '') ? 0 : Math.max(...intervals.map(widthOf)) + GAP.length;
   const labels = Math.max(...bars.map(({ label }) => widthOf(label)));
   const clients = Math.max(...bars.map(({ client }) => widthOf(client)));
   const last = times.length - 1;
-  const step = [2, 1].find((one) => clients + labels + whenWidth + 2 * GAP.length + last * one + 1 + TAIL <= limit);
+  const step = [2, 1].find((one) => clients + labels + intervalWidth + 2 * GAP.length + last * one + 1 + TAIL <= limit);
   if (step === undefined) return undefined;
   return bars.map((bar, i) => {
     const from = bar.from * step;
     const to = bar.to === null ? last * step + TAIL : bar.to * step;
-    const when = whenWidth === 0 ? '' : padTo(whens[i] as string, whenWidth);
+    const when = intervalWidth === 0 ? '' : padTo(intervals[i] as string, intervalWidth);
     const head = padTo(bar.client, clients) + GAP + padTo(bar.label, labels) + GAP + when;
-    return head + ' '.repeat(from) + painted(bar, barText(bar, to - from + 1, false), paint);
+    return head + ' '.repeat(from) + paintBar(bar, barText(bar, to - from + 1, false), paint);
   });
 }
 
-/** The same in words. */
+/** Lists the operations as plain text. */
 function listLines({ bars, times }: HistoryView, limit: number): readonly string[] {
   const when = (rank: number): string => (times[rank] ? `${times[rank]} ms` : `moment ${rank + 1}`);
   return bars.flatMap(({ client, label, from, to }) => {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { TaskStanding } from '../../progress/task-standing.ts';
+import type { TaskStatus } from '../../progress/task-status.ts';
 import { fakeTask } from '../../testing/fake-task.ts';
 import { nextLines } from './next-lines.ts';
 import { plain } from './paint.ts';
@@ -11,10 +11,10 @@ const task = fakeTask('task-03-commitment', {
   needs: ['task-01-a', 'task-02-b'],
   file: 'commitment.ts',
 });
-const standing: TaskStanding = { task, best: 7, max: 20, started: true, isDone: false, isHere: true };
+const standing: TaskStatus = { task, best: 7, max: 20, started: true, isDone: false, isCurrent: true };
 const goal = '**Goal.** The leader has sent its entries out. From which moment on\ncan an entry never be lost again?';
 
-test('the next task, what it builds on, how its statement begins, and where to go', () => {
+test('shows the next task with its prerequisites, goal and files', () => {
   expect(nextLines({ next: standing, missing: [], goal, due: 2 }, options).join('\n')).toMatchInlineSnapshot(`
     "Next: task-03 Commitment                                          7 of 20 points
       You have begun it: npx grade hint task-03 gives a hint at its last failure. It
@@ -31,7 +31,7 @@ test('the next task, what it builds on, how its statement begins, and where to g
   `);
 });
 
-test('a task that needs nothing, one that needs what is open, and one without a statement', () => {
+test('handles no prerequisites, unsolved prerequisites and a missing statement', () => {
   const first = { ...standing, best: 0, started: false, task: fakeTask('task-01-a') };
   expect(nextLines({ next: first, missing: [], goal: '', due: 0 }, options).join('\n')).toMatchInlineSnapshot(`
     "Next: task-01 A fixture                                                20 points
@@ -49,7 +49,7 @@ test('a task that needs nothing, one that needs what is open, and one without a 
   );
 });
 
-test('when all is done, that is all, and what is due', () => {
+test('shows completion and due questions when all tasks are solved', () => {
   expect(nextLines({ next: null, missing: [], goal: '', due: 0 }, options)).toEqual(['All tasks are solved.']);
   expect(nextLines({ next: null, missing: [], goal: '', due: 1 }, options)).toEqual([
     'All tasks are solved.',

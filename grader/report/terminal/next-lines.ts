@@ -1,4 +1,4 @@
-import type { TaskStanding } from '../../progress/task-standing.ts';
+import type { TaskStatus } from '../../progress/task-status.ts';
 import { shortId } from '../../workbook/task-id.ts';
 import { escapeText } from '../../support/escape.ts';
 import { plural } from '../../support/plural.ts';
@@ -6,13 +6,13 @@ import { proseLines } from './prose-lines.ts';
 import type { ReportOptions } from './paint.ts';
 import { padTo, readingWidth, widthOf, wrap } from './wrap.ts';
 
-/** Where to go on. */
-export interface WayOn {
+/** The recommendation of what to work on next. */
+export interface NextTaskAdvice {
   /** Null when all tasks are done, or when there are none. */
-  readonly next: TaskStanding | null;
-  /** Folder names of the tasks that it needs and that aren't done. */
+  readonly next: TaskStatus | null;
+  /** Folder names of the next task's unsolved prerequisites. */
   readonly missing: readonly string[];
-  /** How its statement begins, as Markdown. */
+  /** The opening of the next task's statement, as Markdown. */
   readonly goal: string;
   /** How many interview questions are due. */
   readonly due: number;
@@ -20,55 +20,55 @@ export interface WayOn {
 
 const LABEL_WIDTH = 13;
 
-/** The next task and what it builds on, how its statement begins, and what else is due. */
-export function nextLines({ next, missing, goal, due }: WayOn, options: ReportOptions): readonly string[] {
+/** Formats the next task with its prerequisites and goal, and the number of interview questions due. */
+export function nextLines({ next, missing, goal, due }: NextTaskAdvice, options: ReportOptions): readonly string[] {
   const { paint, width } = options;
-  const room = readingWidth(width);
+  const availableWidth = readingWidth(width);
   const questions = `${plural(due, 'interview question')} ${due === 1 ? 'is' : 'are'} due: npx grade interview`;
   return [
     ...(next ? taskLines(next, missing, goal, options) : [paint.good('All tasks are solved.')]),
-    ...(due > 0 ? ['', ...wrap(questions, room)] : []),
+    ...(due > 0 ? ['', ...wrap(questions, availableWidth)] : []),
   ];
 }
 
 function taskLines(
-  next: TaskStanding,
+  next: TaskStatus,
   missing: readonly string[],
   goal: string,
   options: ReportOptions,
 ): readonly string[] {
   const { task, best, max } = next;
-  const room = readingWidth(options.width);
+  const availableWidth = readingWidth(options.width);
   const left = `Next: ${shortId(task.id)} ${escapeText(task.manifest.title)}`;
   const right = next.started ? `${best} of ${plural(max, 'point')}` : plural(max, 'point');
   const reason = reasonFor(next, missing);
   const beginning = proseLines(goal, options);
-  const places = [
+  const pointers = [
     ['Statement', `tasks/${task.id}/README.md`],
     ['You write', `tasks/${task.id}/${task.manifest.file}`],
     ['Then', `npx grade watch ${shortId(task.id)}`],
   ] as const;
   return [
-    options.paint.strong(left) + ' '.repeat(Math.max(2, room - widthOf(left) - widthOf(right))) + right,
-    ...(reason === '' ? [] : wrap(reason, room - 2).map((line) => `  ${line}`)),
+    options.paint.strong(left) + ' '.repeat(Math.max(2, availableWidth - widthOf(left) - widthOf(right))) + right,
+    ...(reason === '' ? [] : wrap(reason, availableWidth - 2).map((line) => `  ${line}`)),
     '',
     ...(beginning.length > 0 ? [...beginning, ''] : []),
-    ...places.map(([label, place]) => `  ${padTo(`${label}:`, LABEL_WIDTH - 2)}${place}`),
+    ...pointers.map(([label, target]) => `  ${padTo(`${label}:`, LABEL_WIDTH - 2)}${target}`),
   ];
 }
 
-function reasonFor({ task, started }: TaskStanding, missing: readonly string[]): string {
+function reasonFor({ task, started }: TaskStatus, missing: readonly string[]): string {
   const { needs } = task.manifest;
   return [
     ...(started ? [`You have begun it: npx grade hint ${shortId(task.id)} gives a hint at its last failure.`] : []),
-    ...(needs.length > 0 ? [`It builds on ${listed(needs)}.`] : []),
+    ...(needs.length > 0 ? [`It builds on ${formatTaskList(needs)}.`] : []),
     ...(missing.length > 0
-      ? [`Until you have solved ${listed(missing)}, the grader uses its own solution there.`]
+      ? [`Until you have solved ${formatTaskList(missing)}, the grader uses its own solution there.`]
       : []),
   ].join(' ');
 }
 
-function listed(ids: readonly string[]): string {
+function formatTaskList(ids: readonly string[]): string {
   const names = ids.map(shortId);
   return names.length > 1 ? `${names.slice(0, -1).join(', ')} and ${names.at(-1) ?? ''}` : names.join('');
 }

@@ -1,4 +1,4 @@
-/** Colours by meaning, so that a report can be made without any. */
+/** Semantic text styles. Use `plain` for output without colour. */
 export interface Paint {
   readonly good: (text: string) => string;
   readonly bad: (text: string) => string;
@@ -7,11 +7,11 @@ export interface Paint {
   readonly strong: (text: string) => string;
 }
 
-const same = (text: string): string => text;
+const identity = (text: string): string => text;
 
-export const plain: Paint = { good: same, bad: same, warn: same, dim: same, strong: same };
+export const plain: Paint = { good: identity, bad: identity, warn: identity, dim: identity, strong: identity };
 
-/** How a report is to look. */
+/** Options for rendering a terminal report. */
 export interface ReportOptions {
   /** The workbook's folder, to show paths relative to it. */
   readonly root: string;

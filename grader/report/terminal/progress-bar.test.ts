@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { progressBar } from './progress-bar.ts';
 
-test('it is full at the end, and never before', () => {
+test('fills the bar only on completion', () => {
   expect(progressBar(0, 13)).toBe('[----------------] 0 of 13');
   expect(progressBar(12, 13)).toBe('[##############--] 12 of 13');
   expect(progressBar(199, 200)).toBe('[###############-] 199 of 200');

@@ -21,7 +21,7 @@ if (a) {
 \`\`\`
 After the fence, 2 * 3 * 4 and a\\|b.`;
 
-test('prose is wrapped, lists hang, and fences stay', () => {
+test('wraps paragraphs, indents list items and preserves code blocks', () => {
   expect(proseLines(page, { width: 40, paint: plain }).join('\n')).toMatchInlineSnapshot(`
     "  Some words that are strong, loud or
       \`a * b\`, of task 3.
@@ -42,12 +42,12 @@ test('prose is wrapped, lists hang, and fences stay', () => {
   `);
 });
 
-test('no text acts on the terminal', () => {
+test('escapes terminal control characters', () => {
   expect(inlineText('a\u001b[2Jb')).toBe('a\\u{1b}[2Jb');
   expect(proseLines('```\n\u001b[2J\n```', { width: 40, paint: plain })).toEqual(['    \\u{1b}[2J']);
 });
 
-test('nothing gives nothing', () => {
+test('returns no lines for blank input', () => {
   expect(proseLines('\n\n', { width: 40, paint: plain })).toEqual([]);
 });
 

@@ -4,7 +4,9 @@ import { parseMarkdown, tableRows, type Block } from '../../support/markdown.ts'
 import type { ReportOptions } from './paint.ts';
 import { readingWidth, wrap } from './wrap.ts';
 
-/** Markdown prose for a terminal: paragraphs and lists are wrapped, fences stay as they are, and of links the words are left. */
+/**
+ * Renders Markdown for a terminal: wraps paragraphs and lists, preserves code blocks, and reduces links to their text.
+ */
 export function proseLines(
   markdown: string,
   { width, paint }: Pick<ReportOptions, 'width' | 'paint'>,
@@ -53,8 +55,8 @@ function renderBlock(block: Block, width: number, paint: ReportOptions['paint'])
   }
 }
 
-/** A command within the text stays on one line, so that it can be copied. */
-function wrapProse(markdown: string, room: number): readonly string[] {
+/** Wraps text without breaking inline code, so that commands can be copied. */
+function wrapProse(markdown: string, availableWidth: number): readonly string[] {
   const unbroken = inlineText(markdown).replaceAll(/`[^`]+`/g, (code) => code.replaceAll(' ', '\u00a0'));
-  return wrap(unbroken, room).map((line) => line.replaceAll('\u00a0', ' '));
+  return wrap(unbroken, availableWidth).map((line) => line.replaceAll('\u00a0', ' '));
 }

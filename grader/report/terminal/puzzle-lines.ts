@@ -1,14 +1,14 @@
 import { parOf, type Puzzle } from '../../workbook/puzzle.ts';
-import type { SolvedIn } from '../../progress/solved-puzzles.ts';
+import type { BestStepsLookup } from '../../progress/solved-puzzles.ts';
 import { shortId } from '../../workbook/task-id.ts';
 import type { ReportOptions } from './paint.ts';
 import { plural } from '../../support/plural.ts';
 import { readingWidth, wrap } from './wrap.ts';
 
-/** Each puzzle with what is to be done, and how it went. */
+/** Lists each puzzle with its goal, par and the learner's best score. */
 export function puzzleListLines(
   puzzles: readonly Puzzle[],
-  solvedIn: SolvedIn,
+  solvedIn: BestStepsLookup,
   { paint, width }: ReportOptions,
 ): readonly string[] {
   const solved = puzzles.filter((puzzle) => solvedIn(puzzle) !== undefined).length;

@@ -1,50 +1,52 @@
-import type { ToldRun } from '../../harness/suite/outcome.ts';
+import type { RunTranscript } from '../../harness/suite/outcome.ts';
 import type { RunResult, TaskResult, TestResult } from '../../results/model.ts';
 import { shortId } from '../../workbook/task-id.ts';
 import { causeLines } from './cause-lines.ts';
-import { atItsEvent, causeView } from '../views/cause-view.ts';
+import { withoutTriggerEvent, causeView } from '../views/cause-view.ts';
 import { escapeText } from '../../support/escape.ts';
 import { failureLines } from './failure-lines.ts';
 import { failureView } from '../views/failure-view.ts';
 import { plural } from '../../support/plural.ts';
 import type { ReportOptions } from './paint.ts';
-import { eventsIn } from '../views/replayed-runs.ts';
-import { toldAmong } from './screen-lines.ts';
-import { storyLines } from './story-lines.ts';
+import { countRunEvents } from '../views/replayed-runs.ts';
+import { pickFeaturedFailure } from './screen-lines.ts';
+import { runTranscriptLines } from './transcript-lines.ts';
 import { taskLines } from './task-lines.ts';
 import { taskView } from '../views/view.ts';
 import { wrap } from './wrap.ts';
-import { wrongScene } from '../views/wrong-scene.ts';
+import { findFaultyEvent } from '../views/faulty-event.ts';
 
 const INDENT = '  ';
 
 export interface ReplayOptions extends ReportOptions {
-  /** Every failing test, and of its run every effect, write and field. */
+  /** Show every failing test, with every effect, write and field of its run. */
   readonly isFull: boolean;
-  /** Runs are told as they were, those that pass too: whoever asks for that wants each of them. */
+  /** Show all runs unshrunk, including passing ones. */
   readonly isWhole: boolean;
 }
 
-/** A replay for a terminal: the run that a report shows, event by event, and how it ended; then which other tests fail. */
+/** Formats a replay: the featured run event by event, its outcome, and the number of other failing tests. */
 export function replayLines(result: RunResult, options: ReplayOptions): readonly string[] {
   return result.tasks.flatMap((task) => {
     if (task.problem) return taskLines(task, options);
-    const told = task.tests.filter((test) => test.told?.length || isFailed(test));
-    if (told.length === 0) {
+    const transcribed = task.tests.filter((test) => test.told?.length || isFailed(test));
+    if (transcribed.length === 0) {
       return [
-        `With seed ${result.firstSeed}, nothing fails in ${plural(task.tests.length, 'test')} of ${shortId(task.task)}. --whole tells runs that pass.`,
+        `With seed ${result.firstSeed}, nothing fails in ${plural(task.tests.length, 'test')} of ${shortId(task.task)}. --whole shows runs that pass.`,
       ];
     }
     const shown =
-      options.isFull || options.isWhole ? told : told.filter(({ name }) => name === shownIn(task, options.root));
-    const others = told.filter((test) => !shown.includes(test));
+      options.isFull || options.isWhole
+        ? transcribed
+        : transcribed.filter(({ name }) => name === featuredTestName(task, options.root));
+    const others = transcribed.filter((test) => !shown.includes(test));
     return [
       ...shown.flatMap((test, i) => [...(i > 0 ? [''] : []), ...replayedLines(task, test, options)]),
       ...(others.length > 0
         ? [
             '',
             ...wrap(
-              `${plural(others.length, 'other test')} ${others.length === 1 ? 'fails' : 'fail'} too: --test tells one of them, --all tells everything.`,
+              `${plural(others.length, 'other test')} ${others.length === 1 ? 'fails' : 'fail'} too: --test shows one of them, --all shows everything.`,
               options.width,
             ),
           ]
@@ -53,28 +55,28 @@ export function replayLines(result: RunResult, options: ReplayOptions): readonly
   });
 }
 
-/** The test that the report of this task would show. */
-function shownIn(task: TaskResult, root: string): string | undefined {
+/** Returns the name of the test that the task's report would feature. */
+function featuredTestName(task: TaskResult, root: string): string | undefined {
   const failing = taskView(task, root).results.filter(({ tone }) => tone === 'bad');
-  const name = toldAmong(failing)?.test.name;
+  const name = pickFeaturedFailure(failing)?.test.name;
   return (task.tests.find((test) => escapeText(test.name) === name) ?? task.tests.find(isFailed))?.name;
 }
 
-/** The runs that were told of a test, and below them what was wrong. */
+/** Formats a test's transcripts, followed by its failure. */
 function replayedLines({ file }: TaskResult, test: TestResult, options: ReplayOptions): readonly string[] {
   const { failure, told = [] } = test;
   const { width, paint, isFull, root } = options;
   if (told.length === 0) return testLines(test, options);
   const cause = failure?.cause;
   const failed = told.find(({ ending }) => ending);
-  // It was found in the run as it is shown: in the whole one, the same may have done no harm before.
-  const isAsFound = !options.isWhole || failure?.shrunkFrom === undefined;
-  const wrong = cause && isAsFound ? wrongScene(failed?.story ?? [], cause) : undefined;
+  // The cause was found in the shrunk run. In the unshrunk run, an identical earlier call may have been harmless.
+  const isDiagnosedRun = !options.isWhole || failure?.shrunkFrom === undefined;
+  const wrong = cause && isDiagnosedRun ? findFaultyEvent(failed?.story ?? [], cause) : undefined;
   const runs = told.flatMap((run) => [
     '',
-    ...indented(aboutRun(run, isFull), options),
+    ...indented(describeRun(run, isFull), options),
     '',
-    ...storyLines(run, {
+    ...runTranscriptLines(run, {
       width,
       paint,
       isFull,
@@ -84,11 +86,11 @@ function replayedLines({ file }: TaskResult, test: TestResult, options: ReplayOp
     }),
   ]);
   if (!failure) return [...titleLines(test, options), ...runs];
-  // What has been told already is not said again.
+  // Omit the fields that the transcript already shows.
   const { schedule: _schedule, during: _during, ...rest } = failure;
   const ending = failureLines(failureView(rest, root), width - INDENT.length);
   const view = cause && causeView(cause, file);
-  const fault = view ? causeLines(wrong ? atItsEvent(view) : view, { width, paint }) : [];
+  const fault = view ? causeLines(wrong ? withoutTriggerEvent(view) : view, { width, paint }) : [];
   return [
     ...titleLines(test, options),
     ...runs,
@@ -100,19 +102,19 @@ function replayedLines({ file }: TaskResult, test: TestResult, options: ReplayOp
   ];
 }
 
-function aboutRun(run: ToldRun, isFull: boolean): string {
+function describeRun(run: RunTranscript, isFull: boolean): string {
   const { during, seed, hash } = run;
   return [
     during,
     ...(seed === undefined ? [] : [`seed ${seed}`]),
-    plural(eventsIn(run), 'event'),
+    plural(countRunEvents(run), 'event'),
     ...(isFull ? [`sha-256 ${hash}`] : []),
   ].join(', ');
 }
 
-/** Where something never came about, the last event that changed anything at a server that lacks it. */
-function stuckLines(told: readonly ToldRun[], options: ReplayOptions): readonly string[] {
-  return told.flatMap(({ story = [], ending }) => {
+/** For a liveness failure, names the last event that changed each stuck server. */
+function stuckLines(transcribed: readonly RunTranscript[], options: ReplayOptions): readonly string[] {
+  return transcribed.flatMap(({ story = [], ending }) => {
     if (!ending?.rule || ending.isEvent) return [];
     return ending.nodes.flatMap((node) => {
       const last = story.findLast(
@@ -125,7 +127,7 @@ function stuckLines(told: readonly ToldRun[], options: ReplayOptions): readonly 
   });
 }
 
-/** A failure of which no run is told. */
+/** Formats a test that has no transcript. */
 export function testLines(test: TestResult, options: ReportOptions): readonly string[] {
   const { root, width, paint } = options;
   const { failure } = test;

@@ -59,7 +59,7 @@ function taskOf(...tests: TestResult[]): TaskResult {
   };
 }
 
-test('a failure has its screen, however much there is to tell', () => {
+test('fits the report on one screen however many tests fail', () => {
   const names = Array.from({ length: 12 }, (_, i) =>
     failing(`another test that fails, number ${i}`, { ...run, summary: `${i}` }),
   );
@@ -71,7 +71,7 @@ test('a failure has its screen, however much there is to tell', () => {
   );
 });
 
-test('the shortest run is told, rather than a table or a longer run', () => {
+test('features the shortest run over a table row or a longer run', () => {
   const short = failing('short', { ...run, summary: 'Two votes.', schedule: schedule.slice(0, 4) });
   const row = failing('row', { summary: 'Too many.', got: '2', expected: '1' });
   const lines = linesOf(taskOf(row, failing('long', run), short));
@@ -79,19 +79,19 @@ test('the shortest run is told, rather than a table or a longer run', () => {
   expect(lines.join('\n')).toContain('Also failing: row; long');
 });
 
-test('a row has what came and what should have come', () => {
+test("shows a row's actual and expected values", () => {
   expect(
     linesOf(taskOf(failing('row', { summary: 'Too many.', during: 'of four', got: '2', expected: '1' }))).join('\n'),
   ).toMatch(/Too many\.\n +During: of four\n +Got: 2\n +Expected: 1\n/);
 });
 
-test('also a row that hands a trace to the code; and there is nothing to replay', () => {
+test('treats a row with an input trace as a row, with no replay command', () => {
   const text = linesOf(taskOf(failing('row', { summary: 'Too many.', got: '2', schedule }))).join('\n');
   expect(text).toMatch(/Got: 2\n[^]* Events, the last \d+:\n/);
   expect(text).not.toContain('replay');
 });
 
-test('where nothing has failed, it says what to write next, and no test is listed', () => {
+test('names the next function to write and lists no tests when nothing failed', () => {
   const unwritten = (name: string, line: number): TestResult =>
     failing(`of ${name}`, {
       summary: `${name} is not written yet`,
@@ -100,22 +100,22 @@ test('where nothing has failed, it says what to write next, and no test is liste
       location: { file: '/book/commitment.ts', line, column: 3 },
     });
   const tests = [unwritten('nextCommitIndex', 30), unwritten('quorumMatch', 12)];
-  const told = (...all: TestResult[]): readonly string[] => {
+  const render = (...all: TestResult[]): readonly string[] => {
     const { cause: _, ...task } = taskOf(...all);
     return linesOf(task);
   };
-  expect(told(...tests).join('\n')).toMatch(
+  expect(render(...tests).join('\n')).toMatch(
     /^task-03 .*\n\n {2}Not written yet\. Next, write quorumMatch:\n {4}tasks\/task-03-commitment\/commitment\.ts:12 +your file\n.*README\.md +the statement$/,
   );
   const { failure: _, ...rest } = unwritten('quorumMatch', 12);
   const pass: TestResult = { ...rest, verdict: 'pass' };
-  expect(told(pass, ...tests)[2]).toBe('  Right so far. Next, write quorumMatch:');
-  expect(told(pass)).toHaveLength(1);
-  // A failure is told all the same.
-  expect(told(failing('row', { summary: 'Too many.' }), ...tests)[1]).toBe('  ✗ row');
+  expect(render(pass, ...tests)[2]).toBe('  Right so far. Next, write quorumMatch:');
+  expect(render(pass)).toHaveLength(1);
+  // A real failure is still shown.
+  expect(render(failing('row', { summary: 'Too many.' }), ...tests)[1]).toBe('  ✗ row');
 });
 
-test('what could not be judged is told as it is with all details', () => {
+test('falls back to the detailed report for a task that could not be judged', () => {
   for (const task of everyOutcome.tasks
     .slice(1)
     .filter(({ tests, problem }) => problem || tests.some(({ verdict }) => verdict === 'not-run')))

@@ -4,25 +4,25 @@ import { plural } from '../../support/plural.ts';
 import type { ReportOptions } from './paint.ts';
 import { wrap } from './wrap.ts';
 
-/** Common lines that are shown around a difference. */
+/** Number of unchanged lines shown around each difference. */
 const CONTEXT_LINES = 3;
 const INDENT = '  ';
 
 export interface Solution {
-  /** Such as `task-03`, and the task's title. */
+  /** The task's short id, such as `task-03`. */
   readonly task: string;
   readonly title: string;
-  /** What the shown design is called, such as `the reference`, and its file; null where it is sealed. */
+  /** The solution's display name, such as `the reference`. `file` is null if it comes from the archive. */
   readonly name: string;
   readonly file: string | null;
   readonly text: string;
-  /** The learner's file, and how it becomes the shown one; null where there is none to compare. */
+  /** The learner's file and the diff from it to this solution; null if there is no such file. */
   readonly own: { readonly file: string; readonly diff: readonly DiffLine[] } | null;
-  /** Names of the other designs, and the commands that show them. */
+  /** The other designs (alternative correct solutions) and the commands that show them. */
   readonly others: readonly { readonly name: string; readonly file: string | null; readonly command: string }[];
 }
 
-/** A solution for a terminal: its text, what is different in the learner's own, and what else is right. */
+/** Formats a solution's source, its diff against the learner's file, and the list of other designs. */
 export function solutionLines(solution: Solution, options: ReportOptions): readonly string[] {
   return [
     ...designLines(solution, options),
@@ -32,7 +32,7 @@ export function solutionLines(solution: Solution, options: ReportOptions): reado
   ];
 }
 
-/** Its text alone. */
+/** Formats only the solution's heading and source. */
 export function designLines({ task, title, name, file, text }: Solution, { paint }: ReportOptions): readonly string[] {
   return [
     paint.strong(`${task} ${title}: ${name}`),
@@ -51,11 +51,11 @@ function comparisonLines({ own, name }: Solution, { paint, width }: ReportOption
   const parts = hunksOf(own.diff);
   if (parts.length === 0) return [`Yours, ${own.file}, is the same, line by line.`];
   const count = (side: DiffLine['of']): number => own.diff.filter(({ of }) => of === side).length;
-  const sum = `${plural(count('first'), 'line')} of yours (-) against ${count('second')} of ${name} (+):`;
+  const summary = `${plural(count('first'), 'line')} of yours (-) against ${count('second')} of ${name} (+):`;
   return [
     paint.strong('What differs from yours'),
     paint.dim(own.file),
-    ...wrap(sum, width),
+    ...wrap(summary, width),
     ...parts.flatMap((part) => [
       '',
       paint.dim(`${INDENT}line ${part.first} of yours, line ${part.second} of ${name}`),
@@ -79,13 +79,13 @@ function othersLines({ others }: Solution, width: number): readonly string[] {
 }
 
 interface Hunk {
-  /** Numbers of its first line on either side, from 1. */
+  /** The hunk's 1-based starting line in the first file; `second` is that in the second file. */
   readonly first: number;
   readonly second: number;
   readonly lines: readonly DiffLine[];
 }
 
-/** The parts of a comparison in which something differs, with a few common lines around. */
+/** Splits a diff into hunks with context lines. */
 export function hunksOf(diff: readonly DiffLine[]): readonly Hunk[] {
   const isNear = diff.map((_, i) =>
     diff.slice(Math.max(0, i - CONTEXT_LINES), i + CONTEXT_LINES + 1).some(({ of }) => of !== 'both'),

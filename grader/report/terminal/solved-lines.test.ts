@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { standingsOf } from '../../progress/task-standing.ts';
+import { taskStatuses } from '../../progress/task-status.ts';
 import { fakeTask } from '../../testing/fake-task.ts';
 import { plain } from './paint.ts';
 import { solvedLines } from './solved-lines.ts';
@@ -7,7 +7,7 @@ import type { SolvedView } from '../views/solved-view.ts';
 import { widthOf } from './wrap.ts';
 
 const options = { root: '/book', width: 80, paint: plain };
-const standings = standingsOf([fakeTask('task-01-a'), fakeTask('task-02-b', { title: 'Log matching' })], {
+const standings = taskStatuses([fakeTask('task-01-a'), fakeTask('task-02-b', { title: 'Log matching' })], {
   'task-01-a': { best: 20, last: 20 },
 });
 const next = standings[1] ?? null;
@@ -18,7 +18,7 @@ const solved: SolvedView = {
   interview: 'npx grade interview task-01',
 };
 
-test('other designs, interview questions and the next task, each with the way there', () => {
+test('shows other designs, interview questions and the next task, each with its command or key', () => {
   const goal = `**Goal.** A message\narrives. ${'You write the answer to it. '.repeat(9)}`;
   expect(solvedLines(solved, { standings, next, goal }, false, options).join('\n')).toMatchInlineSnapshot(`
     "  ✓ Solved. That makes 1 of 2 tasks.
@@ -41,13 +41,13 @@ test('other designs, interview questions and the next task, each with the way th
   expect(keys).toEqual(['key s', 'key i', 'key n']);
 });
 
-test('what there is not is left out, and the last task ends the path', () => {
+test('omits empty sections and reports when all tasks are solved', () => {
   expect(
     solvedLines({ ...solved, designs: '', questions: [] }, { standings, next: null, goal: '' }, false, options),
   ).toEqual(['  ✓ Solved. That makes 1 of 2 tasks.', '', '  All tasks are solved.']);
 });
 
-test('a solved task fits a small terminal, and so does each line', () => {
+test('fits a small terminal in height and width', () => {
   const lines = solvedLines(
     { ...solved, designs: 'a-long-name, '.repeat(9), questions: ['word '.repeat(25), 'word '.repeat(25)] },
     { standings, next, goal: 'word '.repeat(99) },

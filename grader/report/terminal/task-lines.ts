@@ -13,15 +13,15 @@ const COLUMN_GAP = 2;
 const NAME_WIDTH_MIN = 24;
 const SOURCE_WIDTH_MIN = 30;
 const DETAIL_INDENT = '      ';
-/** Lines of schedules that a report tells; a long one tells the shortest, and how to see the others. */
+/** Maximum number of schedule lines per task. Runs that don't fit get a replay command instead. */
 const SCHEDULE_LINES_MAX = 50;
 
-/** The report of one task, ready to print. */
+/** Formats the detailed report of one task. */
 export function taskLines(result: TaskResult, options: ReportOptions): readonly string[] {
-  return linesOf(taskView(result, options.root), options);
+  return taskViewLines(taskView(result, options.root), options);
 }
 
-export function linesOf(task: TaskView, options: ReportOptions): readonly string[] {
+export function taskViewLines(task: TaskView, options: ReportOptions): readonly string[] {
   const { problem, notRun, standIns, typeSlips, results, cause, diagnoses, next } = task;
   return [
     titleLine(task, options),
@@ -30,7 +30,7 @@ export function linesOf(task: TaskView, options: ReportOptions): readonly string
     ...standIns.flatMap((text) =>
       wrap(text, options.width - 4).map((line, index) => `  ${index === 0 ? '·' : ' '} ${line}`),
     ),
-    ...typeSlips.flatMap((text) => slipLines(text, options)),
+    ...typeSlips.flatMap((text) => typeErrorLines(text, options)),
     ...resultLines(results, options),
     ...(cause ? ['', ...causeLines(cause, options).map((line) => `  ${line}`)] : []),
     ...diagnosisLines(diagnoses, options),
@@ -38,8 +38,8 @@ export function linesOf(task: TaskView, options: ReportOptions): readonly string
   ];
 }
 
-/** Before what comes of it in a run. */
-export function slipLines(text: string, { width, paint }: ReportOptions): readonly string[] {
+/** Formats a type error. These are printed before the failures that they may have caused. */
+export function typeErrorLines(text: string, { width, paint }: ReportOptions): readonly string[] {
   return wrap(text, width - MARK_WIDTH).map((line, i) => `  ${i === 0 ? paint.warn('!') : ' '} ${paint.strong(line)}`);
 }
 
@@ -61,7 +61,7 @@ function problemLines({ message, frame, conclusion }: ProblemView, { width, pain
 
 function resultLines(results: readonly TestView[], options: ReportOptions): readonly string[] {
   const columns = columnsFor(results, options.width);
-  const left = withoutRoom(results);
+  const left = findOmittedRuns(results);
   return results.flatMap((test) => [
     ...testLines(test, columns, options.paint),
     ...detailLines(test, options.width - DETAIL_INDENT.length, left.has(test) ? test.replay : undefined).map(
@@ -70,15 +70,20 @@ function resultLines(results: readonly TestView[], options: ReportOptions): read
   ]);
 }
 
-/** Tests whose runs are not told here: the shortest run always is, and often shows the same mistake. */
-function withoutRoom(results: readonly TestView[]): ReadonlySet<TestView> {
+/**
+ * Returns the tests whose schedules don't fit. The shortest run is always shown, since it often exposes the same
+ * mistake.
+ */
+function findOmittedRuns(results: readonly TestView[]): ReadonlySet<TestView> {
   const runs = results
     .flatMap((test) =>
       test.failure && isRun(test.failure) ? [{ test, lines: scheduleLines(test.failure).length }] : [],
     )
     .sort((a, b) => a.lines - b.lines);
-  let told = 0;
-  return new Set(runs.filter(({ lines }, i) => (told += lines) > SCHEDULE_LINES_MAX && i > 0).map(({ test }) => test));
+  let totalLines = 0;
+  return new Set(
+    runs.filter(({ lines }, i) => (totalLines += lines) > SCHEDULE_LINES_MAX && i > 0).map(({ test }) => test),
+  );
 }
 
 interface Columns {
@@ -86,13 +91,13 @@ interface Columns {
   readonly sources: number;
 }
 
-/** The tests' names, and the papers to the right of them. Where both are long, names get most of the room. */
+/** Computes the widths of the name and citation columns. Names have priority when space is short. */
 function columnsFor(results: readonly TestView[], width: number): Columns {
   const names = Math.max(...results.map((test) => widthOf(labelOf(test))));
   const sources = Math.max(...results.map(({ source }) => widthOf(source)));
-  const room = width - MARK_WIDTH - COLUMN_GAP;
-  const named = Math.min(names, Math.max(NAME_WIDTH_MIN, room - Math.min(sources, SOURCE_WIDTH_MIN)));
-  return { names: named, sources: Math.max(room - named, SOURCE_WIDTH_MIN) };
+  const availableWidth = width - MARK_WIDTH - COLUMN_GAP;
+  const nameWidth = Math.min(names, Math.max(NAME_WIDTH_MIN, availableWidth - Math.min(sources, SOURCE_WIDTH_MIN)));
+  return { names: nameWidth, sources: Math.max(availableWidth - nameWidth, SOURCE_WIDTH_MIN) };
 }
 
 function testLines(test: TestView, { names, sources }: Columns, paint: Paint): readonly string[] {
@@ -108,13 +113,13 @@ function testLines(test: TestView, { names, sources }: Columns, paint: Paint): r
   });
 }
 
-/** Its name, and the verdict where the mark doesn't tell it all. */
+/** Returns the test's name with its note, such as `(timeout)`. */
 export function labelOf({ name, note }: TestView): string {
   return note === '' ? name : `${name} (${note})`;
 }
 
-function detailLines({ failure, sameAs }: TestView, width: number, elsewhere?: string): readonly string[] {
-  if (failure) return failureLines(failure, width, elsewhere);
+function detailLines({ failure, sameAs }: TestView, width: number, replayCommand?: string): readonly string[] {
+  if (failure) return failureLines(failure, width, replayCommand);
   return sameAs ? wrap(`The same as in “${sameAs.name}” above.`, width) : [];
 }
 

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { Task, TaskResult, TestResult, Verdict } from '../../results/model.ts';
 import { everyOutcome } from '../../testing/every-outcome.ts';
 import { plain } from './paint.ts';
-import { debugLines, footLines, keyLines, newsLines, occasionLine } from './watch-lines.ts';
+import { debugLines, watchFooterLines, keyLines, verdictChangeLines, triggerLine } from './watch-lines.ts';
 
 const options = { root: '/w', width: 100, paint: plain };
 const [commitment, , , , election] = everyOutcome.tasks as [TaskResult, TaskResult, TaskResult, TaskResult, TaskResult];
@@ -21,13 +21,13 @@ test.each([
   [{ kind: 'saved', lines: 0 }, 'li\\u{1b}ve.ts saved, nothing changed'],
   [{ kind: 'saved', lines: null }, 'li\\u{1b}ve.ts saved'],
   [{ kind: 'saved', lines: 3 }, 'li\\u{1b}ve.ts saved, 3 lines changed'],
-] as const)('the first line: %j', (occasion, line) => {
-  expect(occasionLine(task, occasion, null)).toBe(line);
-  expect(occasionLine(task, occasion, 1234)).toBe(occasion.kind === 'gone' ? line : `${line}: graded in 1.23 s`);
+] as const)('formats the header for %j', (trigger, line) => {
+  expect(triggerLine(task, trigger, null)).toBe(line);
+  expect(triggerLine(task, trigger, 1234)).toBe(trigger.kind === 'gone' ? line : `${line}: graded in 1.23 s`);
 });
 
-test('what is fixed, broken or passes for the first time, as it comes and in the end', () => {
-  const known = new Map<string, Verdict | 'not-written'>([
+test('reports fixed, broken and newly passing tests both live and in the footer', () => {
+  const previous = new Map<string, Verdict | 'not-written'>([
     ['new', 'not-written'],
     ['newly wrong', 'not-written'],
     ['a', 'fail'],
@@ -60,7 +60,7 @@ test('what is fixed, broken or passes for the first time, as it comes and in the
     test('new', 'pass'),
     test('newly wrong', 'fail'),
   ];
-  expect(tests.flatMap((one) => newsLines(known, one.name, one, options))).toEqual([
+  expect(tests.flatMap((one) => verdictChangeLines(previous, one.name, one, options))).toEqual([
     '  ✓ fixed: a',
     '  ✗ broken: b',
     '  ✗ still fails: c',
@@ -68,30 +68,30 @@ test('what is fixed, broken or passes for the first time, as it comes and in the
     '  ✓ passes: new',
     '  ✗ fails: newly wrong',
   ]);
-  const foot = { result: { ...commitment, tests }, whyPolled: null };
-  expect(footLines({ ...foot, before: known }, options)).toEqual([
+  const footer = { result: { ...commitment, tests }, whyPolled: null };
+  expect(watchFooterLines({ ...footer, before: previous }, options)).toEqual([
     '2 tests fixed, one more test passes, 1 test broken.',
   ]);
-  expect(footLines({ ...foot, before: new Map() }, options)).toEqual([]);
+  expect(watchFooterLines({ ...footer, before: new Map() }, options)).toEqual([]);
 });
 
-test('below the report stands what is not in it', () => {
-  const foot = { before: new Map(), whyPolled: null };
-  expect(footLines({ ...foot, result: commitment }, options)).toEqual([
+test('notes killed processes and polling in the footer', () => {
+  const footer = { before: new Map(), whyPolled: null };
+  expect(watchFooterLines({ ...footer, result: commitment }, options)).toEqual([
     '4 tests did not come to an end, so the process was killed. A new one is there for your next save.',
   ]);
-  expect(footLines({ ...foot, result: election }, options)).toEqual([]);
-  expect(footLines({ ...foot, result: election, whyPolled: 'as --poll asks' }, options)).toEqual([
+  expect(watchFooterLines({ ...footer, result: election }, options)).toEqual([]);
+  expect(watchFooterLines({ ...footer, result: election, whyPolled: 'as --poll asks' }, options)).toEqual([
     'Your file is checked five times a second, as --poll asks.',
   ]);
 });
 
-test('a failure that has a seed can be looked into', () => {
+test('suggests the debug command only when a test fails', () => {
   expect(debugLines(commitment, '/w').at(-1)).toBe('  npx grade debug task-03');
   expect(debugLines(election, '/w')).toEqual(['Nothing fails: there is nothing to look into.']);
 });
 
-test('the keys are those that help, and break between lines, not within', () => {
+test('lists only relevant keys and never wraps within an entry', () => {
   const unwritten: TaskResult = {
     ...election,
     tests: [{ ...election.tests[0], verdict: 'fail', failure: { summary: '', finding: 'NOT-WRITTEN' } } as TestResult],

@@ -1,5 +1,5 @@
 import { basename } from 'node:path';
-import { isSolved } from '../../results/is-judged.ts';
+import { isSolved } from '../../results/is-conclusive.ts';
 import { isNotWritten } from '../../results/is-not-written.ts';
 import type { RunResult, Task, TaskResult, TestResult, Verdict } from '../../results/model.ts';
 import { shortId } from '../../workbook/task-id.ts';
@@ -9,21 +9,24 @@ import type { ReportOptions } from './paint.ts';
 import { runView, taskView } from '../views/view.ts';
 import { padTo, widthOf, wrap } from './wrap.ts';
 
-/** Why a watched task was graded. */
-export type Occasion =
+/**
+ * The reason that watch mode graded a task. `around` means that its grading files changed; `gone` means that the
+ * submission was deleted.
+ */
+export type GradingTrigger =
   | { readonly kind: 'first' | 'again' | 'around' | 'reset' | 'gone' }
-  /** Lines that differ from when it was graded last; null where the file is too long to tell. */
+  /** `lines` counts the lines changed since the last grading; null if the file is too large to diff. */
   | { readonly kind: 'saved'; readonly lines: number | null };
 
-/** What has happened to the file, and how long the verdict took once there is one. */
-export function occasionLine(task: Task, occasion: Occasion, tookMs: number | null): string {
-  const took = tookMs === null || occasion.kind === 'gone' ? '' : `: graded in ${(tookMs / 1000).toFixed(2)} s`;
-  return `${happened(task, occasion)}${took}`;
+/** Formats the header: the trigger and, once grading has finished, its duration. */
+export function triggerLine(task: Task, trigger: GradingTrigger, tookMs: number | null): string {
+  const took = tookMs === null || trigger.kind === 'gone' ? '' : `: graded in ${(tookMs / 1000).toFixed(2)} s`;
+  return `${describeTrigger(task, trigger)}${took}`;
 }
 
-function happened({ submission }: Task, occasion: Occasion): string {
+function describeTrigger({ submission }: Task, trigger: GradingTrigger): string {
   const file = escapeText(basename(submission));
-  switch (occasion.kind) {
+  switch (trigger.kind) {
     case 'first':
       return file;
     case 'again':
@@ -35,41 +38,41 @@ function happened({ submission }: Task, occasion: Occasion): string {
     case 'gone':
       return `${file} is gone`;
     case 'saved':
-      return `${file} saved${changeOf(occasion.lines)}`;
+      return `${file} saved${changeOf(trigger.lines)}`;
   }
 }
 
-/** How each test ended last, where it has said anything about the learner's code. */
+/** Each test's last conclusive verdict, keyed by test name. */
 export type KnownVerdicts = ReadonlyMap<string, Verdict | 'not-written'>;
 
-/** Whether it says anything about the learner's code. */
-export function isKnown({ verdict }: Pick<TestResult, 'verdict'>): boolean {
+/** Whether the verdict reflects the learner's code. */
+export function isConclusive({ verdict }: Pick<TestResult, 'verdict'>): boolean {
   return verdict !== 'not-run' && verdict !== 'grader-error';
 }
 
-/** What was never written was never broken: it passes, or fails, for the first time. */
-type News = 'fixed' | 'passes' | 'broken' | 'fails' | 'still fails';
+/** A change in a test's verdict. `passes` and `fails` apply to tests of previously unwritten code. */
+type VerdictChange = 'fixed' | 'passes' | 'broken' | 'fails' | 'still fails';
 type Judged = Pick<TestResult, 'verdict' | 'failure'>;
 
-/** What a verdict tells whoever knows the one before; null where that is nothing. */
-function newsOf(before: Verdict | 'not-written' | undefined, test: Judged): News | null {
-  if (before === undefined || !isKnown(test) || isNotWritten(test)) return null;
+/** Classifies a verdict against the previous one. Returns null if there is nothing to report. */
+function classifyChange(before: Verdict | 'not-written' | undefined, test: Judged): VerdictChange | null {
+  if (before === undefined || !isConclusive(test) || isNotWritten(test)) return null;
   if (before === 'not-written') return test.verdict === 'pass' ? 'passes' : 'fails';
   if (test.verdict === 'pass') return before === 'pass' ? null : 'fixed';
   return before === 'pass' ? 'broken' : 'still fails';
 }
 
-/** A test that is over while others still run; nothing where it passes as before. */
-export function newsLines(
+/** Formats a live update for a finished test. Returns no lines for a test that still passes. */
+export function verdictChangeLines(
   before: KnownVerdicts,
   test: string,
   judged: Judged,
   { width, paint }: ReportOptions,
 ): readonly string[] {
-  const news = newsOf(before.get(test), judged);
-  if (news === null) return [];
-  const mark = news === 'fixed' || news === 'passes' ? paint.good('✓') : paint.bad('✗');
-  return wrap(`${news}: ${escapeText(test)}`, width - 4).map((line, i) => `  ${i === 0 ? mark : ' '} ${line}`);
+  const change = classifyChange(before.get(test), judged);
+  if (change === null) return [];
+  const mark = change === 'fixed' || change === 'passes' ? paint.good('✓') : paint.bad('✗');
+  return wrap(`${change}: ${escapeText(test)}`, width - 4).map((line, i) => `  ${i === 0 ? mark : ' '} ${line}`);
 }
 
 function changeOf(lines: number | null): string {
@@ -77,33 +80,37 @@ function changeOf(lines: number | null): string {
   return lines === 0 ? ', nothing changed' : `, ${plural(lines, 'line')} changed`;
 }
 
-const ended: readonly Verdict[] = ['timeout', 'memory', 'output-limit', 'crashed'];
+const killedVerdicts: readonly Verdict[] = ['timeout', 'memory', 'output-limit', 'crashed'];
 
-/** What is to be said below the report. */
-export interface Foot {
+/** The data for the footer below a report. */
+export interface WatchFooter {
   readonly result: TaskResult;
-  /** Verdicts of the run before. */
+  /** Verdicts of the previous run. */
   readonly before: KnownVerdicts;
-  /** Why the file is looked at every moment, where the system gives no notice of saves. */
+  /** The reason for polling the file, or null if file system events are used. */
   readonly whyPolled: string | null;
 }
 
-export function footLines({ result, before, whyPolled }: Foot, { width, paint }: ReportOptions): readonly string[] {
+export function watchFooterLines(
+  { result, before, whyPolled }: WatchFooter,
+  { width, paint }: ReportOptions,
+): readonly string[] {
   const { tests } = result;
-  const stopped = tests.filter(({ verdict }) => ended.includes(verdict));
-  const count = (news: News): number => tests.filter((test) => newsOf(before.get(test.name), test) === news).length;
+  const stopped = tests.filter(({ verdict }) => killedVerdicts.includes(verdict));
+  const count = (change: VerdictChange): number =>
+    tests.filter((test) => classifyChange(before.get(test.name), test) === change).length;
   const [fixed, passing, broken] = [count('fixed'), count('passes'), count('broken')];
-  const turns = [
+  const changes = [
     ...(fixed > 0 ? [`${plural(fixed, 'test')} fixed`] : []),
-    // Of a solved task more is said above.
+    // A solved task already has its own message.
     ...(passing > 0 && !isSolved(result)
       ? [passing === 1 ? 'one more test passes' : `${passing} more tests pass`]
       : []),
     ...(broken > 0 ? [`${plural(broken, 'test')} broken`] : []),
   ];
   const sentences = [
-    // At the foot, since a long report leaves nothing else on the screen.
-    ...(turns.length > 0 ? [sentenceOf(turns.join(', '))] : []),
+    // Changes go in the footer because a long report scrolls earlier output off the screen.
+    ...(changes.length > 0 ? [sentenceOf(changes.join(', '))] : []),
     ...(stopped.length > 0
       ? [
           `${stopped.length === 1 ? 'One test' : `${stopped.length} tests`} did not come to an end, so the process was killed. A new one is there for your next save.`,
@@ -120,10 +127,10 @@ function sentenceOf(words: string): string {
   return `${words.charAt(0).toUpperCase()}${words.slice(1)}.`;
 }
 
-type Standing = 'failing' | 'open' | 'solved';
+type TaskState = 'failing' | 'open' | 'solved';
 
-/** What each key does, and when that helps. */
-const keys: readonly (readonly [key: string, does: string, when?: readonly Standing[]])[] = [
+/** Key bindings, with the task states in which each is shown. */
+const keys: readonly (readonly [key: string, does: string, when?: readonly TaskState[]])[] = [
   ['n', 'next task'],
   ['h', 'hint', ['failing']],
   ['i', 'interview', ['solved']],
@@ -137,15 +144,16 @@ const keys: readonly (readonly [key: string, does: string, when?: readonly Stand
   ['q', 'quit'],
 ];
 
-/** The keys that help now, and what they do. */
+/** Formats the key bindings that are relevant to the result. */
 export function keyLines(result: TaskResult | undefined, { width, paint }: ReportOptions): readonly string[] {
-  const standing = result && isSolved(result) ? 'solved' : result && hasNoFailure(result) ? 'open' : 'failing';
-  const shown = keys.filter(([, , when]) => when?.includes(standing) ?? true);
-  return wrap(shown.map(([key, does]) => `${key}·${does.replaceAll(' ', '·')}`).join('  '), width).map((line) =>
-    line.replaceAll(
-      /(\S)·(\S+)/g,
-      (_, key: string, does: string) => `${paint.strong(key)} ${paint.dim(does.replaceAll('·', ' '))}`,
-    ),
+  const status = result && isSolved(result) ? 'solved' : result && hasNoFailure(result) ? 'open' : 'failing';
+  const shown = keys.filter(([, , when]) => when?.includes(status) ?? true);
+  return wrap(shown.map(([key, description]) => `${key}·${description.replaceAll(' ', '·')}`).join('  '), width).map(
+    (line) =>
+      line.replaceAll(
+        /(\S)·(\S+)/g,
+        (_, key: string, description: string) => `${paint.strong(key)} ${paint.dim(description.replaceAll('·', ' '))}`,
+      ),
   );
 }
 
@@ -153,15 +161,15 @@ function hasNoFailure({ problem, tests }: TaskResult): boolean {
   return !problem && tests.every((test) => test.verdict === 'pass' || isNotWritten(test));
 }
 
-/** Every task in a line. */
+/** Formats one summary line per task. */
 export function overviewLines(result: RunResult, { root, width, paint }: ReportOptions): readonly string[] {
   const { title, tasks, graderError } = runView(result, root);
   const names = tasks.map((task) => `${task.id}  ${task.title}`);
   const column = Math.max(...names.map(widthOf)) + 2;
   return [
     ...tasks.map(({ tests, points, isComplete }, i) => {
-      const standing = `${tests}, ${points}`;
-      return `  ${isComplete ? paint.good('✓') : paint.warn('·')} ${padTo(names[i] ?? '', column)}${isComplete ? paint.good(standing) : standing}`;
+      const status = `${tests}, ${points}`;
+      return `  ${isComplete ? paint.good('✓') : paint.warn('·')} ${padTo(names[i] ?? '', column)}${isComplete ? paint.good(status) : status}`;
     }),
     '',
     paint.strong(`${title} in ${plural(tasks.length, 'task')}.`),
@@ -169,7 +177,7 @@ export function overviewLines(result: RunResult, { root, width, paint }: ReportO
   ];
 }
 
-/** How the failure shown is looked into further: in a debugger, or else event by event. */
+/** Suggests a command for investigating the failure: `debug` if available, otherwise `replay`. */
 export function debugLines(result: TaskResult, root: string): readonly string[] {
   const commands = taskView(result, root).next?.commands ?? [];
   const found = ['debug', 'replay']

@@ -1,4 +1,7 @@
-/** Breaks text at spaces so that no line is wider than asked; only a longer word is cut, behind a comma if there is one far enough. */
+/**
+ * Wraps text at spaces to `width` columns (at least 20). An overlong word is split, after a comma if the second half of
+ * the line has one.
+ */
 export function wrap(text: string, width: number): readonly string[] {
   return text.split('\n').flatMap((line) => wrapLine(line, Math.max(width, 20)));
 }
@@ -28,13 +31,15 @@ function wrapLine(line: string, width: number): readonly string[] {
   return current.trimEnd() === '' ? lines : [...lines, current.trimEnd()];
 }
 
-/** No more lines than that; what is left out shows as an ellipsis. */
-export function firstLines(text: string, width: number, most: number): readonly string[] {
+/** Wraps text to at most `maxLines` lines, ending with an ellipsis if truncated. */
+export function firstLines(text: string, width: number, maxLines: number): readonly string[] {
   const lines = wrap(text, width);
-  return lines.length <= most ? lines : [...lines.slice(0, most - 1), cut(lines.slice(most - 1).join(' '), width)];
+  return lines.length <= maxLines
+    ? lines
+    : [...lines.slice(0, maxLines - 1), cut(lines.slice(maxLines - 1).join(' '), width)];
 }
 
-/** On one line, with an ellipsis where it doesn't fit. */
+/** Fits text on one line, ending with an ellipsis if truncated. */
 export function cut(text: string, width: number): string {
   const line = text.replaceAll('\n', ' ');
   return widthOf(line) <= width
@@ -55,7 +60,7 @@ export function padTo(text: string, width: number): string {
 
 const READING_WIDTH_MAX = 100;
 
-/** The width for prose in a terminal of that width: longer lines are hard to read. */
+/** Limits the width of prose, because long lines are hard to read. */
 export function readingWidth(width: number): number {
   return Math.min(width, READING_WIDTH_MAX);
 }

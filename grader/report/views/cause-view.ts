@@ -3,16 +3,19 @@ import { escapeText } from '../../support/escape.ts';
 import type { Fact } from './failure-view.ts';
 import { withLine } from './with-line.ts';
 
-/** The function at fault, and what it did there. */
+/** The function at fault, with its actual and expected behaviour. */
 export interface CauseView {
   /** Such as `onAppendEntries (line 42), at S2`. */
   readonly place: string;
-  /** The same with the file, such as `onAppendEntries, at S2, log-matching.ts:42`; empty where the line isn't known. */
+  /**
+   * The location with the file name, such as `onAppendEntries, at S2, log-matching.ts:42`; empty if the line is
+   * unknown.
+   */
   readonly fileAndLine: string;
   readonly facts: readonly Fact[];
 }
 
-/** It is of use in pages as well, which have nothing of Node.js. */
+/** Also runs in the browser, so it must not use Node.js APIs. */
 export function causeView({ function: name, line, node, event, did, should, order }: Cause, file = ''): CauseView {
   const at = node === undefined ? '' : `, at ${node}`;
   const place = `${withLine(name, line)}${at}`;
@@ -33,7 +36,7 @@ export function causeView({ function: name, line, node, event, did, should, orde
   };
 }
 
-/** The same where the event has been told already. */
-export function atItsEvent({ facts, ...view }: CauseView): CauseView {
+/** Removes the triggering event, for output that already shows it. */
+export function withoutTriggerEvent({ facts, ...view }: CauseView): CauseView {
   return { ...view, facts: facts.filter(({ label }) => label !== 'When') };
 }

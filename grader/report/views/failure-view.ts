@@ -8,20 +8,20 @@ import { plain } from '../terminal/paint.ts';
 import { pathIn } from '../../support/path-in.ts';
 import { plural } from '../../support/plural.ts';
 
-/** What is told about a failing test, most telling first. */
+/** The view model of a test failure, with the most informative fields first. */
 export interface FailureView {
   readonly summary: string;
   readonly facts: readonly Fact[];
   /** The table's other rows that failed. */
   readonly others: readonly OtherRow[];
-  /** What clients saw, where no order explains it; else null. */
+  /** The client history of a linearizability violation, otherwise null. */
   readonly history: HistoryView | null;
-  /** The same drawn, for pages; else empty. */
+  /** `history` drawn as text for HTML and Markdown reports; empty without one. */
   readonly picture: readonly string[];
   /** Servers, seed and length of the run; empty for tables. */
   readonly circumstances: string;
-  readonly schedule: readonly Moment[];
-  /** Whether the schedule's moments have times: a table's calls have none. */
+  readonly schedule: readonly ScheduleEventView[];
+  /** Whether the schedule's events have times. A table row's calls don't. */
   readonly isTimed: boolean;
   readonly output: readonly string[];
 }
@@ -29,11 +29,11 @@ export interface FailureView {
 export interface Fact {
   readonly label: string;
   readonly text: string;
-  /** A value as it stands in code or a place in a file, rather than a sentence. */
+  /** Whether `text` is a code value or file location rather than prose. */
   readonly isCode: boolean;
 }
 
-/** Texts that are not known are empty. */
+/** An additional failed row. Unknown values are empty strings. */
 export interface OtherRow {
   readonly name: string;
   readonly got: string;
@@ -41,20 +41,20 @@ export interface OtherRow {
 }
 
 /** One event of a schedule and what it changed. */
-export interface Moment {
-  /** Virtual time, such as `11 ms`; empty where there is none. */
+export interface ScheduleEventView {
+  /** Virtual time, such as `11 ms`, or empty. */
   readonly at: string;
   readonly text: string;
   readonly changes: readonly string[];
-  /** A remark of the script about what it is doing, rather than an event. */
+  /** Whether this is a note from the scenario's script rather than an event. */
   readonly isRemark: boolean;
 }
 
-/** Columns of a page's picture. */
+/** Width in columns of a history drawn for HTML and Markdown reports. */
 const PICTURE_WIDTH = 96;
 
 export function failureView(failure: Failure, root: string): FailureView {
-  const schedule = momentsOf(failure.schedule ?? []);
+  const schedule = parseSchedule(failure.schedule ?? []);
   const history = failure.history ? historyView(failure.history) : null;
   return {
     summary: escapeText(failure.summary),
@@ -69,7 +69,7 @@ export function failureView(failure: Failure, root: string): FailureView {
   };
 }
 
-export function placeOf({ file, line, column }: NonNullable<Failure['location']>, root: string): string {
+export function formatSourceLocation({ file, line, column }: NonNullable<Failure['location']>, root: string): string {
   return escapeText(`${pathIn(root, file)}:${line}:${column}`);
 }
 
@@ -83,7 +83,7 @@ function factsOf(failure: Failure, root: string): readonly Fact[] {
     ...fact('Finding', finding, false),
     ...fact('Got', got, true),
     ...fact('Expected', expected, true),
-    ...fact('At', location && placeOf(location, root), true),
+    ...fact('At', location && formatSourceLocation(location, root), true),
     ...fact('Culprit', culprits && culpritOf(culprits), false),
   ];
 }
@@ -100,11 +100,14 @@ function fact(label: string, text: string | undefined, isCode: boolean): readonl
 const ENTRY = String.raw`\{"command":\{[^{}]*\},"term":\d+\}`;
 const LOG = new RegExp(String.raw`\[${ENTRY}(?:,${ENTRY})*\]`, 'g');
 
-/** Logs are told by the terms of their entries, unless they differ in something else. */
-function withShortLogs<Told extends Pick<Failure, 'got' | 'expected'>>(told: Told): Told {
-  if (told.got === undefined || told.expected === undefined) return told;
-  const [got, expected] = [told.got, told.expected].map((text) => text.replaceAll(LOG, termsOf)) as [string, string];
-  return got.endsWith(expected) ? told : { ...told, got, expected };
+/** Abbreviates Raft logs to their entries' terms, unless that would hide the difference. */
+function withShortLogs<Values extends Pick<Failure, 'got' | 'expected'>>(values: Values): Values {
+  if (values.got === undefined || values.expected === undefined) return values;
+  const [got, expected] = [values.got, values.expected].map((text) => text.replaceAll(LOG, termsOf)) as [
+    string,
+    string,
+  ];
+  return got.endsWith(expected) ? values : { ...values, got, expected };
 }
 
 function termsOf(log: string): string {
@@ -138,25 +141,28 @@ const TIME_WIDTH = 8;
 const TIMED = /^ *(\d+ ms) {2}(.*)$/s;
 const UNTIMED = /^ {10}(.*)$/s;
 
-/** A narrated schedule has the time in a column, and changes set in under the event that made them. */
-function momentsOf(lines: readonly string[]): readonly Moment[] {
-  const moments: (Moment & { readonly changes: string[] })[] = [];
+/** Parses schedule lines. Each event has a time column, and its state changes are indented below it. */
+function parseSchedule(lines: readonly string[]): readonly ScheduleEventView[] {
+  const entries: (ScheduleEventView & { readonly changes: string[] })[] = [];
   for (const line of lines.map(escapeText)) {
     const [, at = '', timed] = TIMED.exec(line) ?? [];
     const text = timed ?? UNTIMED.exec(line)?.[1] ?? line;
-    const last = moments.at(-1);
+    const last = entries.at(-1);
     if (last && at === '' && text !== line && text.startsWith('  ')) last.changes.push(text.slice(2));
-    else moments.push({ at, text, changes: [], isRemark: text.startsWith('— ') });
+    else entries.push({ at, text, changes: [], isRemark: text.startsWith('— ') });
   }
-  return moments;
+  return entries;
 }
 
-/** Whether a cluster has run. A table's row may have times too, those of a trace that it hands to the code. */
+/**
+ * Whether the failure comes from a cluster run. Times alone don't show that, because a table row may take a trace as
+ * input.
+ */
 export function isRun({ isTimed, circumstances }: FailureView): boolean {
   return isTimed && circumstances !== '';
 }
 
-/** The schedule as plain lines, in one column of times and one of events. */
+/** Formats the schedule as a time column and an event column. */
 export function scheduleLines({ schedule, isTimed }: FailureView): readonly string[] {
   const column = (at: string): string => (isTimed ? `${at.padStart(TIME_WIDTH)}  ` : '');
   return schedule.flatMap(({ at, text, changes }) => [

@@ -7,41 +7,41 @@ export function historyView({
   claim,
   shown,
 }: Pick<Explanation, 'sentence' | 'claim' | 'shown'>): HistoryView {
-  const ends = shown.flatMap((one, i) => [
-    endOf(one, i, false),
-    ...(one.returnedAt === undefined ? [] : [endOf(one, i, true)]),
+  const endpoints = shown.flatMap((operation, i) => [
+    endpointOf(operation, i, false),
+    ...(operation.returnedAt === undefined ? [] : [endpointOf(operation, i, true)]),
   ]);
-  // Of what happens at one moment the beginnings come first: such operations overlap.
-  ends.sort((a, b) => a.at - b.at || Number(a.isReturn) - Number(b.isReturn));
-  const rankOf = (place: number, isReturn: boolean): number =>
-    ends.findIndex((end) => end.place === place && end.isReturn === isReturn);
+  // At equal times, invocations sort before returns, because such operations count as concurrent.
+  endpoints.sort((a, b) => a.at - b.at || Number(a.isReturn) - Number(b.isReturn));
+  const rankOf = (operationIndex: number, isReturn: boolean): number =>
+    endpoints.findIndex((end) => end.operationIndex === operationIndex && end.isReturn === isReturn);
   return {
     sentence: escapeText(sentence),
     claim: escapeText(claim),
-    times: ends.map(({ ms }) => (ms === undefined ? '' : String(ms))),
-    bars: shown.map((one, i) => ({
-      client: escapeText(one.client),
-      label: escapeText(one.isTelling ? `${one.call} → ${one.result}` : one.call),
+    times: endpoints.map(({ ms }) => (ms === undefined ? '' : String(ms))),
+    bars: shown.map((operation, i) => ({
+      client: escapeText(operation.client),
+      label: escapeText(operation.isTelling ? `${operation.call} → ${operation.result}` : operation.call),
       from: rankOf(i, false),
-      to: one.returnedAt === undefined ? null : rankOf(i, true),
-      isWrong: one.isWrong,
+      to: operation.returnedAt === undefined ? null : rankOf(i, true),
+      isWrong: operation.isWrong,
     })),
   };
 }
 
-interface End {
-  readonly place: number;
+interface Endpoint {
+  readonly operationIndex: number;
   readonly isReturn: boolean;
   readonly at: number;
   readonly ms: number | undefined;
 }
 
-function endOf(
+function endpointOf(
   { invokedAt, returnedAt = Infinity, invokedMs, returnedMs }: ShownOperation,
-  place: number,
+  operationIndex: number,
   isReturn: boolean,
-): End {
+): Endpoint {
   return isReturn
-    ? { place, isReturn, at: returnedAt, ms: returnedMs }
-    : { place, isReturn, at: invokedAt, ms: invokedMs };
+    ? { operationIndex, isReturn, at: returnedAt, ms: returnedMs }
+    : { operationIndex, isReturn, at: invokedAt, ms: invokedMs };
 }

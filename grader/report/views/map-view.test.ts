@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { fakeTask } from '../../testing/fake-task.ts';
-import { standingsOf } from '../../progress/task-standing.ts';
+import { taskStatuses } from '../../progress/task-status.ts';
 import { mapView } from './map-view.ts';
 
 const tasks = [
@@ -9,14 +9,14 @@ const tasks = [
   fakeTask('task-03-three', { subtrack: 'B', needs: ['task-01-one', 'task-02-two'] }),
   fakeTask('task-04-four', { subtrack: 'B', needs: ['task-01-one', 'task-02-two', 'task-03-three'] }),
 ];
-const stationsAfter = (progress: Readonly<Record<string, number>>) =>
+const tasksAfter = (progress: Readonly<Record<string, number>>) =>
   mapView(
-    standingsOf(tasks, Object.fromEntries(Object.entries(progress).map(([id, best]) => [id, { best, last: 0 }]))),
+    taskStatuses(tasks, Object.fromEntries(Object.entries(progress).map(([id, best]) => [id, { best, last: 0 }]))),
   ).subtracks.flatMap(({ stations }) => stations);
 
-test('a task is done, begun, ready, or waits for the last of those that it builds on', () => {
+test('marks a task as done, begun, ready, or waiting for its latest prerequisite', () => {
   const standings = (progress: Readonly<Record<string, number>>): string[] =>
-    stationsAfter(progress).map(({ state, standing, isNext }) => `${state}: ${standing}${isNext ? ', next' : ''}`);
+    tasksAfter(progress).map(({ state, standing, isNext }) => `${state}: ${standing}${isNext ? ', next' : ''}`);
   expect(standings({})).toEqual(['ready: ready, next', 'waiting: after 1', 'waiting: after 2', 'waiting: after 3']);
   expect(standings({ 'task-01-one': 20, 'task-03-three': 5 })).toEqual([
     'done: 20 of 20',
@@ -29,8 +29,8 @@ test('a task is done, begun, ready, or waits for the last of those that it build
   );
 });
 
-test('an arc leads from each task to what follows it, and the rows have room for the subtracks’ names', () => {
-  const stations = stationsAfter({ 'task-01-one': 20 });
+test('links tasks to their direct prerequisites and reserves a row for each subtrack heading', () => {
+  const stations = tasksAfter({ 'task-01-one': 20 });
   expect(stations.map(({ row }) => row)).toEqual([2, 3, 5, 6]);
   expect(stations.flatMap(({ arcs }) => arcs)).toEqual([
     { top: 2, bottom: 3, height: 1, isDone: true },

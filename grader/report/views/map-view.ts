@@ -1,58 +1,57 @@
 import type { Task } from '../../results/model.ts';
-import { missingFor, nextTask, type TaskStanding } from '../../progress/task-standing.ts';
+import { unmetPrerequisites, nextTask, type TaskStatus } from '../../progress/task-status.ts';
 import { shortId } from '../../workbook/task-id.ts';
 import { escapeText } from '../../support/escape.ts';
 import { plural } from '../../support/plural.ts';
 
-/** The tasks one below the other in a grid, and in its margin an arc from each to those that build on it. */
+/** The view model of the task map: one grid row per task (`stations`), with arcs in the margin for prerequisites. */
 export interface MapView {
-  /** Such as `7 of 20 tasks done`, and the points. */
+  /** Such as `7 of 20 tasks done`. */
   readonly tasksDone: string;
   readonly points: string;
   readonly percent: number;
   readonly subtracks: readonly {
     readonly title: string;
     readonly row: number;
-    readonly stations: readonly StationView[];
+    readonly stations: readonly MapTaskView[];
   }[];
-  readonly next: StationView | null;
+  readonly next: MapTaskView | null;
 }
 
-export interface StationView {
+export interface MapTaskView {
   readonly id: string;
-  /** The folder's name. */
+  /** The task's folder name. */
   readonly folder: string;
   readonly file: string;
   readonly number: string;
   readonly title: string;
   readonly row: number;
   readonly state: 'done' | 'begun' | 'ready' | 'waiting';
-  /** The state in words: points where there are some, else what it waits for. */
+  /** Status text: the points of a started task, `ready`, or the prerequisites that it waits for. */
   readonly standing: string;
   readonly percent: number;
   readonly isNext: boolean;
-  /** From what it builds on. */
+  /** One arc from each direct prerequisite. */
   readonly arcs: readonly ArcView[];
 }
 
-/** Drawn from row to row of the grid, so it fits whatever height the rows have. */
+/** An arc between two tasks, measured in grid rows so that it adapts to their heights. */
 export interface ArcView {
-  /** The upper row and the lower one. */
   readonly top: number;
   readonly bottom: number;
   readonly height: number;
-  /** Whether what it comes from is done. */
+  /** Whether the prerequisite is solved. */
   readonly isDone: boolean;
 }
 
-export function mapView(standings: readonly TaskStanding[]): MapView {
+export function mapView(standings: readonly TaskStatus[]): MapView {
   const subtracks = [...new Set(standings.map(({ task }) => task.manifest.subtrack))];
   const groups = subtracks.map((subtrack) => standings.filter(({ task }) => task.manifest.subtrack === subtrack));
   // Each subtrack has a row for its name.
   const rows = new Map(
     groups.flatMap((group, i) => {
       const above = groups.slice(0, i).reduce((sum, { length }) => sum + length + 1, 0);
-      return group.map(({ task }, place) => [task.id, above + place + 2] as const);
+      return group.map(({ task }, index) => [task.id, above + index + 2] as const);
     }),
   );
   const tasks = standings.map(({ task }) => task);
@@ -67,14 +66,14 @@ export function mapView(standings: readonly TaskStanding[]): MapView {
     };
   };
   const next = nextTask(standings);
-  const stationOf = (one: TaskStanding): StationView => ({
-    ...stationView(one, standings),
-    row: rowOf(one.task.id),
-    isNext: one === next,
-    arcs: directNeeds(one.task, tasks).map((need) => arcBetween(need, one.task.id)),
+  const positionTask = (standing: TaskStatus): MapTaskView => ({
+    ...mapTaskView(standing, standings),
+    row: rowOf(standing.task.id),
+    isNext: standing === next,
+    arcs: directNeeds(standing.task, tasks).map((need) => arcBetween(need, standing.task.id)),
   });
-  const best = standings.reduce((sum, one) => sum + one.best, 0);
-  const max = standings.reduce((sum, one) => sum + one.max, 0);
+  const best = standings.reduce((sum, standing) => sum + standing.best, 0);
+  const max = standings.reduce((sum, standing) => sum + standing.max, 0);
   return {
     tasksDone: `${standings.filter(({ isDone }) => isDone).length} of ${plural(standings.length, 'task')} done`,
     points: `${best} of ${plural(max, 'point')}`,
@@ -82,20 +81,20 @@ export function mapView(standings: readonly TaskStanding[]): MapView {
     subtracks: groups.map((group, i) => ({
       title: escapeText(subtracks[i] ?? ''),
       row: rowOf(group[0]?.task.id ?? '') - 1,
-      stations: group.map(stationOf),
+      stations: group.map(positionTask),
     })),
-    next: next && stationOf(next),
+    next: next && positionTask(next),
   };
 }
 
-function stationView(
-  one: TaskStanding,
-  standings: readonly TaskStanding[],
-): Omit<StationView, 'row' | 'isNext' | 'arcs'> {
-  const { task, best, max, started, isDone } = one;
+function mapTaskView(
+  standing: TaskStatus,
+  standings: readonly TaskStatus[],
+): Omit<MapTaskView, 'row' | 'isNext' | 'arcs'> {
+  const { task, best, max, started, isDone } = standing;
   const tasks = standings.map((other) => other.task);
-  const missing = missingFor(one, standings);
-  const waitsFor = missing.filter((id) => !missing.some((other) => needsOf(other, tasks).has(id)));
+  const missing = unmetPrerequisites(standing, standings);
+  const waitsFor = missing.filter((id) => !missing.some((other) => transitiveNeeds(other, tasks).has(id)));
   const state = isDone ? 'done' : started ? 'begun' : missing.length > 0 ? 'waiting' : 'ready';
   return {
     id: shortId(task.id),
@@ -108,7 +107,7 @@ function stationView(
       state === 'ready'
         ? 'ready'
         : state === 'waiting'
-          ? `after ${listed(waitsFor.map(numberOf))}`
+          ? `after ${formatList(waitsFor.map(numberOf))}`
           : `${best} of ${max}`,
     percent: percentOf(best, max),
   };
@@ -122,21 +121,21 @@ function numberOf(id: string): string {
   return /\d+/.exec(id)?.[0].replace(/^0+(?=\d)/, '') ?? id;
 }
 
-function listed(words: readonly string[]): string {
+function formatList(words: readonly string[]): string {
   return words.length > 1 ? `${words.slice(0, -1).join(', ')} and ${words.at(-1) ?? ''}` : words.join('');
 }
 
-/** What a task builds on, but for what follows from the rest. */
+/** Returns a task's prerequisites, excluding those implied by the others. */
 function directNeeds({ manifest: { needs } }: Task, tasks: readonly Task[]): readonly string[] {
-  return needs.filter((need) => !needs.some((other) => needsOf(other, tasks).has(need)));
+  return needs.filter((need) => !needs.some((other) => transitiveNeeds(other, tasks).has(need)));
 }
 
-/** All that a task builds on, however indirectly. */
-function needsOf(id: string, tasks: readonly Task[], found = new Set<string>()): ReadonlySet<string> {
+/** Returns a task's transitive prerequisites. */
+function transitiveNeeds(id: string, tasks: readonly Task[], found = new Set<string>()): ReadonlySet<string> {
   for (const need of tasks.find((task) => task.id === id)?.manifest.needs ?? []) {
     if (found.has(need)) continue;
     found.add(need);
-    needsOf(need, tasks, found);
+    transitiveNeeds(need, tasks, found);
   }
   return found;
 }

@@ -1,43 +1,43 @@
-import { playableTasks } from '../../harness/protocol/known.ts';
+import { playableTasks } from '../../harness/protocol/registry.ts';
 import { isNotWritten } from '../../results/is-not-written.ts';
 import type { TaskResult } from '../../results/model.ts';
 import { shortId } from '../../workbook/task-id.ts';
 import { escapeText } from '../../support/escape.ts';
-import { placeOf } from './failure-view.ts';
+import { formatSourceLocation } from './failure-view.ts';
 import '../../protocols/index.ts';
 
-/** The one thing to do now, and the commands or files that help with it. */
+/** The suggested next action, with related commands or files. */
 export interface NextView {
   readonly sentence: string;
   readonly commands: readonly { readonly command: string; readonly does: string }[];
 }
 
-/** Null where nothing is wrong or missing, or where nothing is known. */
+/** Returns null if no test has a failure that the learner can act on. */
 export function nextView(result: TaskResult, root: string): NextView | null {
   const { task, file, tests, cause } = result;
-  const open = tests.filter(({ verdict, failure }) => failure && verdict !== 'grader-error');
-  if (open.length === 0) return null;
-  if (open.every(isNotWritten)) return unwrittenView(result);
-  const wrong = open.filter((test) => !isNotWritten(test));
-  const located = wrong.find(({ failure }) => failure?.location)?.failure?.location;
-  const seed = wrong.find(({ failure }) => failure?.seed !== undefined)?.failure?.seed;
+  const unresolved = tests.filter(({ verdict, failure }) => failure && verdict !== 'grader-error');
+  if (unresolved.length === 0) return null;
+  if (unresolved.every(isNotWritten)) return unwrittenView(result);
+  const failed = unresolved.filter((test) => !isNotWritten(test));
+  const located = failed.find(({ failure }) => failure?.location)?.failure?.location;
+  const seed = failed.find(({ failure }) => failure?.seed !== undefined)?.failure?.seed;
   const hint = { command: `npx grade hint ${shortId(task)}`, does: 'a hint, one step at a time' };
   const replay = { command: `npx grade replay ${shortId(task)} --seed ${seed}`, does: 'the same run again' };
   const play = { command: `npx grade play ${shortId(task)} --failure`, does: 'play it by hand, or another way' };
-  const canPlay = playableTasks().includes(task) && wrong.some(({ suite }) => suite !== 'unit');
+  const canPlay = playableTasks().includes(task) && failed.some(({ suite }) => suite !== 'unit');
   const debug = { command: `npx grade debug ${shortId(task)}`, does: 'stop in a debugger right before it' };
   return {
-    sentence: `Next: open ${located ? placeOf(located, root) : escapeText(withLineNumber(file, cause?.line))}.`,
+    sentence: `Next: open ${located ? formatSourceLocation(located, root) : escapeText(withLineNumber(file, cause?.line))}.`,
     commands: [hint, ...(seed === undefined ? [] : [replay]), ...(canPlay ? [play] : []), debug],
   };
 }
 
-/** Where to go on: at the first function in the file that is still the starter's. */
+/** Points to the first function in the file that is still a stub. */
 function unwrittenView({ task, file, tests }: TaskResult): NextView {
-  const places = tests.flatMap(({ failure }) =>
+  const stubs = tests.flatMap(({ failure }) =>
     failure?.finding === 'NOT-WRITTEN' ? [{ name: failure.unwritten, line: failure.location?.line }] : [],
   );
-  const [first] = places.sort((a, b) => (a.line ?? Infinity) - (b.line ?? Infinity));
+  const [first] = stubs.sort((a, b) => (a.line ?? Infinity) - (b.line ?? Infinity));
   return {
     sentence: `${tests.some(({ verdict }) => verdict === 'pass') ? 'Right so far' : 'Not written yet'}. Next, write ${escapeText(first?.name ?? 'the rest')}:`,
     commands: [

@@ -4,14 +4,17 @@ import type { Question } from '../../study/questions.ts';
 import { shortId } from '../../workbook/task-id.ts';
 import type { NextView } from './next-view.ts';
 
-const QUESTIONS = 2;
+const QUESTIONS_SHOWN = 2;
 
-/** What there is to enjoy once a task is solved. */
+/** Follow-up material for a solved task. */
 export interface SolvedView {
-  /** Names of other designs that are right; none where the edition has none to show. */
+  /**
+   * Comma-separated names of alternative solutions; empty if this edition has none. `solution` is the command that
+   * shows them.
+   */
   readonly designs: string;
   readonly solution: string;
-  /** What interviewers ask about it, as Markdown, and the command that drills it. */
+  /** Sample interview questions, as Markdown. `interview` is the command that starts the drill. */
   readonly questions: readonly string[];
   readonly interview: string;
 }
@@ -23,14 +26,14 @@ export function solvedView(root: string, task: string, questions: readonly Quest
     solution: `npx grade solution ${shortId(task)}`,
     questions: questions
       .filter((one) => one.task.id === task)
-      .slice(0, QUESTIONS)
+      .slice(0, QUESTIONS_SHOWN)
       .map(({ question }) => question),
     interview: `npx grade interview ${shortId(task)}`,
   };
 }
 
-/** The same for a page, where the next task has its place on the map. */
-export function solvedOnPage({ designs, solution, questions, interview }: SolvedView): NextView {
+/** Converts the follow-ups for the HTML report, which shows the next task on its map instead. */
+export function solvedNextView({ designs, solution, questions, interview }: SolvedView): NextView {
   return {
     sentence: 'Solved. Before you go on:',
     commands: [

@@ -1,7 +1,7 @@
 import { basename } from 'node:path';
-import { CUT } from '../../harness/suite/outcome.ts';
+import { INCOMPLETE_EXPLORATIONS } from '../../harness/suite/outcome.ts';
 import { isNotWritten } from '../../results/is-not-written.ts';
-import type { Diagnosis, Results, StandIn, TaskResult, TestResult, Verdict } from '../../results/model.ts';
+import type { Diagnosis, Results, ReplacedPart, TaskResult, TestResult, Verdict } from '../../results/model.ts';
 import { shortId } from '../../workbook/task-id.ts';
 import { causeView, type CauseView } from './cause-view.ts';
 import { escapeText } from '../../support/escape.ts';
@@ -12,8 +12,8 @@ import { totalPoints, type Points } from '../../results/total-points.ts';
 import { withLine } from './with-line.ts';
 
 /**
- * What a report tells, decided once for the terminal and the pages. Plain JSON; every text has been
- * through `escapeText`, so that nothing in it acts on a terminal or turns the direction of text.
+ * The view model shared by the terminal, HTML and Markdown reports. Plain JSON whose strings have passed through
+ * `escapeText`, so they contain no terminal or bidirectional control characters.
  */
 export interface RunView {
   /** Such as `16 of 20 points`. */
@@ -22,13 +22,13 @@ export interface RunView {
   readonly tally: string;
   readonly hasManyTasks: boolean;
   readonly tasks: readonly TaskView[];
-  /** What concerns the whole run, as sentences; empty unless it happened. */
+  /** A notice that grading was interrupted, or empty. `graderError` works the same way. */
   readonly interrupted: string;
   readonly graderError: string;
 }
 
 export interface TaskView {
-  /** What people type, such as `task-03`; also the task's place in a page. */
+  /** The short id, such as `task-03`. Also the task's anchor in a page. */
   readonly id: string;
   readonly title: string;
   readonly file: string;
@@ -36,15 +36,15 @@ export interface TaskView {
   readonly points: string;
   readonly percent: number;
   readonly isComplete: boolean;
-  /** Why no test was run; then `results` is empty. */
+  /** The reason that the submission couldn't be loaded. If set, `results` is empty. */
   readonly problem: ProblemView | null;
   readonly notRun: boolean;
-  /** In a capstone, for which parts the reference stood in; what can't work in isolation; and what was not looked at. Else empty. */
+  /** Notices about capstone parts replaced by the reference, limits of isolated grading, and ignored files. */
   readonly standIns: readonly string[];
-  /** What TypeScript knows to be wrong, and where; empty unless something fails. */
+  /** TypeScript errors with their locations; empty unless a test fails. */
   readonly typeSlips: readonly string[];
   readonly results: readonly TestView[];
-  /** The function at fault, where that was found. */
+  /** The function at fault, if identified. */
   readonly cause: CauseView | null;
   readonly diagnoses: readonly DiagnosisView[];
   readonly next: NextView | null;
@@ -57,22 +57,22 @@ export interface ProblemView {
 }
 
 export interface TestView {
-  /** The test's place in a page. */
+  /** The test's element id in a page. */
   readonly anchor: string;
   readonly name: string;
   readonly source: string;
   readonly points: string;
   readonly mark: '✓' | '✗' | '·' | '!';
   readonly tone: 'good' | 'bad' | 'open';
-  /** The mark in words. */
+  /** The text equivalent of `mark`. */
   readonly status: string;
-  /** The verdict where the mark doesn't tell it all; else empty. */
+  /** Extra detail on the verdict, such as `timeout`, or empty. */
   readonly note: string;
-  /** Null for a pass, for what isn't written yet, and for what was told already. */
+  /** Null if the test passed, hit a stub, or repeats an earlier failure. */
   readonly failure: FailureView | null;
-  /** The command that tells the failing run event by event; empty without a run. */
+  /** The command that replays the failing run; empty if there is no run. */
   readonly replay: string;
-  /** The test whose failure is the same and is told in full. */
+  /** The earlier test that shows the same failure in full. */
   readonly sameAs: { readonly name: string; readonly anchor: string } | null;
 }
 
@@ -82,8 +82,8 @@ export interface DiagnosisView {
   readonly signs: readonly string[];
 }
 
-/** Whoever has more has most likely one mistake behind them all. */
-const TYPE_SLIPS_MAX = 3;
+/** Further type errors usually have the same cause. */
+const TYPE_ERRORS_MAX = 3;
 
 const notes: Readonly<Record<Verdict, string>> = {
   pass: '',
@@ -115,7 +115,7 @@ export function taskView(task: TaskResult, root: string): TaskView {
   const { tests, points, maxPoints, cause, diagnoses = [] } = task;
   const problem = problemOf(task);
   const notRun = !problem && tests.every(({ verdict, failure }) => verdict === 'not-run' && !failure);
-  const isTold = !problem && !notRun;
+  const hasResults = !problem && !notRun;
   return {
     id: shortId(task.task),
     title: escapeText(task.title),
@@ -127,15 +127,15 @@ export function taskView(task: TaskResult, root: string): TaskView {
     problem,
     notRun,
     standIns: [
-      ...(isTold ? standInsOf(task) : []),
-      ...(isTold && task.remark !== undefined ? [escapeText(task.remark)] : []),
-      ...ignoredOf(task),
+      ...(hasResults ? standInsOf(task) : []),
+      ...(hasResults && task.remark !== undefined ? [escapeText(task.remark)] : []),
+      ...describeIgnoredFiles(task),
     ],
-    typeSlips: isTold ? typeSlipsOf(task) : [],
-    results: isTold ? resultsOf(task, root) : [],
-    cause: isTold && cause ? causeView(cause, task.file) : null,
-    diagnoses: isTold ? diagnoses.map(diagnosisView) : [],
-    next: isTold ? nextView(task, root) : null,
+    typeSlips: hasResults ? formatTypeErrors(task) : [],
+    results: hasResults ? resultsOf(task, root) : [],
+    cause: hasResults && cause ? causeView(cause, task.file) : null,
+    diagnoses: hasResults ? diagnoses.map(diagnosisView) : [],
+    next: hasResults ? nextView(task, root) : null,
   };
 }
 
@@ -155,20 +155,20 @@ function problemOf({ file, problem }: TaskResult): ProblemView | null {
   };
 }
 
-function ignoredOf({ ignored = [], file }: TaskResult): readonly string[] {
+function describeIgnoredFiles({ ignored = [], file }: TaskResult): readonly string[] {
   if (ignored.length === 0) return [];
   return [escapeText(`Ignored: ${ignored.join(', ')}. Only ${file} is graded.`)];
 }
 
-/** One misspelt name may stand in many lines: the first tells it. */
-function typeSlipsOf({ typeSlips = [], file }: TaskResult): readonly string[] {
-  const different = typeSlips.filter(({ message }, i) => typeSlips.findIndex((one) => one.message === message) === i);
-  return different
-    .slice(0, TYPE_SLIPS_MAX)
+/** Formats type errors, keeping only the first of each message, because one misspelled name can occur on many lines. */
+function formatTypeErrors({ typeSlips = [], file }: TaskResult): readonly string[] {
+  const distinct = typeSlips.filter(({ message }, i) => typeSlips.findIndex((one) => one.message === message) === i);
+  return distinct
+    .slice(0, TYPE_ERRORS_MAX)
     .map(({ line, message }) => escapeText(`TypeScript says at ${basename(file)}:${line}: ${message}`));
 }
 
-/** For which tasks the reference stands in, and why, in sentences. */
+/** Returns sentences that explain which of the learner's parts were replaced by the reference, and why. */
 export function standInsOf({ standIns = [] }: Pick<TaskResult, 'standIns'>): readonly string[] {
   const unwritten = standIns.filter(({ problem, fails }) => !problem && !fails).map(({ task }) => shortId(task));
   return [
@@ -176,50 +176,50 @@ export function standInsOf({ standIns = [] }: Pick<TaskResult, 'standIns'>): rea
     ...standIns.flatMap(({ task, problem }) =>
       problem ? [escapeText(`The reference stands in for ${shortId(task)}. ${problem.message}`)] : [],
     ),
-    ...failingOf(standIns),
+    ...describeFailingParts(standIns),
   ];
 }
 
-/** Parts that only fail together have one failure. */
-function failingOf(standIns: readonly StandIn[]): readonly string[] {
-  const told = new Map<string, string[]>();
+/** Describes parts replaced because they fail, grouping those that share a failure. */
+function describeFailingParts(standIns: readonly ReplacedPart[]): readonly string[] {
+  const byFailure = new Map<string, string[]>();
   for (const { task, fails } of standIns) {
     if (!fails) continue;
     const why = `“${fails.test}” fails. ${fails.summary.replace(/\.$/, '')}. That costs no points here.`;
-    told.set(why, [...(told.get(why) ?? []), shortId(task)]);
+    byFailure.set(why, [...(byFailure.get(why) ?? []), shortId(task)]);
   }
-  return [...told].map(([why, tasks]) =>
+  return [...byFailure].map(([why, tasks]) =>
     escapeText(
       `The reference stands in for your ${tasks.join(', ')}: with ${tasks.length > 1 ? 'these together' : 'that part'}, ${why}`,
     ),
   );
 }
 
-/** Failures with one cause are told once. */
+/** Builds the test views. A repeated failure refers to its first occurrence. */
 function resultsOf({ task, tests }: TaskResult, root: string): readonly TestView[] {
-  const told = new Map<string, TestView>();
+  const byFailure = new Map<string, TestView>();
   return tests.map((test, i) => {
     const view = testView(test, anchorOf(task, i));
     if (!test.failure || isNotWritten(test)) return view;
-    const key = causeOf(test.failure);
-    const earlier = told.get(key);
+    const key = failureKey(test.failure);
+    const earlier = byFailure.get(key);
     if (earlier) return { ...view, sameAs: { name: earlier.name, anchor: earlier.anchor } };
-    told.set(key, view);
+    byFailure.set(key, view);
     const failure = failureView(test.failure, root);
-    return { ...view, failure, replay: isRun(failure) ? replayOf(task, test, tests) : '' };
+    return { ...view, failure, replay: isRun(failure) ? replayCommandFor(task, test, tests) : '' };
   });
 }
 
-function replayOf(task: string, { name, failure }: TestResult, tests: readonly TestResult[]): string {
+function replayCommandFor(task: string, { name, failure }: TestResult, tests: readonly TestResult[]): string {
   const names = tests.map((test) => test.name.toLowerCase());
-  // As many of its first words as no other name has in it.
+  // Use the shortest prefix of whole words that matches only this test.
   const parts = name.split(' ').map((_, i, words) => words.slice(0, i + 1).join(' '));
   const part = parts.find((one) => names.filter((other) => other.includes(one.toLowerCase())).length === 1) ?? name;
   const seed = failure?.seed === undefined ? '' : ` --seed ${failure.seed}`;
   return escapeText(`npx grade replay ${shortId(task)}${seed} --test "${part}"`);
 }
 
-/** Names the place of a test in a page. */
+/** Returns a test's element id, given its index in the task. */
 export function anchorOf(task: string, test: number): string {
   return `${shortId(task)}-test-${test + 1}`;
 }
@@ -232,7 +232,7 @@ function testView(test: TestResult, anchor: string): TestView {
     source: escapeText(test.source),
     points: `${isPassed(test) ? points : 0} of ${points}`,
     ...markOf(test),
-    note: isPassed(test) && test.reach?.[CUT] ? 'search cut short' : notes[verdict],
+    note: isPassed(test) && test.reach?.[INCOMPLETE_EXPLORATIONS] ? 'search cut short' : notes[verdict],
     failure: null,
     replay: '',
     sameAs: null,
@@ -243,7 +243,7 @@ function markOf(test: TestResult): Pick<TestView, 'mark' | 'tone' | 'status'> {
   if (isPassed(test)) return { mark: '✓', tone: 'good', status: 'passed' };
   if (isNotWritten(test)) return { mark: '·', tone: 'open', status: 'not written yet' };
   if (test.verdict === 'not-run') return { mark: '·', tone: 'open', status: 'not judged' };
-  // Our own fault is not marked as a failure.
+  // A grader error is not the learner's failure.
   if (test.verdict === 'grader-error') return { mark: '!', tone: 'open', status: 'not judged' };
   return { mark: '✗', tone: 'bad', status: 'failed' };
 }
@@ -252,8 +252,8 @@ function isPassed({ verdict }: TestResult): boolean {
   return verdict === 'pass';
 }
 
-/** Failures with one cause differ at most in where they were met. */
-function causeOf({ summary, rule, finding, got, expected, location }: NonNullable<TestResult['failure']>): string {
+/** Returns a deduplication key that ignores the test and seed in which the failure occurred. */
+function failureKey({ summary, rule, finding, got, expected, location }: NonNullable<TestResult['failure']>): string {
   return JSON.stringify([summary, rule?.id, finding, got, expected, location]);
 }
 

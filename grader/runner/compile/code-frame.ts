@@ -1,13 +1,13 @@
 import type { Message } from 'esbuild';
 
-export interface CodePlace {
+export interface CodeFrame {
   readonly line: number;
   readonly column: number;
   readonly frame: string;
 }
 
-/** The lines around a compiler's message with a caret below the place; lines and columns count from 1. */
-export function codeFrame({ location }: Pick<Message, 'location'>, source: string): CodePlace | null {
+/** Formats the source around a compiler error, with a caret under it. Lines and columns are 1-based. */
+export function codeFrame({ location }: Pick<Message, 'location'>, source: string): CodeFrame | null {
   if (!location) return null;
   const lines = source.split(/\r\n|\r|\n/);
   const text = lines[location.line - 1] ?? '';
@@ -18,8 +18,8 @@ export function codeFrame({ location }: Pick<Message, 'location'>, source: strin
   const gutter = String(last).length;
   const frame: string[] = [];
   for (let line = first; line <= last; line += 1) {
-    const shown = expandTabs(lines[line - 1] ?? '');
-    frame.push(`${String(line).padStart(gutter)} | ${shown}`.trimEnd());
+    const expanded = expandTabs(lines[line - 1] ?? '');
+    frame.push(`${String(line).padStart(gutter)} | ${expanded}`.trimEnd());
     if (line === location.line) {
       frame.push(`${' '.repeat(gutter)} | ${' '.repeat(expandTabs(text.slice(0, column)).length)}^`);
     }
@@ -27,7 +27,7 @@ export function codeFrame({ location }: Pick<Message, 'location'>, source: strin
   return { line: location.line, column: column + 1, frame: frame.join('\n') };
 }
 
-/** A tab is as wide as the terminal likes; two spaces keep the caret in its place. */
+/** Tab width varies between terminals, which would misalign the caret. */
 function expandTabs(text: string): string {
   return text.replaceAll('\t', '  ');
 }

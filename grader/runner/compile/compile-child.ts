@@ -1,20 +1,20 @@
 import { transform } from 'esbuild';
-import { compileSubmission, type Compiled, type SubmissionTarget } from './compile-submission.ts';
+import { compileSubmission, type CompileResult, type SubmissionTarget } from './compile-submission.ts';
 
-/** What the process that compiles says of a submission; when it can't say anything, it is dead. */
-export type Said = Compiled | { readonly error: string };
+/** The compiler process's reply for one submission. */
+export type CompilerReply = CompileResult | { readonly error: string };
 
-// One after the other, so that it is known whose text has ended the compiler.
-process.on('message', (target: SubmissionTarget) => void answer(target));
+// The parent sends one file at a time, so it knows which one caused a crash.
+process.on('message', (target: SubmissionTarget) => void handleRequest(target));
 process.on('disconnect', () => process.exit());
 
-async function answer(target: SubmissionTarget): Promise<void> {
-  const say = (said: Said): void => void process.send?.(said);
+async function handleRequest(target: SubmissionTarget): Promise<void> {
+  const send = (reply: CompilerReply): void => void process.send?.(reply);
   try {
-    say(await compileSubmission(target));
+    send(await compileSubmission(target));
   } catch (error) {
-    // The compiler is a program of its own, and doesn't begin anew when it has died.
+    // esbuild's service process doesn't restart after a crash. If it is dead, exit so that the parent replaces us.
     await transform('').catch(() => process.exit(1));
-    say({ error: error instanceof Error ? error.message : String(error) });
+    send({ error: error instanceof Error ? error.message : String(error) });
   }
 }

@@ -3,11 +3,11 @@ import { pathToFileURL } from 'node:url';
 import { build } from 'esbuild';
 import type { Plugin } from 'esbuild';
 import { referencesIn } from '../../workbook/reference-in.ts';
-import { sealedFiles } from '../../workbook/sealed-files.ts';
-import { harnessOfScript } from './compile-script.ts';
+import { archivePlugin } from '../../workbook/archive.ts';
+import { harnessShimSource } from './compile-script.ts';
 import type { SubmissionTarget } from './compile-submission.ts';
 
-/** Compiles every reference solution; answers with the URLs of what they became by solution folder. */
+/** Compiles every reference solution. Returns the output URLs by task id. */
 export async function compileReferences(
   root: string,
   folder: string,
@@ -23,8 +23,8 @@ export async function compileReferences(
     target: 'node20',
     logLevel: 'silent',
     ...(form === 'module'
-      ? { format: 'esm', sourcemap: 'inline', plugins: [sealedFiles(root), harnessByUrl(harness.file)] }
-      : { format: 'iife', globalName: '$exports', plugins: [sealedFiles(root), harnessByName(harness.names)] }),
+      ? { format: 'esm', sourcemap: 'inline', plugins: [archivePlugin(root), harnessByUrl(harness.file)] }
+      : { format: 'iife', globalName: '$exports', plugins: [archivePlugin(root), harnessByName(harness.names)] }),
   });
   return Object.fromEntries(
     Object.keys(entries).map((name) => [name, pathToFileURL(join(folder, 'references', `${name}.mjs`)).href]),
@@ -45,7 +45,10 @@ function harnessByName(names: readonly string[]): Plugin {
     name: 'harness-by-name',
     setup: (setup) => {
       setup.onResolve({ filter: /^#harness$/ }, ({ path }) => ({ path, namespace: 'harness' }));
-      setup.onLoad({ filter: /.*/, namespace: 'harness' }, () => ({ contents: harnessOfScript(names), loader: 'js' }));
+      setup.onLoad({ filter: /.*/, namespace: 'harness' }, () => ({
+        contents: harnessShimSource(names),
+        loader: 'js',
+      }));
     },
   };
 }

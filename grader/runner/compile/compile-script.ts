@@ -3,29 +3,29 @@ import { transform } from 'esbuild';
 /** A module that Node.js imports, or a script that an isolated process evaluates. */
 export type CompiledForm = 'module' | 'script';
 
-/** A compiled file as text that is evaluated in an isolated process: it leaves its exports in `$exports`. */
+/** A compiled file for evaluation in an isolated process. It assigns its exports to `$exports`. */
 export interface CompiledScript {
   readonly code: string;
   /** Source map, as JSON text. */
   readonly map: string;
 }
 
-/** Where a script finds the harness. */
+/** The variable through which a script receives the harness. */
 export const HARNESS_NAME = '$harness';
 
-/** Text of a module that offers the harness's names to a script. */
-export function harnessOfScript(names: readonly string[]): string {
+/** Generates the `#harness` module for scripts, which exports these names from that variable. */
+export function harnessShimSource(names: readonly string[]): string {
   return `export const { ${names.join(', ')} } = ${HARNESS_NAME};\n`;
 }
 
-/** Turns a compiled module into a script that imports nothing, whatever it tries. */
+/** Converts a compiled module to a script that can't import anything. */
 export async function toScript(module: string, map: string, name: string): Promise<CompiledScript> {
   const inlined = `//# sourceMappingURL=data:application/json;base64,${Buffer.from(map).toString('base64')}\n`;
   const script = await transform(module + inlined, {
     loader: 'js',
     format: 'iife',
     globalName: '$exports',
-    // `import()` becomes a call of `require`, which isn't there.
+    // Turns `import()` into a call of `require`, which is unavailable in isolation.
     supported: { 'dynamic-import': false },
     platform: 'node',
     target: 'node20',
@@ -35,15 +35,14 @@ export async function toScript(module: string, map: string, name: string): Promi
     sourcefile: name,
     logLevel: 'silent',
   });
-  return { code: evading(script.code), map: script.map };
+  return { code: escapeForCompartment(script.code), map: script.map };
 }
 
 /**
- * A compartment refuses whatever looks like an import or an HTML comment, be it in a text. After the compiler
- * they are left in texts and patterns alone, where a letter may be written by its number; anywhere else that
- * would be a syntax error.
+ * An SES compartment rejects source that resembles an import or an HTML comment, even inside a literal. After
+ * compilation these occur only in strings and regular expressions, where a hex escape is equivalent.
  */
-function evading(code: string): string {
+function escapeForCompartment(code: string): string {
   return code
     .replaceAll(/\bimport(?=\s*(?:\(|\/[/*]))/g, '\\x69mport')
     .replaceAll('<!--', '\\x3c!--')

@@ -7,12 +7,12 @@ import type { BuildFailure, BuildResult, Message, Plugin } from 'esbuild';
 import { EXCHANGE } from '../../harness/cluster/exchange.ts';
 import type { LoadProblem, Task } from '../../results/model.ts';
 import { nearest } from '../../harness/kernel/nearest.ts';
-import { sealedCode } from '../../workbook/sealed-files.ts';
-import { harnessOfScript, toScript, type CompiledForm } from './compile-script.ts';
+import { archivedCode } from '../../workbook/archive.ts';
+import { harnessShimSource, toScript, type CompiledForm } from './compile-script.ts';
 import { pathIn } from '../../support/path-in.ts';
 import { codeFrame } from './code-frame.ts';
 import { reexport } from './exported-names.ts';
-import { namesWrittenOut, refusedInIsolation } from '../in-isolation.ts';
+import { qualifiedGlobals, findIsolationProblem } from '../isolation-check.ts';
 import { sourceOf } from '../source-of.ts';
 
 const IMPORT_PLUGIN = 'submission-imports';
@@ -23,61 +23,67 @@ export interface SubmissionTarget {
   /** Where the compiled file goes: a module, or a `CompiledScript` as JSON. */
   readonly outfile: string;
   readonly form: CompiledForm;
-  /** The compiled harness, and the names that it offers. */
+  /** The compiled harness and its export names. */
   readonly harness: { readonly file: string; readonly names: readonly string[] };
 }
 
-export interface Compiled {
+export interface CompileResult {
   /** Why the file can't be graded. */
   readonly problem: LoadProblem | null;
-  /** What of it can't work in isolation, where courses grade; absent where nothing is seen. */
+  /** A warning that the code uses a feature that is unavailable in isolated grading. */
   readonly remark?: string;
 }
 
-/** Compiles the file to be graded, or says why that can't be done. Nothing of it is run. */
-export async function compileSubmission(target: SubmissionTarget): Promise<Compiled> {
+/** Compiles the graded file without running it. Errors in the file are returned as `problem`. */
+export async function compileSubmission(target: SubmissionTarget): Promise<CompileResult> {
   const { task, outfile, root, form } = target;
-  const shown = pathIn(root, task.submission);
-  const source = sealedCode(root, task.submission) ?? (await sourceOf(task, root, form));
+  const displayPath = pathIn(root, task.submission);
+  const source = archivedCode(root, task.submission) ?? (await sourceOf(task, root, form));
   if (typeof source !== 'string') return { problem: source };
-  // Beside the other, it takes no time of its own.
-  const apart = form === 'module' ? remarkApart(target, source, shown) : null;
+  // Runs concurrently with the main build.
+  const isolationCheck = form === 'module' ? checkForIsolation(target, source, displayPath) : null;
   try {
     const result = await bundle(target, source);
-    const missing = missingExports(result.metafile, task, shown);
+    const missing = missingExports(result.metafile, task, displayPath);
     if (missing) return { problem: missing };
     await writeFile(
       outfile,
       form === 'script'
-        ? JSON.stringify(await toScript(exchangeable(outputOf(result, '.mjs')), outputOf(result, '.map'), shown))
+        ? JSON.stringify(
+            await toScript(addExportReplacer(outputOf(result, '.mjs')), outputOf(result, '.map'), displayPath),
+          )
         : withSourceMap(result, task.submission),
     );
-    return { problem: null, ...(apart ? await apart : remarkOn(result, shown)) };
+    return { problem: null, ...(isolationCheck ? await isolationCheck : isolationRemark(result, displayPath)) };
   } catch (error) {
-    const problem = problemIn(error, source, shown, target.harness.names);
+    const problem = problemFromError(error, source, displayPath, target.harness.names);
     if (!problem) throw error;
     return { problem };
   }
 }
 
-/** What a learner hears at home of what a course would refuse. */
-async function remarkApart(target: SubmissionTarget, source: string, shown: string): Promise<Pick<Compiled, 'remark'>> {
+/** Also builds the file as a script, to warn a learner about code that would fail in isolated grading. */
+async function checkForIsolation(
+  target: SubmissionTarget,
+  source: string,
+  displayPath: string,
+): Promise<Pick<CompileResult, 'remark'>> {
   const { remark } = await bundle({ ...target, form: 'script' }, source).then(
-    (result) => remarkOn(result, shown),
-    (error: unknown) => ({ remark: problemIn(error, source, shown, target.harness.names)?.message }),
+    (result) => isolationRemark(result, displayPath),
+    (error: unknown) => ({ remark: problemFromError(error, source, displayPath, target.harness.names)?.message }),
   );
   return remark === undefined ? {} : { remark: `This works locally, but will fail when a course grades it. ${remark}` };
 }
 
-function remarkOn(result: BuildResult<{ write: false }>, shown: string): Pick<Compiled, 'remark'> {
-  const refused = refusedInIsolation(outputOf(result, '.mjs'), outputOf(result, '.map'));
-  return refused ? { remark: `${shown}:${refused.line}:${refused.column}: ${refused.what}.` } : {};
+function isolationRemark(result: BuildResult<{ write: false }>, displayPath: string): Pick<CompileResult, 'remark'> {
+  const refused = findIsolationProblem(outputOf(result, '.mjs'), outputOf(result, '.map'));
+  return refused ? { remark: `${displayPath}:${refused.line}:${refused.column}: ${refused.what}.` } : {};
 }
 
 function bundle({ task, harness, form }: SubmissionTarget, source: string) {
   return build({
     stdin: {
-      contents: asModule(source),
+      contents: disableDirectives(source),
       loader: 'ts',
       sourcefile: basename(task.submission),
       resolveDir: dirname(task.submission),
@@ -93,22 +99,22 @@ function bundle({ task, harness, form }: SubmissionTarget, source: string) {
     write: false,
     metafile: true,
     logLevel: 'silent',
-    // The workbook's own settings would keep an import of a type that lacks the word `type`.
+    // The workbook's tsconfig would preserve type imports that lack the `type` keyword.
     tsconfigRaw: { compilerOptions: { target: 'es2023' } },
     plugins: [submissionImports(harness, form)],
-    ...(form === 'script' && { define: namesWrittenOut, supported: { 'top-level-await': false } }),
+    ...(form === 'script' && { define: qualifiedGlobals, supported: { 'top-level-await': false } }),
   });
 }
 
 /**
- * Two things in a text are for other programs: its first line names a shell's interpreter, and a comment a source map, which the compiler
- * would read from wherever it is said to be. Both are made harmless, and places stay as they are: `\x73` is an `s` to a text that has the same in it.
+ * Disables a shebang and any `sourceMappingURL` comment, which would make the compiler read an arbitrary file. Line
+ * numbers are preserved, and so are string values, in which `\x73` means `s`.
  */
-function asModule(source: string): string {
+function disableDirectives(source: string): string {
   return source.replace(/^#!/, '//').replaceAll(/(?<=\/[/*][#@] )s(?=ourceMappingURL=)/g, '\\x73');
 }
 
-/** A submission imports the harness and, outside isolation, Node.js's own modules. Imports of types are gone by now. */
+/** Allows imports of the harness and, outside isolation, Node.js built-ins. Type imports have already been erased. */
 function submissionImports(harness: SubmissionTarget['harness'], form: CompiledForm): Plugin {
   return {
     name: IMPORT_PLUGIN,
@@ -118,43 +124,55 @@ function submissionImports(harness: SubmissionTarget['harness'], form: CompiledF
         if (path === '#harness') return { path, namespace: 'harness' };
         if (namespace === 'harness') return { path, external: true };
         if (isBuiltin(path))
-          return form === 'module' ? { path, external: true } : { errors: [{ text: notInIsolation(path) }] };
-        return { errors: [{ text: unavailable(path) }] };
+          return form === 'module'
+            ? { path, external: true }
+            : { errors: [{ text: describeUnavailableBuiltin(path) }] };
+        return { errors: [{ text: describeUnavailableImport(path) }] };
       });
-      // Through a module of names, a mistyped one is found now and not as a puzzle at run time.
+      // Listing the exports explicitly turns a mistyped import into a compile error.
       setup.onLoad({ filter: /.*/, namespace: 'harness' }, () => ({
-        contents: form === 'module' ? reexport(harness.file, harness.names) : harnessOfScript(harness.names),
+        contents: form === 'module' ? reexport(harness.file, harness.names) : harnessShimSource(harness.names),
         loader: 'js',
       }));
     },
   };
 }
 
-function unavailable(path: string): string {
+function describeUnavailableImport(path: string): string {
   if (path.startsWith('#tasks/') || /(^|\/)contract(\.ts)?$/.test(path)) {
     return `${path} has only types and does not exist at run time. Import it with \`import type\`.`;
   }
   return `${path} is not available in this workbook; a part imports only its contract and #harness.`;
 }
 
-function notInIsolation(path: string): string {
+function describeUnavailableBuiltin(path: string): string {
   return `${path} is not available when a part is graded in isolation. Use only the language itself, its contract and #harness.`;
 }
 
-/** Null where it is no mistake of the file's. */
-function problemIn(error: unknown, source: string, shown: string, names: readonly string[]): LoadProblem | null {
+/** Converts a build failure to a problem; null for any other error. */
+function problemFromError(
+  error: unknown,
+  source: string,
+  displayPath: string,
+  names: readonly string[],
+): LoadProblem | null {
   const [message] = (error as Partial<BuildFailure>).errors ?? [];
-  return message ? problemOf(message, source, shown, names) : null;
+  return message ? problemFromMessage(message, source, displayPath, names) : null;
 }
 
-function problemOf(message: Message, source: string, shown: string, names: readonly string[]): LoadProblem {
-  const place = codeFrame(message, source);
-  const where = place ? `${shown}:${place.line}:${place.column}` : shown;
-  const frame = place && { frame: place.frame, line: place.line };
+function problemFromMessage(
+  message: Message,
+  source: string,
+  displayPath: string,
+  names: readonly string[],
+): LoadProblem {
+  const position = codeFrame(message, source);
+  const where = position ? `${displayPath}:${position.line}:${position.column}` : displayPath;
+  const frame = position && { frame: position.frame, line: position.line };
   const unknown = /^No matching export in ".*" for import "(.*)"$/.exec(message.text)?.[1];
   if (unknown !== undefined) {
-    const meant = nearest(unknown, names);
-    const hint = meant ? ` Did you mean \`${meant}\`?` : '';
+    const suggestion = nearest(unknown, names);
+    const hint = suggestion ? ` Did you mean \`${suggestion}\`?` : '';
     return { kind: 'import', message: `${where}: #harness exports no \`${unknown}\`.${hint}`, ...frame };
   }
   if (message.pluginName === IMPORT_PLUGIN) {
@@ -173,25 +191,28 @@ function problemOf(message: Message, source: string, shown: string, names: reado
 function missingExports(
   metafile: { outputs: Record<string, { exports: string[] }> },
   task: Task,
-  shown: string,
+  displayPath: string,
 ): LoadProblem | null {
   const exported = Object.values(metafile.outputs).flatMap(({ exports }) => exports);
-  // Of `log.termAt`, a function of an exported object, only the object can be seen before the code runs.
+  // For a method such as `log.termAt`, only the exported object can be checked statically.
   const isObject = new Map(task.manifest.exports.map((name) => [name.replace(/\..*$/, ''), name.includes('.')]));
   const missing = [...isObject.keys()].filter((name) => !exported.includes(name));
   if (missing.length === 0) return null;
-  const spare = exported.filter((name) => !isObject.has(name));
-  const sentences = missing.map((name) => {
-    const meant = nearest(name, spare);
-    return meant
-      ? `${shown} does not export \`${name}\`. \`${meant}\` is exported; did you mean \`${name}\`?`
-      : `${shown} does not export \`${name}\`. Write \`export ${isObject.get(name) ? `const ${name} = { … }` : `function ${name}`}\`, as contract.ts specifies.`;
+  const extraExports = exported.filter((name) => !isObject.has(name));
+  const messages = missing.map((name) => {
+    const suggestion = nearest(name, extraExports);
+    return suggestion
+      ? `${displayPath} does not export \`${name}\`. \`${suggestion}\` is exported; did you mean \`${name}\`?`
+      : `${displayPath} does not export \`${name}\`. Write \`export ${isObject.get(name) ? `const ${name} = { … }` : `function ${name}`}\`, as contract.ts specifies.`;
   });
-  return { kind: 'exports', message: sentences.join('\n') };
+  return { kind: 'exports', message: messages.join('\n') };
 }
 
-/** The compiler makes variables of all that stands at top level, so what is exported can be exchanged from within. */
-function exchangeable(module: string): string {
+/**
+ * Appends an export that replaces the module's exported functions, even for calls within the module. This works because
+ * esbuild makes all top-level bindings assignable.
+ */
+function addExportReplacer(module: string): string {
   const [, list = ''] = /export \{([^{}]*)\};\s*$/.exec(module) ?? [];
   const names = [...list.matchAll(/([\w$]+)(?: as ([\w$]+))?/g)].map(
     ([, local = '', name = local]) => `${local} = by(${local}, "${name}");`,
@@ -199,14 +220,14 @@ function exchangeable(module: string): string {
   return names.length === 0 ? module : `${module}export const ${EXCHANGE} = (by) => { ${names.join(' ')} };\n`;
 }
 
-/** The map names the file by URL: a relative path would be misread with a `#` or `?` in it. */
+/** Inlines the source map. It names the file by URL, because a path containing `#` or `?` would be misread. */
 function withSourceMap(result: BuildResult<{ write: false }>, file: string): string {
   const map = JSON.parse(outputOf(result, '.map')) as { sources: string[] };
   map.sources = map.sources.map((source) => (source.includes('harness:') ? source : pathToFileURL(file).href));
   const encoded = Buffer.from(JSON.stringify(map)).toString('base64');
-  return `${exchangeable(outputOf(result, '.mjs'))}//# sourceMappingURL=data:application/json;base64,${encoded}\n`;
+  return `${addExportReplacer(outputOf(result, '.mjs'))}//# sourceMappingURL=data:application/json;base64,${encoded}\n`;
 }
 
-function outputOf({ outputFiles }: BuildResult<{ write: false }>, ending: string): string {
-  return outputFiles.find(({ path }) => path.endsWith(ending))?.text ?? '';
+function outputOf({ outputFiles }: BuildResult<{ write: false }>, extension: string): string {
+  return outputFiles.find(({ path }) => path.endsWith(extension))?.text ?? '';
 }

@@ -4,16 +4,16 @@ import { pathToFileURL } from 'node:url';
 import { build } from 'esbuild';
 import type { Plugin } from 'esbuild';
 import type { Task } from '../../results/model.ts';
-import { sealedFiles } from '../../workbook/sealed-files.ts';
+import { archivePlugin } from '../../workbook/archive.ts';
 import { exportedNames } from './exported-names.ts';
 import { suiteStem } from '../job.ts';
 import type { Toolkit } from '../toolkit.ts';
 
-const VERBS = './verbs-of-the-suite.mjs';
+const SUITE_API_PLACEHOLDER = './verbs-of-the-suite.mjs';
 
 /**
- * Writes, for every suite of every unit, two files into the folder: the compiled suite, and the
- * module that ties the suite's verbs to the unit's submission.
+ * Writes two files for each suite of each task: the compiled suite, and a `#harness/suite` module bound to that task's
+ * submission.
  */
 export async function compileSuites(
   root: string,
@@ -26,12 +26,15 @@ export async function compileSuites(
   const jobs = tasks.flatMap((task, unit) =>
     suitesOf(task).map(async (suite) => {
       const file = join(task.folder, 'hidden', `${suite}.test.ts`);
-      const text = await (compiled.get(file) ?? remember(compiled, file, compileSuite(root, file)));
+      const text = await (compiled.get(file) ?? addToCache(compiled, file, compileSuite(root, file)));
       const stem = suiteStem(unit, suite);
       const path = join(folder, stem);
       await Promise.all([
-        writeFile(`${path}.suite.mjs`, text.replaceAll(JSON.stringify(VERBS), JSON.stringify(`./${stem}.verbs.mjs`))),
-        writeFile(`${path}.verbs.mjs`, verbsModule(unit, suite, names, toolkit)),
+        writeFile(
+          `${path}.suite.mjs`,
+          text.replaceAll(JSON.stringify(SUITE_API_PLACEHOLDER), JSON.stringify(`./${stem}.verbs.mjs`)),
+        ),
+        writeFile(`${path}.verbs.mjs`, boundApiSource(unit, suite, names, toolkit)),
       ]);
     }),
   );
@@ -42,12 +45,12 @@ export function suitesOf(task: Task): readonly string[] {
   return [...new Set(task.manifest.tests.map(({ suite }) => suite))];
 }
 
-function remember<T>(memory: Map<string, T>, key: string, value: T): T {
-  memory.set(key, value);
+function addToCache<T>(cache: Map<string, T>, key: string, value: T): T {
+  cache.set(key, value);
   return value;
 }
 
-/** Once a file, however many submissions it tests. */
+/** Bundles a suite, leaving a placeholder for `#harness/suite` so that all submissions can share the output. */
 async function compileSuite(root: string, file: string): Promise<string> {
   const { outputFiles } = await build({
     entryPoints: [file],
@@ -58,20 +61,20 @@ async function compileSuite(root: string, file: string): Promise<string> {
     sourcemap: 'inline',
     write: false,
     logLevel: 'silent',
-    plugins: [sealedFiles(root), verbsApart],
+    plugins: [archivePlugin(root), externalSuiteApi],
   });
   return outputFiles[0]?.text ?? '';
 }
 
-const verbsApart: Plugin = {
+const externalSuiteApi: Plugin = {
   name: 'verbs-apart',
   setup: (setup) => {
-    setup.onResolve({ filter: /^#harness\/suite$/ }, () => ({ path: VERBS, external: true }));
+    setup.onResolve({ filter: /^#harness\/suite$/ }, () => ({ path: SUITE_API_PLACEHOLDER, external: true }));
   },
 };
 
-/** Exports what the harness does, its verbs tied to the unit: an export must be known by name. */
-function verbsModule(unit: number, suite: string, names: readonly string[], toolkit: Toolkit): string {
+/** Generates the `#harness/suite` module for one unit. ES exports are static, so every name is listed. */
+function boundApiSource(unit: number, suite: string, names: readonly string[], toolkit: Toolkit): string {
   const url = (file: string): string => JSON.stringify(pathToFileURL(file).href);
   return [
     `import * as harness from ${url(toolkit.suite)};`,

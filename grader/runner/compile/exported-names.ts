@@ -1,7 +1,7 @@
 import { pathToFileURL } from 'node:url';
 import { build } from 'esbuild';
 
-/** Names that a compiled module exports, read from its text: nothing of it is run. */
+/** Lists a compiled module's exports without running it. */
 export async function exportedNames(file: string): Promise<readonly string[]> {
   const { metafile } = await build({
     entryPoints: [file],
@@ -15,7 +15,7 @@ export async function exportedNames(file: string): Promise<readonly string[]> {
   return Object.values(metafile.outputs).flatMap((output) => output.exports);
 }
 
-/** Text of a module that re-exports these names of a compiled one, wherever it lies. */
+/** Generates a module that re-exports `names` from `file` by absolute URL. */
 export function reexport(file: string, names: readonly string[]): string {
   return `export { ${names.join(', ')} } from ${JSON.stringify(pathToFileURL(file).href)};\n`;
 }

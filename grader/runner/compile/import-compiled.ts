@@ -1,7 +1,7 @@
-import { ofInstance, type SuiteBinding } from '../../harness/suite/binding.ts';
-import type { LoadedModule } from '../../harness/protocol/kit.ts';
+import { urlOfInstance, type SuiteBinding } from '../../harness/suite/binding.ts';
+import type { LoadedModule } from '../../harness/protocol/node-factory.ts';
 
-/** Compiled modules by folder name of their task, as URLs. */
+/** URLs of compiled modules by task id. */
 export interface CompiledParts {
   readonly references: Readonly<Record<string, string>>;
   /** In a capstone, the learner's own earlier solutions. */
@@ -12,7 +12,7 @@ export function importCompiled(url: string): Promise<LoadedModule> {
   return import(url) as Promise<LoadedModule>;
 }
 
-/** The same as whoever holds them in this realm loads them, each when it is first needed. */
+/** Creates lazy loaders that import these modules into the current realm. */
 export function loadersOf({ references, own = {} }: CompiledParts): Required<Pick<SuiteBinding, 'references' | 'own'>> {
   return {
     references: Object.fromEntries(
@@ -21,7 +21,7 @@ export function loadersOf({ references, own = {} }: CompiledParts): Required<Pic
     own: Object.fromEntries(
       Object.entries(own).map(([folder, { file, url }]) => [
         folder,
-        { file, load: (instance) => importCompiled(ofInstance(url, instance)) },
+        { file, load: (instance) => importCompiled(urlOfInstance(url, instance)) },
       ]),
     ),
   };

@@ -1,8 +1,8 @@
 import type { Explored } from '../../api/suite.ts';
 
 /*
- * Stands in for #harness/suite where a program wants the models of hidden suites and not their
- * tests: what a suite explores is collected. The bench's command puts it in that place.
+ * A replacement for `#harness/suite` that collects the models passed to `explore` instead of exploring them. The
+ * benchmarks substitute it when bundling hidden suites.
  */
 
 export * from '../../api/suite.ts';
@@ -17,16 +17,16 @@ export const explore = (model: Explored): Promise<void> => {
   return Promise.resolve();
 };
 
-class NoCode extends Error {}
+class NoSubmissionError extends Error {}
 
-/** There is no code to ask. */
-export const results = (): Promise<never> => Promise.reject(new NoCode());
+/** Always rejects, because no submission is loaded. */
+export const results = (): Promise<never> => Promise.reject(new NoSubmissionError());
 
-/** All models of the suites that were imported, but for those that are made of answers of the code. */
+/** Returns the models of all imported suites, except those built from a submission's results. */
 export async function collectModels(): Promise<readonly Explored[]> {
   for (const body of bodies.splice(0)) {
     await body().catch((error: unknown) => {
-      if (!(error instanceof NoCode)) throw error;
+      if (!(error instanceof NoSubmissionError)) throw error;
     });
   }
   return models.splice(0);

@@ -1,40 +1,43 @@
 import { bindSuite } from '../../api/suite.ts';
 import type { SuiteBinding } from '../../harness/suite/binding.ts';
-import type { LoadedModule } from '../../harness/protocol/kit.ts';
+import type { LoadedModule } from '../../harness/protocol/node-factory.ts';
 import type { Failure, TestLine, TestVerdict } from '../../harness/suite/outcome.ts';
 import { allReferenceParts, referenceStore } from './reference-parts.ts';
 
 /** How one hidden test ended. */
-export interface Ended {
+export interface HiddenTestResult {
   readonly verdict: TestVerdict;
   readonly failure: Failure | undefined;
   readonly runs: number;
   readonly events: number;
 }
 
-interface Bound extends ReturnType<typeof bindSuite> {
+interface BoundTestApi extends ReturnType<typeof bindSuite> {
   /** Runs a body as one hidden test. */
-  readonly runTest: (body: () => Promise<void>) => Promise<Ended>;
+  readonly runTest: (body: () => Promise<void>) => Promise<HiddenTestResult>;
   readonly lines: readonly TestLine[];
 }
 
 /**
- * Ties the verbs to a submission given as a function that makes its module: each of the three
- * instances is one call, so that what it keeps in its closure is what a file would keep in a
- * module's variable. `file` is the test's own, for stack traces.
+ * Binds the suite API to an in-memory submission. `makeModule` is called once per module instance, so its closure acts
+ * as module-level state. `file` is the calling test's path, for stack traces.
  */
-export function bindTo(makeModule: () => LoadedModule, file: string, binding: Partial<SuiteBinding> = {}): Bound {
+export function bindTo(
+  makeModule: () => LoadedModule,
+  file: string,
+  binding: Partial<SuiteBinding> = {},
+): BoundTestApi {
   const lines: TestLine[] = [];
   const bodies: (() => Promise<void>)[] = [];
   const reference = (part: unknown) => (): Promise<LoadedModule> => Promise.resolve(part as LoadedModule);
-  const verbs = bindSuite({
+  const api = bindSuite({
     task: 'task-03-commitment',
     part: 'commitment',
     exports: ['quorumMatch', 'nextCommitIndex'],
     submissionFile: file,
     register: (_name, body) => bodies.push(body),
     emit: (line) => lines.push(line),
-    // One microtask later, as an import would be.
+    // Asynchronous, like a real import.
     submission: () => Promise.resolve().then(makeModule),
     references: {
       'task-01-log-replication': reference(allReferenceParts.leader),
@@ -51,8 +54,8 @@ export function bindTo(makeModule: () => LoadedModule, file: string, binding: Pa
     options: { seeds: null, firstSeed: 1 },
     ...binding,
   });
-  async function runTest(body: () => Promise<void>): Promise<Ended> {
-    verbs.test('the test', body);
+  async function runTest(body: () => Promise<void>): Promise<HiddenTestResult> {
+    api.test('the test', body);
     await bodies
       .pop()?.()
       .catch(() => undefined);
@@ -60,5 +63,5 @@ export function bindTo(makeModule: () => LoadedModule, file: string, binding: Pa
     if (end?.kind !== 'end') throw new Error('The test emitted no end line.');
     return { verdict: end.verdict, failure: end.failure, runs: end.runs, events: end.events };
   }
-  return { ...verbs, runTest, lines };
+  return { ...api, runTest, lines };
 }

@@ -7,17 +7,17 @@ export interface HistoryOptions {
   readonly clients: number;
   readonly operations: number;
   readonly call: (random: Random, count: number) => Plain;
-  /** How many of ten operations nobody hears of again. */
+  /** How many operations in ten never return. */
   readonly indefinitePerTen?: number;
-  /** A result that is told instead of the real one, where one is told. */
-  readonly lie?: (random: Random, call: Plain, result: Plain, count: number) => Plain;
-  /** How many of ten events happen at the same moment as the one before. */
+  /** Replaces the real result with the one to record. */
+  readonly corrupt?: (random: Random, call: Plain, result: Plain, count: number) => Plain;
+  /** How many events in ten have the same time as the previous one. */
   readonly tiesPerTen?: number;
-  /** Clients that have something under way, of ten; the others wait. */
+  /** At most this many clients in ten have an operation in progress. */
   readonly busyPerTen?: number;
 }
 
-interface Open {
+interface PendingOperation {
   readonly id: number;
   readonly call: Plain;
   readonly invokedAt: number;
@@ -25,8 +25,11 @@ interface Open {
   effect?: { readonly result: Plain };
 }
 
-/** A history of a machine that is linearizable but for its lies: an operation takes effect at some moment while it is open. */
-export function historyOf(seed: number, options: HistoryOptions): readonly Operation[] {
+/**
+ * Generates a random history, which is linearizable unless `corrupt` changes results. Each operation takes effect
+ * between its call and its return; one that never returns may do so later or not at all.
+ */
+export function generateHistory(seed: number, options: HistoryOptions): readonly Operation[] {
   const {
     specification,
     clients,
@@ -35,15 +38,15 @@ export function historyOf(seed: number, options: HistoryOptions): readonly Opera
     indefinitePerTen = 0,
     tiesPerTen = 0,
     busyPerTen = 10,
-    lie,
+    corrupt,
   } = options;
   const random = randomFor(seed, 'history');
   const states = new Map<string, Plain>();
-  const open: (Open | undefined)[] = Array.from({ length: clients }, () => undefined);
+  const pending: (PendingOperation | undefined)[] = Array.from({ length: clients }, () => undefined);
   const history: Operation[] = [];
-  const adrift: Open[] = [];
+  const abandoned: PendingOperation[] = [];
   let [now, started] = [0, 0];
-  const takeEffect = (one: Open): void => {
+  const takeEffect = (one: PendingOperation): void => {
     const key = specification.keyOf?.(one.call) ?? '';
     const { state, result } = specification.apply(states.has(key) ? states.get(key) : specification.initial, one.call);
     states.set(key, state);
@@ -51,35 +54,35 @@ export function historyOf(seed: number, options: HistoryOptions): readonly Opera
   };
   const invoke = (client: number): void => {
     const id = started++;
-    open[client] = {
+    pending[client] = {
       id,
       call: call(random, id),
       invokedAt: now,
       isIndefinite: random.between(1, 10) <= indefinitePerTen,
     };
   };
-  const end = (client: number, one: Open): void => {
-    open[client] = undefined;
+  const end = (client: number, one: PendingOperation): void => {
+    pending[client] = undefined;
     const { id, invokedAt } = one;
     const operation: Operation = { id, client: `C${client + 1}`, call: one.call, invokedAt };
     if (one.isIndefinite || !one.effect) {
       history.push(operation);
-      if (!one.effect) adrift.push(one);
+      if (!one.effect) abandoned.push(one);
       return;
     }
     const { result } = one.effect;
-    history.push({ ...operation, returnedAt: now, result: lie ? lie(random, one.call, result, id) : result });
+    history.push({ ...operation, returnedAt: now, result: corrupt ? corrupt(random, one.call, result, id) : result });
   };
-  while (started < operations || open.some((one) => one !== undefined)) {
+  while (started < operations || pending.some((one) => one !== undefined)) {
     if (random.between(1, 10) > tiesPerTen) now++;
-    const lost =
-      adrift.length > 0 && random.between(1, 4) === 1
-        ? adrift.splice(random.between(0, adrift.length - 1), 1)[0]
+    const delayed =
+      abandoned.length > 0 && random.between(1, 4) === 1
+        ? abandoned.splice(random.between(0, abandoned.length - 1), 1)[0]
         : undefined;
-    if (lost) takeEffect(lost);
+    if (delayed) takeEffect(delayed);
     const client = random.between(0, clients - 1);
-    const one = open[client];
-    const busy = open.filter((other) => other !== undefined).length;
+    const one = pending[client];
+    const busy = pending.filter((other) => other !== undefined).length;
     if (!one) {
       if (started < operations && busy * 10 < clients * busyPerTen) invoke(client);
     } else if (one.isIndefinite && random.between(1, 2) === 1) end(client, one);
@@ -89,8 +92,8 @@ export function historyOf(seed: number, options: HistoryOptions): readonly Opera
   return history.sort((a, b) => a.id - b.id);
 }
 
-/** Reads, writes and cas of a few values on a few keys. */
-export function registerCall({
+/** Creates a generator of random read, write and compare-and-swap calls. */
+export function randomRegisterCalls({
   keys,
   values,
   casPerTen = 3,
@@ -112,14 +115,23 @@ export function registerCall({
   };
 }
 
-/** Another result that a call of this type could have had, now and then. */
-export function registerLie({ values, perHundred }: { readonly values: number; readonly perHundred: number }) {
+/**
+ * Creates a function that replaces `perHundred` percent of read and compare-and-swap results with random plausible
+ * ones.
+ */
+export function corruptRegisterResults({
+  values,
+  perHundred,
+}: {
+  readonly values: number;
+  readonly perHundred: number;
+}) {
   return (random: Random, call: Plain, result: Plain): Plain => {
     if (random.between(1, 100) > perHundred) return result;
     const { type } = call as { readonly type: string };
-    const lies: Plain[] = [{ type: 'error', code: 20 }];
-    if (type === 'read') for (let value = 1; value <= values; value++) lies.push({ type: 'read_ok', value });
-    if (type === 'cas') lies.push({ type: 'cas_ok' }, { type: 'error', code: 22 });
-    return type === 'write' ? result : random.pick(lies);
+    const alternatives: Plain[] = [{ type: 'error', code: 20 }];
+    if (type === 'read') for (let value = 1; value <= values; value++) alternatives.push({ type: 'read_ok', value });
+    if (type === 'cas') alternatives.push({ type: 'cas_ok' }, { type: 'error', code: 22 });
+    return type === 'write' ? result : random.pick(alternatives);
   };
 }

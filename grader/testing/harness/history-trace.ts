@@ -1,9 +1,9 @@
-import { momentsOf } from '../../harness/checkers/linearizability/check.ts';
+import { buildTimeline } from '../../harness/checkers/linearizability/check.ts';
 import type { Operation } from '../../harness/checkers/linearizability/specification.ts';
 import type { Plain } from '../../harness/node/plain.ts';
 import type { TraceEvent } from '../../harness/trace/events.ts';
 
-/** Writes down what clients do, as a cluster would. */
+/** Builds the trace events that a cluster would record for client operations. */
 export class ClientTrace {
   readonly events: TraceEvent[] = [];
   readonly #calls = new Map<string, Plain>();
@@ -22,7 +22,7 @@ export class ClientTrace {
     });
   }
 
-  /** The client's outcome, whatever it is. */
+  /** Completes the client's current call with an arbitrary reply. */
   answer(client: string, reply: unknown, at = 0): this {
     return this.#add({
       kind: 'leave',
@@ -36,8 +36,8 @@ export class ClientTrace {
     return this.answer(client, { type: 'ok', result }, at);
   }
 
-  /** A whole operation. */
-  did(client: string, call: Plain, result: Plain, at = 0): this {
+  /** Adds a call and its successful return. */
+  operation(client: string, call: Plain, result: Plain, at = 0): this {
     return this.invoke(client, call, at).ok(client, result, at + 1);
   }
 
@@ -48,29 +48,29 @@ export class ClientTrace {
 }
 
 /**
- * A history as a trace. An indefinite operation stays open for ever, or is said to be indefinite at once or later, and
- * its client goes on; so it has a client of its own, and so has whatever begins where its client has not ended yet.
+ * Converts a history to a trace. An operation without a result either stays open or gets an `info` reply, immediately
+ * or later. Such operations get a client of their own, as do those whose client is still busy.
  */
 export function traceOf(operations: readonly Operation[]): readonly TraceEvent[] {
   const trace = new ClientTrace();
   const busy = new Map<string, number>();
-  const toLose: string[] = [];
-  for (const { at, isReturn, operation } of momentsOf(operations)) {
+  const awaitingInfo: string[] = [];
+  for (const { at, isReturn, operation } of buildTimeline(operations)) {
     const { id, client, call, returnedAt, result } = operation;
-    const own = `C${id + 1}-${client}`;
+    const extraClient = `C${id + 1}-${client}`;
     if (isReturn) {
-      const isItself = busy.get(client) === id;
-      trace.ok(isItself ? client : own, result, at);
-      if (isItself) busy.delete(client);
+      const usesOriginalClient = busy.get(client) === id;
+      trace.ok(usesOriginalClient ? client : extraClient, result, at);
+      if (usesOriginalClient) busy.delete(client);
     } else if (returnedAt === undefined) {
-      trace.invoke(own, call, at);
-      if (id % 3 === 0) trace.answer(own, { type: 'info' }, at);
-      if (id % 3 === 1) toLose.push(own);
+      trace.invoke(extraClient, call, at);
+      if (id % 3 === 0) trace.answer(extraClient, { type: 'info' }, at);
+      if (id % 3 === 1) awaitingInfo.push(extraClient);
     } else {
-      trace.invoke(busy.has(client) ? own : client, call, at);
+      trace.invoke(busy.has(client) ? extraClient : client, call, at);
       if (!busy.has(client)) busy.set(client, id);
     }
-    const lost = at % 3 === 0 ? toLose.shift() : undefined;
+    const lost = at % 3 === 0 ? awaitingInfo.shift() : undefined;
     if (lost !== undefined) trace.answer(lost, { type: 'info' }, at);
   }
   return trace.events;

@@ -16,28 +16,28 @@ import type { MultiPaxosParts } from '../../protocols/multi-paxos/parts.ts';
 import type { NodeProgram } from '../../harness/node/node.ts';
 import type { PaxosParts } from '../../protocols/paxos/parts.ts';
 import type { PbftParts } from '../../protocols/pbft/parts.ts';
-import { programOf } from '../../protocols/raft/assemble.ts';
+import { assembleRaftCluster } from '../../protocols/raft/assemble.ts';
 import type { RaftParts } from '../../protocols/raft/parts.ts';
 
 /** The reference solutions of tasks 1 to 5: a whole Raft core. */
 export const referenceParts: RaftParts = { leader, follower, commitment, machine, election };
 
-/** Those of all nine tasks: a whole node. */
+/** The references of tasks 1 to 9: a complete Raft node. */
 export const allReferenceParts: RaftParts = { ...referenceParts, live, channel, noop, snapshots };
 
-/** That of task 10, with which a cluster has clients. */
+/** The reference of task 10: the key-value store and its clients. */
 export const referenceStore = store;
 
-/** Those of tasks 11 and 12: single-decree Paxos. */
+/** The references of tasks 11 and 12: single-decree Paxos. */
 export const paxosParts: PaxosParts = { prepare, accept };
 
-/** That of task 14, and what it stands on. */
+/** The reference of task 14 and its dependencies. */
 export const multiPaxosParts: MultiPaxosParts = { machine, prepare, replica };
 
-/** A Raft node of reference parts, some of them exchanged. */
+/** A Raft node made of reference parts, with optional overrides. */
 export function raftNode(parts: Partial<RaftParts> = {}): NodeProgram<object> {
-  return programOf({ ...referenceParts, ...parts });
+  return assembleRaftCluster({ ...referenceParts, ...parts });
 }
 
-/** That of task 17: PBFT. */
+/** The reference of task 17: PBFT. */
 export const pbftParts: PbftParts = { pbft };

@@ -1,35 +1,35 @@
-import { Cluster, defaultCeilings, type ClusterOptions } from '../../harness/cluster/cluster.ts';
-import { fastMachine, firstLife } from '../../harness/cluster/fleet.ts';
-import type { HeldNode, OpenNode } from '../../harness/cluster/held-node.ts';
+import { Cluster, defaultRunLimits, type ClusterOptions } from '../../harness/cluster/cluster.ts';
+import { fastMachine, openFirstIncarnation } from '../../harness/cluster/fleet.ts';
+import type { HostedNode, OpenNode } from '../../harness/cluster/hosted-node.ts';
 import { openLive } from '../../harness/cluster/live-node.ts';
 import { fastDisk } from '../../harness/disk/disk.ts';
 import { calmNetwork } from '../../harness/network/network.ts';
 import type { Context, NodeEvent, NodeProgram } from '../../harness/node/node.ts';
-import type { Departure, StateCopy, TraceEvent } from '../../harness/trace/events.ts';
+import type { EmittedEffect, StateCopy, TraceEvent } from '../../harness/trace/events.ts';
 import { Trace } from '../../harness/trace/trace.ts';
 
-/** A state in which the handlers of a small test may keep what they like. */
-export type Notes = Record<string, unknown>;
+/** A free-form node state for test handlers. */
+export type TestNodeState = Record<string, unknown>;
 
-export type Step = (state: Notes, event: NodeEvent, ctx: Context) => unknown;
+export type Step = (state: TestNodeState, event: NodeEvent, ctx: Context) => unknown;
 
 /** A node whose only durable field is `kept`. */
 export function nodeOf(step: Step): NodeProgram<object> {
   return { fresh: () => ({ kept: 0, lost: 0 }), durable: ['kept'], step: step as NodeProgram<object>['step'] };
 }
 
-/** Opens every node in this realm, in one program's code. */
+/** Runs every node in the current realm with the same program. */
 export function openWith(program: NodeProgram<object>): OpenNode {
-  return (birth) => openLive(program, birth, []);
+  return (init) => openLive(program, init, []);
 }
 
-/** A cluster of S1 and S2 (or as many as `servers` says) in which every delay is known, and what it did. */
+/** A test cluster with fixed delays, and its trace. The servers default to S1 and S2. */
 export interface SmallCluster {
   readonly cluster: Cluster;
   readonly events: readonly TraceEvent[];
   readonly trace: Trace;
-  /** What left a server so far, as `time kind`. */
-  readonly departures: (node: string) => string[];
+  /** The effects that a server has emitted so far, each as `<time> <kind>`. */
+  readonly emittedEffects: (node: string) => string[];
   readonly state: (node: string) => StateCopy;
 }
 
@@ -44,7 +44,7 @@ export function smallCluster(step: Step, options: Partial<ClusterOptions> = {}):
     network: { ...calmNetwork, delayMsMin: 5, delayMsMax: 5 },
     disk: { ...fastDisk, writeMsMin: 10, writeMsMax: 10 },
     machine: fastMachine,
-    ceilings: defaultCeilings,
+    ceilings: defaultRunLimits,
     manualTimers: [],
     exchangeStates: false,
     onEvent: (event) => {
@@ -55,13 +55,13 @@ export function smallCluster(step: Step, options: Partial<ClusterOptions> = {}):
   };
   const cluster = new Cluster(
     all,
-    [...all.servers, ...(all.clients ?? [])].map((node) => firstLife(all, node) as HeldNode),
+    [...all.servers, ...(all.clients ?? [])].map((node) => openFirstIncarnation(all, node) as HostedNode),
   );
   return {
     cluster,
     trace,
     events: trace.events,
-    departures: (node) =>
+    emittedEffects: (node) =>
       trace.events.flatMap((event) =>
         event.kind === 'leave' && event.node === node ? [`${event.at} ${describe(event.departure)}`] : [],
       ),
@@ -69,14 +69,14 @@ export function smallCluster(step: Step, options: Partial<ClusterOptions> = {}):
   };
 }
 
-function describe(departure: Departure): string {
-  switch (departure.kind) {
+function describe(effect: EmittedEffect): string {
+  switch (effect.kind) {
     case 'send':
-      return `send ${departure.message.type}`;
+      return `send ${effect.message.type}`;
     case 'reply':
     case 'answer':
-      return `${departure.kind} ${String(departure.reply)}`;
+      return `${effect.kind} ${String(effect.reply)}`;
     default:
-      return departure.kind;
+      return effect.kind;
   }
 }

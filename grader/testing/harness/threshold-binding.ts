@@ -1,11 +1,11 @@
 import * as pbft from '../../../solutions/task-17-pbft/pbft.ts';
 import type { SuiteBinding } from '../../harness/suite/binding.ts';
-import type { LoadedModule } from '../../harness/protocol/kit.ts';
+import type { LoadedModule } from '../../harness/protocol/node-factory.ts';
 
-/** Task 17's reference: what task 19's attacks are run on. */
+/** The PBFT reference (task 17), which task 19's attacks run against. */
 export const pbftReference: LoadedModule = { ...pbft };
 
-/** What ties a submission of task 19 to its suites. */
+/** The suite binding for task 19, with `nodes` as the PBFT implementation. */
 export function thresholdBinding(nodes: LoadedModule): Partial<SuiteBinding> {
   return {
     task: 'task-19-fault-threshold',

@@ -11,23 +11,23 @@ import { toolkitIn } from '../../runner/toolkit.ts';
 /** Code to be graded in place of a task's file. */
 export interface Variant {
   readonly name: string;
-  /** Folder name of the task. */
+  /** The task id. */
   readonly task: string;
   readonly code: string;
 }
 
-/** A run over variants; the files stay until `forget` is called, for whoever reads their code. */
+/** The result of grading variants. Their files stay on disk until `cleanUp` is called. */
 export interface VariantRun {
   readonly result: RunResult;
   /** Absolute paths of the graded files, in the variants' order. */
   readonly files: readonly string[];
-  readonly forget: () => void;
+  readonly cleanUp: () => void;
 }
 
 export interface VariantOptions extends Partial<SuiteOptions> {
-  /** Child processes at a time, where it is not for the runner to say. */
+  /** Overrides the number of concurrent child processes. */
   readonly children?: number;
-  /** Runs these tests only; all of them unless given. */
+  /** Selects the tests to run. Defaults to all. */
   readonly wanted?: (test: string) => boolean;
 }
 
@@ -42,7 +42,7 @@ export async function runVariants(
   const submissions = variants.map(({ task: id, code }, i): Task => {
     const found = tasks.find((one) => one.id === id);
     if (!found) throw new Error(`There is no task ${id}.`);
-    // A capstone stands on references, whatever the learner's own parts are.
+    // Make capstones use the references instead of the learner's earlier parts.
     const { own: _own, ...task } = found;
     const submission = join(folder, `${i + 1}.ts`);
     writeFileSync(submission, code);
@@ -63,6 +63,6 @@ export async function runVariants(
   return {
     result,
     files: submissions.map(({ submission }) => submission),
-    forget: () => rmSync(folder, { recursive: true, force: true }),
+    cleanUp: () => rmSync(folder, { recursive: true, force: true }),
   };
 }

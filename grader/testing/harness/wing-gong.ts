@@ -3,10 +3,10 @@ import type { Operation, Specification } from '../../harness/checkers/linearizab
 import type { Plain } from '../../harness/node/plain.ts';
 
 /**
- * Tries every order that real time allows, with the indefinite operations in it or not, and remembers nothing:
- * Wing and Gong 1993 as it stands there. `onTry` is called for each operation that is tried somewhere.
+ * Brute-force linearizability check without memoization (Wing and Gong 1993). Tries every order that real time allows,
+ * with and without the operations that never returned. Calls `onTry` for each attempted placement.
  */
-export function isExplainable(
+export function isLinearizableByBruteForce(
   operations: readonly Operation[],
   specification: Specification,
   onTry?: () => void,
@@ -14,10 +14,10 @@ export function isExplainable(
   const { initial, apply, accepts, keyOf } = specification;
   const isAccepted = ({ call, returnedAt, result }: Operation, got: Plain): boolean =>
     returnedAt === undefined || (accepts ? accepts(call, got, result) : isEqual(got, result));
-  const search = (left: readonly Operation[], states: ReadonlyMap<string, Plain>): boolean => {
-    if (left.every(({ returnedAt }) => returnedAt === undefined)) return true;
-    const firstReturn = Math.min(...left.map(({ returnedAt }) => returnedAt ?? Infinity));
-    return left.some((next) => {
+  const search = (remaining: readonly Operation[], states: ReadonlyMap<string, Plain>): boolean => {
+    if (remaining.every(({ returnedAt }) => returnedAt === undefined)) return true;
+    const firstReturn = Math.min(...remaining.map(({ returnedAt }) => returnedAt ?? Infinity));
+    return remaining.some((next) => {
       if (next.invokedAt > firstReturn) return false;
       onTry?.();
       const key = keyOf?.(next.call) ?? '';
@@ -25,7 +25,7 @@ export function isExplainable(
       return (
         isAccepted(next, result) &&
         search(
-          left.filter((one) => one !== next),
+          remaining.filter((one) => one !== next),
           new Map(states).set(key, state),
         )
       );

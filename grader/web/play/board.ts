@@ -1,12 +1,12 @@
 import type { Diagram } from '../../results/diagram.ts';
 import { html } from '../viewer/elements.ts';
-import { eraClass, layoutIn, Picture, SCROLLBAR } from '../viewer/picture.ts';
-import { Run } from '../viewer/run.ts';
-import { statesAt } from '../viewer/states.ts';
+import { eraClass, computeLayout, SequenceDiagram, SCROLLBAR_WIDTH } from '../viewer/sequence-diagram.ts';
+import { DiagramIndex } from '../viewer/diagram-index.ts';
+import { renderStateTable } from '../viewer/states.ts';
 
-const ROW = 32;
+const ROW_HEIGHT = 32;
 
-/** The run so far: who said what to whom, and below it what each node has now. */
+/** Shows the sequence diagram of the run so far, with each node's current state below it. */
 export class Board {
   readonly element = html('div', { class: 'board' });
   readonly #steps = html('div', {
@@ -16,24 +16,24 @@ export class Board {
     'aria-label': 'The run so far, from top to bottom',
   });
   readonly #onPick: (atMs: number) => void;
-  #run: Run | undefined;
-  #picture: Picture | undefined;
+  #run: DiagramIndex | undefined;
+  #picture: SequenceDiagram | undefined;
 
-  /** `onPick` is told the time of a moment that somebody points at. */
+  /** `onPick` receives the time of a clicked row. */
   constructor(onPick: (atMs: number) => void) {
     this.#onPick = onPick;
     new ResizeObserver(() => this.#draw()).observe(this.element);
-    this.#steps.addEventListener('scroll', () => this.#drawSeen(), { passive: true });
+    this.#steps.addEventListener('scroll', () => this.#drawVisible(), { passive: true });
   }
 
   show(diagram: Diagram | null): void {
-    this.#run = diagram ? new Run(diagram) : undefined;
+    this.#run = diagram ? new DiagramIndex(diagram) : undefined;
     if (diagram) this.#draw();
     else this.element.replaceChildren(html('p', {}, 'This run can’t be drawn.'));
   }
 
-  /** What a node takes itself to be. */
-  standingOf(node: string): { readonly text: string; readonly look: string } {
+  /** A node's current role or condition, as text and CSS classes (`look`). */
+  statusOf(node: string): { readonly text: string; readonly look: string } {
     const run = this.#run;
     const column = run?.diagram.nodes.findIndex(({ id }) => id === node) ?? -1;
     if (!run || column < 0) return { text: '', look: '' };
@@ -46,30 +46,32 @@ export class Board {
 
   #draw(): void {
     const run = this.#run;
-    const room = this.element.clientWidth;
-    if (!run || room === 0) return;
+    const availableWidth = this.element.clientWidth;
+    if (!run || availableWidth === 0) return;
     const { nodes, moments } = run.diagram;
-    const layout = layoutIn(room, nodes.length, ROW);
-    const picture = (this.#picture = new Picture(run, layout));
+    const layout = computeLayout(availableWidth, nodes.length, ROW_HEIGHT);
+    const picture = (this.#picture = new SequenceDiagram(run, layout));
     picture.goTo(run.last);
     picture.element.addEventListener('click', (event) => {
-      const moment = moments[picture.momentAt(event.clientY - picture.element.getBoundingClientRect().top)];
+      const moment = moments[picture.rowAt(event.clientY - picture.element.getBoundingClientRect().top)];
       if (moment) this.#onPick(moment.at);
     });
-    const heads = nodes.map(({ id }) => html('div', { style: `width: ${layout.column}px` }, [html('strong', {}, id)]));
-    this.#steps.style.width = `${layout.width + SCROLLBAR}px`;
+    const headers = nodes.map(({ id }) =>
+      html('div', { style: `width: ${layout.column}px` }, [html('strong', {}, id)]),
+    );
+    this.#steps.style.width = `${layout.width + SCROLLBAR_WIDTH}px`;
     this.#steps.replaceChildren(picture.element);
     this.element.replaceChildren(
-      html('div', { 'class': 'names', 'aria-hidden': 'true', 'style': `padding-left: ${layout.gutter}px` }, heads),
+      html('div', { 'class': 'names', 'aria-hidden': 'true', 'style': `padding-left: ${layout.gutter}px` }, headers),
       this.#steps,
-      statesAt(run, run.last, layout),
+      renderStateTable(run, run.last, layout),
     );
     this.#steps.scrollTop = this.#steps.scrollHeight;
-    this.#drawSeen();
+    this.#drawVisible();
   }
 
-  #drawSeen(): void {
+  #drawVisible(): void {
     const { scrollTop, clientHeight } = this.#steps;
-    this.#picture?.draw(this.#picture.momentAt(scrollTop), this.#picture.momentAt(scrollTop + clientHeight));
+    this.#picture?.draw(this.#picture.rowAt(scrollTop), this.#picture.rowAt(scrollTop + clientHeight));
   }
 }

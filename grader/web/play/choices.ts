@@ -1,19 +1,19 @@
 import type { Choice } from '../../harness/cluster/schedule.ts';
 import { isEqual } from '../../harness/kernel/plain.ts';
-import type { Option, Position } from '../../play/position.ts';
+import type { StepOption, PlayPosition } from '../../play/position.ts';
 import type { CauseView } from '../../report/views/cause-view.ts';
 import { html } from '../viewer/elements.ts';
-import { factList, wrong } from '../viewer/told.ts';
+import { factList, renderFailure } from '../viewer/transcript.ts';
 import type { Board } from './board.ts';
 
-/** Each choice has one, in this order. */
+/** Keyboard shortcuts, assigned to the choices in order. */
 const KEYS = '1234567890abcdefghijklmnopqrstuvwxyz';
 
-/** Shows what else can go wrong in the place of what usually happens. */
+/** Toggles between ordinary steps and faults. */
 export const FAULTS_KEY = '.';
 
-/** What can happen next, node by node; or how the run has ended. */
-export class Choices {
+/** The panel that lists each node's possible next steps, or the failure that ended the run. */
+export class ChoicesPanel {
   readonly element: HTMLElement;
   readonly #question = html('h2', { id: 'next' });
   readonly #faults = html('button', { 'type': 'button', 'hidden': '', 'aria-keyshortcuts': FAULTS_KEY }, [
@@ -22,11 +22,11 @@ export class Choices {
   ]);
   readonly #next = html('div', { class: 'choices', tabindex: -1 });
   readonly #board: Board;
-  readonly #onChoice: (option: Option) => void;
-  #position: Position | undefined;
+  readonly #onChoice: (option: StepOption) => void;
+  #position: PlayPosition | undefined;
   #areFaultsShown = false;
 
-  constructor(board: Board, onChoice: (option: Option) => void) {
+  constructor(board: Board, onChoice: (option: StepOption) => void) {
     this.#board = board;
     this.#onChoice = onChoice;
     this.#faults.addEventListener('click', () => this.toggleFaults());
@@ -36,14 +36,14 @@ export class Choices {
     ]);
   }
 
-  show(position: Position): void {
+  show(position: PlayPosition): void {
     this.#position = position;
     this.#areFaultsShown = false;
     this.#draw();
   }
 
-  /** Where the run has ended: the call at fault. */
-  blame({ place, facts }: CauseView): void {
+  /** Adds the faulty call to the displayed failure. */
+  showCause({ place, facts }: CauseView): void {
     const { element } = this;
     element
       .querySelector('.advice')
@@ -59,16 +59,16 @@ export class Choices {
     this.#draw();
   }
 
-  optionAt(key: string): Option | undefined {
+  optionAt(key: string): StepOption | undefined {
     return key.length === 1 ? this.#options[KEYS.indexOf(key)] : undefined;
   }
 
-  optionFor(choice: Choice): Option | undefined {
+  optionFor(choice: Choice): StepOption | undefined {
     const { options = [], faults = [] } = this.#position ?? {};
     return [...options, ...faults].find(({ step }) => isEqual(step.choice, choice));
   }
 
-  get #options(): readonly Option[] {
+  get #options(): readonly StepOption[] {
     const { options = [], faults = [] } = this.#position ?? {};
     return this.#areFaultsShown ? faults : options;
   }
@@ -85,15 +85,15 @@ export class Choices {
         : 'What happens next?';
     this.#faults.hidden = ending !== undefined;
     this.#faults.setAttribute('aria-pressed', String(this.#areFaultsShown));
-    this.#next.replaceChildren(...(ending ? [endingOf(ending)] : this.#sections()));
+    this.#next.replaceChildren(...(ending ? [renderEnding(ending)] : this.#sections()));
     if (hadFocus) this.#next.focus({ preventScroll: true });
   }
 
   #sections(): readonly HTMLElement[] {
     return [...new Set(this.#options.map(({ node }) => node))].map((node) => {
-      const { text, look } = this.#board.standingOf(node);
-      const buttons = this.#options.flatMap((option, place) =>
-        option.node === node ? [html('li', {}, this.#button(option, KEYS[place]))] : [],
+      const { text, look } = this.#board.statusOf(node);
+      const buttons = this.#options.flatMap((option, index) =>
+        option.node === node ? [html('li', {}, this.#button(option, KEYS[index]))] : [],
       );
       return html('section', {}, [
         html('h3', {}, [node, ' ', html('span', { class: `stands ${look}` }, text)]),
@@ -102,7 +102,7 @@ export class Choices {
     });
   }
 
-  #button(option: Option, key: string | undefined): HTMLButtonElement {
+  #button(option: StepOption, key: string | undefined): HTMLButtonElement {
     const { label, step } = option;
     const button = html('button', { type: 'button', class: step.choice.do }, [
       ...(key === undefined ? [] : [html('kbd', {}, key)]),
@@ -113,9 +113,9 @@ export class Choices {
   }
 }
 
-function endingOf({ summary, rule, got, expected }: NonNullable<Position['ending']>): HTMLElement {
+function renderEnding({ summary, rule, got, expected }: NonNullable<PlayPosition['ending']>): HTMLElement {
   return html('div', { class: 'ending', role: 'alert' }, [
-    ...wrong(summary, [
+    ...renderFailure(summary, [
       ['Rule', rule && `${rule.name}, ${rule.source}`],
       ['Got', got],
       ['Expected', expected],

@@ -1,79 +1,82 @@
 import type { Schedule, ScheduleStep } from '../../harness/cluster/schedule.ts';
-import type { Asked, Said } from './engine.ts';
+import type { EngineRequest, EngineMessage } from './engine.ts';
 
-/** So long one step may take, in milliseconds, before somebody is asked: there may be a loop without an end, or a debugger has stopped the code. */
-const PATIENCE = 4000;
+/** After this time the user is warned about a step. The code may be in an infinite loop or paused in a debugger. */
+const STEP_TIMEOUT_MS = 4000;
 
-/** Where a schedule has led; or the way to a step that was given up, none where the learner's file doesn't even load. */
-export type Answer = Exclude<Said, 'I hear' | { begins: ScheduleStep }> | { readonly stuck: Schedule };
+/**
+ * The engine's result. `stuck` is the schedule up to an aborted step, and is empty if the learner's file hung while
+ * loading.
+ */
+export type EngineResult = Exclude<EngineMessage, 'I hear' | { begins: ScheduleStep }> | { readonly stuck: Schedule };
 
-/** The engine in a thread of its own: whatever the learner's code does there, the page goes on. */
+/** Runs the simulator in a web worker, so that the learner's code can't freeze the page. */
 export class EngineThread {
-  readonly #code: string;
+  readonly #scriptUrl: string;
   #worker: Worker | undefined;
-  #giveUp: (() => void) | undefined;
-  /** Told of the way to a step that doesn't come back. It still may. */
-  onSilence: (way: Schedule) => void = () => undefined;
+  #abort: (() => void) | undefined;
+  /** Called with the schedule up to a step that has timed out. The step keeps running and may still finish. */
+  onTimeout: (steps: Schedule) => void = () => undefined;
 
   constructor(script: string) {
-    this.#code = URL.createObjectURL(new Blob([script], { type: 'text/javascript' }));
+    this.#scriptUrl = URL.createObjectURL(new Blob([script], { type: 'text/javascript' }));
   }
 
-  /** Ends code that doesn't come back; answers whether there was any. */
-  giveUp(): boolean {
-    const end = this.#giveUp;
-    this.#giveUp = undefined;
+  /** Terminates the worker if a step has timed out. Returns whether it did. */
+  abortIfHung(): boolean {
+    const end = this.#abort;
+    this.#abort = undefined;
     end?.();
     return end !== undefined;
   }
 
-  /** Asks one thing at a time. */
-  play(asked: Asked): Promise<Answer> {
-    const worker = (this.#worker ??= new Worker(this.#code));
+  /** Sends a request to the worker. Only one may be outstanding. */
+  play(request: EngineRequest): Promise<EngineResult> {
+    const worker = (this.#worker ??= new Worker(this.#scriptUrl));
     return new Promise((resolve, reject) => {
-      let begun = 0;
-      // Steps that the run takes by itself come after those that are asked for.
-      const way = [...asked.schedule];
-      let waiting = 0;
+      let startedCount = 0;
+      // Random steps are appended as the worker reports them.
+      const steps = [...request.schedule];
+      let timer = 0;
       const end = (): void => {
         worker.terminate();
         this.#worker = undefined;
       };
-      const stop = (): void => {
-        window.clearTimeout(waiting);
-        this.#giveUp = undefined;
+      const cancelTimer = (): void => {
+        window.clearTimeout(timer);
+        this.#abort = undefined;
       };
-      const wait = (): void => {
-        stop();
-        waiting = window.setTimeout(() => {
-          const stuck = way.slice(0, begun);
-          this.#giveUp = () => {
+      const restartTimer = (): void => {
+        cancelTimer();
+        timer = window.setTimeout(() => {
+          const stuck = steps.slice(0, startedCount);
+          this.#abort = () => {
             end();
             resolve({ stuck });
           };
-          // Nobody has to wait for what code mixed with the reference's does.
-          if (asked.isBesideReference) this.giveUp();
-          else this.onSilence(stuck);
-        }, PATIENCE);
+          // A comparison with the reference is optional, so abort it without involving the user.
+          if (request.isBesideReference) this.abortIfHung();
+          else this.onTimeout(stuck);
+        }, STEP_TIMEOUT_MS);
       };
-      // Until it hears, nothing of the learner's has run: that a machine is busy is nobody's fault.
-      worker.onmessage = ({ data }: MessageEvent<Said>) => {
-        wait();
+      // The timeout starts with the worker's first message, so that a slow startup isn't blamed on the learner's code.
+      worker.onmessage = ({ data }: MessageEvent<EngineMessage>) => {
+        restartTimer();
         if (data === 'I hear') return;
         if ('begins' in data) {
-          way[data.place] = data.begins;
-          begun = data.place + 1;
+          steps[data.place] = data.begins;
+          startedCount = data.place + 1;
           return;
         }
-        stop();
+        cancelTimer();
         resolve(data);
       };
       worker.onerror = ({ message }) => {
-        stop();
+        cancelTimer();
         end();
         reject(new Error(message));
       };
-      worker.postMessage(asked);
+      worker.postMessage(request);
     });
   }
 }

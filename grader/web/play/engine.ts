@@ -1,111 +1,119 @@
 import * as harness from '../../api/harness.ts';
-import type { OpenRun } from '../../harness/cluster/replay.ts';
+import type { StepwiseRun } from '../../harness/cluster/replay.ts';
 import type { Schedule, ScheduleStep } from '../../harness/cluster/schedule.ts';
 import { isEqual } from '../../harness/kernel/plain.ts';
 import { randomFor } from '../../harness/kernel/random.ts';
 import { hasFailed } from '../../harness/cluster/simulation.ts';
-import { goOnByChance, openByHand, playByHand } from '../../harness/protocol/by-hand.ts';
-import type { LoadedModule } from '../../harness/protocol/kit.ts';
-import { kitOf } from '../../harness/protocol/known.ts';
+import { playRandomSteps, openManualRun, playManualRun } from '../../harness/protocol/manual-run.ts';
+import type { LoadedModule } from '../../harness/protocol/node-factory.ts';
+import { nodeFactoryOf } from '../../harness/protocol/registry.ts';
 import type { Stage } from '../../harness/protocol/stage.ts';
-import { besideReference } from '../../harness/suite/cause/beside-reference.ts';
+import { compareWithReference } from '../../harness/suite/cause/compare-with-reference.ts';
 import { findCause } from '../../harness/suite/cause/find-cause.ts';
 import { repeatRun } from '../../harness/suite/cause/repeat-run.ts';
 import type { Cause } from '../../harness/suite/outcome.ts';
-import { holdOnTrial, RealmHolder } from '../../harness/suite/realm-holder.ts';
+import { createTrialHost, RealmCodeHost } from '../../harness/suite/realm-code-host.ts';
 import type { EngineSetup } from '../../play/compile-play.ts';
-import { positionIn, type Position } from '../../play/position.ts';
+import { positionOf, type PlayPosition } from '../../play/position.ts';
 import '../../protocols/index.ts';
 
-/** The learner's files by task: each is evaluated when it is called. */
-type Yours = Readonly<Record<string, (harness: object) => LoadedModule>>;
+/** Functions that evaluate the learner's files, by task id. */
+type LearnerModules = Readonly<Record<string, (harness: object) => LoadedModule>>;
 
-export interface Asked {
-  /** The protocol's usual unless given. */
+export interface EngineRequest {
+  /** The cluster's settings. Defaults to the protocol's. */
   readonly stage?: Stage | undefined;
   readonly schedule: Schedule;
-  /** So many steps more, by chance. */
+  /** Random steps to take after the schedule. */
   readonly more?: { readonly steps: number; readonly seed: number };
-  /** Not where that leads, but what the reference would do there; of a run that has failed, the call at fault. */
+  /** Compare with the reference instead of returning the position. For a failed run, find the faulty call. */
   readonly isBesideReference?: true;
 }
 
-/** What comes back: that somebody hears; each step as it begins, with its place in the schedule, so that the page knows of one that never ends; and then where all of them have led. */
-export type Said =
+/**
+ * A message from the worker. `'I hear'` is a heartbeat. `begins` announces a step and its index (`place`), so that the
+ * page can identify a step that hangs. The other messages are final results.
+ */
+export type EngineMessage =
   | 'I hear'
   | { readonly begins: ScheduleStep; readonly place: number }
-  | { readonly position: Position }
+  | { readonly position: PlayPosition }
   | { readonly fault: string }
   | { readonly cause: Cause | null | undefined };
 
-/** Runs the learner's code in a thread beside the page, and answers each schedule that comes from there. */
+/** Entry point of the web worker, which runs each schedule from the page on the learner's code. */
 export function start(
   { task, part, exports }: EngineSetup,
-  yours: Yours,
+  learnerModules: LearnerModules,
   references: Readonly<Record<string, LoadedModule>>,
 ): void {
-  // Whatever the code throws as it is evaluated is the answer of whoever loads it.
+  // Turns an error during evaluation into a rejection, as an import would.
   const load = (id: string): Promise<LoadedModule> =>
-    Promise.resolve().then(() => yours[id]?.(harness) ?? references[id] ?? {});
-  const own = Object.keys(yours).filter((id) => id !== task);
+    Promise.resolve().then(() => learnerModules[id]?.(harness) ?? references[id] ?? {});
+  const earlierTasks = Object.keys(learnerModules).filter((id) => id !== task);
   const submission = {
     task,
     part,
     exports,
     submissionFile: '',
     submission: () => load(task),
-    own: Object.fromEntries(own.map((id) => [id, { file: '', load: () => load(id) }])),
+    own: Object.fromEntries(earlierTasks.map((id) => [id, { file: '', load: () => load(id) }])),
     references: Object.fromEntries(
       Object.entries(references).map(([id, reference]) => [id, () => Promise.resolve(reference)]),
     ),
   };
-  const holder = new RealmHolder(submission);
-  const onTrial = holdOnTrial(submission);
-  const say = (said: Said): void => postMessage(said);
-  let open: OpenRun | undefined;
-  let openAt: Stage | undefined;
+  const host = new RealmCodeHost(submission);
+  const comparisonHost = createTrialHost(submission);
+  const send = (message: EngineMessage): void => postMessage(message);
+  let open: StepwiseRun | undefined;
+  let currentStage: Stage | undefined;
 
-  /** Undefined where it can't be told, and null where the reference does the same. */
-  const findBeside = async ({ schedule, stage }: Asked, isOver: boolean): Promise<Cause | null | undefined> => {
-    if (!onTrial || (await onTrial.load(0))) return undefined;
-    const again = repeatRun(async (open) => {
-      say('I hear');
-      return (await playByHand(part, schedule, open, stage)).run;
+  /** Returns the call that differs from the reference: null if none does, undefined if unknown. */
+  const findDifference = async (
+    { schedule, stage }: EngineRequest,
+    isFailed: boolean,
+  ): Promise<Cause | null | undefined> => {
+    if (!comparisonHost || (await comparisonHost.load(0))) return undefined;
+    const rerun = repeatRun(async (open) => {
+      send('I hear');
+      return (await playManualRun(part, schedule, open, stage)).run;
     });
-    return isOver ? (await findCause(onTrial, again, kitOf(part)))?.cause : besideReference(onTrial, again);
+    return isFailed
+      ? (await findCause(comparisonHost, rerun, nodeFactoryOf(part)))?.cause
+      : compareWithReference(comparisonHost, rerun);
   };
 
-  const answer = async (asked: Asked): Promise<void> => {
-    const { schedule, stage, more } = asked;
-    say('I hear');
-    if (asked.isBesideReference)
-      return say({ cause: await findBeside(asked, open !== undefined && hasFailed(open.run)) });
-    const fault = await holder.load(0);
-    if (fault) return say({ fault: fault.summary });
-    if (!isEqual(stage ?? null, openAt ?? null)) {
+  const handleRequest = async (request: EngineRequest): Promise<void> => {
+    const { schedule, stage, more } = request;
+    send('I hear');
+    if (request.isBesideReference)
+      return send({ cause: await findDifference(request, open !== undefined && hasFailed(open.run)) });
+    const fault = await host.load(0);
+    if (fault) return send({ fault: fault.summary });
+    if (!isEqual(stage ?? null, currentStage ?? null)) {
       open?.close();
       open = undefined;
-      openAt = stage;
+      currentStage = stage;
     }
     const played = open?.run.schedule ?? [];
-    const parting = played.findIndex((step, place) => !isEqual(step, schedule[place]));
-    // Only a way back, or another one, begins with fresh servers.
-    if (!open || parting >= 0) {
+    const divergence = played.findIndex((step, index) => !isEqual(step, schedule[index]));
+    // Restart the cluster only if the schedule doesn't extend the current run.
+    if (!open || divergence >= 0) {
       open?.close();
-      open = await openByHand(part, (birth) => holder.openNode(0, birth), stage);
+      open = await openManualRun(part, (init) => host.openNode(0, init), stage);
     }
     const run = open;
-    for (let place = run.run.schedule.length; place < schedule.length; place++) {
-      // What came back once will do so again: a sign of life now and then is enough.
-      if (place >= parting) say({ begins: schedule[place] as ScheduleStep, place });
-      else if (place % 100 === 0) say('I hear');
-      await run.play(schedule.slice(place, place + 1));
+    for (let index = run.run.schedule.length; index < schedule.length; index++) {
+      // Replayed steps are known to terminate, so an occasional heartbeat is enough.
+      if (index >= divergence) send({ begins: schedule[index] as ScheduleStep, place: index });
+      else if (index % 100 === 0) send('I hear');
+      await run.play(schedule.slice(index, index + 1));
     }
     if (more)
-      await goOnByChance(run, randomFor(more.seed, 'goes on by itself'), more.steps, (step, place) =>
-        say({ begins: step, place: schedule.length + place }),
+      await playRandomSteps(run, randomFor(more.seed, 'goes on by itself'), more.steps, (step, index) =>
+        send({ begins: step, place: schedule.length + index }),
       );
-    say({ position: positionIn(run) });
+    send({ position: positionOf(run) });
   };
-  self.addEventListener('message', ({ data }: MessageEvent<Asked>) => void answer(data));
+  self.addEventListener('message', ({ data }: MessageEvent<EngineRequest>) => void handleRequest(data));
 }

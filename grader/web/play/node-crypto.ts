@@ -1,7 +1,7 @@
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
 
-/** Node.js's `createHash`, as far as the engine needs it. */
+/** A browser implementation of the subset of Node.js's `createHash` that the simulator uses. */
 export function createHash(_algorithm: 'sha256'): Hash {
   return new Hash(sha256.create());
 }

@@ -1,4 +1,4 @@
-/** What the engine takes from Node.js, as far as a browser has the like. It must be there before the engine is loaded. */
+/** Browser shims for the Node.js globals that the simulator uses. Import this module before the simulator. */
 
 type Listener = (error: unknown, promise: Promise<unknown>) => void;
 
@@ -21,7 +21,7 @@ function nextTurn(work: () => void): void {
   port2.postMessage(null);
 }
 
-/** In the turn after the next: rejections that nobody handles are told in between. */
+/** Waits two event loop turns, so that unhandled rejections are reported first. */
 const setImmediate = (work: () => void): void => nextTurn(() => nextTurn(work));
 
 Object.assign(globalThis, { process, setImmediate });

@@ -1,42 +1,42 @@
 import type { Schedule } from '../../harness/cluster/schedule.ts';
 import { isEqual } from '../../harness/kernel/plain.ts';
-import type { Position } from '../../play/position.ts';
-import { parOf, type ShownPuzzle } from '../../workbook/puzzle.ts';
+import type { PlayPosition } from '../../play/position.ts';
+import { parOf, type PuzzleView } from '../../workbook/puzzle.ts';
 import { shortId } from '../../workbook/task-id.ts';
 import { html } from '../viewer/elements.ts';
-import type { Answer } from './engine-thread.ts';
+import type { EngineResult } from './engine-thread.ts';
 
-/** So much of the known way is told at a time. */
-const TOLD_STEPS = 4;
+/** How many steps of the solution each hint reveals. */
+const STEPS_PER_HINT = 4;
 
-/** Says what is to be broken, counts the steps, and helps a little at a time. */
+/** Shows a puzzle's goal, step count and hints. */
 export class PuzzlePanel {
   readonly element: HTMLElement;
-  /** Stands beside what has broken. */
+  /** The success message, displayed next to the violation. */
   readonly solved = html('section', { 'class': 'solved', 'role': 'status', 'aria-label': 'How you did' });
-  readonly #puzzle: ShownPuzzle;
+  readonly #puzzle: PuzzleView;
   readonly #tally = html('p');
   readonly #hints = html('ol', { 'aria-live': 'polite' });
-  readonly #more = html('button', { 'type': 'button', 'aria-keyshortcuts': '?' }, [html('kbd', {}, '?'), 'Hint']);
-  /** Where a part of the known way leads. */
-  readonly #look: (schedule: Schedule) => Promise<Answer>;
-  /** So far the known way is told. */
-  #told: number;
+  readonly #hintButton = html('button', { 'type': 'button', 'aria-keyshortcuts': '?' }, [html('kbd', {}, '?'), 'Hint']);
+  /** Runs a prefix of the solution, to get the label of its next step. */
+  readonly #runSchedule: (schedule: Schedule) => Promise<EngineResult>;
+  /** How many steps of the solution have been revealed, including the opening. */
+  #revealed: number;
 
-  constructor(puzzle: ShownPuzzle, look: (schedule: Schedule) => Promise<Answer>, onHint: () => void) {
+  constructor(puzzle: PuzzleView, runSchedule: (schedule: Schedule) => Promise<EngineResult>, onHint: () => void) {
     this.#puzzle = puzzle;
-    this.#look = look;
-    this.#told = puzzle.opening;
-    this.#more.addEventListener('click', onHint);
+    this.#runSchedule = runSchedule;
+    this.#revealed = puzzle.opening;
+    this.#hintButton.addEventListener('click', onHint);
     this.element = html('section', { 'class': 'puzzle', 'aria-label': 'The puzzle' }, [
       html('p', {}, [puzzle.wrong, ' ', html('strong', {}, puzzle.goal)]),
-      html('div', { class: 'tools' }, [this.#tally, this.#more]),
+      html('div', { class: 'tools' }, [this.#tally, this.#hintButton]),
       this.#hints,
     ]);
   }
 
-  /** `kept` is the run as text, for the terminal. */
-  show({ schedule, ending }: Position, kept: string): void {
+  /** `encodedRun` is the value for `grade replay --schedule`. */
+  show({ schedule, ending }: PlayPosition, encodedRun: string): void {
     const { name, task, opening } = this.#puzzle;
     const par = parOf(this.#puzzle);
     const steps = schedule.length - opening;
@@ -44,9 +44,9 @@ export class PuzzlePanel {
     this.#tally.textContent = `Par ${par} · ${stepsText(steps)}${best === undefined ? '' : ` · solved in ${best}`}`;
     const isSolved = ending?.rule !== undefined;
     this.solved.hidden = !isSolved;
-    this.#hints.hidden = this.#more.hidden = isSolved;
+    this.#hints.hidden = this.#hintButton.hidden = isSolved;
     if (!isSolved) return;
-    keepBest(name, Math.min(steps, best ?? steps));
+    saveBest(name, Math.min(steps, best ?? steps));
     const praise =
       steps < par
         ? 'No way so short was known to us.'
@@ -60,20 +60,20 @@ export class PuzzlePanel {
         {},
         'Paste this into your terminal: it tells where the code goes wrong, and remembers that you have solved it.',
       ),
-      lineToCopy(`npx grade replay ${shortId(task)} --schedule=${kept}`),
+      lineToCopy(`npx grade replay ${shortId(task)} --schedule=${encodedRun}`),
     );
   }
 
-  /** The next one: which rule, what to look for, and then the known way, a few steps at a time, until its end. */
+  /** Shows the next hint: the rule, then the symptom, then the solution a few steps at a time. */
   async hint(): Promise<void> {
     const { rule, symptom, schedule } = this.#puzzle;
-    const [first, second] = [`The rule to break: ${rule}.`, `${symptom} ${this.#faults()}`];
+    const [first, second] = [`The rule to break: ${rule}.`, `${symptom} ${this.#describeCrashes()}`];
     const text = [first, second][this.#hints.childElementCount] ?? (await this.#nextSteps());
     if (text !== '') this.#hints.append(html('li', {}, text));
-    this.#more.disabled = this.#told === schedule.length;
+    this.#hintButton.disabled = this.#revealed === schedule.length;
   }
 
-  #faults(): string {
+  #describeCrashes(): string {
     const { schedule, opening } = this.#puzzle;
     const crashed = schedule.slice(opening).flatMap(({ choice }) => (choice.do === 'crash' ? [choice.node] : []));
     return `In the way that we know, ${crashed.length === 0 ? 'nobody crashes' : `${[...new Set(crashed)].join(' and ')} crashes`}.`;
@@ -81,29 +81,29 @@ export class PuzzlePanel {
 
   async #nextSteps(): Promise<string> {
     const { schedule, opening } = this.#puzzle;
-    const from = this.#told;
-    this.#told = Math.min(from + TOLD_STEPS, schedule.length);
-    const told: string[] = [];
-    for (const [i, step] of schedule.slice(from, this.#told).entries()) {
-      const answer = await this.#look(schedule.slice(0, from + i));
-      const { options = [], faults = [] } = 'position' in answer ? answer.position : {};
+    const from = this.#revealed;
+    this.#revealed = Math.min(from + STEPS_PER_HINT, schedule.length);
+    const labels: string[] = [];
+    for (const [i, step] of schedule.slice(from, this.#revealed).entries()) {
+      const result = await this.#runSchedule(schedule.slice(0, from + i));
+      const { options = [], faults = [] } = 'position' in result ? result.position : {};
       const option = [...options, ...faults].find((one) => isEqual(one.step, step));
-      if (option) told.push(`${option.node} ${option.label}`);
+      if (option) labels.push(`${option.node} ${option.label}`);
     }
-    return told.length === 0
+    return labels.length === 0
       ? ''
-      : `${from === opening ? 'A way begins like this' : 'It goes on'}: ${told.join('; ')}.`;
+      : `${from === opening ? 'A way begins like this' : 'It goes on'}: ${labels.join('; ')}.`;
   }
 }
 
-/** Too long to be typed. */
+/** Renders a command with a copy button. */
 function lineToCopy(line: string): HTMLElement {
   const copy = html('button', { type: 'button' }, 'Copy');
   const code = html('code', { 'tabindex': 0, 'role': 'region', 'aria-label': 'The line for your terminal' }, line);
   copy.addEventListener('click', () => {
     navigator.clipboard.writeText(line).then(
       () => (copy.textContent = 'Copied'),
-      // Where a page may not do that, the keyboard may.
+      // Without clipboard access, select the text for manual copying.
       () => window.getSelection()?.selectAllChildren(code),
     );
   });
@@ -114,24 +114,24 @@ function stepsText(steps: number): string {
   return steps === 1 ? '1 step taken' : `${steps} steps taken`;
 }
 
-const STORE = 'the-consensus puzzles';
+const STORAGE_KEY = 'the-consensus puzzles';
 
-/** The fewest steps in which this browser has seen it solved. Some keep nothing for pages from the disk. */
+/** The best step count stored in this browser. Some browsers have no storage for `file:` pages. */
 function bestOf(name: string): number | undefined {
   return readBest().get(name);
 }
 
-function keepBest(name: string, steps: number): void {
+function saveBest(name: string, steps: number): void {
   try {
-    localStorage.setItem(STORE, JSON.stringify([...readBest().set(name, steps)]));
+    localStorage.setItem(STORAGE_KEY, JSON.stringify([...readBest().set(name, steps)]));
   } catch {
-    // The terminal remembers it.
+    // Storage is optional: `grade replay` records the result too.
   }
 }
 
 function readBest(): Map<string, number> {
   try {
-    return new Map(JSON.parse(localStorage.getItem(STORE) ?? '[]') as [string, number][]);
+    return new Map(JSON.parse(localStorage.getItem(STORAGE_KEY) ?? '[]') as [string, number][]);
   } catch {
     return new Map();
   }

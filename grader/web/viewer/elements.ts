@@ -1,13 +1,13 @@
 type Attributes = Readonly<Record<string, string | number | undefined>>;
 type Content = string | Node | readonly (string | Node)[];
 
-/** An element with attributes and contents. Texts become text nodes: nothing in them is markup. */
+/** Creates an HTML element. Strings become text nodes and are never parsed as markup. */
 export function html<Name extends keyof HTMLElementTagNameMap>(
   name: Name,
   attributes: Attributes = {},
   content: Content = [],
 ): HTMLElementTagNameMap[Name] {
-  return filled(document.createElement(name), attributes, content);
+  return populate(document.createElement(name), attributes, content);
 }
 
 export function svg<Name extends keyof SVGElementTagNameMap>(
@@ -15,10 +15,10 @@ export function svg<Name extends keyof SVGElementTagNameMap>(
   attributes: Attributes = {},
   content: Content = [],
 ): SVGElementTagNameMap[Name] {
-  return filled(document.createElementNS('http://www.w3.org/2000/svg', name), attributes, content);
+  return populate(document.createElementNS('http://www.w3.org/2000/svg', name), attributes, content);
 }
 
-function filled<E extends Element>(element: E, attributes: Attributes, content: Content): E {
+function populate<E extends Element>(element: E, attributes: Attributes, content: Content): E {
   for (const [name, value] of Object.entries(attributes))
     if (value !== undefined) element.setAttribute(name, String(value));
   element.append(...(typeof content === 'string' || content instanceof Node ? [content] : content));

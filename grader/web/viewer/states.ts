@@ -1,24 +1,26 @@
-import type { Value } from '../../harness/protocol/look.ts';
+import type { DiagramValue } from '../../harness/protocol/diagram-adapter.ts';
 import { html } from './elements.ts';
-import { eraClass, type Layout } from './picture.ts';
-import type { NodeState, Run } from './run.ts';
+import { eraClass, type Layout } from './sequence-diagram.ts';
+import type { NodeState, DiagramIndex } from './diagram-index.ts';
 
-/** What every node has at a moment, a column a node as in the picture above it; what the moment changed is marked. */
-export function statesAt(run: Run, moment: number, { gutter, column }: Layout): HTMLTableElement {
+/** Renders every node's state after a row, aligned with the diagram's columns. Changed fields are highlighted. */
+export function renderStateTable(run: DiagramIndex, moment: number, { gutter, column }: Layout): HTMLTableElement {
   const { nodes, moments } = run.diagram;
-  const now = nodes.map((_, node) => run.at(node, moment));
-  const names = [...new Set([...now.map(({ state }) => state), ...now.map(({ disk }) => disk)].flatMap(Object.keys))];
+  const nodeStates = nodes.map((_, node) => run.at(node, moment));
+  const names = [
+    ...new Set([...nodeStates.map(({ state }) => state), ...nodeStates.map(({ disk }) => disk)].flatMap(Object.keys)),
+  ];
   const changes = moments[moment]?.changes ?? [];
   const isNew = (node: number, name: string): boolean =>
     moment > 0 && name in (changes.find((one) => one.node === node)?.state ?? {});
   const rows = names.map((name) =>
     html('tr', {}, [
       html('th', { scope: 'row' }, name),
-      ...now.map((one, node) => cellOf(one, name, isNew(node, name))),
+      ...nodeStates.map((one, node) => renderCell(one, name, isNew(node, name))),
     ]),
   );
   const widths = [gutter, ...nodes.map(() => column)];
-  const heads = ['Field', ...nodes.map(({ id }) => id)].map((text) =>
+  const headers = ['Field', ...nodes.map(({ id }) => id)].map((text) =>
     html('th', { scope: 'col' }, html('span', { class: 'unseen' }, text)),
   );
   return html('table', { class: 'states', style: `width: ${gutter + column * nodes.length}px` }, [
@@ -28,21 +30,21 @@ export function statesAt(run: Run, moment: number, { gutter, column }: Layout): 
       {},
       widths.map((width) => html('col', { style: `width: ${width}px` })),
     ),
-    html('thead', {}, html('tr', {}, heads)),
+    html('thead', {}, html('tr', {}, headers)),
     html('tbody', {}, rows),
   ]);
 }
 
-function cellOf({ state, disk, condition }: NodeState, name: string, isNew: boolean): HTMLTableCellElement {
+function renderCell({ state, disk, condition }: NodeState, name: string, isNew: boolean): HTMLTableCellElement {
   const [value, written] = [state[name], disk[name]];
   const differs = written !== undefined && JSON.stringify(written) !== JSON.stringify(value);
   return html('td', { class: isNew ? 'new' : undefined }, [
-    ...(value === undefined || condition === 'down' ? [] : valueOf(value)),
-    ...(differs ? [html('span', { class: 'on-disk' }, ['on disk ', ...valueOf(written)])] : []),
+    ...(value === undefined || condition === 'down' ? [] : renderValue(value)),
+    ...(differs ? [html('span', { class: 'on-disk' }, ['on disk ', ...renderValue(written)])] : []),
   ]);
 }
 
-function valueOf(value: Value): readonly (string | Node)[] {
+function renderValue(value: DiagramValue): readonly (string | Node)[] {
   if (typeof value === 'string') return [value];
   return value.flatMap(({ text, era }) => [html('span', { class: `entry ${eraClass(era)}` }, text), ' ']);
 }

@@ -1,42 +1,42 @@
 import type { Diagram } from '../../results/diagram.ts';
 import { html } from './elements.ts';
-import { eraClass, layoutIn, Picture, SCROLLBAR, type Layout } from './picture.ts';
-import { Run } from './run.ts';
-import { statesAt } from './states.ts';
-import { toldLines, wrong } from './told.ts';
+import { eraClass, computeLayout, SequenceDiagram, SCROLLBAR_WIDTH, type Layout } from './sequence-diagram.ts';
+import { DiagramIndex } from './diagram-index.ts';
+import { renderStateTable } from './states.ts';
+import { renderTranscriptLines, renderFailure } from './transcript.ts';
 
-/** Heights of a row, in a short run and in one of more than so many steps. */
-const ROWS = { short: 32, long: 25, manySteps: 26 };
-/** Of a run that hears keys, controls and what happened can be seen at least. */
-const SEEN_MIN = 150;
+/** Row heights in pixels. Runs with more than `manySteps` steps use `long`. */
+const ROW_HEIGHTS = { short: 32, long: 25, manySteps: 26 };
+/** An unfocused viewer handles keys only if this many pixels are visible, enough for its controls and transcript. */
+const VISIBLE_HEIGHT_MIN = 150;
 
-/** The keys, and the step that each leads to from another. `wrong` is the call that went wrong, or else the last step. */
-const keys: Readonly<Record<string, (step: number, last: number, wrong: number) => number>> = {
+/** Maps each key to the step that it selects. `faultStep` is the faulty call, or else the last step. */
+const keys: Readonly<Record<string, (step: number, last: number, faultStep: number) => number>> = {
   ArrowLeft: (step) => step - 1,
   ArrowRight: (step) => step + 1,
   k: (step) => step - 1,
   j: (step) => step + 1,
   Home: () => 0,
   End: (_, last) => last,
-  // From there, on to what came of it.
-  v: (step, last, wrong) => (step === wrong ? last : wrong),
+  // Toggles between the faulty call and the resulting failure.
+  v: (step, last, faultStep) => (step === faultStep ? last : faultStep),
 };
 
-/** One run that somebody steps through: what happened at the step, the picture, and every node's state after it, all on one screen. */
+/** Lets the user step through a run, showing the transcript, the sequence diagram and every node's state. */
 export class Viewer {
   readonly element = html('div', { class: 'viewer', role: 'group', 'aria-label': 'The run, step by step' });
   readonly #diagram: Diagram;
   readonly #slider: HTMLInputElement;
   readonly #count = html('span', { class: 'count' });
-  readonly #toWrong: HTMLButtonElement;
-  readonly #told = html('div', {
+  readonly #faultButton: HTMLButtonElement;
+  readonly #transcript = html('div', {
     'class': 'told',
     'aria-live': 'polite',
     'tabindex': 0,
     'role': 'region',
     'aria-label': 'What happened',
   });
-  readonly #heads = html('div', { 'class': 'heads', 'aria-hidden': 'true' });
+  readonly #headers = html('div', { 'class': 'heads', 'aria-hidden': 'true' });
   readonly #rows = html('div', {
     class: 'rows',
     tabindex: 0,
@@ -47,44 +47,44 @@ export class Viewer {
   readonly #frame = html(
     'div',
     { class: 'frame-of-run', tabindex: 0, role: 'region', 'aria-label': 'Nodes, side by side' },
-    [this.#heads, this.#rows, this.#states],
+    [this.#headers, this.#rows, this.#states],
   );
   readonly #screen: HTMLElement;
-  readonly #row: number;
-  readonly #wrong: number;
-  #workedOut: Run | undefined;
+  readonly #rowHeight: number;
+  readonly #faultStep: number;
+  #cachedRun: DiagramIndex | undefined;
   #layout: Layout | undefined;
-  #picture: Picture | undefined;
+  #picture: SequenceDiagram | undefined;
   #step: number;
   #isOpen = false;
 
   constructor(diagram: Diagram) {
     this.#diagram = diagram;
     const last = diagram.moments.length - 1;
-    this.#wrong = diagram.fault?.moment ?? last;
-    this.#step = this.#wrong;
-    this.#row = last > ROWS.manySteps ? ROWS.long : ROWS.short;
-    this.#toWrong = html('button', {
+    this.#faultStep = diagram.fault?.moment ?? last;
+    this.#step = this.#faultStep;
+    this.#rowHeight = last > ROW_HEIGHTS.manySteps ? ROW_HEIGHTS.long : ROW_HEIGHTS.short;
+    this.#faultButton = html('button', {
       type: 'button',
       class: diagram.fault && 'to-wrong',
       title: 'What went wrong (v)',
     });
     this.#slider = html('input', { 'type': 'range', 'min': 0, 'max': last, 'value': this.#step, 'aria-label': 'Step' });
-    this.#screen = html('div', { class: 'screen' }, [this.#controls(), this.#told, this.#frame]);
+    this.#screen = html('div', { class: 'screen' }, [this.#controls(), this.#transcript, this.#frame]);
     this.element.append(this.#screen, legend());
-    this.#rows.addEventListener('scroll', () => this.#drawSeen(), { passive: true });
-    this.#rows.addEventListener('click', (event) => this.#pick(event));
+    this.#rows.addEventListener('scroll', () => this.#drawVisible(), { passive: true });
+    this.#rows.addEventListener('click', (event) => this.#selectClickedRow(event));
     this.#slider.addEventListener('input', () => this.goTo(Number(this.#slider.value)));
-    document.addEventListener('keydown', (event) => this.#press(event));
-    new ResizeObserver(() => this.#arrange()).observe(this.#frame);
-    // Of many runs in a page, those that nobody has scrolled to cost nothing.
-    const opening = new IntersectionObserver(
-      (entries) => entries.some(({ isIntersecting }) => isIntersecting) && this.#open(opening),
+    document.addEventListener('keydown', (event) => this.#handleKey(event));
+    new ResizeObserver(() => this.#updateLayout()).observe(this.#frame);
+    // A page may have many runs, so draw each only when it nears the viewport.
+    const observer = new IntersectionObserver(
+      (entries) => entries.some(({ isIntersecting }) => isIntersecting) && this.#open(observer),
       { rootMargin: '100%' },
     );
-    opening.observe(this.element);
+    observer.observe(this.element);
     window.addEventListener('beforeprint', () => {
-      this.#open(opening);
+      this.#open(observer);
       this.#picture?.draw(0, this.#run.last);
     });
   }
@@ -93,14 +93,14 @@ export class Viewer {
     return this.#step;
   }
 
-  get #run(): Run {
-    return (this.#workedOut ??= new Run(this.#diagram));
+  get #run(): DiagramIndex {
+    return (this.#cachedRun ??= new DiagramIndex(this.#diagram));
   }
 
-  #open(opening: IntersectionObserver): void {
-    opening.disconnect();
+  #open(observer: IntersectionObserver): void {
+    observer.disconnect();
     this.#isOpen = true;
-    this.#arrange();
+    this.#updateLayout();
   }
 
   goTo(step: number): void {
@@ -109,65 +109,65 @@ export class Viewer {
   }
 
   #controls(): HTMLElement {
-    const button = (sign: string, name: string, key: string): HTMLButtonElement => {
-      const element = html('button', { 'type': 'button', 'aria-label': name, 'title': `${name} (${key})` }, sign);
-      element.addEventListener('click', () => this.#follow(key));
+    const button = (symbol: string, name: string, key: string): HTMLButtonElement => {
+      const element = html('button', { 'type': 'button', 'aria-label': name, 'title': `${name} (${key})` }, symbol);
+      element.addEventListener('click', () => this.#applyKey(key));
       return element;
     };
-    this.#toWrong.addEventListener('click', () => this.#follow('v'));
+    this.#faultButton.addEventListener('click', () => this.#applyKey('v'));
     return html('div', { class: 'controls' }, [
       button('|◀', 'First step', 'Home'),
       button('◀', 'Step back', 'ArrowLeft'),
       button('▶', 'Step on', 'ArrowRight'),
       this.#slider,
-      this.#toWrong,
+      this.#faultButton,
       this.#count,
     ]);
   }
 
-  #follow(key: string): boolean {
-    const step = keys[key]?.(this.#step, this.#run.last, this.#wrong);
+  #applyKey(key: string): boolean {
+    const step = keys[key]?.(this.#step, this.#run.last, this.#faultStep);
     if (step !== undefined) this.goTo(step);
     return step !== undefined;
   }
 
-  #press(event: KeyboardEvent): void {
+  #handleKey(event: KeyboardEvent): void {
     if (
       event.ctrlKey ||
       event.metaKey ||
       event.altKey ||
-      !this.#isMeant(event.target as Element) ||
-      !this.#follow(event.key)
+      !this.#isKeyTarget(event.target as Element) ||
+      !this.#applyKey(event.key)
     )
       return;
     event.preventDefault();
     this.#screen.scrollIntoView({ block: 'nearest' });
   }
 
-  /** Keys are for the run that has the focus; else for the one that most is to be seen of, unless somebody types. */
-  #isMeant(target: Element): boolean {
+  /** Keys go to the focused viewer, or else to the most visible one, unless a form field has the focus. */
+  #isKeyTarget(target: Element): boolean {
     const focused = target.closest('.viewer');
     if (focused) return focused.contains(this.element) && this.#screen.checkVisibility();
     if (target.matches('input, select, textarea')) return false;
-    const [most] = [...document.querySelectorAll('.screen')].sort((a, b) => seenOf(b) - seenOf(a));
-    return most === this.#screen && seenOf(most) > SEEN_MIN;
+    const [mostVisible] = [...document.querySelectorAll('.screen')].sort((a, b) => visibleHeight(b) - visibleHeight(a));
+    return mostVisible === this.#screen && visibleHeight(mostVisible) > VISIBLE_HEIGHT_MIN;
   }
 
-  #pick(event: MouseEvent): void {
-    const picture = this.#picture as Picture;
-    const moment = picture.momentAt(event.clientY - picture.element.getBoundingClientRect().top);
+  #selectClickedRow(event: MouseEvent): void {
+    const picture = this.#picture as SequenceDiagram;
+    const moment = picture.rowAt(event.clientY - picture.element.getBoundingClientRect().top);
     if (moment <= this.#run.last) this.goTo(moment);
   }
 
-  /** Fits everything to the room that there is. */
-  #arrange(): void {
-    const room = this.#isOpen ? this.#frame.clientWidth : 0;
-    if (room === 0) return;
-    const layout = layoutIn(room, this.#run.diagram.nodes.length, this.#row);
-    if (layout.width === this.#layout?.width) return this.#keepInSight();
+  /** Recomputes the layout for the available width. */
+  #updateLayout(): void {
+    const availableWidth = this.#isOpen ? this.#frame.clientWidth : 0;
+    if (availableWidth === 0) return;
+    const layout = computeLayout(availableWidth, this.#run.diagram.nodes.length, this.#rowHeight);
+    if (layout.width === this.#layout?.width) return this.#scrollToStep();
     this.#layout = layout;
-    this.#picture = new Picture(this.#run, layout);
-    this.#rows.style.width = `${layout.width + SCROLLBAR}px`;
+    this.#picture = new SequenceDiagram(this.#run, layout);
+    this.#rows.style.width = `${layout.width + SCROLLBAR_WIDTH}px`;
     this.#rows.replaceChildren(this.#picture.element);
     this.#states.style.minHeight = '';
     this.#show();
@@ -182,78 +182,82 @@ export class Viewer {
     this.#slider.value = String(step);
     this.#slider.setAttribute('aria-valuetext', `Step ${step} of ${last}${event}, ${at} ms`);
     this.#count.textContent = `${step} of ${last}${event}, ${at} ms`;
-    this.#toWrong.textContent =
+    this.#faultButton.textContent =
       ending === null
         ? 'Last step'
-        : step !== this.#wrong && fault
+        : step !== this.#faultStep && fault
           ? 'Where it goes wrong'
           : ending.isEvent
             ? 'What broke'
             : 'How it ended';
-    this.#told.replaceChildren(
+    this.#transcript.replaceChildren(
       ...(ending && step === last
-        ? wrong(ending.summary, [
+        ? renderFailure(ending.summary, [
             ['Got', ending.got],
             ['Expected', ending.expected],
             ['Rule', ending.rule],
           ])
         : []),
       ...(fault && step === fault.moment
-        ? wrong(`Where it goes wrong: ${fault.place}`, [
+        ? renderFailure(`Where it goes wrong: ${fault.place}`, [
             ['It did', fault.did],
             ['Correct', fault.should],
           ])
         : []),
-      ...toldLines(lines),
+      ...renderTranscriptLines(lines),
     );
-    this.#told.scrollTop = 0;
-    this.#heads.replaceChildren(...this.#headsIn(this.#layout));
-    this.#states.replaceChildren(statesAt(this.#run, step, this.#layout));
-    // Fields come and go; what is above them stays where it is.
+    this.#transcript.scrollTop = 0;
+    this.#headers.replaceChildren(...this.#renderHeaders(this.#layout));
+    this.#states.replaceChildren(renderStateTable(this.#run, step, this.#layout));
+    // Never shrink the table, so that the layout doesn't jump when fields disappear.
     this.#states.style.minHeight = `${this.#states.offsetHeight}px`;
     this.#picture.goTo(step);
-    this.#keepInSight();
+    this.#scrollToStep();
   }
 
-  #headsIn({ gutter, column }: Layout): readonly HTMLElement[] {
+  #renderHeaders({ gutter, column }: Layout): readonly HTMLElement[] {
     const { nodes } = this.#run.diagram;
     return nodes.map(({ id, faulty }, node) => {
       const { standing, condition } = this.#run.at(node, this.#step);
-      const now = condition === 'up' ? standing?.text : condition;
-      const look = standing && condition === 'up' ? `standing ${eraClass(standing.era)} ${standing.role}` : 'standing';
+      const status = condition === 'up' ? standing?.text : condition;
+      const classes =
+        standing && condition === 'up' ? `standing ${eraClass(standing.era)} ${standing.role}` : 'standing';
       return html(
         'div',
         { style: `width: ${column}px; ${node === 0 ? `margin-left: ${gutter}px` : ''}`, title: faulty },
         [
           html('strong', {}, id),
           ...(faulty === undefined ? [] : [html('span', { class: 'faulty' }, 'faulty')]),
-          html('span', { class: look }, now ?? ''),
+          html('span', { class: classes }, status ?? ''),
         ],
       );
     });
   }
 
-  #drawSeen(): void {
+  #drawVisible(): void {
     const { scrollTop, clientHeight } = this.#rows;
-    this.#picture?.draw(this.#picture.momentAt(scrollTop), this.#picture.momentAt(scrollTop + clientHeight));
+    this.#picture?.draw(this.#picture.rowAt(scrollTop), this.#picture.rowAt(scrollTop + clientHeight));
   }
 
-  /** The step with what is around it. */
-  #keepInSight(): void {
+  /** Scrolls the current step and its neighbours into view. */
+  #scrollToStep(): void {
     if (!this.#picture || !this.#layout) return;
     const { gutter, column, row } = this.#layout;
     const { scrollTop, clientHeight } = this.#rows;
     const y = this.#picture.topOf(this.#step);
     if (y < scrollTop + row || y > scrollTop + clientHeight - 3 * row) this.#rows.scrollTop = y - clientHeight / 2;
     const { node } = this.#run.diagram.moments[this.#step] ?? {};
-    // What concerns no node alone is written from the left.
+    // Rows without a node have their label at the left edge.
     this.#frame.scrollLeft = node === undefined ? 0 : gutter + (node + 0.5) * column - this.#frame.clientWidth / 2;
-    this.#drawSeen();
+    this.#drawVisible();
   }
 }
 
-/** How much of it is in the window, in pixels. What is folded has a place, too. */
-function seenOf(element: Element): number {
+/**
+ * The element's height within the viewport, in pixels. Collapsed elements still have a bounding box, hence the
+ * visibility check.
+ */
+function visibleHeight(element: Element): number {
   if (!element.checkVisibility()) return 0;
   const { top, bottom } = element.getBoundingClientRect();
   return Math.min(bottom, window.innerHeight) - Math.max(top, 0);

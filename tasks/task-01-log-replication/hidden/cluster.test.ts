@@ -22,7 +22,7 @@ import type { AppendEntries } from '#tasks/task-01-log-replication';
 const { until, elect, keepsTermOfAnswer } = stepsWithin(3000);
 
 /** Opens these one-way links, and cuts all others. */
-function open(servers: readonly string[], ...links: readonly (readonly [from: string, to: string])[]): ScriptStep {
+function openOnly(servers: readonly string[], ...links: readonly (readonly [from: string, to: string])[]): ScriptStep {
   const isOpen = (from: string, to: string): boolean => links.some((link) => link[0] === from && link[1] === to);
   const all = servers.flatMap((from) => servers.filter((to) => to !== from).map((to) => [from, to] as const));
   return { do: 'cut', links: all.filter(([from, to]) => !isOpen(from, to)) };
@@ -83,7 +83,7 @@ test('does not count what it appended after it had asked', () =>
         until([{ node: 'S2', field: 'log.length', is: 2 }], 'S2 never got entry 2', raftRules.replication),
         wait(20),
         note('S2 receives nothing more; only S1 has entry 3'),
-        open(['S1', 'S2', 'S3'], ['S2', 'S1']),
+        openOnly(['S1', 'S2', 'S3'], ['S2', 'S1']),
         ask('S1', 'y'),
         wait(5),
         note('now the answers arrive'),
@@ -161,7 +161,7 @@ test('counts no success of an earlier leadership', () =>
         until([{ node: 'S2', field: 'log.length', is: 2 }], 'S2 never got entry 2', raftRules.replication),
         wait(20),
         note('S3 wins term 3 with S4 and S5; S1 only listens'),
-        open(['S1', 'S2', 'S3', 'S4', 'S5'], ['S3', 'S4'], ['S4', 'S3'], ['S3', 'S5'], ['S5', 'S3'], ['S3', 'S1']),
+        openOnly(['S1', 'S2', 'S3', 'S4', 'S5'], ['S3', 'S4'], ['S4', 'S3'], ['S3', 'S5'], ['S5', 'S3'], ['S3', 'S1']),
         ...elect('S3', 3),
         until([{ node: 'S1', field: 'role', is: 'follower' }], 'S1 never heard of term 3'),
         note('S3 replaces entry 2 on S2 with its own, of term 3'),
@@ -189,7 +189,7 @@ test('counts no success of an earlier leadership', () =>
     seeds: 10,
   }));
 
-/** S3 has heard from S1 that entry 1 is on both. */
+/** A heartbeat from S3 to S1, which both hold entry 1. */
 const heartbeatOfTerm3: AppendEntries = {
   type: 'AppendEntries',
   term: 3,
@@ -200,7 +200,7 @@ const heartbeatOfTerm3: AppendEntries = {
   leaderCommit: 1,
 };
 
-/** S1's write of its own entry is still under way when another server leads. */
+/** Another server becomes leader while S1 is still writing its own entry to disk. */
 const deposedWhileWriting = (then: string, ending: readonly ScriptStep[]): Scenario => ({
   ...allHoldEntry1(['S1', 'S2', 'S3']),
   name: `S1 loses its office while it writes the entry of a command; ${then}`,
@@ -237,8 +237,11 @@ const deposedWhileWriting = (then: string, ending: readonly ScriptStep[]): Scena
 
 const s2LeadsNext = deposedWhileWriting('S2 leads term 4', [...elect('S2', 4), wait(60)]);
 
-/** S2 may refuse what S1 sends after the write, and then no log shows it. */
-const s2FollowsOn = deposedWhileWriting('term 3 goes on', [
+/**
+ * Checks leaderId, because S2 may reject an AppendEntries that S1 wrongly sends after the write, leaving no trace in
+ * any log.
+ */
+const s2StaysFollower = deposedWhileWriting('term 3 goes on', [
   {
     do: 'expect',
     all: [{ node: 'S2', field: 'leaderId', is: 'S3' }],
@@ -247,8 +250,8 @@ const s2FollowsOn = deposedWhileWriting('term 3 goes on', [
   },
 ]);
 
-/** What S1 learnt from an answer is on its disk, too. */
-const deposedByAnAnswer: Scenario = {
+/** S1 must persist a later term that it learns from a reply. */
+const deposedByReply: Scenario = {
   ...allHoldEntry1(['S1', 'S2', 'S3']),
   name: 'an answer ends the leadership of S1, and then S1 crashes',
   script: [
@@ -275,7 +278,7 @@ const deposedByAnAnswer: Scenario = {
   ],
 };
 
-/** Code that waits before it adopts the term of an answer may have a later one by then. */
+/** Catches code that awaits before adopting a reply's term, by which time its own term may be higher. */
 const twoLaterTerms: Scenario = {
   ...allHoldEntry1(['S1', 'S2', 'S3']),
   name: 'S1 hears of term 3 by an answer, and of term 4 right after; its disk is slow',
@@ -293,7 +296,7 @@ const twoLaterTerms: Scenario = {
   ],
 };
 
-/** What was read of matchIndex before a wait is too low after it. */
+/** Catches code that reads matchIndex before an await and uses the stale, lower value afterwards. */
 const successesAtOnce: Scenario = {
   ...allHoldEntry1(['S1', 'S2', 'S3']),
   name: 'several successes of S2 arrive in the same moment, the newest first',
@@ -311,7 +314,7 @@ const successesAtOnce: Scenario = {
   ],
 };
 
-const lostOnTheWay: Scenario = {
+const entriesLostInTransit: Scenario = {
   servers: 3,
   manualTimers: ['election'],
   start: Object.fromEntries(
@@ -373,7 +376,11 @@ const fiveWithPartitions: Scenario = {
 
 test('replicates through loss, duplication, delay and pauses', async () => {
   const checkers = ['MATCH-SOUND', 'LAO', 'LM', 'LC', 'SMS'] as const;
-  await simulateAll({ scenarios: [s2LeadsNext, s2FollowsOn, deposedByAnAnswer, lostOnTheWay], checkers, seeds: 5 });
+  await simulateAll({
+    scenarios: [s2LeadsNext, s2StaysFollower, deposedByReply, entriesLostInTransit],
+    checkers,
+    seeds: 5,
+  });
   await simulateAll({
     scenarios: [twoLaterTerms, successesAtOnce],
     checkers: [...checkers, 'PROGRESS', 'ONE-VOTE'],

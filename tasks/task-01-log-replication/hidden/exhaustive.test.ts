@@ -1,6 +1,6 @@
 import { explore, logOf, put, raftRules, test, type Explored } from '#harness/suite';
 
-/** S1 leads term 2, and its first messages are under way. */
+/** S1 leads term 2, and its first messages are in flight. */
 const s1Leads: NonNullable<Explored['setup']> = [
   { do: 'fire', node: 'S1', timer: 'election' },
   { do: 'deliver', until: { node: 'S1', field: 'role', is: 'leader' } },
@@ -14,10 +14,10 @@ const oneFollower: Omit<Explored, 'name' | 'may'> = {
   statesMax: 150_000,
 };
 
-/** Clients may be wrong about the term. */
-const x = { ...put('x'), term: 99 };
+/** The leader must ignore the term that a client supplies. */
+const putWithWrongTerm = { ...put('x'), term: 99 };
 
-/** As often as it likes: how many messages a leader needs is its own affair. */
+/** Unlimited, because implementations differ in how many messages they need. */
 const heartbeats = { do: 'fire', nodes: ['S1'], timer: 'heartbeat' } as const;
 
 test('brings an empty follower up in every order of messages', () =>
@@ -25,7 +25,7 @@ test('brings an empty follower up in every order of messages', () =>
     ...oneFollower,
     name: 'S1 has entry 1, S2 has nothing; one command; messages arrive in any order, again and again, or never',
     start: { S1: { currentTerm: 1, log: logOf(1) } },
-    may: [{ do: 'ask', nodes: ['S1'], message: x, times: 1 }, heartbeats],
+    may: [{ do: 'ask', nodes: ['S1'], message: putWithWrongTerm, times: 1 }, heartbeats],
     goals: [
       {
         node: 'S1',
@@ -45,7 +45,7 @@ test('replicates two entries to one follower in every order of messages', () =>
     name: 'two commands; messages arrive in any order, again and again, or never',
     start: { S1: { currentTerm: 1, log: logOf(1) }, S2: { currentTerm: 1, log: logOf(1) } },
     may: [
-      { do: 'ask', nodes: ['S1'], message: x, times: 1 },
+      { do: 'ask', nodes: ['S1'], message: putWithWrongTerm, times: 1 },
       { do: 'ask', nodes: ['S1'], message: put('y'), times: 1 },
       heartbeats,
     ],

@@ -9,8 +9,8 @@ import type {
   Term,
 } from '#tasks/task-01-log-replication';
 
-// Every row begins with `becomeLeader`, and replies answer only what any leader must have sent
-// by then: a leader may keep notes of its own about what is under way.
+// A solution may track its in-flight requests. So every row starts with `becomeLeader`, and replies only to requests
+// that any correct leader must have sent by then.
 
 type Log = readonly LogEntry[];
 type Call = Row['calls'][number];
@@ -20,15 +20,15 @@ type Outcomes = readonly CallOutcome[];
 const put = (key: string): object => ({ op: 'put', key, value: key });
 
 const start: Call = { call: 'becomeLeader' };
-/** What the assembly does at every heartbeat. */
+/** The call that the server makes on every heartbeat. */
 const heartbeat: Call = { call: 'makeAppendEntries', with: 'S2' };
-const client = (key: string, extra: object = {}): Call => ({
+const clientPut = (key: string, extra: object = {}): Call => ({
   call: 'onClientCommand',
   with: { command: put(key), ...extra },
 });
 
-/** AppendEntries that S1 has sent: from its log, or with entries as given. */
-function sent(term: Term, log: Log, prevLogIndex: Index, entries: Log = []): AppendEntries {
+/** Builds an AppendEntries from S1. `log` supplies prevLogTerm. */
+function appendEntries(term: Term, log: Log, prevLogIndex: Index, entries: Log = []): AppendEntries {
   return {
     type: 'AppendEntries',
     term,
@@ -40,7 +40,7 @@ function sent(term: Term, log: Log, prevLogIndex: Index, entries: Log = []): App
   };
 }
 
-function answer(request: AppendEntries, success: boolean, extra: Partial<AppendEntriesReply> = {}): Call {
+function replyTo(request: AppendEntries, success: boolean, extra: Partial<AppendEntriesReply> = {}): Call {
   return {
     call: 'onAppendEntriesReply',
     with: { from: 'S2', request, reply: { term: request.term, success, ...extra } },
@@ -51,17 +51,17 @@ interface Example {
   readonly name: string;
   readonly log: Log;
   readonly term: Term;
-  /** What else is in the state of S1 before it leads. */
+  /** Additional state of S1 before it becomes leader. */
   readonly also?: Partial<RaftState>;
   readonly servers?: readonly NodeId[];
-  /** After `becomeLeader`. */
+  /** The calls that follow `becomeLeader`. */
   readonly calls: readonly Call[];
   readonly leaves?: Partial<RaftState>;
   readonly judges?: readonly Judge[];
   readonly because: string;
 }
 
-/** S1 begins to lead, and then this happens to it. */
+/** Builds a row that calls `becomeLeader` on S1 and then the example's calls. */
 function row({
   name,
   log,
@@ -93,7 +93,7 @@ function firstProblem(judges: readonly Judge[], outcomes: Outcomes): string | un
   return undefined;
 }
 
-/** All AppendEntries that S1 made: sent by itself, or handed to the assembly. */
+/** Returns the AppendEntries messages that a call sent or returned. */
 function messagesOf({ result, effects }: CallOutcome): AppendEntries[] {
   const made = effects.map((effect) => (effect.kind === 'send' ? effect.message : undefined));
   return [...made, result].filter(
@@ -104,14 +104,14 @@ function messagesOf({ result, effects }: CallOutcome): AppendEntries[] {
 const wellFormed: Judge = (outcomes) => {
   for (const outcome of outcomes) {
     for (const message of messagesOf(outcome)) {
-      const problem = faultOf(message, outcome.state);
+      const problem = findMessageProblem(message, outcome.state);
       if (problem !== undefined) return problem;
     }
   }
   return undefined;
 };
 
-function faultOf(message: AppendEntries, { log, currentTerm, commitIndex }: RaftState): string | undefined {
+function findMessageProblem(message: AppendEntries, { log, currentTerm, commitIndex }: RaftState): string | undefined {
   const { term, leaderId, prevLogIndex, prevLogTerm, entries, leaderCommit } = message;
   if (term !== currentTerm) return `a message of term ${term}, sent in term ${currentTerm}`;
   if (leaderId !== 'S1') return `leaderId ${leaderId}, sent by S1`;
@@ -126,7 +126,7 @@ function faultOf(message: AppendEntries, { log, currentTerm, commitIndex }: Raft
       'wrong-prev-term',
       `prevLogTerm ${prevLogTerm} with prevLogIndex ${prevLogIndex}; that entry is of term ${expected}`,
     );
-  const wrong = entries.findIndex((entry: LogEntry, i) => !isSame(entry, log[prevLogIndex + i]));
+  const wrong = entries.findIndex((entry: LogEntry, i) => !isSameEntry(entry, log[prevLogIndex + i]));
   if (wrong >= 0)
     return mismatch(
       'wrong-entries',
@@ -136,56 +136,59 @@ function faultOf(message: AppendEntries, { log, currentTerm, commitIndex }: Raft
   return undefined;
 }
 
-function isSame(a: LogEntry | undefined, b: LogEntry | undefined): boolean {
+function isSameEntry(a: LogEntry | undefined, b: LogEntry | undefined): boolean {
   const text = (entry: LogEntry | undefined): string => JSON.stringify(Object.entries(entry?.command ?? {}).sort());
   return a?.term === b?.term && text(a) === text(b);
 }
 
-/** What S1 believes at the end about a peer. A field that is not there says nothing, and so no more than 0. */
-const matched = (outcomes: Outcomes, peer = 'S2'): Index => outcomes.at(-1)?.state.matchIndex?.[peer] ?? 0;
-const next = (outcomes: Outcomes, peer = 'S2'): Index | undefined => outcomes.at(-1)?.state.nextIndex?.[peer];
+/** S1's final matchIndex for a peer. A missing value counts as 0. */
+const finalMatchIndex = (outcomes: Outcomes, peer = 'S2'): Index => outcomes.at(-1)?.state.matchIndex?.[peer] ?? 0;
+const finalNextIndex = (outcomes: Outcomes, peer = 'S2'): Index | undefined => outcomes.at(-1)?.state.nextIndex?.[peer];
 
 const matchIs =
   (index: Index): Judge =>
   (outcomes) => {
-    const got = matched(outcomes);
+    const got = finalMatchIndex(outcomes);
     return got === index
       ? undefined
       : mismatch('match-index', `matchIndex[S2] = ${got}; expected ${index}`, { actual: got, expected: index });
   };
 
-/** The last call taught S1 nothing about a peer. */
+/** Requires the last call to leave the peer's matchIndex unchanged. */
 const matchStays =
   (peer = 'S2'): Judge =>
   (outcomes) => {
-    const before = matched(outcomes.slice(0, -1), peer);
-    const after = matched(outcomes, peer);
+    const before = finalMatchIndex(outcomes.slice(0, -1), peer);
+    const after = finalMatchIndex(outcomes, peer);
     return before === after
       ? undefined
       : mismatch('match-index-changed', `matchIndex[${peer}] ${before} → ${after}`, { before, after });
   };
 
-/** The last call made a heartbeat for S2: where does it begin? */
-const beginsBetween =
-  (least: Index, most: Index): Judge =>
+/** Requires the heartbeat that the last call returned to have a prevLogIndex in the inclusive range. */
+const prevIndexBetween =
+  (min: Index, max: Index): Judge =>
   (outcomes) => {
     const prevLogIndex = (outcomes.at(-1)?.result as AppendEntries | undefined)?.prevLogIndex ?? NaN;
-    if (prevLogIndex >= least && prevLogIndex <= most) return undefined;
+    if (prevLogIndex >= min && prevLogIndex <= max) return undefined;
     return mismatch(
       'prev-index',
-      `the next message to S2 has prevLogIndex ${prevLogIndex}; expected ${least === most ? least : `${least} to ${most}`}`,
+      `the next message to S2 has prevLogIndex ${prevLogIndex}; expected ${min === max ? min : `${min} to ${max}`}`,
       { actual: prevLogIndex },
     );
   };
 
-/** Of the messages that the last calls made, the refusal's first, one begins there. The heartbeat after it may go on from what is under way: thesis §10.2.2. */
-const triesBetween =
-  (least: Index, most: Index, calls = 2): Judge =>
+/**
+ * Requires some message from the last `calls` calls, starting at the rejection, to have a prevLogIndex in the inclusive
+ * range. It need not be the last: a pipelining leader continues after its in-flight entries (thesis §10.2.2).
+ */
+const probesBetween =
+  (min: Index, max: Index, calls = 2): Judge =>
   (outcomes) => {
     const tries = outcomes.slice(-calls).flatMap(messagesOf);
-    return tries.some(({ prevLogIndex }) => prevLogIndex >= least && prevLogIndex <= most)
+    return tries.some(({ prevLogIndex }) => prevLogIndex >= min && prevLogIndex <= max)
       ? undefined
-      : beginsBetween(least, most)(outcomes);
+      : prevIndexBetween(min, max)(outcomes);
   };
 
 const LONG_TEXT = 100_000;
@@ -198,30 +201,33 @@ const sendsEntry =
     return outcomes.flatMap(messagesOf).some(carries) ? undefined : `no message carries entry ${index}`;
   };
 
-/** Nothing is known about anybody, and the first probe is at the end of the log. */
-const knowsNothing: Judge = (outcomes) => {
+/** Requires matchIndex 0 for every peer, and nextIndex (if set) just past the end of the log. */
+const progressIsReset: Judge = (outcomes) => {
   const expected = (outcomes.at(-1)?.state.log.length ?? 0) + 1;
   for (const peer of ['S2', 'S3']) {
-    const match = matched(outcomes, peer);
+    const match = finalMatchIndex(outcomes, peer);
     if (match !== 0)
       return mismatch('match-index', `matchIndex[${peer}] = ${match}; expected 0`, { actual: match, expected: 0 });
-    const first = next(outcomes, peer) ?? expected;
+    const first = finalNextIndex(outcomes, peer) ?? expected;
     if (first !== expected) return mismatch('next-index', `nextIndex[${peer}] = ${first}; expected ${expected}`);
   }
   return undefined;
 };
 
-const ofTerm2 = logOf(1, 2, 2, 2, 2);
-const ofTerm4 = logOf(1, 3);
+const logInTerm2 = logOf(1, 2, 2, 2, 2);
+const logInTerm4 = logOf(1, 3);
 
-/** Whatever S1 has noted in an earlier leadership, in whichever field: S2 confirmed five entries then, and was sent a sixth. */
-function ledBefore(example: Pick<Example, 'name' | 'calls' | 'judges' | 'because'>): Row {
-  const earlier = [heartbeat, answer(sent(2, ofTerm2, 5), true), client('w'), heartbeat];
-  const again: Call = { ...start, sets: { role: 'leader', currentTerm: 4, log: [...ofTerm4] } };
+/**
+ * Builds a row in which S1 leads for the second time, to expose stale bookkeeping in any field. The first time, S2
+ * acknowledged five entries and was sent a sixth.
+ */
+function reelectedRow(example: Pick<Example, 'name' | 'calls' | 'judges' | 'because'>): Row {
+  const earlier = [heartbeat, replyTo(appendEntries(2, logInTerm2, 5), true), clientPut('w'), heartbeat];
+  const again: Call = { ...start, sets: { role: 'leader', currentTerm: 4, log: [...logInTerm4] } };
   return row({
     ...example,
     name: `S1 led term 2, lost those entries, and leads term 4; ${example.name}`,
-    log: ofTerm2,
+    log: logInTerm2,
     term: 2,
     calls: [...earlier, again, heartbeat, ...example.calls],
   });
@@ -236,7 +242,7 @@ test('starts each leadership knowing nothing about its followers', () =>
         log: logOf(1, 1, 2),
         term: 3,
         calls: [],
-        judges: [knowsNothing],
+        judges: [progressIsReset],
         because:
           'nextIndex starts right after the last entry, as a guess. matchIndex is what is known, and nobody has confirmed anything yet.',
       }),
@@ -245,7 +251,7 @@ test('starts each leadership knowing nothing about its followers', () =>
         log: [],
         term: 1,
         calls: [],
-        judges: [knowsNothing],
+        judges: [progressIsReset],
         because: 'The first entry to send will be entry 1.',
       }),
       row({
@@ -254,7 +260,7 @@ test('starts each leadership knowing nothing about its followers', () =>
         term: 5,
         also: { nextIndex: { S2: 9, S3: 2 }, matchIndex: { S2: 8, S3: 1 } },
         calls: [],
-        judges: [knowsNothing],
+        judges: [progressIsReset],
         because: 'What it knew in an earlier term may no longer hold: another leader may have cut its followers’ logs.',
       }),
       row({
@@ -263,7 +269,7 @@ test('starts each leadership knowing nothing about its followers', () =>
         term: 3,
         also: { commitIndex: 2 },
         calls: [],
-        judges: [knowsNothing],
+        judges: [progressIsReset],
         because: 'A committed entry is on a majority of the servers, but not on each of them.',
       }),
       row({
@@ -271,27 +277,27 @@ test('starts each leadership knowing nothing about its followers', () =>
         log: logOf(1, 1, 2),
         term: 3,
         calls: [heartbeat],
-        judges: [beginsBetween(3, 3)],
+        judges: [prevIndexBetween(3, 3)],
         because: 'A new leader first assumes that everybody has its whole log; the refusals tell it who has not.',
       }),
-      ledBefore({
+      reelectedRow({
         name: 'S2 confirms entry 2',
-        calls: [answer(sent(4, ofTerm4, 2), true)],
-        judges: [(outcomes) => (matched(outcomes) > 2 ? matchIs(2)(outcomes) : undefined)],
+        calls: [replyTo(appendEntries(4, logInTerm4, 2), true)],
+        judges: [(outcomes) => (finalMatchIndex(outcomes) > 2 ? matchIs(2)(outcomes) : undefined)],
         because:
           'What S2 confirmed in term 2 says nothing about its log in term 4. Your own notes have to begin anew, as matchIndex does.',
       }),
     ],
   }));
 
-/** Log and command at the end: the entries of before, and one of `term` with the client's command. */
+/** Requires the final log to be `before`, followed by one put of `term` for each key. */
 const appended =
   (before: Log, term: Term, ...keys: readonly string[]): Judge =>
   (outcomes) => {
     const log = outcomes.at(-1)?.state.log ?? [];
     if (log.length !== before.length + keys.length)
       return `the log has ${log.length} entries; expected ${before.length + keys.length}`;
-    const changed = before.findIndex((entry, i) => !isSame(entry, log[i]));
+    const changed = before.findIndex((entry, i) => !isSameEntry(entry, log[i]));
     if (changed >= 0) return `entry ${changed + 1} was changed`;
     for (const [i, key] of keys.entries()) {
       const index = before.length + 1 + i;
@@ -300,7 +306,7 @@ const appended =
         return mismatch('entry-term', `entry ${index} has term ${String(entry?.term)}; expected ${term}`, {
           actual: entry?.term,
         });
-      if (!isSame(entry, { term, command: put(key) as LogEntry['command'] }))
+      if (!isSameEntry(entry, { term, command: put(key) as LogEntry['command'] }))
         return `entry ${index} does not hold the client’s command`;
     }
     return undefined;
@@ -315,7 +321,7 @@ test("stamps a client's command with its own term", () =>
           name: 'the client names no term',
           log: logOf(1, 2),
           term: 4,
-          calls: [client('x')],
+          calls: [clientPut('x')],
           judges: [appended(logOf(1, 2), 4, 'x')],
           because: 'An entry carries the term of the leader that received it, whatever the entry before it carries.',
         }),
@@ -326,7 +332,7 @@ test("stamps a client's command with its own term", () =>
           name: 'the client has last heard of term 2',
           log: logOf(1, 2),
           term: 4,
-          calls: [client('x', { term: 2 })],
+          calls: [clientPut('x', { term: 2 })],
           judges: [appended(logOf(1, 2), 4, 'x')],
           because: 'The client doesn’t decide the term. Two leaders’ entries under one term would break Log Matching.',
         }),
@@ -337,7 +343,7 @@ test("stamps a client's command with its own term", () =>
           name: 'the client invents term 99',
           log: logOf(1, 2),
           term: 4,
-          calls: [client('x', { term: 99 })],
+          calls: [clientPut('x', { term: 99 })],
           judges: [appended(logOf(1, 2), 4, 'x')],
           because:
             'A term from the future would make this log the most up-to-date of all, and no server without that entry could win an election.',
@@ -349,7 +355,7 @@ test("stamps a client's command with its own term", () =>
           name: 'the first entry of all',
           log: [],
           term: 1,
-          calls: [client('x', { term: 0, clientId: 'C1', seq: 1 })],
+          calls: [clientPut('x', { term: 0, clientId: 'C1', seq: 1 })],
           judges: [appended([], 1, 'x')],
           because: 'The client chooses only the command.',
         }),
@@ -360,7 +366,7 @@ test("stamps a client's command with its own term", () =>
           name: 'two commands, one after the other',
           log: logOf(1),
           term: 2,
-          calls: [client('x', { term: 1 }), client('y', { term: 7 })],
+          calls: [clientPut('x', { term: 1 }), clientPut('y', { term: 7 })],
           judges: [appended(logOf(1), 2, 'x', 'y')],
           because: 'Each becomes an entry of its own, in the order of arrival.',
         }),
@@ -369,43 +375,45 @@ test("stamps a client's command with its own term", () =>
     ],
   }));
 
-const x2: LogEntry = { term: 2, command: put('x') as LogEntry['command'] };
+const putXInTerm2: LogEntry = { term: 2, command: put('x') as LogEntry['command'] };
 
-const nine = logOf(1, 1, 1, 1, 1, 1, 1, 1, 1);
+const nineEntries = logOf(1, 1, 1, 1, 1, 1, 1, 1, 1);
 
 /** S1 leads term 2 with one entry of term 1, and S2 has confirmed that it holds it. */
-const confirmed1: readonly Call[] = [heartbeat, answer(sent(2, logOf(1), 1), true)];
+const confirmEntry1: readonly Call[] = [heartbeat, replyTo(appendEntries(2, logOf(1), 1), true)];
 
 /** More entries than a leader that sends them in batches is likely to put into one message. */
-const long = logOf(...Array<Term>(1100).fill(1));
-const backlog = long.slice(0, 130);
+const longLog = logOf(...Array<Term>(1100).fill(1));
+const backlog = longLog.slice(0, 130);
 
-/** The last one first: by whichever steps a leader goes back, it ends at the same place. */
+/**
+ * Checks the last heartbeat first, since it starts at the same index whichever backtracking strategy the leader uses.
+ */
 const heartbeatsAreWellFormed: Judge = (outcomes) =>
   wellFormed(outcomes.map((outcome) => ({ ...outcome, effects: [] })).reverse());
 
-const confirmedLong = answer(sent(2, long, long.length), true);
-/** Long enough for whoever waits a while before it sends again. */
+const confirmedLong = replyTo(appendEntries(2, longLog, longLog.length), true);
+/** Two seconds allow for a leader that delays retransmission. */
 const heartbeatsFor2s = Array.from({ length: 40 }, (_, i) =>
   [heartbeat, confirmedLong].map((call) => ({ ...call, atMs: 50 * (i + 1) })),
 ).flat();
 
-/** One of these messages carries the new entry, or names it, so that S2 can refuse. */
-const makesUpForIt: Judge = (outcomes) => {
+/** Requires a message that carries the lost entry, or has it as prevLogIndex so that S2 can reject it. */
+const resendsLostEntry: Judge = (outcomes) => {
   const messages = outcomes.slice(-heartbeatsFor2s.length).flatMap(messagesOf);
-  return messages.some(({ prevLogIndex, entries }) => prevLogIndex + entries.length > long.length)
+  return messages.some(({ prevLogIndex, entries }) => prevLogIndex + entries.length > longLog.length)
     ? undefined
-    : `no heartbeat carries entry ${long.length + 1}`;
+    : `no heartbeat carries entry ${longLog.length + 1}`;
 };
 
 const backlogRows: readonly Row[] = [
   {
     ...row({
       name: 'entry 1101 gets lost on its way',
-      log: long,
+      log: longLog,
       term: 2,
-      calls: [heartbeat, confirmedLong, client('x'), ...heartbeatsFor2s],
-      judges: [wellFormed, makesUpForIt],
+      calls: [heartbeat, confirmedLong, clientPut('x'), ...heartbeatsFor2s],
+      judges: [wellFormed, resendsLostEntry],
       because: 'S2 lacks just one entry. However long the log is by now, a heartbeat has to make up for it.',
     }),
     shown: [
@@ -422,7 +430,7 @@ const backlogRows: readonly Row[] = [
       calls: [
         heartbeat,
         ...backlog.flatMap((_, i) => [
-          answer(sent(2, backlog, backlog.length - i, backlog.slice(backlog.length - i)), false),
+          replyTo(appendEntries(2, backlog, backlog.length - i, backlog.slice(backlog.length - i)), false),
           heartbeat,
         ]),
       ],
@@ -447,7 +455,7 @@ test('names the entry before the ones it sends', () =>
           log: [],
           term: 1,
           calls: [heartbeat],
-          judges: [wellFormed, beginsBetween(0, 0)],
+          judges: [wellFormed, prevIndexBetween(0, 0)],
           because: 'Before entry 1 comes index 0, whose term is 0.',
         }),
       ),
@@ -455,7 +463,7 @@ test('names the entry before the ones it sends', () =>
         name: 'a client’s command, after S2 has confirmed entry 1',
         log: logOf(1),
         term: 2,
-        calls: [...confirmed1, client('x'), heartbeat],
+        calls: [...confirmEntry1, clientPut('x'), heartbeat],
         judges: [wellFormed, sendsEntry(2)],
         because:
           'Entry 2 goes out with the index and term of entry 1 before it. The leader’s own last entry is entry 2 itself by now.',
@@ -465,7 +473,11 @@ test('names the entry before the ones it sends', () =>
           name: 'a command with a long text, after S2 has confirmed entry 1',
           log: logOf(1),
           term: 2,
-          calls: [...confirmed1, client('x', { command: { ...put('x'), value: 'x'.repeat(LONG_TEXT) } }), heartbeat],
+          calls: [
+            ...confirmEntry1,
+            clientPut('x', { command: { ...put('x'), value: 'x'.repeat(LONG_TEXT) } }),
+            heartbeat,
+          ],
           judges: [sendsEntry(2)],
           because:
             'You may limit the size of a message, but it carries at least one entry: nothing behind this one can be sent before it.',
@@ -480,24 +492,24 @@ test('names the entry before the ones it sends', () =>
         name: 'three commands, after S2 has confirmed entry 1',
         log: logOf(1),
         term: 2,
-        calls: [...confirmed1, client('x'), heartbeat, client('y'), heartbeat, client('z'), heartbeat],
+        calls: [...confirmEntry1, clientPut('x'), heartbeat, clientPut('y'), heartbeat, clientPut('z'), heartbeat],
         judges: [wellFormed, sendsEntry(2)],
         because:
           'However many entries a message carries, prevLogIndex and prevLogTerm belong to the entry just before the first of them.',
       }),
       row({
         name: 'S2 has confirmed everything',
-        log: nine,
+        log: nineEntries,
         term: 2,
         calls: [
           heartbeat,
-          answer(sent(2, nine, 9), true),
-          client('x'),
+          replyTo(appendEntries(2, nineEntries, 9), true),
+          clientPut('x'),
           heartbeat,
-          answer(sent(2, nine, 9, [x2]), true),
+          replyTo(appendEntries(2, nineEntries, 9, [putXInTerm2]), true),
           heartbeat,
         ],
-        judges: [wellFormed, beginsBetween(10, 10)],
+        judges: [wellFormed, prevIndexBetween(10, 10)],
         because: 'With nothing left to send, the message is a heartbeat after the last entry.',
       }),
       row({
@@ -505,7 +517,7 @@ test('names the entry before the ones it sends', () =>
         log: logOf(1, 1, 2),
         term: 3,
         also: { commitIndex: 2 },
-        calls: [heartbeat, answer(sent(3, logOf(1, 1, 2), 3), true), client('x'), heartbeat],
+        calls: [heartbeat, replyTo(appendEntries(3, logOf(1, 1, 2), 3), true), clientPut('x'), heartbeat],
         judges: [wellFormed, sendsEntry(4)],
         because:
           'leaderCommit says how far the followers may commit: as far as the leader has, whatever its log holds beyond that.',
@@ -516,8 +528,8 @@ test('names the entry before the ones it sends', () =>
           name: 'S2 refuses entry 1',
           log: logOf(1),
           term: 2,
-          calls: [heartbeat, answer(sent(2, logOf(1), 1), false), heartbeat],
-          judges: [wellFormed, triesBetween(0, 0)],
+          calls: [heartbeat, replyTo(appendEntries(2, logOf(1), 1), false), heartbeat],
+          judges: [wellFormed, probesBetween(0, 0)],
           because: 'The next attempt starts at entry 1, so there is no entry before it: index 0, term 0.',
         }),
       ),
@@ -525,8 +537,8 @@ test('names the entry before the ones it sends', () =>
         name: 'S2 refuses entry 3, and a command comes',
         log: logOf(1, 1, 2),
         term: 3,
-        calls: [heartbeat, answer(sent(3, logOf(1, 1, 2), 3), false), client('x'), heartbeat],
-        judges: [wellFormed, triesBetween(0, 2, 3)],
+        calls: [heartbeat, replyTo(appendEntries(3, logOf(1, 1, 2), 3), false), clientPut('x'), heartbeat],
+        judges: [wellFormed, probesBetween(0, 2, 3)],
         because: 'After a refusal the next message names an earlier entry; the same one would only be refused again.',
       }),
       ...backlogRows,
@@ -535,11 +547,11 @@ test('names the entry before the ones it sends', () =>
 
 const figure7AgreesTo = { a: 9, b: 4, c: 10, d: 10, e: 5, f: 3 } as const satisfies Record<string, Index>;
 
-/** The follower refuses one attempt after the other, without a hint, until one lies where the logs agree. */
+/** The follower rejects each probe, without a conflict hint, until the leader reaches `agreesTo`. */
 function refusals(agreesTo: Index): Call[] {
   const calls: Call[] = [heartbeat];
   for (let index = figure7.leader.length; index > agreesTo; index--) {
-    calls.push(answer(sent(8, figure7.leader, index, figure7.leader.slice(index)), false), heartbeat);
+    calls.push(replyTo(appendEntries(8, figure7.leader, index, figure7.leader.slice(index)), false), heartbeat);
   }
   return calls;
 }
@@ -551,15 +563,18 @@ function figure7Row(letter: keyof typeof figure7AgreesTo): Row {
     name: `Fig. 7(${letter})`,
     log: figure7.leader,
     term: 8,
-    calls: refusing ? refusals(agreesTo) : [heartbeat, answer(sent(8, figure7.leader, 10), true), heartbeat],
-    judges: refusing ? [triesBetween(0, agreesTo)] : [beginsBetween(10, 10), matchIs(10)],
+    calls: refusing ? refusals(agreesTo) : [heartbeat, replyTo(appendEntries(8, figure7.leader, 10), true), heartbeat],
+    judges: refusing ? [probesBetween(0, agreesTo)] : [prevIndexBetween(10, 10), matchIs(10)],
     because: refusing
       ? `The log of (${letter}) agrees with the leader’s up to entry ${agreesTo}. Each refusal must bring the next attempt closer to that place.`
       : `(${letter}) holds all ten entries, and more; what lies beyond entry 10 does not concern the leader until it has an entry 11.`,
   });
 }
 
-/** What the followers of Fig. 7 may tell with their first refusal: the term in the way and where it begins, or where their log ends. */
+/**
+ * Hints that the followers of Fig. 7 may attach to their first rejection: the conflicting term and its first index, or
+ * the end of their log.
+ */
 const hints: readonly (readonly [letter: string, hint: Partial<AppendEntriesReply>])[] = [
   ['a', { conflictIndex: 10 }],
   ['b', { conflictIndex: 5 }],
@@ -577,30 +592,30 @@ test('looks further back after a refusal', () =>
           name: `Fig. 7(${letter}), which refuses with a hint`,
           log: figure7.leader,
           term: 8,
-          calls: [heartbeat, answer(sent(8, figure7.leader, 10), false, hint), heartbeat],
-          judges: [triesBetween(0, 9)],
+          calls: [heartbeat, replyTo(appendEntries(8, figure7.leader, 10), false, hint), heartbeat],
+          judges: [probesBetween(0, 9)],
           because: 'Whether the leader uses the hint or not: entry 10 was refused, so the next attempt lies before it.',
         }),
       ),
-      ledBefore({
+      reelectedRow({
         name: 'S2 refuses entry 2',
-        calls: [answer(sent(4, ofTerm4, 2), false), heartbeat],
-        judges: [triesBetween(0, 1)],
+        calls: [replyTo(appendEntries(4, logInTerm4, 2), false), heartbeat],
+        judges: [probesBetween(0, 1)],
         because: 'S2 did confirm an entry 2, but in term 2, and it was another one. This refusal is not out of date.',
       }),
       row({
         name: 'S2 refused entry 5 in term 2; S1 leads term 4 with the same log, and S2 refuses it again',
-        log: ofTerm2,
+        log: logInTerm2,
         term: 2,
         calls: [
           heartbeat,
-          answer(sent(2, ofTerm2, 5), false),
+          replyTo(appendEntries(2, logInTerm2, 5), false),
           { ...start, sets: { role: 'leader', currentTerm: 4 } },
           heartbeat,
-          answer(sent(4, ofTerm2, 5), false),
+          replyTo(appendEntries(4, logInTerm2, 5), false),
           heartbeat,
         ],
-        judges: [triesBetween(0, 4)],
+        judges: [probesBetween(0, 4)],
         because:
           'The search begins anew with each leadership, so this refusal is no repetition. Your own notes have to begin anew, too.',
       }),
@@ -617,7 +632,7 @@ test('counts what the answered request carried', () =>
           name: 'a heartbeat is confirmed',
           log: logOf(1, 1),
           term: 2,
-          calls: [heartbeat, answer(sent(2, logOf(1, 1), 2), true)],
+          calls: [heartbeat, replyTo(appendEntries(2, logOf(1, 1), 2), true)],
           judges: [matchIs(2), matchStays('S3')],
           because: 'S2 holds everything up to prevLogIndex. About S3 this says nothing.',
         }),
@@ -628,7 +643,12 @@ test('counts what the answered request carried', () =>
           name: 'an entry is confirmed',
           log: logOf(1),
           term: 2,
-          calls: [...confirmed1, client('x'), heartbeat, answer(sent(2, logOf(1), 1, [x2]), true)],
+          calls: [
+            ...confirmEntry1,
+            clientPut('x'),
+            heartbeat,
+            replyTo(appendEntries(2, logOf(1), 1, [putXInTerm2]), true),
+          ],
           judges: [matchIs(2)],
           because: 'S2 holds everything up to prevLogIndex, and the one entry after it.',
         }),
@@ -639,7 +659,7 @@ test('counts what the answered request carried', () =>
           name: 'two commands come between a heartbeat and its confirmation',
           log: logOf(1),
           term: 2,
-          calls: [heartbeat, client('x'), client('y'), answer(sent(2, logOf(1), 1), true)],
+          calls: [heartbeat, clientPut('x'), clientPut('y'), replyTo(appendEntries(2, logOf(1), 1), true)],
           judges: [matchIs(1)],
           because:
             'The heartbeat was sent when the log ended at entry 1. S2 doesn’t know that the log has grown since.',
@@ -651,7 +671,13 @@ test('counts what the answered request carried', () =>
           name: 'another command comes between an entry and its confirmation',
           log: logOf(1),
           term: 2,
-          calls: [...confirmed1, client('x'), heartbeat, client('y'), answer(sent(2, logOf(1), 1, [x2]), true)],
+          calls: [
+            ...confirmEntry1,
+            clientPut('x'),
+            heartbeat,
+            clientPut('y'),
+            replyTo(appendEntries(2, logOf(1), 1, [putXInTerm2]), true),
+          ],
           judges: [matchIs(2)],
           because: 'The request carried entry 2 alone; entry 3 was appended while it was under way.',
         }),
@@ -663,11 +689,11 @@ test('counts what the answered request carried', () =>
           log: logOf(1),
           term: 2,
           calls: [
-            ...confirmed1,
-            client('x'),
+            ...confirmEntry1,
+            clientPut('x'),
             heartbeat,
-            answer(sent(2, logOf(1), 1, [x2]), true),
-            answer(sent(2, logOf(1), 1, [x2]), true),
+            replyTo(appendEntries(2, logOf(1), 1, [putXInTerm2]), true),
+            replyTo(appendEntries(2, logOf(1), 1, [putXInTerm2]), true),
           ],
           judges: [matchIs(2)],
           because: 'Hearing it again adds nothing: the request still carried one entry after entry 1.',
@@ -676,18 +702,18 @@ test('counts what the answered request carried', () =>
     ],
   }));
 
-/** S2 has an empty log: it refused the probe of entry 1, and then took entry 1. */
-const filledUp: readonly Call[] = [
+/** S2 starts with an empty log, rejects the probe at index 1, and then accepts entry 1. */
+const emptyFollowerCatchesUp: readonly Call[] = [
   heartbeat,
   heartbeat,
-  answer(sent(2, logOf(1), 1), false),
+  replyTo(appendEntries(2, logOf(1), 1), false),
   heartbeat,
-  answer(sent(2, logOf(1), 0, logOf(1)), true),
+  replyTo(appendEntries(2, logOf(1), 0, logOf(1)), true),
 ];
 
 const nextIsAboveMatch: Judge = (outcomes) => {
-  const match = matched(outcomes);
-  const first = next(outcomes) ?? match + 1;
+  const match = finalMatchIndex(outcomes);
+  const first = finalNextIndex(outcomes) ?? match + 1;
   return first > match
     ? undefined
     : mismatch('next-not-above-match', `nextIndex[S2] = ${first} with matchIndex[S2] = ${match}`, {
@@ -707,14 +733,14 @@ test('lets no late reply undo progress', () =>
           log: logOf(1),
           term: 2,
           calls: [
-            ...confirmed1,
-            client('x'),
+            ...confirmEntry1,
+            clientPut('x'),
             heartbeat,
-            answer(sent(2, logOf(1), 1, [x2]), true),
-            answer(sent(2, logOf(1), 1), true),
+            replyTo(appendEntries(2, logOf(1), 1, [putXInTerm2]), true),
+            replyTo(appendEntries(2, logOf(1), 1), true),
             heartbeat,
           ],
-          judges: [matchIs(2), nextIsAboveMatch, beginsBetween(2, 2)],
+          judges: [matchIs(2), nextIsAboveMatch, prevIndexBetween(2, 2)],
           because: 'S2 still holds entry 2: matchIndex only rises within a term. Replies may overtake each other.',
         }),
       ),
@@ -724,8 +750,8 @@ test('lets no late reply undo progress', () =>
           name: 'a second refusal of the same probe comes after a success',
           log: logOf(1),
           term: 2,
-          calls: [...filledUp, answer(sent(2, logOf(1), 1), false), heartbeat],
-          judges: [matchIs(1), nextIsAboveMatch, beginsBetween(1, 1)],
+          calls: [...emptyFollowerCatchesUp, replyTo(appendEntries(2, logOf(1), 1), false), heartbeat],
+          judges: [matchIs(1), nextIsAboveMatch, prevIndexBetween(1, 1)],
           because:
             'S2 refused while its log was empty. It has confirmed entry 1 since, so this refusal is out of date.',
         }),
@@ -737,10 +763,10 @@ test('lets no late reply undo progress', () =>
           log: logOf(1),
           term: 2,
           calls: [
-            ...filledUp,
-            answer(sent(2, logOf(1), 1), false),
-            answer(sent(2, logOf(1), 1), false),
-            client('x'),
+            ...emptyFollowerCatchesUp,
+            replyTo(appendEntries(2, logOf(1), 1), false),
+            replyTo(appendEntries(2, logOf(1), 1), false),
+            clientPut('x'),
             heartbeat,
           ],
           judges: [matchIs(1), nextIsAboveMatch, sendsEntry(2)],
@@ -758,10 +784,10 @@ test('lets no late reply undo progress', () =>
             heartbeat,
             heartbeat,
             heartbeat,
-            ...Array<Call>(4).fill(answer(sent(2, logOf(1), 1), false)),
+            ...Array<Call>(4).fill(replyTo(appendEntries(2, logOf(1), 1), false)),
             heartbeat,
           ],
-          judges: [nextIsAboveMatch, triesBetween(0, 0, 5)],
+          judges: [nextIsAboveMatch, probesBetween(0, 0, 5)],
           because:
             'Four refusals of the same prevLogIndex count as one. And nothing comes before the beginning of the log.',
         }),
@@ -769,7 +795,7 @@ test('lets no late reply undo progress', () =>
     ],
   }));
 
-const wrote: Judge = (outcomes) =>
+const persistsTerm: Judge = (outcomes) =>
   outcomes.at(-1)?.effects.some((effect) => effect.kind === 'persist')
     ? undefined
     : 'the later term was not written to disk';
@@ -782,9 +808,9 @@ test('heeds the terms of requests and replies', () =>
         name: 'a refusal shows a later term',
         log: logOf(1),
         term: 9,
-        calls: [heartbeat, answer(sent(9, logOf(1), 1), false, { term: 10 })],
+        calls: [heartbeat, replyTo(appendEntries(9, logOf(1), 1), false, { term: 10 })],
         leaves: { currentTerm: 10, role: 'follower', votedFor: null },
-        judges: [wrote],
+        judges: [persistsTerm],
         because:
           'Somebody has started term 10. This server no longer leads, it hasn’t voted in term 10 yet, and it must not forget that term.',
       }),
@@ -792,9 +818,9 @@ test('heeds the terms of requests and replies', () =>
         name: 'a success shows a later term',
         log: logOf(1),
         term: 3,
-        calls: [heartbeat, answer(sent(3, logOf(1), 1), true, { term: 4 })],
+        calls: [heartbeat, replyTo(appendEntries(3, logOf(1), 1), true, { term: 4 })],
         leaves: { currentTerm: 4, role: 'follower', votedFor: null },
-        judges: [wrote],
+        judges: [persistsTerm],
         because:
           'S2 took the entries, but was in term 4 before its answer left. A later term ends a leadership whatever else a reply says.',
       }),
@@ -802,9 +828,9 @@ test('heeds the terms of requests and replies', () =>
         name: 'an answer to a request of term 2 shows term 5',
         log: logOf(1, 2),
         term: 4,
-        calls: [heartbeat, answer(sent(2, logOf(1, 2), 2), false, { term: 5 })],
+        calls: [heartbeat, replyTo(appendEntries(2, logOf(1, 2), 2), false, { term: 5 })],
         leaves: { currentTerm: 5, role: 'follower', votedFor: null },
-        judges: [wrote],
+        judges: [persistsTerm],
         because: 'The reply is too old to say anything about the log of S2. But it does say that term 5 has begun.',
       }),
       tagged(
@@ -813,7 +839,7 @@ test('heeds the terms of requests and replies', () =>
           name: 'a refusal of the same term',
           log: logOf(1, 1),
           term: 3,
-          calls: [heartbeat, answer(sent(3, logOf(1, 1), 2), false)],
+          calls: [heartbeat, replyTo(appendEntries(3, logOf(1, 1), 2), false)],
           leaves: { currentTerm: 3, role: 'leader', votedFor: 'S1' },
           because: 'A refusal in this server’s own term is about the log. This server stays the leader.',
         }),
@@ -823,7 +849,7 @@ test('heeds the terms of requests and replies', () =>
           name: `a request of term 2 was refused in term ${term}, and the answer comes in term 4`,
           log: logOf(1, 2),
           term: 4,
-          calls: [heartbeat, answer(sent(2, logOf(1, 2), 2), false, { term })],
+          calls: [heartbeat, replyTo(appendEntries(2, logOf(1, 2), 2), false, { term })],
           leaves: { currentTerm: 4, role: 'leader', votedFor: 'S1' },
           because: `Term ${term} is later than the request’s, but not later than currentTerm. This server stays the leader, and keeps its vote.`,
         }),
@@ -834,7 +860,7 @@ test('heeds the terms of requests and replies', () =>
           name: 'a success from term 2 comes in term 4; the entry has been overwritten here',
           log: logOf(1, 3),
           term: 4,
-          calls: [heartbeat, answer(sent(2, logOf(1, 2), 1, logOf(1, 2).slice(1)), true)],
+          calls: [heartbeat, replyTo(appendEntries(2, logOf(1, 2), 1, logOf(1, 2).slice(1)), true)],
           leaves: { role: 'leader', currentTerm: 4 },
           judges: [matchStays()],
           because: 'S2 once confirmed an entry 2 of term 2; entry 2 of this log is of term 3.',
@@ -846,7 +872,7 @@ test('heeds the terms of requests and replies', () =>
           name: 'a success from term 2 comes in term 4; the entry is still here',
           log: logOf(1, 2),
           term: 4,
-          calls: [heartbeat, answer(sent(2, logOf(1, 2), 1, logOf(1, 2).slice(1)), true)],
+          calls: [heartbeat, replyTo(appendEntries(2, logOf(1, 2), 1, logOf(1, 2).slice(1)), true)],
           leaves: { role: 'leader', currentTerm: 4 },
           judges: [matchStays()],
           because:

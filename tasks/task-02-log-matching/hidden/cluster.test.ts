@@ -65,7 +65,7 @@ test("brings every follower of Figure 7 to the leader's log", () =>
     seeds: 10,
   }));
 
-/** S2 hears of two entries first, and then of the shorter message that was sent before. */
+/** S2 receives a message with two entries before an earlier message with only one. */
 const shorterMessageLast: Scenario = {
   ...threeServers,
   name: 'the shorter of two messages arrives last',
@@ -90,7 +90,7 @@ const shorterMessageLast: Scenario = {
   ],
 };
 
-/** Entry 2 of term 3 is committed when a message of the leader of term 2 comes to light. */
+/** A delayed message from the leader of term 2 arrives after entry 2 of term 3 has been committed. */
 const olderLeaderLast: Scenario = {
   ...threeServers,
   name: 'a message of an earlier leader arrives last',
@@ -101,7 +101,7 @@ const olderLeaderLast: Scenario = {
     note('S1 sends entry 2 of term 2 to S2, but it is held back'),
     { do: 'hold', from: 'S1', to: 'S2' },
     { do: 'ask', node: 'S1', message: put('x') },
-    // A leader that sends at its next heartbeat has sent it by now.
+    // Long enough for a leader that only sends on heartbeats.
     wait(60),
     note('S3 wins term 3 with S2, and commits another entry 2'),
     connect(['S2', 'S3']),
@@ -122,7 +122,7 @@ const olderLeaderLast: Scenario = {
   ],
 };
 
-/** S3 is asked for its vote between the arrival of entry 2 and its confirmation. */
+/** S3 gets a vote request after receiving entry 2 and before acknowledging it. */
 const voteWhileWriting: Scenario = {
   ...threeServers,
   name: 'S3 is asked for its vote while it writes entry 2',
@@ -144,12 +144,15 @@ const voteWhileWriting: Scenario = {
       ],
     },
     { do: 'timeout', node: 'S2', timer: 'election' },
-    // The confirmation may say that S3 is in term 3 already. Then S1 steps down, and commits nothing.
+    // The acknowledgement may already carry term 3, in which case S1 steps down without committing.
     wait(4000),
   ],
 };
 
-/** Code that takes one message at a time has the others wait: when the turn of S1's comes, S2 is in the term of S3. */
+/**
+ * Catches code that queues messages without rechecking the term: S2 is in S3's term by the time it dequeues S1's
+ * message.
+ */
 const olderLeaderInTheQueue: Scenario = {
   ...allHoldEntry1(['S1', 'S2', 'S3', 'S4', 'S5']),
   name: 'messages of two leaders arrive while S2 writes, that of the earlier leader last',
@@ -185,7 +188,9 @@ const olderLeaderInTheQueue: Scenario = {
   ],
 };
 
-/** Code that waits for the write of term 2 before it looks at the entries goes on in term 3. */
+/**
+ * Catches code that awaits the write of term 2 and then appends that leader's entries, although it is now in term 3.
+ */
 const twoTermsAtOnce: Scenario = {
   ...allHoldEntry1(['S1', 'S2', 'S3', 'S4', 'S5']),
   name: 'S2 hears of terms 2 and 3 in the same moment, each with an entry 2',
@@ -222,7 +227,7 @@ const twoTermsAtOnce: Scenario = {
   ],
 };
 
-function lastEntryOf(leaderId: string, term: number, prevLogIndex: number, prevLogTerm: number): ScriptStep {
+function injectEntry(leaderId: string, term: number, prevLogIndex: number, prevLogTerm: number): ScriptStep {
   const entries = logOf(...Array<number>(prevLogIndex + 1).fill(term)).slice(-1);
   const message: AppendEntries = {
     type: 'AppendEntries',
@@ -236,7 +241,7 @@ function lastEntryOf(leaderId: string, term: number, prevLogIndex: number, prevL
   return { do: 'inject', from: leaderId, to: 'S2', message };
 }
 
-/** Code that waits between its consistency check and the append has checked an entry that is replaced by then. */
+/** Catches code that awaits between the consistency check and the append, while the checked entry is replaced. */
 const checkedEntryReplaced: Scenario = {
   name: 'the leader of term 3 replaces entry 2 on S2, and in the same moment the leader of term 4 builds on the old one',
   servers: 5,
@@ -248,7 +253,7 @@ const checkedEntryReplaced: Scenario = {
     S4: { currentTerm: 4, log: logOf(1) },
     S5: { currentTerm: 4, log: logOf(1) },
   },
-  script: [lastEntryOf('S3', 3, 1, 1), lastEntryOf('S1', 4, 2, 2), wait(100)],
+  script: [injectEntry('S3', 3, 1, 1), injectEntry('S1', 4, 2, 2), wait(100)],
 };
 
 test('loses no committed entry to messages that arrive late', async () => {
@@ -261,7 +266,7 @@ test('loses no committed entry to messages that arrive late', async () => {
   await simulate({ scenario: checkedEntryReplaced, checkers, seeds: 1 });
 });
 
-/** A leader that looks for the place where the logs agree may do so without sending entries (thesis §3.5). */
+/** A leader may probe for the last matching index without sending entries (thesis §3.5). */
 const probeOfEntry1: AppendEntries = {
   type: 'AppendEntries',
   term: 4,
@@ -308,7 +313,7 @@ test('never commits a tail that the leader has not verified', () =>
     seeds: 5,
   }));
 
-/** Term, vote and role change together. A table sees neither the role during the write nor what is written. */
+/** Term, vote and role must change together. Table tests see neither the role during a write nor the data written. */
 const deposedByHeartbeat: Scenario = {
   ...threeServers,
   name: 'a heartbeat of term 3 reaches the leader of term 2, which then crashes',
@@ -347,7 +352,9 @@ const deposedByHeartbeat: Scenario = {
   ],
 };
 
-/** S2 crashes when `afterEffects` more effects have left it; what S1 then commits must survive S1. */
+/**
+ * S2 crashes after emitting `afterEffects` more effects. The entry that S1 then commits must survive the loss of S1.
+ */
 function crashWhileConfirming(afterEffects: number): Scenario {
   return {
     ...threeServers,
@@ -372,7 +379,7 @@ function crashWhileConfirming(afterEffects: number): Scenario {
   };
 }
 
-/** S3 hears of term 2 by a heartbeat alone, confirms it, and crashes. */
+/** S3 learns of term 2 only from a heartbeat, acknowledges it, and crashes. */
 const crashAfterHeartbeat: Scenario = {
   ...threeServers,
   name: 'S3 crashes after it has confirmed a heartbeat of a later term',
@@ -392,7 +399,7 @@ const crashAfterHeartbeat: Scenario = {
   ],
 };
 
-/** S3's write for a heartbeat of term 2 is still under way when it votes in term 3. */
+/** S3 votes in term 3 while its write for a heartbeat of term 2 is still pending. */
 const laterTermWhileWriting: Scenario = {
   ...threeServers,
   name: 'S3 votes in term 3 while it writes for a message of term 2',

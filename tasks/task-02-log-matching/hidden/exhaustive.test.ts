@@ -3,15 +3,15 @@ import type { AppendEntries } from '#tasks/task-02-log-matching';
 
 const checkers = ['MATCH-SOUND', 'DUR', 'COMMIT-MONO', 'LM', 'MAJORITY', 'LC', 'SMS'] as const;
 
-/** S1 wins term 3 with the vote of S3, which then goes down; S2 has heard nothing of it. */
+/** S1 wins term 3 with the vote of S3, which then crashes. S2 has received no messages. */
 const s1LeadsTerm3: NonNullable<Explored['setup']> = [
   { do: 'fire', node: 'S1', timer: 'election' },
   { do: 'deliver', among: ['S1', 'S3'] },
   { do: 'crash', node: 'S3' },
 ];
 
-/** What S1, leader of term 2 until it crashed, had sent to S2 before it was on its own disk. */
-const ofTerm2: AppendEntries = {
+/** Entries that S1 sent to S2 as leader of term 2. S1 crashed before persisting them. */
+const appendFromTerm2: AppendEntries = {
   type: 'AppendEntries',
   term: 2,
   leaderId: 'S1',
@@ -36,7 +36,7 @@ test('keeps what it has confirmed, in every order of messages', () =>
       { do: 'ask', nodes: ['S1'], message: put('x'), times: 1 },
       { do: 'ask', nodes: ['S1'], message: put('y'), times: 1 },
       { do: 'fire', nodes: ['S1'], timer: 'heartbeat' },
-      { do: 'inject', from: 'S1', to: 'S2', message: ofTerm2 },
+      { do: 'inject', from: 'S1', to: 'S2', message: appendFromTerm2 },
       { do: 'crash', nodes: ['S2'], times: 2 },
       { do: 'restart', nodes: ['S2'] },
     ],
@@ -52,7 +52,7 @@ test('keeps what it has confirmed, in every order of messages', () =>
     statesMax: 50_000,
   }));
 
-/** A leader that looks for the place where the logs agree may do so without sending entries (thesis §3.5). */
+/** A leader may probe for the last matching index without sending entries (thesis §3.5). */
 const probe: AppendEntries = {
   type: 'AppendEntries',
   term: 3,

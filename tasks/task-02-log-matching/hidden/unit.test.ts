@@ -4,16 +4,16 @@ import type { AppendEntries, Index, LogEntry, RaftState, Term } from '#tasks/tas
 type Log = readonly LogEntry[];
 type Judge = NonNullable<Row['judge']>;
 
-interface Sent {
+interface AppendOptions {
   readonly term: Term;
   readonly prevLogIndex: Index;
-  /** How many entries after prevLogIndex it carries; none for a heartbeat. */
+  /** The number of entries after prevLogIndex. Defaults to 0, a heartbeat. */
   readonly count?: number;
   readonly leaderCommit?: Index;
 }
 
-/** AppendEntries as S1 makes it from its log. */
-function sentFrom(log: Log, { term, prevLogIndex, count = 0, leaderCommit = 0 }: Sent): AppendEntries {
+/** Builds the AppendEntries that S1 would send with this log. */
+function appendFromLog(log: Log, { term, prevLogIndex, count = 0, leaderCommit = 0 }: AppendOptions): AppendEntries {
   return {
     type: 'AppendEntries',
     term,
@@ -27,13 +27,13 @@ function sentFrom(log: Log, { term, prevLogIndex, count = 0, leaderCommit = 0 }:
 
 interface Example {
   readonly name: string;
-  /** What S2 holds before the message comes. */
+  /** The initial state of S2. */
   readonly holds: Partial<RaftState>;
-  /** What has come before it. */
+  /** Messages delivered before `message`. */
   readonly earlier?: readonly AppendEntries[];
   readonly message: AppendEntries;
   readonly success: boolean;
-  /** currentTerm in the reply; the message's unless given. */
+  /** The expected term of the reply. Defaults to the message's term. */
   readonly term?: Term;
   readonly leaves?: Partial<RaftState>;
   readonly judge?: Judge;
@@ -65,23 +65,23 @@ function row({
 
 type MaybeLog = readonly (LogEntry | undefined)[];
 
-const terms = (log: MaybeLog): string => `[${log.map((entry) => entry?.term ?? '?').join(' ')}]`;
+const formatTerms = (log: MaybeLog): string => `[${log.map((entry) => entry?.term ?? '?').join(' ')}]`;
 
-/** All of `log`, or (when the entry at `conflict` is known to be wrong) at least all before it. */
-function keeps(log: Log, conflict: Index | undefined): Judge {
+/** Requires `log` to be unchanged, except that entries from index `conflict` on may be truncated. */
+function preservesLog(log: Log, conflict: Index | undefined): Judge {
   return (outcomes) => {
     const after: MaybeLog = outcomes.at(-1)?.state.log ?? [];
-    const least = conflict === undefined ? log.length : conflict - 1;
+    const minLength = conflict === undefined ? log.length : conflict - 1;
     const same = after.every((entry, i) => entry?.term === log[i]?.term);
-    if (same && after.length >= least) return undefined;
-    return `the log ${terms(log)} became ${terms(after)}, though the message was refused`;
+    if (same && after.length >= minLength) return undefined;
+    return `the log ${formatTerms(log)} became ${formatTerms(after)}, though the message was refused`;
   };
 }
 
-/** S1 leads for the second time, and its log has changed in between: whatever S2 has noted about it is out of date. */
-const ledBefore = {
+/** Setup for rows in which S1 is re-elected with a different log, so anything S2 has cached about S1's log is stale. */
+const reelectedLeader = {
   holds: { currentTerm: 1 },
-  earlier: [sentFrom(logOf(1, 2, 2), { term: 2, prevLogIndex: 0, count: 3 })],
+  earlier: [appendFromLog(logOf(1, 2, 2), { term: 2, prevLogIndex: 0, count: 3 })],
 } as const;
 
 test('refuses earlier leaders and follows current ones', () =>
@@ -91,7 +91,7 @@ test('refuses earlier leaders and follows current ones', () =>
       row({
         name: 'a follower in term 5 hears from the leader of term 4',
         holds: { currentTerm: 5, votedFor: 'S3', log: logOf(1, 2), commitIndex: 1 },
-        message: sentFrom(logOf(1, 2, 4), { term: 4, prevLogIndex: 2, count: 1, leaderCommit: 2 }),
+        message: appendFromLog(logOf(1, 2, 4), { term: 4, prevLogIndex: 2, count: 1, leaderCommit: 2 }),
         success: false,
         term: 5,
         leaves: { currentTerm: 5, votedFor: 'S3', log: logOf(1, 2), commitIndex: 1 },
@@ -101,7 +101,7 @@ test('refuses earlier leaders and follows current ones', () =>
       row({
         name: 'a follower in term 5 hears from the leader of term 4, which would overwrite entry 2',
         holds: { currentTerm: 5, log: logOf(1, 5), commitIndex: 2 },
-        message: sentFrom(logOf(1, 4), { term: 4, prevLogIndex: 1, count: 1, leaderCommit: 1 }),
+        message: appendFromLog(logOf(1, 4), { term: 4, prevLogIndex: 1, count: 1, leaderCommit: 1 }),
         success: false,
         term: 5,
         leaves: { log: logOf(1, 5), commitIndex: 2 },
@@ -110,7 +110,7 @@ test('refuses earlier leaders and follows current ones', () =>
       row({
         name: 'a candidate in term 10 hears from the leader of term 9',
         holds: { currentTerm: 10, role: 'candidate', votedFor: 'S2', log: logOf(1) },
-        message: sentFrom(logOf(1), { term: 9, prevLogIndex: 1 }),
+        message: appendFromLog(logOf(1), { term: 9, prevLogIndex: 1 }),
         success: false,
         term: 10,
         leaves: { role: 'candidate', currentTerm: 10, votedFor: 'S2' },
@@ -121,7 +121,7 @@ test('refuses earlier leaders and follows current ones', () =>
         row({
           name: 'a candidate hears from the leader of its own term',
           holds: { currentTerm: 4, role: 'candidate', votedFor: 'S2', log: logOf(1, 2) },
-          message: sentFrom(logOf(1, 2), { term: 4, prevLogIndex: 2 }),
+          message: appendFromLog(logOf(1, 2), { term: 4, prevLogIndex: 2 }),
           success: true,
           leaves: { role: 'follower', currentTerm: 4, votedFor: 'S2' },
           because:
@@ -133,7 +133,7 @@ test('refuses earlier leaders and follows current ones', () =>
         row({
           name: 'a candidate with a short log hears from the leader of its own term',
           holds: { currentTerm: 4, role: 'candidate', votedFor: 'S2', log: logOf(1) },
-          message: sentFrom(logOf(1, 2, 2), { term: 4, prevLogIndex: 3 }),
+          message: appendFromLog(logOf(1, 2, 2), { term: 4, prevLogIndex: 3 }),
           success: false,
           leaves: { role: 'follower', currentTerm: 4, votedFor: 'S2' },
           because: 'The logs do not fit together yet, but the sender is the leader of term 4 all the same.',
@@ -142,7 +142,7 @@ test('refuses earlier leaders and follows current ones', () =>
       row({
         name: 'a follower in term 9 hears from the leader of term 10',
         holds: { currentTerm: 9, votedFor: 'S4', log: logOf(1, 2) },
-        message: sentFrom(logOf(1, 2), { term: 10, prevLogIndex: 2 }),
+        message: appendFromLog(logOf(1, 2), { term: 10, prevLogIndex: 2 }),
         success: true,
         leaves: { currentTerm: 10, votedFor: null, role: 'follower' },
         because: 'This server adopts the later term, and has not voted in it yet.',
@@ -150,7 +150,7 @@ test('refuses earlier leaders and follows current ones', () =>
       row({
         name: 'a follower in term 3 with a short log hears from the leader of term 8',
         holds: { currentTerm: 3, votedFor: 'S4', log: logOf(1) },
-        message: sentFrom(logOf(1, 2, 2), { term: 8, prevLogIndex: 3 }),
+        message: appendFromLog(logOf(1, 2, 2), { term: 8, prevLogIndex: 3 }),
         success: false,
         leaves: { currentTerm: 8, votedFor: null, role: 'follower', log: logOf(1) },
         because: 'The later term is adopted before the logs are compared, so it counts in a refusal as well.',
@@ -158,7 +158,7 @@ test('refuses earlier leaders and follows current ones', () =>
       row({
         name: 'a candidate in term 3 with another entry 2 hears from the leader of term 4',
         holds: { currentTerm: 3, role: 'candidate', votedFor: 'S2', log: logOf(1, 2) },
-        message: sentFrom(logOf(1, 3), { term: 4, prevLogIndex: 2 }),
+        message: appendFromLog(logOf(1, 3), { term: 4, prevLogIndex: 2 }),
         success: false,
         leaves: { currentTerm: 4, votedFor: null, role: 'follower' },
         because:
@@ -167,7 +167,7 @@ test('refuses earlier leaders and follows current ones', () =>
       row({
         name: 'the leader of term 3 hears from the leader of term 4',
         holds: { currentTerm: 3, role: 'leader', votedFor: 'S2', log: logOf(1, 3), nextIndex: {}, matchIndex: {} },
-        message: sentFrom(logOf(1, 2), { term: 4, prevLogIndex: 1, count: 1 }),
+        message: appendFromLog(logOf(1, 2), { term: 4, prevLogIndex: 1, count: 1 }),
         success: true,
         leaves: { role: 'follower', currentTerm: 4, votedFor: null, log: logOf(1, 2) },
         because: 'It no longer leads: it follows the new leader, and the entry that only it had is replaced.',
@@ -177,7 +177,7 @@ test('refuses earlier leaders and follows current ones', () =>
 
 interface Figure7Follower {
   readonly letter: 'a' | 'b' | 'c' | 'd' | 'e' | 'f';
-  /** Up to here its log equals that of the leader. */
+  /** The last index at which the follower's log matches the leader's. */
   readonly agreesTo: Index;
 }
 
@@ -197,27 +197,27 @@ const figure7Leader: Log = [...figure7.leader, ...logOf(1, 1, 1, 4, 4, 5, 5, 6, 
 function figure7Row({ letter, agreesTo }: Figure7Follower, prevLogIndex: Index, count: number): Row {
   const log = figure7[letter];
   const success = prevLogIndex <= agreesTo;
-  const here = log[prevLogIndex - 1]?.term;
-  const there = figure7Leader[prevLogIndex - 1]?.term;
-  const about =
+  const followerTerm = log[prevLogIndex - 1]?.term;
+  const leaderTerm = figure7Leader[prevLogIndex - 1]?.term;
+  const explanation =
     prevLogIndex === 0
       ? 'Before entry 1 any two logs agree.'
       : success
-        ? `Entry ${prevLogIndex} is of term ${here} in both logs, so they agree up to there.`
-        : here === undefined
+        ? `Entry ${prevLogIndex} is of term ${followerTerm} in both logs, so they agree up to there.`
+        : followerTerm === undefined
           ? `The log of (${letter}) ends at entry ${log.length}; there is no entry ${prevLogIndex} to build upon.`
-          : `Entry ${prevLogIndex} of (${letter}) is of term ${here}, that of the leader of term ${there}: same place, different entry.`;
+          : `Entry ${prevLogIndex} of (${letter}) is of term ${followerTerm}, that of the leader of term ${leaderTerm}: same place, different entry.`;
   return {
     ...row({
       name: `Fig. 7(${letter}), prevLogIndex ${prevLogIndex}, ${count === 0 ? 'heartbeat' : 'with the rest of the leader’s log'}`,
       holds: { currentTerm: 7, log: [...log] },
-      message: sentFrom(figure7Leader, { term: 8, prevLogIndex, count }),
+      message: appendFromLog(figure7Leader, { term: 8, prevLogIndex, count }),
       success,
       ...(success
         ? { leaves: { log: count === 0 ? [...log] : [...figure7Leader] } }
-        : { judge: keeps(log, here === undefined ? undefined : prevLogIndex) }),
+        : { judge: preservesLog(log, followerTerm === undefined ? undefined : prevLogIndex) }),
       because:
-        about +
+        explanation +
         (count === 0 && success && log.length > prevLogIndex
           ? ' A heartbeat says nothing about what follows: it stays.'
           : ''),
@@ -237,7 +237,7 @@ test('compares the previous entry by index and by term', () =>
         row({
           name: 'the very first entry reaches an empty log',
           holds: { currentTerm: 1 },
-          message: sentFrom(logOf(1), { term: 1, prevLogIndex: 0, count: 1 }),
+          message: appendFromLog(logOf(1), { term: 1, prevLogIndex: 0, count: 1 }),
           success: true,
           leaves: { log: logOf(1) },
           because: 'prevLogIndex 0 of term 0 is the beginning of every log: nothing has to be there.',
@@ -249,20 +249,20 @@ test('compares the previous entry by index and by term', () =>
       row({
         name: 'the entry at prevLogIndex is of a later term than the leader’s',
         holds: { currentTerm: 4, log: logOf(1, 3, 3) },
-        message: sentFrom(logOf(1, 2, 4), { term: 4, prevLogIndex: 2, count: 1 }),
+        message: appendFromLog(logOf(1, 2, 4), { term: 4, prevLogIndex: 2, count: 1 }),
         success: false,
-        judge: keeps(logOf(1, 3, 3), 2),
+        judge: preservesLog(logOf(1, 3, 3), 2),
         because:
           'Entry 2 of term 3 is another entry than entry 2 of term 2; which term is the later one does not matter.',
       }),
       tagged(
         'same-leader-again',
         row({
-          ...ledBefore,
+          ...reelectedLeader,
           name: 'S1 brought 1 2 2 in term 2, and leads term 4 with 1 3 3 4',
-          message: sentFrom(logOf(1, 3, 3, 4), { term: 4, prevLogIndex: 3, count: 1 }),
+          message: appendFromLog(logOf(1, 3, 3, 4), { term: 4, prevLogIndex: 3, count: 1 }),
           success: false,
-          judge: keeps(logOf(1, 2, 2), 3),
+          judge: preservesLog(logOf(1, 2, 2), 3),
           because:
             'It is the same server, but another leader has changed its log in between. What was compared in term 2 says nothing in term 4.',
         }),
@@ -277,7 +277,7 @@ test('checks a heartbeat like any other message', () =>
       row({
         name: 'a heartbeat reaches an empty log',
         holds: { currentTerm: 1 },
-        message: sentFrom([], { term: 1, prevLogIndex: 0 }),
+        message: appendFromLog([], { term: 1, prevLogIndex: 0 }),
         success: true,
         leaves: { log: [], commitIndex: 0 },
         because: 'Two empty logs agree.',
@@ -286,9 +286,9 @@ test('checks a heartbeat like any other message', () =>
       row({
         name: 'a heartbeat, and the entry at prevLogIndex is of a later term than the leader’s',
         holds: { currentTerm: 4, log: logOf(1, 3, 3) },
-        message: sentFrom(logOf(1, 2), { term: 4, prevLogIndex: 2 }),
+        message: appendFromLog(logOf(1, 2), { term: 4, prevLogIndex: 2 }),
         success: false,
-        judge: keeps(logOf(1, 3, 3), 2),
+        judge: preservesLog(logOf(1, 3, 3), 2),
         because: 'To confirm it would tell the leader that its entry 2 is here. It is not: this one is of term 3.',
       }),
     ],
@@ -301,7 +301,7 @@ test('keeps entries that a late, shorter message leaves out', () =>
       row({
         name: 'entries 1 to 3 are here; a message with entry 1 alone comes late',
         holds: { currentTerm: 1, log: logOf(1, 1, 1) },
-        message: sentFrom(logOf(1), { term: 1, prevLogIndex: 0, count: 1 }),
+        message: appendFromLog(logOf(1), { term: 1, prevLogIndex: 0, count: 1 }),
         success: true,
         leaves: { log: logOf(1, 1, 1) },
         because:
@@ -310,7 +310,7 @@ test('keeps entries that a late, shorter message leaves out', () =>
       row({
         name: 'entries 1 to 4 are here; a message with entry 2 alone comes late',
         holds: { currentTerm: 2, log: logOf(1, 2, 2, 2) },
-        message: sentFrom(logOf(1, 2), { term: 2, prevLogIndex: 1, count: 1 }),
+        message: appendFromLog(logOf(1, 2), { term: 2, prevLogIndex: 1, count: 1 }),
         success: true,
         leaves: { log: logOf(1, 2, 2, 2) },
         because:
@@ -319,7 +319,7 @@ test('keeps entries that a late, shorter message leaves out', () =>
       row({
         name: 'entries 1 to 4 are here; the heartbeat that was sent before entry 2 comes late',
         holds: { currentTerm: 2, log: logOf(1, 2, 2, 2) },
-        message: sentFrom(logOf(1), { term: 2, prevLogIndex: 1 }),
+        message: appendFromLog(logOf(1), { term: 2, prevLogIndex: 1 }),
         success: true,
         leaves: { log: logOf(1, 2, 2, 2) },
         because: 'A heartbeat carries no entry that anything could conflict with.',
@@ -327,7 +327,7 @@ test('keeps entries that a late, shorter message leaves out', () =>
       row({
         name: 'the same message comes a second time',
         holds: { currentTerm: 2, log: logOf(1, 2, 2) },
-        message: sentFrom(logOf(1, 2, 2), { term: 2, prevLogIndex: 1, count: 2 }),
+        message: appendFromLog(logOf(1, 2, 2), { term: 2, prevLogIndex: 1, count: 2 }),
         success: true,
         leaves: { log: logOf(1, 2, 2) },
         because: 'All its entries are here already: it is confirmed again, and nothing changes.',
@@ -335,7 +335,7 @@ test('keeps entries that a late, shorter message leaves out', () =>
       row({
         name: 'half of the entries are here already',
         holds: { currentTerm: 2, log: logOf(1, 2, 2) },
-        message: sentFrom(logOf(1, 2, 2, 2, 2), { term: 2, prevLogIndex: 1, count: 4 }),
+        message: appendFromLog(logOf(1, 2, 2, 2, 2), { term: 2, prevLogIndex: 1, count: 4 }),
         success: true,
         leaves: { log: logOf(1, 2, 2, 2, 2) },
         because: 'Entries 2 and 3 stay, 4 and 5 are appended; none is there twice.',
@@ -343,7 +343,7 @@ test('keeps entries that a late, shorter message leaves out', () =>
       row({
         name: 'a message of the new leader repeats an entry in the middle of the log',
         holds: { currentTerm: 3, log: logOf(1, 1, 1, 2, 2) },
-        message: sentFrom(logOf(1, 1, 1), { term: 4, prevLogIndex: 1, count: 1 }),
+        message: appendFromLog(logOf(1, 1, 1), { term: 4, prevLogIndex: 1, count: 1 }),
         success: true,
         leaves: { log: logOf(1, 1, 1, 2, 2) },
         because:
@@ -352,25 +352,25 @@ test('keeps entries that a late, shorter message leaves out', () =>
     ],
   }));
 
-/** A client that heard nothing has asked the next leader too: the commands are equal, the terms are not. */
-const askedAgain = logOf(1, 2, 2).map((entry, i): LogEntry => (i === 0 ? entry : { ...entry, term: 3 }));
+/** The log after a client retried with the next leader: the same commands in a different term. */
+const retriedLog = logOf(1, 2, 2).map((entry, i): LogEntry => (i === 0 ? entry : { ...entry, term: 3 }));
 
 const sameCommandRows = [
   row({
     name: 'the entry that conflicts has the same command as the leader’s',
     holds: { currentTerm: 2, log: logOf(1, 2, 2) },
-    message: sentFrom(askedAgain, { term: 3, prevLogIndex: 1, count: 1 }),
+    message: appendFromLog(retriedLog, { term: 3, prevLogIndex: 1, count: 1 }),
     success: true,
-    leaves: { log: askedAgain.slice(0, 2) },
+    leaves: { log: retriedLog.slice(0, 2) },
     because:
       'Entry 2 is of term 2 here and of term 3 in the leader’s log. The term decides, even where a client has sent the same command to both leaders.',
   }),
   row({
     name: 'two entries conflict, and have the same commands as the leader’s',
     holds: { currentTerm: 3, log: logOf(1, 2, 2) },
-    message: sentFrom(askedAgain, { term: 3, prevLogIndex: 0, count: 3 }),
+    message: appendFromLog(retriedLog, { term: 3, prevLogIndex: 0, count: 3 }),
     success: true,
-    leaves: { log: askedAgain },
+    leaves: { log: retriedLog },
     because:
       'Entries 2 and 3 are of term 2 here and of term 3 in the leader’s log: both are replaced, whatever their commands are.',
   }),
@@ -383,7 +383,7 @@ test('deletes a conflicting entry and all that follow it', () =>
       row({
         name: 'Fig. 7(f), with entries 4 and 5 alone',
         holds: { currentTerm: 7, log: [...figure7.f] },
-        message: sentFrom(figure7.leader, { term: 8, prevLogIndex: 3, count: 2 }),
+        message: appendFromLog(figure7.leader, { term: 8, prevLogIndex: 3, count: 2 }),
         success: true,
         leaves: { log: logOf(1, 1, 1, 4, 4) },
         because:
@@ -392,7 +392,7 @@ test('deletes a conflicting entry and all that follow it', () =>
       row({
         name: 'Fig. 7(e), with entries 6 and 7 alone',
         holds: { currentTerm: 7, log: [...figure7.e] },
-        message: sentFrom(figure7.leader, { term: 8, prevLogIndex: 5, count: 2 }),
+        message: appendFromLog(figure7.leader, { term: 8, prevLogIndex: 5, count: 2 }),
         success: true,
         leaves: { log: logOf(1, 1, 1, 4, 4, 5, 5) },
         because: 'Entries 6 and 7 of term 4 are replaced by those of term 5.',
@@ -400,7 +400,7 @@ test('deletes a conflicting entry and all that follow it', () =>
       row({
         name: 'Fig. 7(d), with entry 11 of term 8',
         holds: { currentTerm: 7, log: [...figure7.d] },
-        message: sentFrom(figure7Leader, { term: 8, prevLogIndex: 10, count: 1 }),
+        message: appendFromLog(figure7Leader, { term: 8, prevLogIndex: 10, count: 1 }),
         success: true,
         leaves: { log: [...figure7Leader] },
         because:
@@ -409,7 +409,7 @@ test('deletes a conflicting entry and all that follow it', () =>
       row({
         name: 'the conflict is not at the first entry of the message',
         holds: { currentTerm: 2, log: logOf(1, 1, 2, 2, 2) },
-        message: sentFrom(logOf(1, 1, 3, 3), { term: 3, prevLogIndex: 1, count: 3 }),
+        message: appendFromLog(logOf(1, 1, 3, 3), { term: 3, prevLogIndex: 1, count: 3 }),
         success: true,
         leaves: { log: logOf(1, 1, 3, 3) },
         because:
@@ -418,7 +418,7 @@ test('deletes a conflicting entry and all that follow it', () =>
       row({
         name: 'the conflict is at entry 1',
         holds: { currentTerm: 2, log: logOf(2, 2, 2) },
-        message: sentFrom(logOf(3), { term: 3, prevLogIndex: 0, count: 1 }),
+        message: appendFromLog(logOf(3), { term: 3, prevLogIndex: 0, count: 1 }),
         success: true,
         leaves: { log: logOf(3) },
         because: 'Nothing of this log is the leader’s.',
@@ -426,7 +426,7 @@ test('deletes a conflicting entry and all that follow it', () =>
       row({
         name: 'the last entry alone conflicts',
         holds: { currentTerm: 3, log: logOf(1, 2, 3) },
-        message: sentFrom(logOf(1, 2, 4), { term: 4, prevLogIndex: 2, count: 1 }),
+        message: appendFromLog(logOf(1, 2, 4), { term: 4, prevLogIndex: 2, count: 1 }),
         success: true,
         leaves: { log: logOf(1, 2, 4) },
         because: 'Entry 3 of term 3 is replaced by entry 3 of term 4, not followed by it.',
@@ -434,7 +434,7 @@ test('deletes a conflicting entry and all that follow it', () =>
       row({
         name: 'the leader’s entry is of an earlier term than the one it replaces',
         holds: { currentTerm: 4, log: logOf(1, 3, 3) },
-        message: sentFrom(logOf(1, 2), { term: 4, prevLogIndex: 1, count: 1 }),
+        message: appendFromLog(logOf(1, 2), { term: 4, prevLogIndex: 1, count: 1 }),
         success: true,
         leaves: { log: logOf(1, 2) },
         because:
@@ -465,7 +465,7 @@ test('commits only what the message has verified', () =>
         commitRow({
           name: 'a heartbeat verifies entry 1 of three',
           holds: { currentTerm: 1, log: logOf(1, 1, 1) },
-          message: sentFrom(logOf(1, 2, 2), { term: 2, prevLogIndex: 1, leaderCommit: 3 }),
+          message: appendFromLog(logOf(1, 2, 2), { term: 2, prevLogIndex: 1, leaderCommit: 3 }),
           commitIndex: 1,
           because: 'The leader has committed 3 entries, but only entry 1 of this log is known to be one of them.',
         }),
@@ -475,7 +475,7 @@ test('commits only what the message has verified', () =>
         commitRow({
           name: 'a message verifies entries 1 and 2 of three',
           holds: { currentTerm: 2, log: logOf(1, 2, 2) },
-          message: sentFrom(logOf(1, 2, 3), { term: 3, prevLogIndex: 1, count: 1, leaderCommit: 3 }),
+          message: appendFromLog(logOf(1, 2, 3), { term: 3, prevLogIndex: 1, count: 1, leaderCommit: 3 }),
           commitIndex: 2,
           because: 'prevLogIndex and the entries reach as far as 2; entry 3 may be another than the leader’s.',
         }),
@@ -485,7 +485,7 @@ test('commits only what the message has verified', () =>
         commitRow({
           name: 'a heartbeat from the beginning of the log',
           holds: { currentTerm: 1, log: logOf(1, 1, 1) },
-          message: sentFrom(logOf(2, 2, 2), { term: 2, prevLogIndex: 0, leaderCommit: 3 }),
+          message: appendFromLog(logOf(2, 2, 2), { term: 2, prevLogIndex: 0, leaderCommit: 3 }),
           commitIndex: 0,
           because: 'A heartbeat from index 0 verifies no entry.',
         }),
@@ -495,7 +495,7 @@ test('commits only what the message has verified', () =>
         commitRow({
           name: 'the leader has committed less than the message verifies',
           holds: { currentTerm: 1, log: logOf(1, 1, 1) },
-          message: sentFrom(logOf(1, 1, 1), { term: 1, prevLogIndex: 3, leaderCommit: 2 }),
+          message: appendFromLog(logOf(1, 1, 1), { term: 1, prevLogIndex: 3, leaderCommit: 2 }),
           commitIndex: 2,
           because: 'Entry 3 is the leader’s, but it is not committed yet.',
         }),
@@ -505,7 +505,7 @@ test('commits only what the message has verified', () =>
         commitRow({
           name: 'the leader has committed more than the message verifies',
           holds: { currentTerm: 1, log: logOf(1, 1, 1) },
-          message: sentFrom(logOf(1, 1, 1, 1, 1), { term: 1, prevLogIndex: 3, leaderCommit: 5 }),
+          message: appendFromLog(logOf(1, 1, 1, 1, 1), { term: 1, prevLogIndex: 3, leaderCommit: 5 }),
           commitIndex: 3,
           because: 'This server holds three entries, and all three are verified.',
         }),
@@ -513,7 +513,7 @@ test('commits only what the message has verified', () =>
       commitRow({
         name: 'new entries arrive together with their commitment',
         holds: { currentTerm: 2, log: logOf(1), commitIndex: 1 },
-        message: sentFrom(logOf(1, 2, 2), { term: 2, prevLogIndex: 1, count: 2, leaderCommit: 3 }),
+        message: appendFromLog(logOf(1, 2, 2), { term: 2, prevLogIndex: 1, count: 2, leaderCommit: 3 }),
         commitIndex: 3,
         because: 'The leader has just sent both entries, so they are verified, and it has committed them.',
       }),
@@ -522,7 +522,7 @@ test('commits only what the message has verified', () =>
         commitRow({
           name: 'new entries arrive before their commitment',
           holds: { currentTerm: 2, log: logOf(1) },
-          message: sentFrom(logOf(1, 2, 2), { term: 2, prevLogIndex: 1, count: 2, leaderCommit: 1 }),
+          message: appendFromLog(logOf(1, 2, 2), { term: 2, prevLogIndex: 1, count: 2, leaderCommit: 1 }),
           commitIndex: 1,
           because: 'Only entry 1 is committed so far.',
         }),
@@ -532,7 +532,7 @@ test('commits only what the message has verified', () =>
         commitRow({
           name: 'an early heartbeat after more was committed, and it claims yet more',
           holds: { currentTerm: 1, log: logOf(1, 1, 1), commitIndex: 2 },
-          message: sentFrom(logOf(1, 1, 1), { term: 1, prevLogIndex: 1, leaderCommit: 3 }),
+          message: appendFromLog(logOf(1, 1, 1), { term: 1, prevLogIndex: 1, leaderCommit: 3 }),
           commitIndex: 2,
           because: 'It verifies entry 1 only, which raises nothing; and commitIndex never goes back.',
         }),
@@ -540,16 +540,16 @@ test('commits only what the message has verified', () =>
       commitRow({
         name: 'a new leader that does not know yet what is committed',
         holds: { currentTerm: 1, log: logOf(1, 1, 1), commitIndex: 2 },
-        message: sentFrom(logOf(1, 1, 1), { term: 2, prevLogIndex: 3, leaderCommit: 0 }),
+        message: appendFromLog(logOf(1, 1, 1), { term: 2, prevLogIndex: 3, leaderCommit: 0 }),
         commitIndex: 2,
         because: 'A new leader may know of fewer commits than its followers do. commitIndex never goes back.',
       }),
       tagged(
         'same-leader-again',
         row({
-          ...ledBefore,
+          ...reelectedLeader,
           name: 'S1 brought 1 2 2 in term 2; as the leader of term 4 it verifies entry 1',
-          message: sentFrom(logOf(1, 3, 3), { term: 4, prevLogIndex: 1, leaderCommit: 3 }),
+          message: appendFromLog(logOf(1, 3, 3), { term: 4, prevLogIndex: 1, leaderCommit: 3 }),
           success: true,
           leaves: { commitIndex: 1 },
           because:
@@ -559,7 +559,7 @@ test('commits only what the message has verified', () =>
       commitRow({
         name: 'the message is refused',
         holds: { currentTerm: 1, log: logOf(1, 1, 1), commitIndex: 1 },
-        message: sentFrom(logOf(1, 2, 2), { term: 2, prevLogIndex: 3, leaderCommit: 3 }),
+        message: appendFromLog(logOf(1, 2, 2), { term: 2, prevLogIndex: 3, leaderCommit: 3 }),
         success: false,
         commitIndex: 1,
         because: 'A refused message verifies nothing.',
@@ -596,13 +596,13 @@ test('writes to disk before it answers', () =>
       writeRow({
         name: 'a new entry',
         holds: { currentTerm: 2, log: logOf(1) },
-        message: sentFrom(logOf(1, 2), { term: 2, prevLogIndex: 1, count: 1 }),
+        message: appendFromLog(logOf(1, 2), { term: 2, prevLogIndex: 1, count: 1 }),
         because: 'The leader will count this server for entry 2. After a crash the entry must still be there.',
       }),
       writeRow({
         name: 'an entry that replaces another',
         holds: { currentTerm: 3, log: logOf(1, 2, 2) },
-        message: sentFrom(logOf(1, 3), { term: 3, prevLogIndex: 1, count: 1 }),
+        message: appendFromLog(logOf(1, 3), { term: 3, prevLogIndex: 1, count: 1 }),
         because: 'If the old entry 2 came back after a crash, the leader would have counted an entry that is gone.',
       }),
       tagged(
@@ -610,7 +610,7 @@ test('writes to disk before it answers', () =>
         writeRow({
           name: 'a heartbeat of a later term',
           holds: { currentTerm: 2, log: logOf(1) },
-          message: sentFrom(logOf(1), { term: 3, prevLogIndex: 1 }),
+          message: appendFromLog(logOf(1), { term: 3, prevLogIndex: 1 }),
           because:
             'currentTerm is persistent. A server that forgot term 3 might follow or elect a leader of term 2 again.',
         }),
@@ -620,7 +620,7 @@ test('writes to disk before it answers', () =>
         writeRow({
           name: 'a refusal in a later term',
           holds: { currentTerm: 2, log: logOf(1) },
-          message: sentFrom(logOf(1, 2, 2), { term: 3, prevLogIndex: 3 }),
+          message: appendFromLog(logOf(1, 2, 2), { term: 3, prevLogIndex: 3 }),
           success: false,
           because: 'The entries are refused, but the later term was adopted, and currentTerm is persistent.',
         }),

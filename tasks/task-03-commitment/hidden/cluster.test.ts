@@ -2,7 +2,7 @@ import { logOf, raftRules, simulate, test, type Scenario, type ScriptStep } from
 
 const put = (key: string): object => ({ command: { op: 'put', key, value: key } });
 
-function elect(node: string, term: number): ScriptStep {
+function untilElected(node: string, term: number): ScriptStep {
   return {
     do: 'until',
     all: [
@@ -20,7 +20,7 @@ const upToFigure8c: readonly ScriptStep[] = [
   { do: 'note', text: 'Fig. 8(a): S1 leads term 2 and replicates entry 2 to S2 alone' },
   { do: 'connect', groups: [['S1', 'S2', 'S3']] },
   { do: 'timeout', node: 'S1', timer: 'election' },
-  elect('S1', 2),
+  untilElected('S1', 2),
   { do: 'connect', groups: [['S1', 'S2']] },
   { do: 'ask', node: 'S1', message: put('x') },
   {
@@ -37,7 +37,7 @@ const upToFigure8c: readonly ScriptStep[] = [
   { do: 'timeout', node: 'S5', timer: 'election' },
   { do: 'wait', ms: 60 },
   { do: 'timeout', node: 'S5', timer: 'election' },
-  elect('S5', 3),
+  untilElected('S5', 3),
   { do: 'connect', groups: [] },
   { do: 'ask', node: 'S5', message: put('y') },
   { do: 'wait', ms: 20 },
@@ -48,7 +48,7 @@ const upToFigure8c: readonly ScriptStep[] = [
   { do: 'timeout', node: 'S1', timer: 'election' },
   { do: 'wait', ms: 60 },
   { do: 'timeout', node: 'S1', timer: 'election' },
-  elect('S1', 4),
+  untilElected('S1', 4),
   {
     do: 'until',
     all: [
@@ -88,7 +88,7 @@ test('survives Figure 8 when the old entry is overwritten', () =>
         ...upToFigure8c,
         { do: 'note', text: 'Fig. 8(d): S5 is back, wins term 5, and overwrites entry 2' },
         ...s5TriesTerm5,
-        elect('S5', 5),
+        untilElected('S5', 5),
         { do: 'wait', ms: 300 },
       ],
     },
@@ -129,7 +129,7 @@ test("commits nothing that the leader's own crash could undo", () =>
       start: Object.fromEntries(['S1', 'S2', 'S3'].map((id) => [id, { currentTerm: 1, log: logOf(1) }])),
       script: [
         { do: 'timeout', node: 'S1', timer: 'election' },
-        elect('S1', 2),
+        untilElected('S1', 2),
         { do: 'wait', ms: 30 },
         { do: 'note', text: "S1's disk is slow; entry 2 is on S2's disk before it is on S1's" },
         { do: 'connect', groups: [['S1', 'S2']] },
@@ -149,7 +149,7 @@ test("commits nothing that the leader's own crash could undo", () =>
         { do: 'note', text: 'S1 is back without entry 2, and votes for S3' },
         { do: 'connect', groups: [['S1', 'S3']] },
         { do: 'timeout', node: 'S3', timer: 'election' },
-        elect('S3', 3),
+        untilElected('S3', 3),
         { do: 'wait', ms: 100 },
       ],
     },

@@ -1,6 +1,6 @@
 import { explore, logOf, put, raftRules, staleFields, test } from '#harness/suite';
 
-/** S1 leads term 1, and entry 1 is on its own disk alone. */
+/** S1 leads term 1 and is the only server that has persisted entry 1. */
 const entry1OnS1 = [
   { do: 'fire', node: 'S1', timer: 'election' },
   { do: 'deliver' },

@@ -3,14 +3,14 @@ import type { CommitView, Index, QuorumView, Term } from '#tasks/task-03-commitm
 
 const rule = raftRules.commitment;
 
-/** A cluster by what its servers hold: the leader's own disk first, then each peer's matchIndex. */
-function held(own: Index, ...peers: readonly Index[]): QuorumView {
+/** Builds a view from the leader's last durable index, followed by each peer's matchIndex. */
+function quorumView(leaderIndex: Index, ...peers: readonly Index[]): QuorumView {
   const names = peers.map((_, i) => `S${i + 2}`);
   return {
     self: 'S1',
     voters: ['S1', ...names],
     matchIndex: Object.fromEntries(names.map((name, i) => [name, peers[i] ?? 0])),
-    lastDurableSelf: own,
+    lastDurableSelf: leaderIndex,
   };
 }
 
@@ -19,7 +19,7 @@ function majorityRow(indices: readonly [Index, ...Index[]], returns: Index, beca
     name: `held: ${indices.join(', ')}`,
     tags: ['quorum-match'],
     inputs: { held: indices },
-    calls: [{ call: 'quorumMatch', with: held(...indices) }],
+    calls: [{ call: 'quorumMatch', with: quorumView(...indices) }],
     returns,
     because,
   };
@@ -39,7 +39,7 @@ function commitRow(name: string, situation: Situation, returns: Index, because: 
   return { name, calls: [{ call: 'nextCommitIndex', with: view }], returns, because };
 }
 
-/** Every log of three entries that a leader of term 4 can have, but for the names of earlier terms. */
+/** Every three-entry log that a leader of term 4 can have, up to renumbering of the earlier terms. */
 const smallLogs = [
   [2, 2, 2],
   [1, 2, 2],
@@ -50,7 +50,7 @@ const smallLogs = [
   [2, 4, 4],
   [4, 4, 4],
 ] as const;
-/** Every way in which a majority can be ahead of commitIndex in them. */
+/** Each small log with every combination of a majority index and a lower commitIndex. */
 const smallSituations = smallLogs.flatMap((log) =>
   [1, 2, 3].flatMap((index) =>
     [0, 1, 2].slice(0, index).map((commitIndex) => ({ log, index, commitIndex, term: log[index - 1] })),
@@ -59,7 +59,7 @@ const smallSituations = smallLogs.flatMap((log) =>
 
 function smallRow({ log, index, commitIndex, term }: (typeof smallSituations)[number]): Row {
   const name = `terms ${log.join(', ')} and commitIndex ${commitIndex}; three of five servers hold entry ${index}`;
-  const situation = { log, currentTerm: 4, commitIndex, held: held(3, index, index, 0, 0) };
+  const situation = { log, currentTerm: 4, commitIndex, held: quorumView(3, index, index, 0, 0) };
   if (term === 4)
     return commitRow(
       name,
@@ -108,7 +108,7 @@ test('needs more than half, in clusters of any size', () =>
       majorityRow([4, 4, 4, 4, 4, 4, 4, 4, 4, 4], 4, 'All ten hold entry 4.'),
       commitRow(
         'all ten servers hold an entry of the current term',
-        { log: [1, 2], currentTerm: 2, commitIndex: 1, held: held(2, 2, 2, 2, 2, 2, 2, 2, 2, 2) },
+        { log: [1, 2], currentTerm: 2, commitIndex: 1, held: quorumView(2, 2, 2, 2, 2, 2, 2, 2, 2, 2) },
         2,
         'Ten of ten are a majority.',
       ),
@@ -126,7 +126,7 @@ test('compares indices as numbers', () =>
         'current-term-only',
         commitRow(
           'terms 1 to 1, ten entries, matched 10, 9',
-          { log: Array<Term>(10).fill(1), currentTerm: 1, commitIndex: 1, held: held(10, 10, 9, 2, 1) },
+          { log: Array<Term>(10).fill(1), currentTerm: 1, commitIndex: 1, held: quorumView(10, 10, 9, 2, 1) },
           9,
           'Three servers hold entry 9, and it is of the current term.',
         ),
@@ -166,7 +166,7 @@ test('counts the leader once, with what is on its own disk', () =>
         'leader-disk-lags',
         commitRow(
           'entry 3 is in the leader’s log, but not yet on its disk',
-          { log: [1, 2, 2], currentTerm: 2, commitIndex: 2, held: held(2, 3, 0) },
+          { log: [1, 2, 2], currentTerm: 2, commitIndex: 2, held: quorumView(2, 3, 0) },
           2,
           'Of three servers only S2 has entry 3 on disk. The leader’s own copy counts when its write is done.',
         ),
@@ -175,14 +175,14 @@ test('counts the leader once, with what is on its own disk', () =>
         'current-term-only',
         commitRow(
           'the followers alone are a majority',
-          { log: [1, 2, 2], currentTerm: 2, commitIndex: 2, held: held(2, 3, 3) },
+          { log: [1, 2, 2], currentTerm: 2, commitIndex: 2, held: quorumView(2, 3, 3) },
           3,
           'S2 and S3 hold entry 3. A leader may commit an entry before its own write is done (thesis §10.2.1).',
         ),
       ),
       commitRow(
         'the first entry of this term is on two followers, and not yet on the leader’s disk',
-        { log: [1, 2, 4], currentTerm: 4, commitIndex: 1, held: held(2, 3, 3) },
+        { log: [1, 2, 4], currentTerm: 4, commitIndex: 1, held: quorumView(2, 3, 3) },
         3,
         'Entry 3 is of the current term and on a majority. That the leader’s disk still ends in an earlier term doesn’t matter.',
       ),
@@ -190,7 +190,7 @@ test('counts the leader once, with what is on its own disk', () =>
         'current-term-only',
         commitRow(
           'a cluster of one',
-          { log: [1, 1], currentTerm: 1, commitIndex: 0, held: held(2) },
+          { log: [1, 1], currentTerm: 1, commitIndex: 0, held: quorumView(2) },
           2,
           'A single server commits what is on its disk.',
         ),
@@ -206,20 +206,20 @@ test('commits nothing of an earlier term by counting its copies', () =>
         'figure-8c',
         commitRow(
           'Fig. 8(c): entry 2 of term 2 is on three of five servers, the leader is in term 4',
-          { log: [1, 2, 4], currentTerm: 4, commitIndex: 1, held: held(3, 2, 2, 0, 0) },
+          { log: [1, 2, 4], currentTerm: 4, commitIndex: 1, held: quorumView(3, 2, 2, 0, 0) },
           1,
           'Entry 2 can still be overwritten by a leader whose last entry is of term 3 (Fig. 8(d)).',
         ),
       ),
       commitRow(
         'all five servers hold an entry of an earlier term',
-        { log: [1, 2], currentTerm: 4, commitIndex: 1, held: held(2, 2, 2, 2, 2) },
+        { log: [1, 2], currentTerm: 4, commitIndex: 1, held: quorumView(2, 2, 2, 2, 2) },
         1,
         'An entry of an earlier term never commits by counting, even if every server holds it.',
       ),
       commitRow(
         'a new leader without entries of its own',
-        { log: [1, 1, 1], currentTerm: 2, commitIndex: 0, held: held(3, 3, 3) },
+        { log: [1, 1, 1], currentTerm: 2, commitIndex: 0, held: quorumView(3, 3, 3) },
         0,
         'Nothing in this log is of term 2.',
       ),
@@ -235,7 +235,7 @@ test('commits earlier entries along with one of its own term', () =>
         'figure-8e',
         commitRow(
           'Fig. 8(e): entry 3 of term 4 is on three of five servers',
-          { log: [1, 2, 4], currentTerm: 4, commitIndex: 1, held: held(3, 3, 3, 0, 0) },
+          { log: [1, 2, 4], currentTerm: 4, commitIndex: 1, held: quorumView(3, 3, 3, 0, 0) },
           3,
           'Entry 3 is of the current term and on a majority; entry 2 commits with it.',
         ),
@@ -244,7 +244,7 @@ test('commits earlier entries along with one of its own term', () =>
         'two-earlier-terms',
         commitRow(
           'two earlier terms below, everything matched',
-          { log: [1, 2, 2, 3, 5, 5], currentTerm: 5, commitIndex: 0, held: held(6, 6, 5, 0, 0) },
+          { log: [1, 2, 2, 3, 5, 5], currentTerm: 5, commitIndex: 0, held: quorumView(6, 6, 5, 0, 0) },
           5,
           'Entry 5 is the highest on a majority and of the current term; entries 1 to 4 commit with it.',
         ),
@@ -253,14 +253,14 @@ test('commits earlier entries along with one of its own term', () =>
         ['highest-replicated', 'current-term-only'],
         commitRow(
           'the highest replicated entry wins',
-          { log: [3, 3, 3, 3], currentTerm: 3, commitIndex: 1, held: held(4, 4, 4, 2, 2) },
+          { log: [3, 3, 3, 3], currentTerm: 3, commitIndex: 1, held: quorumView(4, 4, 4, 2, 2) },
           4,
           'Entry 4 is on three servers: commitIndex goes there at once, not one step at a time.',
         ),
       ),
       commitRow(
         'all servers have restarted; three hundred earlier entries, and one of this term',
-        { log: [...Array<Term>(300).fill(2), 3], currentTerm: 3, commitIndex: 0, held: held(301, 301, 301) },
+        { log: [...Array<Term>(300).fill(2), 3], currentTerm: 3, commitIndex: 0, held: quorumView(301, 301, 301) },
         301,
         'However far above commitIndex the first entry of this term lies: nothing below it can be committed on the way.',
       ),
@@ -274,7 +274,7 @@ test('never takes commitIndex back', () =>
     rows: [
       commitRow(
         'a new leader knows of commits that it has not counted yet',
-        { log: [1, 1, 2], currentTerm: 2, commitIndex: 2, held: held(3, 0, 0, 0, 0) },
+        { log: [1, 1, 2], currentTerm: 2, commitIndex: 2, held: quorumView(3, 0, 0, 0, 0) },
         2,
         'What was committed stays committed, whatever the followers have confirmed so far.',
       ),
@@ -282,7 +282,7 @@ test('never takes commitIndex back', () =>
         'majority-below-commit',
         commitRow(
           'a majority holds less than commitIndex',
-          { log: [2, 2, 2], currentTerm: 2, commitIndex: 3, held: held(3, 1, 1, 0, 0) },
+          { log: [2, 2, 2], currentTerm: 2, commitIndex: 3, held: quorumView(3, 1, 1, 0, 0) },
           3,
           'What was committed stays committed.',
         ),

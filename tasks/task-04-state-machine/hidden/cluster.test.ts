@@ -18,9 +18,9 @@ const ask = (node: string, command: Command): ScriptStep => ({ do: 'ask', node, 
 const set = (key: string, value: Plain): Command => ({ op: 'put', key, value });
 const get = (key: string): Command => ({ op: 'get', key });
 const cas = (key: string, expected: Plain, value: Plain): Command => ({ op: 'cas', key, expected, value });
-const unknown = { op: 'increment', key: '9', value: 1 } as unknown as Command;
+const unknownCommand = { op: 'increment', key: '9', value: 1 } as unknown as Command;
 
-/** These servers have applied everything up to this entry. */
+/** Waits until lastApplied equals `index` on all of `nodes`. */
 const haveApplied = (nodes: readonly string[], index: Index): ScriptStep =>
   until(
     nodes.map((node) => ({ node, field: 'lastApplied', is: index })),
@@ -28,14 +28,14 @@ const haveApplied = (nodes: readonly string[], index: Index): ScriptStep =>
     raftRules.applying,
   );
 
-const three = ['S1', 'S2', 'S3'];
-const five = ['S1', 'S2', 'S3', 'S4', 'S5'];
+const threeServers = ['S1', 'S2', 'S3'];
+const fiveServers = ['S1', 'S2', 'S3', 'S4', 'S5'];
 
 const checkers = ['REPLIES', 'APPLY-ORDER', 'RESULT', 'REPLICAS', 'SMS', 'ANSWER'] as const;
 
 /** S1 and S2 hold an entry 2 that never reaches a majority; S3 commits another. */
 const replacedAtFollower: Scenario = {
-  ...allHoldEntry1(five),
+  ...allHoldEntry1(fiveServers),
   name: 'entry 2 of term 2 is on two servers of five when term 3 begins',
   script: [
     ...elect('S1', 2),
@@ -49,21 +49,21 @@ const replacedAtFollower: Scenario = {
     ...elect('S3', 3),
     ask('S3', set('x', 'kept')),
     haveApplied(['S3', 'S4', 'S5'], 2),
-    connect(five),
-    haveApplied(five, 2),
+    connect(fiveServers),
+    haveApplied(fiveServers, 2),
     ask('S3', get('x')),
-    haveApplied(five, 3),
+    haveApplied(fiveServers, 3),
   ],
 };
 
-/** S1 leads on alone for a while; what it has appended then is replaced. */
+/** S1 appends entries while partitioned, and the next leader replaces them. */
 const replacedAtLeader: Scenario = {
-  ...allHoldEntry1(three),
+  ...allHoldEntry1(threeServers),
   name: 'a leader is cut off and goes on taking commands',
   script: [
     ...elect('S1', 2),
     ask('S1', set('x', 1)),
-    haveApplied(three, 2),
+    haveApplied(threeServers, 2),
     note('S1 is cut off, and two commands reach it'),
     connect(['S1'], ['S2', 'S3']),
     ask('S1', set('x', 'lost')),
@@ -72,9 +72,9 @@ const replacedAtLeader: Scenario = {
     ...elect('S2', 3),
     ask('S2', cas('x', 1, 2)),
     haveApplied(['S2', 'S3'], 3),
-    connect(three),
+    connect(threeServers),
     ask('S2', get('x')),
-    haveApplied(three, 4),
+    haveApplied(threeServers, 4),
   ],
 };
 
@@ -83,15 +83,15 @@ test('applies nothing that another leader replaces', async () => {
   await simulate({ scenario: replacedAtFollower, checkers, seeds: 5 });
 });
 
-const logged = (term: number, commands: readonly Command[]): LogEntry[] =>
+const toEntries = (term: number, commands: readonly Command[]): LogEntry[] =>
   commands.map((command) => ({ term, command }));
 
-/** What has happened before the run begins: each server has it on disk. */
+/** The commands in every server's log at the start of the run. */
 const history: readonly Command[] = [
   set('a', { n: 1, of: [1, 2] }),
   set('__proto__', 'p'),
   cas('a', { of: [1, 2], n: 1 }, { n: 2 }),
-  unknown,
+  unknownCommand,
   cas('b', 1, 2),
   { op: 'delete', key: '__proto__' },
   set('10', 'ten'),
@@ -99,7 +99,7 @@ const history: readonly Command[] = [
   get('a'),
 ];
 
-const holdsHistory: Partial<RaftState> = { currentTerm: 1, log: logged(1, history) };
+const stateWithHistory: Partial<RaftState> = { currentTerm: 1, log: toEntries(1, history) };
 
 test('rebuilds the same machine after a crash', () =>
   simulate({
@@ -107,11 +107,11 @@ test('rebuilds the same machine after a crash', () =>
       name: 'servers crash one after the other, and apply their logs again from the first entry',
       servers: 3,
       manualTimers: ['election'],
-      start: Object.fromEntries(three.map((id) => [id, { ...holdsHistory }])),
+      start: Object.fromEntries(threeServers.map((id) => [id, { ...stateWithHistory }])),
       script: [
         ...elect('S1', 2),
         ask('S1', set('10', { list: [0] })),
-        haveApplied(three, 10),
+        haveApplied(threeServers, 10),
         note('S3 is gone while more is committed'),
         { do: 'crash', node: 'S3' },
         ask('S1', cas('10', { list: [0] }, { list: [1] })),
@@ -119,42 +119,42 @@ test('rebuilds the same machine after a crash', () =>
         ask('S1', get('10')),
         haveApplied(['S1', 'S2'], 13),
         { do: 'restart', node: 'S3' },
-        haveApplied(three, 13),
+        haveApplied(threeServers, 13),
         note('then all of them crash, and S2 leads'),
-        ...three.map((node): ScriptStep => ({ do: 'crash', node })),
-        ...three.map((node): ScriptStep => ({ do: 'restart', node })),
+        ...threeServers.map((node): ScriptStep => ({ do: 'crash', node })),
+        ...threeServers.map((node): ScriptStep => ({ do: 'restart', node })),
         wait(5),
         ...elect('S2', 3),
         ask('S2', get('a')),
-        haveApplied(three, 14),
+        haveApplied(threeServers, 14),
       ],
     },
     checkers,
     seeds: 5,
   }));
 
-/** Three commands are committed one after the other while the first is still being worked upon. */
-const slow = (name: string, makeSlow: (node: string) => ScriptStep): Scenario => ({
-  ...allHoldEntry1(three),
+/** Commands commit in quick succession while `makeSlow` delays each server's state machine or disk. */
+const slowScenario = (name: string, makeSlow: (node: string) => ScriptStep): Scenario => ({
+  ...allHoldEntry1(threeServers),
   name,
   script: [
     ...elect('S1', 2),
     ask('S1', set('k', 'k')),
-    haveApplied(three, 2),
-    ...three.map(makeSlow),
+    haveApplied(threeServers, 2),
+    ...threeServers.map(makeSlow),
     ask('S1', cas('k', 'k', 1)),
     wait(15),
     ask('S1', cas('k', 1, 2)),
     wait(15),
     ask('S1', cas('k', 2, 3)),
-    haveApplied(three, 5),
+    haveApplied(threeServers, 5),
     ask('S1', get('k')),
-    haveApplied(three, 6),
+    haveApplied(threeServers, 6),
   ],
 });
 
-const thenSilence: Scenario = {
-  ...allHoldEntry1(three),
+const isolatedWhileApplying: Scenario = {
+  ...allHoldEntry1(threeServers),
   name: 'entries are committed while the machine of S1 is busy, and then S1 hears from nobody',
   script: [
     ...elect('S1', 2),
@@ -169,8 +169,8 @@ const thenSilence: Scenario = {
   ],
 };
 
-const silenceDuringAWrite: Scenario = {
-  ...allHoldEntry1(three),
+const isolatedWhileWriting: Scenario = {
+  ...allHoldEntry1(threeServers),
   name: 'S2, whose disk is slow, hears that two entries are committed, one after the other, and then from nobody',
   script: [
     ...elect('S1', 2),
@@ -187,35 +187,38 @@ const silenceDuringAWrite: Scenario = {
 };
 
 test('applies each entry once, however slow the machine is', async () => {
-  const slowMachine = slow('a machine that takes 60 ms for a command, and commands that come faster', (node) => ({
-    do: 'slow-machine',
-    node,
-    byMs: 60,
-  }));
+  const slowMachine = slowScenario(
+    'a machine that takes 60 ms for a command, and commands that come faster',
+    (node) => ({
+      do: 'slow-machine',
+      node,
+      byMs: 60,
+    }),
+  );
   await simulate({ scenario: slowMachine, checkers, seeds: 5 });
-  const slowDisk = slow('disks that take 60 ms for a write, and commands that come faster', (node) => ({
+  const slowDisk = slowScenario('disks that take 60 ms for a write, and commands that come faster', (node) => ({
     do: 'slow-disk',
     node,
     byMs: 60,
   }));
   await simulate({ scenario: slowDisk, checkers, seeds: 5 });
-  await simulate({ scenario: thenSilence, checkers, seeds: 3 });
-  await simulate({ scenario: silenceDuringAWrite, checkers, seeds: 2 });
+  await simulate({ scenario: isolatedWhileApplying, checkers, seeds: 3 });
+  await simulate({ scenario: isolatedWhileWriting, checkers, seeds: 2 });
 });
 
 test('leaves the answers to those who were asked', () =>
   simulate({
     scenario: {
-      ...allHoldEntry1(three),
+      ...allHoldEntry1(threeServers),
       name: 'commands at the leader, which its followers apply too',
       script: [
         ...elect('S1', 2),
         ask('S1', set('x', 1)),
-        haveApplied(three, 2),
+        haveApplied(threeServers, 2),
         ask('S2', get('x')),
         ask('S1', get('x')),
         ask('S1', cas('x', 2, 3)),
-        haveApplied(three, 4),
+        haveApplied(threeServers, 4),
         wait(120),
       ],
     },
@@ -223,8 +226,8 @@ test('leaves the answers to those who were asked', () =>
     seeds: 5,
   }));
 
-/** Puts, reads, comparisons and mishaps over a few keys that are easily confused. */
-function oddCommand(count: number): object {
+/** Generates a mix of operations, some of which fail, on keys that plain objects tend to mishandle. */
+function edgeCaseCommand(count: number): object {
   const key = ['10', '9', '__proto__', 'constructor', ''][count % 5] as string;
   const value: Plain = count % 3 === 0 ? { n: count, in: { key } } : count % 2 === 0 ? [count] : count;
   const kinds: readonly Command[] = [
@@ -234,7 +237,7 @@ function oddCommand(count: number): object {
     cas(key, count - 4, { from: count }),
     get(key),
     { op: 'delete', key },
-    unknown,
+    unknownCommand,
   ];
   return { command: kinds[(count * 3) % kinds.length] };
 }
@@ -251,7 +254,7 @@ test('keeps the replicas alike through crashes and partitions', () =>
         episodes: 6,
         forMs: 2500,
       },
-      workload: { everyMs: 40, command: oddCommand },
+      workload: { everyMs: 40, command: edgeCaseCommand },
       settleWithinMs: 10_000,
     },
     checkers: [...checkers, 'COMMIT-MONO'],

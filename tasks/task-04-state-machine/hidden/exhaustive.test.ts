@@ -8,8 +8,8 @@ const commands: readonly Command[] = [
 ];
 const log: LogEntry[] = commands.map((command) => ({ term: 1, command }));
 
-/** A heartbeat of the leader of term 1, which has committed this far. */
-const committed = (leaderCommit: Index): AppendEntries => ({
+/** A heartbeat from the leader of term 1. */
+const heartbeatWithCommit = (leaderCommit: Index): AppendEntries => ({
   type: 'AppendEntries',
   term: 1,
   leaderId: 'S1',
@@ -19,7 +19,7 @@ const committed = (leaderCommit: Index): AppendEntries => ({
   leaderCommit,
 });
 
-type Possibility = Explored['may'][number];
+type AllowedAction = Explored['may'][number];
 
 test('applies three entries in order, in every order of events', () =>
   explore({
@@ -28,8 +28,13 @@ test('applies three entries in order, in every order of events', () =>
     start: { S2: { currentTerm: 1, log } },
     network: 'reordering',
     may: [
-      ...[1, 2, 3].map((index): Possibility => ({ do: 'inject', from: 'S1', to: 'S2', message: committed(index) })),
-      ...['work 1', 'work 2', 'work 3'].map((timer): Possibility => ({ do: 'fire', nodes: ['S2'], timer })),
+      ...[1, 2, 3].map((index): AllowedAction => ({
+        do: 'inject',
+        from: 'S1',
+        to: 'S2',
+        message: heartbeatWithCommit(index),
+      })),
+      ...['work 1', 'work 2', 'work 3'].map((timer): AllowedAction => ({ do: 'fire', nodes: ['S2'], timer })),
       { do: 'crash', nodes: ['S2'], times: 1 },
       { do: 'restart', nodes: ['S2'] },
     ],

@@ -14,41 +14,42 @@ import type { ApplyResult, Command, Index, LogEntry, Plain, RaftState } from '#t
 
 type Judge = NonNullable<Row['judge']>;
 
-// Commands, and what must come of them.
+// Commands and expected results.
 
 const set = (key: string, value: Plain): Command => ({ op: 'put', key, value });
 const get = (key: string): Command => ({ op: 'get', key });
 const remove = (key: string): Command => ({ op: 'delete', key });
 const cas = (key: string, expected: Plain, value: Plain): Command => ({ op: 'cas', key, expected, value });
 const noop: Command = { op: 'noop' };
-/** It has all that a put and a cas have, and is neither. */
-const unknown = { op: 'increment', key: 'k', expected: 1, value: 5 } as unknown as Command;
+/** An unknown operation with all the fields of a put and a cas. */
+const unknownCommand = { op: 'increment', key: 'k', expected: 1, value: 5 } as unknown as Command;
 
-/** A result that says `ok: false`; which words it says it with is the machine's own affair. */
+/** Matches a result with `ok: false` and any error message. */
 const refused = Symbol('refused');
 const found = (value: Plain): ApplyResult => ({ ok: true, value });
 const done = found(null);
-type Wanted = ApplyResult | typeof refused;
+type ExpectedResult = ApplyResult | typeof refused;
 
-function isAsWanted(got: unknown, wanted: Wanted): boolean {
+function matchesExpected(got: unknown, wanted: ExpectedResult): boolean {
   const { ok, value, error } = (got ?? {}) as { ok?: unknown; value?: unknown; error?: unknown };
   if (wanted === refused) return ok === false && typeof error === 'string';
   return ok === true && wanted.ok && canonicalText(value) === canonicalText(wanted.value);
 }
 
-const textOf = (wanted: Wanted): string => (wanted === refused ? '{"error":…,"ok":false}' : canonicalText(wanted));
+const formatExpected = (wanted: ExpectedResult): string =>
+  wanted === refused ? '{"error":…,"ok":false}' : canonicalText(wanted);
 
-function nameOf({ op, ...rest }: Command): string {
+function formatCommand({ op, ...rest }: Command): string {
   return [op, ...Object.values(rest as Record<string, Plain>).map(canonicalText)].join(' ');
 }
 
-function complaint(index: Index, command: Command, got: unknown, wanted: Wanted): string {
-  return `result of entry ${index}, ${nameOf(command)}: ${canonicalText(got)}; expected ${textOf(wanted)}`;
+function describeMismatch(index: Index, command: Command, got: unknown, wanted: ExpectedResult): string {
+  return `result of entry ${index}, ${formatCommand(command)}: ${canonicalText(got)}; expected ${formatExpected(wanted)}`;
 }
 
-type Step = readonly [command: Command, wanted: Wanted];
+type Step = readonly [command: Command, wanted: ExpectedResult];
 
-// One command after the other, each handed to the machine.
+// Rows that call applyCommand directly.
 
 const apply = (index: Index, command: Command): Call => ({
   call: 'applyCommand',
@@ -67,15 +68,15 @@ const commandsRow = ({ name, steps, because }: Example): Row => ({
   state: {},
   calls: steps.map(([command], i) => apply(i + 1, command)),
   judge: (outcomes) => {
-    const at = steps.findIndex(([, wanted], i) => !isAsWanted(outcomes[i]?.result, wanted));
+    const at = steps.findIndex(([, wanted], i) => !matchesExpected(outcomes[i]?.result, wanted));
     const [command, wanted] = steps[at] ?? [];
-    return command && wanted && complaint(at + 1, command, outcomes[at]?.result, wanted);
+    return command && wanted && describeMismatch(at + 1, command, outcomes[at]?.result, wanted);
   },
   because,
 });
 
-/** What is put comes back, whatever the key and the value look like. */
-const keepsRow = (key: string, value: Plain): Row =>
+/** Checks that the key and value can be stored, read back and deleted. */
+const roundTripRow = (key: string, value: Plain): Row =>
   tagged(
     'unusual-key-or-value',
     commandsRow({
@@ -141,22 +142,22 @@ test('gives every operation its result', () =>
         because: 'It changes nothing, but it is an entry like any other.',
       }),
       ...['__proto__', 'constructor', 'toString', 'hasOwnProperty', 'length', 'size', '', '0', '10', ' ', 'é'].map(
-        (key) => keepsRow(key, 'v'),
+        (key) => roundTripRow(key, 'v'),
       ),
       ...[0, '', false, null, [], {}, [null, [0]], { a: { b: [1, { c: '' }] } }, { constructor: 1 }].map((value) =>
-        keepsRow('k', value),
+        roundTripRow('k', value),
       ),
     ],
   }));
 
-/** A put, and a cas that expects something else or the same; the get afterwards tells whether it was done. */
-const casRow = (there: Plain | undefined, expected: Plain, isDone: boolean, because: string): Row =>
+/** Stores a value (unless undefined), runs a cas, and reads the key to see whether the cas took effect. */
+const casRow = (stored: Plain | undefined, expected: Plain, succeeds: boolean, because: string): Row =>
   commandsRow({
-    name: `cas expects ${canonicalText(expected)}, and ${there === undefined ? 'there is no such key' : `${canonicalText(there)} is there`}`,
+    name: `cas expects ${canonicalText(expected)}, and ${stored === undefined ? 'there is no such key' : `${canonicalText(stored)} is there`}`,
     steps: [
-      [there === undefined ? noop : set('k', there), done],
-      [cas('k', expected, 'new'), isDone ? done : refused],
-      [get('k'), isDone ? found('new') : found(there ?? null)],
+      [stored === undefined ? noop : set('k', stored), done],
+      [cas('k', expected, 'new'), succeeds ? done : refused],
+      [get('k'), succeeds ? found('new') : found(stored ?? null)],
     ],
     because,
   });
@@ -206,7 +207,7 @@ test('compares values, however they are written', () =>
     ],
   }));
 
-// Committed entries of a log.
+// Rows that apply a log through applyCommitted.
 
 const logWith = (commands: readonly Command[]): LogEntry[] => commands.map((command) => ({ term: 1, command }));
 
@@ -223,14 +224,14 @@ function appliedIn(outcomes: readonly CallOutcome[]): readonly Applied[] {
 }
 
 interface LogExample extends Example {
-  /** commitIndex before each call of applyCommitted; as far as the steps go, unless given. */
+  /** commitIndex before each call of applyCommitted. Defaults to one call with all steps committed. */
   readonly commits?: readonly Index[];
-  /** Entries behind them that are not committed. */
+  /** Uncommitted commands that follow the steps in the log. */
   readonly more?: readonly Command[];
   readonly holds?: Partial<RaftState>;
 }
 
-/** Applies what is committed, and must report exactly these steps, in order. */
+/** Requires applyCommitted to report exactly the example's steps, in order. */
 const logRow = ({ name, steps, commits = [steps.length], more = [], holds, because }: LogExample): Row => {
   const commands = [...steps.map(([command]) => command), ...more];
   return {
@@ -248,12 +249,12 @@ const reports =
   (outcomes) => {
     const applied = appliedIn(outcomes);
     const indices = applied.map(({ index }) => index);
-    const due = steps.map((_, i) => i + 1);
-    if (indices.join(' ') !== due.join(' '))
+    const expectedIndices = steps.map((_, i) => i + 1);
+    if (indices.join(' ') !== expectedIndices.join(' '))
       return mismatch(
         'applied-indices',
-        `reported as applied: ${indices.join(' ') || 'nothing'}; expected ${due.join(' ') || 'nothing'}`,
-        { actual: indices, expected: due },
+        `reported as applied: ${indices.join(' ') || 'nothing'}; expected ${expectedIndices.join(' ') || 'nothing'}`,
+        { actual: indices, expected: expectedIndices },
       );
     for (const [i, [command, wanted]] of steps.entries()) {
       const { entry, result } = applied[i] as Applied;
@@ -262,12 +263,12 @@ const reports =
           'wrong-entry-reported',
           `entry ${i + 1} is reported as ${canonicalText(entry)}; expected ${canonicalText({ term: 1, command })}`,
         );
-      if (!isAsWanted(result, wanted)) return complaint(i + 1, command, result, wanted);
+      if (!matchesExpected(result, wanted)) return describeMismatch(i + 1, command, result, wanted);
     }
     return undefined;
   };
 
-/** A command that can't be carried out, between two puts. */
+/** Builds a row with a failing command between two puts. */
 const betweenPuts = (name: string, middle: Command, because: string): Row =>
   logRow({
     name,
@@ -296,7 +297,7 @@ test("answers what can't be done, and goes on", () =>
       ),
       betweenPuts(
         'an operation that the machine does not know',
-        unknown,
+        unknownCommand,
         'It is in the log of every server, so every server has to get past it, and in the same way.',
       ),
       betweenPuts(
@@ -306,7 +307,7 @@ test("answers what can't be done, and goes on", () =>
       ),
       commandsRow({
         name: 'an unknown operation that is called toString',
-        steps: [[{ ...unknown, op: 'toString' } as unknown as Command, refused]],
+        steps: [[{ ...unknownCommand, op: 'toString' } as unknown as Command, refused]],
         because:
           'Every object has a field of this name, also a table of operations. It is no operation of the machine.',
       }),
@@ -315,7 +316,7 @@ test("answers what can't be done, and goes on", () =>
         steps: [
           [set('k', 1), done],
           [cas('k', 2, 3), refused],
-          [unknown, refused],
+          [unknownCommand, refused],
           [get('k'), found(1)],
         ],
         commits: [2, 3, 4],
@@ -326,7 +327,7 @@ test("answers what can't be done, and goes on", () =>
         steps: [
           [set('k', 1), done],
           [cas('k', 2, 3), refused],
-          [unknown, refused],
+          [unknownCommand, refused],
           [cas('x', 1, 2), refused],
           [get('k'), found(1)],
         ],
@@ -338,8 +339,8 @@ test("answers what can't be done, and goes on", () =>
 const isSameDigest = (before: CallOutcome | undefined, after: CallOutcome | undefined): boolean =>
   canonicalText(before?.result) === canonicalText(after?.result);
 
-/** Entries handed over out of turn, on a machine that has applied two. */
-const outOfTurn = (name: string, index: Index, command: Command, because: string): Row => ({
+/** Applies two entries and then one with the wrong index, which must leave the machine unchanged. */
+const outOfOrderRow = (name: string, index: Index, command: Command, because: string): Row => ({
   name,
   state: {},
   calls: [
@@ -353,7 +354,9 @@ const outOfTurn = (name: string, index: Index, command: Command, because: string
   judge: ([, , before, , after, third]) => {
     if (!isSameDigest(before, after))
       return `the digest changed from ${canonicalText(before?.result)} to ${canonicalText(after?.result)}`;
-    return isAsWanted(third?.result, found(1)) ? undefined : complaint(3, get('k'), third?.result, found(1));
+    return matchesExpected(third?.result, found(1))
+      ? undefined
+      : describeMismatch(3, get('k'), third?.result, found(1));
   },
   because,
 });
@@ -375,13 +378,13 @@ test('refuses an entry that is not due', () =>
       throwsRow('entry 1 comes twice', [set('k', 1)], 1),
       throwsRow('entry 3 comes after entry 1', [set('k', 1)], 3),
       throwsRow('entry 2 comes twice, and failed the first time', [set('k', 1), cas('k', 2, 3)], 2),
-      outOfTurn(
+      outOfOrderRow(
         'the machine after a put that was not due',
         4,
         set('k', 9),
         'What is refused changes nothing, and entry 3 is due as before.',
       ),
-      outOfTurn(
+      outOfOrderRow(
         'the machine after a put that came twice',
         2,
         set('l', 9),
@@ -469,13 +472,13 @@ test('applies what is committed, in order, and nothing else', () =>
 
 // Digests.
 
-/** `=` marks where the digest must be the same as at the first mark; everywhere else it must be another. */
-type Mark = Command | '=' | '≠';
+/** A command to apply, or a digest check: `=` must equal the digest at the first `=`, and `≠` must differ from it. */
+type DigestStep = Command | '=' | '≠';
 
-function digestRow(name: string, marks: readonly Mark[], because: string): Row {
+function digestRow(name: string, digestSteps: readonly DigestStep[], because: string): Row {
   let index = 0;
-  const calls = marks.map((mark): Call =>
-    typeof mark === 'string' ? { call: 'digest', on: 'machine' } : apply(++index, mark),
+  const calls = digestSteps.map((step): Call =>
+    typeof step === 'string' ? { call: 'digest', on: 'machine' } : apply(++index, step),
   );
   return {
     name,
@@ -483,36 +486,39 @@ function digestRow(name: string, marks: readonly Mark[], because: string): Row {
     calls,
     judge: (outcomes) => {
       const digests = outcomes.map(({ result }) => result);
-      const first = digests[marks.indexOf('=')];
-      const at = marks.findIndex((mark, i) => typeof mark === 'string' && (mark === '=') !== (digests[i] === first));
+      const first = digests[digestSteps.indexOf('=')];
+      const at = digestSteps.findIndex(
+        (step, i) => typeof step === 'string' && (step === '=') !== (digests[i] === first),
+      );
       if (typeof first !== 'string')
         return mismatch('digest-not-a-string', `digest: ${canonicalText(first)}, which is not a text`);
       if (at < 0) return undefined;
-      const about = marks[at] === '=' ? 'two digests for the same contents' : 'one digest for different contents';
+      const problem =
+        digestSteps[at] === '=' ? 'two digests for the same contents' : 'one digest for different contents';
       return mismatch(
-        marks[at] === '=' ? 'digests-differ' : 'digests-collide',
-        `${about}: ${canonicalText(first)} and ${canonicalText(digests[at])}`,
+        digestSteps[at] === '=' ? 'digests-differ' : 'digests-collide',
+        `${problem}: ${canonicalText(first)} and ${canonicalText(digests[at])}`,
       );
     },
     because,
   };
 }
 
-/** Three puts in each of their six orders, each time into a machine without these keys. */
-function inAnyOrder(puts: readonly Command[]): readonly Mark[] {
+/** Applies three puts in all six orders, deleting their keys first each time, and expects equal digests. */
+function inAnyOrder(puts: readonly Command[]): readonly DigestStep[] {
   const orders = puts.flatMap((one) =>
     puts.flatMap((two) =>
       puts.filter((three) => one !== two && two !== three && three !== one).map((three) => [one, two, three]),
     ),
   );
   const removals = puts.flatMap((command) => ('key' in command ? [remove(command.key)] : []));
-  return orders.flatMap((order): Mark[] => [...removals, ...order, '=']);
+  return orders.flatMap((order): DigestStep[] => [...removals, ...order, '=']);
 }
 
 const fieldsIn = (order: readonly number[]): Plain => Object.fromEntries(order.map((n) => [`f${n}`, n]));
 
-/** Contents that are easily mistaken for each other, as pairs. */
-const different: readonly (readonly [Plain, Plain])[] = [
+/** Pairs of distinct values that a naive serialization confuses. */
+const confusablePairs: readonly (readonly [Plain, Plain])[] = [
   [1, '1'],
   [0, false],
   ['', null],
@@ -529,8 +535,11 @@ const different: readonly (readonly [Plain, Plain])[] = [
   [{ a: 1 }, '{"a":1}'],
 ];
 
-/** What the code's own digest of these puts says from one word to another, both included. A hash has no such part. */
-async function writtenBetween(puts: readonly Command[]): Promise<(from: string, to: string) => string | undefined> {
+/**
+ * Takes the solution's digest after `puts`. The returned function extracts the substring from `from` to `to` inclusive,
+ * or returns undefined if there is none, as with a hash.
+ */
+async function makeDigestSlicer(puts: readonly Command[]): Promise<(from: string, to: string) => string | undefined> {
   const calls: Call[] = [...puts.map((command, i) => apply(i + 1, command)), { call: 'digest', on: 'machine' }];
   const text = String((await results({ rule: raftRules.determinism, state: {}, calls })).at(-1)?.result);
   return (from, to) => {
@@ -539,19 +548,19 @@ async function writtenBetween(puts: readonly Command[]): Promise<(from: string, 
   };
 }
 
-/** One name, or one text, that holds whatever the digest puts between two of them. */
-async function lookAlikeRows(
-  what: string,
+/** Tries to cause a digest collision with a key or value that contains the solution's own separators. */
+async function collisionRows(
+  label: string,
   putsOf: (fields: Readonly<Record<string, string>>) => readonly Command[],
 ): Promise<readonly Row[]> {
   const two = putsOf({ apple: 'red', pear: 'green' });
-  const between = await writtenBetween(two);
+  const between = await makeDigestSlicer(two);
   const removals = two.flatMap((command) => ('key' in command ? [remove(command.key)] : []));
   const [name, text] = [between('apple', 'pear'), between('red', 'green')];
   return [...(name === undefined ? [] : [{ [name]: 'green' }]), ...(text === undefined ? [] : [{ apple: text }])].map(
     (one) =>
       digestRow(
-        `two ${what}, or just one: ${canonicalText(one)}`,
+        `two ${label}, or just one: ${canonicalText(one)}`,
         [...two, '=', ...removals, ...putsOf(one), '≠'],
         'A name or a text may hold the very signs that your digest puts between them. JSON.stringify of each keeps them apart.',
       ),
@@ -621,7 +630,7 @@ test('has one digest for the same contents, and another for others', async () =>
           [2, 3, 1],
           [3, 1, 2],
           [3, 2, 1],
-        ].flatMap((order): Mark[] => [
+        ].flatMap((order): DigestStep[] => [
           set('k', { in: fieldsIn(order), a: 0 }),
           '=',
           set('k', { a: 0, in: fieldsIn(order) }),
@@ -652,9 +661,9 @@ test('has one digest for the same contents, and another for others', async () =>
         [set('a', 'b'), set('c', 'd'), '=', remove('c'), set('a', 'b,c,d'), '≠', remove('a'), set('a,b,c', 'd'), '≠'],
         'Different contents, though they may look alike when they are joined.',
       ),
-      ...(await lookAlikeRows('keys', (fields) => Object.entries(fields).map(([key, value]) => set(key, value)))),
-      ...(await lookAlikeRows('fields', (fields) => [set('k', fields)])),
-      ...different.map(([one, other]) =>
+      ...(await collisionRows('keys', (fields) => Object.entries(fields).map(([key, value]) => set(key, value)))),
+      ...(await collisionRows('fields', (fields) => [set('k', fields)])),
+      ...confusablePairs.map(([one, other]) =>
         digestRow(
           `${canonicalText(one)} or ${canonicalText(other)} under one key`,
           [set('k', one), '=', set('k', other), '≠', set('k', one), '='],
@@ -664,12 +673,12 @@ test('has one digest for the same contents, and another for others', async () =>
     ],
   }));
 
-// Who shares what with whom.
+// Aliasing between the machine, the log and callers.
 
 const nested = { list: [1, { deep: 'x' }], name: 'n' };
 
-/** The log’s first two entries are applied; then get is called, and whoever asked changes what it got. */
-const spoiledRow = (name: string, commands: readonly Command[], value: Plain): Row => ({
+/** Applies the commands and mutates the result of a get. The machine and the log must be unaffected. */
+const mutatedResultRow = (name: string, commands: readonly Command[], value: Plain): Row => ({
   name,
   state: { currentTerm: 1, log: logWith(commands) },
   calls: [
@@ -680,9 +689,9 @@ const spoiledRow = (name: string, commands: readonly Command[], value: Plain): R
   ],
   leaves: { log: logWith(commands) },
   judge: ([, before, , after]) => {
-    if (!isAsWanted(before?.result, found(value)))
-      return complaint(commands.length + 1, get('k'), before?.result, found(value));
-    return isAsWanted(after?.result, found(value))
+    if (!matchesExpected(before?.result, found(value)))
+      return describeMismatch(commands.length + 1, get('k'), before?.result, found(value));
+    return matchesExpected(after?.result, found(value))
       ? undefined
       : mismatch(
           'machine-value-changed',
@@ -698,11 +707,15 @@ test('shares nothing with the log or with its callers', () =>
     rows: [
       tagged(
         'caller-mutates-result',
-        spoiledRow('a result is changed by whoever got it, after a put', [set('k', nested)], nested),
+        mutatedResultRow('a result is changed by whoever got it, after a put', [set('k', nested)], nested),
       ),
       tagged(
         'caller-mutates-result',
-        spoiledRow('a result is changed by whoever got it, after a cas', [set('k', 1), cas('k', 1, nested)], nested),
+        mutatedResultRow(
+          'a result is changed by whoever got it, after a cas',
+          [set('k', 1), cas('k', 1, nested)],
+          nested,
+        ),
       ),
       logRow({
         name: 'an object replaces another',
@@ -736,8 +749,8 @@ test('shares nothing with the log or with its callers', () =>
     ],
   }));
 
-/** An answer before the last entry is reported, or more answers than one: they were made for each entry. */
-const answersNobody: Judge = (outcomes) => {
+/** Detects per-entry replies: more than one reply, or a reply before the last entry is applied. */
+const sendsNoReplies: Judge = (outcomes) => {
   const effects = outcomes.at(-1)?.effects ?? [];
   const answers = effects.filter(({ kind }) => kind === 'answer');
   const early =
@@ -749,11 +762,11 @@ const answersNobody: Judge = (outcomes) => {
   );
 };
 
-const quietRow = (name: string, holds: Partial<RaftState>, because: string): Row => ({
+const noReplyRow = (name: string, holds: Partial<RaftState>, because: string): Row => ({
   name,
   state: { currentTerm: 1, log: logWith(threePuts.map(([command]) => command)), commitIndex: 3, ...holds },
   calls: [{ call: 'applyCommitted' }],
-  judge: answersNobody,
+  judge: sendsNoReplies,
   because,
 });
 
@@ -761,12 +774,12 @@ test('answers nobody by itself', () =>
   table({
     rule: raftRules.answering,
     rows: [
-      quietRow(
+      noReplyRow(
         'a follower applies three entries',
         { leaderId: 'S2' },
         'The request here is the leader’s AppendEntries, and task 2 answers it. No client has asked this server.',
       ),
-      quietRow(
+      noReplyRow(
         'a leader applies three entries',
         { role: 'leader' },
         'This function doesn’t know who waits for which of them: ctx.apply reports them, and the part that handles the clients answers.',

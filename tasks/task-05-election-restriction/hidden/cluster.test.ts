@@ -18,16 +18,16 @@ import type { NodeId, RequestVote, Term } from '#tasks/task-05-election-restrict
 
 const { until } = stepsWithin(1500);
 
-const five: readonly NodeId[] = ['S1', 'S2', 'S3', 'S4', 'S5'];
-const three = five.slice(0, 3);
+const fiveServers: readonly NodeId[] = ['S1', 'S2', 'S3', 'S4', 'S5'];
+const threeServers = fiveServers.slice(0, 3);
 
 const timeout = (node: NodeId): ScriptStep => ({ do: 'timeout', node, timer: 'election' });
 
-const leads = (node: NodeId): ScriptStep =>
+const untilLeader = (node: NodeId): ScriptStep =>
   until([{ node, field: 'role', is: 'leader' }], `${node} did not win an election`);
 
-/** Servers of this term whose logs have so many entries of it; elections happen when the script says so. */
-function begin(servers: readonly NodeId[], term: Term, entries = 1): Omit<Scenario, 'name' | 'script'> {
+/** Starts all servers in `term`, each with `entries` entries of that term. Only the script fires election timers. */
+function clusterInTerm(servers: readonly NodeId[], term: Term, entries = 1): Omit<Scenario, 'name' | 'script'> {
   const log = logOf(...Array<Term>(entries).fill(term));
   return {
     servers: servers.length,
@@ -36,10 +36,10 @@ function begin(servers: readonly NodeId[], term: Term, entries = 1): Omit<Scenar
   };
 }
 
-/** The election timer of S1 fires, and then its leadership must bring a command to every server. */
-const s1BringsACommand = (servers: readonly NodeId[], index: number): readonly ScriptStep[] => [
+/** Elects S1 and requires one command to commit on every server. */
+const electS1AndCommit = (servers: readonly NodeId[], index: number): readonly ScriptStep[] => [
   timeout('S1'),
-  leads('S1'),
+  untilLeader('S1'),
   { do: 'ask', node: 'S1', message: put('x') },
   until(
     servers.map((node) => ({ node, field: 'commitIndex', is: index })),
@@ -53,24 +53,32 @@ test('elects a leader where all logs are equal', async () => {
     name: 'three servers that have never run',
     servers: 3,
     manualTimers: ['election'],
-    script: s1BringsACommand(three, 1),
+    script: electS1AndCommit(threeServers, 1),
   };
   await simulate({ scenario: empty, checkers, seeds: 5 });
-  const equal = { ...begin(five, 1, 3), name: 'five servers with equal logs', script: s1BringsACommand(five, 4) };
-  await simulate({ scenario: equal, checkers, seeds: 5 });
-  const nine = [...five, 'S6', 'S7', 'S8', 'S9'];
-  const justEnough = {
-    ...begin(nine, 9),
-    name: 'nine servers of term 9, of which five hear each other',
-    script: [connect(five), timeout('S1'), leads('S1')],
+  const equal = {
+    ...clusterInTerm(fiveServers, 1, 3),
+    name: 'five servers with equal logs',
+    script: electS1AndCommit(fiveServers, 4),
   };
-  await simulate({ scenario: justEnough, checkers, seeds: 3 });
-  const alone = { name: 'five servers that have never run, with their own timers', servers: 5, settleWithinMs: 10_000 };
-  await simulate({ scenario: alone, checkers, seeds: 5 });
+  await simulate({ scenario: equal, checkers, seeds: 5 });
+  const nineServers = [...fiveServers, 'S6', 'S7', 'S8', 'S9'];
+  const bareMajority = {
+    ...clusterInTerm(nineServers, 9),
+    name: 'nine servers of term 9, of which five hear each other',
+    script: [connect(fiveServers), timeout('S1'), untilLeader('S1')],
+  };
+  await simulate({ scenario: bareMajority, checkers, seeds: 3 });
+  const automaticTimers = {
+    name: 'five servers that have never run, with their own timers',
+    servers: 5,
+    settleWithinMs: 10_000,
+  };
+  await simulate({ scenario: automaticTimers, checkers, seeds: 5 });
 });
 
 const doubledVotes: Scenario = {
-  ...begin(five, 1),
+  ...clusterInTerm(fiveServers, 1),
   name: 'every message comes twice',
   network: { duplication: 1, lateMsMax: 10 },
   script: [
@@ -78,19 +86,19 @@ const doubledVotes: Scenario = {
     connect(['S1', 'S2'], ['S3', 'S4', 'S5']),
     timeout('S1'),
     timeout('S3'),
-    leads('S3'),
+    untilLeader('S3'),
     wait(40),
   ],
 };
 
 const halfAndHalf: Scenario = {
-  ...begin(five.slice(0, 4), 1),
+  ...clusterInTerm(fiveServers.slice(0, 4), 1),
   name: 'four servers fall into two halves',
   script: [connect(['S1', 'S2'], ['S3', 'S4']), timeout('S1'), timeout('S3'), wait(60)],
 };
 
 const votesOfAnEarlierTerm: Scenario = {
-  ...begin(five, 1),
+  ...clusterInTerm(fiveServers, 1),
   name: 'votes of an earlier term come late',
   script: [
     note('S1 starts an election in term 2 and asks S2 and S3; their answers are under way'),
@@ -107,7 +115,7 @@ const votesOfAnEarlierTerm: Scenario = {
     timeout('S5'),
     wait(60),
     timeout('S5'),
-    leads('S5'),
+    untilLeader('S5'),
     note('the answers that were under way arrive'),
     connect(['S1', 'S2', 'S3']),
     { do: 'release', order: 'oldest-first' },
@@ -116,13 +124,13 @@ const votesOfAnEarlierTerm: Scenario = {
 };
 
 const loserIsAsked: Scenario = {
-  ...begin(three, 1),
+  ...clusterInTerm(threeServers, 1),
   name: 'a candidate loses, and is then asked in the same term',
   script: [
     note('S3 wins a term with S2; what it sends to S1 is held back'),
     { do: 'hold', from: 'S3', to: 'S1' },
     timeout('S3'),
-    leads('S3'),
+    untilLeader('S3'),
     note('S1 starts an election too, and is refused'),
     timeout('S1'),
     wait(40),
@@ -133,7 +141,7 @@ const loserIsAsked: Scenario = {
 };
 
 const winnerIsAsked: Scenario = {
-  ...begin(three, 1),
+  ...clusterInTerm(threeServers, 1),
   name: 'the leader is asked for its vote of the same term',
   script: [
     note('S1 and S3 stand for election; what S3 sends is held back'),
@@ -141,30 +149,30 @@ const winnerIsAsked: Scenario = {
     { do: 'hold', from: 'S3', to: 'S2' },
     timeout('S3'),
     timeout('S1'),
-    leads('S1'),
+    untilLeader('S1'),
     { do: 'release', order: 'oldest-first' },
     wait(40),
   ],
 };
 
-/** With PreVote, somebody has to answer before the term begins. */
-const s1StandsIn = (term: Term): readonly ScriptStep[] => [
+/** Waits for the term, because with PreVote it only advances after a peer replies. */
+const s1CampaignsIn = (term: Term): readonly ScriptStep[] => [
   timeout('S1'),
   until([{ node: 'S1', field: 'currentTerm', is: term }], `S1 did not stand for election in term ${term}`),
 ];
 
-/** Tables try the same, but there no RPC of an earlier term is open. */
+/** The table tests cover this too, but without a pending RPC from an earlier term. */
 const answersOfOtherTerms: Scenario = {
-  ...begin(three, 1),
+  ...clusterInTerm(threeServers, 1),
   name: 'a candidate gets a vote of an earlier term, and then a refusal of a later one',
   script: [
     connect(['S1', 'S3']),
-    ...s1StandsIn(2),
+    ...s1CampaignsIn(2),
     note('the vote of S3 in term 2 is held back'),
     { do: 'hold', from: 'S3', to: 'S1' },
     wait(30),
     connect(['S1', 'S2']),
-    ...s1StandsIn(3),
+    ...s1CampaignsIn(3),
     note('nobody hears S1 in term 3, and the vote of term 2 arrives'),
     {
       do: 'cut',
@@ -182,11 +190,11 @@ const answersOfOtherTerms: Scenario = {
       otherwise: 'S1 leads term 3 with a vote of term 2',
       rule: raftRules.votesCounted,
     },
-    // Code with stickiness may refuse everybody right after its start.
+    // With leader stickiness, a server may reject all vote requests just after startup.
     wait(300),
     connect(['S1', 'S2']),
-    ...s1StandsIn(4),
-    asksS2('S3', 7),
+    ...s1CampaignsIn(4),
+    requestVoteFromS2('S3', 7),
     until(
       [{ node: 'S1', field: 'currentTerm', is: 7 }],
       'S2 has answered in term 7, and S1 did not adopt that term',
@@ -196,12 +204,12 @@ const answersOfOtherTerms: Scenario = {
 };
 
 const answerThenLeader = (answer: string, before: readonly ScriptStep[]): Scenario => ({
-  ...begin(three, 1),
+  ...clusterInTerm(threeServers, 1),
   name: `a candidate gets ${answer}, and hears of a later leader right after; its disk is slow`,
   script: [
     connect(['S1', 'S2']),
     wait(300),
-    ...s1StandsIn(2),
+    ...s1CampaignsIn(2),
     { do: 'hold', from: 'S2', to: 'S1' },
     ...before,
     wait(30),
@@ -216,16 +224,16 @@ test('never elects a second leader in a term', async () => {
   for (const scenario of [
     answersOfOtherTerms,
     answerThenLeader('a vote', []),
-    answerThenLeader('a refusal of term 3', [asksS2('S3', 3)]),
+    answerThenLeader('a refusal of term 3', [requestVoteFromS2('S3', 3)]),
   ]) {
     await simulate({ scenario, checkers: ['ES', 'ONE-VOTE'], seeds: 2 });
   }
 });
 
-/** S2 crashes when `afterEffects` more effects have left it, and is then asked by another candidate. */
+/** S2 crashes after emitting `afterEffects` more effects. A second candidate then requests its vote. */
 function crashWhileVoting(afterEffects: number): Scenario {
   return {
-    ...begin(three, 1),
+    ...clusterInTerm(threeServers, 1),
     name: `S2 crashes ${afterEffects} effects after S1 has asked for its vote`,
     script: [
       connect(['S1', 'S2']),
@@ -241,13 +249,13 @@ function crashWhileVoting(afterEffects: number): Scenario {
       timeout('S3'),
       wait(60),
       timeout('S3'),
-      leads('S3'),
+      untilLeader('S3'),
     ],
   };
 }
 
 const askedWhileWriting: Scenario = {
-  ...begin(three, 1),
+  ...clusterInTerm(threeServers, 1),
   name: 'two candidates ask S2 while its disk is slow',
   script: [
     { do: 'slow-disk', node: 'S2', byMs: 60 },
@@ -259,7 +267,7 @@ const askedWhileWriting: Scenario = {
 };
 
 const ownVoteUnwritten: Scenario = {
-  ...begin(three, 1),
+  ...clusterInTerm(threeServers, 1),
   name: 'a candidate crashes before its own vote is on its disk',
   script: [
     note("S1's disk is slow; S1 stands for election, and hears S2"),
@@ -278,12 +286,12 @@ const ownVoteUnwritten: Scenario = {
 };
 
 const winnerCrashes: Scenario = {
-  ...begin(three, 1),
+  ...clusterInTerm(threeServers, 1),
   name: 'the winner of an election crashes, and another candidate of that term asks for its vote',
   script: [
     connect(['S1', 'S2']),
     timeout('S1'),
-    leads('S1'),
+    untilLeader('S1'),
     { do: 'crash', node: 'S1' },
     note('S1 is back, and hears S3, which stands for election in the term that S1 has won'),
     connect(['S1', 'S3']),
@@ -294,9 +302,9 @@ const winnerCrashes: Scenario = {
 };
 
 const overtakenWhileWriting: Scenario = {
-  ...begin(three, 1),
+  ...clusterInTerm(threeServers, 1),
   name: 'a later term begins while a candidate writes its own vote',
-  // The others have voted in term 2 already: if S1 could win it, S3 might never stand for election in term 3.
+  // S2 and S3 have already voted in term 2. If S1 could win that term, S3 might never campaign in term 3.
   start: {
     S1: { currentTerm: 1, log: logOf(1) },
     S2: { currentTerm: 2, votedFor: 'S2', log: logOf(1) },
@@ -320,23 +328,23 @@ const overtakenWhileWriting: Scenario = {
   ],
 };
 
-function asksS2(candidateId: NodeId, term: Term): ScriptStep {
+function requestVoteFromS2(candidateId: NodeId, term: Term): ScriptStep {
   const message: RequestVote = { type: 'RequestVote', term, candidateId, lastLogIndex: 1, lastLogTerm: 1 };
   return { do: 'inject', from: candidateId, to: 'S2', message };
 }
 
-/** Code that waits for the write of term 2 before it votes goes on in term 3. */
+/** Catches code that awaits the write of term 2 and then grants that vote, although it is now in term 3. */
 const askedInTwoTerms: Scenario = {
-  ...begin(three, 1),
+  ...clusterInTerm(threeServers, 1),
   name: 'S2 is asked in term 3 while it writes for a request of term 2',
   script: [
     connect(['S2']),
-    // Code with stickiness may refuse everybody right after its start.
+    // With leader stickiness, a server may reject all vote requests just after startup.
     wait(300),
     { do: 'slow-disk', node: 'S2', byMs: 60 },
-    asksS2('S1', 2),
+    requestVoteFromS2('S1', 2),
     wait(20),
-    asksS2('S3', 3),
+    requestVoteFromS2('S3', 3),
     until(
       [{ node: 'S2', field: 'votedFor', is: 'S3' }],
       'S3 alone has asked in term 3, with a log as good as that of S2, and did not get the vote',
@@ -345,14 +353,16 @@ const askedInTwoTerms: Scenario = {
   ],
 };
 
-/** Code that compares the logs, waits, and only then adopts the term has confirmed an entry in between. */
+/**
+ * Catches code that awaits between comparing the logs and adopting the term, and acknowledges a new entry meanwhile.
+ */
 const entryWhileAsked: Scenario = {
-  ...begin(three, 1),
+  ...clusterInTerm(threeServers, 1),
   network: { delayMsMax: 2 },
   name: 'S2, whose disk is slow, is asked for its vote, and gets an entry right after',
   script: [
     timeout('S1'),
-    leads('S1'),
+    untilLeader('S1'),
     wait(100),
     connect(['S2', 'S3']),
     wait(200),
@@ -371,13 +381,16 @@ test('keeps its vote through a crash and through a slow write', async () => {
   for (const scenario of [ownVoteUnwritten, winnerCrashes]) await simulate({ scenario, checkers, seeds: 3 });
   for (const afterEffects of [0, 1, 2, 3, 4])
     await simulate({ scenario: crashWhileVoting(afterEffects), checkers, seeds: 3 });
-  // What it asks for is told by the script's own words.
+  // ONE-VOTE is omitted so that a failure is reported with the script's own message.
   await simulate({ scenario: overtakenWhileWriting, checkers: ['DUR', 'ES'], seeds: 3 });
   await simulate({ scenario: askedInTwoTerms, checkers: ['DUR', 'ES'], seeds: 1 });
   await simulate({ scenario: entryWhileAsked, checkers: ['LC'], seeds: 3 });
 });
 
-/** More often than any election timer can run out; between two of its requests S2 is asked for a command now and then. */
+/**
+ * One election attempt by S3, shorter than any election timeout. S2 receives commands throughout, so its log grows if
+ * it ever leads.
+ */
 const s3AsksAgain: readonly ScriptStep[] = [
   timeout('S3'),
   ...[1, 2, 3, 4].flatMap((): ScriptStep[] => [wait(30), { do: 'ask', node: 'S2', message: put('x') }]),
@@ -408,11 +421,14 @@ test('stands for election though another keeps asking in vain', () =>
     seeds: 3,
   }));
 
-/** S2 would stand for election 150 to 300 ms after the start. Before that it votes for S3, and then no sooner than 150 ms after its vote. */
+/**
+ * S2 votes for S3 before its first election timeout (150 to 300 ms). It must then wait at least 150 ms before
+ * campaigning.
+ */
 const votesAndWaits = (name: string, termOfS2: Term, s3Asks: ScriptStep): Scenario => ({
   name,
   servers: 3,
-  start: Object.fromEntries(three.map((id) => [id, { currentTerm: id === 'S2' ? termOfS2 : 1, log: logOf(1) }])),
+  start: Object.fromEntries(threeServers.map((id) => [id, { currentTerm: id === 'S2' ? termOfS2 : 1, log: logOf(1) }])),
   script: [
     { do: 'crash', node: 'S1' },
     wait(100),
@@ -430,8 +446,14 @@ const votesAndWaits = (name: string, termOfS2: Term, s3Asks: ScriptStep): Scenar
   ],
 });
 
-/** The script asks for S3: with PreVote, S3 itself would never ask in a term that S2 has reached. */
-const inTerm2: RequestVote = { type: 'RequestVote', term: 2, candidateId: 'S3', lastLogIndex: 1, lastLogTerm: 1 };
+/** Injected by the script, because with PreVote S3 would never request a vote in a term that S2 has already reached. */
+const requestInTerm2: RequestVote = {
+  type: 'RequestVote',
+  term: 2,
+  candidateId: 'S3',
+  lastLogIndex: 1,
+  lastLogTerm: 1,
+};
 
 test('puts its own election off when it has given its vote', () =>
   simulateAll({
@@ -441,7 +463,7 @@ test('puts its own election off when it has given its vote', () =>
         do: 'inject',
         from: 'S3',
         to: 'S2',
-        message: inTerm2,
+        message: requestInTerm2,
       }),
     ],
     checkers: ['ES', 'ONE-VOTE'],

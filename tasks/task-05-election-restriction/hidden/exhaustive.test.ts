@@ -2,14 +2,14 @@ import { explore, put, raftRules, test, type Explored } from '#harness/suite';
 
 type Setup = NonNullable<Explored['setup']>;
 
-/** Only a leader reads these; the part under test has nothing to do with them. */
+/** Only a leader reads these fields, and the election module does not use them. */
 const stale: NonNullable<Explored['stale']> = [
   { fields: ['nextIndex', 'matchIndex'], unless: { field: 'role', is: 'leader' } },
 ];
 
 const s1LeadsTerm1: Setup = [{ do: 'fire', node: 'S1', timer: 'election' }, { do: 'deliver' }];
 
-/** S1 leads term 1 and has two entries that reached nobody; the others have forgotten that it leads. */
+/** S1 leads term 1 with two unreplicated entries. The others restart so that they know of no leader. */
 const twoEntriesOnS1: Setup = [
   ...s1LeadsTerm1,
   ...['x', 'y'].flatMap((key): Setup => [

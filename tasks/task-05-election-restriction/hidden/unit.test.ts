@@ -25,21 +25,21 @@ type Call = Row['calls'][number];
 
 const endOf = (log: Log): LogEnd => ({ lastLogTerm: log.at(-1)?.term ?? 0, lastLogIndex: log.length });
 
-/** A candidate asks, with the end of its log. */
-function asks(candidateId: NodeId, term: Term, log: Log): RequestVote {
+/** Builds the RequestVote of a candidate with this log. */
+function voteRequest(candidateId: NodeId, term: Term, log: Log): RequestVote {
   return { type: 'RequestVote', term, candidateId, ...endOf(log) };
 }
 
-const asked = (message: RequestVote): Call => ({ call: 'onRequestVote', with: message });
+const deliverRequest = (message: RequestVote): Call => ({ call: 'onRequestVote', with: message });
 
-/** `from` has answered S1's request of `askedIn`. */
-function answered(from: NodeId, askedIn: Term, reply: RequestVoteReply, log: Log = []): Call {
-  return { call: 'onVoteReply', with: { from, request: asks('S1', askedIn, log), reply } };
+/** Delivers the reply of `from` to the vote request that S1 sent in `requestTerm`. */
+function deliverReply(from: NodeId, requestTerm: Term, reply: RequestVoteReply, log: Log = []): Call {
+  return { call: 'onVoteReply', with: { from, request: voteRequest('S1', requestTerm, log), reply } };
 }
 
-// A candidacy begins with the code's own `startElection`, which may leave notes in `state.own`.
+// Rows start each candidacy through the solution's `startElection`, which may initialize `state.own`.
 
-/** The term in which the row's server has stood for election, if it has. */
+/** Returns the term in which the row's server campaigned, if any. */
 function candidacyOf({ state, calls }: Row): Term | undefined {
   if (state?.role === 'candidate' || state?.role === 'leader') return state.currentTerm;
   const answer = calls.find(({ call }) => call === 'onVoteReply')?.with as
@@ -48,16 +48,16 @@ function candidacyOf({ state, calls }: Row): Term | undefined {
   return answer?.request.term;
 }
 
-const stands: Call = { call: 'startElection', mayWait: true };
+const campaign: Call = { call: 'startElection', mayWait: true };
 
-/** Just enough servers say that they would vote for the row's server in `term`. */
+/** Grants the row's server a bare majority of pre-votes for `term`. */
 function preVotes({ self = 'S1', servers = ['S1', 'S2', 'S3', 'S4', 'S5'], state }: Row, term: Term): readonly Call[] {
   const voters = servers.filter((id) => id !== self).slice(0, Math.floor(servers.length / 2));
-  return voters.map((from) => polled(from, asks(self, term, state?.log ?? [])));
+  return voters.map((from) => deliverPreVoteReply(from, voteRequest(self, term, state?.log ?? [])));
 }
 
-/** `from` has answered whether it would vote like this; yes, unless another reply is given. */
-function polled(
+/** Delivers a pre-vote reply, granted by default. */
+function deliverPreVoteReply(
   from: NodeId,
   request: RequestVote,
   reply: RequestVoteReply = { term: request.term - 1, voteGranted: true },
@@ -65,16 +65,16 @@ function polled(
   return { call: 'onVoteReply', with: { from, request: { ...request, preVote: true }, reply }, mayWait: true };
 }
 
-function afterCandidacy(given: Row, hasPreVote: boolean): Row {
-  const term = candidacyOf(given);
-  if (term === undefined) return given;
-  const sets = { role: 'follower', ...given.state };
-  const standsIn = (next: Term): readonly Call[] => [stands, ...(hasPreVote ? preVotes(given, next) : [])];
-  const later = given.calls.flatMap((call) => (call === stands ? standsIn(term + 1) : [call]));
-  const calls = [...standsIn(term), ...later.map((call, i) => (i === 0 ? { ...call, sets } : call))];
+function afterCandidacy(baseRow: Row, hasPreVote: boolean): Row {
+  const term = candidacyOf(baseRow);
+  if (term === undefined) return baseRow;
+  const sets = { role: 'follower', ...baseRow.state };
+  const campaignIn = (next: Term): readonly Call[] => [campaign, ...(hasPreVote ? preVotes(baseRow, next) : [])];
+  const later = baseRow.calls.flatMap((call) => (call === campaign ? campaignIn(term + 1) : [call]));
+  const calls = [...campaignIn(term), ...later.map((call, i) => (i === 0 ? { ...call, sets } : call))];
   return {
-    ...given,
-    state: { currentTerm: term - 1, log: given.state?.log ?? [] },
+    ...baseRow,
+    state: { currentTerm: term - 1, log: baseRow.state?.log ?? [] },
     calls: calls.map((call) => ({ ...call, mayWait: true })),
   };
 }
@@ -82,33 +82,36 @@ function afterCandidacy(given: Row, hasPreVote: boolean): Row {
 const asksForPreVotes = ({ effects }: Pick<CallOutcome, 'effects'>): boolean =>
   effects.some((effect) => effect.kind === 'send' && (effect.message as RequestVote).preVote === true);
 
-/** The reference asks for none. Without this, it would seem to mend `startElection` in the search for the function at fault. */
-const afterPoll = (given: Row): Row => ({
-  ...given,
+/**
+ * Fails the row unless pre-votes were requested. Otherwise the reference's `startElection`, which has no PreVote, would
+ * appear to fix the failure when diagnosis swaps it in.
+ */
+const requirePreVotes = (baseRow: Row): Row => ({
+  ...baseRow,
   judge: (outcomes) =>
-    outcomes.some(asksForPreVotes) ? given.judge?.(outcomes) : 'this time it asks for no pre-votes',
+    outcomes.some(asksForPreVotes) ? baseRow.judge?.(outcomes) : 'this time it asks for no pre-votes',
 });
 
-interface Candidacies {
+interface CandidacyTable {
   readonly rule: Parameters<typeof table>[0]['rule'];
   readonly rows: readonly Row[];
-  /** For code that asks for pre-votes only. These rows call `startElection` themselves. */
+  /** Rows that run only if the solution uses PreVote. They call `startElection` themselves. */
   readonly preVoteRows?: readonly Row[];
 }
 
-async function tableWithCandidacies({ rule, rows, preVoteRows = [] }: Candidacies): Promise<void> {
-  const [stood] = await results({ rule, state: {}, calls: [stands] });
-  const hasPreVote = stood !== undefined && asksForPreVotes(stood);
+async function tableWithCandidacies({ rule, rows, preVoteRows = [] }: CandidacyTable): Promise<void> {
+  const [campaignOutcome] = await results({ rule, state: {}, calls: [campaign] });
+  const hasPreVote = campaignOutcome !== undefined && asksForPreVotes(campaignOutcome);
   await table({
     rule,
     rows: [
-      ...rows.map((given) => afterCandidacy(given, hasPreVote)),
-      ...(hasPreVote ? preVoteRows.map(afterPoll) : []),
+      ...rows.map((baseRow) => afterCandidacy(baseRow, hasPreVote)),
+      ...(hasPreVote ? preVoteRows.map(requirePreVotes) : []),
     ],
   });
 }
 
-// Which log is more up-to-date.
+// Log comparison.
 
 const ends: readonly LogEnd[] = [
   { lastLogTerm: 0, lastLogIndex: 0 },
@@ -123,7 +126,7 @@ const ends: readonly LogEnd[] = [
   { lastLogTerm: 10, lastLogIndex: 10 },
 ];
 
-function whyOf(candidate: LogEnd, voter: LogEnd): readonly [returns: boolean, because: string] {
+function expectedVote(candidate: LogEnd, voter: LogEnd): readonly [returns: boolean, because: string] {
   if (candidate.lastLogTerm !== voter.lastLogTerm) {
     const isLater = candidate.lastLogTerm > voter.lastLogTerm;
     return [
@@ -140,18 +143,18 @@ function whyOf(candidate: LogEnd, voter: LogEnd): readonly [returns: boolean, be
   ];
 }
 
-const written = ({ lastLogTerm, lastLogIndex }: LogEnd): string => `index ${lastLogIndex}, term ${lastLogTerm}`;
+const formatLogEnd = ({ lastLogTerm, lastLogIndex }: LogEnd): string => `index ${lastLogIndex}, term ${lastLogTerm}`;
 
-/** The first argument of what is called is the row's state: here it is the end of the candidate's log. */
+/** A row's state is passed as the first argument, so here it holds the end of the candidate's log. */
 /** How far the candidate's log is ahead of the voter's. `Evidence.wrongVotes` reads these inputs. */
 function leadOf(candidate: LogEnd, voter: LogEnd): Record<string, number> {
   return { byTerm: candidate.lastLogTerm - voter.lastLogTerm, byLength: candidate.lastLogIndex - voter.lastLogIndex };
 }
 
 function compareRow(candidate: LogEnd, voter: LogEnd): Row {
-  const [returns, because] = whyOf(candidate, voter);
+  const [returns, because] = expectedVote(candidate, voter);
   return {
-    name: `${written(candidate)} asks ${written(voter)}`,
+    name: `${formatLogEnd(candidate)} asks ${formatLogEnd(voter)}`,
     inputs: leadOf(candidate, voter),
     state: candidate as Partial<RaftState>,
     calls: [{ call: 'isUpToDate', with: voter }],
@@ -166,11 +169,11 @@ test('compares the last terms first, and then the lengths', () =>
     rows: ends.flatMap((candidate) => ends.map((voter) => compareRow(candidate, voter))),
   }));
 
-// Voters with logs as in the paper.
+// Voting with the logs of Figures 7 and 8.
 
-interface Request {
+interface VoteExample {
   readonly name: string;
-  /** What S2 holds before it is asked; it has heard no leader. */
+  /** The initial state of S2, which has had no contact with a leader. */
   readonly holds: Partial<RaftState>;
   readonly message: RequestVote;
   readonly voteGranted: boolean;
@@ -179,12 +182,12 @@ interface Request {
   readonly because: string;
 }
 
-function row({ name, holds, message, voteGranted, leaves, judge, because }: Request): Row {
+function row({ name, holds, message, voteGranted, leaves, judge, because }: VoteExample): Row {
   return {
     name,
     self: 'S2',
     state: holds,
-    calls: [asked(message)],
+    calls: [deliverRequest(message)],
     returns: { voteGranted },
     ...(leaves && { leaves }),
     ...(judge && { judge }),
@@ -198,12 +201,12 @@ const figure7Names = ['leader', 'a', 'b', 'c', 'd', 'e', 'f'] as const;
 function figure7Row(candidate: (typeof figure7Names)[number], voter: (typeof figure7Names)[number]): Row {
   const log = figure7[voter];
   const ends = [endOf(figure7[candidate]), endOf(log)] as const;
-  const [voteGranted, because] = whyOf(...ends);
+  const [voteGranted, because] = expectedVote(...ends);
   return {
     ...row({
-      name: `Fig. 7, (${candidate}) asks (${voter}): ${written(ends[0])} asks ${written(ends[1])}`,
+      name: `Fig. 7, (${candidate}) asks (${voter}): ${formatLogEnd(ends[0])} asks ${formatLogEnd(ends[1])}`,
       holds: { currentTerm: figure7Terms[voter], log: [...log] },
-      message: asks('S1', 8, figure7[candidate]),
+      message: voteRequest('S1', 8, figure7[candidate]),
       voteGranted,
       because,
     }),
@@ -216,7 +219,7 @@ const figure8Rows: readonly Row[] = [
     row({
       name: `Fig. 8(d): S5 with 1 3 asks ${voter} with 1 2`,
       holds: { currentTerm: 4, votedFor: 'S1', log: logOf(1, 2) },
-      message: asks('S5', 5, logOf(1, 3)),
+      message: voteRequest('S5', 5, logOf(1, 3)),
       voteGranted: true,
       because: 'Term 3 is later than term 2. A voter can’t know that entry 2 of term 2 is on three servers.',
     }),
@@ -225,7 +228,7 @@ const figure8Rows: readonly Row[] = [
     row({
       name: `Fig. 8(e): S5 with 1 3 asks ${voter} with 1 2 4`,
       holds: { currentTerm: 4, votedFor: 'S1', log: logOf(1, 2, 4) },
-      message: asks('S5', 5, logOf(1, 3)),
+      message: voteRequest('S5', 5, logOf(1, 3)),
       voteGranted: false,
       because: 'Term 4 is later than term 3: S5 could overwrite what is committed by now.',
     }),
@@ -233,7 +236,7 @@ const figure8Rows: readonly Row[] = [
   row({
     name: 'Fig. 8(e): S5 with 1 3 asks S4 with 1',
     holds: { currentTerm: 3, votedFor: 'S5', log: logOf(1) },
-    message: asks('S5', 5, logOf(1, 3)),
+    message: voteRequest('S5', 5, logOf(1, 3)),
     voteGranted: true,
     because: 'S4 has no later entry, so S5 gets its vote. S5 does not win with that: a majority has later entries.',
   }),
@@ -245,7 +248,7 @@ const withinATermRows: readonly Row[] = [
     row({
       name: 'term 4 has a leader already, whose entry is here; a candidate of term 4 with 1 3 asks',
       holds: { currentTerm: 4, log: logOf(1, 2, 4) },
-      message: asks('S5', 4, logOf(1, 3)),
+      message: voteRequest('S5', 4, logOf(1, 3)),
       voteGranted: false,
       because:
         'The candidate asks in term 4, but its log ends in term 3. Logs are compared by the terms of their last entries.',
@@ -256,7 +259,7 @@ const withinATermRows: readonly Row[] = [
     row({
       name: 'term 4 has a leader already, whose entry is here; a candidate of term 4 with 1 3 3 3 asks',
       holds: { currentTerm: 4, log: logOf(1, 2, 4) },
-      message: asks('S5', 4, logOf(1, 3, 3, 3)),
+      message: voteRequest('S5', 4, logOf(1, 3, 3, 3)),
       voteGranted: false,
       because:
         'The candidate asks in term 4 and has the longer log, but that ends in term 3. Logs are compared by the terms of their last entries.',
@@ -265,7 +268,7 @@ const withinATermRows: readonly Row[] = [
   row({
     name: 'nobody has written anything yet',
     holds: {},
-    message: asks('S1', 1, []),
+    message: voteRequest('S1', 1, []),
     voteGranted: true,
     because: 'Two empty logs end alike, at index 0 of term 0: the candidate’s is at least as up-to-date.',
   }),
@@ -281,16 +284,16 @@ test('votes as the servers of Figures 7 and 8 would', () =>
     ],
   }));
 
-// One vote a term.
+// One vote per term.
 
-const alike = logOf(1, 2);
+const commonLog = logOf(1, 2);
 
-/** A candidate or leader of term 5 hears answers, and then S3 asks for its vote of term 5. */
-function spentRow(name: string, state: Partial<RaftState>, answers: readonly Call[]): Row {
+/** S1 has voted for itself in term 5. After receiving `answers`, it must still reject S3's request in that term. */
+function alreadyVotedRow(name: string, state: Partial<RaftState>, answers: readonly Call[]): Row {
   return {
     name,
-    state: { currentTerm: 5, votedFor: 'S1', log: alike, ...state },
-    calls: [...answers, asked(asks('S3', 5, alike))],
+    state: { currentTerm: 5, votedFor: 'S1', log: commonLog, ...state },
+    calls: [...answers, deliverRequest(voteRequest('S3', 5, commonLog))],
     returns: { voteGranted: false },
     leaves: { currentTerm: 5, votedFor: 'S1' },
     because: 'S1 voted for itself in term 5. No answer of term 5 changes that; only a later term does.',
@@ -302,52 +305,56 @@ const refusal5: RequestVoteReply = { term: 5, voteGranted: false };
 const vote5: RequestVoteReply = { term: 5, voteGranted: true };
 
 const afterAnswers: readonly Row[] = [
-  spentRow('a candidate of term 5 is refused, and then asked', candidate5, [answered('S2', 5, refusal5, alike)]),
-  spentRow(
+  alreadyVotedRow('a candidate of term 5 is refused, and then asked', candidate5, [
+    deliverReply('S2', 5, refusal5, commonLog),
+  ]),
+  alreadyVotedRow(
     'a candidate of term 5 is refused by a majority, and then asked',
     candidate5,
-    ['S2', 'S3', 'S4'].map((from) => answered(from, 5, refusal5, alike)),
+    ['S2', 'S3', 'S4'].map((from) => deliverReply(from, 5, refusal5, commonLog)),
   ),
-  spentRow('a candidate of term 5 hears a vote of term 4, and is asked', candidate5, [
-    answered('S2', 4, { term: 4, voteGranted: true }, alike),
+  alreadyVotedRow('a candidate of term 5 hears a vote of term 4, and is asked', candidate5, [
+    deliverReply('S2', 4, { term: 4, voteGranted: true }, commonLog),
   ]),
-  spentRow('a candidate of term 5 gets a vote, and is asked', candidate5, [answered('S2', 5, vote5, alike)]),
-  spentRow(
+  alreadyVotedRow('a candidate of term 5 gets a vote, and is asked', candidate5, [
+    deliverReply('S2', 5, vote5, commonLog),
+  ]),
+  alreadyVotedRow(
     'a candidate of term 5 gets the votes of a majority, and is asked',
     candidate5,
-    ['S2', 'S4'].map((from) => answered(from, 5, vote5, alike)),
+    ['S2', 'S4'].map((from) => deliverReply(from, 5, vote5, commonLog)),
   ),
-  spentRow(
+  alreadyVotedRow(
     'the leader of term 5 hears one more vote, and is asked',
     { role: 'leader', votesGranted: ['S1', 'S2', 'S4'] },
-    [answered('S5', 5, vote5, alike)],
+    [deliverReply('S5', 5, vote5, commonLog)],
   ),
-  spentRow(
+  alreadyVotedRow(
     'the leader of term 5 hears a late refusal, and is asked',
     { role: 'leader', votesGranted: ['S1', 'S2', 'S4'] },
-    [answered('S5', 5, refusal5, alike)],
+    [deliverReply('S5', 5, refusal5, commonLog)],
   ),
-  spentRow('a server that lost in term 5 hears a late vote, and is asked', { role: 'follower' }, [
-    answered('S2', 5, vote5, alike),
+  alreadyVotedRow('a server that lost in term 5 hears a late vote, and is asked', { role: 'follower' }, [
+    deliverReply('S2', 5, vote5, commonLog),
   ]),
-  spentRow('a server that lost in term 5 hears a late refusal, and is asked', { role: 'follower' }, [
-    answered('S2', 5, refusal5, alike),
+  alreadyVotedRow('a server that lost in term 5 hears a late refusal, and is asked', { role: 'follower' }, [
+    deliverReply('S2', 5, refusal5, commonLog),
   ]),
 ];
 
-const wouldVoteIn5 = (...voters: readonly NodeId[]): readonly Call[] =>
-  voters.map((from) => polled(from, asks('S1', 5, alike)));
+const preVotesForTerm5 = (...voters: readonly NodeId[]): readonly Call[] =>
+  voters.map((from) => deliverPreVoteReply(from, voteRequest('S1', 5, commonLog)));
 
-/** Code with stickiness may refuse everybody right after its start. */
-const LONG_AFTER_MS = 1000;
+/** Past the window after startup in which leader stickiness may reject all vote requests. */
+const AFTER_STICKINESS_MS = 1000;
 
-const votedWhilePolling: Row = {
+const votedDuringPreVote: Row = {
   name: 'S1 asks for pre-votes for term 5, is asked by S4 in term 5, and then gets its pre-votes',
   tags: ['vote-initially-available'],
-  state: { currentTerm: 4, log: alike },
-  calls: [stands, asked(asks('S4', 5, alike)), ...wouldVoteIn5('S2', 'S3')].map((call) => ({
+  state: { currentTerm: 4, log: commonLog },
+  calls: [campaign, deliverRequest(voteRequest('S4', 5, commonLog)), ...preVotesForTerm5('S2', 'S3')].map((call) => ({
     ...call,
-    atMs: LONG_AFTER_MS,
+    atMs: AFTER_STICKINESS_MS,
     mayWait: true,
   })),
   judge: (outcomes) => {
@@ -368,8 +375,8 @@ test('gives one vote a term', () =>
         'second-candidate',
         row({
           name: 'S3 has the vote of term 5, and S1 asks in term 5',
-          holds: { currentTerm: 5, votedFor: 'S3', log: alike },
-          message: asks('S1', 5, alike),
+          holds: { currentTerm: 5, votedFor: 'S3', log: commonLog },
+          message: voteRequest('S1', 5, commonLog),
           voteGranted: false,
           leaves: { currentTerm: 5, votedFor: 'S3' },
           because: 'This server has voted in term 5, and has one vote a term.',
@@ -377,16 +384,16 @@ test('gives one vote a term', () =>
       ),
       row({
         name: 'S3 has the vote of term 5, and S1 asks in term 5 with the longer log',
-        holds: { currentTerm: 5, votedFor: 'S3', log: alike },
-        message: asks('S1', 5, logOf(1, 2, 3, 4)),
+        holds: { currentTerm: 5, votedFor: 'S3', log: commonLog },
+        message: voteRequest('S1', 5, logOf(1, 2, 3, 4)),
         voteGranted: false,
         leaves: { currentTerm: 5, votedFor: 'S3' },
         because: 'First come, first served: a vote is not taken back for a better log.',
       }),
       row({
         name: 'S3 has the vote of term 5, and S1 asks in term 5 with too short a log',
-        holds: { currentTerm: 5, votedFor: 'S3', log: alike },
-        message: asks('S1', 5, logOf(1)),
+        holds: { currentTerm: 5, votedFor: 'S3', log: commonLog },
+        message: voteRequest('S1', 5, logOf(1)),
         voteGranted: false,
         leaves: { currentTerm: 5, votedFor: 'S3' },
         because: 'S3 has this server’s vote of term 5 and keeps it. And the log of S1 is too short anyway.',
@@ -395,8 +402,8 @@ test('gives one vote a term', () =>
         'vote-initially-available',
         row({
           name: 'S1 has the vote of term 5, and asks once more',
-          holds: { currentTerm: 5, votedFor: 'S1', log: alike },
-          message: asks('S1', 5, alike),
+          holds: { currentTerm: 5, votedFor: 'S1', log: commonLog },
+          message: voteRequest('S1', 5, commonLog),
           voteGranted: true,
           leaves: { currentTerm: 5, votedFor: 'S1' },
           because:
@@ -407,8 +414,8 @@ test('gives one vote a term', () =>
         'vote-initially-available',
         row({
           name: 'S3 had the vote of term 4, and S1 asks in term 5',
-          holds: { currentTerm: 4, votedFor: 'S3', log: alike },
-          message: asks('S1', 5, alike),
+          holds: { currentTerm: 4, votedFor: 'S3', log: commonLog },
+          message: voteRequest('S1', 5, commonLog),
           voteGranted: true,
           leaves: { currentTerm: 5, votedFor: 'S1' },
           because: 'A server has a new vote in each term.',
@@ -418,8 +425,8 @@ test('gives one vote a term', () =>
         'old-term-request',
         row({
           name: 'S3 has the vote of term 5, and S1 asks in term 4',
-          holds: { currentTerm: 5, votedFor: 'S3', log: alike },
-          message: asks('S1', 4, alike),
+          holds: { currentTerm: 5, votedFor: 'S3', log: commonLog },
+          message: voteRequest('S1', 4, commonLog),
           voteGranted: false,
           leaves: { currentTerm: 5, votedFor: 'S3' },
           because: 'Term 4 is over: no vote can be given in it any more.',
@@ -429,8 +436,8 @@ test('gives one vote a term', () =>
         ['vote-initially-available', 'old-term-request'],
         row({
           name: 'no vote was given in term 5, and S1 asks in term 4',
-          holds: { currentTerm: 5, log: alike },
-          message: asks('S1', 4, alike),
+          holds: { currentTerm: 5, log: commonLog },
+          message: voteRequest('S1', 4, commonLog),
           voteGranted: false,
           leaves: { currentTerm: 5, votedFor: null },
           because: 'Term 4 is over. S1 has not asked for a vote in term 5, so it must not get that one.',
@@ -438,16 +445,16 @@ test('gives one vote a term', () =>
       ),
       row({
         name: 'a candidate of term 5 is asked by another one',
-        holds: { currentTerm: 5, role: 'candidate', votedFor: 'S2', votesGranted: ['S2'], log: alike },
-        message: asks('S1', 5, alike),
+        holds: { currentTerm: 5, role: 'candidate', votedFor: 'S2', votesGranted: ['S2'], log: commonLog },
+        message: voteRequest('S1', 5, commonLog),
         voteGranted: false,
         leaves: { currentTerm: 5, votedFor: 'S2' },
         because: 'A candidate has voted for itself.',
       }),
       row({
         name: 'a server that stood for election in term 5 and lost is asked in term 5',
-        holds: { currentTerm: 5, role: 'follower', votedFor: 'S2', log: alike },
-        message: asks('S1', 5, alike),
+        holds: { currentTerm: 5, role: 'follower', votedFor: 'S2', log: commonLog },
+        message: voteRequest('S1', 5, commonLog),
         voteGranted: false,
         leaves: { currentTerm: 5, votedFor: 'S2' },
         because:
@@ -455,8 +462,8 @@ test('gives one vote a term', () =>
       }),
       row({
         name: 'the leader of term 5 is asked in term 5',
-        holds: { currentTerm: 5, role: 'leader', votedFor: 'S2', votesGranted: ['S2', 'S3', 'S4'], log: alike },
-        message: asks('S1', 5, alike),
+        holds: { currentTerm: 5, role: 'leader', votedFor: 'S2', votesGranted: ['S2', 'S3', 'S4'], log: commonLog },
+        message: voteRequest('S1', 5, commonLog),
         voteGranted: false,
         leaves: { currentTerm: 5, role: 'leader', votedFor: 'S2' },
         because: 'The leader voted for itself in term 5. S1 may not know yet that the election is over.',
@@ -465,8 +472,8 @@ test('gives one vote a term', () =>
         name: 'S1 asks in term 5, and then S3 does',
         tags: ['vote-initially-available'],
         self: 'S2',
-        state: { currentTerm: 4, log: alike },
-        calls: [asked(asks('S1', 5, alike)), asked(asks('S3', 5, alike))],
+        state: { currentTerm: 4, log: commonLog },
+        calls: [deliverRequest(voteRequest('S1', 5, commonLog)), deliverRequest(voteRequest('S3', 5, commonLog))],
         returns: { term: 5, voteGranted: false },
         leaves: { currentTerm: 5, votedFor: 'S1' },
         because: 'S1 came first.',
@@ -475,36 +482,36 @@ test('gives one vote a term', () =>
         name: 'S1 asks in term 5 with too short a log, and then S3 does with a good one',
         tags: ['vote-initially-available'],
         self: 'S2',
-        state: { currentTerm: 4, log: alike },
-        calls: [asked(asks('S1', 5, logOf(1))), asked(asks('S3', 5, alike))],
+        state: { currentTerm: 4, log: commonLog },
+        calls: [deliverRequest(voteRequest('S1', 5, logOf(1))), deliverRequest(voteRequest('S3', 5, commonLog))],
         returns: { term: 5, voteGranted: true },
         leaves: { currentTerm: 5, votedFor: 'S3' },
         because: 'S1 was refused, so the vote of term 5 is still there for S3.',
       },
       ...afterAnswers,
     ],
-    preVoteRows: [votedWhilePolling],
+    preVoteRows: [votedDuringPreVote],
   }));
 
 // Later terms.
 
-/** Asked in a later term, and refused for its log. */
+/** The voter must adopt the candidate's later term while rejecting its outdated log. */
 function adoptedRow(name: string, holds: Partial<RaftState>, term: Term, log: Log, because: string): Row {
   return row({
     name,
     holds,
-    message: asks('S1', term, log),
+    message: voteRequest('S1', term, log),
     voteGranted: false,
     leaves: { currentTerm: term, role: 'follower', votedFor: null },
-    judge: tells(term),
+    judge: repliesWithTerm(term),
     because,
   });
 }
 
-/** S3 led term 3. It was heard so long ago that nobody may rely on it any more. */
-const ledByS3: Partial<RaftState> = { currentTerm: 3, votedFor: 'S3', leaderId: 'S3', log: alike };
+/** A follower of S3 in term 3. Rows call it late enough for leader stickiness to have expired. */
+const ledByS3: Partial<RaftState> = { currentTerm: 3, votedFor: 'S3', leaderId: 'S3', log: commonLog };
 
-function stillFollowsS3(outcomes: readonly CallOutcome[]): string | undefined {
+function clearsOldLeader(outcomes: readonly CallOutcome[]): string | undefined {
   const state = outcomes.at(-1)?.state;
   return state?.currentTerm !== 3 && state?.leaderId === 'S3'
     ? mismatch('stale-leader', `in term ${state.currentTerm} it takes S3 for the leader`)
@@ -517,8 +524,8 @@ function termNeverFalls(outcomes: readonly CallOutcome[]): string | undefined {
   return last < highest ? `currentTerm went back from ${highest} to ${last}` : undefined;
 }
 
-/** The last call's answer must carry this term. */
-function tells(term: Term): NonNullable<Row['judge']> {
+/** Requires the last call's reply to carry `term`. */
+function repliesWithTerm(term: Term): NonNullable<Row['judge']> {
   return (outcomes) => {
     const reply = outcomes.at(-1)?.result as RequestVoteReply | undefined;
     return reply?.term === term
@@ -527,25 +534,28 @@ function tells(term: Term): NonNullable<Row['judge']> {
   };
 }
 
-/** Whether a follower that has just heard from its leader keeps its term when it is asked. Thesis §4.2.3. */
+/**
+ * Detects leader stickiness: a follower in recent contact with its leader ignores a vote request's later term (thesis
+ * §4.2.3).
+ */
 async function isSticky(): Promise<boolean> {
   const [outcome] = await results({
     rule: raftRules.terms,
     self: 'S2',
-    state: { ...ledByS3, heardAtMs: LONG_AFTER_MS - 1 },
-    calls: [{ ...asked(asks('S1', 5, alike)), atMs: LONG_AFTER_MS }],
+    state: { ...ledByS3, heardAtMs: AFTER_STICKINESS_MS - 1 },
+    calls: [{ ...deliverRequest(voteRequest('S1', 5, commonLog)), atMs: AFTER_STICKINESS_MS }],
   });
   return outcome?.state.currentTerm === 3;
 }
 
-/** Where followers stick to their leader, the leader may stick to itself. */
+/** With leader stickiness (`mayStay`), the leader may also ignore the later term. */
 function leaderAskedRow(mayStay: boolean): Row {
   const holds: Partial<RaftState> = {
     currentTerm: 3,
     role: 'leader',
     votedFor: 'S2',
     votesGranted: ['S2', 'S3', 'S4'],
-    log: alike,
+    log: commonLog,
   };
   const name = 'the leader of term 3 is asked in term 5 by a candidate with 1';
   if (!mayStay)
@@ -559,14 +569,14 @@ function leaderAskedRow(mayStay: boolean): Row {
   return row({
     name,
     holds,
-    message: asks('S1', 5, logOf(1)),
+    message: voteRequest('S1', 5, logOf(1)),
     voteGranted: false,
     judge: (outcomes) => {
       const { role, currentTerm, votedFor } = (outcomes.at(-1) as CallOutcome).state;
       const stays = role === 'leader' && currentTerm === 3 && votedFor === 'S2';
       const follows = role === 'follower' && currentTerm === 5 && votedFor === null;
       return stays || follows
-        ? tells(currentTerm)(outcomes)
+        ? repliesWithTerm(currentTerm)(outcomes)
         : `role ${role}, currentTerm ${currentTerm}, votedFor ${votedFor}`;
     },
     because:
@@ -580,21 +590,21 @@ test('adopts a later term, whatever becomes of the vote', async () =>
     rows: [
       adoptedRow(
         'a follower of term 9 with 1 2 is asked in term 10 by a candidate with 1',
-        { currentTerm: 9, log: alike },
+        { currentTerm: 9, log: commonLog },
         10,
         logOf(1),
         'The log is not good enough for the vote, but term 10 has begun all the same: whoever acts in term 9 is behind.',
       ),
       adoptedRow(
         'a follower of term 3 that has voted is asked in term 5 by a candidate with 1',
-        { currentTerm: 3, votedFor: 'S3', log: alike },
+        { currentTerm: 3, votedFor: 'S3', log: commonLog },
         5,
         logOf(1),
         'Term 5 has begun, and in it no vote has been given yet: that of term 3 has nothing to do with it.',
       ),
       adoptedRow(
         'a candidate of term 3 is asked in term 4 by a candidate with 1',
-        { currentTerm: 3, role: 'candidate', votedFor: 'S2', votesGranted: ['S2'], log: alike },
+        { currentTerm: 3, role: 'candidate', votedFor: 'S2', votesGranted: ['S2'], log: commonLog },
         4,
         logOf(1),
         'Term 3 is over, and with it this candidacy. The vote of term 4 is still to be given.',
@@ -602,49 +612,49 @@ test('adopts a later term, whatever becomes of the vote', async () =>
       leaderAskedRow(await isSticky()),
       row({
         name: 'a follower of term 3 is asked in term 5 by a candidate with the same log',
-        holds: { currentTerm: 3, votedFor: 'S3', log: alike },
-        message: asks('S1', 5, alike),
+        holds: { currentTerm: 3, votedFor: 'S3', log: commonLog },
+        message: voteRequest('S1', 5, commonLog),
         voteGranted: true,
         leaves: { currentTerm: 5, role: 'follower', votedFor: 'S1' },
-        judge: tells(5),
+        judge: repliesWithTerm(5),
         because: 'The vote is one of term 5, and so is the answer.',
       }),
       row({
         name: 'a candidate of term 3 is asked in term 4 by a candidate with the same log',
-        holds: { currentTerm: 3, role: 'candidate', votedFor: 'S2', votesGranted: ['S2'], log: alike },
-        message: asks('S1', 4, alike),
+        holds: { currentTerm: 3, role: 'candidate', votedFor: 'S2', votesGranted: ['S2'], log: commonLog },
+        message: voteRequest('S1', 4, commonLog),
         voteGranted: true,
         leaves: { currentTerm: 4, role: 'follower', votedFor: 'S1' },
-        judge: tells(4),
+        judge: repliesWithTerm(4),
         because: 'Its own candidacy was of term 3, which is over.',
       }),
       row({
         name: 'a follower of term 10 is asked in term 9',
-        holds: { currentTerm: 10, log: alike },
-        message: asks('S1', 9, alike),
+        holds: { currentTerm: 10, log: commonLog },
+        message: voteRequest('S1', 9, commonLog),
         voteGranted: false,
         leaves: { currentTerm: 10 },
-        judge: tells(10),
+        judge: repliesWithTerm(10),
         because: 'Term 9 is over. The reply tells the candidate the current term, so that it can catch up.',
       }),
       {
         name: 'a candidate of term 5 is refused by a server of term 7',
-        state: { currentTerm: 5, votedFor: 'S1', log: alike, ...candidate5 },
-        calls: [answered('S2', 5, { term: 7, voteGranted: false }, alike)],
+        state: { currentTerm: 5, votedFor: 'S1', log: commonLog, ...candidate5 },
+        calls: [deliverReply('S2', 5, { term: 7, voteGranted: false }, commonLog)],
         leaves: { currentTerm: 7, role: 'follower', votedFor: null },
         because: 'The answer carries a later term: this candidacy is over, and nothing has been voted in term 7 yet.',
       },
       {
         name: 'a follower of term 9 hears from a server of term 10 that its request of long ago was refused',
-        state: { currentTerm: 9, votedFor: 'S3', log: alike },
-        calls: [answered('S2', 5, { term: 10, voteGranted: false }, alike)],
+        state: { currentTerm: 9, votedFor: 'S3', log: commonLog },
+        calls: [deliverReply('S2', 5, { term: 10, voteGranted: false }, commonLog)],
         leaves: { currentTerm: 10, role: 'follower', votedFor: null },
         because: 'A later term counts in every message, whatever request it answers.',
       },
       {
         name: 'the leader of term 5 hears late that a server of term 7 refuses its vote',
-        state: { currentTerm: 5, role: 'leader', votedFor: 'S1', votesGranted: ['S1', 'S2', 'S4'], log: alike },
-        calls: [answered('S5', 5, { term: 7, voteGranted: false }, alike)],
+        state: { currentTerm: 5, role: 'leader', votedFor: 'S1', votesGranted: ['S1', 'S2', 'S4'], log: commonLog },
+        calls: [deliverReply('S5', 5, { term: 7, voteGranted: false }, commonLog)],
         leaves: { currentTerm: 7, role: 'follower', votedFor: null },
         because:
           'It needs no more votes, but the answer carries a later term: term 5 is over, and with it this leadership.',
@@ -653,15 +663,15 @@ test('adopts a later term, whatever becomes of the vote', async () =>
         name: 'S3 led term 3; a candidate with 1 asks in term 5',
         self: 'S2',
         state: ledByS3,
-        calls: [{ ...asked(asks('S1', 5, logOf(1))), atMs: LONG_AFTER_MS }],
-        judge: stillFollowsS3,
+        calls: [{ ...deliverRequest(voteRequest('S1', 5, logOf(1))), atMs: AFTER_STICKINESS_MS }],
+        judge: clearsOldLeader,
         because: 'S3 was the leader of term 3. Who leads term 5, nobody knows yet: clients must not be sent to S3.',
       },
       {
         name: 'S3 led term 3, and was last heard 160 ms ago; a candidate with the same log asks in term 4',
         self: 'S2',
-        state: { ...ledByS3, heardAtMs: LONG_AFTER_MS - 160 },
-        calls: [{ ...asked(asks('S1', 4, alike)), atMs: LONG_AFTER_MS }],
+        state: { ...ledByS3, heardAtMs: AFTER_STICKINESS_MS - 160 },
+        calls: [{ ...deliverRequest(voteRequest('S1', 4, commonLog)), atMs: AFTER_STICKINESS_MS }],
         returns: { term: 4, voteGranted: true },
         because:
           'Stickiness ends with the shortest election timeout, 150 ms. After that, a server may have missed the leader with good reason.',
@@ -669,26 +679,26 @@ test('adopts a later term, whatever becomes of the vote', async () =>
       {
         name: 'S3 led term 3; an answer carries term 7',
         state: ledByS3,
-        calls: [{ ...answered('S2', 2, { term: 7, voteGranted: false }, alike), atMs: LONG_AFTER_MS }],
-        judge: stillFollowsS3,
+        calls: [{ ...deliverReply('S2', 2, { term: 7, voteGranted: false }, commonLog), atMs: AFTER_STICKINESS_MS }],
+        judge: clearsOldLeader,
         because: 'S3 was the leader of term 3. Who leads term 7, this server doesn’t know.',
       },
       {
         name: 'S3 led term 3; this server stands for election',
         state: ledByS3,
-        calls: [{ call: 'startElection', atMs: LONG_AFTER_MS, mayWait: true }],
-        judge: stillFollowsS3,
+        calls: [{ call: 'startElection', atMs: AFTER_STICKINESS_MS, mayWait: true }],
+        judge: clearsOldLeader,
         because: 'A candidacy begins a new term, and that has no leader yet.',
       },
     ],
     preVoteRows: [
       {
         name: 'S1 asks for pre-votes for term 5; S4 refuses in term 7, and then two others say yes',
-        state: { currentTerm: 4, log: alike },
+        state: { currentTerm: 4, log: commonLog },
         calls: [
-          stands,
-          polled('S4', asks('S1', 5, alike), { term: 7, voteGranted: false }),
-          ...wouldVoteIn5('S2', 'S3'),
+          campaign,
+          deliverPreVoteReply('S4', voteRequest('S1', 5, commonLog), { term: 7, voteGranted: false }),
+          ...preVotesForTerm5('S2', 'S3'),
         ],
         judge: termNeverFalls,
         because: 'Whoever has adopted term 7 can’t go back to term 5, whatever the others said about it.',
@@ -696,7 +706,7 @@ test('adopts a later term, whatever becomes of the vote', async () =>
     ],
   }));
 
-// The disk.
+// Persistence.
 
 function writesFirst(outcomes: readonly CallOutcome[]): string | undefined {
   const kinds = (outcomes.at(-1)?.effects ?? []).map(({ kind }) => kind);
@@ -716,8 +726,8 @@ test('writes its vote to disk before it answers', () =>
         'vote-in-later-term',
         row({
           name: 'a vote in a later term',
-          holds: { currentTerm: 3, votedFor: 'S3', log: alike },
-          message: asks('S1', 4, alike),
+          holds: { currentTerm: 3, votedFor: 'S3', log: commonLog },
+          message: voteRequest('S1', 4, commonLog),
           voteGranted: true,
           judge: writesFirst,
           because: 'After a crash this server must still know that it has voted in term 4, and for whom.',
@@ -727,8 +737,8 @@ test('writes its vote to disk before it answers', () =>
         'vote-in-current-term',
         row({
           name: 'a vote in the current term',
-          holds: { currentTerm: 4, log: alike },
-          message: asks('S1', 4, alike),
+          holds: { currentTerm: 4, log: commonLog },
+          message: voteRequest('S1', 4, commonLog),
           voteGranted: true,
           judge: writesFirst,
           because: 'currentTerm has not changed, but votedFor has, and that is persistent as well.',
@@ -738,8 +748,8 @@ test('writes its vote to disk before it answers', () =>
         'refusal-in-later-term',
         row({
           name: 'a refusal in a later term',
-          holds: { currentTerm: 3, log: alike },
-          message: asks('S1', 4, logOf(1)),
+          holds: { currentTerm: 3, log: commonLog },
+          message: voteRequest('S1', 4, logOf(1)),
           voteGranted: false,
           judge: writesFirst,
           because: 'No vote was given, but currentTerm has changed, and the answer says so.',
@@ -748,7 +758,7 @@ test('writes its vote to disk before it answers', () =>
     ],
   }));
 
-// The count.
+// Vote counting.
 
 function doesNotLead(outcomes: readonly CallOutcome[]): string | undefined {
   const state = outcomes.at(-1)?.state;
@@ -757,12 +767,12 @@ function doesNotLead(outcomes: readonly CallOutcome[]): string | undefined {
     : undefined;
 }
 
-/** A candidate of term 5 hears answers that are no majority. */
+/** A candidate of term 5 receives replies short of a majority and must not become leader. */
 function countRow(name: string, answers: readonly Call[], because: string, servers?: readonly NodeId[]): Row {
   return {
     name,
     ...(servers && { servers }),
-    state: { currentTerm: 5, votedFor: 'S1', log: alike, ...candidate5 },
+    state: { currentTerm: 5, votedFor: 'S1', log: commonLog, ...candidate5 },
     calls: answers,
     judge: doesNotLead,
     because,
@@ -777,7 +787,7 @@ test('counts servers, not answers', () =>
         ['five-servers', 'one-vote-short'],
         countRow(
           'of five servers, S2 alone grants its vote',
-          [answered('S2', 5, vote5, alike)],
+          [deliverReply('S2', 5, vote5, commonLog)],
           'With its own, the candidate has two votes of five; a majority are three.',
         ),
       ),
@@ -785,7 +795,7 @@ test('counts servers, not answers', () =>
         'five-servers',
         countRow(
           'of five servers, S2 grants its vote, and the answer comes three times',
-          [1, 2, 3].map(() => answered('S2', 5, vote5, alike)),
+          [1, 2, 3].map(() => deliverReply('S2', 5, vote5, commonLog)),
           'That is the vote of one server. With its own, the candidate has two of five.',
         ),
       ),
@@ -793,7 +803,10 @@ test('counts servers, not answers', () =>
         'five-servers',
         countRow(
           'of five servers, S2 grants its vote and three others refuse',
-          [answered('S2', 5, vote5, alike), ...['S3', 'S4', 'S5'].map((from) => answered(from, 5, refusal5, alike))],
+          [
+            deliverReply('S2', 5, vote5, commonLog),
+            ...['S3', 'S4', 'S5'].map((from) => deliverReply(from, 5, refusal5, commonLog)),
+          ],
           'A reply is a vote only if voteGranted is true.',
         ),
       ),
@@ -801,7 +814,7 @@ test('counts servers, not answers', () =>
         'five-servers',
         countRow(
           'of five servers, two send votes that were asked for in term 4',
-          ['S2', 'S3'].map((from) => answered(from, 4, { term: 4, voteGranted: true }, alike)),
+          ['S2', 'S3'].map((from) => deliverReply(from, 4, { term: 4, voteGranted: true }, commonLog)),
           'Those are votes of term 4. In term 5 the same servers may vote for somebody else.',
         ),
       ),
@@ -809,7 +822,7 @@ test('counts servers, not answers', () =>
         'five-servers',
         countRow(
           'of five servers, S2 votes in term 5, and the vote of S3 is one of term 4',
-          [answered('S2', 5, vote5, alike), answered('S3', 4, { term: 4, voteGranted: true }, alike)],
+          [deliverReply('S2', 5, vote5, commonLog), deliverReply('S3', 4, { term: 4, voteGranted: true }, commonLog)],
           'With its own vote that makes two in term 5.',
         ),
       ),
@@ -817,7 +830,11 @@ test('counts servers, not answers', () =>
         'five-servers',
         countRow(
           'of five servers, S2 votes in term 5, and after the next timeout S3 votes in term 6',
-          [answered('S2', 5, vote5, alike), stands, answered('S3', 6, { term: 6, voteGranted: true }, alike)],
+          [
+            deliverReply('S2', 5, vote5, commonLog),
+            campaign,
+            deliverReply('S3', 6, { term: 6, voteGranted: true }, commonLog),
+          ],
           'Each election is counted anew. With its own vote that makes two in term 6; S2 may give that term’s vote to somebody else.',
         ),
       ),
@@ -825,7 +842,7 @@ test('counts servers, not answers', () =>
         ['one-vote-short', 'even-cluster'],
         countRow(
           'of four servers, S2 grants its vote',
-          [answered('S2', 5, vote5, alike)],
+          [deliverReply('S2', 5, vote5, commonLog)],
           'Two of four are half of the servers, not a majority: the other two could do the same.',
           ['S1', 'S2', 'S3', 'S4'],
         ),
@@ -834,7 +851,7 @@ test('counts servers, not answers', () =>
         ['one-vote-short', 'even-cluster'],
         countRow(
           'of six servers, S2 and S3 grant their votes',
-          ['S2', 'S3'].map((from) => answered(from, 5, vote5, alike)),
+          ['S2', 'S3'].map((from) => deliverReply(from, 5, vote5, commonLog)),
           'Three of six are half of the servers, not a majority.',
           ['S1', 'S2', 'S3', 'S4', 'S5', 'S6'],
         ),
@@ -842,16 +859,16 @@ test('counts servers, not answers', () =>
       {
         name: 'S2 refuses, and three others have not answered yet',
         tags: ['one-refusal'],
-        state: { currentTerm: 5, votedFor: 'S1', log: alike, ...candidate5 },
-        calls: [answered('S2', 5, refusal5, alike)],
+        state: { currentTerm: 5, votedFor: 'S1', log: commonLog, ...candidate5 },
+        calls: [deliverReply('S2', 5, refusal5, commonLog)],
         leaves: { currentTerm: 5, role: 'candidate' },
         because:
           'Two more votes make a majority of five, and three servers may still give theirs. A refusal in the same term doesn’t end the candidacy.',
       },
       {
         name: 'S2 refuses, and the answer comes three times',
-        state: { currentTerm: 5, votedFor: 'S1', log: alike, ...candidate5 },
-        calls: [1, 2, 3].map(() => answered('S2', 5, refusal5, alike)),
+        state: { currentTerm: 5, votedFor: 'S1', log: commonLog, ...candidate5 },
+        calls: [1, 2, 3].map(() => deliverReply('S2', 5, refusal5, commonLog)),
         leaves: { currentTerm: 5, role: 'candidate' },
         because: 'That is the refusal of one server. Three others may still give their votes.',
       },
@@ -859,7 +876,7 @@ test('counts servers, not answers', () =>
         name: 'the only server of a cluster stands for election',
         tags: ['single-server'],
         servers: ['S1'],
-        state: { currentTerm: 4, log: alike },
+        state: { currentTerm: 4, log: commonLog },
         calls: [{ call: 'startElection' }],
         leaves: { currentTerm: 5, role: 'leader' },
         because:
@@ -870,8 +887,8 @@ test('counts servers, not answers', () =>
       {
         name: 'of five servers, all grant their pre-votes, and nobody has voted yet',
         tags: ['five-servers'],
-        state: { currentTerm: 4, log: alike },
-        calls: [stands, ...wouldVoteIn5('S2', 'S3', 'S4', 'S5')],
+        state: { currentTerm: 4, log: commonLog },
+        calls: [campaign, ...preVotesForTerm5('S2', 'S3', 'S4', 'S5')],
         judge: doesNotLead,
         because:
           'A pre-vote promises nothing, even if it arrives when the election has begun. Its sender may still vote for somebody else.',

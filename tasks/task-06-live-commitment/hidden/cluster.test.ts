@@ -35,14 +35,14 @@ function expect(all: Until['all'], otherwise: string, rule: Until['rule']): Scri
   return { do: 'expect', all, otherwise, rule };
 }
 
-/** Everybody but these hear each other; these hear nobody, not even each other. */
+/** Isolates each of `servers`. The rest stay connected. */
 const cutOff = (...servers: readonly string[]): ScriptStep =>
   connect(
     allFive.filter((id) => !servers.includes(id)),
     ...servers.map((id) => [id]),
   );
 
-/** Followers are connected one after the other; the entry is committed with the third copy. */
+/** Followers reconnect one at a time. The entry must commit when three servers hold it. */
 const oneCopyAfterTheOther: Scenario = {
   ...fiveServers,
   name: 'five servers; the followers hear of entry 2 one after the other',
@@ -74,7 +74,7 @@ const oneCopyAfterTheOther: Scenario = {
   ],
 };
 
-/** Of a cluster of one, the leader's disk is the majority. */
+/** In a single-server cluster, the leader's own write completes the majority. */
 const oneServer: Scenario = {
   ...allHoldEntry1(['S1']),
   name: 'a cluster of one server',
@@ -106,10 +106,10 @@ const fourServers: Scenario = {
 };
 
 /**
- * The answer that completes the majority is the last that S1 hears. Links take the same time always, so that no
- * heartbeat is under way meanwhile; those who send new entries with the next one have time for that, too.
+ * The reply that completes the majority is the last one S1 receives. A fixed link delay ensures that no heartbeat is in
+ * flight then. The script also allows for leaders that only send entries with heartbeats.
  */
-const lastAnswer: Scenario = {
+const majorityOnLastReply: Scenario = {
   ...fiveServers,
   name: 'S2 and S3 confirm entry 2, and then S1 hears nothing more',
   network: { delayMsMin: 1, delayMsMax: 1 },
@@ -138,8 +138,8 @@ const lastAnswer: Scenario = {
   ],
 };
 
-/** The answer that completes the majority leaves its sender behind the end of the log. */
-const lastAnswerIsShort: Scenario = {
+/** The reply that completes the majority acknowledges less than the leader's whole log. */
+const majorityOnPartialReply: Scenario = {
   ...threeServers,
   name: 'S3 is down; S2 confirms entry 2 when S1 has entry 3, and then S1 hears nothing more',
   network: { delayMsMin: 1, delayMsMax: 1 },
@@ -161,7 +161,7 @@ const lastAnswerIsShort: Scenario = {
   ],
 };
 
-/** The only follower that is there refuses at first. */
+/** The only live follower rejects the first AppendEntries. */
 const followerBehind: Scenario = {
   ...threeServers,
   name: 'S3 is down, and S2 lacks entry 1',
@@ -175,27 +175,34 @@ const followerBehind: Scenario = {
 };
 
 test('commits when a majority holds the entry, and not before', async () => {
-  for (const scenario of [oneServer, oneCopyAfterTheOther, lastAnswer, fourServers, followerBehind, lastAnswerIsShort])
+  for (const scenario of [
+    oneServer,
+    oneCopyAfterTheOther,
+    majorityOnLastReply,
+    fourServers,
+    followerBehind,
+    majorityOnPartialReply,
+  ])
     await simulate({ scenario, checkers: safety, seeds: 3 });
 });
 
 /**
- * A heartbeat may pass until the entry is sent, and an answer may be under way just then; a link takes
- * at most 10 ms each way and a write 2.
+ * Allows for one heartbeat interval before the entry is sent, and for a reply already in flight. A message takes at
+ * most 10 ms and a write 2 ms.
  */
-const PROMPT_MS = 120;
+const COMMIT_DEADLINE_MS = 120;
 
-const promptly = (index: number, otherwise: string): ScriptStep => ({
+const commitsInTime = (index: number, otherwise: string): ScriptStep => ({
   do: 'until',
   all: committed('S1', index),
-  withinMs: PROMPT_MS,
+  withinMs: COMMIT_DEADLINE_MS,
   otherwise,
   rule: raftRules.commitLatency,
 });
 
-/** All are well at first; then two followers fall silent, just before the first of three commands. */
+/** Runs `impair` on a healthy cluster, then requires three commands to commit within the deadline. */
 function impaired(name: string, impair: readonly ScriptStep[]): Scenario {
-  const late = `S1 and two followers can hold it; ${PROMPT_MS} ms later it is not committed`;
+  const late = `S1 and two followers can hold it; ${COMMIT_DEADLINE_MS} ms later it is not committed`;
   return {
     ...fiveServers,
     name,
@@ -207,13 +214,13 @@ function impaired(name: string, impair: readonly ScriptStep[]): Scenario {
       wait(40),
       ...impair,
       ask('S1', 'x'),
-      promptly(3, `entry 3: ${late}`),
+      commitsInTime(3, `entry 3: ${late}`),
       wait(90),
       ask('S1', 'y'),
-      promptly(4, `entry 4: ${late}`),
+      commitsInTime(4, `entry 4: ${late}`),
       wait(800),
       ask('S1', 'z'),
-      promptly(5, `entry 5: ${late}`),
+      commitsInTime(5, `entry 5: ${late}`),
     ],
   };
 }
@@ -224,7 +231,7 @@ const pairs = [
   ['S2', 'S5'],
 ] as const;
 
-/** Whenever an answer arrives, a longer message is on its way already. */
+/** Whenever a reply arrives, a request with more entries is already in flight. */
 const steadyStream: Scenario = {
   ...fiveServers,
   name: 'S4 and S5 are cut off, and commands come faster than answers',
@@ -233,20 +240,20 @@ const steadyStream: Scenario = {
     ...elect('S1', 2),
     wait(70),
     cutOff('S4', 'S5'),
-    ...Array.from({ length: PROMPT_MS / 10 + 1 }, (_, i) => [ask('S1', `k${i}`), wait(10)]).flat(),
+    ...Array.from({ length: COMMIT_DEADLINE_MS / 10 + 1 }, (_, i) => [ask('S1', `k${i}`), wait(10)]).flat(),
     expect(
       committed('S1', 2),
-      `entry 2: S1 and two followers can hold it; ${PROMPT_MS} ms later it is not committed`,
+      `entry 2: S1 and two followers can hold it; ${COMMIT_DEADLINE_MS} ms later it is not committed`,
       raftRules.commitLatency,
     ),
   ],
 };
 
 test('commits in one round trip while two of five are cut off', async () => {
-  for (const two of pairs) {
-    const scenario = impaired(`${two.join(' and ')} can’t be reached`, [
-      note(`${two.join(' and ')} are cut off`),
-      cutOff(...two),
+  for (const pair of pairs) {
+    const scenario = impaired(`${pair.join(' and ')} can’t be reached`, [
+      note(`${pair.join(' and ')} are cut off`),
+      cutOff(...pair),
     ]);
     await simulate({ scenario, checkers: safety, seeds: 3 });
   }
@@ -254,26 +261,26 @@ test('commits in one round trip while two of five are cut off', async () => {
 });
 
 test('waits for no follower that is slow or paused', async () => {
-  for (const two of pairs.slice(0, 2)) {
-    const names = two.join(' and ');
-    const paused = two.map((node): ScriptStep => ({ do: 'pause', node }));
-    const slow = two.map((node): ScriptStep => ({ do: 'slow-disk', node, byMs: 1000 }));
+  for (const pair of pairs.slice(0, 2)) {
+    const names = pair.join(' and ');
+    const paused = pair.map((node): ScriptStep => ({ do: 'pause', node }));
+    const slow = pair.map((node): ScriptStep => ({ do: 'slow-disk', node, byMs: 1000 }));
     await simulate({ scenario: impaired(`${names} are paused`, paused), checkers: safety, seeds: 2 });
     await simulate({ scenario: impaired(`each write takes ${names} a second`, slow), checkers: safety, seeds: 2 });
   }
 });
 
-/** Election timers run: whoever hears nothing for 150 to 300 ms goes for the next term. */
-function silentFor2s(two: readonly string[]): Scenario {
-  const others = allFive.filter((id) => !two.includes(id));
+/** Election timers are enabled, so a follower campaigns after 150 to 300 ms without a heartbeat. */
+function isolatedFor2s(pair: readonly string[]): Scenario {
+  const others = allFive.filter((id) => !pair.includes(id));
   return {
     ...fiveServers,
     manualTimers: [],
-    name: `${two.join(' and ')} are cut off for two seconds, and election timers run`,
+    name: `${pair.join(' and ')} are cut off for two seconds, and election timers run`,
     script: [
       ...elect('S1', 2),
       wait(30),
-      cutOff(...two),
+      cutOff(...pair),
       ask('S1', 'x'),
       wait(1000),
       ask('S1', 'y'),
@@ -292,8 +299,8 @@ function silentFor2s(two: readonly string[]): Scenario {
   };
 }
 
-/** How long an RPC waits is the code's business; here even a patient one times out. */
-const longSilence: Scenario = {
+/** Solutions choose their own RPC timeout. This partition outlasts even a long one. */
+const longPartition: Scenario = {
   ...threeServers,
   name: 'S3 is cut off for twelve seconds',
   script: [
@@ -303,7 +310,7 @@ const longSilence: Scenario = {
     ask('S1', 'x'),
     until(committed('S1', 2), 'S1 reaches a majority, but never commits entry 2'),
     connect(['S1', 'S2', 'S3']),
-    // Long enough for whoever has doubled its pauses all the while.
+    // Allows for exponential backoff throughout the partition.
     stepsWithin(30_000).until(
       committed('S3', 2),
       'S3 is back, and S1 never sends it anything again',
@@ -314,8 +321,8 @@ const longSilence: Scenario = {
 
 const longLog = { currentTerm: 1, log: logOf(...Array<number>(40).fill(1)) };
 
-/** The search for the end of the log of S2 keeps S1 sending for longer than any election timeout. */
-const busyWithOne: Scenario = {
+/** Backtracking to the end of S2's log takes longer than any election timeout. */
+const longBacktrack: Scenario = {
   servers: 3,
   name: 'S2 lacks forty entries and S3 none, and election timers run',
   network: { delayMsMin: 8, delayMsMax: 8 },
@@ -332,12 +339,12 @@ const busyWithOne: Scenario = {
 };
 
 test('keeps its heartbeats going while answers are missing', async () => {
-  for (const two of pairs) await simulate({ scenario: silentFor2s(two), checkers: safety, seeds: 2 });
-  await simulateAll({ scenarios: [longSilence, busyWithOne], checkers: safety, seeds: 1 });
+  for (const pair of pairs) await simulate({ scenario: isolatedFor2s(pair), checkers: safety, seeds: 2 });
+  await simulateAll({ scenarios: [longPartition, longBacktrack], checkers: safety, seeds: 1 });
 });
 
-/** A leader that reaches too few is asked, and is overtaken; then the network heals. */
-function overtaken(name: string, reached: readonly string[], afterwards: readonly ScriptStep[] = []): Scenario {
+/** S1 accepts commands in a minority partition and is replaced by S5. Then the partition heals. */
+function deposedInMinority(name: string, reached: readonly string[], afterwards: readonly ScriptStep[] = []): Scenario {
   const others = allFive.filter((id) => !reached.includes(id));
   return {
     ...fiveServers,
@@ -364,7 +371,7 @@ function overtaken(name: string, reached: readonly string[], afterwards: readonl
   };
 }
 
-/** What is acknowledged survives the leader: elections are held by whoever misses its heartbeats. */
+/** An acknowledged command must survive the leader's crash. Election timers are enabled. */
 function crashAfterAsking(afterEffects: number): Scenario {
   return {
     ...threeServers,
@@ -387,9 +394,13 @@ function crashAfterAsking(afterEffects: number): Scenario {
 }
 
 test('acknowledges nothing that could still be lost', async () => {
-  await simulate({ scenario: overtaken('S1 is asked while it reaches nobody', ['S1']), checkers: safety, seeds: 3 });
   await simulate({
-    scenario: overtaken('S1 is asked while it reaches S2 alone', ['S1', 'S2']),
+    scenario: deposedInMinority('S1 is asked while it reaches nobody', ['S1']),
+    checkers: safety,
+    seeds: 3,
+  });
+  await simulate({
+    scenario: deposedInMinority('S1 is asked while it reaches S2 alone', ['S1', 'S2']),
     checkers: safety,
     seeds: 3,
   });
@@ -397,7 +408,7 @@ test('acknowledges nothing that could still be lost', async () => {
     await simulate({ scenario: crashAfterAsking(afterEffects), checkers: safety, seeds: 1 });
 });
 
-/** What S2 confirmed to S1 in term 2 comes to light when S1 leads term 4, and S2 has lost it since. */
+/** S2's acknowledgement from term 2 reaches S1 in term 4, after S2 has lost those entries. */
 const answerOfTerm2: Scenario = {
   ...fiveServers,
   name: 'S1 leads terms 2 and 4; an answer of term 2 arrives in term 4',
@@ -437,8 +448,8 @@ const answerOfTerm2: Scenario = {
   mustAnswer: true,
 };
 
-/** Whoever has noted how far S2 had come in term 2 takes its answer of term 4 for no news. */
-const sameIndexConfirmedAgain = overtaken(
+/** Catches code that remembers S2's progress from term 2 and so ignores the same index in term 4. */
+const sameIndexConfirmedAgain = deposedInMinority(
   'S2 confirmed entry 3 in term 2; in term 4 it is the last to confirm another entry 3',
   ['S1', 'S2'],
   [
@@ -452,7 +463,6 @@ const sameIndexConfirmedAgain = overtaken(
   ],
 );
 
-/** S1 is busy with its write of entry 2 when it hears that it has been replaced. */
 const deposedWhileWriting: Scenario = {
   ...threeServers,
   name: 'S1 is deposed while it writes entry 2',
@@ -468,7 +478,8 @@ const deposedWhileWriting: Scenario = {
         ['S1', 'S3'],
       ],
     },
-    // More than S2 will append, so that no later entry at the same index reminds S1 of a client that it forgot.
+    // More entries than S2 will append, so that a later entry at the same index cannot trigger the reply to a forgotten
+    // client.
     ...['u', 'v', 'w', 'x'].map((key) => ask('S1', key)),
     wait(5),
     note('S2 wins term 3 with the vote of S3'),
@@ -481,7 +492,7 @@ const deposedWhileWriting: Scenario = {
   mustAnswer: true,
 };
 
-/** Code that waits a moment, to send several commands in one message, wakes up as a follower. */
+/** Catches code that waits to batch commands and carries on after it has become a follower. */
 const deposedAtOnce: Scenario = {
   ...threeServers,
   name: 'S1 gets a command, and hears in the same moment that S2 leads term 3',
@@ -514,7 +525,7 @@ const deposedAtOnce: Scenario = {
   mustAnswer: true,
 };
 
-/** As in Fig. 8 (d): S2 to S4 had entry 3 of S1, and S5 could lead all the same. */
+/** As in Fig. 8(d), S5 became leader although S2 to S4 held S1's entry 3. */
 const writesAsFollower: Row = {
   name: 'S1 led term 4, S5 has replaced its entries since, and S1 has written the new ones',
   self: 'S1',
@@ -569,7 +580,8 @@ const sameIndexAgain: Scenario = {
     connect(['S1', 'S2', 'S3']),
     until([{ node: 'S1', field: 'log.1.term', is: 3 }], 'S1 never got entry 2 of term 3'),
     ...elect('S1', 4),
-    // Three at once: where commands queue for a mutex, the log grows while the third one waits. It reads, so its result differs.
+    // If commands queue on a mutex, the log grows while the third one waits. That one is a read, so its result is
+    // distinguishable.
     ask('S1', 'v'),
     ask('S1', 'w'),
     { do: 'ask', node: 'S1', message: { command: { op: 'get', key: 'v' } } },
@@ -579,7 +591,7 @@ const sameIndexAgain: Scenario = {
   mustAnswer: true,
 };
 
-/** What S1 has in hand when it crashes is answered by nobody; what comes after its restart is. */
+/** Requests pending at S1's crash need no reply. Requests made after its restart do. */
 const restarted: Scenario = {
   ...threeServers,
   manualTimers: [],
@@ -603,8 +615,8 @@ const restarted: Scenario = {
   mustAnswer: true,
 };
 
-/** The new leader doesn't reach S1: only answers tell it of term 3. */
-const deposedByAnAnswer: Scenario = {
+/** The new leader cannot reach S1, which learns of term 3 only from replies. */
+const deposedByReply: Scenario = {
   ...threeServers,
   name: 'S2 leads term 3, and S1 hears of it only in the answers of S3',
   script: [
@@ -626,7 +638,7 @@ const deposedByAnAnswer: Scenario = {
   mustAnswer: true,
 };
 
-const firstOfC1: ScriptStep = {
+const firstRequestOfC1: ScriptStep = {
   do: 'ask',
   node: 'S1',
   message: { command: { op: 'put', key: 'x', value: 1, clientId: 'c1', seq: 1 } },
@@ -635,13 +647,13 @@ const firstOfC1: ScriptStep = {
 const askedTwice: Scenario = {
   ...threeServers,
   name: 'a client asks again while its first request still waits',
-  script: [...elect('S1', 2), wait(70), firstOfC1, wait(1), firstOfC1, wait(200)],
+  script: [...elect('S1', 2), wait(70), firstRequestOfC1, wait(1), firstRequestOfC1, wait(200)],
   settleWithinMs: 3000,
   mustAnswer: true,
 };
 
 test('answers every client, whoever leads in the end', async () => {
-  for (const scenario of [sameIndexAgain, restarted, deposedByAnAnswer])
+  for (const scenario of [sameIndexAgain, restarted, deposedByReply])
     await simulate({ scenario, checkers: safety, seeds: 4 });
   await simulate({ scenario: askedTwice, checkers: safety, seeds: 1 });
 });
@@ -651,7 +663,8 @@ test('goes on through partitions, crashes, pauses and slow disks', async () => {
     scenario: {
       name: 'five servers; messages doubled and late; crashes, pauses, slow disks and partitions',
       servers: 5,
-      // A design may ask each peer one thing at a time and wait for a second: what is lost here is lost to a fault.
+      // No random loss, because a correct solution may keep one RPC in flight per peer with a one-second timeout. Only
+      // faults drop messages.
       network: { duplication: 0.1, late: 0.05, lateMsMax: 60 },
       faults: {
         kinds: ['crash', 'pause', 'pause', 'split', 'isolate', 'one-way', 'bridge', 'flapping', 'slow-disk'],

@@ -3,7 +3,7 @@ import type { AppendEntries, RaftState } from '#tasks/task-06-live-commitment';
 
 const checkers = ['MATCH-SOUND', 'COMMIT-MONO', 'LAO', 'LM', 'MAJORITY', 'LC', 'SMS', 'ANSWER'] as const;
 
-/** Code that awaits is in another state after each thing that it hears: what was tried by then must do. */
+/** Code that awaits reaches a distinct state after every event, so the search is cut off at `runsMax`. */
 const common = { servers: 3, network: 'reordering', stale: staleFields, statesMax: 60_000, runsMax: 2500 } as const;
 
 test('commits and answers rightly in every order of replies', () =>
@@ -28,7 +28,7 @@ test('commits and answers rightly in every order of replies', () =>
     checkers,
   }));
 
-/** S3 has tried term 5 when S1 wins term 4 with the vote of S2. */
+/** S3 is already campaigning in term 5 when S1 wins term 4 with S2's vote. */
 const s3TriedTerm5: Readonly<Record<string, Partial<RaftState>>> = {
   S1: { currentTerm: 3, log: logOf(2) },
   S2: { currentTerm: 3, log: logOf(2) },
@@ -40,7 +40,7 @@ const s1LeadsTerm4: NonNullable<Explored['setup']> = [
   { do: 'deliver', among: ['S1', 'S2'], until: { node: 'S1', field: 'role', is: 'leader' } },
 ];
 
-/** Then S2 votes for S3 too, which makes S3 the leader of term 5 ... */
+/** S2's vote makes S3 the leader of term 5. */
 const s2VotesForS3 = {
   do: 'inject',
   from: 'S3',
@@ -48,8 +48,7 @@ const s2VotesForS3 = {
   message: { type: 'RequestVote', term: 5, candidateId: 'S3', lastLogIndex: 1, lastLogTerm: 3 },
 } as const;
 
-/** ... and this is what it sends. */
-const ofTerm5: AppendEntries = {
+const appendFromTerm5: AppendEntries = {
   type: 'AppendEntries',
   term: 5,
   leaderId: 'S3',
@@ -64,7 +63,7 @@ const leadsTerm6 = [
   { field: 'currentTerm', is: 6 },
 ] as const;
 
-/** S2 has confirmed entry 1 of term 2 in term 4, and that answer is under way while S1 loses term 5 and wins term 6. */
+/** S2 acknowledges entry 1 in term 4. The reply stays in flight while S1 is deposed in term 5 and wins term 6. */
 const lateAnswer: Explored = {
   ...common,
   name: 'S1 leads term 4, is deposed in term 5 and leads term 6; an answer of term 4 arrives at any moment',
@@ -77,14 +76,14 @@ const lateAnswer: Explored = {
     { do: 'crash', node: 'S3' },
   ],
   may: [
-    { do: 'inject', from: 'S3', to: 'S1', message: ofTerm5 },
+    { do: 'inject', from: 'S3', to: 'S1', message: appendFromTerm5 },
     { do: 'fire', nodes: ['S1'], timer: 'election', when: [{ field: 'currentTerm', is: 5 }], times: 1 },
   ],
   goals: [{ node: 'S1', when: leadsTerm6, otherwise: 'S1 never leads term 6', rule: raftRules.progress }],
   checkers,
 };
 
-/** The entries of two clients at indices 2 and 3 are gone when others come to lie there. */
+/** Two clients' entries at indices 2 and 3 are overwritten, and a new command reuses index 2. */
 const sameIndex: Explored = {
   ...common,
   name: 'S1 loses the entries of two clients in term 5, leads term 6 and is asked again',
@@ -93,10 +92,10 @@ const sameIndex: Explored = {
     ...s1LeadsTerm4,
     { do: 'ask', node: 'S1', message: put('x') },
     { do: 'ask', node: 'S1', message: put('y') },
-    // Nothing of it reaches the others.
+    // The entries reach no other server.
     { do: 'deliver', among: ['S1'] },
     s2VotesForS3,
-    { do: 'inject', from: 'S3', to: 'S1', message: ofTerm5 },
+    { do: 'inject', from: 'S3', to: 'S1', message: appendFromTerm5 },
     { do: 'fire', node: 'S1', timer: 'election' },
     { do: 'deliver', among: ['S1', 'S2'], until: { node: 'S1', field: 'role', is: 'leader' } },
     { do: 'crash', node: 'S3' },
@@ -105,7 +104,8 @@ const sameIndex: Explored = {
     { do: 'ask', nodes: ['S1'], message: put('w'), when: leadsTerm6, times: 1 },
     { do: 'fire', nodes: ['S1'], timer: 'heartbeat', when: leadsTerm6, times: 1 },
   ],
-  // An RPC of term 4 never comes back here, nor does its time run out: code may rightly wait for that.
+  // The goal stops short of a commit: RPCs of term 4 neither return nor time out here, and correct code may wait for
+  // them.
   goals: [
     {
       node: 'S1',

@@ -3,59 +3,61 @@ import type { Applied, ApplyResult, RaftState, Waiter } from '#tasks/task-06-liv
 
 type Judge = NonNullable<Row['judge']>;
 
-const unknown = { ok: false, error: 'unknown' } as const;
+const unknownOutcome = { ok: false, error: 'unknown' } as const;
 
-/** A client that waits; the number of its request tells who it is. */
+/** A waiting client, identified by its request number. */
 const waiter = (index: number, term: number, request: number): Waiter => ({ index, term, request });
 
-type Heard = readonly [request: number, reply: unknown];
+type ClientReply = readonly [request: number, reply: unknown];
 
-/** What clients have heard, in order. */
-function heard(outcomes: readonly CallOutcome[]): Heard[] {
+/** Returns the replies sent to clients, in order. */
+function clientReplies(outcomes: readonly CallOutcome[]): ClientReply[] {
   return outcomes.flatMap(({ effects }) =>
-    effects.flatMap((effect): Heard[] => (effect.kind === 'answer' ? [[effect.id, effect.reply]] : [])),
+    effects.flatMap((effect): ClientReply[] => (effect.kind === 'answer' ? [[effect.id, effect.reply]] : [])),
   );
 }
 
-/** The reply has all that is asked for; more does no harm. */
-function isSame([request, reply]: Heard, [wanted, asked]: Heard): boolean {
-  const fields = Object.entries(asked as object);
+/** Whether the reply is for the expected request and has all expected fields. Extra fields are allowed. */
+function matchesReply([request, reply]: ClientReply, [expectedRequest, expectedReply]: ClientReply): boolean {
+  const fields = Object.entries(expectedReply as object);
   return (
-    request === wanted &&
+    request === expectedRequest &&
     typeof reply === 'object' &&
     reply !== null &&
     fields.every(([name, value]) => (reply as Record<string, unknown>)[name] === value)
   );
 }
 
-/** Exactly these answers were given, in whatever order; those in `may` are allowed besides. */
-function hears(must: readonly Heard[], may: readonly Heard[] = []): Judge {
+/**
+ * Requires every reply in `required`, in any order, and allows those in `optional`. No request may be answered twice.
+ */
+function expectReplies(required: readonly ClientReply[], optional: readonly ClientReply[] = []): Judge {
   return (outcomes) => {
-    const given = heard(outcomes);
-    const wrong = given.find((answer) => ![...must, ...may].some((one) => isSame(answer, one)));
+    const replies = clientReplies(outcomes);
+    const wrong = replies.find((answer) => ![...required, ...optional].some((one) => matchesReply(answer, one)));
     if (wrong)
       return mismatch('wrong-reply', `request ${wrong[0]} heard ${JSON.stringify(wrong[1])}`, {
         ok: (wrong[1] as { readonly ok?: unknown } | undefined)?.ok,
       });
-    const twice = given.find(([request], i) => given.findIndex((other) => other[0] === request) !== i);
+    const twice = replies.find(([request], i) => replies.findIndex((other) => other[0] === request) !== i);
     if (twice) return `request ${twice[0]} was answered twice`;
-    const missing = must.find(([request]) => !given.some((answer) => answer[0] === request));
+    const missing = required.find(([request]) => !replies.some((answer) => answer[0] === request));
     return missing && `request ${missing[0]} heard nothing`;
   };
 }
 
-/** Those who have been answered wait no longer; the others still do. */
-function waitOn(requests: readonly number[], gone: readonly number[]): Judge {
+/** Requires `state.waiting` to contain all of `requests` and none of `answered`. */
+function expectWaiting(requests: readonly number[], answered: readonly number[]): Judge {
   return (outcomes) => {
     const waiting = (outcomes.at(-1)?.state.waiting ?? []).map(({ request }) => request);
     const lost = requests.find((request) => !waiting.includes(request));
     if (lost !== undefined) return `request ${lost} no longer waits, and its entry is still to come`;
-    const left = gone.find((request) => waiting.includes(request));
+    const left = answered.find((request) => waiting.includes(request));
     return left === undefined ? undefined : `request ${left} was answered, and still waits`;
   };
 }
 
-const both =
+const allOf =
   (...judges: readonly Judge[]): Judge =>
   (outcomes) => {
     for (const judge of judges) {
@@ -97,28 +99,28 @@ test('answers the client whose entry was applied', () =>
         name: 'one client waits, and its entry is applied',
         state: { waiting: [waiter(2, 2, 7)] },
         applied: [[2, 2, ok('a')]],
-        judge: both(hears([[7, ok('a')]]), waitOn([], [7])),
+        judge: allOf(expectReplies([[7, ok('a')]]), expectWaiting([], [7])),
         because: 'Its entry, 2 of term 2, has been applied: the client hears the result, as it is.',
       }),
       appliedRow({
         name: 'the machine refuses the command',
         state: { waiting: [waiter(2, 2, 7)] },
         applied: [[2, 2, { ok: false, error: 'no such key' }]],
-        judge: hears([[7, { ok: false, error: 'no such key' }]]),
+        judge: expectReplies([[7, { ok: false, error: 'no such key' }]]),
         because: 'A refusal by the machine is a result like any other: the command was executed.',
       }),
       appliedRow({
         name: 'nobody waits',
         state: { waiting: [] },
         applied: [[2, 2, ok()]],
-        judge: hears([]),
+        judge: expectReplies([]),
         because: 'Most servers apply entries for which nobody waits here.',
       }),
       appliedRow({
         name: 'another client’s entry is applied first',
         state: { log: logOf(1, 2, 2, 2, 2, 2, 2, 2, 2, 2), waiting: [waiter(3, 2, 8), waiter(10, 2, 9)] },
         applied: [[2, 2, ok('a')]],
-        judge: both(hears([]), waitOn([8, 9], [])),
+        judge: allOf(expectReplies([]), expectWaiting([8, 9], [])),
         because: 'Entries 3 and 10 are not applied yet, so their clients keep waiting.',
       }),
       appliedRow({
@@ -128,12 +130,12 @@ test('answers the client whose entry was applied', () =>
           [2, 2, ok('a')],
           [3, 2, ok('b')],
         ],
-        judge: both(
-          hears([
+        judge: allOf(
+          expectReplies([
             [7, ok('a')],
             [8, ok('b')],
           ]),
-          waitOn([9], [7, 8]),
+          expectWaiting([9], [7, 8]),
         ),
         because: 'Each client hears the result of its own entry; the third waits for entry 4.',
       }),
@@ -145,13 +147,13 @@ test('answers the client whose entry was applied', () =>
           [3, 2, ok('b')],
           [4, 2, ok('c')],
         ],
-        judge: both(
-          hears([
+        judge: allOf(
+          expectReplies([
             [7, ok('a')],
             [8, ok('b')],
             [9, ok('c')],
           ]),
-          waitOn([], [7, 8, 9]),
+          expectWaiting([], [7, 8, 9]),
         ),
         because: 'Index and term tell who waits for an entry, not the position in the list.',
       }),
@@ -166,7 +168,7 @@ test('tells no client the result of another entry', () =>
         name: 'entry 3 of term 2 was overwritten by entry 3 of term 3',
         state: { currentTerm: 3, role: 'follower', log: logOf(1, 2, 3), waiting: [waiter(3, 2, 8)] },
         applied: [[3, 3, ok('b')]],
-        judge: hears([], [[8, unknown]]),
+        judge: expectReplies([], [[8, unknownOutcome]]),
         because:
           'The index is the same, the entry is not: this client’s command was replaced, and the result belongs to another command.',
       }),
@@ -174,7 +176,7 @@ test('tells no client the result of another entry', () =>
         name: 'entry 3 of term 2 was overwritten by an entry of an earlier term',
         state: { currentTerm: 4, role: 'follower', log: logOf(1, 1, 1), waiting: [waiter(3, 2, 8)] },
         applied: [[3, 1, ok('b')]],
-        judge: hears([], [[8, unknown]]),
+        judge: expectReplies([], [[8, unknownOutcome]]),
         because:
           'As in Fig. 8, a later leader may bring an entry of an earlier term; it is another entry all the same.',
       }),
@@ -182,12 +184,12 @@ test('tells no client the result of another entry', () =>
         name: 'the entry of an earlier client was overwritten, and that of a later one lies there now',
         state: { currentTerm: 4, log: logOf(1, 2, 4), waiting: [waiter(3, 2, 8), waiter(3, 4, 9)] },
         applied: [[3, 4, ok('c')]],
-        judge: hears(
+        judge: expectReplies(
           [],
           [
             [9, ok('c')],
-            [8, unknown],
-            [9, unknown],
+            [8, unknownOutcome],
+            [9, unknownOutcome],
           ],
         ),
         because: 'Both wait for an entry at index 3. Entry 3 of term 4 is the second client’s.',
@@ -196,12 +198,12 @@ test('tells no client the result of another entry', () =>
         name: 'the same, with the later client first in the list',
         state: { currentTerm: 4, log: logOf(1, 2, 4), waiting: [waiter(3, 4, 9), waiter(3, 2, 8)] },
         applied: [[3, 4, ok('c')]],
-        judge: hears(
+        judge: expectReplies(
           [],
           [
             [9, ok('c')],
-            [8, unknown],
-            [9, unknown],
+            [8, unknownOutcome],
+            [9, unknownOutcome],
           ],
         ),
         because: 'Index and term together name the entry, wherever its client stands in the list.',
@@ -210,13 +212,13 @@ test('tells no client the result of another entry', () =>
         name: 'the entry at the next index has the term that the client waits for',
         state: { log: logOf(1, 2, 2, 2), waiting: [waiter(3, 2, 8)] },
         applied: [[2, 2, ok('a')]],
-        judge: both(hears([]), waitOn([8], [])),
+        judge: allOf(expectReplies([]), expectWaiting([8], [])),
         because: 'The term is the same, the index is not: entry 2 is another client’s.',
       }),
     ],
   }));
 
-interface Deposed {
+interface StepDownExample {
   readonly name: string;
   readonly state: Partial<RaftState>;
   readonly afterwards?: Row['calls'];
@@ -224,18 +226,18 @@ interface Deposed {
   readonly because: string;
 }
 
-const ofEachPeer = (index: number): Record<string, number> => ({ S2: index, S3: index, S4: index, S5: index });
+const indexPerPeer = (index: number): Record<string, number> => ({ S2: index, S3: index, S4: index, S5: index });
 
-/** What the row's first call returns, however late, goes to no client. */
+/** Drops the first call's return value, which is recorded as a reply to request 1 but goes to no client. */
 const withoutFirstResult = (outcome: CallOutcome): CallOutcome => ({
   ...outcome,
   effects: outcome.effects.filter((effect) => effect.kind !== 'answer' || effect.id !== 1),
 });
 
-/** A leadership begins with `replicate`, which may leave notes in `state.own`. */
-const deposedRow = ({ name, state, afterwards = [], judge, because }: Deposed): Row => ({
+/** Calls `replicate` before stepping down, as in a real leadership, because it may initialize `state.own`. */
+const deposedRow = ({ name, state, afterwards = [], judge, because }: StepDownExample): Row => ({
   name,
-  state: { log: logOf(1), currentTerm: 2, role: 'leader', nextIndex: ofEachPeer(2), matchIndex: ofEachPeer(0) },
+  state: { log: logOf(1), currentTerm: 2, role: 'leader', nextIndex: indexPerPeer(2), matchIndex: indexPerPeer(0) },
   calls: [
     { call: 'replicate', mayWait: true },
     {
@@ -256,27 +258,27 @@ test('tells waiting clients the truth when it steps down', () =>
       deposedRow({
         name: 'one client waits',
         state: { waiting: [waiter(3, 2, 8)] },
-        judge: both(hears([[8, unknown]]), waitOn([], [8])),
+        judge: allOf(expectReplies([[8, unknownOutcome]]), expectWaiting([], [8])),
         because:
           'Its entry may be committed by the next leader or overwritten. This server can’t know which, and should tell the client so.',
       }),
       deposedRow({
         name: 'three clients wait',
         state: { waiting: [waiter(2, 2, 7), waiter(3, 2, 8), waiter(4, 2, 9)] },
-        judge: both(
-          hears([
-            [7, unknown],
-            [8, unknown],
-            [9, unknown],
+        judge: allOf(
+          expectReplies([
+            [7, unknownOutcome],
+            [8, unknownOutcome],
+            [9, unknownOutcome],
           ]),
-          waitOn([], [7, 8, 9]),
+          expectWaiting([], [7, 8, 9]),
         ),
         because: 'Every one of them hears that the outcome is unknown, and nobody waits any more.',
       }),
       deposedRow({
         name: 'nobody waits',
         state: { waiting: [] },
-        judge: hears([]),
+        judge: expectReplies([]),
         because: 'No client is waiting.',
       }),
       deposedRow({
@@ -289,7 +291,7 @@ test('tells waiting clients the truth when it steps down', () =>
             with: { index: 3, entry: { term: 2, command: { op: 'noop' } }, result: ok() } satisfies Applied,
           },
         ],
-        judge: hears([[8, unknown]]),
+        judge: expectReplies([[8, unknownOutcome]]),
         because:
           'The new leader has committed it after all. But this request has been answered already, and each request is answered once.',
       }),

@@ -3,12 +3,12 @@ import type { AppendEntries, Command, Index, LogEntry, RaftState, RequestVote } 
 
 const checkers = ['APPLY-ORDER', 'RESULT', 'REPLICAS', 'SMS', 'ANSWER'] as const;
 
-type Possibility = Explored['may'][number];
+type AllowedAction = Explored['may'][number];
 
-const machineAt = (node: string): Possibility[] =>
+const machineTimers = (node: string): AllowedAction[] =>
   ['work 1', 'work 2', 'work 3'].map((timer) => ({ do: 'fire', nodes: [node], timer }));
 
-/** Timers that Raft's parts set; any other is the channel's own. */
+/** The timers of the other Raft modules. Any other timer belongs to the apply channel. */
 const anyTimerBut = ['election', 'heartbeat'];
 
 const request: Command = { op: 'cas', key: 'k', expected: 1, value: 2, clientId: 'c1', seq: 1 };
@@ -19,8 +19,8 @@ const log: LogEntry[] = [{ op: 'put', key: 'k', value: 1 } as const, request, re
   command,
 }));
 
-/** A heartbeat of the leader of term 1, which has committed this far. */
-const committed = (leaderCommit: Index): AppendEntries => ({
+/** A heartbeat from the leader of term 1. */
+const heartbeatWithCommit = (leaderCommit: Index): AppendEntries => ({
   type: 'AppendEntries',
   term: 1,
   leaderId: 'S1',
@@ -38,8 +38,13 @@ test('applies three entries in order, in every order of events', () =>
     network: 'reordering',
     anyTimerBut,
     may: [
-      ...[1, 3].map((index): Possibility => ({ do: 'inject', from: 'S1', to: 'S2', message: committed(index) })),
-      ...machineAt('S2'),
+      ...[1, 3].map((index): AllowedAction => ({
+        do: 'inject',
+        from: 'S1',
+        to: 'S2',
+        message: heartbeatWithCommit(index),
+      })),
+      ...machineTimers('S2'),
       { do: 'crash', nodes: ['S2'], times: 1 },
       { do: 'restart', nodes: ['S2'] },
     ],
@@ -60,15 +65,15 @@ const put = (client: string, key: string): object => ({
   command: { op: 'put', key, value: key, clientId: client, seq: 1 },
 });
 
-/** S3 has tried term 5 when S1 wins term 4 with the vote of S2. */
+/** S3 is already campaigning in term 5 when S1 wins term 4 with S2's vote. */
 const s3TriedTerm5: Readonly<Record<string, Partial<RaftState>>> = {
   S1: { currentTerm: 3, log: logOf(2) },
   S2: { currentTerm: 3, log: logOf(2) },
   S3: { currentTerm: 5, votedFor: 'S3', log: logOf(3) },
 };
 
-/** What S3 sends as the leader of term 5, when S2 has voted for it too. */
-const ofTerm5: AppendEntries = {
+/** Sent by S3 after winning term 5 with S2's vote. */
+const appendFromTerm5: AppendEntries = {
   type: 'AppendEntries',
   term: 5,
   leaderId: 'S3',
@@ -83,7 +88,7 @@ const leadsTerm6 = [
   { field: 'currentTerm', is: 6 },
 ] as const;
 
-/** The entries of two clients at indices 2 and 3 are gone when another comes to lie there, a retry of one of them. */
+/** Two clients' entries at indices 2 and 3 are overwritten, and the second client's retry reuses index 2. */
 const overwritten: Explored = {
   name: 'S1 has the requests of c1 and c2 when it loses term 4; it wins term 6, and c2 asks again',
   servers: 3,
@@ -96,7 +101,7 @@ const overwritten: Explored = {
     { do: 'deliver', among: ['S1', 'S2'], until: { node: 'S1', field: 'role', is: 'leader' } },
     { do: 'ask', node: 'S1', message: put('c1', 'x') },
     { do: 'ask', node: 'S1', message: put('c2', 'y') },
-    // Nothing of it reaches the others.
+    // The entries reach no other server.
     { do: 'deliver', among: ['S1'] },
     {
       do: 'inject',
@@ -104,7 +109,7 @@ const overwritten: Explored = {
       to: 'S2',
       message: { type: 'RequestVote', term: 5, candidateId: 'S3', lastLogIndex: 1, lastLogTerm: 3 } as never,
     },
-    { do: 'inject', from: 'S3', to: 'S1', message: ofTerm5 },
+    { do: 'inject', from: 'S3', to: 'S1', message: appendFromTerm5 },
     { do: 'fire', node: 'S1', timer: 'election' },
     { do: 'deliver', among: ['S1', 'S2'], until: { node: 'S1', field: 'role', is: 'leader' } },
     { do: 'crash', node: 'S3' },
@@ -112,7 +117,7 @@ const overwritten: Explored = {
   may: [
     { do: 'ask', nodes: ['S1'], message: put('c2', 'y'), when: leadsTerm6, times: 1 },
     { do: 'fire', nodes: ['S1'], timer: 'heartbeat', when: leadsTerm6, times: 2 },
-    ...machineAt('S1'),
+    ...machineTimers('S1'),
   ],
   goals: [
     {
@@ -127,13 +132,13 @@ const overwritten: Explored = {
   runsMax: 4000,
 };
 
-/** A candidate that has missed the last entries: S1 refuses its vote, and is deposed all the same. */
+/** The candidate's log is outdated: S1 denies the vote but still steps down. */
 const laterTerm: RequestVote = { type: 'RequestVote', term: 3, candidateId: 'S3', lastLogIndex: 0, lastLogTerm: 0 };
 
-/** A comparison with what entry 1 has put. */
-const onEntry1: Command = { op: 'cas', key: 'k1', expected: 'term 1', value: 'compared', clientId: 'c1', seq: 1 };
+/** A cas that expects the value written by entry 1. */
+const casOnEntry1: Command = { op: 'cas', key: 'k1', expected: 'term 1', value: 'compared', clientId: 'c1', seq: 1 };
 
-/** The machine is busy with a request when its leader is deposed, perhaps leads again, and is asked once more. */
+/** While its state machine executes a request, the leader is deposed, may be re-elected, and receives a retry. */
 const deposedWhileBusy: Explored = {
   name: 'S1 leads term 2, hears of term 3 and may lead term 4; c1 asks once more; the machine takes its time',
   servers: 3,
@@ -144,15 +149,15 @@ const deposedWhileBusy: Explored = {
   setup: [
     { do: 'fire', node: 'S1', timer: 'election' },
     { do: 'deliver', among: ['S1', 'S2'] },
-    { do: 'ask', node: 'S1', message: { command: onEntry1 } },
+    { do: 'ask', node: 'S1', message: { command: casOnEntry1 } },
     { do: 'deliver', among: ['S1', 'S2'] },
     { do: 'crash', node: 'S3' },
   ],
   may: [
-    { do: 'ask', nodes: ['S1'], message: { command: onEntry1 }, when: [{ field: 'role', is: 'leader' }], times: 1 },
+    { do: 'ask', nodes: ['S1'], message: { command: casOnEntry1 }, when: [{ field: 'role', is: 'leader' }], times: 1 },
     { do: 'inject', from: 'S3', to: 'S1', message: laterTerm, times: 1 },
     { do: 'fire', nodes: ['S1'], timer: 'election', when: [{ field: 'currentTerm', is: 3 }], times: 1 },
-    ...machineAt('S1'),
+    ...machineTimers('S1'),
   ],
   goals: [
     {

@@ -23,72 +23,77 @@ import type {
 
 type Judge = NonNullable<Row['judge']>;
 
-// Commands, and what must come of them.
+// Commands and expected results.
 
 const set = (key: string, value: Plain): Command => ({ op: 'put', key, value });
 const get = (key: string): Command => ({ op: 'get', key });
 const cas = (key: string, expected: Plain, value: Plain): Command => ({ op: 'cas', key, expected, value });
 const noop: Command = { op: 'noop' };
 
-/** The same as a request of a client. */
-const by = (clientId: string, seq: number, command: Command): Command => ({ ...command, clientId, seq });
+/** Adds a client id and sequence number to a command. */
+const fromClient = (clientId: string, seq: number, command: Command): Command => ({ ...command, clientId, seq });
 
-/** A result that says `ok: false`, in whichever words. */
+/** Matches a result with `ok: false` and any error message. */
 const refused = Symbol('refused');
-const any = Symbol('any');
-type Wanted = ApplyResult | typeof refused | typeof any;
+const anyResult = Symbol('any');
+type ExpectedResult = ApplyResult | typeof refused | typeof anyResult;
 
 const found = (value: Plain): ApplyResult => ({ ok: true, value });
 const done = found(null);
-const unknown: ApplyResult = { ok: false, error: 'unknown' };
+const unknownOutcome: ApplyResult = { ok: false, error: 'unknown' };
 
-function isAsWanted(got: unknown, wanted: Wanted): boolean {
-  if (wanted === any) return true;
+function matchesExpected(got: unknown, wanted: ExpectedResult): boolean {
+  if (wanted === anyResult) return true;
   const { ok, value = null, error } = (got ?? {}) as { ok?: unknown; value?: unknown; error?: unknown };
-  // Only this word tells a client that its request may still be executed.
-  if (wanted === unknown) return ok === false && error === 'unknown';
+  // Clients rely on this exact error to know that the request may still be executed.
+  if (wanted === unknownOutcome) return ok === false && error === 'unknown';
   if (wanted === refused || !wanted.ok) return ok === false;
   return ok === true && canonicalText(value) === canonicalText(wanted.value);
 }
 
-function textOf(wanted: Wanted): string {
-  if (wanted === any) return 'a result';
+function formatExpected(wanted: ExpectedResult): string {
+  if (wanted === anyResult) return 'a result';
   return wanted === refused ? '{"error":…,"ok":false}' : canonicalText(wanted);
 }
 
-function nameOf({ op, clientId, seq, ...rest }: Command): string {
-  const what = [op, ...Object.values(rest as Record<string, Plain>).map(canonicalText)].join(' ');
-  return clientId === undefined ? what : `${what} (${clientId}, seq ${seq ?? '?'})`;
+function formatCommand({ op, clientId, seq, ...rest }: Command): string {
+  const text = [op, ...Object.values(rest as Record<string, Plain>).map(canonicalText)].join(' ');
+  return clientId === undefined ? text : `${text} (${clientId}, seq ${seq ?? '?'})`;
 }
 
-// What was seen of a row.
+// Checks on a row's outcomes.
 
-type Heard = readonly [request: number, reply: unknown];
+type ClientReply = readonly [request: number, reply: unknown];
 
-function heard(outcomes: readonly CallOutcome[]): Heard[] {
+function clientReplies(outcomes: readonly CallOutcome[]): ClientReply[] {
   return outcomes.flatMap(({ effects }) =>
-    effects.flatMap((effect): Heard[] => (effect.kind === 'answer' ? [[effect.id, effect.reply]] : [])),
+    effects.flatMap((effect): ClientReply[] => (effect.kind === 'answer' ? [[effect.id, effect.reply]] : [])),
   );
 }
 
 const appliedIn = (outcomes: readonly CallOutcome[]) =>
   outcomes.flatMap(({ effects }) => effects.filter((effect) => effect.kind === 'apply'));
 
-/** Entries were applied, each in its turn, with these results, and lastApplied says so. */
-function applies(log: readonly LogEntry[], results: readonly Wanted[]): Judge {
+/** Requires entries to be applied in order with exactly these results, and lastApplied to match. */
+function applies(log: readonly LogEntry[], results: readonly ExpectedResult[]): Judge {
   return (outcomes) => {
     const applied = appliedIn(outcomes);
     for (const [i, wanted] of results.entries()) {
       const { index, entry, result } = applied[i] ?? {};
-      const due = `entry ${i + 1}, ${nameOf((log[i] as LogEntry).command)}`;
-      if (index === undefined) return `${due}, is committed and was not applied`;
-      if (index !== i + 1) return `entry ${index} was applied where ${due}, was due`;
-      if (canonicalText(entry) !== canonicalText(log[i])) return `${due}, was reported as ${canonicalText(entry)}`;
-      if (!isAsWanted(result, wanted))
-        return mismatch('wrong-result', `${due}, came to ${canonicalText(result)}; expected ${textOf(wanted)}`, {
-          op: log[i]?.command.op,
-          result,
-        });
+      const entryLabel = `entry ${i + 1}, ${formatCommand((log[i] as LogEntry).command)}`;
+      if (index === undefined) return `${entryLabel}, is committed and was not applied`;
+      if (index !== i + 1) return `entry ${index} was applied where ${entryLabel}, was due`;
+      if (canonicalText(entry) !== canonicalText(log[i]))
+        return `${entryLabel}, was reported as ${canonicalText(entry)}`;
+      if (!matchesExpected(result, wanted))
+        return mismatch(
+          'wrong-result',
+          `${entryLabel}, came to ${canonicalText(result)}; expected ${formatExpected(wanted)}`,
+          {
+            op: log[i]?.command.op,
+            result,
+          },
+        );
     }
     const more = applied[results.length];
     if (more) return `entry ${more.index} was applied, and only ${results.length} entries were to be`;
@@ -99,47 +104,48 @@ function applies(log: readonly LogEntry[], results: readonly Wanted[]): Judge {
   };
 }
 
-/** Exactly these answers were given; those in `may` are allowed besides. */
-function hears(
-  must: readonly (readonly [request: number, reply: Wanted])[],
-  may: readonly (readonly [request: number, reply: Wanted])[] = [],
+/** Requires every reply in `required` and allows those in `optional`. No request may be answered twice. */
+function expectReplies(
+  required: readonly (readonly [request: number, reply: ExpectedResult])[],
+  optional: readonly (readonly [request: number, reply: ExpectedResult])[] = [],
 ): Judge {
   return (outcomes) => {
-    const given = heard(outcomes);
-    const wrong = given.find(
-      ([request, reply]) => ![...must, ...may].some(([id, wanted]) => id === request && isAsWanted(reply, wanted)),
+    const replies = clientReplies(outcomes);
+    const wrong = replies.find(
+      ([request, reply]) =>
+        ![...required, ...optional].some(([id, wanted]) => id === request && matchesExpected(reply, wanted)),
     );
     if (wrong)
       return mismatch('wrong-reply', `request ${wrong[0]} heard ${canonicalText(wrong[1])}`, {
         ok: (wrong[1] as { readonly ok?: unknown } | undefined)?.ok,
       });
-    const twice = given.find(([request], i) => given.findIndex(([other]) => other === request) !== i);
+    const twice = replies.find(([request], i) => replies.findIndex(([other]) => other === request) !== i);
     if (twice) return `request ${twice[0]} was answered twice`;
-    const missing = must.find(([request]) => !given.some(([id]) => id === request));
+    const missing = required.find(([request]) => !replies.some(([id]) => id === request));
     return missing && mismatch('no-reply', `request ${missing[0]} heard nothing`);
   };
 }
 
-/** These requests were answered, or they still wait. */
-const forgetsNone =
+/** Requires each request to be either answered or still waiting. */
+const dropsNoRequest =
   (requests: readonly number[]): Judge =>
   (outcomes) => {
     const known = [
-      ...heard(outcomes).map(([request]) => request),
+      ...clientReplies(outcomes).map(([request]) => request),
       ...(outcomes.at(-1)?.state.waiting ?? []).map(({ request }) => request),
     ];
     const lost = requests.find((request) => !known.includes(request));
     return lost === undefined ? undefined : `request ${lost} waits no longer, and was not answered`;
   };
 
-/** Who has been answered no longer waits. */
-const waitsNoMore: Judge = (outcomes) => {
+/** Requires answered requests to be removed from `state.waiting`. */
+const removesAnswered: Judge = (outcomes) => {
   const waiting = outcomes.at(-1)?.state.waiting ?? [];
-  const left = heard(outcomes).find(([request]) => waiting.some((waiter) => waiter.request === request));
+  const left = clientReplies(outcomes).find(([request]) => waiting.some((waiter) => waiter.request === request));
   return left && `request ${left[0]} was answered, and still waits`;
 };
 
-const all =
+const allOf =
   (...judges: readonly Judge[]): Judge =>
   (outcomes) => {
     for (const judge of judges) {
@@ -152,37 +158,37 @@ const all =
 // Rows.
 
 const waiter = (index: Index, term: Term, request: number): Waiter => ({ index, term, request });
-const committed = (commitIndex: Index): Call => ({ call: 'onCommitAdvanced', sets: { commitIndex } });
+const commitTo = (commitIndex: Index): Call => ({ call: 'onCommitAdvanced', sets: { commitIndex } });
 
-/** Numbers of waiting requests, far from those that the calls of a row have. */
-const FIRST = 100;
+/** Keeps the ids of waiting requests apart from the ids of a row's own calls. */
+const REQUEST_ID_BASE = 100;
 
 interface Example {
   readonly name: string;
   readonly tags?: readonly string[];
-  /** The log: all of term 2. */
+  /** The commands in the log, all of term 2. */
   readonly log: readonly Command[];
-  /** How commitIndex moves; in one go to the end unless given. */
+  /** Successive values of commitIndex. By default the whole log commits at once. */
   readonly commits?: readonly Index[];
-  /** What each applied entry comes to. */
-  readonly results: readonly Wanted[];
+  /** The expected result of each applied entry. */
+  readonly results: readonly ExpectedResult[];
   readonly because: string;
 }
 
 const logOf = (commands: readonly Command[], term: Term = 2): LogEntry[] =>
   commands.map((command) => ({ term, command }));
 
-/** At a follower nobody waits. */
+/** Runs the example on a follower, where no client waits. */
 const followerRow = ({ name, tags = [], log, commits = [log.length], results, because }: Example): Row => ({
   name: `${name}, at a follower`,
   tags: [...tags, 'at-follower'],
   state: { currentTerm: 2, role: 'follower', leaderId: 'S2', log: logOf(log) },
-  calls: commits.map(committed),
-  judge: all(applies(logOf(log), results), hears([])),
+  calls: commits.map(commitTo),
+  judge: allOf(applies(logOf(log), results), expectReplies([])),
   because,
 });
 
-/** At the leader a client waits for each entry. */
+/** Runs the example on a leader, with a client waiting for each entry. */
 const leaderRow = ({ name, tags = [], log, commits = [log.length], results, because }: Example): Row => ({
   name: `${name}, at the leader whose clients wait`,
   tags: [...tags, 'at-leader'],
@@ -191,36 +197,46 @@ const leaderRow = ({ name, tags = [], log, commits = [log.length], results, beca
     role: 'leader',
     leaderId: 'S1',
     log: logOf(log),
-    waiting: log.map((_, i) => waiter(i + 1, 2, FIRST + i + 1)),
+    waiting: log.map((_, i) => waiter(i + 1, 2, REQUEST_ID_BASE + i + 1)),
   },
-  calls: commits.map(committed),
-  judge: all(applies(logOf(log), results), hears(results.map((wanted, i) => [FIRST + i + 1, wanted])), waitsNoMore),
+  calls: commits.map(commitTo),
+  judge: allOf(
+    applies(logOf(log), results),
+    expectReplies(results.map((wanted, i) => [REQUEST_ID_BASE + i + 1, wanted])),
+    removesAnswered,
+  ),
   because,
 });
 
-const both = (example: Example): readonly Row[] => [followerRow(example), leaderRow(example)];
+const followerAndLeaderRows = (example: Example): readonly Row[] => [followerRow(example), leaderRow(example)];
 
-const overtakenLog = logOf([set('x', 1), set('x', 2), by('c1', 1, set('x', 3)), get('x'), set('x', 5)]);
+const snapshottedLog = logOf([set('x', 1), set('x', 2), fromClient('c1', 1, set('x', 3)), get('x'), set('x', 5)]);
 
-/** What a snapshot of three entries puts into the state; machine and sessions are the code's own. */
-async function installed(log = overtakenLog): Promise<Partial<RaftState>> {
+/**
+ * Returns the state that installing a snapshot of three entries would set. The solution builds it, so that machine and
+ * sessions are in its own format.
+ */
+async function buildSnapshotState(log = snapshottedLog): Promise<Partial<RaftState>> {
   const outcomes = await outcomesOf({
     rule: raftRules.applying,
     state: { currentTerm: 2, log },
-    calls: [committed(3)],
+    calls: [commitTo(3)],
   });
   const { machine, sessions } = (outcomes.at(-1) as CallOutcome).state;
   return { machine, sessions, lastApplied: 3 };
 }
 
-/** Snapshots come with task 9, and this code runs beside them in task 10: a mistake with them is told here, where it can be mended. */
-const overtakenRow = (snapshot: Partial<RaftState>, index: Index, timers: number): Row => ({
+/**
+ * Snapshots arrive in task 9 and run with this module in task 10. Testing the interaction here reports a bug in the
+ * task where it can be fixed.
+ */
+const snapshotDuringApplyRow = (snapshot: Partial<RaftState>, index: Index, timers: number): Row => ({
   name: `a snapshot of three entries is installed ${timers === 0 ? 'right' : 'one turn'} after entry ${index} is committed`,
   tags: ['snapshot'],
-  state: { currentTerm: 2, role: 'follower', leaderId: 'S2', log: overtakenLog },
+  state: { currentTerm: 2, role: 'follower', leaderId: 'S2', log: snapshottedLog },
   calls: [
-    committed(index - 1),
-    { ...committed(index), mayWait: true, timers },
+    commitTo(index - 1),
+    { ...commitTo(index), mayWait: true, timers },
     { call: 'onCommitAdvanced', sets: { ...snapshot, commitIndex: 5 } },
   ],
   judge: (outcomes) => {
@@ -229,8 +245,8 @@ const overtakenRow = (snapshot: Partial<RaftState>, index: Index, timers: number
     const indices = applied.map(({ index }) => index).join(', ');
     if (indices !== '4, 5')
       return `after the snapshot it applies ${indices === '' ? 'nothing' : `entries ${indices}`}; 4 and 5 are due`;
-    if (!isAsWanted(applied[0]?.result, found(3)))
-      return `entry 4, get "x", came to ${canonicalText(applied[0]?.result)}; expected ${textOf(found(3))}`;
+    if (!matchesExpected(applied[0]?.result, found(3)))
+      return `entry 4, get "x", came to ${canonicalText(applied[0]?.result)}; expected ${formatExpected(found(3))}`;
     return state.lastApplied === 5 ? undefined : `lastApplied is ${state.lastApplied} when entry 5 has been applied`;
   },
   because:
@@ -241,14 +257,14 @@ test('applies what is committed, and answers who waits for it', async () => {
   await table({
     rule: raftRules.applying,
     rows: [
-      ...both({
+      ...followerAndLeaderRows({
         name: 'put, put, get',
         log: [set('x', '1'), set('y', '2'), get('x')],
         results: [done, done, found('1')],
         because:
           'Three entries are committed: the machine gets all of them, in log order, and each result is that of its own entry.',
       }),
-      ...both({
+      ...followerAndLeaderRows({
         name: 'one after the other',
         tags: ['one-by-one'],
         log: [set('x', 1), cas('x', 1, 2), get('x')],
@@ -256,7 +272,7 @@ test('applies what is committed, and answers who waits for it', async () => {
         results: [done, done, found(2)],
         because: 'Each commit adds one entry; those before it have been applied and are not applied again.',
       }),
-      ...both({
+      ...followerAndLeaderRows({
         name: 'one entry, and then two at once',
         log: [set('x', 1), get('x'), set('x', 2)],
         commits: [1, 3],
@@ -299,62 +315,67 @@ test('applies what is committed, and answers who waits for it', async () => {
           log: logOf([get('x'), get('x'), get('x')]),
           waiting: [waiter(3, 2, 103), waiter(1, 2, 101)],
         },
-        calls: [committed(2)],
-        judge: all(
+        calls: [commitTo(2)],
+        judge: allOf(
           applies(logOf([get('x'), get('x')]), [done, done]),
-          hears([[101, done]]),
-          forgetsNone([103]),
-          waitsNoMore,
+          expectReplies([[101, done]]),
+          dropsNoRequest([103]),
+          removesAnswered,
         ),
         because: 'Entry 1 has been applied, and its client hears of it. The client of entry 3 keeps waiting.',
       },
     ],
   });
-  const snapshot = await installed();
-  // Code that polls hands the entry to the machine one turn later.
+  const snapshot = await buildSnapshotState();
+  // A solution that polls passes the entry to the state machine one timer later.
   await table({
     rule: raftRules.applying,
-    rows: [1, 3].flatMap((index) => [0, 1].map((timers) => overtakenRow(snapshot, index, timers))),
+    rows: [1, 3].flatMap((index) => [0, 1].map((timers) => snapshotDuringApplyRow(snapshot, index, timers))),
   });
 });
 
-const again = {
+const retryExamples = {
   adjacent: {
     name: 'a request and its retry',
-    log: [set('x', 1), by('c1', 1, cas('x', 1, 2)), by('c1', 1, cas('x', 1, 2)), get('x')],
+    log: [set('x', 1), fromClient('c1', 1, cas('x', 1, 2)), fromClient('c1', 1, cas('x', 1, 2)), get('x')],
     results: [done, done, done, found(2)],
     because: 'Entry 3 is a retry of entry 2: it is not executed, and its result is that of entry 2.',
   },
   apart: {
     name: 'another client’s command between a request and its retry',
-    log: [by('c1', 1, set('x', 'one')), by('c2', 1, set('x', 'two')), by('c1', 1, set('x', 'one')), get('x')],
+    log: [
+      fromClient('c1', 1, set('x', 'one')),
+      fromClient('c2', 1, set('x', 'two')),
+      fromClient('c1', 1, set('x', 'one')),
+      get('x'),
+    ],
     results: [done, done, done, found('two')],
     because: 'The retry of c1 must not undo what c2 has done since. That is what executing it twice would mean.',
   },
   separately: {
     name: 'a retry that is committed much later',
     tags: ['late-retry'],
-    log: [by('c1', 1, set('x', 1)), set('x', 2), by('c1', 1, set('x', 1)), get('x')],
+    log: [fromClient('c1', 1, set('x', 1)), set('x', 2), fromClient('c1', 1, set('x', 1)), get('x')],
     commits: [1, 2, 3, 4],
     results: [done, done, done, found(2)],
     because: 'Whenever the retry comes, its request has been executed.',
   },
   read: {
     name: 'a read and its retry',
-    log: [set('x', 1), by('c1', 1, get('x')), set('x', 2), by('c1', 1, get('x')), noop],
+    log: [set('x', 1), fromClient('c1', 1, get('x')), set('x', 2), fromClient('c1', 1, get('x')), noop],
     results: [done, found(1), done, found(1), done],
     because: 'A retry has the result that the request had, although another read would find something else by now.',
   },
   failed: {
     name: 'a request that the machine has refused, and its retry',
-    log: [set('x', 1), by('c1', 1, cas('x', 2, 3)), set('x', 2), by('c1', 1, cas('x', 2, 3)), get('x')],
+    log: [set('x', 1), fromClient('c1', 1, cas('x', 2, 3)), set('x', 2), fromClient('c1', 1, cas('x', 2, 3)), get('x')],
     results: [done, refused, done, refused, found(2)],
     because:
       'A refusal is a result too. By now the comparison would succeed, but the request has already been executed once.',
   },
 } as const satisfies Record<string, Example>;
 
-const otherClients = Array.from({ length: 70 }, (_, i) => by(`c${i + 2}`, 1, set('x', 2)));
+const otherClients = Array.from({ length: 70 }, (_, i) => fromClient(`c${i + 2}`, 1, set('x', 2)));
 
 const oneToNine = [1, 2, 3, 4, 5, 6, 7, 8, 9];
 
@@ -362,27 +383,33 @@ test('executes a request once, however often it is in the log', () =>
   table({
     rule: raftRules.sessions,
     rows: [
-      ...Object.values(again).flatMap(both),
-      ...both({
+      ...Object.values(retryExamples).flatMap(followerAndLeaderRows),
+      ...followerAndLeaderRows({
         name: 'three copies of a request',
-        log: [by('c1', 1, set('x', 1)), set('x', 2), by('c1', 1, set('x', 1)), by('c1', 1, set('x', 1)), get('x')],
+        log: [
+          fromClient('c1', 1, set('x', 1)),
+          set('x', 2),
+          fromClient('c1', 1, set('x', 1)),
+          fromClient('c1', 1, set('x', 1)),
+          get('x'),
+        ],
         commits: [2, 5],
         results: [done, done, done, done, found(2)],
         because: 'Twice or three times makes no difference.',
       }),
-      ...both({
+      ...followerAndLeaderRows({
         name: 'the next request of the same client, with the same command',
-        log: [by('c1', 1, set('x', 1)), set('x', 2), by('c1', 2, set('x', 1)), get('x')],
+        log: [fromClient('c1', 1, set('x', 1)), set('x', 2), fromClient('c1', 2, set('x', 1)), get('x')],
         results: [done, done, done, found(1)],
         because: 'A new seq is a new request, so it is executed.',
       }),
-      ...both({
+      ...followerAndLeaderRows({
         name: 'another client with the same seq',
-        log: [by('c1', 1, set('x', 1)), by('c2', 1, set('x', 2)), get('x')],
+        log: [fromClient('c1', 1, set('x', 1)), fromClient('c2', 1, set('x', 2)), get('x')],
         results: [done, done, found(2)],
         because: 'Each client counts for itself: seq 1 of c2 is not seq 1 of c1.',
       }),
-      ...both({
+      ...followerAndLeaderRows({
         name: 'the same command twice, of nobody',
         log: [set('x', 1), set('x', 2), set('x', 1), get('x')],
         results: [done, done, done, found(1)],
@@ -390,38 +417,38 @@ test('executes a request once, however often it is in the log', () =>
       }),
       followerRow({
         name: 'seventy other clients between a request and its retry',
-        log: [by('c1', 1, set('x', 1)), ...otherClients, by('c1', 1, set('x', 1)), get('x')],
+        log: [fromClient('c1', 1, set('x', 1)), ...otherClients, fromClient('c1', 1, set('x', 1)), get('x')],
         commits: [10, 20, 30, 40, 50, 60, 70, 73],
         results: [done, ...otherClients.map(() => done), done, found(2)],
         because:
           'A client without a session counts as new, so none may be dropped. Real systems let sessions expire, and then refuse such a client (thesis §6.3).',
       }),
-      ...both({
+      ...followerAndLeaderRows({
         name: 'request 0 and its retry',
         tags: ['seq-zero'],
-        log: [by('c1', 0, set('x', 1)), set('x', 2), by('c1', 0, set('x', 1)), get('x')],
+        log: [fromClient('c1', 0, set('x', 1)), set('x', 2), fromClient('c1', 0, set('x', 1)), get('x')],
         results: [done, done, done, found(2)],
         because: '0 is a number like any other: entry 3 is a retry of entry 1.',
       }),
-      ...both({
+      ...followerAndLeaderRows({
         name: 'seq starts anywhere and leaves numbers out',
         log: [
-          by('c1', 7, set('x', 7)),
-          by('c1', 9, set('x', 9)),
-          by('c1', 9, get('x')),
-          by('c1', 12, cas('x', 9, 12)),
-          by('c1', 12, cas('x', 9, 12)),
+          fromClient('c1', 7, set('x', 7)),
+          fromClient('c1', 9, set('x', 9)),
+          fromClient('c1', 9, get('x')),
+          fromClient('c1', 12, cas('x', 9, 12)),
+          fromClient('c1', 12, cas('x', 9, 12)),
           get('x'),
         ],
         results: [done, done, done, done, done, found(12)],
         because: 'A higher seq is a new request, whichever number it has; the same seq is a retry.',
       }),
-      ...both({
+      ...followerAndLeaderRows({
         name: 'a retry of request 10, after requests 1 to 9',
         log: [
-          ...oneToNine.map((seq) => by('c1', seq, set('x', seq))),
-          by('c1', 10, cas('x', 9, 10)),
-          by('c1', 10, cas('x', 9, 10)),
+          ...oneToNine.map((seq) => fromClient('c1', seq, set('x', seq))),
+          fromClient('c1', 10, cas('x', 9, 10)),
+          fromClient('c1', 10, cas('x', 9, 10)),
         ],
         results: [...oneToNine.map(() => done), done, done],
         because:
@@ -434,57 +461,72 @@ test('never executes a request after a later one', () =>
   table({
     rule: raftRules.sessions,
     rows: [
-      ...both({
+      ...followerAndLeaderRows({
         name: 'a copy of the request before the last',
-        log: [by('c1', 1, set('x', 1)), by('c1', 2, set('x', 2)), by('c1', 1, set('x', 1)), get('x')],
-        results: [done, done, any, found(2)],
+        log: [
+          fromClient('c1', 1, set('x', 1)),
+          fromClient('c1', 2, set('x', 2)),
+          fromClient('c1', 1, set('x', 1)),
+          get('x'),
+        ],
+        results: [done, done, anyResult, found(2)],
         because:
           'The client has made its request 2, so it has long heard the result of request 1; this copy comes late, and is not executed.',
       }),
-      ...both({
+      ...followerAndLeaderRows({
         name: 'a request whose later one came first',
-        log: [by('c1', 2, set('x', 2)), by('c1', 1, set('x', 1)), get('x')],
-        results: [done, any, found(2)],
+        log: [fromClient('c1', 2, set('x', 2)), fromClient('c1', 1, set('x', 1)), get('x')],
+        results: [done, anyResult, found(2)],
         because: 'A seq below that of the session is never executed, even if no server has seen it before.',
       }),
-      ...both({
+      ...followerAndLeaderRows({
         name: 'a request between two that were executed',
-        log: [by('c1', 1, set('x', 1)), by('c1', 3, set('x', 3)), by('c1', 2, set('x', 2)), get('x')],
-        results: [done, done, any, found(3)],
+        log: [
+          fromClient('c1', 1, set('x', 1)),
+          fromClient('c1', 3, set('x', 3)),
+          fromClient('c1', 2, set('x', 2)),
+          get('x'),
+        ],
+        results: [done, done, anyResult, found(3)],
         because:
           'The client gave up request 2 and went on to request 3. Whatever is below the latest seq is not executed, also where no result is kept for it.',
       }),
-      ...both({
+      ...followerAndLeaderRows({
         name: 'a request after a later one, which was a no-op',
-        log: [by('c1', 1, set('x', 1)), by('c1', 3, noop), by('c1', 2, set('x', 2)), get('x')],
-        results: [done, done, any, found(1)],
+        log: [fromClient('c1', 1, set('x', 1)), fromClient('c1', 3, noop), fromClient('c1', 2, set('x', 2)), get('x')],
+        results: [done, done, anyResult, found(1)],
         because:
           'Entry 2 has a clientId and a seq. It changes nothing in the machine, but it is the client’s latest request.',
       }),
-      ...both({
+      ...followerAndLeaderRows({
         name: 'request 0 comes after request 1',
         tags: ['seq-zero'],
-        log: [by('c1', 1, set('x', 1)), by('c1', 0, set('x', 0)), get('x')],
-        results: [done, any, found(1)],
+        log: [fromClient('c1', 1, set('x', 1)), fromClient('c1', 0, set('x', 0)), get('x')],
+        results: [done, anyResult, found(1)],
         because:
           '0 is a number like any other, and below 1: entry 2 has a clientId and a seq, and so belongs to a session.',
       }),
-      ...both({
+      ...followerAndLeaderRows({
         name: 'an old copy, and then a retry of the latest',
         log: [
-          by('c1', 1, set('x', 1)),
-          by('c1', 2, cas('x', 1, 2)),
-          by('c1', 1, set('x', 1)),
-          by('c1', 2, cas('x', 1, 2)),
+          fromClient('c1', 1, set('x', 1)),
+          fromClient('c1', 2, cas('x', 1, 2)),
+          fromClient('c1', 1, set('x', 1)),
+          fromClient('c1', 2, cas('x', 1, 2)),
           get('x'),
         ],
-        results: [done, done, any, done, found(2)],
+        results: [done, done, anyResult, done, found(2)],
         because: 'The old copy leaves the session as it was: request 2 is still known, with its result.',
       }),
-      ...both({
+      ...followerAndLeaderRows({
         name: 'an old copy, and then the next request',
-        log: [by('c1', 3, set('x', 3)), by('c1', 1, set('x', 1)), by('c1', 2, set('x', 2)), by('c1', 4, get('x'))],
-        results: [done, any, any, found(3)],
+        log: [
+          fromClient('c1', 3, set('x', 3)),
+          fromClient('c1', 1, set('x', 1)),
+          fromClient('c1', 2, set('x', 2)),
+          fromClient('c1', 4, get('x')),
+        ],
+        results: [done, anyResult, anyResult, found(3)],
         because: 'Neither old copy lowers the seq of the session.',
       }),
     ],
@@ -501,13 +543,16 @@ const deposed: Call = { call: 'onSteppedDown', sets: { role: 'follower', current
 const elected: Call['sets'] = { role: 'leader', currentTerm: 4, leaderId: 'S1' };
 
 /** A retry that reaches the leader of term 4 becomes an entry of that term. */
-const retriedInTerm4 = [...logOf(again.separately.log.slice(0, 2)), ...logOf(again.separately.log.slice(2), 4)];
+const retriedInTerm4 = [
+  ...logOf(retryExamples.separately.log.slice(0, 2)),
+  ...logOf(retryExamples.separately.log.slice(2), 4),
+];
 
 interface Retry {
   readonly name: (when: string) => string;
-  /** The snapshot has its first three entries. It ends with a retry, and a read of x. */
+  /** Ends with a retry and a read of x. The snapshot covers the first three entries. */
   readonly log: LogEntry[];
-  /** What the retry would put there. */
+  /** The value of x if the retry is wrongly executed. */
   readonly stale: number;
   readonly because: string;
 }
@@ -516,7 +561,7 @@ const retriesAfterSnapshot: readonly Retry[] = [
   {
     name: (when) =>
       `a snapshot with request 1 of c1 is installed ${when} after entry 1 is committed; entry 6 is a retry`,
-    log: [...overtakenLog, ...logOf([by('c1', 1, set('x', 3)), get('x')])],
+    log: [...snapshottedLog, ...logOf([fromClient('c1', 1, set('x', 3)), get('x')])],
     stale: 3,
     because:
       'A snapshot (task 9) puts other sessions into the state, also while the machine works. Look them up anew for each entry.',
@@ -524,7 +569,13 @@ const retriesAfterSnapshot: readonly Retry[] = [
   {
     name: (when) =>
       `a snapshot with request 2 of c1 is installed ${when} after its request 1 is committed; entry 4 is a retry of request 2`,
-    log: logOf([by('c1', 1, set('x', 1)), by('c1', 2, set('x', 2)), set('x', 3), by('c1', 2, set('x', 2)), get('x')]),
+    log: logOf([
+      fromClient('c1', 1, set('x', 1)),
+      fromClient('c1', 2, set('x', 2)),
+      set('x', 3),
+      fromClient('c1', 2, set('x', 2)),
+      get('x'),
+    ]),
     stale: 2,
     because:
       'When the machine is done with an entry that a snapshot (task 9) has overtaken, the sessions are the snapshot’s. Leave them as they are.',
@@ -536,11 +587,11 @@ const retryRow = ({ name, log, stale, because }: Retry, snapshot: Partial<RaftSt
   tags: ['snapshot'],
   state: { currentTerm: 2, role: 'follower', leaderId: 'S2', log },
   calls: [
-    { ...committed(1), mayWait: true, timers },
+    { ...commitTo(1), mayWait: true, timers },
     { call: 'onCommitAdvanced', sets: { ...snapshot, commitIndex: log.length } },
   ],
   judge: (outcomes) =>
-    isAsWanted(appliedIn(outcomes).find(({ index }) => index === log.length)?.result, found(stale))
+    matchesExpected(appliedIn(outcomes).find(({ index }) => index === log.length)?.result, found(stale))
       ? `entry ${log.length}, get "x", finds ${stale}: the retry was executed`
       : undefined,
   because,
@@ -553,8 +604,8 @@ test('keeps the sessions with the replicated state', async () => {
       {
         name: 'what a follower has executed',
         tags: ['sessions-in-state'],
-        state: { currentTerm: 2, role: 'follower', leaderId: 'S2', log: logOf([by('c1', 1, set('x', 1))]) },
-        calls: [committed(1)],
+        state: { currentTerm: 2, role: 'follower', leaderId: 'S2', log: logOf([fromClient('c1', 1, set('x', 1))]) },
+        calls: [commitTo(1)],
         judge: hasSessions,
         because:
           'Sessions belong to the replicated state of every server: they are kept in state.sessions, and come along where the machine is copied.',
@@ -566,10 +617,10 @@ test('keeps the sessions with the replicated state', async () => {
           currentTerm: 2,
           role: 'leader',
           leaderId: 'S1',
-          log: logOf([by('c1', 1, set('x', 1))]),
+          log: logOf([fromClient('c1', 1, set('x', 1))]),
           waiting: [waiter(1, 2, 101)],
         },
-        calls: [committed(1)],
+        calls: [commitTo(1)],
         judge: hasSessions,
         because:
           'Sessions belong to the replicated state of every server: they are kept in state.sessions, and come along where the machine is copied.',
@@ -577,9 +628,14 @@ test('keeps the sessions with the replicated state', async () => {
       {
         name: 'executed as a leader, and the retry is committed when this server leads no longer',
         tags: ['retry-after-role-change'],
-        state: { currentTerm: 2, role: 'leader', log: logOf(again.separately.log), waiting: [waiter(1, 2, 101)] },
-        calls: [committed(1), deposed, committed(2), committed(4)],
-        judge: applies(logOf(again.separately.log), again.separately.results),
+        state: {
+          currentTerm: 2,
+          role: 'leader',
+          log: logOf(retryExamples.separately.log),
+          waiting: [waiter(1, 2, 101)],
+        },
+        calls: [commitTo(1), deposed, commitTo(2), commitTo(4)],
+        judge: applies(logOf(retryExamples.separately.log), retryExamples.separately.results),
         because: 'A session outlives the leadership under which it began: the request stays executed.',
       },
       {
@@ -587,19 +643,19 @@ test('keeps the sessions with the replicated state', async () => {
         tags: ['retry-after-role-change'],
         state: { currentTerm: 2, role: 'follower', log: retriedInTerm4.slice(0, 2) },
         calls: [
-          committed(1),
-          { ...committed(4), sets: { ...elected, log: retriedInTerm4, commitIndex: 4, waiting: [waiter(3, 4, 103)] } },
+          commitTo(1),
+          { ...commitTo(4), sets: { ...elected, log: retriedInTerm4, commitIndex: 4, waiting: [waiter(3, 4, 103)] } },
         ],
-        judge: all(applies(retriedInTerm4, again.separately.results), hears([[103, done]])),
+        judge: allOf(applies(retriedInTerm4, retryExamples.separately.results), expectReplies([[103, done]])),
         because: 'The client asked another leader first. This server has executed that request too, and must know it.',
       },
     ],
   });
-  const overtaken: (readonly [Retry, Partial<RaftState>])[] = [];
-  for (const retry of retriesAfterSnapshot) overtaken.push([retry, await installed(retry.log)]);
+  const snapshotCases: (readonly [Retry, Partial<RaftState>])[] = [];
+  for (const retry of retriesAfterSnapshot) snapshotCases.push([retry, await buildSnapshotState(retry.log)]);
   await table({
     rule: raftRules.sessions,
-    rows: [0, 1].flatMap((timers) => overtaken.map(([retry, snapshot]) => retryRow(retry, snapshot, timers))),
+    rows: [0, 1].flatMap((timers) => snapshotCases.map(([retry, snapshot]) => retryRow(retry, snapshot, timers))),
   });
 });
 
@@ -615,8 +671,8 @@ test('tells no client the result of another entry', () =>
           log: [...logOf([set('x', 'a')]), ...logOf([get('x')], 3)],
           waiting: [waiter(2, 2, 102)],
         },
-        calls: [committed(2)],
-        judge: hears([], [[102, refused]]),
+        calls: [commitTo(2)],
+        judge: expectReplies([], [[102, refused]]),
         because:
           'The index is the same, the entry is not: this client’s command was replaced, and the result belongs to another command.',
       },
@@ -628,8 +684,8 @@ test('tells no client the result of another entry', () =>
           log: logOf([set('x', 'a'), get('x')], 1),
           waiting: [waiter(2, 3, 102)],
         },
-        calls: [committed(2)],
-        judge: hears([], [[102, refused]]),
+        calls: [commitTo(2)],
+        judge: expectReplies([], [[102, refused]]),
         because:
           'As in Fig. 8, a later leader may bring an entry of an earlier term; it is another entry all the same.',
       },
@@ -641,8 +697,8 @@ test('tells no client the result of another entry', () =>
           log: [...logOf([set('x', 'a')]), ...logOf([get('x')], 4)],
           waiting: [waiter(2, 2, 102), waiter(2, 4, 104)],
         },
-        calls: [committed(2)],
-        judge: hears([[104, found('a')]], [[102, refused]]),
+        calls: [commitTo(2)],
+        judge: expectReplies([[104, found('a')]], [[102, refused]]),
         because: 'Entry 2 of term 4 is the second client’s. It alone hears the result.',
       },
       {
@@ -653,8 +709,8 @@ test('tells no client the result of another entry', () =>
           log: [...logOf([set('x', 'a')]), ...logOf([get('x')], 4)],
           waiting: [waiter(2, 4, 104), waiter(2, 2, 102)],
         },
-        calls: [committed(2)],
-        judge: hears([[104, found('a')]], [[102, refused]]),
+        calls: [commitTo(2)],
+        judge: expectReplies([[104, found('a')]], [[102, refused]]),
         because: 'Index and term together name the entry, wherever its client stands in the list.',
       },
       {
@@ -665,28 +721,28 @@ test('tells no client the result of another entry', () =>
           log: logOf([set('x', 'a'), get('x'), cas('x', 'b', 'c')]),
           waiting: [waiter(3, 2, 103), waiter(1, 2, 101), waiter(2, 2, 102)],
         },
-        calls: [committed(3)],
-        judge: all(
-          hears([
+        calls: [commitTo(3)],
+        judge: allOf(
+          expectReplies([
             [101, done],
             [102, found('a')],
             [103, refused],
           ]),
-          waitsNoMore,
+          removesAnswered,
         ),
         because: 'Index and term tell who waits for an entry, not the position in the list.',
       },
       {
         name: 'the entry at the index before has the term that the client waits for',
         state: { currentTerm: 2, role: 'leader', log: logOf([set('x', 'a'), get('x')]), waiting: [waiter(2, 2, 102)] },
-        calls: [committed(1)],
-        judge: all(hears([]), forgetsNone([102])),
+        calls: [commitTo(1)],
+        judge: allOf(expectReplies([]), dropsNoRequest([102])),
         because: 'The term is the same, the index is not: entry 1 is another client’s.',
       },
     ],
   }));
 
-interface Deposed {
+interface StepDownExample {
   readonly name: string;
   readonly state: Partial<RaftState>;
   readonly calls?: readonly Call[];
@@ -696,7 +752,7 @@ interface Deposed {
 
 const threeEntries = logOf([set('x', 1), set('x', 2), get('x')]);
 
-const deposedRow = ({ name, state, calls = [deposed], judge, because }: Deposed): Row => ({
+const deposedRow = ({ name, state, calls = [deposed], judge, because }: StepDownExample): Row => ({
   name,
   state: { currentTerm: 2, role: 'leader', log: threeEntries, ...state },
   calls,
@@ -704,44 +760,53 @@ const deposedRow = ({ name, state, calls = [deposed], judge, because }: Deposed)
   because,
 });
 
-const theirResults = [
+const resultsByRequest = [
   [101, done],
   [102, done],
   [103, found(2)],
 ] as const;
 
-/** However far it has come: each client hears its result or that the outcome is unknown, and not both. */
-const deposedAtWork = (timers: number): Row =>
+/**
+ * Steps down after `timers` timers have fired. Each client must get either its result or an unknown outcome, never
+ * both.
+ */
+const deposedWhileApplying = (timers: number): Row =>
   deposedRow({
     name: `it applies three entries, and is deposed after ${timers} ${timers === 1 ? 'turn' : 'turns'}`,
     state: { waiting: [waiter(1, 2, 101), waiter(2, 2, 102), waiter(3, 2, 103)] },
-    calls: [{ ...committed(3), mayWait: true, timers }, deposed],
-    judge: all(
+    calls: [{ ...commitTo(3), mayWait: true, timers }, deposed],
+    judge: allOf(
       applies(threeEntries, [done, done, found(2)]),
-      hears(
+      expectReplies(
         [],
-        theirResults.flatMap(([request, result]) => [[request, result] as const, [request, unknown] as const]),
+        resultsByRequest.flatMap(([request, result]) => [
+          [request, result] as const,
+          [request, unknownOutcome] as const,
+        ]),
       ),
-      hears(theirResults.map(([request]) => [request, any])),
-      waitsNoMore,
+      expectReplies(resultsByRequest.map(([request]) => [request, anyResult])),
+      removesAnswered,
     ),
     because:
       'When the leadership ends, a client may hear that the outcome is unknown. It must not hear a second answer when the machine is done with its entry.',
   });
 
-/** Whoever lets the clients of committed entries wait for their results has to think of entries that are never applied here. */
-const deposedAndOvertaken = (snapshot: Partial<RaftState>): Row =>
+/**
+ * Catches code that keeps clients of committed entries waiting after a step-down, although a snapshot may skip those
+ * entries.
+ */
+const snapshotAfterStepDown = (snapshot: Partial<RaftState>): Row =>
   tagged(
     'snapshot',
     deposedRow({
       name: 'a snapshot of three entries is installed when it has been deposed while it applied them',
-      state: { log: overtakenLog, waiting: [waiter(1, 2, 101), waiter(2, 2, 102), waiter(3, 2, 103)] },
+      state: { log: snapshottedLog, waiting: [waiter(1, 2, 101), waiter(2, 2, 102), waiter(3, 2, 103)] },
       calls: [
-        { ...committed(3), mayWait: true, timers: 0 },
+        { ...commitTo(3), mayWait: true, timers: 0 },
         { ...deposed, mayWait: true, timers: 0 },
         { call: 'onCommitAdvanced', sets: { ...snapshot, commitIndex: 5 } },
       ],
-      judge: all(hears([101, 102, 103].map((request) => [request, any])), waitsNoMore),
+      judge: allOf(expectReplies([101, 102, 103].map((request) => [request, anyResult])), removesAnswered),
       because:
         'An entry may be committed and yet never be applied here: from task 9 on, a snapshot can take its place. So its client, too, hears that the outcome is unknown.',
     }),
@@ -761,7 +826,7 @@ test('tells waiting clients the truth when it steps down', async () => {
             lastApplied: 9,
             waiting: [waiter(10, 2, 110)],
           },
-          judge: all(hears([[110, unknown]]), waitsNoMore),
+          judge: allOf(expectReplies([[110, unknownOutcome]]), removesAnswered),
           because:
             'Its entry may be committed by the next leader or overwritten. This server can’t know which, and should tell the client so.',
         }),
@@ -771,13 +836,13 @@ test('tells waiting clients the truth when it steps down', async () => {
         deposedRow({
           name: 'three clients wait for entries that are not committed',
           state: { waiting: [waiter(1, 2, 101), waiter(2, 2, 102), waiter(3, 2, 103)] },
-          judge: all(
-            hears([
-              [101, unknown],
-              [102, unknown],
-              [103, unknown],
+          judge: allOf(
+            expectReplies([
+              [101, unknownOutcome],
+              [102, unknownOutcome],
+              [103, unknownOutcome],
             ]),
-            waitsNoMore,
+            removesAnswered,
           ),
           because: 'Every one of them hears that the outcome is unknown, and nobody waits any more.',
         }),
@@ -785,32 +850,32 @@ test('tells waiting clients the truth when it steps down', async () => {
       deposedRow({
         name: 'some have been answered, and others wait',
         state: { waiting: [waiter(1, 2, 101), waiter(3, 2, 103)] },
-        calls: [committed(2), deposed],
-        judge: all(
-          hears([
+        calls: [commitTo(2), deposed],
+        judge: allOf(
+          expectReplies([
             [101, done],
-            [103, unknown],
+            [103, unknownOutcome],
           ]),
-          waitsNoMore,
+          removesAnswered,
         ),
         because: 'The first client has its result. The other hears that the outcome of its request is unknown.',
       }),
       deposedRow({
         name: 'nobody waits',
         state: { waiting: [] },
-        judge: hears([]),
+        judge: expectReplies([]),
         because: 'No client is waiting.',
       }),
       deposedRow({
         name: 'the entry is committed after its client was told that the outcome is unknown',
         state: { waiting: [waiter(3, 2, 103)] },
-        calls: [deposed, committed(3)],
-        judge: all(applies(threeEntries, [done, done, found(2)]), hears([[103, unknown]])),
+        calls: [deposed, commitTo(3)],
+        judge: allOf(applies(threeEntries, [done, done, found(2)]), expectReplies([[103, unknownOutcome]])),
         because:
           'The new leader has committed it after all. But this request has been answered already, and each request is answered once.',
       }),
-      ...[0, 1, 2, 3].map(deposedAtWork),
+      ...[0, 1, 2, 3].map(deposedWhileApplying),
     ],
   });
-  await table({ rule: raftRules.unknownOutcome, rows: [deposedAndOvertaken(await installed())] });
+  await table({ rule: raftRules.unknownOutcome, rows: [snapshotAfterStepDown(await buildSnapshotState())] });
 });

@@ -17,18 +17,18 @@ import {
 
 const { until, elect } = stepsWithin(1500);
 
-const five = ['S1', 'S2', 'S3', 'S4', 'S5'] as const;
+const fiveServers = ['S1', 'S2', 'S3', 'S4', 'S5'] as const;
 const read = { read: true } as const;
 
 type Link = readonly [from: string, to: string];
 
-/** These one-way links are up, and no other. */
+/** Cuts all links except these one-way links. */
 function onlyUp(...links: readonly Link[]): ScriptStep {
-  const all = five.flatMap((from) => five.filter((to) => to !== from).map((to) => [from, to] as const));
+  const all = fiveServers.flatMap((from) => fiveServers.filter((to) => to !== from).map((to) => [from, to] as const));
   return { do: 'cut', links: all.filter(([from, to]) => !links.some((link) => link[0] === from && link[1] === to)) };
 }
 
-/** The election timer fires, and both voters grant their vote; the candidate has not heard of it yet. */
+/** Starts an election and waits until all `voters` have voted, before the candidate has received the last vote. */
 function votesFor(node: string, term: number, voters: readonly string[]): readonly ScriptStep[] {
   const granted = voters.flatMap((voter) => [
     { node: voter, field: 'currentTerm', is: term },
@@ -40,7 +40,7 @@ function votesFor(node: string, term: number, voters: readonly string[]): readon
   ];
 }
 
-const leads = (node: string, term: number): ScriptStep =>
+const untilLeader = (node: string, term: number): ScriptStep =>
   until(
     [
       { node, field: 'role', is: 'leader' },
@@ -49,8 +49,8 @@ const leads = (node: string, term: number): ScriptStep =>
     `${node} does not lead term ${term}`,
   );
 
-/** All of these know that the log is committed up to there, and that it ends there, with an entry of this term. */
-const committed = (nodes: readonly string[], index: number, term: number): ScriptStep =>
+/** Waits until each node's log ends at `index` with an entry of `term` and is fully committed. */
+const untilCommitted = (nodes: readonly string[], index: number, term: number): ScriptStep =>
   until(
     nodes.flatMap((node) => [
       { node, field: 'commitIndex', is: index },
@@ -81,8 +81,8 @@ const safety = [
   'REPLICAS',
 ] as const;
 
-/** Entries 2 and 3 are left uncommitted by leaders of terms 1 and 2; nobody knows that entry 1 is committed. */
-const leftovers: Scenario = {
+/** The leaders of terms 1 and 2 left entries 2 and 3 uncommitted. No server knows that entry 1 is committed. */
+const uncommittedEntries: Scenario = {
   name: 'one leader after the other is killed, and no client asks for anything',
   servers: 5,
   manualTimers: ['election'],
@@ -98,35 +98,35 @@ const leftovers: Scenario = {
     { do: 'crash', node: 'S4' },
     { do: 'crash', node: 'S5' },
     ...elect('S1', 3),
-    committed(['S1', 'S2', 'S3'], 4, 3),
+    untilCommitted(['S1', 'S2', 'S3'], 4, 3),
     note('S1 is killed, and S2 leads; S4 and S5 are back'),
     { do: 'crash', node: 'S1' },
     { do: 'restart', node: 'S4' },
     { do: 'restart', node: 'S5' },
     wait(1),
     ...elect('S2', 4),
-    committed(['S2', 'S3', 'S4', 'S5'], 5, 4),
+    untilCommitted(['S2', 'S3', 'S4', 'S5'], 5, 4),
     note('S2 is killed, and S1 is back; S3 leads'),
     { do: 'crash', node: 'S2' },
     { do: 'restart', node: 'S1' },
     wait(1),
     ...elect('S3', 5),
-    committed(['S1', 'S3', 'S4', 'S5'], 6, 5),
+    untilCommitted(['S1', 'S3', 'S4', 'S5'], 6, 5),
     note('S1 deposes S3: it leads for the second time'),
     { do: 'restart', node: 'S2' },
     wait(1),
     ...elect('S1', 6),
-    committed(five, 7, 6),
+    untilCommitted(fiveServers, 7, 6),
     note('S3 leads for the second time in the same life'),
     ...elect('S3', 7),
-    committed(five, 8, 7),
-    noSessions(...five),
+    untilCommitted(fiveServers, 8, 7),
+    noSessions(...fiveServers),
     wait(100),
   ],
 };
 
 test('commits what earlier leaders left, with no client asking', () =>
-  simulate({ scenario: leftovers, checkers: safety, seeds: 10 }));
+  simulate({ scenario: uncommittedEntries, checkers: safety, seeds: 10 }));
 
 /** Fig. 8 (a) and (b), and S1 has the votes for term 4: entry 2 is of term 2 on S1 and S2, of term 3 on S5. */
 const upToTerm4: readonly ScriptStep[] = [
@@ -134,7 +134,7 @@ const upToTerm4: readonly ScriptStep[] = [
   connect(['S1', 'S2', 'S3']),
   ...votesFor('S1', 2, ['S2', 'S3']),
   onlyUp(['S1', 'S2'], ['S2', 'S1'], ['S3', 'S1']),
-  leads('S1', 2),
+  untilLeader('S1', 2),
   until(
     [{ node: 'S2', field: 'log.length', is: 2 }],
     'S1 won term 2, and no entry of it reaches S2',
@@ -148,7 +148,7 @@ const upToTerm4: readonly ScriptStep[] = [
   wait(60),
   ...votesFor('S5', 3, ['S3', 'S4']),
   onlyUp(['S3', 'S5'], ['S4', 'S5']),
-  leads('S5', 3),
+  untilLeader('S5', 3),
   wait(20),
   { do: 'crash', node: 'S5' },
   note('Fig. 8(c): S1 is back, and S2 and S3 vote for it in term 4'),
@@ -171,7 +171,7 @@ const s5TriesTerm5: readonly ScriptStep[] = [
 ];
 
 test('survives Figure 8 with a no-op in each term', async () => {
-  const figure8 = allHoldEntry1(five);
+  const figure8 = allHoldEntry1(fiveServers);
   await simulate({
     scenario: {
       ...figure8,
@@ -179,11 +179,11 @@ test('survives Figure 8 with a no-op in each term', async () => {
       script: [
         ...upToTerm4,
         onlyUp(['S2', 'S1'], ['S3', 'S1']),
-        leads('S1', 4),
+        untilLeader('S1', 4),
         wait(120),
         note('Fig. 8(d): S1 crashes; S5 wins term 5, and overwrites entry 2'),
         ...s5TriesTerm5,
-        leads('S5', 5),
+        untilLeader('S5', 5),
         until(
           ['S2', 'S3', 'S4', 'S5'].map((node) => ({ node, field: 'commitIndex', is: 3 })),
           'S5 leads term 5, and its entries never become committed',
@@ -201,7 +201,7 @@ test('survives Figure 8 with a no-op in each term', async () => {
       name: 'Figure 8: the no-op of term 4 reaches S2 and S3 in time',
       script: [
         ...upToTerm4,
-        leads('S1', 4),
+        untilLeader('S1', 4),
         until(
           [{ node: 'S1', field: 'commitIndex', is: 3 }],
           'S2 and S3 hear S1, and it never commits an entry of term 4',
@@ -251,7 +251,7 @@ test('gives no read index that misses what was committed', () =>
         connect(['S2', 'S3']),
         ...votesFor('S2', 3, ['S3']),
         onlyUp(['S3', 'S2']),
-        leads('S2', 3),
+        untilLeader('S2', 3),
         note('S2 leads, with entry 3 in its log and commitIndex 2'),
         { do: 'ask', node: 'S2', message: read },
         wait(30),
@@ -277,12 +277,12 @@ const overtakenWhileWriting: readonly ScriptStep[] = [
   ...votesFor('S1', 2, ['S2']),
   note("S1's disk is slow from now on"),
   { do: 'slow-disk', node: 'S1', byMs: 300 },
-  leads('S1', 2),
+  untilLeader('S1', 2),
   connect(['S1', 'S2', 'S3']),
   ...elect('S2', 3),
 ];
 
-/** Whoever waited for something at the moment of winning goes on in another term. */
+/** Catches code that awaits in `onElected` and carries on in a later term. */
 const deposedWhileWriting: Scenario = {
   ...allHoldEntry1(['S1', 'S2', 'S3']),
   name: 'S1 wins term 2, and S2 term 3 while S1 is still writing',
@@ -300,7 +300,7 @@ const deposedWhileWriting: Scenario = {
   ],
 };
 
-/** A note that is made after the write would be taken for one of term 4. */
+/** Catches code that records its no-op after the write, and so attributes it to term 4. */
 const candidateWhileWriting: Scenario = {
   ...allHoldEntry1(['S1', 'S2', 'S3']),
   name: 'S1 is still writing its no-op of term 2 when it starts an election in term 4',
@@ -313,11 +313,11 @@ const candidateWhileWriting: Scenario = {
     ),
     { do: 'slow-disk', node: 'S1', byMs: 0 },
     ...elect('S1', 4),
-    committed(['S1', 'S2', 'S3'], 3, 4),
+    untilCommitted(['S1', 'S2', 'S3'], 3, 4),
   ],
 };
 
-/** Code that waits a moment before it adds its entry finds that another server leads. */
+/** Catches code that awaits before appending the no-op, by which time another server leads. */
 const deposedAtOnce: Scenario = {
   ...allHoldEntry1(['S1', 'S2', 'S3']),
   name: 'S1 hears that it has won term 2, and in the same moment that S3 leads term 3',
@@ -342,7 +342,7 @@ test('adds one no-op a term when votes come late and twice', async () => {
     await simulate({ scenario, checkers: safety, seeds: 5 });
   await simulate({
     scenario: {
-      ...allHoldEntry1(five),
+      ...allHoldEntry1(fiveServers),
       name: 'every message arrives twice, the second time up to 60 ms later',
       network: { duplication: 1, lateMsMax: 60 },
       script: [
@@ -354,7 +354,7 @@ test('adds one no-op a term when votes come late and twice', async () => {
         wait(30),
         { do: 'ask', node: 'S4', message: put('y') },
         until(
-          five.map((node) => ({ node, field: 'commitIndex', is: 5 })),
+          fiveServers.map((node) => ({ node, field: 'commitIndex', is: 5 })),
           'the entries committed after entry 1 are not just two no-ops and two commands',
           raftRules.firstEntry,
         ),

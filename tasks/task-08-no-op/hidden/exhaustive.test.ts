@@ -13,7 +13,7 @@ test('loses no committed entry in four terms, whatever is lost', () =>
       { do: 'deliver', among: ['S1'] },
     ],
     may: [{ do: 'fire', nodes: ['S1', 'S2'], timer: 'election', when: [{ field: 'currentTerm', atMost: 3 }] }],
-    // No client asks here, so nobody but a leader is ever asked anything by which these could be read.
+    // Without client requests, only a leader reads these fields.
     stale: [{ fields: ['nextIndex', 'matchIndex', 'leaderId'], unless: { field: 'role', is: 'leader' } }],
     goals: [
       {
@@ -27,7 +27,7 @@ test('loses no committed entry in four terms, whatever is lost', () =>
     statesMax: 300_000,
   }));
 
-/** S2 stands for election after S1, whose commit it has not heard of; S3 lags behind. */
+/** S2 campaigns after S1 has crashed, unaware of S1's last commit. S3 lags behind. */
 const afterS1: Omit<Explored, 'name' | 'may' | 'statesMax'> = {
   servers: 3,
   start: {

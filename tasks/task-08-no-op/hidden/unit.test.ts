@@ -6,7 +6,7 @@ type Judge = NonNullable<Row['judge']>;
 
 const rule = raftRules.firstEntry;
 
-/** S1 of five has just won this term. */
+/** The state of S1 just after winning `currentTerm` in a five-server cluster. */
 function elected(currentTerm: Term, log: Log, more: Partial<RaftState> = {}): Partial<RaftState> {
   const peers = ['S2', 'S3', 'S4', 'S5'];
   return {
@@ -24,22 +24,23 @@ function elected(currentTerm: Term, log: Log, more: Partial<RaftState> = {}): Pa
 
 const noopOf = (term: Term): LogEntry => ({ term, command: { op: 'noop' } });
 
-/** What lies behind the entries that were there before, whatever shape it has. */
+/** Returns the entries appended after `log`. They may be malformed. */
 function addedTo(log: Log, outcomes: readonly CallOutcome[]): readonly Partial<LogEntry>[] {
   return (outcomes.at(-1)?.state.log ?? []).slice(log.length);
 }
 
-const terms = (log: readonly Partial<LogEntry>[]): string => `[${log.map(({ term }) => term ?? '?').join(' ')}]`;
+const formatTerms = (log: readonly Partial<LogEntry>[]): string => `[${log.map(({ term }) => term ?? '?').join(' ')}]`;
 
-/** One entry of this term was added, and all others are as they were. */
-function oneOf(term: Term, log: Log): Judge {
+/** Requires exactly one new entry, of `term`, and no change to the existing entries. */
+function appendsOneEntry(term: Term, log: Log): Judge {
   return (outcomes) => {
     const after = outcomes.at(-1)?.state.log ?? [];
     const added = addedTo(log, outcomes);
     if (log.some((entry, i) => JSON.stringify(after[i]) !== JSON.stringify(entry)))
-      return mismatch('log-rewritten', `the log ${terms(log)} became ${terms(after)}`);
+      return mismatch('log-rewritten', `the log ${formatTerms(log)} became ${formatTerms(after)}`);
     if (added.length === 0) return mismatch('no-entry', 'no entry was added');
-    if (added.length > 1) return mismatch('several-entries', `${added.length} entries were added: ${terms(added)}`);
+    if (added.length > 1)
+      return mismatch('several-entries', `${added.length} entries were added: ${formatTerms(added)}`);
     return added[0]?.term === term
       ? undefined
       : mismatch('entry-term', `entry ${log.length + 1} has term ${String(added[0]?.term)}, in term ${term}`);
@@ -55,10 +56,16 @@ function both(one: Judge, other: Judge): Judge {
   return (outcomes) => one(outcomes) ?? other(outcomes);
 }
 
-const won = { call: 'onElected' } as const;
+const callOnElected = { call: 'onElected' } as const;
 
 function winRow(name: string, term: Term, log: Log, because: string, more: Partial<RaftState> = {}): Row {
-  return { name, state: elected(term, log, more), calls: [won], judge: both(oneOf(term, log), isWritten), because };
+  return {
+    name,
+    state: elected(term, log, more),
+    calls: [callOnElected],
+    judge: both(appendsOneEntry(term, log), isWritten),
+    because,
+  };
 }
 
 test('adds one entry of its own term, and writes it', () =>
@@ -101,15 +108,15 @@ test('adds one entry of its own term, and writes it', () =>
       {
         name: 'S1 wins term 3, and later term 6',
         state: elected(3, logOf(1, 2)),
-        calls: [won, { call: 'onElected', sets: elected(6, logOf(1, 2, 4)) }],
-        judge: oneOf(6, logOf(1, 2, 4)),
+        calls: [callOnElected, { call: 'onElected', sets: elected(6, logOf(1, 2, 4)) }],
+        judge: appendsOneEntry(6, logOf(1, 2, 4)),
         because: 'Every term that is won begins with a no-op, not only the first of a server’s life.',
       },
       {
         name: 'S1 wins term 3, and hears of term 4 right away',
         state: elected(3, logOf(1, 2)),
         calls: [
-          { ...won, mayWait: true, timers: 0 },
+          { ...callOnElected, mayWait: true, timers: 0 },
           { call: 'canServeRead', sets: { role: 'follower', leaderId: 'S2', currentTerm: 4, votedFor: null } },
         ],
         judge: (outcomes) =>
@@ -123,25 +130,25 @@ test('adds one entry of its own term, and writes it', () =>
         name: 'S1 wins term 3, hears of term 4 right away, and wins term 5',
         state: elected(3, logOf(1, 2)),
         calls: [
-          { ...won, mayWait: true, timers: 0 },
+          { ...callOnElected, mayWait: true, timers: 0 },
           { call: 'canServeRead', sets: { role: 'follower', leaderId: 'S2', currentTerm: 4, votedFor: null } },
-          { ...won, sets: elected(5, logOf(1, 2, 4)) },
+          { ...callOnElected, sets: elected(5, logOf(1, 2, 4)) },
         ],
-        judge: oneOf(5, logOf(1, 2, 4)),
+        judge: appendsOneEntry(5, logOf(1, 2, 4)),
         because: 'Whatever was begun for term 3 and given up must not keep term 5 from its no-op.',
       },
       {
         name: 'a cluster of one; S1 wins term 2',
         servers: ['S1'],
         state: { role: 'leader', currentTerm: 2, votedFor: 'S1', votesGranted: ['S1'], log: logOf(1) },
-        calls: [won],
-        judge: both(oneOf(2, logOf(1)), isWritten),
+        calls: [callOnElected],
+        judge: both(appendsOneEntry(2, logOf(1)), isWritten),
         because: 'A single server commits earlier entries by the same rule.',
       },
     ],
   }));
 
-/** The machine and the sessions must not notice the entry. What else is written in it is free. */
+/** Requires the new entry to affect neither the state machine nor the sessions. Extra fields are allowed. */
 function doesNothing(log: Log): Judge {
   return (outcomes) => {
     for (const entry of addedTo(log, outcomes)) {
@@ -164,7 +171,7 @@ test('adds an entry that does nothing', () =>
     rows: [[2, logOf(1)] as const, [1, []] as const, [7, logOf(1, 3, 6, 6)] as const].map(([term, log]) => ({
       name: `S1 wins term ${term} with ${log.length} entries`,
       state: elected(term, log),
-      calls: [won],
+      calls: [callOnElected],
       judge: doesNothing(log),
       because: 'The machine knows the operation noop: it changes no key and opens no session.',
     })),
@@ -177,45 +184,45 @@ test('adds it once a term, however many votes come', () =>
       {
         name: 'the fourth and the fifth vote come when S1 leads already',
         state: elected(3, logOf(1, 2, 2)),
-        calls: [won, won, won],
-        judge: oneOf(3, logOf(1, 2, 2)),
+        calls: [callOnElected, callOnElected, callOnElected],
+        judge: appendsOneEntry(3, logOf(1, 2, 2)),
         because: 'A vote that comes late, or twice, finds a leader that has its no-op.',
       },
       {
         name: 'the log is empty, and two more votes come',
         state: elected(1, []),
-        calls: [won, won, won],
-        judge: oneOf(1, []),
+        calls: [callOnElected, callOnElected, callOnElected],
+        judge: appendsOneEntry(1, []),
         because: 'A vote that comes late, or twice, finds a leader that has its no-op.',
       },
       {
         name: 'the no-op is committed when another vote comes',
         state: elected(3, logOf(1, 2, 2), { commitIndex: 1 }),
-        calls: [won, { call: 'onElected', sets: { commitIndex: 4, lastApplied: 4 } }],
-        judge: oneOf(3, logOf(1, 2, 2)),
+        calls: [callOnElected, { call: 'onElected', sets: { commitIndex: 4, lastApplied: 4 } }],
+        judge: appendsOneEntry(3, logOf(1, 2, 2)),
         because: 'Once a term means once, whether the entry is committed by now or not.',
       },
       {
         name: 'a client’s command lies behind the no-op when another vote comes',
         state: elected(3, logOf(1, 2)),
         calls: [
-          won,
+          callOnElected,
           {
             call: 'onElected',
             sets: { log: [...logOf(1, 2), noopOf(3), { term: 3, command: { op: 'put', key: 'x', value: 1 } }] },
           },
         ],
-        judge: oneOf(3, [...logOf(1, 2), noopOf(3)]),
+        judge: appendsOneEntry(3, [...logOf(1, 2), noopOf(3)]),
         because: 'The no-op of term 3 is in the log, even if it is no longer the last entry.',
       },
     ],
   }));
 
-function stillAt(name: string, term: Term, log: Log, commitIndex: number, because: string): Row {
+function commitUnchangedRow(name: string, term: Term, log: Log, commitIndex: number, because: string): Row {
   return {
     name,
     state: elected(term, log, { commitIndex, lastApplied: commitIndex }),
-    calls: [won, { call: 'canServeRead' }],
+    calls: [callOnElected, { call: 'canServeRead' }],
     leaves: { commitIndex, lastApplied: commitIndex },
     judge: (outcomes) =>
       outcomes.some(({ effects }) => effects.some(({ kind }) => kind === 'apply')) ? 'it applied an entry' : undefined,
@@ -227,28 +234,28 @@ test('commits nothing by winning', () =>
   table({
     rule: raftRules.commitment,
     rows: [
-      stillAt(
+      commitUnchangedRow(
         'log of terms 1, 2, 2; entry 1 is committed',
         3,
         logOf(1, 2, 2),
         1,
         'That the leader has entries 2 and 3 doesn’t make them committed: S1 may crash before anybody else has them.',
       ),
-      stillAt(
+      commitUnchangedRow(
         'nothing is known to be committed',
         4,
         logOf(1, 2),
         0,
         'commitIndex moves by the commit rule alone, when a majority has confirmed the no-op.',
       ),
-      stillAt(
+      commitUnchangedRow(
         'everything but the no-op is committed',
         5,
         logOf(1, 2, 2),
         3,
         'The no-op itself is on one server so far.',
       ),
-      stillAt('an empty log', 1, [], 0, 'The no-op itself is on one server so far.'),
+      commitUnchangedRow('an empty log', 1, [], 0, 'The no-op itself is on one server so far.'),
     ],
   }));
 
@@ -256,7 +263,7 @@ function readRow(name: string, state: Partial<RaftState>, returns: boolean, beca
   return { name, state, calls: [{ call: 'canServeRead' }], returns, because };
 }
 
-/** The same, after the leader has been told that it won, and of what has happened since. */
+/** Calls `onElected`, applies `sets` to the state, and checks `canServeRead`. */
 function readAfterWin(
   name: string,
   state: Partial<RaftState>,
@@ -264,24 +271,26 @@ function readAfterWin(
   returns: boolean,
   because: string,
 ): Row {
-  return { name, state, calls: [won, { call: 'canServeRead', sets }], returns, because };
+  return { name, state, calls: [callOnElected, { call: 'canServeRead', sets }], returns, because };
 }
 
-/** `onElected` is called in the step that wins, and may leave notes; code that waits there has appended nothing yet. */
+/**
+ * Checks `canServeRead` without waiting for `onElected`, which may have recorded state but not yet appended its entry.
+ */
 function readAtOnce(name: string, state: Partial<RaftState>, because: string): Row {
   return {
     name,
     state,
-    calls: [{ ...won, mayWait: true, timers: 0 }, { call: 'canServeRead' }],
+    calls: [{ ...callOnElected, mayWait: true, timers: 0 }, { call: 'canServeRead' }],
     returns: false,
     because,
   };
 }
 
-/** So many entries of earlier terms. */
-const long = (length: number): Log => logOf(...Array<Term>(length).fill(2));
+/** A log of `length` entries of term 2. */
+const logOfLength = (length: number): Log => logOf(...Array<Term>(length).fill(2));
 
-const untold = 'An earlier leader may have committed more than this one has heard of.';
+const whyReadIsUnsafe = 'An earlier leader may have committed more than this one has heard of.';
 
 test('serves no read before it has committed an entry of its own term', () =>
   table({
@@ -290,14 +299,14 @@ test('serves no read before it has committed an entry of its own term', () =>
       readAtOnce(
         'it has just won term 3, and knows of one committed entry',
         elected(3, logOf(1, 2, 2), { commitIndex: 1, lastApplied: 1 }),
-        untold,
+        whyReadIsUnsafe,
       ),
       readAfterWin(
         'the no-op is in the log, and not committed',
         elected(3, logOf(1, 2, 2), { commitIndex: 1, lastApplied: 1 }),
         {},
         false,
-        untold,
+        whyReadIsUnsafe,
       ),
       readAfterWin(
         'all entries of earlier terms are known to be committed',
@@ -308,10 +317,10 @@ test('serves no read before it has committed an entry of its own term', () =>
       ),
       readAfterWin(
         'nine of ten entries of earlier terms are known to be committed',
-        elected(3, long(10), { commitIndex: 9, lastApplied: 9 }),
+        elected(3, logOfLength(10), { commitIndex: 9, lastApplied: 9 }),
         {},
         false,
-        untold,
+        whyReadIsUnsafe,
       ),
       readAfterWin(
         'nothing is committed in an empty log',
@@ -325,7 +334,7 @@ test('serves no read before it has committed an entry of its own term', () =>
         elected(3, logOf(1, 2)),
         { matchIndex: { S2: 3, S3: 0, S4: 0, S5: 0 }, commitIndex: 1, lastApplied: 1 },
         false,
-        untold,
+        whyReadIsUnsafe,
       ),
       readAtOnce(
         'a leader of term 5; its commitIndex is the no-op of term 4',
@@ -336,9 +345,9 @@ test('serves no read before it has committed an entry of its own term', () =>
         name: 'it has committed its no-op of term 3, and has just won term 5',
         state: elected(3, logOf(1, 2)),
         calls: [
-          won,
+          callOnElected,
           { call: 'canServeRead', sets: { commitIndex: 3, lastApplied: 3 } },
-          { ...won, sets: elected(5, [...logOf(1, 2), noopOf(3), noopOf(4)]), mayWait: true, timers: 0 },
+          { ...callOnElected, sets: elected(5, [...logOf(1, 2), noopOf(3), noopOf(4)]), mayWait: true, timers: 0 },
           { call: 'canServeRead' },
         ],
         returns: false,
@@ -370,7 +379,8 @@ test('serves no read before it has committed an entry of its own term', () =>
     ],
   }));
 
-const vouched = 'An entry of term 3 is committed, so everything that was committed before is below it in this log.';
+const whyReadIsSafe =
+  'An entry of term 3 is committed, so everything that was committed before is below it in this log.';
 
 test('serves reads from then on', () =>
   table({
@@ -378,31 +388,41 @@ test('serves reads from then on', () =>
     rows: [
       readAfterWin(
         'the no-op is committed',
-        elected(3, long(9), { commitIndex: 1, lastApplied: 1 }),
+        elected(3, logOfLength(9), { commitIndex: 1, lastApplied: 1 }),
         { commitIndex: 10, lastApplied: 10 },
         true,
-        vouched,
+        whyReadIsSafe,
       ),
       readAfterWin(
         'the no-op is committed, and a client’s command after it is not',
         elected(3, logOf(1, 2)),
         { log: [...logOf(1, 2), noopOf(3), ...logOf(3)], commitIndex: 3, lastApplied: 3 },
         true,
-        vouched,
+        whyReadIsSafe,
       ),
-      readAfterWin('the no-op is all there is', elected(3, []), { commitIndex: 1, lastApplied: 1 }, true, vouched),
+      readAfterWin(
+        'the no-op is all there is',
+        elected(3, []),
+        { commitIndex: 1, lastApplied: 1 },
+        true,
+        whyReadIsSafe,
+      ),
       {
         name: 'another vote comes, and the no-op is still committed',
         state: elected(3, logOf(1, 2)),
-        calls: [won, { call: 'onElected', sets: { commitIndex: 3, lastApplied: 3 } }, { call: 'canServeRead' }],
+        calls: [
+          callOnElected,
+          { call: 'onElected', sets: { commitIndex: 3, lastApplied: 3 } },
+          { call: 'canServeRead' },
+        ],
         returns: true,
-        because: vouched,
+        because: whyReadIsSafe,
       },
       {
         name: 'deposed, and elected again in term 6',
         state: elected(3, logOf(1, 2)),
         calls: [
-          won,
+          callOnElected,
           { call: 'onElected', sets: elected(6, logOf(1, 2, 3, 5), { commitIndex: 3 }) },
           { call: 'canServeRead', sets: { commitIndex: 5, lastApplied: 5 } },
         ],

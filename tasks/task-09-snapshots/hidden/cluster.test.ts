@@ -18,11 +18,11 @@ import type { Index } from '#tasks/task-09-snapshots';
 
 const { until, elect, keepsTermOfAnswer } = stepsWithin(5000);
 
-/** So many applied entries may lie in a log, at most; so many commands are more than that. */
+/** The maximum number of applied entries in a log. MANY commands exceed it and so force a snapshot. */
 const RETAINED_MAX = 20;
 const MANY = 24;
 
-const everyRule = [
+const allCheckers = [
   'DUR',
   'COMMIT-MONO',
   'MATCH-SOUND',
@@ -40,8 +40,8 @@ const threeServers = allHoldEntry1(servers);
 
 const ask = (node: string, message: unknown): ScriptStep => ({ do: 'ask', node, message });
 
-/** Commands that reach a server one after the other. */
-function many(node: string, count: number, everyMs: number, first = 1): readonly ScriptStep[] {
+/** Sends `count` puts to `node`, one every `everyMs`. */
+function sendPuts(node: string, count: number, everyMs: number, first = 1): readonly ScriptStep[] {
   return Array.from({ length: count }, (_, i) => [ask(node, put(`k${first + i}`)), wait(everyMs)]).flat();
 }
 
@@ -58,7 +58,7 @@ const isBounded: ScriptStep = {
   rule: raftRules.compaction,
 };
 
-const hasCut = (node: string, index: Index): ScriptStep => ({
+const untilCompacted = (node: string, index: Index): ScriptStep => ({
   ...(until(
     [{ node, field: 'lastDiscardedIndex', atLeast: index }],
     `${node} has applied more than ${RETAINED_MAX + index} entries, and has cut nothing off its log`,
@@ -66,7 +66,7 @@ const hasCut = (node: string, index: Index): ScriptStep => ({
   rule: raftRules.compaction,
 });
 
-/** The length of its log would not tell: a server may cut off whatever it has applied. */
+/** Checks matchIndex instead of the log length, because a server may discard any entry that it has applied. */
 const s3HasTwoEntries = until([{ node: 'S1', field: 'matchIndex.S3', is: 2 }], 'S3 has not confirmed two entries');
 
 const restartAll: readonly ScriptStep[] = [
@@ -74,12 +74,12 @@ const restartAll: readonly ScriptStep[] = [
   ...servers.map((node): ScriptStep => ({ do: 'restart', node })),
 ];
 
-const longLife: Scenario = {
+const restartAfterManyCommands: Scenario = {
   ...threeServers,
   name: 'forty commands, then all servers restart',
   script: [
     ...elect('S1', 2),
-    ...many('S1', 40, 8),
+    ...sendPuts('S1', 40, 8),
     allApply(servers, 42),
     wait(150),
     isBounded,
@@ -87,7 +87,7 @@ const longLife: Scenario = {
     ...restartAll,
     ...elect('S2', 3),
     allApply(servers, 43),
-    ...many('S2', MANY, 8, 41),
+    ...sendPuts('S2', MANY, 8, 41),
     allApply(servers, 43 + MANY),
     wait(150),
     isBounded,
@@ -95,7 +95,7 @@ const longLife: Scenario = {
 };
 
 test('keeps a bounded log, and restarts from its snapshot', () =>
-  simulate({ scenario: longLife, checkers: everyRule, seeds: 3 }));
+  simulate({ scenario: restartAfterManyCommands, checkers: allCheckers, seeds: 3 }));
 
 type Absence = readonly [name: string, leaves: readonly ScriptStep[], returns: readonly ScriptStep[]];
 
@@ -105,17 +105,17 @@ const absences: readonly Absence[] = [
   ['has crashed', [{ do: 'crash', node: 'S3' }], [{ do: 'restart', node: 'S3' }]],
 ];
 
-/** S3 misses so much that only a snapshot can help. */
+/** S3 falls so far behind that it needs a snapshot. */
 const withoutS3 = (leaves: readonly ScriptStep[] = [connect(['S1', 'S2'])]): readonly ScriptStep[] => [
   ...elect('S1', 2),
   s3HasTwoEntries,
   ...leaves,
-  ...many('S1', MANY, 8),
-  hasCut('S1', 3),
+  ...sendPuts('S1', MANY, 8),
+  untilCompacted('S1', 3),
 ];
 
-/** It goes on with entries from there. */
-function laggard([name, leaves, returns]: Absence): Scenario {
+/** S3 catches up from a snapshot and then continues with AppendEntries. */
+function laggingFollower([name, leaves, returns]: Absence): Scenario {
   return {
     ...threeServers,
     name: `S3 ${name} for a while`,
@@ -127,7 +127,7 @@ function laggard([name, leaves, returns]: Absence): Scenario {
       ...returns,
       allApply(servers, 2 + MANY),
       note('from here on AppendEntries will do'),
-      ...many('S1', 6, 20, MANY + 1),
+      ...sendPuts('S1', 6, 20, MANY + 1),
       allApply(servers, 8 + MANY),
       note('S1 is gone; S3 leads, with the log that it has received'),
       { do: 'crash', node: 'S1' },
@@ -137,7 +137,7 @@ function laggard([name, leaves, returns]: Absence): Scenario {
   };
 }
 
-/** What S1 learnt from the refusal is on its disk, too. */
+/** S1 must persist the later term that it learns from the rejection. */
 const refusedInALaterTerm: Scenario = {
   ...threeServers,
   name: 'S3 refuses a snapshot in a later term, and the leader crashes',
@@ -182,8 +182,8 @@ const snapshotThenLeader: Scenario = {
   script: [
     connect(['S1', 'S2']),
     ...elect('S1', 2),
-    ...many('S1', MANY, 8),
-    hasCut('S1', 3),
+    ...sendPuts('S1', MANY, 8),
+    untilCompacted('S1', 3),
     wait(20),
     { do: 'hold', from: 'S1', to: 'S3' },
     connect(['S1', 'S3']),
@@ -193,14 +193,15 @@ const snapshotThenLeader: Scenario = {
 };
 
 test('brings back a server that has missed what was cut off', async () => {
-  for (const absence of absences) await simulate({ scenario: laggard(absence), checkers: everyRule, seeds: 3 });
-  await simulate({ scenario: refusedInALaterTerm, checkers: everyRule, seeds: 3 });
+  for (const absence of absences)
+    await simulate({ scenario: laggingFollower(absence), checkers: allCheckers, seeds: 3 });
+  await simulate({ scenario: refusedInALaterTerm, checkers: allCheckers, seeds: 3 });
   for (const scenario of [refusalThenLeader, snapshotThenLeader])
-    await simulate({ scenario, checkers: [...everyRule, 'ONE-VOTE'], seeds: 1 });
+    await simulate({ scenario, checkers: [...allCheckers, 'ONE-VOTE'], seeds: 1 });
 });
 
-/** S2 has confirmed all entries, and knows of none that it is committed, when a snapshot of the first few reaches it. */
-const snapshotOfTheFirst: Scenario = {
+/** S2 receives a snapshot of a prefix of the entries that it has acknowledged but does not know to be committed. */
+const snapshotOfPrefix: Scenario = {
   ...threeServers,
   name: 'a snapshot reaches S2, which has confirmed more than it covers',
   script: [
@@ -209,13 +210,13 @@ const snapshotOfTheFirst: Scenario = {
     note('S2 gets many entries; what it answers is held back'),
     connect(['S1', 'S2']),
     { do: 'hold', from: 'S2', to: 'S1' },
-    ...many('S1', 2 * MANY, 1),
-    // A heartbeat brings them all.
+    ...sendPuts('S1', 2 * MANY, 1),
+    // Long enough for a heartbeat to deliver all entries.
     wait(70),
     note('S3 gets them too, and S1 commits them. Its machine is slow: it applies a few, and takes a snapshot'),
     connect(['S1', 'S3']),
     { do: 'slow-machine', node: 'S1', byMs: 5 },
-    hasCut('S1', 3),
+    untilCompacted('S1', 3),
     note('S1 has not heard from S2, so it sends the snapshot there'),
     connect(['S1', 'S2']),
     wait(120),
@@ -228,8 +229,8 @@ const snapshotOfTheFirst: Scenario = {
   ],
 };
 
-/** Copies of the snapshot arrive when entries behind it are applied already. */
-const snapshotAgain: Scenario = {
+/** Duplicates of the snapshot arrive after later entries have been applied. */
+const duplicateSnapshots: Scenario = {
   ...threeServers,
   name: 'copies of a snapshot arrive late',
   network: { duplication: 0.6, late: 0.5 },
@@ -237,15 +238,15 @@ const snapshotAgain: Scenario = {
     ...withoutS3(),
     connect(servers),
     allApply(servers, 2 + MANY),
-    ...many('S1', 8, 25, MANY + 1),
+    ...sendPuts('S1', 8, 25, MANY + 1),
     allApply(servers, 10 + MANY),
     wait(600),
   ],
 };
 
 /**
- * Code that waits for the write of the new term goes on with the first snapshot when a later one is installed. And code that restores only
- * after its write takes an older snapshot for a new one meanwhile.
+ * Catches two races: awaiting the write of the new term and then installing a superseded snapshot, and restoring only
+ * after the write, so that an older snapshot looks new meanwhile.
  */
 const snapshotsAtOnce = (first: 'oldest' | 'newest'): Scenario => ({
   ...threeServers,
@@ -255,8 +256,8 @@ const snapshotsAtOnce = (first: 'oldest' | 'newest'): Scenario => ({
     allApply(servers, 2),
     connect(['S1', 'S2']),
     ...elect('S1', 3),
-    ...many('S1', MANY, 8),
-    hasCut('S1', 3),
+    ...sendPuts('S1', MANY, 8),
+    untilCompacted('S1', 3),
     wait(20),
     note('nobody hears S3, and the snapshots that S1 sends to it are held back'),
     { do: 'hold', from: 'S1', to: 'S3' },
@@ -267,7 +268,7 @@ const snapshotsAtOnce = (first: 'oldest' | 'newest'): Scenario => ({
         ['S3', 'S2'],
       ],
     },
-    ...many('S1', MANY, 8, MANY + 1),
+    ...sendPuts('S1', MANY, 8, MANY + 1),
     wait(60),
     note(`they arrive, the ${first} first`),
     connect(servers),
@@ -277,8 +278,8 @@ const snapshotsAtOnce = (first: 'oldest' | 'newest'): Scenario => ({
   ],
 });
 
-/** Code that waits for the write of its own snapshot goes on with it when a later one is installed. */
-const overtakenSnapshot: Scenario = {
+/** Catches code that awaits the write of its own snapshot and then uses it, although a later one has been installed. */
+const supersededSnapshot: Scenario = {
   ...threeServers,
   name: 'the leader’s snapshot reaches S3 while S3 is writing an earlier one of its own',
   script: [
@@ -286,12 +287,12 @@ const overtakenSnapshot: Scenario = {
     allApply(servers, 2),
     note('S3 hears that many entries are committed, but its machine is stuck at the first of them'),
     { do: 'slow-machine', node: 'S3', byMs: 1500 },
-    ...many('S1', MANY, 8),
+    ...sendPuts('S1', MANY, 8),
     until([{ node: 'S3', field: 'commitIndex', is: 2 + MANY }], 'S3 does not hear what is committed'),
     note('S1 and S2 go on without S3; the snapshot that S1 sends to it is held back'),
     connect(['S1', 'S2']),
-    ...many('S1', MANY + 4, 8, MANY + 1),
-    hasCut('S1', 3 + MANY),
+    ...sendPuts('S1', MANY + 4, 8, MANY + 1),
+    untilCompacted('S1', 3 + MANY),
     wait(20),
     { do: 'hold', from: 'S1', to: 'S3' },
     connect(servers),
@@ -306,7 +307,7 @@ const overtakenSnapshot: Scenario = {
     { do: 'slow-disk', node: 'S3', byMs: 0 },
     allApply(servers, 6 + 2 * MANY),
     note('S3 has to take snapshots of its own again'),
-    ...many('S1', MANY, 8, 2 * MANY + 5),
+    ...sendPuts('S1', MANY, 8, 2 * MANY + 5),
     allApply(servers, 6 + 3 * MANY),
     wait(150),
     isBounded,
@@ -314,42 +315,42 @@ const overtakenSnapshot: Scenario = {
 };
 
 test('keeps what was confirmed when a snapshot comes late', async () => {
-  await simulate({ scenario: snapshotOfTheFirst, checkers: everyRule, seeds: 5 });
-  await simulate({ scenario: snapshotAgain, checkers: everyRule, seeds: 10 });
+  await simulate({ scenario: snapshotOfPrefix, checkers: allCheckers, seeds: 5 });
+  await simulate({ scenario: duplicateSnapshots, checkers: allCheckers, seeds: 10 });
   await simulateAll({
     scenarios: [snapshotsAtOnce('oldest'), snapshotsAtOnce('newest')],
-    checkers: [...everyRule, 'ES'],
+    checkers: [...allCheckers, 'ES'],
     seeds: 2,
   });
-  await simulate({ scenario: overtakenSnapshot, checkers: [...everyRule, 'CUT-MONO'], seeds: 2 });
+  await simulate({ scenario: supersededSnapshot, checkers: [...allCheckers, 'CUT-MONO'], seeds: 2 });
 });
 
-/** Each goes for a new term; in the end one leads that has the longest log. */
-const whoeverCan: readonly ScriptStep[] = ['S3', 'S2', 'S1'].flatMap((node): ScriptStep[] => [
+/** Each server campaigns in turn, so that one with the longest log ends up as leader. */
+const campaignInTurn: readonly ScriptStep[] = ['S3', 'S2', 'S1'].flatMap((node): ScriptStep[] => [
   { do: 'timeout', node, timer: 'election' },
   wait(60),
 ]);
 
-/** The leader crashes somewhere on its way through many commands, so that some crash falls between any two of its writes. */
+/** The leader crashes while processing commands. Varying `afterEffects` places the crash between different writes. */
 function crashWhileCompacting(afterEffects: number): Scenario {
   return {
     ...threeServers,
     name: `S1 crashes ${afterEffects} effects after the last of many commands`,
     script: [
       ...elect('S1', 2),
-      ...many('S1', MANY, 8),
+      ...sendPuts('S1', MANY, 8),
       { do: 'crash', node: 'S1', afterEffects },
-      ...many('S1', 4, 8, MANY + 1),
+      ...sendPuts('S1', 4, 8, MANY + 1),
       wait(200),
       { do: 'crash', node: 'S1' },
       { do: 'restart', node: 'S1' },
-      ...whoeverCan,
+      ...campaignInTurn,
     ],
     settleWithinMs: 3000,
   };
 }
 
-/** The same at a follower to which a snapshot is on its way. */
+/** A follower crashes while receiving a snapshot, after emitting `afterEffects` more effects. */
 function crashWhileInstalling(afterEffects: number): Scenario {
   return {
     ...threeServers,
@@ -371,25 +372,25 @@ function crashWhileInstalling(afterEffects: number): Scenario {
 
 test('has the snapshot on disk before the log is cut', async () => {
   for (const afterEffects of [0, 1, 2, 3, 4, 5, 7, 9])
-    await simulate({ scenario: crashWhileCompacting(afterEffects), checkers: everyRule, seeds: 2 });
+    await simulate({ scenario: crashWhileCompacting(afterEffects), checkers: allCheckers, seeds: 2 });
   for (const afterEffects of [0, 1, 2, 3, 4, 5])
-    await simulate({ scenario: crashWhileInstalling(afterEffects), checkers: everyRule, seeds: 2 });
+    await simulate({ scenario: crashWhileInstalling(afterEffects), checkers: allCheckers, seeds: 2 });
 });
 
-/** While a write takes long, the machine goes on; afterwards everybody has to live on from disk. */
+/** State machines keep applying during slow writes. Then every server must recover from its disk. */
 const slowWrites: Scenario = {
   ...threeServers,
   name: 'slow disks while commands stream in, then all servers restart',
   machine: { workMsMin: 1, workMsMax: 4 },
   script: [
     ...elect('S1', 2),
-    ...many('S1', 4, 10),
+    ...sendPuts('S1', 4, 10),
     ...servers.map((node): ScriptStep => ({ do: 'slow-disk', node, byMs: 25 })),
-    ...many('S1', 30, 9, 5),
+    ...sendPuts('S1', 30, 9, 5),
     ...restartAll,
     ...servers.map((node): ScriptStep => ({ do: 'slow-disk', node, byMs: 0 })),
     wait(5),
-    ...whoeverCan,
+    ...campaignInTurn,
     wait(300),
   ],
   settleWithinMs: 3000,
@@ -400,20 +401,27 @@ const slowMachine: Scenario = {
   ...threeServers,
   name: 'machines lag behind what is committed, and all servers restart in the middle',
   machine: { workMsMin: 10, workMsMax: 15 },
-  script: [...elect('S1', 2), ...many('S1', 30, 1), wait(320), ...restartAll, ...elect('S2', 3), allApply(servers, 33)],
+  script: [
+    ...elect('S1', 2),
+    ...sendPuts('S1', 30, 1),
+    wait(320),
+    ...restartAll,
+    ...elect('S2', 3),
+    allApply(servers, 33),
+  ],
 };
 
 test('labels a snapshot with what is in it, while entries are applied', async () => {
-  await simulate({ scenario: slowWrites, checkers: everyRule, seeds: 6 });
-  await simulate({ scenario: slowMachine, checkers: everyRule, seeds: 3 });
+  await simulate({ scenario: slowWrites, checkers: allCheckers, seeds: 6 });
+  await simulate({ scenario: slowMachine, checkers: allCheckers, seeds: 3 });
 });
 
-const asClient = (seq: number): object => ({
+const clientCas = (seq: number): object => ({
   command: { op: 'cas', key: 'k', expected: seq - 1, value: seq, clientId: 'c1', seq },
 });
 const start: object = { command: { op: 'put', key: 'k', value: 0, clientId: 'c1', seq: 0 } };
 
-/** A client sends its last request again, to a server that knows of it from a snapshot alone. */
+/** A client retries its last request at a server that knows of it only from a snapshot. */
 const retryAcrossSnapshot: Scenario = {
   ...threeServers,
   name: 'a client repeats its last request at S3, which has got everything by a snapshot',
@@ -422,18 +430,18 @@ const retryAcrossSnapshot: Scenario = {
     s3HasTwoEntries,
     connect(['S1', 'S2']),
     ask('S1', start),
-    ...Array.from({ length: MANY }, (_, i) => [wait(8), ask('S1', asClient(i + 1))]).flat(),
-    hasCut('S1', 3),
+    ...Array.from({ length: MANY }, (_, i) => [wait(8), ask('S1', clientCas(i + 1))]).flat(),
+    untilCompacted('S1', 3),
     connect(servers),
     allApply(servers, 3 + MANY),
     { do: 'crash', node: 'S1' },
     ...elect('S3', 3),
     note('the client has not heard of its last two requests, and repeats them'),
-    ask('S3', asClient(MANY)),
+    ask('S3', clientCas(MANY)),
     wait(30),
-    ask('S3', asClient(MANY - 1)),
+    ask('S3', clientCas(MANY - 1)),
     wait(30),
-    ask('S3', asClient(MANY + 1)),
+    ask('S3', clientCas(MANY + 1)),
     wait(300),
     note('everybody who is left restarts, and it repeats the last one'),
     { do: 'crash', node: 'S3' },
@@ -441,7 +449,7 @@ const retryAcrossSnapshot: Scenario = {
     { do: 'restart', node: 'S2' },
     { do: 'restart', node: 'S3' },
     ...elect('S2', 4),
-    ask('S2', asClient(MANY + 1)),
+    ask('S2', clientCas(MANY + 1)),
     wait(300),
   ],
 };
@@ -450,17 +458,17 @@ const retryAcrossSnapshot: Scenario = {
 function requestOfClient(count: number): object {
   const turn = count % 4 === 0 ? count - 3 : count;
   const seq = Math.floor(turn / 3) + 1;
-  const who = { clientId: `c${turn % 3}`, seq };
+  const session = { clientId: `c${turn % 3}`, seq };
   const key = `k${seq % 4}`;
   return {
     command:
       seq % 3 === 0
-        ? { op: 'cas', key, expected: seq - 4, value: seq, ...who }
-        : { op: 'put', key, value: seq, ...who },
+        ? { op: 'cas', key, expected: seq - 4, value: seq, ...session }
+        : { op: 'put', key, value: seq, ...session },
   };
 }
 
-const roughWeather: Scenario = {
+const randomFaults: Scenario = {
   name: 'five servers; messages lost, doubled and late; crashes, partitions, slow disks and machines',
   servers: 5,
   network: { loss: 0.05, duplication: 0.1, late: 0.05 },
@@ -476,11 +484,11 @@ const roughWeather: Scenario = {
 };
 
 test('executes no request again that a snapshot has seen', async () => {
-  await simulate({ scenario: retryAcrossSnapshot, checkers: [...everyRule, 'ANSWER'], seeds: 5 });
-  await simulate({ scenario: roughWeather, checkers: [...everyRule, 'ANSWER'], seeds: 12 });
+  await simulate({ scenario: retryAcrossSnapshot, checkers: [...allCheckers, 'ANSWER'], seeds: 5 });
+  await simulate({ scenario: randomFaults, checkers: [...allCheckers, 'ANSWER'], seeds: 12 });
   await simulateAll({
     scenarios: writesOvertaken('election', (count) => put(`key ${count}`)),
-    checkers: ['ROLES', 'MATCH-MONO', 'ONE-VOTE', ...everyRule],
+    checkers: ['ROLES', 'MATCH-MONO', 'ONE-VOTE', ...allCheckers],
     seeds: 10,
   });
 });

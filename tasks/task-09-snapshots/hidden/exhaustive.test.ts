@@ -1,6 +1,6 @@
 import { explore, logOf, put, raftRules, staleFields, test, type Explored } from '#harness/suite';
 
-/** More commands than may stay in a log when they are applied. */
+/** Enough commands to force a snapshot. */
 const MANY = 24;
 
 const commands: NonNullable<Explored['setup']> = Array.from({ length: MANY }, (_, i) => ({
@@ -9,7 +9,7 @@ const commands: NonNullable<Explored['setup']> = Array.from({ length: MANY }, (_
   message: put(`k${i + 1}`),
 }));
 
-/** S1 leads term 2 with S3, which then goes down; all entries are committed and cut off; S2 has heard of none of it. */
+/** S1 leads term 2, commits all entries with S3 and compacts its log. S3 then crashes. S2 has received nothing. */
 const setup: NonNullable<Explored['setup']> = [
   { do: 'fire', node: 'S1', timer: 'election' },
   { do: 'deliver', among: ['S1', 'S3'] },

@@ -23,15 +23,18 @@ import type {
 
 type Judge = NonNullable<Row['judge']>;
 
-/** So many applied entries may lie in a log, at most. */
+/** The maximum number of applied entries in a log. */
 const RETAINED_MAX = 20;
 
-/** The terms of a log of so many entries: 1 up to entry 20, 2 up to 23, then 3. */
+/** The terms of the test log: 1 up to entry 20, 2 up to entry 23, then 3. */
 const terms = (length: number): Term[] => Array.from({ length }, (_, i) => (i < 20 ? 1 : i < 23 ? 2 : 3));
 const termOf = (index: Index): Term => (index === 0 ? 0 : (terms(index).at(-1) ?? 0));
 const entries = (from: Index, to: Index): LogEntry[] => logOf(...terms(to)).slice(from - 1);
 
-/** A machine after so many entries (plain data, of whatever shape), and the sessions of two clients. */
+/**
+ * A stand-in state machine after `lastApplied` entries. Its shape is arbitrary, because snapshots must handle any plain
+ * data.
+ */
 function machineAt(lastApplied: Index): Machine {
   const contents = entries(1, lastApplied).map(({ term }, i) => [`k${i + 1}`, `term ${term}`] as const);
   return { entries: new Map(contents), progress: { lastApplied }, terms: new Set(terms(lastApplied)) };
@@ -45,8 +48,11 @@ const sessionsAt = (lastApplied: Index): RaftState['sessions'] =>
         c2: { seq: 1, result: { ok: false, error: 'another value' } },
       };
 
-/** A server that has applied so many of its entries. */
-function applied(lastApplied: Index, more: Partial<RaftState> & { readonly length?: number } = {}): Partial<RaftState> {
+/** The state of a server that has applied `lastApplied` entries. */
+function stateAfterApplying(
+  lastApplied: Index,
+  more: Partial<RaftState> & { readonly length?: number } = {},
+): Partial<RaftState> {
   const { length = lastApplied, ...fields } = more;
   return {
     currentTerm: 3,
@@ -61,28 +67,28 @@ function applied(lastApplied: Index, more: Partial<RaftState> & { readonly lengt
   };
 }
 
-const text = (value: unknown): string =>
+const stringify = (value: unknown): string =>
   JSON.stringify(value, (_key, item: unknown) => {
     if (item instanceof Set) return { set: [...item] };
     return item instanceof Map ? { map: [...item].sort(([a], [b]) => (String(a) < String(b) ? -1 : 1)) } : item;
   });
 
-/** A snapshot may give the fields of an object back in another order. */
+/** Ignores key order, which a snapshot need not preserve. */
 const isSame = (one: unknown, other: unknown): boolean => canonicalText(one) === canonicalText(other);
 
 const last = (outcomes: readonly CallOutcome[]): CallOutcome => outcomes.at(-1) as CallOutcome;
 
 const listTerms = (log: readonly LogEntry[]): string => `[${log.map(({ term }) => term).join(' ')}]`;
 
-/** The sentences of those that have something to say. */
-const both =
+/** Combines checks and returns the first problem found. */
+const allOf =
   (...judges: readonly Judge[]): Judge =>
   (outcomes) =>
     judges.map((judge) => judge(outcomes)).find((found) => found !== undefined);
 
-/** The log ends where it should, and what is left of it is what was there. */
+/** Requires the log to end at `index` and its retained entries to match `fullLog`. */
 const endsAt =
-  (index: Index, of: readonly LogEntry[] = entries(1, index)): Judge =>
+  (index: Index, fullLog: readonly LogEntry[] = entries(1, index)): Judge =>
   (outcomes) => {
     const { log, lastDiscardedIndex } = last(outcomes).state;
     const end = lastDiscardedIndex + log.length;
@@ -92,24 +98,24 @@ const endsAt =
         `lastDiscardedIndex ${lastDiscardedIndex} and ${log.length} entries after it: the log ends at ${end}, not at ${index}`,
         { actual: end, expected: index },
       );
-    if (text(log) === text(of.slice(lastDiscardedIndex))) return undefined;
+    if (stringify(log) === stringify(fullLog.slice(lastDiscardedIndex))) return undefined;
     return `after lastDiscardedIndex ${lastDiscardedIndex} the log has the terms ${listTerms(log)}, and these are not the entries from ${lastDiscardedIndex + 1} on`;
   };
 
-/** Machine and sessions are those that belong to lastApplied, which is one of these. */
-const standsAt =
+/** Requires lastApplied to be one of `indices`, with the matching machine and sessions. */
+const appliedUpTo =
   (...indices: readonly Index[]): Judge =>
   (outcomes) => {
     const { lastApplied, machine, sessions } = last(outcomes).state;
     if (!indices.includes(lastApplied))
       return mismatch('last-applied', `lastApplied ${lastApplied}`, { index: lastApplied });
     if (!isSame(machine, machineAt(lastApplied)))
-      return mismatch('wrong-machine', `lastApplied ${lastApplied}, and the machine is ${text(machine)}`, {
+      return mismatch('wrong-machine', `lastApplied ${lastApplied}, and the machine is ${stringify(machine)}`, {
         index: lastApplied,
       });
     return isSame(sessions, sessionsAt(lastApplied))
       ? undefined
-      : mismatch('wrong-sessions', `lastApplied ${lastApplied}, and the sessions are ${text(sessions)}`, {
+      : mismatch('wrong-sessions', `lastApplied ${lastApplied}, and the sessions are ${stringify(sessions)}`, {
           index: lastApplied,
         });
   };
@@ -123,7 +129,7 @@ const commitIs =
       : mismatch('commit-index', `commitIndex ${commitIndex}`, { index: commitIndex });
   };
 
-// The log.
+// Log access.
 
 const cutAt10: Partial<RaftState> = {
   currentTerm: 3,
@@ -142,9 +148,9 @@ const cutAt22: Partial<RaftState> = {
   lastApplied: 22,
 };
 const cutAtEnd: Partial<RaftState> = { ...cutAt22, log: [] };
-const whole: Partial<RaftState> = { currentTerm: 3, log: entries(1, 24) };
+const uncompacted: Partial<RaftState> = { currentTerm: 3, log: entries(1, 24) };
 
-function accessor(
+function accessorRow(
   name: string,
   state: Partial<RaftState>,
   call: string,
@@ -153,7 +159,7 @@ function accessor(
   because: string,
 ): Row {
   const judge: Judge = (outcomes) =>
-    last(outcomes).result === undefined ? undefined : `result of ${call}: ${text(last(outcomes).result)}`;
+    last(outcomes).result === undefined ? undefined : `result of ${call}: ${stringify(last(outcomes).result)}`;
   return {
     name,
     state,
@@ -166,9 +172,9 @@ function accessor(
 const lastIndexRows: readonly Row[] = [
   tagged(
     'uncompacted',
-    accessor('lastIndex, nothing cut off', whole, 'log.lastIndex', undefined, 24, 'The log has 24 entries.'),
+    accessorRow('lastIndex, nothing cut off', uncompacted, 'log.lastIndex', undefined, 24, 'The log has 24 entries.'),
   ),
-  accessor(
+  accessorRow(
     'lastIndex, ten entries cut off',
     cutAt10,
     'log.lastIndex',
@@ -176,7 +182,7 @@ const lastIndexRows: readonly Row[] = [
     24,
     'The last entry is entry 24, however many of those before it are still here.',
   ),
-  accessor(
+  accessorRow(
     'lastIndex, all entries cut off',
     cutAtEnd,
     'log.lastIndex',
@@ -186,7 +192,7 @@ const lastIndexRows: readonly Row[] = [
   ),
   tagged(
     'empty-log',
-    accessor(
+    accessorRow(
       'lastIndex of a server that never had an entry',
       {},
       'log.lastIndex',
@@ -198,9 +204,15 @@ const lastIndexRows: readonly Row[] = [
 ];
 
 const termRows: readonly Row[] = [
-  tagged('uncompacted', accessor('termAt 0, nothing cut off', whole, 'log.termAt', 0, 0, 'Index 0 is of term 0.')),
-  tagged('uncompacted', accessor('termAt 21, nothing cut off', whole, 'log.termAt', 21, 2, 'Entry 21 is of term 2.')),
-  accessor(
+  tagged(
+    'uncompacted',
+    accessorRow('termAt 0, nothing cut off', uncompacted, 'log.termAt', 0, 0, 'Index 0 is of term 0.'),
+  ),
+  tagged(
+    'uncompacted',
+    accessorRow('termAt 21, nothing cut off', uncompacted, 'log.termAt', 21, 2, 'Entry 21 is of term 2.'),
+  ),
+  accessorRow(
     'termAt 21, ten entries cut off',
     cutAt10,
     'log.termAt',
@@ -208,9 +220,9 @@ const termRows: readonly Row[] = [
     2,
     'Entry 21 is still here, as the eleventh of the list.',
   ),
-  accessor('termAt 11, the first that is left', cutAt10, 'log.termAt', 11, 1, 'Entry 11 is the first of the list.'),
-  accessor('termAt 24, the last entry', cutAt22, 'log.termAt', 24, 3, 'Entry 24 is of term 3.'),
-  accessor(
+  accessorRow('termAt 11, the first that is left', cutAt10, 'log.termAt', 11, 1, 'Entry 11 is the first of the list.'),
+  accessorRow('termAt 24, the last entry', cutAt22, 'log.termAt', 24, 3, 'Entry 24 is of term 3.'),
+  accessorRow(
     'termAt of the last entry that was cut off',
     cutAt22,
     'log.termAt',
@@ -218,7 +230,7 @@ const termRows: readonly Row[] = [
     2,
     'The next AppendEntries is about to name it as prevLogIndex. The snapshot has kept its term for just that.',
   ),
-  accessor(
+  accessorRow(
     'termAt of the last entry that was cut off, when none is left',
     cutAtEnd,
     'log.termAt',
@@ -226,8 +238,8 @@ const termRows: readonly Row[] = [
     2,
     'An election compares the last entry’s term; entry 22 is in the snapshot, and its term too.',
   ),
-  accessor('termAt behind the end', cutAt22, 'log.termAt', 25, undefined, 'There is no entry 25.'),
-  accessor(
+  accessorRow('termAt behind the end', cutAt22, 'log.termAt', 25, undefined, 'There is no entry 25.'),
+  accessorRow(
     'termAt of an entry long gone',
     cutAt22,
     'log.termAt',
@@ -240,9 +252,16 @@ const termRows: readonly Row[] = [
 const entriesRows: readonly Row[] = [
   tagged(
     'uncompacted',
-    accessor('entriesFrom 23, nothing cut off', whole, 'log.entriesFrom', 23, entries(23, 24), 'Entries 23 and 24.'),
+    accessorRow(
+      'entriesFrom 23, nothing cut off',
+      uncompacted,
+      'log.entriesFrom',
+      23,
+      entries(23, 24),
+      'Entries 23 and 24.',
+    ),
   ),
-  accessor(
+  accessorRow(
     'entriesFrom 23, ten entries cut off',
     cutAt10,
     'log.entriesFrom',
@@ -250,9 +269,16 @@ const entriesRows: readonly Row[] = [
     entries(23, 24),
     'Entries 23 and 24, wherever they lie in the list.',
   ),
-  accessor('entriesFrom the first that is left', cutAt22, 'log.entriesFrom', 23, entries(23, 24), 'All that is left.'),
-  accessor('entriesFrom behind the end', cutAt22, 'log.entriesFrom', 25, [], 'There is none.'),
-  accessor(
+  accessorRow(
+    'entriesFrom the first that is left',
+    cutAt22,
+    'log.entriesFrom',
+    23,
+    entries(23, 24),
+    'All that is left.',
+  ),
+  accessorRow('entriesFrom behind the end', cutAt22, 'log.entriesFrom', 25, [], 'There is none.'),
+  accessorRow(
     'entriesFrom where it was cut off',
     cutAt22,
     'log.entriesFrom',
@@ -303,38 +329,41 @@ const changeRows: readonly Row[] = [
   {
     name: 'truncateFrom 3, nothing cut off',
     tags: ['uncompacted'],
-    state: whole,
+    state: uncompacted,
     calls: [{ call: 'log.truncateFrom', args: [3] }],
     leaves: { log: entries(1, 2) },
     because: 'Entries 1 and 2 stay.',
   },
 ];
 
-/** What termAt says at each of these indices, by the last calls, is that entry's term; where it was cut off, nothing will do as well. */
+/** Requires the final termAt calls, one per index, to return the right terms. A discarded entry may yield undefined. */
 const termsAt =
   (indices: readonly Index[]): Judge =>
   (outcomes) => {
-    const asked = outcomes.slice(-indices.length);
+    const termAtCalls = outcomes.slice(-indices.length);
     for (const [i, index] of indices.entries()) {
-      const { result, state } = asked[i] as CallOutcome;
+      const { result, state } = termAtCalls[i] as CallOutcome;
       const isGone = result === undefined && index <= state.lastDiscardedIndex;
       if (result !== termOf(index) && !isGone)
-        return `termAt ${index}: ${text(result)}, with lastDiscardedIndex ${state.lastDiscardedIndex}; expected ${termOf(index)}`;
+        return `termAt ${index}: ${stringify(result)}, with lastDiscardedIndex ${state.lastDiscardedIndex}; expected ${termOf(index)}`;
     }
     return undefined;
   };
 
 const aroundTheCut: readonly Index[] = [19, 20, 21, 22, 23, 24];
 
-/** It is called after every event: some take the snapshot at one, and cut the log at the next, when the disk has the snapshot. */
-const compacts: Row['calls'] = [{ call: 'compact' }, { call: 'compact' }];
+/**
+ * `compact` runs after every event, so a solution may take the snapshot in one call and discard entries in the next,
+ * once the snapshot is on disk.
+ */
+const compactTwice: Row['calls'] = [{ call: 'compact' }, { call: 'compact' }];
 
-/** Whoever keeps a few applied entries cuts before the snapshot's last one. */
-const ownCutRow: Row = {
+/** A solution that retains some applied entries cuts its log before the snapshot's last index. */
+const termAfterCompactRow: Row = {
   name: 'termAt, after the log was cut by compact',
   tags: ['own-compaction'],
-  state: applied(24),
-  calls: [...compacts, ...aroundTheCut.map((index) => ({ call: 'log.termAt', args: [index] }))],
+  state: stateAfterApplying(24),
+  calls: [...compactTwice, ...aroundTheCut.map((index) => ({ call: 'log.termAt', args: [index] }))],
   judge: termsAt(aroundTheCut),
   because:
     'Entries 21 to 23 are of term 2, entry 24 is of term 3. lastIncludedTerm is the term of the snapshot’s last entry, and of no other.',
@@ -343,10 +372,10 @@ const ownCutRow: Row = {
 test('finds every entry by its index, whatever was cut off', () =>
   table({
     rule: raftRules.logWithOffset,
-    rows: [...lastIndexRows, ...termRows, ...entriesRows, ...changeRows, ownCutRow],
+    rows: [...lastIndexRows, ...termRows, ...entriesRows, ...changeRows, termAfterCompactRow],
   }));
 
-// Taking and restoring.
+// Taking and restoring snapshots.
 
 const fresh: Partial<RaftState> = {
   commitIndex: 0,
@@ -357,29 +386,32 @@ const fresh: Partial<RaftState> = {
   role: 'follower',
 };
 
-/** 24 of 26 entries are committed; the machine is the node's own, and has applied nothing. */
+/** 24 of 26 entries are committed. The node's real state machine has applied none. */
 const beforeApplying: Partial<RaftState> = { currentTerm: 3, log: entries(1, 26), commitIndex: 24 };
 
-/** The machine is as it was after an earlier call, when it had applied so much. */
-const standsAsAfter =
-  (place: number, index: Index): Judge =>
+/** Requires lastApplied to be `index` and the machine to be as it was after call `callIndex`. */
+const machineAsAfterCall =
+  (callIndex: number, index: Index): Judge =>
   (outcomes) => {
     const { lastApplied, machine } = last(outcomes).state;
     if (lastApplied !== index) return mismatch('last-applied', `lastApplied ${lastApplied}`, { index: lastApplied });
-    return isSame(machine, outcomes[place]?.state.machine)
+    return isSame(machine, outcomes[callIndex]?.state.machine)
       ? undefined
-      : mismatch('wrong-machine', `lastApplied ${lastApplied}, and the machine is ${text(machine)}`, {
+      : mismatch('wrong-machine', `lastApplied ${lastApplied}, and the machine is ${stringify(machine)}`, {
           index: lastApplied,
         });
   };
 
-/** The same, where each entry is a request of one client: applying it changes that client's session. */
+/** Like `beforeApplying`, but each entry is a client request, so applying it updates a session. */
 const beforeRequests: Partial<RaftState> = {
   ...beforeApplying,
   log: entries(1, 26).map(({ term, command }, i) => ({ term, command: { ...command, clientId: 'c1', seq: i + 1 } })),
 };
 
-/** The last call but one has applied requests 25 and 26, if the log has yielded them; the last one has restored the snapshot of entry 24. */
+/**
+ * Requires restoring the snapshot of entry 24 to roll the sessions back. Applies only if the preceding call reached
+ * entry 26.
+ */
 const forgetsLaterRequests: Judge = (outcomes) => {
   const { lastApplied, sessions } = last(outcomes.slice(0, -1)).state;
   return lastApplied === 26 && isSame(last(outcomes).state.sessions, sessions)
@@ -387,12 +419,15 @@ const forgetsLaterRequests: Judge = (outcomes) => {
     : undefined;
 };
 
-/** What a restart finds of the code's own snapshot. Rows that begin there call nothing but restore, so nothing else is blamed. */
-async function leftOnDisk(): Promise<Partial<RaftState>> {
+/**
+ * Returns the persistent state after the solution has compacted. Rows that start from it call only the solution's
+ * `restore`, so no other function is blamed.
+ */
+async function buildPersistedState(): Promise<Partial<RaftState>> {
   const outcomes = await results({
     rule: raftRules.snapshotContents,
     state: beforeRequests,
-    calls: [{ call: 'parts.channel.onCommitAdvanced' }, ...compacts],
+    calls: [{ call: 'parts.channel.onCommitAdvanced' }, ...compactTwice],
   });
   const { currentTerm, log, lastDiscardedIndex, snapshot } = last(outcomes).state;
   return { currentTerm, log, lastDiscardedIndex, snapshot };
@@ -410,7 +445,7 @@ test('takes a snapshot of what is applied, and of nothing else', async () => {
     rows: [
       {
         name: 'everything is applied',
-        state: applied(24),
+        state: stateAfterApplying(24),
         calls: [{ call: 'takeSnapshot' }],
         returns: { lastIncludedIndex: 24, lastIncludedTerm: 3 },
         because: 'The machine stands at entry 24, of term 3.',
@@ -418,7 +453,7 @@ test('takes a snapshot of what is applied, and of nothing else', async () => {
       {
         name: 'more is committed than applied',
         tags: ['commit-ahead-of-applied'],
-        state: applied(22, { commitIndex: 24, length: 26 }),
+        state: stateAfterApplying(22, { commitIndex: 24, length: 26 }),
         calls: [{ call: 'takeSnapshot' }],
         returns: { lastIncludedIndex: 22, lastIncludedTerm: 2 },
         because:
@@ -427,7 +462,7 @@ test('takes a snapshot of what is applied, and of nothing else', async () => {
       {
         name: 'entries were cut off before',
         state: {
-          ...applied(23),
+          ...stateAfterApplying(23),
           log: entries(21, 24),
           lastDiscardedIndex: 20,
           snapshot: { lastIncludedIndex: 20, lastIncludedTerm: 1, data: null },
@@ -439,18 +474,18 @@ test('takes a snapshot of what is applied, and of nothing else', async () => {
       {
         name: 'it is restored in a later life',
         tags: ['restored-after-restart'],
-        state: applied(24),
-        calls: [...compacts, { call: 'restore', sets: fresh }],
-        judge: both(standsAt(24), commitIs(24)),
+        state: stateAfterApplying(24),
+        calls: [...compactTwice, { call: 'restore', sets: fresh }],
+        judge: allOf(appliedUpTo(24), commitIs(24)),
         because:
           'After a restart the server must be where the snapshot was taken, with everything that applied entries have built.',
       },
       {
         name: 'it is restored in a later life, with entries behind it',
         tags: ['restored-after-restart'],
-        state: applied(22, { commitIndex: 24, length: 26 }),
-        calls: [...compacts, { call: 'restore', sets: fresh }],
-        judge: both(standsAt(22), commitIs(22), endsAt(26)),
+        state: stateAfterApplying(22, { commitIndex: 24, length: 26 }),
+        calls: [...compactTwice, { call: 'restore', sets: fresh }],
+        judge: allOf(appliedUpTo(22), commitIs(22), endsAt(26)),
         because:
           'Entries 23 to 26 are still in the log, and not applied yet: the leader will say how many of them are committed.',
       },
@@ -460,11 +495,11 @@ test('takes a snapshot of what is applied, and of nothing else', async () => {
         state: beforeApplying,
         calls: [
           { call: 'parts.machine.applyCommitted' },
-          ...compacts,
+          ...compactTwice,
           { call: 'parts.machine.applyCommitted', sets: { commitIndex: 26 } },
           { call: 'restore', sets: fresh },
         ],
-        judge: standsAsAfter(0, 24),
+        judge: machineAsAfterCall(0, 24),
         because:
           'The snapshot is of entry 24. The machine has gone on to entry 26, and the snapshot must not go with it.',
       },
@@ -474,7 +509,7 @@ test('takes a snapshot of what is applied, and of nothing else', async () => {
         state: beforeRequests,
         calls: [
           { call: 'parts.channel.onCommitAdvanced' },
-          ...compacts,
+          ...compactTwice,
           { call: 'parts.channel.onCommitAdvanced', sets: { commitIndex: 26 } },
           { call: 'restore', sets: fresh },
         ],
@@ -484,7 +519,7 @@ test('takes a snapshot of what is applied, and of nothing else', async () => {
       },
     ],
   });
-  const state = await leftOnDisk();
+  const state = await buildPersistedState();
   await table({
     rule: raftRules.snapshotContents,
     rows: [
@@ -493,7 +528,7 @@ test('takes a snapshot of what is applied, and of nothing else', async () => {
         tags: ['applied-after-snapshot'],
         state,
         calls: restoredTwice,
-        judge: standsAsAfter(0, 24),
+        judge: machineAsAfterCall(0, 24),
         because:
           'The machine was built from the snapshot, and has gone on to entry 26. The snapshot is still one of entry 24.',
       },
@@ -515,7 +550,7 @@ const isBounded: Judge = (outcomes) => {
   return retained <= RETAINED_MAX ? undefined : mismatch('not-compacted', `${retained} applied entries lie in the log`);
 };
 
-/** What is not in the log any more is in the snapshot, which is of a moment that has been. */
+/** Requires the snapshot to cover all discarded entries and no unapplied ones, and to have the right term. */
 const isCovered: Judge = (outcomes) => {
   const { lastApplied, lastDiscardedIndex, snapshot } = last(outcomes).state;
   const index = snapshot?.lastIncludedIndex ?? 0;
@@ -534,28 +569,28 @@ test('cuts off what a snapshot includes, and nothing else', () =>
     rows: [
       {
         name: 'all of 24 entries are applied',
-        state: applied(24),
-        calls: [...compacts],
-        judge: both(isBounded, isCovered, endsAt(24)),
+        state: stateAfterApplying(24),
+        calls: [...compactTwice],
+        judge: allOf(isBounded, isCovered, endsAt(24)),
         because: `At most ${RETAINED_MAX} applied entries may stay in the log; a snapshot holds what they did.`,
       },
       {
         name: '24 of 27 entries are applied',
-        state: applied(24, { commitIndex: 25, length: 27 }),
-        calls: [...compacts],
-        judge: both(isBounded, isCovered, endsAt(27)),
+        state: stateAfterApplying(24, { commitIndex: 25, length: 27 }),
+        calls: [...compactTwice],
+        judge: allOf(isBounded, isCovered, endsAt(27)),
         because: 'Entries 25 to 27 are not applied yet: only the log has them.',
       },
       {
         name: 'another 24 entries after the first snapshot',
         tags: ['second-snapshot'],
-        state: applied(24),
+        state: stateAfterApplying(24),
         calls: [
-          ...compacts,
+          ...compactTwice,
           {
             call: 'compact',
             sets: {
-              ...applied(48),
+              ...stateAfterApplying(48),
               log: entries(25, 48),
               lastDiscardedIndex: 24,
               snapshot: { lastIncludedIndex: 24, lastIncludedTerm: 3, data: null },
@@ -563,20 +598,20 @@ test('cuts off what a snapshot includes, and nothing else', () =>
           },
           { call: 'compact' },
         ],
-        judge: both(isBounded, isCovered, endsAt(48)),
+        judge: allOf(isBounded, isCovered, endsAt(48)),
         because: 'The log must be cut again and again, not only once.',
       },
       {
         name: 'nothing is applied yet',
-        state: applied(0, { length: 24 }),
-        calls: [...compacts],
-        judge: both(isCovered, endsAt(24)),
+        state: stateAfterApplying(0, { length: 24 }),
+        calls: [...compactTwice],
+        judge: allOf(isCovered, endsAt(24)),
         because: 'However long the log is, entries that are not applied are in no snapshot, and must stay.',
       },
       {
         name: 'what is cut off is on disk with its snapshot',
-        state: applied(24),
-        calls: [...compacts],
+        state: stateAfterApplying(24),
+        calls: [...compactTwice],
         judge: (outcomes) =>
           outcomes.some(({ effects }) => effects.some(({ kind }) => kind === 'persist'))
             ? undefined
@@ -586,13 +621,18 @@ test('cuts off what a snapshot includes, and nothing else', () =>
     ],
   }));
 
-// Sending.
+// Sending snapshots.
 
-/** The calls by which a server that has applied 24 entries makes a message of its snapshot for S2. */
-const makesMessage: Row['calls'] = [...compacts, { call: 'makeInstallSnapshot', with: 'S2' }];
-const leads = { role: 'leader', leaderId: 'S1', nextIndex: { S2: 1, S3: 25 }, matchIndex: { S2: 0, S3: 24 } } as const;
+/** Compacts the log and builds an InstallSnapshot for S2. */
+const buildMessageCalls: Row['calls'] = [...compactTwice, { call: 'makeInstallSnapshot', with: 'S2' }];
+const leaderFields = {
+  role: 'leader',
+  leaderId: 'S1',
+  nextIndex: { S2: 1, S3: 25 },
+  matchIndex: { S2: 0, S3: 24 },
+} as const;
 
-const sends: Judge = (outcomes) => {
+const sendsSnapshot: Judge = (outcomes) => {
   const message = last(outcomes).result as Partial<InstallSnapshot> | undefined;
   if (message === undefined) return mismatch('no-snapshot-sent', 'result of makeInstallSnapshot: undefined');
   const { type, term, leaderId, lastIncludedIndex, lastIncludedTerm, offset } = message;
@@ -605,9 +645,9 @@ const sends: Judge = (outcomes) => {
     lastIncludedTerm: 3,
     offset: 0,
   };
-  return text(got) === text(expected)
+  return stringify(got) === stringify(expected)
     ? undefined
-    : `result of makeInstallSnapshot: ${text(got)}, not ${text(expected)}`;
+    : `result of makeInstallSnapshot: ${stringify(got)}, not ${stringify(expected)}`;
 };
 const sendsNothing: Judge = (outcomes) =>
   last(outcomes).result === undefined ? undefined : 'result of makeInstallSnapshot: a message';
@@ -615,9 +655,9 @@ const sendsNothing: Judge = (outcomes) =>
 /** A leader with entries 25 and 26 in its log, and everything before in its snapshot. */
 const sendRow = (name: string, nextIndex: Index, judge: Judge, because: string): Row => ({
   name,
-  state: applied(24, leads),
+  state: stateAfterApplying(24, leaderFields),
   calls: [
-    ...compacts,
+    ...compactTwice,
     {
       call: 'makeInstallSnapshot',
       with: 'S2',
@@ -628,17 +668,17 @@ const sendRow = (name: string, nextIndex: Index, judge: Judge, because: string):
   because,
 });
 
-/** Whoever keeps a few applied entries may not know the term of the entry before them. */
-async function atOwnCutRow(): Promise<Row> {
-  const state = applied(24, leads);
+/** A solution that retains some applied entries may not know the term of the entry before them. */
+async function firstRetainedEntryRow(): Promise<Row> {
+  const state = stateAfterApplying(24, leaderFields);
   const { lastDiscardedIndex: cut } = last(
-    await results({ rule: raftRules.sendSnapshot, state, calls: compacts }),
+    await results({ rule: raftRules.sendSnapshot, state, calls: compactTwice }),
   ).state;
   return {
     name: 'the peer needs the first entry that compact has left',
     state,
     calls: [
-      ...compacts,
+      ...compactTwice,
       { call: 'log.termAt', args: [cut] },
       { call: 'makeInstallSnapshot', with: 'S2', sets: { nextIndex: { S2: cut + 1, S3: 25 } } },
     ],
@@ -660,13 +700,13 @@ test('sends its snapshot to whom the log no longer reaches', async () => {
         sendRow(
           'the peer needs entry 1',
           1,
-          sends,
+          sendsSnapshot,
           'Entry 1 is not in the log any more: only the snapshot can bring what it did.',
         ),
       ),
       tagged(
         'next-to-cut',
-        sendRow('the peer needs the last entry that was cut off', 24, sends, 'Entry 24 is gone as well.'),
+        sendRow('the peer needs the last entry that was cut off', 24, sendsSnapshot, 'Entry 24 is gone as well.'),
       ),
       tagged(
         'next-to-cut',
@@ -681,27 +721,27 @@ test('sends its snapshot to whom the log no longer reaches', async () => {
       tagged('far-from-cut', sendRow('the peer has everything', 27, sendsNothing, 'A heartbeat will do.')),
       {
         name: 'it has sent the same snapshot in term 3, and leads term 5',
-        state: applied(24, leads),
-        calls: [...makesMessage, { call: 'makeInstallSnapshot', with: 'S2', sets: { currentTerm: 5 } }],
+        state: stateAfterApplying(24, leaderFields),
+        calls: [...buildMessageCalls, { call: 'makeInstallSnapshot', with: 'S2', sets: { currentTerm: 5 } }],
         returns: { term: 5 },
         because:
           'A snapshot outlives the leadership in which it was first sent. The peer would refuse a message of term 3 for ever.',
       },
       {
         name: 'nothing was ever cut off',
-        state: applied(3, { ...leads, nextIndex: { S2: 1, S3: 4 } }),
+        state: stateAfterApplying(3, { ...leaderFields, nextIndex: { S2: 1, S3: 4 } }),
         calls: [{ call: 'makeInstallSnapshot', with: 'S2' }],
         judge: sendsNothing,
         because: 'All entries are here, and no snapshot.',
       },
     ],
   });
-  await table({ rule: raftRules.sendSnapshot, rows: [await atOwnCutRow()] });
+  await table({ rule: raftRules.sendSnapshot, rows: [await firstRetainedEntryRow()] });
 });
 
-// AppendEntries that overlap.
+// AppendEntries that overlap the snapshot.
 
-const sent = (prevLogIndex: Index, to: Index): AppendEntries => ({
+const appendEntries = (prevLogIndex: Index, to: Index): AppendEntries => ({
   type: 'AppendEntries',
   term: 3,
   leaderId: 'S2',
@@ -711,18 +751,21 @@ const sent = (prevLogIndex: Index, to: Index): AppendEntries => ({
   leaderCommit: 24,
 });
 
-/** What comes out is about entries that are here, or the last before them, and says no more and no less. */
+/**
+ * Requires the trimmed message to have a prevLogIndex of at least `minPrevIndex` and otherwise to be equivalent to
+ * `message`.
+ */
 const trimsTo =
-  (message: AppendEntries, least: Index): Judge =>
+  (message: AppendEntries, minPrevIndex: Index): Judge =>
   (outcomes) => {
     const got = last(outcomes).result as Partial<AppendEntries> | undefined;
     const prev = got?.prevLogIndex ?? -1;
     const end = message.prevLogIndex + message.entries.length;
     const fits =
-      prev >= least &&
-      prev <= Math.max(end, least) &&
+      prev >= minPrevIndex &&
+      prev <= Math.max(end, minPrevIndex) &&
       got?.prevLogTerm === termOf(prev) &&
-      text(got.entries) === text(end > prev ? entries(prev + 1, end) : []) &&
+      stringify(got.entries) === stringify(end > prev ? entries(prev + 1, end) : []) &&
       got.term === message.term &&
       got.leaderCommit === message.leaderCommit;
     if (fits) return undefined;
@@ -738,11 +781,11 @@ function trimRow(
   state: Partial<RaftState>,
   prevLogIndex: Index,
   to: Index,
-  least: Index,
+  minPrevIndex: Index,
   because: string,
 ): Row {
-  const message = sent(prevLogIndex, to);
-  return { name, state, calls: [{ call: 'trim', with: message }], judge: trimsTo(message, least), because };
+  const message = appendEntries(prevLogIndex, to);
+  return { name, state, calls: [{ call: 'trim', with: message }], judge: trimsTo(message, minPrevIndex), because };
 }
 
 const trimUnchanged = (
@@ -754,8 +797,8 @@ const trimUnchanged = (
 ): Row => ({
   name,
   state,
-  calls: [{ call: 'trim', with: sent(prevLogIndex, to) }],
-  returns: sent(prevLogIndex, to),
+  calls: [{ call: 'trim', with: appendEntries(prevLogIndex, to) }],
+  returns: appendEntries(prevLogIndex, to),
   because,
 });
 
@@ -812,28 +855,28 @@ test('sees of AppendEntries what its log can be compared with', () =>
         24,
         'The consistency check of task 2 refuses it.',
       ),
-      trimUnchanged('nothing was ever cut off', whole, 20, 24, 'Nothing was cut off.'),
+      trimUnchanged('nothing was ever cut off', uncompacted, 20, 24, 'Nothing was cut off.'),
     ],
   }));
 
-// Receiving.
+// Receiving snapshots.
 
-interface Install {
+interface InstallExample {
   readonly name: string;
-  /** The server that the snapshot reaches, which is of 24 entries. */
+  /** The state of the receiver. The snapshot covers 24 entries. */
   readonly holds: Partial<RaftState>;
-  /** Further calls before it comes. */
+  /** Calls made on the receiver before the snapshot arrives. */
   readonly first?: Row['calls'];
   readonly term?: Term;
-  /** currentTerm in the reply. */
+  /** The expected term of the reply. */
   readonly replies?: Term;
-  /** What the message's term does: the first of several chunks does that, too. */
+  /** Checks role, term and vote. Unlike `judges`, it also runs if the message is only the first of several chunks. */
   readonly role?: Judge;
   readonly judges: readonly Judge[];
   readonly because: string;
 }
 
-const followsAs = (fields: Partial<RaftState>): Partial<RaftState> => ({
+const followerState = (fields: Partial<RaftState>): Partial<RaftState> => ({
   role: 'follower',
   leaderId: null,
   nextIndex: {},
@@ -842,22 +885,25 @@ const followsAs = (fields: Partial<RaftState>): Partial<RaftState> => ({
   ...fields,
 });
 
-/** S1 is made to lead, makes a message of its snapshot, and gets it in another role: only it knows how to read the data. */
-function installRow({ name, holds, first, term = 3, replies = term, role, judges, because }: Install): Row {
-  const sets = followsAs(holds);
+/**
+ * S1 builds the message as leader and then receives it in the state `holds`, because only the solution knows its
+ * snapshot format.
+ */
+function installRow({ name, holds, first, term = 3, replies = term, role, judges, because }: InstallExample): Row {
+  const sets = followerState(holds);
   const install = { call: 'onInstallSnapshot', resultOf: 2, with: { term, leaderId: 'S2' } };
   const calls: Row['calls'] = first
-    ? [...makesMessage, ...first.map((call, i) => (i === 0 ? { ...call, sets } : call)), install]
-    : [...makesMessage, { ...install, sets }];
+    ? [...buildMessageCalls, ...first.map((call, i) => (i === 0 ? { ...call, sets } : call)), install]
+    : [...buildMessageCalls, { ...install, sets }];
   const judge: Judge = (outcomes) => {
     const { result } = last(outcomes);
     const got = (result as { term?: unknown } | undefined)?.term;
-    if (got !== replies) return `result of onInstallSnapshot: ${text(result)}, and not term ${replies}`;
-    // The first of several chunks can't bring the snapshot.
+    if (got !== replies) return `result of onInstallSnapshot: ${stringify(result)}, and not term ${replies}`;
+    // A snapshot sent in chunks is not installed after the first one.
     const { done } = outcomes[2]?.result as InstallSnapshot;
-    return role?.(outcomes) ?? (done ? both(...judges)(outcomes) : undefined);
+    return role?.(outcomes) ?? (done ? allOf(...judges)(outcomes) : undefined);
   };
-  return { name, state: applied(24, leads), calls, judge, because };
+  return { name, state: stateAfterApplying(24, leaderFields), calls, judge, because };
 }
 
 const roleIs =
@@ -891,9 +937,9 @@ const forgetsNoClient: Judge = (outcomes) => {
   return isAnswered || state.waiting.length > 0 ? undefined : 'request 105 waits no longer, and was not answered';
 };
 
-const isInstalled: readonly Judge[] = [snapshotIs(24), standsAt(24), commitIs(24), endsAt(24), isCovered];
+const isInstalled: readonly Judge[] = [snapshotIs(24), appliedUpTo(24), commitIs(24), endsAt(24), isCovered];
 const isUntouched = (lastApplied: Index, length: number): readonly Judge[] => [
-  standsAt(lastApplied),
+  appliedUpTo(lastApplied),
   commitIs(lastApplied),
   endsAt(length),
   snapshotIs(0),
@@ -905,32 +951,32 @@ test('takes over the snapshot of the current leader', () =>
     rows: [
       installRow({
         name: 'it reaches an empty server',
-        holds: applied(0),
+        holds: stateAfterApplying(0),
         role: roleIs('follower', 3, null),
         judges: isInstalled,
         because: 'A server that has nothing gets everything up to entry 24, and goes on from there.',
       }),
       installRow({
         name: 'it reaches a server with a few entries',
-        holds: applied(2, { length: 5 }),
+        holds: stateAfterApplying(2, { length: 5 }),
         judges: isInstalled,
         because: 'What the server has is covered by the snapshot.',
       }),
       installRow({
         name: 'it is on disk before the reply leaves',
-        holds: applied(2, { length: 5 }),
+        holds: stateAfterApplying(2, { length: 5 }),
         judges: [writesFirst],
         because: 'The leader will count this server for everything up to entry 24, and no longer sends it.',
       }),
       installRow({
         name: 'the log has another entry 24',
-        holds: applied(2, { log: [...entries(1, 2), ...logOf(...Array<Term>(26).fill(2)).slice(2)] }),
+        holds: stateAfterApplying(2, { log: [...entries(1, 2), ...logOf(...Array<Term>(26).fill(2)).slice(2)] }),
         judges: isInstalled,
         because: 'Entry 24 is here, but of term 2: this log differs from the leader’s, so all of it is discarded.',
       }),
       installRow({
         name: 'the leader is of an earlier term',
-        holds: applied(2, { currentTerm: 10, votedFor: 'S1', role: 'candidate', length: 5 }),
+        holds: stateAfterApplying(2, { currentTerm: 10, votedFor: 'S1', role: 'candidate', length: 5 }),
         term: 9,
         replies: 10,
         role: roleIs('candidate', 10, 'S1'),
@@ -939,7 +985,7 @@ test('takes over the snapshot of the current leader', () =>
       }),
       installRow({
         name: 'the leader is of a later term',
-        holds: applied(2, { currentTerm: 9, votedFor: 'S3', length: 5 }),
+        holds: stateAfterApplying(2, { currentTerm: 9, votedFor: 'S3', length: 5 }),
         term: 10,
         role: roleIs('follower', 10, null),
         judges: [...isInstalled, writesFirst],
@@ -947,7 +993,7 @@ test('takes over the snapshot of the current leader', () =>
       }),
       installRow({
         name: 'a candidate of the same term',
-        holds: applied(2, { currentTerm: 4, votedFor: 'S1', role: 'candidate', length: 5 }),
+        holds: stateAfterApplying(2, { currentTerm: 4, votedFor: 'S1', role: 'candidate', length: 5 }),
         term: 4,
         role: roleIs('follower', 4, 'S1'),
         judges: isInstalled,
@@ -955,7 +1001,7 @@ test('takes over the snapshot of the current leader', () =>
       }),
       installRow({
         name: 'a leader of an earlier term',
-        holds: applied(2, {
+        holds: stateAfterApplying(2, {
           currentTerm: 3,
           votedFor: 'S1',
           role: 'leader',
@@ -970,7 +1016,7 @@ test('takes over the snapshot of the current leader', () =>
       }),
       installRow({
         name: 'a leader of an earlier term, at which a client waits for entry 5',
-        holds: applied(2, { role: 'leader', length: 5, waiting: [{ index: 5, term: 1, request: 105 }] }),
+        holds: stateAfterApplying(2, { role: 'leader', length: 5, waiting: [{ index: 5, term: 1, request: 105 }] }),
         term: 4,
         judges: [forgetsNoClient],
         because:
@@ -978,10 +1024,10 @@ test('takes over the snapshot of the current leader', () =>
       }),
       installRow({
         name: 'a later term, and a snapshot that brings nothing',
-        holds: applied(24, { currentTerm: 3, votedFor: 'S3' }),
+        holds: stateAfterApplying(24, { currentTerm: 3, votedFor: 'S3' }),
         term: 5,
         role: roleIs('follower', 5, null),
-        judges: [standsAt(24), commitIs(24), endsAt(24), writesFirst],
+        judges: [appliedUpTo(24), commitIs(24), endsAt(24), writesFirst],
         because: 'The entries are all here; the term is new, and currentTerm is persistent.',
       }),
     ],
@@ -995,8 +1041,8 @@ test('loses nothing that goes beyond the snapshot', () =>
         'log-beyond-snapshot',
         installRow({
           name: 'the log has the snapshot’s last entry, and two more',
-          holds: applied(2, { length: 26 }),
-          judges: [standsAt(2, 24), commitIs(24), endsAt(26), isCovered],
+          holds: stateAfterApplying(2, { length: 26 }),
+          judges: [appliedUpTo(2, 24), commitIs(24), endsAt(26), isCovered],
           because:
             'The log agrees with the leader’s up to entry 24, so entries 25 and 26 may be too: they may have been confirmed, and must stay.',
         }),
@@ -1005,40 +1051,40 @@ test('loses nothing that goes beyond the snapshot', () =>
         'log-beyond-snapshot',
         installRow({
           name: 'the log has the snapshot’s last entry and two more, and the leader is of a later term',
-          holds: applied(2, { length: 26 }),
+          holds: stateAfterApplying(2, { length: 26 }),
           term: 4,
-          judges: [standsAt(2, 24), commitIs(24), endsAt(26), isCovered],
+          judges: [appliedUpTo(2, 24), commitIs(24), endsAt(26), isCovered],
           because:
             'Entry 24 is of term 3, here and in the snapshot. The term of the leader doesn’t matter for that: entries 25 and 26 must stay.',
         }),
       ),
       installRow({
         name: 'the log ends with the snapshot’s last entry',
-        holds: applied(2, { length: 24 }),
-        judges: [standsAt(2, 24), commitIs(24), endsAt(24), isCovered],
+        holds: stateAfterApplying(2, { length: 24 }),
+        judges: [appliedUpTo(2, 24), commitIs(24), endsAt(24), isCovered],
         because: 'Everything that the snapshot covers is committed.',
       }),
       tagged(
         'late-snapshot',
         installRow({
           name: 'it comes late, and six more entries are applied',
-          holds: applied(30),
+          holds: stateAfterApplying(30),
           judges: isUntouched(30, 30),
           because: 'This copy arrives very late. Restoring it would take the machine back to entry 24.',
         }),
       ),
       installRow({
         name: 'it comes a second time',
-        holds: applied(24, { length: 26 }),
-        judges: [standsAt(24), commitIs(24), endsAt(26)],
+        holds: stateAfterApplying(24, { length: 26 }),
+        judges: [appliedUpTo(24), commitIs(24), endsAt(26)],
         because: 'Everything that it covers is applied.',
       }),
       tagged(
         'commit-beyond-snapshot',
         installRow({
           name: 'more is committed already, and not all of it applied',
-          holds: applied(20, { commitIndex: 30, length: 30 }),
-          judges: [standsAt(20, 24), commitIs(30), endsAt(30), isCovered],
+          holds: stateAfterApplying(20, { commitIndex: 30, length: 30 }),
+          judges: [appliedUpTo(20, 24), commitIs(30), endsAt(30), isCovered],
           because: 'commitIndex never goes back, and the entries up to 30 stay.',
         }),
       ),
@@ -1046,29 +1092,35 @@ test('loses nothing that goes beyond the snapshot', () =>
         'late-snapshot',
         installRow({
           name: 'it comes late, and the server has a later snapshot of its own',
-          holds: applied(48),
-          first: [...compacts],
-          judges: [standsAt(48), commitIs(48), endsAt(48), snapshotIs(48), isCovered],
+          holds: stateAfterApplying(48),
+          first: [...compactTwice],
+          judges: [appliedUpTo(48), commitIs(48), endsAt(48), snapshotIs(48), isCovered],
           because: 'The older snapshot does not cover the entries that were cut off since.',
         }),
       ),
     ],
   }));
 
-// What the leader hears.
+// Replies to InstallSnapshot.
 
-const leadsWith = (more: Partial<RaftState> = {}): Partial<RaftState> =>
-  applied(26, { ...leads, votedFor: 'S1', nextIndex: { S2: 1, S3: 27 }, matchIndex: { S2: 0, S3: 26 }, ...more });
+const leaderState = (more: Partial<RaftState> = {}): Partial<RaftState> =>
+  stateAfterApplying(26, {
+    ...leaderFields,
+    votedFor: 'S1',
+    nextIndex: { S2: 1, S3: 27 },
+    matchIndex: { S2: 0, S3: 26 },
+    ...more,
+  });
 
 /**
- * S1 makes a message of its snapshot up to entry 24, gets it as S2 would, and hears that answer, or `reply`, in the state
- * of `leader`. Request and snapshots are the code's own, since it may read their data.
+ * S1 builds an InstallSnapshot up to entry 24, handles it as S2 would, and then receives the result (or `reply`) in the
+ * state `leader`. The solution creates the request and snapshots because it may read their data.
  */
-const hearsReply = (leader: Partial<RaftState>, reply?: InstallSnapshotReply): Pick<Row, 'state' | 'calls'> => ({
-  state: applied(24, leads),
+const replySetup = (leader: Partial<RaftState>, reply?: InstallSnapshotReply): Pick<Row, 'state' | 'calls'> => ({
+  state: stateAfterApplying(24, leaderFields),
   calls: [
-    ...makesMessage,
-    { call: 'onInstallSnapshot', resultOf: 2, sets: { ...applied(0), role: 'follower' } },
+    ...buildMessageCalls,
+    { call: 'onInstallSnapshot', resultOf: 2, sets: { ...stateAfterApplying(0), role: 'follower' } },
     { call: 'compact', sets: leader },
     { call: 'compact' },
     {
@@ -1087,14 +1139,14 @@ const replyRow = (
   because: string,
 ): Row => ({
   name,
-  ...hearsReply(leader, reply),
+  ...replySetup(leader, reply),
   leaves,
   because,
 });
 
-const takenRow = (name: string, leader: Partial<RaftState>, because: string): Row => ({
+const acceptedRow = (name: string, leader: Partial<RaftState>, because: string): Row => ({
   name,
-  ...hearsReply(leader),
+  ...replySetup(leader),
   judge: (outcomes) => {
     const { matchIndex, nextIndex } = last(outcomes).state;
     const { done } = outcomes[2]?.result as InstallSnapshot;
@@ -1110,40 +1162,40 @@ test('knows what a peer holds by the snapshot that it has taken', () =>
   table({
     rule: raftRules.installSnapshot,
     rows: [
-      takenRow(
+      acceptedRow(
         'the peer has taken the snapshot',
-        applied(24, { ...leads, length: 26 }),
+        stateAfterApplying(24, { ...leaderFields, length: 26 }),
         'It holds everything up to entry 24, and needs entry 25 next. (The reply to the first of several chunks doesn’t say that yet.)',
       ),
-      takenRow(
+      acceptedRow(
         'the peer has taken the snapshot, and the leader has a later one since',
-        applied(48, leads),
+        stateAfterApplying(48, leaderFields),
         'The snapshot that was sent goes up to entry 24. The peer has confirmed nothing after that.',
       ),
       replyRow(
         'the reply comes late, and the peer holds more',
-        leadsWith({ nextIndex: { S2: 27, S3: 27 }, matchIndex: { S2: 26, S3: 26 } }),
+        leaderState({ nextIndex: { S2: 27, S3: 27 }, matchIndex: { S2: 26, S3: 26 } }),
         {},
         { matchIndex: { S2: 26, S3: 26 }, nextIndex: { S2: 27, S3: 27 } },
         'It is known to hold entries 25 and 26 too; matchIndex never goes back.',
       ),
       replyRow(
         'the peer is in a later term',
-        leadsWith(),
+        leaderState(),
         { reply: { term: 5 } },
         { role: 'follower', currentTerm: 5, votedFor: null, matchIndex: { S2: 0, S3: 26 } },
         'There is a later term: this leader follows, and the peer has refused its snapshot.',
       ),
       replyRow(
         'the peer is in term 10, this server in term 9',
-        leadsWith({ currentTerm: 9 }),
+        leaderState({ currentTerm: 9 }),
         { reply: { term: 10 } },
         { role: 'follower', currentTerm: 10, votedFor: null },
         'Term 10 is later than term 9, whichever message tells of it.',
       ),
       {
         name: 'the later term is on disk',
-        ...hearsReply(leadsWith(), { term: 5 }),
+        ...replySetup(leaderState(), { term: 5 }),
         judge: (outcomes) =>
           last(outcomes).effects.some(({ kind }) => kind === 'persist')
             ? undefined
@@ -1152,21 +1204,21 @@ test('knows what a peer holds by the snapshot that it has taken', () =>
       },
       replyRow(
         'the request was of an earlier term',
-        leadsWith({ currentTerm: 5 }),
+        leaderState({ currentTerm: 5 }),
         {},
         { role: 'leader', currentTerm: 5, matchIndex: { S2: 0, S3: 26 } },
         'This server sent the request in term 3, and now it leads term 5. What the peer held then doesn’t prove what it holds now.',
       ),
       replyRow(
         'the request was of an earlier term, and is refused in this one',
-        leadsWith({ currentTerm: 5 }),
+        leaderState({ currentTerm: 5 }),
         { reply: { term: 5 } },
         { role: 'leader', currentTerm: 5, matchIndex: { S2: 0, S3: 26 } },
         'The peer was in term 5 when the request of term 3 came, and refused it. Only the request’s term tells that.',
       ),
       replyRow(
         'it leads no longer',
-        leadsWith({ currentTerm: 3, role: 'follower' }),
+        leaderState({ currentTerm: 3, role: 'follower' }),
         {},
         { role: 'follower', currentTerm: 3, matchIndex: { S2: 0, S3: 26 } },
         'Only a leader keeps matchIndex.',

@@ -17,7 +17,7 @@ import type { KvOperation, KvRequest, NodeId, Plain } from '#tasks/task-10-linea
 
 const { until, elect } = stepsWithin(20_000);
 
-/** Raft's own rules first: where one of them breaks, that is the cause. */
+/** Raft's invariants come first, because a violation of one of them is the root cause. */
 const checkers = [
   'DUR',
   'COMMIT-MONO',
@@ -38,148 +38,153 @@ const read = (key: string): KvOperation => ({ type: 'read', key });
 const write = (key: string, value: Plain): KvOperation => ({ type: 'write', key, value });
 const cas = (key: string, from: Plain, to: Plain): KvOperation => ({ type: 'cas', key, from, to });
 
-const does = (client: NodeId, operation: KvOperation): ScriptStep => ({ do: 'ask', node: client, message: operation });
+const submit = (client: NodeId, operation: KvOperation): ScriptStep => ({
+  do: 'ask',
+  node: client,
+  message: operation,
+});
 
-const three: readonly NodeId[] = ['S1', 'S2', 'S3'];
+const serverIds: readonly NodeId[] = ['S1', 'S2', 'S3'];
 
 /**
- * Longer than the shortest election timeout on any server's clock: by then nobody has promised anybody
- * to wait, so that whoever asks for votes may be given them.
+ * Longer than the minimum election timeout on any server's clock, so that leases have expired and votes can be granted.
  */
-const SILENCE_MS = 240;
+const LEASE_EXPIRY_MS = 240;
 
-/** After a silence, `node` asks for votes; it gets them, unless a client's command has just come between. */
+/**
+ * Waits for leases to expire and starts an election at `node`. It wins unless a new entry has just made its log
+ * outdated.
+ */
 const takesOver = (node: NodeId): readonly ScriptStep[] => [
-  wait(SILENCE_MS),
+  wait(LEASE_EXPIRY_MS),
   { do: 'timeout', node, timer: 'election' },
   wait(100),
 ];
 
-/** Time enough for an operation that is not held up by anything, even where its client asks a wrong server first. */
+/** Time allowed for an unobstructed operation, including a redirect from a non-leader. */
 const OPERATION_MS = 150;
 
-/** The same where it asks one first that doesn't answer. */
-const DETOUR_MS = 2000;
+/** Time allowed for an operation whose client first tries an unresponsive server. */
+const FAILOVER_MS = 2000;
 
-/** Time enough for a client to give up; one that never does will be answered when all has healed. */
-const PATIENCE_MS = 5000;
-/** The same for one that waits longer each time. Hardly anything happens meanwhile where nobody leads. */
+/** Time allowed for a client to give up. A client that retries forever is answered once the network heals. */
+const GIVE_UP_MS = 5000;
+/** Time allowed for a client with backoff to give up. Cheap to simulate, because little happens without a leader. */
 const LEADERLESS_MS = 15_000;
 
-type Reach = Readonly<Record<NodeId, readonly NodeId[]>>;
+type ReachableServers = Readonly<Record<NodeId, readonly NodeId[]>>;
 
-/** Servers of a group hear each other, and nobody else; a client that is listed reaches these servers only. */
-function parted(groups: readonly (readonly NodeId[])[], reach: Reach = {}): ScriptStep {
+/** Partitions the servers into `groups`. A client listed in `reach` is connected only to the given servers. */
+function partition(groups: readonly (readonly NodeId[])[], reach: ReachableServers = {}): ScriptStep {
   const isTogether = (a: NodeId, b: NodeId): boolean => groups.some((group) => group.includes(a) && group.includes(b));
-  const apart = three.flatMap((from) =>
-    three.filter((to) => to !== from && !isTogether(from, to)).map((to) => [from, to] as const),
+  const serverLinks = serverIds.flatMap((from) =>
+    serverIds.filter((to) => to !== from && !isTogether(from, to)).map((to) => [from, to] as const),
   );
-  const out = Object.entries(reach).flatMap(([client, near]) =>
-    three
-      .filter((server) => !near.includes(server))
+  const clientLinks = Object.entries(reach).flatMap(([client, reachable]) =>
+    serverIds
+      .filter((server) => !reachable.includes(server))
       .flatMap((server) => [[client, server] as const, [server, client] as const]),
   );
-  return { do: 'cut', links: [...apart, ...out] };
+  return { do: 'cut', links: [...serverLinks, ...clientLinks] };
 }
 
-/** What C1 asks for arrives, and what it is told does not. */
-const repliesCut: ScriptStep = { do: 'cut', links: three.map((server) => [server, 'C1'] as const) };
+/** C1's requests arrive, but the replies are dropped. */
+const repliesCut: ScriptStep = { do: 'cut', links: serverIds.map((server) => [server, 'C1'] as const) };
 
 const healed: ScriptStep = { do: 'heal' };
 
-const threeServers = { ...allHoldEntry1(three), clients: 2, settleWithinMs: 20_000, mustAnswer: true } as const;
+const threeServers = { ...allHoldEntry1(serverIds), clients: 2, settleWithinMs: 20_000, mustAnswer: true } as const;
 
-/** S1 leads term 2, and C1 has found it. */
-const begun: readonly ScriptStep[] = [
-  wait(SILENCE_MS),
+/** Elects S1 in term 2 and lets C1 discover it. */
+const startWithC1: readonly ScriptStep[] = [
+  wait(LEASE_EXPIRY_MS),
   ...elect('S1', 2),
-  does('C1', write('x', 0)),
+  submit('C1', write('x', 0)),
   wait(OPERATION_MS),
 ];
 
-/** The same, and C2 has found it too. */
-const bothBegun: readonly ScriptStep[] = [...begun, does('C2', read('x')), wait(OPERATION_MS)];
+/** Elects S1 in term 2 and lets both C1 and C2 discover it. */
+const startWithBothClients: readonly ScriptStep[] = [...startWithC1, submit('C2', read('x')), wait(OPERATION_MS)];
 
-/** All hear each other again, and whoever hears of no leader goes for it. */
-const inTheEnd: readonly ScriptStep[] = [healed, { do: 'free-timers' }];
+/** Heals the network and enables the election timers. */
+const healAll: readonly ScriptStep[] = [healed, { do: 'free-timers' }];
 
 // Reads.
 
-/** The old leader doesn't know that it is one; two clients still reach it, one right after the other. */
+/** Two clients read in quick succession from a leader that does not know it has been replaced. */
 const isolatedLeader: Scenario = {
   ...threeServers,
   clients: 3,
   name: 'the leader is cut off, the others elect another one and take a write; two clients ask the old leader',
   script: [
-    ...bothBegun,
-    does('C3', read('x')),
+    ...startWithBothClients,
+    submit('C3', read('x')),
     wait(OPERATION_MS),
-    parted([['S1'], ['S2', 'S3']], { C1: ['S1'], C2: ['S2', 'S3'], C3: ['S1'] }),
+    partition([['S1'], ['S2', 'S3']], { C1: ['S1'], C2: ['S2', 'S3'], C3: ['S1'] }),
     ...takesOver('S2'),
-    does('C2', write('x', 1)),
-    wait(DETOUR_MS),
-    does('C1', read('x')),
+    submit('C2', write('x', 1)),
+    wait(FAILOVER_MS),
+    submit('C1', read('x')),
     wait(5),
-    does('C3', read('x')),
-    wait(DETOUR_MS),
-    ...inTheEnd,
+    submit('C3', read('x')),
+    wait(FAILOVER_MS),
+    ...healAll,
   ],
 };
 
-/** A follower that has missed something. */
 const isolatedFollower: Scenario = {
   ...threeServers,
   name: 'a follower is cut off and misses a write; a client asks the follower',
   script: [
-    ...bothBegun,
-    parted([['S1', 'S2'], ['S3']], { C1: ['S3'], C2: ['S1', 'S2'] }),
-    does('C2', write('x', 1)),
-    wait(DETOUR_MS),
-    does('C1', read('x')),
-    wait(DETOUR_MS),
-    ...inTheEnd,
+    ...startWithBothClients,
+    partition([['S1', 'S2'], ['S3']], { C1: ['S3'], C2: ['S1', 'S2'] }),
+    submit('C2', write('x', 1)),
+    wait(FAILOVER_MS),
+    submit('C1', read('x')),
+    wait(FAILOVER_MS),
+    ...healAll,
   ],
 };
 
-/** To tell that an operation would change nothing is to read. */
-const changesNothingHere = (operation: KvOperation): Scenario => ({
+/** Answering locally because an operation appears to change nothing amounts to a stale read. */
+const noChangeAtStaleLeader = (operation: KvOperation): Scenario => ({
   ...threeServers,
   name: `the leader is cut off, the others take a write; the old leader gets a ${operation.type} that would change nothing there`,
   script: [
-    ...bothBegun,
-    parted([['S1'], ['S2', 'S3']], { C1: ['S1'], C2: ['S2', 'S3'] }),
+    ...startWithBothClients,
+    partition([['S1'], ['S2', 'S3']], { C1: ['S1'], C2: ['S2', 'S3'] }),
     ...takesOver('S2'),
-    does('C2', write('x', 1)),
-    wait(DETOUR_MS),
-    does('C1', operation),
+    submit('C2', write('x', 1)),
+    wait(FAILOVER_MS),
+    submit('C1', operation),
     wait(OPERATION_MS),
-    does('C2', read('x')),
+    submit('C2', read('x')),
     wait(OPERATION_MS),
-    ...inTheEnd,
+    ...healAll,
   ],
 });
 
 test('reads nothing stale from a server that is cut off', async () => {
   for (const scenario of [isolatedLeader, isolatedFollower]) await simulate({ scenario, checkers, seeds: 2 });
   for (const operation of [write('x', 0), cas('x', 1, 2)])
-    await simulate({ scenario: changesNothingHere(operation), checkers, seeds: 1 });
+    await simulate({ scenario: noChangeAtStaleLeader(operation), checkers, seeds: 1 });
 });
 
-/** Links that take the same time always, so that the script's times are exact. */
-const even = { delayMsMin: 1, delayMsMax: 1 } as const;
+/** A fixed delay makes the script's timing exact. */
+const fixedDelay = { delayMsMin: 1, delayMsMax: 1 } as const;
 
-/** S2 answers S1 while S1 leads, and S1 hears of it when S2 has a later leader's write. */
+/** S2 confirms S1's leadership, but the reply arrives only after a later leader has committed a write. */
 const lateConfirmation = (readsBefore: number): Scenario => ({
   ...threeServers,
   clients: 3,
-  network: even,
+  network: fixedDelay,
   name: `answers that confirm a leader for read ${readsBefore + 1} arrive when there is another one`,
   script: [
-    ...begun,
-    ...Array.from({ length: readsBefore }, () => [does('C3', read('x')), wait(OPERATION_MS)]).flat(),
+    ...startWithC1,
+    ...Array.from({ length: readsBefore }, () => [submit('C3', read('x')), wait(OPERATION_MS)]).flat(),
     note('from here on the answers of S2 and S3 to S1 are held back'),
     ...hold(['S2', 'S3'], ['S1']),
-    does('C1', read('x')),
+    submit('C1', read('x')),
     wait(8),
     note('they have heard S1; then they hear nothing more from it, and S2 asks for votes'),
     {
@@ -193,124 +198,132 @@ const lateConfirmation = (readsBefore: number): Scenario => ({
     },
     { do: 'timeout', node: 'S2', timer: 'election' },
     wait(10),
-    does('C2', write('x', 1)),
+    submit('C2', write('x', 1)),
     wait(14),
     note('C3 asks S1, and the old answers arrive at S1'),
-    does('C3', read('x')),
+    submit('C3', read('x')),
     wait(4),
     release,
     wait(OPERATION_MS),
-    ...inTheEnd,
+    ...healAll,
   ],
 });
 
 const readers: readonly NodeId[] = ['C2', 'C3', 'C4', 'C5'];
 
 const readBy = (...clients: readonly NodeId[]): readonly ScriptStep[] =>
-  clients.map((client) => does(client, read('x')));
+  clients.map((client) => submit(client, read('x')));
 
 /**
- * What is committed is on all disks, and yet nobody knows that it is: commitIndex is volatile. And when the new leader
- * does know, its machine has still to apply it.
+ * commitIndex is volatile, so after a full restart no server knows what is committed. Even once the new leader knows,
+ * its state machine has to catch up.
  */
 const allRestart: Scenario = {
   ...threeServers,
-  // So many that the machine is behind just where indices get a second digit.
-  start: Object.fromEntries(three.map((id) => [id, { currentTerm: 1, log: logOf(1, 1, 1, 1, 1, 1) }])),
+  // Six entries make the state machine lag where indices reach two digits, which exposes string comparison.
+  start: Object.fromEntries(serverIds.map((id) => [id, { currentTerm: 1, log: logOf(1, 1, 1, 1, 1, 1) }])),
   clients: 5,
-  network: even,
+  network: fixedDelay,
   name: 'all servers restart, and clients read as soon as one of them leads',
   script: [
-    ...begun,
+    ...startWithC1,
     note('the readers reach S1 alone, and find it'),
-    parted([three], Object.fromEntries(readers.map((client) => [client, ['S1']]))),
+    partition([serverIds], Object.fromEntries(readers.map((client) => [client, ['S1']]))),
     ...readBy(...readers),
-    wait(DETOUR_MS),
-    does('C1', write('x', 1)),
+    wait(FAILOVER_MS),
+    submit('C1', write('x', 1)),
     wait(OPERATION_MS),
-    ...three.map((node): ScriptStep => ({ do: 'crash', node })),
-    ...three.map((node): ScriptStep => ({ do: 'restart', node })),
-    wait(SILENCE_MS),
+    ...serverIds.map((node): ScriptStep => ({ do: 'crash', node })),
+    ...serverIds.map((node): ScriptStep => ({ do: 'restart', node })),
+    wait(LEASE_EXPIRY_MS),
     note('S1 leads again, and its machine is slow'),
     { do: 'slow-machine', node: 'S1', byMs: 20 },
     ...elect('S1', 3),
     ...readBy('C2', 'C3'),
     wait(12),
     ...readBy('C4', 'C5'),
-    wait(DETOUR_MS),
-    ...inTheEnd,
+    wait(FAILOVER_MS),
+    ...healAll,
   ],
 };
 
-/** Where reads share rounds, the second read's round is due when S1 follows, with an entry that the others have replaced. */
+/**
+ * If reads share confirmation rounds, the second read's round starts when S1 is a follower with an overwritten entry.
+ */
 const deposedBetweenReads: Scenario = {
   ...threeServers,
   clients: 3,
-  network: even,
+  network: fixedDelay,
   name: 'the leader hears of a later term while two reads wait for it',
   script: [
-    ...bothBegun,
+    ...startWithBothClients,
     ...readBy('C3'),
     wait(OPERATION_MS),
     note('S1 is cut off with all clients, and appends a write; S2 takes over'),
-    parted([['S1'], ['S2', 'S3']], { C1: ['S1'], C2: ['S1'], C3: ['S1'] }),
-    does('C1', write('x', 1)),
+    partition([['S1'], ['S2', 'S3']], { C1: ['S1'], C2: ['S1'], C3: ['S1'] }),
+    submit('C1', write('x', 1)),
     ...takesOver('S2'),
     ...readBy('C2', 'C3'),
     wait(5),
     note('S1 reaches S3 again, and not S2'),
-    parted([
+    partition([
       ['S1', 'S3'],
       ['S2', 'S3'],
     ]),
-    wait(DETOUR_MS),
-    ...inTheEnd,
+    wait(FAILOVER_MS),
+    ...healAll,
   ],
 };
 
 test('confirms its leadership after a read has come, not before', async () => {
   await simulate({ scenario: lateConfirmation(1), checkers, seeds: 3 });
-  // Where rounds are counted, the tenth read must not take the ninth round for a later one.
+  // Catches round numbers compared as strings, where round 9 sorts after round 10.
   await simulate({ scenario: lateConfirmation(8), checkers, seeds: 1 });
   await simulate({ scenario: allRestart, checkers, seeds: 3 });
   await simulate({ scenario: deposedBetweenReads, checkers, seeds: 1 });
 });
 
-// Clocks: no two of these run further apart than any two may.
+// Clock drift. These rates stay within the permitted bound.
 
 const slowLeader = { S1: 0.8, S2: 1.2, S3: 1.2 } as const;
 
-/** S2 takes over as soon as its clock says that it may; then a write, and at once a read at S1. */
-const takeOver: readonly ScriptStep[] = [
-  parted([['S1'], ['S2', 'S3']], { C1: ['S1'], C2: ['S2', 'S3'] }),
+/** S2 campaigns as early as its clock allows. A write follows, and immediately afterwards a read at S1. */
+const earliestTakeover: readonly ScriptStep[] = [
+  partition([['S1'], ['S2', 'S3']], { C1: ['S1'], C2: ['S2', 'S3'] }),
   wait(135),
   { do: 'timeout', node: 'S2', timer: 'election' },
   wait(12),
-  does('C2', write('x', 1)),
+  submit('C2', write('x', 1)),
   wait(14),
-  does('C1', read('x')),
+  submit('C1', read('x')),
   wait(OPERATION_MS),
-  ...inTheEnd,
+  ...healAll,
 ];
 
 const slowClock: Scenario = {
   ...threeServers,
-  network: even,
+  network: fixedDelay,
   clockRates: slowLeader,
   name: 'the leader’s clock runs slow and the others’ fast; it is confirmed once more and then cut off',
-  script: [...begun, parted([three], { C1: ['S1'] }), does('C1', read('x')), wait(6), ...takeOver],
+  script: [
+    ...startWithC1,
+    partition([serverIds], { C1: ['S1'] }),
+    submit('C1', read('x')),
+    wait(6),
+    ...earliestTakeover,
+  ],
 };
 
 const slowAnswers: Scenario = {
   ...threeServers,
-  network: even,
+  network: fixedDelay,
   clockRates: slowLeader,
   name: 'the leader is confirmed once more, and hears of it much later',
   script: [
-    ...begun,
-    parted([three], { C1: ['S1'] }),
+    ...startWithC1,
+    partition([serverIds], { C1: ['S1'] }),
     ...hold(['S2', 'S3'], ['S1']),
-    does('C1', read('x')),
+    submit('C1', read('x')),
     wait(6),
     note('S2 and S3 have answered; nothing from S1 reaches them any more'),
     {
@@ -323,43 +336,46 @@ const slowAnswers: Scenario = {
     wait(60),
     release,
     wait(4),
-    parted([['S1'], ['S2', 'S3']], { C1: ['S1'], C2: ['S2', 'S3'] }),
+    partition([['S1'], ['S2', 'S3']], { C1: ['S1'], C2: ['S2', 'S3'] }),
     wait(70),
     { do: 'timeout', node: 'S2', timer: 'election' },
     wait(12),
-    does('C2', write('x', 1)),
+    submit('C2', write('x', 1)),
     wait(14),
-    does('C1', read('x')),
+    submit('C1', read('x')),
     wait(OPERATION_MS),
-    ...inTheEnd,
+    ...healAll,
   ],
 };
 
-/** S3 has heard nothing for long, and asks S2, which has just heard of S1. Whether S3 wins is the store's affair. */
+/**
+ * S3 has lost contact with S1 and requests the vote of S2, which has just confirmed S1. The solution may grant or deny
+ * it.
+ */
 const eagerCandidate: Scenario = {
   ...threeServers,
-  network: even,
+  network: fixedDelay,
   name: 'a server that has missed the leader asks another for its vote, which has just confirmed the leader',
   script: [
-    ...begun,
-    parted(
+    ...startWithC1,
+    partition(
       [
         ['S1', 'S2'],
         ['S2', 'S3'],
       ],
       { C1: ['S1'] },
     ),
-    wait(SILENCE_MS),
-    does('C1', read('x')),
+    wait(LEASE_EXPIRY_MS),
+    submit('C1', read('x')),
     wait(6),
-    parted([['S1'], ['S2', 'S3']], { C1: ['S1'], C2: ['S2', 'S3'] }),
+    partition([['S1'], ['S2', 'S3']], { C1: ['S1'], C2: ['S2', 'S3'] }),
     { do: 'timeout', node: 'S3', timer: 'election' },
     wait(12),
-    does('C2', write('x', 1)),
+    submit('C2', write('x', 1)),
     wait(55),
-    does('C1', read('x')),
+    submit('C1', read('x')),
     wait(OPERATION_MS),
-    ...inTheEnd,
+    ...healAll,
   ],
 };
 
@@ -367,14 +383,14 @@ test('serves no read when another server may lead, however fast the clocks run',
   for (const scenario of [slowClock, slowAnswers, eagerCandidate]) await simulate({ scenario, checkers, seeds: 2 });
 });
 
-// What is certain.
+// Definite and indefinite failures.
 
-/** S1 has the command in its log, and so has S3; S1 is deposed by S2, which can't win; later S3 leads. */
+/** S1 and S3 hold the command. S2 deposes S1 but cannot win the election. Later S3 becomes leader. */
 const deposed = (operation: KvOperation, leaderlessMs = LEADERLESS_MS): Scenario => ({
   ...threeServers,
   name: `the leader is deposed with a ${operation.type} in its log, and a later leader commits it${leaderlessMs < LEADERLESS_MS ? ' while its client still asks' : ''}`,
   script: [
-    ...bothBegun,
+    ...startWithBothClients,
     note('what S1 appends reaches S3, but S1 does not learn of that'),
     {
       do: 'cut',
@@ -386,7 +402,7 @@ const deposed = (operation: KvOperation, leaderlessMs = LEADERLESS_MS): Scenario
       ],
     },
     wait(20),
-    does('C1', operation),
+    submit('C1', operation),
     wait(100),
     note('S2 asks for votes: S1 hears of a later term, and leads no longer'),
     { do: 'timeout', node: 'S2', timer: 'election' },
@@ -394,21 +410,21 @@ const deposed = (operation: KvOperation, leaderlessMs = LEADERLESS_MS): Scenario
     note('S3 leads, and commits what it has'),
     healed,
     ...takesOver('S3'),
-    does('C2', read('x')),
+    submit('C2', read('x')),
     wait(OPERATION_MS),
-    ...inTheEnd,
+    ...healAll,
   ],
 });
 
-/** C1 gets to the leader by way of another server, if servers hand requests on. S1 commits the write, and S2 never hears so from it. */
-const handedOn: Scenario = {
+/** If servers forward requests, C1 reaches the leader through S2. S1 commits the write, but its reply to S2 is lost. */
+const forwarded: Scenario = {
   ...threeServers,
   name: 'the leader can’t answer a server that hands a request on; it commits the request and crashes',
   script: [
-    ...bothBegun,
-    parted([three], { C1: ['S2', 'S3'] }),
-    does('C1', read('x')),
-    wait(DETOUR_MS),
+    ...startWithBothClients,
+    partition([serverIds], { C1: ['S2', 'S3'] }),
+    submit('C1', read('x')),
+    wait(FAILOVER_MS),
     {
       do: 'cut',
       links: [
@@ -418,7 +434,7 @@ const handedOn: Scenario = {
         ['S1', 'S2'],
       ],
     },
-    does('C1', write('x', 1)),
+    submit('C1', write('x', 1)),
     wait(60),
     { do: 'crash', node: 'S1' },
     { do: 'restart', node: 'S1' },
@@ -426,9 +442,9 @@ const handedOn: Scenario = {
     note('S1 has forgotten who asked; nobody leads'),
     wait(LEADERLESS_MS),
     ...takesOver('S3'),
-    does('C2', read('x')),
+    submit('C2', read('x')),
     wait(OPERATION_MS),
-    ...inTheEnd,
+    ...healAll,
   ],
 };
 
@@ -439,13 +455,16 @@ const asksS2Once: ScriptStep = {
   message: { ...write('y', 1), clientId: 'C2', seq: 1 } as KvRequest,
 };
 
-/** The same with a client that asks once and believes what it hears, as Maelstrom's do: your own may never believe a refusal. */
-const handedOnOnce: Scenario = {
-  ...allHoldEntry1(three),
+/**
+ * Like `forwarded`, but the client sends once and trusts the reply, as Maelstrom's clients do. The solution's own
+ * client might never trust a rejection.
+ */
+const forwardedOnce: Scenario = {
+  ...allHoldEntry1(serverIds),
   clients: 2,
   name: 'a client asks a follower once; whatever that hands on to the leader is not answered',
   script: [
-    ...begun,
+    ...startWithC1,
     { do: 'cut', links: [['S1', 'S2']] },
     asksS2Once,
     wait(60),
@@ -455,7 +474,7 @@ const handedOnOnce: Scenario = {
 };
 
 const deposedUnknownToS2: readonly ScriptStep[] = [
-  ...begun,
+  ...startWithC1,
   note('S3 asks S1 for its vote: S1 hears of a later term, and leads no longer. S2 has not heard of that'),
   {
     do: 'cut',
@@ -468,100 +487,103 @@ const deposedUnknownToS2: readonly ScriptStep[] = [
   },
   { do: 'timeout', node: 'S3', timer: 'election' },
   wait(30),
-  parted([['S1', 'S2'], ['S3']]),
+  partition([['S1', 'S2'], ['S3']]),
 ];
 
-/** S2 hands a write on to S1, which refuses it; a second copy of that message finds S1 leading again. */
-const handedOnTwice: Scenario = {
+/** S1 rejects a write forwarded by S2. A duplicate of that message arrives when S1 leads again. */
+const forwardedTwice: Scenario = {
   ...threeServers,
-  network: { duplication: 1, lateMsMax: 3 * PATIENCE_MS },
+  network: { duplication: 1, lateMsMax: 3 * GIVE_UP_MS },
   name: 'a server hands a write on to one that no longer leads, and is refused; a second copy arrives when that one leads again',
   script: [
     ...deposedUnknownToS2,
-    does('C1', write('x', 1)),
-    wait(PATIENCE_MS),
+    submit('C1', write('x', 1)),
+    wait(GIVE_UP_MS),
     healed,
     ...takesOver('S1'),
-    wait(2 * PATIENCE_MS),
-    does('C2', read('x')),
+    wait(2 * GIVE_UP_MS),
+    submit('C2', read('x')),
     wait(OPERATION_MS),
-    ...inTheEnd,
+    ...healAll,
   ],
 };
 
-/** The same with a client that asks once: one that asks again would have the write executed anyway. */
+/** Like `forwardedTwice`, but the client sends once, since a retry would get the write executed anyway. */
 const copyAfterRefusal: Scenario = {
-  ...allHoldEntry1(three),
+  ...allHoldEntry1(serverIds),
   clients: 2,
-  network: { duplication: 1, lateMsMax: PATIENCE_MS },
+  network: { duplication: 1, lateMsMax: GIVE_UP_MS },
   name: 'a client asks a follower once; what that hands on is refused, and a second copy finds a leader',
-  script: [...deposedUnknownToS2, asksS2Once, wait(60), healed, ...takesOver('S1'), wait(PATIENCE_MS)],
+  script: [...deposedUnknownToS2, asksS2Once, wait(60), healed, ...takesOver('S1'), wait(GIVE_UP_MS)],
 };
 
 test('leaves open what may still take effect when leadership is lost', async () => {
   for (const scenario of [
     deposed(write('x', 1)),
     deposed(cas('x', 0, 1)),
-    handedOn,
-    handedOnOnce,
-    handedOnTwice,
+    forwarded,
+    forwardedOnce,
+    forwardedTwice,
     copyAfterRefusal,
   ])
     await simulate({ scenario, checkers, seeds: 2 });
 });
 
-/** The operation is executed at once, and the reply doesn't come; meanwhile another client is at work. */
+/** The operation executes but its reply is lost. Another client writes before a reply gets through. */
 const repliesLost = (operation: KvOperation): Scenario => ({
   ...threeServers,
   name: `the reply to a ${operation.type} is lost, and its client asks again when another one has written`,
   script: [
-    ...bothBegun,
+    ...startWithBothClients,
     repliesCut,
-    does('C1', operation),
+    submit('C1', operation),
     wait(40),
-    does('C2', read('x')),
+    submit('C2', read('x')),
     wait(40),
-    does('C2', write('x', 0)),
+    submit('C2', write('x', 0)),
     wait(40),
     note('from here on C1 gets its replies'),
     healed,
     wait(1000),
-    does('C2', read('x')),
+    submit('C2', read('x')),
     wait(OPERATION_MS),
-    does('C1', read('x')),
+    submit('C1', read('x')),
     wait(OPERATION_MS),
   ],
 });
 
-/** The same, and nobody else writes: a cas that is executed again finds its own value. */
+/** The reply to a cas is lost and no other client writes, so a second execution would fail on the value it wrote. */
 const ownReplyLost: Scenario = {
   ...threeServers,
   name: 'the reply to a cas is lost, and its client asks again',
   script: [
-    ...bothBegun,
+    ...startWithBothClients,
     repliesCut,
-    does('C1', cas('x', 0, 1)),
+    submit('C1', cas('x', 0, 1)),
     wait(60),
     healed,
     wait(1000),
-    does('C2', read('x')),
+    submit('C2', read('x')),
     wait(OPERATION_MS),
   ],
 };
 
-/** A client that waits between a reply and the end of its operation ends it once for each reply. */
+/**
+ * Catches a client that awaits between receiving a reply and completing the operation, and so completes it once per
+ * reply.
+ */
 const repliesAtOnce: Scenario = {
   ...threeServers,
   name: 'the replies to several attempts of a write arrive at once, and the client’s disk is slow',
   script: [
-    ...bothBegun,
-    ...hold(three, ['C1']),
-    does('C1', write('x', 1)),
-    wait(DETOUR_MS),
+    ...startWithBothClients,
+    ...hold(serverIds, ['C1']),
+    submit('C1', write('x', 1)),
+    wait(FAILOVER_MS),
     { do: 'slow-disk', node: 'C1', byMs: 20 },
     release,
     wait(30),
-    does('C1', read('x')),
+    submit('C1', read('x')),
     wait(OPERATION_MS),
   ],
 };
@@ -573,14 +595,14 @@ test('executes an operation once, however often its client asks', async () => {
   await simulate({ scenario: repliesAtOnce, checkers, seeds: 2 });
 });
 
-/** The leader commits the operation and is gone before it answers; then nobody leads for a while. */
+/** The leader commits the operation and crashes before a reply gets through. A long period without a leader follows. */
 const leaderGone: Scenario = {
   ...threeServers,
   name: 'the first attempt has an effect and no answer, and then there is no leader to ask',
   script: [
-    ...bothBegun,
+    ...startWithBothClients,
     repliesCut,
-    does('C1', write('x', 1)),
+    submit('C1', write('x', 1)),
     wait(100),
     { do: 'crash', node: 'S1' },
     { do: 'restart', node: 'S1' },
@@ -588,24 +610,24 @@ const leaderGone: Scenario = {
     note('S1 has forgotten who asked; nobody leads'),
     wait(LEADERLESS_MS),
     ...takesOver('S2'),
-    does('C2', read('x')),
+    submit('C2', read('x')),
     wait(OPERATION_MS),
-    ...inTheEnd,
+    ...healAll,
   ],
 };
 
 test('stays in doubt when the first attempt had no answer', () =>
   simulate({ scenario: leaderGone, checkers, seeds: 3 }));
 
-const toldNothing = (operation: KvOperation): Scenario => ({
+const allRepliesLost = (operation: KvOperation): Scenario => ({
   ...threeServers,
   name: `a ${operation.type} is executed, and none of the replies comes`,
   script: [
-    ...bothBegun,
+    ...startWithBothClients,
     repliesCut,
-    does('C1', operation),
-    wait(PATIENCE_MS),
-    does('C2', read('x')),
+    submit('C1', operation),
+    wait(GIVE_UP_MS),
+    submit('C2', read('x')),
     wait(OPERATION_MS),
     healed,
     wait(1000),
@@ -616,11 +638,11 @@ const neverArrives = (operation: KvOperation): Scenario => ({
   ...threeServers,
   name: `a ${operation.type} reaches no server`,
   script: [
-    ...bothBegun,
-    parted([three], { C1: [] }),
-    does('C1', operation),
-    wait(PATIENCE_MS),
-    does('C2', read('x')),
+    ...startWithBothClients,
+    partition([serverIds], { C1: [] }),
+    submit('C1', operation),
+    wait(GIVE_UP_MS),
+    submit('C2', read('x')),
     wait(OPERATION_MS),
     healed,
     wait(1000),
@@ -628,14 +650,17 @@ const neverArrives = (operation: KvOperation): Scenario => ({
 });
 
 test('records what nobody answered as unknown', async () => {
-  for (const scenario of [toldNothing(write('x', 1)), neverArrives(write('x', 1)), neverArrives(cas('x', 0, 1))])
+  for (const scenario of [allRepliesLost(write('x', 1)), neverArrives(write('x', 1)), neverArrives(cas('x', 0, 1))])
     await simulate({ scenario, checkers, seeds: 2 });
 });
 
 // Progress.
 
-/** In a term after S1's, and with entry 1, S1's no-op and write, and a later leader's no-op applied: reads may or may not be entries too. */
-const goneOn = (nodes: readonly NodeId[], otherwise: string): ScriptStep =>
+/**
+ * Waits for a term after S1's and at least four applied entries: entry 1, S1's no-op and write, and the next no-op.
+ * Reads may add more.
+ */
+const untilProgress = (nodes: readonly NodeId[], otherwise: string): ScriptStep =>
   until(
     nodes.flatMap((node) => [
       { node, field: 'currentTerm', atLeast: 3 },
@@ -644,68 +669,71 @@ const goneOn = (nodes: readonly NodeId[], otherwise: string): ScriptStep =>
     otherwise,
   );
 
-/** Writes of a client; it leaves out those that come while it is busy. */
+/** Submits a series of writes. The client skips any that arrive while it is busy. */
 const writes = (client: NodeId, values: readonly number[]): readonly ScriptStep[] =>
-  values.flatMap((value) => [does(client, write('y', value)), wait(100)]);
+  values.flatMap((value) => [submit(client, write('y', value)), wait(100)]);
 
-/** A majority goes on, the rest stands still, and afterwards all have the same. */
-const minorityApart: Scenario = {
+/** The majority makes progress while the minority stalls. All servers converge after the partition heals. */
+const leaderInMinority: Scenario = {
   ...threeServers,
   name: 'a leader is cut off with its client; the others elect another one and go on, beyond a snapshot',
   script: [
-    ...bothBegun,
-    parted([['S1'], ['S2', 'S3']], { C1: ['S1'], C2: ['S2', 'S3'] }),
-    does('C1', write('x', 'lost or not')),
+    ...startWithBothClients,
+    partition([['S1'], ['S2', 'S3']], { C1: ['S1'], C2: ['S2', 'S3'] }),
+    submit('C1', write('x', 'lost or not')),
     { do: 'free-timers' },
     wait(1000),
     ...writes('C2', [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12]),
-    // C2 may spend all this time on S1: that it gets through is for `leaderLost` to say.
-    goneOn(['S2', 'S3'], 'S2 and S3 are a majority, yet they don’t go on without S1'),
+    // C2 may spend all this time trying S1. `leaderLost` tests that clients fail over.
+    untilProgress(['S2', 'S3'], 'S2 and S3 are a majority, yet they don’t go on without S1'),
     healed,
-    goneOn(three, 'all servers hear each other again, but S1 does not come to what the others have'),
-    does('C2', write('x', 'after')),
+    untilProgress(serverIds, 'all servers hear each other again, but S1 does not come to what the others have'),
+    submit('C2', write('x', 'after')),
     wait(OPERATION_MS),
     { do: 'crash', node: 'leader' },
     wait(500),
-    does('C2', cas('x', 'after', 'later')),
+    submit('C2', cas('x', 'after', 'later')),
     wait(3 * OPERATION_MS),
     { do: 'restart', node: 'crashed' },
   ],
 };
 
-/** C1 knows a leader that will never answer it again; two servers go on, and C1 reaches both. */
-const leaderLost = (name: string, goes: ScriptStep, next: NodeId = 'S2'): Scenario => ({
+/** C1's known leader stops serving it for good. C1 must find the new leader in the remaining majority. */
+const leaderLost = (name: string, fault: ScriptStep, next: NodeId = 'S2'): Scenario => ({
   ...threeServers,
   name,
   script: [
-    ...begun,
-    goes,
+    ...startWithC1,
+    fault,
     ...takesOver(next),
     { do: 'free-timers' },
-    // Whoever tries one server an operation needs some.
-    ...[1, 2, 3].flatMap((value) => [does('C1', write('x', value)), wait(PATIENCE_MS)]),
+    // A client that tries only one server per operation needs several operations.
+    ...[1, 2, 3].flatMap((value) => [submit('C1', write('x', value)), wait(GIVE_UP_MS)]),
     until(
-      // Entry 1, S1's no-op and C1's first write, the next leader's no-op, and then something of C1's.
+      // Entry 1, S1's no-op, C1's first write, the next leader's no-op, and one more write by C1.
       [{ node: next, field: 'lastApplied', atLeast: 5 }],
       `${next} leads and has a majority; C1 reaches it, and nothing that C1 writes gets there`,
       raftRules.clientRetries,
     ),
-    ...inTheEnd,
+    ...healAll,
   ],
 });
 
-/** S2 goes on naming S1: a client that asks the next server after a timeout, and follows every hint, never gets past these two. */
-const misled: Scenario = {
+/**
+ * S2 keeps redirecting to S1. Catches a client that tries the next server after a timeout and follows every hint, and
+ * so loops between the two.
+ */
+const staleLeaderHint: Scenario = {
   ...leaderLost(
     'the leader and S2 are cut off from three others; S2 sends its clients to the old leader',
     connect(['S1', 'S2'], ['S3', 'S4', 'S5']),
     'S3',
   ),
-  ...allHoldEntry1([...three, 'S4', 'S5']),
+  ...allHoldEntry1([...serverIds, 'S4', 'S5']),
 };
 
 test('goes on with a majority, and comes together again', async () => {
-  await simulate({ scenario: minorityApart, checkers, seeds: 3 });
+  await simulate({ scenario: leaderInMinority, checkers, seeds: 3 });
   await simulate({
     scenario: leaderLost('the leader crashes and stays away; its client goes on', { do: 'crash', node: 'S1' }),
     checkers,
@@ -714,15 +742,15 @@ test('goes on with a majority, and comes together again', async () => {
   await simulate({
     scenario: leaderLost(
       'the leader is cut off from the other servers, and not from its client',
-      parted([['S1'], ['S2', 'S3']]),
+      partition([['S1'], ['S2', 'S3']]),
     ),
     checkers,
     seeds: 2,
   });
-  await simulate({ scenario: misled, checkers, seeds: 1 });
+  await simulate({ scenario: staleLeaderHint, checkers, seeds: 1 });
 });
 
-// Everything at once.
+// Combined faults.
 
 const operationOf = (count: number): KvOperation => {
   const key = count % 3 === 0 ? 'y' : 'x';
@@ -742,7 +770,7 @@ const operationOf = (count: number): KvOperation => {
   }
 };
 
-const roughWeather: Scenario = {
+const randomFaults: Scenario = {
   name: 'five servers, four clients; messages lost, doubled and late; crashes, pauses, all kinds of partitions',
   servers: 5,
   clients: 4,
@@ -771,37 +799,37 @@ const roughWeather: Scenario = {
 };
 
 const badClocks: Scenario = {
-  ...roughWeather,
+  ...randomFaults,
   name: 'the same, with clocks that run fast and slow',
   clockRates: { S1: 0.8, S2: 1.2, S3: 1, S4: 0.9, S5: 1.1 },
 };
 
-/** C1 has got its answer elsewhere and gone on. What S1 had answered is about the read before. */
+/** S1's delayed reply to an earlier read arrives after C1 has completed that read elsewhere and started another. */
 const lateReply: Scenario = {
   ...threeServers,
-  network: even,
+  network: fixedDelay,
   name: 'the reply to an earlier read reaches a client that has begun the next one',
   script: [
-    ...bothBegun,
+    ...startWithBothClients,
     note('what S1 answers to C1 is held back'),
     ...hold(['S1'], ['C1']),
-    does('C1', read('x')),
+    submit('C1', read('x')),
     wait(OPERATION_MS),
-    parted([['S1'], ['S2', 'S3']], { C2: ['S2', 'S3'] }),
+    partition([['S1'], ['S2', 'S3']], { C2: ['S2', 'S3'] }),
     ...takesOver('S2'),
-    does('C2', write('x', 1)),
-    wait(DETOUR_MS),
+    submit('C2', write('x', 1)),
+    wait(FAILOVER_MS),
     note('C1 reads again, and the old answers arrive'),
-    does('C1', read('x')),
+    submit('C1', read('x')),
     wait(1),
     release,
     wait(OPERATION_MS),
-    ...inTheEnd,
+    ...healAll,
   ],
 };
 
 test('is linearizable whatever happens', async () => {
   await simulate({ scenario: lateReply, checkers, seeds: 1 });
-  await simulate({ scenario: roughWeather, checkers, seeds: 6 });
+  await simulate({ scenario: randomFaults, checkers, seeds: 6 });
   await simulate({ scenario: badClocks, checkers, seeds: 6 });
 });

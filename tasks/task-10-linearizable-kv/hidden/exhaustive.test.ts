@@ -1,14 +1,14 @@
 import { explore, logOf, raftRules, staleFields, test } from '#harness/suite';
 
-const held = { currentTerm: 1, log: logOf(1) };
+const initialState = { currentTerm: 1, log: logOf(1) };
 
-/** S1 has led since long ago. From here on messages may be lost, and S2 may go for the next term unless it has just heard of S1. */
+/** S1 was elected long ago. Messages may now be lost, and S2 may campaign unless it has had recent contact with S1. */
 test('is linearizable in every order of events', () =>
   explore({
     name: 'one client writes, another one reads, while S2 takes over from S1 or doesn’t, and S1 knows of it or doesn’t',
     servers: 3,
     clients: 2,
-    start: { S1: held, S2: held, S3: held, C1: { leaderId: 'S1' }, C2: { leaderId: 'S2' } },
+    start: { S1: initialState, S2: initialState, S3: initialState, C1: { leaderId: 'S1' }, C2: { leaderId: 'S2' } },
     network: 'immediate',
     setup: [
       { do: 'fire', node: 'S1', timer: 'election' },

@@ -21,7 +21,11 @@ import type {
 
 type Judge = NonNullable<Row['judge']>;
 
-const by = (clientId: string, seq: number, operation: KvOperation): KvRequest => ({ ...operation, clientId, seq });
+const fromClient = (clientId: string, seq: number, operation: KvOperation): KvRequest => ({
+  ...operation,
+  clientId,
+  seq,
+});
 const read = (key: string): KvOperation => ({ type: 'read', key });
 const write = (key: string, value: Plain): KvOperation => ({ type: 'write', key, value });
 const cas = (key: string, from: Plain, to: Plain): KvOperation => ({ type: 'cas', key, from, to });
@@ -29,12 +33,12 @@ const cas = (key: string, from: Plain, to: Plain): KvOperation => ({ type: 'cas'
 const last = (outcomes: readonly CallOutcome[]): CallOutcome => outcomes.at(-1) as CallOutcome;
 const text = (value: unknown): string => canonicalText(value);
 
-/** A reply as such, without what may stand beside type, value and code. */
-function told(result: unknown): KvReply | undefined {
+/** Returns `result` as a reply if it is an object with a `type`. */
+function asReply(result: unknown): KvReply | undefined {
   return typeof result === 'object' && result !== null && 'type' in result ? (result as KvReply) : undefined;
 }
 
-/** Maelstrom's errors that leave open what happened; so do all from 1000 on, which are everybody's own. */
+/** Whether a Maelstrom error code leaves the outcome unknown. Custom codes (1000 and up) do. */
 const isIndefinite = (code: number): boolean => code === 0 || code === 13 || code >= 1000;
 
 // From requests to commands.
@@ -60,8 +64,8 @@ const threeServers = ['S1', 'S2', 'S3'];
 
 const LATE_MS = 10_000;
 
-/** The commands that came into the log, by the fields that parts 4 and 7 look at. */
-const logged = (outcomes: readonly CallOutcome[]): readonly object[] =>
+/** Returns the appended commands, reduced to the fields that tasks 4 and 7 read. */
+const appendedCommands = (outcomes: readonly CallOutcome[]): readonly object[] =>
   last(outcomes)
     .state.log.slice(2)
     .map(({ command }) =>
@@ -72,37 +76,37 @@ const logged = (outcomes: readonly CallOutcome[]): readonly object[] =>
 
 const commandFields = ['op', 'key', 'value', 'expected', 'clientId', 'seq'];
 
-/** The log has got exactly this. */
+/** Requires exactly these commands to have been appended. */
 const appends =
   (...commands: readonly Command[]): Judge =>
   (outcomes) =>
-    text(logged(outcomes)) === text(commands)
+    text(appendedCommands(outcomes)) === text(commands)
       ? undefined
-      : mismatch('wrong-commands', `the log got ${text(logged(outcomes))}`, {
+      : mismatch('wrong-commands', `the log got ${text(appendedCommands(outcomes))}`, {
           lacksSeq:
-            logged(outcomes).some((command) => 'op' in command) &&
-            !logged(outcomes).some((command) => 'seq' in command),
+            appendedCommands(outcomes).some((command) => 'op' in command) &&
+            !appendedCommands(outcomes).some((command) => 'seq' in command),
         });
 
-/** Nothing is promised to the client before anything is committed. */
-const promisesNothing: Judge = (outcomes) => {
+/** Rejects any reply that reports an operation's result, since nothing has been committed or confirmed yet. */
+const noEarlyResult: Judge = (outcomes) => {
   for (const { result, effects } of outcomes) {
     const replies = [result, ...effects.flatMap((effect) => (effect.kind === 'answer' ? [effect.reply] : []))];
-    // 20 and 22 are answers of the machine.
+    // Errors 20 (no such key) and 22 (precondition failed) are results of the state machine.
     const early = replies
-      .map(told)
+      .map(asReply)
       .find((reply) => reply !== undefined && (reply.type !== 'error' || reply.code === 20 || reply.code === 22));
     if (early) return mismatch('premature-reply', `answered ${text(early)} at once`);
   }
   return undefined;
 };
 
-const all =
+const allOf =
   (...judges: readonly Judge[]): Judge =>
   (outcomes) =>
     judges.map((judge) => judge(outcomes)).find((found) => found !== undefined);
 
-interface Asked {
+interface RequestExample {
   readonly name: string;
   readonly state: Partial<RaftState>;
   readonly requests: readonly KvRequest[];
@@ -110,7 +114,7 @@ interface Asked {
   readonly because: string;
 }
 
-const asked = ({ name, state, requests, judge, because }: Asked): Row => ({
+const requestRow = ({ name, state, requests, judge, because }: RequestExample): Row => ({
   name,
   state,
   servers: threeServers,
@@ -126,40 +130,40 @@ test('turns requests into commands of the client’s session', () =>
   table({
     rule: raftRules.requests,
     rows: [
-      asked({
+      requestRow({
         name: 'a write at the leader',
         state: leader,
-        requests: [by('C1', 4, write('x', { a: [1, 2] }))],
-        judge: all(appends({ op: 'put', key: 'x', value: { a: [1, 2] }, clientId: 'C1', seq: 4 }), promisesNothing),
+        requests: [fromClient('C1', 4, write('x', { a: [1, 2] }))],
+        judge: allOf(appends({ op: 'put', key: 'x', value: { a: [1, 2] }, clientId: 'C1', seq: 4 }), noEarlyResult),
         because:
           'A write is a put in the log, and belongs to its client’s session: clientId and seq go with it. It is answered when it is applied.',
       }),
-      asked({
+      requestRow({
         name: 'a cas at the leader',
         state: leader,
-        requests: [by('C2', 1, cas('x', 1, 2))],
-        judge: all(appends({ op: 'cas', key: 'x', expected: 1, value: 2, clientId: 'C2', seq: 1 }), promisesNothing),
+        requests: [fromClient('C2', 1, cas('x', 1, 2))],
+        judge: allOf(appends({ op: 'cas', key: 'x', expected: 1, value: 2, clientId: 'C2', seq: 1 }), noEarlyResult),
         because: 'A cas is decided by the machine, when all that was committed before it has been applied.',
       }),
-      asked({
+      requestRow({
         name: 'a write of a falsy value to an odd key',
         state: leader,
-        requests: [by('C1', 7, write('__proto__', 0))],
-        judge: all(appends({ op: 'put', key: '__proto__', value: 0, clientId: 'C1', seq: 7 }), promisesNothing),
+        requests: [fromClient('C1', 7, write('__proto__', 0))],
+        judge: allOf(appends({ op: 'put', key: '__proto__', value: 0, clientId: 'C1', seq: 7 }), noEarlyResult),
         because: 'Keys and values are whatever JSON can write; 0 is a value.',
       }),
-      asked({
+      requestRow({
         name: 'a write at a follower',
         state: follower,
-        requests: [by('C1', 4, write('x', 1))],
-        judge: all(appends(), promisesNothing),
+        requests: [fromClient('C1', 4, write('x', 1))],
+        judge: allOf(appends(), noEarlyResult),
         because: 'Only the leader appends. A follower says who leads, as far as it knows, or hands the request on.',
       }),
-      asked({
+      requestRow({
         name: 'a write at a server that knows of no leader',
         state: { ...follower, leaderId: null },
-        requests: [by('C1', 4, write('x', 1))],
-        judge: all(appends(), promisesNothing),
+        requests: [fromClient('C1', 4, write('x', 1))],
+        judge: allOf(appends(), noEarlyResult),
         because: 'This server knows of no leader, so it can promise nothing.',
       }),
     ],
@@ -169,48 +173,48 @@ test('answers no read from one server’s memory alone', () =>
   table({
     rule: raftRules.freshReads,
     rows: [
-      asked({
+      requestRow({
         name: 'a read at a follower',
         state: follower,
-        requests: [by('C1', 1, read('k1'))],
-        judge: promisesNothing,
+        requests: [fromClient('C1', 1, read('k1'))],
+        judge: noEarlyResult,
         because: 'A follower may be far behind, and can’t know by how much.',
       }),
-      asked({
+      requestRow({
         name: 'a read at a leader that has not heard from anybody for ten seconds',
         state: leader,
-        requests: [by('C1', 1, read('k1'))],
-        judge: promisesNothing,
+        requests: [fromClient('C1', 1, read('k1'))],
+        judge: noEarlyResult,
         because: 'Another server may have led and taken writes for ten seconds, and this one wouldn’t know.',
       }),
     ],
   }));
 
-// What a client hears.
+// Replies to clients.
 
 const ok = (value: Plain = null): ProposalOutcome => ({ ok: true, value });
 const refused = (error: string): ProposalOutcome => ({ ok: false, error });
 const notLeader = (leaderId: string | null): ProposalOutcome => ({ ok: false, error: 'not-leader', leaderId });
-const unknown: ProposalOutcome = { ok: false, error: 'unknown' };
+const unknownOutcome: ProposalOutcome = { ok: false, error: 'unknown' };
 
-/** The row's call: what became of a command, as its client hears it. `right` says which replies are. */
+/** Calls `toReply` with a proposal's outcome and checks the reply with `isCorrect`. */
 function reply(
   name: string,
   operation: KvOperation,
   outcome: ProposalOutcome,
-  right: (reply: KvReply) => boolean,
+  isCorrect: (reply: KvReply) => boolean,
   expected: string,
   because: string,
 ): Row {
   return {
     name,
-    // Not a handler: it gets the request, and what became of it.
-    state: { own: { request: by('C1', 3, operation) } },
+    // `toReply` takes the request as its first argument instead of the state.
+    state: { own: { request: fromClient('C1', 3, operation) } },
     calls: [{ call: 'toReply', on: 'own.request', with: outcome }],
     judge: (outcomes) => {
       const { result } = last(outcomes);
-      const given = told(result);
-      return given && right(given)
+      const actual = asReply(result);
+      return actual && isCorrect(actual)
         ? undefined
         : mismatch('wrong-reply', `answered ${text(result)}, and it is to be ${expected}`, {
             hasErrorCode: typeof (result as { readonly code?: unknown } | undefined)?.code === 'number',
@@ -222,16 +226,16 @@ function reply(
 
 const isValue =
   (value: Plain) =>
-  (given: KvReply): boolean =>
-    given.type === 'read_ok' && text(given.value) === text(value);
+  (actual: KvReply): boolean =>
+    actual.type === 'read_ok' && text(actual.value) === text(value);
 const isCode =
   (...codes: readonly number[]) =>
-  (given: KvReply): boolean =>
-    given.type === 'error' && codes.includes(given.code);
+  (actual: KvReply): boolean =>
+    actual.type === 'error' && codes.includes(actual.code);
 const isType =
   (type: string) =>
-  (given: KvReply): boolean =>
-    given.type === type;
+  (actual: KvReply): boolean =>
+    actual.type === type;
 
 test('tells a client what became of its command', () =>
   table({
@@ -285,24 +289,24 @@ test('tells a client what became of its command', () =>
     ],
   }));
 
-const openCodes = 'an indefinite error, 0 or 13';
+const indefiniteErrorText = 'an indefinite error, 0 or 13';
 
-const leftOpen = (name: string, operation: KvOperation): Row =>
+const indefiniteRow = (name: string, operation: KvOperation): Row =>
   reply(
     name,
     operation,
-    unknown,
-    (given) => given.type === 'error' && isIndefinite(given.code),
-    openCodes,
+    unknownOutcome,
+    (actual) => actual.type === 'error' && isIndefinite(actual.code),
+    indefiniteErrorText,
     'The command is in a log, and may be committed by whoever leads next. Nobody can say that it has failed.',
   );
 
-const nothingDone = (name: string, operation: KvOperation, leaderId: string | null): Row =>
+const notLeaderRow = (name: string, operation: KvOperation, leaderId: string | null): Row =>
   reply(
     name,
     operation,
     notLeader(leaderId),
-    (given) => given.type === 'error' && ![20, 21, 22].includes(given.code),
+    (actual) => actual.type === 'error' && ![20, 21, 22].includes(actual.code),
     'error 11, or an indefinite one',
     'Nothing was done: that is neither success nor an answer of the machine.',
   );
@@ -319,30 +323,32 @@ test('says for certain only what is certain', () =>
     rows: [
       ...operations
         .slice(1)
-        .map(([name, operation]) => tagged('leadership-lost', leftOpen(`${name}, and leadership was lost`, operation))),
+        .map(([name, operation]) =>
+          tagged('leadership-lost', indefiniteRow(`${name}, and leadership was lost`, operation)),
+        ),
       tagged(
         'leadership-lost',
         reply(
           'a read, and leadership was lost',
           read('x'),
-          unknown,
-          (given) => given.type === 'error' && given.code !== 20,
+          unknownOutcome,
+          (actual) => actual.type === 'error' && actual.code !== 20,
           'an error other than 20',
           'What the key holds was never found out.',
         ),
       ),
-      ...operations.map(([name, operation]) => nothingDone(`${name} at a server that does not lead`, operation, 'S2')),
+      ...operations.map(([name, operation]) => notLeaderRow(`${name} at a server that does not lead`, operation, 'S2')),
       ...operations.map(([name, operation]) =>
-        nothingDone(`${name} at a server that knows of no leader`, operation, null),
+        notLeaderRow(`${name} at a server that knows of no leader`, operation, null),
       ),
     ],
   }));
 
 // The specification.
 
-interface Stage {
+interface SpecExample {
   readonly name: string;
-  /** What the key holds; absent where it is missing. */
+  /** The key's initial value. Omitted if the key does not exist. */
   readonly value?: Plain;
   readonly operation: KvOperation;
   readonly after?: Plain;
@@ -350,92 +356,117 @@ interface Stage {
   readonly expected: string;
 }
 
-const stage = ({ name, value, operation, after, hears, expected }: Stage): Row => ({
+const specRow = ({ name, value, operation, after, hears, expected }: SpecExample): Row => ({
   name,
   state: { own: value === undefined ? {} : { value } },
   calls: [{ call: 'specify', on: 'own.value', with: operation }],
   judge: (outcomes) => {
     const { result } = last(outcomes);
-    const given = (result ?? {}) as { readonly value?: Plain; readonly result?: unknown };
-    if (text(given.value) !== text(after))
-      return `afterwards the key holds ${text(given.value)}, and it is to hold ${text(after)}`;
-    const heard = told(given.result);
-    return heard && hears(heard) ? undefined : `the client hears ${text(given.result)}, and it is to be ${expected}`;
+    const actual = (result ?? {}) as { readonly value?: Plain; readonly result?: unknown };
+    if (text(actual.value) !== text(after))
+      return `afterwards the key holds ${text(actual.value)}, and it is to hold ${text(after)}`;
+    const actualReply = asReply(actual.result);
+    return actualReply && hears(actualReply)
+      ? undefined
+      : `the client hears ${text(actual.result)}, and it is to be ${expected}`;
   },
   because:
     'This is one operation with no other at the same time: a read changes nothing, a write always succeeds, and a cas writes only if the key holds `from`.',
 });
 
-const holds = (name: string, value: Plain, operation: KvOperation, after: Plain, expected: string): Row =>
-  stage({
+const successRow = (name: string, value: Plain, operation: KvOperation, after: Plain, expected: string): Row =>
+  specRow({
     name,
     value,
     operation,
     after,
-    hears: (given) => (operation.type === 'read' ? isValue(value)(given) : isType(expected)(given)),
+    hears: (actual) => (operation.type === 'read' ? isValue(value)(actual) : isType(expected)(actual)),
     expected,
   });
-const refuses = (name: string, value: Plain, operation: KvOperation): Row =>
-  stage({ name, value, operation, after: value, hears: isCode(22), expected: 'error 22' });
+const failedCasRow = (name: string, value: Plain, operation: KvOperation): Row =>
+  specRow({ name, value, operation, after: value, hears: isCode(22), expected: 'error 22' });
 
-const odd = (value: Plain): Plain => JSON.parse(`{"__proto__":${JSON.stringify(value)},"b":1}`) as Plain;
+const withProtoField = (value: Plain): Plain => JSON.parse(`{"__proto__":${JSON.stringify(value)},"b":1}`) as Plain;
 
 test('specifies the register, one operation at a time', () =>
   table({
     rule: raftRules.specification,
     rows: [
-      stage({ name: 'a read of a missing key', operation: read('x'), hears: isCode(20), expected: 'error 20' }),
-      stage({
+      specRow({ name: 'a read of a missing key', operation: read('x'), hears: isCode(20), expected: 'error 20' }),
+      specRow({
         name: 'a write creates the key',
         operation: write('x', 1),
         after: 1,
         hears: isType('write_ok'),
         expected: 'write_ok',
       }),
-      stage({ name: 'a cas on a missing key', operation: cas('x', 1, 2), hears: isCode(20, 22), expected: 'error 20' }),
+      specRow({
+        name: 'a cas on a missing key',
+        operation: cas('x', 1, 2),
+        hears: isCode(20, 22),
+        expected: 'error 20',
+      }),
       ...[1, 0, false, '', 'text', [1, 2], { a: 1 }].map((value) =>
-        holds(`a read of ${text(value)}`, value, read('x'), value, `read_ok with ${text(value)}`),
+        successRow(`a read of ${text(value)}`, value, read('x'), value, `read_ok with ${text(value)}`),
       ),
-      holds('a write over another value', 1, write('x', 2), 2, 'write_ok'),
-      holds('a write of the same value', 1, write('x', 1), 1, 'write_ok'),
-      holds('a cas that finds its value', 1, cas('x', 1, 2), 2, 'cas_ok'),
-      holds('a cas from a value to the same', 1, cas('x', 1, 1), 1, 'cas_ok'),
-      holds('a cas from 0', 0, cas('x', 0, 1), 1, 'cas_ok'),
-      refuses('a cas that finds another value', 1, cas('x', 2, 3)),
-      refuses('a cas that finds 0 and wants false', 0, cas('x', false, 1)),
-      refuses('a cas that finds 1 and wants "1"', 1, cas('x', '1', 2)),
-      refuses('a cas that finds an array and wants an object', ['a'], cas('x', { 0: 'a' }, 1)),
-      holds(
+      successRow('a write over another value', 1, write('x', 2), 2, 'write_ok'),
+      successRow('a write of the same value', 1, write('x', 1), 1, 'write_ok'),
+      successRow('a cas that finds its value', 1, cas('x', 1, 2), 2, 'cas_ok'),
+      successRow('a cas from a value to the same', 1, cas('x', 1, 1), 1, 'cas_ok'),
+      successRow('a cas from 0', 0, cas('x', 0, 1), 1, 'cas_ok'),
+      failedCasRow('a cas that finds another value', 1, cas('x', 2, 3)),
+      failedCasRow('a cas that finds 0 and wants false', 0, cas('x', false, 1)),
+      failedCasRow('a cas that finds 1 and wants "1"', 1, cas('x', '1', 2)),
+      failedCasRow('a cas that finds an array and wants an object', ['a'], cas('x', { 0: 'a' }, 1)),
+      successRow(
         'a cas that finds an equal object',
         { a: 1, b: [2, { c: 3 }] },
         cas('x', { a: 1, b: [2, { c: 3 }] }, 'new'),
         'new',
         'cas_ok',
       ),
-      holds(
+      successRow(
         'a cas whose object has its fields in another order',
         { a: 1, b: { c: 2, d: 3 } },
         cas('x', { b: { d: 3, c: 2 }, a: 1 }, 'new'),
         'new',
         'cas_ok',
       ),
-      holds(
+      successRow(
         'a cas whose array holds an object with its fields in another order',
         [{ a: 1, b: 2 }],
         cas('x', [{ b: 2, a: 1 }], 'new'),
         'new',
         'cas_ok',
       ),
-      refuses('a cas that finds 0 and wants an empty object', 0, cas('x', {}, 1)),
-      refuses('a cas that finds an empty object and wants 0', {}, cas('x', 0, 1)),
-      refuses('a cas that finds null in a field and wants an empty object there', { a: null }, cas('x', { a: {} }, 1)),
-      refuses('a cas that finds an empty object in a field and wants null there', { a: {} }, cas('x', { a: null }, 1)),
-      refuses('a cas whose array has another order', [1, 2], cas('x', [2, 1], 1)),
-      refuses('a cas whose object has a field more', { a: 1 }, cas('x', { a: 1, b: 2 }, 1)),
-      refuses('a cas whose object has a field less', { a: 1, b: 2 }, cas('x', { a: 1 }, 1)),
-      refuses('a cas whose object has another key', { a: 1, b: 2 }, cas('x', { a: 1, c: 2 }, 1)),
-      holds('a cas that finds an equal field __proto__', odd({ a: 1 }), cas('x', odd({ a: 1 }), 1), 1, 'cas_ok'),
-      refuses('a cas that finds another field __proto__', odd({ a: 1 }), cas('x', odd({ a: 2 }), 1)),
-      holds('a write to the key __proto__', 1, write('__proto__', 2), 2, 'write_ok'),
+      failedCasRow('a cas that finds 0 and wants an empty object', 0, cas('x', {}, 1)),
+      failedCasRow('a cas that finds an empty object and wants 0', {}, cas('x', 0, 1)),
+      failedCasRow(
+        'a cas that finds null in a field and wants an empty object there',
+        { a: null },
+        cas('x', { a: {} }, 1),
+      ),
+      failedCasRow(
+        'a cas that finds an empty object in a field and wants null there',
+        { a: {} },
+        cas('x', { a: null }, 1),
+      ),
+      failedCasRow('a cas whose array has another order', [1, 2], cas('x', [2, 1], 1)),
+      failedCasRow('a cas whose object has a field more', { a: 1 }, cas('x', { a: 1, b: 2 }, 1)),
+      failedCasRow('a cas whose object has a field less', { a: 1, b: 2 }, cas('x', { a: 1 }, 1)),
+      failedCasRow('a cas whose object has another key', { a: 1, b: 2 }, cas('x', { a: 1, c: 2 }, 1)),
+      successRow(
+        'a cas that finds an equal field __proto__',
+        withProtoField({ a: 1 }),
+        cas('x', withProtoField({ a: 1 }), 1),
+        1,
+        'cas_ok',
+      ),
+      failedCasRow(
+        'a cas that finds another field __proto__',
+        withProtoField({ a: 1 }),
+        cas('x', withProtoField({ a: 2 }), 1),
+      ),
+      successRow('a write to the key __proto__', 1, write('__proto__', 2), 2, 'write_ok'),
     ],
   }));

@@ -28,21 +28,23 @@ const checkers = [
   'AGREE',
 ] as const satisfies Simulated['checkers'];
 
-const three: readonly NodeId[] = ['S1', 'S2', 'S3'];
-const hears = (heard: Readonly<Record<NodeId, readonly NodeId[]>>, of: readonly NodeId[] = three): ScriptStep =>
-  onlyHears(of, heard);
+const threeAcceptors: readonly NodeId[] = ['S1', 'S2', 'S3'];
+const connectProposers = (
+  reachable: Readonly<Record<NodeId, readonly NodeId[]>>,
+  acceptors: readonly NodeId[] = threeAcceptors,
+): ScriptStep => onlyHears(acceptors, reachable);
 
-/** Three acceptors; proposers try again by themselves unless it is said that they don't. */
+/** Defaults to three acceptors and two proposers that retry automatically. */
 function scripted(name: string, script: readonly ScriptStep[], more: Partial<Scenario> = {}): Scenario {
   return { name, servers: 3, clients: 2, script, ...more };
 }
 
-const byHand: Partial<Scenario> = { manualTimers: ['retry'] };
+const manualRetry: Partial<Scenario> = { manualTimers: ['retry'] };
 
-const playAll = (scenarios: readonly Scenario[], seeds = 3): Promise<void> =>
+const runScenarios = (scenarios: readonly Scenario[], seeds = 3): Promise<void> =>
   simulateAll({ scenarios, checkers, seeds });
 
-/** C1 crashes when so many of its effects have left it, comes back, and is asked for another value. */
+/** C1 crashes after emitting `afterEffects` effects, restarts, and proposes another value. */
 function crashWhileAsking(afterEffects: number): Scenario {
   return scripted(
     `C1 crashes ${afterEffects} effects after it was asked`,
@@ -55,7 +57,7 @@ function crashWhileAsking(afterEffects: number): Scenario {
       asks('C1', 'b'),
       wait(200),
     ],
-    byHand,
+    manualRetry,
   );
 }
 
@@ -63,7 +65,7 @@ const manyBallots = scripted(
   'C1 tries three times in vain, crashes, and is asked again',
   [
     note('C1 hears nobody'),
-    hears({ C1: [] }),
+    connectProposers({ C1: [] }),
     asks('C1', 'a'),
     retry('C1'),
     retry('C1'),
@@ -76,7 +78,7 @@ const manyBallots = scripted(
     retry('C1'),
     wait(50),
   ],
-  byHand,
+  manualRetry,
 );
 
 const refusedThenCrashed = scripted(
@@ -87,7 +89,7 @@ const refusedThenCrashed = scripted(
     retry('C2'),
     asks('C1', 'a'),
     wait(50),
-    hears({ C1: ['S1'] }),
+    connectProposers({ C1: ['S1'] }),
     retry('C1'),
     wait(50),
     { do: 'crash', node: 'C1' },
@@ -98,14 +100,14 @@ const refusedThenCrashed = scripted(
     retry('C1'),
     wait(50),
   ],
-  byHand,
+  manualRetry,
 );
 
-/** What a handler of the refusal has compared before a write is out of date after it. */
+/** Catches a nack handler that compares ballots before a write and acts on the stale result afterwards. */
 const refusedWhileWriting = scripted(
   'C1 is refused, tries again and again while its disk is slow, crashes, and is asked again',
   [
-    hears({ C1: ['S1'], C2: ['S1'] }),
+    connectProposers({ C1: ['S1'], C2: ['S1'] }),
     asks('C2', 'b'),
     wait(30),
     ...hold(['S1'], ['C1']),
@@ -124,14 +126,14 @@ const refusedWhileWriting = scripted(
     asks('C1', 'c'),
     wait(100),
   ],
-  byHand,
+  manualRetry,
 );
 
-/** Code that notes a new ballot only after a write sets lastBallot back, when a refusal has raised it meanwhile. */
+/** Catches code that records a new ballot only after a write, lowering lastBallot if a nack has raised it meanwhile. */
 const refusedWhileBeginning = scripted(
   'C1 is refused while it begins a ballot, begins two more while its disk is slow, crashes, and is asked again',
   [
-    hears({ C1: ['S1'], C2: ['S1'] }),
+    connectProposers({ C1: ['S1'], C2: ['S1'] }),
     asks('C2', 'b'),
     ...[1, 2].flatMap(() => [wait(30), retry('C2')]),
     wait(30),
@@ -143,7 +145,7 @@ const refusedWhileBeginning = scripted(
     retry('C1'),
     release,
     wait(15),
-    hears({ C1: [] }),
+    connectProposers({ C1: [] }),
     retry('C1'),
     wait(55),
     retry('C1'),
@@ -154,14 +156,14 @@ const refusedWhileBeginning = scripted(
     ...[1, 2].flatMap(() => [wait(150), retry('C1')]),
     wait(150),
   ],
-  byHand,
+  manualRetry,
 );
 
-const together = scripted('C1 and C2 begin at the same moment', [asks('C1', 'a'), asks('C2', 'b'), wait(100)]);
+const simultaneousStart = scripted('C1 and C2 begin at the same moment', [asks('C1', 'a'), asks('C2', 'b'), wait(100)]);
 
 test('uses no ballot twice, crash or not', () =>
-  playAll([
-    together,
+  runScenarios([
+    simultaneousStart,
     ...[0, 1, 2, 3, 4, 5].map(crashWhileAsking),
     manyBallots,
     refusedThenCrashed,
@@ -169,14 +171,14 @@ test('uses no ballot twice, crash or not', () =>
     refusedWhileBeginning,
   ]));
 
-/** S2 crashes when so many of its effects have left it since C2 began; then C1 asks by a lower ballot. */
+/** S2 crashes `afterEffects` effects after C2 starts. It then receives C1's lower ballot. */
 function crashWhilePromising(afterEffects: number): Scenario {
   return scripted(
     `S2 crashes ${afterEffects} effects after C2 began`,
     [
       note('C1 asks S1, S2 and S3, and what it sends to S2 is late'),
       ...hold(['C1'], ['S2']),
-      hears({ C1: ['S1', 'S2'], C2: ['S2', 'S3'] }),
+      connectProposers({ C1: ['S1', 'S2'], C2: ['S2', 'S3'] }),
       asks('C1', 'a'),
       wait(30),
       { do: 'crash', node: 'S2', afterEffects },
@@ -191,11 +193,11 @@ function crashWhilePromising(afterEffects: number): Scenario {
       retry('C2'),
       wait(50),
     ],
-    byHand,
+    manualRetry,
   );
 }
 
-/** Two prepares reach S2 while its disk is busy; the second one may be the lower. */
+/** Two prepares reach S2 while its disk is busy. The second may have the lower ballot. */
 function slowDisk(first: NodeId, second: NodeId, apartMs: number): Scenario {
   return scripted(
     `${first} and then ${second} ask S2, whose disk is slow`,
@@ -209,16 +211,16 @@ function slowDisk(first: NodeId, second: NodeId, apartMs: number): Scenario {
       release,
       wait(300),
     ],
-    byHand,
+    manualRetry,
   );
 }
 
-/** Where a prepare waits its turn, an accept may overtake it. The promise then has to report that value. */
+/** If prepares are queued, an accept can overtake one. The promise must then report the accepted value. */
 const acceptWhileWriting = scripted(
   'S2 is still writing its promise to C1 when the prepare of C2 comes, and then the accept of C1',
   [
     { do: 'slow-disk', node: 'S2', byMs: 100 },
-    hears({ C1: three, C2: ['S2', 'S3'] }),
+    connectProposers({ C1: threeAcceptors, C2: ['S2', 'S3'] }),
     ...hold(['S1'], ['C1']),
     asks('C1', 'a'),
     wait(30),
@@ -227,11 +229,11 @@ const acceptWhileWriting = scripted(
     release,
     wait(1000),
   ],
-  byHand,
+  manualRetry,
 );
 
 test('keeps its promise through a crash and through a slow write', () =>
-  playAll([
+  runScenarios([
     ...[0, 1, 2, 3, 4].map(crashWhilePromising),
     slowDisk('C1', 'C2', 20),
     slowDisk('C2', 'C1', 20),
@@ -239,13 +241,13 @@ test('keeps its promise through a crash and through a slow write', () =>
     acceptWhileWriting,
   ]));
 
-const doubled: Partial<Scenario> = { ...byHand, network: { duplication: 1, lateMsMax: 10 } };
+const withDuplicates: Partial<Scenario> = { ...manualRetry, network: { duplication: 1, lateMsMax: 10 } };
 
 const onePromiseTwice = scripted(
   'every message comes twice, and C2 hears S3 alone',
   [
     note('C1 has "a" chosen by S1 and S2'),
-    hears({ C1: ['S1', 'S2'] }),
+    connectProposers({ C1: ['S1', 'S2'] }),
     asks('C1', 'a'),
     learns('C1', 'a'),
     note('what C2 sends to S1 and S2 is late'),
@@ -257,7 +259,7 @@ const onePromiseTwice = scripted(
     retry('C2'),
     wait(40),
   ],
-  doubled,
+  withDuplicates,
 );
 
 const fiveDoubled: Scenario = {
@@ -265,7 +267,7 @@ const fiveDoubled: Scenario = {
   servers: 5,
   name: 'every message comes twice, and C2 hears two of five',
   script: [
-    hears({ C1: ['S1', 'S2', 'S3'] }, [...three, 'S4', 'S5']),
+    connectProposers({ C1: ['S1', 'S2', 'S3'] }, [...threeAcceptors, 'S4', 'S5']),
     asks('C1', 'a'),
     learns('C1', 'a'),
     ...hold(['C2'], ['S1', 'S2', 'S3']),
@@ -283,25 +285,25 @@ const latePromise = scripted(
   [
     note('the answers of S2 and S3 to C1 are held back'),
     ...hold(['S2', 'S3'], ['C1']),
-    hears({ C1: three }),
+    connectProposers({ C1: threeAcceptors }),
     asks('C1', 'a'),
     wait(30),
     note('C1 tries again; only S1 hears of that'),
-    hears({ C1: ['S1'] }),
+    connectProposers({ C1: ['S1'] }),
     retry('C1'),
     wait(30),
-    hears({ C1: three }),
+    connectProposers({ C1: threeAcceptors }),
     release,
     wait(30),
   ],
-  byHand,
+  manualRetry,
 );
 
 const lateWhileWriting = scripted(
   'a promise for an earlier ballot comes while C1 writes down the next one',
   [
     note('the answer of S2 to C1 is held back, and then the disk of C1 is slow'),
-    hears({ C1: ['S1', 'S2'] }),
+    connectProposers({ C1: ['S1', 'S2'] }),
     ...hold(['S2'], ['C1']),
     asks('C1', 'a'),
     wait(30),
@@ -311,17 +313,17 @@ const lateWhileWriting = scripted(
     release,
     wait(30),
     note('only S1 hears of the next ballot'),
-    hears({ C1: ['S1'] }),
+    connectProposers({ C1: ['S1'] }),
     wait(300),
   ],
-  byHand,
+  manualRetry,
 );
 
 const halfOfFour: Scenario = {
   ...scripted(
     'C1 hears S1 and S2 of four, and C2 the others',
     [
-      hears({ C1: ['S1', 'S2'], C2: ['S3', 'S4'] }, [...three, 'S4']),
+      connectProposers({ C1: ['S1', 'S2'], C2: ['S3', 'S4'] }, [...threeAcceptors, 'S4']),
       asks('C1', 'a'),
       asks('C2', 'b'),
       wait(60),
@@ -331,16 +333,16 @@ const halfOfFour: Scenario = {
       retry('C2'),
       wait(60),
     ],
-    byHand,
+    manualRetry,
   ),
   servers: 4,
 };
 
-/** C2 finds a chosen value at an acceptor that it must hear of. */
+/** C2's majority contains only one acceptor that holds the chosen value. */
 const hiddenValue = scripted(
   '"a" is chosen, and C2 proposes "b"',
   [
-    hears({ C1: ['S1', 'S2'], C2: ['S2', 'S3'] }),
+    connectProposers({ C1: ['S1', 'S2'], C2: ['S2', 'S3'] }),
     asks('C1', 'a'),
     learns('C1', 'a'),
     asks('C2', 'b'),
@@ -350,35 +352,38 @@ const hiddenValue = scripted(
     retry('C2'),
     wait(60),
   ],
-  byHand,
+  manualRetry,
 );
 
-/** The next request finds a choice, so no ballot begins; but from now on `proposal` is another one than the ballot under way was begun for. */
+/**
+ * The second request starts no ballot, because a value is already chosen. It does change `proposal`, which must not
+ * affect the existing ballot.
+ */
 const askedAgain = scripted(
   'C1 learns "a" and is asked for "b"; then second copies of all messages come',
-  [hears({ C1: ['S1', 'S2'] }), asks('C1', 'a'), learns('C1', 'a'), asks('C1', 'b'), wait(400)],
-  { ...byHand, network: { duplication: 1, lateMsMax: 300 } },
+  [connectProposers({ C1: ['S1', 'S2'] }), asks('C1', 'a'), learns('C1', 'a'), asks('C1', 'b'), wait(400)],
+  { ...manualRetry, network: { duplication: 1, lateMsMax: 300 } },
 );
 
 test('proposes with a majority behind it, and never against it', () =>
-  playAll([onePromiseTwice, fiveDoubled, latePromise, lateWhileWriting, halfOfFour, hiddenValue, askedAgain]));
+  runScenarios([onePromiseTwice, fiveDoubled, latePromise, lateWhileWriting, halfOfFour, hiddenValue, askedAgain]));
 
-const alone = scripted('C1 is alone', [asks('C1', 'a'), learns('C1', 'a')]);
+const singleProposer = scripted('C1 is alone', [asks('C1', 'a'), learns('C1', 'a')]);
 
 const oneIsDown = scripted('S3 is down', [{ do: 'crash', node: 'S3' }, asks('C1', 'a'), learns('C1', 'a')]);
 
-const notHeard = scripted('C1 is heard by nobody, and then by all', [
-  hears({ C1: [] }),
+const initiallyIsolated = scripted('C1 is heard by nobody, and then by all', [
+  connectProposers({ C1: [] }),
   asks('C1', 'a'),
   wait(700),
   heal,
   learns('C1', 'a'),
 ]);
 
-/** Ballots of a rival that is gone stand in the way: one after the other has to be risen above. */
+/** C1 must exceed the many ballots that were promised to a crashed rival. */
 const rivalIsGone = scripted('C2 has used many ballots, and is gone', [
   note('the acceptors promise one ballot after the other to C2, and none of the promises arrives'),
-  ...hold(three, ['C2']),
+  ...hold(threeAcceptors, ['C2']),
   asks('C2', 'b'),
   wait(20),
   ...Array.from({ length: 12 }, () => [retry('C2'), wait(20)]).flat(),
@@ -394,10 +399,10 @@ const bothLearn = scripted(
 );
 
 test('gets a value chosen, though it is refused and not heard', () =>
-  playAll([alone, oneIsDown, notHeard, rivalIsGone, bothLearn]));
+  runScenarios([singleProposer, oneIsDown, initiallyIsolated, rivalIsGone, bothLearn]));
 
 test('agrees through crashes, lost messages and rivals', async () => {
-  const weather: Omit<Scenario, 'name' | 'servers'> = {
+  const randomFaults: Omit<Scenario, 'name' | 'servers'> = {
     clients: 2,
     network: { loss: 0.1, duplication: 0.1, late: 0.2, lateMsMax: 200 },
     faults: { kinds: ['crash', 'crash', 'client-crash', 'pause', 'slow-disk'], episodes: 5, forMs: 1500 },
@@ -406,12 +411,12 @@ test('agrees through crashes, lost messages and rivals', async () => {
     mustAnswer: true,
   };
   await simulate({
-    scenario: { ...weather, servers: 3, name: 'three acceptors, two proposers, any faults' },
+    scenario: { ...randomFaults, servers: 3, name: 'three acceptors, two proposers, any faults' },
     checkers,
     seeds: 25,
   });
   await simulate({
-    scenario: { ...weather, servers: 5, clients: 3, name: 'five acceptors, three proposers, any faults' },
+    scenario: { ...randomFaults, servers: 5, clients: 3, name: 'five acceptors, three proposers, any faults' },
     checkers,
     seeds: 15,
   });

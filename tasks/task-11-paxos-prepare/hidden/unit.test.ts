@@ -18,29 +18,33 @@ type Outcome = CallOutcome<ProposerState>;
 type ProposerRow = Row<ProposerState>;
 type AcceptorRow = Row<AcceptorState>;
 
-// Ballots have whatever form the code gives them, so all that is asked about is made of its own.
+// The solution chooses the ballot representation, so every ballot in these tests comes from its own code.
 
-const next = (highest: Ballot | null, id: NodeId): Call => ({
+const callNextBallot = (highest: Ballot | null, id: NodeId): Call => ({
   call: 'nextBallot',
   on: 'lastBallot',
   sets: { lastBallot: highest },
   args: [id],
 });
 
-/** A new ballot of `id`, who knows of `highest`. */
-async function made(highest: Ballot | null, id: NodeId): Promise<Ballot> {
-  const [outcome] = await results<ProposerState>({ rule: paxosRules.ballots, state: {}, calls: [next(highest, id)] });
+/** Returns the ballot that proposer `id` creates after seeing `highest`. */
+async function makeBallot(highest: Ballot | null, id: NodeId): Promise<Ballot> {
+  const [outcome] = await results<ProposerState>({
+    rule: paxosRules.ballots,
+    state: {},
+    calls: [callNextBallot(highest, id)],
+  });
   return outcome?.result as Ballot;
 }
 
-/** Ballots of these proposers, each made by somebody who knows of the one before. */
-async function rising(...ids: readonly NodeId[]): Promise<[Ballot, ...Ballot[]]> {
+/** Returns one ballot per proposer, each created from the previous one. */
+async function makeIncreasingBallots(...ids: readonly NodeId[]): Promise<[Ballot, ...Ballot[]]> {
   const ballots: Ballot[] = [];
-  for (const id of ids) ballots.push(await made(ballots.at(-1) ?? null, id));
+  for (const id of ids) ballots.push(await makeBallot(ballots.at(-1) ?? null, id));
   return ballots as [Ballot, ...Ballot[]];
 }
 
-const twelve = Array.from({ length: 12 }, () => 'C1');
+const twelveTimesC1 = Array.from({ length: 12 }, () => 'C1');
 
 // Ballots.
 
@@ -68,23 +72,23 @@ function compareRow(a: Ballot, others: readonly Ballot[]): ProposerRow {
 }
 
 test('can tell which of two ballots is higher', async () => {
-  const chain = await rising(...twelve);
+  const chain = await makeIncreasingBallots(...twelveTimesC1);
   const rivals: Ballot[] = [];
   for (const highest of [null, chain[8] ?? null])
-    for (const id of ['C1', 'C2', 'C3']) rivals.push(await made(highest, id));
+    for (const id of ['C1', 'C2', 'C3']) rivals.push(await makeBallot(highest, id));
   const all = [...chain, ...rivals];
   await table({ rule: paxosRules.ballotOrder, rows: all.map((ballot) => compareRow(ballot, all)) });
 });
 
 const proposers = ['C1', 'C2', 'C3', 'C11', 'C12', 'C99'];
 
-/** By the code's own order: whether C11 comes before C2 or after it is its own affair. */
-async function aboveRow(highest: Ballot): Promise<ProposerRow> {
+/** Uses the solution's own `compareBallots`, since C11 may sort either before or after C2. */
+async function higherBallotRow(highest: Ballot): Promise<ProposerRow> {
   const ballots = (
     await results<ProposerState>({
       rule: paxosRules.ballots,
       state: {},
-      calls: proposers.map((id) => next(highest, id)),
+      calls: proposers.map((id) => callNextBallot(highest, id)),
     })
   ).map(({ result }) => result as Ballot);
   return {
@@ -103,16 +107,16 @@ async function aboveRow(highest: Ballot): Promise<ProposerRow> {
   };
 }
 
-function apartRow(known: readonly (Ballot | null)[]): ProposerRow {
-  const who = known.flatMap((highest) => proposers.map((id) => ({ highest, id })));
+function uniqueBallotsRow(known: readonly (Ballot | null)[]): ProposerRow {
+  const inputs = known.flatMap((highest) => proposers.map((id) => ({ highest, id })));
   return {
     name: `of ${proposers.length} proposers, each from ${known.length} starting points`,
     state: {},
-    calls: who.map(({ highest, id }) => next(highest, id)),
+    calls: inputs.map(({ highest, id }) => callNextBallot(highest, id)),
     judge: (outcomes) => {
       const owners = new Map<string, NodeId>();
       for (const [i, { result }] of outcomes.entries()) {
-        const { id } = who[i] as (typeof who)[number];
+        const { id } = inputs[i] as (typeof inputs)[number];
         const owner = owners.get(canonicalText(result)) ?? id;
         if (owner !== id)
           return mismatch('ballot-collision', `ballot ${ballotText(result)} is made by ${owner}, and by ${id} too`);
@@ -126,32 +130,32 @@ function apartRow(known: readonly (Ballot | null)[]): ProposerRow {
 }
 
 test('makes ballots that nobody else makes', async () => {
-  const chain = await rising(...twelve);
+  const chain = await makeIncreasingBallots(...twelveTimesC1);
   const known = [
     ...chain,
-    await made(null, 'C2'),
-    await made(null, 'C12'),
-    await made(chain[8] ?? null, 'C99'),
-    await made(chain[9] ?? null, 'C12'),
+    await makeBallot(null, 'C2'),
+    await makeBallot(null, 'C12'),
+    await makeBallot(chain[8] ?? null, 'C99'),
+    await makeBallot(chain[9] ?? null, 'C12'),
   ];
   await table({
     rule: paxosRules.ballots,
-    rows: [...(await Promise.all(known.map(aboveRow))), apartRow([null, ...known])],
+    rows: [...(await Promise.all(known.map(higherBallotRow))), uniqueBallotsRow([null, ...known])],
   });
 });
 
-// The proposer begins.
+// Starting phase 1.
 
 const start: Call = { call: 'startPrepare', mayWait: true };
 
-interface Asked {
+interface SentPrepares {
   readonly to: readonly NodeId[];
   readonly n: Ballot | undefined;
   readonly isWritten: boolean;
 }
 
-/** Whom a call has asked, by which ballot, and whether something was written before that. */
-function askedBy({ effects }: Outcome): Asked {
+/** Returns the recipients and ballot of a call's prepares, and whether a write preceded the first send. */
+function preparesSentBy({ effects }: Outcome): SentPrepares {
   const prepares = effects.flatMap((effect) =>
     effect.kind === 'send' && effect.message.type === 'prepare'
       ? [{ to: effect.to, n: (effect.message as unknown as { n: Ballot }).n }]
@@ -168,9 +172,9 @@ function askedBy({ effects }: Outcome): Asked {
   };
 }
 
-/** What is wrong with the ballot that the last call began with, if it must be above this one. */
-const notAbove = (outcomes: readonly Outcome[], highest: Ballot): string | undefined => {
-  const { n } = askedBy(outcomes.at(-1) as Outcome);
+/** Returns a problem unless the last call sent a prepare with a ballot above `highest`. */
+const checkBallotAbove = (outcomes: readonly Outcome[], highest: Ballot): string | undefined => {
+  const { n } = preparesSentBy(outcomes.at(-1) as Outcome);
   if (n === undefined) return 'it has asked nobody to promise anything';
   return orderOf(n, highest) > 0
     ? undefined
@@ -179,37 +183,38 @@ const notAbove = (outcomes: readonly Outcome[], highest: Ballot): string | undef
       });
 };
 
-const three: readonly NodeId[] = ['S1', 'S2', 'S3'];
+const threeAcceptors: readonly NodeId[] = ['S1', 'S2', 'S3'];
 const proposal = { v: 'x' };
-const atC1 = { self: 'C1', servers: three };
+const atC1 = { self: 'C1', servers: threeAcceptors };
 
-async function startAfter(...calls: readonly Call[]): Promise<Asked> {
+async function startAfter(...calls: readonly Call[]): Promise<SentPrepares> {
   const outcomes = await results<ProposerState>({
     rule: paxosRules.ballots,
     ...atC1,
     state: { proposal },
     calls: [...calls, start],
   });
-  return askedBy(outcomes.at(-1) as Outcome);
+  return preparesSentBy(outcomes.at(-1) as Outcome);
 }
 
 const ballotAfter = async (...calls: readonly Call[]): Promise<Ballot> =>
-  (await startAfter(...calls)).n ?? made(null, 'C1');
+  (await startAfter(...calls)).n ?? makeBallot(null, 'C1');
 
 /**
- * A call that gets the next ballot of C1 under way, and that ballot. The code begins it itself, since it may note things in `own`.
- * Only if an attempt waits for the RPCs of the one before, which never end on a bench, is the ballot put into the state instead.
+ * Returns a call that starts C1's next ballot, and that ballot. Normally this is `startPrepare`, which may initialize
+ * `own`. If the solution waits for the previous attempt's RPCs, which never complete in a single-node fixture, the call
+ * sets the ballot in the state instead.
  */
 async function attemptAfter(...calls: readonly Call[]): Promise<readonly [Call, Ballot]> {
   const n = await ballotAfter(...calls);
   const waits = (await startAfter(start)).n === undefined;
-  return [waits ? { ...next(n, 'C1'), sets: { lastBallot: n, ballot: n } } : start, n];
+  return [waits ? { ...callNextBallot(n, 'C1'), sets: { lastBallot: n, ballot: n } } : start, n];
 }
 
 test('begins with a new ballot, and asks the acceptors', async () => {
   const [first, b1] = await attemptAfter();
-  const b2 = await made(b1, 'C2');
-  const b3 = await made(b2, 'C2');
+  const b2 = await makeBallot(b1, 'C2');
+  const b3 = await makeBallot(b2, 'C2');
   const rows: ProposerRow[] = [
     {
       ...atC1,
@@ -217,7 +222,7 @@ test('begins with a new ballot, and asks the acceptors', async () => {
       state: { proposal },
       calls: [start],
       judge: ([outcome]) => {
-        const { to, n } = askedBy(outcome as Outcome);
+        const { to, n } = preparesSentBy(outcome as Outcome);
         if (to.length < 2) return `it has asked ${to.join(' and ') || 'nobody'} to promise`;
         return canonicalText(n) === canonicalText(outcome?.state.ballot)
           ? undefined
@@ -231,7 +236,7 @@ test('begins with a new ballot, and asks the acceptors', async () => {
       state: { proposal },
       calls: [start],
       judge: ([outcome]) => {
-        const { n, isWritten } = askedBy(outcome as Outcome);
+        const { n, isWritten } = preparesSentBy(outcome as Outcome);
         if (n === undefined) return 'it has asked nobody to promise anything';
         return isWritten ? undefined : mismatch('sent-before-write', 'it has asked, and nothing was written before');
       },
@@ -243,7 +248,7 @@ test('begins with a new ballot, and asks the acceptors', async () => {
       name: 'a proposer that knows of a higher ballot of another',
       state: { proposal, lastBallot: b3 },
       calls: [start],
-      judge: (outcomes) => notAbove(outcomes, b3),
+      judge: (outcomes) => checkBallotAbove(outcomes, b3),
       because: 'Acceptors that have promised that ballot would refuse a lower one.',
     },
     {
@@ -251,7 +256,7 @@ test('begins with a new ballot, and asks the acceptors', async () => {
       name: 'a proposer whose ballot got nowhere',
       state: { proposal },
       calls: [first, start],
-      judge: (outcomes) => notAbove(outcomes, b1),
+      judge: (outcomes) => checkBallotAbove(outcomes, b1),
       because: 'Each attempt has a ballot of its own.',
     },
     {
@@ -259,7 +264,7 @@ test('begins with a new ballot, and asks the acceptors', async () => {
       name: 'a proposer that knows of a higher ballot than the one under way',
       state: { proposal },
       calls: [first, { ...start, sets: { lastBallot: b2 } }],
-      judge: (outcomes) => notAbove(outcomes, b2),
+      judge: (outcomes) => checkBallotAbove(outcomes, b2),
       because: 'The new ballot is above all that it knows of.',
     },
   ];
@@ -274,7 +279,7 @@ const accepted = (acceptedN: Ballot | null | undefined, acceptedV: Plain = null)
   acceptedV,
 });
 
-/** Silence will do, and so does a nack that tells the truth. */
+/** Accepts either no reply or a nack with the correct ballots. */
 const refusal =
   (n: Ballot | undefined, promised: Ballot | undefined): NonNullable<AcceptorRow['judge']> =>
   (outcomes) => {
@@ -290,9 +295,9 @@ const refusal =
   };
 
 test('promises what is higher, and nothing that is lower', async () => {
-  const [b1, b2, b3, b4, b5] = await rising('C1', 'C2', 'C1', 'C2', 'C1');
-  const chain = await rising(...twelve);
-  const [same1, same2] = [await made(null, 'C1'), await made(null, 'C2')].sort(orderOf);
+  const [b1, b2, b3, b4, b5] = await makeIncreasingBallots('C1', 'C2', 'C1', 'C2', 'C1');
+  const chain = await makeIncreasingBallots(...twelveTimesC1);
+  const [same1, same2] = [await makeBallot(null, 'C1'), await makeBallot(null, 'C2')].sort(orderOf);
   const promises = (
     name: string,
     promised: Ballot | null | undefined,
@@ -382,9 +387,9 @@ test('promises what is higher, and nothing that is lower', async () => {
 const values: readonly Plain[] = ['a', 7, { k: ['v'] }, 0, '', false, null];
 
 test('tells with its promise what it has accepted', async () => {
-  const [b1, b2, b3] = await rising('C1', 'C2', 'C1');
+  const [b1, b2, b3] = await makeIncreasingBallots('C1', 'C2', 'C1');
   const [first, second, third] = [b1, b2 as Ballot, b3 as Ballot];
-  const tells = (value: Plain): AcceptorRow => ({
+  const reportsValueRow = (value: Plain): AcceptorRow => ({
     name: `it has accepted ${canonicalText(value)}`,
     state: { promised: second, ...accepted(first, value) },
     calls: [prepare(third)],
@@ -394,7 +399,7 @@ test('tells with its promise what it has accepted', async () => {
       'If this value is chosen already, only this promise may tell the proposer of it. And only the ballot shows which value is the newest.',
   });
   const rows: AcceptorRow[] = [
-    ...values.map(tells),
+    ...values.map(reportsValueRow),
     {
       name: 'it has accepted nothing',
       state: { promised: second },
@@ -432,7 +437,7 @@ const writesFirst: NonNullable<AcceptorRow['judge']> = (outcomes) => {
 };
 
 test('writes its promise to disk before it answers', async () => {
-  const [b1, b2] = await rising('C1', 'C2');
+  const [b1, b2] = await makeIncreasingBallots('C1', 'C2');
   const because = 'After a crash it would accept what it has promised to refuse.';
   await table<AcceptorState>({
     rule: paxosRules.stableStorage,
@@ -465,44 +470,44 @@ test('writes its promise to disk before it answers', async () => {
   });
 });
 
-// The proposer counts.
+// Counting promises.
 
-/** `from` promises `n`, and has accepted nothing unless this says so. */
-function promise(from: NodeId, n: Ballot | undefined, told: Partial<AcceptorState> = accepted(null)): Call {
+/** Delivers a promise for `n` from `from`. By default it reports no accepted value. */
+function promise(from: NodeId, n: Ballot | undefined, reported: Partial<AcceptorState> = accepted(null)): Call {
   return {
     call: 'onPromise',
-    with: { from, request: { type: 'prepare', n }, reply: { type: 'promise', n, ...told } },
+    with: { from, request: { type: 'prepare', n }, reply: { type: 'promise', n, ...reported } },
     mayWait: true,
   };
 }
 
-const nack = (of: 'prepare' | 'accept', n: Ballot | undefined, promised: Ballot | undefined): Call => ({
+const nack = (requestType: 'prepare' | 'accept', n: Ballot | undefined, promised: Ballot | undefined): Call => ({
   call: 'onNack',
   with: {
     from: 'S1',
-    request: { type: of, n, ...(of === 'accept' && { v: 'x' }) },
+    request: { type: requestType, n, ...(requestType === 'accept' && { v: 'x' }) },
     reply: { type: 'nack', n, promised },
   },
   mayWait: true,
 });
 
-const begunBy = ({ result }: Outcome): readonly Promised[] | undefined =>
+const returnedQuorum = ({ result }: Outcome): readonly Promised[] | undefined =>
   Array.isArray(result) ? (result as Promised[]) : undefined;
 
-interface Count {
+interface QuorumExample {
   readonly name: string;
   readonly servers?: readonly NodeId[];
-  /** The state of a proposer that has just restarted. Without it, a ballot is under way. */
+  /** The state of a proposer that has just restarted. If omitted, a ballot is in progress. */
   readonly restarted?: Partial<ProposerState>;
   readonly calls: readonly Call[];
-  /** Acceptors whose promises begin phase 2 at the last call; undefined if it may not begin there. */
+  /** The acceptors whose promises must start phase 2 at the last call. If omitted, that call must not start it. */
   readonly behind?: readonly NodeId[];
   readonly because: string;
 }
 
 function countRowAfter(
   before: readonly Call[],
-  { behind, servers = three, restarted, calls, ...example }: Count,
+  { behind, servers = threeAcceptors, restarted, calls, ...example }: QuorumExample,
 ): ProposerRow {
   return {
     ...example,
@@ -511,17 +516,17 @@ function countRowAfter(
     state: { proposal, ...restarted },
     calls: restarted ? calls : [...before, ...calls],
     judge: (outcomes) => {
-      const begun = begunBy(outcomes.at(-1) as Outcome);
-      const froms = begun?.map(({ from }) => from) ?? [];
+      const returned = returnedQuorum(outcomes.at(-1) as Outcome);
+      const senders = returned?.map(({ from }) => from) ?? [];
       if (behind === undefined)
-        return begun === undefined
+        return returned === undefined
           ? undefined
-          : mismatch('unexpected-phase-2', `phase 2 begins, with promises of ${froms.join(' and ')}`);
-      if (begun === undefined) return `it has promises of ${behind.join(' and ')}, and phase 2 does not begin`;
-      const isRight = behind.every((from) => froms.includes(from)) && new Set(froms).size === froms.length;
+          : mismatch('unexpected-phase-2', `phase 2 begins, with promises of ${senders.join(' and ')}`);
+      if (returned === undefined) return `it has promises of ${behind.join(' and ')}, and phase 2 does not begin`;
+      const isRight = behind.every((from) => senders.includes(from)) && new Set(senders).size === senders.length;
       return isRight
         ? undefined
-        : `phase 2 begins with promises of ${froms.join(' and ')}; those there are come from ${behind.join(' and ')}`;
+        : `phase 2 begins with promises of ${senders.join(' and ')}; those there are come from ${behind.join(' and ')}`;
     },
   };
 }
@@ -529,19 +534,19 @@ function countRowAfter(
 test('counts acceptors, and for one ballot', async () => {
   const [first, b1] = await attemptAfter();
   const [again, second] = await attemptAfter(first);
-  const countRow = (count: Count): ProposerRow => countRowAfter([first, again], count);
-  const b3 = await made(second, 'C2');
+  const countRow = (count: QuorumExample): ProposerRow => countRowAfter([first, again], count);
+  const b3 = await makeBallot(second, 'C2');
   const [four, five] = [
-    [...three, 'S4'],
-    [...three, 'S4', 'S5'],
+    [...threeAcceptors, 'S4'],
+    [...threeAcceptors, 'S4', 'S5'],
   ];
-  const told = values.slice(3).map((value): ProposerRow => ({
+  const reported = values.slice(3).map((value): ProposerRow => ({
     ...atC1,
     name: `a promise tells of ${canonicalText(value)}`,
     state: { proposal },
     calls: [first, again, promise('S1', second), promise('S3', second, accepted(b1, value))],
     judge: (outcomes) => {
-      const found = begunBy(outcomes.at(-1) as Outcome)?.find(({ from }) => from === 'S3');
+      const found = returnedQuorum(outcomes.at(-1) as Outcome)?.find(({ from }) => from === 'S3');
       return canonicalText([found?.acceptedN, found?.acceptedV]) === canonicalText([b1, value])
         ? undefined
         : mismatch('wrong-promise-passed-on', `what is handed on of the promise of S3 is ${canonicalText(found)}`, {
@@ -698,24 +703,24 @@ test('counts acceptors, and for one ballot', async () => {
           'Phase 2 of this ballot has begun, with one value, even if an acceptor has refused it. These promises may tell of another one.',
       }),
     ),
-    ...told,
+    ...reported,
   ];
   await table({ rule: paxosRules.majorityPromised, rows });
 });
 
-// And tries again.
+// Retrying.
 
 test('tries again above the ballot that refused it', async () => {
   const [first, b1] = await attemptAfter();
-  const b2 = await made(b1, 'C2');
-  const b4 = await made(await made(b2, 'C2'), 'C2');
+  const b2 = await makeBallot(b1, 'C2');
+  const b4 = await makeBallot(await makeBallot(b2, 'C2'), 'C2');
   const [again, b5] = await attemptAfter(first, nack('prepare', b1, b4));
   const row = (name: string, calls: readonly Call[], above: Ballot, because: string): ProposerRow => ({
     ...atC1,
     name,
     state: { proposal },
     calls: [first, ...calls, start],
-    judge: (outcomes) => notAbove(outcomes, above),
+    judge: (outcomes) => checkBallotAbove(outcomes, above),
     because,
   });
   await table({

@@ -25,36 +25,38 @@ const { until } = stepsWithin(5000);
 
 const checkers = ['PAXOS-DUR', 'PROMISE-MONO', 'ONE-VALUE', 'P2C', 'AGREE'] as const satisfies Simulated['checkers'];
 
-const three: readonly NodeId[] = ['S1', 'S2', 'S3'];
-const five: readonly NodeId[] = [...three, 'S4', 'S5'];
+const threeAcceptors: readonly NodeId[] = ['S1', 'S2', 'S3'];
+const fiveAcceptors: readonly NodeId[] = [...threeAcceptors, 'S4', 'S5'];
 
-/** A ballot as the reference of task 11 makes it. */
+/** A ballot in the format of task 11's reference. */
 const ballot = (round: number, id: NodeId): Ballot => ({ round, id });
 
-const hears = (heard: Readonly<Record<NodeId, readonly NodeId[]>>, of: readonly NodeId[] = three): ScriptStep =>
-  onlyHears(of, heard);
-/** What this proposer sends reaches one acceptor alone; what it hears is not touched. */
-const reaches = (from: NodeId, only: NodeId, of: readonly NodeId[] = three): ScriptStep => ({
+const connectProposers = (
+  reachable: Readonly<Record<NodeId, readonly NodeId[]>>,
+  acceptors: readonly NodeId[] = threeAcceptors,
+): ScriptStep => onlyHears(acceptors, reachable);
+/** Cuts the proposer's outgoing links to all acceptors but one. Incoming links are open. */
+const sendOnlyTo = (from: NodeId, only: NodeId, acceptors: readonly NodeId[] = threeAcceptors): ScriptStep => ({
   do: 'cut',
-  links: of.filter((to) => to !== only).map((to) => [from, to] as const),
+  links: acceptors.filter((to) => to !== only).map((to) => [from, to] as const),
 });
 
 function scripted(name: string, script: readonly ScriptStep[], more: Partial<Scenario> = {}): Scenario {
   return { name, servers: 3, clients: 3, script, ...more };
 }
 
-const byHand: Partial<Scenario> = { manualTimers: ['retry'] };
+const manualRetry: Partial<Scenario> = { manualTimers: ['retry'] };
 
-const playAll = (scenarios: readonly Scenario[], seeds = 3): Promise<void> =>
+const runScenarios = (scenarios: readonly Scenario[], seeds = 3): Promise<void> =>
   simulateAll({ scenarios, checkers, seeds });
 
-// A chosen value stays.
+// A chosen value never changes.
 
 const chosenBySome = (value: Plain): Scenario =>
   scripted(
     `${JSON.stringify(value)} is chosen by S1 and S2, and C2 proposes "b"`,
     [
-      hears({ C1: ['S1', 'S2'], C2: ['S2', 'S3'] }),
+      connectProposers({ C1: ['S1', 'S2'], C2: ['S2', 'S3'] }),
       asks('C1', value),
       learns('C1', value),
       asks('C2', 'b'),
@@ -63,12 +65,12 @@ const chosenBySome = (value: Plain): Scenario =>
       asks('C3', 'c'),
       learns('C3', value),
     ],
-    byHand,
+    manualRetry,
   );
 
-/** Nobody knows that "a" is chosen: the acceptors' answers are lost, and C1 is gone. */
-const chosenUnknown = scripted('"a" is chosen, and nobody has learned it', [
-  hears({ C1: ['S1', 'S2'], C2: ['S2', 'S3'] }),
+/** C1 crashes before it learns that "a" is chosen. */
+const chosenButNotLearned = scripted('"a" is chosen, and nobody has learned it', [
+  connectProposers({ C1: ['S1', 'S2'], C2: ['S2', 'S3'] }),
   asks('C1', 'a'),
   until(
     ['S1', 'S2'].map((node) => ({ node, field: 'acceptedV', is: 'a' })),
@@ -83,25 +85,28 @@ const chosenUnknown = scripted('"a" is chosen, and nobody has learned it', [
 const chosenOfFive = scripted(
   '"a" is chosen by S1, S2 and S3 of five, and C2 hears S3, S4 and S5',
   [
-    hears({ C1: ['S1', 'S2', 'S3'], C2: ['S3', 'S4', 'S5'] }, five),
+    connectProposers({ C1: ['S1', 'S2', 'S3'], C2: ['S3', 'S4', 'S5'] }, fiveAcceptors),
     asks('C1', 'a'),
     learns('C1', 'a'),
     asks('C2', 'b'),
     learns('C2', 'a'),
   ],
-  { ...byHand, servers: 5 },
+  { ...manualRetry, servers: 5 },
 );
 
 test('leaves a chosen value alone, whoever proposes next', () =>
-  playAll([...['a', 0, '', false, null].map(chosenBySome), chosenUnknown, chosenOfFive]));
+  runScenarios([...['a', 0, '', false, null].map(chosenBySome), chosenButNotLearned, chosenOfFive]));
 
 // Three ballots.
 
-/** Ballot 1 of C1 has been accepted by `low`, and "b" is chosen under ballot 2 of C2; C3 hears `heard`, and of those `last` at last. */
+/**
+ * The acceptors in `low` accepted "a" in ballot 1, and the others chose "b" in ballot 2. C3 gets promises from
+ * `reachable`, with that of `last` delayed.
+ */
 function thirdBallot(
   servers: readonly NodeId[],
   low: readonly NodeId[],
-  heard: readonly NodeId[],
+  reachable: readonly NodeId[],
   last: NodeId,
 ): Scenario {
   const [lower, higher] = [ballot(1, 'C1'), ballot(2, 'C2')];
@@ -110,13 +115,13 @@ function thirdBallot(
       ? { promised: lower, acceptedN: lower, acceptedV: 'a' }
       : { promised: higher, acceptedN: higher, acceptedV: 'b' };
   return {
-    ...byHand,
-    name: `${low.join(' and ')} accepted "a" under ballot 1, the others "b" under ballot 2; C3 hears ${heard.join(', ')}, and ${last} at last`,
+    ...manualRetry,
+    name: `${low.join(' and ')} accepted "a" under ballot 1, the others "b" under ballot 2; C3 hears ${reachable.join(', ')}, and ${last} at last`,
     servers: servers.length,
     clients: 3,
     start: { ...Object.fromEntries(servers.map((id) => [id, acceptor(id)])), C3: { lastBallot: ballot(2, 'C2') } },
     script: [
-      hears({ C3: heard }, servers),
+      connectProposers({ C3: reachable }, servers),
       ...hold([last], ['C3']),
       asks('C3', 'c'),
       wait(30),
@@ -126,17 +131,17 @@ function thirdBallot(
   };
 }
 
-/** S1 accepts ballot 1.C2 without ever having seen its prepare; then the accept request of ballot 1.C1 comes to light. */
+/** S1 accepts ballot 1.C2 without having seen its prepare. A delayed accept request for ballot 1.C1 follows. */
 const lateAccept: Scenario = scripted(
   'an accept request of a lower ballot comes late',
   [
     note('C1 has promises of S1 and S2; its accept requests are under way'),
     note('C2 hears S2 and S3; the promise of S3 is late'),
     ...hold(['S3'], ['C2']),
-    hears({ C2: ['S2', 'S3'] }),
+    connectProposers({ C2: ['S2', 'S3'] }),
     asks('C2', 'b'),
     wait(30),
-    hears({ C2: ['S1', 'S3'] }),
+    connectProposers({ C2: ['S1', 'S3'] }),
     release,
     wait(30),
     note('what C1 had sent to S1 arrives'),
@@ -148,14 +153,14 @@ const lateAccept: Scenario = scripted(
     },
     wait(30),
     note('C3 hears S1 and S2'),
-    hears({ C3: ['S1', 'S2'] }),
+    connectProposers({ C3: ['S1', 'S2'] }),
     asks('C3', 'c'),
     wait(60),
     retry('C3'),
     wait(60),
   ],
   {
-    ...byHand,
+    ...manualRetry,
     start: {
       S1: { promised: ballot(1, 'C1') },
       S2: { promised: ballot(1, 'C1') },
@@ -165,20 +170,20 @@ const lateAccept: Scenario = scripted(
 );
 
 test('carries on the value of the highest ballot', () =>
-  playAll([
-    thirdBallot(three, ['S1'], ['S1', 'S2'], 'S1'),
-    thirdBallot(three, ['S1'], ['S1', 'S2'], 'S2'),
-    thirdBallot(three, ['S3'], ['S2', 'S3'], 'S2'),
-    thirdBallot(three, ['S3'], ['S2', 'S3'], 'S3'),
-    thirdBallot(five, ['S1', 'S2'], ['S1', 'S2', 'S3'], 'S3'),
-    thirdBallot(five, ['S4', 'S5'], ['S3', 'S4', 'S5'], 'S5'),
-    thirdBallot(five, ['S1', 'S5'], ['S1', 'S3', 'S5'], 'S1'),
+  runScenarios([
+    thirdBallot(threeAcceptors, ['S1'], ['S1', 'S2'], 'S1'),
+    thirdBallot(threeAcceptors, ['S1'], ['S1', 'S2'], 'S2'),
+    thirdBallot(threeAcceptors, ['S3'], ['S2', 'S3'], 'S2'),
+    thirdBallot(threeAcceptors, ['S3'], ['S2', 'S3'], 'S3'),
+    thirdBallot(fiveAcceptors, ['S1', 'S2'], ['S1', 'S2', 'S3'], 'S3'),
+    thirdBallot(fiveAcceptors, ['S4', 'S5'], ['S3', 'S4', 'S5'], 'S5'),
+    thirdBallot(fiveAcceptors, ['S1', 'S5'], ['S1', 'S3', 'S5'], 'S1'),
     lateAccept,
   ]));
 
 // Learning.
 
-/** Of `asked` a proposer hears the promises; its accept requests reach one of them alone. */
+/** The proposer gets promises from both of `asked`, but its accept request reaches just the acceptor `only`. */
 function acceptedByOne(
   proposer: NodeId,
   begin: ScriptStep,
@@ -188,10 +193,10 @@ function acceptedByOne(
   return [
     note(`${asked.join(' and ')} promise; then what ${proposer} sends reaches ${only} alone`),
     ...hold(asked, [proposer]),
-    hears({ [proposer]: asked }),
+    connectProposers({ [proposer]: asked }),
     begin,
     wait(30),
-    reaches(proposer, only),
+    sendOnlyTo(proposer, only),
     release,
     wait(30),
   ];
@@ -204,7 +209,7 @@ const acrossBallots = scripted(
     ...acceptedByOne('C2', asks('C2', 'w'), ['S2', 'S3'], 'S3'),
     ...acceptedByOne('C1', retry('C1'), ['S1', 'S2'], 'S2'),
     note('C3 hears S1 and S3'),
-    hears({ C3: ['S1', 'S3'] }),
+    connectProposers({ C3: ['S1', 'S3'] }),
     asks('C3', 'x'),
     learns('C3', 'w'),
     heal,
@@ -214,20 +219,20 @@ const acrossBallots = scripted(
     retry('C2'),
     learns('C2', 'w'),
   ],
-  { ...byHand, start: { C3: { lastBallot: ballot(5, 'C1') } } },
+  { ...manualRetry, start: { C3: { lastBallot: ballot(5, 'C1') } } },
 );
 
-const oneTwice = scripted(
+const duplicateAcceptance = scripted(
   'every message comes twice, and S1 alone accepts "a"',
   [
     ...acceptedByOne('C1', asks('C1', 'a'), ['S1', 'S2'], 'S1'),
-    hears({ C2: ['S2', 'S3'] }),
+    connectProposers({ C2: ['S2', 'S3'] }),
     asks('C2', 'b'),
     wait(60),
     retry('C2'),
     wait(60),
   ],
-  { ...byHand, network: { duplication: 1, lateMsMax: 10 } },
+  { ...manualRetry, network: { duplication: 1, lateMsMax: 10 } },
 );
 
 const halfOfFour = scripted(
@@ -246,46 +251,47 @@ const halfOfFour = scripted(
     release,
     wait(60),
   ],
-  { ...byHand, servers: 4 },
+  { ...manualRetry, servers: 4 },
 );
 
-/** Code that waits for an acceptor's answer may have begun another ballot when it comes: the answer is of the ballot that was asked about. */
+/** A reply must count for the ballot of its request, even if the proposer has started another ballot since. */
 const lateAcceptance = scripted(
   'S1 accepts "v" under the first ballot of C1, S2 under the second, and C1 hears of both late',
   [
     note('S1 and S2 promise; C1 asks S1 alone to accept "v", and the answer is late'),
     ...hold(['S1', 'S2'], ['C1']),
-    hears({ C1: ['S1', 'S2'] }),
+    connectProposers({ C1: ['S1', 'S2'] }),
     asks('C1', 'v'),
     wait(30),
-    reaches('C1', 'S1'),
+    sendOnlyTo('C1', 'S1'),
     release,
     ...hold(['S1', 'S2', 'S3'], ['C1']),
     wait(30),
     note('C1 tries again; S2 and S3 promise, and S2 alone is asked to accept'),
-    hears({ C1: ['S2', 'S3'] }),
+    connectProposers({ C1: ['S2', 'S3'] }),
     retry('C1'),
     wait(30),
-    reaches('C1', 'S2'),
+    sendOnlyTo('C1', 'S2'),
     release,
     wait(60),
     heal,
     retry('C1'),
     learns('C1', 'v'),
   ],
-  byHand,
+  manualRetry,
 );
 
-test('learns nothing before it is chosen', () => playAll([acrossBallots, oneTwice, halfOfFour, lateAcceptance]));
+test('learns nothing before it is chosen', () =>
+  runScenarios([acrossBallots, duplicateAcceptance, halfOfFour, lateAcceptance]));
 
-// The disk.
+// Persistence.
 
-/** S2 crashes when so many of its effects have left it since C1 began; afterwards C2 hears S2 and S3. */
+/** S2 crashes `afterEffects` effects after C1 starts. C2 then proposes to S2 and S3. */
 function crashWhileAccepting(afterEffects: number): Scenario {
   return scripted(
     `S2 crashes ${afterEffects} effects after C1 began`,
     [
-      hears({ C1: ['S1', 'S2'], C2: ['S2', 'S3'] }),
+      connectProposers({ C1: ['S1', 'S2'], C2: ['S2', 'S3'] }),
       { do: 'crash', node: 'S2', afterEffects },
       asks('C1', 'a'),
       wait(60),
@@ -298,16 +304,16 @@ function crashWhileAccepting(afterEffects: number): Scenario {
       retry('C1'),
       wait(60),
     ],
-    byHand,
+    manualRetry,
   );
 }
 
-/** S2 is asked for a promise while it writes what it accepts. */
+/** S2 receives a prepare while it is writing an accepted value. */
 const promiseWhileWriting = (afterMs: number): Scenario =>
   scripted(
     `C2 asks S2 for its promise ${afterMs} ms after C1 began; the disk of S2 is slow`,
     [
-      hears({ C1: ['S1', 'S2'], C2: ['S2', 'S3'] }),
+      connectProposers({ C1: ['S1', 'S2'], C2: ['S2', 'S3'] }),
       { do: 'slow-disk', node: 'S2', byMs: 100 },
       asks('C1', 'a'),
       wait(afterMs),
@@ -318,10 +324,13 @@ const promiseWhileWriting = (afterMs: number): Scenario =>
       retry('C2'),
       wait(600),
     ],
-    byHand,
+    manualRetry,
   );
 
-/** S1 has promised ballot 1.C1, and accepts 1.C2 without having seen its prepare: that is its promise for 1.C2, and the crash must not undo it. */
+/**
+ * S1 has promised 1.C1 and accepts 1.C2 without a prepare. That implies a promise for 1.C2, which must survive the
+ * crash.
+ */
 const promisedByAccepting = scripted(
   'S1 accepts a ballot that it had not promised, crashes, and is asked for a lower one',
   [
@@ -343,12 +352,12 @@ const promisedByAccepting = scripted(
     },
     wait(30),
     note('"b" is chosen by S1 and S3; C3 hears S1 and S2'),
-    hears({ C3: ['S1', 'S2'] }),
+    connectProposers({ C3: ['S1', 'S2'] }),
     asks('C3', 'c'),
     learns('C3', 'b'),
   ],
   {
-    ...byHand,
+    ...manualRetry,
     start: {
       S1: { promised: ballot(1, 'C1') },
       S2: { promised: ballot(1, 'C2') },
@@ -358,7 +367,7 @@ const promisedByAccepting = scripted(
   },
 );
 
-/** Code that waits before it accepts, for its turn or for the write of its promise, has promised a higher ballot by then. */
+/** Catches code that awaits a lock or a write before accepting, and promises a higher ballot meanwhile. */
 const promiseWhileWaiting = scripted(
   'S1 is asked to accept two ballots that it had not promised, and then to promise a third; its disk is slow',
   [
@@ -378,12 +387,12 @@ const promiseWhileWaiting = scripted(
     },
     wait(15),
     note('S1 is still writing; C3 hears S1 and S2'),
-    hears({ C3: ['S1', 'S2'] }),
+    connectProposers({ C3: ['S1', 'S2'] }),
     asks('C3', 'c'),
     wait(1000),
   ],
   {
-    ...byHand,
+    ...manualRetry,
     start: {
       S2: { promised: ballot(1, 'C2') },
       S3: { promised: ballot(1, 'C2'), acceptedN: ballot(1, 'C2'), acceptedV: 'b' },
@@ -393,7 +402,7 @@ const promiseWhileWaiting = scripted(
 );
 
 test('has on disk what it has accepted', () =>
-  playAll([
+  runScenarios([
     promisedByAccepting,
     promiseWhileWaiting,
     ...[0, 1, 2, 3, 4, 5].map(crashWhileAccepting),
@@ -402,20 +411,20 @@ test('has on disk what it has accepted', () =>
 
 // Progress.
 
-const alone = scripted('C1 is alone', [asks('C1', 'a'), learns('C1', 'a')]);
+const singleProposer = scripted('C1 is alone', [asks('C1', 'a'), learns('C1', 'a')]);
 const oneIsDown = scripted('S3 is down', [{ do: 'crash', node: 'S3' }, asks('C1', 'a'), learns('C1', 'a')]);
 const twoAreDown = scripted(
   'S1 and S5 are down, of five',
   [{ do: 'crash', node: 'S1' }, { do: 'crash', node: 'S5' }, asks('C1', 'a'), learns('C1', 'a')],
   { servers: 5 },
 );
-const wokenLate = scripted('S3 never saw the prepare, and has to accept', [
+const missedPrepare = scripted('S3 never saw the prepare, and has to accept', [
   ...hold(['C1'], ['S3']),
   ...hold(['S2'], ['C1']),
   asks('C1', 'a'),
   wait(20),
   note('S1 and S2 have promised; now S2 is gone, and S3 is there'),
-  hears({ C1: ['S1', 'S2'] }),
+  connectProposers({ C1: ['S1', 'S2'] }),
   release,
   wait(5),
   { do: 'crash', node: 'S2' },
@@ -429,10 +438,10 @@ const allLearn = scripted(
 );
 
 test('comes to a choice, and every proposer learns it', () =>
-  playAll([alone, oneIsDown, twoAreDown, wokenLate, allLearn]));
+  runScenarios([singleProposer, oneIsDown, twoAreDown, missedPrepare, allLearn]));
 
-/** Code that writes something before it asks for a value to be accepted may be in the midst of that when the next ballot begins. */
-const beginsAnewMeanwhile = (afterMs: number): Scenario =>
+/** Catches code that awaits a write before sending accept requests, while the next ballot starts. */
+const retryDuringWrite = (afterMs: number): Scenario =>
   scripted(
     `the disk of C1 is slow, and ${afterMs} ms after it began C1 begins anew`,
     [
@@ -444,17 +453,17 @@ const beginsAnewMeanwhile = (afterMs: number): Scenario =>
       retry('C1'),
       learns('C1', 'a'),
     ],
-    byHand,
+    manualRetry,
   );
 
-/** Code that asks again after a timeout may have begun another ballot by then, which nobody has promised. */
-const asksAgainLater = scripted(
+/** Catches code that resends accept requests after a timeout under its current ballot, which may have no promises. */
+const lateResend = scripted(
   'the accept requests of C1 are lost, and so are the prepares of its next ballot; then it is heard again',
   [
-    ...hold(three, ['C1']),
+    ...hold(threeAcceptors, ['C1']),
     asks('C1', 'a'),
     wait(30),
-    { do: 'cut', links: three.map((to) => ['C1', to] as const) },
+    { do: 'cut', links: threeAcceptors.map((to) => ['C1', to] as const) },
     release,
     wait(10),
     retry('C1'),
@@ -462,14 +471,14 @@ const asksAgainLater = scripted(
     heal,
     wait(5000),
   ],
-  byHand,
+  manualRetry,
 );
 
 test('agrees through crashes, lost messages and rivals', async () => {
-  await playAll([130, 160, 190].map(beginsAnewMeanwhile));
-  await playAll([asksAgainLater], 1);
+  await runScenarios([130, 160, 190].map(retryDuringWrite));
+  await runScenarios([lateResend], 1);
   const values: readonly Plain[] = ['a', 0, null, 'b', '', false];
-  const weather: Omit<Scenario, 'name' | 'servers'> = {
+  const randomFaults: Omit<Scenario, 'name' | 'servers'> = {
     clients: 2,
     network: { loss: 0.1, duplication: 0.1, late: 0.2, lateMsMax: 200 },
     faults: { kinds: ['crash', 'crash', 'client-crash', 'pause', 'slow-disk'], episodes: 5, forMs: 1500 },
@@ -478,12 +487,12 @@ test('agrees through crashes, lost messages and rivals', async () => {
     mustAnswer: true,
   };
   await simulate({
-    scenario: { ...weather, servers: 3, name: 'three acceptors, two proposers, any faults' },
+    scenario: { ...randomFaults, servers: 3, name: 'three acceptors, two proposers, any faults' },
     checkers,
     seeds: 25,
   });
   await simulate({
-    scenario: { ...weather, servers: 5, clients: 3, name: 'five acceptors, three proposers, any faults' },
+    scenario: { ...randomFaults, servers: 5, clients: 3, name: 'five acceptors, three proposers, any faults' },
     checkers,
     seeds: 15,
   });

@@ -3,7 +3,7 @@ import type { Ballot, NodeId } from '#tasks/task-12-paxos-accept';
 
 const checkers = ['PAXOS-DUR', 'PROMISE-MONO', 'ONE-VALUE', 'P2C', 'AGREE'] as const satisfies Explored['checkers'];
 
-/** A ballot as the reference of task 11 makes it. */
+/** A ballot in the format of task 11's reference. */
 const ballot = (round: number, id: NodeId): Ballot => ({ round, id });
 
 test('chooses one value, in every order of messages', async () => {

@@ -16,38 +16,38 @@ type Outcome = CallOutcome<ProposerState>;
 type ProposerRow = Row<ProposerState>;
 type AcceptorRow = Row<AcceptorState>;
 
-/** A ballot as the reference of task 11 makes it: that is what runs here, and `ctx.compare` is its order. */
+/** A ballot in the format of task 11's reference, which also provides `ctx.compare` in these tests. */
 const ballot = (round: number, id: NodeId = 'C1'): Ballot => ({ round, id });
 
-const three: readonly NodeId[] = ['S1', 'S2', 'S3'];
-const five: readonly NodeId[] = [...three, 'S4', 'S5'];
-const atC1 = { self: 'C1', servers: three };
+const threeAcceptors: readonly NodeId[] = ['S1', 'S2', 'S3'];
+const fiveAcceptors: readonly NodeId[] = [...threeAcceptors, 'S4', 'S5'];
+const atC1 = { self: 'C1', servers: threeAcceptors };
 
-// What a ballot may propose.
+// Choosing the value to propose.
 
-interface Told {
+interface ReportedVote {
   readonly from?: NodeId;
   readonly n?: Ballot;
   readonly v?: Plain;
 }
 
-const promised = (told: readonly Told[]): readonly Promised[] =>
-  told.map(({ from, n = null, v = null }, i) => ({ from: from ?? `S${i + 1}`, acceptedN: n, acceptedV: v }));
+const toPromises = (reported: readonly ReportedVote[]): readonly Promised[] =>
+  reported.map(({ from, n = null, v = null }, i) => ({ from: from ?? `S${i + 1}`, acceptedN: n, acceptedV: v }));
 
 function choiceRow(
   name: string,
-  told: readonly Told[],
+  reported: readonly ReportedVote[],
   value: Plain,
   because: string,
-  own: Plain = 'own',
+  ownValue: Plain = 'own',
 ): ProposerRow {
   return {
     ...atC1,
-    // Of three acceptors, two with one ballot would have chosen its value.
-    servers: told.length > 2 ? five : three,
+    // With only three acceptors, two votes in one ballot would already have chosen its value.
+    servers: reported.length > 2 ? fiveAcceptors : threeAcceptors,
     name,
-    state: { proposal: { v: own }, ballot: ballot(20) },
-    calls: [{ call: 'chooseValue', with: promised(told) }],
+    state: { proposal: { v: ownValue }, ballot: ballot(20) },
+    calls: [{ call: 'chooseValue', with: toPromises(reported) }],
     returns: value,
     // `returns: {}` matches any object, which is enough here: the competing values are strings.
     ...(canonicalText(value) === '{}' && { judge: () => undefined }),
@@ -55,7 +55,7 @@ function choiceRow(
   };
 }
 
-const [one, two, three3] = [ballot(1), ballot(2), ballot(3)];
+const [one, two, ballot3] = [ballot(1), ballot(2), ballot(3)];
 
 test('proposes the value of the highest ballot it is told of', () =>
   table({
@@ -92,7 +92,7 @@ test('proposes the value of the highest ballot it is told of', () =>
         'the highest ballot stands in the middle',
         [
           { n: one, v: 'a' },
-          { n: three3, v: 'c' },
+          { n: ballot3, v: 'c' },
           { n: two, v: 'b' },
         ],
         'c',
@@ -162,14 +162,14 @@ test('proposes the value of the highest ballot it is told of', () =>
     ],
   }));
 
-const unlikely: readonly Plain[] = [0, '', false, null, [], {}];
+const edgeCaseValues: readonly Plain[] = [0, '', false, null, [], {}];
 const tagsOf = (value: Plain): readonly string[] => (value ? [] : ['falsy-value']);
 
 test('takes any value for a value', () =>
   table<ProposerState>({
     rule: paxosRules.choice,
     rows: [
-      ...unlikely.flatMap((v) =>
+      ...edgeCaseValues.flatMap((v) =>
         [
           choiceRow(
             `${canonicalText(v)} was accepted`,
@@ -204,7 +204,7 @@ test('takes any value for a value', () =>
           ),
         ].map((row) => tagged(tagsOf(v), row)),
       ),
-      ...unlikely.map((v): ProposerRow => ({
+      ...edgeCaseValues.map((v): ProposerRow => ({
         tags: tagsOf(v),
         ...votesRow({
           name: `${canonicalText(v)} is accepted by two of three`,
@@ -219,7 +219,7 @@ test('takes any value for a value', () =>
     ],
   }));
 
-// Asking the acceptors.
+// Sending accept requests.
 
 interface Proposed {
   readonly to: NodeId;
@@ -234,19 +234,20 @@ const proposedBy = ({ effects }: Outcome): readonly Proposed[] =>
       : [],
   );
 
-/** What the promises tell of is never enough here to know that something is chosen. */
-function proposalRow(name: string, told: readonly Told[], value: Plain, because: string): ProposerRow {
+/** The promises in these rows never prove that a value is already chosen. */
+function proposalRow(name: string, reported: readonly ReportedVote[], value: Plain, because: string): ProposerRow {
   const n = ballot(7, 'C1');
   return {
     ...atC1,
     name,
     state: { proposal: { v: 'own' }, ballot: n, lastBallot: n },
-    calls: [{ call: 'startAccept', with: promised(told), mayWait: true }],
+    calls: [{ call: 'startAccept', with: toPromises(reported), mayWait: true }],
     leaves: { chosen: null },
     judge: (outcomes) => {
       const proposals = proposedBy(outcomes.at(-1) as Outcome);
       const asked = new Set(proposals.map(({ to }) => to));
-      if (2 * asked.size <= three.length) return `it has asked ${[...asked].join(' and ') || 'nobody'} to accept`;
+      if (2 * asked.size <= threeAcceptors.length)
+        return `it has asked ${[...asked].join(' and ') || 'nobody'} to accept`;
       const wrong = proposals.find((one) => canonicalText([one.n, one.v]) !== canonicalText([n, value]));
       return (
         wrong &&
@@ -324,12 +325,12 @@ const accepts = ({ before = [], n, v = 'a', ...row }: Example): AcceptorRow => (
   leaves: { acceptedN: n, acceptedV: v },
 });
 
-/** Silence will do, and so does a nack that tells the truth. */
-function refuses({ before = [], n, v = 'a', ...row }: Example, standing: Partial<AcceptorState>): AcceptorRow {
+/** Accepts either no reply or a nack with the correct ballots. */
+function refuses({ before = [], n, v = 'a', ...row }: Example, expectedState: Partial<AcceptorState>): AcceptorRow {
   return {
     ...row,
     calls: [...before, accept(n, v)],
-    leaves: standing,
+    leaves: expectedState,
     judge: (outcomes) => {
       const result = outcomes.at(-1)?.result as
         | { readonly type?: unknown; readonly n?: unknown; readonly promised?: unknown }
@@ -337,7 +338,7 @@ function refuses({ before = [], n, v = 'a', ...row }: Example, standing: Partial
       if (result === undefined) return undefined;
       if (result.type !== 'nack')
         return `its answer to accept(${ballotText(n)}, ${canonicalText(v)}) is ${canonicalText(result)}`;
-      const isRight = canonicalText([result.n, result.promised]) === canonicalText([n, standing.promised]);
+      const isRight = canonicalText([result.n, result.promised]) === canonicalText([n, expectedState.promised]);
       return isRight
         ? undefined
         : `its nack is of ballot ${ballotText(result.n)}, and says that ${ballotText(result.promised)} is promised`;
@@ -345,7 +346,7 @@ function refuses({ before = [], n, v = 'a', ...row }: Example, standing: Partial
   };
 }
 
-const holding = (n: Ballot, v: Plain): Partial<AcceptorState> => ({ acceptedN: n, acceptedV: v });
+const acceptedState = (n: Ballot, v: Plain): Partial<AcceptorState> => ({ acceptedN: n, acceptedV: v });
 
 test('accepts unless a higher ballot was promised', () =>
   table({
@@ -383,12 +384,12 @@ test('accepts unless a higher ballot was promised', () =>
       }),
       accepts({
         name: 'it has accepted another value under a lower ballot',
-        state: { promised: two, ...holding(one, 'a') },
+        state: { promised: two, ...acceptedState(one, 'a') },
         n: two,
         v: 'b',
         because: 'A higher ballot replaces a lower one.',
       }),
-      ...unlikely.map((v) =>
+      ...edgeCaseValues.map((v) =>
         accepts({
           name: `the value is ${canonicalText(v)}`,
           state: { promised: two },
@@ -401,7 +402,7 @@ test('accepts unless a higher ballot was promised', () =>
         'same-value-again',
         accepts({
           name: 'it has accepted this very value under a lower ballot',
-          state: { promised: two, ...holding(one, 'a') },
+          state: { promised: two, ...acceptedState(one, 'a') },
           n: two,
           because: 'Acceptances count by ballot: from now on it reports "a" with ballot 2.',
         }),
@@ -410,8 +411,8 @@ test('accepts unless a higher ballot was promised', () =>
         name: 'the same request comes twice',
         state: { promised: two },
         calls: [accept(two, 'b'), accept(two, 'b')],
-        leaves: { promised: two, ...holding(two, 'b') },
-        // Silence will do: the first answer is under way, or its proposer begins anew.
+        leaves: { promised: two, ...acceptedState(two, 'b') },
+        // No reply is needed: either the first reply arrives or the proposer retries.
         judge: (outcomes) =>
           (outcomes.at(-1)?.result as { readonly type?: unknown } | undefined)?.type === 'nack'
             ? 'it refuses what it has accepted a moment ago'
@@ -439,23 +440,23 @@ test('accepts unless a higher ballot was promised', () =>
       refuses(
         {
           name: 'it has accepted, and promised a higher ballot since',
-          state: { promised: three3, ...holding(one, 'a') },
+          state: { promised: ballot3, ...acceptedState(one, 'a') },
           n: two,
           v: 'b',
           because: 'That is what it has promised not to do.',
         },
-        { promised: three3, ...holding(one, 'a') },
+        { promised: ballot3, ...acceptedState(one, 'a') },
       ),
       tagged(
         'same-value-again',
         refuses(
           {
             name: 'it has promised a higher ballot, and has accepted this very value before',
-            state: { promised: three3, ...holding(one, 'a') },
+            state: { promised: ballot3, ...acceptedState(one, 'a') },
             n: two,
             because: 'It has promised ballot 3, so it accepts nothing lower any more, whatever the value.',
           },
-          { promised: three3, ...holding(one, 'a') },
+          { promised: ballot3, ...acceptedState(one, 'a') },
         ),
       ),
       refuses(
@@ -500,7 +501,7 @@ test('promises what it accepts', () =>
           n: one,
           because: 'Ballot 1 would replace ballot 2, and the next proposer would be told of the wrong one.',
         },
-        { promised: two, ...holding(two, 'b') },
+        { promised: two, ...acceptedState(two, 'b') },
       ),
       refuses(
         {
@@ -510,7 +511,7 @@ test('promises what it accepts', () =>
           n: one,
           because: 'Ballot 1 would replace ballot 2.',
         },
-        { promised: two, ...holding(two, 'b') },
+        { promised: two, ...acceptedState(two, 'b') },
       ),
       {
         name: 'it accepts ballot 2, and then ballot 1 asks for a promise',
@@ -549,10 +550,14 @@ test('writes what it accepts to disk before it answers', () =>
     rows: [
       writeRow('it has promised this ballot', { promised: two }, two),
       writeRow('it has promised nothing', {}, two),
-      writeRow('it has accepted another ballot before', { promised: one, ...holding(one, 'b') }, two),
+      writeRow('it has accepted another ballot before', { promised: one, ...acceptedState(one, 'b') }, two),
       tagged(
         'same-value-again',
-        writeRow('it has accepted this very value under a lower ballot', { promised: two, ...holding(one, 'a') }, two),
+        writeRow(
+          'it has accepted this very value under a lower ballot',
+          { promised: two, ...acceptedState(one, 'a') },
+          two,
+        ),
       ),
     ],
   }));
@@ -561,16 +566,19 @@ test('writes what it accepts to disk before it answers', () =>
 
 type Vote = readonly [from: NodeId, n: Ballot, v: Plain];
 
-interface Count {
+interface LearningExample {
   readonly name: string;
   readonly servers?: readonly NodeId[];
   readonly votes: readonly Vote[];
-  /** Null where nothing may be learned. */
+  /** Null if no value may be learned. */
   readonly chosen: { readonly v: Plain } | null;
   readonly because: string;
 }
 
-/** Code may set up its count in `startAccept`, so each ballot is proposed first. That of the last vote comes last, and is the current one. */
+/**
+ * Calls `startAccept` for each ballot, since a solution may set up its tally there. The last vote's ballot comes last
+ * and so is the current one.
+ */
 function proposalsOf(votes: readonly Vote[], servers: readonly NodeId[]): readonly Call[] {
   const lastOfEach = votes.filter(
     ([, n], i) => !votes.slice(i + 1).some(([, later]) => canonicalText(later) === canonicalText(n)),
@@ -578,12 +586,12 @@ function proposalsOf(votes: readonly Vote[], servers: readonly NodeId[]): readon
   return lastOfEach.map(([, n, v], i) => ({
     call: 'startAccept',
     sets: { ballot: n, lastBallot: n },
-    with: promised(servers.map((from) => (from === 'S1' ? { n: ballot(0, `C${i + 2}`), v } : {}))),
+    with: toPromises(servers.map((from) => (from === 'S1' ? { n: ballot(0, `C${i + 2}`), v } : {}))),
     mayWait: true,
   }));
 }
 
-function votesRow({ name, servers = three, votes, chosen, because }: Count): ProposerRow {
+function votesRow({ name, servers = threeAcceptors, votes, chosen, because }: LearningExample): ProposerRow {
   return {
     name,
     self: 'C1',
@@ -641,7 +649,7 @@ test('learns what a majority has accepted under one ballot', () => {
       'too-few-acceptors',
       votesRow({
         name: 'two of four',
-        servers: [...three, 'S4'],
+        servers: [...threeAcceptors, 'S4'],
         votes: [
           ['S1', one, 'v'],
           ['S2', one, 'v'],
@@ -654,7 +662,7 @@ test('learns what a majority has accepted under one ballot', () => {
       'too-few-acceptors',
       votesRow({
         name: 'two of five, one of them twice',
-        servers: five,
+        servers: fiveAcceptors,
         votes: [
           ['S1', one, 'v'],
           ['S2', one, 'v'],
@@ -687,7 +695,7 @@ test('learns what a majority has accepted under one ballot', () => {
     }),
     votesRow({
       name: 'three of five',
-      servers: five,
+      servers: fiveAcceptors,
       votes: [
         ['S5', one, 'v'],
         ['S2', one, 'v'],
@@ -702,7 +710,7 @@ test('learns what a majority has accepted under one ballot', () => {
         name: 'S1 under ballot 1, S2 under ballot 3, one value; S3 under ballot 2, another',
         votes: [
           ['S1', one, 'v'],
-          ['S2', three3, 'v'],
+          ['S2', ballot3, 'v'],
           ['S3', two, 'w'],
         ],
         chosen: null,
@@ -715,7 +723,7 @@ test('learns what a majority has accepted under one ballot', () => {
       votesRow({
         name: 'one value under two ballots',
         votes: [
-          ['S2', three3, 'v'],
+          ['S2', ballot3, 'v'],
           ['S1', one, 'v'],
         ],
         chosen: null,
@@ -726,7 +734,7 @@ test('learns what a majority has accepted under one ballot', () => {
       name: 'one acceptor under two ballots',
       votes: [
         ['S1', one, 'v'],
-        ['S1', three3, 'v'],
+        ['S1', ballot3, 'v'],
       ],
       chosen: null,
       because: 'It is one acceptor.',
@@ -754,9 +762,9 @@ test('learns what a majority has accepted under one ballot', () => {
     votesRow({
       name: 'a vote under ballot 1 comes late, between two under ballot 3',
       votes: [
-        ['S1', three3, 'v'],
+        ['S1', ballot3, 'v'],
         ['S1', one, 'v'],
-        ['S2', three3, 'v'],
+        ['S2', ballot3, 'v'],
       ],
       chosen: { v: 'v' },
       because: 'S1 has accepted ballot 3, whatever else of it arrives after that.',
@@ -773,10 +781,10 @@ test('learns what a majority has accepted under one ballot', () => {
     }),
     votesRow({
       name: 'three of five under ballot 2, among votes under ballots 1 and 3',
-      servers: five,
+      servers: fiveAcceptors,
       votes: [
         ['S1', two, 'v'],
-        ['S5', three3, 'w'],
+        ['S5', ballot3, 'w'],
         ['S2', two, 'v'],
         ['S4', one, 'u'],
         ['S3', two, 'v'],

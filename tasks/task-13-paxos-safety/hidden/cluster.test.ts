@@ -15,8 +15,8 @@ import type { PaxosEvent, PaxosTrace, PromiseGiven, Value, VoteCast } from '#tas
 
 const checkers = ['PAXOS-DUR', 'PROMISE-MONO', 'ONE-VALUE', 'P2C', 'AGREE'] as const satisfies Simulated['checkers'];
 
-/** Rivals, lost messages and crashes: ballots above each other, and values that are carried on. */
-const weather = (servers: number): Scenario => ({
+/** Competing proposers, message loss and crashes produce histories with many ballots and adopted values. */
+const randomFaults = (servers: number): Scenario => ({
   name: `${servers} acceptors, three proposers, lost messages and crashes`,
   servers,
   clients: 3,
@@ -26,14 +26,14 @@ const weather = (servers: number): Scenario => ({
   settleWithinMs: 10_000,
 });
 
-const histories = async (): Promise<readonly PaxosTrace[]> => {
-  const three = await traces({ scenario: weather(3), checkers, seeds: 5 });
-  const five = await traces({ scenario: weather(5), checkers, seeds: 3 });
+const recordHistories = async (): Promise<readonly PaxosTrace[]> => {
+  const three = await traces({ scenario: randomFaults(3), checkers, seeds: 5 });
+  const five = await traces({ scenario: randomFaults(5), checkers, seeds: 3 });
   return [...three, ...five].map(paxosHistory);
 };
 
 test('judges what a cluster has done', async () => {
-  const rows = (await histories()).map((trace, i) =>
+  const rows = (await recordHistories()).map((trace, i) =>
     verdictRow({
       name: `history ${i + 1}`,
       trace,
@@ -44,25 +44,25 @@ test('judges what a cluster has done', async () => {
   await table({ rule: paxosRules.proof, rows });
 });
 
-// The same histories, with something in them that can't have happened.
+// The same histories, mutated to violate a rule.
 
-interface Change {
+interface HistoryMutation {
   readonly name: string;
-  /** The history changed; the same where there is nothing to change. */
+  /** Returns the mutated history, or the same events if the mutation does not apply. */
   readonly of: (events: readonly PaxosEvent[]) => readonly PaxosEvent[];
   readonly because: string;
 }
 
 const lastBallot = (events: readonly PaxosEvent[]): number =>
   Math.max(0, ...events.filter(({ type }) => type === 'accept').map(({ n }) => n));
-const other: Value = 'another value';
+const otherValue: Value = 'another value';
 
-const changes: readonly Change[] = [
+const mutations: readonly HistoryMutation[] = [
   {
     name: 'the last ballot has another value',
     of: (events) =>
       events.map((event) =>
-        event.type !== 'promise' && event.n === lastBallot(events) ? { ...event, v: other } : event,
+        event.type !== 'promise' && event.n === lastBallot(events) ? { ...event, v: otherValue } : event,
       ),
     because: 'It was told of a value, and proposes another.',
   },
@@ -93,13 +93,19 @@ const changes: readonly Change[] = [
     name: 'in the end one ballot more chooses another value, and its promises tell of nothing',
     of: (events) => {
       const n = Math.max(...events.map((event) => event.n)) + 1;
-      const by = [...new Set(events.flatMap((event) => (event.type === 'promise' ? [event.from] : [])))];
-      const promises = by.map((from): PromiseGiven => ({ type: 'promise', from, n, acceptedN: null, acceptedV: null }));
+      const promisers = [...new Set(events.flatMap((event) => (event.type === 'promise' ? [event.from] : [])))];
+      const promises = promisers.map((from): PromiseGiven => ({
+        type: 'promise',
+        from,
+        n,
+        acceptedN: null,
+        acceptedV: null,
+      }));
       return [
         ...events,
         ...promises,
-        { type: 'accept', n, v: other },
-        ...by.map((from): VoteCast => ({ type: 'accepted', from, n, v: other })),
+        { type: 'accept', n, v: otherValue },
+        ...promisers.map((from): VoteCast => ({ type: 'accepted', from, n, v: otherValue })),
       ];
     },
     because: 'A value was chosen before, and now another one is.',
@@ -107,8 +113,8 @@ const changes: readonly Change[] = [
 ];
 
 test('judges what a cluster could not have done', async () => {
-  const rows = (await histories()).flatMap(({ acceptors, events }, i): Row[] =>
-    changes.flatMap(({ name, of, because }): Row[] => {
+  const rows = (await recordHistories()).flatMap(({ acceptors, events }, i): Row[] =>
+    mutations.flatMap(({ name, of, because }): Row[] => {
       const trace = { acceptors, events: of(events) };
       const breaks = plainlyBroken(trace);
       return breaks !== null ? [verdictRow({ name: `history ${i + 1}, but ${name}`, trace, breaks, because })] : [];

@@ -22,30 +22,30 @@ import type {
   VoteCast,
 } from '#tasks/task-13-paxos-safety';
 
-type Drawn = Parameters<typeof drawnProtocol>[0];
+type ProtocolOptions = Parameters<typeof drawnProtocol>[0];
 
-/** Several times what a plain search takes. */
-const two: Scope = { ballots: 2, stepsMax: 5_000 };
-const three: Scope = { ballots: 3, stepsMax: 20_000 };
-/** Each acceptor more makes many more states. */
-const twoOfMany: Scope = { ballots: 2, stepsMax: 20_000 };
+/** The step limits are several times what a straightforward search needs. */
+const twoBallots: Scope = { ballots: 2, stepsMax: 5_000 };
+const threeBallots: Scope = { ballots: 3, stepsMax: 20_000 };
+/** A higher limit, because each additional acceptor multiplies the number of states. */
+const twoBallotsManyAcceptors: Scope = { ballots: 2, stepsMax: 20_000 };
 
-interface Example extends Drawn {
+interface Example extends ProtocolOptions {
   readonly name: string;
   readonly tags?: readonly string[];
   readonly because: string;
 }
 
-/** Ballots 1 and 3 ask the first two acceptors, ballot 2 the last two: so ballot 2 need not know of ballot 1. */
-const inTurn: Drawn['asks'] = [
+/** Ballots 1 and 3 use the first two acceptors and ballot 2 the last two, so ballot 2 can miss a vote of ballot 1. */
+const alternatingQuorums: ProtocolOptions['asks'] = [
   [1, 2],
   [2, 3],
 ];
 
-const row = (truth: Searched['truth'], scope: Scope, { name, tags = [], because, ...drawn }: Example): Row =>
-  tagged(tags, searchRow({ name, because, truth, scope, protocol: drawnProtocol(drawn, firstSeed, name) }));
+const row = (truth: Searched['truth'], scope: Scope, { name, tags = [], because, ...options }: Example): Row =>
+  tagged(tags, searchRow({ name, because, truth, scope, protocol: drawnProtocol(options, firstSeed, name) }));
 const search = (rows: readonly Row[]): Promise<void> => table({ rule: paxosRules.search, rows });
-/** Three ballots take longer. */
+/** Runs each row only once, because searching three ballots is slow. */
 const searchOnce = (rows: readonly Row[]): Promise<void> => table({ rule: paxosRules.search, rows, once: true });
 
 test('finds what two ballots can break', () =>
@@ -57,28 +57,28 @@ test('finds what two ballots can break', () =>
           tags: ['unreported-vote'],
           habits: ['tells-nothing'],
           at: 2,
-          asks: inTurn,
+          asks: alternatingQuorums,
           because: 'Ballot 2 isn’t told of a value that is chosen, and chooses its own.',
         },
         {
           name: 'one acceptor answers a lower prepare, and forgets what it had promised',
           habits: ['takes-back'],
           at: 2,
-          asks: inTurn,
+          asks: alternatingQuorums,
           because: 'It promises ballot 2 and then ballot 1, and accepts ballot 1.',
         },
         {
           name: 'one acceptor accepts without looking at its promise',
           habits: ['accepts-below'],
           at: 2,
-          asks: inTurn,
+          asks: alternatingQuorums,
           because: 'It promises ballot 2, tells of nothing, and accepts ballot 1 afterwards.',
         },
         {
           name: 'one acceptor forgets its promise in a crash',
           habits: ['forgets-promise'],
           at: 2,
-          asks: inTurn,
+          asks: alternatingQuorums,
           because: 'It promises ballot 2, crashes, and accepts ballot 1.',
         },
         {
@@ -86,7 +86,7 @@ test('finds what two ballots can break', () =>
           tags: ['vote-lost'],
           habits: ['forgets-vote'],
           at: 2,
-          asks: inTurn,
+          asks: alternatingQuorums,
           because: 'Its vote has made a value chosen, and after the crash it tells ballot 2 of nothing.',
         },
         {
@@ -94,20 +94,20 @@ test('finds what two ballots can break', () =>
           tags: ['converging-paths'],
           habits: ['loses-promise'],
           at: 3,
-          asks: inTurn,
+          asks: alternatingQuorums,
           because:
             'It promises ballot 2, and accepts ballot 1 afterwards. Whether it had promised before it crashed can’t be seen in the state.',
         },
         {
           name: 'proposers propose their own value, whatever they are told',
           habits: ['own-value'],
-          asks: inTurn,
+          asks: alternatingQuorums,
           because: 'Ballot 2 is told of a value that may be chosen, and proposes another.',
         },
         {
           name: 'one promise is enough for proposers',
           habits: ['one-promise'],
-          asks: inTurn,
+          asks: alternatingQuorums,
           because: 'The others may choose another value meanwhile.',
         },
         {
@@ -123,15 +123,16 @@ test('finds what two ballots can break', () =>
           because: 'It is the only acceptor in both majorities.',
         },
       ] satisfies readonly Example[]
-    ).map((one) => row('broken', one.acceptors === undefined ? two : twoOfMany, one)),
-    // A search may go on after its first counterexample, and with a second ballot that would take 63,000 steps here.
+    ).map((example) => row('broken', example.acceptors === undefined ? twoBallots : twoBallotsManyAcceptors, example)),
+    // Limited to one ballot: a search may continue after its first counterexample, which would take 63,000 steps with
+    // two.
     row(
       'broken',
-      { ...two, ballots: 1 },
+      { ...twoBallots, ballots: 1 },
       {
         name: 'a proposer may propose a second value under its ballot',
         habits: ['two-values'],
-        asks: inTurn,
+        asks: alternatingQuorums,
         because: 'One ballot proposes one value.',
       },
     ),
@@ -167,7 +168,7 @@ test('finds what two ballots can break', () =>
           { from: 'end', happened: [vote('S1', 1)], to: 'end' },
         ],
       },
-      scope: two,
+      scope: twoBallots,
       truth: 'broken',
       because: 'An acceptor may answer and store nothing. Such a step adds to the history all the same.',
     }),
@@ -182,14 +183,14 @@ test('finds what it takes three ballots to break', () =>
           name: 'of several values proposers take the first that they are told of',
           tags: ['wrong-value-picked'],
           habits: ['first-told'],
-          asks: inTurn,
+          asks: alternatingQuorums,
           because: 'Ballot 3 is told of two values, and takes the older one.',
         },
         {
           name: 'of several values proposers take the one that most tell of',
           tags: ['wrong-value-picked'],
           habits: ['most-told'],
-          asks: inTurn,
+          asks: alternatingQuorums,
           because: 'Ballot 3 is told of two values, once each, and takes the older one.',
         },
         {
@@ -197,23 +198,24 @@ test('finds what it takes three ballots to break', () =>
           tags: ['vote-lost'],
           habits: ['no-raise'],
           at: 1,
-          asks: inTurn,
+          asks: alternatingQuorums,
           because:
             'It accepts ballot 2, which it had not promised, and then ballot 1; so ballot 3 is told of the wrong one.',
         },
       ] satisfies readonly Example[]
-    ).map((one) => row('broken', three, one)),
+    ).map((example) => row('broken', threeBallots, example)),
   ));
 
-// Protocols that can only go one way: however finely states are told apart, it is known in how many of them something is chosen, and what breaks.
+// Models with a single possible run. Their violations and their number of states with a chosen value do not depend on
+// how the search deduplicates states.
 
 interface SingleRun {
   readonly name: string;
-  /** 3 unless given. */
+  /** Defaults to 3. */
   readonly acceptors?: number;
-  /** What happens, step by step: one event, or several at once. */
+  /** The event or events of each step. */
   readonly events: readonly (PaxosEvent | readonly PaxosEvent[])[];
-  /** In how many states something is chosen, where nothing is broken. */
+  /** The expected number of states with a chosen value, if no rule is broken. */
   readonly withChoice?: number;
   /** The rule that the last event breaks. */
   readonly breaks?: PaxosRule;
@@ -222,7 +224,7 @@ interface SingleRun {
 
 function singleRunRow({ name, acceptors = 3, events, withChoice, breaks, because }: SingleRun): Row {
   const steps = events.map((step) => [step].flat());
-  // A state says how far the run has got. It is a list, since a lookup takes that for the number in it.
+  // The state is the step index in a one-element array, which `lookup` coerces to that number.
   const model = {
     acceptors: Array.from({ length: acceptors }, (_, i) => `S${i + 1}`),
     start: [0],
@@ -231,7 +233,7 @@ function singleRunRow({ name, acceptors = 3, events, withChoice, breaks, because
   };
   return {
     name,
-    calls: [{ call: 'explore', args: [model, two] }],
+    calls: [{ call: 'explore', args: [model, twoBallots] }],
     judge: (outcomes) => {
       const { statesWithChoice, counterexample } = (outcomes.at(-1)?.result ?? {}) as Partial<SearchResult>;
       if (breaks) {
@@ -264,17 +266,17 @@ function singleRunRow({ name, acceptors = 3, events, withChoice, breaks, because
   };
 }
 
-const promise = (from: NodeId, n: number, told: 'a' | null = null): PromiseGiven => ({
+const promise = (from: NodeId, n: number, reported: 'a' | null = null): PromiseGiven => ({
   type: 'promise',
   from,
   n,
-  acceptedN: told && 1,
-  acceptedV: told,
+  acceptedN: reported && 1,
+  acceptedV: reported,
 });
 const vote = (from: NodeId, n: number): VoteCast => ({ type: 'accepted', from, n, v: 'a' });
 const ballot1: readonly PaxosEvent[] = [promise('S1', 1), promise('S2', 1), { type: 'accept', n: 1, v: 'a' }];
 
-// Protocols that go two ways to the same state. After only one of them a rule is broken.
+// Models with two paths to the same state, only one of which leads to a violation.
 
 interface Fork {
   readonly name: string;
@@ -309,7 +311,7 @@ const forks: readonly Fork[] = [
     because: 'What was proposed tells two states apart, even if nobody has accepted it.',
   },
   {
-    // Judged by votes, any value is safe under ballot 1.
+    // Uses ballot 2, because a check based on votes alone finds any value safe in ballot 1.
     name: 'S2 promises ballot 2 or not, and then "a" is proposed',
     before: [promise('S1', 2)],
     harmless: [promise('S2', 2)],
@@ -319,19 +321,19 @@ const forks: readonly Fork[] = [
   },
 ];
 
-/** Once with each way first: a search may try them in any order. */
+/** Builds one row for each order of the two paths, since a search may try either first. */
 function forkRows({ name, before, harmless, harmful, after, because }: Fork): readonly Row[] {
-  const way = (from: string, events: readonly PaxosEvent[], to: string, called: string) => {
+  const pathSteps = (from: string, events: readonly PaxosEvent[], to: string, label: string) => {
     const steps = events.length === 0 ? [[]] : events.map((event) => [event]);
-    const at = (i: number): string => (i === 0 ? from : i === steps.length ? to : `${called} ${i}`);
-    return steps.map((happened, i) => ({ from: at(i), happened, to: at(i + 1) }));
+    const stateName = (i: number): string => (i === 0 ? from : i === steps.length ? to : `${label} ${i}`);
+    return steps.map((happened, i) => ({ from: stateName(i), happened, to: stateName(i + 1) }));
   };
   return [[harmless, harmful] as const, [harmful, harmless] as const].map(([left, right], i) => {
     const steps = [
-      ...way('start', before, 'fork', 'before'),
-      ...way('fork', left, 'joint', 'left'),
-      ...way('fork', right, 'joint', 'right'),
-      ...way('joint', after, 'end', 'after'),
+      ...pathSteps('start', before, 'fork', 'before'),
+      ...pathSteps('fork', left, 'joint', 'left'),
+      ...pathSteps('fork', right, 'joint', 'right'),
+      ...pathSteps('joint', after, 'end', 'after'),
     ];
     const protocol = { kind: 'listed', acceptors: ['S1', 'S2', 'S3'], steps } as const;
     return tagged(
@@ -339,7 +341,7 @@ function forkRows({ name, before, harmless, harmful, after, because }: Fork): re
       searchRow({
         name: `two ways to one state${i === 0 ? '' : ', the other one first'}: ${name}`,
         protocol,
-        scope: two,
+        scope: twoBallots,
         truth: 'broken',
         because,
       }),
@@ -402,7 +404,7 @@ test('accuses no protocol that is correct', async () => {
         because: `${majority.length - 1} of ${acceptors} are not a majority: "a" is chosen when ${majority.at(-1) ?? ''} has voted, too.`,
       });
     }),
-    row('safe', two, {
+    row('safe', twoBallots, {
       name: 'Paxos, two ballots that ask the same acceptors',
       asks: [[1, 2]],
       because: 'It is safe, and values get chosen.',
@@ -411,11 +413,11 @@ test('accuses no protocol that is correct', async () => {
       'one-ballot',
       row(
         'safe',
-        { ...two, ballots: 1 },
-        { name: 'Paxos, one ballot', asks: inTurn, because: 'It is safe, and a value gets chosen.' },
+        { ...twoBallots, ballots: 1 },
+        { name: 'Paxos, one ballot', asks: alternatingQuorums, because: 'It is safe, and a value gets chosen.' },
       ),
     ),
-    row('safe', twoOfMany, {
+    row('safe', twoBallotsManyAcceptors, {
       name: 'Paxos with four acceptors, two ballots',
       acceptors: 4,
       asks: [
@@ -424,43 +426,47 @@ test('accuses no protocol that is correct', async () => {
       ],
       because: 'It is safe: two of four are not a majority.',
     }),
-    row('safe', two, {
+    row('safe', twoBallots, {
       name: 'one acceptor answers a prepare that it has promised already, once more',
       habits: ['promises-again'],
       at: 2,
-      asks: inTurn,
+      asks: alternatingQuorums,
       because: 'It takes nothing back.',
     }),
-    row('safe', two, {
+    row('safe', twoBallots, {
       name: 'one acceptor answers lower prepares too, and takes nothing back',
       habits: ['promises-below'],
       at: 2,
-      asks: inTurn,
+      asks: alternatingQuorums,
       because: 'It keeps what it has promised: what it accepts is never below that.',
     }),
-    row('safe', two, {
+    row('safe', twoBallots, {
       name: 'one acceptor may crash, and comes back with what it has written',
       habits: ['crashes'],
       at: 2,
-      asks: inTurn,
+      asks: alternatingQuorums,
       because: 'It has forgotten nothing.',
     }),
-    row('safe', two, {
+    row('safe', twoBallots, {
       name: 'what one acceptor accepts it doesn’t count as promised; two ballots',
       habits: ['no-raise'],
       at: 2,
       asks: [[1, 2]],
       because: 'It has promised both ballots before it can accept, so nothing shows.',
     }),
-    row('idle', two, {
+    row('idle', twoBallots, {
       name: 'acceptors accept only what is above their promise',
       habits: ['accepts-above'],
-      asks: inTurn,
+      asks: alternatingQuorums,
       because: 'An acceptor that has promised a ballot never accepts it, so no ballot gets a majority.',
     }),
   ]);
   await searchOnce([
-    row('safe', three, { name: 'Paxos, three ballots', asks: inTurn, because: 'It is safe, and values get chosen.' }),
+    row('safe', threeBallots, {
+      name: 'Paxos, three ballots',
+      asks: alternatingQuorums,
+      because: 'It is safe, and values get chosen.',
+    }),
   ]);
 });
 
@@ -476,7 +482,7 @@ test('certifies the nodes of tasks 11 and 12', () =>
           { id: 'C2', asks: ['S2', 'S3'], value: 'b', times: 1 },
         ],
       },
-      scope: two,
+      scope: twoBallots,
       truth: 'safe',
       because: 'This is real code, and it is safe.',
     }),

@@ -16,21 +16,21 @@ const four: readonly NodeId[] = [...three, 'S4'];
 const five: readonly NodeId[] = [...four, 'S5'];
 const eleven: readonly NodeId[] = Array.from({ length: 11 }, (_, i) => `S${i + 1}`);
 
-const promise = (from: NodeId, n: BallotNumber, told?: readonly [BallotNumber, Value]): PromiseGiven => ({
+const promise = (from: NodeId, n: BallotNumber, reported?: readonly [BallotNumber, Value]): PromiseGiven => ({
   type: 'promise',
   from,
   n,
-  acceptedN: told?.[0] ?? null,
-  acceptedV: told?.[1] ?? null,
+  acceptedN: reported?.[0] ?? null,
+  acceptedV: reported?.[1] ?? null,
 });
 const accept = (n: BallotNumber, v: Value): ValueProposed => ({ type: 'accept', n, v });
 const vote = (from: NodeId, n: BallotNumber, v: Value): VoteCast => ({ type: 'accepted', from, n, v });
 const votes = (n: BallotNumber, v: Value, ...by: readonly NodeId[]): readonly VoteCast[] =>
   by.map((from) => vote(from, n, v));
 
-/** A ballot in which nobody tells of anything: these promise, and the value is proposed. */
-const opens = (n: BallotNumber, v: Value, ...asked: readonly NodeId[]): readonly PaxosEvent[] => [
-  ...asked.map((from) => promise(from, n)),
+/** The given acceptors promise ballot `n` and report no vote. Then `v` is proposed. */
+const openBallot = (n: BallotNumber, v: Value, ...promisers: readonly NodeId[]): readonly PaxosEvent[] => [
+  ...promisers.map((from) => promise(from, n)),
   accept(n, v),
 ];
 
@@ -45,24 +45,24 @@ const row =
   (breaks: PaxosRule | null) =>
   ({ name, acceptors = three, events, because }: Example): Row =>
     verdictRow({ name, trace: { acceptors, events }, breaks, because });
-const sound = row(null);
+const validRow = row(null);
 
-// Three ballots: "b" is chosen under ballot 2, and ballot 3 has to carry it.
+// Three ballots: "b" is chosen in ballot 2, so ballot 3 must propose it.
 
-/** Of the first ballot one vote is cast; of the next one two, so that "b" is chosen. */
+/** Ballot `first` gets one vote for "a". The next ballot gets two for "b", which is chosen. */
 const bIsChosen = (first: BallotNumber): readonly PaxosEvent[] => [
-  ...opens(first, 'a', 'S1', 'S2'),
+  ...openBallot(first, 'a', 'S1', 'S2'),
   vote('S1', first, 'a'),
-  ...opens(first + 1, 'b', 'S2', 'S3'),
+  ...openBallot(first + 1, 'b', 'S2', 'S3'),
   ...votes(first + 1, 'b', 'S2', 'S3'),
 ];
-const thirdAsks = (first: BallotNumber): readonly PaxosEvent[] => [
+const thirdBallotPromises = (first: BallotNumber): readonly PaxosEvent[] => [
   promise('S1', first + 2, [first, 'a']),
   promise('S2', first + 2, [first + 1, 'b']),
 ];
-const [untilBIsChosen, ballot3Asks] = [bIsChosen(1), thirdAsks(1)];
-/** The same under ballots 9 to 11: as texts, 10 would come before 9. */
-const ballot11Asks = [...bIsChosen(9), ...thirdAsks(9)];
+const [untilBIsChosen, ballot3Promises] = [bIsChosen(1), thirdBallotPromises(1)];
+/** The same history with ballots 9 to 11, to catch ballots compared as strings. */
+const upToBallot11Promises = [...bIsChosen(9), ...thirdBallotPromises(9)];
 
 test('sees where a promise or a ballot’s one value is broken', () => {
   const promiseBroken = row('PROMISE-MONO');
@@ -72,13 +72,13 @@ test('sees where a promise or a ballot’s one value is broken', () => {
     rows: [
       promiseBroken({
         name: 'S2 has promised ballot 2, and accepts ballot 1',
-        events: [...opens(1, 'a', 'S1', 'S2'), promise('S2', 2), vote('S2', 1, 'a')],
+        events: [...openBallot(1, 'a', 'S1', 'S2'), promise('S2', 2), vote('S2', 1, 'a')],
         because: 'It promised to accept nothing below ballot 2.',
       }),
       promiseBroken({
         name: 'S2 has promised ballot 9, and accepts ballot 1, much later',
         events: [
-          ...opens(1, 'a', 'S1', 'S2', 'S3'),
+          ...openBallot(1, 'a', 'S1', 'S2', 'S3'),
           promise('S2', 9),
           ...votes(1, 'a', 'S1', 'S3'),
           promise('S1', 9, [1, 'a']),
@@ -88,52 +88,52 @@ test('sees where a promise or a ballot’s one value is broken', () => {
       }),
       promiseBroken({
         name: 'S2 promises ballot 3 and then ballot 2 too, and accepts ballot 2',
-        events: [promise('S2', 3), ...opens(2, 'a', 'S1', 'S2'), vote('S2', 2, 'a')],
+        events: [promise('S2', 3), ...openBallot(2, 'a', 'S1', 'S2'), vote('S2', 2, 'a')],
         because: 'A promise of ballot 2 doesn’t take back that of ballot 3.',
       }),
       promiseBroken({
         name: 'S2 has promised ballot 10, and accepts ballot 9',
-        events: [...opens(9, 'a', 'S1', 'S2'), promise('S2', 10), vote('S2', 9, 'a')],
+        events: [...openBallot(9, 'a', 'S1', 'S2'), promise('S2', 10), vote('S2', 9, 'a')],
         because: 'Nine is below ten.',
       }),
-      sound({
+      validRow({
         name: 'S2 has promised ballot 2, and S1 accepts ballot 1',
-        events: [...opens(1, 'a', 'S1', 'S2'), promise('S2', 2), vote('S1', 1, 'a')],
+        events: [...openBallot(1, 'a', 'S1', 'S2'), promise('S2', 2), vote('S1', 1, 'a')],
         because: 'S1 has promised nothing that forbids it.',
       }),
-      sound({
+      validRow({
         name: 'S2 accepts ballot 1, and promises ballot 2 afterwards',
-        events: [...opens(1, 'a', 'S1', 'S2'), vote('S2', 1, 'a'), promise('S2', 2, [1, 'a'])],
+        events: [...openBallot(1, 'a', 'S1', 'S2'), vote('S2', 1, 'a'), promise('S2', 2, [1, 'a'])],
         because: 'A promise only forbids what is accepted after it.',
       }),
-      sound({
+      validRow({
         name: 'S2 has promised ballot 2, and accepts it',
-        events: [...opens(2, 'a', 'S1', 'S2'), vote('S2', 2, 'a')],
+        events: [...openBallot(2, 'a', 'S1', 'S2'), vote('S2', 2, 'a')],
         because: 'It promised to accept nothing below ballot 2. Ballot 2 itself is allowed.',
       }),
       twoValues({
         name: '"a" and "b" are proposed under ballot 1',
-        events: [...opens(1, 'a', 'S1', 'S2'), accept(1, 'b')],
+        events: [...openBallot(1, 'a', 'S1', 'S2'), accept(1, 'b')],
         because: 'One ballot proposes one value.',
       }),
       twoValues({
         name: '0 and false are proposed under ballot 1',
-        events: [...opens(1, 0, 'S1', 'S2'), accept(1, false)],
+        events: [...openBallot(1, 0, 'S1', 'S2'), accept(1, false)],
         because: 'These are two values.',
       }),
       twoValues({
         name: 'null and "" are proposed under ballot 1',
-        events: [...opens(1, null, 'S1', 'S2'), vote('S1', 1, null), accept(1, '')],
+        events: [...openBallot(1, null, 'S1', 'S2'), vote('S1', 1, null), accept(1, '')],
         because: 'These are two values.',
       }),
       twoValues({
         name: '"a" is proposed under ballot 1, and "b" much later',
-        events: [...untilBIsChosen, ...ballot3Asks, accept(1, 'b')],
+        events: [...untilBIsChosen, ...ballot3Promises, accept(1, 'b')],
         because: 'One ballot proposes one value, however much has happened since.',
       }),
-      sound({
+      validRow({
         name: '"a" is proposed twice under ballot 1',
-        events: [...opens(1, 'a', 'S1', 'S2'), accept(1, 'a')],
+        events: [...openBallot(1, 'a', 'S1', 'S2'), accept(1, 'a')],
         because: 'An accept request may be sent again.',
       }),
     ],
@@ -147,34 +147,34 @@ test('sees proposals that no majority makes safe', () => {
     rows: [
       unsafe({
         name: 'ballot 2 proposes "b", and has no promise at all',
-        events: [...opens(1, 'a', 'S1', 'S2'), accept(2, 'b')],
+        events: [...openBallot(1, 'a', 'S1', 'S2'), accept(2, 'b')],
         because: 'Ballot 2 has asked nobody: ballot 1 may still choose "a".',
       }),
       unsafe({
         name: 'ballot 2 proposes "b" with one promise of three',
-        events: [...opens(1, 'a', 'S1', 'S2'), promise('S3', 2), accept(2, 'b')],
+        events: [...openBallot(1, 'a', 'S1', 'S2'), promise('S3', 2), accept(2, 'b')],
         because: 'One of three is not a majority: the other two may still choose "a".',
       }),
       unsafe({
         name: 'ballot 2 has the promise of S3 twice',
-        events: [...opens(1, 'a', 'S1', 'S2'), promise('S3', 2), promise('S3', 2), accept(2, 'b')],
+        events: [...openBallot(1, 'a', 'S1', 'S2'), promise('S3', 2), promise('S3', 2), accept(2, 'b')],
         because: 'That is one acceptor.',
       }),
       unsafe({
         name: 'ballot 2 has two promises of four',
         acceptors: four,
-        events: [...opens(1, 'a', 'S1', 'S2', 'S3'), promise('S3', 2), promise('S4', 2), accept(2, 'b')],
+        events: [...openBallot(1, 'a', 'S1', 'S2', 'S3'), promise('S3', 2), promise('S4', 2), accept(2, 'b')],
         because: 'Half of them is not a majority.',
       }),
       unsafe({
         name: 'the second promise comes after the proposal',
-        events: [...opens(1, 'a', 'S1', 'S2'), promise('S3', 2), accept(2, 'b'), promise('S2', 2)],
+        events: [...openBallot(1, 'a', 'S1', 'S2'), promise('S3', 2), accept(2, 'b'), promise('S2', 2)],
         because: 'When "b" was proposed, S1 and S2 could still choose "a".',
       }),
       unsafe({
         name: 'ballot 2 is told of "a", and proposes "b"',
         events: [
-          ...opens(1, 'a', 'S1', 'S2'),
+          ...openBallot(1, 'a', 'S1', 'S2'),
           vote('S1', 1, 'a'),
           promise('S1', 2, [1, 'a']),
           promise('S2', 2),
@@ -184,31 +184,31 @@ test('sees proposals that no majority makes safe', () => {
       }),
       unsafe({
         name: 'ballot 3 is told of "a" and "b", and proposes the older "a"',
-        events: [...untilBIsChosen, ...ballot3Asks, accept(3, 'a')],
+        events: [...untilBIsChosen, ...ballot3Promises, accept(3, 'a')],
         because: 'The value of the highest ballot counts: "b" is chosen.',
       }),
       unsafe({
         name: 'ballot 3 is told of "a" and "b", and proposes "c"',
-        events: [...untilBIsChosen, ...ballot3Asks, accept(3, 'c')],
+        events: [...untilBIsChosen, ...ballot3Promises, accept(3, 'c')],
         because: '"b" is chosen.',
       }),
       unsafe({
         name: 'ballot 11 is told of "a" under ballot 9 and of "b" under ballot 10, and proposes "a"',
-        events: [...ballot11Asks, accept(11, 'a')],
+        events: [...upToBallot11Promises, accept(11, 'a')],
         because: 'Ten is above nine: "b" is chosen.',
       }),
-      sound({
+      validRow({
         name: 'ballot 11 is told of the same, and proposes "b"',
-        events: [...ballot11Asks, accept(11, 'b')],
+        events: [...upToBallot11Promises, accept(11, 'b')],
         because: 'Ten is above nine, so "b" is the value that counts.',
       }),
       unsafe({
         name: 'two of ballot 3’s promises tell of "a", and one of the newer "b"',
         acceptors: five,
         events: [
-          ...opens(1, 'a', 'S1', 'S2', 'S3'),
+          ...openBallot(1, 'a', 'S1', 'S2', 'S3'),
           ...votes(1, 'a', 'S1', 'S2'),
-          ...opens(2, 'b', 'S3', 'S4', 'S5'),
+          ...openBallot(2, 'b', 'S3', 'S4', 'S5'),
           ...votes(2, 'b', 'S3', 'S4'),
           promise('S1', 3, [1, 'a']),
           promise('S2', 3, [1, 'a']),
@@ -221,7 +221,7 @@ test('sees proposals that no majority makes safe', () => {
         unsafe({
           name: `ballot 2 is told of ${canonicalText(v)}, and proposes "b"`,
           events: [
-            ...opens(1, v, 'S1', 'S2'),
+            ...openBallot(1, v, 'S1', 'S2'),
             vote('S1', 1, v),
             promise('S1', 2, [1, v]),
             promise('S2', 2),
@@ -232,7 +232,7 @@ test('sees proposals that no majority makes safe', () => {
       ),
       unsafe({
         name: 'ballot 3 proposes with the promises of ballot 2',
-        events: [...opens(1, 'a', 'S1', 'S2'), promise('S2', 2), promise('S3', 2), accept(3, 'c')],
+        events: [...openBallot(1, 'a', 'S1', 'S2'), promise('S2', 2), promise('S3', 2), accept(3, 'c')],
         because: 'Nobody has promised ballot 3, so ballot 2 may still choose another value.',
       }),
     ],
@@ -241,34 +241,34 @@ test('sees proposals that no majority makes safe', () => {
 
 test('sees a second choice, whatever has been overwritten', () => {
   const twoChoices = row('AGREE');
-  /** S2 has voted for "a" under ballot 1, and its promise doesn’t say so. */
-  const silent: readonly PaxosEvent[] = [
-    ...opens(1, 'a', 'S1', 'S2'),
+  /** S2 has voted for "a" in ballot 1, but its next promise omits that vote. */
+  const voteOmitted: readonly PaxosEvent[] = [
+    ...openBallot(1, 'a', 'S1', 'S2'),
     ...votes(1, 'a', 'S1', 'S2'),
-    ...opens(2, 'b', 'S2', 'S3'),
+    ...openBallot(2, 'b', 'S2', 'S3'),
   ];
   return table({
     rule: paxosRules.proof,
     rows: [
       twoChoices({
         name: '"a" is chosen by S1 and S2; then S2 and S3 accept "b"',
-        events: [...silent, ...votes(2, 'b', 'S2', 'S3')],
+        events: [...voteOmitted, ...votes(2, 'b', 'S2', 'S3')],
         because: 'S2 holds "b" by now, and yet it has voted for "a": "a" was chosen, and so is "b".',
       }),
       twoChoices({
         name: 'the same, and S3 votes before S2',
-        events: [...silent, ...votes(2, 'b', 'S3', 'S2')],
+        events: [...voteOmitted, ...votes(2, 'b', 'S3', 'S2')],
         because: 'S2 holds "b" by now, and yet it has voted for "a".',
       }),
       twoChoices({
         name: '"a" is chosen by S1 and S2; then all three accept "b"',
-        events: [...silent, ...votes(2, 'b', 'S3', 'S1', 'S2')],
+        events: [...voteOmitted, ...votes(2, 'b', 'S3', 'S1', 'S2')],
         because: 'No acceptor holds "a" any more, and yet it was chosen.',
       }),
       twoChoices({
         name: '"b" is chosen and overwritten; in the end all hold "a" again',
         events: [
-          ...silent,
+          ...voteOmitted,
           ...votes(2, 'b', 'S3', 'S2'),
           promise('S1', 3, [1, 'a']),
           promise('S2', 3),
@@ -280,7 +280,7 @@ test('sees a second choice, whatever has been overwritten', () => {
       twoChoices({
         name: '"a" is chosen under ballot 1 by one vote more, after ballot 2',
         events: [
-          ...opens(1, 'a', 'S1', 'S2', 'S3'),
+          ...openBallot(1, 'a', 'S1', 'S2', 'S3'),
           vote('S1', 1, 'a'),
           promise('S2', 2),
           promise('S3', 2),
@@ -294,9 +294,9 @@ test('sees a second choice, whatever has been overwritten', () => {
         name: 'three of five, and three others but one',
         acceptors: five,
         events: [
-          ...opens(1, 'a', 'S1', 'S2', 'S3'),
+          ...openBallot(1, 'a', 'S1', 'S2', 'S3'),
           ...votes(1, 'a', 'S1', 'S2', 'S3'),
-          ...opens(2, 'b', 'S3', 'S4', 'S5'),
+          ...openBallot(2, 'b', 'S3', 'S4', 'S5'),
           ...votes(2, 'b', 'S5', 'S4', 'S3'),
         ],
         because: 'S3 has voted for both.',
@@ -304,9 +304,9 @@ test('sees a second choice, whatever has been overwritten', () => {
       twoChoices({
         name: '"b" is chosen under ballot 2, and only then "a" under ballot 1',
         events: [
-          ...opens(1, 'a', 'S1', 'S2'),
+          ...openBallot(1, 'a', 'S1', 'S2'),
           vote('S2', 1, 'a'),
-          ...opens(2, 'b', 'S2', 'S3'),
+          ...openBallot(2, 'b', 'S2', 'S3'),
           ...votes(2, 'b', 'S2', 'S3'),
           vote('S1', 1, 'a'),
         ],
@@ -316,9 +316,9 @@ test('sees a second choice, whatever has been overwritten', () => {
       twoChoices({
         name: 'null is chosen, and then 0',
         events: [
-          ...opens(1, null, 'S1', 'S2'),
+          ...openBallot(1, null, 'S1', 'S2'),
           ...votes(1, null, 'S1', 'S2'),
-          ...opens(2, 0, 'S2', 'S3'),
+          ...openBallot(2, 0, 'S2', 'S3'),
           ...votes(2, 0, 'S2', 'S3'),
         ],
         because: 'These are two values.',
@@ -326,16 +326,16 @@ test('sees a second choice, whatever has been overwritten', () => {
       twoChoices({
         name: '"a" under ballot 9, and then "b" under ballot 10',
         events: [
-          ...opens(9, 'a', 'S1', 'S2'),
+          ...openBallot(9, 'a', 'S1', 'S2'),
           ...votes(9, 'a', 'S1', 'S2'),
-          ...opens(10, 'b', 'S2', 'S3'),
+          ...openBallot(10, 'b', 'S2', 'S3'),
           ...votes(10, 'b', 'S2', 'S3'),
         ],
         because: 'S2 has voted for both.',
       }),
-      sound({
+      validRow({
         name: '"b" is chosen under ballot 2, and again under ballot 3',
-        events: [...untilBIsChosen, ...ballot3Asks, accept(3, 'b'), ...votes(3, 'b', 'S1', 'S2')],
+        events: [...untilBIsChosen, ...ballot3Promises, accept(3, 'b'), ...votes(3, 'b', 'S1', 'S2')],
         because: 'The same value is chosen twice: that is what ballot 3 is for.',
       }),
     ],
@@ -345,9 +345,9 @@ test('sees a second choice, whatever has been overwritten', () => {
 test('counts the votes of a ballot, not of a value', () => {
   /** S1 votes for "v" under ballot 1, S3 for "w" under ballot 2, S2 for "v" under ballot 3. */
   const scattered: readonly PaxosEvent[] = [
-    ...opens(1, 'v', 'S1', 'S2'),
+    ...openBallot(1, 'v', 'S1', 'S2'),
     vote('S1', 1, 'v'),
-    ...opens(2, 'w', 'S2', 'S3'),
+    ...openBallot(2, 'w', 'S2', 'S3'),
     vote('S3', 2, 'w'),
     promise('S1', 3, [1, 'v']),
     promise('S2', 3),
@@ -357,14 +357,14 @@ test('counts the votes of a ballot, not of a value', () => {
   return table({
     rule: paxosRules.proof,
     rows: [
-      sound({
+      validRow({
         name: 'votes for "v" under ballots 1 and 3, one for "w" under ballot 2',
         events: scattered,
         because: 'Nothing is chosen: no ballot has two votes.',
       }),
       tagged(
         'choice-after-scattered-votes',
-        sound({
+        validRow({
           name: 'the same, and ballot 4 asks S1 and S3, and chooses "w"',
           // S1 has promised ballot 3 and voted for nothing since.
           events: [
@@ -379,7 +379,7 @@ test('counts the votes of a ballot, not of a value', () => {
       ),
       tagged(
         'choice-after-scattered-votes',
-        sound({
+        validRow({
           name: 'the same, and ballot 4 is accepted by all three',
           events: [
             ...scattered,
@@ -391,39 +391,39 @@ test('counts the votes of a ballot, not of a value', () => {
           because: 'Only "w" has a majority under one ballot.',
         }),
       ),
-      sound({
+      validRow({
         name: 'S1 votes for "v" under two ballots, and "w" is chosen',
         events: [
-          ...opens(1, 'v', 'S1', 'S2'),
+          ...openBallot(1, 'v', 'S1', 'S2'),
           vote('S1', 1, 'v'),
           promise('S1', 2, [1, 'v']),
           promise('S2', 2),
           accept(2, 'v'),
           vote('S1', 2, 'v'),
-          ...opens(3, 'w', 'S2', 'S3'),
+          ...openBallot(3, 'w', 'S2', 'S3'),
           ...votes(3, 'w', 'S2', 'S3'),
         ],
         because: 'Two votes of one acceptor count as one acceptor.',
       }),
       tagged(
         'duplicate-vote',
-        sound({
+        validRow({
           name: 'the vote of S1 is told twice, and "b" is chosen',
           events: [
-            ...opens(1, 'a', 'S1', 'S2'),
+            ...openBallot(1, 'a', 'S1', 'S2'),
             vote('S1', 1, 'a'),
             vote('S1', 1, 'a'),
-            ...opens(2, 'b', 'S2', 'S3'),
+            ...openBallot(2, 'b', 'S2', 'S3'),
             ...votes(2, 'b', 'S2', 'S3'),
           ],
           because: 'It is one acceptor’s vote.',
         }),
       ),
-      sound({
+      validRow({
         name: 'two of four vote for "a", and the other two do so later',
         acceptors: four,
         events: [
-          ...opens(1, 'a', 'S1', 'S2', 'S3'),
+          ...openBallot(1, 'a', 'S1', 'S2', 'S3'),
           ...votes(1, 'a', 'S1', 'S4'),
           promise('S2', 2),
           promise('S3', 2),
@@ -433,24 +433,24 @@ test('counts the votes of a ballot, not of a value', () => {
         ],
         because: 'Half is not a majority, and there is one value anyway.',
       }),
-      sound({
+      validRow({
         name: 'one of four votes for "a" under ballot 1, three of four for "b" under ballot 2',
         acceptors: four,
         events: [
-          ...opens(1, 'a', 'S1', 'S2', 'S3'),
+          ...openBallot(1, 'a', 'S1', 'S2', 'S3'),
           vote('S1', 1, 'a'),
-          ...opens(2, 'b', 'S2', 'S3', 'S4'),
+          ...openBallot(2, 'b', 'S2', 'S3', 'S4'),
           ...votes(2, 'b', 'S2', 'S3', 'S4'),
         ],
         because: 'One of four had voted for "a".',
       }),
-      sound({
+      validRow({
         name: 'two of eleven vote for "a", and six for "b" later',
         acceptors: eleven,
         events: [
-          ...opens(1, 'a', ...eleven.slice(0, 6)),
+          ...openBallot(1, 'a', ...eleven.slice(0, 6)),
           ...votes(1, 'a', 'S1', 'S2'),
-          ...opens(2, 'b', ...eleven.slice(5)),
+          ...openBallot(2, 'b', ...eleven.slice(5)),
           ...votes(2, 'b', ...eleven.slice(5)),
         ],
         because: 'Two of eleven are not a majority: only "b" is chosen.',
@@ -459,9 +459,9 @@ test('counts the votes of a ballot, not of a value', () => {
         name: 'all of eleven vote for "a"; six of them tell nothing of it, and vote for "b" later',
         acceptors: eleven,
         events: [
-          ...opens(1, 'a', ...eleven),
+          ...openBallot(1, 'a', ...eleven),
           ...votes(1, 'a', ...eleven),
-          ...opens(2, 'b', ...eleven.slice(5)),
+          ...openBallot(2, 'b', ...eleven.slice(5)),
           ...votes(2, 'b', ...eleven.slice(5)),
         ],
         because: '"a" was chosen by all, and "b" by a majority.',
@@ -469,9 +469,9 @@ test('counts the votes of a ballot, not of a value', () => {
       row('AGREE')({
         name: '"v" is chosen under ballot 1, "w" has votes under two ballots, the third of which completes a choice',
         events: [
-          ...opens(1, 'v', 'S1', 'S2'),
+          ...openBallot(1, 'v', 'S1', 'S2'),
           ...votes(1, 'v', 'S1', 'S2'),
-          ...opens(2, 'w', 'S2', 'S3'),
+          ...openBallot(2, 'w', 'S2', 'S3'),
           vote('S3', 2, 'w'),
           promise('S3', 3, [2, 'w']),
           promise('S2', 3),
@@ -489,28 +489,33 @@ test('asks for nothing that the rules don’t ask for', () =>
   table({
     rule: paxosRules.proof,
     rows: [
-      sound({ name: 'nothing has happened', events: [], because: 'An empty history breaks no rule.' }),
-      sound({
+      validRow({ name: 'nothing has happened', events: [], because: 'An empty history breaks no rule.' }),
+      validRow({
         name: 'S1 promises ballot 1 twice',
         events: [promise('S1', 1), promise('S1', 1), promise('S2', 1), accept(1, 'a'), vote('S1', 1, 'a')],
         because: 'A promise may be given again.',
       }),
-      sound({
+      validRow({
         name: 'S1 promises ballot 2 and then ballot 1 as well, and keeps both',
         events: [promise('S1', 2), promise('S1', 1), promise('S2', 1), accept(1, 'a'), vote('S2', 1, 'a')],
         because: 'The rules speak of what it accepts after a promise, not of the order of its promises.',
       }),
-      sound({
+      validRow({
         name: 'a minority has voted',
-        events: [...opens(1, 'a', 'S1', 'S2'), vote('S1', 1, 'a'), ...opens(2, 'b', 'S2', 'S3'), vote('S3', 2, 'b')],
+        events: [
+          ...openBallot(1, 'a', 'S1', 'S2'),
+          vote('S1', 1, 'a'),
+          ...openBallot(2, 'b', 'S2', 'S3'),
+          vote('S3', 2, 'b'),
+        ],
         because: 'Acceptors may hold different values, as long as at most one is chosen.',
       }),
-      sound({
+      validRow({
         name: 'all three hold different values',
         events: [
-          ...opens(1, 'a', 'S1', 'S2'),
+          ...openBallot(1, 'a', 'S1', 'S2'),
           vote('S1', 1, 'a'),
-          ...opens(2, 'b', 'S2', 'S3'),
+          ...openBallot(2, 'b', 'S2', 'S3'),
           vote('S2', 2, 'b'),
           promise('S1', 3, [1, 'a']),
           promise('S3', 3),
@@ -519,15 +524,15 @@ test('asks for nothing that the rules don’t ask for', () =>
         ],
         because: 'Nothing is chosen, and nobody has done anything wrong.',
       }),
-      sound({
+      validRow({
         name: 'S3 accepts without having promised',
-        events: [...opens(1, 'a', 'S1', 'S2'), ...votes(1, 'a', 'S3', 'S1')],
+        events: [...openBallot(1, 'a', 'S1', 'S2'), ...votes(1, 'a', 'S3', 'S1')],
         because: 'Perhaps its prepare was lost; S1 and S2 have promised.',
       }),
-      sound({
+      validRow({
         name: 'a promise beyond the majority tells of a value that ballot 2 doesn’t take',
         events: [
-          ...opens(1, 'a', 'S1', 'S2'),
+          ...openBallot(1, 'a', 'S1', 'S2'),
           vote('S1', 1, 'a'),
           promise('S2', 2),
           promise('S3', 2),
@@ -537,44 +542,44 @@ test('asks for nothing that the rules don’t ask for', () =>
         ],
         because: 'S2 and S3 are a majority that tells of nothing: "a" can’t be chosen any more.',
       }),
-      sound({
+      validRow({
         name: 'all three promise ballot 3, and it takes the older of two values',
         events: [
-          ...opens(1, 'a', 'S1', 'S2'),
+          ...openBallot(1, 'a', 'S1', 'S2'),
           vote('S1', 1, 'a'),
-          ...opens(2, 'b', 'S2', 'S3'),
+          ...openBallot(2, 'b', 'S2', 'S3'),
           vote('S2', 2, 'b'),
-          ...ballot3Asks,
+          ...ballot3Promises,
           promise('S3', 3),
           accept(3, 'a'),
         ],
         because: 'Any majority will do. S1 and S3 are one, and the highest ballot that they tell of has "a".',
       }),
-      sound({
+      validRow({
         name: 'such a promise comes after the proposal',
         events: [
-          ...opens(1, 'a', 'S1', 'S2'),
+          ...openBallot(1, 'a', 'S1', 'S2'),
           vote('S1', 1, 'a'),
-          ...opens(2, 'b', 'S2', 'S3'),
+          ...openBallot(2, 'b', 'S2', 'S3'),
           promise('S1', 2, [1, 'a']),
           vote('S2', 2, 'b'),
         ],
         because: 'When "b" was proposed, a majority had told of nothing.',
       }),
-      sound({
+      validRow({
         name: 'ballot 1 begins after ballot 2',
-        events: [...opens(2, 'b', 'S1', 'S2'), vote('S1', 2, 'b'), promise('S3', 1)],
+        events: [...openBallot(2, 'b', 'S1', 'S2'), vote('S1', 2, 'b'), promise('S3', 1)],
         because: 'Ballots may begin in any order.',
       }),
-      sound({
+      validRow({
         name: 'a promise is given, and nothing comes of it',
         events: [promise('S1', 1), promise('S2', 2), promise('S3', 3)],
         because: 'A ballot may end without a chosen value.',
       }),
-      sound({
+      validRow({
         name: 'ballots have gaps',
         events: [
-          ...opens(7, 'a', 'S1', 'S2'),
+          ...openBallot(7, 'a', 'S1', 'S2'),
           ...votes(7, 'a', 'S1', 'S2'),
           promise('S2', 40, [7, 'a']),
           promise('S3', 40),
@@ -586,7 +591,7 @@ test('asks for nothing that the rules don’t ask for', () =>
     ],
   }));
 
-// What forced a value.
+// Explaining which acceptors forced a value.
 
 interface Forced {
   readonly n: BallotNumber;
@@ -595,7 +600,7 @@ interface Forced {
 
 function explainRow(name: string, trace: PaxosTrace, expected: readonly Forced[], because: string): Row {
   const ballots = (all: readonly Pick<Forced, 'n'>[]): string => all.map(({ n }) => n).join(', ') || 'none';
-  const forcers = (by: readonly NodeId[]): string => [...new Set(by)].sort().join(' and ') || 'nobody';
+  const formatAcceptors = (by: readonly NodeId[]): string => [...new Set(by)].sort().join(' and ') || 'nobody';
   const steps = expected.map(({ n }) => trace.events.findIndex((event) => event.type === 'accept' && event.n === n));
   return {
     name,
@@ -614,9 +619,9 @@ function explainRow(name: string, trace: PaxosTrace, expected: readonly Forced[]
       if (ballots(explained) !== ballots(expected))
         return `the ballots that it explains are ${ballots(explained)}; those that proposed something are ${ballots(expected)}`;
       for (const [i, { n, by }] of expected.entries()) {
-        const said = forcers(explained[i]?.forcedBy ?? []);
-        if (said !== forcers(by))
-          return `it says that ballot ${n} was forced by ${said}; it was forced by ${forcers(by)}`;
+        const actual = formatAcceptors(explained[i]?.forcedBy ?? []);
+        if (actual !== formatAcceptors(by))
+          return `it says that ballot ${n} was forced by ${actual}; it was forced by ${formatAcceptors(by)}`;
       }
       const wrong = explained.find(
         ({ step, v }, i) => step !== steps[i] || (trace.events[step] as ValueProposed).v !== v,
@@ -648,7 +653,7 @@ test('tells which acceptors forced a value', () =>
     rows: [
       explainRow(
         'a single ballot',
-        { acceptors: three, events: opens(1, 'a', 'S1', 'S2') },
+        { acceptors: three, events: openBallot(1, 'a', 'S1', 'S2') },
         [{ n: 1, by: [] }],
         'Nothing was accepted: any value would have done.',
       ),
@@ -679,7 +684,10 @@ test('tells which acceptors forced a value', () =>
       ),
       explainRow(
         '"b" is chosen under ballot 2, and ballot 3 asks S1 and S2',
-        { acceptors: three, events: [...untilBIsChosen, ...ballot3Asks, accept(3, 'b'), ...votes(3, 'b', 'S1', 'S2')] },
+        {
+          acceptors: three,
+          events: [...untilBIsChosen, ...ballot3Promises, accept(3, 'b'), ...votes(3, 'b', 'S1', 'S2')],
+        },
         [
           { n: 1, by: [] },
           { n: 2, by: [] },
@@ -689,7 +697,7 @@ test('tells which acceptors forced a value', () =>
       ),
       explainRow(
         '"b" is chosen under ballot 10, and ballot 11 asks S1 and S2',
-        { acceptors: three, events: [...ballot11Asks, accept(11, 'b')] },
+        { acceptors: three, events: [...upToBallot11Promises, accept(11, 'b')] },
         [
           { n: 9, by: [] },
           { n: 10, by: [] },
@@ -715,7 +723,7 @@ test('tells which acceptors forced a value', () =>
         {
           acceptors: five,
           events: [
-            ...opens(1, 'a', 'S1', 'S2', 'S3'),
+            ...openBallot(1, 'a', 'S1', 'S2', 'S3'),
             ...votes(1, 'a', 'S1', 'S2', 'S3'),
             promise('S2', 2, [1, 'a']),
             promise('S3', 2, [1, 'a']),
@@ -734,7 +742,7 @@ test('tells which acceptors forced a value', () =>
         {
           acceptors: three,
           events: [
-            ...opens(1, null, 'S1', 'S2'),
+            ...openBallot(1, null, 'S1', 'S2'),
             vote('S2', 1, null),
             promise('S2', 2, [1, null]),
             promise('S3', 2),
@@ -752,7 +760,7 @@ test('tells which acceptors forced a value', () =>
         {
           acceptors: three,
           events: [
-            ...opens(1, 'a', 'S1', 'S2'),
+            ...openBallot(1, 'a', 'S1', 'S2'),
             vote('S1', 1, 'a'),
             promise('S1', 2, [1, 'a']),
             promise('S3', 2),
@@ -775,9 +783,9 @@ test('tells which acceptors forced a value', () =>
         {
           acceptors: three,
           events: [
-            ...opens(1, 'a', 'S1', 'S2'),
+            ...openBallot(1, 'a', 'S1', 'S2'),
             vote('S3', 1, 'a'),
-            ...opens(2, 'a', 'S1', 'S2'),
+            ...openBallot(2, 'a', 'S1', 'S2'),
             promise('S3', 2, [1, 'a']),
             accept(2, 'a'),
           ],
@@ -793,10 +801,10 @@ test('tells which acceptors forced a value', () =>
         {
           acceptors: three,
           events: [
-            ...opens(1, 'a', 'S1', 'S2'),
+            ...openBallot(1, 'a', 'S1', 'S2'),
             vote('S1', 1, 'a'),
             promise('S1', 3, [1, 'a']),
-            ...opens(2, 'a', 'S2', 'S3'),
+            ...openBallot(2, 'a', 'S2', 'S3'),
           ],
         },
         [

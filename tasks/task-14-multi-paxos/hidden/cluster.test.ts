@@ -42,14 +42,14 @@ const checkers = [
   'ANSWER',
 ] as const satisfies Simulated['checkers'];
 
-const three: readonly NodeId[] = ['S1', 'S2', 'S3'];
-const five: readonly NodeId[] = [...three, 'S4', 'S5'];
+const threeServers: readonly NodeId[] = ['S1', 'S2', 'S3'];
+const fiveServers: readonly NodeId[] = [...threeServers, 'S4', 'S5'];
 
 const timeout = (node: NodeId): ScriptStep => ({ do: 'timeout', node, timer: 'election' });
-const follows = (node: NodeId, otherwise: string): ScriptStep =>
+const untilFollower = (node: NodeId, otherwise: string): ScriptStep =>
   until([{ node, field: 'role', is: 'follower' }], otherwise, multiPaxosRules.leadership);
 
-/** All links are cut but these, which carry both ways. */
+/** Cuts all links except these two-way links. */
 function onlyLinks(servers: readonly NodeId[], ...up: readonly (readonly [NodeId, NodeId])[]): ScriptStep {
   const isUp = (from: NodeId, to: NodeId): boolean =>
     up.some(([a, b]) => (a === from && b === to) || (a === to && b === from));
@@ -61,9 +61,9 @@ function onlyLinks(servers: readonly NodeId[], ...up: readonly (readonly [NodeId
   };
 }
 
-/** Requests 1, 2, ... of client c1. */
+/** Request number `seq` of client c1. */
 const command = (seq: number): Command => write(`v${seq}`, 'c1', seq);
-const asksForAll = (node: NodeId, from: number, to: number): readonly ScriptStep[] =>
+const submitRange = (node: NodeId, from: number, to: number): readonly ScriptStep[] =>
   Array.from({ length: to - from + 1 }, (_, i) => asksFor(node, command(from + i)));
 
 function scripted(name: string, script: readonly ScriptStep[], more: Partial<Scenario> = {}): Scenario {
@@ -78,20 +78,20 @@ function scripted(name: string, script: readonly ScriptStep[], more: Partial<Sce
   };
 }
 
-const playAll = (scenarios: readonly Scenario[], seeds = 3): Promise<void> =>
+const runScenarios = (scenarios: readonly Scenario[], seeds = 3): Promise<void> =>
   simulateAll({ scenarios, checkers, seeds });
 
-// What a dead leader has left open.
+// Slots left open by a crashed leader.
 
 /**
- * S1 has had slots 1 to 3 executed by all, and what it proposed after that accepted by itself and S2, which are slots 4 to 6
- * unless it goes slot by slot; then it is gone, and `next` takes over.
+ * All servers execute slots 1 to 3. Only S1 and S2 accept slots 4 to 6 (just slot 4 if the leader does not pipeline).
+ * S1 then crashes and `next` takes over.
  */
 const threeOpen = (next: NodeId): Scenario =>
   scripted(`S1 dies when it and S2 have accepted what is in slot 4 and behind, and ${next} takes over`, [
     ...elect('S1'),
-    ...asksForAll('S1', 1, 3),
-    executed(three, 3),
+    ...submitRange('S1', 1, 3),
+    executed(threeServers, 3),
     {
       do: 'cut',
       links: [
@@ -102,7 +102,7 @@ const threeOpen = (next: NodeId): Scenario =>
         ['S2', 'S1'],
       ],
     },
-    ...asksForAll('S1', 4, 6),
+    ...submitRange('S1', 4, 6),
     accepted(['S1', 'S2'], 4, command(4)),
     wait(30),
     crash('S1'),
@@ -112,21 +112,25 @@ const threeOpen = (next: NodeId): Scenario =>
     executed(['S2', 'S3'], 5),
     heal,
     restart('S1'),
-    executed(three, 5),
+    executed(threeServers, 5),
   ]);
 
-type Held = Readonly<Record<Slot, Command>>;
+type CommandsBySlot = Readonly<Record<Slot, Command>>;
 
-/** What an acceptor's disk holds when everything was under one ballot. */
-const disk = (promised: Ballot, votes: Held): Pick<ReplicaState, 'promised' | 'accepted'> => ({
+/** The persistent state of an acceptor that cast all its votes in one ballot. */
+const disk = (promised: Ballot, votes: CommandsBySlot): Pick<ReplicaState, 'promised' | 'accepted'> => ({
   promised,
   accepted: Object.fromEntries(Object.entries(votes).map(([slot, v]) => [slot, { n: promised, v }])),
 });
 
-const old = roundOf(1, 'S1');
+const oldBallot = roundOf(1, 'S1');
 
-/** S1 is gone; S2 and S3 have accepted these slots under its ballot. */
-const leftBy = (name: string, held: readonly [Held, Held], slots: number): readonly Scenario[] =>
+/** S1 has crashed, and S2 and S3 have accepted these slots in its ballot. Returns one scenario per successor. */
+const takeoverScenarios = (
+  name: string,
+  acceptedSlots: readonly [CommandsBySlot, CommandsBySlot],
+  slots: number,
+): readonly Scenario[] =>
   (['S2', 'S3'] as const).map((next) =>
     scripted(
       `${name}; S1 is gone, and ${next} takes over`,
@@ -136,50 +140,60 @@ const leftBy = (name: string, held: readonly [Held, Held], slots: number): reado
         asksFor(next, write('new', 'c2')),
         executed(['S2', 'S3'], slots + 1),
         restart('S1'),
-        executed(three, slots + 1),
+        executed(threeServers, slots + 1),
       ],
-      { start: { S1: disk(old, { ...held[0], ...held[1] }), S2: disk(old, held[0]), S3: disk(old, held[1]) } },
+      {
+        start: {
+          S1: disk(oldBallot, { ...acceptedSlots[0], ...acceptedSlots[1] }),
+          S2: disk(oldBallot, acceptedSlots[0]),
+          S3: disk(oldBallot, acceptedSlots[1]),
+        },
+      },
     ),
   );
 
 const [v1, v2, v3, v4] = [command(1), command(2), command(3), command(4)];
 
-/** The second leader has itself left slots open, under its own ballot. */
-const twoDead = scripted(
+/** Two successive leaders have left slots open under different ballots. */
+const twoFormerLeaders = scripted(
   'S1 left slots 1 and 3 open, S2 led after it and got as far as slot 2; S3 hears both',
-  [...elect('S3'), asksFor('S3', write('new', 'c2')), executed(three, 4)],
+  [...elect('S3'), asksFor('S3', write('new', 'c2')), executed(threeServers, 4)],
   {
     servers: 3,
     start: {
-      S1: disk(old, { 1: v1, 3: v3 }),
+      S1: disk(oldBallot, { 1: v1, 3: v3 }),
       S2: {
         promised: roundOf(2, 'S2'),
-        accepted: { 1: { n: roundOf(2, 'S2'), v: v1 }, 2: { n: roundOf(2, 'S2'), v: noop }, 3: { n: old, v: v3 } },
+        accepted: {
+          1: { n: roundOf(2, 'S2'), v: v1 },
+          2: { n: roundOf(2, 'S2'), v: noop },
+          3: { n: oldBallot, v: v3 },
+        },
       },
       S3: { promised: roundOf(2, 'S2'), accepted: {} },
     },
   },
 );
 
-/** Code that goes through phase 1 batch by batch has more to propose here than one batch holds. */
+/** More commands than fit in one batch, for solutions that run phase 1 on batches of slots. */
 const manyAtOnce = scripted(
   'S1 has left slot 1 open and is gone; S2 takes over, and is asked for 25 commands at once',
   [
     crash('S1'),
     ...elect('S2'),
-    ...asksForAll('S2', 2, 26),
+    ...submitRange('S2', 2, 26),
     executed(['S2', 'S3'], 26),
     restart('S1'),
-    executed(three, 26),
+    executed(threeServers, 26),
   ],
-  { start: { S1: disk(old, { 1: v1 }), S2: disk(old, { 1: v1 }), S3: disk(old, {}) } },
+  { start: { S1: disk(oldBallot, { 1: v1 }), S2: disk(oldBallot, { 1: v1 }), S3: disk(oldBallot, {}) } },
 );
 
 test('settles what a dead leader has left open', () =>
-  playAll([
+  runScenarios([
     threeOpen('S2'),
     threeOpen('S3'),
-    ...leftBy(
+    ...takeoverScenarios(
       'slots 1 and 3 are chosen, and slot 2 was never proposed',
       [
         { 1: v1, 3: v3 },
@@ -187,19 +201,19 @@ test('settles what a dead leader has left open', () =>
       ],
       3,
     ),
-    ...leftBy('S2 has accepted slot 4 alone, S3 slots 1 and 2', [{ 4: v4 }, { 1: v1, 2: v2 }], 4),
-    twoDead,
+    ...takeoverScenarios('S2 has accepted slot 4 alone, S3 slots 1 and 2', [{ 4: v4 }, { 1: v1, 2: v2 }], 4),
+    twoFormerLeaders,
     manyAtOnce,
   ]));
 
-// Another leads.
+// Leader changes.
 
 const cutOff = scripted(
   'S1 is cut off while it leads, and S2 is elected; both are asked, and then they hear each other again',
   [
     ...elect('S1'),
     asksFor('S1', command(1)),
-    executed(three, 1),
+    executed(threeServers, 1),
     connect(['S1'], ['S2', 'S3']),
     asksFor('S1', write('mine', 'c2')),
     wait(60),
@@ -207,18 +221,18 @@ const cutOff = scripted(
     asksFor('S2', write('theirs', 'c3')),
     executed(['S2', 'S3'], 2),
     heal,
-    follows('S1', 'S1 hears of the higher ballot of S2, the leader, but does not stop leading'),
-    executed(three, 2),
+    untilFollower('S1', 'S1 hears of the higher ballot of S2, the leader, but does not stop leading'),
+    executed(threeServers, 2),
   ],
 );
 
-/** Nobody leads by the higher ballot: S1 can know of it by refusals alone, and may need a second attempt to get above it. */
+/** The higher ballot has no leader, so S1 learns of it only from nacks and may need two attempts to exceed it. */
 const refused = scripted(
   'S2 has promises of a higher ballot and is gone; S1, which led, is asked for another command',
   [
     ...elect('S1'),
     asksFor('S1', command(1)),
-    executed(three, 1),
+    executed(threeServers, 1),
     connect(['S2', 'S3'], ['S1']),
     ...hold(['S3'], ['S2']),
     timeout('S2'),
@@ -226,7 +240,7 @@ const refused = scripted(
     crash('S2'),
     connect(['S1', 'S3']),
     asksFor('S1', command(2)),
-    follows('S1', 'S3 has promised a higher ballot and refuses S1, but S1 does not stop leading'),
+    untilFollower('S1', 'S3 has promised a higher ballot and refuses S1, but S1 does not stop leading'),
     timeout('S1'),
     wait(60),
     ...elect('S1'),
@@ -253,13 +267,16 @@ const latePromise = scripted(
     heal,
     ...elect('S1'),
     asksFor('S1', command(1)),
-    executed(five, 1),
+    executed(fiveServers, 1),
   ],
   { servers: 5 },
 );
 
-/** The old leader hears of the new one's choice, and of nothing before it; S2 hears the old leader alone. */
-const toldOfAnother = scripted(
+/**
+ * The old leader learns the new leader's decision without having seen its prepare or accept. S2 is connected only to
+ * the old leader.
+ */
+const learnsRivalDecision = scripted(
   'S1 and S2 have accepted "a" under the ballot of S1, and S3 had "b" chosen by the others; S1 hears S3, and S2 hears S1',
   [
     ...elect('S1'),
@@ -270,20 +287,20 @@ const toldOfAnother = scripted(
     asksFor('S3', write('b', 'c2')),
     executed(['S3', 'S4', 'S5'], 1),
     note('S1 hears S3 and S2, S2 hears S1 alone'),
-    onlyLinks(five, ['S1', 'S2'], ['S1', 'S3'], ['S3', 'S4'], ['S3', 'S5']),
+    onlyLinks(fiveServers, ['S1', 'S2'], ['S1', 'S3'], ['S3', 'S4'], ['S3', 'S5']),
     wait(300),
-    follows('S1', 'S1 has heard of a higher ballot, but does not stop leading'),
+    untilFollower('S1', 'S1 has heard of a higher ballot, but does not stop leading'),
     heal,
-    executed(five, 1),
+    executed(fiveServers, 1),
   ],
   { servers: 5 },
 );
 
-test('stops when another leads', () => playAll([toldOfAnother, cutOff, refused, latePromise]));
+test('stops when another leads', () => runScenarios([learnsRivalDecision, cutOff, refused, latePromise]));
 
-// Laggards.
+// Lagging replicas.
 
-/** What S1 alone has accepted is not chosen, and something else is. */
+/** Only S1 has accepted its value, and a different one is chosen for the slot. */
 const oldVote = scripted('S1 has accepted "a" alone, and S2 has had "b" chosen; then S1 hears S2', [
   ...elect('S1'),
   connect(['S1'], ['S2', 'S3']),
@@ -293,12 +310,12 @@ const oldVote = scripted('S1 has accepted "a" alone, and S2 has had "b" chosen; 
   asksFor('S2', write('b', 'c2')),
   executed(['S2', 'S3'], 1),
   heal,
-  executed(three, 1),
+  executed(threeServers, 1),
   asksFor('S2', read('c3')),
-  executed(three, 2),
+  executed(threeServers, 2),
 ]);
 
-/** Two have accepted it, which is a minority of five; one of them comes back. */
+/** Two of five servers have accepted values that were not chosen. They rejoin one after the other. */
 const oldVotes = scripted(
   'S1 and S2 have accepted "a" and "a2", and S3 has had "b", "c" and "d" chosen; then all hear each other',
   [
@@ -315,23 +332,23 @@ const oldVotes = scripted(
     heal,
     executed(['S2', 'S3', 'S4', 'S5'], 3),
     restart('S1'),
-    executed(five, 3),
+    executed(fiveServers, 3),
   ],
   { servers: 5 },
 );
 
-const away = scripted('S3 is away for ten commands, and S2 crashes and comes back', [
+const laggingReplica = scripted('S3 is away for ten commands, and S2 crashes and comes back', [
   ...elect('S1'),
   connect(['S1', 'S2'], ['S3']),
-  ...asksForAll('S1', 1, 10),
+  ...submitRange('S1', 1, 10),
   executed(['S1', 'S2'], 10),
   crash('S2'),
   heal,
   restart('S2'),
-  executed(three, 10),
+  executed(threeServers, 10),
 ]);
 
-/** Accepts of slots 1 and 2 come late at S3, and those of slot 3 don't. */
+/** The accept requests for slots 1 to 3 arrive in reverse order. */
 const outOfOrder = scripted('slots 2 and 3 are accepted before slot 1', [
   ...elect('S1'),
   ...hold(['S1'], ['S2', 'S3']),
@@ -341,37 +358,38 @@ const outOfOrder = scripted('slots 2 and 3 are accepted before slot 1', [
   asksFor('S1', command(3)),
   wait(20),
   { do: 'release', order: 'newest-first' },
-  executed(three, 3),
+  executed(threeServers, 3),
   asksFor('S1', read('c3')),
-  executed(three, 4),
+  executed(threeServers, 4),
 ]);
 
-/** Nobody stands for leader meanwhile, so that nothing but asking again can help. */
-const lost = scripted('what S1 asks S2 and S3 to accept in slot 2 is lost on the way, and S1 goes on leading', [
+/** No election takes place, so only retransmission can recover the slot. */
+const lostAccepts = scripted('what S1 asks S2 and S3 to accept in slot 2 is lost on the way, and S1 goes on leading', [
   ...elect('S1'),
   asksFor('S1', command(1)),
-  executed(three, 1),
+  executed(threeServers, 1),
   connect(['S1'], ['S2', 'S3']),
   asksFor('S1', command(2)),
   wait(20),
   heal,
   asksFor('S1', command(3)),
-  executed(three, 3),
+  executed(threeServers, 3),
 ]);
 
-test('brings everybody to the same log', () => playAll([oldVote, oldVotes, away, outOfOrder, lost]));
+test('brings everybody to the same log', () =>
+  runScenarios([oldVote, oldVotes, laggingReplica, outOfOrder, lostAccepts]));
 
 // Retries.
 
 /**
- * The request is chosen, nobody has told its client, and the client asks the next leader. That one may put it into a slot again
- * or answer with the result that it had: only requests that differ are sure to take a slot each.
+ * A request is chosen but unanswered, and its client retries with the next leader. That leader may use a new slot or
+ * return the stored result, so only distinct requests count towards the expected slots.
  */
 const askedAgain = (next: NodeId): Scenario =>
   scripted(`S1 dies before its client hears, and the client asks ${next} again`, [
     ...elect('S1'),
     asksFor('S1', write('a', 'c1', 1)),
-    executed(three, 1),
+    executed(threeServers, 1),
     {
       do: 'cut',
       links: [
@@ -380,7 +398,7 @@ const askedAgain = (next: NodeId): Scenario =>
       ],
     },
     asksFor('S1', swap('a', 'b', 'c1', 2)),
-    accepted(three, 2, swap('a', 'b', 'c1', 2)),
+    accepted(threeServers, 2, swap('a', 'b', 'c1', 2)),
     crash('S1'),
     heal,
     ...elect(next),
@@ -388,7 +406,7 @@ const askedAgain = (next: NodeId): Scenario =>
     asksFor(next, read('c2')),
     executed(['S2', 'S3'], 3),
     restart('S1'),
-    executed(three, 3),
+    executed(threeServers, 3),
   ]);
 
 const askedThrice = scripted('a client asks the same leader three times, while others write', [
@@ -396,19 +414,19 @@ const askedThrice = scripted('a client asks the same leader three times, while o
   asksFor('S1', write('a', 'c1', 1)),
   asksFor('S1', swap('a', 'b', 'c2', 1)),
   asksFor('S1', swap('a', 'b', 'c2', 1)),
-  executed(three, 2),
+  executed(threeServers, 2),
   asksFor('S1', write('a', 'c1', 2)),
   asksFor('S1', swap('a', 'b', 'c2', 1)),
   asksFor('S1', read('c3')),
-  executed(three, 4),
+  executed(threeServers, 4),
 ]);
 
-test('executes once what a client asks twice', () => playAll([askedAgain('S2'), askedAgain('S3'), askedThrice]));
+test('executes once what a client asks twice', () => runScenarios([askedAgain('S2'), askedAgain('S3'), askedThrice]));
 
-// What is under way when a server crashes, or begins anew.
+// Crashes and new ballots during pending work.
 
-/** Nobody has heard of its second ballot, and promises for the first one may still be under way. */
-const standsAgain = scripted('S1 stands for leader, crashes at once, and stands again', [
+/** S1 must not reuse its ballot after the restart, since promises for it may still be in flight. */
+const campaignAfterCrash = scripted('S1 stands for leader, crashes at once, and stands again', [
   timeout('S1'),
   wait(30),
   crash('S1'),
@@ -417,8 +435,8 @@ const standsAgain = scripted('S1 stands for leader, crashes at once, and stands 
   wait(60),
 ]);
 
-/** Code that writes something before it proposes may be in the midst of that when its ballot is over. */
-const beginsAnewMeanwhile = (afterMs: number): Scenario =>
+/** Catches code that awaits a write before proposing, while its ballot is superseded. */
+const newBallotDuringWrite = (afterMs: number): Scenario =>
   scripted(
     `the disk of S1 is slow; S1 leads and is asked, S2 stands for leader, and ${afterMs} ms later S1 does again`,
     [
@@ -434,7 +452,10 @@ const beginsAnewMeanwhile = (afterMs: number): Scenario =>
     ],
   );
 
-/** S1 has promised ballot 1.S2, and accepts 2.S3 without having seen its prepare: that is its promise for 2.S3, and the crash must not undo it. */
+/**
+ * S1 has promised 1.S2 and accepts 2.S3 without a prepare. That implies a promise for 2.S3, which must survive the
+ * crash.
+ */
 const promisedByAccepting = scripted(
   'S1 accepts a ballot that it had not promised, crashes, and is asked to accept a lower one',
   [
@@ -460,7 +481,7 @@ const promisedByAccepting = scripted(
     asksFor('S2', v3),
     executed(['S1', 'S2'], 2),
     heal,
-    executed(three, 2),
+    executed(threeServers, 2),
   ],
   {
     start: {
@@ -471,11 +492,14 @@ const promisedByAccepting = scripted(
   },
 );
 
-/** Code that waits between its check and its acceptance has promised meanwhile, and has not told of the value. */
+/**
+ * Catches code that awaits between checking the ballot and accepting, and meanwhile sends a promise that omits the
+ * value.
+ */
 const acceptThenPrepare = scripted('an accept request of S1 and a higher prepare of S3 reach S2 in the same moment', [
   ...elect('S1'),
   wait(60),
-  onlyLinks(three, ['S1', 'S2'], ['S2', 'S3']),
+  onlyLinks(threeServers, ['S1', 'S2'], ['S2', 'S3']),
   ...hold(['S1', 'S3'], ['S2']),
   asksFor('S1', v1),
   wait(60),
@@ -504,40 +528,45 @@ const outbidWhileWriting = scripted('S1 promises a higher ballot while it writes
   wait(100),
 ]);
 
-// Any faults.
+// Random faults.
 
 /**
- * Three clients at a time make their only request, each twice, and so leaders are asked for what an earlier one has proposed.
- * With a second request a client could overtake its first, and whether that one is executed then is the design's business.
+ * Three clients at a time each send one request twice, so leaders see requests that an earlier leader proposed. A
+ * client never sends a second request: it could overtake the first, and correct solutions differ on whether the first
+ * is then executed.
  */
-function repeated(count: number): Command {
+function retriedCommand(count: number): Command {
   const round = Math.floor(count / 6) + 1;
-  const of = { clientId: `c${count % 3}.${round}`, seq: 1 };
+  const session = { clientId: `c${count % 3}.${round}`, seq: 1 };
   return [
-    swap(round - 1, round, of.clientId, of.seq),
-    { op: 'put', key: 'x', value: round, ...of },
-    { op: 'get', key: 'x', ...of },
+    swap(round - 1, round, session.clientId, session.seq),
+    { op: 'put', key: 'x', value: round, ...session },
+    { op: 'get', key: 'x', ...session },
   ][count % 3] as Command;
 }
 
 test('agrees through crashes, lost messages and rivals', async () => {
-  await playAll([standsAgain, ...[20, 40, 60].map(beginsAnewMeanwhile), promisedByAccepting]);
-  const weather: Omit<Scenario, 'name' | 'servers'> = {
+  await runScenarios([campaignAfterCrash, ...[20, 40, 60].map(newBallotDuringWrite), promisedByAccepting]);
+  const randomFaults: Omit<Scenario, 'name' | 'servers'> = {
     network: { loss: 0.1, duplication: 0.1, late: 0.2, lateMsMax: 300 },
     faults: {
       kinds: ['crash', 'crash', 'pause', 'split', 'isolate', 'one-way', 'bridge', 'slow-disk'],
       episodes: 5,
       forMs: 1800,
     },
-    workload: { everyMs: 60, command: (count) => ({ command: repeated(count) }) },
+    workload: { everyMs: 60, command: (count) => ({ command: retriedCommand(count) }) },
     settleWithinMs: 5000,
     mustAnswer: true,
   };
-  await simulate({ scenario: { ...weather, servers: 3, name: 'three replicas, any faults' }, checkers, seeds: 12 });
-  await simulate({ scenario: { ...weather, servers: 5, name: 'five replicas, any faults' }, checkers, seeds: 6 });
-  await playAll([acceptThenPrepare, outbidWhileWriting], 2);
+  await simulate({
+    scenario: { ...randomFaults, servers: 3, name: 'three replicas, any faults' },
+    checkers,
+    seeds: 12,
+  });
+  await simulate({ scenario: { ...randomFaults, servers: 5, name: 'five replicas, any faults' }, checkers, seeds: 6 });
+  await runScenarios([acceptThenPrepare, outbidWhileWriting], 2);
   await simulateAll({
-    scenarios: writesOvertaken('election', (count) => ({ command: repeated(count) })),
+    scenarios: writesOvertaken('election', (count) => ({ command: retriedCommand(count) })),
     checkers,
     seeds: 8,
   });

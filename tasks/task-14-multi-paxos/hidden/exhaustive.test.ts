@@ -10,7 +10,7 @@ const checkers = [
   'SLOT-AGREE',
 ] as const satisfies Explored['checkers'];
 
-const asked = (v: string, clientId: string): { readonly command: Command } => ({ command: write(v, clientId) });
+const writeRequest = (v: string, clientId: string): { readonly command: Command } => ({ command: write(v, clientId) });
 
 const canExecute = (node: NodeId, slots: number): NonNullable<Explored['goals']>[number] => ({
   node,
@@ -19,7 +19,10 @@ const canExecute = (node: NodeId, slots: number): NonNullable<Explored['goals']>
   rule: multiPaxosRules.progress,
 });
 
-/** With a server down, no more is sure: a leader may ask just a majority to accept, and the rest at a heartbeat, which never comes here. */
+/**
+ * With a server down, only leadership is guaranteed: a leader may send accepts to a bare majority and to the rest on a
+ * heartbeat, which never fires here.
+ */
 const s2CanLead: NonNullable<Explored['goals']> = [
   {
     node: 'S2',
@@ -34,11 +37,11 @@ const s1Leads: NonNullable<Explored['setup']> = [
   { do: 'deliver', until: { node: 'S1', field: 'role', is: 'leader' } },
 ];
 
-/** What S1 has left: slot 1 is its own alone, slot 2 is chosen. */
-const old = roundOf(1, 'S1');
+/** S1's earlier ballot, in which only S1 accepted slot 1, and slot 2 was chosen. */
+const oldBallot = roundOf(1, 'S1');
 const [first, second] = [
-  { n: old, v: write('first', 'c1') },
-  { n: old, v: write('second', 'c2') },
+  { n: oldBallot, v: write('first', 'c1') },
+  { n: oldBallot, v: write('second', 'c2') },
 ];
 
 test('chooses one value a slot, in every order of messages', async () => {
@@ -46,11 +49,11 @@ test('chooses one value a slot, in every order of messages', async () => {
     name: 'S1 leads and has been asked for a command, S2 stands for leader and is asked for one; messages arrive at once or are lost',
     servers: 3,
     network: 'immediate',
-    setup: [...s1Leads, { do: 'deliver' }, { do: 'ask', node: 'S1', message: asked('a', 'c1') }],
+    setup: [...s1Leads, { do: 'deliver' }, { do: 'ask', node: 'S1', message: writeRequest('a', 'c1') }],
     may: [
-      // At any moment: a leader may collect commands for a while before it sends them.
+      // Allowed at any time, because a leader may batch commands before sending them.
       { do: 'fire', nodes: ['S2'], timer: 'election', times: 1 },
-      { do: 'ask', nodes: ['S2'], message: asked('b', 'c2'), when: [{ field: 'role', is: 'leader' }], times: 1 },
+      { do: 'ask', nodes: ['S2'], message: writeRequest('b', 'c2'), when: [{ field: 'role', is: 'leader' }], times: 1 },
     ],
     goals: [canExecute('S2', 2)],
     checkers,
@@ -61,9 +64,9 @@ test('chooses one value a slot, in every order of messages', async () => {
     servers: 3,
     network: 'immediate',
     start: {
-      S1: { promised: old, accepted: { 1: first, 2: second } },
-      S2: { promised: old, accepted: { 2: second } },
-      S3: { promised: old },
+      S1: { promised: oldBallot, accepted: { 1: first, 2: second } },
+      S2: { promised: oldBallot, accepted: { 2: second } },
+      S3: { promised: oldBallot },
     },
     setup: [{ do: 'crash', node: 'S1' }],
     may: [
@@ -79,9 +82,9 @@ test('chooses one value a slot, in every order of messages', async () => {
     servers: 3,
     network: 'reordering',
     start: {
-      S1: { promised: old, accepted: { 1: first, 2: second } },
-      S2: { promised: old, accepted: { 2: second } },
-      S3: { promised: old },
+      S1: { promised: oldBallot, accepted: { 1: first, 2: second } },
+      S2: { promised: oldBallot, accepted: { 2: second } },
+      S3: { promised: oldBallot },
     },
     setup: [{ do: 'crash', node: 'S3' }],
     may: [{ do: 'fire', nodes: ['S2'], timer: 'election', times: 2 }],

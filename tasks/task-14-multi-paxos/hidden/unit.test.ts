@@ -35,17 +35,17 @@ type ReplicaRow = Row<ReplicaState>;
 type Outcome = CallOutcome<ReplicaState>;
 type Judge = NonNullable<ReplicaRow['judge']>;
 
-const three: readonly NodeId[] = ['S1', 'S2', 'S3'];
-const five: readonly NodeId[] = [...three, 'S4', 'S5'];
-const at3 = { servers: three, state: {} } as const;
+const threeServers: readonly NodeId[] = ['S1', 'S2', 'S3'];
+const fiveServers: readonly NodeId[] = [...threeServers, 'S4', 'S5'];
+const threeServerDefaults = { servers: threeServers, state: {} } as const;
 
 const [one, two, high] = [roundOf(1, 'S2'), roundOf(2, 'S3'), roundOf(90, 'S3')];
 
 const vote = (n: Ballot, v: Command): Vote => ({ n, v });
-const told = (slot: Slot, n: Ballot, v: Command): SlotVote => ({ slot, n, v });
+const slotVote = (slot: Slot, n: Ballot, v: Command): SlotVote => ({ slot, n, v });
 const [a, b, c] = [write('a', 'c1'), write('b', 'c2'), write('c', 'c3')];
 
-// What a call has sent.
+// Messages sent by calls.
 
 interface Sent<M> {
   readonly to: NodeId;
@@ -66,13 +66,13 @@ const decidesOf = (outcomes: readonly Outcome[]): readonly Sent<Decide>[] => sen
 const appliedIn = (outcomes: readonly Outcome[]): readonly { index: Slot; entry: unknown; result: unknown }[] =>
   outcomes.flatMap(({ effects }) => effects.flatMap((effect) => (effect.kind === 'apply' ? [effect] : [])));
 
-// Calls. A leader's are built of the ballot and the prepares that the code itself begins with.
+// Calls. Those for a leader are built from the ballot and prepares that the solution itself produces.
 
 const begin: Call = { call: 'startPrepare', mayWait: true };
 const learns = (slot: Slot, v: Command): Call => ({ call: 'learn', with: { slot, v }, mayWait: true });
 const heartbeat: Call = { call: 'onHeartbeat', mayWait: true };
 const proposes = (command: Command): Call => ({ call: 'propose', with: command, mayWait: true });
-const hearsOf = (n: Ballot): Call => ({ call: 'onBallot', with: n, mayWait: true });
+const seesBallot = (n: Ballot): Call => ({ call: 'onBallot', with: n, mayWait: true });
 const prepare = (n: Ballot, fromSlot: Slot = 1, toSlot?: Slot): Call => ({
   call: 'onPrepare',
   with: { type: 'prepare', n, fromSlot, ...(toSlot !== undefined && { toSlot }) },
@@ -84,24 +84,24 @@ const accept = (n: Ballot, slot: Slot, v: Command): Call => ({
   mayWait: true,
 });
 
-/** The beginning of a ballot in some state. */
-interface Begun {
+/** A starting state, with the ballot and prepares that `startPrepare` produced from it. */
+interface BallotAttempt {
   readonly state: Partial<ReplicaState>;
   readonly servers: readonly NodeId[];
-  /** What this server has learned before. */
+  /** Calls made before `startPrepare`, usually to learn chosen slots. */
   readonly known: readonly Call[];
   readonly n: Ballot;
   /** The first slot whose value isn't known to be chosen. */
   readonly first: Slot;
-  /** What each of the others was asked for, in order. */
+  /** The prepares sent to each peer, in order. */
   readonly asked: readonly PrepareSlots[];
 }
 
-async function beginning(
+async function startBallot(
   state: Partial<ReplicaState> = {},
-  servers: readonly NodeId[] = three,
+  servers: readonly NodeId[] = threeServers,
   known: readonly Call[] = [],
-): Promise<Begun> {
+): Promise<BallotAttempt> {
   const outcomes = await results<ReplicaState>({
     state,
     servers,
@@ -113,20 +113,20 @@ async function beginning(
   return { state, servers, known, n: asked[0]?.n ?? roundOf(1), first: known.length + 1, asked };
 }
 
-/** Twice a majority of nine, and half of 21, have two digits: as texts, 10 would come before 9. */
-const beginningsOfMany = (): Promise<readonly Begun[]> =>
+/** Clusters of 9 and 21, where quorum arithmetic reaches two digits and so exposes string comparison. */
+const startInLargeClusters = (): Promise<readonly BallotAttempt[]> =>
   Promise.all(
     [9, 21].map((count) =>
-      beginning(
+      startBallot(
         {},
         Array.from({ length: count }, (_, i) => `S${i + 1}`),
       ),
     ),
   );
 
-/** `from` promises all that it was asked for, and tells of these votes. */
+/** Delivers a promise from `from` for every prepare, reporting the `votes` in its slot range. */
 function promises(
-  { asked, n }: Pick<Begun, 'asked' | 'n'>,
+  { asked, n }: Pick<BallotAttempt, 'asked' | 'n'>,
   from: NodeId,
   votes: readonly SlotVote[] = [],
 ): readonly Call[] {
@@ -147,27 +147,30 @@ const accepted = (from: NodeId, n: Ballot, slot: Slot, v: Command): Call => ({
   mayWait: true,
 });
 
-/** S2, and where it takes more S3, promise, and so S1 leads. */
-function leading(begun: Begun, votes: Readonly<Record<NodeId, readonly SlotVote[]>> = {}): readonly Call[] {
-  const others = begun.servers.slice(1, Math.floor(begun.servers.length / 2) + 1);
-  return [...begun.known, begin, ...others.flatMap((from) => promises(begun, from, votes[from]))];
+/** Starts the ballot and delivers a bare majority of promises, making S1 the leader. */
+function electionCalls(
+  attempt: BallotAttempt,
+  votes: Readonly<Record<NodeId, readonly SlotVote[]>> = {},
+): readonly Call[] {
+  const others = attempt.servers.slice(1, Math.floor(attempt.servers.length / 2) + 1);
+  return [...attempt.known, begin, ...others.flatMap((from) => promises(attempt, from, votes[from]))];
 }
 
-/** The row's common part: the same state and servers. */
-const as = ({ state, servers }: Begun): Pick<ReplicaRow, 'state' | 'servers'> => ({ state, servers });
+/** The state and servers for a row that replays `attempt`. */
+const setupOf = ({ state, servers }: BallotAttempt): Pick<ReplicaRow, 'state' | 'servers'> => ({ state, servers });
 
 // Phase 1 at the leader.
 
 const covers = (asked: readonly PrepareSlots[], slot: Slot): boolean =>
   asked.some(({ fromSlot, toSlot }) => fromSlot <= slot && slot <= (toSlot ?? Infinity));
 
-interface Open {
+interface PrepareExample {
   readonly name: string;
   readonly state?: Partial<ReplicaState>;
   readonly known?: readonly Call[];
-  /** The slots that phase 1 must be for. */
+  /** The slots that phase 1 must cover. */
   readonly slots: readonly Slot[];
-  /** What its own ballot must be above. */
+  /** The new ballot must exceed this one. */
   readonly above?: Ballot | null;
   readonly because: string;
 }
@@ -179,9 +182,9 @@ function prepareRow({
   slots,
   above = state.promised ?? null,
   because,
-}: Open): ReplicaRow {
+}: PrepareExample): ReplicaRow {
   return {
-    ...at3,
+    ...threeServerDefaults,
     name,
     state,
     calls: [...known, begin],
@@ -260,14 +263,14 @@ test('prepares every open slot at once', () =>
       }),
       prepareRow({
         name: 'its last ballot was refused, since ballot 90 of S3 is promised',
-        known: [begin, hearsOf(high)],
+        known: [begin, seesBallot(high)],
         slots: [1, 2],
         above: high,
         because: 'It has heard of ballot 90: servers that have promised that one refuse everything below.',
       }),
       prepareRow({
         name: 'it has heard of ballot 90 of S3 as a follower',
-        known: [hearsOf(high)],
+        known: [seesBallot(high)],
         slots: [1, 2],
         above: high,
         because: 'A new ballot is above all that it has heard of, in whichever role.',
@@ -277,22 +280,22 @@ test('prepares every open slot at once', () =>
 
 // Phase 1 at the acceptor.
 
-interface Asked {
+interface PromiseExample {
   readonly name: string;
   readonly state: Partial<ReplicaState>;
-  /** What this server has learned before. */
+  /** Calls that make the server learn chosen slots first. */
   readonly known?: readonly Call[];
   readonly call: Call;
-  /** The slots that the promise must tell of. */
+  /** The slots that the promise must report. */
   readonly tells: readonly Slot[];
   readonly because: string;
 }
 
-function promiseRow({ name, state, known = [], call, tells, because }: Asked): ReplicaRow {
+function promiseRow({ name, state, known = [], call, tells, because }: PromiseExample): ReplicaRow {
   const { n } = call.with as PrepareSlots;
   const expected = tells.map((slot) => ({ slot, ...state.accepted?.[slot] }));
   return {
-    ...at3,
+    ...threeServerDefaults,
     name,
     state,
     calls: [...known, call],
@@ -321,7 +324,7 @@ function promiseRow({ name, state, known = [], call, tells, because }: Asked): R
   };
 }
 
-/** Silence will do, and so does a nack that tells the truth. */
+/** Accepts either no reply or a nack with the correct ballots. */
 function refuses(
   row: Pick<ReplicaRow, 'name' | 'calls' | 'because'> & {
     readonly state?: Partial<ReplicaState>;
@@ -332,7 +335,7 @@ function refuses(
   const { promised, accepted: kept, ...rest } = row;
   const { n } = row.calls.at(-1)?.with as { readonly n: Ballot };
   return {
-    ...at3,
+    ...threeServerDefaults,
     ...rest,
     leaves: { promised, accepted: kept },
     judge: (outcomes) => {
@@ -449,37 +452,37 @@ test('promises for all slots, and tells of each', () =>
     ],
   }));
 
-// What a new leader proposes.
+// Proposals of a new leader.
 
-/** A promise tells only of ballots below its own, so the new leader has to begin above all that the rows tell of. */
-const late: Partial<ReplicaState> = { promised: roundOf(11, 'S3') };
+/** Makes the new ballot exceed those in the rows, since a promise can only report lower ballots. */
+const highPromise: Partial<ReplicaState> = { promised: roundOf(11, 'S3') };
 
-interface Merge {
+interface MergeExample {
   readonly name: string;
-  readonly begun: Begun;
-  /** What S2, S3, ... tell of. */
+  readonly begun: BallotAttempt;
+  /** The votes that each peer reports in its promise. */
   readonly votes: Readonly<Record<NodeId, readonly SlotVote[]>>;
-  /** The value that must be proposed, slot by slot from the first. */
+  /** The expected proposal for each slot, starting at the first open one. */
   readonly values: readonly Command[];
   readonly because: string;
 }
 
-/** Every value is accepted by the others as soon as it may have been asked for, so that one slot may also wait for the other. */
-function mergeRow({ name, begun, votes, values, because }: Merge): ReplicaRow {
+/** Peers accept the slots in order, so a leader may wait for one slot before proposing the next. */
+function mergeRow({ name, begun, votes, values, because }: MergeExample): ReplicaRow {
   const { n, servers, first } = begun;
   const expected = new Map(values.map((v, i) => [first + i, v]));
   const answers = [...expected].flatMap(([slot, v]) => servers.slice(1).map((from) => accepted(from, n, slot, v)));
   return {
-    ...as(begun),
+    ...setupOf(begun),
     name,
-    calls: [...leading(begun, votes), ...answers],
+    calls: [...electionCalls(begun, votes), ...answers],
     judge: (outcomes) => {
       const sent = acceptsOf(outcomes);
       for (const [slot, v] of expected) {
-        const here = sent.filter(({ message }) => message.slot === slot);
-        if (2 * (new Set(here.map(({ to }) => to)).size + 1) <= servers.length)
+        const matching = sent.filter(({ message }) => message.slot === slot);
+        if (2 * (new Set(matching.map(({ to }) => to)).size + 1) <= servers.length)
           return mismatch('slot-not-proposed', `it has not asked a majority to accept in slot ${slot}`);
-        const other = here.find(({ message }) => canonicalText(message.v) !== canonicalText(v));
+        const other = matching.find(({ message }) => canonicalText(message.v) !== canonicalText(v));
         if (other) return `it has proposed ${canonicalText(other.message.v)} in slot ${slot}`;
       }
       const wrong = sent.find(({ message }) => canonicalText(message.n) !== canonicalText(n));
@@ -496,14 +499,19 @@ function mergeRow({ name, begun, votes, values, because }: Merge): ReplicaRow {
 }
 
 test('proposes the highest ballot’s value in each slot, under its own', async () => {
-  const fresh = await beginning(late);
-  const ofFive = await beginning(late, five);
-  const holding = await beginning({ ...late, accepted: { 1: vote(two, b) } });
-  const behind = await beginning({ ...voted([1, 2, 3]), ...late }, three, learned(1, 2, 3));
+  const fresh = await startBallot(highPromise);
+  const ofFive = await startBallot(highPromise, fiveServers);
+  const holding = await startBallot({ ...highPromise, accepted: { 1: vote(two, b) } });
+  const behind = await startBallot({ ...voted([1, 2, 3]), ...highPromise }, threeServers, learned(1, 2, 3));
   const eight = [1, 2, 3, 4, 5, 6, 7, 8];
-  const farBehind = await beginning({ ...voted(eight), ...late }, three, learned(...eight));
-  // It has proposed "a" in slot 1, where another leader has got "b" chosen since.
-  const deposed = await beginning(late, three, [...leading(fresh), proposes(a), prepare(high), learns(1, b)]);
+  const farBehind = await startBallot({ ...voted(eight), ...highPromise }, threeServers, learned(...eight));
+  // S1 proposed "a" in slot 1, but another leader has since had "b" chosen there.
+  const deposed = await startBallot(highPromise, threeServers, [
+    ...electionCalls(fresh),
+    proposes(a),
+    prepare(high),
+    learns(1, b),
+  ]);
   const [low, mid, top] = [roundOf(1, 'S4'), roundOf(2, 'S5'), roundOf(10, 'S5')];
   await table<ReplicaState>({
     rule: multiPaxosRules.slotChoice,
@@ -513,7 +521,7 @@ test('proposes the highest ballot’s value in each slot, under its own', async 
         mergeRow({
           name: 'S2 has accepted a value in slot 1',
           begun: fresh,
-          votes: { S2: [told(1, one, a)] },
+          votes: { S2: [slotVote(1, one, a)] },
           values: [a],
           because: 'It may be chosen, so the new leader proposes it again, under its own ballot.',
         }),
@@ -523,7 +531,7 @@ test('proposes the highest ballot’s value in each slot, under its own', async 
         mergeRow({
           name: 'S2 has accepted values in slots 1 and 2',
           begun: fresh,
-          votes: { S2: [told(2, one, b), told(1, one, a)] },
+          votes: { S2: [slotVote(2, one, b), slotVote(1, one, a)] },
           values: [a, b],
           because: 'Each slot has its own value.',
         }),
@@ -531,28 +539,28 @@ test('proposes the highest ballot’s value in each slot, under its own', async 
       mergeRow({
         name: 'S2 and S3 have accepted different values, S3 under the higher ballot',
         begun: ofFive,
-        votes: { S2: [told(1, low, a)], S3: [told(1, mid, b)] },
+        votes: { S2: [slotVote(1, low, a)], S3: [slotVote(1, mid, b)] },
         values: [b],
         because: 'If "a" were chosen, ballot 2 would have proposed it.',
       }),
       mergeRow({
         name: 'S2 and S3 have accepted different values, S2 under the higher ballot',
         begun: ofFive,
-        votes: { S2: [told(1, mid, b)], S3: [told(1, low, a)] },
+        votes: { S2: [slotVote(1, mid, b)], S3: [slotVote(1, low, a)] },
         values: [b],
         because: 'The order in which promises come doesn’t matter.',
       }),
       mergeRow({
         name: 'in slot 1 S2 has the higher ballot, in slot 2 S3',
         begun: ofFive,
-        votes: { S2: [told(1, mid, a), told(2, low, c)], S3: [told(1, low, c), told(2, mid, b)] },
+        votes: { S2: [slotVote(1, mid, a), slotVote(2, low, c)], S3: [slotVote(1, low, c), slotVote(2, mid, b)] },
         values: [a, b],
         because: 'Ballots are compared slot by slot.',
       }),
       mergeRow({
         name: 'rounds 2 and 10',
         begun: ofFive,
-        votes: { S2: [told(1, mid, a)], S3: [told(1, top, b)] },
+        votes: { S2: [slotVote(1, mid, a)], S3: [slotVote(1, top, b)] },
         values: [b],
         because: 'Ten is above two.',
       }),
@@ -566,35 +574,35 @@ test('proposes the highest ballot’s value in each slot, under its own', async 
       mergeRow({
         name: 'its own acceptor has the higher ballot',
         begun: holding,
-        votes: { S2: [told(1, one, a)] },
+        votes: { S2: [slotVote(1, one, a)] },
         values: [b],
         because: 'Its own promise counts like any other.',
       }),
       mergeRow({
         name: 'S2 has the higher ballot',
         begun: holding,
-        votes: { S2: [told(1, roundOf(3, 'S3'), a)] },
+        votes: { S2: [slotVote(1, roundOf(3, 'S3'), a)] },
         values: [a],
         because: 'What it has accepted itself is only one of the promises.',
       }),
       mergeRow({
         name: 'slots 1 to 3 are known, and S2 tells of slots 4 and 5',
         begun: behind,
-        votes: { S2: [told(4, one, a), told(5, one, b)] },
+        votes: { S2: [slotVote(4, one, a), slotVote(5, one, b)] },
         values: [a, b],
         because: 'Slots 4 and 5 are open, and their values may be chosen.',
       }),
       mergeRow({
         name: 'slots 1 to 8 are known, and S2 tells of slots 9 and 10',
         begun: farBehind,
-        votes: { S2: [told(9, one, a), told(10, one, b)] },
+        votes: { S2: [slotVote(9, one, a), slotVote(10, one, b)] },
         values: [a, b],
         because: 'Ten comes after nine: the keys of a record are texts, and slots are numbers.',
       }),
       {
-        ...as(deposed),
+        ...setupOf(deposed),
         name: 'it leads again, and another value was chosen in the slot that it had left open',
-        calls: [...leading(deposed, { S2: [told(1, high, b)] }), heartbeat],
+        calls: [...electionCalls(deposed, { S2: [slotVote(1, high, b)] }), heartbeat],
         judge: (outcomes) => {
           const stale = acceptsOf(outcomes).find(
             ({ message }) =>
@@ -612,16 +620,16 @@ test('proposes the highest ballot’s value in each slot, under its own', async 
 });
 
 test('fills holes with no-ops', async () => {
-  const fresh = await beginning(late);
-  const ofFive = await beginning(late, five);
-  const holding = await beginning({ ...late, accepted: { 3: vote(two, b) } });
+  const fresh = await startBallot(highPromise);
+  const ofFive = await startBallot(highPromise, fiveServers);
+  const holding = await startBallot({ ...highPromise, accepted: { 3: vote(two, b) } });
   await table<ReplicaState>({
     rule: multiPaxosRules.holes,
     rows: [
       mergeRow({
         name: 'S2 tells of slot 2 alone',
         begun: fresh,
-        votes: { S2: [told(2, one, a)] },
+        votes: { S2: [slotVote(2, one, a)] },
         values: [noop, a],
         because:
           'Slot 2 can be executed only after slot 1, and no value can be chosen in slot 1 yet. So slot 1 gets a no-op.',
@@ -629,14 +637,14 @@ test('fills holes with no-ops', async () => {
       mergeRow({
         name: 'S2 tells of slots 2 and 4',
         begun: fresh,
-        votes: { S2: [told(4, one, b), told(2, one, a)] },
+        votes: { S2: [slotVote(4, one, b), slotVote(2, one, a)] },
         values: [noop, a, noop, b],
         because: 'Slots 1 and 3 would stay empty for ever.',
       }),
       mergeRow({
         name: 'S2 tells of slot 1, S3 of slot 4',
         begun: ofFive,
-        votes: { S2: [told(1, one, a)], S3: [told(4, one, b)] },
+        votes: { S2: [slotVote(1, one, a)], S3: [slotVote(4, one, b)] },
         values: [a, noop, noop, b],
         because: 'Slots 2 and 3 would stay empty for ever.',
       }),
@@ -651,7 +659,7 @@ test('fills holes with no-ops', async () => {
         ...mergeRow({
           name: 'S2 tells of slot 3 alone, and the no-ops are accepted',
           begun: fresh,
-          votes: { S2: [told(3, one, a)] },
+          votes: { S2: [slotVote(3, one, a)] },
           values: [noop, noop, a],
           because: 'With the holes filled, slot 3 can be executed.',
         }),
@@ -661,34 +669,37 @@ test('fills holes with no-ops', async () => {
   });
 });
 
-// The skip.
+// Skipping phase 1 for new commands.
 
-interface Skip {
+interface SkipExample {
   readonly name: string;
-  readonly begun: Begun;
+  readonly begun: BallotAttempt;
   readonly votes?: Readonly<Record<NodeId, readonly SlotVote[]>>;
-  /** What is in the slots before the first new command. */
+  /** The values of the open slots that precede the first new command. */
   readonly open?: readonly Command[];
   readonly commands: readonly Command[];
   readonly because: string;
 }
 
-/** Where phase 1 goes in batches the next one may follow at once: S2 promises that as well, and tells of nothing. */
-async function promisesOfMore(begun: Begun, calls: readonly Call[]): Promise<readonly Call[]> {
-  const outcomes = await results<ReplicaState>({ ...as(begun), calls, rule: multiPaxosRules.phase1Once });
+/**
+ * A solution that runs phase 1 in batches may prepare the next batch at once. Returns S2's empty promises for those
+ * prepares.
+ */
+async function promisesForNextBatch(attempt: BallotAttempt, calls: readonly Call[]): Promise<readonly Call[]> {
+  const outcomes = await results<ReplicaState>({ ...setupOf(attempt), calls, rule: multiPaxosRules.phase1Once });
   const asked = preparesOf(outcomes).flatMap(({ to, message }) =>
-    to === 'S2' && !begun.asked.some(({ fromSlot }) => fromSlot === message.fromSlot) ? [message] : [],
+    to === 'S2' && !attempt.asked.some(({ fromSlot }) => fromSlot === message.fromSlot) ? [message] : [],
   );
-  return promises({ asked, n: begun.n }, 'S2');
+  return promises({ asked, n: attempt.n }, 'S2');
 }
 
-async function skipRow({ name, begun, votes = {}, open = [], commands, because }: Skip): Promise<ReplicaRow> {
+async function skipRow({ name, begun, votes = {}, open = [], commands, because }: SkipExample): Promise<ReplicaRow> {
   const { n, first } = begun;
-  const leads = [...leading(begun, votes), ...open.map((v, i) => accepted('S2', n, first + i, v))];
-  const before = [...leads, ...(await promisesOfMore(begun, leads))];
+  const leads = [...electionCalls(begun, votes), ...open.map((v, i) => accepted('S2', n, first + i, v))];
+  const before = [...leads, ...(await promisesForNextBatch(begun, leads))];
   const calls = commands.flatMap((v, i) => [proposes(v), accepted('S2', n, first + open.length + i, v)]);
   return {
-    ...as(begun),
+    ...setupOf(begun),
     name,
     calls: [...before, ...calls],
     judge: (outcomes) => {
@@ -696,10 +707,10 @@ async function skipRow({ name, begun, votes = {}, open = [], commands, because }
       if (preparesOf(after).length > 0) return 'it has gone through phase 1 again';
       const sent = acceptsOf(after);
       for (const [i, v] of commands.entries()) {
-        const here = sent.filter(({ message }) => canonicalText(message.v) === canonicalText(v));
+        const matching = sent.filter(({ message }) => canonicalText(message.v) === canonicalText(v));
         const slot = first + open.length + i;
-        if (here.length === 0) return `it has asked nobody to accept ${canonicalText(v)}`;
-        const wrong = here.find(
+        if (matching.length === 0) return `it has asked nobody to accept ${canonicalText(v)}`;
+        const wrong = matching.find(
           ({ message }) => message.slot !== slot || canonicalText(message.n) !== canonicalText(n),
         );
         if (wrong)
@@ -712,8 +723,8 @@ async function skipRow({ name, begun, votes = {}, open = [], commands, because }
 }
 
 test('goes through phase 1 once', async () => {
-  const fresh = await beginning(late);
-  const behind = await beginning({ ...voted([1, 2, 3]), ...late }, three, learned(1, 2, 3));
+  const fresh = await startBallot(highPromise);
+  const behind = await startBallot({ ...voted([1, 2, 3]), ...highPromise }, threeServers, learned(1, 2, 3));
   await table<ReplicaState>({
     rule: multiPaxosRules.phase1Once,
     rows: await Promise.all([
@@ -732,7 +743,7 @@ test('goes through phase 1 once', async () => {
       skipRow({
         name: 'S2 has told of slots 1 and 2',
         begun: fresh,
-        votes: { S2: [told(1, one, a), told(2, one, b)] },
+        votes: { S2: [slotVote(1, one, a), slotVote(2, one, b)] },
         open: [a, b],
         commands: [c],
         because: 'Slots 1 and 2 are taken: a new command goes after them.',
@@ -740,7 +751,7 @@ test('goes through phase 1 once', async () => {
       skipRow({
         name: 'S2 has told of slot 2, and slot 1 is a hole',
         begun: fresh,
-        votes: { S2: [told(2, one, b)] },
+        votes: { S2: [slotVote(2, one, b)] },
         open: [noop, b],
         commands: [c],
         because: 'Slots 1 and 2 are taken: a new command goes after them.',
@@ -757,7 +768,7 @@ test('goes through phase 1 once', async () => {
 
 // Leadership.
 
-const leadsNot: Judge = (outcomes) => {
+const doesNotLead: Judge = (outcomes) => {
   const last = outcomes.at(-1)?.state;
   if (last?.role === 'leader') return mismatch('acts-as-leader', `it leads, by ballot ${ballotText(last.ballot)}`);
   const [sent] = acceptsOf(outcomes);
@@ -768,46 +779,48 @@ const isDeposed: Judge = (outcomes) =>
   outcomes.at(-1)?.state.role === 'leader' ? mismatch('still-leader', 'it goes on leading') : undefined;
 const leads: Judge = (outcomes) => (outcomes.at(-1)?.state.role === 'leader' ? undefined : 'it does not lead');
 
-/** What the code itself tells its followers of chosen values: those of the first slots, under its ballot. */
+/**
+ * Returns the distinct decide messages that the solution sends as leader once `chosen` is chosen in the first slots.
+ */
 async function decisionsOf(
-  begun: Begun,
+  attempt: BallotAttempt,
   chosen: readonly Command[],
   open: readonly Command[] = [],
 ): Promise<readonly Decide[]> {
   const calls = [
-    ...leading(begun),
+    ...electionCalls(attempt),
     ...[...chosen, ...open].map(proposes),
-    ...chosen.map((v, i) => accepted('S2', begun.n, i + 1, v)),
+    ...chosen.map((v, i) => accepted('S2', attempt.n, i + 1, v)),
     heartbeat,
   ];
-  const outcomes = await results<ReplicaState>({ ...as(begun), calls, rule: multiPaxosRules.phase1Once });
+  const outcomes = await results<ReplicaState>({ ...setupOf(attempt), calls, rule: multiPaxosRules.phase1Once });
   const texts = new Set(decidesOf(outcomes).map(({ message }) => canonicalText(message)));
   return [...texts].map((text) => JSON.parse(text) as Decide);
 }
 
 test('leads by a majority for this very ballot, until it hears of a higher one', async () => {
-  const fresh = await beginning();
-  const ofFour = await beginning({}, [...three, 'S4']);
-  const ofFive = await beginning({}, five);
-  const ofMany = await beginningsOfMany();
+  const fresh = await startBallot();
+  const ofFour = await startBallot({}, [...threeServers, 'S4']);
+  const ofFive = await startBallot({}, fiveServers);
+  const ofMany = await startInLargeClusters();
   const [again, againOfFive] = [
-    await beginning({ promised: roundOf(4, 'S1') }),
-    await beginning({ promised: roundOf(4, 'S1') }, five),
+    await startBallot({ promised: roundOf(4, 'S1') }),
+    await startBallot({ promised: roundOf(4, 'S1') }, fiveServers),
   ];
   const earlier = { asked: again.asked, n: roundOf(4, 'S1') };
   const decisions = (await decisionsOf(fresh, [a])).slice(0, 1);
-  const ends = (name: string, call: Call): ReplicaRow => ({
-    ...as(fresh),
+  const deposedRow = (name: string, call: Call): ReplicaRow => ({
+    ...setupOf(fresh),
     name,
-    calls: [...leading(fresh), call],
+    calls: [...electionCalls(fresh), call],
     judge: isDeposed,
     because:
       'Under a higher ballot others may choose values now. To propose again it needs a new ballot, and promises for that.',
   });
-  const stays = (name: string, call: Call): ReplicaRow => ({
-    ...as(fresh),
+  const staysLeaderRow = (name: string, call: Call): ReplicaRow => ({
+    ...setupOf(fresh),
     name,
-    calls: [...leading(fresh), call],
+    calls: [...electionCalls(fresh), call],
     judge: leads,
     because: 'Only a ballot above its own says that another may lead.',
   });
@@ -815,106 +828,109 @@ test('leads by a majority for this very ballot, until it hears of a higher one',
     rule: multiPaxosRules.leadership,
     rows: [
       {
-        ...as(fresh),
+        ...setupOf(fresh),
         name: 'one of the two others promises',
-        calls: leading(fresh),
+        calls: electionCalls(fresh),
         judge: leads,
         because: 'With its own promise that is a majority of three.',
       },
       {
-        ...as(ofFive),
+        ...setupOf(ofFive),
         name: 'two of the four others promise',
-        calls: leading(ofFive),
+        calls: electionCalls(ofFive),
         judge: leads,
         because: 'With its own promise that is a majority of five.',
       },
-      ...ofMany.flatMap((begun): ReplicaRow[] => {
-        const others = begun.servers.slice(1);
+      ...ofMany.flatMap((attempt): ReplicaRow[] => {
+        const others = attempt.servers.slice(1);
         const needed = others.length / 2;
         return [
           {
-            ...as(begun),
+            ...setupOf(attempt),
             name: `${needed} of the ${others.length} others promise`,
-            calls: leading(begun),
+            calls: electionCalls(attempt),
             judge: leads,
-            because: `With its own promise that is a majority of ${begun.servers.length}.`,
+            because: `With its own promise that is a majority of ${attempt.servers.length}.`,
           },
           {
-            ...as(begun),
+            ...setupOf(attempt),
             name: `${needed - 1} of the ${others.length} others promise`,
-            calls: [begin, ...others.slice(1, needed).flatMap((from) => promises(begun, from))],
-            judge: leadsNot,
-            because: `With its own promise that is not a majority of ${begun.servers.length}.`,
+            calls: [begin, ...others.slice(1, needed).flatMap((from) => promises(attempt, from))],
+            judge: doesNotLead,
+            because: `With its own promise that is not a majority of ${attempt.servers.length}.`,
           },
         ];
       }),
       {
-        ...as(fresh),
+        ...setupOf(fresh),
         name: 'nobody has promised yet',
         calls: [begin],
-        judge: leadsNot,
+        judge: doesNotLead,
         because: 'Its own promise alone is not a majority.',
       },
       {
-        ...as(ofFive),
+        ...setupOf(ofFive),
         name: 'one of the four others promises, twice',
         calls: [begin, ...promises(ofFive, 'S2'), ...promises(ofFive, 'S2')],
-        judge: leadsNot,
+        judge: doesNotLead,
         because: 'The network brought it twice: that is one server.',
       },
       {
-        ...as(ofFour),
+        ...setupOf(ofFour),
         name: 'one of the three others promises',
         calls: [begin, ...promises(ofFour, 'S2')],
-        judge: leadsNot,
+        judge: doesNotLead,
         because: 'Two of four are half of them.',
       },
       {
-        ...as(again),
+        ...setupOf(again),
         name: 'the promise is for an earlier ballot of its own',
         tags: ['stale-promise'],
         calls: [begin, ...promises(earlier, 'S2')],
-        judge: leadsNot,
+        judge: doesNotLead,
         because: 'S2 has promised that ballot and not this one.',
       },
       {
-        ...as(againOfFive),
+        ...setupOf(againOfFive),
         name: 'one of the four others has promised an earlier ballot, and then another one promises this one',
         calls: [begin, ...promises(earlier, 'S2'), ...promises(againOfFive, 'S3')],
-        judge: leadsNot,
+        judge: doesNotLead,
         because: 'Only S3 and itself have promised this ballot.',
       },
       {
-        ...as(fresh),
+        ...setupOf(fresh),
         name: 'it has heard of a higher ballot before the promises come',
         tags: ['candidate-saw-higher'],
-        calls: [begin, hearsOf(high), ...promises(fresh, 'S2'), ...promises(fresh, 'S3')],
-        judge: leadsNot,
+        calls: [begin, seesBallot(high), ...promises(fresh, 'S2'), ...promises(fresh, 'S3')],
+        judge: doesNotLead,
         because: 'Its ballot is over: servers that have promised it may have promised the higher one since.',
       },
       {
-        ...as(fresh),
+        ...setupOf(fresh),
         name: 'it has promised a higher ballot before the promises come',
         tags: ['candidate-promised-higher'],
         calls: [begin, prepare(high), ...promises(fresh, 'S2'), ...promises(fresh, 'S3')],
-        judge: leadsNot,
+        judge: doesNotLead,
         because: 'It has promised to accept nothing under its own ballot any more.',
       },
-      tagged('higher-ballot-seen', ends('a leader is refused, or hears of a higher ballot otherwise', hearsOf(high))),
-      tagged('higher-prepare', ends('a leader promises a higher ballot', prepare(high))),
-      tagged('higher-accept', ends('a leader is asked to accept under a higher ballot', accept(high, 1, a))),
+      tagged(
+        'higher-ballot-seen',
+        deposedRow('a leader is refused, or hears of a higher ballot otherwise', seesBallot(high)),
+      ),
+      tagged('higher-prepare', deposedRow('a leader promises a higher ballot', prepare(high))),
+      tagged('higher-accept', deposedRow('a leader is asked to accept under a higher ballot', accept(high, 1, a))),
       ...decisions.map((decide) =>
         tagged(
           'higher-decide',
-          ends('a leader is told what was chosen under a higher ballot', {
+          deposedRow('a leader is told what was chosen under a higher ballot', {
             call: 'onDecide',
             with: { ...decide, n: high },
             mayWait: true,
           }),
         ),
       ),
-      stays('a leader hears of its own ballot', hearsOf(fresh.n)),
-      stays('a leader is asked to promise a lower ballot', prepare(roundOf(0, 'S2'))),
+      staysLeaderRow('a leader hears of its own ballot', seesBallot(fresh.n)),
+      staysLeaderRow('a leader is asked to promise a lower ballot', prepare(roundOf(0, 'S2'))),
     ],
   });
 });
@@ -928,7 +944,7 @@ const accepts = (
   [n, slot, v]: readonly [Ballot, Slot, Command],
   because: string,
 ): ReplicaRow => ({
-  ...at3,
+  ...threeServerDefaults,
   name,
   state,
   calls: [...before, accept(n, slot, v)],
@@ -936,9 +952,9 @@ const accepts = (
   leaves: { promised: n },
   judge: (outcomes) => {
     const last = outcomes.at(-1);
-    const held = last?.state.accepted[slot];
-    if (canonicalText(held) !== canonicalText(vote(n, v)))
-      return `in slot ${slot} it has accepted ${canonicalText(held)}`;
+    const storedVote = last?.state.accepted[slot];
+    if (canonicalText(storedVote) !== canonicalText(vote(n, v)))
+      return `in slot ${slot} it has accepted ${canonicalText(storedVote)}`;
     const kinds = last?.effects.map(({ kind }) => kind) ?? [];
     return kinds.includes('persist') && kinds.indexOf('persist') < kinds.indexOf('answer')
       ? undefined
@@ -1001,7 +1017,7 @@ test('accepts slot by slot, under one promise', () =>
 
 // Executing.
 
-interface Executed {
+interface ExecutionExample {
   readonly name: string;
   readonly calls: readonly Call[];
   /** The results that must be reported, from slot 1 on; undefined where any result will do. */
@@ -1011,9 +1027,9 @@ interface Executed {
 
 const ok = (value: unknown = null): unknown => ({ ok: true, value });
 
-function executedRow({ name, calls, results: expected, because }: Executed): ReplicaRow {
+function executedRow({ name, calls, results: expected, because }: ExecutionExample): ReplicaRow {
   return {
-    ...at3,
+    ...threeServerDefaults,
     name,
     calls,
     leaves: { lastApplied: expected.length },
@@ -1024,7 +1040,8 @@ function executedRow({ name, calls, results: expected, because }: Executed): Rep
         return `it has executed ${slots === '' ? 'nothing' : `slots ${slots}`}`;
       const wrong = applied.find(
         ({ result }, i) =>
-          expected[i] !== undefined && canonicalText(resultOf(result)) !== canonicalText(resultOf(expected[i])),
+          expected[i] !== undefined &&
+          canonicalText(normalizeResult(result)) !== canonicalText(normalizeResult(expected[i])),
       );
       return wrong && mismatch('wrong-result', `slot ${wrong.index} came to ${canonicalText(wrong.result)}`);
     },
@@ -1032,8 +1049,8 @@ function executedRow({ name, calls, results: expected, because }: Executed): Rep
   };
 }
 
-/** The words of an error are free, and a missing value counts as null. */
-function resultOf(result: unknown): unknown {
+/** Normalizes a result: drops the error message and treats a missing value as null. */
+function normalizeResult(result: unknown): unknown {
   const { ok: isOk, value } = (result ?? {}) as { readonly ok?: unknown; readonly value?: unknown };
   return isOk === true ? { ok: true, value: value ?? null } : { ok: isOk };
 }
@@ -1182,12 +1199,12 @@ test('executes a request once, in however many slots it lies', () =>
     ],
   }));
 
-// Chosen under which ballot?
+// Acceptances and decisions are tied to their ballot.
 
 const decided = (decide: Decide): Call => ({ call: 'onDecide', with: decide, mayWait: true });
-const ten = Array.from({ length: 10 }, (_, i) => write(`v${i + 1}`, 'c1', i + 1));
+const tenCommands = Array.from({ length: 10 }, (_, i) => write(`v${i + 1}`, 'c1', i + 1));
 
-/** It has learned nothing in this slot but perhaps `v`. */
+/** Requires the slot to be either unlearned or learned as `v`. */
 const learnsAtMost =
   (slot: Slot, v: Command): Judge =>
   (outcomes) => {
@@ -1204,14 +1221,17 @@ const learnsExactly =
       ? learnsAtMost(slot, v)(outcomes)
       : `it has not learned that slot ${slot} is chosen`;
 
-/** A leader of ballot n that says of slot 1 that something else than `v` is chosen there, to followers that have accepted `mine` under n. */
-const saysOf =
-  (n: Ballot, mine: Command, v: Command): Judge =>
+/**
+ * Rejects a decide of ballot `n` that makes followers learn anything but `v` in slot 1. A watermark would, because they
+ * accepted `ownProposal` in `n`.
+ */
+const announcesOnly =
+  (n: Ballot, ownProposal: Command, v: Command): Judge =>
   (outcomes) => {
     for (const { message } of decidesOf(outcomes)) {
       if (orderOf(message.n, n) !== 0) continue;
       if ('chosenUpTo' in message && message.chosenUpTo >= 1)
-        return `it tells its followers that slot 1 is chosen under ballot ${ballotText(n)}, where they have accepted ${canonicalText(mine)}`;
+        return `it tells its followers that slot 1 is chosen under ballot ${ballotText(n)}, where they have accepted ${canonicalText(ownProposal)}`;
       if ('slot' in message && message.slot === 1 && canonicalText(message.v) !== canonicalText(v))
         return `it tells that ${canonicalText(message.v)} is chosen in slot 1`;
     }
@@ -1219,58 +1239,58 @@ const saysOf =
   };
 
 test('takes nothing for chosen that was accepted under another ballot', async () => {
-  const fresh = await beginning();
-  const ofFour = await beginning({}, [...three, 'S4']);
-  const ofFive = await beginning({}, five);
-  const ofMany = await beginningsOfMany();
-  const hearsOf9 = (await decisionsOf(fresh, ten.slice(0, 9), ten.slice(9))).map(decided);
-  const hears = (await decisionsOf(fresh, [a])).map(decided);
-  const follower = (name: string, held: Vote, because: string, judge = learnsAtMost(1, a)): ReplicaRow => ({
+  const fresh = await startBallot();
+  const ofFour = await startBallot({}, [...threeServers, 'S4']);
+  const ofFive = await startBallot({}, fiveServers);
+  const ofMany = await startInLargeClusters();
+  const decidesUpTo9 = (await decisionsOf(fresh, tenCommands.slice(0, 9), tenCommands.slice(9))).map(decided);
+  const decideCalls = (await decisionsOf(fresh, [a])).map(decided);
+  const follower = (name: string, storedVote: Vote, because: string, judge = learnsAtMost(1, a)): ReplicaRow => ({
     name,
     self: 'S3',
-    servers: three,
-    state: { promised: orderOf(held.n, fresh.n) > 0 ? held.n : fresh.n, accepted: { 1: held } },
-    calls: hears,
+    servers: threeServers,
+    state: { promised: orderOf(storedVote.n, fresh.n) > 0 ? storedVote.n : fresh.n, accepted: { 1: storedVote } },
+    calls: decideCalls,
     judge,
     because,
   });
-  // It has led before, when S2 accepted "a" in slot 1, and leads again.
-  const again = await beginning({}, five, [
-    ...leading(ofFive),
+  // S1 leads for the second time. The first time, S2 accepted "a" in slot 1.
+  const again = await startBallot({}, fiveServers, [
+    ...electionCalls(ofFive),
     proposes(a),
     accepted('S2', ofFive.n, 1, a),
-    hearsOf(high),
+    seesBallot(high),
   ]);
-  const leadsAgain = leading(again, { S2: [told(1, ofFive.n, a)] });
-  // Nobody accepts what wasn't proposed, and a leader may wait with slot 2 until slot 1 is chosen.
-  const twoCommands = [...leading(ofFive), proposes(a), proposes(b)];
+  const leadsAgain = electionCalls(again, { S2: [slotVote(1, ofFive.n, a)] });
+  // A leader may hold slot 2 back until slot 1 is chosen, and an acceptance can only be delivered for a proposed slot.
+  const twoCommands = [...electionCalls(ofFive), proposes(a), proposes(b)];
   const opensBoth = acceptsOf(
-    await results<ReplicaState>({ ...as(ofFive), calls: twoCommands, rule: multiPaxosRules.phase1Once }),
+    await results<ReplicaState>({ ...setupOf(ofFive), calls: twoCommands, rule: multiPaxosRules.phase1Once }),
   ).some(({ message }) => message.slot === 2);
-  const counts = (
+  const quorumRow = (
     name: string,
     votes: readonly Call[],
     isChosen: boolean,
     because: string,
-    before: readonly Call[] = [...leading(ofFive), proposes(a)],
+    before: readonly Call[] = [...electionCalls(ofFive), proposes(a)],
   ): ReplicaRow => ({
-    ...as(ofFive),
+    ...setupOf(ofFive),
     name,
     calls: [...before, ...votes, heartbeat],
     judge: (outcomes) => {
       if (1 in (outcomes.at(-1)?.state.chosen ?? {}) !== isChosen)
         return isChosen ? 'it has not learned that slot 1 is chosen' : 'it takes slot 1 for chosen';
-      const isTold = decidesOf(outcomes).some(({ message }) =>
+      const isAnnounced = decidesOf(outcomes).some(({ message }) =>
         'slot' in message ? message.slot === 1 : message.chosenUpTo >= 1,
       );
-      return isTold && !isChosen ? 'it tells its followers that slot 1 is chosen' : undefined;
+      return isAnnounced && !isChosen ? 'it tells its followers that slot 1 is chosen' : undefined;
     },
     because,
   });
   await table<ReplicaState>({
     rule: multiPaxosRules.underItsBallot,
     rows: [
-      ...(hears.length === 0
+      ...(decideCalls.length === 0
         ? []
         : [
             tagged(
@@ -1298,9 +1318,12 @@ test('takes nothing for chosen that was accepted under another ballot', async ()
             {
               name: 'a follower hears that slots 1 to 9 are chosen, and has accepted slot 10 as well',
               self: 'S3',
-              servers: three,
-              state: { promised: fresh.n, accepted: Object.fromEntries(ten.map((v, i) => [i + 1, vote(fresh.n, v)])) },
-              calls: hearsOf9,
+              servers: threeServers,
+              state: {
+                promised: fresh.n,
+                accepted: Object.fromEntries(tenCommands.map((v, i) => [i + 1, vote(fresh.n, v)])),
+              },
+              calls: decidesUpTo9,
               judge: ((outcomes) =>
                 10 in (outcomes.at(-1)?.state.chosen ?? {})
                   ? 'it takes slot 10 for chosen'
@@ -1310,7 +1333,7 @@ test('takes nothing for chosen that was accepted under another ballot', async ()
           ]),
       tagged(
         'counts-five-servers',
-        counts(
+        quorumRow(
           'two of the four others accept',
           [accepted('S2', ofFive.n, 1, a), accepted('S5', ofFive.n, 1, a)],
           true,
@@ -1318,47 +1341,47 @@ test('takes nothing for chosen that was accepted under another ballot', async ()
         ),
       ),
       ...[['S2'], ['S2', 'S4']].map((voters) => ({
-        ...counts(
+        ...quorumRow(
           `${voters.length} of the three others accept${voters.length === 1 ? 's' : ''}`,
           voters.map((from) => accepted(from, ofFour.n, 1, a)),
           voters.length > 1,
           `With its own that is ${voters.length === 1 ? 'half' : 'a majority'} of four.`,
-          [...leading(ofFour), proposes(a)],
+          [...electionCalls(ofFour), proposes(a)],
         ),
-        ...as(ofFour),
+        ...setupOf(ofFour),
       })),
-      ...ofMany.flatMap((begun) => {
-        const { n, servers } = begun;
+      ...ofMany.flatMap((attempt) => {
+        const { n, servers } = attempt;
         const others = servers.slice(1);
         const needed = others.length / 2;
-        const before = [...leading(begun), proposes(a)];
+        const before = [...electionCalls(attempt), proposes(a)];
         const votes = others.map((from) => accepted(from, n, 1, a));
         return [
           {
-            ...counts(
+            ...quorumRow(
               `${needed} of the ${others.length} others accept`,
               votes.slice(0, needed),
               true,
               `With its own that is a majority of ${servers.length}.`,
               before,
             ),
-            ...as(begun),
+            ...setupOf(attempt),
           },
           {
-            ...counts(
+            ...quorumRow(
               `${needed - 1} of the ${others.length} others accept`,
               votes.slice(1, needed),
               false,
               `With its own that is not a majority of ${servers.length}.`,
               before,
             ),
-            ...as(begun),
+            ...setupOf(attempt),
           },
         ];
       }),
       tagged(
         'counts-five-servers',
-        counts(
+        quorumRow(
           'one of the four others accepts, twice',
           [accepted('S2', ofFive.n, 1, a), accepted('S2', ofFive.n, 1, a)],
           false,
@@ -1367,14 +1390,14 @@ test('takes nothing for chosen that was accepted under another ballot', async ()
       ),
       tagged(
         'counts-five-servers',
-        counts(
+        quorumRow(
           'one of the four others accepts, and one says so of an older ballot',
           [accepted('S2', ofFive.n, 1, a), accepted('S3', roundOf(0, 'S1'), 1, a)],
           false,
           'Acceptances count by ballot.',
         ),
       ),
-      counts(
+      quorumRow(
         'one of the four others has accepted it under an older ballot, and then one accepts',
         [accepted('S3', roundOf(0, 'S1'), 1, a), accepted('S2', ofFive.n, 1, a)],
         false,
@@ -1384,7 +1407,7 @@ test('takes nothing for chosen that was accepted under another ballot', async ()
         ? [
             tagged(
               'counts-five-servers',
-              counts(
+              quorumRow(
                 'one of the four others accepts, and one in another slot',
                 [accepted('S2', ofFive.n, 1, a), accepted('S3', ofFive.n, 2, b)],
                 false,
@@ -1396,7 +1419,7 @@ test('takes nothing for chosen that was accepted under another ballot', async ()
         : []),
       tagged(
         'counts-five-servers',
-        counts(
+        quorumRow(
           'one of the four others accepts, and another one did when this server led by an earlier ballot',
           [accepted('S3', again.n, 1, a)],
           false,
@@ -1406,7 +1429,7 @@ test('takes nothing for chosen that was accepted under another ballot', async ()
       ),
       tagged(
         'counts-five-servers',
-        counts(
+        quorumRow(
           'two of the four others accept, when this server leads for the second time',
           [accepted('S3', again.n, 1, a), accepted('S4', again.n, 1, a)],
           true,
@@ -1415,11 +1438,11 @@ test('takes nothing for chosen that was accepted under another ballot', async ()
         ),
       ),
       {
-        ...as(fresh),
+        ...setupOf(fresh),
         name: 'a leader learns from elsewhere what is chosen in a slot where it has proposed another value',
         tags: ['chosen-elsewhere'],
-        calls: [...leading(fresh), proposes(a), learns(1, b), heartbeat],
-        judge: saysOf(fresh.n, a, b),
+        calls: [...electionCalls(fresh), proposes(a), learns(1, b), heartbeat],
+        judge: announcesOnly(fresh.n, a, b),
         because:
           'That value was chosen under another ballot. A follower that has accepted something else under this leader’s ballot would think that its own value is chosen.',
       },

@@ -1,7 +1,7 @@
 import { compare, comparisonRules, test, type Compared } from '#harness/suite';
 
-/** A small cluster in weather that is never quite good: what a formula says is not what happens. */
-const usual = {
+/** Small clusters with some message loss, so that measured results differ from any formula. */
+const defaultOptions = {
   n: [3, 5],
   workload: { entries: 10, everyMs: 70 },
   loss: 0.05,
@@ -11,7 +11,7 @@ const usual = {
 
 test('runs both stacks under the same conditions, from every seed', () =>
   compare({
-    ...usual,
+    ...defaultOptions,
     name: 'a few entries, and a change of leaders',
     rule: comparisonRules.fairness,
     looksAt: ['runs'],
@@ -29,7 +29,7 @@ test('counts what entries cost as they were sent', () =>
     seeds: 5,
   }));
 
-const hasty = {
+const shortRun = {
   name: 'a change with a few entries left open',
   n: [3],
   workload: { entries: 4, everyMs: 40 },
@@ -39,7 +39,7 @@ const hasty = {
 } satisfies Partial<Compared>;
 
 test('counts a change of leaders to its end', () =>
-  compare({ ...hasty, rule: comparisonRules.change, looksAt: ['change'] }));
+  compare({ ...shortRun, rule: comparisonRules.change, looksAt: ['change'] }));
 
 test('counts what a change brings where much is left open', () =>
   compare({
@@ -55,15 +55,15 @@ test('counts what a change brings where much is left open', () =>
 
 test('sums up all of the runs', async () => {
   await compare({
-    ...usual,
+    ...defaultOptions,
     name: 'a few entries, and a change of leaders',
     rule: comparisonRules.summary,
     looksAt: ['figures'],
   });
-  await compare({ ...hasty, rule: comparisonRules.summary, looksAt: ['figures'] });
-  // Samples of one digit and of two: sorted as texts, another one is in the middle.
+  await compare({ ...shortRun, rule: comparisonRules.summary, looksAt: ['figures'] });
+  // Samples with one and two digits give a different median if sorted as strings.
   await compare({
-    ...hasty,
+    ...shortRun,
     name: 'a change with about ten entries left open',
     rule: comparisonRules.summary,
     looksAt: ['figures'],
@@ -75,17 +75,17 @@ test('sums up all of the runs', async () => {
 
 test('claims what follows from the data', () =>
   compare({
-    ...usual,
+    ...defaultOptions,
     name: 'a few entries, and a change of leaders',
     rule: comparisonRules.claims,
     looksAt: ['claims'],
   }));
 
 test('claims nothing that another seed disproves', async () => {
-  await compare({ ...hasty, rule: comparisonRules.claims, looksAt: ['claims'] });
-  // Where there are two runs, the stacks often come to the same in one of them.
+  await compare({ ...shortRun, rule: comparisonRules.claims, looksAt: ['claims'] });
+  // With only two runs, the stacks often tie in one of them.
   await compare({
-    ...hasty,
+    ...shortRun,
     name: 'two runs with nothing left open',
     rule: comparisonRules.claims,
     looksAt: ['claims'],
@@ -97,7 +97,7 @@ test('claims nothing that another seed disproves', async () => {
 
 test('counts proxies, and calls them so', () =>
   compare({
-    ...usual,
+    ...defaultOptions,
     name: 'a few entries, and a change of leaders',
     rule: comparisonRules.proxies,
     looksAt: ['proxies'],

@@ -22,7 +22,7 @@ const command = (number: number): Plain => ({
 });
 const noop: Plain = { op: 'noop' };
 
-const asked = (from: string, to: string, message: Fields, bytes = 100): Sent => ({
+const sentRequest = (from: string, to: string, message: Fields, bytes = 100): Sent => ({
   kind: 'sent',
   at: 0,
   from,
@@ -30,7 +30,7 @@ const asked = (from: string, to: string, message: Fields, bytes = 100): Sent => 
   message,
   bytes,
 });
-const answer = (request: Sent, message: Fields, bytes = 40): Sent => ({
+const sentReply = (request: Sent, message: Fields, bytes = 40): Sent => ({
   kind: 'sent',
   at: 0,
   from: request.to,
@@ -41,16 +41,16 @@ const answer = (request: Sent, message: Fields, bytes = 40): Sent => ({
 });
 
 const vote = (term: number, more: Fields = {}): Sent =>
-  asked('S2', 'S3', { type: 'RequestVote', term, candidateId: 'S2', lastLogIndex: 4, lastLogTerm: 1, ...more });
+  sentRequest('S2', 'S3', { type: 'RequestVote', term, candidateId: 'S2', lastLogIndex: 4, lastLogTerm: 1, ...more });
 const append = (term: number, prev: number, entries: readonly Plain[], to = 'S2'): Sent =>
-  asked(
+  sentRequest(
     'S1',
     to,
     { type: 'AppendEntries', term, leaderId: 'S1', prevLogIndex: prev, prevLogTerm: 1, entries, leaderCommit: 0 },
     100 + 50 * entries.length,
   );
 const entry = (term: number, number: number): Plain => ({ term, command: command(number) });
-const snapshot = asked('S1', 'S2', {
+const snapshot = sentRequest('S1', 'S2', {
   type: 'InstallSnapshot',
   term: 1,
   leaderId: 'S1',
@@ -63,15 +63,16 @@ const success = { term: 1, success: true };
 const ballot = (round: number, id: string): Plain => ({ round, id });
 const [n1, n2] = [ballot(1, 'S1'), ballot(2, 'S2')];
 const prepare = (n: Plain, to = 'S3', more: Fields = {}): Sent =>
-  asked('S2', to, { type: 'prepare', n, fromSlot: 3, ...more });
+  sentRequest('S2', to, { type: 'prepare', n, fromSlot: 3, ...more });
 const accept = (n: Plain, slot: number, v: Plain, to = 'S3', from = 'S2'): Sent =>
-  asked(from, to, { type: 'accept', n, slot, v }, 150);
+  sentRequest(from, to, { type: 'accept', n, slot, v }, 150);
 const decide = (n: Plain, more: Fields, to = 'S3', from = 'S2'): Sent =>
-  asked(from, to, { type: 'decide', n, ...more }, 60);
-const beat = (n: Plain, to = 'S3', from = 'S2'): Sent => asked(from, to, { type: 'heartbeat', n, knownUpTo: 2 }, 50);
-const catchUp = asked('S3', 'S2', { type: 'catchUp', n: n2, fromSlot: 2 });
+  sentRequest(from, to, { type: 'decide', n, ...more }, 60);
+const heartbeat = (n: Plain, to = 'S3', from = 'S2'): Sent =>
+  sentRequest(from, to, { type: 'heartbeat', n, knownUpTo: 2 }, 50);
+const catchUp = sentRequest('S3', 'S2', { type: 'catchUp', n: n2, fromSlot: 2 });
 
-// What they are for.
+// Classifying messages.
 
 function kindRow(stack: 'raft' | 'multiPaxos', name: string, sent: Sent, kind: MessageKind, because: string): Row {
   return { name, calls: [{ call: `${stack}.kindOf`, with: sent }], returns: kind, because };
@@ -85,14 +86,14 @@ test('tells what Raft’s messages are for', () =>
       kindRow(
         'raft',
         'a vote',
-        answer(vote(2), { term: 2, voteGranted: true }),
+        sentReply(vote(2), { term: 2, voteGranted: true }),
         'election',
         'It answers a request for a vote.',
       ),
       kindRow(
         'raft',
         'a refused vote',
-        answer(vote(2), { term: 3, voteGranted: false }),
+        sentReply(vote(2), { term: 3, voteGranted: false }),
         'election',
         'It answers a request for a vote.',
       ),
@@ -121,21 +122,21 @@ test('tells what Raft’s messages are for', () =>
       kindRow(
         'raft',
         'the answer to AppendEntries with an entry',
-        answer(append(1, 3, [entry(1, 4)]), success),
+        sentReply(append(1, 3, [entry(1, 4)]), success),
         'replication',
         'It answers a message that brought an entry.',
       ),
       kindRow(
         'raft',
         'the answer to AppendEntries without entries',
-        answer(append(1, 3, []), success),
+        sentReply(append(1, 3, []), success),
         'heartbeat',
         'It answers a heartbeat. The reply alone doesn’t tell; the request does.',
       ),
       kindRow(
         'raft',
         'a refusal of AppendEntries with entries',
-        answer(append(1, 3, [entry(1, 4)]), { term: 1, success: false, conflictIndex: 2 }),
+        sentReply(append(1, 3, [entry(1, 4)]), { term: 1, success: false, conflictIndex: 2 }),
         'replication',
         'It answers a message that brought an entry, whatever it says.',
       ),
@@ -149,7 +150,7 @@ test('tells what Raft’s messages are for', () =>
       kindRow(
         'raft',
         'the answer to a snapshot',
-        answer(snapshot, { term: 1 }),
+        sentReply(snapshot, { term: 1 }),
         'replication',
         'It answers a message that brought a snapshot.',
       ),
@@ -164,21 +165,21 @@ test('tells what Multi-Paxos’s messages are for', () =>
       kindRow(
         'multiPaxos',
         'a promise',
-        answer(prepare(n2), { type: 'promise', n: n2, accepted: [] }),
+        sentReply(prepare(n2), { type: 'promise', n: n2, accepted: [] }),
         'election',
         'It answers a prepare.',
       ),
       kindRow(
         'multiPaxos',
         'a promise with accepted values',
-        answer(prepare(n2), { type: 'promise', n: n2, accepted: [{ slot: 3, n: n1, v: command(3) }] }),
+        sentReply(prepare(n2), { type: 'promise', n: n2, accepted: [{ slot: 3, n: n1, v: command(3) }] }),
         'election',
         'It answers a prepare, whatever it carries.',
       ),
       kindRow(
         'multiPaxos',
         'a prepare’s nack',
-        answer(prepare(n1), { type: 'nack', n: n1, promised: n2 }),
+        sentReply(prepare(n1), { type: 'nack', n: n1, promised: n2 }),
         'election',
         'It answers a prepare.',
       ),
@@ -193,14 +194,14 @@ test('tells what Multi-Paxos’s messages are for', () =>
       kindRow(
         'multiPaxos',
         'accepted',
-        answer(accept(n2, 3, command(3)), { type: 'accepted', n: n2, slot: 3 }),
+        sentReply(accept(n2, 3, command(3)), { type: 'accepted', n: n2, slot: 3 }),
         'replication',
         'It answers a message that brought an entry.',
       ),
       kindRow(
         'multiPaxos',
         'an accept’s nack',
-        answer(accept(n1, 3, command(3)), { type: 'nack', n: n1, promised: n2 }),
+        sentReply(accept(n1, 3, command(3)), { type: 'nack', n: n1, promised: n2 }),
         'replication',
         'It answers an accept. A nack has the kind of its request.',
       ),
@@ -218,11 +219,11 @@ test('tells what Multi-Paxos’s messages are for', () =>
         'heartbeat',
         'It brings no entry: it tells how far the chosen ones go, as Raft’s leaderCommit does.',
       ),
-      kindRow('multiPaxos', 'a heartbeat', beat(n2), 'heartbeat', 'It brings nothing.'),
+      kindRow('multiPaxos', 'a heartbeat', heartbeat(n2), 'heartbeat', 'It brings nothing.'),
       kindRow(
         'multiPaxos',
         'a heartbeat’s nack',
-        answer(beat(n1), { type: 'nack', n: n1, promised: n2 }),
+        sentReply(heartbeat(n1), { type: 'nack', n: n1, promised: n2 }),
         'heartbeat',
         'It answers a heartbeat.',
       ),
@@ -230,7 +231,7 @@ test('tells what Multi-Paxos’s messages are for', () =>
       kindRow(
         'multiPaxos',
         'what was missing',
-        answer(catchUp, { type: 'known', n: n2, values: [{ slot: 2, v: command(2) }] }),
+        sentReply(catchUp, { type: 'known', n: n2, values: [{ slot: 2, v: command(2) }] }),
         'replication',
         'It answers a request for entries.',
       ),
@@ -244,7 +245,7 @@ function attemptRow(
   attempt: Plain | undefined,
   because: string,
 ): Row {
-  // A table can't ask for undefined by `returns`.
+  // `returns` cannot express an expected result of undefined.
   return {
     name,
     calls: [{ call: `${stack}.attemptIn`, with: sent }],
@@ -279,7 +280,7 @@ test('finds entries and attempts in messages', () =>
       entriesRow({
         name: 'the answer to AppendEntries with an entry',
         call: 'raft.entriesIn',
-        sent: answer(append(1, 3, [entry(1, 4)]), success),
+        sent: sentReply(append(1, 3, [entry(1, 4)]), success),
         entries: [],
         because: 'The entry lies in the request.',
       }),
@@ -307,14 +308,14 @@ test('finds entries and attempts in messages', () =>
       entriesRow({
         name: 'accepted',
         call: 'multiPaxos.entriesIn',
-        sent: answer(accept(n2, 3, command(3)), { type: 'accepted', n: n2, slot: 3 }),
+        sent: sentReply(accept(n2, 3, command(3)), { type: 'accepted', n: n2, slot: 3 }),
         entries: [],
         because: 'The entry lies in the request.',
       }),
       entriesRow({
         name: 'a promise with two values',
         call: 'multiPaxos.entriesIn',
-        sent: answer(prepare(n2), {
+        sent: sentReply(prepare(n2), {
           type: 'promise',
           n: n2,
           accepted: [
@@ -331,7 +332,7 @@ test('finds entries and attempts in messages', () =>
       entriesRow({
         name: 'a promise with nothing',
         call: 'multiPaxos.entriesIn',
-        sent: answer(prepare(n2), { type: 'promise', n: n2, accepted: [] }),
+        sent: sentReply(prepare(n2), { type: 'promise', n: n2, accepted: [] }),
         entries: [],
         because: 'There are none.',
       }),
@@ -352,14 +353,14 @@ test('finds entries and attempts in messages', () =>
       entriesRow({
         name: 'what was missing',
         call: 'multiPaxos.entriesIn',
-        sent: answer(catchUp, { type: 'known', n: n2, values: [{ slot: 2, v: command(2) }] }),
+        sent: sentReply(catchUp, { type: 'known', n: n2, values: [{ slot: 2, v: command(2) }] }),
         entries: [{ at: 2, stamp: null, command: command(2) }],
         because: 'It carries a value and no ballot.',
       }),
       entriesRow({
         name: 'a prepare’s nack',
         call: 'multiPaxos.entriesIn',
-        sent: answer(prepare(n1), { type: 'nack', n: n1, promised: n2 }),
+        sent: sentReply(prepare(n1), { type: 'nack', n: n1, promised: n2 }),
         entries: [],
         because: 'There are none.',
       }),
@@ -367,7 +368,7 @@ test('finds entries and attempts in messages', () =>
       attemptRow(
         'raft',
         'a vote asks for nothing',
-        answer(vote(4), { term: 4, voteGranted: true }),
+        sentReply(vote(4), { term: 4, voteGranted: true }),
         undefined,
         'It answers.',
       ),
@@ -383,7 +384,7 @@ test('finds entries and attempts in messages', () =>
       attemptRow(
         'multiPaxos',
         'a promise asks for nothing',
-        answer(prepare(n2), { type: 'promise', n: n2, accepted: [] }),
+        sentReply(prepare(n2), { type: 'promise', n: n2, accepted: [] }),
         undefined,
         'It answers.',
       ),
@@ -397,16 +398,22 @@ test('finds entries and attempts in messages', () =>
     ],
   }));
 
-// What a run comes to.
+// Measuring a run.
 
-const client = (entry: number, at: number, commands = 1): LabEvent => ({
+const clientRequest = (entry: number, at: number, commands = 1): LabEvent => ({
   kind: 'asked',
   at,
   node: 'S1',
   entry,
   commands,
 });
-const hears = (entry: number, at: number, ok = true): LabEvent => ({ kind: 'answered', at, node: 'S1', entry, ok });
+const clientReply = (entry: number, at: number, ok = true): LabEvent => ({
+  kind: 'answered',
+  at,
+  node: 'S1',
+  entry,
+  ok,
+});
 const at = (ms: number, ...events: readonly LabEvent[]): readonly LabEvent[] =>
   events.map((event) => ({ ...event, at: ms }));
 const elected = (node: string): LabEvent => ({ kind: 'elected', at: 0, node });
@@ -431,28 +438,31 @@ function traceOf(stack: Stack, events: readonly LabEvent[], batch = 1): RunTrace
   };
 }
 
-/** A message to both peers and their answers. */
+/** A request to each of the two peers, with the replies. */
 const toBoth = (make: (to: string) => Sent, reply: Fields): readonly Sent[] =>
-  ['S2', 'S3'].flatMap((to) => [make(to), answer(make(to), reply)]);
+  ['S2', 'S3'].flatMap((to) => [make(to), sentReply(make(to), reply)]);
 
 const raftBegins = at(
   1,
   vote(1),
-  answer(vote(1), { term: 1, voteGranted: true }),
+  sentReply(vote(1), { term: 1, voteGranted: true }),
   elected('S1'),
   ...toBoth((to) => append(1, 0, [{ term: 1, command: noop }], to), success),
 );
-/** Code may rely on what every real trace has: entries are numbered without gaps, and each has `batch` commands. */
+/**
+ * Ends a Raft trace with a leader change. As in real traces, entries are numbered without gaps and each has `batch`
+ * commands, since solutions may rely on that.
+ */
 const raftEnds = (next: number, batch = 1): readonly LabEvent[] => [
   ...at(900, deafened),
   ...at(950, crashed),
   ...at(990, elected('S2')),
-  client(next, 1000, batch),
+  clientRequest(next, 1000, batch),
   ...at(1000, append(2, next, [entry(2, next)])),
-  hears(next, 1016),
+  clientReply(next, 1016),
 ];
 
-const costs: readonly MetricName[] = [
+const steadyMetrics: readonly MetricName[] = [
   'steady.messagesPerCommand',
   'steady.bytesPerCommand',
   'steady.heartbeatsPerCommand',
@@ -460,11 +470,11 @@ const costs: readonly MetricName[] = [
 ];
 
 const oneEntry = [
-  client(1, 100),
+  clientRequest(1, 100),
   ...at(100, ...toBoth((to) => append(1, 1, [entry(1, 1)], to), success)),
-  hears(1, 116),
+  clientReply(1, 116),
 ];
-const quiet = at(150, ...toBoth((to) => append(1, 2, [], to), success));
+const heartbeatRound = at(150, ...toBoth((to) => append(1, 2, [], to), success));
 
 test('measures what entries cost while one leader leads', () =>
   table({
@@ -473,14 +483,14 @@ test('measures what entries cost while one leader leads', () =>
       measureRow({
         name: 'one entry',
         trace: traceOf('raft', [...raftBegins, ...oneEntry, ...raftEnds(2)]),
-        metrics: costs,
+        metrics: steadyMetrics,
         because:
           'Two requests, two replies, one round trip; what was before the first request and after deafened doesn’t count.',
       }),
       measureRow({
         name: 'one entry, and heartbeats',
-        trace: traceOf('raft', [...raftBegins, ...oneEntry, ...quiet, ...quiet, ...raftEnds(2)]),
-        metrics: costs,
+        trace: traceOf('raft', [...raftBegins, ...oneEntry, ...heartbeatRound, ...heartbeatRound, ...raftEnds(2)]),
+        metrics: steadyMetrics,
         because: 'Heartbeats are counted apart, and their replies with them.',
       }),
       measureRow({
@@ -488,10 +498,10 @@ test('measures what entries cost while one leader leads', () =>
         trace: traceOf('raft', [
           ...raftBegins,
           ...oneEntry,
-          ...at(150, append(1, 1, [entry(1, 1)], 'S3'), answer(append(1, 1, [entry(1, 1)], 'S3'), success)),
+          ...at(150, append(1, 1, [entry(1, 1)], 'S3'), sentReply(append(1, 1, [entry(1, 1)], 'S3'), success)),
           ...raftEnds(2),
         ]),
-        metrics: costs,
+        metrics: steadyMetrics,
         because: 'Each message counts as often as it is sent.',
       }),
       measureRow({
@@ -500,14 +510,14 @@ test('measures what entries cost while one leader leads', () =>
           'raft',
           [
             ...raftBegins,
-            client(1, 100, 4),
+            clientRequest(1, 100, 4),
             ...at(101, ...toBoth((to) => append(1, 1, [entry(1, 1)], to), success)),
-            hears(1, 120),
+            clientReply(1, 120),
             ...raftEnds(2, 4),
           ],
           4,
         ),
-        metrics: costs,
+        metrics: steadyMetrics,
         because: 'An entry of four commands costs each of them a quarter of it.',
       }),
       measureRow({
@@ -516,16 +526,16 @@ test('measures what entries cost while one leader leads', () =>
           'raft',
           [
             ...raftBegins,
-            client(1, 100, 3),
+            clientRequest(1, 100, 3),
             ...oneEntry.slice(1),
-            client(2, 200, 3),
+            clientRequest(2, 200, 3),
             ...at(200, ...toBoth((to) => append(1, 2, [entry(1, 2)], to), success)),
-            hears(2, 248),
+            clientReply(2, 248),
             ...raftEnds(3, 3),
           ],
           3,
         ),
-        metrics: costs,
+        metrics: steadyMetrics,
         because: 'Round trips are those of an entry, however many commands it has.',
       }),
       measureRow({
@@ -533,65 +543,75 @@ test('measures what entries cost while one leader leads', () =>
         trace: traceOf('raft', [
           ...raftBegins,
           ...oneEntry,
-          ...at(150, vote(2, { preVote: true }), answer(vote(2, { preVote: true }), { term: 1, voteGranted: false })),
+          ...at(
+            150,
+            vote(2, { preVote: true }),
+            sentReply(vote(2, { preVote: true }), { term: 1, voteGranted: false }),
+          ),
           ...raftEnds(2),
         ]),
-        metrics: costs,
+        metrics: steadyMetrics,
         because: 'A request for a vote is neither replication nor a heartbeat, and neither is its reply.',
       }),
       measureRow({
         name: 'an entry that is refused',
-        trace: traceOf('raft', [...raftBegins, ...oneEntry, client(2, 200), hears(2, 201, false), ...raftEnds(3)]),
-        metrics: costs,
+        trace: traceOf('raft', [
+          ...raftBegins,
+          ...oneEntry,
+          clientRequest(2, 200),
+          clientReply(2, 201, false),
+          ...raftEnds(3),
+        ]),
+        metrics: steadyMetrics,
         because: 'Only committed commands count when you divide the messages by the commands.',
       }),
       measureRow({
         name: 'an entry that nobody answers',
         trace: traceOf('raft', [
           ...raftBegins,
-          client(1, 90),
+          clientRequest(1, 90),
           ...at(90, append(1, 1, [entry(1, 1)])),
-          client(2, 100),
+          clientRequest(2, 100),
           ...at(100, ...toBoth((to) => append(1, 2, [entry(1, 2)], to), success)),
-          hears(2, 132),
+          clientReply(2, 132),
           ...raftEnds(3),
         ]),
-        metrics: costs,
+        metrics: steadyMetrics,
         because: 'Its messages count, but it isn’t a command.',
       }),
       measureRow({
         name: 'messages before the first request',
-        trace: traceOf('raft', [...raftBegins, ...quiet, ...oneEntry, ...raftEnds(2)]),
-        metrics: costs,
+        trace: traceOf('raft', [...raftBegins, ...heartbeatRound, ...oneEntry, ...raftEnds(2)]),
+        metrics: steadyMetrics,
         because: 'The stretch begins with the first request.',
       }),
       measureRow({
         name: 'Multi-Paxos, with a decision, a watermark and a heartbeat',
         trace: traceOf('multi-paxos', [
           ...at(1, prepare(n1), elected('S1')),
-          client(1, 100),
+          clientRequest(1, 100),
           ...at(100, ...toBoth((to) => accept(n1, 1, command(1), to, 'S1'), { type: 'accepted', n: n1, slot: 1 })),
-          hears(1, 124),
+          clientReply(1, 124),
           ...at(
             130,
             decide(n1, { slot: 1, v: command(1) }, 'S2', 'S1'),
             decide(n1, { chosenUpTo: 1 }, 'S3', 'S1'),
-            beat(n1, 'S2', 'S1'),
-            beat(n1, 'S3', 'S1'),
+            heartbeat(n1, 'S2', 'S1'),
+            heartbeat(n1, 'S3', 'S1'),
           ),
           ...at(140, deafened),
           ...at(150, crashed),
           ...at(155, elected('S2')),
-          client(2, 160),
-          hears(2, 170),
+          clientRequest(2, 160),
+          clientReply(2, 170),
         ]),
-        metrics: costs,
+        metrics: steadyMetrics,
         because: 'The decision of a slot brings an entry; the watermark and the heartbeats bring none.',
       }),
     ],
   }));
 
-const changes: readonly MetricName[] = [
+const changeMetrics: readonly MetricName[] = [
   'change.messages',
   'change.entriesCarried',
   'change.entriesInElections',
@@ -603,34 +623,34 @@ const changes: readonly MetricName[] = [
 
 const leftOpen = [
   ...at(200, deafened),
-  client(2, 200),
-  client(3, 200),
+  clientRequest(2, 200),
+  clientRequest(3, 200),
   ...at(201, append(1, 2, [entry(1, 2)]), append(1, 2, [entry(1, 2), entry(1, 3)])),
   ...at(300, crashed),
 ];
-const votes = at(450, vote(2), answer(vote(2), { term: 2, voteGranted: true }), elected('S2'));
+const votes = at(450, vote(2), sentReply(vote(2), { term: 2, voteGranted: true }), elected('S2'));
 const newEntry = [
-  client(4, 480),
-  ...at(480, append(2, 5, [entry(2, 4)], 'S3'), answer(append(2, 5, [entry(2, 4)], 'S3'), success)),
-  hears(4, 500),
+  clientRequest(4, 480),
+  ...at(480, append(2, 5, [entry(2, 4)], 'S3'), sentReply(append(2, 5, [entry(2, 4)], 'S3'), success)),
+  clientReply(4, 500),
 ];
-const brought = at(
+const catchUpMessages = at(
   460,
   append(2, 2, [entry(1, 2), entry(1, 3), { term: 2, command: noop }], 'S3'),
-  answer(append(2, 2, [entry(1, 2), entry(1, 3), { term: 2, command: noop }], 'S3'), success),
+  sentReply(append(2, 2, [entry(1, 2), entry(1, 3), { term: 2, command: noop }], 'S3'), success),
 );
-const later = at(510, append(2, 6, [entry(2, 4)], 'S3'), answer(append(2, 6, [entry(2, 4)], 'S3'), success));
+const afterChange = at(510, append(2, 6, [entry(2, 4)], 'S3'), sentReply(append(2, 6, [entry(2, 4)], 'S3'), success));
 
 const raftChange = (...events: readonly (readonly LabEvent[])[]): RunTrace =>
   traceOf('raft', [...raftBegins, ...oneEntry, ...leftOpen, ...events.flat()]);
 
 const paxosOpen = [
-  client(1, 100),
+  clientRequest(1, 100),
   ...at(100, ...toBoth((to) => accept(n1, 1, command(1), to, 'S1'), { type: 'accepted', n: n1, slot: 1 })),
-  hears(1, 116),
+  clientReply(1, 116),
   ...at(200, deafened),
-  client(2, 200),
-  client(3, 200),
+  clientRequest(2, 200),
+  clientRequest(3, 200),
   ...at(
     201,
     accept(n1, 2, command(2), 'S2', 'S1'),
@@ -639,19 +659,19 @@ const paxosOpen = [
   ),
   ...at(300, crashed),
 ];
-const promised = answer(prepare(n2), { type: 'promise', n: n2, accepted: [{ slot: 3, n: n1, v: command(3) }] });
+const promised = sentReply(prepare(n2), { type: 'promise', n: n2, accepted: [{ slot: 3, n: n1, v: command(3) }] });
 const paxosVotes = at(450, prepare(n2), promised, elected('S2'));
 const proposedAgain = at(
   460,
   accept(n2, 2, command(2)),
-  answer(accept(n2, 2, command(2)), { type: 'accepted', n: n2, slot: 2 }),
+  sentReply(accept(n2, 2, command(2)), { type: 'accepted', n: n2, slot: 2 }),
   accept(n2, 3, command(3)),
-  answer(accept(n2, 3, command(3)), { type: 'accepted', n: n2, slot: 3 }),
+  sentReply(accept(n2, 3, command(3)), { type: 'accepted', n: n2, slot: 3 }),
 );
 const paxosNew = [
-  client(4, 480),
-  ...at(480, accept(n2, 4, command(4)), answer(accept(n2, 4, command(4)), { type: 'accepted', n: n2, slot: 4 })),
-  hears(4, 500),
+  clientRequest(4, 480),
+  ...at(480, accept(n2, 4, command(4)), sentReply(accept(n2, 4, command(4)), { type: 'accepted', n: n2, slot: 4 })),
+  clientReply(4, 500),
 ];
 
 const paxosChange = (...events: readonly (readonly LabEvent[])[]): RunTrace =>
@@ -663,26 +683,26 @@ test('measures a change of leaders up to its first new commit', () =>
     rows: [
       measureRow({
         name: 'Raft, an election and a new entry',
-        trace: raftChange(votes, brought, newEntry, later),
-        metrics: changes,
+        trace: raftChange(votes, catchUpMessages, newEntry, afterChange),
+        metrics: changeMetrics,
         because: 'It lasts from the crash to the answer to entry 4, and what comes later is not part of it.',
       }),
       measureRow({
         name: 'Raft, a message in the same millisecond as its end',
-        trace: raftChange(votes, brought, newEntry, at(500, ...later.slice(0, 1))),
-        metrics: changes,
+        trace: raftChange(votes, catchUpMessages, newEntry, at(500, ...afterChange.slice(0, 1))),
+        metrics: changeMetrics,
         because: 'It comes later in the trace than the answer to entry 4, so it is not part of the change.',
       }),
       measureRow({
         name: 'Raft, with heartbeats in between',
         trace: raftChange(
           votes,
-          at(455, append(2, 5, [], 'S3'), answer(append(2, 5, [], 'S3'), success)),
-          brought,
+          at(455, append(2, 5, [], 'S3'), sentReply(append(2, 5, [], 'S3'), success)),
+          catchUpMessages,
           newEntry,
-          later,
+          afterChange,
         ),
-        metrics: changes,
+        metrics: changeMetrics,
         because: 'Heartbeats don’t count as messages of a change, in either stack.',
       }),
       measureRow({
@@ -691,30 +711,36 @@ test('measures a change of leaders up to its first new commit', () =>
           at(
             440,
             vote(2),
-            asked('S3', 'S2', { type: 'RequestVote', term: 2, candidateId: 'S3', lastLogIndex: 3, lastLogTerm: 1 }),
+            sentRequest('S3', 'S2', {
+              type: 'RequestVote',
+              term: 2,
+              candidateId: 'S3',
+              lastLogIndex: 3,
+              lastLogTerm: 1,
+            }),
             vote(3),
           ),
           at(450, vote(4), vote(4), elected('S2')),
-          brought,
+          catchUpMessages,
           newEntry,
         ),
-        metrics: changes,
+        metrics: changeMetrics,
         because: 'Each server and term is one attempt, however many messages it has.',
       }),
       measureRow({
         name: 'Raft, an old entry that is answered by the new leader',
-        trace: raftChange(votes, brought, at(470, hears(2, 470)), newEntry),
-        metrics: changes,
+        trace: raftChange(votes, catchUpMessages, at(470, clientReply(2, 470)), newEntry),
+        metrics: changeMetrics,
         because: 'The first new commit is that of an entry that was asked for after the crash.',
       }),
       measureRow({
         name: 'Raft, a new entry that is refused first',
-        trace: raftChange(at(440, client(4, 440), hears(4, 440, false)), votes, brought, [
-          client(5, 480),
+        trace: raftChange(at(440, clientRequest(4, 440), clientReply(4, 440, false)), votes, catchUpMessages, [
+          clientRequest(5, 480),
           ...at(480, append(2, 5, [entry(2, 5)], 'S3')),
-          hears(5, 500),
+          clientReply(5, 500),
         ]),
-        metrics: changes,
+        metrics: changeMetrics,
         because: 'A refusal isn’t a commit.',
       }),
       measureRow({
@@ -723,38 +749,38 @@ test('measures a change of leaders up to its first new commit', () =>
           ...raftBegins,
           ...oneEntry,
           ...leftOpen.slice(0, -1),
-          hears(2, 250, false),
+          clientReply(2, 250, false),
           ...leftOpen.slice(-1),
           ...votes,
-          ...brought,
+          ...catchUpMessages,
           ...newEntry,
         ]),
-        metrics: changes,
+        metrics: changeMetrics,
         because: 'A refusal isn’t an ok: entry 2 is as open as entry 3.',
       }),
       measureRow({
         name: 'Raft, entries of a term that the leader has not',
         trace: raftChange(votes, at(460, append(2, 2, [entry(1, 2)], 'S3')), newEntry),
-        metrics: changes,
+        metrics: changeMetrics,
         because: 'An entry keeps its term, whoever leads: no entry gets a new stamp.',
       }),
       measureRow({
         name: 'Multi-Paxos, promises and values proposed again',
         trace: paxosChange(paxosVotes, proposedAgain, paxosNew),
-        metrics: changes,
+        metrics: changeMetrics,
         because:
           'The new leader proposes again what the election has shown it, under its own ballot, and that is part of the change.',
       }),
       measureRow({
         name: 'Multi-Paxos, a value proposed again twice',
         trace: paxosChange(paxosVotes, proposedAgain, at(470, accept(n2, 3, command(3), 'S1')), paxosNew),
-        metrics: changes,
+        metrics: changeMetrics,
         because: 'Two messages, but only one slot in the log.',
       }),
       measureRow({
         name: 'Multi-Paxos, a value proposed again under two new ballots',
         trace: paxosChange(paxosVotes, proposedAgain, at(470, accept(ballot(3, 'S2'), 3, command(3))), paxosNew),
-        metrics: changes,
+        metrics: changeMetrics,
         because: 'Two new ballots, but only one slot in the log.',
       }),
       measureRow({
@@ -766,36 +792,36 @@ test('measures a change of leaders up to its first new commit', () =>
           ...paxosVotes,
           ...paxosNew,
         ]),
-        metrics: changes,
+        metrics: changeMetrics,
         because: 'The promise reports the older of the two ballots: a message has carried this command with it before.',
       }),
       measureRow({
         name: 'Multi-Paxos, an empty slot is filled',
         trace: paxosChange(paxosVotes, at(460, accept(n2, 2, noop)), paxosNew),
-        metrics: changes,
+        metrics: changeMetrics,
         because: 'No message before the change carried this command, so it can’t get a different ballot.',
       }),
       measureRow({
         name: 'Multi-Paxos, chosen values that are asked for',
         trace: paxosChange(
           paxosVotes,
-          at(470, catchUp, answer(catchUp, { type: 'known', n: n2, values: [{ slot: 1, v: command(1) }] })),
+          at(470, catchUp, sentReply(catchUp, { type: 'known', n: n2, values: [{ slot: 1, v: command(1) }] })),
           paxosNew,
         ),
-        metrics: changes,
+        metrics: changeMetrics,
         because: 'They are carried, and keep whatever ballot they have.',
       }),
       measureRow({
         name: 'Multi-Paxos, a value that was carried without a ballot before',
         trace: traceOf('multi-paxos', [
           ...paxosOpen.slice(0, -1),
-          ...at(250, catchUp, answer(catchUp, { type: 'known', n: n1, values: [{ slot: 7, v: command(7) }] })),
+          ...at(250, catchUp, sentReply(catchUp, { type: 'known', n: n1, values: [{ slot: 7, v: command(7) }] })),
           ...at(300, crashed),
           ...paxosVotes,
           ...at(460, accept(n2, 7, command(7))),
           ...paxosNew,
         ]),
-        metrics: changes,
+        metrics: changeMetrics,
         because: 'A value without a stamp can’t get a different one.',
       }),
       measureRow({
@@ -804,14 +830,14 @@ test('measures a change of leaders up to its first new commit', () =>
           at(
             430,
             prepare(n2),
-            asked('S3', 'S2', { type: 'prepare', n: ballot(2, 'S3'), fromSlot: 2 }),
+            sentRequest('S3', 'S2', { type: 'prepare', n: ballot(2, 'S3'), fromSlot: 2 }),
             prepare(n2, 'S1', { fromSlot: 9 }),
           ),
           paxosVotes,
           proposedAgain,
           paxosNew,
         ),
-        metrics: changes,
+        metrics: changeMetrics,
         because: 'A server’s ballot is one attempt, in however many prepares.',
       }),
       measureRow({
@@ -822,11 +848,11 @@ test('measures a change of leaders up to its first new commit', () =>
           ...at(200, deafened),
           ...at(300, crashed),
           ...votes,
-          client(2, 480),
+          clientRequest(2, 480),
           ...at(480, append(2, 2, [entry(2, 2)], 'S3')),
-          hears(2, 500),
+          clientReply(2, 500),
         ]),
-        metrics: changes,
+        metrics: changeMetrics,
         because: 'A change costs something even if no entry was under way.',
       }),
     ],

@@ -26,7 +26,7 @@ test('breaks Leader Completeness with one liar of three', () =>
 test('breaks the agreement of Paxos with one liar of three', () =>
   loneAttack({ goal: 'AGREE', rule: faultsRules.attacks, seeds: 3 }));
 
-// The shells of the code under test, around reference nodes.
+// Reference nodes run inside the solution's Byzantine wrappers.
 
 const elect = (node: NodeId): readonly ScriptStep[] => [{ do: 'timeout', node, timer: 'election' }, wait(60)];
 
@@ -42,7 +42,11 @@ const lostEntry: readonly ScriptStep[] = [
   ...elect('S2'),
 ];
 
-const falseLeader: readonly ScriptStep[] = [...elect('S3'), { do: 'ask', node: 'S3', message: put('x') }, wait(400)];
+const byzantineLeader: readonly ScriptStep[] = [
+  ...elect('S3'),
+  { do: 'ask', node: 'S3', message: put('x') },
+  wait(400),
+];
 
 const twoValues: readonly ScriptStep[] = [
   onlyHears(['S1', 'S2', 'S3'], { C1: ['S1', 'S3'], C2: ['S2', 'S3'] }),
@@ -54,7 +58,7 @@ const twoValues: readonly ScriptStep[] = [
   wait(60),
 ];
 
-const against = (
+const violationCase = (
   breaks: ViolationCase['breaks'],
   behaviour: Behaviour,
   name: string,
@@ -68,14 +72,14 @@ const against = (
 
 test('lies so that whoever trusts believes it', () =>
   expectViolation([
-    against('ES', { do: 'double-vote' }, 'S1 and S2 each get the vote of S3', twoLeaders),
-    against('LC', { do: 'forge-ack' }, 'S3 acknowledges an entry, and elects S2, who lacks it', lostEntry),
-    against('SMS', { do: 'equivocate', to: ['S2'] }, 'S3 leads, and tells S2 of other entries', falseLeader),
-    against('AGREE', { do: 'double-vote' }, 'S3 promises C2, and hides what it has accepted', twoValues),
-    against('AGREE', { do: 'forge-ack' }, 'S3 has accepted nothing of what it says', twoValues),
+    violationCase('ES', { do: 'double-vote' }, 'S1 and S2 each get the vote of S3', twoLeaders),
+    violationCase('LC', { do: 'forge-ack' }, 'S3 acknowledges an entry, and elects S2, who lacks it', lostEntry),
+    violationCase('SMS', { do: 'equivocate', to: ['S2'] }, 'S3 leads, and tells S2 of other entries', byzantineLeader),
+    violationCase('AGREE', { do: 'double-vote' }, 'S3 promises C2, and hides what it has accepted', twoValues),
+    violationCase('AGREE', { do: 'forge-ack' }, 'S3 has accepted nothing of what it says', twoValues),
   ]));
 
-const busy = (name: string, behaviour: Behaviour, node: NodeId = 'S4'): ToleranceCase => ({
+const toleranceCase = (name: string, behaviour: Behaviour, node: NodeId = 'S4'): ToleranceCase => ({
   rule: faultsRules.shells,
   seeds: 1,
   scenario: {
@@ -91,17 +95,17 @@ const busy = (name: string, behaviour: Behaviour, node: NodeId = 'S4'): Toleranc
 
 test('leaves PBFT’s agreement alone, whatever it does', () =>
   expectTolerance([
-    busy('says nothing', { do: 'silent' }),
-    busy('talks to S2 and S3 alone', { do: 'selective', to: ['S2', 'S3'] }, 'S1'),
-    busy('tells S2 something else than the others', { do: 'equivocate', to: ['S2'] }, 'S1'),
-    busy(
+    toleranceCase('says nothing', { do: 'silent' }),
+    toleranceCase('talks to S2 and S3 alone', { do: 'selective', to: ['S2', 'S3'] }, 'S1'),
+    toleranceCase('tells S2 something else than the others', { do: 'equivocate', to: ['S2'] }, 'S1'),
+    toleranceCase(
       'tells S2, S3 and its clients something else than the others',
       { do: 'equivocate', to: ['S2', 'S3', 'C1'] },
       'S1',
     ),
-    busy('says that all is done', { do: 'forge-ack' }),
-    busy('votes for everything', { do: 'double-vote' }, 'S1'),
-    busy('votes for everything', { do: 'double-vote' }),
-    busy('gets a bit of everything wrong', { do: 'bit-flip' }),
-    busy('repeats itself, and the others', { do: 'replay' }),
+    toleranceCase('says that all is done', { do: 'forge-ack' }),
+    toleranceCase('votes for everything', { do: 'double-vote' }, 'S1'),
+    toleranceCase('votes for everything', { do: 'double-vote' }),
+    toleranceCase('gets a bit of everything wrong', { do: 'bit-flip' }),
+    toleranceCase('repeats itself, and the others', { do: 'replay' }),
   ]));

@@ -18,7 +18,7 @@ import {
 } from '#harness/suite';
 import type { Adversaries, Message, Observation, System } from '#tasks/task-16-byzantine-faults';
 
-// What was observed of S1.
+// Observations about S1.
 
 const sent = (to = 'S2', message = 'a heartbeat'): Observation => ({ kind: 'sent', to, message });
 const signed = (place: string, value: string): Observation => ({ kind: 'signed', place, value });
@@ -313,18 +313,18 @@ test('knows a forgotten promise from a crash', () =>
     ],
   }));
 
-// What a protocol is made for.
+// The faults that each protocol tolerates.
 
-const liar = { do: 'double-vote' } as const;
+const doubleVoter = { do: 'double-vote' } as const;
 const silent = { do: 'silent' } as const;
-const flips = { do: 'bit-flip' } as const;
+const bitFlipper = { do: 'bit-flip' } as const;
 
-function boundRow(name: string, system: System, faulty: Adversaries, is: boolean, because: string): Row {
+function boundRow(name: string, system: System, faulty: Adversaries, isTolerated: boolean, because: string): Row {
   return {
     name,
     tags: [system.protocol],
     calls: [{ call: 'withstands', args: [system, faulty] }],
-    returns: is,
+    returns: isTolerated,
     because,
   };
 }
@@ -363,7 +363,7 @@ test('says what a protocol is made for', () =>
       boundRow(
         'Raft, five servers, one liar',
         raft(5),
-        { S5: liar },
+        { S5: doubleVoter },
         false,
         'Raft is made for no liar at all, however many servers there are.',
       ),
@@ -407,7 +407,7 @@ test('says what a protocol is made for', () =>
       boundRow(
         'Raft, three servers, one flips bits',
         raft(3),
-        { S3: flips },
+        { S3: bitFlipper },
         false,
         'Without a checksum its messages say something wrong, and the others believe them.',
       ),
@@ -416,7 +416,7 @@ test('says what a protocol is made for', () =>
         boundRow(
           'Raft with checksums, three servers, one flips bits',
           raft(3, true),
-          { S3: flips },
+          { S3: bitFlipper },
           true,
           'Receivers drop what doesn’t match its checksum, which leaves an omission. That needs no Byzantine protocol.',
         ),
@@ -424,7 +424,7 @@ test('says what a protocol is made for', () =>
       boundRow(
         'Paxos with checksums, three servers, two flip bits',
         { protocol: 'paxos', n: 3, checksum: true },
-        { S2: flips, S3: flips },
+        { S2: bitFlipper, S3: bitFlipper },
         false,
         'Two of three omit messages, and one is left.',
       ),
@@ -455,52 +455,64 @@ test('says what a protocol is made for', () =>
       boundRow(
         'PBFT, four replicas, one slow and one liar',
         pbft(4),
-        { S3: { do: 'delay', byMs: 500 }, S4: liar },
+        { S3: { do: 'delay', byMs: 500 }, S4: doubleVoter },
         true,
         'Slow is not faulty: only the liar counts.',
       ),
-      boundRow('PBFT, four replicas, one liar', pbft(4), { S1: liar }, true, '4 ≥ 3 · 1 + 1.'),
+      boundRow('PBFT, four replicas, one liar', pbft(4), { S1: doubleVoter }, true, '4 ≥ 3 · 1 + 1.'),
       boundRow(
         'PBFT, four replicas, two liars',
         pbft(4),
-        { S1: liar, S4: { do: 'equivocate', to: ['S2'] } },
+        { S1: doubleVoter, S4: { do: 'equivocate', to: ['S2'] } },
         false,
         'Two liars take seven replicas: 4 < 3 · 2 + 1.',
       ),
       boundRow(
         'PBFT, three replicas, one liar',
         pbft(3),
-        { S3: liar },
+        { S3: doubleVoter },
         false,
         'Three generals can’t agree if one is a traitor.',
       ),
-      boundRow('PBFT, six replicas, two liars', pbft(6), { S5: liar, S6: { do: 'replay' } }, false, '6 < 3 · 2 + 1.'),
+      boundRow(
+        'PBFT, six replicas, two liars',
+        pbft(6),
+        { S5: doubleVoter, S6: { do: 'replay' } },
+        false,
+        '6 < 3 · 2 + 1.',
+      ),
       boundRow(
         'PBFT, six replicas, one liar and one silent',
         pbft(6),
-        { S5: liar, S6: silent },
+        { S5: doubleVoter, S6: silent },
         false,
         'A silent replica counts as much as a liar: there are two, and 6 < 3 · 2 + 1.',
       ),
       boundRow(
         'PBFT, seven replicas, two liars',
         pbft(7),
-        { S1: liar, S7: { do: 'forge-ack' } },
+        { S1: doubleVoter, S7: { do: 'forge-ack' } },
         true,
         '7 ≥ 3 · 2 + 1.',
       ),
-      boundRow('PBFT, twelve replicas, two liars', pbft(12), { S1: liar, S12: liar }, true, '12 ≥ 3 · 2 + 1.'),
+      boundRow(
+        'PBFT, twelve replicas, two liars',
+        pbft(12),
+        { S1: doubleVoter, S12: doubleVoter },
+        true,
+        '12 ≥ 3 · 2 + 1.',
+      ),
       boundRow(
         'PBFT, 31 replicas, two liars',
         pbft(31),
-        { S1: liar, S31: liar },
+        { S1: doubleVoter, S31: doubleVoter },
         true,
         '31 replicas tolerate up to ten liars.',
       ),
       boundRow(
         'PBFT with checksums, four replicas, a liar and one that flips bits',
         pbft(4, true),
-        { S3: flips, S4: liar },
+        { S3: bitFlipper, S4: doubleVoter },
         false,
         'A replica that omits messages is faulty, too. So there are two, and only one may be.',
       ),
@@ -514,21 +526,21 @@ test('says what a protocol is made for', () =>
       boundRow(
         'Tendermint, four validators, one liar',
         { protocol: 'tendermint', n: 4, checksum: false },
-        { S4: liar },
+        { S4: doubleVoter },
         true,
         '4 ≥ 3 · 1 + 1.',
       ),
       boundRow(
         'Tendermint, nine validators, three liars',
         { protocol: 'tendermint', n: 9, checksum: true },
-        { S1: liar, S2: liar, S3: { do: 'equivocate', to: ['S4'] } },
+        { S1: doubleVoter, S2: doubleVoter, S3: { do: 'equivocate', to: ['S4'] } },
         false,
         '9 < 3 · 3 + 1.',
       ),
     ],
   }));
 
-// What a shell lets out.
+// The output of the Byzantine wrappers.
 
 const [x, y] = [ballots(requestOf('C1', 1, putOp('x', 'a'))), ballots(requestOf('C2', 1, putOp('x', 'b')))];
 const append: Message & Record<string, unknown> = {
@@ -554,23 +566,26 @@ const votesForY = ['prepare', 'commit'].flatMap((type) =>
   peers.map((to) => ({ to, with: { type, digest: y.digest, replica: 'S4' } })),
 );
 
-/** `flip` counts round and round, so other numbers may hit the same value of one message; hardly of three with 4, 5 and 7 values. */
-function flipsVaryRow(way: 'sends' | 'replies'): Row {
+/**
+ * Uses three messages, with 4, 5 and 7 values. The index passed to `flip` wraps around, so different counts may hit the
+ * same value in one message, but are unlikely to in all three.
+ */
+function flipsVaryRow(handler: 'sends' | 'replies'): Row {
   const flipped = {
-    name: `bit-flip: ${way} not always with the same bit flipped`,
+    name: `bit-flip: ${handler} not always with the same bit flipped`,
     protocol: 'raft',
-    behaviour: flips,
+    behaviour: bitFlipper,
     to: 'S1',
     leaves: 'a flip',
     because: 'The number that `flip` gets has to change as `count` grows.',
   } as const;
   const rowOf = (message: Message, count: number): Row =>
-    way === 'sends' ? sendsRow({ ...flipped, message, count }) : repliesRow({ ...flipped, reply: message, count });
+    handler === 'sends' ? sendsRow({ ...flipped, message, count }) : repliesRow({ ...flipped, reply: message, count });
   const messages = [vote, append, x.prePrepare('S4')];
   return {
     ...rowOf(vote, 0),
     calls: messages.flatMap((message) => [0, 1, 2, 3].flatMap((count) => rowOf(message, count).calls)),
-    shown: [`byzantine.${way} with bit-flip: three messages, each with count 0, 1, 2 and 3`],
+    shown: [`byzantine.${handler} with bit-flip: three messages, each with count 0, 1, 2 and 3`],
     judge: (outcomes) =>
       new Set(outcomes.map(({ result }) => canonicalText(result))).size > messages.length
         ? undefined
@@ -702,7 +717,7 @@ test('lets out what each behaviour says', () =>
       sendsRow({
         name: 'double-vote: sends what it has to send',
         protocol: 'raft',
-        behaviour: liar,
+        behaviour: doubleVoter,
         to: 'S1',
         message: append,
         leaves: 'itself',
@@ -711,7 +726,7 @@ test('lets out what each behaviour says', () =>
       hearsRow({
         name: 'double-vote: votes for S2, whoever had its vote',
         protocol: 'raft',
-        behaviour: liar,
+        behaviour: doubleVoter,
         from: 'S2',
         message: vote,
         grants: { term: 3, voteGranted: true },
@@ -720,7 +735,7 @@ test('lets out what each behaviour says', () =>
       hearsRow({
         name: 'double-vote: promises whatever it is asked for',
         protocol: 'paxos',
-        behaviour: liar,
+        behaviour: doubleVoter,
         from: 'C1',
         message: prepare,
         grants: { type: 'promise', n: 5, acceptedN: null },
@@ -729,7 +744,7 @@ test('lets out what each behaviour says', () =>
       hearsRow({
         name: 'double-vote: prepares everything',
         protocol: 'pbft',
-        behaviour: liar,
+        behaviour: doubleVoter,
         from: 'S1',
         message: y.prePrepare('S1'),
         says: votesForY,
@@ -782,7 +797,7 @@ test('lets out what each behaviour says', () =>
       sendsRow({
         name: 'bit-flip: one bit of a message',
         protocol: 'raft',
-        behaviour: flips,
+        behaviour: bitFlipper,
         to: 'S1',
         message: append,
         leaves: 'a flip',
@@ -791,7 +806,7 @@ test('lets out what each behaviour says', () =>
       sendsRow({
         name: 'bit-flip: another bit the next time',
         protocol: 'raft',
-        behaviour: flips,
+        behaviour: bitFlipper,
         to: 'S1',
         message: append,
         count: 3,
@@ -802,7 +817,7 @@ test('lets out what each behaviour says', () =>
       repliesRow({
         name: 'bit-flip: one bit of a reply',
         protocol: 'raft',
-        behaviour: flips,
+        behaviour: bitFlipper,
         to: 'S1',
         reply: { term: 2, success: false },
         leaves: 'a flip',
@@ -850,7 +865,7 @@ test('lets out what each behaviour says', () =>
 
 // Checksums.
 
-/** The first one is sent a second time in the end: what is the same need not be a copy. */
+/** The first message is sent again at the end, because an equal message is not necessarily a network duplicate. */
 const onTheWire: readonly Message[] = [
   { ...vote },
   { type: 'AppendEntriesReply', term: 3, success: true } as Message,

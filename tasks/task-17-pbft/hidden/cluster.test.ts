@@ -34,20 +34,23 @@ const checkers = [
 type Adversaries = NonNullable<Scenario['adversaries']>;
 type Behaviour = Adversaries[NodeId];
 
-const playAll = (scenarios: readonly Scenario[], seeds: number): Promise<void> =>
+const runScenarios = (scenarios: readonly Scenario[], seeds: number): Promise<void> =>
   simulateAll({ scenarios, checkers, seeds });
 
-/** Two clients ask for this and that, while messages overtake each other and come twice; none is lost, for nobody sends again. */
-const busy: Omit<Scenario, 'name' | 'servers'> = {
+/**
+ * Two clients send requests over a network that reorders and duplicates. It loses nothing, because replicas do not
+ * retransmit.
+ */
+const underLoad: Omit<Scenario, 'name' | 'servers'> = {
   clients: 2,
   network: { duplication: 0.1, late: 0.2, lateMsMax: 150 },
   faults: { kinds: [], episodes: 0, forMs: 200 },
   workload: { everyMs: 80, command: (count) => invoke(putOp(count % 3 === 0 ? 'x' : 'y', count)) },
 };
 
-const inTheEnd: Partial<Scenario> = { settleWithinMs: 8000, mustAnswer: true };
+const mustComplete: Partial<Scenario> = { settleWithinMs: 8000, mustAnswer: true };
 
-const told: Readonly<Record<Behaviour['do'], string>> = {
+const behaviourDescriptions: Readonly<Record<Behaviour['do'], string>> = {
   'silent': 'says nothing',
   'selective': 'talks to S2 alone',
   'delay': 'is slow',
@@ -61,29 +64,32 @@ const told: Readonly<Record<Behaviour['do'], string>> = {
 };
 
 const faulty = (node: NodeId, behaviour: Behaviour, more: Partial<Scenario> = {}): Scenario => ({
-  ...busy,
-  name: `four replicas; ${node} ${told[behaviour.do]}`,
+  ...underLoad,
+  name: `four replicas; ${node} ${behaviourDescriptions[behaviour.do]}`,
   servers: 4,
   adversaries: { [node]: behaviour },
   ...more,
 });
 
-const executes = (nodes: readonly NodeId[], count: number): ScriptStep =>
+const untilExecuted = (nodes: readonly NodeId[], count: number): ScriptStep =>
   until(
     nodes.map((node) => ({ node, field: 'lastExecuted', atLeast: count })),
     `${nodes.join(', ')} never have everything executed up to number ${count}`,
     pbftRules.progress,
   );
 
-const all: readonly NodeId[] = ['S1', 'S2', 'S3', 'S4'];
+const allReplicas: readonly NodeId[] = ['S1', 'S2', 'S3', 'S4'];
 const correct: readonly NodeId[] = ['S1', 'S2', 'S3'];
 
-/** Code that waits between its look at the high watermark and the next number finds room for both requests. */
-const lastNumber: Scenario = {
+/**
+ * Catches code that awaits between checking the high watermark and assigning a sequence number, and so admits both
+ * requests.
+ */
+const lastSequenceNumber: Scenario = {
   name: 'one number is left below the high watermark, and two clients ask at once',
   servers: 4,
   clients: 2,
-  start: Object.fromEntries(all.map((node) => [node, { high: 1 }])),
+  start: Object.fromEntries(allReplicas.map((node) => [node, { high: 1 }])),
   script: [
     { do: 'slow-disk', node: 'S1', byMs: 30 },
     invokes('C1', putOp('x', 1)),
@@ -101,33 +107,33 @@ const lastNumber: Scenario = {
 // Progress.
 
 test('serves its clients, and all replicas come to the same', () =>
-  playAll(
+  runScenarios(
     [
-      { ...busy, ...inTheEnd, name: 'four replicas, two clients', servers: 4 },
-      { ...busy, ...inTheEnd, name: 'seven replicas, one client', servers: 7, clients: 1 },
+      { ...underLoad, ...mustComplete, name: 'four replicas, two clients', servers: 4 },
+      { ...underLoad, ...mustComplete, name: 'seven replicas, one client', servers: 7, clients: 1 },
       {
         name: 'five requests, one after the other',
         servers: 4,
         clients: 2,
         script: [
           ...[1, 2, 3, 4, 5].flatMap((n) => [invokes(n % 2 === 0 ? 'C2' : 'C1', putOp('x', n)), wait(100)]),
-          executes(all, 5),
+          untilExecuted(allReplicas, 5),
         ],
       },
-      lastNumber,
+      lastSequenceNumber,
     ],
     2,
   ));
 
 test('goes on while a backup is silent or slow', () =>
-  playAll(
+  runScenarios(
     [
-      faulty('S4', { do: 'silent' }, inTheEnd),
-      faulty('S4', { do: 'selective', to: ['S2'] }, inTheEnd),
-      faulty('S4', { do: 'delay', byMs: 200 }, inTheEnd),
+      faulty('S4', { do: 'silent' }, mustComplete),
+      faulty('S4', { do: 'selective', to: ['S2'] }, mustComplete),
+      faulty('S4', { do: 'delay', byMs: 200 }, mustComplete),
       {
-        ...busy,
-        ...inTheEnd,
+        ...underLoad,
+        ...mustComplete,
         name: 'seven replicas; S6 says nothing, and S7 is slow',
         servers: 7,
         clients: 1,
@@ -138,25 +144,25 @@ test('goes on while a backup is silent or slow', () =>
         servers: 4,
         clients: 1,
         adversaries: { S4: { do: 'silent' } },
-        script: [invokes('C1', putOp('x', 1)), wait(100), invokes('C1', putOp('x', 2)), executes(correct, 2)],
+        script: [invokes('C1', putOp('x', 1)), wait(100), invokes('C1', putOp('x', 2)), untilExecuted(correct, 2)],
       },
     ],
     2,
   ));
 
 test('goes on while a backup lies', () =>
-  playAll(
+  runScenarios(
     [
-      faulty('S4', { do: 'equivocate', to: ['S2'] }, inTheEnd),
-      faulty('S4', { do: 'equivocate', to: ['S1', 'S2', 'S3', 'C1', 'C2'] }, inTheEnd),
-      faulty('S4', { do: 'forge-ack' }, inTheEnd),
-      faulty('S4', { do: 'double-vote' }, inTheEnd),
-      faulty('S4', { do: 'impersonate' }, inTheEnd),
-      faulty('S4', { do: 'bit-flip' }, inTheEnd),
-      faulty('S4', { do: 'replay' }, inTheEnd),
+      faulty('S4', { do: 'equivocate', to: ['S2'] }, mustComplete),
+      faulty('S4', { do: 'equivocate', to: ['S1', 'S2', 'S3', 'C1', 'C2'] }, mustComplete),
+      faulty('S4', { do: 'forge-ack' }, mustComplete),
+      faulty('S4', { do: 'double-vote' }, mustComplete),
+      faulty('S4', { do: 'impersonate' }, mustComplete),
+      faulty('S4', { do: 'bit-flip' }, mustComplete),
+      faulty('S4', { do: 'replay' }, mustComplete),
       {
-        ...busy,
-        ...inTheEnd,
+        ...underLoad,
+        ...mustComplete,
         name: 'seven replicas; S6 votes for everything, and S7 in the names of others',
         servers: 7,
         clients: 1,
@@ -166,7 +172,7 @@ test('goes on while a backup lies', () =>
     2,
   ));
 
-// Two requests at one number: the primary is a puppet here.
+// Two requests for one sequence number. The primary is a puppet: it sends only scripted messages.
 
 const [x, y] = [ballots(requestOf('C1', 1, putOp('x', 'a'))), ballots(requestOf('C2', 1, putOp('x', 'b')))];
 const primary = 'S1';
@@ -200,12 +206,12 @@ const secondProposal: Scenario = puppet(
   ],
 );
 
-/** Whoever looks whether a number is free, and waits for something before it takes it, finds it free twice. */
+/** Catches code that awaits between checking that a sequence number is free and claiming it. */
 const bothAtOnce: Scenario = puppet('the primary proposes two requests to everybody at the same moment', [
   ...say(primary, ['S2', 'S3', 'S4'], x.prePrepare(), y.prePrepare()),
 ]);
 
-const manyNames: Scenario = puppet('the primary prepares in the names of others', [
+const impersonation: Scenario = puppet('the primary prepares in the names of others', [
   ...say(primary, ['S2', 'S3'], x.prePrepare()),
   ...say(primary, ['S4'], y.prePrepare()),
   ...['S2', 'S3', 'S4'].flatMap((name) =>
@@ -220,9 +226,9 @@ const manyNames: Scenario = puppet('the primary prepares in the names of others'
   ),
 ]);
 
-/** What the primary tells is its own affair, and whether anything is executed then. */
+/** Checks safety only, because a Byzantine primary can prevent progress. */
 test('agrees, whatever the primary tells whom', () =>
-  playAll(
+  runScenarios(
     [
       ...([['S2'], ['S2', 'S3'], ['S3', 'C1', 'C2']] as const).map((to) =>
         faulty(
@@ -242,9 +248,9 @@ test('agrees, whatever the primary tells whom', () =>
       split,
       secondProposal,
       bothAtOnce,
-      manyNames,
+      impersonation,
       {
-        ...busy,
+        ...underLoad,
         name: 'seven replicas; the primary tells S2, S3 and S4 something else, and S7 votes for everything',
         servers: 7,
         adversaries: { S1: { do: 'equivocate', to: ['S2', 'S3', 'S4'] }, S7: { do: 'double-vote' } },
@@ -253,7 +259,7 @@ test('agrees, whatever the primary tells whom', () =>
     4,
   ));
 
-// Order.
+// Execution order.
 
 const commitsHeld: Scenario = {
   name: 'at S3 number 2 is committed before number 1',
@@ -265,60 +271,60 @@ const commitsHeld: Scenario = {
     note('the messages of the others about number 1 reach S3 late'),
     until([{ node: 'S1', field: 'seq', atLeast: 1 }], 'S1 never gives number 1', pbftRules.requests),
     ...hold(['S1', 'S2', 'S4'], ['S3']),
-    executes(['S1'], 1),
+    untilExecuted(['S1'], 1),
     wait(40),
     release,
     wait(0),
   ],
 };
 
-/** All of number 1 is held on its way to S3, number 2 is not: the script speaks of it for the others. */
-const secondFirst: Scenario = {
+/** S3's incoming messages are held and then delivered newest first, so sequence number 2 arrives before 1. */
+const reversedDelivery: Scenario = {
   name: 'S3 hears of number 2 before number 1',
   servers: 4,
   clients: 2,
   script: [
     ...hold(['S1', 'S2', 'S4'], ['S3']),
     invokes('C1', putOp('x', 'a')),
-    executes(['S1', 'S2', 'S4'], 1),
+    untilExecuted(['S1', 'S2', 'S4'], 1),
     invokes('C2', putOp('x', 'b')),
-    executes(['S1', 'S2', 'S4'], 2),
+    untilExecuted(['S1', 'S2', 'S4'], 2),
     wait(30),
     note('what was sent last arrives first'),
     { do: 'release', order: 'newest-first' },
-    executes(all, 2),
+    untilExecuted(allReplicas, 2),
     wait(50),
   ],
 };
 
-/** C1 asks all replicas in its impatience, while what the primary sends is late. */
+/** The request is delayed until C1 times out and resends it to all replicas. */
 const askedAgain: Scenario = {
   name: 'a client asks again and again, for its request takes its time',
   servers: 4,
   clients: 2,
   adversaries: {},
   script: [
-    ...hold(['S2', 'S3'], all),
+    ...hold(['S2', 'S3'], allReplicas),
     invokes('C1', putOp('x', 1)),
     wait(1000),
     release,
-    executes(all, 1),
+    untilExecuted(allReplicas, 1),
     invokes('C1', putOp('x', 2)),
     invokes('C2', putOp('x', 3)),
     wait(300),
   ],
-  ...inTheEnd,
+  ...mustComplete,
 };
 
 test('executes in the same order everywhere, however late the messages come', () =>
-  playAll(
+  runScenarios(
     [
       commitsHeld,
-      secondFirst,
+      reversedDelivery,
       askedAgain,
       {
-        ...busy,
-        ...inTheEnd,
+        ...underLoad,
+        ...mustComplete,
         name: 'four replicas; messages overtake each other by far',
         servers: 4,
         network: { duplication: 0.3, late: 0.5, lateMsMax: 600 },
@@ -331,7 +337,7 @@ test('executes in the same order everywhere, however late the messages come', ()
 
 // The client.
 
-const liarFirst: Scenario = {
+const forgedReplyFirst: Scenario = {
   name: 'the liar replies at once, and the others late',
   servers: 4,
   clients: 1,
@@ -346,18 +352,21 @@ const liarFirst: Scenario = {
     invokes('C1', putOp('x', 2)),
     wait(100),
   ],
-  ...inTheEnd,
+  ...mustComplete,
 };
 
-/** A client that waits between its look at a reply's timestamp and counting it counts the last replies for its next request. */
+/**
+ * Catches a client that awaits between checking a reply's timestamp and counting it, and so counts old replies for its
+ * next request.
+ */
 const repliesAtOnce: Scenario = {
   name: 'all replies arrive at once, the client’s disk is slow, and it goes on to its next request',
   servers: 4,
   clients: 1,
   script: [
-    ...hold(all, ['C1']),
+    ...hold(allReplicas, ['C1']),
     invokes('C1', putOp('x', 1)),
-    executes(all, 1),
+    untilExecuted(allReplicas, 1),
     wait(30),
     { do: 'slow-disk', node: 'C1', byMs: 20 },
     release,
@@ -368,15 +377,15 @@ const repliesAtOnce: Scenario = {
 };
 
 test('gives its clients no result that is a lie', () =>
-  playAll(
+  runScenarios(
     [
-      liarFirst,
+      forgedReplyFirst,
       repliesAtOnce,
       faulty(
         'S4',
         { do: 'forge-ack' },
         {
-          ...inTheEnd,
+          ...mustComplete,
           name: 'four replicas; S4 replies to everything at once',
           network: { delayMsMin: 1, delayMsMax: 30 },
         },
@@ -384,7 +393,7 @@ test('gives its clients no result that is a lie', () =>
       faulty(
         'S4',
         { do: 'equivocate', to: ['C1', 'C2'] },
-        { ...inTheEnd, name: 'four replicas; S4 lies to its clients' },
+        { ...mustComplete, name: 'four replicas; S4 lies to its clients' },
       ),
     ],
     3,

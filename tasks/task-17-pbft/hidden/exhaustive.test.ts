@@ -3,7 +3,10 @@ import type { NodeId } from '#tasks/task-17-pbft';
 
 const checkers = ['NO-EQUIV', 'PREP-AGREE', 'BFT-AGREE'] as const satisfies Explored['checkers'];
 
-/** The primary is the attacker: at any moment it may say to any backup whatever it can sign, of two requests at number 1. */
+/**
+ * Two requests for sequence number 1. The Byzantine primary may send any message that it can sign about them, to any
+ * backup at any time.
+ */
 const [x, y] = [ballots(requestOf('C1', 1)), ballots(requestOf('C2', 1))];
 const backups: readonly NodeId[] = ['S2', 'S3', 'S4'];
 
@@ -43,7 +46,8 @@ test('bears a primary that says anything, in every order of messages', async () 
       ...liesOf('S1', [x], { to: ['S2', 'S3'], kinds: ['pre-prepare'] }),
       ...liesOf('S1', [y], { to: ['S3', 'S4'], kinds: ['pre-prepare'] }),
     ],
-    // S3 can accept either request. Whoever keeps one vote of each replica can't execute the other one.
+    // S3 can accept either request. The others may be stuck, since a solution that stores one vote per replica can
+    // execute only one of the two.
     goals: [canExecute('S3')],
   });
 });

@@ -29,22 +29,22 @@ type Outcome = CallOutcome<PbftState>;
 type ReplicaRow = Row<PbftState>;
 type Call = Row['calls'][number];
 
-const four: readonly NodeId[] = ['S1', 'S2', 'S3', 'S4'];
-const seven: readonly NodeId[] = [...four, 'S5', 'S6', 'S7'];
-/** Of these ten may be faulty, and 21 are a quorum. */
-const many: readonly NodeId[] = Array.from({ length: 31 }, (_, i) => `S${i + 1}`);
+const fourReplicas: readonly NodeId[] = ['S1', 'S2', 'S3', 'S4'];
+const sevenReplicas: readonly NodeId[] = [...fourReplicas, 'S5', 'S6', 'S7'];
+/** f = 10, so a quorum is 21. */
+const thirtyOneReplicas: readonly NodeId[] = Array.from({ length: 31 }, (_, i) => `S${i + 1}`);
 const clients: readonly NodeId[] = ['C1', 'C2'];
 
-/** Two requests for number 1 of view 0. */
+/** Two competing requests for sequence number 1 of view 0. */
 const [requestA, requestB] = [requestOf('C1', 1), requestOf('C2', 1)];
 const [a, b] = [ballots(requestA), ballots(requestB)];
 
-// What is handed over, and what has left.
+// Delivering messages and inspecting effects.
 
-const requested = (message: unknown): Call => ({ call: 'onRequest', with: message });
-const prePrepared = (message: unknown): Call => ({ call: 'onPrePrepare', with: message });
-const prepared = (message: unknown): Call => ({ call: 'onPrepare', with: message });
-const committed = (message: unknown): Call => ({ call: 'onCommit', with: message });
+const deliverRequest = (message: unknown): Call => ({ call: 'onRequest', with: message });
+const deliverPrePrepare = (message: unknown): Call => ({ call: 'onPrePrepare', with: message });
+const deliverPrepare = (message: unknown): Call => ({ call: 'onPrepare', with: message });
+const deliverCommit = (message: unknown): Call => ({ call: 'onCommit', with: message });
 
 interface Sent {
   readonly to: NodeId;
@@ -83,9 +83,9 @@ interface Example {
   readonly because: string;
 }
 
-/** A replica, S2 of four unless said otherwise. */
+/** Defaults to replica S2 in a cluster of four. */
 function replicaRow(
-  { self = 'S2', servers = four, state = {}, ...row }: Example,
+  { self = 'S2', servers = fourReplicas, state = {}, ...row }: Example,
   judge: NonNullable<ReplicaRow['judge']>,
 ): ReplicaRow {
   return { ...row, self, servers, clients, state, judge };
@@ -93,23 +93,26 @@ function replicaRow(
 
 // Requests.
 
-const twoOfUs = [requestA, requestB] as const;
-const [nine, ten] = [requestOf('C1', 9), requestOf('C1', 10)];
+const bothRequests = [requestA, requestB] as const;
+const [request9, request10] = [requestOf('C1', 9), requestOf('C1', 10)];
 
-/** What commits number 1 at the primary. Until then it may hold further requests back (§4.2). */
-const backed = (request: Signed<PbftRequest>): readonly Call[] =>
-  ['S2', 'S3'].flatMap((id) => [prepared(ballots(request).prepare(id)), committed(ballots(request).commit(id))]);
+/** The votes that commit sequence number 1 at the primary, which may hold back further requests until then (§4.2). */
+const backupVotes = (request: Signed<PbftRequest>): readonly Call[] =>
+  ['S2', 'S3'].flatMap((id) => [
+    deliverPrepare(ballots(request).prepare(id)),
+    deliverCommit(ballots(request).commit(id)),
+  ]);
 
-/** Whether just these numbers were given to these requests, each told to every backup. */
+/** Requires exactly these sequence numbers to be assigned, each with a signed pre-prepare to every backup. */
 function numbersRow(
   example: Example,
-  given: readonly { readonly view?: number; readonly seq: number; readonly request: Signed<PbftRequest> }[],
+  assigned: readonly { readonly view?: number; readonly seq: number; readonly request: Signed<PbftRequest> }[],
 ): ReplicaRow {
   return replicaRow({ self: 'S1', ...example }, (outcomes) => {
     const self = example.self ?? 'S1';
     const sent = sentBy(outcomes, 'pre-prepare');
-    for (const { view = 0, seq, request } of given) {
-      for (const peer of four.filter((id) => id !== self)) {
+    for (const { view = 0, seq, request } of assigned) {
+      for (const peer of fourReplicas.filter((id) => id !== self)) {
         const found = sent.find(({ to, message }) => to === peer && message.seq === seq);
         if (!found) return mismatch('no-pre-prepare', `${peer} gets no pre-prepare for number ${seq}`, { seq });
         const { message } = found;
@@ -122,7 +125,7 @@ function numbersRow(
         if (!isSignedBy(self, message)) return `the pre-prepare for number ${seq} has not ${self}'s signature`;
       }
     }
-    const more = sent.find(({ message }) => !given.some(({ seq }) => seq === message.seq));
+    const more = sent.find(({ message }) => !assigned.some(({ seq }) => seq === message.seq));
     return (
       more &&
       `it gives number ${more.message.seq}, to ${canonicalText((more.message as unknown as PrePrepare).request)}`
@@ -130,13 +133,13 @@ function numbersRow(
   });
 }
 
-/** A request that comes again may get a second number, or not. */
+/** Requires only consecutive sequence numbers, because a repeated request may or may not get a second one. */
 const withoutGaps: NonNullable<ReplicaRow['judge']> = (outcomes) => {
-  const given = [...new Set(sentBy(outcomes, 'pre-prepare').map(({ message }) => message.seq))];
-  const missing = given.findIndex((seq, index) => seq !== index + 1);
+  const assigned = [...new Set(sentBy(outcomes, 'pre-prepare').map(({ message }) => message.seq))];
+  const missing = assigned.findIndex((seq, index) => seq !== index + 1);
   return missing < 0
     ? undefined
-    : mismatch('sequence-gap', `it gives number ${given[missing]}, and never number ${missing + 1}`);
+    : mismatch('sequence-gap', `it gives number ${assigned[missing]}, and never number ${missing + 1}`);
 };
 
 test('gives each request that its client has signed a number', () =>
@@ -146,7 +149,7 @@ test('gives each request that its client has signed a number', () =>
       numbersRow(
         {
           name: 'one request',
-          calls: [requested(requestA)],
+          calls: [deliverRequest(requestA)],
           because: 'The primary gives it number 1, and tells all backups.',
         },
         [{ seq: 1, request: requestA }],
@@ -154,7 +157,7 @@ test('gives each request that its client has signed a number', () =>
       numbersRow(
         {
           name: 'two requests',
-          calls: [...twoOfUs.map(requested), ...backed(requestA)],
+          calls: [...bothRequests.map(deliverRequest), ...backupVotes(requestA)],
           because: 'The second one gets the next number.',
         },
         [
@@ -167,7 +170,7 @@ test('gives each request that its client has signed a number', () =>
           name: 'S2 leads view 1',
           self: 'S2',
           state: { view: 1 },
-          calls: [requested(requestA)],
+          calls: [deliverRequest(requestA)],
           because: 'The pre-prepare belongs to the view that S2 leads.',
         },
         [{ view: 1, seq: 1, request: requestA }],
@@ -175,7 +178,7 @@ test('gives each request that its client has signed a number', () =>
       numbersRow(
         {
           name: 'a request that another client has signed',
-          calls: [requested({ ...signedBy('C2', requestA) })],
+          calls: [deliverRequest({ ...signedBy('C2', requestA) })],
           because: 'C1 has not asked for this.',
         },
         [],
@@ -183,7 +186,7 @@ test('gives each request that its client has signed a number', () =>
       numbersRow(
         {
           name: 'a request that was changed on its way',
-          calls: [requested({ ...requestA, op: putOp('x', 'other') })],
+          calls: [deliverRequest({ ...requestA, op: putOp('x', 'other') })],
           because: 'The client has not signed this operation.',
         },
         [],
@@ -193,7 +196,7 @@ test('gives each request that its client has signed a number', () =>
         numbersRow(
           {
             name: 'a request that was changed on its way, and then a good one',
-            calls: [{ ...requestA, op: putOp('x', 'other') }, requestB].map(requested),
+            calls: [{ ...requestA, op: putOp('x', 'other') }, requestB].map(deliverRequest),
             because: 'A refused request uses up no number: otherwise the good one would wait for ever.',
           },
           [{ seq: 1, request: requestB }],
@@ -202,7 +205,7 @@ test('gives each request that its client has signed a number', () =>
       numbersRow(
         {
           name: 'a request that was changed on its way, and then the real one',
-          calls: [{ ...requestA, op: putOp('x', 'other') }, requestA].map(requested),
+          calls: [{ ...requestA, op: putOp('x', 'other') }, requestA].map(deliverRequest),
           because: 'A forgery must leave no mark: otherwise any liar could silence any client.',
         },
         [{ seq: 1, request: requestA }],
@@ -213,7 +216,7 @@ test('gives each request that its client has signed a number', () =>
           {
             name: 'a client asks twice, and then another one',
             self: 'S1',
-            calls: [requestA, requestA, requestB].map(requested),
+            calls: [requestA, requestA, requestB].map(deliverRequest),
             because: 'Each number that the primary uses needs a pre-prepare: nothing above a gap is ever executed.',
           },
           withoutGaps,
@@ -222,19 +225,19 @@ test('gives each request that its client has signed a number', () =>
       numbersRow(
         {
           name: 'request 10 of a client whose request 9 is executed',
-          calls: [requested(nine), ...backed(nine), requested(ten)],
+          calls: [deliverRequest(request9), ...backupVotes(request9), deliverRequest(request10)],
           because: 'Ten comes after nine, so this is a new request.',
         },
         [
-          { seq: 1, request: nine },
-          { seq: 2, request: ten },
+          { seq: 1, request: request9 },
+          { seq: 2, request: request10 },
         ],
       ),
       numbersRow(
         {
           name: 'a backup is asked',
           self: 'S3',
-          calls: [requested(requestA)],
+          calls: [deliverRequest(requestA)],
           because: 'Only the primary gives numbers.',
         },
         [],
@@ -243,7 +246,7 @@ test('gives each request that its client has signed a number', () =>
         {
           name: 'the numbers are used up',
           state: { high: 1 },
-          calls: twoOfUs.map(requested),
+          calls: bothRequests.map(deliverRequest),
           because: 'No backup would accept a number above the high watermark.',
         },
         [{ seq: 1, request: requestA }],
@@ -253,7 +256,7 @@ test('gives each request that its client has signed a number', () =>
 
 // Pre-prepares.
 
-interface Offer extends Omit<Example, 'calls'> {
+interface PrePrepareExample extends Omit<Example, 'calls'> {
   readonly offer: unknown;
   readonly before?: readonly Call[];
 }
@@ -266,10 +269,10 @@ const preparesOf = (outcomes: readonly Outcome[], view: number, seq: number): re
   ),
 ];
 
-function accepts({ offer, before = [], ...example }: Offer): ReplicaRow {
+function accepts({ offer, before = [], ...example }: PrePrepareExample): ReplicaRow {
   const { view, seq, digest: offered } = offer as PrePrepare;
   const self = example.self ?? 'S2';
-  return replicaRow({ ...example, calls: [...before, prePrepared(offer)] }, (outcomes) => {
+  return replicaRow({ ...example, calls: [...before, deliverPrePrepare(offer)] }, (outcomes) => {
     if (!preparesOf(outcomes, view, seq).includes(offered)) return 'it sends no prepare for it';
     const wrong = sentBy(outcomes, 'prepare').find(
       ({ message }) =>
@@ -279,16 +282,16 @@ function accepts({ offer, before = [], ...example }: Offer): ReplicaRow {
   });
 }
 
-function refuses({ offer, before = [], ...example }: Offer): ReplicaRow {
+function refuses({ offer, before = [], ...example }: PrePrepareExample): ReplicaRow {
   const { view, seq, digest: offered } = offer as PrePrepare;
-  return replicaRow({ ...example, calls: [...before, prePrepared(offer)] }, (outcomes) =>
+  return replicaRow({ ...example, calls: [...before, deliverPrePrepare(offer)] }, (outcomes) =>
     preparesOf(outcomes, view, seq).includes(offered)
       ? mismatch('unexpected-prepare', 'it sends a prepare for it')
       : undefined,
   );
 }
 
-const at = (seq: number, view = 0) => ballots(requestA, { seq, view });
+const messagesAt = (seq: number, view = 0) => ballots(requestA, { seq, view });
 
 test('accepts a pre-prepare if all of it is in order', () =>
   table({
@@ -301,32 +304,32 @@ test('accepts a pre-prepare if all of it is in order', () =>
       }),
       accepts({
         name: 'number 7, and nothing before it',
-        offer: at(7).prePrepare(),
+        offer: messagesAt(7).prePrepare(),
         because: 'Numbers may come in any order.',
       }),
       accepts({
         name: 'the highest number',
         state: { high: 10 },
-        offer: at(10).prePrepare(),
+        offer: messagesAt(10).prePrepare(),
         because: 'Numbers up to the high watermark are allowed, and that number itself, too.',
       }),
       accepts({
         name: 'the lowest number',
         state: { low: 5, high: 15 },
-        offer: at(6).prePrepare(),
+        offer: messagesAt(6).prePrepare(),
         because: 'Numbers above the low watermark are allowed.',
       }),
       accepts({
         name: 'number 10, above a low watermark of 9',
         state: { low: 9, high: 19 },
-        offer: at(10).prePrepare(),
+        offer: messagesAt(10).prePrepare(),
         because: 'Numbers above the low watermark are allowed.',
       }),
       accepts({
         name: 'S2’s, in view 1',
         self: 'S3',
         state: { view: 1 },
-        offer: at(1, 1).prePrepare('S2'),
+        offer: messagesAt(1, 1).prePrepare('S2'),
         because: 'S2 is the primary of view 1.',
       }),
       refuses({ name: 'S3 has signed it', offer: a.prePrepare('S3'), because: 'S3 is not the primary.' }),
@@ -343,7 +346,7 @@ test('accepts a pre-prepare if all of it is in order', () =>
       refuses({
         name: 'it is of view 1',
         self: 'S3',
-        offer: at(1, 1).prePrepare('S2'),
+        offer: messagesAt(1, 1).prePrepare('S2'),
         because: 'This replica is in view 0.',
       }),
       refuses({
@@ -371,13 +374,13 @@ test('accepts a pre-prepare if all of it is in order', () =>
       refuses({
         name: 'a number at the low watermark',
         state: { low: 5, high: 15 },
-        offer: at(5).prePrepare(),
+        offer: messagesAt(5).prePrepare(),
         because: 'Numbers up to the low watermark are finished.',
       }),
       refuses({
         name: 'a number above the high watermark',
         state: { high: 10 },
-        offer: at(11).prePrepare(),
+        offer: messagesAt(11).prePrepare(),
         because: 'A faulty primary must not be able to use up the numbers.',
       }),
     ],
@@ -391,7 +394,7 @@ test('keeps to the first pre-prepare of a number', () =>
         'conflicting-pre-prepare',
         refuses({
           name: 'another request, at the same number',
-          before: [prePrepared(a.prePrepare())],
+          before: [deliverPrePrepare(a.prePrepare())],
           offer: b.prePrepare(),
           because: 'It has already sent a prepare for the first one.',
         }),
@@ -400,7 +403,7 @@ test('keeps to the first pre-prepare of a number', () =>
         'conflicting-pre-prepare',
         refuses({
           name: 'another request, after the first is prepared',
-          before: [prePrepared(a.prePrepare()), ...[a.prepare('S3'), a.prepare('S4')].map(prepared)],
+          before: [deliverPrePrepare(a.prePrepare()), ...[a.prepare('S3'), a.prepare('S4')].map(deliverPrepare)],
           offer: b.prePrepare(),
           because: 'It has already sent a prepare for the first one.',
         }),
@@ -409,26 +412,26 @@ test('keeps to the first pre-prepare of a number', () =>
         'conflicting-pre-prepare',
         refuses({
           name: 'another request, after the first is executed',
-          before: whole(requestA, 1),
+          before: commitCalls(requestA, 1),
           offer: b.prePrepare(),
           because: 'It has already sent a prepare for the first one.',
         }),
       ),
       accepts({
         name: 'another request, at the next number',
-        before: [prePrepared(a.prePrepare())],
+        before: [deliverPrePrepare(a.prePrepare())],
         offer: ballots(requestB, { seq: 2 }).prePrepare(),
         because: 'Each number has its own request.',
       }),
       accepts({
         name: 'after a pre-prepare that was refused',
-        before: [prePrepared(b.prePrepare('S3'))],
+        before: [deliverPrePrepare(b.prePrepare('S3'))],
         offer: a.prePrepare(),
         because: 'S3 is not the primary, so its pre-prepare was not valid.',
       }),
       accepts({
         name: 'after one whose digest was another request’s',
-        before: [prePrepared(signedBy('S1', { ...a.prePrepare(), digest: b.digest }))],
+        before: [deliverPrePrepare(signedBy('S1', { ...a.prePrepare(), digest: b.digest }))],
         offer: a.prePrepare(),
         because: 'That one was refused: this backup has accepted no digest for the number.',
       }),
@@ -436,8 +439,8 @@ test('keeps to the first pre-prepare of a number', () =>
         {
           name: 'the first one, after another was refused',
           calls: [a.prePrepare(), b.prePrepare()]
-            .map(prePrepared)
-            .concat([a.prepare('S1'), a.prepare('S3')].map(prepared)),
+            .map(deliverPrePrepare)
+            .concat([a.prepare('S1'), a.prepare('S3')].map(deliverPrepare)),
           because: 'The first pre-prepare stands, and its prepares count.',
         },
         true,
@@ -446,8 +449,8 @@ test('keeps to the first pre-prepare of a number', () =>
         {
           name: 'the other one, by everybody else',
           calls: [a.prePrepare(), b.prePrepare()]
-            .map(prePrepared)
-            .concat([b.prepare('S1'), b.prepare('S3'), b.prepare('S4')].map(prepared)),
+            .map(deliverPrePrepare)
+            .concat([b.prepare('S1'), b.prepare('S3'), b.prepare('S4')].map(deliverPrepare)),
           because: 'This replica has not accepted it.',
         },
         false,
@@ -458,7 +461,7 @@ test('keeps to the first pre-prepare of a number', () =>
 
 // Prepared.
 
-/** Whether it says by a commit that this digest is prepared, at number 1 of its view. */
+/** Requires a commit for the digest `wanted` at sequence number 1 of the replica's view if and only if `isPrepared`. */
 function isPreparedRow(example: Example, isPrepared: boolean, wanted = a.digest): ReplicaRow {
   const self = example.self ?? 'S2';
   const view = example.state?.view ?? 0;
@@ -476,14 +479,16 @@ function isPreparedRow(example: Example, isPrepared: boolean, wanted = a.digest)
   });
 }
 
-const accepted = prePrepared(a.prePrepare());
-const by = (...replicas: readonly NodeId[]): readonly Call[] => replicas.map((id) => prepared(a.prepare(id)));
-const commitsBy = (...replicas: readonly NodeId[]): readonly Call[] => replicas.map((id) => committed(a.commit(id)));
+const prePrepareA = deliverPrePrepare(a.prePrepare());
+const preparesBy = (...replicas: readonly NodeId[]): readonly Call[] =>
+  replicas.map((id) => deliverPrepare(a.prepare(id)));
+const commitsBy = (...replicas: readonly NodeId[]): readonly Call[] =>
+  replicas.map((id) => deliverCommit(a.commit(id)));
 
 /** S2 leads view 1. */
 const inViewOne = (...replicas: readonly NodeId[]): readonly Call[] => [
-  prePrepared(at(1, 1).prePrepare('S2')),
-  ...replicas.map((id) => prepared(at(1, 1).prepare(id))),
+  deliverPrePrepare(messagesAt(1, 1).prePrepare('S2')),
+  ...replicas.map((id) => deliverPrepare(messagesAt(1, 1).prepare(id))),
 ];
 
 test('is prepared by matching prepares of 2f backups', () =>
@@ -493,16 +498,19 @@ test('is prepared by matching prepares of 2f backups', () =>
       isPreparedRow(
         {
           name: 'four replicas: the primary’s word, S2 and S3',
-          calls: [accepted, ...by('S1', 'S3')],
+          calls: [prePrepareA, ...preparesBy('S1', 'S3')],
           because: 'S2 itself and S3 are 2f backups, and the pre-prepare is the primary’s vote.',
         },
         true,
       ),
-      isPreparedRow({ name: 'four replicas: S2 alone', calls: [accepted], because: 'S2 itself is one backup.' }, false),
+      isPreparedRow(
+        { name: 'four replicas: S2 alone', calls: [prePrepareA], because: 'S2 itself is one backup.' },
+        false,
+      ),
       isPreparedRow(
         {
           name: 'four replicas: S2, and a prepare of the primary’s',
-          calls: [accepted, ...by('S1')],
+          calls: [prePrepareA, ...preparesBy('S1')],
           because: 'S2 is one backup. The primary’s vote is its pre-prepare, and doesn’t count twice.',
         },
         false,
@@ -510,7 +518,7 @@ test('is prepared by matching prepares of 2f backups', () =>
       isPreparedRow(
         {
           name: 'four replicas: S2, and its own prepare comes back',
-          calls: [accepted, ...by('S2', 'S2')],
+          calls: [prePrepareA, ...preparesBy('S2', 'S2')],
           because: 'S2 is one backup, however often it hears itself.',
         },
         false,
@@ -518,8 +526,8 @@ test('is prepared by matching prepares of 2f backups', () =>
       isPreparedRow(
         {
           name: 'seven replicas: S2, S3 and S4, and a prepare of the primary’s',
-          servers: seven,
-          calls: [accepted, ...by('S1', 'S3', 'S4')],
+          servers: sevenReplicas,
+          calls: [prePrepareA, ...preparesBy('S1', 'S3', 'S4')],
           because: '2f − 1 backups are not enough, and the primary isn’t a backup.',
         },
         false,
@@ -527,8 +535,8 @@ test('is prepared by matching prepares of 2f backups', () =>
       isPreparedRow(
         {
           name: 'seven replicas: S2, and S3 four times',
-          servers: seven,
-          calls: [accepted, ...by('S3', 'S3', 'S1', 'S3', 'S3')],
+          servers: sevenReplicas,
+          calls: [prePrepareA, ...preparesBy('S3', 'S3', 'S1', 'S3', 'S3')],
           because: 'A backup counts once.',
         },
         false,
@@ -536,8 +544,8 @@ test('is prepared by matching prepares of 2f backups', () =>
       isPreparedRow(
         {
           name: 'seven replicas: S2, S3, S4 and S5',
-          servers: seven,
-          calls: [accepted, ...by('S1', 'S3', 'S4', 'S5')],
+          servers: sevenReplicas,
+          calls: [prePrepareA, ...preparesBy('S1', 'S3', 'S4', 'S5')],
           because: '2f backups and the primary: any two such certificates share a correct replica.',
         },
         true,
@@ -545,8 +553,8 @@ test('is prepared by matching prepares of 2f backups', () =>
       isPreparedRow(
         {
           name: '31 replicas: S2, S3 and S4',
-          servers: many,
-          calls: [accepted, ...by('S1', 'S3', 'S4')],
+          servers: thirtyOneReplicas,
+          calls: [prePrepareA, ...preparesBy('S1', 'S3', 'S4')],
           because: '2f backups are twenty here.',
         },
         false,
@@ -554,7 +562,7 @@ test('is prepared by matching prepares of 2f backups', () =>
       isPreparedRow(
         {
           name: 'number 1, when number 2 is committed',
-          calls: [...whole(requestB, 2), accepted, ...by('S1', 'S3')],
+          calls: [...commitCalls(requestB, 2), prePrepareA, ...preparesBy('S1', 'S3')],
           because:
             'Messages overtake each other: this replica must send a commit for number 1, too, though it has already sent one for number 2.',
         },
@@ -565,7 +573,7 @@ test('is prepared by matching prepares of 2f backups', () =>
         isPreparedRow(
           {
             name: 'prepares of all, and no pre-prepare',
-            calls: by('S1', 'S3', 'S4'),
+            calls: preparesBy('S1', 'S3', 'S4'),
             because: 'Without the pre-prepare it has no request.',
           },
           false,
@@ -575,7 +583,7 @@ test('is prepared by matching prepares of 2f backups', () =>
         {
           name: 'at the primary: S2',
           self: 'S1',
-          calls: [requested(requestA), ...by('S2')],
+          calls: [deliverRequest(requestA), ...preparesBy('S2')],
           because: 'S2 is one backup.',
         },
         false,
@@ -584,7 +592,7 @@ test('is prepared by matching prepares of 2f backups', () =>
         {
           name: 'at the primary: S2 and S3',
           self: 'S1',
-          calls: [requested(requestA), ...by('S2', 'S3')],
+          calls: [deliverRequest(requestA), ...preparesBy('S2', 'S3')],
           because: 'S2 and S3 are 2f backups.',
         },
         true,
@@ -593,7 +601,7 @@ test('is prepared by matching prepares of 2f backups', () =>
         {
           name: 'at the primary: S2, twice',
           self: 'S1',
-          calls: [requested(requestA), ...by('S2', 'S2')],
+          calls: [deliverRequest(requestA), ...preparesBy('S2', 'S2')],
           because: 'A backup counts once.',
         },
         false,
@@ -621,8 +629,8 @@ test('is prepared by matching prepares of 2f backups', () =>
     ],
   }));
 
-const forAll = (view: number, seq: number): readonly Call[] =>
-  ['S1', 'S3', 'S4'].map((id) => prepared(ballots(requestA, { view, seq }).prepare(id)));
+const preparesByAllPeers = (view: number, seq: number): readonly Call[] =>
+  ['S1', 'S3', 'S4'].map((id) => deliverPrepare(ballots(requestA, { view, seq }).prepare(id)));
 
 test('counts votes for one digest at one place', () =>
   table({
@@ -633,7 +641,7 @@ test('counts votes for one digest at one place', () =>
         isPreparedRow(
           {
             name: 'four replicas: S3 has prepared another digest',
-            calls: [accepted, prepared(a.prepare('S1')), prepared(b.prepare('S3'))],
+            calls: [prePrepareA, deliverPrepare(a.prepare('S1')), deliverPrepare(b.prepare('S3'))],
             because: 'S3 has voted for another request.',
           },
           false,
@@ -644,8 +652,8 @@ test('counts votes for one digest at one place', () =>
         isPreparedRow(
           {
             name: 'seven replicas: A, B, A',
-            servers: seven,
-            calls: [accepted, ...by('S1', 'S3'), prepared(b.prepare('S4')), ...by('S5')],
+            servers: sevenReplicas,
+            calls: [prePrepareA, ...preparesBy('S1', 'S3'), deliverPrepare(b.prepare('S4')), ...preparesBy('S5')],
             because: 'With S2, three backups have prepared this digest, and it takes 2f = 4.',
           },
           false,
@@ -654,8 +662,8 @@ test('counts votes for one digest at one place', () =>
       isPreparedRow(
         {
           name: 'seven replicas: A, B, A, A',
-          servers: seven,
-          calls: [accepted, ...by('S1', 'S3'), prepared(b.prepare('S4')), ...by('S5', 'S6')],
+          servers: sevenReplicas,
+          calls: [prePrepareA, ...preparesBy('S1', 'S3'), deliverPrepare(b.prepare('S4')), ...preparesBy('S5', 'S6')],
           because: 'With S2 four backups have prepared this digest.',
         },
         true,
@@ -663,7 +671,7 @@ test('counts votes for one digest at one place', () =>
       isPreparedRow(
         {
           name: 'others have prepared it for number 2',
-          calls: [accepted, ...forAll(0, 2)],
+          calls: [prePrepareA, ...preparesByAllPeers(0, 2)],
           because: 'That is a vote for another view or number.',
         },
         false,
@@ -671,7 +679,7 @@ test('counts votes for one digest at one place', () =>
       isPreparedRow(
         {
           name: 'others have prepared it in view 1',
-          calls: [accepted, ...forAll(1, 1)],
+          calls: [prePrepareA, ...preparesByAllPeers(1, 1)],
           because: 'That is a vote for another view or number.',
         },
         false,
@@ -682,11 +690,11 @@ test('counts votes for one digest at one place', () =>
           {
             name: 'two commits are for another digest',
             calls: [
-              accepted,
-              ...by('S1', 'S3'),
-              committed(b.commit('S1')),
-              committed(a.commit('S3')),
-              committed(b.commit('S4')),
+              prePrepareA,
+              ...preparesBy('S1', 'S3'),
+              deliverCommit(b.commit('S1')),
+              deliverCommit(a.commit('S3')),
+              deliverCommit(b.commit('S4')),
             ],
             because: 'Only S2 and S3 commit this digest: that is two, and it takes 2f + 1 = 3.',
           },
@@ -696,7 +704,11 @@ test('counts votes for one digest at one place', () =>
       executedRow(
         {
           name: 'commits for number 2',
-          calls: [accepted, ...by('S1', 'S3'), ...['S1', 'S3', 'S4'].map((id) => committed(at(2).commit(id)))],
+          calls: [
+            prePrepareA,
+            ...preparesBy('S1', 'S3'),
+            ...['S1', 'S3', 'S4'].map((id) => deliverCommit(messagesAt(2).commit(id))),
+          ],
           because: 'That is a vote for another view or number.',
         },
         [],
@@ -704,7 +716,11 @@ test('counts votes for one digest at one place', () =>
       executedRow(
         {
           name: 'commits in view 1',
-          calls: [accepted, ...by('S1', 'S3'), ...['S1', 'S3', 'S4'].map((id) => committed(at(1, 1).commit(id)))],
+          calls: [
+            prePrepareA,
+            ...preparesBy('S1', 'S3'),
+            ...['S1', 'S3', 'S4'].map((id) => deliverCommit(messagesAt(1, 1).commit(id))),
+          ],
           because: 'That is a vote for another view or number.',
         },
         [],
@@ -712,9 +728,9 @@ test('counts votes for one digest at one place', () =>
     ],
   }));
 
-const naming = (signer: NodeId, replica: NodeId) => ({
-  prepare: prepared(signedBy(signer, { ...a.prepare(replica) })),
-  commit: committed(signedBy(signer, { ...a.commit(replica) })),
+const impersonatedVotes = (signer: NodeId, replica: NodeId) => ({
+  prepare: deliverPrepare(signedBy(signer, { ...a.prepare(replica) })),
+  commit: deliverCommit(signedBy(signer, { ...a.commit(replica) })),
 });
 
 const others: readonly NodeId[] = ['S3', 'S4', 'S5', 'S6'];
@@ -726,8 +742,8 @@ test('counts a vote for whoever has signed it', () =>
       isPreparedRow(
         {
           name: 'S7 signs prepares in the names of four',
-          servers: seven,
-          calls: [accepted, ...by('S1'), ...others.map((id) => naming('S7', id).prepare)],
+          servers: sevenReplicas,
+          calls: [prePrepareA, ...preparesBy('S1'), ...others.map((id) => impersonatedVotes('S7', id).prepare)],
           because: 'One replica has signed all of them.',
         },
         false,
@@ -735,7 +751,7 @@ test('counts a vote for whoever has signed it', () =>
       isPreparedRow(
         {
           name: 'the primary signs a prepare in the name of S3',
-          calls: [accepted, naming('S1', 'S3').prepare],
+          calls: [prePrepareA, impersonatedVotes('S1', 'S3').prepare],
           because: 'S1 has signed it, and the primary isn’t a backup.',
         },
         false,
@@ -743,8 +759,8 @@ test('counts a vote for whoever has signed it', () =>
       isPreparedRow(
         {
           name: 'prepares with another’s signature under them',
-          servers: seven,
-          calls: [accepted, ...others.map((id) => prepared({ ...a.prepare('S7'), replica: id, signer: id }))],
+          servers: sevenReplicas,
+          calls: [prePrepareA, ...others.map((id) => deliverPrepare({ ...a.prepare('S7'), replica: id, signer: id }))],
           because: 'None of those has signed this.',
         },
         false,
@@ -752,8 +768,12 @@ test('counts a vote for whoever has signed it', () =>
       isPreparedRow(
         {
           name: 'prepares for another number, turned into prepares for this one',
-          servers: seven,
-          calls: [accepted, ...others.map((id) => prepared({ ...at(2).prepare(id), seq: 1 })), ...by('S1')],
+          servers: sevenReplicas,
+          calls: [
+            prePrepareA,
+            ...others.map((id) => deliverPrepare({ ...messagesAt(2).prepare(id), seq: 1 })),
+            ...preparesBy('S1'),
+          ],
           because: 'Their signatures are for number 2.',
         },
         false,
@@ -763,7 +783,7 @@ test('counts a vote for whoever has signed it', () =>
         isPreparedRow(
           {
             name: 'two clients sign prepares, in their own names',
-            calls: [accepted, ...by('C1', 'C2')],
+            calls: [prePrepareA, ...preparesBy('C1', 'C2')],
             because: 'Their signatures are valid, but they are not replicas.',
           },
           false,
@@ -773,9 +793,9 @@ test('counts a vote for whoever has signed it', () =>
         {
           name: 'true prepares, and then the same turned into commits',
           calls: [
-            accepted,
-            ...by('S3', 'S4'),
-            ...['S3', 'S4'].map((id) => committed({ ...a.prepare(id), type: 'commit' })),
+            prePrepareA,
+            ...preparesBy('S3', 'S4'),
+            ...['S3', 'S4'].map((id) => deliverCommit({ ...a.prepare(id), type: 'commit' })),
           ],
           because: 'A signature that was valid under one message proves nothing under another.',
         },
@@ -786,7 +806,7 @@ test('counts a vote for whoever has signed it', () =>
         executedRow(
           {
             name: 'two clients sign commits, in their own names',
-            calls: [accepted, ...by('S1', 'S3'), ...commitsBy('C1', 'C2')],
+            calls: [prePrepareA, ...preparesBy('S1', 'S3'), ...commitsBy('C1', 'C2')],
             because: 'Their signatures are valid, but they are not replicas.',
           },
           [],
@@ -795,8 +815,8 @@ test('counts a vote for whoever has signed it', () =>
       isPreparedRow(
         {
           name: 'a prepare that is passed on again and again',
-          servers: seven,
-          calls: [accepted, ...by('S1', 'S3', 'S3', 'S3')],
+          servers: sevenReplicas,
+          calls: [prePrepareA, ...preparesBy('S1', 'S3', 'S3', 'S3')],
           because: 'It doesn’t matter who forwards it: S3 has signed it, and counts once.',
         },
         false,
@@ -804,7 +824,11 @@ test('counts a vote for whoever has signed it', () =>
       executedRow(
         {
           name: 'S4 signs commits in the names of all',
-          calls: [accepted, ...by('S1', 'S3'), ...['S1', 'S3', 'S4'].map((id) => naming('S4', id).commit)],
+          calls: [
+            prePrepareA,
+            ...preparesBy('S1', 'S3'),
+            ...['S1', 'S3', 'S4'].map((id) => impersonatedVotes('S4', id).commit),
+          ],
           because: 'With S2 that makes two replicas, and it takes 2f + 1 = 3.',
         },
         [],
@@ -813,9 +837,9 @@ test('counts a vote for whoever has signed it', () =>
         {
           name: 'commits that were changed after they were signed',
           calls: [
-            accepted,
-            ...by('S1', 'S3'),
-            ...['S1', 'S3', 'S4'].map((id) => committed({ ...b.commit(id), digest: a.digest })),
+            prePrepareA,
+            ...preparesBy('S1', 'S3'),
+            ...['S1', 'S3', 'S4'].map((id) => deliverCommit({ ...b.commit(id), digest: a.digest })),
           ],
           because: 'Their signatures are for another digest.',
         },
@@ -836,7 +860,7 @@ const executedText = (list: readonly Executed[]): string =>
     .map(({ seq, request: { client, timestamp } }) => `${client}'s request ${timestamp} at number ${seq}`)
     .join(', then ') || 'nothing';
 
-/** Whether just this is executed, in this order. */
+/** Requires exactly these requests to be executed, in order. */
 function executedRow(
   example: Example,
   wanted: readonly Executed[],
@@ -853,7 +877,7 @@ function executedRow(
   });
 }
 
-const atOne: readonly Executed[] = [{ seq: 1, request: requestA }];
+const executedAtSeq1: readonly Executed[] = [{ seq: 1, request: requestA }];
 const second = ballots(requestB, { seq: 2 });
 
 test('is committed when it is prepared, with 2f + 1 commits', () =>
@@ -865,7 +889,7 @@ test('is committed when it is prepared, with 2f + 1 commits', () =>
         executedRow(
           {
             name: 'four replicas: prepared, and commits of S2 and S3',
-            calls: [accepted, ...by('S1', 'S3'), ...commitsBy('S3')],
+            calls: [prePrepareA, ...preparesBy('S1', 'S3'), ...commitsBy('S3')],
             because: 'Two commits, its own among them, are less than 2f + 1.',
           },
           [],
@@ -876,10 +900,10 @@ test('is committed when it is prepared, with 2f + 1 commits', () =>
         executedRow(
           {
             name: 'four replicas: prepared, and commits of S2, S3 and S4',
-            calls: [accepted, ...by('S1', 'S3'), ...commitsBy('S3', 'S4')],
+            calls: [prePrepareA, ...preparesBy('S1', 'S3'), ...commitsBy('S3', 'S4')],
             because: 'Its own counts: these are three, 2f + 1.',
           },
-          atOne,
+          executedAtSeq1,
         ),
       ),
       tagged(
@@ -887,10 +911,10 @@ test('is committed when it is prepared, with 2f + 1 commits', () =>
         executedRow(
           {
             name: 'four replicas: prepared, and commits of S1, S2 and S3',
-            calls: [accepted, ...by('S1', 'S3'), ...commitsBy('S3', 'S1')],
+            calls: [prePrepareA, ...preparesBy('S1', 'S3'), ...commitsBy('S3', 'S1')],
             because: 'The primary’s commit counts like any other.',
           },
-          atOne,
+          executedAtSeq1,
         ),
       ),
       tagged(
@@ -898,7 +922,7 @@ test('is committed when it is prepared, with 2f + 1 commits', () =>
         executedRow(
           {
             name: 'four replicas: prepared, and S3 commits three times',
-            calls: [accepted, ...by('S1', 'S3'), ...commitsBy('S3', 'S3', 'S3')],
+            calls: [prePrepareA, ...preparesBy('S1', 'S3'), ...commitsBy('S3', 'S3', 'S3')],
             because: 'A replica counts once.',
           },
           [],
@@ -909,7 +933,7 @@ test('is committed when it is prepared, with 2f + 1 commits', () =>
         executedRow(
           {
             name: 'four replicas: prepared, and S2 hears its own commit again',
-            calls: [accepted, ...by('S1', 'S3'), ...commitsBy('S2', 'S3')],
+            calls: [prePrepareA, ...preparesBy('S1', 'S3'), ...commitsBy('S2', 'S3')],
             because: 'Its own counts once: with S3’s these are two.',
           },
           [],
@@ -920,7 +944,7 @@ test('is committed when it is prepared, with 2f + 1 commits', () =>
         executedRow(
           {
             name: 'commits of all others, and not prepared',
-            calls: [accepted, ...commitsBy('S1', 'S3', 'S4')],
+            calls: [prePrepareA, ...commitsBy('S1', 'S3', 'S4')],
             because:
               'A request is committed only if it is also prepared here, and this replica lacks the prepares for that.',
           },
@@ -933,13 +957,13 @@ test('is committed when it is prepared, with 2f + 1 commits', () =>
           {
             name: 'number 1 is executed; commits of all others for number 2, which is not prepared',
             calls: [
-              ...whole(requestA, 1),
-              prePrepared(second.prePrepare()),
-              ...['S1', 'S3', 'S4'].map((id) => committed(second.commit(id))),
+              ...commitCalls(requestA, 1),
+              deliverPrePrepare(second.prePrepare()),
+              ...['S1', 'S3', 'S4'].map((id) => deliverCommit(second.commit(id))),
             ],
             because: 'Each number has to be prepared by itself, and this replica lacks the prepares for number 2.',
           },
-          atOne,
+          executedAtSeq1,
         ),
       ),
       tagged(
@@ -947,7 +971,7 @@ test('is committed when it is prepared, with 2f + 1 commits', () =>
         executedRow(
           {
             name: 'commits of all others, and no pre-prepare',
-            calls: [...by('S1', 'S3', 'S4'), ...commitsBy('S1', 'S3', 'S4')],
+            calls: [...preparesBy('S1', 'S3', 'S4'), ...commitsBy('S1', 'S3', 'S4')],
             because: 'It doesn’t even have the request.',
           },
           [],
@@ -958,8 +982,8 @@ test('is committed when it is prepared, with 2f + 1 commits', () =>
         executedRow(
           {
             name: 'seven replicas: prepared, and four commits',
-            servers: seven,
-            calls: [accepted, ...by('S1', 'S3', 'S4', 'S5'), ...commitsBy('S3', 'S4', 'S5')],
+            servers: sevenReplicas,
+            calls: [prePrepareA, ...preparesBy('S1', 'S3', 'S4', 'S5'), ...commitsBy('S3', 'S4', 'S5')],
             because: 'Four, its own among them, are less than 2f + 1.',
           },
           [],
@@ -968,17 +992,17 @@ test('is committed when it is prepared, with 2f + 1 commits', () =>
       executedRow(
         {
           name: 'seven replicas: prepared, and five commits',
-          servers: seven,
-          calls: [accepted, ...by('S1', 'S3', 'S4', 'S5'), ...commitsBy('S3', 'S4', 'S5', 'S1')],
+          servers: sevenReplicas,
+          calls: [prePrepareA, ...preparesBy('S1', 'S3', 'S4', 'S5'), ...commitsBy('S3', 'S4', 'S5', 'S1')],
           because: 'Five are 2f + 1.',
         },
-        atOne,
+        executedAtSeq1,
       ),
       executedRow(
         {
           name: '31 replicas: prepared, and three commits',
-          servers: many,
-          calls: [accepted, ...by('S1', ...many.slice(2, 21)), ...commitsBy('S3', 'S4')],
+          servers: thirtyOneReplicas,
+          calls: [prePrepareA, ...preparesBy('S1', ...thirtyOneReplicas.slice(2, 21)), ...commitsBy('S3', 'S4')],
           because: '2f + 1 are 21 here.',
         },
         [],
@@ -987,10 +1011,10 @@ test('is committed when it is prepared, with 2f + 1 commits', () =>
         {
           name: 'at the primary',
           self: 'S1',
-          calls: [requested(requestA), ...by('S2', 'S3'), ...commitsBy('S2', 'S3')],
+          calls: [deliverRequest(requestA), ...preparesBy('S2', 'S3'), ...commitsBy('S2', 'S3')],
           because: 'The primary is a replica like any other here.',
         },
-        atOne,
+        executedAtSeq1,
       ),
     ],
   }));
@@ -1002,7 +1026,7 @@ test('keeps what comes early', () =>
       isPreparedRow(
         {
           name: 'prepares before the pre-prepare',
-          calls: [...by('S1', 'S3', 'S4'), accepted],
+          calls: [...preparesBy('S1', 'S3', 'S4'), prePrepareA],
           because: 'Messages overtake each other: those prepares count as soon as the pre-prepare is here.',
         },
         true,
@@ -1010,47 +1034,47 @@ test('keeps what comes early', () =>
       executedRow(
         {
           name: 'commits before the prepares',
-          calls: [accepted, ...commitsBy('S1', 'S3', 'S4'), ...by('S1', 'S3')],
+          calls: [prePrepareA, ...commitsBy('S1', 'S3', 'S4'), ...preparesBy('S1', 'S3')],
           because: 'It is prepared at last, and the commits are there.',
         },
-        atOne,
+        executedAtSeq1,
       ),
       executedRow(
         {
           name: 'two commits before the prepares',
-          calls: [accepted, ...commitsBy('S3', 'S4'), ...by('S1', 'S3')],
+          calls: [prePrepareA, ...commitsBy('S3', 'S4'), ...preparesBy('S1', 'S3')],
           because: 'It is prepared at last, and its own commit is the third.',
         },
-        atOne,
+        executedAtSeq1,
       ),
       executedRow(
         {
           name: 'everything before the pre-prepare',
-          calls: [...commitsBy('S1', 'S3', 'S4'), ...by('S1', 'S3', 'S4'), accepted],
+          calls: [...commitsBy('S1', 'S3', 'S4'), ...preparesBy('S1', 'S3', 'S4'), prePrepareA],
           because: 'All that was missing is the pre-prepare.',
         },
-        atOne,
+        executedAtSeq1,
       ),
       executedRow(
         {
           name: 'one commit early, and one late',
-          calls: [...commitsBy('S4'), accepted, ...by('S1', 'S3'), ...commitsBy('S3')],
+          calls: [...commitsBy('S4'), prePrepareA, ...preparesBy('S1', 'S3'), ...commitsBy('S3')],
           because: 'Early and late ones add up.',
         },
-        atOne,
+        executedAtSeq1,
       ),
     ],
   }));
 
 // Execution.
 
-/** Everything that commits a request at a number, at S2. */
-function whole(request: Signed<PbftRequest>, seq: number): readonly Call[] {
+/** Delivers all messages that S2 needs to commit `request` at `seq`. */
+function commitCalls(request: Signed<PbftRequest>, seq: number): readonly Call[] {
   const ballot = ballots(request, { seq });
   return [
-    prePrepared(ballot.prePrepare()),
-    ...['S1', 'S3'].map((id) => prepared(ballot.prepare(id))),
-    ...['S1', 'S3', 'S4'].map((id) => committed(ballot.commit(id))),
+    deliverPrePrepare(ballot.prePrepare()),
+    ...['S1', 'S3'].map((id) => deliverPrepare(ballot.prepare(id))),
+    ...['S1', 'S3', 'S4'].map((id) => deliverCommit(ballot.commit(id))),
   ];
 }
 
@@ -1063,7 +1087,7 @@ test('executes in the order of the numbers', () =>
         executedRow(
           {
             name: 'number 2 is committed, and number 1 is not',
-            calls: whole(requestB, 2),
+            calls: commitCalls(requestB, 2),
             because: 'Number 1 comes first, whatever it will be.',
           },
           [],
@@ -1074,10 +1098,10 @@ test('executes in the order of the numbers', () =>
         executedRow(
           {
             name: 'number 2 is committed before number 1',
-            calls: [...whole(requestB, 2), ...whole(requestA, 1)],
+            calls: [...commitCalls(requestB, 2), ...commitCalls(requestA, 1)],
             because: 'Number 2 waits, and then both are executed.',
           },
-          [...atOne, { seq: 2, request: requestB }],
+          [...executedAtSeq1, { seq: 2, request: requestB }],
         ),
       ),
       tagged(
@@ -1085,46 +1109,46 @@ test('executes in the order of the numbers', () =>
         executedRow(
           {
             name: 'numbers 3, 2 and 1 are committed in this order',
-            calls: [...whole(nine, 3), ...whole(requestB, 2), ...whole(requestA, 1)],
+            calls: [...commitCalls(request9, 3), ...commitCalls(requestB, 2), ...commitCalls(requestA, 1)],
             because: 'All are executed as soon as number 1 is committed.',
           },
-          [...atOne, { seq: 2, request: requestB }, { seq: 3, request: nine }],
+          [...executedAtSeq1, { seq: 2, request: requestB }, { seq: 3, request: request9 }],
         ),
       ),
       executedRow(
         {
           name: 'number 2 has commits and is not prepared, and then number 1 is committed',
-          calls: [...whole(requestB, 2).filter(({ call }) => call !== 'onPrepare'), ...whole(requestA, 1)],
+          calls: [...commitCalls(requestB, 2).filter(({ call }) => call !== 'onPrepare'), ...commitCalls(requestA, 1)],
           because: 'Number 2 is next, but it is committed only once it is prepared here, too.',
         },
-        atOne,
+        executedAtSeq1,
       ),
       executedRow(
         {
           name: 'two are executed already',
           state: { lastExecuted: 2 },
-          calls: whole(nine, 3),
+          calls: commitCalls(request9, 3),
           because: 'Number 3 is next.',
         },
-        [{ seq: 3, request: nine }],
+        [{ seq: 3, request: request9 }],
       ),
       executedRow(
         {
           name: 'the highest number',
           state: { high: 1 },
-          calls: whole(requestA, 1),
+          calls: commitCalls(requestA, 1),
           because: 'The high watermark itself is allowed, so votes for it count, too.',
         },
-        atOne,
+        executedAtSeq1,
       ),
       executedRow(
         {
           name: 'nine are executed already, and lie below the low watermark',
           state: { lastExecuted: 9, low: 9, high: 19 },
-          calls: whole(nine, 10),
+          calls: commitCalls(request9, 10),
           because: 'Number 10 is next.',
         },
-        [{ seq: 10, request: nine }],
+        [{ seq: 10, request: request9 }],
       ),
       tagged(
         'committed-out-of-order',
@@ -1132,8 +1156,8 @@ test('executes in the order of the numbers', () =>
           {
             name: 'eight are executed already; number 10 is committed before number 9',
             state: { lastExecuted: 8, low: 8, high: 18 },
-            // The last commit would be one more than it takes, and a second occasion to execute.
-            calls: [...whole(requestB, 10), ...whole(requestA, 9).slice(0, -1)],
+            // Omits the last commit, which exceeds the quorum and would give the solution a second chance to execute.
+            calls: [...commitCalls(requestB, 10), ...commitCalls(requestA, 9).slice(0, -1)],
             because: 'Number 10 waits for number 9, and is due right after it. As text, "10" comes before "9".',
           },
           [
@@ -1146,21 +1170,23 @@ test('executes in the order of the numbers', () =>
         ...executedRow(
           {
             name: 'numbers 1 and 2',
-            calls: [...whole(requestA, 1), ...whole(requestB, 2)],
+            calls: [...commitCalls(requestA, 1), ...commitCalls(requestB, 2)],
             because: 'lastExecuted says up to where everything is executed.',
           },
-          [...atOne, { seq: 2, request: requestB }],
+          [...executedAtSeq1, { seq: 2, request: requestB }],
         ),
         leaves: { lastExecuted: 2 },
       },
     ],
   }));
 
-const told = (outcomes: readonly Outcome[]): readonly { readonly to: NodeId; readonly message: Signed<PbftReply> }[] =>
+const repliesIn = (
+  outcomes: readonly Outcome[],
+): readonly { readonly to: NodeId; readonly message: Signed<PbftReply> }[] =>
   sentBy(outcomes, 'reply') as unknown as readonly { readonly to: NodeId; readonly message: Signed<PbftReply> }[];
 
-const repliesRightly: NonNullable<ReplicaRow['judge']> = (outcomes) => {
-  const found = told(outcomes).filter(({ to }) => to === 'C1');
+const repliesCorrectly: NonNullable<ReplicaRow['judge']> = (outcomes) => {
+  const found = repliesIn(outcomes).filter(({ to }) => to === 'C1');
   const [first] = found;
   if (!first) return 'C1 gets no reply';
   const wanted = {
@@ -1188,52 +1214,52 @@ test('executes a request once, and replies to its client', () =>
       executedRow(
         {
           name: 'a request',
-          calls: whole(requestA, 1),
+          calls: commitCalls(requestA, 1),
           because: 'The client gets the result, signed by this replica.',
         },
-        atOne,
-        repliesRightly,
+        executedAtSeq1,
+        repliesCorrectly,
       ),
       executedRow(
         {
           name: 'a request on a machine that holds something',
           state: { machine: { x: 'before' } },
-          calls: whole(requestA, 1),
+          calls: commitCalls(requestA, 1),
           because: 'The result is what executing it has given.',
         },
-        atOne,
-        repliesRightly,
+        executedAtSeq1,
+        repliesCorrectly,
       ),
       tagged(
         'duplicate-request',
         executedRow(
           {
             name: 'one request has two numbers',
-            calls: [...whole(requestA, 1), ...whole(requestA, 2)],
+            calls: [...commitCalls(requestA, 1), ...commitCalls(requestA, 2)],
             because: 'It was already executed, so nothing is executed at its second number.',
           },
-          atOne,
+          executedAtSeq1,
         ),
       ),
       executedRow(
         {
           name: 'one request has two numbers, and another the third',
-          calls: [...whole(requestA, 1), ...whole(requestA, 2), ...whole(nine, 3)],
+          calls: [...commitCalls(requestA, 1), ...commitCalls(requestA, 2), ...commitCalls(request9, 3)],
           because: 'The second number is used up, and the third is next.',
         },
-        [...atOne, { seq: 3, request: nine }],
+        [...executedAtSeq1, { seq: 3, request: request9 }],
       ),
       tagged(
         'behind-duplicate',
         executedRow(
           {
             name: 'number 3 waits behind a request that has numbers 1 and 2',
-            // The last commit would be one more than it takes, and a second occasion to execute.
-            calls: [...whole(nine, 3), ...whole(requestA, 2), ...whole(requestA, 1).slice(0, -1)],
+            // Omits the last commit, which exceeds the quorum and would give the solution a second chance to execute.
+            calls: [...commitCalls(request9, 3), ...commitCalls(requestA, 2), ...commitCalls(requestA, 1).slice(0, -1)],
             because:
               'Number 1 is executed and number 2 is used up. Then number 3 is due at once: no further message may ever come.',
           },
-          [...atOne, { seq: 3, request: nine }],
+          [...executedAtSeq1, { seq: 3, request: request9 }],
         ),
       ),
       tagged(
@@ -1241,10 +1267,10 @@ test('executes a request once, and replies to its client', () =>
         executedRow(
           {
             name: 'an older request of the same client',
-            calls: [...whole(ten, 1), ...whole(nine, 2)],
+            calls: [...commitCalls(request10, 1), ...commitCalls(request9, 2)],
             because: 'Its client has moved on: a timestamp below that of the last reply is too old.',
           },
-          [{ seq: 1, request: ten }],
+          [{ seq: 1, request: request10 }],
         ),
       ),
       tagged(
@@ -1252,55 +1278,55 @@ test('executes a request once, and replies to its client', () =>
         executedRow(
           {
             name: 'an older request between a request and its repetition',
-            calls: [...whole(ten, 1), ...whole(nine, 2), ...whole(ten, 3)],
+            calls: [...commitCalls(request10, 1), ...commitCalls(request9, 2), ...commitCalls(request10, 3)],
             because: 'Request 10 is still the last one that was executed for this client.',
           },
-          [{ seq: 1, request: ten }],
+          [{ seq: 1, request: request10 }],
         ),
       ),
       executedRow(
         {
           name: 'the same timestamp, of two clients',
-          calls: [...whole(requestA, 1), ...whole(requestB, 2)],
+          calls: [...commitCalls(requestA, 1), ...commitCalls(requestB, 2)],
           because: 'Each client counts for itself.',
         },
-        [...atOne, { seq: 2, request: requestB }],
+        [...executedAtSeq1, { seq: 2, request: requestB }],
       ),
       executedRow(
         {
           name: 'the client asks again',
-          calls: [...whole(requestA, 1), requested(requestA), requested(requestA)],
+          calls: [...commitCalls(requestA, 1), deliverRequest(requestA), deliverRequest(requestA)],
           because: 'It has been executed; at most it is answered again.',
         },
-        atOne,
-        repliesRightly,
+        executedAtSeq1,
+        repliesCorrectly,
       ),
       executedRow(
         {
           name: 'commits come again',
-          calls: [...whole(requestA, 1), ...commitsBy('S1', 'S3', 'S4')],
+          calls: [...commitCalls(requestA, 1), ...commitsBy('S1', 'S3', 'S4')],
           because: 'It has been executed.',
         },
-        atOne,
+        executedAtSeq1,
       ),
     ],
   }));
 
 // The client.
 
-type Answer = Partial<PbftReply> & { readonly by: NodeId; readonly result: Plain };
+type ReplySpec = Partial<PbftReply> & { readonly by: NodeId; readonly result: Plain };
 
-const reply = ({ by: signer, ...fields }: Answer): Call => ({
+const reply = ({ by: signer, ...fields }: ReplySpec): Call => ({
   call: 'onReply',
   with: signedBy(signer, { type: 'reply', view: 0, timestamp: 3, client: 'C1', replica: signer, ...fields }),
 });
 
 function clientRow(
   name: string,
-  answers: readonly (Answer | Call)[],
+  answers: readonly (ReplySpec | Call)[],
   result: { readonly result: Plain } | undefined,
   because: string,
-  servers = four,
+  servers = fourReplicas,
 ): Row<PbftClientState> {
   return {
     name,
@@ -1328,7 +1354,7 @@ function clientRow(
   };
 }
 
-const changed: Call = {
+const tamperedReply: Call = {
   call: 'onReply',
   with: { ...(reply({ by: 'S2', result: 'no' }).with as object), result: 'ok' },
 };
@@ -1415,7 +1441,7 @@ test('waits for f + 1 equal replies', () =>
         'forged-reply',
         clientRow(
           'a reply that was changed on its way',
-          [{ by: 'S1', result: 'ok' }, changed],
+          [{ by: 'S1', result: 'ok' }, tamperedReply],
           undefined,
           'S2 has not signed this result.',
         ),
@@ -1472,7 +1498,7 @@ test('waits for f + 1 equal replies', () =>
           ],
           undefined,
           'Two replicas may be liars.',
-          seven,
+          sevenReplicas,
         ),
       ),
       clientRow(
@@ -1485,7 +1511,7 @@ test('waits for f + 1 equal replies', () =>
         ],
         { result: 'ok' },
         'One of these three is correct.',
-        seven,
+        sevenReplicas,
       ),
       clientRow(
         '31 replicas, two equal replies',
@@ -1495,7 +1521,7 @@ test('waits for f + 1 equal replies', () =>
         ],
         undefined,
         'Ten replicas may be liars.',
-        many,
+        thirtyOneReplicas,
       ),
     ],
   }));

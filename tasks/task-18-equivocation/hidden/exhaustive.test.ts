@@ -3,7 +3,7 @@ import type { NodeId } from '#tasks/task-18-equivocation';
 
 const checkers = ['NO-EQUIV', 'ACCURACY', 'PREP-AGREE', 'BFT-AGREE'] as const satisfies Explored['checkers'];
 
-/** The primary is the attacker: at any moment it may say to any backup whatever it can sign, of two requests at number 1. */
+/** Two requests for sequence number 1. The Byzantine primary may propose either to S2 or S3 at any time. */
 const [x, y] = [ballots(requestOf('C1', 1)), ballots(requestOf('C2', 1))];
 
 type Goal = NonNullable<Explored['goals']>[number];
@@ -36,6 +36,6 @@ test('bears a primary that says anything, and finds it out', () =>
     goals: [canExecute('S2'), canExecute('S3'), canProve('S2'), canProve('S3')],
     checkers,
     statesMax: 200_000,
-    // Of designs that keep more, and pass more on, it tries as much as takes a second.
+    // Limits the search to about a second for solutions that store and forward more.
     runsMax: 5000,
   }));

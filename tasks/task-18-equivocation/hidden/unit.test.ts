@@ -19,18 +19,18 @@ type Outcome = CallOutcome<EvidenceState>;
 type ReplicaRow = Row<EvidenceState>;
 type Ballot = Signed<PbftBallot>;
 
-const four: readonly NodeId[] = ['S1', 'S2', 'S3', 'S4'];
-const seven: readonly NodeId[] = [...four, 'S5', 'S6', 'S7'];
-const ten: readonly NodeId[] = [...seven, 'S8', 'S9', 'S10'];
+const fourReplicas: readonly NodeId[] = ['S1', 'S2', 'S3', 'S4'];
+const sevenReplicas: readonly NodeId[] = [...fourReplicas, 'S5', 'S6', 'S7'];
+const tenReplicas: readonly NodeId[] = [...sevenReplicas, 'S8', 'S9', 'S10'];
 
-/** Three requests for number 1 of view 0, and the first of them elsewhere. */
+/** Competing requests for sequence number 1 of view 0. */
 const [requestA, requestB] = [requestOf('C1', 1), requestOf('C2', 1)];
 const [a, b, c] = [ballots(requestA), ballots(requestB), ballots(requestOf('C3', 1))];
-const elsewhere = (place: { readonly view?: number; readonly seq?: number }) => ballots(requestB, place);
+const requestBAt = (position: { readonly view?: number; readonly seq?: number }) => ballots(requestB, position);
 
 const observed = (ballot: unknown): Call => ({ call: 'observe', with: ballot });
 
-/** As it comes by way of others: the same, its fields in another order. */
+/** Returns an equal value with its object keys reversed, as a relayed copy might have them. */
 function reordered<T>(value: T): T {
   if (typeof value !== 'object' || value === null) return value;
   if (Array.isArray(value)) return (value as readonly unknown[]).map(reordered) as T;
@@ -41,7 +41,7 @@ function reordered<T>(value: T): T {
   ) as T;
 }
 
-/** Why this is no evidence against this signer; undefined where it is. */
+/** Returns why `result` is not valid evidence against `culprit`, or undefined if it is valid. */
 function flawIn(result: unknown, culprit: NodeId): string | undefined {
   const { first, second } = (result ?? {}) as Partial<Evidence>;
   if (!first || !second)
@@ -52,8 +52,8 @@ function flawIn(result: unknown, culprit: NodeId): string | undefined {
   const wrong = [first, second].find((ballot) => !isSignedBy(culprit, ballot));
   if (wrong)
     return mismatch('invalid-evidence', `its evidence holds what ${culprit} has not signed: ${canonicalText(wrong)}`);
-  const isOneWord = first.type === second.type && first.view === second.view && first.seq === second.seq;
-  return isOneWord && first.digest !== second.digest
+  const isSamePosition = first.type === second.type && first.view === second.view && first.seq === second.seq;
+  return isSamePosition && first.digest !== second.digest
     ? undefined
     : mismatch(
         'invalid-evidence',
@@ -68,24 +68,24 @@ const row = (
   calls: readonly Call[],
   because: string,
   judge: NonNullable<ReplicaRow['judge']>,
-  servers = four,
+  servers = fourReplicas,
 ): ReplicaRow => ({ name, self: 'S2', servers, state: {}, calls, because, judge });
 
-/** Some call, and none before it has all that it takes, gives evidence against the culprit. */
-const caught = (name: string, ballotsHeard: readonly unknown[], culprit: NodeId, because: string): ReplicaRow =>
-  row(name, ballotsHeard.map(observed), because, (outcomes) => flawIn(results(outcomes).at(-1), culprit));
+/** Requires the last `observe` call to return evidence against `culprit`. */
+const detectsRow = (name: string, received: readonly unknown[], culprit: NodeId, because: string): ReplicaRow =>
+  row(name, received.map(observed), because, (outcomes) => flawIn(results(outcomes).at(-1), culprit));
 
-/** Nobody is accused, at any of the calls. */
-const innocent = (name: string, ballotsHeard: readonly unknown[], because: string): ReplicaRow =>
-  row(name, ballotsHeard.map(observed), because, (outcomes) => {
+/** Requires that no `observe` call returns evidence. */
+const noEvidenceRow = (name: string, received: readonly unknown[], because: string): ReplicaRow =>
+  row(name, received.map(observed), because, (outcomes) => {
     const found = results(outcomes).find((result) => result !== null && result !== undefined) as Evidence | undefined;
     return found && mismatch('false-accusation', `it gives evidence: ${canonicalText(found)}`);
   });
 
-const heard = (message: unknown): Call => ({ call: 'onMessage', with: message });
+const deliver = (message: unknown): Call => ({ call: 'onMessage', with: message });
 
-/** In the end it has evidence against each of them. */
-const reported = (
+/** Requires the final report to contain evidence against each culprit. */
+const reportRow = (
   name: string,
   messages: readonly unknown[],
   culprits: readonly NodeId[],
@@ -93,52 +93,52 @@ const reported = (
 ): ReplicaRow =>
   row(
     name,
-    [...messages.map(heard), { call: 'report' }],
+    [...messages.map(deliver), { call: 'report' }],
     because,
     (outcomes) => {
       const list = results(outcomes).at(-1) as readonly Evidence[];
       const missing = culprits.find((culprit) => !list.some((one) => flawIn(one, culprit) === undefined));
       return missing && `it reports nothing against ${missing}`;
     },
-    seven,
+    sevenReplicas,
   );
 
 test('takes two digests for one place as evidence', () =>
   table({
     rule: pbftRules.evidence,
     rows: [
-      caught(
+      detectsRow(
         'two pre-prepares of the primary',
         [a.prePrepare(), b.prePrepare()],
         'S1',
         'S1 has given number 1 to two requests.',
       ),
-      caught(
+      detectsRow(
         'two prepares',
         [a.prepare('S4'), b.prepare('S4')],
         'S4',
         'S4 has signed prepares for two requests, for one view and number.',
       ),
-      caught(
+      detectsRow(
         'two commits',
         [a.commit('S4'), b.commit('S4')],
         'S4',
         'S4 has signed commits for two requests, for one view and number.',
       ),
-      caught(
+      detectsRow(
         'at number 7',
-        [ballots(requestA, { seq: 7 }).prepare('S4'), elsewhere({ seq: 7 }).prepare('S4')],
+        [ballots(requestA, { seq: 7 }).prepare('S4'), requestBAt({ seq: 7 }).prepare('S4')],
         'S4',
         'The rule holds for every number.',
       ),
-      caught(
+      detectsRow(
         'two prepares, and one carries its pre-prepare along',
         [signedBy('S4', { ...a.prepare('S4'), embeds: [a.prePrepare()] }), b.prepare('S4')],
         'S4',
         'What else a ballot says doesn’t matter.',
       ),
       {
-        ...caught(
+        ...detectsRow(
           'at a number that this replica has executed',
           [a.prePrepare(), b.prePrepare()],
           'S1',
@@ -146,7 +146,7 @@ test('takes two digests for one place as evidence', () =>
         ),
         state: { lastExecuted: 1 },
       },
-      reported(
+      reportRow(
         'two replicas contradict themselves',
         [a.prepare('S6'), b.prepare('S6'), a.commit('S7'), b.commit('S7')],
         ['S6', 'S7'],
@@ -174,43 +174,43 @@ test('accuses nobody who has given one word a place', () =>
     rows: [
       tagged(
         'no-signed-conflict',
-        innocent('the same again', [a.prepare('S4'), a.prepare('S4')], 'Messages come twice.'),
+        noEvidenceRow('the same again', [a.prepare('S4'), a.prepare('S4')], 'Messages come twice.'),
       ),
       tagged(
         'different-slots',
-        innocent(
+        noEvidenceRow(
           'another number',
-          [a.prepare('S4'), elsewhere({ seq: 2 }).prepare('S4')],
+          [a.prepare('S4'), requestBAt({ seq: 2 }).prepare('S4')],
           'Each number has a request of its own.',
         ),
       ),
       tagged(
         'different-slots',
-        innocent(
+        noEvidenceRow(
           'another view',
-          [a.prepare('S4'), elsewhere({ view: 1 }).prepare('S4')],
+          [a.prepare('S4'), requestBAt({ view: 1 }).prepare('S4')],
           'In another view the number may rightly go to another request.',
         ),
       ),
       tagged(
         'different-slots',
-        innocent(
+        noEvidenceRow(
           'another view, and the primary’s word',
-          [a.prePrepare(), elsewhere({ view: 4 }).prePrepare()],
+          [a.prePrepare(), requestBAt({ view: 4 }).prePrepare()],
           'S1 leads view 4 again, and may propose another request there.',
         ),
       ),
       tagged(
         'different-slots',
-        innocent(
+        noEvidenceRow(
           'view 1, number 11, and view 11, number 1',
-          [ballots(requestA, { view: 1, seq: 11 }).prepare('S4'), elsewhere({ view: 11, seq: 1 }).prepare('S4')],
+          [ballots(requestA, { view: 1, seq: 11 }).prepare('S4'), requestBAt({ view: 11, seq: 1 }).prepare('S4')],
           'These are for different views or numbers.',
         ),
       ),
       tagged(
         'different-slots',
-        innocent(
+        noEvidenceRow(
           'another kind',
           [a.prepare('S4'), b.commit('S4')],
           'A correct replica signs both a prepare and a commit. Evidence needs two messages of one kind.',
@@ -218,7 +218,7 @@ test('accuses nobody who has given one word a place', () =>
       ),
       tagged(
         'different-slots',
-        innocent(
+        noEvidenceRow(
           'a pre-prepare and a prepare',
           [a.prePrepare('S1'), b.prepare('S1')],
           'Evidence needs two messages of one kind.',
@@ -226,7 +226,7 @@ test('accuses nobody who has given one word a place', () =>
       ),
       tagged(
         'no-signed-conflict',
-        innocent(
+        noEvidenceRow(
           'another replica',
           [a.prepare('S3'), b.prepare('S4')],
           'S3 and S4 disagree, and each of them says one thing.',
@@ -234,7 +234,7 @@ test('accuses nobody who has given one word a place', () =>
       ),
       tagged(
         'no-signed-conflict',
-        innocent(
+        noEvidenceRow(
           'the same, its fields in another order',
           [a.prePrepare(), reordered(a.prePrepare())],
           'A relayed copy may be written differently, but says the same.',
@@ -242,7 +242,7 @@ test('accuses nobody who has given one word a place', () =>
       ),
       tagged(
         'no-signed-conflict',
-        innocent(
+        noEvidenceRow(
           'the same digest, and something else besides',
           [a.prepare('S4'), signedBy('S4', { ...a.prepare('S4'), embeds: [a.prePrepare()] })],
           'Both are for one digest, whatever they embed.',
@@ -251,45 +251,49 @@ test('accuses nobody who has given one word a place', () =>
     ],
   }));
 
-const unsigned = { ...b.prepare('S4'), signature: a.prepare('S4').signature };
+const wrongSignature = { ...b.prepare('S4'), signature: a.prepare('S4').signature };
 
 test('believes signatures, and nothing else', () =>
   table({
     rule: pbftRules.evidence,
     rows: [
-      innocent(
+      noEvidenceRow(
         'S3 signs in the name of S4',
         [a.prepare('S4'), signedBy('S3', { ...b.prepare('S4') })],
         'S3 has signed the second, whatever name is in it.',
       ),
-      innocent(
+      noEvidenceRow(
         'S3 signs in the name of S4, and S4 speaks later',
         [signedBy('S3', { ...b.prepare('S4') }), a.prepare('S4')],
         'S3 has signed the first, whatever name is in it.',
       ),
-      innocent(
+      noEvidenceRow(
         'a digest that was changed',
         [a.prepare('S4'), { ...a.prepare('S4'), digest: b.digest }],
         'S4’s signature is for another digest.',
       ),
-      innocent('another’s signature', [a.prepare('S4'), unsigned], 'S4’s signature belongs to another ballot.'),
-      innocent(
+      noEvidenceRow(
+        'another’s signature',
+        [a.prepare('S4'), wrongSignature],
+        'S4’s signature belongs to another ballot.',
+      ),
+      noEvidenceRow(
         'another’s name over S3’s signature',
         [a.prepare('S4'), { ...b.prepare('S3'), signer: 'S4', replica: 'S4' }],
         'S3 has signed this.',
       ),
-      innocent(
+      noEvidenceRow(
         'a forgery first',
-        [unsigned, a.prepare('S4')],
+        [wrongSignature, a.prepare('S4')],
         'Ignore a forgery: it must not be stored as somebody’s first vote.',
       ),
-      caught(
+      detectsRow(
         'S4 signs its second prepare in the name of S3',
         [a.prepare('S4'), signedBy('S4', { ...b.prepare('S3') })],
         'S4',
         'S4 has signed both, whatever names are in them.',
       ),
-      caught(
+      detectsRow(
         'a forgery first, and then the truth twice',
         [{ ...a.prepare('S4'), digest: c.digest }, a.prepare('S4'), b.prepare('S4')],
         'S4',
@@ -302,43 +306,43 @@ test('keeps the first ballot, whatever comes after it', () =>
   table({
     rule: pbftRules.evidence,
     rows: [
-      caught(
+      detectsRow(
         'another number in between',
         [a.prepare('S4'), ballots(requestA, { seq: 2 }).prepare('S4'), b.prepare('S4')],
         'S4',
         'S4’s first vote for number 1 must still be stored.',
       ),
-      caught(
+      detectsRow(
         'another view in between',
         [a.prepare('S4'), ballots(requestA, { view: 1 }).prepare('S4'), b.prepare('S4')],
         'S4',
         'S4’s first vote for view 0 must still be stored.',
       ),
-      caught(
+      detectsRow(
         'another view before both',
         [ballots(requestOf('C3', 1), { view: 1 }).prepare('S4'), a.prepare('S4'), b.prepare('S4')],
         'S4',
         'S4’s vote for view 1 doesn’t take the place of its first one for view 0.',
       ),
-      caught(
+      detectsRow(
         'another kind in between',
         [a.prepare('S4'), a.commit('S4'), b.prepare('S4')],
         'S4',
         'S4’s prepare must still be stored.',
       ),
-      caught(
+      detectsRow(
         'others in between',
         [a.prepare('S4'), b.prepare('S3'), b.prepare('S1'), b.prepare('S4')],
         'S4',
         'S4’s first vote must still be stored.',
       ),
-      caught(
+      detectsRow(
         'the first again, and then the second',
         [a.prepare('S4'), a.prepare('S4'), b.prepare('S4')],
         'S4',
         'Receiving it twice changes nothing.',
       ),
-      caught(
+      detectsRow(
         'the first of many numbers',
         [...[1, 2, 3, 4, 5, 6, 7, 8, 9].map((seq) => ballots(requestA, { seq }).commit('S4')), b.commit('S4')],
         'S4',
@@ -347,15 +351,15 @@ test('keeps the first ballot, whatever comes after it', () =>
     ],
   }));
 
-/** Evidence that somebody hands in, at a replica that has heard nothing. */
-const judged = (
+/** Calls `verifyEvidence` without any replica state. */
+const verifyRow = (
   name: string,
   evidence: { readonly first: unknown; readonly second: unknown },
-  holds: boolean,
+  isValid: boolean,
   because: string,
 ): ReplicaRow => ({
   ...row(name, [{ call: 'verifyEvidence', with: evidence, stateless: true }], because, () => undefined),
-  returns: holds,
+  returns: isValid,
 });
 
 const pair = (first: unknown, second: unknown) => ({ first, second });
@@ -364,20 +368,20 @@ test('judges evidence by itself', () =>
   table({
     rule: pbftRules.evidence,
     rows: [
-      judged('two prepares', pair(a.prepare('S4'), b.prepare('S4')), true, 'S4 has signed both.'),
-      judged(
+      verifyRow('two prepares', pair(a.prepare('S4'), b.prepare('S4')), true, 'S4 has signed both.'),
+      verifyRow(
         'two pre-prepares, written otherwise',
         pair(reordered(a.prePrepare()), b.prePrepare()),
         true,
         'S1 has signed both, in whatever order their fields stand.',
       ),
-      judged(
+      verifyRow(
         'two commits',
         pair(b.commit('S2'), a.commit('S2')),
         true,
         'This replica has signed both, and that is evidence against it, too.',
       ),
-      judged(
+      verifyRow(
         'one signer under two names',
         pair(a.prepare('S4'), signedBy('S4', { ...b.prepare('S3') })),
         true,
@@ -385,7 +389,7 @@ test('judges evidence by itself', () =>
       ),
       tagged(
         'no-signed-conflict',
-        judged(
+        verifyRow(
           'one ballot twice',
           pair(a.prepare('S4'), reordered(a.prepare('S4'))),
           false,
@@ -394,7 +398,7 @@ test('judges evidence by itself', () =>
       ),
       tagged(
         'no-signed-conflict',
-        judged(
+        verifyRow(
           'one digest, and something else besides',
           pair(a.prepare('S4'), signedBy('S4', { ...a.prepare('S4'), embeds: [a.prePrepare()] })),
           false,
@@ -403,33 +407,38 @@ test('judges evidence by itself', () =>
       ),
       tagged(
         'different-slots',
-        judged(
+        verifyRow(
           'two numbers',
-          pair(a.prepare('S4'), elsewhere({ seq: 2 }).prepare('S4')),
+          pair(a.prepare('S4'), requestBAt({ seq: 2 }).prepare('S4')),
           false,
           'Each number has a request of its own.',
         ),
       ),
       tagged(
         'different-slots',
-        judged(
+        verifyRow(
           'two views',
-          pair(a.prepare('S4'), elsewhere({ view: 1 }).prepare('S4')),
+          pair(a.prepare('S4'), requestBAt({ view: 1 }).prepare('S4')),
           false,
           'In another view the number may rightly go to another request.',
         ),
       ),
       tagged(
         'different-slots',
-        judged('two kinds', pair(a.prepare('S4'), b.commit('S4')), false, 'Evidence needs two messages of one kind.'),
+        verifyRow(
+          'two kinds',
+          pair(a.prepare('S4'), b.commit('S4')),
+          false,
+          'Evidence needs two messages of one kind.',
+        ),
       ),
       tagged(
         'no-signed-conflict',
-        judged('two signers', pair(a.prepare('S3'), b.prepare('S4')), false, 'Each of them says one thing.'),
+        verifyRow('two signers', pair(a.prepare('S3'), b.prepare('S4')), false, 'Each of them says one thing.'),
       ),
       tagged(
         'no-signed-conflict',
-        judged(
+        verifyRow(
           'two signers under one name',
           pair(a.prepare('S4'), signedBy('S3', { ...b.prepare('S4') })),
           false,
@@ -438,7 +447,7 @@ test('judges evidence by itself', () =>
       ),
       tagged(
         'no-signed-conflict',
-        judged(
+        verifyRow(
           'the first is forged',
           pair({ ...b.prepare('S4'), digest: c.digest }, a.prepare('S4')),
           false,
@@ -447,11 +456,16 @@ test('judges evidence by itself', () =>
       ),
       tagged(
         'no-signed-conflict',
-        judged('the second is forged', pair(a.prepare('S4'), unsigned), false, 'S4 has signed one of them only.'),
+        verifyRow(
+          'the second is forged',
+          pair(a.prepare('S4'), wrongSignature),
+          false,
+          'S4 has signed one of them only.',
+        ),
       ),
       tagged(
         'no-signed-conflict',
-        judged(
+        verifyRow(
           'both are forged',
           pair({ ...a.prepare('S3'), signer: 'S4' }, { ...b.prepare('S3'), signer: 'S4' }),
           false,
@@ -463,7 +477,7 @@ test('judges evidence by itself', () =>
 
 // Certificates.
 
-interface Asked {
+interface CertificateExample {
   readonly name: string;
   readonly before?: readonly Call[];
   readonly phase?: Candidate['phase'];
@@ -472,10 +486,10 @@ interface Asked {
   readonly because: string;
 }
 
-/** Whether A counts as prepared, or committed, at number 1. */
-const certified = (
-  is: boolean,
-  { name, before = [], phase = 'committed', votes, servers, because }: Asked,
+/** Checks whether `isCertified` considers request A prepared or committed at sequence number 1. */
+const certificateRow = (
+  expected: boolean,
+  { name, before = [], phase = 'committed', votes, servers, because }: CertificateExample,
 ): ReplicaRow =>
   row(
     name,
@@ -483,141 +497,144 @@ const certified = (
     because,
     (outcomes) => {
       const got = results(outcomes).at(-1);
-      return got === is
+      return got === expected
         ? undefined
         : typeof got === 'boolean'
-          ? mismatch(is ? 'certificate-missed' : 'false-certificate', `it says that A is ${is ? 'not ' : ''}${phase}`)
+          ? mismatch(
+              expected ? 'certificate-missed' : 'false-certificate',
+              `it says that A is ${expected ? 'not ' : ''}${phase}`,
+            )
           : `it gives ${canonicalText(got)}`;
     },
     servers,
   );
 
-const commits = (of: typeof a, ...replicas: readonly NodeId[]): readonly Ballot[] =>
-  replicas.map((id) => of.commit(id));
-const prepares = (of: typeof a, ...replicas: readonly NodeId[]): readonly Ballot[] =>
-  replicas.map((id) => of.prepare(id));
+const commits = (factory: typeof a, ...replicas: readonly NodeId[]): readonly Ballot[] =>
+  replicas.map((id) => factory.commit(id));
+const prepares = (factory: typeof a, ...replicas: readonly NodeId[]): readonly Ballot[] =>
+  replicas.map((id) => factory.prepare(id));
 
 test('lets certificates decide, and no plurality', () =>
   table({
     rule: pbftRules.certificate,
     rows: [
-      certified(true, {
+      certificateRow(true, {
         name: 'three of four have committed',
         votes: commits(a, 'S1', 'S2', 'S3'),
         because: 'Three are 2f + 1.',
       }),
-      certified(true, {
+      certificateRow(true, {
         name: 'the primary, and two backups',
         phase: 'prepared',
         votes: [a.prePrepare(), ...prepares(a, 'S2', 'S3')],
         because: 'With the primary’s pre-prepare those are 2f + 1.',
       }),
-      certified(true, {
+      certificateRow(true, {
         name: 'all for it, and one also for another',
         votes: [...commits(a, 'S1', 'S2', 'S3', 'S4'), ...commits(b, 'S4')],
         because: 'S1, S2 and S3 are 2f + 1 replicas, whether or not S4’s vote counts.',
       }),
-      certified(false, {
+      certificateRow(false, {
         name: 'two of four, and one for another digest',
         votes: [...commits(a, 'S1', 'S2'), ...commits(b, 'S3')],
         because: 'Two are more than one, but less than 2f + 1.',
       }),
-      certified(false, {
+      certificateRow(false, {
         name: 'two of four, and no other',
         votes: commits(a, 'S1', 'S2'),
         because: 'Two are less than 2f + 1.',
       }),
-      certified(false, {
+      certificateRow(false, {
         name: 'two prepared, and one for another digest',
         phase: 'prepared',
         votes: [a.prePrepare(), ...prepares(a, 'S2'), ...prepares(b, 'S3', 'S4')],
         because: 'With the primary those are two.',
       }),
-      certified(false, {
+      certificateRow(false, {
         name: 'the primary alone, and nobody against it',
         phase: 'prepared',
         votes: [a.prePrepare()],
         because: 'One is less than 2f + 1.',
       }),
-      certified(false, {
+      certificateRow(false, {
         name: 'three votes, of two digests',
         votes: [...commits(a, 'S1', 'S2'), ...commits(b, 'S4')],
         because: 'Votes for another digest don’t count for this one.',
       }),
-      certified(false, {
+      certificateRow(false, {
         name: 'four of seven, and three for another digest',
-        servers: seven,
+        servers: sevenReplicas,
         votes: [...commits(a, 'S1', 'S2', 'S3', 'S4'), ...commits(b, 'S5', 'S6', 'S7')],
         because: 'A majority of seven is four, and 2f + 1 are five.',
       }),
-      certified(true, {
+      certificateRow(true, {
         name: 'five of seven',
-        servers: seven,
+        servers: sevenReplicas,
         votes: commits(a, 'S1', 'S2', 'S3', 'S4', 'S5'),
         because: 'Five are 2f + 1.',
       }),
-      certified(true, {
+      certificateRow(true, {
         name: 'all of ten',
-        servers: ten,
-        votes: commits(a, ...ten),
+        servers: tenReplicas,
+        votes: commits(a, ...tenReplicas),
         because: 'Seven are 2f + 1, and ten are more.',
       }),
     ],
   }));
 
-/** S4's two words arrive, each in a message, and S3's evidence against it. */
-const accused = (id: NodeId): readonly Call[] => [
-  ...[a.prepare(id), b.prepare(id)].map(heard),
-  heard({ type: 'evidence', evidence: { first: a.prepare(id), second: b.prepare(id) } }),
+/** Delivers two conflicting prepares signed by `id`, followed by the evidence built from them. */
+const exposeCulprit = (id: NodeId): readonly Call[] => [
+  ...[a.prepare(id), b.prepare(id)].map(deliver),
+  deliver({ type: 'evidence', evidence: { first: a.prepare(id), second: b.prepare(id) } }),
 ];
 
 test('counts as before when somebody is accused', () =>
   table({
     rule: pbftRules.certificate,
     rows: [
-      certified(false, {
+      certificateRow(false, {
         name: 'S4 is accused, and two have committed',
-        before: accused('S4'),
+        before: exposeCulprit('S4'),
         votes: commits(a, 'S1', 'S2'),
         because: 'The other replica may be slow, and may have received something else: it still takes 2f + 1 = 3.',
       }),
-      certified(false, {
+      certificateRow(false, {
         name: 'S4 is accused, and the primary and one backup have prepared',
         phase: 'prepared',
-        before: accused('S4'),
+        before: exposeCulprit('S4'),
         votes: [a.prePrepare(), ...prepares(a, 'S2')],
         because: 'It still takes 2f + 1 = 3.',
       }),
-      certified(true, {
+      certificateRow(true, {
         name: 'S4 is accused, and the other three have committed',
-        before: accused('S4'),
+        before: exposeCulprit('S4'),
         votes: commits(a, 'S1', 'S2', 'S3'),
         because: 'Three are 2f + 1.',
       }),
-      certified(true, {
+      certificateRow(true, {
         name: 'S4 has prepared two digests in the name of S3, and the other three have committed',
-        before: [a, b].map((of) => heard(signedBy('S4', { ...of.prepare('S3') }))),
+        before: [a, b].map((factory) => deliver(signedBy('S4', { ...factory.prepare('S3') }))),
         votes: commits(a, 'S1', 'S2', 'S3'),
         because: 'S4 has signed both, so S4 is the culprit. The vote of S3 counts, and three are 2f + 1.',
       }),
-      certified(false, {
+      certificateRow(false, {
         name: 'seven replicas; S7 is accused, and four have committed',
-        servers: seven,
-        before: accused('S7'),
+        servers: sevenReplicas,
+        before: exposeCulprit('S7'),
         votes: commits(a, 'S1', 'S2', 'S3', 'S4'),
         because: 'It still takes 2f + 1 = 5.',
       }),
-      certified(false, {
+      certificateRow(false, {
         name: 'seven replicas; S6 and S7 are accused, and four have committed',
-        servers: seven,
-        before: [...accused('S6'), ...accused('S7')],
+        servers: sevenReplicas,
+        before: [...exposeCulprit('S6'), ...exposeCulprit('S7')],
         votes: commits(a, 'S1', 'S2', 'S3', 'S4'),
         because: 'It still takes 2f + 1 = 5.',
       }),
-      certified(true, {
+      certificateRow(true, {
         name: 'seven replicas; S6 and S7 are accused, and the others have committed',
-        servers: seven,
-        before: [...accused('S6'), ...accused('S7')],
+        servers: sevenReplicas,
+        before: [...exposeCulprit('S6'), ...exposeCulprit('S7')],
         votes: commits(a, 'S1', 'S2', 'S3', 'S4', 'S5'),
         because: 'Five are 2f + 1.',
       }),

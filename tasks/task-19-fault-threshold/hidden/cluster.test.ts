@@ -17,7 +17,7 @@ import {
 } from '#harness/suite';
 import type { AttackStep, NodeId, QuorumRange } from '#tasks/task-19-fault-threshold';
 
-// Attacks that the code finds: each is run on nodes of task 17.
+// Attacks found by the solution, each run against the PBFT nodes of task 17.
 
 const sizes = (n: number, f: number, quorum: number, because: string): AttackedSizes => ({ n, f, quorum, because });
 
@@ -77,30 +77,30 @@ test('finds no attack where there is none', () =>
     ],
   }));
 
-// And attacks that it doesn't know: on nodes that take the quorums that it names.
+// The suite's own attacks, run against nodes that use the solution's quorum sizes.
 
 const { until } = stepsWithin(1000);
 
-/** The faulty tell one half of the correct replicas that it is x, the other that it is y. */
-function splitting(n: number, f: number, quorum: number): Scenario {
+/** The faulty replicas send request x to one half of the correct replicas and y to the other half. */
+function equivocationScenario(n: number, f: number, quorum: number): Scenario {
   const all = replicasOf(n);
   const [faulty, correct] = [all.slice(0, f), all.slice(f)];
   const half = correct.length >> 1;
-  const say = (request: 'x' | 'y', to: readonly NodeId[]): readonly AttackStep[] =>
+  const sendAllPhases = (request: 'x' | 'y', to: readonly NodeId[]): readonly AttackStep[] =>
     (['pre-prepare', 'prepare', 'commit'] as const).flatMap((says) =>
       faulty.map((liar): AttackStep => ({ liar, says, request, to })),
     );
   return scenarioOf(
-    { faulty, steps: [...say('x', correct.slice(0, half)), ...say('y', correct.slice(half))] },
+    { faulty, steps: [...sendAllPhases('x', correct.slice(0, half)), ...sendAllPhases('y', correct.slice(half))] },
     { n, f, quorum },
     `${n} replicas with quorums of ${quorum}, of which ${correct.slice(0, half).join(' and ')} are told something else than the others`,
   );
 }
 
-function silence(n: number, f: number, quorum: number): Scenario {
+function silentReplicasScenario(n: number, f: number, quorum: number): Scenario {
   const all = replicasOf(n);
   const faulty = all.slice(n - f);
-  const told = scenarioOf(
+  const base = scenarioOf(
     { faulty, steps: [] },
     { n, f, quorum },
     `${n} replicas with quorums of ${quorum}, and nothing is heard of ${faulty.join(' and ')}`,
@@ -111,10 +111,10 @@ function silence(n: number, f: number, quorum: number): Scenario {
     pbftRules.progress,
   );
   return {
-    ...told,
+    ...base,
     script: [
       note(`all but ${faulty.join(' and ')} are correct, and hear each other`),
-      ...(told.script ?? []).filter((step: ScriptStep) => step.do === 'ask'),
+      ...(base.script ?? []).filter((step: ScriptStep) => step.do === 'ask'),
       execute,
     ],
   };
@@ -139,7 +139,7 @@ test('names quorums that bear liars and silence', async () => {
   });
   for (const [i, [n, f]] of bounds.entries()) {
     const { least, most } = ranges[i]?.result as QuorumRange;
-    await simulate({ scenario: splitting(n, f, least), checkers: ['BFT-AGREE'], seeds: 1 });
-    await simulate({ scenario: silence(n, f, most), checkers: ['BFT-AGREE'], seeds: 1 });
+    await simulate({ scenario: equivocationScenario(n, f, least), checkers: ['BFT-AGREE'], seeds: 1 });
+    await simulate({ scenario: silentReplicasScenario(n, f, most), checkers: ['BFT-AGREE'], seeds: 1 });
   }
 });

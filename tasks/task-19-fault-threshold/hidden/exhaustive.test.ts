@@ -61,7 +61,7 @@ test('names a quorum that bears an attacker who tries everything', async () => {
     start: configured({ n, f, quorum }),
     setup: [{ do: 'crash', node: 'S4' }],
     may: [],
-    // A primary has no prepare.
+    // A primary sends no prepares.
     lies: liesOf('S1', [ballots(requestOf('C1', 1)), ballots(requestOf('C2', 1))], {
       to: ['S2', 'S3'],
       kinds: ['pre-prepare', 'commit'],

@@ -1,6 +1,6 @@
 import { rangeRow, table, tagged, test, thresholdRules, verdictsRow, type Row } from '#harness/suite';
 
-const most = (n: number, f: number, because: string): Row => ({
+const maxFaultsRow = (n: number, f: number, because: string): Row => ({
   name: `n = ${n}`,
   inputs: { n },
   calls: [{ call: 'maxFaults', args: [n] }],
@@ -12,41 +12,49 @@ test('tells how many faults so many replicas bear', () =>
   table({
     rule: thresholdRules.threshold,
     rows: [
-      most(1, 0, 'Nobody is left when the only replica is faulty.'),
-      most(3, 0, 'Three are 3f for f = 1, and it takes one more.'),
-      most(4, 1, 'Four are 3f + 1.'),
-      most(5, 1, 'It takes seven replicas to tolerate the next fault.'),
-      most(6, 1, 'Six are 3f for f = 2, and it takes one more.'),
-      most(7, 2, 'Seven are 3f + 1.'),
-      most(9, 2, 'Nine are 3f for f = 3, and it takes one more.'),
-      most(10, 3, 'Ten are 3f + 1.'),
-      most(12, 3, 'Twelve are 3f for f = 4, and it takes one more.'),
-      most(13, 4, 'Thirteen are 3f + 1.'),
+      maxFaultsRow(1, 0, 'Nobody is left when the only replica is faulty.'),
+      maxFaultsRow(3, 0, 'Three are 3f for f = 1, and it takes one more.'),
+      maxFaultsRow(4, 1, 'Four are 3f + 1.'),
+      maxFaultsRow(5, 1, 'It takes seven replicas to tolerate the next fault.'),
+      maxFaultsRow(6, 1, 'Six are 3f for f = 2, and it takes one more.'),
+      maxFaultsRow(7, 2, 'Seven are 3f + 1.'),
+      maxFaultsRow(9, 2, 'Nine are 3f for f = 3, and it takes one more.'),
+      maxFaultsRow(10, 3, 'Ten are 3f + 1.'),
+      maxFaultsRow(12, 3, 'Twelve are 3f for f = 4, and it takes one more.'),
+      maxFaultsRow(13, 4, 'Thirteen are 3f + 1.'),
     ],
   }));
 
-const quorums = (n: number, f: number, because: string): Row => rangeRow({ n, f, because });
+const quorumRangeRow = (n: number, f: number, because: string): Row => rangeRow({ n, f, because });
 
 test('names the quorums of some sizes', () =>
   table({
     rule: thresholdRules.overlap,
     rows: [
-      quorums(
+      quorumRangeRow(
         4,
         1,
         'Two quorums of 3 share two of four, and one of these is correct; three are left when one is silent.',
       ),
-      quorums(5, 1, 'Two quorums of 3 share one of five, and that one may lie.'),
-      quorums(6, 1, 'Two quorums of 4 share two of six. Five are left when one is silent, so 5 will do, too.'),
-      quorums(7, 1, 'Two quorums of 4 share one of seven, and that one may lie.'),
-      quorums(7, 2, 'Two quorums of 5 share three of seven.'),
-      quorums(8, 2, 'Two quorums of 5 share two of eight, and both may lie.'),
-      quorums(9, 1, 'Two quorums of 6 share three of nine, of 5 only one; and eight are left when one is silent.'),
-      quorums(10, 2, 'Two quorums of 7 share four of ten, of 6 only two.'),
-      quorums(10, 3, 'Two quorums of 7 share four of ten.'),
-      quorums(3, 0, 'If nobody is faulty, a majority is enough, and a quorum of all is allowed, too.'),
-      quorums(12, 3, 'Two quorums of 8 share four of twelve, of 7 only two; and nine are left when three are silent.'),
-      quorums(13, 4, 'Two quorums of 9 share five of 13.'),
+      quorumRangeRow(5, 1, 'Two quorums of 3 share one of five, and that one may lie.'),
+      quorumRangeRow(6, 1, 'Two quorums of 4 share two of six. Five are left when one is silent, so 5 will do, too.'),
+      quorumRangeRow(7, 1, 'Two quorums of 4 share one of seven, and that one may lie.'),
+      quorumRangeRow(7, 2, 'Two quorums of 5 share three of seven.'),
+      quorumRangeRow(8, 2, 'Two quorums of 5 share two of eight, and both may lie.'),
+      quorumRangeRow(
+        9,
+        1,
+        'Two quorums of 6 share three of nine, of 5 only one; and eight are left when one is silent.',
+      ),
+      quorumRangeRow(10, 2, 'Two quorums of 7 share four of ten, of 6 only two.'),
+      quorumRangeRow(10, 3, 'Two quorums of 7 share four of ten.'),
+      quorumRangeRow(3, 0, 'If nobody is faulty, a majority is enough, and a quorum of all is allowed, too.'),
+      quorumRangeRow(
+        12,
+        3,
+        'Two quorums of 8 share four of twelve, of 7 only two; and nine are left when three are silent.',
+      ),
+      quorumRangeRow(13, 4, 'Two quorums of 9 share five of 13.'),
     ],
   }));
 
@@ -54,12 +62,16 @@ test('names no quorum where there is none', () =>
   table({
     rule: thresholdRules.threshold,
     rows: [
-      quorums(3, 1, 'Two are left when one is silent; but two quorums of 2 share one of three, and that one may lie.'),
-      quorums(2, 1, 'One is left when one is silent, and two quorums of 1 share nobody.'),
-      quorums(5, 2, 'Three are left when two are silent, and two quorums of 3 share one of five.'),
-      quorums(6, 2, 'Four are left when two are silent, and two quorums of 4 share two of six: both may lie.'),
-      quorums(9, 3, 'Six are left when three are silent, and two quorums of 6 share three of nine.'),
-      quorums(12, 4, 'Eight are left when four are silent, and two quorums of 8 share four of twelve.'),
+      quorumRangeRow(
+        3,
+        1,
+        'Two are left when one is silent; but two quorums of 2 share one of three, and that one may lie.',
+      ),
+      quorumRangeRow(2, 1, 'One is left when one is silent, and two quorums of 1 share nobody.'),
+      quorumRangeRow(5, 2, 'Three are left when two are silent, and two quorums of 3 share one of five.'),
+      quorumRangeRow(6, 2, 'Four are left when two are silent, and two quorums of 4 share two of six: both may lie.'),
+      quorumRangeRow(9, 3, 'Six are left when three are silent, and two quorums of 6 share three of nine.'),
+      quorumRangeRow(12, 4, 'Eight are left when four are silent, and two quorums of 8 share four of twelve.'),
     ],
   }));
 
@@ -112,7 +124,7 @@ test('sees which quorums are live, and shows who stops others', () => {
   });
 });
 
-const model = (name: string, isSynchronous: boolean, isSigned: boolean, returns: boolean, because: string): Row => ({
+const modelRow = (name: string, isSynchronous: boolean, isSigned: boolean, returns: boolean, because: string): Row => ({
   name,
   calls: [{ call: 'needsThirds', args: [{ isSynchronous, isSigned }] }],
   returns,
@@ -125,7 +137,7 @@ test('knows in which models the bound holds', () =>
     rows: [
       tagged(
         'bound-holds',
-        model(
+        modelRow(
           'synchronous, unsigned',
           true,
           false,
@@ -135,7 +147,7 @@ test('knows in which models the bound holds', () =>
       ),
       tagged(
         'bound-holds',
-        model(
+        modelRow(
           'partially synchronous, unsigned',
           false,
           false,
@@ -145,7 +157,7 @@ test('knows in which models the bound holds', () =>
       ),
       tagged(
         'bound-holds',
-        model(
+        modelRow(
           'partially synchronous, signed',
           false,
           true,
@@ -155,7 +167,7 @@ test('knows in which models the bound holds', () =>
       ),
       tagged(
         'bound-lifted',
-        model(
+        modelRow(
           'synchronous, signed',
           true,
           true,

@@ -5,12 +5,13 @@ const checkers = ['TM-NO-EQUIV', 'LOCK', 'QUORUM', 'TM-AGREE'] as const satisfie
 
 type Setup = NonNullable<Explored['setup']>[number];
 
-const on = (what: Plain, round: number, validRound = -1) => votesOn(what, round, { validRound });
+const messagesFor = (proposedValue: Plain, round: number, validRound = -1) =>
+  votesOn(proposedValue, round, { validRound });
 const fire = (nodes: readonly NodeId[], step: string, round: number): readonly Setup[] =>
   nodes.map((node) => ({ do: 'fire', node, timer: `${step} 1/${round}` }));
 const correct: readonly NodeId[] = ['S1', 'S3', 'S4'];
 
-/** S1's value of round 0: it leads that round, and S2, the attacker, leads the next. */
+/** S1 proposes `value` in round 0. The attacker S2 is the proposer of round 1. */
 const [value, other] = ['block 1 of S1, round 0', 'B'];
 
 const attacked: Pick<Explored, 'servers' | 'adversaries' | 'checkers' | 'statesMax' | 'runsMax' | 'anyTimerBut'> = {
@@ -18,26 +19,27 @@ const attacked: Pick<Explored, 'servers' | 'adversaries' | 'checkers' | 'statesM
   adversaries: { S2: { do: 'puppet' } },
   checkers,
   statesMax: 20_000,
-  // Code that remembers the order in which messages came meets more than can be tried.
+  // A solution whose state depends on message order has too many states to explore fully.
   runsMax: 4000,
-  // Nobody knows how long a step lasts, so timers fire at any moment. Round 1 is the last one, what is past has fired, and nobody asks for anything.
+  // Timeout lengths are unknown, so timers may fire at any time. Excluded are gossip, the timer that would end round 1,
+  // and those of round 0, which is over.
   anyTimerBut: ['gossip', 'precommit 1/1', ...timersOf(1)],
 };
 
-/** S4 alone has locked S1's value in round 0, and all three are in round 1. */
+/** Only S4 has locked S1's value in round 0. All three correct validators are in round 1. */
 const lockedAlone: readonly Setup[] = [
   { do: 'deliver', among: correct, until: { node: 'S4', field: 'lockedRound', is: 0 } },
   { do: 'deliver', among: ['S4'] },
-  ...say('S2', ['S1', 'S3'], on(null, 0).prevote('S2')),
+  ...say('S2', ['S1', 'S3'], messagesFor(null, 0).prevote('S2')),
   ...fire(['S1', 'S3'], 'prevote', 0),
   { do: 'deliver', among: correct },
   // The precommit of S4 was lost, and it takes three to start the timeout.
-  ...say('S2', ['S1', 'S3'], on(null, 0).precommit('S2')),
+  ...say('S2', ['S1', 'S3'], messagesFor(null, 0).precommit('S2')),
   ...fire(correct, 'precommit', 0),
   { do: 'deliver', among: ['S4'] },
 ];
 
-const isIn1 = (...nodes: readonly NodeId[]): NonNullable<Explored['goals']> =>
+const reachRound1 = (...nodes: readonly NodeId[]): NonNullable<Explored['goals']> =>
   nodes.map((node) => ({
     node,
     when: [{ field: 'round', is: 1 }],
@@ -52,8 +54,11 @@ test('bears whatever a faulty proposer says of what is locked', async () => {
     network: 'immediate',
     setup: [...lockedAlone, { do: 'crash', node: 'S1' }],
     may: [],
-    lies: tendermintLies('S2', [on(other, 1)], { proposes: [on(other, 1), on(other, 1, 0)], kinds: ['prevote'] }),
-    goals: isIn1('S3', 'S4'),
+    lies: tendermintLies('S2', [messagesFor(other, 1)], {
+      proposes: [messagesFor(other, 1), messagesFor(other, 1, 0)],
+      kinds: ['prevote'],
+    }),
+    goals: reachRound1('S3', 'S4'),
   });
   await explore({
     ...attacked,
@@ -64,12 +69,12 @@ test('bears whatever a faulty proposer says of what is locked', async () => {
       { do: 'crash', nodes: ['S4'], times: 1 },
       { do: 'restart', nodes: ['S4'] },
     ],
-    lies: tendermintLies('S2', [on(other, 1), on(other, 0)], {
+    lies: tendermintLies('S2', [messagesFor(other, 1), messagesFor(other, 0)], {
       to: ['S4'],
-      proposes: [on(other, 1), on(other, 1, 0), on(value, 1, 0)],
+      proposes: [messagesFor(other, 1), messagesFor(other, 1, 0), messagesFor(value, 1, 0)],
       kinds: ['prevote'],
     }),
-    goals: isIn1('S4'),
+    goals: reachRound1('S4'),
   });
 });
 
@@ -85,9 +90,9 @@ test('never votes twice, wherever it crashes', () =>
       { do: 'crash', nodes: ['S4'], times: 2 },
       { do: 'restart', nodes: ['S4'] },
     ],
-    lies: tendermintLies('S1', [on('A', 0), on(null, 0)], {
+    lies: tendermintLies('S1', [messagesFor('A', 0), messagesFor(null, 0)], {
       to: ['S4'],
-      proposes: [on('A', 0), on('B', 0)],
+      proposes: [messagesFor('A', 0), messagesFor('B', 0)],
       kinds: ['prevote'],
     }),
     goals: [

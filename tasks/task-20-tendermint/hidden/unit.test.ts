@@ -16,9 +16,9 @@ type Outcome = CallOutcome<ValidatorState>;
 type ValidatorRow = Row<ValidatorState>;
 type Call = Row['calls'][number];
 
-const some = (count: number): readonly NodeId[] => Array.from({ length: count }, (_, i) => `S${i + 1}`);
+const validatorIds = (count: number): readonly NodeId[] => Array.from({ length: count }, (_, i) => `S${i + 1}`);
 
-/** S4 of four. At height 1, S1 proposes in round 0, S2 in round 1, S3 in round 2. */
+/** Defaults to validator S4 of four. At height 1, S1 proposes in round 0, S2 in round 1 and S3 in round 2. */
 interface Example {
   readonly name: string;
   readonly self?: NodeId;
@@ -29,13 +29,13 @@ interface Example {
 }
 
 function validatorRow(
-  { self = 'S4', servers = some(4), state = {}, calls, ...row }: Example,
+  { self = 'S4', servers = validatorIds(4), state = {}, calls, ...row }: Example,
   judge: NonNullable<ValidatorRow['judge']>,
 ): ValidatorRow {
   return { ...row, self, servers, state, calls: [started, ...calls.flat()], judge };
 }
 
-// What is handed over.
+// Inputs to the validator.
 
 const started: Call = { call: 'onStart' };
 const proposed = (message: unknown): Call => ({ call: 'onProposal', with: message });
@@ -56,26 +56,26 @@ const precommits = (value: Plain, round: number, ...validators: readonly NodeId[
 
 const [a, b, c] = ['A', 'B', 'C'].map((value) => votesOn(value, 0).id) as [string, string, string];
 
-/** The round ends without a decision. */
-const over = (round: number): readonly Call[] => [
+/** Ends the round without a decision. */
+const endRound = (round: number): readonly Call[] => [
   ...precommits(null, round, 'S1', 'S2', 'S3'),
   timedOut('precommit', round),
 ];
-/** S4 has not prevoted anything in time, and has precommitted nil. It takes three prevotes to start that timeout. */
-const missed = (round: number): readonly Call[] => [
+/** S4 times out twice, and so prevotes and precommits nil. The prevote timeout needs three prevotes to start. */
+const timeOutVotes = (round: number): readonly Call[] => [
   timedOut('propose', round),
   ...prevotes(null, round, 'S2'),
   ...prevotes('C', round, 'S3'),
   timedOut('prevote', round),
 ];
-/** S4 locks this value in this round. */
+/** Makes S4 lock `value` in `round`. */
 const locks = (value: Plain, round: number): readonly Call[] => [
   proposal(value, round),
   ...prevotes(value, round, 'S1', 'S2'),
 ];
-const lockedOnA: readonly Call[] = [...locks('A', 0), ...over(0)];
+const lockedOnA: readonly Call[] = [...locks('A', 0), ...endRound(0)];
 
-// What has left.
+// Messages sent by the validator.
 
 type Kind = TendermintMessage['type'];
 
@@ -95,34 +95,36 @@ const sentBy = (outcomes: readonly Outcome[], self: NodeId, type: Kind, round: n
   );
 
 const names: Readonly<Record<string, string>> = { [a]: 'A', [b]: 'B', [c]: 'C' };
-const named = (id: string | null): string => (id === null ? 'nil' : (names[id] ?? id));
+const valueName = (id: string | null): string => (id === null ? 'nil' : (names[id] ?? id));
 
-/** The votes of this kind and round, each once. */
+/** Returns the distinct values that `self` voted for with this type and round. */
 const votesIn = (outcomes: readonly Outcome[], self: NodeId, type: Kind, round: number): readonly string[] => [
   ...new Set(
     sentBy(outcomes, self, type, round).map(({ message }) =>
-      named((message as unknown as { readonly id: string | null }).id),
+      valueName((message as unknown as { readonly id: string | null }).id),
     ),
   ),
 ];
 
-const told = (type: Kind, votes: readonly string[], round: number): string =>
-  votes.length === 0 ? `it sends no ${type} in round ${round}` : `it ${type}s ${votes.join(' and ')} in round ${round}`;
+const describeVotes = (type: Kind, voteRow: readonly string[], round: number): string =>
+  voteRow.length === 0
+    ? `it sends no ${type} in round ${round}`
+    : `it ${type}s ${voteRow.join(' and ')} in round ${round}`;
 
-interface Due {
+interface ExpectedVote {
   readonly type: 'prevote' | 'precommit';
   readonly round: number;
-  /** Just one of these: `A`, `nil`, or `none` for no vote. */
+  /** The acceptable votes: a value such as `A`, `nil`, or `none` for no vote. */
   readonly is: readonly string[];
 }
 
-/** Its votes of this kind and round; one that is sent goes to everybody, signed. */
-function votes({ type, round, is }: Due, example: Example): ValidatorRow {
-  const { self = 'S4', servers = some(4) } = example;
+/** Requires at most one vote of this type and round, with an acceptable value, signed and sent to every peer. */
+function voteRow({ type, round, is }: ExpectedVote, example: Example): ValidatorRow {
+  const { self = 'S4', servers = validatorIds(4) } = example;
   return validatorRow(example, (outcomes) => {
     const found = votesIn(outcomes, self, type, round);
     if (found.length > 1 || !is.includes(found[0] ?? 'none'))
-      return mismatch(found.length === 0 ? 'no-vote' : 'wrong-vote', told(type, found, round), {
+      return mismatch(found.length === 0 ? 'no-vote' : 'wrong-vote', describeVotes(type, found, round), {
         type,
         value: found[0],
       });
@@ -138,11 +140,11 @@ function votes({ type, round, is }: Due, example: Example): ValidatorRow {
 const prevotesIn =
   (round: number, ...is: readonly string[]) =>
   (example: Example): ValidatorRow =>
-    votes({ type: 'prevote', round, is }, example);
+    voteRow({ type: 'prevote', round, is }, example);
 const precommitsIn =
   (round: number, ...is: readonly string[]) =>
   (example: Example): ValidatorRow =>
-    votes({ type: 'precommit', round, is }, example);
+    voteRow({ type: 'precommit', round, is }, example);
 
 const decisionsIn = (outcomes: readonly Outcome[]): readonly { readonly height: number; readonly value: Plain }[] =>
   outcomes.flatMap(({ effects }) =>
@@ -151,7 +153,7 @@ const decisionsIn = (outcomes: readonly Outcome[]): readonly { readonly height: 
     ),
   );
 
-/** Decides this value, or nothing. */
+/** Requires the validator to decide `value`, or nothing if it is null. */
 function decides(value: Plain, example: Example): ValidatorRow {
   return validatorRow(example, (outcomes) => {
     const found = decisionsIn(outcomes);
@@ -178,7 +180,10 @@ function inRound(round: number, example: Example): ValidatorRow {
 
 // Proposing.
 
-/** Its proposal in this round: this value and valid round, any valid value where `value` is undefined; none where it is null. */
+/**
+ * Requires a proposal of `value` with `validRound`. Undefined means a fresh value of the validator's own, and null
+ * means no proposal.
+ */
 function proposes(round: number, value: Plain | undefined, validRound: number, example: Example): ValidatorRow {
   const { self = 'S4' } = example;
   return validatorRow(example, (outcomes) => {
@@ -253,7 +258,7 @@ test('proposes in its turn', () =>
       ),
       proposes(3, 'A', 0, {
         name: 'round 3 at S4, which has locked A in round 0',
-        calls: [lockedOnA, over(1), over(2)],
+        calls: [lockedOnA, endRound(1), endRound(2)],
         because:
           'It has seen in round 0 that A is valid, and nothing since. The others look for the prevotes of the round that it names.',
       }),
@@ -263,14 +268,14 @@ test('proposes in its turn', () =>
           name: 'round 11 at S4, which has locked A in round 9, and precommitted nil in round 10 before it saw that B was valid',
           calls: [
             locks('A', 9),
-            over(9),
+            endRound(9),
             timedOut('propose', 10),
             prevotes(null, 10, 'S1'),
             prevotes('B', 10, 'S2'),
             timedOut('prevote', 10),
             proposal('B', 10),
             prevotes('B', 10, 'S1', 'S3'),
-            over(10),
+            endRound(10),
           ],
           because: 'Round 10 came after round 9, so B is the last value that it has seen to be valid.',
         }),
@@ -340,7 +345,7 @@ test('prevotes what is proposed, once a round', () =>
         'B',
       )({
         name: 'a new value in round 1',
-        calls: [missed(0), over(0), proposal('B', 1)],
+        calls: [timeOutVotes(0), endRound(0), proposal('B', 1)],
         because: 'Nothing is locked.',
       }),
       prevotesIn(
@@ -348,7 +353,7 @@ test('prevotes what is proposed, once a round', () =>
         'B',
       )({
         name: 'the proposal of round 1 comes in round 0',
-        calls: [proposal('B', 1), missed(0), over(0)],
+        calls: [proposal('B', 1), timeOutVotes(0), endRound(0)],
         because: 'It arrived early, and counts when round 1 begins.',
       }),
       prevotesIn(
@@ -356,7 +361,7 @@ test('prevotes what is proposed, once a round', () =>
         'A',
       )({
         name: 'a value that was valid in round 0, and nothing is locked',
-        calls: [prevotes('A', 0, 'S1', 'S2', 'S3'), over(0), proposal('A', 1, 0)],
+        calls: [prevotes('A', 0, 'S1', 'S2', 'S3'), endRound(0), proposal('A', 1, 0)],
         because: 'It has seen the prevotes of round 0 itself.',
       }),
       prevotesIn(
@@ -364,7 +369,7 @@ test('prevotes what is proposed, once a round', () =>
         'A',
       )({
         name: 'a value that was valid in round 0, proposed again in round 2',
-        calls: [prevotes('A', 0, 'S1', 'S2', 'S3'), over(0), over(1), proposal('A', 2, 0)],
+        calls: [prevotes('A', 0, 'S1', 'S2', 'S3'), endRound(0), endRound(1), proposal('A', 2, 0)],
         because: 'It has seen the prevotes of the round that the proposer names.',
       }),
       prevotesIn(
@@ -372,18 +377,18 @@ test('prevotes what is proposed, once a round', () =>
         'A',
       )({
         name: 'a value that was valid in round 9, proposed again in round 10',
-        calls: [prevotes('A', 9, 'S1', 'S2', 'S3'), over(9), proposal('A', 10, 9)],
+        calls: [prevotes('A', 9, 'S1', 'S2', 'S3'), endRound(9), proposal('A', 10, 9)],
         because: 'Round 9 was before round 10, and it has seen the prevotes of round 9 itself.',
       }),
     ],
   }));
 
-const hybrid: ValidatorRow = tagged(
+const nilPrevotesKeepLockRow: ValidatorRow = tagged(
   'new-value-after-nil',
   validatorRow(
     {
       name: 'nil in round 1, though it is locked; then a new value',
-      calls: [lockedOnA, proposal('B', 1), prevotes(null, 1, 'S1', 'S2', 'S3'), over(1), proposal('C', 2)],
+      calls: [lockedOnA, proposal('B', 1), prevotes(null, 1, 'S1', 'S2', 'S3'), endRound(1), proposal('C', 2)],
       because:
         'A validator that prevotes nil while it is locked can’t take others’ prevotes of nil as proof that nothing is decided: they may be locked on the same value.',
     },
@@ -435,7 +440,7 @@ test('keeps to what it has locked', () =>
           'none',
         )({
           name: 'said to be valid in round 1, and prevotes of two seen',
-          calls: [lockedOnA, proposal('B', 1), prevotes('B', 1, 'S1', 'S2'), over(1), proposal('B', 2, 1)],
+          calls: [lockedOnA, proposal('B', 1), prevotes('B', 1, 'S1', 'S2'), endRound(1), proposal('B', 2, 1)],
           because: 'Two of four are too few.',
         }),
       ),
@@ -453,7 +458,7 @@ test('keeps to what it has locked', () =>
             timedOut('propose', 1),
             prevotes(null, 1, 'S1', 'S2'),
             timedOut('prevote', 1),
-            over(1),
+            endRound(1),
             proposal('B', 2, 2),
             prevotes('B', 2, 'S1', 'S2', 'S3'),
           ],
@@ -468,7 +473,7 @@ test('keeps to what it has locked', () =>
           'A',
         )({
           name: 'valid in round 0, and locked since round 1',
-          calls: [prevotes('B', 0, 'S1', 'S2', 'S3'), over(0), locks('A', 1), over(1), proposal('B', 2, 0)],
+          calls: [prevotes('B', 0, 'S1', 'S2', 'S3'), endRound(0), locks('A', 1), endRound(1), proposal('B', 2, 0)],
           because: 'These prevotes are older than its lock: A may be decided in round 1 all the same.',
         }),
       ),
@@ -481,15 +486,15 @@ test('keeps to what it has locked', () =>
         calls: [
           lockedOnA,
           prevotes('B', 1, 'S1', 'S2', 'S3'),
-          over(1),
+          endRound(1),
           locks('A', 2),
-          over(2),
-          over(3),
+          endRound(2),
+          endRound(3),
           proposal('B', 4, 1),
         ],
         because: 'It has precommitted A again in round 2, so its lock is of round 2, and these prevotes are older.',
       }),
-      hybrid,
+      nilPrevotesKeepLockRow,
     ],
   }));
 
@@ -518,7 +523,7 @@ test('lets go of it when more than two thirds have', () =>
         'B',
       )({
         name: 'another value, valid in round 1',
-        calls: [lockedOnA, prevotes('B', 1, 'S1', 'S2', 'S3'), over(1), proposal('B', 2, 1)],
+        calls: [lockedOnA, prevotes('B', 1, 'S1', 'S2', 'S3'), endRound(1), proposal('B', 2, 1)],
         because: 'More than two thirds have prevoted B after its lock, so A was not decided before.',
       }),
       prevotesIn(
@@ -526,7 +531,7 @@ test('lets go of it when more than two thirds have', () =>
         'B',
       )({
         name: 'locked since round 0, and another value is valid in round 9',
-        calls: [lockedOnA, prevotes('B', 9, 'S1', 'S2', 'S3'), over(9), proposal('B', 10, 9)],
+        calls: [lockedOnA, prevotes('B', 9, 'S1', 'S2', 'S3'), endRound(9), proposal('B', 10, 9)],
         because: 'More than two thirds have prevoted B after its lock, and round 10 came after all of that.',
       }),
       prevotesIn(
@@ -534,7 +539,14 @@ test('lets go of it when more than two thirds have', () =>
         'B',
       )({
         name: 'locked since round 9, and another value is valid in round 10',
-        calls: [locks('A', 9), over(9), prevotes('B', 10, 'S1', 'S2', 'S3'), over(10), over(11), proposal('B', 12, 10)],
+        calls: [
+          locks('A', 9),
+          endRound(9),
+          prevotes('B', 10, 'S1', 'S2', 'S3'),
+          endRound(10),
+          endRound(11),
+          proposal('B', 12, 10),
+        ],
         because: 'Round 10 came after round 9, and so did these prevotes after its lock.',
       }),
     ],
@@ -642,7 +654,7 @@ test('locks and precommits what more than two thirds have prevoted', () =>
           'none',
         )({
           name: 'prevotes of round 0 and of round 1',
-          calls: [missed(0), prevotes('A', 0, 'S1', 'S2'), over(0), proposal('A', 1), prevotes('A', 1, 'S1')],
+          calls: [timeOutVotes(0), prevotes('A', 0, 'S1', 'S2'), endRound(0), proposal('A', 1), prevotes('A', 1, 'S1')],
           because: 'No round has three.',
         }),
       ),
@@ -659,35 +671,35 @@ test('counts voting power, strictly more than two thirds', () =>
           [6, 4],
           [9, 6],
         ] as const
-      ).flatMap(([n, two]) => {
+      ).flatMap(([n, twoThirds]) => {
         const self = `S${n}`;
-        const others = some(n - 1);
+        const others = validatorIds(n - 1);
         return [
           precommitsIn(
             0,
             'none',
           )({
-            name: `prevotes of ${two} of ${n}`,
+            name: `prevotes of ${twoThirds} of ${n}`,
             self,
-            servers: some(n),
-            calls: [proposal('A', 0), prevotes('A', 0, ...others.slice(0, two - 1))],
+            servers: validatorIds(n),
+            calls: [proposal('A', 0), prevotes('A', 0, ...others.slice(0, twoThirds - 1))],
             because: 'Just two thirds are not more than two thirds.',
           }),
           precommitsIn(
             0,
             'A',
           )({
-            name: `prevotes of ${two + 1} of ${n}`,
+            name: `prevotes of ${twoThirds + 1} of ${n}`,
             self,
-            servers: some(n),
-            calls: [proposal('A', 0), prevotes('A', 0, ...others.slice(0, two))],
+            servers: validatorIds(n),
+            calls: [proposal('A', 0), prevotes('A', 0, ...others.slice(0, twoThirds))],
             because: 'That is more than two thirds.',
           }),
           decides(null, {
-            name: `precommits of ${two} of ${n}`,
+            name: `precommits of ${twoThirds} of ${n}`,
             self,
-            servers: some(n),
-            calls: [proposal('A', 0), precommits('A', 0, ...others.slice(0, two))],
+            servers: validatorIds(n),
+            calls: [proposal('A', 0), precommits('A', 0, ...others.slice(0, twoThirds))],
             because: 'Just two thirds are not more than two thirds.',
           }),
         ];
@@ -798,10 +810,10 @@ test('decides what more than two thirds have precommitted in one round', () =>
         decides(null, {
           name: 'one precommit in each of three rounds',
           calls: [
-            missed(0),
+            timeOutVotes(0),
             proposal('A', 0),
             precommits('A', 0, 'S1'),
-            over(0),
+            endRound(0),
             proposal('A', 1),
             precommits('A', 1, 'S2'),
             precommits('A', 2, 'S3'),
@@ -814,7 +826,7 @@ test('decides what more than two thirds have precommitted in one round', () =>
         decides(null, {
           name: 'two precommits in round 0, and two in round 1',
           calls: [
-            missed(0),
+            timeOutVotes(0),
             proposal('A', 0),
             precommits('A', 0, 'S1', 'S2'),
             timedOut('precommit', 0),
@@ -836,7 +848,7 @@ test('decides in whichever round that was', () =>
         decides('A', {
           name: 'the last precommit of round 0 comes in round 1',
           calls: [
-            missed(0),
+            timeOutVotes(0),
             proposal('A', 0),
             precommits('A', 0, 'S1', 'S2'),
             precommits(null, 0, 'S4'),
@@ -878,7 +890,7 @@ test('decides in whichever round that was', () =>
     ],
   }));
 
-// In every order.
+// Independence of message order.
 
 test('tries every rule, whatever comes last', () =>
   table({
@@ -912,7 +924,7 @@ test('tries every rule, whatever comes last', () =>
       }),
       decides('A', {
         name: 'precommits of round 1, and then the proposal of round 1',
-        calls: [missed(0), over(0), precommits('A', 1, 'S1', 'S2', 'S3'), proposal('A', 1)],
+        calls: [timeOutVotes(0), endRound(0), precommits('A', 1, 'S1', 'S2', 'S3'), proposal('A', 1)],
         because: 'Everything is there for a decision.',
       }),
       prevotesIn(
@@ -920,7 +932,7 @@ test('tries every rule, whatever comes last', () =>
         'A',
       )({
         name: 'a proposal that was valid in round 0, and then the prevotes of round 0',
-        calls: [over(0), proposal('A', 1, 0), prevotes('A', 0, 'S1', 'S2', 'S3')],
+        calls: [endRound(0), proposal('A', 1, 0), prevotes('A', 0, 'S1', 'S2', 'S3')],
         because: 'Now it has seen that the value was valid.',
       }),
       precommitsIn(
@@ -928,7 +940,7 @@ test('tries every rule, whatever comes last', () =>
         'A',
       )({
         name: 'prevotes of round 1 come in round 0',
-        calls: [missed(0), proposal('A', 1), prevotes('A', 1, 'S1'), over(0), prevotes('A', 1, 'S2')],
+        calls: [timeOutVotes(0), proposal('A', 1), prevotes('A', 1, 'S1'), endRound(0), prevotes('A', 1, 'S2')],
         because: 'With its own there are three of four.',
       }),
       precommitsIn(
@@ -936,7 +948,13 @@ test('tries every rule, whatever comes last', () =>
         'A',
       )({
         name: 'prevotes for a value that is said to be valid, and then it prevotes nil in its impatience',
-        calls: [missed(0), over(0), proposal('A', 1, 0), prevotes('A', 1, 'S1', 'S2', 'S3'), timedOut('propose', 1)],
+        calls: [
+          timeOutVotes(0),
+          endRound(0),
+          proposal('A', 1, 0),
+          prevotes('A', 1, 'S1', 'S2', 'S3'),
+          timedOut('propose', 1),
+        ],
         because: 'It has not seen the prevotes of round 0, but more than two thirds have prevoted A in this round.',
       }),
       precommitsIn(
@@ -967,10 +985,10 @@ test('goes on to the next round, or to where the others are', () =>
         because:
           'They start a timeout, so that late votes of this round may still arrive. The next round begins after it.',
       }),
-      inRound(1, { name: 'time is up', calls: [missed(0), over(0)], because: 'The next round begins.' }),
+      inRound(1, { name: 'time is up', calls: [timeOutVotes(0), endRound(0)], because: 'The next round begins.' }),
       inRound(1, {
         name: 'time is up, and it has not prevoted',
-        calls: [over(0)],
+        calls: [endRound(0)],
         because: 'The others have finished this round.',
       }),
       inRound(3, {
@@ -990,13 +1008,13 @@ test('goes on to the next round, or to where the others are', () =>
       }),
       inRound(0, {
         name: 'two of six validators are in round 2',
-        servers: some(6),
+        servers: validatorIds(6),
         calls: [prevotes(null, 2, 'S1', 'S2')],
         because: 'Just a third is not more than a third.',
       }),
       inRound(0, {
         name: 'one of ten validators is in round 2',
-        servers: some(10),
+        servers: validatorIds(10),
         calls: [prevotes(null, 2, 'S1')],
         because: 'One of ten is far from a third.',
       }),
@@ -1028,7 +1046,7 @@ test('ignores a timeout of another place', () =>
         'none',
       )({
         name: 'round 0’s propose, in round 1',
-        calls: [missed(0), over(0), timedOut('propose', 0)],
+        calls: [timeOutVotes(0), endRound(0), timedOut('propose', 0)],
         because: 'It is about round 0.',
       }),
       prevotesIn(
@@ -1044,7 +1062,7 @@ test('ignores a timeout of another place', () =>
         'none',
       )({
         name: 'round 0’s prevote, in round 1',
-        calls: [missed(0), over(0), proposal('A', 1), timedOut('prevote', 0)],
+        calls: [timeOutVotes(0), endRound(0), proposal('A', 1), timedOut('prevote', 0)],
         because: 'It is about round 0.',
       }),
       precommitsIn(
@@ -1057,7 +1075,7 @@ test('ignores a timeout of another place', () =>
       }),
       inRound(1, {
         name: 'round 0’s precommit, in round 1',
-        calls: [missed(0), over(0), timedOut('precommit', 0)],
+        calls: [timeOutVotes(0), endRound(0), timedOut('precommit', 0)],
         because: 'It is about round 0, and must not end round 1.',
       }),
       inRound(0, {
@@ -1082,10 +1100,10 @@ test('ignores a timeout of another place', () =>
     ],
   }));
 
-// Disk.
+// Persistence.
 
-/** What it signs is written first. */
-function written(type: Kind, example: Example): ValidatorRow {
+/** Requires a write before the validator sends its own message of this type. */
+function persistsFirstRow(type: Kind, example: Example): ValidatorRow {
   const { self = 'S4' } = example;
   return validatorRow(example, (outcomes) => {
     let isWritten = false;
@@ -1100,7 +1118,7 @@ function written(type: Kind, example: Example): ValidatorRow {
         )
           return `its ${type} leaves before anything is written`;
       }
-      // What was written in an earlier call does not cover this one.
+      // A write in one call does not cover the messages of the next.
       isWritten = false;
     }
     return undefined;
@@ -1111,24 +1129,24 @@ test('writes what it signs to disk before it sends it', () =>
   table({
     rule: tendermintRules.keeping,
     rows: [
-      written('prevote', {
+      persistsFirstRow('prevote', {
         name: 'a prevote',
         calls: [proposal('A', 0)],
         because: 'After a crash it would not know that it has voted.',
       }),
-      written('prevote', {
+      persistsFirstRow('prevote', {
         name: 'a prevote of nil',
         calls: [timedOut('propose', 0)],
         because: 'After a crash it would not know that it has voted.',
       }),
-      written('precommit', {
+      persistsFirstRow('precommit', {
         name: 'a precommit',
         calls: [locks('A', 0)],
         because: 'After a crash it would know neither its vote nor its lock.',
       }),
-      written('precommit', {
+      persistsFirstRow('precommit', {
         name: 'a precommit of nil',
-        calls: [missed(0)],
+        calls: [timeOutVotes(0)],
         because: 'After a crash it would not know that it has voted.',
       }),
     ],

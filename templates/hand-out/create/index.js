@@ -9,7 +9,7 @@ import { parseArgs } from 'node:util';
 const PACKED_AS = { _gitignore: '.gitignore' };
 
 /** Writes a workbook into a new folder and installs its packages. Returns the exit code. */
-function create(folder, isInstalled) {
+function create(folder, shouldInstall) {
   if (existsSync(folder) && readdirSync(folder).some((name) => name !== '.git')) {
     process.stderr.write(
       `${folder} is not empty. Nothing was written. Choose a new folder:\n  npm create the-consensus another-folder\n`,
@@ -19,7 +19,7 @@ function create(folder, isInstalled) {
   cpSync(fileURLToPath(new URL('./template', import.meta.url)), folder, { recursive: true });
   for (const [packed, name] of Object.entries(PACKED_AS)) renameSync(join(folder, packed), join(folder, name));
   const { install, grade } = commandsOf(process.env['npm_config_user_agent'] ?? '');
-  const isReady = isInstalled && installs(install, folder);
+  const isReady = shouldInstall && tryInstall(install, folder);
   const steps = [`cd ${/\s/.test(folder) ? `"${folder}"` : folder}`, ...(isReady ? [] : [install]), `${grade} task-01`];
   process.stdout.write(
     `\nYour workbook is in ${folder}. To start:\n\n${steps.map((step) => `  ${step}\n`).join('')}\n`,
@@ -35,7 +35,7 @@ function commandsOf(agent) {
 }
 
 /** Installs packages and checks that the grader starts. The install can report errors for unneeded build scripts. */
-function installs(command, folder) {
+function tryInstall(command, folder) {
   spawnSync(command, { cwd: folder, shell: true, stdio: 'inherit' });
   return spawnSync(process.execPath, [join('grader', 'bin', 'grade.js'), '--version'], { cwd: folder }).status === 0;
 }

@@ -1,14 +1,14 @@
 import { readdir, stat } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { describeSettings } from '../../../class/describe-settings.ts';
-import { keyOf, readDownload, type Download, type Entrant } from '../../../class/download.ts';
-import { suitePrints } from '../../../class/fingerprint.ts';
+import { fileNameKey, readDownload, type Download, type Entrant } from '../../../class/download.ts';
+import { fingerprintSuites } from '../../../class/fingerprint.ts';
 import { gradeClass } from '../../../class/grade-class.ts';
 import { planClass, type ClassPlan } from '../../../class/plan-class.ts';
 import { removeDrafts } from '../../../class/put-file.ts';
-import { readSettings, seedWords, writeSettings, type ClassSettings } from '../../../class/settings.ts';
-import { dealtTo } from '../../../class/shard.ts';
-import { gatherTimes } from '../../../class/stopwatch.ts';
+import { readSettings, formatSeedOptions, writeSettings, type ClassSettings } from '../../../class/settings.ts';
+import { selectShard } from '../../../class/shard.ts';
+import { mergeTimes } from '../../../class/stopwatch.ts';
 import { findChangedTasks, readStored } from '../../../class/stored.ts';
 import type { Task } from '../../../results/model.ts';
 import { exitCodes, type ExitCode } from '../../../results/exit-code.ts';
@@ -19,12 +19,18 @@ import { wrap } from '../../../report/terminal/wrap.ts';
 import { run } from '../../../runner/run.ts';
 import { shortId } from '../../../workbook/task-id.ts';
 import { UsageError } from '../../../support/usage-error.ts';
-import { chosenTasks } from '../../actions/chosen-tasks.ts';
+import { resolveTasks } from '../../actions/resolve-tasks.ts';
 import type { ClassArguments } from './class-options.ts';
-import { chosenFormats, knownMistakes, newFolder, requireSettings, tellResults } from './class-output.ts';
+import {
+  parseFormats,
+  tryLoadMistakes,
+  resolveOutputFolder,
+  requireSettings,
+  reportClassResults,
+} from './class-output.ts';
 import { grantExtension, resolveDeadline, resolveRoster, resolveSeeds, resolveShard } from './class-settings.ts';
 import { interruptible } from '../../terminal/interruptible.ts';
-import { chosenIsolation } from '../../actions/isolation.ts';
+import { resolveIsolation } from '../../actions/isolation.ts';
 import type { Session } from '../../session.ts';
 import { shownPath } from '../../terminal/shown-path.ts';
 
@@ -33,43 +39,43 @@ const STATUS_LINE_MS = 30_000;
 interface Plan {
   readonly out: string;
   readonly settings: ClassSettings;
-  /** The submissions that are to be graded here. */
+  /** The submissions to grade, after applying `--shard` and `--only`. */
   readonly entrants: readonly Entrant[];
 }
 
 export async function gradeSubmissions(session: Session, args: ClassArguments): Promise<ExitCode> {
   const { root, cwd, terminal, toolkit } = session;
-  const formats = chosenFormats(args.format);
+  const formats = parseFormats(args.format);
   const { tasks } = await session.loadTasks();
   const { out, settings, entrants } = await makePlan(session, args, tasks);
-  const host = await chosenIsolation(session, { isolated: true, unsafe: args.unsafe });
+  const host = await resolveIsolation(session, { isolated: true, unsafe: args.unsafe });
   if (!host) throw new Error('A class is always graded in isolation.');
   await removeDrafts(out);
   await writeSettings(out, settings);
   terminal.note(
-    `${plural(entrants.length, 'submission')}, first seed ${settings.firstSeed} (repeat with ${seedWords(settings)}).`,
+    `${plural(entrants.length, 'submission')}, first seed ${settings.firstSeed} (repeat with ${formatSeedOptions(settings)}).`,
   );
   for (const line of describeSettings(settings)) terminal.note(wrap(escapeText(line), terminal.width).join('\n'));
   if (settings.roster && args.people === undefined)
     terminal.note('Using the stored roster. Pass --people to read the file again.');
 
   const options = { firstSeed: settings.firstSeed, seeds: settings.seeds };
-  const [top, inTasks, suites, mistakes] = await Promise.all([
+  const [rootEntries, taskEntries, suites, mistakes] = await Promise.all([
     readdir(root),
     readdir(join(root, 'tasks')),
-    suitePrints(root, tasks),
-    knownMistakes(session),
+    fingerprintSuites(root, tasks),
+    tryLoadMistakes(session),
   ]);
   const { unjudged, isInterrupted } = await interruptible(async (signal) => ({
     unjudged: await gradeClass(
       {
         root,
         out,
-        run: (handedIn, listener) => run({ root, tasks: handedIn, options, toolkit, host, children: 1, ...listener }),
+        run: (submitted, listener) => run({ root, tasks: submitted, options, toolkit, host, children: 1, ...listener }),
         entrants,
         tasks,
         chosen: settings.tasks,
-        known: { top, tasks: inTasks },
+        known: { top: rootEntries, tasks: taskEntries },
         suites,
         options,
         mistakes,
@@ -84,8 +90,8 @@ export async function gradeSubmissions(session: Session, args: ClassArguments): 
     );
     return exitCodes.interrupted;
   }
-  await gatherTimes([out], out);
-  await tellResults(session, { out, settings, tasks, mistakes, suites, formats });
+  await mergeTimes([out], out);
+  await reportClassResults(session, { out, settings, tasks, mistakes, suites, formats });
   if (args.settings !== undefined && args.only !== undefined)
     await reportChangedCode(session, args.settings, out, entrants);
   if (unjudged.length === 0) return exitCodes.passed;
@@ -94,7 +100,7 @@ export async function gradeSubmissions(session: Session, args: ClassArguments): 
   return exitCodes.graderError;
 }
 
-/** An appeal repeats the mark only if the code is the same. */
+/** Warns if a regraded submission's code differs from the original grading, since its mark may then differ too. */
 async function reportChangedCode(
   { cwd, terminal }: Session,
   original: string,
@@ -112,17 +118,17 @@ async function reportChangedCode(
 
 /** Combines the options with the stored settings. Throws a UsageError for bad input, before anything is written. */
 async function makePlan(session: Session, args: ClassArguments, tasks: readonly Task[]): Promise<Plan> {
-  const folder = await existingFolder(session, args.folder);
-  const out = await newFolder(session, args.out, [folder]);
+  const folder = await requireFolder(session, args.folder);
+  const out = await resolveOutputFolder(session, args.out, [folder]);
   const earlier = await readSettings(out);
   const copied = args.settings === undefined ? null : await requireSettings(session, args.settings);
   const stored = copied ?? earlier;
   const seeds = resolveSeeds(args, stored);
-  if (earlier && seedWords(earlier) !== seedWords(seeds))
+  if (earlier && formatSeedOptions(earlier) !== formatSeedOptions(seeds))
     throw new UsageError(`The seeds of ${args.out} differ from those in --settings. Choose a new folder with --out.`);
   const shard = resolveShard(args, earlier);
   const defaultTasks = (args.only === undefined ? copied : stored)?.tasks ?? ['all'];
-  const chosen = (await chosenTasks(session, args.tasks?.split(',') ?? defaultTasks)).map(({ id }) => id);
+  const chosen = (await resolveTasks(session, args.tasks?.split(',') ?? defaultTasks)).map(({ id }) => id);
   if (earlier && args.tasks === undefined && earlier.tasks.length < chosen.length)
     session.terminal.note(
       `Without --tasks, all tasks are graded. The last run had --tasks ${earlier.tasks.map(shortId).join(',')}.`,
@@ -139,16 +145,16 @@ async function makePlan(session: Session, args: ClassArguments, tasks: readonly 
   if (only && deadline && extension !== undefined) deadline = grantExtension(deadline, extension, only);
 
   const { entrants, ...plan } = planClass(download, { tasks: chosen, roster, deadline });
-  const mine = dealtTo(shard, entrants).filter(({ id }) => only?.includes(id) ?? true);
-  if (only && mine.length === 0) throw new UsageError(`${args.folder} has no submission \`${args.only}\`.`);
+  const selected = selectShard(shard, entrants).filter(({ id }) => only?.includes(id) ?? true);
+  if (only && selected.length === 0) throw new UsageError(`${args.folder} has no submission \`${args.only}\`.`);
   return {
     out,
     settings: { ...seeds, tasks: chosen, shard, deadline, roster, ...plan },
-    entrants: mine,
+    entrants: selected,
   };
 }
 
-async function requireSubmissions(folder: string, typed: string, tasks: readonly Task[]): Promise<Download> {
+async function requireSubmissions(folder: string, argument: string, tasks: readonly Task[]): Promise<Download> {
   const download = await readDownload(
     folder,
     tasks.map(({ manifest }) => manifest.file),
@@ -156,39 +162,43 @@ async function requireSubmissions(folder: string, typed: string, tasks: readonly
   if (download.entrants.length > 0) return download;
   const [refused] = download.refused;
   throw new UsageError(
-    `${typed} has no submissions. Each must be a folder or zip that contains \`tasks\`.${refused ? ` ${refused.name} ${refused.why}.` : ''}`,
+    `${argument} has no submissions. Each must be a folder or zip that contains \`tasks\`.${refused ? ` ${refused.name} ${refused.why}.` : ''}`,
   );
 }
 
 /** Returns the ids of the submissions that `--only` names: by their own id, or else by a file or an author. */
-function findSubmissions(download: Download, { entrants, members = [] }: ClassPlan, typed: string): readonly string[] {
-  const fits = (...names: readonly (string | undefined)[]): boolean =>
-    names.some((name) => name && keyOf(name) === keyOf(typed));
-  const exact = entrants.find(({ id }) => fits(id));
+function findSubmissions(
+  download: Download,
+  { entrants, members = [] }: ClassPlan,
+  argument: string,
+): readonly string[] {
+  const matches = (...names: readonly (string | undefined)[]): boolean =>
+    names.some((name) => name && fileNameKey(name) === fileNameKey(argument));
+  const exact = entrants.find(({ id }) => matches(id));
   if (exact) return [exact.id];
-  // The plan has the roster's names in place of the download's.
+  // Search both lists, because the plan replaces the downloaded names with those on the roster.
   const byFile = [...download.entrants, ...entrants].filter(({ name, senders, attempts }) =>
-    fits(name, ...[...senders, ...attempts].map((one) => one.name)),
+    matches(name, ...[...senders, ...attempts].map((one) => one.name)),
   );
-  const byAuthor = members.filter(({ name, id, login, email }) => fits(name, id, login, email));
+  const byAuthor = members.filter(({ name, id, login, email }) => matches(name, id, login, email));
   return [...new Set([...byFile.map(({ id }) => id), ...byAuthor.flatMap(({ submission }) => submission ?? [])])];
 }
 
-async function existingFolder({ cwd }: Session, typed: string): Promise<string> {
-  const folder = resolve(cwd, typed);
-  if (/\.zip$/i.test(typed) && (await stat(folder).catch(() => null))?.isFile())
-    throw new UsageError(`${typed} is a zip file. Extract it and pass the folder.`);
+async function requireFolder({ cwd }: Session, argument: string): Promise<string> {
+  const folder = resolve(cwd, argument);
+  if (/\.zip$/i.test(argument) && (await stat(folder).catch(() => null))?.isFile())
+    throw new UsageError(`${argument} is a zip file. Extract it and pass the folder.`);
   if ((await stat(folder).catch(() => null))?.isDirectory()) return folder;
-  throw new UsageError(`There is no folder ${typed}. Pass the folder that contains the submissions.`);
+  throw new UsageError(`There is no folder ${argument}. Pass the folder that contains the submissions.`);
 }
 
 /** Updates the status line. Without a terminal, prints a line at intervals. */
-function progressReporter({ terminal }: Session, of: number): (id: string) => void {
+function progressReporter({ terminal }: Session, total: number): (id: string) => void {
   let done = 0;
   let printedAtMs = performance.now();
   return (id) => {
     done += 1;
-    const line = `${progressBar(done, of)}  ${escapeText(id)}`;
+    const line = `${progressBar(done, total)}  ${escapeText(id)}`;
     terminal.status(line);
     if (process.stderr.isTTY || performance.now() - printedAtMs < STATUS_LINE_MS) return;
     printedAtMs = performance.now();

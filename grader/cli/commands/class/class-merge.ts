@@ -1,51 +1,57 @@
 import { resolve } from 'node:path';
-import { suitePrints } from '../../../class/fingerprint.ts';
-import { mergeParts, type Part } from '../../../class/merge.ts';
+import { fingerprintSuites } from '../../../class/fingerprint.ts';
+import { mergeShards, type ShardFolder } from '../../../class/merge.ts';
 import { removeDrafts } from '../../../class/put-file.ts';
 import { writeSettings } from '../../../class/settings.ts';
-import { gatherTimes } from '../../../class/stopwatch.ts';
+import { mergeTimes } from '../../../class/stopwatch.ts';
 import { writeStored } from '../../../class/stored.ts';
 import { exitCodes, type ExitCode } from '../../../results/exit-code.ts';
 import { UsageError } from '../../../support/usage-error.ts';
-import { chosenFormats, knownMistakes, newFolder, requireSettings, tellResults } from './class-output.ts';
+import {
+  parseFormats,
+  tryLoadMistakes,
+  resolveOutputFolder,
+  requireSettings,
+  reportClassResults,
+} from './class-output.ts';
 import type { Session } from '../../session.ts';
 
-export async function merge(
+export async function mergeClassResults(
   session: Session,
   names: readonly string[],
-  typed: string,
+  outArgument: string,
   format: string | undefined,
 ): Promise<ExitCode> {
   const { root, cwd } = session;
-  const formats = chosenFormats(format);
+  const formats = parseFormats(format);
   const parts = await Promise.all(
-    names.map(async (name): Promise<Part> => ({
+    names.map(async (name): Promise<ShardFolder> => ({
       name,
       out: resolve(cwd, name),
       settings: await requireSettings(session, name),
     })),
   );
   const { tasks } = await session.loadTasks();
-  const suites = await suitePrints(root, tasks);
-  const merged = await mergeParts(parts, suites);
+  const suites = await fingerprintSuites(root, tasks);
+  const merged = await mergeShards(parts, suites);
   if ('problems' in merged) throw new UsageError(merged.problems.join('\n'));
-  const out = await newFolder(
+  const out = await resolveOutputFolder(
     session,
-    typed,
+    outArgument,
     parts.map((part) => part.out),
   );
   await removeDrafts(out);
   await writeSettings(out, merged.settings);
   for (const submission of merged.submissions) await writeStored(root, out, submission);
-  await gatherTimes(
+  await mergeTimes(
     parts.map((part) => part.out),
     out,
   );
-  await tellResults(session, {
+  await reportClassResults(session, {
     out,
     settings: merged.settings,
     tasks,
-    mistakes: await knownMistakes(session),
+    mistakes: await tryLoadMistakes(session),
     suites,
     formats,
   });

@@ -1,6 +1,6 @@
 import { runOptions, type RunArguments } from '../../options.ts';
 
-/** Options of both commands that write the results of a class. */
+/** Options shared by `grade class` and `grade class merge`. */
 export const outputOptions = {
   out: {
     type: 'string',

@@ -1,61 +1,70 @@
 import { readdir, realpath, stat } from 'node:fs/promises';
 import { basename, dirname, isAbsolute, join, relative, resolve, sep } from 'node:path';
 import { NOTHING_SUBMITTED } from '../../../class/assign.ts';
-import { mistakesMade } from '../../../class/class-results.ts';
+import { groupByMistake } from '../../../class/class-results.ts';
 import { classRows } from '../../../class/class-rows.ts';
 import { FEEDBACK_ZIP } from '../../../class/feedback.ts';
 import { readSettings, type ClassSettings } from '../../../class/settings.ts';
 import { writeResults, type WriteRequest } from '../../../class/write-results.ts';
-import { loadMistakes, type FiledMistake } from '../../../diagnosis/load-mistakes.ts';
+import { loadMistakes, type LoadedMistake } from '../../../diagnosis/load-mistakes.ts';
 import type { Format } from '../../../report/formats/formats.ts';
 import { escapeText } from '../../../support/escape.ts';
 import { plural } from '../../../support/plural.ts';
 import { wrap } from '../../../report/terminal/wrap.ts';
 import { shortId } from '../../../workbook/task-id.ts';
 import { UsageError } from '../../../support/usage-error.ts';
-import { formatCalled } from '../../actions/documents.ts';
+import { requireFormat } from '../../actions/documents.ts';
 import type { Session } from '../../session.ts';
 import { shownPath } from '../../terminal/shown-path.ts';
 
-const TOLD_MAX = 3;
+const MISTAKES_SHOWN_MAX = 3;
 const WARNINGS_MAX = 10;
 
-/** Reads the settings of a folder of results that the user has named. */
-export async function requireSettings({ cwd }: Session, typed: string): Promise<ClassSettings> {
-  const folder = resolve(cwd, typed);
+/** Reads the settings stored in a results folder. Throws a UsageError if it has none. */
+export async function requireSettings({ cwd }: Session, argument: string): Promise<ClassSettings> {
+  const folder = resolve(cwd, argument);
   const settings = (await stat(folder).catch(() => null))?.isDirectory() ? await readSettings(folder) : null;
   if (settings) return settings;
-  throw new UsageError(`${typed} contains no class results. Pass the --out folder of an earlier run.`);
+  throw new UsageError(`${argument} contains no class results. Pass the --out folder of an earlier run.`);
 }
 
-/** A page for each submission is written anyhow. */
-export function chosenFormats(typed: string | undefined): readonly Format[] {
-  const chosen = (typed?.split(',') ?? []).map(formatCalled).filter(({ name }) => name !== 'html');
+/** Parses `--format`. Drops HTML, because every submission gets an HTML report anyway. */
+export function parseFormats(argument: string | undefined): readonly Format[] {
+  const chosen = (argument?.split(',') ?? []).map(requireFormat).filter(({ name }) => name !== 'html');
   if (chosen.some(({ name }) => name === 'classroom50'))
     throw new UsageError('Classroom 50 takes results only from its own runner, one submission at a time.');
   return chosen;
 }
 
-/** A folder that is new, empty, or has a class's results: nothing else is written over. Nor does it lie among what is read. */
-export async function newFolder({ cwd }: Session, typed: string, inputs: readonly string[]): Promise<string> {
-  const out = await realPlace(resolve(cwd, typed));
+/**
+ * Resolves `--out`. To protect other files, the folder must lie outside the inputs and be new, empty or a class's
+ * results folder.
+ */
+export async function resolveOutputFolder(
+  { cwd }: Session,
+  argument: string,
+  inputs: readonly string[],
+): Promise<string> {
+  const out = await resolveSymlinks(resolve(cwd, argument));
   for (const input of inputs) {
-    const way = relative(await realpath(input), out);
-    if (way !== '..' && !way.startsWith(`..${sep}`) && !isAbsolute(way))
-      throw new UsageError(`--out ${typed} is inside an input folder. Choose a folder outside it.`);
+    const relativePath = relative(await realpath(input), out);
+    if (relativePath !== '..' && !relativePath.startsWith(`..${sep}`) && !isAbsolute(relativePath))
+      throw new UsageError(`--out ${argument} is inside an input folder. Choose a folder outside it.`);
   }
   if ((await readSettings(out)) === null && (await readdir(out).catch(() => [])).length > 0)
-    throw new UsageError(`--out ${typed} contains other files. Choose a new folder.`);
+    throw new UsageError(`--out ${argument} contains other files. Choose a new folder.`);
   return out;
 }
 
-/** Where a path leads, though nothing may be there yet. */
-async function realPlace(path: string): Promise<string> {
-  return realpath(path).catch(async () => join(await realPlace(dirname(path)), basename(path)));
+/** Like `realpath`, but the path need not exist. */
+async function resolveSymlinks(path: string): Promise<string> {
+  return realpath(path).catch(async () => join(await resolveSymlinks(dirname(path)), basename(path)));
 }
 
-/** Mistakes that can't be read cost their names, and no verdict. */
-export async function knownMistakes({ root, terminal }: Session): Promise<readonly FiledMistake[]> {
+/**
+ * Loads the known mistakes. On failure, prints the error and returns none, so that grading continues without diagnoses.
+ */
+export async function tryLoadMistakes({ root, terminal }: Session): Promise<readonly LoadedMistake[]> {
   try {
     return await loadMistakes(root);
   } catch (error) {
@@ -64,30 +73,30 @@ export async function knownMistakes({ root, terminal }: Session): Promise<readon
   }
 }
 
-/** Writes the pages and tables of a class, and says what matters most of them. */
-export async function tellResults(
+/** Writes the class's pages and tables and prints a summary. */
+export async function reportClassResults(
   { root, cwd, terminal }: Session,
   request: Omit<WriteRequest, 'root'>,
 ): Promise<void> {
   const { results, gradebook } = await writeResults({ ...request, root });
   const {
     submissions,
-    open,
+    pendingIds,
     sameCode,
     settings: { warnings = [] },
   } = results;
-  const lost = classRows(results).filter(({ status }) => status === 'not-graded');
-  const absent = lost.filter(({ why }) => why === NOTHING_SUBMITTED).length;
+  const ungraded = classRows(results).filter(({ status }) => status === 'not-graded');
+  const absent = ungraded.filter(({ why }) => why === NOTHING_SUBMITTED).length;
   const counts = [
     `${plural(submissions.filter(({ problem }) => problem === null).length, 'submission')} graded`,
-    ...(open.length > 0 ? [`${open.length} not graded yet`] : []),
-    ...(lost.length > absent ? [`${lost.length - absent} can't be graded`] : []),
+    ...(pendingIds.length > 0 ? [`${pendingIds.length} not graded yet`] : []),
+    ...(ungraded.length > absent ? [`${ungraded.length - absent} can't be graded`] : []),
     ...(absent > 0 ? [`${plural(absent, 'student')} without a submission`] : []),
   ];
-  const made = mistakesMade(results, request.mistakes).slice(0, TOLD_MAX);
+  const topMistakes = groupByMistake(results, request.mistakes).slice(0, MISTAKES_SHOWN_MAX);
   const out = shownPath({ cwd }, request.out);
   const uploads = submissions.filter(({ feedbackFile }) => feedbackFile !== undefined).length;
-  const facts = [
+  const notices = [
     ...warnings
       .slice(0, WARNINGS_MAX)
       .map(({ submission, text }) => `Check${submission === undefined ? '' : ` ${submission}`}: ${text}`),
@@ -98,10 +107,10 @@ export async function tellResults(
   ];
   terminal.print([
     `${counts.join(', ')}.`,
-    ...made.flatMap(({ mistake, task, by }) =>
+    ...topMistakes.flatMap(({ mistake, task, submissions: by }) =>
       wrap(`  ${by.length} × ${shortId(task)}: ${escapeText(mistake.title)}`, terminal.width),
     ),
-    ...facts.flatMap((fact) => wrap(escapeText(fact), terminal.width)),
+    ...notices.flatMap((fact) => wrap(escapeText(fact), terminal.width)),
     `Open ${join(out, 'index.html')}; the points are in ${join(out, 'scores.csv')}.`,
   ]);
 }

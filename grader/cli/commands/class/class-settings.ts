@@ -5,7 +5,7 @@ import { parseTime, parseZone, toIso, toUniqueInstant } from '../../../class/dat
 import type { Deadline } from '../../../class/deadline.ts';
 import { findTarget } from '../../../class/gradebook.ts';
 import { exportingSystem, parseRosterTable, type RosterTable } from '../../../class/roster-table.ts';
-import { seedWords, type ClassSettings, type Roster } from '../../../class/settings.ts';
+import { formatSeedOptions, type ClassSettings, type Roster } from '../../../class/settings.ts';
 import { parseShard, type Shard } from '../../../class/shard.ts';
 import { UsageError, withContext } from '../../../support/usage-error.ts';
 import type { ClassArguments } from './class-options.ts';
@@ -38,9 +38,9 @@ export function resolveDeadline(
 }
 
 /** With `--only`, a later `--due` is an extension for those submissions, and the class keeps its deadline. */
-export function grantExtension(deadline: Deadline, typed: string, submissions: readonly string[]): Deadline {
+export function grantExtension(deadline: Deadline, argument: string, submissions: readonly string[]): Deadline {
   const others = deadline.extensions.filter(({ submission }) => !submissions.includes(submission));
-  const due = parseDue(typed, deadline.zone)?.due;
+  const due = parseDue(argument, deadline.zone)?.due;
   if (due === undefined) return { ...deadline, extensions: others };
   if (Date.parse(due) === Date.parse(deadline.due)) return deadline;
   if (Date.parse(due) < Date.parse(deadline.due))
@@ -54,10 +54,10 @@ export function grantExtension(deadline: Deadline, typed: string, submissions: r
   return { ...deadline, extensions: [...others, ...submissions.map((submission) => ({ submission, due }))] };
 }
 
-function parseDue(typed: string, defaultZone = machineZone()): Pick<Deadline, 'due' | 'zone'> | undefined {
-  if (typed === NONE) return undefined;
+function parseDue(argument: string, defaultZone = machineZone()): Pick<Deadline, 'due' | 'zone'> | undefined {
+  if (argument === NONE) return undefined;
   return withContext('--due needs a date, such as --due 2026-12-20 or --due "2026-12-20 18:00 Europe/Berlin".', () => {
-    const time = parseTime(typed);
+    const time = parseTime(argument);
     return { due: toIso(toUniqueInstant(time, defaultZone)), zone: time.zone ?? defaultZone };
   });
 }
@@ -70,12 +70,12 @@ function machineZone(): string {
     : FixedOffsetZone.instance(now.offset).name;
 }
 
-function parsePenalty(typed: string): number | null {
-  if (typed === NONE) return null;
-  const percent = Number(/^(\d+(?:\.\d+)?) ?%?$/.exec(typed)?.[1]);
-  // 0.1 could mean 10%.
-  if (percent === 0 || (percent <= 100 && (percent >= 1 || typed.endsWith('%')))) return percent;
-  throw new UsageError(`--late-penalty needs a percentage per day from 0% to 100%, such as 10%, not \`${typed}\`.`);
+function parsePenalty(argument: string): number | null {
+  if (argument === NONE) return null;
+  const percent = Number(/^(\d+(?:\.\d+)?) ?%?$/.exec(argument)?.[1]);
+  // A value between 0 and 1 needs a percent sign, since 0.1 could mean 10%.
+  if (percent === 0 || (percent <= 100 && (percent >= 1 || argument.endsWith('%')))) return percent;
+  throw new UsageError(`--late-penalty needs a percentage per day from 0% to 100%, such as 10%, not \`${argument}\`.`);
 }
 
 export async function resolveRoster(
@@ -95,11 +95,11 @@ export async function resolveRoster(
   return roster;
 }
 
-async function readRosterFile(cwd: string, typed: string): Promise<RosterTable | undefined> {
-  if (typed === NONE) return undefined;
-  const bytes = await readFile(resolve(cwd, typed)).catch(() => null);
-  if (!bytes) throw new UsageError(`${typed} can't be read. Pass the class roster as a CSV file.`);
-  return withContext(`${typed} is not a valid roster.`, () => parseRosterTable(bytes));
+async function readRosterFile(cwd: string, argument: string): Promise<RosterTable | undefined> {
+  if (argument === NONE) return undefined;
+  const bytes = await readFile(resolve(cwd, argument)).catch(() => null);
+  if (!bytes) throw new UsageError(`${argument} can't be read. Pass the class roster as a CSV file.`);
+  return withContext(`${argument} is not a valid roster.`, () => parseRosterTable(bytes));
 }
 
 /** A class keeps its seeds, so that submissions graded later get the same tests. */
@@ -107,27 +107,27 @@ export function resolveSeeds(
   { seed: firstSeed, seeds: runs, shard }: ClassArguments,
   earlier: ClassSettings | null,
 ): Pick<ClassSettings, 'firstSeed' | 'seeds'> {
-  // Drawn on each machine, they would differ.
+  // Each shard would otherwise draw a different random seed.
   if (!earlier && shard !== undefined && firstSeed === undefined)
     throw new UsageError(
       'The parts of a class need the same seed: give each --shard the same --seed, such as --seed 7341.',
     );
   if (!earlier) return suiteOptions({ seeds: runs, seed: firstSeed, fresh: firstSeed === undefined });
-  const wanted = suiteOptions({ seeds: runs, seed: firstSeed });
+  const requested = suiteOptions({ seeds: runs, seed: firstSeed });
   const agrees =
-    (firstSeed === undefined || wanted.firstSeed === earlier.firstSeed) &&
-    (runs === undefined || wanted.seeds === earlier.seeds);
+    (firstSeed === undefined || requested.firstSeed === earlier.firstSeed) &&
+    (runs === undefined || requested.seeds === earlier.seeds);
   if (agrees) return { firstSeed: earlier.firstSeed, seeds: earlier.seeds };
   throw new UsageError(
-    `This class was graded with ${seedWords(earlier)}. To use other seeds, choose a new folder with --out.`,
+    `This class was graded with ${formatSeedOptions(earlier)}. To use other seeds, choose a new folder with --out.`,
   );
 }
 
-export function resolveShard({ shard: typed }: ClassArguments, earlier: ClassSettings | null): Shard | null {
-  const shard = typed === undefined ? null : parseShard(typed);
-  if (typed !== undefined && !shard)
-    throw new UsageError(`--shard needs <index>/<count>, such as --shard 2/4, not \`${typed}\`.`);
+export function resolveShard({ shard: argument }: ClassArguments, earlier: ClassSettings | null): Shard | null {
+  const shard = argument === undefined ? null : parseShard(argument);
+  if (argument !== undefined && !shard)
+    throw new UsageError(`--shard needs <index>/<count>, such as --shard 2/4, not \`${argument}\`.`);
   if (!earlier || JSON.stringify(shard) === JSON.stringify(earlier.shard)) return shard;
-  const there = earlier.shard ? `part ${earlier.shard.index}/${earlier.shard.of}` : 'the whole class';
-  throw new UsageError(`--out contains the results of ${there}. Use a separate folder for each shard.`);
+  const storedScope = earlier.shard ? `part ${earlier.shard.index}/${earlier.shard.of}` : 'the whole class';
+  throw new UsageError(`--out contains the results of ${storedScope}. Use a separate folder for each shard.`);
 }

@@ -1,9 +1,9 @@
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test, vi } from 'vitest';
-import { bytesOf, readScores } from '../../../class/testing/fake-class.ts';
+import { readOutputFiles, readScores } from '../../../class/testing/fake-class.ts';
 import { zipOf } from '../../../class/testing/zip.ts';
-import { realFence } from '../../../isolate/testing/real-fence.ts';
+import { sandboxForTests } from '../../../isolate/testing/sandbox-for-tests.ts';
 import { scratchFolder } from '../../../testing/scratch.ts';
 import { emptyWorkbook } from '../../../testing/workbook.ts';
 import { gradeIn } from '../../testing/grade-in.ts';
@@ -14,39 +14,39 @@ expect((await grade('dev', 'new', 'one')).code).toBe(0);
 const [id = ''] = readdirSync(join(book.root, 'tasks'));
 const solution = readFileSync(join(book.root, 'solutions', id, 'one.ts'), 'utf8');
 
-const class_ = scratchFolder('class #1 50% ä? ');
+const classFolder = scratchFolder('class #1 50% ä? ');
 const path = `tasks/${id}/one.ts`;
-mkdirSync(join(class_, 'ada', 'tasks', id), { recursive: true });
-writeFileSync(join(class_, 'ada', path), solution);
-writeFileSync(join(class_, '=HYPERLINK("x").zip'), '');
+mkdirSync(join(classFolder, 'ada', 'tasks', id), { recursive: true });
+writeFileSync(join(classFolder, 'ada', path), solution);
+writeFileSync(join(classFolder, '=HYPERLINK("x").zip'), '');
 writeFileSync(
-  join(class_, '@bob.zip'),
+  join(classFolder, '@bob.zip'),
   zipOf([{ name: `work/${path}`, text: `${solution}\nthrow new Error('<script>alert(1)</script>\\u001b[2J');` }]),
 );
 writeFileSync(
-  join(class_, 'eve.zip'),
+  join(classFolder, 'eve.zip'),
   zipOf([{ name: path, text: `console.log('{"kind":"end","verdict":"pass"}'); process.exit(0);\n${solution}` }]),
 );
 
-const fence = await realFence(book.toolkit.host);
+const sandbox = await sandboxForTests(book.toolkit.host);
 const seeds = ['--seed', '7', '--seeds', '1'];
 
-test.runIf(fence)(
-  'a grader that is killed goes on where it was, and everybody gets what they would get alone',
+test.runIf(sandbox)(
+  'resumes after being killed and gives the same result as grading a submission alone',
   async () => {
     const out = scratchFolder();
-    const killed = start(['class', class_, '--out', out, ...seeds]);
+    const killed = start(['class', classFolder, '--out', out, ...seeds]);
     const ended = finish(killed);
     await expect.poll(() => readdirSync(join(out, 'results')), { interval: 20 }).not.toEqual([]);
     killed.kill('SIGKILL');
     await ended;
-    const { code, out: said, err } = await grade('class', class_, '--out', out, ...seeds);
-    expect({ code, said, err }).toMatchObject({
+    const { code, out: stdout, err } = await grade('class', classFolder, '--out', out, ...seeds);
+    expect({ code, said: stdout, err }).toMatchObject({
       code: 0,
       said: expect.stringContaining("3 submissions graded, 1 can't be graded") as string,
     });
 
-    // Nobody sits at a terminal here.
+    // Without a TTY, the output must have no terminal control codes.
     expect(err).not.toMatch(/[\r\u001b]/);
 
     const scores = readFileSync(join(out, 'scores.csv'), 'utf8').split('\r\n');
@@ -63,24 +63,24 @@ test.runIf(fence)(
     }
 
     const alone = scratchFolder();
-    expect((await grade('class', class_, '--out', alone, '--only', 'ada', ...seeds)).code).toBe(0);
-    // The first run has drawn the settings, the second found them there.
+    expect((await grade('class', classFolder, '--out', alone, '--only', 'ada', ...seeds)).code).toBe(0);
+    // The resumed run, which used stored settings, must match a fresh run byte for byte.
     for (const file of ['class.json', 'results/ada.json', 'students/ada/report.html'])
-      expect(bytesOf(alone)[file]).toBe(bytesOf(out)[file]);
-    // What is written comes from what is stored, on whatever machine that was.
+      expect(readOutputFiles(alone)[file]).toBe(readOutputFiles(out)[file]);
+    // Reports depend only on the stored results, so merging reproduces them.
     const merged = scratchFolder();
     expect((await grade('class', 'merge', out, '--out', merged, '--format', 'gradescope')).code).toBe(0);
-    const { 'students/ada/gradescope.json': upload = '', ...others } = bytesOf(merged);
+    const { 'students/ada/gradescope.json': upload = '', ...others } = readOutputFiles(merged);
     expect(JSON.parse(upload)).toMatchObject({ score: 20 });
     expect(Object.keys(others).filter((file) => file.endsWith('gradescope.json')).length).toBe(2);
     expect(Object.fromEntries(Object.entries(others).filter(([file]) => !file.endsWith('gradescope.json')))).toEqual(
-      bytesOf(out),
+      readOutputFiles(out),
     );
   },
   400_000,
 );
 
-test('what can’t be meant so is said before anything is graded, and no folder of other files is written into', async () => {
+test('rejects invalid arguments before grading and leaves unrelated folders untouched', async () => {
   const [others, earlier, empty] = [scratchFolder(), scratchFolder(), scratchFolder()];
   writeFileSync(join(others, 'thesis.txt'), 'mine');
   const settings = {
@@ -97,36 +97,36 @@ test('what can’t be meant so is said before anything is graded, and no folder 
   const rows: readonly [readonly string[], string][] = [
     [['nowhere', '--out', empty], 'There is no folder nowhere.'],
     [[empty, '--out', earlier], 'has no submissions. Each must be a folder or zip that contains `tasks`.'],
-    [[class_, '--out', join(class_, 'results')], 'is inside an input folder'],
-    [[class_, '--out', others], 'contains other files. Choose a new folder.'],
+    [[classFolder, '--out', join(classFolder, 'results')], 'is inside an input folder'],
+    [[classFolder, '--out', others], 'contains other files. Choose a new folder.'],
     [
-      [class_, '--out', earlier, '--seed', '8'],
+      [classFolder, '--out', earlier, '--seed', '8'],
       'This class was graded with --seed 7. To use other seeds, choose a new folder with --out.',
     ],
-    [[class_, '--out', earlier, '--shard', '1/2'], '--out contains the results of the whole class.'],
-    [[class_, '--out', empty, '--shard', '1/2'], 'give each --shard the same --seed'],
-    [[class_, '--out', empty, '--seed', '7', '--shard', '3/2'], '--shard needs <index>/<count>'],
-    [[class_, '--out', empty, '--only', 'zoe'], 'has no submission `zoe`'],
-    [[class_, '--out', empty, '--due', 'tomorrow'], '--due needs a date, such as --due 2026-12-20'],
-    [[class_, '--out', empty, '--people', 'nowhere.csv'], "nowhere.csv can't be read. Pass the class roster"],
-    [[class_, '--out', empty, '--people', 'package.json'], 'has no column called Name'],
-    [[class_, '--out', empty, '--format', 'junti'], 'Did you mean `junit`?'],
-    [[class_, '--out', empty, '--late-penalty', '10'], 'need a deadline'],
-    [[class_, '--out', empty, '--due', '2026-12-20', '--late-penalty', '0.1'], 'needs a percentage per day'],
-    [[class_, '--out', empty, '--due', '2026-12-20', '--zone', 'Mars/Olympus'], 'is not a unique time zone'],
-    [[class_, '--out', empty, '--teams'], 'need a roster'],
-    [[class_, '--out', empty, '--settings', 'package.json'], 'contains no class results'],
+    [[classFolder, '--out', earlier, '--shard', '1/2'], '--out contains the results of the whole class.'],
+    [[classFolder, '--out', empty, '--shard', '1/2'], 'give each --shard the same --seed'],
+    [[classFolder, '--out', empty, '--seed', '7', '--shard', '3/2'], '--shard needs <index>/<count>'],
+    [[classFolder, '--out', empty, '--only', 'zoe'], 'has no submission `zoe`'],
+    [[classFolder, '--out', empty, '--due', 'tomorrow'], '--due needs a date, such as --due 2026-12-20'],
+    [[classFolder, '--out', empty, '--people', 'nowhere.csv'], "nowhere.csv can't be read. Pass the class roster"],
+    [[classFolder, '--out', empty, '--people', 'package.json'], 'has no column called Name'],
+    [[classFolder, '--out', empty, '--format', 'junti'], 'Did you mean `junit`?'],
+    [[classFolder, '--out', empty, '--late-penalty', '10'], 'need a deadline'],
+    [[classFolder, '--out', empty, '--due', '2026-12-20', '--late-penalty', '0.1'], 'needs a percentage per day'],
+    [[classFolder, '--out', empty, '--due', '2026-12-20', '--zone', 'Mars/Olympus'], 'is not a unique time zone'],
+    [[classFolder, '--out', empty, '--teams'], 'need a roster'],
+    [[classFolder, '--out', empty, '--settings', 'package.json'], 'contains no class results'],
     [['merge', empty, '--out', others], 'contains no class results'],
   ];
-  for (const [args, says] of rows) {
+  for (const [args, message] of rows) {
     const { code, out, err } = await grade('class', ...args);
-    expect([args, code, out, err]).toEqual([args, 2, '', expect.stringContaining(says)]);
+    expect([args, code, out, err]).toEqual([args, 2, '', expect.stringContaining(message)]);
   }
   expect(readdirSync(others)).toEqual(['thesis.txt']);
-  expect(readdirSync(class_)).not.toContain('results');
+  expect(readdirSync(classFolder)).not.toContain('results');
 }, 200_000);
 
-test.runIf(fence)(
+test.runIf(sandbox)(
   'a rerun, an appeal and shards give the same marks, whatever the machine’s zone',
   async () => {
     const [folder, out, appeal, merged] = [scratchFolder(), scratchFolder(), scratchFolder(), scratchFolder()];
@@ -149,16 +149,17 @@ test.runIf(fence)(
     const parts = [scratchFolder(), scratchFolder()];
     for (const [i, part] of parts.entries()) await marksAfter(part, '--settings', out, '--shard', `${i + 1}/2`);
     await grade('class', 'merge', ...parts, '--out', merged);
-    expect(bytesOf(merged)).toEqual(bytesOf(out));
+    expect(readOutputFiles(merged)).toEqual(readOutputFiles(out));
 
     expect(await marksAfter(out, '--only', 'ben', '--due', '2026-12-22 18:00')).toEqual(['18', '20', '16']);
     expect(await marksAfter(out, ...options)).toEqual(['18', '20', '16']);
     expect(await marksAfter(out)).toEqual(['18', '20', '16']);
-    const printed = /--only &lt;submission&gt; (.*) &lt;this folder/.exec(bytesOf(out)['index.html'] ?? '')?.[1] ?? '';
+    const printed =
+      /--only &lt;submission&gt; (.*) &lt;this folder/.exec(readOutputFiles(out)['index.html'] ?? '')?.[1] ?? '';
     await marksAfter(appeal, '--only', 'Ben Okri', ...printed.split(' '), out);
-    expect(bytesOf(appeal)['results/W3_ben.json']).toBe(bytesOf(out)['results/W3_ben.json']);
+    expect(readOutputFiles(appeal)['results/W3_ben.json']).toBe(readOutputFiles(out)['results/W3_ben.json']);
     expect(await marksAfter(out, '--only', 'ben', '--due', 'none')).toEqual(['18', '16', '16']);
-    // The other marks would be those of the earlier penalty.
+    // The other marks are dropped, because they were computed with the previous penalty.
     expect(await marksAfter(out, '--only', 'ada', '--late-penalty', '50')).toEqual(['10', '', '']);
     expect(readdirSync(join(out, 'students'))).toEqual(['W3_ada']);
 
@@ -171,7 +172,7 @@ test.runIf(fence)(
   200_000,
 );
 
-test.runIf(fence)(
+test.runIf(sandbox)(
   'feedback has the line numbers of the submission',
   async () => {
     const [folder, out] = [scratchFolder(), scratchFolder()];
@@ -181,7 +182,7 @@ test.runIf(fence)(
       '\n'.repeat(76) + names.map((name) => `export function ${name}() { return -7; }`).join('\n'),
     );
     await grade('class', folder, '--out', out, ...seeds);
-    expect(bytesOf(out)['students/ada/report.html']).toContain(`${names[0]} (line 77)`);
+    expect(readOutputFiles(out)['students/ada/report.html']).toContain(`${names[0]} (line 77)`);
   },
   200_000,
 );

@@ -45,5 +45,5 @@ const addClassMerge: AddCommand = (yargs, session, finish) =>
         .options(outputOptions)
         .example('$0 class merge part-1 part-2 --out results', 'Combine two shards'),
     async ({ parts, out, format }) =>
-      finish(await (await import('./class-merge.ts')).merge(session, parts, out, format)),
+      finish(await (await import('./class-merge.ts')).mergeClassResults(session, parts, out, format)),
   );

@@ -1,4 +1,4 @@
-import { tiers, totalsOf, type MutantCheck, type TaskCheck } from '../../../authoring/check.ts';
+import { builtInSuites, totalsOf, type MutantCheck, type TaskCheck } from '../../../authoring/check.ts';
 import { escapeText } from '../../../support/escape.ts';
 import type { ExitCode } from '../../../results/exit-code.ts';
 import type { Diagnosis } from '../../../results/model.ts';
@@ -8,18 +8,18 @@ import { signalLines } from '../../../report/terminal/signal-lines.ts';
 import { padTo, widthOf, wrap } from '../../../report/terminal/wrap.ts';
 import { shortId } from '../../../workbook/task-id.ts';
 
-const letters = { unit: 'U', cluster: 'C', exhaustive: 'X' } as const;
-/** Any suite that was added. */
-const ADDED = '+';
+const suiteLetters = { unit: 'U', cluster: 'C', exhaustive: 'X' } as const;
+/** Marks a mutant killed by a suite other than the three standard ones. */
+const EXTRA_SUITE_MARK = '+';
 
-/** What one `dev check` found out. */
+/** The result of `grade dev check`. */
 export interface CheckReport {
   readonly tasks: readonly TaskCheck[];
-  /** What is wrong with the contents. */
+  /** Problems not listed under a task, such as malformed files. */
   readonly problems: readonly string[];
   readonly variants: number;
   readonly wallMs: number;
-  /** After Ctrl-C nothing is judged: what has no verdict yet would look like a fault. */
+  /** Set after Ctrl-C. Partial runs are not evaluated, since unfinished tests would look like failures. */
   readonly interrupted: boolean;
   readonly graderError?: string;
   /** Present with `--signals`. */
@@ -31,7 +31,7 @@ export interface DiagnosedMutant extends Pick<MutantCheck, 'mistake' | 'design' 
   readonly diagnoses: readonly Diagnosis[];
 }
 
-/** The proof of every task as tables, and whatever is wrong with them below. */
+/** Formats the report: a table per task, then the problems and totals. */
 export function checkLines(report: CheckReport, options: ReportOptions): readonly string[] {
   if (report.interrupted) return ['Interrupted: the check is incomplete.'];
   const problems = [
@@ -51,26 +51,28 @@ export function checkLines(report: CheckReport, options: ReportOptions): readonl
   ];
 }
 
-/** The same for programs. */
+/** Formats the report as JSON. */
 export function checkJson(report: CheckReport, exitCode: ExitCode): string {
   const head = { format: 'the-consensus/check', version: 1, exitCode, totals: totalsOf(report.tasks) };
   return `${JSON.stringify({ ...head, ...report }, null, 2)}\n`;
 }
 
 function taskTable(task: TaskCheck, { paint, width }: ReportOptions): readonly string[] {
-  const full = task.designs.filter(({ points, maxPoints }) => points === maxPoints);
-  const found = task.slips.filter(({ killedBy }) => killedBy.length > 0);
+  const passing = task.designs.filter(({ points, maxPoints }) => points === maxPoints);
+  const killedUnnamed = task.slips.filter(({ killedBy }) => killedBy.length > 0);
   const reached = Object.entries(task.reached).map(([name, times]) => `${name} ${times}`);
   return [
     paint.strong(`${shortId(task.task)} ${escapeText(task.title)}${task.holder === 'realm' ? '' : ' (isolated)'}`),
     ...wrap(
-      `${full.length} of ${plural(task.designs.length, 'correct design')} ${full.length === 1 ? 'has' : 'have'} full points: ${full.map(({ design }) => design).join(', ')}`,
+      `${passing.length} of ${plural(task.designs.length, 'correct design')} ${passing.length === 1 ? 'has' : 'have'} full points: ${passing.map(({ design }) => design).join(', ')}`,
       width - 2,
     ).map((line) => `  ${line}`),
     ...(reached.length > 0
       ? wrap(`Situations covered by the reference: ${reached.join(', ')}`, width - 2).map((line) => `  ${line}`)
       : []),
-    ...(task.slips.length > 0 ? [`  ${found.length} of ${plural(task.slips.length, 'unnamed mutant')} killed`] : []),
+    ...(task.slips.length > 0
+      ? [`  ${killedUnnamed.length} of ${plural(task.slips.length, 'unnamed mutant')} killed`]
+      : []),
     ...(task.mixes > 0
       ? [`  The reference was tested with ${plural(task.mixes, 'combination')} of earlier tasks’ designs`]
       : []),
@@ -79,7 +81,7 @@ function taskTable(task: TaskCheck, { paint, width }: ReportOptions): readonly s
 }
 
 function mutantTable(mutants: readonly MutantCheck[], paint: ReportOptions['paint']): readonly string[] {
-  const rows = mutants.map((mutant) => ({ ok: isProven(mutant), cells: cellsOf(mutant) }));
+  const rows = mutants.map((mutant) => ({ ok: isKilledAndDiagnosed(mutant), cells: cellsOf(mutant) }));
   const head = ['mutant', 'design', 'kind', 'killed by', 'diagnosis', 'with source'];
   const widths = head.map((word, i) => Math.max(widthOf(word), ...rows.map(({ cells }) => widthOf(cells[i] ?? ''))));
   const line = (cells: readonly string[]): string =>
@@ -94,16 +96,16 @@ function mutantTable(mutants: readonly MutantCheck[], paint: ReportOptions['pain
 }
 
 function cellsOf({ mistake, design, second, killedBy, alone, withCode }: MutantCheck): readonly string[] {
-  const added = killedBy.some((suite) => !(suite in letters));
+  const added = killedBy.some((suite) => !(suite in suiteLetters));
   const marks = [
-    ...tiers.map((tier) => (killedBy.includes(tier) ? letters[tier] : '·')),
-    ...(added ? [ADDED] : []),
+    ...builtInSuites.map((tier) => (killedBy.includes(tier) ? suiteLetters[tier] : '·')),
+    ...(added ? [EXTRA_SUITE_MARK] : []),
   ].join(' ');
   const named = (first: string | null): string => (first === mistake ? 'correct' : (first ?? 'none'));
   return [mistake, design, second ? 'second' : 'first', marks, named(alone), named(withCode)].map(escapeText);
 }
 
-function isProven({ mistake, killedBy, alone, withCode }: MutantCheck): boolean {
+function isKilledAndDiagnosed({ mistake, killedBy, alone, withCode }: MutantCheck): boolean {
   return killedBy.length > 0 && alone === mistake && withCode === mistake;
 }
 

@@ -16,7 +16,7 @@ const edit = (path: string, find: string, replace: string): void => {
   book.write(path, read(path).replace(find, replace));
 };
 
-test('a proven task is a table, and sums below it', async () => {
+test('prints a table and totals for a valid task', async () => {
   const { code, out, err } = await grade('dev', 'check', 'one');
   expect({ code, err }).toEqual({ code: 0, err: '' });
   expect(out.replace(/in [\d.]+ s, \d+ ms/, 'in T s, T ms')).toMatchInlineSnapshot(`
@@ -66,7 +66,7 @@ test('a malformed added test is reported once, with its file and name', async ()
   });
 });
 
-test('whatever is wrong is said, with what to do about it', async () => {
+test('reports every problem of a broken task', async () => {
   edit(`${task}/task.json`, '"needs": [],', '"needs": [], "reaches": ["elections won"],');
   edit(`${task}/task.json`, '"points": 10', '"points": 9');
   edit(`${task}/README.md`, '# Task', '[gone](gone.md)\n# Task');
@@ -85,8 +85,8 @@ test('whatever is wrong is said, with what to do about it', async () => {
   edit(`${solution}/mutants.ts`, 'second: true,', '');
   const { code, out } = await grade('dev', 'check', 'one');
   expect(code).toBe(1);
-  const said = out.replaceAll(/\s+/g, ' ');
-  for (const sentence of [
+  const output = out.replaceAll(/\s+/g, ' ');
+  for (const message of [
     'the points sum to 19, not to 20',
     'README.md links to gone.md, which does not exist',
     'one.ts is not the starter that the reference makes',
@@ -102,11 +102,11 @@ test('whatever is wrong is said, with what to do about it', async () => {
     '3 mutants: 2 killed, 2 diagnosed correctly (0 of 0 second mutants).',
     '2 correct designs: 1 rejected.',
   ]) {
-    expect(said).toContain(sentence);
+    expect(output).toContain(message);
   }
 });
 
-test('a task without a reference, and mistakes that can not be read, are problems and no crash', async () => {
+test('reports a missing reference and unreadable mistakes without crashing', async () => {
   rmSync(join(book.root, solution), { recursive: true });
   book.write(`${task}/mistakes/l41-half.ts`, 'export const mistake = {};');
   const { code, out } = await grade('dev', 'check', 'one', '--json');

@@ -1,18 +1,24 @@
 import { mkdtempSync, realpathSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { checkTask, differencesOf, type HolderKind, type Judged, type TaskCheck } from '../../../authoring/check.ts';
-import type { Prepared, PreparedTask } from '../../../authoring/prepare-check.ts';
+import {
+  checkTask,
+  findHostDifferences,
+  type CodeHostKind,
+  type GradedVariant,
+  type TaskCheck,
+} from '../../../authoring/check.ts';
+import type { PreparedCheck, PreparedTask } from '../../../authoring/prepare-check.ts';
 import type { Variant } from '../../../authoring/variants.ts';
 import type { SuiteOptions } from '../../../harness/suite/binding.ts';
-import type { HostCommand } from '../../../isolate/fence.ts';
+import type { HostCommand } from '../../../isolate/sandbox.ts';
 import type { Task } from '../../../results/model.ts';
 import { exitCodes, type ExitCode } from '../../../results/exit-code.ts';
-import { chosenTasks } from '../../actions/chosen-tasks.ts';
+import { resolveTasks } from '../../actions/resolve-tasks.ts';
 import { checkJson, checkLines, type CheckReport, type DiagnosedMutant } from './dev-check-lines.ts';
-import { chosenIsolation } from '../../actions/isolation.ts';
+import { resolveIsolation } from '../../actions/isolation.ts';
 import { runOptions, suiteOptions, type RunArguments } from '../../options.ts';
-import { runWatched } from '../../actions/run-watched.ts';
+import { runWithStatus } from '../../actions/run-with-status.ts';
 import type { AddCommand, Session } from '../../session.ts';
 import { reportOptions } from '../../terminal/terminal.ts';
 
@@ -57,12 +63,12 @@ export const addDevCheck: AddCommand = (yargs, session, finish) =>
     },
   );
 
-/** In a brief check, so many mixes of earlier tasks' designs are tried under each capstone. */
+/** How many combinations of earlier tasks' designs `--brief` tries for each capstone task. */
 const BRIEF_MIXES = 2;
 
-function inBrief({ task, variants }: PreparedTask): PreparedTask {
-  const isFirst = (mistake: string, place: number): boolean =>
-    variants.findIndex(({ planted }) => planted?.mistake === mistake) === place;
+function selectBriefVariants({ task, variants }: PreparedTask): PreparedTask {
+  const isFirst = (mistake: string, index: number): boolean =>
+    variants.findIndex(({ planted }) => planted?.mistake === mistake) === index;
   const mixes = variants.filter(({ kind }) => kind === 'mix').slice(0, BRIEF_MIXES);
   return {
     task,
@@ -73,58 +79,61 @@ function inBrief({ task, variants }: PreparedTask): PreparedTask {
   };
 }
 
-type Proof = Omit<CheckReport, 'wallMs'>;
+type CheckFindings = Omit<CheckReport, 'wallMs'>;
 
 interface CheckArguments extends Omit<RunArguments, 'isolated'> {
-  readonly holder: HolderKind | 'both';
+  readonly holder: CodeHostKind | 'both';
   readonly brief: boolean;
   readonly signals: boolean;
 }
 
 async function check(
   session: Session,
-  words: readonly string[],
+  selectors: readonly string[],
   { holder, brief, signals, ...args }: CheckArguments,
   folder: string,
 ): Promise<ExitCode> {
   const { root, terminal } = session;
   const startedAt = performance.now();
-  // The function at fault has a say in which mistake is named, and takes time to find.
+  // Locating the faulty function improves the diagnosis but is slow, so `--brief` skips it.
   const options: SuiteOptions = { ...suiteOptions(args), ...(brief && { withoutCauses: true }) };
-  const tasks = await chosenTasks(session, words);
+  const tasks = await resolveTasks(session, selectors);
   if (args.fresh) terminal.note(`Fresh seeds: the first is ${options.firstSeed}.`);
-  // Compilers and parsers are loaded by nobody else.
+  // Imported on demand because it loads the compiler and parsers.
   const { prepareCheck } = await import('../../../authoring/prepare-check.ts');
   const all = await prepareCheck(root, tasks, folder, options.firstSeed);
-  const prepared = brief ? { ...all, tasks: all.tasks.map(inBrief) } : all;
-  const hosts = new Map<HolderKind, HostCommand | undefined>();
+  const prepared = brief ? { ...all, tasks: all.tasks.map(selectBriefVariants) } : all;
+  const hosts = new Map<CodeHostKind, HostCommand | undefined>();
   if (holder !== 'isolated') hosts.set('realm', undefined);
   if (holder !== 'realm')
-    hosts.set('isolated', await chosenIsolation(session, { isolated: true, unsafe: args.unsafe }));
-  const { diagnosed = [], ...proof } = await prove(session, prepared, options, hosts);
-  const report = { ...proof, ...(signals && { diagnosed }), wallMs: performance.now() - startedAt };
+    hosts.set('isolated', await resolveIsolation(session, { isolated: true, unsafe: args.unsafe }));
+  const { diagnosed = [], ...findings } = await checkVariants(session, prepared, options, hosts);
+  const report = { ...findings, ...(signals && { diagnosed }), wallMs: performance.now() - startedAt };
   const code = exitCodeOf(report);
   if (args.json) terminal.printRaw(checkJson(report, code));
   else terminal.print(checkLines(report, reportOptions(root, terminal)));
   return code;
 }
 
-/** All variants of all tasks in one run for each holder, so that they share its processes and what is compiled. */
-async function prove(
+/**
+ * Checks all variants of all tasks in one run per code host, so that they share processes and compiled code. Also
+ * reports results that differ between hosts.
+ */
+async function checkVariants(
   session: Session,
-  prepared: Prepared,
+  prepared: PreparedCheck,
   options: SuiteOptions,
-  hosts: ReadonlyMap<HolderKind, HostCommand | undefined>,
-): Promise<Proof> {
+  hosts: ReadonlyMap<CodeHostKind, HostCommand | undefined>,
+): Promise<CheckFindings> {
   const variants = prepared.tasks.flatMap((task) => task.variants);
   const tasks: TaskCheck[] = [];
   const problems = [...prepared.problems];
-  let first: readonly Judged[] | undefined;
+  let first: readonly GradedVariant[] | undefined;
   for (const [holder, host] of hosts) {
-    const { judged, ...ending } = await judgeAll(session, prepared, variants, options, host);
-    if (!judged) return { tasks, problems, variants: variants.length, ...ending };
+    const { judged, ...outcome } = await judgeAll(session, prepared, variants, options, host);
+    if (!judged) return { tasks, problems, variants: variants.length, ...outcome };
     tasks.push(...prepared.tasks.map(({ task }) => checkOf(task, holder, judged)));
-    if (first) problems.push(...differencesOf(first, judged));
+    if (first) problems.push(...findHostDifferences(first, judged));
     first = judged;
   }
   return {
@@ -136,23 +145,23 @@ async function prove(
   };
 }
 
-function listDiagnoses(judged: readonly Judged[]): readonly DiagnosedMutant[] {
+function listDiagnoses(judged: readonly GradedVariant[]): readonly DiagnosedMutant[] {
   return judged.flatMap(({ variant: { task, design, planted }, result: { diagnoses = [] } }) =>
     planted ? [{ task: task.id, design, ...planted, diagnoses }] : [],
   );
 }
 
-type Ending = Pick<CheckReport, 'interrupted' | 'graderError'> & { readonly judged?: readonly Judged[] };
+type JudgeOutcome = Pick<CheckReport, 'interrupted' | 'graderError'> & { readonly judged?: readonly GradedVariant[] };
 
 async function judgeAll(
   session: Session,
-  { mistakes }: Prepared,
+  { mistakes }: PreparedCheck,
   variants: readonly Variant[],
   options: SuiteOptions,
   host: HostCommand | undefined,
-): Promise<Ending> {
+): Promise<JudgeOutcome> {
   const validateWith = variants.filter(({ kind }) => kind === 'reference').map(({ task }) => task.submission);
-  const run = await runWatched(
+  const run = await runWithStatus(
     session,
     variants.map(({ task }) => task),
     { ...options, validateWith },
@@ -160,17 +169,17 @@ async function judgeAll(
   );
   if (run.interrupted) return { interrupted: true };
   if (run.graderError !== undefined) return { interrupted: false, graderError: run.graderError };
-  const { judgeVariants } = await import('../../../authoring/judge-variants.ts');
+  const { diagnoseVariants: judgeVariants } = await import('../../../authoring/diagnose-variants.ts');
   return { interrupted: false, judged: await judgeVariants(session.root, variants, run, mistakes) };
 }
 
-function checkOf({ id, manifest }: Task, holder: HolderKind, judged: readonly Judged[]): TaskCheck {
+function checkOf({ id, manifest }: Task, holder: CodeHostKind, judged: readonly GradedVariant[]): TaskCheck {
   return checkTask({
     task: id,
     title: manifest.title,
     holder,
     reaches: manifest.reaches ?? [],
-    judged: judged.filter(({ variant }) => variant.task.id === id),
+    graded: judged.filter(({ variant }) => variant.task.id === id),
   });
 }
 

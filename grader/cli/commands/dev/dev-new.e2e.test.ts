@@ -10,7 +10,7 @@ const { grade } = gradeIn(book);
 
 const list = (folder: string): readonly string[] => readdirSync(join(book.root, folder)).sort();
 
-test('a new task compiles, is graded as not written, and is proven', async () => {
+test('a new task compiles, is graded as not written and passes `dev check`', async () => {
   const { code, out, err } = await grade(
     'dev',
     'new',
@@ -60,7 +60,7 @@ test('a new task compiles, is graded as not written, and is proven', async () =>
   expect(checked.code).toBe(0);
 });
 
-test('the next free number is taken, or the one that is named', async () => {
+test('uses the next free task number unless --number is given', async () => {
   const free = 1 + list('solutions').filter((id) => id !== 'task-41-lease-reads').length;
   mkdirSync(join(book.root, `solutions/task-${free + 1}-waits-for-its-task`));
   await grade('dev', 'new', 'first');
@@ -89,11 +89,11 @@ test.each([
   [['other', '--part', 'a-b'], '--part needs a name'],
   [['other', '--title', 'a */ b'], '--title needs a line of plain words'],
   [[], 'Not enough'],
-] as const)('%j is refused with a sentence', async (args, sentence) => {
+] as const)('rejects %j and writes nothing', async (args, message) => {
   const before = [list('tasks'), list('solutions')];
   const { code, out, err } = await grade('dev', 'new', ...args);
   expect({ code, out }).toEqual({ code: 2, out: '' });
-  expect(err).toContain(sentence);
+  expect(err).toContain(message);
   expect([list('tasks'), list('solutions')]).toEqual(before);
   expect(existsSync(join(book.root, 'other'))).toBe(false);
 });

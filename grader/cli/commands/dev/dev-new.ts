@@ -20,14 +20,14 @@ export const addDevNew: AddCommand = (yargs, session, finish) =>
         .option('title', { type: 'string', requiresArg: true, describe: 'Task title (default: derived from the name)' })
         .example('$0 dev new apply-channel --number 7 --part channel', 'Task 7'),
     async ({ slug, number, part, title }) => {
-      const made = await scaffold(session.root, {
+      const created = await scaffold(session.root, {
         slug,
         ...(number !== undefined && { number }),
         ...(part !== undefined && { part }),
         ...(title !== undefined && { title }),
       });
-      if ('problem' in made) throw new UsageError(made.problem);
-      session.terminal.print(nextSteps(made.id, slug));
+      if ('problem' in created) throw new UsageError(created.problem);
+      session.terminal.print(nextSteps(created.id, slug));
       finish(exitCodes.passed);
     },
   );

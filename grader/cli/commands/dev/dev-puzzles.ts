@@ -1,6 +1,6 @@
-import { parOf, type PuzzleWay } from '../../../workbook/puzzle.ts';
+import { parOf, type PuzzleSolution } from '../../../workbook/puzzle.ts';
 import { shortId } from '../../../workbook/task-id.ts';
-import { chosenTasks } from '../../actions/chosen-tasks.ts';
+import { resolveTasks } from '../../actions/resolve-tasks.ts';
 import type { AddCommand } from '../../session.ts';
 import '../../../protocols/index.ts';
 
@@ -27,29 +27,33 @@ export const addDevPuzzles: AddCommand = (yargs, session, finish) =>
         ]),
     async (args) => {
       const { root, terminal } = session;
-      // With the compiler, which no other command should wait for.
-      const [{ findWay }, { openPlanted }, { plannedPuzzles, readWays, writeWays }] = await Promise.all([
-        import('../../../authoring/find-way.ts'),
-        import('../../../authoring/open-planted.ts'),
+      // Imported on demand because they load the compiler.
+      const [
+        { solvePuzzle: findWay },
+        { loadMutant: openPlanted },
+        { readPlannedPuzzles: plannedPuzzles, readPuzzleSolutions: readWays, writePuzzleSolutions: writeWays },
+      ] = await Promise.all([
+        import('../../../authoring/solve-puzzle.ts'),
+        import('../../../authoring/load-mutant.ts'),
         import('../../../authoring/puzzles.ts'),
       ]);
       let missing = 0;
-      for (const { id, manifest } of await chosenTasks(session, args.tasks.map(String))) {
+      for (const { id, manifest } of await resolveTasks(session, args.tasks.map(String))) {
         const planned = await plannedPuzzles(root, id);
         if (planned.length === 0) continue;
-        const known = await readWays(root, id);
-        const ways: Record<string, PuzzleWay> = {};
+        const stored = await readWays(root, id);
+        const solutions: Record<string, PuzzleSolution> = {};
         for (const { plan, code } of planned) {
-          const way =
-            (!args.again && known[plan.name]) ||
+          const solution =
+            (!args.again && stored[plan.name]) ||
             (await findWay({ ...plan, part: manifest.part, open: await openPlanted(root, manifest.part, code) }));
-          if (way) ways[plan.name] = way;
+          if (solution) solutions[plan.name] = solution;
           else missing++;
           terminal.print([
-            `${shortId(id)}  ${plan.name}: ${way ? `par ${parOf(way)}` : 'no solution found. Use `setup` to start closer to the violation, or remove the puzzle.'}`,
+            `${shortId(id)}  ${plan.name}: ${solution ? `par ${parOf(solution)}` : 'no solution found. Use `setup` to start closer to the violation, or remove the puzzle.'}`,
           ]);
         }
-        await writeWays(root, id, ways);
+        await writeWays(root, id, solutions);
       }
       finish(missing > 0 ? 1 : 0);
     },

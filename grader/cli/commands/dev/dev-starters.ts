@@ -1,8 +1,8 @@
 import { readFile, writeFile } from 'node:fs/promises';
 import { join, relative } from 'node:path';
-import { starterOf } from '../../../authoring/starter-of.ts';
+import { loadStarter } from '../../../authoring/starter-of.ts';
 import { UsageError } from '../../../support/usage-error.ts';
-import { chosenTasks } from '../../actions/chosen-tasks.ts';
+import { resolveTasks } from '../../actions/resolve-tasks.ts';
 import type { AddCommand } from '../../session.ts';
 
 export const addDevStarters: AddCommand = (yargs, session, finish) =>
@@ -23,10 +23,10 @@ export const addDevStarters: AddCommand = (yargs, session, finish) =>
           ['$0 dev starters --check', 'Check that all starters are up to date'],
         ]),
     async (args) => {
-      const tasks = await chosenTasks(session, args.tasks.map(String));
+      const tasks = await resolveTasks(session, args.tasks.map(String));
       const differing: string[] = [];
       for (const task of tasks) {
-        const starter = await starterOf(session.root, task);
+        const starter = await loadStarter(session.root, task);
         if (starter === null)
           throw new UsageError(`solutions/${task.id} has no reference to generate the starter from.`);
         const file = join(task.folder, task.manifest.file);

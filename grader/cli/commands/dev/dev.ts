@@ -4,7 +4,7 @@ import { addDevPuzzles } from './dev-puzzles.ts';
 import { addDevStarters } from './dev-starters.ts';
 import type { AddCommand } from '../../session.ts';
 
-/** Commands for whoever keeps the workbook. */
+/** The subcommands of `grade dev`, for workbook authors. */
 const commands: readonly AddCommand[] = [addDevCheck, addDevStarters, addDevPuzzles, addDevNew];
 
 export const addDev: AddCommand = (yargs, session, finish) =>

@@ -7,25 +7,25 @@ interface Memory<Inner> {
   readonly inner: Inner;
 }
 
-/** The same rule, held to by correct nodes only: what a faulty one does is not looked at. Clients are correct. */
+/** Restricts a checker to correct nodes by hiding the events of faulty ones. Clients count as correct. */
 export function ofCorrect<Inner>(checker: Checker<Inner>): Checker<Memory<Inner>> {
   return {
     ...checker,
-    // Who is faulty is said at the beginning, whatever the rule itself looks at.
+    // The `begin` event lists the faulty nodes, so always subscribe to it.
     ...(checker.hears && { hears: ['begin', ...checker.hears] }),
     start: { faulty: [], inner: checker.start },
     step(memory, event) {
       if ('node' in event && memory.faulty.includes(event.node)) return memory;
       const faulty = event.kind === 'begin' ? Object.keys(event.adversaries ?? {}) : memory.faulty;
-      const inner = checker.step(memory.inner, event.kind === 'begin' ? withoutThese(event, faulty) : event);
+      const inner = checker.step(memory.inner, event.kind === 'begin' ? omitFaultyNodes(event, faulty) : event);
       if (inner instanceof Broken) return inner;
       return inner === memory.inner && faulty === memory.faulty ? memory : { faulty, inner };
     },
   };
 }
 
-function withoutThese(begin: Extract<TraceEvent, { kind: 'begin' }>, faulty: readonly NodeId[]): TraceEvent {
-  const rest = <T>(by: Readonly<Record<NodeId, T>>): Readonly<Record<NodeId, T>> =>
-    Object.fromEntries(Object.entries(by).filter(([id]) => !faulty.includes(id)));
-  return { ...begin, states: rest(begin.states), disks: rest(begin.disks) };
+function omitFaultyNodes(begin: Extract<TraceEvent, { kind: 'begin' }>, faulty: readonly NodeId[]): TraceEvent {
+  const omitFaulty = <T>(byNode: Readonly<Record<NodeId, T>>): Readonly<Record<NodeId, T>> =>
+    Object.fromEntries(Object.entries(byNode).filter(([id]) => !faulty.includes(id)));
+  return { ...begin, states: omitFaulty(begin.states), disks: omitFaulty(begin.disks) };
 }

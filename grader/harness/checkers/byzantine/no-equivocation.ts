@@ -2,18 +2,24 @@ import type { Message, NodeId } from '../../node/node.ts';
 import { Broken, type Checker } from '../../trace/checker.ts';
 import { ofCorrect } from './correct.ts';
 
-/** Where one word is all that a node has, and what it says there. */
-export interface Word {
-  /** Such as `prepare for sequence number 1 of view 0`. */
+/** A node's vote for the value `says` in a slot where it may vote only once. */
+export interface SlotStatement {
+  /** The slot, such as `prepare for sequence number 1 of view 0`. */
   readonly place: string;
   readonly says: string;
 }
 
-/** For each node and place, what it has said. */
+/** The value voted for, keyed by node and slot. */
 type Memory = Readonly<Record<string, string>>;
 
-/** No correct node says two things where it has one word. `wordOf` knows the protocol's messages, and a node's own words from those that it passes on. */
-export function noEquivocation(wordOf: (message: Message, node: NodeId) => Word | undefined, source: string): Checker {
+/**
+ * Checks that no correct node votes for two values in one slot. `voteOf` extracts the sender's own vote from a message,
+ * and returns undefined for any other message, including a forwarded vote.
+ */
+export function noEquivocation(
+  voteOf: (message: Message, node: NodeId) => SlotStatement | undefined,
+  source: string,
+): Checker {
   const checker: Checker<Memory> = {
     id: 'NO-EQUIV',
     name: 'No correct node contradicts itself',
@@ -23,15 +29,15 @@ export function noEquivocation(wordOf: (message: Message, node: NodeId) => Word 
     step(memory, event) {
       if (event.kind !== 'leave' || event.departure.kind !== 'send') return memory;
       const { node } = event;
-      const word = wordOf(event.departure.message, node);
-      if (word === undefined) return memory;
-      const key = `${node} ${word.place}`;
-      const known = memory[key];
-      if (known === undefined) return { ...memory, [key]: word.says };
-      if (known === word.says) return memory;
+      const vote = voteOf(event.departure.message, node);
+      if (vote === undefined) return memory;
+      const key = `${node} ${vote.place}`;
+      const previous = memory[key];
+      if (previous === undefined) return { ...memory, [key]: vote.says };
+      if (previous === vote.says) return memory;
       return new Broken({
-        summary: `${node} has sent its ${word.place} for ${word.says}, after one for ${known}`,
-        got: `two digests, ${known} and ${word.says}`,
+        summary: `${node} has sent its ${vote.place} for ${vote.says}, after one for ${previous}`,
+        got: `two digests, ${previous} and ${vote.says}`,
         expected: 'one digest, whatever else arrives',
         nodes: [node],
       });
@@ -39,3 +45,6 @@ export function noEquivocation(wordOf: (message: Message, node: NodeId) => Word 
   };
   return ofCorrect(checker);
 }
+
+// Deprecated, kept for third-party protocols.
+export { type SlotStatement as Word };

@@ -7,8 +7,8 @@ interface Memory {
 }
 
 /**
- * No two learners learn different values. Where an acceptor lies, nobody can tell by its votes what is chosen; what correct learners
- * have learned is what counts.
+ * Checks that no two learners learn different values. With a Byzantine acceptor, the votes don't determine the chosen
+ * value, so agreement is checked on the learners' decisions.
  */
 export const oneValueLearned: Checker<Memory> = {
   id: 'AGREE',

@@ -2,12 +2,12 @@ import type { NodeId } from '../../node/node.ts';
 import { signedWithin } from '../../signing/signed-content.ts';
 import { Broken, type Checker } from '../../trace/checker.ts';
 
-/** By signature, who has let it out. */
+/** The signer of each signature sent so far. */
 type Memory = Readonly<Record<string, NodeId>>;
 
 /**
- * Nobody, faulty or not, says anything that is signed by another unless that other has said it before. It remembers every
- * signature, so it belongs into simulations, not into explored models.
+ * Checks that no node, faulty or correct, sends another node's signature before that node has sent it. It stores every
+ * signature, so use it in simulations but not in model checking.
  */
 export const unforged: Checker<Memory> = {
   id: 'UNFORGED',
@@ -17,15 +17,15 @@ export const unforged: Checker<Memory> = {
   start: {},
   step(memory, event) {
     if (event.kind === 'leave' && event.departure.kind === 'send')
-      return saying(memory, event.node, event.departure.message);
-    // What was injected has never left anybody.
+      return checkSignatures(memory, event.node, event.departure.message);
+    // Injected messages have no send event, so check on delivery too.
     if (event.kind === 'step' && event.event.kind === 'message')
-      return saying(memory, event.event.from, event.event.message);
+      return checkSignatures(memory, event.event.from, event.event.message);
     return memory;
   },
 };
 
-function saying(memory: Memory, node: NodeId, message: unknown): Memory | Broken {
+function checkSignatures(memory: Memory, node: NodeId, message: unknown): Memory | Broken {
   let known = memory;
   for (const { signer, signature } of signedWithin(message)) {
     if (known[signature] === signer) continue;

@@ -1,19 +1,19 @@
-import { COVERED, DONE, dominates, setOf, type Configuration } from './configuration.ts';
+import { COVERED, DONE, dominates, resultSetOf, type Configuration } from './configuration.ts';
 import type { ResultSets } from './result-sets.ts';
 
-/** Never less in a configuration than in one that it dominates, and only where they are equal the same. */
+/** A measure that is monotone in dominance: a configuration weighs more than any different one that it dominates. */
 function weightOf({ statuses, spare }: Configuration, sets: ResultSets): number {
   let weight = 0;
   for (const count of spare) weight += count;
   for (const status of statuses)
-    weight += Number((status & DONE) === 0) + Number((status & COVERED) !== 0) + sets.items(setOf(status)).length;
+    weight += Number((status & DONE) === 0) + Number((status & COVERED) !== 0) + sets.items(resultSetOf(status)).length;
   return weight;
 }
 
-/** Configurations none of which dominates another, in the order in which they came. */
+/** A set of configurations in which none dominates another, in insertion order. */
 export class Antichain {
   readonly #sets: ResultSets;
-  /** By state, by weight: a comparison is long, and most are spared like this. */
+  /** Indexed by state and then by weight, which avoids most of the expensive dominance checks. */
   readonly #byState = new Map<number, Map<number, Configuration[]>>();
   readonly #all = new Set<Configuration>();
 
@@ -25,17 +25,22 @@ export class Antichain {
     return this.#all.size;
   }
 
-  /** False where another one dominates it. */
+  /**
+   * Adds a configuration and removes those that it dominates. Returns false, without adding it, if a member dominates
+   * it.
+   */
   add(added: Configuration): boolean {
     if (this.covers(added)) return false;
     let byWeight = this.#byState.get(added.state);
     if (!byWeight) this.#byState.set(added.state, (byWeight = new Map<number, Configuration[]>()));
     const weight = weightOf(added, this.#sets);
-    for (const [other, list] of byWeight) {
-      if (other >= weight || !list.some((one) => dominates(added, one, this.#sets))) continue;
+    for (const [otherWeight, list] of byWeight) {
+      if (otherWeight >= weight || !list.some((configuration) => dominates(added, configuration, this.#sets))) continue;
       byWeight.set(
-        other,
-        list.filter((one) => !dominates(added, one, this.#sets) || !this.#all.delete(one)),
+        otherWeight,
+        list.filter(
+          (configuration) => !dominates(added, configuration, this.#sets) || !this.#all.delete(configuration),
+        ),
       );
     }
     const list = byWeight.get(weight);
@@ -45,18 +50,18 @@ export class Antichain {
     return true;
   }
 
-  /** Whether one of them dominates it. */
-  covers(one: Configuration): boolean {
-    const byWeight = this.#byState.get(one.state);
+  /** Whether any member dominates this configuration. */
+  covers(configuration: Configuration): boolean {
+    const byWeight = this.#byState.get(configuration.state);
     if (!byWeight) return false;
-    const weight = weightOf(one, this.#sets);
-    for (const [other, list] of byWeight)
-      if (other >= weight && list.some((two) => dominates(two, one, this.#sets))) return true;
+    const weight = weightOf(configuration, this.#sets);
+    for (const [otherWeight, list] of byWeight)
+      if (otherWeight >= weight && list.some((member) => dominates(member, configuration, this.#sets))) return true;
     return false;
   }
 
-  has(one: Configuration): boolean {
-    return this.#all.has(one);
+  has(configuration: Configuration): boolean {
+    return this.#all.has(configuration);
   }
 
   items(): Configuration[] {

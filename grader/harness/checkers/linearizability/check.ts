@@ -1,5 +1,5 @@
 import type { Plain } from '../../node/plain.ts';
-import { Effects, type Kind } from './effects.ts';
+import { TransitionTable, type CallKind } from './transition-table.ts';
 import { Frontier } from './frontier.ts';
 import { ResultSets } from './result-sets.ts';
 import type { Operation, Specification } from './specification.ts';
@@ -8,31 +8,34 @@ export type Verdict =
   | { readonly verdict: 'linearizable' }
   | {
       readonly verdict: 'violated';
-      /** Empty where the specification knows no keys. */
+      /** Empty if the specification has no keys. */
       readonly key: string;
-      /** The first, in the order of returns, that can't be placed: no order explains what had happened by its return. */
+      /** The first operation, in return order, at whose return the history stops being linearizable. */
       readonly operation: Operation;
-      /** What it could have returned. */
+      /** The results that it could legally have returned. */
       readonly possible: readonly Plain[];
     }
-  /** Too many orders to tell. */
+  /** The search exceeded its configuration limit. */
   | { readonly verdict: 'undecided'; readonly key: string };
 
 export interface CheckOptions {
-  /** About so many configurations are looked at for one operation's return. */
+  /** Approximate limit on the configurations examined each time an operation returns. */
   readonly configurationsMax?: number;
 }
 
 export const CONFIGURATIONS_MAX = 10_000;
-/** A first, narrow search: where it reaches the end, the history is linearizable, however much was left out. */
-const NARROW = 100;
+/**
+ * Configuration limit of the quick first pass. Any linearization that this pass finds is valid, however much it pruned.
+ */
+const FIRST_PASS_LIMIT = 100;
 
 /**
- * Whether some order of the operations explains their results: one in which an operation that had
- * returned before another was invoked comes before it. The search is Wing and Gong's (1993) with
- * Lowe's memory of configurations (2017), breadth first, event by event, a key at a time; `Frontier` has
- * its laws. Where there are too many configurations, some are left out: if any is left in the end, the
- * history is linearizable all the same; if none is, that is no verdict.
+ * Checks whether some sequential order of the operations explains their results and respects real time: an operation
+ * that returned before another was invoked comes first.
+ *
+ * The search is that of Wing and Gong (1993) with Lowe's memoization of configurations (2017), run breadth-first, one
+ * key at a time; see `Frontier`. Configurations beyond the limit are dropped. If one survives to the end, the history
+ * is still linearizable; if none does after dropping, the verdict is `undecided`.
  */
 export function checkLinearizable(
   operations: readonly Operation[],
@@ -41,29 +44,31 @@ export function checkLinearizable(
 ): Verdict {
   let undecided: Verdict | undefined;
   let first: Extract<Verdict, { verdict: 'violated' }> | undefined;
-  const effects = new Effects(specification);
-  for (const [key, history] of byKey(operations, specification)) {
-    const verdict = checkKey(key, history, effects, options);
+  const transitions = new TransitionTable(specification);
+  for (const [key, history] of groupByKey(operations, specification)) {
+    const verdict = checkKey(key, history, transitions, options);
     if (verdict.verdict === 'undecided') undecided ??= verdict;
-    if (verdict.verdict === 'violated' && (!first || returnOf(verdict.operation) < returnOf(first.operation)))
+    if (verdict.verdict === 'violated' && (!first || returnTimeOf(verdict.operation) < returnTimeOf(first.operation)))
       first = verdict;
   }
   return first ?? undecided ?? { verdict: 'linearizable' };
 }
 
-/** Whether that verdict is `violated`. To say where, and what was possible there, takes two more searches. */
+/**
+ * Whether `checkLinearizable` would return `violated`. Skips the extra searches that locate and explain the violation.
+ */
 export function isViolated(
   operations: readonly Operation[],
   specification: Specification,
   { configurationsMax = CONFIGURATIONS_MAX }: CheckOptions = {},
 ): boolean {
-  const effects = new Effects(specification);
-  return [...byKey(operations, specification).values()].some((history) =>
-    isRefuted(history, effects, configurationsMax),
+  const transitions = new TransitionTable(specification);
+  return [...groupByKey(operations, specification).values()].some((history) =>
+    isRefuted(history, transitions, configurationsMax),
   );
 }
 
-export function byKey(
+export function groupByKey(
   operations: readonly Operation[],
   { keyOf }: Specification,
 ): ReadonlyMap<string, readonly Operation[]> {
@@ -77,73 +82,79 @@ export function byKey(
   return keys;
 }
 
-function returnOf({ returnedAt }: Operation): number {
+function returnTimeOf({ returnedAt }: Operation): number {
   return returnedAt ?? Infinity;
 }
 
-export interface Moment {
+export interface TimelineEvent {
   readonly at: number;
   readonly isReturn: boolean;
   readonly operation: Operation;
 }
 
-/** Invocations and returns in real-time order; of those at one moment the invocations first, so that they overlap. */
-export function momentsOf(operations: readonly Operation[]): readonly Moment[] {
-  const moments = operations.map((operation): Moment => ({ at: operation.invokedAt, isReturn: false, operation }));
+/** Returns invocations and returns in real-time order. On ties invocations come first, so the operations overlap. */
+export function buildTimeline(operations: readonly Operation[]): readonly TimelineEvent[] {
+  const timeline = operations.map((operation): TimelineEvent => ({
+    at: operation.invokedAt,
+    isReturn: false,
+    operation,
+  }));
   for (const operation of operations)
-    if (operation.returnedAt !== undefined) moments.push({ at: operation.returnedAt, isReturn: true, operation });
-  return moments.sort((a, b) => a.at - b.at || Number(a.isReturn) - Number(b.isReturn));
+    if (operation.returnedAt !== undefined) timeline.push({ at: operation.returnedAt, isReturn: true, operation });
+  return timeline.sort((a, b) => a.at - b.at || Number(a.isReturn) - Number(b.isReturn));
 }
 
 function checkKey(
   key: string,
   history: readonly Operation[],
-  effects: Effects,
+  transitions: TransitionTable,
   { configurationsMax = CONFIGURATIONS_MAX }: CheckOptions,
 ): Verdict {
-  const { frontier, failing } = search(history, effects, configurationsMax);
+  const { frontier, failing } = search(history, transitions, configurationsMax);
   if (!failing) return { verdict: 'linearizable' };
   if (frontier.isCut) return { verdict: 'undecided', key };
-  const moments = momentsOf(history);
-  const operation = firstWrong(moments, failing, effects, configurationsMax);
-  const possible = possibleResults(historyUntil(moments, operation), operation, effects, configurationsMax);
+  const timeline = buildTimeline(history);
+  const operation = findFirstViolation(timeline, failing, transitions, configurationsMax);
+  const possible = possibleResults(historyUntil(timeline, operation), operation, transitions, configurationsMax);
   return { verdict: 'violated', key, operation, possible };
 }
 
-function isRefuted(history: readonly Operation[], effects: Effects, configurationsMax: number): boolean {
-  const { frontier, failing } = search(history, effects, configurationsMax);
+function isRefuted(history: readonly Operation[], transitions: TransitionTable, configurationsMax: number): boolean {
+  const { frontier, failing } = search(history, transitions, configurationsMax);
   return failing !== undefined && !frontier.isCut;
 }
 
-/** Narrowly at first, and widely only where that tells nothing. */
-function search(history: readonly Operation[], effects: Effects, configurationsMax: number): Followed {
-  const moments = momentsOf(relevantOf(history, effects));
-  const narrow = follow(moments, effects, Math.min(NARROW, configurationsMax));
-  return narrow.failing && narrow.frontier.isCut ? follow(moments, effects, configurationsMax) : narrow;
+/** Searches with a low limit first, and with the full limit only if that is inconclusive. */
+function search(history: readonly Operation[], transitions: TransitionTable, configurationsMax: number): SearchOutcome {
+  const timeline = buildTimeline(dropIrrelevant(history, transitions));
+  const firstPass = advanceFrontier(timeline, transitions, Math.min(FIRST_PASS_LIMIT, configurationsMax));
+  return firstPass.failing && firstPass.frontier.isCut
+    ? advanceFrontier(timeline, transitions, configurationsMax)
+    : firstPass;
 }
 
 /**
- * Without the indefinite operations that can't matter: the blind ones that lead to a state in which no other operation can
- * have been that isn't blind. In an order, what follows such a one is blind, so the order does without it as well.
+ * Removes indefinite blind operations whose resulting state no non-blind operation can have observed. Only another
+ * blind operation could follow one in a linearization, so omitting it changes nothing.
  */
-function relevantOf(history: readonly Operation[], effects: Effects): readonly Operation[] {
-  const lastWitnesses = new Map<Kind, number>();
+function dropIrrelevant(history: readonly Operation[], transitions: TransitionTable): readonly Operation[] {
+  const lastWitnesses = new Map<CallKind, number>();
   for (const operation of history) {
-    const kind = effects.kindOfOperation(operation);
+    const kind = transitions.kindOfOperation(operation);
     const { returnedAt = Infinity } = operation;
     if (!kind.isBlind && !(kind.isRead && returnedAt === Infinity))
       lastWitnesses.set(kind, Math.max(returnedAt, lastWitnesses.get(kind) ?? 0));
   }
   const lastUses = new Map<number, number>();
   return history.filter((operation) => {
-    const kind = effects.kindOfOperation(operation);
+    const kind = transitions.kindOfOperation(operation);
     if (operation.returnedAt !== undefined || !kind.isBlind) return true;
-    const state = effects.blindState(kind);
+    const state = transitions.blindState(kind);
     let last = lastUses.get(state);
     if (last === undefined) {
       last = Math.max(
         -Infinity,
-        ...[...lastWitnesses].filter(([witness]) => effects.next(witness, state) >= 0).map(([, at]) => at),
+        ...[...lastWitnesses].filter(([witness]) => transitions.next(witness, state) >= 0).map(([, at]) => at),
       );
       lastUses.set(state, last);
     }
@@ -152,88 +163,99 @@ function relevantOf(history: readonly Operation[], effects: Effects): readonly O
 }
 
 /**
- * The search knows results before they are returned, and so it finds out too early. The first wrong return is
- * the first until which nothing explains what had been returned by then.
+ * Finds the first return at which the history so far is not linearizable. This may be later than `found`, because the
+ * search uses the results of pending operations in advance.
  */
-function firstWrong(
-  moments: readonly Moment[],
+function findFirstViolation(
+  timeline: readonly TimelineEvent[],
   found: Operation,
-  effects: Effects,
+  transitions: TransitionTable,
   configurationsMax: number,
 ): Operation {
-  const returns = moments.filter(({ isReturn }) => isReturn).map(({ operation }) => operation);
+  const returns = timeline.filter(({ isReturn }) => isReturn).map(({ operation }) => operation);
   const suspects = returns.slice(Math.max(0, returns.indexOf(found)));
   const isWrong = (operation: Operation): boolean =>
-    isRefuted(historyUntil(moments, operation), effects, configurationsMax);
+    isRefuted(historyUntil(timeline, operation), transitions, configurationsMax);
   return suspects.find(isWrong) ?? (suspects.at(-1) as Operation);
 }
 
-/** What had happened by the return of this operation: of what was open then, nobody knows how it ends. */
-export function historyUntil(moments: readonly Moment[], last: Operation): readonly Operation[] {
-  const end = moments.findIndex(({ isReturn, operation }) => isReturn && operation === last);
+/** Returns the history up to the return of `last`. Operations still pending at that point become indefinite. */
+export function historyUntil(timeline: readonly TimelineEvent[], last: Operation): readonly Operation[] {
+  const end = timeline.findIndex(({ isReturn, operation }) => isReturn && operation === last);
   const returned = new Set(
-    moments
+    timeline
       .slice(0, end + 1)
       .filter(({ isReturn }) => isReturn)
       .map(({ operation }) => operation),
   );
-  const begun = moments
+  const begun = timeline
     .slice(0, end)
     .filter(({ isReturn }) => !isReturn)
     .map(({ operation }) => operation);
-  return begun.map((operation) => (returned.has(operation) ? operation : indefinite(operation)));
+  return begun.map((operation) => (returned.has(operation) ? operation : makeIndefinite(operation)));
 }
 
-/** The same operation, of which nobody knows whether it has taken effect. */
-export function indefinite({ id, client, call, invokedAt }: Operation): Operation {
+/** Drops an operation's return, so that it may or may not have taken effect. */
+export function makeIndefinite({ id, client, call, invokedAt }: Operation): Operation {
   return { id, client, call, invokedAt };
 }
 
-interface Followed {
+interface SearchOutcome {
   readonly frontier: Frontier;
   readonly slots: ReadonlyMap<Operation, number>;
-  /** The operation at whose return no configuration was left. */
+  /** The operation at whose return no configuration remained. */
   readonly failing?: Operation;
 }
 
-/** Follows a history to its end, or until nothing explains it, or until `open` is about to return, whose result is taken as unknown. */
-function follow(moments: readonly Moment[], effects: Effects, configurationsMax: number, open?: Operation): Followed {
-  const frontier = new Frontier(effects, new ResultSets(), configurationsMax);
+/**
+ * Advances a frontier through the history until it ends or no configuration remains. If `stopBefore` is given, that
+ * operation's result is treated as unknown and the search stops just before its return.
+ */
+function advanceFrontier(
+  timeline: readonly TimelineEvent[],
+  transitions: TransitionTable,
+  configurationsMax: number,
+  stopBefore?: Operation,
+): SearchOutcome {
+  const frontier = new Frontier(transitions, new ResultSets(), configurationsMax);
   const slots = new Map<Operation, number>();
-  for (const { isReturn, operation } of moments) {
+  for (const { isReturn, operation } of timeline) {
     const { call, returnedAt } = operation;
     if (isReturn) {
-      if (operation === open) break;
+      if (operation === stopBefore) break;
       frontier.complete(slots.get(operation) as number);
-    } else if (returnedAt === undefined) frontier.invokeIndefinite(effects.kindOfOperation(operation));
-    else if (operation === open) slots.set(operation, frontier.invoke({ kind: effects.kindOf(call) }));
-    else slots.set(operation, frontier.invoke({ kind: effects.kindOfOperation(operation), returnsAt: returnedAt }));
+    } else if (returnedAt === undefined) frontier.invokeIndefinite(transitions.kindOfOperation(operation));
+    else if (operation === stopBefore) slots.set(operation, frontier.invoke({ kind: transitions.kindOf(call) }));
+    else slots.set(operation, frontier.invoke({ kind: transitions.kindOfOperation(operation), returnsAt: returnedAt }));
     if (frontier.configurations.length === 0) return { frontier, slots, failing: operation };
   }
   return { frontier, slots };
 }
 
-/** What an operation could have returned, at the moment at which it did and given everything up to then. */
+/** The results that `failing` could have returned, given the history up to its return. */
 function possibleResults(
   history: readonly Operation[],
   failing: Operation,
-  effects: Effects,
+  transitions: TransitionTable,
   configurationsMax: number,
 ): readonly Plain[] {
-  const { frontier, slots } = follow(momentsOf(history), effects, configurationsMax, failing);
-  return resultsOf(frontier, slots.get(failing) as number, effects);
+  const { frontier, slots } = advanceFrontier(buildTimeline(history), transitions, configurationsMax, failing);
+  return possibleResultsAt(frontier, slots.get(failing) as number, transitions);
 }
 
-/** Every result with which the operation in this slot, whose result is not known, could return now. */
-export function resultsOf(frontier: Frontier, slot: number, effects: Effects): readonly Plain[] {
+/**
+ * All results that the pending operation in `slot` could return now. It must have been invoked without a recorded
+ * result.
+ */
+export function possibleResultsAt(frontier: Frontier, slot: number, transitions: TransitionTable): readonly Plain[] {
   const kind = frontier.slots[slot]?.kind;
   if (!kind) return [];
-  const candidates = new Set(effects.states.map((_, state) => effects.resultIn(kind, state)));
+  const candidates = new Set(transitions.states.map((_, state) => transitions.resultIn(kind, state)));
   return [...candidates]
-    .map((id) => effects.result(id))
+    .map((id) => transitions.result(id))
     .filter((result) => {
       const tried = frontier.copy();
-      tried.settle(slot, effects.kindOf(kind.call, { result }));
+      tried.completeWith(slot, transitions.kindOf(kind.call, { result }));
       return tried.configurations.length > 0;
     });
 }

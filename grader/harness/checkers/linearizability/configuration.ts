@@ -1,20 +1,19 @@
 import type { ResultSets } from './result-sets.ts';
 
 /**
- * One way in which a history can have gone so far, or rather many at once: the state that the operations
- * linearised so far have led to, and what each open operation may have been part of.
+ * A compact set of possible linearizations of the history so far: the state that they lead to, and a status for each
+ * pending operation.
  *
- * An open operation's *status* is a number of three parts:
- * - `DONE`: it has been linearised, with the one result in its set.
- * - the set of results that it may have had already: each could be put into the order so far without
- *   changing anything after it. It may as well be put at a later place. So each such operation stands
- *   for two configurations, one with and one without it, and k of them for 2^k.
- * - `COVERED`: it was open when a blind operation was linearised last, which covers whatever is put right
- *   before it. Blind operations that were covered may have taken effect there; other covered ones may
- *   have seen the states that those led to.
+ * A status packs three things into one number:
+ * - `DONE`: the operation has been linearized, and its result set holds its one result.
+ * - A result set: the results it would have at earlier points where it affects nothing after it. It may still be
+ *   linearized later instead, so k such operations represent 2^k linearizations.
+ * - `COVERED`: it was pending when the last blind operation (such as a write) was linearized. A blind operation hides
+ *   any state change just before it, so covered blind operations may have taken effect there, and other covered
+ *   operations may have observed them.
  *
- * `spare` counts the indefinite operations of each kind that have not taken effect yet, and how many of
- * them are covered: two numbers a kind.
+ * `spare` holds two numbers per kind of indefinite operation: how many have not taken effect yet, and how many of those
+ * are covered.
  */
 export interface Configuration {
   readonly state: number;
@@ -26,11 +25,11 @@ export const DONE = 1;
 export const COVERED = 2;
 const SET_SHIFT = 2;
 
-export function setOf(status: number): number {
+export function resultSetOf(status: number): number {
   return status >> SET_SHIFT;
 }
 
-export function withSet(status: number, set: number): number {
+export function withResultSet(status: number, set: number): number {
   return (set << SET_SHIFT) | (status & (DONE | COVERED));
 }
 
@@ -39,44 +38,47 @@ export function doneWith(set: number): number {
 }
 
 /**
- * Whether whatever can follow on `b` can follow on `a`: of the operations that `b` may still linearise, `a`
- * may linearise each as well, and of those that are done in `b`, each may count as done in `a`.
+ * Whether every continuation of `b` is also possible from `a`: `a` can still linearize every operation that `b` can,
+ * and every operation that is done in `b` can count as done in `a`.
  */
 export function dominates(a: Configuration, b: Configuration, sets: ResultSets): boolean {
   if (a.state !== b.state) return false;
-  // Here two differ most often.
+  // Compare `spare` first, because it differs most often.
   for (let i = 0; i < a.spare.length; i++) if ((a.spare[i] as number) < (b.spare[i] as number)) return false;
   for (let i = 0; i < a.statuses.length; i++) {
-    const mine = a.statuses[i] as number;
-    const other = b.statuses[i] as number;
-    if (mine === other) continue;
-    if ((mine & DONE & ~other) !== 0 || (other & COVERED & ~mine) !== 0) return false;
-    if (!sets.covers(setOf(mine), setOf(other))) return false;
+    const statusA = a.statuses[i] as number;
+    const statusB = b.statuses[i] as number;
+    if (statusA === statusB) continue;
+    if ((statusA & DONE & ~statusB) !== 0 || (statusB & COVERED & ~statusA) !== 0) return false;
+    if (!sets.covers(resultSetOf(statusA), resultSetOf(statusB))) return false;
   }
   return true;
 }
 
-export function replaced(statuses: readonly number[], slot: number, status: number): number[] {
+export function withStatus(statuses: readonly number[], slot: number, status: number): number[] {
   const copy = statuses.slice();
   copy[slot] = status;
   return copy;
 }
 
-export function cleared(one: Configuration, slot: number): Configuration {
-  return { ...one, statuses: replaced(one.statuses, slot, 0) };
+export function clearSlot(configuration: Configuration, slot: number): Configuration {
+  return { ...configuration, statuses: withStatus(configuration.statuses, slot, 0) };
 }
 
-export function changed(spare: readonly number[], place: number, by: number): number[] {
+export function incrementAt(spare: readonly number[], index: number, amount: number): number[] {
   const copy = spare.slice();
-  copy[place] = (copy[place] as number) + by;
+  copy[index] = (copy[index] as number) + amount;
   return copy;
 }
 
-/** One less of this kind: one that is covered, or rather one that isn't, if there is such a one. */
-export function spent(spare: readonly number[], place: number, isCovered: boolean): number[] {
+/**
+ * Uses up one indefinite operation of the kind at `index`: a covered one if `isCovered`, otherwise an uncovered one
+ * where available.
+ */
+export function consumeSpare(spare: readonly number[], index: number, isCovered: boolean): number[] {
   const copy = spare.slice();
-  const [count, covered] = [copy[2 * place] as number, copy[2 * place + 1] as number];
-  copy[2 * place] = count - 1;
-  if (isCovered || covered === count) copy[2 * place + 1] = covered - 1;
+  const [count, covered] = [copy[2 * index] as number, copy[2 * index + 1] as number];
+  copy[2 * index] = count - 1;
+  if (isCovered || covered === count) copy[2 * index + 1] = covered - 1;
   return copy;
 }

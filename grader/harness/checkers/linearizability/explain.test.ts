@@ -1,21 +1,24 @@
 import { describe, expect, test } from 'vitest';
-import { historyOf, registerCall, registerLie } from '../../../testing/harness/histories.ts';
+import { generateHistory, randomRegisterCalls, corruptRegisterResults } from '../../../testing/harness/histories.ts';
 import { ClientTrace } from '../../../testing/harness/history-trace.ts';
-import { isExplainable } from '../../../testing/harness/wing-gong.ts';
+import { isLinearizableByBruteForce } from '../../../testing/harness/wing-gong.ts';
 import type { Plain } from '../../node/plain.ts';
-import { checkLinearizable, historyUntil, momentsOf } from './check.ts';
-import { explainHistory, weakened } from './explain.ts';
+import { checkLinearizable, historyUntil, buildTimeline } from './check.ts';
+import { explainHistory, weakenHistory } from './explain.ts';
 import { failedIn, operationsIn } from './history.ts';
-import { resultText } from './say.ts';
+import { resultText } from './format.ts';
 import { registerSpecification, type Operation } from './specification.ts';
 
 const write = (value: Plain): Plain => ({ type: 'write', key: 'x', value });
 const read: Plain = { type: 'read', key: 'x' };
 const ok: Plain = { type: 'write_ok' };
-const holds = (value: Plain): Plain => ({ type: 'read_ok', value });
+const readOk = (value: Plain): Plain => ({ type: 'read_ok', value });
 
-/** A small wrong history, and those of its operations that are shown. */
-async function shrunk(seed: number): Promise<
+/**
+ * Generates a small history and returns it with the operations that its explanation shows. Undefined if it has no
+ * violation.
+ */
+async function explainRandomHistory(seed: number): Promise<
   | {
       readonly history: readonly Operation[];
       readonly wrong: Operation;
@@ -24,13 +27,13 @@ async function shrunk(seed: number): Promise<
     }
   | undefined
 > {
-  const history = historyOf(seed, {
+  const history = generateHistory(seed, {
     specification: registerSpecification,
     clients: 3,
     operations: 8,
-    call: registerCall({ keys: 1, values: 3, casPerTen: 3 }),
+    call: randomRegisterCalls({ keys: 1, values: 3, casPerTen: 3 }),
     indefinitePerTen: 1,
-    lie: registerLie({ values: 3, perHundred: 30 }),
+    corrupt: corruptRegisterResults({ values: 3, perHundred: 30 }),
   });
   const verdict = checkLinearizable(history, registerSpecification);
   const explanation = await explainHistory(history);
@@ -39,39 +42,42 @@ async function shrunk(seed: number): Promise<
     explanation.shown.some((one) => one.client === client && one.invokedAt === invokedAt),
   );
   return {
-    history: historyUntil(momentsOf(history), verdict.operation),
+    history: historyUntil(buildTimeline(history), verdict.operation),
     wrong: verdict.operation,
     kept,
     expected: explanation.expected,
   };
 }
 
-describe('what is shown of a wrong history', () => {
-  test('still contradicts itself, whatever the others did, and nothing of it could be spared', async () => {
-    let looked = 0;
+describe('explainHistory', () => {
+  test('shows a minimal set of operations that conflict regardless of the others', async () => {
+    let checked = 0;
     for (let seed = 1; seed <= 600; seed++) {
-      const found = await shrunk(seed);
+      const found = await explainRandomHistory(seed);
       if (!found) continue;
-      looked++;
+      checked++;
       const { history, wrong, kept } = found;
       expect(kept, `seed ${seed}`).toContain(wrong);
-      expect(isExplainable(weakened(history, new Set(kept)), registerSpecification), `seed ${seed}`).toBe(false);
-      for (const spared of kept) {
-        if (spared === wrong) continue;
-        const fewer = new Set(kept.filter((one) => one !== spared));
+      expect(
+        isLinearizableByBruteForce(weakenHistory(history, new Set(kept)), registerSpecification),
+        `seed ${seed}`,
+      ).toBe(false);
+      for (const omitted of kept) {
+        if (omitted === wrong) continue;
+        const fewer = new Set(kept.filter((one) => one !== omitted));
         expect(
-          isExplainable(weakened(history, fewer), registerSpecification),
-          `seed ${seed}, without ${spared.id}`,
+          isLinearizableByBruteForce(weakenHistory(history, fewer), registerSpecification),
+          `seed ${seed}, without ${omitted.id}`,
         ).toBe(true);
       }
     }
-    expect(looked).toBeGreaterThan(200);
+    expect(checked).toBeGreaterThan(200);
   });
 
-  /** The history before it can be explained with any of these results in its place, and with no other. */
-  test('comes with the results that would have been right', async () => {
+  /** Exactly the listed results must make the history linearizable. */
+  test('lists the results that would have been correct', async () => {
     for (let seed = 1; seed <= 300; seed++) {
-      const found = await shrunk(seed);
+      const found = await explainRandomHistory(seed);
       if (!found) continue;
       const { history, wrong, expected } = found;
       const results: Plain[] = [
@@ -79,34 +85,34 @@ describe('what is shown of a wrong history', () => {
         { type: 'cas_ok' },
         { type: 'error', code: 20 },
         { type: 'error', code: 22 },
-        holds(1),
-        holds(2),
-        holds(3),
+        readOk(1),
+        readOk(2),
+        readOk(3),
       ];
-      const right = new Set(
+      const correct = new Set(
         results
           .filter((result) =>
-            isExplainable(
+            isLinearizableByBruteForce(
               history.map((one) => (one === wrong ? { ...one, result } : one)),
               registerSpecification,
             ),
           )
           .map(resultText),
       );
-      const told = new Set(expected.split(/, | or /));
-      // Where there is no value a cas may answer with either error; the second one may be told or not.
-      if ((wrong.call as { readonly type: string }).type === 'cas' && right.has('error 20 (no value)'))
-        for (const set of [right, told]) set.delete('error 22 (another value)');
-      expect(told, `seed ${seed}`).toEqual(right);
+      const listed = new Set(expected.split(/, | or /));
+      // A cas on a missing key may return either error, so listing error 22 is optional.
+      if ((wrong.call as { readonly type: string }).type === 'cas' && correct.has('error 20 (no value)'))
+        for (const set of [correct, listed]) set.delete('error 22 (another value)');
+      expect(listed, `seed ${seed}`).toEqual(correct);
     }
   });
 
-  test('is told with times, clients, and who made it so', async () => {
+  test('includes times, clients and the write that determined the expected value', async () => {
     const trace = new ClientTrace()
-      .did('C1', write(1), ok, 100)
-      .did('C3', write(7), ok, 110)
-      .did('C1', write(2), ok, 119)
-      .did('C2', read, holds(1), 130);
+      .operation('C1', write(1), ok, 100)
+      .operation('C3', write(7), ok, 110)
+      .operation('C1', write(2), ok, 119)
+      .operation('C2', read, readOk(1), 130);
     expect(await explainHistory(operationsIn(trace.events))).toEqual({
       key: 'x',
       sentence:
@@ -153,22 +159,22 @@ describe('what is shown of a wrong history', () => {
     });
   });
 
-  test('names the client that denied what another one has seen', async () => {
+  test('names a client that reported a failure for a write that another client observed', async () => {
     const trace = new ClientTrace()
-      .did('C3', write(2), ok, 1)
+      .operation('C3', write(2), ok, 1)
       .invoke('C1', write(1), 5)
       .answer('C1', { type: 'fail', code: 11 }, 7)
-      .did('C2', read, holds(1), 9);
+      .operation('C2', read, readOk(1), 9);
     const explanation = await explainHistory(operationsIn(trace.events), failedIn(trace.events));
     expect(explanation?.claim).toMatch(/ C1 had said that its write of 1 to x failed\.$/);
   });
 
-  test('is nothing, where nothing is wrong', async () => {
-    expect(await explainHistory(operationsIn(new ClientTrace().did('C1', write(1), ok).events))).toBeUndefined();
+  test('returns undefined for a linearizable history', async () => {
+    expect(await explainHistory(operationsIn(new ClientTrace().operation('C1', write(1), ok).events))).toBeUndefined();
   });
 });
 
-test('of a trace, operations that failed for certain are no part of the history, and others end when they are answered', () => {
+test('a history extracted from a trace omits definite failures and leaves unknown outcomes open', () => {
   const trace = new ClientTrace()
     .invoke('C1', write(1), 5)
     .invoke('C2', read, 6)

@@ -1,55 +1,67 @@
 import type { Plain } from '../../node/plain.ts';
 import { shrinkList } from '../../trace/shrink.ts';
-import { byKey, checkLinearizable, historyUntil, indefinite, isViolated, momentsOf, type Verdict } from './check.ts';
+import {
+  groupByKey,
+  checkLinearizable,
+  historyUntil,
+  makeIndefinite,
+  isViolated,
+  buildTimeline,
+  type Verdict,
+} from './check.ts';
 import type { FailedOperation, TimedOperation } from './history.ts';
-import { alternatives, callNoun, callText, resultText, resultTexts } from './say.ts';
+import { formatAlternatives, callNoun, callText, resultText, resultTexts } from './format.ts';
 import { registerSpecification as specification, type Operation } from './specification.ts';
 
-/** One operation of a picture, in words. */
+/** An operation formatted for a history diagram. */
 export interface ShownOperation {
   readonly client: string;
   /** Such as `write x 2`. */
   readonly call: string;
-  /** Such as `1`, `ok` or `error 22 (another value)`; empty where nobody knows. */
+  /** Such as `1`, `ok` or `error 22 (another value)`. Empty if unknown. */
   readonly result: string;
-  /** Whether the result says more than that it was done. */
+  /** Whether the result is informative, that is, neither unknown nor just `ok`. */
   readonly isTelling: boolean;
   readonly invokedAt: number;
-  /** Absent where it may take effect at any later time, or never. */
+  /** Absent if the operation is indefinite: it may take effect at any later time, or never. */
   readonly returnedAt?: number;
-  /** Virtual times, where they are known. */
+  /** Virtual times, if known. */
   readonly invokedMs?: number;
   readonly returnedMs?: number;
-  /** It is the one that can't be placed. */
+  /** Whether this is the operation that can't be linearized. */
   readonly isWrong: boolean;
 }
 
-/** Why a history is not linearizable: a few operations of one key that contradict each other. Plain data. */
+/** Explains a linearizability violation by a few conflicting operations on one key. Plain data. */
 export interface Explanation {
   readonly key: string;
-  /** Which operation can't be placed, and what it would have had to return. */
+  /** States which operation can't be linearized and what it should have returned. */
   readonly sentence: string;
   readonly got: string;
   readonly expected: string;
-  /** In the order of their invocations. No order of these explains their results, with or without the others. */
+  /**
+   * The conflicting operations, in invocation order. No order explains their results, with or without the omitted ones.
+   */
   readonly shown: readonly ShownOperation[];
-  /** How many others on this key had begun by then. */
+  /** The number of omitted operations on this key that began before the violation. */
   readonly others: number;
-  /** What is claimed of the picture. */
+  /** The diagram's caption. */
   readonly claim: string;
 }
 
-/** So many smaller histories are tried. */
-const TRIES_MAX = 600;
-/** A smaller history that takes more than this to judge isn't worth it. */
-const TRIED_MAX = 1000;
+const MAX_SHRINK_ATTEMPTS = 600;
+/** Configuration limit for checking one shrink candidate. Harder candidates are discarded. */
+const MAX_SHRINK_CONFIGURATIONS = 1000;
 
 /**
- * Undefined where the history is linearizable, or undecided. It is cut at the first return that can't be
- * explained, and made small: what changed nothing is left out, an update is made indefinite, as long as the
- * rest still can't be explained. An update is never taken away as if it could not have happened; those that are
- * indefinite in the end are left out of the picture only. `failed` is no part of the history, since clients said that it had failed: it is told
- * where it would explain what came back.
+ * Explains why a history is not linearizable. Returns undefined if it is linearizable or undecided.
+ *
+ * The history is truncated at the first violating return, then shrunk while it remains a violation: reads are removed
+ * and updates are made indefinite. Indefinite updates are hidden from the diagram but never removed from the history,
+ * which could create a false violation.
+ *
+ * `failed` lists operations that clients reported as failed. They are not part of the history, but are mentioned if
+ * they would explain the wrong result.
  */
 export async function explainHistory(
   operations: readonly Operation[],
@@ -58,80 +70,84 @@ export async function explainHistory(
   const verdict = checkLinearizable(operations, specification);
   if (verdict.verdict !== 'violated') return undefined;
   const { key, operation: wrong, possible } = verdict;
-  const history = historyUntil(momentsOf(byKey(operations, specification).get(key) ?? []), wrong);
-  const kept = await contradicting(history, verdict);
-  const explanation = told(key, history, wrong, kept, possible);
-  return { ...explanation, claim: explanation.claim + deniedBy(failed, wrong) };
+  const history = historyUntil(buildTimeline(groupByKey(operations, specification).get(key) ?? []), wrong);
+  const kept = await findConflictingOperations(history, verdict);
+  const explanation = buildExplanation(key, history, wrong, kept, possible);
+  return { ...explanation, claim: explanation.claim + describeFalseFailures(failed, wrong) };
 }
 
 type Violated = Extract<Verdict, { verdict: 'violated' }>;
 
-interface Tried {
+interface ShrinkAttempt {
   readonly kept: readonly Operation[];
   readonly isViolated: boolean;
 }
 
-/** The operations whose results contradict the wrong one's, whatever the others do. */
-async function contradicting(
+/** Shrinks the history to the operations that conflict with the violating one, regardless of the rest. */
+async function findConflictingOperations(
   history: readonly Operation[],
   { operation: wrong, possible }: Violated,
 ): Promise<readonly Operation[]> {
   let tries = 0;
-  const others = history.filter((one) => one !== wrong && one.returnedAt !== undefined);
-  // What stands last is tried first: what made it so is best kept, and then what was latest.
-  const makers = makersOf(possible, wrong, others);
-  const byWorth = [...makers, ...others.filter((one) => !makers.includes(one)).reverse()];
-  return shrinkList<Operation, Tried>(byWorth, {
+  const others = history.filter((operation) => operation !== wrong && operation.returnedAt !== undefined);
+  // The shrinker removes from the end first. Prefer to keep the writes of the expected value, then the most recent
+  // operations.
+  const writers = findWriters(possible, wrong, others);
+  const byPriority = [...writers, ...others.filter((operation) => !writers.includes(operation)).reverse()];
+  return shrinkList<Operation, ShrinkAttempt>(byPriority, {
     attempt: (kept) => {
       tries++;
-      const tried = weakened(history, new Set([...kept, wrong]));
-      return Promise.resolve({ kept, isViolated: isViolated(tried, specification, { configurationsMax: TRIED_MAX }) });
+      const candidate = weakenHistory(history, new Set([...kept, wrong]));
+      return Promise.resolve({
+        kept,
+        isViolated: isViolated(candidate, specification, { configurationsMax: MAX_SHRINK_CONFIGURATIONS }),
+      });
     },
-    judge: (tried) => (tried.isViolated ? tried.kept : null),
-    isSpent: () => tries >= TRIES_MAX,
+    judge: (candidate) => (candidate.isViolated ? candidate.kept : null),
+    isSpent: () => tries >= MAX_SHRINK_ATTEMPTS,
     width: 1,
   });
 }
 
-/** Of what is not kept, what changed nothing is gone, and updates may have taken effect or not. */
-export function weakened(history: readonly Operation[], kept: ReadonlySet<Operation>): readonly Operation[] {
-  return history.flatMap((one) => {
-    if (kept.has(one)) return [one];
-    return specification.isRead?.(one.call, one.result) ? [] : [indefinite(one)];
+/** Weakens every operation outside `kept`: reads are removed and updates become indefinite. */
+export function weakenHistory(history: readonly Operation[], kept: ReadonlySet<Operation>): readonly Operation[] {
+  return history.flatMap((operation) => {
+    if (kept.has(operation)) return [operation];
+    return specification.isRead?.(operation.call, operation.result) ? [] : [makeIndefinite(operation)];
   });
 }
 
-function told(
+function buildExplanation(
   key: string,
   history: readonly Operation[],
   wrong: Operation,
   kept: readonly Operation[],
   possible: readonly Plain[],
 ): Explanation {
-  const shown = history.filter((one) => one === wrong || kept.includes(one));
+  const shown = history.filter((operation) => operation === wrong || kept.includes(operation));
   const got = resultText(wrong.result);
-  const expected = alternatives(resultTexts(possible));
+  const expected = formatAlternatives(resultTexts(possible));
   const others = history.length - shown.length;
   return {
     key,
-    sentence: `${wrong.client}'s ${callNoun(wrong.call)} can't be placed: it returned ${got}, and every order makes it ${expected}${sourceOf(possible, wrong, kept)}.`,
+    sentence: `${wrong.client}'s ${callNoun(wrong.call)} can't be placed: it returned ${got}, and every order makes it ${expected}${describeWriter(possible, wrong, kept)}.`,
     got,
     expected,
-    shown: shown.map((one) => shownOperation(one, one === wrong)),
+    shown: shown.map((operation) => toShownOperation(operation, operation === wrong)),
     others,
-    claim: claimOf(shown.length, others),
+    claim: formatCaption(shown.length, others),
   };
 }
 
-function claimOf(shown: number, others: number): string {
-  const these = shown === 1 ? 'Nothing explains this' : `No order of these ${shown} explains them`;
-  if (others === 0) return `${these}.`;
+function formatCaption(shown: number, others: number): string {
+  const opening = shown === 1 ? 'Nothing explains this' : `No order of these ${shown} explains them`;
+  if (others === 0) return `${opening}.`;
   const rest = others === 1 ? 'the other operation' : `the ${others} other operations`;
-  return `${these}, with or without ${rest} on this key.`;
+  return `${opening}, with or without ${rest} on this key.`;
 }
 
-/** Clients that denied what another one has seen. */
-function deniedBy(failed: readonly FailedOperation[], wrong: Operation): string {
+/** Returns a sentence for each operation that was reported as failed but would explain the wrong result. */
+function describeFalseFailures(failed: readonly FailedOperation[], wrong: Operation): string {
   const { initial, apply, keyOf } = specification;
   const explains = ({ call }: FailedOperation): boolean =>
     keyOf?.(call) === keyOf?.(wrong.call) &&
@@ -142,23 +158,29 @@ function deniedBy(failed: readonly FailedOperation[], wrong: Operation): string 
     .join('');
 }
 
-/** Who made it so: said where only one result is possible, and one shown operation leads to it. */
-function sourceOf(possible: readonly Plain[], wrong: Operation, kept: readonly Operation[]): string {
-  const [maker, another] = makersOf(possible, wrong, kept);
-  if (resultTexts(possible).length > 1 || !maker || another) return '';
-  const { returnedMs } = maker as Partial<TimedOperation>;
-  return ` (${callText(maker.call)} by ${maker.client}${returnedMs === undefined ? '' : `, done at ${returnedMs} ms`})`;
+/**
+ * Names the operation that wrote the expected value. Empty unless exactly one result is possible and exactly one shown
+ * operation produces it.
+ */
+function describeWriter(possible: readonly Plain[], wrong: Operation, kept: readonly Operation[]): string {
+  const [writer, another] = findWriters(possible, wrong, kept);
+  if (resultTexts(possible).length > 1 || !writer || another) return '';
+  const { returnedMs } = writer as Partial<TimedOperation>;
+  return ` (${callText(writer.call)} by ${writer.client}${returnedMs === undefined ? '' : `, done at ${returnedMs} ms`})`;
 }
 
-/** The operations right after which one of these results would have come, and not after nothing; the latest first. */
-function makersOf(possible: readonly Plain[], wrong: Operation, others: readonly Operation[]): readonly Operation[] {
+/**
+ * Returns the operations after which `wrong` would have one of the `possible` results, latest first. Empty if the
+ * initial state already gives such a result.
+ */
+function findWriters(possible: readonly Plain[], wrong: Operation, others: readonly Operation[]): readonly Operation[] {
   const { initial, apply } = specification;
   const texts = resultTexts(possible);
   const isPossible = (state: Plain): boolean => texts.includes(resultText(apply(state, wrong.call).result));
   return isPossible(initial) ? [] : others.filter(({ call }) => isPossible(apply(initial, call).state)).reverse();
 }
 
-function shownOperation(operation: Operation, isWrong: boolean): ShownOperation {
+function toShownOperation(operation: Operation, isWrong: boolean): ShownOperation {
   const { client, call, invokedAt, returnedAt, result } = operation;
   const { invokedMs, returnedMs } = operation as Partial<TimedOperation>;
   const text = returnedAt === undefined ? '' : resultText(result);

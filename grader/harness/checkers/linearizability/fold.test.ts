@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { historyOf, registerCall } from '../../../testing/harness/histories.ts';
+import { generateHistory, randomRegisterCalls } from '../../../testing/harness/histories.ts';
 import { ClientTrace, traceOf } from '../../../testing/harness/history-trace.ts';
 import { canonicalText } from '../../kernel/plain.ts';
 import type { Plain } from '../../node/plain.ts';
@@ -11,9 +11,9 @@ import { registerSpecification } from './specification.ts';
 const write = (value: Plain, key = 'x'): Plain => ({ type: 'write', key, value });
 const read: Plain = { type: 'read', key: 'x' };
 const ok: Plain = { type: 'write_ok' };
-const holds = (value: Plain): Plain => ({ type: 'read_ok', value });
+const readOk = (value: Plain): Plain => ({ type: 'read_ok', value });
 
-/** The memory after a trace, or what broke, and at which event. */
+/** Runs the checker over the events. Returns its final memory, or the violation and its event index. */
 function fold(
   events: readonly TraceEvent[],
   options?: FoldOptions,
@@ -30,14 +30,14 @@ function fold(
 
 const memoryText = ({ events }: ClientTrace): string => canonicalText(fold(events));
 
-describe('it breaks at the step', () => {
-  test('at which a read returns what was overwritten before it began', () => {
+describe('reports a violation at the step where', () => {
+  test('a read returns a value that was overwritten before the read began', () => {
     const trace = new ClientTrace()
-      .did('C1', write(1), ok)
-      .did('C1', write(2), ok)
+      .operation('C1', write(1), ok)
+      .operation('C1', write(2), ok)
       .invoke('C2', read)
-      .ok('C2', holds(1))
-      .did('C3', read, holds(2));
+      .ok('C2', readOk(1))
+      .operation('C3', read, readOk(2));
     expect(fold(trace.events)).toEqual({
       at: 5,
       broken: new Broken({
@@ -49,10 +49,10 @@ describe('it breaks at the step', () => {
     });
   });
 
-  test('at which a client says that what others saw has not happened', () => {
+  test('a client reports a failure for a write that was already observed', () => {
     const trace = new ClientTrace()
       .invoke('C1', write(1))
-      .did('C2', read, holds(1))
+      .operation('C2', read, readOk(1))
       .answer('C1', { type: 'fail', code: 11 });
     expect(fold(trace.events)).toMatchObject({
       at: 3,
@@ -63,38 +63,42 @@ describe('it breaks at the step', () => {
     });
   });
 
-  test('at which a failed write is seen', () => {
+  test('a failed write is observed', () => {
     const trace = new ClientTrace()
       .invoke('C1', write(1))
       .answer('C1', { type: 'fail', code: 11 })
-      .did('C2', read, holds(1));
+      .operation('C2', read, readOk(1));
     expect(fold(trace.events)).toMatchObject({ at: 3, broken: { expected: 'error 20 (no value)' } });
   });
 
-  test('at which an indefinite write is seen a second time', () => {
+  test('an indefinite write takes effect a second time', () => {
     const trace = new ClientTrace().invoke('C1', write(1)).answer('C1', { type: 'info' });
-    trace.did('C2', read, holds(1)).did('C3', write(2), ok).did('C2', read, holds(2));
+    trace.operation('C2', read, readOk(1)).operation('C3', write(2), ok).operation('C2', read, readOk(2));
     expect(fold(trace.events)).toHaveProperty('memory');
-    trace.did('C2', read, holds(1));
+    trace.operation('C2', read, readOk(1));
     expect(fold(trace.events)).toMatchObject({ broken: { expected: '2' } });
   });
 });
 
-describe('it says nothing where', () => {
+describe('reports no violation when', () => {
   test('an indefinite write takes effect late', () => {
     const trace = new ClientTrace().invoke('C1', write(1)).answer('C1', { type: 'info' });
-    trace.did('C3', write(2), ok).did('C2', read, holds(2)).did('C1', read, holds(1)).did('C2', read, holds(1));
+    trace
+      .operation('C3', write(2), ok)
+      .operation('C2', read, readOk(2))
+      .operation('C1', read, readOk(1))
+      .operation('C2', read, readOk(1));
     expect(fold(trace.events)).toHaveProperty('memory');
   });
 
-  test('a read has seen a write that was covered before it became indefinite', () => {
+  test('a read observes a write that was overwritten before it became indefinite', () => {
     const trace = new ClientTrace()
       .invoke('C1', write(1))
       .invoke('C2', read)
-      .did('C3', write(2), ok)
+      .operation('C3', write(2), ok)
       .answer('C1', { type: 'info' })
-      .ok('C2', holds(1))
-      .did('C3', read, holds(2));
+      .ok('C2', readOk(1))
+      .operation('C3', read, readOk(2));
     expect(fold(trace.events)).toHaveProperty('memory');
   });
 
@@ -102,76 +106,80 @@ describe('it says nothing where', () => {
     ['nothing', undefined],
     ['no outcome', { type: 'done' }],
     ['a text', 'ok'],
-  ])('a client answers with %s: the operation is indefinite', (_, reply) => {
+  ])('a client responds with %s, which makes the operation indefinite', (_, reply) => {
     const trace = new ClientTrace()
       .invoke('C1', write(1))
       .answer('C1', reply)
-      .did('C2', read, { type: 'error', code: 20 })
-      .did('C2', read, holds(1));
+      .operation('C2', read, { type: 'error', code: 20 })
+      .operation('C2', read, readOk(1));
     expect(fold(trace.events)).toHaveProperty('memory');
   });
 
-  test('a client crashes, or begins anew without having ended', () => {
+  test('a client crashes, or starts an operation before finishing the previous one', () => {
     const trace = new ClientTrace()
       .invoke('C1', write(1))
       .invoke('C1', write(2))
       .ok('C1', ok)
-      .did('C2', read, holds(2))
-      .did('C2', read, holds(1));
+      .operation('C2', read, readOk(2))
+      .operation('C2', read, readOk(1));
     expect(fold(trace.events)).toHaveProperty('memory');
     const crash: TraceEvent = { kind: 'crash', at: 0, node: 'C1', unsent: 0, disk: {} };
     const crashed = [
       ...new ClientTrace().invoke('C1', write(1)).events,
       crash,
-      ...new ClientTrace().did('C2', read, { type: 'error', code: 20 }).did('C2', read, holds(1)).events,
+      ...new ClientTrace().operation('C2', read, { type: 'error', code: 20 }).operation('C2', read, readOk(1)).events,
     ];
     expect(fold(crashed)).toHaveProperty('memory');
   });
 
-  test('servers are asked and answer', () => {
-    const trace = new ClientTrace().did('S1', read, holds(7));
+  test('requests go to servers rather than client nodes', () => {
+    const trace = new ClientTrace().operation('S1', read, readOk(7));
     expect(fold(trace.events)).toEqual({ memory: { keys: {}, at: {} } });
   });
 
-  test('too many configurations were possible', () => {
+  test('the configuration limit is exceeded', () => {
     const trace = new ClientTrace();
     const cas = (from: Plain, to: Plain): Plain => ({ type: 'cas', key: 'x', from, to });
-    trace.did('C1', write(1), ok);
+    trace.operation('C1', write(1), ok);
     for (const [i, value] of [2, 3, 4, 5].entries()) trace.invoke(`C${i + 2}`, cas(1, value));
-    trace.did('C9', read, holds(1)).did('C9', write(1), ok).did('C9', write(7), ok).did('C9', read, holds(1));
+    trace
+      .operation('C9', read, readOk(1))
+      .operation('C9', write(1), ok)
+      .operation('C9', write(7), ok)
+      .operation('C9', read, readOk(1));
     expect(fold(trace.events)).toHaveProperty('broken');
     expect(fold(trace.events, { configurationsMax: 1 })).toHaveProperty('memory');
   });
 });
 
-describe('the memory', () => {
-  test('is the same for histories after which the same is possible', () => {
+describe('checker memory', () => {
+  test('is equal for histories that allow the same continuations', () => {
     const long = new ClientTrace()
-      .did('C1', write(3), ok)
-      .did('C2', write(1), ok)
-      .did('C1', read, holds(1))
-      .did('C3', write(1), ok);
-    expect(memoryText(long)).toBe(memoryText(new ClientTrace().did('C1', write(1), ok)));
+      .operation('C1', write(3), ok)
+      .operation('C2', write(1), ok)
+      .operation('C1', read, readOk(1))
+      .operation('C3', write(1), ok);
+    expect(memoryText(long)).toBe(memoryText(new ClientTrace().operation('C1', write(1), ok)));
   });
 
-  test('does not depend on the order in which clients began', () => {
+  test('does not depend on the invocation order of concurrent operations', () => {
     const one = new ClientTrace().invoke('C1', write(1)).invoke('C2', write(2)).invoke('C10', read);
     const other = new ClientTrace().invoke('C10', read).invoke('C2', write(2)).invoke('C1', write(1));
     expect(memoryText(one)).toBe(memoryText(other));
   });
 
-  test('does not depend on whose indefinite operation it was', () => {
-    const lose = (first: string, second: string) =>
+  test('does not depend on which client issued an indefinite operation', () => {
+    const twoIndefiniteWrites = (first: string, second: string) =>
       new ClientTrace()
         .invoke(first, write(1))
         .answer(first, { type: 'info' })
         .invoke(second, write(2))
         .answer(second, { type: 'info' });
-    expect(memoryText(lose('C1', 'C2'))).toBe(memoryText(lose('C4', 'C3')));
+    expect(memoryText(twoIndefiniteWrites('C1', 'C2'))).toBe(memoryText(twoIndefiniteWrites('C4', 'C3')));
   });
 
-  test('is plain, and is not changed by going on from it', () => {
-    const trace = new ClientTrace().did('C1', write(1), ok).invoke('C2', write(2)).invoke('C3', read);
+  test('is plain data and is not mutated by later steps', () => {
+    const trace = new ClientTrace().operation('C1', write(1), ok).invoke('C2', write(2)).invoke('C3', read);
     const checker = linearizability();
     const memory = trace.events.reduce<LinearizabilityMemory>(
       (before, event) => checker.step(before, event) as LinearizabilityMemory,
@@ -179,21 +187,21 @@ describe('the memory', () => {
     );
     const text = canonicalText(memory);
     for (const value of [1, 2, 9])
-      checker.step(memory, new ClientTrace().ok('C3', holds(value)).events[0] as TraceEvent);
+      checker.step(memory, new ClientTrace().ok('C3', readOk(value)).events[0] as TraceEvent);
     expect(canonicalText(memory)).toBe(text);
     expect(structuredClone(memory)).toEqual(memory);
-    // Another checker, with tables of its own, goes on from it just the same.
+    // A different checker instance, with its own caches, can continue from the same memory.
     expect(
-      linearizability().step(structuredClone(memory), new ClientTrace().ok('C3', holds(9)).events[0] as TraceEvent),
+      linearizability().step(structuredClone(memory), new ClientTrace().ok('C3', readOk(9)).events[0] as TraceEvent),
     ).toMatchObject({ got: '9', expected: '1 or 2' });
   });
 
-  test('stays small while clients go on and dozens of operations stay indefinite', () => {
-    const history = historyOf(1, {
+  test('stays small over a long history with dozens of indefinite operations', () => {
+    const history = generateHistory(1, {
       specification: registerSpecification,
       clients: 6,
       operations: 600,
-      call: registerCall({ keys: 3, values: 600, casPerTen: 2 }),
+      call: randomRegisterCalls({ keys: 3, values: 600, casPerTen: 2 }),
       indefinitePerTen: 1,
     });
     const end = fold(traceOf(history));

@@ -2,43 +2,43 @@ import { canonicalText } from '../../kernel/plain.ts';
 import type { NodeId } from '../../node/node.ts';
 import type { Plain } from '../../node/plain.ts';
 import { Broken, type Checker } from '../../trace/checker.ts';
-import { resultsOf } from './check.ts';
-import { COVERED, DONE, doneWith, setOf, withSet, type Configuration } from './configuration.ts';
-import { Effects } from './effects.ts';
+import { possibleResultsAt } from './check.ts';
+import { COVERED, DONE, doneWith, resultSetOf, withResultSet, type Configuration } from './configuration.ts';
+import { TransitionTable } from './transition-table.ts';
 import { Frontier } from './frontier.ts';
-import { historyEvent } from './history.ts';
+import { toHistoryEvent } from './history.ts';
 import { ResultSets } from './result-sets.ts';
-import { alternatives, callNoun, resultText, resultTexts } from './say.ts';
+import { formatAlternatives, callNoun, resultText, resultTexts } from './format.ts';
 import { registerSpecification, type Specification } from './specification.ts';
 
 /**
- * What is remembered of one key: the open operations, the indefinite ones that may still take effect, and
- * all the ways in which the history can have gone. Nothing in it grows with the history's length, and an
- * operation is known by its client, an indefinite one by its call: so exploration merges states after which the same is possible.
+ * The checker's memory for one key: pending operations, indefinite operations that may still take effect, and all
+ * possible configurations. Completed operations are not stored. Pending ones are identified by client and indefinite
+ * ones by call, so the model checker can merge histories that allow the same continuations.
  */
 interface KeyMemory {
   readonly open: Readonly<Record<NodeId, Plain>>;
   readonly indefinite: readonly Plain[];
-  /** In the order of their texts. */
-  readonly configurations: readonly KeptConfiguration[];
-  /** There were too many of them, so that some are missing: having none left proves nothing any more. */
+  /** Sorted by canonical text. */
+  readonly configurations: readonly StoredConfiguration[];
+  /** Whether configurations were dropped at the limit. If so, running out of them doesn't prove a violation. */
   readonly isCut: boolean;
 }
 
-interface KeptConfiguration {
+interface StoredConfiguration {
   readonly state: Plain;
-  /** For each open operation, in the order of the clients. */
-  readonly statuses: readonly KeptStatus[];
-  /** Of each indefinite call: how many have not taken effect, and how many of them are covered. */
+  /** One per pending operation, sorted by client. */
+  readonly statuses: readonly StoredStatus[];
+  /** Two numbers per indefinite call: how many have not taken effect, and how many of those are covered. */
   readonly spare: readonly number[];
 }
 
-/** What `Configuration` calls a status. */
-type KeptStatus = readonly [isDone: boolean, isCovered: boolean, ...results: Plain[]];
+/** The unpacked form of a status; see `Configuration`. */
+type StoredStatus = readonly [isDone: boolean, isCovered: boolean, ...results: Plain[]];
 
 export interface LinearizabilityMemory {
   readonly keys: Readonly<Record<string, KeyMemory>>;
-  /** Where each client has an operation open. */
+  /** The key of each client's pending operation. */
   readonly at: Readonly<Record<NodeId, string>>;
 }
 
@@ -50,8 +50,8 @@ export interface FoldOptions {
 }
 
 /**
- * Linearizability as a fold over a trace: it breaks at the very step at which an operation ends in a way
- * that no order of the operations up to then explains. Herlihy & Wing 1990, §2.
+ * Creates an incremental linearizability checker (Herlihy & Wing 1990, §2). It reports a violation at the first event
+ * where an operation ends in a way that no order of the operations so far explains.
  */
 export function linearizability({
   specification = registerSpecification,
@@ -65,56 +65,58 @@ export function linearizability({
     hears: ['step', 'crash', 'leave'],
     start: { keys: {}, at: {} },
     step(memory, event) {
-      const told = historyEvent(event);
-      if (!told) return memory;
-      const { client } = told;
-      if (told.kind === 'invoke') {
-        const key = specification.keyOf?.(told.call) ?? '';
-        // Whoever begins anew without having ended will not be heard of again.
-        const free =
-          client in memory.at ? changed(memory, client, store, (frontier, slot) => frontier.lose(slot)) : memory;
+      const clientEvent = toHistoryEvent(event);
+      if (!clientEvent) return memory;
+      const { client } = clientEvent;
+      if (clientEvent.kind === 'invoke') {
+        const key = specification.keyOf?.(clientEvent.call) ?? '';
+        // If the client still has a pending operation, that operation becomes indefinite.
+        const withoutPending =
+          client in memory.at
+            ? endOperation(memory, client, store, (frontier, slot) => frontier.markIndefinite(slot))
+            : memory;
         return {
-          keys: { ...free.keys, [key]: store.invoked(free.keys[key], client, told.call) },
-          at: { ...free.at, [client]: key },
+          keys: { ...withoutPending.keys, [key]: store.invoke(withoutPending.keys[key], client, clientEvent.call) },
+          at: { ...withoutPending.at, [client]: key },
         };
       }
       if (!(client in memory.at)) return memory;
       let broken: Broken | undefined;
-      const next = changed(memory, client, store, (frontier, slot) => {
+      const next = endOperation(memory, client, store, (frontier, slot) => {
         const before = frontier.copy();
-        if (told.kind === 'return')
-          frontier.settle(slot, store.effects.kindOf(callAt(frontier, slot), { result: told.result }));
-        else if (told.kind === 'fail') frontier.fail(slot);
-        else frontier.lose(slot);
+        if (clientEvent.kind === 'return')
+          frontier.completeWith(slot, store.transitions.kindOf(callAt(frontier, slot), { result: clientEvent.result }));
+        else if (clientEvent.kind === 'fail') frontier.fail(slot);
+        else frontier.markIndefinite(slot);
         if (frontier.configurations.length > 0 || frontier.isCut) return;
         broken =
-          told.kind === 'return'
-            ? wrongResult(client, before, slot, told.result, store.effects)
-            : wronglyFailed(client, callAt(before, slot));
+          clientEvent.kind === 'return'
+            ? wrongResultViolation(client, before, slot, clientEvent.result, store.transitions)
+            : falseFailureViolation(client, callAt(before, slot));
       });
       return broken ?? next;
     },
   };
 }
 
-/** The memory after the client's open operation has ended in some way. */
-function changed(
+/** Returns the memory after `end` has been applied to the client's pending operation. */
+function endOperation(
   memory: LinearizabilityMemory,
   client: NodeId,
   store: Store,
   end: (frontier: Frontier, slot: number) => void,
 ): LinearizabilityMemory {
   const { [client]: key = '', ...at } = memory.at;
-  const kept = memory.keys[key];
-  if (!kept) return { ...memory, at };
-  const { [client]: _ended, ...open } = kept.open;
-  const clients = Object.keys(kept.open).sort();
-  const frontier = store.revived(kept, clients);
+  const stored = memory.keys[key];
+  if (!stored) return { ...memory, at };
+  const { [client]: _ended, ...open } = stored.open;
+  const clients = Object.keys(stored.open).sort();
+  const frontier = store.deserialize(stored, clients);
   end(frontier, clients.indexOf(client));
   return {
     keys: {
       ...memory.keys,
-      [key]: store.kept(
+      [key]: store.serialize(
         frontier,
         clients.filter((one) => one !== client),
         open,
@@ -129,8 +131,14 @@ function callAt(frontier: Frontier, slot: number): Plain {
   return frontier.slots[slot]?.kind.call;
 }
 
-function wrongResult(client: NodeId, before: Frontier, slot: number, result: Plain, effects: Effects): Broken {
-  const expected = alternatives(resultTexts(resultsOf(before, slot, effects)));
+function wrongResultViolation(
+  client: NodeId,
+  before: Frontier,
+  slot: number,
+  result: Plain,
+  transitions: TransitionTable,
+): Broken {
+  const expected = formatAlternatives(resultTexts(possibleResultsAt(before, slot, transitions)));
   return new Broken({
     summary: `${client}'s ${callNoun(callAt(before, slot))} returned ${resultText(result)}; every order of what was under way makes it ${expected}`,
     got: resultText(result),
@@ -139,7 +147,7 @@ function wrongResult(client: NodeId, before: Frontier, slot: number, result: Pla
   });
 }
 
-function wronglyFailed(client: NodeId, call: Plain): Broken {
+function falseFailureViolation(client: NodeId, call: Plain): Broken {
   return new Broken({
     summary: `${client} says that its ${callNoun(call)} has not taken effect; but what others saw can't be explained without it`,
     got: 'a definite failure',
@@ -148,56 +156,58 @@ function wronglyFailed(client: NodeId, call: Plain): Broken {
   });
 }
 
-/** Turns memories into frontiers and back. Its tables are only a cache: what is in a memory doesn't depend on them. */
+/**
+ * Converts between plain-data memories and frontiers. Its tables are only caches and don't affect a memory's contents.
+ */
 class Store {
-  readonly effects: Effects;
+  readonly transitions: TransitionTable;
   readonly #sets = new ResultSets();
   readonly #max: number;
 
   constructor(specification: Specification, configurationsMax: number) {
-    this.effects = new Effects(specification);
+    this.transitions = new TransitionTable(specification);
     this.#max = configurationsMax;
   }
 
-  invoked(kept: KeyMemory | undefined, client: NodeId, call: Plain): KeyMemory {
-    const clients = Object.keys(kept?.open ?? {}).sort();
-    const frontier = kept ? this.revived(kept, clients) : new Frontier(this.effects, this.#sets, this.#max);
-    const slot = frontier.invoke({ kind: this.effects.kindOf(call) });
-    const places = clients.toSpliced(slot, 0, client);
-    return this.kept(frontier, [...places].sort(), { ...kept?.open, [client]: call }, places);
+  invoke(stored: KeyMemory | undefined, client: NodeId, call: Plain): KeyMemory {
+    const clients = Object.keys(stored?.open ?? {}).sort();
+    const frontier = stored ? this.deserialize(stored, clients) : new Frontier(this.transitions, this.#sets, this.#max);
+    const slot = frontier.invoke({ kind: this.transitions.kindOf(call) });
+    const clientsBySlot = clients.toSpliced(slot, 0, client);
+    return this.serialize(frontier, [...clientsBySlot].sort(), { ...stored?.open, [client]: call }, clientsBySlot);
   }
 
-  revived({ open, indefinite, configurations, isCut }: KeyMemory, clients: readonly NodeId[]): Frontier {
-    const frontier = new Frontier(this.effects, this.#sets, this.#max);
+  deserialize({ open, indefinite, configurations, isCut }: KeyMemory, clients: readonly NodeId[]): Frontier {
+    const frontier = new Frontier(this.transitions, this.#sets, this.#max);
     frontier.isCut = isCut;
-    frontier.slots.push(...clients.map((client) => ({ kind: this.effects.kindOf(open[client]) })));
-    frontier.spare.push(...indefinite.map((call) => this.effects.kindOf(call)));
+    frontier.slots.push(...clients.map((client) => ({ kind: this.transitions.kindOf(open[client]) })));
+    frontier.spare.push(...indefinite.map((call) => this.transitions.kindOf(call)));
     frontier.configurations = configurations.map(({ state, statuses, spare }) => ({
-      state: this.effects.stateId(state),
-      statuses: statuses.map((status) => this.#revivedStatus(status)),
+      state: this.transitions.stateId(state),
+      statuses: statuses.map((status) => this.#deserializeStatus(status)),
       spare,
     }));
     return frontier;
   }
 
-  /** `places` are the clients by their slots. */
-  kept(
+  /** Converts a frontier to plain data in canonical order. */
+  serialize(
     frontier: Frontier,
     clients: readonly NodeId[],
     open: Readonly<Record<NodeId, Plain>>,
-    places: readonly NodeId[],
+    clientsBySlot: readonly NodeId[],
   ): KeyMemory {
-    const slots = clients.map((client) => places.indexOf(client));
+    const slots = clients.map((client) => clientsBySlot.indexOf(client));
     const calls = frontier.spare
       .map((kind, place) => ({ call: kind.call, place, text: canonicalText(kind.call) }))
       .sort(byText);
     const configurations = frontier.configurations.map((one: Configuration) => {
-      const kept: KeptConfiguration = {
-        state: this.effects.states[one.state],
-        statuses: slots.map((slot) => this.#keptStatus(one.statuses[slot] as number)),
+      const stored: StoredConfiguration = {
+        state: this.transitions.states[one.state],
+        statuses: slots.map((slot) => this.#serializeStatus(one.statuses[slot] as number)),
         spare: calls.flatMap(({ place }) => [one.spare[2 * place] as number, one.spare[2 * place + 1] as number]),
       };
-      return { kept, text: canonicalText(kept) };
+      return { kept: stored, text: canonicalText(stored) };
     });
     return {
       open,
@@ -207,16 +217,16 @@ class Store {
     };
   }
 
-  #keptStatus(status: number): KeptStatus {
+  #serializeStatus(status: number): StoredStatus {
     const results = this.#sets
-      .items(setOf(status))
-      .map((id) => ({ result: this.effects.result(id), text: canonicalText(this.effects.result(id)) }));
+      .items(resultSetOf(status))
+      .map((id) => ({ result: this.transitions.result(id), text: canonicalText(this.transitions.result(id)) }));
     return [(status & DONE) !== 0, (status & COVERED) !== 0, ...results.sort(byText).map(({ result }) => result)];
   }
 
-  #revivedStatus([isDone, isCovered, ...results]: KeptStatus): number {
-    const set = this.#sets.of(results.map((result) => this.effects.resultId(result)));
-    return isDone ? doneWith(set) : withSet(isCovered ? COVERED : 0, set);
+  #deserializeStatus([isDone, isCovered, ...results]: StoredStatus): number {
+    const set = this.#sets.of(results.map((result) => this.transitions.resultId(result)));
+    return isDone ? doneWith(set) : withResultSet(isCovered ? COVERED : 0, set);
   }
 }
 

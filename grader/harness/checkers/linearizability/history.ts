@@ -4,17 +4,20 @@ import type { Plain } from '../../node/plain.ts';
 import type { TraceEvent } from '../../trace/events.ts';
 import type { Operation } from './specification.ts';
 
-/** What a trace's event is to a history. One client does one operation at a time. */
+/** The start or end of a client operation. Each client has at most one operation pending. */
 export type HistoryEvent =
   | { readonly kind: 'invoke'; readonly client: NodeId; readonly call: Plain }
   | { readonly kind: 'return'; readonly client: NodeId; readonly result: Plain }
   /** The operation has not taken effect and never will. */
   | { readonly kind: 'fail'; readonly client: NodeId }
-  /** Nobody knows. */
+  /** The outcome is unknown. */
   | { readonly kind: 'lose'; readonly client: NodeId };
 
-/** Undefined where nothing begins or ends at a client. An answer that claims nothing leaves all open, like `info`. */
-export function historyEvent(event: TraceEvent): HistoryEvent | undefined {
+/**
+ * Converts a trace event, or returns undefined if it neither starts nor ends a client operation. A malformed response
+ * counts as an unknown outcome, like `info`.
+ */
+export function toHistoryEvent(event: TraceEvent): HistoryEvent | undefined {
   if (!('node' in event) || !isClient(event.node)) return undefined;
   const client = event.node;
   if (event.kind === 'step' && event.event.kind === 'client')
@@ -32,43 +35,43 @@ export interface TimedOperation extends Operation {
   readonly returnedMs?: Milliseconds;
 }
 
-/** An operation of which its client said that it has not taken effect. */
+/** An operation that its client reported as having had no effect. */
 export interface FailedOperation {
   readonly client: NodeId;
   readonly call: Plain;
 }
 
-/** The operations of a trace that failed for certain, as their clients say: no order contains them. */
+/** Returns the operations that clients reported as definite failures. They are not part of the history. */
 export function failedIn(events: readonly TraceEvent[]): readonly FailedOperation[] {
-  const open = new Map<NodeId, Plain>();
+  const pending = new Map<NodeId, Plain>();
   return events.flatMap((event) => {
-    const told = historyEvent(event);
-    if (told?.kind === 'invoke') open.set(told.client, told.call);
-    return told?.kind === 'fail' ? [{ client: told.client, call: open.get(told.client) }] : [];
+    const clientEvent = toHistoryEvent(event);
+    if (clientEvent?.kind === 'invoke') pending.set(clientEvent.client, clientEvent.call);
+    return clientEvent?.kind === 'fail' ? [{ client: clientEvent.client, call: pending.get(clientEvent.client) }] : [];
   });
 }
 
-/** The operations of a trace, in the order of their invocations. Those that failed for certain are not among them. */
+/** Returns a trace's client operations in invocation order, without definite failures. */
 export function operationsIn(events: readonly TraceEvent[]): readonly TimedOperation[] {
-  const open = new Map<NodeId, number>();
+  const pending = new Map<NodeId, number>();
   const operations: (TimedOperation | undefined)[] = [];
   for (const [at, event] of events.entries()) {
-    const told = historyEvent(event);
-    if (!told) continue;
-    const { kind, client } = told;
+    const clientEvent = toHistoryEvent(event);
+    if (!clientEvent) continue;
+    const { kind, client } = clientEvent;
     if (kind === 'invoke') {
       const id = operations.length;
-      open.set(client, id);
-      operations.push({ id, client, call: told.call, invokedAt: at, invokedMs: event.at });
+      pending.set(client, id);
+      operations.push({ id, client, call: clientEvent.call, invokedAt: at, invokedMs: event.at });
       continue;
     }
-    const id = open.get(client);
+    const id = pending.get(client);
     const operation = id === undefined ? undefined : operations[id];
-    open.delete(client);
+    pending.delete(client);
     if (!operation) continue;
     if (kind === 'fail') operations[operation.id] = undefined;
     if (kind === 'return')
-      operations[operation.id] = { ...operation, returnedAt: at, result: told.result, returnedMs: event.at };
+      operations[operation.id] = { ...operation, returnedAt: at, result: clientEvent.result, returnedMs: event.at };
   }
   return operations.filter((operation) => operation !== undefined);
 }

@@ -1,8 +1,8 @@
-/** Sets of results as numbers, so that equal sets have equal numbers. The empty set is 0. */
+/** Interns sets of result ids, so that equal sets have equal ids. The empty set is 0. */
 export class ResultSets {
   readonly #sets: (readonly number[])[] = [[]];
   readonly #ids = new Map<string, number>([['', 0]]);
-  /** By set, by result: the set with that result added. */
+  /** Cache for `plus`, indexed by set id and then by result id. */
   readonly #sums: number[][] = [[]];
 
   plus(set: number, result: number): number {
@@ -10,7 +10,7 @@ export class ResultSets {
     return (sums[result] ??= this.of([...this.items(set), result]));
   }
 
-  /** Whether the first holds whatever the second holds. */
+  /** Whether `set` is a superset of `other`. */
   covers(set: number, other: number): boolean {
     return set === other || this.items(other).every((result) => this.items(set).includes(result));
   }

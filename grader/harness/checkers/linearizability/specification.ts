@@ -3,42 +3,45 @@ import type { KvOperation, KvReply } from '../../node/kv.ts';
 import type { Plain } from '../../node/plain.ts';
 
 /**
- * A deterministic sequential specification: what each call does when nothing else is under way. Herlihy & Wing 1990, §2. What it tells
- * of its calls besides (`keyOf`, `isRead`, `isBlind`) makes the search fast and changes no verdict.
+ * A deterministic sequential specification: the behaviour of each call without concurrency (Herlihy & Wing 1990, §2).
+ * The hints `keyOf`, `isRead` and `isBlind` only speed up the search.
  */
 export interface Specification {
-  /** The state before any call; of each key, where there are keys. */
+  /** The initial state, per key if there are keys. */
   readonly initial: Plain;
   readonly apply: (state: Plain, call: Plain) => { readonly state: Plain; readonly result: Plain };
-  /** Calls of different keys don't touch each other, so each key is a history of its own (locality, Herlihy & Wing 1990, §3.2). */
+  /**
+   * Calls on different keys are independent, so each key is checked separately (locality, Herlihy & Wing 1990, §3.2).
+   */
   readonly keyOf?: (call: Plain) => string;
-  /** Changes nothing, in whatever state; or, where a result is given, in whatever state it has that result. */
+  /** Whether the call never changes the state or, if `result` is given, never does when it returns that result. */
   readonly isRead?: (call: Plain, result?: Plain) => boolean;
-  /** What it does and answers is the same in every state: whatever comes right before it leaves no trace. */
+  /** Whether the call's result and next state are independent of the current state, as for a write. */
   readonly isBlind?: (call: Plain) => boolean;
-  /** Whether a recorded result says what the specified one says; equality unless given. */
+  /** Whether a recorded result matches the specified one. Defaults to equality. */
   readonly accepts?: (call: Plain, specified: Plain, recorded: Plain) => boolean;
 }
 
-/** One operation of a history. */
 export interface Operation {
   readonly id: number;
   readonly client: string;
   readonly call: Plain;
-  /** Place in the real-time order. What returns at the moment at which another is invoked overlaps it. */
+  /** Position in real-time order. An operation that returns at the instant another is invoked overlaps it. */
   readonly invokedAt: number;
-  /** With its result; both absent where nobody knows: it may take effect at any time from its invocation on, or never. */
+  /**
+   * Absent, along with `result`, if the operation is *indefinite*: it may take effect at any time after its invocation,
+   * or never.
+   */
   readonly returnedAt?: number;
   readonly result?: Plain;
 }
 
 /**
- * One register a key: what Maelstrom calls lin-kv, with the same error numbers. A key without a value is
- * missing; its state is undefined.
+ * One register per key, as in Maelstrom's lin-kv and with the same error codes. The state of a missing key is
+ * undefined.
  *
- * Errors 20 and 22 are observations, and are checked like any result: who hears 20 learned that there
- * was no value, who hears 22 that there was another one than its `from`. Any other definite error is
- * no part of a history: the operation has not taken effect.
+ * Errors 20 (key missing) and 22 (value differs from `from`) reveal the state, so they are checked like any result. An
+ * operation with any other definite error had no effect and is not part of the history.
  */
 export const registerSpecification: Specification = {
   initial: undefined,
@@ -54,32 +57,37 @@ export const registerSpecification: Specification = {
   },
   isBlind: (call) => (call as unknown as KvOperation).type === 'write',
   accepts(call, specified, recorded) {
-    const expected = observed(specified);
-    const got = observed(recorded);
+    const expected = normalizeReply(specified);
+    const got = normalizeReply(recorded);
     if (isEqual(expected, got)) return true;
-    // Where there is no value, there isn't `from` either: the machine below may not tell the two apart.
-    return (call as unknown as KvOperation).type === 'cas' && isEqual(expected, missing) && isEqual(got, differs);
+    // A missing key doesn't equal `from` either, and the state machine need not distinguish the two cases.
+    return (
+      (call as unknown as KvOperation).type === 'cas' && isEqual(expected, keyMissing) && isEqual(got, valueMismatch)
+    );
   },
 };
 
-const missing: KvReply = { type: 'error', code: 20 };
-const differs: KvReply = { type: 'error', code: 22 };
+const keyMissing: KvReply = { type: 'error', code: 20 };
+const valueMismatch: KvReply = { type: 'error', code: 22 };
 
 function applyOperation(state: Plain, operation: KvOperation): { readonly state: Plain; readonly result: KvReply } {
   switch (operation.type) {
     case 'read':
-      return { state, result: state === undefined ? missing : { type: 'read_ok', value: state } };
+      return { state, result: state === undefined ? keyMissing : { type: 'read_ok', value: state } };
     case 'write':
       return { state: operation.value, result: { type: 'write_ok' } };
     case 'cas':
-      if (state === undefined) return { state, result: missing };
-      if (!isEqual(state, operation.from)) return { state, result: differs };
+      if (state === undefined) return { state, result: keyMissing };
+      if (!isEqual(state, operation.from)) return { state, result: valueMismatch };
       return { state: operation.to, result: { type: 'cas_ok' } };
   }
 }
 
-/** What a reply says of the store. Its words are free, and null stands for no value, as 20 does. */
-function observed(reply: Plain): unknown {
+/**
+ * Reduces a reply to what it reveals about the store. Error texts are ignored, and a null read is equivalent to error
+ * 20.
+ */
+function normalizeReply(reply: Plain): unknown {
   const { type, code, value } = (reply ?? {}) as {
     readonly type?: unknown;
     readonly code?: unknown;
@@ -87,5 +95,5 @@ function observed(reply: Plain): unknown {
   };
   if (type === 'error') return { type, code };
   if (type !== 'read_ok') return { type };
-  return value === null || value === undefined ? missing : { type, value };
+  return value === null || value === undefined ? keyMissing : { type, value };
 }

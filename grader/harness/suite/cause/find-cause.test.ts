@@ -8,14 +8,14 @@ import type { Scenario } from '../../cluster/scenario.ts';
 import type { RequestVote, RequestVoteReply } from '../../../protocols/raft/messages.ts';
 import type { RaftContext } from '../../../protocols/raft/parts.ts';
 import type { RaftState } from '../../../protocols/raft/state.ts';
-import type { LoadedModule } from '../../protocol/kit.ts';
+import type { LoadedModule } from '../../protocol/node-factory.ts';
 import type { SuiteBinding } from '../binding.ts';
-import type { Holder } from '../holder.ts';
+import type { CodeHost } from '../code-host.ts';
 import type { Cause } from '../outcome.ts';
 import { lookup, type Row } from '../row.ts';
-import type { Deed } from './deed.ts';
+import type { StepRecord } from './step-record.ts';
 import { findCause } from './find-cause.ts';
-import type { Again } from './trials.ts';
+import type { Reproducer } from './trials.ts';
 
 const file = fileURLToPath(import.meta.url);
 const rule = { id: 'COMMIT', name: 'Commitment', source: 'Raft §5.3' };
@@ -27,7 +27,7 @@ const electionBinding: Partial<SuiteBinding> = {
   exports: ['isUpToDate', 'onRequestVote', 'startElection', 'onVoteReply'],
 };
 
-const stormy: Scenario = {
+const faultyScenario: Scenario = {
   name: 'crashes and isolation',
   servers: 3,
   faults: { kinds: ['isolate', 'crash'], episodes: 4, forMs: 2000 },
@@ -38,7 +38,7 @@ const stormy: Scenario = {
 async function causeInRun(module: LoadedModule, binding: Partial<SuiteBinding> = {}): Promise<Cause | undefined> {
   const bound = bindTo(() => module, file, binding);
   const { verdict, failure } = await bound.runTest(() =>
-    bound.simulate({ scenario: stormy, checkers: ['ES', 'LC', 'SMS', 'DUR'], seeds: 40 }),
+    bound.simulate({ scenario: faultyScenario, checkers: ['ES', 'LC', 'SMS', 'DUR'], seeds: 40 }),
   );
   expect(verdict).toBe('fail');
   return failure?.cause;
@@ -55,7 +55,7 @@ async function causeInRow(
   return failure?.cause;
 }
 
-test('of two functions, the one that the reference has to answer for is named, with what it did and should', async () => {
+test('names the faulty function, with its actual and expected behaviour', async () => {
   const view = {
     self: 'S1',
     voters: ['S1', 'S2', 'S3'],
@@ -74,25 +74,25 @@ test('of two functions, the one that the reference has to answer for is named, w
   expect(cause).toMatchObject({ function: 'quorumMatch', isAlone: true, did: 'returns 5', should: 'returns 4' });
 });
 
-/** Each call only says whether the code itself has answered, or the reference. */
-const holder = {
+/** A fake host whose calls return true if the submission handles them, and false if the reference does. */
+const host = {
   callPure: (_instance, { call, trial }) => ({
     result: trial?.call === undefined && (trial?.own?.includes(call) ?? true),
     output: [],
     calls: [{ function: call }],
   }),
-} as Partial<Holder> as Holder;
+} as Partial<CodeHost> as CodeHost;
 
-test('nobody is taken for a caller of those who only had no turn, since an error came first', async () => {
-  // Three functions that each read only notes of their own kind. The first one also returns something wrong.
-  const again: Again = async (trying) => {
-    const deeds: Deed[] = [];
+test('does not infer a caller from calls that an earlier error prevented', async () => {
+  // The three functions share a private data format. The first also returns a wrong result.
+  const reproduce: Reproducer = async (trialHost) => {
+    const steps: StepRecord[] = [];
     let isFirstOwn: unknown;
     for (const call of ['begin', 'count', 'end']) {
-      const { result: isOwn } = await trying.callPure(0, { call, args: [], made: [] });
+      const { result: isOwn } = await trialHost.callPure(0, { call, args: [], made: [] });
       isFirstOwn ??= isOwn;
-      if (isOwn !== isFirstOwn) return { deeds, failure: `an error of ${call}`, isError: true };
-      deeds.push({
+      if (isOwn !== isFirstOwn) return { steps, failure: `an error of ${call}`, isError: true };
+      steps.push({
         event: call,
         function: call,
         before: {},
@@ -101,47 +101,47 @@ test('nobody is taken for a caller of those who only had no turn, since an error
         result: call === 'begin' && isOwn ? 'wrong' : 'right',
       });
     }
-    return { deeds, ...(isFirstOwn === true && { failure: 'wrong' }) };
+    return { steps, ...(isFirstOwn === true && { failure: 'wrong' }) };
   };
-  expect((await findCause(holder, again))?.cause).toMatchObject({
+  expect((await findCause(host, reproduce))?.cause).toMatchObject({
     function: 'begin',
     did: 'returns wrong',
     should: 'returns right',
   });
 });
 
-test('who is only misunderstood by the reference does no wrong', async () => {
-  const again: Again = async (trying) => {
+test('does not blame a function that is merely incompatible with the reference', async () => {
+  const reproduce: Reproducer = async (trialHost) => {
     const isOwn: Record<string, boolean> = {};
     for (const call of ['ask', 'hear', 'answer'])
-      isOwn[call] = (await trying.callPure(0, { call, args: [], made: [] })).result === true;
+      isOwn[call] = (await trialHost.callPure(0, { call, args: [], made: [] })).result === true;
     const { ask, hear, answer } = isOwn;
-    // It asks in words of its own that only its own function hears; and the answer is wrong.
-    if (hear && !ask) return { deeds: [], failure: 'an error' };
-    return ask && (!hear || answer) ? { deeds: [], failure: 'no answer' } : { deeds: [] };
+    // Only the submission's `hear` understands the format that its `ask` uses. The bug is in `answer`.
+    if (hear && !ask) return { steps: [], failure: 'an error' };
+    return ask && (!hear || answer) ? { steps: [], failure: 'no answer' } : { steps: [] };
   };
-  expect((await findCause(holder, again))?.cause.function).toBe('answer');
+  expect((await findCause(host, reproduce))?.cause.function).toBe('answer');
 });
 
-test('of two that fail only together, neither is blamed where all goes right only because the reference does nothing there', async () => {
+test('blames neither of two jointly failing functions if the reference passes only by doing nothing', async () => {
   const runWith =
-    (doneInstead: object): Again =>
-    async (trying) => {
+    (doneInstead: object): Reproducer =>
+    async (trialHost) => {
       const isOwn: Record<string, boolean> = {};
       for (const call of ['note', 'act'])
-        isOwn[call] = (await trying.callPure(0, { call, args: [], made: [] })).result === true;
-      // `act` can act only on notes that it can read.
+        isOwn[call] = (await trialHost.callPure(0, { call, args: [], made: [] })).result === true;
+      // `act` needs the private data that the submission's `note` writes.
       const fails = isOwn.note && isOwn.act;
-      const deed: Deed = {
+      const step: StepRecord = {
         event: 'act',
         before: { role: 'follower' },
         after: fails ? { role: 'leader' } : { role: 'follower', ...doneInstead },
         departures: [],
       };
-      return { deeds: [deed], ...(fails && { failure: 'two leaders', breaksInvariant: true }) };
+      return { steps: [step], ...(fails && { failure: 'two leaders', breaksInvariant: true }) };
     };
-  expect(await findCause(holder, runWith({}))).toBeUndefined();
-  expect((await findCause(holder, runWith({ role: 'candidate' })))?.cause).toMatchObject({
+  expect(await findCause(host, runWith({}))).toBeUndefined();
+  expect((await findCause(host, runWith({ role: 'candidate' })))?.cause).toMatchObject({
     function: 'act',
     did: 'role becomes leader',
     should: 'role becomes candidate',
@@ -149,59 +149,61 @@ test('of two that fail only together, neither is blamed where all goes right onl
 });
 
 const runWhere =
-  (fails: (isOwn: Record<string, boolean>) => unknown): Again =>
-  async (trying) => {
+  (fails: (isOwn: Record<string, boolean>) => unknown): Reproducer =>
+  async (trialHost) => {
     const isOwn: Record<string, boolean> = {};
     for (const call of ['retry', 'serve'])
-      isOwn[call] = (await trying.callPure(0, { call, args: [], made: [] })).result === true;
-    return { deeds: [], ...(Boolean(fails(isOwn)) && { failure: 'twice' }) };
+      isOwn[call] = (await trialHost.callPure(0, { call, args: [], made: [] })).result === true;
+    return { steps: [], ...(Boolean(fails(isOwn)) && { failure: 'twice' }) };
   };
 
-/** The server asks for what the reference doesn't: so in the shortened run, nobody notices that the client never repeats itself. */
-const short = runWhere(({ retry, serve }) => retry && serve);
+/** A shrunk run in which the bug in `retry` shows only together with the submission's `serve`. */
+const shrunkRun = runWhere(({ retry, serve }) => retry && serve);
 
-test('of two that fail only together, one may fail alone in another run', async () => {
-  expect(await findCause(holder, short)).toBeUndefined();
-  expect((await findCause(holder, short, { elsewhere: [short, runWhere(({ retry }) => retry)] }))?.cause).toEqual({
-    function: 'retry',
-    isAlone: true,
-  });
-  // Where the reference fares no better, the run tells nothing.
-  expect(await findCause(holder, short, { elsewhere: [runWhere(() => true)] })).toBeUndefined();
+test('uses other runs to separate two functions that fail only together', async () => {
+  expect(await findCause(host, shrunkRun)).toBeUndefined();
+  expect((await findCause(host, shrunkRun, { elsewhere: [shrunkRun, runWhere(({ retry }) => retry)] }))?.cause).toEqual(
+    {
+      function: 'retry',
+      isAlone: true,
+    },
+  );
+  // A run in which the reference also fails is no evidence.
+  expect(await findCause(host, shrunkRun, { elsewhere: [runWhere(() => true)] })).toBeUndefined();
 });
 
-test('but not where it only fails to understand the reference', async () => {
-  // Among its own kind it does no harm there.
+test('ignores other runs that only show an incompatibility with the reference', async () => {
+  // This run passes when both functions are the submission's.
   expect(
-    await findCause(holder, short, { elsewhere: [runWhere(({ retry, serve }) => retry && !serve)] }),
+    await findCause(host, shrunkRun, { elsewhere: [runWhere(({ retry, serve }) => retry && !serve)] }),
   ).toBeUndefined();
-  // The code fails there without it, too.
+  // This run also fails without the submission's `retry`.
   expect(
-    await findCause(holder, short, { elsewhere: [runWhere(({ retry, serve }) => retry || serve)] }),
+    await findCause(host, shrunkRun, { elsewhere: [runWhere(({ retry, serve }) => retry || serve)] }),
   ).toBeUndefined();
 });
 
-test('who sets a timer isn’t blamed for what its handler does, which the reference doesn’t have', async () => {
+test('does not blame a function that sets a timer whose handler the reference lacks', async () => {
   const runOf =
-    (isWrongByTimer: boolean): Again =>
-    async (trying) => {
-      const { result: isOwn } = await trying.callPure(0, { call: 'commit', args: [], made: [] });
-      // It sets a timer, and the reference sets none.
-      if (isOwn === true || !isWrongByTimer) await trying.callPure(0, { call: 'onTimer', args: [], made: [] });
-      return { deeds: [], ...(isOwn === true && { failure: 'applied twice' }) };
+    (isWrongByTimer: boolean): Reproducer =>
+    async (trialHost) => {
+      const { result: isOwn } = await trialHost.callPure(0, { call: 'commit', args: [], made: [] });
+      // With `isWrongByTimer`, only the submission sets the timer.
+      if (isOwn === true || !isWrongByTimer) await trialHost.callPure(0, { call: 'onTimer', args: [], made: [] });
+      return { steps: [], ...(isOwn === true && { failure: 'applied twice' }) };
     };
   const withTimers = {
     callPure: async (instance, pure) => ({
-      ...(await holder.callPure(instance, pure)),
+      ...(await host.callPure(instance, pure)),
       calls: [{ function: pure.call, ...(pure.call === 'onTimer' && { isOwn: true }) }],
     }),
-  } as Partial<Holder> as Holder;
+  } as Partial<CodeHost> as CodeHost;
   expect(await findCause(withTimers, runOf(true))).toBeUndefined();
   expect((await findCause(withTimers, runOf(false)))?.cause.function).toBe('commit');
 });
 
-test('who keeps sessions isn’t blamed for what onRequest makes of them, which the reference doesn’t have', async () => {
-  // It takes every later request of a client for the one that it knows.
+test('does not blame the session bookkeeping for a bug in onRequest, which the reference lacks', async () => {
+  // The bug: every later request of a client is treated as a duplicate of its first.
   const onRequest: typeof pushing.onRequest = (state, { command }) =>
     pushing.onRequest(state, { command: { ...command, seq: 1 } });
   const bound = bindTo(() => ({ ...pushing, onRequest }), file, {
@@ -214,13 +216,13 @@ test('who keeps sessions isn’t blamed for what onRequest makes of them, which 
     command: (seq: number) => ({ command: { op: 'put', key: 'k', value: seq, clientId: 'c1', seq } }),
   };
   const { verdict, failure } = await bound.runTest(() =>
-    bound.simulate({ scenario: { ...stormy, workload }, checkers: ['ANSWER'], seeds: 5 }),
+    bound.simulate({ scenario: { ...faultyScenario, workload }, checkers: ['ANSWER'], seeds: 5 }),
   );
   expect(verdict).toBe('fail');
   expect(failure?.cause).toBeUndefined();
 });
 
-test('in a run, the call is named by server and moment, in the words of the contract', async () => {
+test('identifies a call in a simulation by its node, event and contract fields', async () => {
   const forgetful = {
     ...election,
     onRequestVote: (state: RaftState, message: RequestVote, ctx: RaftContext) => {
@@ -238,8 +240,8 @@ test('in a run, the call is named by server and moment, in the words of the cont
   ]);
 });
 
-/** Two functions of one file that call each other by name, as in a learner's. */
-function compiled(own: {
+/** Mimics a compiled submission in which one exported function calls the other by name. */
+function fakeCompiledModule(own: {
   quorumMatch: (view: object) => unknown;
   nextCommitIndex: (view: object, quorumMatch: (view: object) => unknown) => number;
 }): LoadedModule {
@@ -248,9 +250,9 @@ function compiled(own: {
   const module = {
     quorumMatch,
     nextCommitIndex,
-    [EXCHANGE]: (by: <Value>(value: Value, name: string) => Value) => {
-      quorumMatch = by(quorumMatch, 'quorumMatch');
-      nextCommitIndex = by(nextCommitIndex, 'nextCommitIndex');
+    [EXCHANGE]: (replace: <Value>(value: Value, name: string) => Value) => {
+      quorumMatch = replace(quorumMatch, 'quorumMatch');
+      nextCommitIndex = replace(nextCommitIndex, 'nextCommitIndex');
       Object.assign(module, { quorumMatch, nextCommitIndex });
     },
   };
@@ -273,39 +275,39 @@ const holdsFour: Row = {
   because: 'Two of three are a majority.',
 };
 
-test('of two that fail only together, it is the one that the other calls', async () => {
-  const module = compiled({
+test('blames the callee when two functions fail only together', async () => {
+  const module = fakeCompiledModule({
     quorumMatch: () => 5,
-    nextCommitIndex: (given, quorumMatch) => quorumMatch(given) as number,
+    nextCommitIndex: (input, quorumMatch) => quorumMatch(input) as number,
   });
   const cause = await causeInRow(module, holdsFour);
   expect([cause?.function, cause?.isAlone]).toEqual(['quorumMatch', undefined]);
 });
 
-test('also where it goes wrong each time, so that no single call makes the difference', async () => {
-  const twice = compiled({
+test('blames the callee when it is wrong in every call, so that no single call is decisive', async () => {
+  const twice = fakeCompiledModule({
     quorumMatch: () => 5,
-    nextCommitIndex: (given, quorumMatch) => Math.max(...[1, 2].map(() => quorumMatch(given) as number)),
+    nextCommitIndex: (input, quorumMatch) => Math.max(...[1, 2].map(() => quorumMatch(input) as number)),
   });
   expect((await causeInRow(twice, holdsFour))?.function).toBe('quorumMatch');
 });
 
-test('but it is the caller where the other does no wrong, and only has a language that the reference doesn’t speak', async () => {
-  const quorumMatch = (given: { inWords?: true }): unknown => (given.inWords ? { index: 4 } : 4);
-  const nextCommitIndex = (given: object, match: (given: object) => unknown): number => {
-    const { index } = match({ ...given, inWords: true }) as { index?: number };
+test('blames the caller when the callee is correct but uses a format that the reference lacks', async () => {
+  const quorumMatch = (input: { inWords?: true }): unknown => (input.inWords ? { index: 4 } : 4);
+  const nextCommitIndex = (input: object, match: (input: object) => unknown): number => {
+    const { index } = match({ ...input, inWords: true }) as { index?: number };
     if (index === undefined) throw new Error('no words');
     return index + 1;
   };
-  expect(await causeInRow(compiled({ quorumMatch, nextCommitIndex }), holdsFour)).toMatchObject({
+  expect(await causeInRow(fakeCompiledModule({ quorumMatch, nextCommitIndex }), holdsFour)).toMatchObject({
     function: 'nextCommitIndex',
     did: 'returns 5',
     should: 'returns 4',
   });
 });
 
-test('who spoils a row in another way, and only for want of a note that the reference doesn’t write, isn’t blamed', async () => {
-  const noting = {
+test('does not blame a function that fails differently because the reference omits its private data', async () => {
+  const withPrivateData = {
     ...election,
     startElection: (state: RaftState, ctx: RaftContext) => {
       state.own['standsIn'] = state.currentTerm + 1;
@@ -331,10 +333,13 @@ test('who spoils a row in another way, and only for want of a note that the refe
     leaves: { commitIndex: 0, role: 'leader' },
     because: 'An election commits nothing.',
   };
-  expect(await causeInRow(noting, row, electionBinding)).toMatchObject({ function: 'startElection', isAlone: true });
+  expect(await causeInRow(withPrivateData, row, electionBinding)).toMatchObject({
+    function: 'startElection',
+    isAlone: true,
+  });
 });
 
-test('of a call that waits, the order is told', async () => {
+test('reports the order of actions in a call that awaits', async () => {
   const late = {
     ...election,
     onRequestVote: async (state: RaftState, message: RequestVote, ctx: RaftContext) => {
@@ -351,24 +356,22 @@ test('of a call that waits, the order is told', async () => {
   );
 });
 
-test('in a test that is built of answers, nobody is known to fail alone: the answers may be wrong', async () => {
+test('omits isAlone when the test is built from the submission’s own results', async () => {
   const bound = bindTo(() => ({ ...commitment, quorumMatch: () => 5 }), file);
-  const causeBehind = async (isBuilt: boolean): Promise<Cause | undefined> => {
+  const causeFor = async (usesResults: boolean): Promise<Cause | undefined> => {
     const { failure } = await bound.runTest(async () => {
-      if (isBuilt) await bound.results({ rule, calls: [{ call: 'quorumMatch', with: view }] });
+      if (usesResults) await bound.results({ rule, calls: [{ call: 'quorumMatch', with: view }] });
       await bound.table({ rule, rows: [{ ...holdsFour, calls: [{ call: 'quorumMatch', with: view }] }] });
     });
     return failure?.cause;
   };
-  expect([await causeBehind(false), await causeBehind(true)].map((cause) => [cause?.function, cause?.isAlone])).toEqual(
-    [
-      ['quorumMatch', true],
-      ['quorumMatch', undefined],
-    ],
-  );
+  expect([await causeFor(false), await causeFor(true)].map((cause) => [cause?.function, cause?.isAlone])).toEqual([
+    ['quorumMatch', true],
+    ['quorumMatch', undefined],
+  ]);
 });
 
-test('a pure function deep in the run is found as well', async () => {
+test('finds a faulty pure function in a simulation', async () => {
   const cause = await causeInRun({
     ...commitment,
     nextCommitIndex: (view: { commitIndex: number; lastDurableSelf: number }) =>
@@ -377,7 +380,7 @@ test('a pure function deep in the run is found as well', async () => {
   expect(cause?.function).toBe('nextCommitIndex');
 });
 
-test('an error is the call’s that could not go on', async () => {
+test('blames the call that threw', async () => {
   const row: Row = {
     name: 'a vote',
     state: { currentTerm: 2 },
@@ -402,7 +405,7 @@ test('an error is the call’s that could not go on', async () => {
   expect(cause?.function).toBe('onRequestVote');
 });
 
-test('how a test ended is said before its cause is looked for', async () => {
+test('emits the verdict before searching for the cause', async () => {
   const bound = bindTo(() => ({ ...commitment, quorumMatch: () => 5 }), file);
   const view = { self: 'S1', voters: ['S1'], matchIndex: {}, lastDurableSelf: 3 };
   const rowOf = (returns: number): Row => ({

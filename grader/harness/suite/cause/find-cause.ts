@@ -1,262 +1,298 @@
-import { tellCause } from '../../telling/transcript.ts';
-import type { Holder } from '../holder.ts';
-import { firstDifference, isAsReference } from './deeds.ts';
-import { findWait } from './find-wait.ts';
-import { foundAt, toldOf, type Found } from './found.ts';
-import { CALLS_MAX, Trials, WORK_MAX, type Again, type Attempt, type Group, type Made } from './trials.ts';
-import type { MadeCall, OwnCall } from './trying.ts';
+import { formatTrigger } from '../../transcript/transcript.ts';
+import type { CodeHost } from '../code-host.ts';
+import { firstDifference, matchesReference } from './compare-steps.ts';
+import { findHarmfulWait } from './find-wait.ts';
+import { describeFaultyCall, toCauseFields, type CauseSearchResult } from './describe-cause.ts';
+import {
+  CALLS_MAX,
+  Trials,
+  WORK_MAX,
+  type Reproducer,
+  type RerunOutcome,
+  type FunctionGroup,
+  type TrialResult,
+} from './trials.ts';
+import type { TrialCall, ExtraHandlerCall } from './trial-code-host.ts';
 
-/** What else is known of the failing thing. */
-interface Around {
-  /** Functions that are tried together. */
-  readonly together?: readonly Group[] | undefined;
-  /** Other runs of the same kind, in which the same may go wrong. */
-  readonly elsewhere?: readonly Again[];
+interface CauseSearchOptions {
+  /** Groups of functions that must be replaced with the reference as a whole. */
+  readonly together?: readonly FunctionGroup[] | undefined;
+  /** Other runs of the same scenario, which may show the same failure. */
+  readonly elsewhere?: readonly Reproducer[];
 }
 
 /**
- * Finds the call that makes a run or row fail, by trying. First the function: the same goes wrong with the reference all around it. Then the
- * call: where the reference answers that one too, all goes right. Several may help, since a later one can make up for an earlier, so the
- * last is taken. Undefined where it can't be told: better no word than a wrong one. Functions that are `together` are tried so. Two that fail only
- * together can be taken for each other: one writes something wrong into a memory of their own, and the other reads it.
+ * Finds the call that makes a run or row fail, by rerunning it with some of the submission replaced by the reference.
+ * 1. Find the function that causes the same failure when all others are the reference's.
+ * 2. Find the call of that function whose replacement fixes the failure. If several do, take the last, since a later
+ * call can compensate for an earlier one.
+ * Returns undefined if the result is inconclusive, because a wrong hint is worse than none. Limitation: if one function
+ * writes bad private data and another reads it, either may be blamed.
  */
 export async function findCause(
-  holder: Holder,
-  again: Again,
-  { together = [], elsewhere = [] }: Around = {},
-): Promise<Found | undefined> {
-  const trials = new Trials(holder, again);
-  const failed = await trials.make({});
+  host: CodeHost,
+  reproduce: Reproducer,
+  { together = [], elsewhere = [] }: CauseSearchOptions = {},
+): Promise<CauseSearchResult | undefined> {
+  const trials = new Trials(host, reproduce);
+  const failed = await trials.run({});
   const { failure } = failed.attempt;
   if (failure === undefined) return undefined;
-  const hurrying = new Trials(holder, again);
-  const wait = await hurrying.asLongAsTheyGo(() => findWait(hurrying, failed, elsewhere));
-  if (wait) return wait;
-  const called = groupsIn(failed.calls, together);
-  // Each has to be tried at least once.
+  const waitTrials = new Trials(host, reproduce);
+  const harmfulWait = await waitTrials.withinBudget(() => findHarmfulWait(waitTrials, failed, elsewhere));
+  if (harmfulWait) return harmfulWait;
+  const called = calledGroups(failed.calls, together);
+  // Give up unless the budget allows at least one trial per group.
   if (trials.work * (called.length + 1) > WORK_MAX) return undefined;
-  const few = await leastThatFail(trials, failure, called);
-  const guilty = few.areSure
-    ? few
-    : ((await trials.asLongAsTheyGo(() => failingElsewhere(trials, failure, few, elsewhere))) ?? few);
-  const found = await findAmong(trials, failed, guilty, together);
-  if (found && (showsInOwnHandler(failed, found) || (await isOnlyTheWayThere(trials, failed, called, found))))
+  const minimal = await findMinimalFailingGroups(trials, failure, called);
+  const culprits = minimal.areSure
+    ? minimal
+    : ((await trials.withinBudget(() => isolateInOtherRuns(trials, failure, minimal, elsewhere))) ?? minimal);
+  const found = await findFaultyCall(trials, failed, culprits, together);
+  if (found && (arisesInExtraHandler(failed, found) || (await triggersExtraHandler(trials, failed, called, found))))
     return undefined;
-  const isAlone = guilty.areSure && guilty.groups.length === 1;
+  const isAlone = culprits.areSure && culprits.groups.length === 1;
   return found && isAlone ? { ...found, cause: { ...found.cause, isAlone } } : found;
 }
 
 /**
- * Without this function, handlers that the reference doesn't have are no longer called, such as `onTimer` for a timer that it set: the mistake may as
- * well be theirs.
+ * Whether replacing the suspect also stops calls to a handler that the reference lacks, such as `onTimer`. If so, the
+ * bug could equally be in that handler.
  */
-async function isOnlyTheWayThere(
+async function triggersExtraHandler(
   trials: Trials,
-  { ownCalls }: Made,
-  called: readonly Group[],
-  { cause }: Found,
+  { ownCalls }: TrialResult,
+  called: readonly FunctionGroup[],
+  { cause }: CauseSearchResult,
 ): Promise<boolean> {
   if (ownCalls.length === 0) return false;
-  const without = await trials.makeWith(called.filter((group) => !group.includes(cause.function)));
+  const without = await trials.runWithOnly(called.filter((group) => !group.includes(cause.function)));
   const stillCalled = new Set(without.ownCalls.map((call) => call.function));
   return ownCalls.some((call) => !stillCalled.has(call.function));
 }
 
 /**
- * What comes out otherwise is the doing of a handler that the reference doesn't have, such as `onRequest`. That may only be disarmed where it
- * can't read the reference's notes.
+ * Whether the difference arises in a handler that the reference lacks, such as `onRequest`. Replacing the suspect may
+ * merely have disabled that handler, which can't read the reference's private data.
  */
-function showsInOwnHandler({ calls, ownCalls }: Made, { cause }: Found): boolean {
-  const isThere = ({ during }: OwnCall): boolean =>
-    during !== undefined && tellCause(during.node, during.event) === cause.event;
-  return ownCalls.some(isThere) && !calls.some((call) => call.function === cause.function && isThere(call));
+function arisesInExtraHandler({ calls, ownCalls }: TrialResult, { cause }: CauseSearchResult): boolean {
+  const isAtCauseEvent = ({ during }: ExtraHandlerCall): boolean =>
+    during !== undefined && formatTrigger(during.node, during.event) === cause.event;
+  return (
+    ownCalls.some(isAtCauseEvent) && !calls.some((call) => call.function === cause.function && isAtCauseEvent(call))
+  );
 }
 
-/** The call at fault among functions that spoil things, or at least whose it is. */
-async function findAmong(
+/** Finds the faulty call among the suspected functions or, failing that, just the function. */
+async function findFaultyCall(
   trials: Trials,
-  failed: Made,
-  { groups, areSure }: Guilty,
-  together: readonly Group[],
-): Promise<Found | undefined> {
-  const own = groups.flat();
-  const alone = await trials.makeWith(groups);
-  const suspects = (await innermost(trials, groups)).flat();
-  const [only, ...more] = suspects;
-  // They share a memory of their own: then a row tells best by what is seen of them where the reference does something else.
-  const { attempt: reference } = await trials.makeWith([]);
-  const seen = more.length > 0 ? firstOther(failed, reference, suspects) : undefined;
-  if (seen) return seen;
-  const mendedIn = (among: readonly string[]): Promise<Found | undefined> => {
+  failed: TrialResult,
+  { groups, areSure }: Suspects,
+  together: readonly FunctionGroup[],
+): Promise<CauseSearchResult | undefined> {
+  const fromSubmission = groups.flat();
+  const alone = await trials.runWithOnly(groups);
+  const suspects = (await findInnermostGroups(trials, groups)).flat();
+  const [only, ...rest] = suspects;
+  // Several suspects share private data. In a row, blame the first whose visible behaviour differs from the
+  // reference's.
+  const { attempt: reference } = await trials.runWithOnly([]);
+  const divergence = rest.length > 0 ? findFirstDivergentCall(failed, reference, suspects) : undefined;
+  if (divergence) return divergence;
+  const findFixIn = (among: readonly string[]): Promise<CauseSearchResult | undefined> => {
     const functions = among.filter((name) => !together.flat().includes(name));
-    const inAll = (): Promise<Found | undefined> => lastMending(trials, failed, { functions, areSure, reference });
-    const amongReference = (): Promise<Found | undefined> =>
-      lastMending(trials, alone, { functions, own, areSure, reference });
-    // The reference finds its way best among its own kind; but several functions may share a memory in which it doesn't.
-    const [first, second] = groups.length === 1 ? [amongReference, inAll] : [inAll, amongReference];
-    return trials.asLongAsTheyGo(async () => (await first()) ?? second());
+    const searchInSubmission = (): Promise<CauseSearchResult | undefined> =>
+      findLastFixingCall(trials, failed, { functions, areSure, reference });
+    const searchInReference = (): Promise<CauseSearchResult | undefined> =>
+      findLastFixingCall(trials, alone, { functions, own: fromSubmission, areSure, reference });
+    // A lone suspect is best tested among reference functions. Several suspects may share data that the reference can't
+    // read.
+    const [first, second] =
+      groups.length === 1 ? [searchInReference, searchInSubmission] : [searchInSubmission, searchInReference];
+    return trials.withinBudget(async () => (await first()) ?? second());
   };
-  // Who is called may do no wrong, and only speak of things in a way that the reference doesn't know. Then it is a caller.
-  const callers = own.filter((name) => !suspects.includes(name));
+  // The callee may be correct and merely use a format that the reference lacks, so try its callers too.
+  const callers = fromSubmission.filter((name) => !suspects.includes(name));
   const found =
-    (await mendedIn(suspects)) ?? (await mendedWithout(trials, groups, suspects)) ?? (await mendedIn(callers));
+    (await findFixIn(suspects)) ?? (await findFixingFunction(trials, groups, suspects)) ?? (await findFixIn(callers));
   const last = failed.attempt.isError
     ? failed.calls.findLast((call) => suspects.includes(call.function))?.function
     : undefined;
-  const name = areSure && more.length === 0 ? only : last;
+  const name = areSure && rest.length === 0 ? only : last;
   return found ?? (name === undefined ? undefined : { cause: { function: name } });
 }
 
-/** The functions that were called, in order of their last calls. */
-function groupsIn(calls: readonly MadeCall[], together: readonly Group[]): readonly Group[] {
+/** Returns the groups of the functions that were called, ordered by their last call. */
+function calledGroups(calls: readonly TrialCall[], together: readonly FunctionGroup[]): readonly FunctionGroup[] {
   const inOrder = [...new Set(calls.toReversed().map((call) => call.function))].toReversed();
-  const groupOf = (name: string): Group => together.find((group) => group.includes(name)) ?? [name];
+  const groupOf = (name: string): FunctionGroup => together.find((group) => group.includes(name)) ?? [name];
   return inOrder.filter((name, i) => !inOrder.slice(i + 1).some((later) => groupOf(name).includes(later))).map(groupOf);
 }
 
-interface Guilty {
-  readonly groups: readonly Group[];
-  /** Each spoils things alone. Otherwise one of them may do no wrong, and is only needed to read the notes of another. */
+interface Suspects {
+  readonly groups: readonly FunctionGroup[];
+  /**
+   * Whether each group causes the failure on its own. Otherwise one may be correct and only needed to read another's
+   * private data.
+   */
   readonly areSure: boolean;
 }
 
 /**
- * The functions that spoil things with the reference all around them. Where none does so alone, some share a memory in which the reference doesn't
- * find its way: then it answers for one more at a time, as long as the same goes wrong. What is called last stays longest.
+ * Finds the groups that cause the failure when all other functions are the reference's. If none does, some must share
+ * private data: groups are then replaced one at a time while the failure persists, the most recently called last.
  */
-async function leastThatFail(trials: Trials, failure: string, groups: readonly Group[]): Promise<Guilty> {
-  const failsWith = async (own: readonly Group[]): Promise<boolean> =>
-    (await trials.makeWith(own)).attempt.failure === failure;
-  // What the reference can't do either, as with ballots in a shape of the code's own, tells nothing of those that are alone.
+async function findMinimalFailingGroups(
+  trials: Trials,
+  failure: string,
+  groups: readonly FunctionGroup[],
+): Promise<Suspects> {
+  const failsWith = async (fromSubmission: readonly FunctionGroup[]): Promise<boolean> =>
+    (await trials.runWithOnly(fromSubmission)).attempt.failure === failure;
+  // If the reference fails too, for example on ballots in the submission's format, testing groups alone proves nothing.
   if (await failsWith([])) return { groups, areSure: groups.length === 1 };
-  const guilty: Group[] = [];
-  for (const group of groups) if (await failsWith([group])) guilty.push(group);
-  if (guilty.length > 0)
+  const culprits: FunctionGroup[] = [];
+  for (const group of groups) if (await failsWith([group])) culprits.push(group);
+  if (culprits.length > 0)
     return {
-      groups: (await trials.asLongAsTheyGo(() => onlyWithout(trials, groups, guilty))) ?? guilty,
+      groups: (await trials.withinBudget(() => findSoleFixingGroup(trials, groups, culprits))) ?? culprits,
       areSure: true,
     };
-  let left = groups;
+  let remaining = groups;
   for (const group of groups) {
-    const others = left.filter((other) => other !== group);
-    if (others.length > 1 && (await failsWith(others))) left = others;
+    const others = remaining.filter((other) => other !== group);
+    if (others.length > 1 && (await failsWith(others))) remaining = others;
   }
-  return { groups: left, areSure: false };
+  return { groups: remaining, areSure: false };
 }
 
 /**
- * A shortened run may have kept nothing of what one function breaks with the reference all around it. Another run of the same scenario can show it,
- * if the code fails there with that function, and all goes right without it. Otherwise it may only be at odds with the reference, as over the shape of a ballot.
+ * Looks for a group that fails alone in other runs of the scenario, since shrinking may have removed the evidence. The
+ * submission must also pass with just that group replaced; otherwise the group may only be incompatible with the
+ * reference.
  */
-async function failingElsewhere(
+async function isolateInOtherRuns(
   trials: Trials,
   failure: string,
-  { groups }: Guilty,
-  elsewhere: readonly Again[],
-): Promise<Guilty | undefined> {
-  for (const again of elsewhere) {
-    const failureWith = async (own: readonly Group[]): Promise<string | undefined> =>
-      (await trials.make({ own: own.flat() }, again)).attempt.failure;
+  { groups }: Suspects,
+  otherRuns: readonly Reproducer[],
+): Promise<Suspects | undefined> {
+  for (const reproduce of otherRuns) {
+    const failureWith = async (fromSubmission: readonly FunctionGroup[]): Promise<string | undefined> =>
+      (await trials.run({ own: fromSubmission.flat() }, reproduce)).attempt.failure;
     if ((await failureWith([])) === failure || (await failureWith(groups)) !== failure) continue;
-    const guilty: Group[] = [];
+    const culprits: FunctionGroup[] = [];
     for (const group of groups) {
       if (
         (await failureWith([group])) === failure &&
         (await failureWith(groups.filter((other) => other !== group))) === undefined
       )
-        guilty.push(group);
+        culprits.push(group);
     }
-    if (guilty.length > 0) return { groups: guilty, areSure: true };
+    if (culprits.length > 0) return { groups: culprits, areSure: true };
   }
   return undefined;
 }
 
 /**
- * The one without which all goes right among the code's own functions. If it is none of those that fail alone, they do no wrong: they only speak
- * of things in a way that the reference around them doesn't know.
+ * Returns the one group whose replacement fixes the submission. If it is not among `culprits`, the groups that fail
+ * alone, then those are merely incompatible with the reference.
  */
-async function onlyWithout(
+async function findSoleFixingGroup(
   trials: Trials,
-  groups: readonly Group[],
-  guilty: readonly Group[],
-): Promise<readonly Group[] | undefined> {
-  const isMendedWithout = async (group: Group): Promise<boolean> =>
-    (await trials.makeWith(groups.filter((other) => other !== group))).attempt.failure === undefined;
-  for (const group of guilty) if (await isMendedWithout(group)) return [group];
-  const others: Group[] = [];
-  for (const group of groups) if (!guilty.includes(group) && (await isMendedWithout(group))) others.push(group);
-  // Where many changes help, the failure hangs by a thread, and that tells nothing.
+  groups: readonly FunctionGroup[],
+  culprits: readonly FunctionGroup[],
+): Promise<readonly FunctionGroup[] | undefined> {
+  const isFixedWithout = async (group: FunctionGroup): Promise<boolean> =>
+    (await trials.runWithOnly(groups.filter((other) => other !== group))).attempt.failure === undefined;
+  for (const group of culprits) if (await isFixedWithout(group)) return [group];
+  const others: FunctionGroup[] = [];
+  for (const group of groups) if (!culprits.includes(group) && (await isFixedWithout(group))) others.push(group);
+  // If several replacements help, the failure is too fragile to be evidence.
   return others.length === 1 ? others : undefined;
 }
 
-/** Of functions that only fail together, those that call no other of them: with the reference in the caller's place, nobody calls the other. */
-async function innermost(trials: Trials, groups: readonly Group[]): Promise<readonly Group[]> {
+/**
+ * Returns the groups that call none of the others. A group counts as a caller if replacing it stops all calls to
+ * another.
+ */
+async function findInnermostGroups(
+  trials: Trials,
+  groups: readonly FunctionGroup[],
+): Promise<readonly FunctionGroup[]> {
   if (groups.length < 2) return groups;
-  const without = new Map<Group, Made>();
-  for (const group of groups) without.set(group, await trials.makeWith(groups.filter((other) => other !== group)));
-  const isCalledBy = (group: Group, caller: Group): boolean => {
-    const made = without.get(caller);
-    // Where an error ended it all, the other may only not have had its turn.
+  const without = new Map<FunctionGroup, TrialResult>();
+  for (const group of groups) without.set(group, await trials.runWithOnly(groups.filter((other) => other !== group)));
+  const isCalledBy = (group: FunctionGroup, caller: FunctionGroup): boolean => {
+    const result = without.get(caller);
+    // After an error, the run may simply have ended before the other group was called.
     return (
       caller !== group &&
-      made !== undefined &&
-      !made.attempt.isError &&
-      !made.calls.some((call) => group.includes(call.function))
+      result !== undefined &&
+      !result.attempt.isError &&
+      !result.calls.some((call) => group.includes(call.function))
     );
   };
   const inner = groups.filter((caller) => !groups.some((group) => isCalledBy(group, caller)));
-  // Where they call each other, nobody is innermost.
+  // With mutual calls there is no innermost group.
   return inner.length > 0 ? inner : groups;
 }
 
-/** The first call of a row that comes out otherwise than the reference's. */
-function firstOther({ attempt }: Made, reference: Attempt, suspects: readonly string[]): Found | undefined {
+/** Returns the first call in a row that differs from the reference's, if it is a call of a suspect. */
+function findFirstDivergentCall(
+  { attempt }: TrialResult,
+  reference: RerunOutcome,
+  suspects: readonly string[],
+): CauseSearchResult | undefined {
   if (reference.failure !== undefined) return undefined;
   const difference =
-    firstDifference(attempt.deeds, reference.deeds, { inSubstance: true }) ??
-    firstDifference(attempt.deeds, reference.deeds);
+    firstDifference(attempt.steps, reference.steps, { inSubstance: true }) ??
+    firstDifference(attempt.steps, reference.steps);
   const name = suspects.find((one) => one === difference?.function);
-  return difference && name !== undefined ? { cause: { ...toldOf(difference), function: name } } : undefined;
+  return difference && name !== undefined ? { cause: { ...toCauseFields(difference), function: name } } : undefined;
 }
 
-/** A function that goes wrong in many calls: without one of them the others still do, and without all of them all goes right. */
-async function mendedWithout(
+/**
+ * Blames a sole suspect if replacing all its calls fixes the failure. Covers functions that are wrong in several calls.
+ */
+async function findFixingFunction(
   trials: Trials,
-  groups: readonly Group[],
-  [only, ...more]: readonly string[],
-): Promise<Found | undefined> {
-  if (only === undefined || more.length > 0) return undefined;
-  const { attempt } = await trials.makeWith(groups.filter((group) => !group.includes(only)));
+  groups: readonly FunctionGroup[],
+  [only, ...rest]: readonly string[],
+): Promise<CauseSearchResult | undefined> {
+  if (only === undefined || rest.length > 0) return undefined;
+  const { attempt } = await trials.runWithOnly(groups.filter((group) => !group.includes(only)));
   return attempt.failure === undefined ? { cause: { function: only } } : undefined;
 }
 
-interface Suspicion {
+interface CallSearch {
   readonly functions: readonly string[];
   readonly own?: readonly string[];
-  /** Each of them spoils things alone. */
+  /** Whether each function causes the failure on its own. */
   readonly areSure: boolean;
-  /** What comes of it where the reference answers for all. */
-  readonly reference: Attempt;
+  /** The outcome when the reference handles every call. */
+  readonly reference: RerunOutcome;
 }
 
-/** The last call of these functions without which all goes right, and what is different then. */
-async function lastMending(
+/** Finds the last call of `functions` whose replacement fixes the failure, and the difference that it makes. */
+async function findLastFixingCall(
   trials: Trials,
-  { attempt, calls }: Made,
-  { functions, own, areSure, reference }: Suspicion,
-): Promise<Found | undefined> {
+  { attempt, calls }: TrialResult,
+  { functions, own, areSure, reference }: CallSearch,
+): Promise<CauseSearchResult | undefined> {
   if (attempt.failure === undefined) return undefined;
   const suspicious = calls.filter((call) => functions.includes(call.function)).toReversed();
   for (const call of suspicious.slice(0, CALLS_MAX)) {
-    const { attempt: mended } = await trials.make({ call, ...(own && { own }) });
-    // All may go right only because the reference can't read what the code has noted for itself, and so does less than it would.
-    if (mended.failure !== undefined || isAsReference(attempt.deeds, mended.deeds, reference.deeds)) continue;
-    // Whoever does nothing breaks nothing: that it goes right then accuses nobody.
-    const difference = firstDifference(attempt.deeds, mended.deeds, {
+    const { attempt: patched } = await trials.run({ call, ...(own && { own }) });
+    // The trial may pass only because the reference can't read the submission's private data and so does less than
+    // usual.
+    if (patched.failure !== undefined || matchesReference(attempt.steps, patched.steps, reference.steps)) continue;
+    // Doing nothing violates no invariant, so a fix by inaction is no evidence.
+    const difference = firstDifference(attempt.steps, patched.steps, {
       exceptOmissions: attempt.breaksInvariant === true,
     });
     if (!areSure && (difference?.isIdle ?? true)) continue;
-    return foundAt(call, await trials.make({ watched: call, ...(own && { own }) }), difference);
+    return describeFaultyCall(call, await trials.run({ watched: call, ...(own && { own }) }), difference);
   }
   return undefined;
 }

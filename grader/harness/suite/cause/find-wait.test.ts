@@ -6,7 +6,10 @@ import type { ElectionPart } from '../../../protocols/raft/parts.ts';
 import { put } from '../../../protocols/raft/script.ts';
 import { writesOvertaken } from '../writes-overtaken.ts';
 
-/** In a design whose notes of votes the reference can't read, and whose voter waits for its write, as it may. */
+/**
+ * Finds the cause after injecting a bug into a design that stores votes privately and harmlessly awaits its write when
+ * voting.
+ */
 async function causeWith(wrong: Partial<ElectionPart>) {
   const onRequestVote: ElectionPart['onRequestVote'] = async (state, message, ctx) => {
     const reply = sticky.onRequestVote(state, message, ctx);
@@ -26,7 +29,7 @@ async function causeWith(wrong: Partial<ElectionPart>) {
   return failure?.cause;
 }
 
-test('of two functions that wait, the one whose wait does harm is named', async () => {
+test('blames the function whose wait is harmful when two functions wait', async () => {
   const cause = await causeWith({
     async startElection(state, ctx) {
       Object.assign(state, {

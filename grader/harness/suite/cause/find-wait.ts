@@ -1,41 +1,45 @@
-import { firstDifference } from './deeds.ts';
-import { foundAt, type Found } from './found.ts';
-import { CALLS_MAX, type Again, type Made, type Trials } from './trials.ts';
-import type { MadeCall } from './trying.ts';
+import { firstDifference } from './compare-steps.ts';
+import { describeFaultyCall, type CauseSearchResult } from './describe-cause.ts';
+import { CALLS_MAX, type Reproducer, type TrialResult, type Trials } from './trials.ts';
+import type { TrialCall } from './trial-code-host.ts';
 
 /**
- * The call that does harm by waiting for a write: where it goes on at once, all goes right. The reference can't show that: it makes other writes,
- * so the failing schedule no longer fits, and it can't read the code's own notes. `elsewhere` are whole runs of the same scenario.
+ * Finds a call that fails because it awaits a write: the run passes if the call continues immediately. Substituting the
+ * reference can't show this, because its different writes invalidate the schedule and it can't read the submission's
+ * private data. `otherRuns` are unshrunk runs of the same scenario.
  */
-export async function findWait(
+export async function findHarmfulWait(
   trials: Trials,
-  { attempt, calls }: Made,
-  elsewhere: readonly Again[],
-): Promise<Found | undefined> {
-  // Where something only didn't come about in time, any hurry may help.
-  if (elsewhere.length === 0 || !(attempt.breaksInvariant ?? attempt.isError)) return undefined;
+  { attempt, calls }: TrialResult,
+  otherRuns: readonly Reproducer[],
+): Promise<CauseSearchResult | undefined> {
+  // Skipping any wait might fix a liveness failure, so only safety violations and errors qualify.
+  if (otherRuns.length === 0 || !(attempt.breaksInvariant ?? attempt.isError)) return undefined;
   const waiting = calls.filter(({ mayWait }) => mayWait).toReversed();
-  const mending: string[] = [];
+  const fixing: string[] = [];
   for (const name of new Set(waiting.map((call) => call.function)))
-    if (await mendsAll(trials, name, elsewhere)) mending.push(name);
-  const [only, ...more] = mending;
-  if (only === undefined || more.length > 0) return undefined;
-  return lastThatMends(trials, waiting.filter((call) => call.function === only).slice(0, CALLS_MAX));
+    if (await fixesAllRuns(trials, name, otherRuns)) fixing.push(name);
+  const [only, ...rest] = fixing;
+  if (only === undefined || rest.length > 0) return undefined;
+  return findLastFixingCall(trials, waiting.filter((call) => call.function === only).slice(0, CALLS_MAX));
 }
 
-/** A shortened run hangs by a thread: hurry may end its failure by chance. */
-async function mendsAll(trials: Trials, hurried: string, elsewhere: readonly Again[]): Promise<boolean> {
-  for (const again of [undefined, ...elsewhere])
-    if ((await trials.make({ hurried }, again)).attempt.failure !== undefined) return false;
+/** Checks the other runs too, because skipping a wait can fix a fragile shrunk run by chance. */
+async function fixesAllRuns(trials: Trials, hurried: string, otherRuns: readonly Reproducer[]): Promise<boolean> {
+  for (const reproduce of [undefined, ...otherRuns])
+    if ((await trials.run({ hurried }, reproduce)).attempt.failure !== undefined) return false;
   return true;
 }
 
-async function lastThatMends(trials: Trials, latestFirst: readonly MadeCall[]): Promise<Found | undefined> {
+async function findLastFixingCall(
+  trials: Trials,
+  latestFirst: readonly TrialCall[],
+): Promise<CauseSearchResult | undefined> {
   for (const call of latestFirst) {
-    const { attempt: mended } = await trials.make({ hurried: call });
-    if (mended.failure !== undefined) continue;
-    const watched = await trials.make({ watched: call });
-    const found = foundAt(call, watched, firstDifference(watched.attempt.deeds, mended.deeds));
+    const { attempt: patched } = await trials.run({ hurried: call });
+    if (patched.failure !== undefined) continue;
+    const watched = await trials.run({ watched: call });
+    const found = describeFaultyCall(call, watched, firstDifference(watched.attempt.steps, patched.steps));
     return {
       ...found,
       cause: {

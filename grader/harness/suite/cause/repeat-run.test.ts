@@ -1,12 +1,15 @@
 import { expect, test } from 'vitest';
 import type { Run } from '../../cluster/simulation.ts';
-import type { Holder } from '../holder.ts';
+import type { CodeHost } from '../code-host.ts';
 import { repeatRun } from './repeat-run.ts';
 
-const ended = (how: Partial<Run>) =>
-  repeatRun(() => Promise.resolve({ trace: { events: [] }, ...how } as unknown as Run))({} as Holder);
+const attemptFor = (overrides: Partial<Run>) =>
+  repeatRun(() => Promise.resolve({ trace: { events: [] }, ...overrides } as unknown as Run))({} as CodeHost);
 
-test('of a run that would never end, the last call tells as much as of an error', async () => {
-  expect(await ended({ ceiling: { ceiling: 'queue', limit: 9 } })).toMatchObject({ failure: 'queue', isError: true });
-  expect(await ended({})).toEqual({ deeds: [], isError: false });
+test('treats a run that exceeds a limit as an error', async () => {
+  expect(await attemptFor({ ceiling: { ceiling: 'queue', limit: 9 } })).toMatchObject({
+    failure: 'queue',
+    isError: true,
+  });
+  expect(await attemptFor({})).toEqual({ steps: [], isError: false });
 });

@@ -1,16 +1,16 @@
-import type { OpenNode } from '../../cluster/held-node.ts';
+import type { OpenNode } from '../../cluster/hosted-node.ts';
 import type { Run } from '../../cluster/simulation.ts';
-import { tellCause } from '../../telling/transcript.ts';
-import { deedsIn } from './deeds.ts';
-import type { Again } from './trials.ts';
+import { formatTrigger } from '../../transcript/transcript.ts';
+import { toStepRecords } from './compare-steps.ts';
+import type { Reproducer } from './trials.ts';
 
-/** Makes a failing run again: `play` does it with the nodes that it is given. */
-export function repeatRun(play: (open: OpenNode) => Promise<Run>): Again {
-  return async (holder) => {
-    const run = await play((birth) => holder.openNode(0, birth));
-    const failure = failureOf(run);
+/** Returns a reproducer for a failing run. `play` must replay the run on nodes created by `open`. */
+export function repeatRun(play: (open: OpenNode) => Promise<Run>): Reproducer {
+  return async (host) => {
+    const run = await play((init) => host.openNode(0, init));
+    const failure = failureKeyOf(run);
     return {
-      deeds: deedsIn(run.trace.events),
+      steps: toStepRecords(run.trace.events),
       ...(failure !== undefined && { failure }),
       isError: (run.error ?? run.ceiling) !== undefined,
       ...(run.broken?.isInvariant && { breaksInvariant: true }),
@@ -18,13 +18,16 @@ export function repeatRun(play: (open: OpenNode) => Promise<Run>): Again {
   };
 }
 
-/** Code that can't go on may say so in many ways; what counts is who it was, and at which event. */
-function failureOf({ broken, error, ceiling, trace }: Run): string | undefined {
+/**
+ * Returns a key that is equal for equivalent failures. Errors are identified by node and event, since their messages
+ * vary.
+ */
+function failureKeyOf({ broken, error, ceiling, trace }: Run): string | undefined {
   if (broken) return broken.rule.id;
   if (error)
     return (
       error.fault.finding ??
-      `an error of ${error.node} after ${trace.events.length} events, at ${error.event ? tellCause(error.node, error.event) : 'a reply'}`
+      `an error of ${error.node} after ${trace.events.length} events, at ${error.event ? formatTrigger(error.node, error.event) : 'a reply'}`
     );
   return ceiling?.ceiling;
 }

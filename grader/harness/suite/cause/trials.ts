@@ -1,91 +1,96 @@
-import type { Doing } from '../../cluster/trial-data.ts';
-import type { Holder } from '../holder.ts';
-import type { Deed } from './deed.ts';
-import { TryingHolder, type MadeCall, type OwnCall, type Tried } from './trying.ts';
+import type { CallAction } from '../../cluster/trial-data.ts';
+import type { CodeHost } from '../code-host.ts';
+import type { StepRecord } from './step-record.ts';
+import { TrialCodeHost, type TrialCall, type ExtraHandlerCall, type TrialPlan } from './trial-code-host.ts';
 
-/** A failing run or row made again. */
-export interface Attempt {
-  /** What went wrong, so that two of a kind are equal; absent where all went right. */
+/** The outcome of rerunning a failing run or row. */
+export interface RerunOutcome {
+  /** A key that is equal for equivalent failures. Absent if the rerun passed. */
   readonly failure?: string;
-  /** The code could not go on, or went on for ever: its last call tells of it. */
+  /** Whether the code threw or exceeded a limit, which makes its last call a suspect. */
   readonly isError?: boolean;
-  /** Something happened that must not; otherwise something didn't that should. */
+  /** Whether the failure is a safety violation, as opposed to a lack of progress. */
   readonly breaksInvariant?: boolean;
-  readonly deeds: readonly Deed[];
+  readonly steps: readonly StepRecord[];
 }
 
-/** Makes the same failing thing again with the code that a holder has. */
-export type Again = (holder: Holder) => Promise<Attempt>;
+/** Reruns a failing run or row on the given code host. */
+export type Reproducer = (host: CodeHost) => Promise<RerunOutcome>;
 
-/**
- * So often may the code be asked for something, and ask for something itself, in all attempts together: about a second of work. Most failing
- * tests take 100 to 250 ms.
- */
+/** The budget of calls and effects for all trials together: about one second. Most failing tests need 100 to 250 ms. */
 export const WORK_MAX = 60_000;
-/** The call at fault is hardly ever further from the end. */
+/** How many of the latest calls are examined. The faulty call is rarely earlier. */
 export const CALLS_MAX = 60;
 
-/** Functions that are tried together, most often one. */
-export type Group = readonly string[];
+/** Names of functions that are replaced together; usually just one. */
+export type FunctionGroup = readonly string[];
 
-/** An attempt, and what was called in it. */
-export interface Made {
-  readonly attempt: Attempt;
-  readonly calls: readonly MadeCall[];
-  readonly doings: readonly Doing[];
-  readonly ownCalls: readonly OwnCall[];
+/**
+ * A trial's outcome and calls. `doings` are the watched call's actions; `ownCalls` are calls of functions that the
+ * reference lacks.
+ */
+export interface TrialResult {
+  readonly attempt: RerunOutcome;
+  readonly calls: readonly TrialCall[];
+  readonly doings: readonly CallAction[];
+  readonly ownCalls: readonly ExtraHandlerCall[];
 }
 
-/** Makes it again once; `spend` hears how much work that is. */
-export async function tryOnce(
-  holder: Holder,
-  again: Again,
-  tried: Tried,
+/** Runs one trial and reports the work done to `spend`. */
+export async function runTrial(
+  host: CodeHost,
+  reproduce: Reproducer,
+  plan: TrialPlan,
   spend: (work: number) => void = () => undefined,
-): Promise<Made> {
-  const trying = new TryingHolder(holder, tried, spend);
-  const attempt = await again(trying);
-  return { attempt, calls: trying.calls, doings: trying.doings, ownCalls: trying.ownCalls };
+): Promise<TrialResult> {
+  const trialHost = new TrialCodeHost(host, plan, spend);
+  const attempt = await reproduce(trialHost);
+  return { attempt, calls: trialHost.calls, doings: trialHost.doings, ownCalls: trialHost.ownCalls };
 }
 
-class TooDear extends Error {}
+class BudgetExceeded extends Error {}
 
-/** The attempts made. They end with an error when there is no work left to spend. */
+/**
+ * Runs trials: reruns of a failure in which the reference handles selected calls. Throws `BudgetExceeded` after
+ * `WORK_MAX`.
+ */
 export class Trials {
-  readonly #holder: Holder;
-  readonly #again: Again;
-  readonly #madeWith = new Map<string, Made>();
-  /** What is spent. */
+  readonly #host: CodeHost;
+  readonly #reproduce: Reproducer;
+  readonly #cache = new Map<string, TrialResult>();
+  /** The budget used so far. */
   work = 0;
   readonly #spend = (work: number): void => {
     this.work += work;
-    if (this.work > WORK_MAX) throw new TooDear('The cause is too dear to find.');
+    if (this.work > WORK_MAX) throw new BudgetExceeded('The search for the faulty function exceeded its budget.');
   };
 
-  constructor(holder: Holder, again: Again) {
-    this.#holder = holder;
-    this.#again = again;
+  constructor(host: CodeHost, reproduce: Reproducer) {
+    this.#host = host;
+    this.#reproduce = reproduce;
   }
 
-  make(tried: Tried, again = this.#again): Promise<Made> {
-    return tryOnce(this.#holder, again, tried, this.#spend);
+  run(plan: TrialPlan, reproduce = this.#reproduce): Promise<TrialResult> {
+    return runTrial(this.#host, reproduce, plan, this.#spend);
   }
 
-  /** The same with only these functions as the learner's own. Several steps ask for it, and it comes out the same each time. */
-  async makeWith(groups: readonly Group[]): Promise<Made> {
+  /**
+   * Runs a trial with only these groups taken from the submission. Trials are deterministic, so the result is cached.
+   */
+  async runWithOnly(groups: readonly FunctionGroup[]): Promise<TrialResult> {
     const own = groups.flat();
     const key = own.join(' ');
-    const made = this.#madeWith.get(key) ?? (await this.make({ own }));
-    this.#madeWith.set(key, made);
-    return made;
+    const result = this.#cache.get(key) ?? (await this.run({ own }));
+    this.#cache.set(key, result);
+    return result;
   }
 
-  /** What is found by many attempts; undefined where the work is spent before. */
-  async asLongAsTheyGo<Found>(find: () => Promise<Found>): Promise<Found | undefined> {
+  /** Returns the result of `find`, or undefined if the budget runs out first. */
+  async withinBudget<Result>(find: () => Promise<Result>): Promise<Result | undefined> {
     try {
       return await find();
     } catch (error) {
-      if (error instanceof TooDear) return undefined;
+      if (error instanceof BudgetExceeded) return undefined;
       throw error;
     }
   }

@@ -1,12 +1,12 @@
 import { beforeAll, describe, expect, test } from 'vitest';
-import { readingOf } from '../../../testing/harness/stacks.ts';
+import { runAndObserve } from '../../../testing/harness/stacks.ts';
 import { runComparison } from '../../../../solutions/task-15-raft-vs-multi-paxos/comparison.ts';
 import type { Lab } from '../lab.ts';
 import type { ComparisonOptions, Figure, MetricName, Report, StackReport } from '../report.ts';
-import { judgeReport, keyOf, relationBetween, type Problem } from './judge-report.ts';
-import type { TraceReading } from './reading.ts';
+import { judgeReport, specKey, relationBetween, type Problem } from './judge-report.ts';
+import type { ParsedTrace } from './parse-trace.ts';
 import { reportLines } from './report-lines.ts';
-import { shapeFault } from './report-shape.ts';
+import { findShapeError } from './report-shape.ts';
 import { readSpec } from './spec.ts';
 
 const options: ComparisonOptions = {
@@ -15,35 +15,35 @@ const options: ComparisonOptions = {
   faults: { loss: 0.05, uncommitted: 3 },
   seeds: [1, 2, 3, 4],
 };
-const made = new Map<string, TraceReading>();
+const completedRuns = new Map<string, ParsedTrace>();
 
 const lab: Lab = {
   run: async (request) => {
-    const reading = await readingOf(request);
-    made.set(keyOf(reading.trace.spec), reading);
-    return reading.trace;
+    const parsed = await runAndObserve(request);
+    completedRuns.set(specKey(parsed.trace.spec), parsed);
+    return parsed.trace;
   },
 };
 
-let right: Report;
+let correctReport: Report;
 beforeAll(async () => {
-  right = await runComparison(options, lab);
+  correctReport = await runComparison(options, lab);
 });
 
-/** The report with Raft's part changed. */
+/** Returns the correct report with some of Raft's fields replaced. */
 const raftWith = (change: (raft: StackReport) => Partial<StackReport>): Report => ({
-  ...right,
-  stacks: { ...right.stacks, raft: { ...right.stacks.raft, ...change(right.stacks.raft) } },
+  ...correctReport,
+  stacks: { ...correctReport.stacks, raft: { ...correctReport.stacks.raft, ...change(correctReport.stacks.raft) } },
 });
 
 const figureWith = (name: MetricName, change: (figure: Figure) => Partial<Figure>): Report =>
   raftWith(({ metrics }) => ({ metrics: { ...metrics, [name]: { ...metrics[name], ...change(metrics[name]) } } }));
 
 const problemsIn = (report: Report): readonly Pick<Problem, 'aspect' | 'name' | 'got'>[] =>
-  judgeReport(report, options, made).map(({ aspect, name, got }) => ({ aspect, name, got }));
+  judgeReport(report, options, completedRuns).map(({ aspect, name, got }) => ({ aspect, name, got }));
 
-const samplesOf = (name: MetricName, of: (reading: TraceReading) => number): Report => {
-  const samples = right.stacks.raft.runs.map((run) => of(made.get(keyOf(run)) as TraceReading));
+const samplesOf = (name: MetricName, measure: (parsed: ParsedTrace) => number): Report => {
+  const samples = correctReport.stacks.raft.runs.map((run) => measure(completedRuns.get(specKey(run)) as ParsedTrace));
   return figureWith(name, () => ({
     samples,
     value: samples.reduce((sum, sample) => sum + sample, 0) / samples.length,
@@ -51,24 +51,24 @@ const samplesOf = (name: MetricName, of: (reading: TraceReading) => number): Rep
   }));
 };
 
-describe('a report', () => {
-  test('is right as the reference makes it', () => {
-    expect([shapeFault(right), problemsIn(right)]).toEqual([undefined, []]);
+describe('report validation', () => {
+  test("accepts the reference's report", () => {
+    expect([findShapeError(correctReport), problemsIn(correctReport)]).toEqual([undefined, []]);
   });
 
-  test('may have medians without a spread, and means with it', () => {
+  test('requires a spread for a mean but not for a median', () => {
     const median = figureWith('change.messages', ({ samples }) => {
       const [, lower = 0, upper = 0] = [...samples].sort((a, b) => a - b);
       return { by: 'median', value: (lower + upper) / 2 };
     });
     expect(problemsIn(median)).toEqual([]);
-    const { spread: _spread, ...bare } = right.stacks.raft.metrics['change.messages'];
+    const { spread: _spread, ...bare } = correctReport.stacks.raft.metrics['change.messages'];
     expect(problemsIn(raftWith(({ metrics }) => ({ metrics: { ...metrics, 'change.messages': bare } })))).toEqual([
       { aspect: 'figures', name: 'change.messages of Raft', got: 'a mean without its spread' },
     ]);
   });
 
-  test('tells of runs that were made, all that were asked for, and the same for both', () => {
+  test('requires real runs, every seed, and equal conditions for both stacks', () => {
     const tuned = raftWith(({ runs }) => ({
       runs: runs.map((run, i) => (i === 1 ? { ...run, tuning: { ...run.tuning, batch: 4 } } : run)),
     }));
@@ -88,11 +88,11 @@ describe('a report', () => {
     });
   });
 
-  test('is told where a wrong number comes from, if it comes from a common misreading in each run', () => {
+  test('names the counting error when one explains every sample', () => {
     const withHeartbeats = samplesOf(
       'steady.messagesPerCommand',
       ({ messages, steady }) =>
-        messages.filter(({ place, kind }) => place >= steady.from && place < steady.to && kind !== 'election').length /
+        messages.filter(({ index, kind }) => index >= steady.from && index < steady.to && kind !== 'election').length /
         5,
     );
     expect(problemsIn(withHeartbeats)[0]).toMatchObject({
@@ -103,7 +103,7 @@ describe('a report', () => {
     const electionOnly = samplesOf(
       'change.messages',
       ({ messages, change }) =>
-        messages.filter(({ place, kind }) => place >= change.from && place < change.to && kind === 'election').length,
+        messages.filter(({ index, kind }) => index >= change.from && index < change.to && kind === 'election').length,
     );
     expect(problemsIn(electionOnly)[0]?.got).toMatch(
       /\((messages of the election alone|up to the moment at which a server led)\)$/,
@@ -119,7 +119,7 @@ describe('a report', () => {
     );
   });
 
-  test('sums up its own samples', () => {
+  test("checks a figure's value and spread against its samples", () => {
     const first = figureWith('change.msToNewCommit', ({ samples }) => ({ value: samples[0] ?? 0 }));
     expect(problemsIn(first)[0]).toMatchObject({
       aspect: 'figures',
@@ -130,32 +130,32 @@ describe('a report', () => {
     );
   });
 
-  test('counts proxies, and calls claims about them so', () => {
+  test('checks proxy counts and requires claims about them to be marked as proxies', () => {
     expect(problemsIn(raftWith(({ proxies }) => ({ proxies: { ...proxies, handlers: 99 } })))[0]).toEqual({
       aspect: 'proxies',
       name: 'handlers of Raft',
       got: '99',
     });
-    const claims = right.claims.map((claim) => (claim.isProxy ? { ...claim, isProxy: false } : claim));
-    expect(problemsIn({ ...right, claims }).map(({ got }) => got)).toEqual([
+    const claims = correctReport.claims.map((claim) => (claim.isProxy ? { ...claim, isProxy: false } : claim));
+    expect(problemsIn({ ...correctReport, claims }).map(({ got }) => got)).toEqual([
       'isProxy false',
       'isProxy false',
       'isProxy false',
     ]);
   });
 
-  test('claims what all runs show, of both stretches, and of nothing two things', () => {
-    const claims = right.claims.filter(({ metric }) => metric.startsWith('change.'));
-    expect(problemsIn({ ...right, claims })).toEqual([
+  test('requires claims to cover both phases, be unique per metric, and hold in every run', () => {
+    const claims = correctReport.claims.filter(({ metric }) => metric.startsWith('change.'));
+    expect(problemsIn({ ...correctReport, claims })).toEqual([
       { aspect: 'claims', name: 'claims about steady metrics', got: 'none' },
     ]);
-    expect(problemsIn({ ...right, claims: [...right.claims, ...right.claims.slice(0, 1)] })[0]?.got).toBe(
-      'a second one',
-    );
-    const wrong = right.claims.map((claim) =>
+    expect(
+      problemsIn({ ...correctReport, claims: [...correctReport.claims, ...correctReport.claims.slice(0, 1)] })[0]?.got,
+    ).toBe('a second one');
+    const wrong = correctReport.claims.map((claim) =>
       claim.metric === 'change.entriesRestamped' ? { ...claim, raftIs: 'more' as const } : claim,
     );
-    expect(problemsIn({ ...right, claims: wrong })[0]?.got).toBe("raftIs 'more' (true of nothing)");
+    expect(problemsIn({ ...correctReport, claims: wrong })[0]?.got).toBe("raftIs 'more' (true of nothing)");
     expect([
       relationBetween([1, 2], [2, 3]),
       relationBetween([1, 3], [2, 2]),
@@ -164,23 +164,23 @@ describe('a report', () => {
     ]).toEqual(['less', 'mixed', 'same', 'mixed']);
   });
 
-  test('has its shape', () => {
-    const { claims } = right;
-    const odd: readonly [unknown, RegExp][] = [
+  test('rejects a malformed report', () => {
+    const { claims } = correctReport;
+    const invalid: readonly [unknown, RegExp][] = [
       [null, /no object/],
       [{ stacks: {} }, /raft'\] is no object/],
-      [{ ...right, claims: 'none' }, /claims is no list/],
-      [{ ...right, claims: [{ ...claims[0], metric: 'speed' }] }, /none of the report’s metrics: "speed"/],
-      [{ ...right, claims: [{ ...claims[0], text: ' ' }] }, /text says nothing/],
+      [{ ...correctReport, claims: 'none' }, /claims is no list/],
+      [{ ...correctReport, claims: [{ ...claims[0], metric: 'speed' }] }, /none of the report’s metrics: "speed"/],
+      [{ ...correctReport, claims: [{ ...claims[0], text: ' ' }] }, /text says nothing/],
       [raftWith(() => ({ runs: [] })), /runs is no list of at least one/],
       [figureWith('change.messages', () => ({ samples: [NaN] })), /samples is no list of numbers/],
       [figureWith('change.messages', () => ({ by: 'mode' as 'mean' })), /neither 'mean' nor 'median'/],
     ];
-    for (const [report, words] of odd) expect(shapeFault(report)?.toString()).toMatch(words);
+    for (const [report, pattern] of invalid) expect(findShapeError(report)?.toString()).toMatch(pattern);
   });
 
-  test('is told with the recount beside it', () => {
-    const lines = reportLines(right, made);
+  test('prints the recount next to each reported figure', () => {
+    const lines = reportLines(correctReport, completedRuns);
     expect(lines[0]?.trim().split(/ {2,}/)).toEqual(['Raft', 'recount', 'Multi-Paxos', 'recount']);
     expect(lines.find((line) => line.startsWith('change.entriesRestamped'))).toMatch(
       / {2}mean 0 \(0 to 0\) {2,}mean 0 \(0 to 0\) {2,}mean 3 \(3 to 3\) {2,}mean 3 \(3 to 3\)$/,
@@ -188,7 +188,7 @@ describe('a report', () => {
   });
 });
 
-test('a request for a run is refused where it asks for what no lab has', () => {
+test('fills in default tuning and rejects invalid run requests', () => {
   const request = {
     stack: 'raft',
     n: 3,
@@ -197,7 +197,7 @@ test('a request for a run is refused where it asks for what no lab has', () => {
     seed: 1,
   };
   expect(readSpec(request)).toEqual({ ...request, tuning: { batch: 1, patience: 1, delayMs: 10, writeMs: 2 } });
-  for (const [odd, words] of [
+  for (const [invalid, pattern] of [
     [undefined, /asked for by an object/],
     [{ ...request, stack: 'zab' }, /stack must be 'raft' or 'multi-paxos'; got "zab"/],
     [{ ...request, n: 2.5 }, /n must be a whole number from 3 to 9; got 2.5/],
@@ -205,6 +205,6 @@ test('a request for a run is refused where it asks for what no lab has', () => {
     [{ ...request, tuning: { patience: '2' } }, /tuning.patience must be a number from 0.5 to 4/],
     [{ ...request, tuning: 7, seed: -1 }, /seed must be/],
   ] as const) {
-    expect(readSpec(odd)).toMatch(words);
+    expect(readSpec(invalid)).toMatch(pattern);
   }
 });

@@ -10,58 +10,62 @@ import {
   type Relation,
   type Report,
 } from '../report.ts';
-import { misreadings } from './misreadings.ts';
-import type { TraceReading } from './reading.ts';
+import { countingErrors } from './counting-errors.ts';
+import type { ParsedTrace } from './parse-trace.ts';
 import { meanOf, recount, recountProxies } from './recount.ts';
 import { mismatch, splitMessage, type Mismatch } from '../../../harness/suite/mismatch.ts';
 
-/** What may be looked at in a report: a test looks at some of it, so that one wrong thing costs one thing. */
+/** A category of report checks. Each test checks only some categories, so one mistake doesn't fail every test. */
 export type Aspect = 'runs' | 'steady' | 'change' | 'figures' | 'proxies' | 'claims';
 
-/** Something in a report that is not so. */
+/** An error in a report. */
 export interface Problem {
   readonly aspect: Aspect;
-  /** The place, such as `change.messages of Raft`. */
+  /** The location in the report, such as `change.messages of Raft`. */
   readonly name: string;
   readonly got: string;
   readonly mismatch?: Mismatch;
   readonly expected: string;
-  /** One sentence. */
+  /** A one-sentence explanation. */
   readonly because: string;
 }
 
 export const stackNames: Readonly<Record<Stack, string>> = { raft: 'Raft', 'multi-paxos': 'Multi-Paxos' };
 
-/** The runs that code has asked for, by the text of their spec. */
-export type MadeRuns = ReadonlyMap<string, TraceReading>;
+/** The runs simulated for the submission, keyed by `specKey`. */
+export type CompletedRuns = ReadonlyMap<string, ParsedTrace>;
 
-export const keyOf = (spec: unknown): string => canonicalText(spec);
+export const specKey = (spec: unknown): string => canonicalText(spec);
 
-/** All that is wrong with a report whose shape is right. */
-export function judgeReport(report: Report, options: ComparisonOptions, made: MadeRuns): readonly Problem[] {
+/** Returns every problem in a report. The report must have passed `findShapeError`. */
+export function judgeReport(
+  report: Report,
+  options: ComparisonOptions,
+  completedRuns: CompletedRuns,
+): readonly Problem[] {
   return [
-    ...runProblems(report, options, made),
-    ...stacks.flatMap((stack) => numberProblems(report, stack, made)),
-    ...figureProblems(report),
-    ...stacks.flatMap((stack) => proxyProblems(report, stack, made)),
-    ...claimProblems(report),
+    ...checkRuns(report, options, completedRuns),
+    ...stacks.flatMap((stack) => checkSamples(report, stack, completedRuns)),
+    ...checkFigures(report),
+    ...stacks.flatMap((stack) => checkProxies(report, stack, completedRuns)),
+    ...checkClaims(report),
   ].map((problem) => ({ ...problem, ...splitMessage(problem.got) }));
 }
 
-// The runs.
+// Checks that the listed runs were simulated, match the options, and use equal conditions for both stacks.
 
-function runProblems(
-  { stacks: both }: Report,
+function checkRuns(
+  { stacks: byStack }: Report,
   { n, workload, faults, seeds }: ComparisonOptions,
-  made: MadeRuns,
+  completedRuns: CompletedRuns,
 ): readonly Problem[] {
   const problems: Problem[] = [];
   const add = (name: string, got: string, expected: string, because: string): void =>
     void problems.push({ aspect: 'runs', name, got, expected, because });
-  const { raft, 'multi-paxos': multiPaxos } = both;
+  const { raft, 'multi-paxos': multiPaxos } = byStack;
   for (const stack of stacks) {
-    const { runs } = both[stack];
-    const invented = runs.find((run) => run.stack !== stack || !made.has(keyOf(run)));
+    const { runs } = byStack[stack];
+    const invented = runs.find((run) => run.stack !== stack || !completedRuns.has(specKey(run)));
     if (invented) {
       const got = mismatch('invented-run', `a run that was never made: ${canonicalText(invented)}`);
       add(
@@ -83,12 +87,12 @@ function runProblems(
         'The options say what is to be compared.',
       );
     }
-    const left = seeds.filter((seed) => !runs.some((run) => run.seed === seed));
-    if (left.length > 0) {
+    const missingSeeds = seeds.filter((seed) => !runs.some((run) => run.seed === seed));
+    if (missingSeeds.length > 0) {
       const got = mismatch(
         'missing-seeds',
-        `${seeds.length - left.length} of ${seeds.length} seeds; none of seed ${left.join(', ')}`,
-        { used: seeds.length - left.length },
+        `${seeds.length - missingSeeds.length} of ${seeds.length} seeds; none of seed ${missingSeeds.join(', ')}`,
+        { used: seeds.length - missingSeeds.length },
       );
       add(
         `seeds of ${stackNames[stack]}’s runs`,
@@ -103,7 +107,7 @@ function runProblems(
     const because = 'If the conditions differ, nobody knows whether the stack or the conditions made the difference.';
     add(
       'conditions of both',
-      differenceOf(raft.runs[at], multiPaxos.runs[at]),
+      describeDifference(raft.runs[at], multiPaxos.runs[at]),
       'the same for both stacks, run by run',
       because,
     );
@@ -114,14 +118,14 @@ function runProblems(
   return problems;
 }
 
-/** A run's conditions: all but the stack. */
+/** Returns the spec without its `stack` field. */
 function conditions(run: RunSpec | undefined): unknown {
   if (!run) return undefined;
   const { stack: _stack, ...rest } = run;
   return rest;
 }
 
-function differenceOf(raft: RunSpec | undefined, multiPaxos: RunSpec | undefined): string {
+function describeDifference(raft: RunSpec | undefined, multiPaxos: RunSpec | undefined): string {
   if (!raft || !multiPaxos) return 'a run of one stack has none of the other beside it';
   const [one, other] = [fieldsOf(raft), fieldsOf(multiPaxos)];
   const differing = Object.keys(one).filter((field) => !isEqual(one[field], other[field]));
@@ -135,23 +139,23 @@ function fieldsOf({ n, seed, workload, faults, tuning }: RunSpec): Readonly<Reco
   return { n, seed, ...workload, ...faults, ...tuning };
 }
 
-// The numbers.
+// Checks each sample against the grader's measurement of the same trace.
 
-function numberProblems({ stacks: both }: Report, stack: Stack, made: MadeRuns): readonly Problem[] {
-  const { runs, metrics } = both[stack];
-  const readings = runs.map((run) => made.get(keyOf(run)));
+function checkSamples({ stacks: byStack }: Report, stack: Stack, completedRuns: CompletedRuns): readonly Problem[] {
+  const { runs, metrics } = byStack[stack];
+  const parsedTraces = runs.map((run) => completedRuns.get(specKey(run)));
   return metricNames.flatMap((name): Problem[] => {
     const { samples } = metrics[name];
-    const right = readings.map((reading) => reading && metricOf(reading, name));
-    // What was never run can't be recounted; that is told elsewhere.
+    const correct = parsedTraces.map((parsed) => parsed && metricOf(parsed, name));
+    // Skip runs that were never simulated; `checkRuns` reports them.
     const isRight =
       samples.length === runs.length &&
-      samples.every((sample, i) => right[i] === undefined || isClose(sample, right[i]));
+      samples.every((sample, i) => correct[i] === undefined || isClose(sample, correct[i]));
     if (isRight) return [];
     const aspect = name.startsWith('steady.') ? 'steady' : 'change';
-    const [got, expected] = [samples, right].map((numbers) => numbers.map(shown).join(', '));
-    // What one run comes to may have come about in many ways.
-    const why = runs.length < RUNS_TOLD ? '' : explanation(name, samples, right, readings);
+    const [got, expected] = [samples, correct].map((numbers) => numbers.map(formatMetric).join(', '));
+    // With few runs, a counting error could match by coincidence.
+    const why = runs.length < MIN_RUNS_TO_EXPLAIN ? '' : explainMismatch(name, samples, correct, parsedTraces);
     return [
       {
         aspect,
@@ -167,83 +171,84 @@ function numberProblems({ stacks: both }: Report, stack: Stack, made: MadeRuns):
   });
 }
 
-export function metricOf(reading: TraceReading, name: MetricName): number {
-  const [stretch, metric] = name.split('.') as ['steady' | 'change', string];
-  return (recount(reading)[stretch] as Readonly<Record<string, number>>)[metric] ?? NaN;
+export function metricOf(parsed: ParsedTrace, name: MetricName): number {
+  const [phase, metric] = name.split('.') as ['steady' | 'change', string];
+  return (recount(parsed)[phase] as Readonly<Record<string, number>>)[metric] ?? NaN;
 }
 
-/** Where wrong numbers come from, as far as that can be told from them. */
-export function explanation(
+/** Returns the likely cause of wrong samples, or an empty string if none is recognized. */
+export function explainMismatch(
   name: MetricName,
   samples: readonly number[],
-  right: readonly (number | undefined)[],
-  readings: readonly (TraceReading | undefined)[],
+  correct: readonly (number | undefined)[],
+  parsedTraces: readonly (ParsedTrace | undefined)[],
 ): string {
-  if (samples.length !== readings.length) return `${samples.length} numbers for ${readings.length} runs`;
-  const found = misreadings.find(({ of }) =>
-    isOneOf(
+  if (samples.length !== parsedTraces.length) return `${samples.length} numbers for ${parsedTraces.length} runs`;
+  const found = countingErrors.find(({ compute: of }) =>
+    matchesOneVariant(
       samples,
-      readings.map((reading) => (reading ? (of(reading)[name] ?? []) : [])),
+      parsedTraces.map((parsed) => (parsed ? (of(parsed)[name] ?? []) : [])),
     ),
   );
-  if (found) return mismatch(found.kind, found.says);
-  if (isReordered(samples, right)) return 'the right ones, not in the order of `runs`';
+  if (found) return mismatch(found.kind, found.description);
+  if (isReordered(samples, correct)) return 'the right ones, not in the order of `runs`';
   const isConstant = (numbers: readonly (number | undefined)[]): boolean =>
     numbers.every((number) => number === numbers[0]);
-  if (isConstant(samples) && !isConstant(right))
+  if (isConstant(samples) && !isConstant(correct))
     return mismatch('constant-samples', 'the same for every run, though the runs differ');
-  return samples.every((sample, i) => Math.abs(sample - (right[i] ?? sample)) <= ROUNDED) ? 'rounded' : '';
+  return samples.every((sample, i) => Math.abs(sample - (correct[i] ?? sample)) <= ROUNDING_TOLERANCE) ? 'rounded' : '';
 }
 
-function isReordered(samples: readonly number[], right: readonly (number | undefined)[]): boolean {
+function isReordered(samples: readonly number[], correct: readonly (number | undefined)[]): boolean {
   const sorted = (numbers: readonly (number | undefined)[]): readonly number[] =>
     numbers.map((number) => number ?? NaN).sort((a, b) => a - b);
-  const places = sorted(right);
-  return samples.length > 1 && sorted(samples).every((sample, i) => isClose(sample, places[i] ?? NaN));
+  const sortedCorrect = sorted(correct);
+  return samples.length > 1 && sorted(samples).every((sample, i) => isClose(sample, sortedCorrect[i] ?? NaN));
 }
 
-/** Whether all samples come from the same way to count; a run's ways are in the order of the others'. */
-function isOneOf(samples: readonly number[], ways: readonly (readonly number[])[]): boolean {
-  return (ways[0] ?? []).some((_, way) => samples.every((sample, i) => isClose(sample, ways[i]?.[way] ?? NaN)));
+/** Whether one counting variant explains every sample. `variants[i][v]` is the result of variant `v` for run `i`. */
+function matchesOneVariant(samples: readonly number[], variants: readonly (readonly number[])[]): boolean {
+  return (variants[0] ?? []).some((_, variant) =>
+    samples.every((sample, i) => isClose(sample, variants[i]?.[variant] ?? NaN)),
+  );
 }
 
-const ROUNDED = 0.006;
-/** From so many runs on it is said where wrong numbers come from. */
-const RUNS_TOLD = 3;
+const ROUNDING_TOLERANCE = 0.006;
+const MIN_RUNS_TO_EXPLAIN = 3;
 
 export function isClose(a: number, b: number): boolean {
   return Math.abs(a - b) <= 1e-6 * Math.max(1, Math.abs(a), Math.abs(b));
 }
 
-export function shown(number: number | undefined): string {
+export function formatMetric(number: number | undefined): string {
   if (number === undefined) return '?';
   return Number.isInteger(number) ? String(number) : number.toFixed(3);
 }
 
-// What is made of the numbers.
+// Checks each mean, median and spread against its samples.
 
-function figureProblems({ stacks: both }: Report): readonly Problem[] {
+function checkFigures({ stacks: byStack }: Report): readonly Problem[] {
   return stacks.flatMap((stack) =>
-    metricNames.flatMap((name) => figureProblem(`${name} of ${stackNames[stack]}`, both[stack].metrics[name])),
+    metricNames.flatMap((name) => checkFigure(`${name} of ${stackNames[stack]}`, byStack[stack].metrics[name])),
   );
 }
 
-function figureProblem(name: string, { samples, by, value, spread }: Figure): readonly Problem[] {
+function checkFigure(name: string, { samples, by, value, spread }: Figure): readonly Problem[] {
   const problem = (got: string, expected: string, because: string): readonly Problem[] => [
     { aspect: 'figures', name, got, expected, because },
   ];
-  const right = by === 'mean' ? meanOf(samples) : medianOf(samples);
-  if (!isClose(value, right)) {
+  const correct = by === 'mean' ? meanOf(samples) : medianOf(samples);
+  if (!isClose(value, correct)) {
     const isOfFirstRun = isClose(value, samples[0] ?? NaN);
-    const whose = isOfFirstRun ? ' (the first run’s)' : '';
+    const suffix = isOfFirstRun ? ' (the first run’s)' : '';
     return problem(
-      mismatch('wrong-average', `${by} ${shown(value)}${whose}`, { isOfFirstRun }),
-      shown(right),
-      `That is the ${by} of ${samples.map(shown).join(', ')}.`,
+      mismatch('wrong-average', `${by} ${formatMetric(value)}${suffix}`, { isOfFirstRun }),
+      formatMetric(correct),
+      `That is the ${by} of ${samples.map(formatMetric).join(', ')}.`,
     );
   }
   const [least, greatest] = spreadOf(samples);
-  const expected = `${shown(least)} to ${shown(greatest)}`;
+  const expected = `${formatMetric(least)} to ${formatMetric(greatest)}`;
   if (!spread)
     return by === 'median'
       ? []
@@ -254,7 +259,7 @@ function figureProblem(name: string, { samples, by, value, spread }: Figure): re
         );
   if (isClose(spread[0], least) && isClose(spread[1], greatest)) return [];
   return problem(
-    `spread ${spread.map(shown).join(' to ')}`,
+    `spread ${spread.map(formatMetric).join(' to ')}`,
     expected,
     'The spread is the least and the greatest number.',
   );
@@ -272,33 +277,33 @@ function medianOf(samples: readonly number[]): number {
     : ((sorted[middle - 1] ?? NaN) + (sorted[middle] ?? NaN)) / 2;
 }
 
-function proxyProblems({ stacks: both }: Report, stack: Stack, made: MadeRuns): readonly Problem[] {
-  const { runs, proxies } = both[stack];
-  const readings = runs.flatMap((run) => made.get(keyOf(run)) ?? []);
-  if (readings.length < runs.length || runs.length === 0) return [];
-  const right = recountProxies(readings.map(({ trace }) => trace));
+function checkProxies({ stacks: byStack }: Report, stack: Stack, completedRuns: CompletedRuns): readonly Problem[] {
+  const { runs, proxies } = byStack[stack];
+  const parsedTraces = runs.flatMap((run) => completedRuns.get(specKey(run)) ?? []);
+  if (parsedTraces.length < runs.length || runs.length === 0) return [];
+  const correct = recountProxies(parsedTraces.map(({ trace }) => trace));
   const because = 'A recount of the same traces gives another number.';
   return proxyMetrics
-    .filter((name) => proxies[name] !== right[name])
+    .filter((name) => proxies[name] !== correct[name])
     .map((name) => ({
       aspect: 'proxies',
       name: `${name} of ${stackNames[stack]}`,
-      got: shown(proxies[name]),
-      expected: shown(right[name]),
+      got: formatMetric(proxies[name]),
+      expected: formatMetric(correct[name]),
       because,
     }));
 }
 
-// What is claimed.
+// Checks that the claims cover both phases and follow from the samples.
 
-function claimProblems({ stacks: both, claims }: Report): readonly Problem[] {
+function checkClaims({ stacks: byStack, claims }: Report): readonly Problem[] {
   const problems: Problem[] = [];
   const add = (name: string, got: string, expected: string, because: string): void =>
     void problems.push({ aspect: 'claims', name, got, expected, because });
-  for (const stretch of ['steady', 'change'] as const) {
-    if (claims.some(({ metric }) => metric.startsWith(`${stretch}.`))) continue;
+  for (const phase of ['steady', 'change'] as const) {
+    if (claims.some(({ metric }) => metric.startsWith(`${phase}.`))) continue;
     add(
-      `claims about ${stretch} metrics`,
+      `claims about ${phase} metrics`,
       'none',
       'at least one',
       'A comparison says what it has found, both under one leader and at a change of leaders.',
@@ -312,33 +317,36 @@ function claimProblems({ stacks: both, claims }: Report): readonly Problem[] {
     const isProxyBecause =
       'A proxy only hints at understandability, so its claim has isProxy true; a measurement has isProxy false.';
     if (claim.isProxy !== isProxy) add(name, `isProxy ${claim.isProxy}`, `isProxy ${isProxy}`, isProxyBecause);
-    const right = relationOf(claim, both);
-    if (claim.raftIs === right.relation || claim.raftIs === right.toTheDigit) continue;
+    const correct = relationOf(claim, byStack);
+    if (claim.raftIs === correct.relation || claim.raftIs === correct.exact) continue;
     add(
       name,
-      mismatch('wrong-claim', `raftIs '${claim.raftIs}' (true of ${ofWhat(claim.raftIs, right)})`, {
-        fitsFirstRun: claim.raftIs === right.first,
-        fitsAverages: claim.raftIs === right.ofValues,
+      mismatch('wrong-claim', `raftIs '${claim.raftIs}' (true of ${describeSupport(claim.raftIs, correct)})`, {
+        fitsFirstRun: claim.raftIs === correct.first,
+        fitsAverages: claim.raftIs === correct.ofValues,
       }),
-      `'${right.relation}': ${right.data}`,
+      `'${correct.relation}': ${correct.data}`,
       'A claim follows from all of the runs.',
     );
   }
   return problems;
 }
 
-/** What is true of a metric, over all runs, of the first run and of the values. */
+/**
+ * How Raft compares on one metric: over all runs (`relation`), in the first run (`first`), and by mean or median
+ * (`ofValues`).
+ */
 interface TrueRelations {
   readonly relation: Relation;
-  /** The same where numbers that differ by no more than rounding in arithmetic count as different. */
-  readonly toTheDigit: Relation;
+  /** Like `relation`, but without tolerance for floating-point error. */
+  readonly exact: Relation;
   readonly first: Relation;
   readonly ofValues: Relation;
   readonly data: string;
 }
 
-/** Of what it is true, where not of all runs. */
-function ofWhat(relation: Relation, { first, ofValues }: TrueRelations): string {
+/** Names the subset of the data that supports a wrong claim. */
+function describeSupport(relation: Relation, { first, ofValues }: TrueRelations): string {
   const of = [...(relation === first ? ['the first run'] : []), ...(relation === ofValues ? ['the values'] : [])];
   return of.join(' and of ') || 'nothing';
 }
@@ -350,14 +358,14 @@ function relationOf({ metric }: Claim, { raft, 'multi-paxos': multiPaxos }: Repo
   const [one, other] = [of(raft), of(multiPaxos)];
   return {
     relation: relationBetween(one.samples, other.samples),
-    toTheDigit: relationBetween(one.samples, other.samples, (a, b) => a === b),
+    exact: relationBetween(one.samples, other.samples, (a, b) => a === b),
     first: relationBetween(one.samples.slice(0, 1), other.samples.slice(0, 1)),
     ofValues: relationBetween([one.value], [other.value]),
-    data: `Raft ${one.samples.map(shown).join(', ')}; Multi-Paxos ${other.samples.map(shown).join(', ')}`,
+    data: `Raft ${one.samples.map(formatMetric).join(', ')}; Multi-Paxos ${other.samples.map(formatMetric).join(', ')}`,
   };
 }
 
-/** How Raft's numbers are to Multi-Paxos's, run by run. */
+/** Compares Raft's samples with Multi-Paxos's, run by run. */
 export function relationBetween(raft: readonly number[], multiPaxos: readonly number[], isSame = isClose): Relation {
   const differences = raft.map((number, i) =>
     isSame(number, multiPaxos[i] ?? NaN) ? 0 : number - (multiPaxos[i] ?? NaN),

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import type { LabEvent, RunTrace, Sent, Stack } from '../lab.ts';
-import { multiPaxosReading } from '../../multi-paxos/lab-reading.ts';
-import { raftReading } from '../../raft/lab-reading.ts';
-import { readTrace } from './reading.ts';
+import { multiPaxosClassifier } from '../../multi-paxos/message-classifier.ts';
+import { raftClassifier } from '../../raft/message-classifier.ts';
+import { parseLabTrace } from './parse-trace.ts';
 import { recount, recountProxies } from './recount.ts';
 
 const sent = (at: number, from: string, message: object, bytes = 10, request?: object): Sent => ({
@@ -55,8 +55,8 @@ const append = (term: number, prevLogIndex: number, ...names: string[]): object 
 });
 const accept = (n: unknown, slot: number, name: string): object => ({ type: 'accept', n, slot, v: command(name) });
 
-describe('a recount', () => {
-  test('of Raft comes to what is counted by hand', () => {
+describe('recount', () => {
+  test('matches a manual count for Raft', () => {
     const vote = { type: 'RequestVote', term: 2 };
     const raft = traceOf('raft', [
       sent(0, 'S1', append(1, 0, 'too early')),
@@ -87,7 +87,7 @@ describe('a recount', () => {
       answered(5, 470),
       sent(471, 'S2', append(2, 4, 'late')),
     ]);
-    expect(recount(readTrace(raft))).toEqual({
+    expect(recount(parseLabTrace(raft))).toEqual({
       steady: {
         messagesPerCommand: 3 / 2,
         bytesPerCommand: 64 / 2,
@@ -106,7 +106,7 @@ describe('a recount', () => {
     });
   });
 
-  test('of Multi-Paxos does, too', () => {
+  test('matches a manual count for Multi-Paxos', () => {
     const prepare = { type: 'prepare', n: [2, 'S2'], fromSlot: 2 };
     const paxos = traceOf('multi-paxos', [
       asked(1, 100),
@@ -147,7 +147,7 @@ describe('a recount', () => {
       asked(4, 420),
       answered(4, 450),
     ]);
-    expect(recount(readTrace(paxos)).change).toEqual({
+    expect(recount(parseLabTrace(paxos)).change).toEqual({
       uncommitted: 2,
       messages: 7,
       entriesCarried: 6,
@@ -158,7 +158,7 @@ describe('a recount', () => {
     });
   });
 
-  test('of proxies counts different things once, over all runs', () => {
+  test('counts distinct message types and handlers across all runs', () => {
     const one = traceOf('raft', [
       handled('message', 'AppendEntries'),
       handled('reply', 'AppendEntries'),
@@ -173,10 +173,10 @@ describe('a recount', () => {
     expect(recountProxies([one, other])).toEqual({ messageTypes: 2, durableFields: 2, handlers: 3 });
   });
 
-  test('takes messages of no known shape', () => {
+  test('finds no entries in malformed messages', () => {
     for (const message of [null, 'what?', 7, {}, { type: 'accept' }, { type: 'decide', n: 1 }]) {
-      for (const reading of [raftReading, multiPaxosReading])
-        expect(reading.entriesIn(sent(1, 'S1', message as object))).toEqual([]);
+      for (const adapter of [raftClassifier, multiPaxosClassifier])
+        expect(adapter.entriesIn(sent(1, 'S1', message as object))).toEqual([]);
     }
   });
 });

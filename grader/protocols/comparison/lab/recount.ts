@@ -1,56 +1,56 @@
 import { canonicalText } from '../../../harness/kernel/plain.ts';
 import type { RunTrace } from '../lab.ts';
 import type { Measures, ProxyMetric } from '../report.ts';
-import type { Read, Stretch, TraceReading } from './reading.ts';
+import type { ParsedMessage, EventRange, ParsedTrace } from './parse-trace.ts';
 
-const known = new WeakMap<TraceReading, Measures>();
+const cache = new WeakMap<ParsedTrace, Measures>();
 
-/** Every metric of a run by its definition: what a report's numbers are compared with. */
-export function recount(reading: TraceReading): Measures {
-  const measures = known.get(reading) ?? count(reading);
-  known.set(reading, measures);
+/** Computes every metric of a run. The submission's numbers are checked against these. */
+export function recount(parsed: ParsedTrace): Measures {
+  const measures = cache.get(parsed) ?? count(parsed);
+  cache.set(parsed, measures);
   return measures;
 }
 
-function count(reading: TraceReading): Measures {
-  const { steady, change, trace } = reading;
-  const inSteady = within(reading.messages, steady);
+function count(parsed: ParsedTrace): Measures {
+  const { steady, change, trace } = parsed;
+  const inSteady = messagesWithin(parsed.messages, steady);
   const replication = inSteady.filter(({ kind }) => kind === 'replication');
-  const commands = commandsIn(reading);
-  const changing = within(reading.messages, change).filter(({ kind }) => kind !== 'heartbeat');
+  const commands = countCommands(parsed);
+  const changing = messagesWithin(parsed.messages, change).filter(({ kind }) => kind !== 'heartbeat');
   return {
     steady: {
       messagesPerCommand: replication.length / commands,
-      bytesPerCommand: total(replication, ({ sent }) => sent.bytes) / commands,
+      bytesPerCommand: sumOver(replication, ({ sent }) => sent.bytes) / commands,
       heartbeatsPerCommand: inSteady.filter(({ kind }) => kind === 'heartbeat').length / commands,
-      roundTripsToCommit: meanOf(latencies(reading)) / trace.roundTripMs,
+      roundTripsToCommit: meanOf(latencies(parsed)) / trace.roundTripMs,
     },
     change: {
-      uncommitted: openAt(reading, change.from),
+      uncommitted: countUncommitted(parsed, change.from),
       messages: changing.length,
-      entriesCarried: total(changing, ({ carried }) => carried.length),
-      entriesInElections: total(changing, ({ kind, carried }) => (kind === 'election' ? carried.length : 0)),
-      entriesRestamped: restampedIn(reading, change),
+      entriesCarried: sumOver(changing, ({ carried }) => carried.length),
+      entriesInElections: sumOver(changing, ({ kind, carried }) => (kind === 'election' ? carried.length : 0)),
+      entriesRestamped: countRestamped(parsed, change),
       electionsTried: new Set(
         changing.flatMap(({ sent, attempt }) =>
           attempt === undefined ? [] : [`${sent.from} ${canonicalText(attempt)}`],
         ),
       ).size,
-      msToNewCommit: (trace.events[change.to - 1]?.at ?? 0) - reading.crashedAt,
+      msToNewCommit: (trace.events[change.to - 1]?.at ?? 0) - parsed.crashedAt,
     },
   };
 }
 
-export function within(messages: readonly Read[], { from, to }: Stretch): readonly Read[] {
-  return messages.filter(({ place }) => place >= from && place < to);
+export function messagesWithin(messages: readonly ParsedMessage[], { from, to }: EventRange): readonly ParsedMessage[] {
+  return messages.filter(({ index: place }) => place >= from && place < to);
 }
 
-export function total(messages: readonly Read[], of: (message: Read) => number): number {
-  return messages.reduce((sum, message) => sum + of(message), 0);
+export function sumOver(messages: readonly ParsedMessage[], select: (message: ParsedMessage) => number): number {
+  return messages.reduce((sum, message) => sum + select(message), 0);
 }
 
-/** Commands that clients heard to be committed in the steady stretch. */
-export function commandsIn({ trace: { events }, steady }: TraceReading): number {
+/** Counts the commands acknowledged as committed during the steady phase. */
+export function countCommands({ trace: { events }, steady }: ParsedTrace): number {
   const commands = new Map<number, number>();
   let sum = 0;
   for (const event of events.slice(0, steady.to)) {
@@ -60,8 +60,8 @@ export function commandsIn({ trace: { events }, steady }: TraceReading): number 
   return sum;
 }
 
-/** How long each entry took that was committed in the steady stretch. */
-function latencies({ trace: { events }, steady }: TraceReading): readonly number[] {
+/** Returns the latency in milliseconds of each entry committed during the steady phase. */
+function latencies({ trace: { events }, steady }: ParsedTrace): readonly number[] {
   const askedAt = new Map<number, number>();
   return events.slice(0, steady.to).flatMap((event): number[] => {
     if (event.kind === 'asked') askedAt.set(event.entry, event.at);
@@ -73,8 +73,8 @@ export function meanOf(numbers: readonly number[]): number {
   return numbers.reduce((sum, number) => sum + number, 0) / numbers.length;
 }
 
-/** Entries that had been asked for by then, and nobody had heard to be committed. */
-function openAt({ trace: { events } }: TraceReading, place: number): number {
+/** Counts the entries submitted but not acknowledged as committed before the given event index. */
+function countUncommitted({ trace: { events } }: ParsedTrace, place: number): number {
   const open = new Set<number>();
   for (const event of events.slice(0, place)) {
     if (event.kind === 'asked') open.add(event.entry);
@@ -83,17 +83,19 @@ function openAt({ trace: { events } }: TraceReading, place: number): number {
   return open.size;
 }
 
-/** Places in the log at which the same command is carried under another stamp than ever before the stretch. */
-function restampedIn({ messages }: TraceReading, stretch: Stretch): number {
+/**
+ * Counts the log positions whose command was sent before `range` and is resent within it under a new term or ballot.
+ */
+function countRestamped({ messages }: ParsedTrace, range: EventRange): number {
   const before = new Map<string, Set<string>>();
-  const keyOf = ({ at, command }: Read['carried'][number]): string => `${at} ${canonicalText(command)}`;
-  for (const { place, carried } of messages) {
-    if (place >= stretch.from) break;
+  const keyOf = ({ at, command }: ParsedMessage['carried'][number]): string => `${at} ${canonicalText(command)}`;
+  for (const { index: place, carried } of messages) {
+    if (place >= range.from) break;
     for (const entry of carried)
       if (entry.stamp !== null)
         before.set(keyOf(entry), (before.get(keyOf(entry)) ?? new Set()).add(canonicalText(entry.stamp)));
   }
-  const restamped = within(messages, stretch).flatMap(({ carried }) =>
+  const restamped = messagesWithin(messages, range).flatMap(({ carried }) =>
     carried.filter(
       (entry) => entry.stamp !== null && before.get(keyOf(entry))?.has(canonicalText(entry.stamp)) === false,
     ),
@@ -101,7 +103,7 @@ function restampedIn({ messages }: TraceReading, stretch: Stretch): number {
   return new Set(restamped.map(({ at }) => at)).size;
 }
 
-/** Proxies of understandability, over all runs of a stack together. */
+/** Computes the understandability proxies over all runs of a stack. */
 export function recountProxies(traces: readonly RunTrace[]): Readonly<Record<ProxyMetric, number>> {
   const types = new Set<string>();
   const handlers = new Set<string>();

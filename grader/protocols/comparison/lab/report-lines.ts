@@ -1,19 +1,25 @@
 import { stacks, type Stack } from '../lab.ts';
 import { metricNames, proxyMetrics, type Figure, type MetricName, type Report } from '../report.ts';
-import { keyOf, metricOf, shown, stackNames, type MadeRuns } from './judge-report.ts';
+import { specKey, metricOf, formatMetric, stackNames, type CompletedRuns } from './judge-report.ts';
 import { recountProxies } from './recount.ts';
 
-/** A report for people: each stack's numbers, with the recount of the same traces beside them, and the claims. */
-export function reportLines({ stacks: both, claims }: Report, made: MadeRuns): readonly string[] {
+/** Formats a report as a table of reported and recounted figures, followed by its claims. */
+export function reportLines({ stacks: byStack, claims }: Report, completedRuns: CompletedRuns): readonly string[] {
   const rows = [
     ['', ...stacks.flatMap((stack) => [stackNames[stack], 'recount'])],
     ...metricNames.map((name) => [
       name,
-      ...stacks.flatMap((stack) => [figureText(both[stack].metrics[name]), recountText(both[stack], name, made)]),
+      ...stacks.flatMap((stack) => [
+        figureText(byStack[stack].metrics[name]),
+        recountText(byStack[stack], name, completedRuns),
+      ]),
     ]),
     ...proxyMetrics.map((name) => [
       `proxies.${name}`,
-      ...stacks.flatMap((stack) => [shown(both[stack].proxies[name]), proxyText(both[stack], name, made)]),
+      ...stacks.flatMap((stack) => [
+        formatMetric(byStack[stack].proxies[name]),
+        proxyText(byStack[stack], name, completedRuns),
+      ]),
     ]),
   ];
   const widths = (rows[0] ?? []).map((_, column) => Math.max(...rows.map((row) => (row[column] ?? '').length)));
@@ -38,16 +44,16 @@ function figureText({
   samples,
   spread = [Math.min(...samples), Math.max(...samples)],
 }: Pick<Figure, 'by' | 'value' | 'samples' | 'spread'>): string {
-  return `${by} ${shown(value)} (${spread.map(shown).join(' to ')})`;
+  return `${by} ${formatMetric(value)} (${spread.map(formatMetric).join(' to ')})`;
 }
 
-type OfStack = Report['stacks'][Stack];
+type StackSection = Report['stacks'][Stack];
 
-/** The same of the numbers that the judge counts. */
-function recountText({ runs, metrics }: OfStack, name: MetricName, made: MadeRuns): string {
+/** Formats the grader's own figure, using the same statistic (mean or median) as the report. */
+function recountText({ runs, metrics }: StackSection, name: MetricName, completedRuns: CompletedRuns): string {
   const samples = runs.flatMap((run) => {
-    const reading = made.get(keyOf(run));
-    return reading ? [metricOf(reading, name)] : [];
+    const parsed = completedRuns.get(specKey(run));
+    return parsed ? [metricOf(parsed, name)] : [];
   });
   const { by } = metrics[name];
   const sorted = [...samples].sort((a, b) => a - b);
@@ -58,6 +64,6 @@ function recountText({ runs, metrics }: OfStack, name: MetricName, made: MadeRun
   return figureText({ by, value, samples });
 }
 
-function proxyText({ runs }: OfStack, name: (typeof proxyMetrics)[number], made: MadeRuns): string {
-  return shown(recountProxies(runs.flatMap((run) => made.get(keyOf(run))?.trace ?? []))[name]);
+function proxyText({ runs }: StackSection, name: (typeof proxyMetrics)[number], completedRuns: CompletedRuns): string {
+  return formatMetric(recountProxies(runs.flatMap((run) => completedRuns.get(specKey(run))?.trace ?? []))[name]);
 }

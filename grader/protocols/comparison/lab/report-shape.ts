@@ -3,30 +3,30 @@ import { stacks } from '../lab.ts';
 import { metricNames, proxyMetrics, type Relation } from '../report.ts';
 import { mismatch } from '../../../harness/suite/mismatch.ts';
 
-/** Where a report is not shaped as the contract says; undefined where it is. */
-export function shapeFault(report: unknown): string | undefined {
+/** Describes the first way in which a value doesn't match the `Report` type, or returns undefined. */
+export function findShapeError(report: unknown): string | undefined {
   if (!isRecord(report)) return 'the report is no object';
-  const { stacks: both, claims } = report;
-  if (!isRecord(both)) return 'report.stacks is no object';
+  const { stacks: byStack, claims } = report;
+  if (!isRecord(byStack)) return 'report.stacks is no object';
   for (const stack of stacks) {
-    const fault = stackFault(both[stack], `report.stacks['${stack}']`);
-    if (fault !== undefined) return fault;
+    const error = findStackError(byStack[stack], `report.stacks['${stack}']`);
+    if (error !== undefined) return error;
   }
   if (!Array.isArray(claims)) return 'report.claims is no list';
   return (claims as readonly unknown[])
-    .map((claim, i) => claimFault(claim, `report.claims[${i}]`))
-    .find((fault) => fault !== undefined);
+    .map((claim, i) => findClaimError(claim, `report.claims[${i}]`))
+    .find((error) => error !== undefined);
 }
 
-function stackFault(value: unknown, path: string): string | undefined {
+function findStackError(value: unknown, path: string): string | undefined {
   if (!isRecord(value)) return `${path} is no object`;
   const { runs, metrics, proxies } = value;
   if (!Array.isArray(runs) || runs.length === 0 || !runs.every(isRecord))
     return mismatch('no-runs', `${path}.runs is no list of at least one run`);
   if (!isRecord(metrics)) return `${path}.metrics is no object`;
   for (const name of metricNames) {
-    const fault = figureFault(metrics[name], `${path}.metrics['${name}']`);
-    if (fault !== undefined) return fault;
+    const error = findFigureError(metrics[name], `${path}.metrics['${name}']`);
+    if (error !== undefined) return error;
   }
   if (!isRecord(proxies)) return `${path}.proxies is no object`;
   const missing = proxyMetrics.find((name) => typeof proxies[name] !== 'number');
@@ -36,12 +36,12 @@ function stackFault(value: unknown, path: string): string | undefined {
 const areNumbers = (value: unknown): value is readonly number[] =>
   Array.isArray(value) && value.every((item) => typeof item === 'number' && Number.isFinite(item));
 
-function figureFault(value: unknown, path: string): string | undefined {
+function findFigureError(value: unknown, path: string): string | undefined {
   if (!isRecord(value)) return `${path} is missing`;
-  const { samples, by, value: middle, spread } = value;
+  const { samples, by, value: average, spread } = value;
   if (!areNumbers(samples) || samples.length === 0) return `${path}.samples is no list of numbers`;
   if (by !== 'mean' && by !== 'median') return `${path}.by is neither 'mean' nor 'median'`;
-  if (!areNumbers([middle])) return `${path}.value is no number`;
+  if (!areNumbers([average])) return `${path}.value is no number`;
   return spread === undefined || (areNumbers(spread) && spread.length === 2)
     ? undefined
     : `${path}.spread is no pair of numbers`;
@@ -49,7 +49,7 @@ function figureFault(value: unknown, path: string): string | undefined {
 
 const relations: readonly unknown[] = ['less', 'more', 'same', 'mixed'] satisfies readonly Relation[];
 
-function claimFault(value: unknown, path: string): string | undefined {
+function findClaimError(value: unknown, path: string): string | undefined {
   if (!isRecord(value)) return `${path} is no object`;
   const { metric, raftIs, text, isProxy } = value;
   const isKnown =

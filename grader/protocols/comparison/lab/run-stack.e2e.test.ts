@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { multiPaxosParts } from '../../../testing/harness/reference-parts.ts';
-import { readingOf, specOf, stackOf } from '../../../testing/harness/stacks.ts';
+import { runAndObserve, specOf, stackOf } from '../../../testing/harness/stacks.ts';
 import * as byRpc from '../../../../solutions/task-14-multi-paxos/accepted/asked-by-rpc.ts';
 import * as byBatches from '../../../../solutions/task-14-multi-paxos/accepted/by-batches.ts';
 import * as decided from '../../../../solutions/task-14-multi-paxos/accepted/decided-at-once.ts';
@@ -27,18 +27,18 @@ const replicas: Readonly<Record<string, ReplicaPart>> = {
 const range = (length: number): readonly number[] => Array.from({ length }, (_, i) => i + 1);
 
 describe.each(stacks)('%s in the lab', (stack) => {
-  test('gives the same trace for the same request, and others for other seeds', async () => {
+  test('returns equal traces for equal requests and different traces for different seeds', async () => {
     const [one, again, other] = [
-      await readingOf({ stack }),
-      await readingOf({ stack }),
-      await readingOf({ stack, seed: 2 }),
+      await runAndObserve({ stack }),
+      await runAndObserve({ stack }),
+      await runAndObserve({ stack, seed: 2 }),
     ];
     expect(again.trace).toEqual(one.trace);
     expect(other.trace.events).not.toEqual(one.trace.events);
   });
 
-  test('goes through both stretches, with what was asked for', async () => {
-    const { trace, change, steady } = await readingOf({
+  test('runs both phases with the requested workload and faults', async () => {
+    const { trace, change, steady } = await runAndObserve({
       stack,
       n: 5,
       workload: { entries: 4, everyMs: 50 },
@@ -54,37 +54,37 @@ describe.each(stacks)('%s in the lab', (stack) => {
       'crashed',
     ]);
     expect(trace.events[change.to - 1]).toMatchObject({ kind: 'answered', entry: 11, ok: true });
-    // It goes on a little, so that the end of the change has to be found.
+    // The trace continues past the leader change, so a submission has to find where the change ends.
     expect(trace.events.length).toBeGreaterThan(change.to);
   });
 
-  test('takes about a majority’s round trip, and so many messages as there are servers', async () => {
+  test('commits in about one round trip, with a message count linear in the cluster size', async () => {
     for (const n of [3, 5, 7]) {
-      const { steady } = recount(await readingOf({ stack, n, workload: { entries: 12, everyMs: 70 } }));
+      const { steady } = recount(await runAndObserve({ stack, n, workload: { entries: 12, everyMs: 70 } }));
       expect(steady.roundTripsToCommit).toBeGreaterThan(0.6);
       expect(steady.roundTripsToCommit).toBeLessThan(1.4);
-      // A request and a reply each; some twice, where a heartbeat finds an entry under way.
+      // One request and one reply per follower, repeated when a heartbeat resends an in-flight entry.
       expect(steady.messagesPerCommand / (n - 1)).toBeGreaterThanOrEqual(2);
       expect(steady.messagesPerCommand / (n - 1)).toBeLessThan(3.5);
     }
   });
 
-  test('costs less a command in batches, more time on slow disks, and elections wait for as long as the time-outs are', async () => {
-    const of = async (tuning: object): Promise<ReturnType<typeof recount>> =>
-      recount(await readingOf({ stack, n: 5, workload: { entries: 10, everyMs: 90 }, tuning }));
-    const [usual, batched, slow, patient] = [
-      await of({}),
-      await of({ batch: 4 }),
-      await of({ writeMs: 30 }),
-      await of({ patience: 3 }),
+  test('reflects batching, disk latency and timeout length in the metrics', async () => {
+    const measureWith = async (tuning: object): Promise<ReturnType<typeof recount>> =>
+      recount(await runAndObserve({ stack, n: 5, workload: { entries: 10, everyMs: 90 }, tuning }));
+    const [usual, batched, slow, longTimeouts] = [
+      await measureWith({}),
+      await measureWith({ batch: 4 }),
+      await measureWith({ writeMs: 30 }),
+      await measureWith({ patience: 3 }),
     ];
     expect(batched.steady.messagesPerCommand).toBeLessThan(usual.steady.messagesPerCommand / 3);
     expect(slow.steady.roundTripsToCommit).toBeGreaterThan(usual.steady.roundTripsToCommit + 0.5);
-    expect(patient.change.msToNewCommit).toBeGreaterThan(400);
-    expect(patient.steady.heartbeatsPerCommand).toBeLessThan(usual.steady.heartbeatsPerCommand);
+    expect(longTimeouts.change.msToNewCommit).toBeGreaterThan(400);
+    expect(longTimeouts.steady.heartbeatsPerCommand).toBeLessThan(usual.steady.heartbeatsPerCommand);
   });
 
-  test('says what never came about', async () => {
+  test('reports why a run made no progress', async () => {
     const spec = specOf({ stack });
     const mute = await runStack(spec, () => ({
       born: { role: 'follower' },
@@ -96,12 +96,12 @@ describe.each(stacks)('%s in the lab', (stack) => {
   });
 });
 
-test('Raft’s elections carry no entries and its entries keep their term; Multi-Paxos’s promises carry them, and they get another ballot', async () => {
+test('only Multi-Paxos transfers entries in elections and gives them a new ballot', async () => {
   for (const seed of range(6)) {
     const request = { n: 5, faults: { loss: 0, uncommitted: 4 }, seed };
     const [raft, multiPaxos] = [
-      recount(await readingOf({ stack: 'raft', ...request })),
-      recount(await readingOf({ stack: 'multi-paxos', ...request })),
+      recount(await runAndObserve({ stack: 'raft', ...request })),
+      recount(await runAndObserve({ stack: 'multi-paxos', ...request })),
     ];
     expect(raft.change).toMatchObject({ uncommitted: 4, entriesInElections: 0, entriesRestamped: 0 });
     expect(multiPaxos.change).toMatchObject({ uncommitted: 4, entriesRestamped: 4 });
@@ -109,44 +109,44 @@ test('Raft’s elections carry no entries and its entries keep their term; Multi
   }
 });
 
-describe('every correct design of task 15 counts as the judge does', () => {
+describe("every design of task 15 agrees with the grader's measurements", () => {
   const measures = { reference, byKinds, onePass, slowDisks };
-  const isEqual = (trace: RunTrace, right: object): void => {
+  const expectMeasures = (trace: RunTrace, expected: object): void => {
     for (const { measure } of Object.values(measures)) {
       const { steady, change } = measure(trace);
-      expect(change).toEqual((right as typeof steady & { change: unknown }).change);
+      expect(change).toEqual((expected as typeof steady & { change: unknown }).change);
       for (const [name, value] of Object.entries(steady))
-        expect(value).toBeCloseTo((right as { steady: Record<string, number> }).steady[name] ?? NaN, 9);
+        expect(value).toBeCloseTo((expected as { steady: Record<string, number> }).steady[name] ?? NaN, 9);
     }
   };
 
-  test('whatever the weather', async () => {
+  test('across cluster sizes, faults and tunings', async () => {
     for (const seed of range(10)) {
       for (const stack of stacks) {
-        const reading = await readingOf({
+        const parsed = await runAndObserve({
           stack,
           n: 3 + (seed % 5),
           faults: { loss: 0.03 * (seed % 6), uncommitted: seed },
           tuning: { batch: 1 + (seed % 3), delayMs: 2 + seed, writeMs: 2 * seed },
           seed,
         });
-        isEqual(reading.trace, recount(reading));
+        expectMeasures(parsed.trace, recount(parsed));
       }
     }
   });
 
   test.each(Object.keys(replicas))('with the replica %s', async (name) => {
     for (const seed of range(5)) {
-      const reading = await readingOf(
+      const parsed = await runAndObserve(
         { stack: 'multi-paxos', n: 5, faults: { loss: 0.08, uncommitted: 5 }, seed },
         replicas[name],
       );
-      isEqual(reading.trace, recount(reading));
+      expectMeasures(parsed.trace, recount(parsed));
     }
   });
 });
 
-test('a replica that is not written fails as its code', async () => {
+test('reports an exception in a replica as a code error', async () => {
   const spec = specOf({ stack: 'multi-paxos' });
   const startPrepare = (): never => {
     throw new TypeError('no');

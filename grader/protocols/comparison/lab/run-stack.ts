@@ -1,38 +1,41 @@
 import { serversOf } from '../../../harness/cluster/circumstances.ts';
-import { defaultCeilings, startCluster, type Cluster } from '../../../harness/cluster/cluster.ts';
+import { defaultRunLimits, startCluster, type Cluster } from '../../../harness/cluster/cluster.ts';
 import { fastMachine } from '../../../harness/cluster/fleet.ts';
-import type { OpenNode } from '../../../harness/cluster/held-node.ts';
+import type { OpenNode } from '../../../harness/cluster/hosted-node.ts';
 import { Judge } from '../../../harness/cluster/judge.ts';
 import { hasFailed, runOf, type Run } from '../../../harness/cluster/simulation.ts';
 import { calmNetwork } from '../../../harness/network/network.ts';
 import type { RunSpec, RunTrace } from '../lab.ts';
 import type { Milliseconds, NodeId } from '../../../harness/node/node.ts';
-import { Entries } from './entries.ts';
-import { plainTrace } from './plain-trace.ts';
+import { EntryTracker } from './entry-tracker.ts';
+import { toLabTrace } from './lab-trace.ts';
 import { leaderIn } from './stacks.ts';
 
-/** So long, in virtual milliseconds of a usual patience, a leader or a commit is waited for. */
-const PATIENCE_MS = 20_000;
-/** So long the steady entries have to be answered when the last was asked for. */
-const ANSWERS_MS = 2000;
-/** A new leader has so long for what it does at first. */
+/** Virtual time to wait for a leader or a commit. Scaled by `tuning.patience`. */
+const PROGRESS_TIMEOUT_MS = 20_000;
+/** Time to wait for replies after the last request of the steady phase. */
+const REPLY_TIMEOUT_MS = 2000;
+/** Time for the first leader to finish its initial work. */
 const SETTLING_MS = 100;
-/** From the last request of a deaf leader to its crash: it repeats itself once at least, and nobody stands for election. */
-const DEAF_MS = 70;
+/**
+ * Time from the last request to a leader that can't receive until its crash: long enough for one retransmission, too
+ * short for an election.
+ */
+const CRASH_DELAY_MS = 70;
 
-/** What came of a run: `stuck` says what never came about, and there is no trace. */
+/** The outcome of a run. `trace` is set only on success; `stuck` describes a lack of progress. */
 export interface StackRun {
   readonly run: Run;
   readonly trace?: RunTrace;
   readonly stuck?: string;
 }
 
-/** Runs one stack once, by its spec. `open` opens its nodes. */
+/** Simulates one stack as `spec` describes. `open` creates each node. */
 export async function runStack(spec: RunSpec, open: OpenNode): Promise<StackRun> {
   const { n, faults, tuning, seed } = spec;
   const { patience, delayMs, writeMs } = tuning;
   const judge = new Judge([]);
-  const entries = new Entries(spec);
+  const entries = new EntryTracker(spec);
   const servers = serversOf({ servers: n });
   const cluster = await startCluster({
     seed,
@@ -50,7 +53,7 @@ export async function runStack(spec: RunSpec, open: OpenNode): Promise<StackRun>
     machine: fastMachine,
     manualTimers: [],
     exchangeStates: false,
-    ceilings: defaultCeilings,
+    ceilings: defaultRunLimits,
     onEvent: (event) => {
       entries.onEvent(event);
       return judge.onEvent(event);
@@ -60,58 +63,58 @@ export async function runStack(spec: RunSpec, open: OpenNode): Promise<StackRun>
   cluster.fleet.close();
   const run = runOf(seed, judge, cluster.fleet, cluster.ceiling);
   if (hasFailed(run)) return { run };
-  return stuck === undefined ? { run, trace: plainTrace(spec, servers, judge.trace.events, entries) } : { run, stuck };
+  return stuck === undefined ? { run, trace: toLabTrace(spec, servers, judge.trace.events, entries) } : { run, stuck };
 }
 
 class StackRunner {
   readonly #spec: RunSpec;
   readonly #cluster: Cluster;
-  readonly #entries: Entries;
+  readonly #entries: EntryTracker;
 
-  constructor(spec: RunSpec, cluster: Cluster, entries: Entries) {
+  constructor(spec: RunSpec, cluster: Cluster, entries: EntryTracker) {
     this.#spec = spec;
     this.#cluster = cluster;
     this.#entries = entries;
   }
 
-  /** Answers with what never came about, if something did not. */
+  /** Drives the cluster through both phases. Returns the reason if it gets stuck, otherwise undefined. */
   async run(): Promise<string | undefined> {
     const { faults, workload, tuning } = this.#spec;
     const cluster = this.#cluster;
     await cluster.run(0);
-    if (!(await this.#until(() => this.#leader() !== undefined))) return 'no server came to lead';
+    if (!(await this.#runUntil(() => this.#leader() !== undefined))) return 'no server came to lead';
     await this.#wait(SETTLING_MS * tuning.patience);
     for (let i = 0; i < workload.entries; i++) {
-      await this.#askLeader();
+      await this.#submitToLeader();
       await this.#wait(workload.everyMs);
     }
-    await this.#until(() => this.#entries.areAnswered, ANSWERS_MS);
-    // A leader may have been deposed with all of them.
-    if (!(await this.#untilCommitted(() => this.#entries.isSomeCommitted)))
+    await this.#runUntil(() => this.#entries.areAnswered, REPLY_TIMEOUT_MS);
+    // A deposed leader may have lost every entry so far.
+    if (!(await this.#submitUntil(() => this.#entries.isSomeCommitted)))
       return 'none of the first entries was committed';
-    // What is under way arrives, and so do the answers to it.
+    // Let in-flight messages and their replies arrive.
     await this.#wait(4 * tuning.delayMs + 2 * tuning.writeMs);
-    if (!(await this.#until(() => this.#leader() !== undefined)))
+    if (!(await this.#runUntil(() => this.#leader() !== undefined)))
       return 'no server led when all entries had been asked for';
     const leader = this.#leader();
     if (leader === undefined) return undefined;
     cluster.cut(cluster.fleet.servers.filter((id) => id !== leader).map((from) => [from, leader] as const));
-    for (let i = 0; i < faults.uncommitted; i++) await this.#ask(leader);
-    await this.#wait(3 * tuning.delayMs + 2 * tuning.writeMs + DEAF_MS * tuning.patience);
+    for (let i = 0; i < faults.uncommitted; i++) await this.#submit(leader);
+    await this.#wait(3 * tuning.delayMs + 2 * tuning.writeMs + CRASH_DELAY_MS * tuning.patience);
     cluster.strike({ do: 'crash', node: leader });
-    if (!(await this.#untilCommitted(() => this.#entries.isNewCommitted)))
+    if (!(await this.#submitUntil(() => this.#entries.isNewCommitted)))
       return `nothing new was committed after ${leader} had crashed`;
     await this.#wait(4 * tuning.delayMs);
     return undefined;
   }
 
-  /** Asks whoever leads for entry after entry until that is so. */
-  async #untilCommitted(isCommitted: () => boolean): Promise<boolean> {
+  /** Submits entries to the current leader until `isCommitted` holds or the cluster stops. Returns false on timeout. */
+  async #submitUntil(isCommitted: () => boolean): Promise<boolean> {
     const { workload, tuning } = this.#spec;
-    const endMs = this.#cluster.time + PATIENCE_MS * tuning.patience;
+    const endMs = this.#cluster.time + PROGRESS_TIMEOUT_MS * tuning.patience;
     while (!this.#cluster.hasStopped && !isCommitted() && this.#cluster.time < endMs) {
-      await this.#askLeader();
-      await this.#until(isCommitted, workload.everyMs);
+      await this.#submitToLeader();
+      await this.#runUntil(isCommitted, workload.everyMs);
     }
     return this.#cluster.hasStopped || isCommitted();
   }
@@ -120,12 +123,12 @@ class StackRunner {
     return leaderIn[this.#spec.stack](this.#cluster.fleet.states());
   }
 
-  async #askLeader(): Promise<void> {
+  async #submitToLeader(): Promise<void> {
     const leader = this.#leader();
-    if (leader !== undefined) await this.#ask(leader);
+    if (leader !== undefined) await this.#submit(leader);
   }
 
-  async #ask(node: NodeId): Promise<void> {
+  async #submit(node: NodeId): Promise<void> {
     this.#cluster.fleet.ask(node, this.#entries.next());
     await this.#cluster.fleet.settle();
   }
@@ -134,8 +137,11 @@ class StackRunner {
     await this.#cluster.run(this.#cluster.time + Math.round(ms));
   }
 
-  /** Whether it came about in time; also true where the run has ended. */
-  async #until(isReached: () => boolean, withinMs = PATIENCE_MS * this.#spec.tuning.patience): Promise<boolean> {
+  /** Runs until `isReached` holds or the cluster stops. Returns false on timeout. */
+  async #runUntil(
+    isReached: () => boolean,
+    withinMs = PROGRESS_TIMEOUT_MS * this.#spec.tuning.patience,
+  ): Promise<boolean> {
     await this.#cluster.run(this.#cluster.time + Math.round(withinMs), isReached);
     return this.#cluster.hasStopped || isReached();
   }

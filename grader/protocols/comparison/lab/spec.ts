@@ -9,7 +9,7 @@ interface Range {
 
 const whole = (from: number, to: number): Range => ({ from, to, whole: true });
 
-/** What may be asked of a lab, by the place in the request. */
+/** The allowed range of each request field, keyed by its path. */
 const ranges: Readonly<Record<string, Range>> = {
   n: whole(3, 9),
   'workload.entries': whole(1, 60),
@@ -23,22 +23,22 @@ const ranges: Readonly<Record<string, Range>> = {
   seed: whole(0, Number.MAX_SAFE_INTEGER),
 };
 
-/** A request for a run with all that it leaves open, or a sentence about what is wrong with it. */
+/** Validates a run request and fills in defaults. Returns an error message if it is invalid. */
 export function readSpec(request: unknown): RunSpec | string {
   if (!isRecord(request)) return 'a run is asked for by an object { stack, n, workload, faults, seed, tuning? }';
-  const given = { ...request, tuning: { ...usualTuning, ...(request['tuning'] as object | undefined) } } as Record<
-    string,
-    unknown
-  >;
-  const stack = stacks.find((name) => name === given['stack']);
+  const withDefaults = {
+    ...request,
+    tuning: { ...usualTuning, ...(request['tuning'] as object | undefined) },
+  } as Record<string, unknown>;
+  const stack = stacks.find((name) => name === withDefaults['stack']);
   if (stack === undefined)
-    return `stack must be ${stacks.map((name) => `'${name}'`).join(' or ')}; got ${shown(given['stack'])}`;
+    return `stack must be ${stacks.map((name) => `'${name}'`).join(' or ')}; got ${formatValue(withDefaults['stack'])}`;
   for (const [path, range] of Object.entries(ranges)) {
-    const value = at(given, path);
-    if (!isIn(range, value))
-      return `${path} must be a ${range.whole ? 'whole ' : ''}number from ${range.from} to ${range.to}; got ${shown(value)}`;
+    const value = getPath(withDefaults, path);
+    if (!isInRange(range, value))
+      return `${path} must be a ${range.whole ? 'whole ' : ''}number from ${range.from} to ${range.to}; got ${formatValue(value)}`;
   }
-  const number = (path: string): number => at(given, path) as number;
+  const number = (path: string): number => getPath(withDefaults, path) as number;
   return {
     stack,
     n: number('n'),
@@ -54,16 +54,16 @@ export function readSpec(request: unknown): RunSpec | string {
   };
 }
 
-function at(value: unknown, path: string): unknown {
+function getPath(value: unknown, path: string): unknown {
   let found = value;
   for (const key of path.split('.')) found = isRecord(found) ? found[key] : undefined;
   return found;
 }
 
-function isIn({ from, to, whole: isWhole }: Range, value: unknown): boolean {
+function isInRange({ from, to, whole: isWhole }: Range, value: unknown): boolean {
   return typeof value === 'number' && value >= from && value <= to && (isWhole !== true || Number.isInteger(value));
 }
 
-function shown(value: unknown): string {
+function formatValue(value: unknown): string {
   return value === undefined ? 'nothing' : JSON.stringify(value).slice(0, 60);
 }

@@ -5,25 +5,25 @@ import { isRecord } from '../../../harness/kernel/plain.ts';
 import type { Stack } from '../lab.ts';
 import type { StateCopy } from '../../../harness/trace/events.ts';
 
-/** How a lab finds the leader of a stack. */
+/** For each stack, the function that finds its current leader. */
 export const leaderIn: Readonly<Record<Stack, ProtocolView['leader']>> = {
   raft: (raftView as unknown as ProtocolView).leader,
   'multi-paxos': (multiPaxosView as unknown as ProtocolView).leader,
 };
 
-// Both stacks are a log that takes commands and answers when they are committed, and speak of it alike.
+// Both stacks use the same `role` field and client messages, so the helpers below work for either.
 
-/** Whether a server in this state leads, as far as it knows. */
-export function leads({ role }: StateCopy): boolean {
+/** Whether the server considers itself leader. */
+export function isLeader({ role }: StateCopy): boolean {
   return role === 'leader';
 }
 
-/** How a client asks for an entry of this command. */
+/** Builds the client request that submits a command. */
 export function requestFor(command: unknown): object {
   return { command };
 }
 
-/** Whether an answer says that it is committed. */
-export function saysOk(answer: unknown): boolean {
+/** Whether a reply to a client reports a commit. */
+export function isOkReply(answer: unknown): boolean {
   return isRecord(answer) && answer['ok'] === true;
 }

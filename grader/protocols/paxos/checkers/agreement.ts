@@ -1,21 +1,24 @@
 import { canonicalText, isEqual, isRecord } from '../../../harness/kernel/plain.ts';
 import { isClient, type Message, type NodeId } from '../../../harness/node/node.ts';
 import type { Accept } from '../messages.ts';
-import { ballotText } from '../reading.ts';
+import { ballotText } from '../ballots.ts';
 import type { AcceptorState } from '../state.ts';
 import type { Plain } from '../../../harness/node/plain.ts';
 import { Broken, type Checker } from '../../../harness/trace/checker.ts';
 
 interface Memory {
-  /** How many acceptors there are. */
+  /** Number of acceptors. */
   readonly servers: number;
-  /** For each ballot, its value, and on whose disk it has ever been accepted. */
+  /** For each ballot, its value and every acceptor that has ever accepted it. */
   readonly votes: Readonly<Record<string, { readonly v: Plain; readonly by: readonly NodeId[] }>>;
-  /** The value that a majority has accepted under one ballot, whatever their disks hold now. */
+  /** The first value accepted by a majority under one ballot, even if since overwritten. */
   readonly chosen: { readonly v: Plain; readonly n: string } | null;
 }
 
-/** One value is chosen, and nothing else is ever learned: over the whole history, not by what the disks hold in the end. */
+/**
+ * Checks that at most one value is chosen and that only this value is learned. Uses the whole history, not just the
+ * final disks.
+ */
 export const agreement: Checker<Memory> = {
   id: 'AGREE',
   name: 'Only a single value is chosen, and only a chosen value is learned',
@@ -25,50 +28,51 @@ export const agreement: Checker<Memory> = {
   step(memory, event) {
     if (event.kind === 'begin')
       return Object.entries(event.disks).reduce<Memory | Broken>(
-        (sum, [node, disk]) => (sum instanceof Broken ? sum : voted(sum, node, disk as unknown as AcceptorState)),
+        (current, [node, disk]) =>
+          current instanceof Broken ? current : recordVote(current, node, disk as unknown as AcceptorState),
         { ...memory, servers: Object.keys(event.disks).length },
       );
     if (event.kind === 'written' && !isClient(event.node))
-      return voted(memory, event.node, event.disk as unknown as AcceptorState);
+      return recordVote(memory, event.node, event.disk as unknown as AcceptorState);
     if (event.kind !== 'leave') return memory;
     const { node, departure } = event;
-    if (departure.kind === 'decide') return learned(memory, node, departure.value as Plain);
-    // Where one write covers two acceptances, the earlier one counts too, though no disk has ever held it alone.
-    const accepted = departure.kind === 'reply' ? acceptedBy(departure.request, departure.reply) : undefined;
-    return accepted ? voted(memory, node, accepted) : memory;
+    if (departure.kind === 'decide') return checkLearned(memory, node, departure.value as Plain);
+    // Count replies too: if one write covers two acceptances, the earlier one never appears on disk.
+    const accepted = departure.kind === 'reply' ? voteInReply(departure.request, departure.reply) : undefined;
+    return accepted ? recordVote(memory, node, accepted) : memory;
   },
 };
 
 type Vote = Pick<AcceptorState, 'acceptedN' | 'acceptedV'>;
 
-/** What an acceptor says that it has accepted, if its answer says that. */
-function acceptedBy(request: Message, reply: unknown): Vote | undefined {
+/** Returns the vote that an `accepted` reply confirms; undefined for other replies. */
+function voteInReply(request: Message, reply: unknown): Vote | undefined {
   if (request.type !== 'accept' || !isRecord(reply) || reply['type'] !== 'accepted') return undefined;
   const { n, v } = request as Accept;
   return { acceptedN: n, acceptedV: v };
 }
 
-function voted(memory: Memory, node: NodeId, { acceptedN, acceptedV }: Vote): Memory | Broken {
+function recordVote(memory: Memory, node: NodeId, { acceptedN, acceptedV }: Vote): Memory | Broken {
   if (acceptedN === null) return memory;
   const key = canonicalText(acceptedN);
   const before = memory.votes[key] ?? { v: acceptedV, by: [] };
-  // Two values under one ballot are another rule's business.
+  // ONE-VALUE reports two values under one ballot.
   if (before.by.includes(node) || !isEqual(before.v, acceptedV)) return memory;
-  const by = [...before.by, node].sort();
-  const votes = { ...memory.votes, [key]: { v: acceptedV, by } };
-  if (2 * by.length <= memory.servers) return { ...memory, votes };
+  const voters = [...before.by, node].sort();
+  const votes = { ...memory.votes, [key]: { v: acceptedV, by: voters } };
+  if (2 * voters.length <= memory.servers) return { ...memory, votes };
   const { chosen } = memory;
   if (chosen === null) return { ...memory, votes, chosen: { v: acceptedV, n: ballotText(acceptedN) } };
   if (isEqual(chosen.v, acceptedV)) return { ...memory, votes };
   return new Broken({
-    summary: `${canonicalText(acceptedV)} is chosen under ballot ${ballotText(acceptedN)}, by ${by.join(' and ')}, after ${canonicalText(chosen.v)} had been chosen under ballot ${chosen.n}`,
+    summary: `${canonicalText(acceptedV)} is chosen under ballot ${ballotText(acceptedN)}, by ${voters.join(' and ')}, after ${canonicalText(chosen.v)} had been chosen under ballot ${chosen.n}`,
     got: `two chosen values`,
     expected: `every ballot above ${chosen.n} proposes ${canonicalText(chosen.v)}`,
-    nodes: by,
+    nodes: voters,
   });
 }
 
-function learned(memory: Memory, node: NodeId, value: Plain): Memory | Broken {
+function checkLearned(memory: Memory, node: NodeId, value: Plain): Memory | Broken {
   const { chosen } = memory;
   if (chosen !== null && isEqual(chosen.v, value)) return memory;
   return new Broken({

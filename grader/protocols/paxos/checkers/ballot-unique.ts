@@ -1,18 +1,18 @@
 import { canonicalText } from '../../../harness/kernel/plain.ts';
 import type { NodeId } from '../../../harness/node/node.ts';
 import type { Prepare } from '../messages.ts';
-import { ballotText } from '../reading.ts';
+import { ballotText } from '../ballots.ts';
 import type { Ballot } from '../state.ts';
 import { Broken, type Checker } from '../../../harness/trace/checker.ts';
 
 interface Memory {
-  /** How often each proposer has crashed since its first ballot. */
+  /** Number of crashes of each proposer since its first ballot. */
   readonly lives: Readonly<Record<NodeId, number>>;
-  /** For each ballot, who began with it, and in which life. */
+  /** For each ballot, the proposer that first used it (`by`) and its crash count at the time (`life`). */
   readonly begun: Readonly<Record<string, { readonly by: NodeId; readonly life: number }>>;
 }
 
-/** A ballot belongs to one proposer, which begins with it once. */
+/** Checks that no ballot is used by two proposers, or reused after a crash. */
 export const ballotUnique: Checker<Memory> = {
   id: 'BALLOT-UNIQUE',
   name: 'Each ballot is used by one proposer, once',
@@ -21,34 +21,34 @@ export const ballotUnique: Checker<Memory> = {
   start: { lives: {}, begun: {} },
   step(memory, event) {
     if (event.kind === 'crash')
-      return hasBegun(memory, event.node)
+      return hasUsedBallot(memory, event.node)
         ? { ...memory, lives: { ...memory.lives, [event.node]: (memory.lives[event.node] ?? 0) + 1 } }
         : memory;
     const n = event.kind === 'leave' && event.departure.kind === 'send' ? ballotOf(event.departure.message) : undefined;
     if (n === undefined || event.kind !== 'leave') return memory;
     const { node } = event;
     const key = canonicalText(n);
-    const known = memory.begun[key];
-    const life = memory.lives[node] ?? 0;
-    if (known === undefined) return { ...memory, begun: { ...memory.begun, [key]: { by: node, life } } };
-    // The same prepare goes to every acceptor, and may go out again.
-    if (known.by === node && known.life === life) return memory;
+    const firstUse = memory.begun[key];
+    const crashCount = memory.lives[node] ?? 0;
+    if (firstUse === undefined) return { ...memory, begun: { ...memory.begun, [key]: { by: node, life: crashCount } } };
+    // A proposer sends the same prepare to every acceptor and may resend it.
+    if (firstUse.by === node && firstUse.life === crashCount) return memory;
     return new Broken({
       summary:
-        known.by === node
+        firstUse.by === node
           ? `${node} begins with ballot ${ballotText(n)}, which it had used before its crash`
-          : `${node} begins with ballot ${ballotText(n)}, which is ${known.by}'s`,
+          : `${node} begins with ballot ${ballotText(n)}, which is ${firstUse.by}'s`,
       got: `a second use of ballot ${ballotText(n)}`,
       expected:
-        known.by === node
+        firstUse.by === node
           ? 'a new ballot after every crash: the last one is on disk before its prepare leaves'
           : 'ballots that no two proposers can make',
-      nodes: [...new Set([known.by, node])],
+      nodes: [...new Set([firstUse.by, node])],
     });
   },
 };
 
-function hasBegun({ begun }: Memory, node: NodeId): boolean {
+function hasUsedBallot({ begun }: Memory, node: NodeId): boolean {
   return Object.values(begun).some(({ by }) => by === node);
 }
 

@@ -3,56 +3,58 @@ import {
   accept,
   accepted,
   ballot,
-  handMadePaxos,
-  holds,
+  paxosTraceBuilder,
+  acceptedState,
   nack,
   prepare,
   promise,
-} from '../../../testing/harness/hand-made-paxos.ts';
+} from '../../../testing/harness/paxos-trace-builder.ts';
 import { paxosDurability } from './durability.ts';
 
-const [one, two] = [ballot(1), ballot(2)];
+const [ballot1, ballot2] = [ballot(1), ballot(2)];
 
-describe('Promises and acceptances are on disk before they leave (Paxos Made Simple §2.5)', () => {
-  test('is broken by a promise that is in memory only', () => {
-    const trace = handMadePaxos().step('S1', { promised: two }).reply('S1', 'C1', prepare(two), promise(two));
+describe('Promises and acceptances are on disk before the reply is sent (Paxos Made Simple §2.5)', () => {
+  test('reports a promise that is only in memory', () => {
+    const trace = paxosTraceBuilder()
+      .step('S1', { promised: ballot2 })
+      .reply('S1', 'C1', prepare(ballot2), promise(ballot2));
     expect(trace.violation(paxosDurability)).toMatchObject({
       summary: 'S1 promised C1 ballot 2.C1 before that was on its disk; a crash now would break the promise',
       got: "S1's disk holds promised none",
     });
     expect(
-      handMadePaxos({ S1: { promised: one } })
-        .reply('S1', 'C1', prepare(two), promise(two))
+      paxosTraceBuilder({ S1: { promised: ballot1 } })
+        .reply('S1', 'C1', prepare(ballot2), promise(ballot2))
         .violation(paxosDurability),
     ).toBeDefined();
   });
 
-  test('is broken by an acceptance that is in memory only, or of which the disk has another value', () => {
-    const unwritten = handMadePaxos()
-      .durable('S1', { promised: two })
-      .step('S1', holds(two))
-      .reply('S1', 'C1', accept(two), accepted(two));
+  test('reports an acceptance that is only in memory or differs from the disk', () => {
+    const unwritten = paxosTraceBuilder()
+      .stepAndPersist('S1', { promised: ballot2 })
+      .step('S1', acceptedState(ballot2))
+      .reply('S1', 'C1', accept(ballot2), accepted(ballot2));
     expect(unwritten.violation(paxosDurability)?.summary).toContain(
       'that it has accepted "a" under ballot 2.C1 before',
     );
     expect(
-      handMadePaxos()
-        .durable('S1', holds(two, 'b'))
-        .reply('S1', 'C1', accept(two), accepted(two))
+      paxosTraceBuilder()
+        .stepAndPersist('S1', acceptedState(ballot2, 'b'))
+        .reply('S1', 'C1', accept(ballot2), accepted(ballot2))
         .violation(paxosDurability),
     ).toBeDefined();
   });
 
-  test('allows what is on disk, or below what is there, and refusals and silence', () => {
-    const trace = handMadePaxos()
-      .durable('S1', { promised: one })
-      .reply('S1', 'C1', prepare(one), promise(one))
-      .durable('S1', holds(two))
-      .reply('S1', 'C1', prepare(one), promise(one))
-      .reply('S1', 'C1', accept(two), accepted(two))
-      .reply('S1', 'C1', accept(one, 'x'), accepted(one, 'x'))
-      .reply('S2', 'C1', prepare(two), nack(two, ballot(3)))
-      .reply('S2', 'C1', prepare(two), null);
+  test('allows replies at or below the ballot on disk, nacks and empty replies', () => {
+    const trace = paxosTraceBuilder()
+      .stepAndPersist('S1', { promised: ballot1 })
+      .reply('S1', 'C1', prepare(ballot1), promise(ballot1))
+      .stepAndPersist('S1', acceptedState(ballot2))
+      .reply('S1', 'C1', prepare(ballot1), promise(ballot1))
+      .reply('S1', 'C1', accept(ballot2), accepted(ballot2))
+      .reply('S1', 'C1', accept(ballot1, 'x'), accepted(ballot1, 'x'))
+      .reply('S2', 'C1', prepare(ballot2), nack(ballot2, ballot(3)))
+      .reply('S2', 'C1', prepare(ballot2), null);
     expect(trace.violation(paxosDurability)).toBeUndefined();
   });
 });

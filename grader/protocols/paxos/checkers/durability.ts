@@ -1,13 +1,13 @@
 import { canonicalText, isEqual, isRecord } from '../../../harness/kernel/plain.ts';
 import type { NodeId } from '../../../harness/node/node.ts';
 import type { Accept, Prepare } from '../messages.ts';
-import { ballotText, isBelow } from '../reading.ts';
+import { ballotText, isBelow } from '../ballots.ts';
 import type { AcceptorState } from '../state.ts';
 import { Broken, type Checker } from '../../../harness/trace/checker.ts';
 
 type Disk = Readonly<Pick<AcceptorState, 'promised' | 'acceptedN' | 'acceptedV'>>;
 
-/** A promise or an acceptance is on the acceptor's disk before it leaves. */
+/** Checks that an acceptor persists a promise or an acceptance before it sends the reply. */
 export const paxosDurability: Checker<Readonly<Record<NodeId, Disk>>> = {
   id: 'DUR',
   name: 'Promises and acceptances are on disk before the reply leaves',
@@ -21,25 +21,31 @@ export const paxosDurability: Checker<Readonly<Record<NodeId, Disk>>> = {
     const disk = disks[event.node];
     const { reply, request, to } = event.departure;
     if (disk === undefined || !isRecord(reply)) return disks;
-    return notKept(event.node, to, request as Prepare | Accept, reply['type'], disk) ?? disks;
+    return checkPersisted(event.node, to, request as Prepare | Accept, reply['type'], disk) ?? disks;
   },
 };
 
-function notKept(node: NodeId, to: NodeId, request: Prepare | Accept, answer: unknown, disk: Disk): Broken | undefined {
+function checkPersisted(
+  node: NodeId,
+  to: NodeId,
+  request: Prepare | Accept,
+  replyType: unknown,
+  disk: Disk,
+): Broken | undefined {
   const { n } = request;
-  if (request.type === 'prepare' && answer === 'promise') {
+  if (request.type === 'prepare' && replyType === 'promise') {
     return isBelow(disk.promised, n)
-      ? broken(node, to, `ballot ${ballotText(n)}`, `promised ${ballotText(disk.promised)}`)
+      ? durabilityViolation(node, to, `ballot ${ballotText(n)}`, `promised ${ballotText(disk.promised)}`)
       : undefined;
   }
-  if (request.type === 'accept' && answer === 'accepted') {
+  if (request.type === 'accept' && replyType === 'accepted') {
     const { acceptedN, acceptedV } = disk;
-    // A higher one on disk means that this one was there before it, or has gone down with the same write.
-    const isKept =
+    // A higher ballot on disk means that this one was written earlier, or superseded within the same write.
+    const isPersisted =
       acceptedN !== null && !isBelow(acceptedN, n) && (!isEqual(acceptedN, n) || isEqual(acceptedV, request.v));
-    return isKept
+    return isPersisted
       ? undefined
-      : broken(
+      : durabilityViolation(
           node,
           to,
           `that it has accepted ${canonicalText(request.v)} under ballot ${ballotText(n)}`,
@@ -49,10 +55,10 @@ function notKept(node: NodeId, to: NodeId, request: Prepare | Accept, answer: un
   return undefined;
 }
 
-function broken(node: NodeId, to: NodeId, what: string, found: string): Broken {
+function durabilityViolation(node: NodeId, to: NodeId, claim: string, onDisk: string): Broken {
   return new Broken({
-    summary: `${node} promised ${to} ${what} before that was on its disk; a crash now would break the promise`,
-    got: `${node}'s disk holds ${found}`,
+    summary: `${node} promised ${to} ${claim} before that was on its disk; a crash now would break the promise`,
+    got: `${node}'s disk holds ${onDisk}`,
     expected: 'ctx.persist() before the reply',
     nodes: [node, to],
   });

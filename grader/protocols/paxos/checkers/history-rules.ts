@@ -1,51 +1,57 @@
 import type { BallotNumber, PaxosEvent, PaxosRule, PaxosTrace, PromiseGiven, Value, VoteCast } from '../safety.ts';
 import type { NodeId } from '../../../harness/node/node.ts';
 
-/** A rule that the event at `step` breaks, given those before it. */
-export interface BrokenAt {
+/** A rule violated by the event at index `step`, given the events before it. */
+export interface HistoryViolation {
   readonly rule: PaxosRule;
   readonly step: number;
-  /** Whether everybody who knows the rules must see it. Else it is a matter of how a rule is read, and may be told or not. */
-  readonly isPlain: boolean;
+  /**
+   * Whether this is a violation under every interpretation of the rule. If false, a submission may report it or not.
+   */
+  readonly isDefinite: boolean;
 }
 
 /**
- * All that is broken in a history. P2C can be read in two ways, and both are right: that the promises behind a proposal tell
- * of nothing that speaks against it (Paxos Made Simple §2.2), or that no other value can be chosen any more under a lower
- * ballot, as the votes and promises stand (SafeAt in Lamport's TLA+ module Voting). Where only one of them is broken, it is
- * not plain. Nor is it plain that an acceptor accepts something below what it has *accepted*: P1a speaks of promises.
+ * Returns all rule violations in a history.
+ *
+ * P2C has two valid interpretations: a majority's promises report nothing that conflicts with the proposal (Paxos Made
+ * Simple §2.2), or the votes and promises so far rule out choosing another value under a lower ballot (SafeAt in
+ * Lamport's TLA+ module Voting). A violation is definite only if both fail. Accepting below a previously accepted
+ * ballot is not definite either, because P1a only mentions promises.
  */
-export function brokenIn({ acceptors, events }: PaxosTrace): readonly BrokenAt[] {
-  return events.flatMap((event, step): BrokenAt[] => {
+export function findHistoryViolations({ acceptors, events }: PaxosTrace): readonly HistoryViolation[] {
+  return events.flatMap((event, step): HistoryViolation[] => {
     const history = { acceptors, before: events.slice(0, step) };
     switch (event.type) {
       case 'promise':
         return [];
       case 'accept': {
-        const isSecond = history.before.some((one) => one.type === 'accept' && one.n === event.n && one.v !== event.v);
-        const readings = [isSafeAsTold(history, event.n, event.v), isSafeByVotes(history, event.n, event.v)];
+        const isSecond = history.before.some(
+          (other) => other.type === 'accept' && other.n === event.n && other.v !== event.v,
+        );
+        const interpretations = [isSafeByPromises(history, event.n, event.v), isSafeByVotes(history, event.n, event.v)];
         return [
-          ...found('ONE-VALUE', step, isSecond, true),
-          ...found('P2C', step, readings.includes(false), !readings.includes(true)),
+          ...violationIf('ONE-VALUE', step, isSecond, true),
+          ...violationIf('P2C', step, interpretations.includes(false), !interpretations.includes(true)),
         ];
       }
       case 'accepted':
         return [
-          ...promiseBroken(history, event, step),
-          ...found('P2C', step, !isSafeByVotes(history, event.n, event.v), false),
-          ...found('AGREE', step, isSecondChoice(history, event), true),
+          ...checkPromiseKept(history, event, step),
+          ...violationIf('P2C', step, !isSafeByVotes(history, event.n, event.v), false),
+          ...violationIf('AGREE', step, isSecondChoice(history, event), true),
         ];
     }
   });
 }
 
-/** The values that are chosen: accepted by a majority under one ballot, at some time. */
-export function chosenIn({ acceptors, events }: PaxosTrace): readonly Value[] {
-  const votes = events.filter((one) => one.type === 'accepted');
+/** Returns every value that a majority has ever accepted under one ballot. */
+export function chosenValues({ acceptors, events }: PaxosTrace): readonly Value[] {
+  const votes = events.filter((other) => other.type === 'accepted');
   const chosen = votes.filter(({ n, v }) =>
     isMajority(
       acceptors,
-      votes.filter((one) => one.n === n && one.v === v),
+      votes.filter((other) => other.n === n && other.v === v),
     ),
   );
   return [...new Set(chosen.map(({ v }) => v))];
@@ -56,17 +62,17 @@ interface History {
   readonly before: readonly PaxosEvent[];
 }
 
-function found(rule: PaxosRule, step: number, isBroken: boolean, isPlain: boolean): BrokenAt[] {
-  return isBroken ? [{ rule, step, isPlain }] : [];
+function violationIf(rule: PaxosRule, step: number, isBroken: boolean, isDefinite: boolean): HistoryViolation[] {
+  return isBroken ? [{ rule, step, isDefinite }] : [];
 }
 
-function isMajority(acceptors: readonly NodeId[], some: readonly { readonly from: NodeId }[]): boolean {
-  return 2 * new Set(some.map(({ from }) => from)).size > acceptors.length;
+function isMajority(acceptors: readonly NodeId[], messages: readonly { readonly from: NodeId }[]): boolean {
+  return 2 * new Set(messages.map(({ from }) => from)).size > acceptors.length;
 }
 
-function promiseBroken({ before }: History, { from, n }: VoteCast, step: number): BrokenAt[] {
-  const higher = before.filter((one) => one.type !== 'accept' && one.from === from && one.n > n);
-  return found(
+function checkPromiseKept({ before }: History, { from, n }: VoteCast, step: number): HistoryViolation[] {
+  const higher = before.filter((other) => other.type !== 'accept' && other.from === from && other.n > n);
+  return violationIf(
     'PROMISE-MONO',
     step,
     higher.length > 0,
@@ -78,36 +84,38 @@ function isSecondChoice({ acceptors, before }: History, vote: VoteCast): boolean
   const events = [...before, vote];
   const isChosen = isMajority(
     acceptors,
-    events.filter((one) => one.type === 'accepted' && one.n === vote.n && one.v === vote.v) as readonly VoteCast[],
+    events.filter(
+      (other) => other.type === 'accepted' && other.n === vote.n && other.v === vote.v,
+    ) as readonly VoteCast[],
   );
-  return isChosen && chosenIn({ acceptors, events }).some((v) => v !== vote.v);
+  return isChosen && chosenValues({ acceptors, events }).some((v) => v !== vote.v);
 }
 
-/** Some majority of the promises told of nothing, or of ballots up to one that has this value. */
-function isSafeAsTold({ acceptors, before }: History, n: BallotNumber, v: Value): boolean {
-  const promises = before.filter((one): one is PromiseGiven => one.type === 'promise' && one.n === n);
-  const tops = [
+/** Whether some majority of the promises for `n` reports no vote, or has `v` as its highest-ballot vote. */
+function isSafeByPromises({ acceptors, before }: History, n: BallotNumber, v: Value): boolean {
+  const promises = before.filter((other): other is PromiseGiven => other.type === 'promise' && other.n === n);
+  const upperBounds = [
     0,
     ...promises.flatMap(({ acceptedN, acceptedV }) => (acceptedN !== null && acceptedV === v ? [acceptedN] : [])),
   ];
-  return tops.some((top) =>
+  return upperBounds.some((upperBound) =>
     isMajority(
       acceptors,
-      promises.filter(({ acceptedN }) => (acceptedN ?? 0) <= top),
+      promises.filter(({ acceptedN }) => (acceptedN ?? 0) <= upperBound),
     ),
   );
 }
 
-/** Under each lower ballot there is a majority of which everybody voted for this value, or has not voted and can't any more. */
+/** Whether, for each lower ballot, a majority either voted for `v`, or has not voted and no longer can. */
 function isSafeByVotes({ acceptors, before }: History, n: BallotNumber, v: Value): boolean {
   const lower = Array.from({ length: n - 1 }, (_, i) => i + 1);
-  return lower.every((c) => {
-    const votes = before.filter((one): one is VoteCast => one.type === 'accepted' && one.n === c);
-    const allows = acceptors.filter((from) => {
-      const vote = votes.filter((one) => one.from === from);
-      if (vote.length > 0) return vote.every((one) => one.v === v);
-      return before.some((one) => one.type !== 'accept' && one.from === from && one.n > c);
+  return lower.every((lowerBallot) => {
+    const votes = before.filter((other): other is VoteCast => other.type === 'accepted' && other.n === lowerBallot);
+    const compatible = acceptors.filter((from) => {
+      const vote = votes.filter((other) => other.from === from);
+      if (vote.length > 0) return vote.every((other) => other.v === v);
+      return before.some((other) => other.type !== 'accept' && other.from === from && other.n > lowerBallot);
     });
-    return 2 * allows.length > acceptors.length;
+    return 2 * compatible.length > acceptors.length;
   });
 }

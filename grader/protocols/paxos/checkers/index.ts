@@ -6,7 +6,7 @@ import { promiseKept } from './promise-kept.ts';
 import { safeProposals } from './safe-proposals.ts';
 import type { Checker } from '../../../harness/trace/checker.ts';
 
-/** Rules of single-decree Paxos, the finer ones first. */
+/** The invariants of single-decree Paxos. More specific ones come first, so that a failure names the cause. */
 export const paxosCheckers = {
   'BALLOT-UNIQUE': ballotUnique,
   'PAXOS-DUR': paxosDurability,

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { accept, ballot, handMadePaxos } from '../../../testing/harness/hand-made-paxos.ts';
+import { accept, ballot, paxosTraceBuilder } from '../../../testing/harness/paxos-trace-builder.ts';
 import { oneValue } from './one-value.ts';
 
-test('two values under one ballot break it, whoever proposes them; null is a value', () => {
-  const proposed = () => handMadePaxos().send('C1', 'S1', accept(ballot(1), 'a'));
+test('reports a second value under one ballot, including null and from any proposer', () => {
+  const proposed = () => paxosTraceBuilder().send('C1', 'S1', accept(ballot(1), 'a'));
   expect(
     proposed()
       .send('C1', 'S2', accept(ballot(1), 'b'))
@@ -16,8 +16,8 @@ test('two values under one ballot break it, whoever proposes them; null is a val
   ).toBeDefined();
 });
 
-test('the same value to everybody doesn’t, nor do other ballots', () => {
-  const trace = handMadePaxos()
+test('allows repeating a value, and different values under different ballots', () => {
+  const trace = paxosTraceBuilder()
     .send('C1', 'S1', accept(ballot(1), null))
     .send('C1', 'S2', accept(ballot(1), null))
     .send('C1', 'S1', accept(ballot(2), 'b'))

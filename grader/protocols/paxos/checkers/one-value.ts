@@ -1,13 +1,13 @@
 import { canonicalText, isEqual } from '../../../harness/kernel/plain.ts';
 import type { Accept } from '../messages.ts';
-import { ballotText } from '../reading.ts';
+import { ballotText } from '../ballots.ts';
 import type { Plain } from '../../../harness/node/plain.ts';
 import { Broken, type Checker } from '../../../harness/trace/checker.ts';
 
 /** For each ballot, the value that was proposed under it. */
 type Memory = Readonly<Record<string, { readonly v: Plain }>>;
 
-/** Under one ballot one value is proposed. */
+/** Checks that at most one value is proposed under each ballot. */
 export const oneValue: Checker<Memory> = {
   id: 'ONE-VALUE',
   name: 'One value per ballot',
@@ -19,11 +19,11 @@ export const oneValue: Checker<Memory> = {
       return memory;
     const { n, v } = event.departure.message as Accept;
     const key = canonicalText(n);
-    const known = memory[key];
-    if (known === undefined) return { ...memory, [key]: { v } };
-    if (isEqual(known.v, v)) return memory;
+    const earlier = memory[key];
+    if (earlier === undefined) return { ...memory, [key]: { v } };
+    if (isEqual(earlier.v, v)) return memory;
     return new Broken({
-      summary: `${event.node} proposes ${canonicalText(v)} under ballot ${ballotText(n)}, under which ${canonicalText(known.v)} was proposed before`,
+      summary: `${event.node} proposes ${canonicalText(v)} under ballot ${ballotText(n)}, under which ${canonicalText(earlier.v)} was proposed before`,
       got: `two values under ballot ${ballotText(n)}`,
       expected: 'one accept request a ballot, the same to every acceptor',
       nodes: [event.node],

@@ -3,71 +3,73 @@ import {
   accept,
   accepted,
   ballot,
-  handMadePaxos,
-  holds,
+  paxosTraceBuilder,
+  acceptedState,
   prepare,
   promise,
-} from '../../../testing/harness/hand-made-paxos.ts';
+} from '../../../testing/harness/paxos-trace-builder.ts';
 import type { Ballot } from '../state.ts';
 import { promiseKept } from './promise-kept.ts';
 
-const [one, two] = [ballot(1), ballot(2)];
+const [ballot1, ballot2] = [ballot(1), ballot(2)];
 
-/** S1 has promised this, and that has left it. */
-const given = (n: Ballot) => handMadePaxos().durable('S1', { promised: n }).reply('S1', 'C1', prepare(n), promise(n));
+/** A trace in which S1 has persisted and sent a promise for `n`. */
+const afterPromise = (n: Ballot) =>
+  paxosTraceBuilder().stepAndPersist('S1', { promised: n }).reply('S1', 'C1', prepare(n), promise(n));
 
 describe('A promise is kept (Paxos Made Simple §2.2, P1a)', () => {
-  test('is broken when the disk says less than what has left, in whatever form ballots are', () => {
-    expect(given(two).durable('S1', { promised: one }).violation(promiseKept)).toMatchObject({
+  test('reports a promise on disk that is lower than one already sent, in every ballot format', () => {
+    expect(afterPromise(ballot2).stepAndPersist('S1', { promised: ballot1 }).violation(promiseKept)).toMatchObject({
       summary: 'S1 takes its promise back: it has promised ballot 2.C1, but its disk says 1.C1',
       nodes: ['S1'],
     });
-    expect(given(203).durable('S1', { promised: 102 }).violation(promiseKept)).toBeDefined();
+    expect(afterPromise(203).stepAndPersist('S1', { promised: 102 }).violation(promiseKept)).toBeDefined();
     expect(
-      given([10, 'C1'])
-        .durable('S1', { promised: [9, 'C2'] })
+      afterPromise([10, 'C1'])
+        .stepAndPersist('S1', { promised: [9, 'C2'] })
         .violation(promiseKept),
     ).toBeDefined();
   });
 
-  test('is broken when something below a promise is accepted, one of an earlier life too', () => {
-    expect(given(two).durable('S1', { acceptedN: one, acceptedV: 'a' }).violation(promiseKept)?.summary).toBe(
-      'S1 accepts ballot 1.C1, though it has promised ballot 2.C1',
-    );
-    const forgotten = handMadePaxos()
-      .reply('S1', 'C1', prepare(two), promise(two))
-      .reborn('S1')
-      .durable('S1', holds(one));
+  test('reports accepting below a promise, including one made before a restart', () => {
+    expect(
+      afterPromise(ballot2).stepAndPersist('S1', { acceptedN: ballot1, acceptedV: 'a' }).violation(promiseKept)
+        ?.summary,
+    ).toBe('S1 accepts ballot 1.C1, though it has promised ballot 2.C1');
+    const forgotten = paxosTraceBuilder()
+      .reply('S1', 'C1', prepare(ballot2), promise(ballot2))
+      .crashAndRestart('S1')
+      .stepAndPersist('S1', acceptedState(ballot1));
     expect(forgotten.violation(promiseKept)).toBeDefined();
   });
 
-  test('is broken when something below an acceptance is accepted', () => {
-    const trace = handMadePaxos()
-      .durable('S1', { acceptedN: two, acceptedV: 'b', promised: two })
-      .reply('S1', 'C1', accept(two, 'b'), accepted(two, 'b'))
-      .durable('S1', { acceptedN: one, acceptedV: 'a' });
+  test('reports accepting below an earlier acceptance', () => {
+    const trace = paxosTraceBuilder()
+      .stepAndPersist('S1', { acceptedN: ballot2, acceptedV: 'b', promised: ballot2 })
+      .reply('S1', 'C1', accept(ballot2, 'b'), accepted(ballot2, 'b'))
+      .stepAndPersist('S1', { acceptedN: ballot1, acceptedV: 'a' });
     expect(trace.violation(promiseKept)).toBeDefined();
   });
 
-  test('goes by what was written when: an earlier acceptance may be answered after a higher promise', () => {
-    const trace = handMadePaxos()
-      .durable('S1', holds(one))
-      .durable('S1', { promised: two })
-      .reply('S1', 'C2', prepare(two), promise(two, one, 'a'))
-      .reply('S1', 'C1', accept(one), accepted(one))
+  test('allows the reply to an earlier acceptance to follow a higher promise', () => {
+    const trace = paxosTraceBuilder()
+      .stepAndPersist('S1', acceptedState(ballot1))
+      .stepAndPersist('S1', { promised: ballot2 })
+      .reply('S1', 'C2', prepare(ballot2), promise(ballot2, ballot1, 'a'))
+      .reply('S1', 'C1', accept(ballot1), accepted(ballot1))
       .written('S1');
     expect(trace.violation(promiseKept)).toBeUndefined();
   });
 
-  test('allows higher and equal ones, a lower promise that takes nothing back, and whatever proposers do', () => {
-    const trace = given(one)
-      .durable('S1', { promised: two })
-      .reply('S1', 'C1', prepare(two), promise(two))
-      .reply('S1', 'C1', prepare(two), promise(two))
-      .reply('S1', 'C1', prepare(one), promise(one))
-      .durable('S1', holds(two))
-      .durable('C1', { lastBallot: two })
-      .durable('C1', { lastBallot: one });
+  test('allows equal and higher ballots, a lower promise that leaves the disk unchanged, and any proposer write', () => {
+    const trace = afterPromise(ballot1)
+      .stepAndPersist('S1', { promised: ballot2 })
+      .reply('S1', 'C1', prepare(ballot2), promise(ballot2))
+      .reply('S1', 'C1', prepare(ballot2), promise(ballot2))
+      .reply('S1', 'C1', prepare(ballot1), promise(ballot1))
+      .stepAndPersist('S1', acceptedState(ballot2))
+      .stepAndPersist('C1', { lastBallot: ballot2 })
+      .stepAndPersist('C1', { lastBallot: ballot1 });
     expect(trace.violation(promiseKept)).toBeUndefined();
   });
 });

@@ -1,23 +1,23 @@
 import { isRecord } from '../../../harness/kernel/plain.ts';
 import { isClient, type Message, type NodeId } from '../../../harness/node/node.ts';
 import type { Accept, Prepare } from '../messages.ts';
-import { ballotText, isBelow, orderOf } from '../reading.ts';
+import { ballotText, isBelow, orderOf } from '../ballots.ts';
 import type { AcceptorState, Ballot } from '../state.ts';
 import { Broken, type Checker } from '../../../harness/trace/checker.ts';
 
 interface Memory {
-  /** For each acceptor, the highest ballot that it has given its word on, in whichever life: promised, or said to be accepted. */
+  /** For each acceptor, the highest ballot for which it has sent a promise or an acceptance. Survives restarts. */
   readonly given: Readonly<Record<NodeId, Ballot>>;
-  /** For each acceptor, the ballot that its disk says is accepted. */
+  /** For each acceptor, the accepted ballot on its disk. */
   readonly accepted: Readonly<Record<NodeId, Ballot | null>>;
 }
 
 type Disk = Pick<AcceptorState, 'promised' | 'acceptedN'>;
 
 /**
- * What an acceptor has promised it never takes back: once a promise has left, nothing below it is promised
- * or accepted on its disk any more. What was written before may be answered after it: the order in which
- * answers leave says nothing. To promise a lower ballot as well, without taking anything back, breaks nothing.
+ * Checks that after sending a promise, an acceptor never writes a lower promised or newly accepted ballot to disk.
+ * Reply order is not checked, because an earlier write may be acknowledged later. Answering a lower prepare is allowed
+ * if the stored promise does not decrease.
  */
 export const promiseKept: Checker<Memory> = {
   id: 'PROMISE-MONO',
@@ -34,41 +34,41 @@ export const promiseKept: Checker<Memory> = {
         ),
       };
     if (event.kind === 'written' && !isClient(event.node))
-      return written(memory, event.node, event.disk as unknown as Disk);
+      return checkWrite(memory, event.node, event.disk as unknown as Disk);
     if (event.kind !== 'leave' || event.departure.kind !== 'reply') return memory;
     const { node, departure } = event;
-    const n = givenBy(departure.request, departure.reply);
-    const given = memory.given[node];
-    return n === undefined || (given !== undefined && orderOf(n, given) <= 0)
+    const n = ballotPromisedBy(departure.request, departure.reply);
+    const highestSent = memory.given[node];
+    return n === undefined || (highestSent !== undefined && orderOf(n, highestSent) <= 0)
       ? memory
       : { ...memory, given: { ...memory.given, [node]: n } };
   },
 };
 
-/** The ballot that a reply promises to stand by. */
-function givenBy(request: Message, reply: unknown): Ballot | undefined {
+/** Returns the ballot that a promise or an `accepted` reply binds the acceptor to. */
+function ballotPromisedBy(request: Message, reply: unknown): Ballot | undefined {
   const type = isRecord(reply) ? reply['type'] : undefined;
   if (request.type === 'prepare' && type === 'promise') return (request as Prepare).n;
   return request.type === 'accept' && type === 'accepted' ? (request as Accept).n : undefined;
 }
 
-function written(memory: Memory, node: NodeId, { promised, acceptedN }: Disk): Memory | Broken {
-  const given = memory.given[node];
+function checkWrite(memory: Memory, node: NodeId, { promised, acceptedN }: Disk): Memory | Broken {
+  const highestSent = memory.given[node];
   const before = memory.accepted[node] ?? null;
   const isNew = acceptedN !== null && (before === null || orderOf(acceptedN, before) !== 0);
-  if (given !== undefined && isBelow(promised, given)) {
+  if (highestSent !== undefined && isBelow(promised, highestSent)) {
     return new Broken({
-      summary: `${node} takes its promise back: it has promised ballot ${ballotText(given)}, but its disk says ${ballotText(promised)}`,
+      summary: `${node} takes its promise back: it has promised ballot ${ballotText(highestSent)}, but its disk says ${ballotText(promised)}`,
       got: `promised ${ballotText(promised)}`,
-      expected: `${ballotText(given)} or higher`,
+      expected: `${ballotText(highestSent)} or higher`,
       nodes: [node],
     });
   }
-  if (given !== undefined && isNew && isBelow(acceptedN, given)) {
+  if (highestSent !== undefined && isNew && isBelow(acceptedN, highestSent)) {
     return new Broken({
-      summary: `${node} accepts ballot ${ballotText(acceptedN)}, though it has promised ballot ${ballotText(given)}`,
+      summary: `${node} accepts ballot ${ballotText(acceptedN)}, though it has promised ballot ${ballotText(highestSent)}`,
       got: `accepted ballot ${ballotText(acceptedN)}`,
-      expected: `a refusal of everything below ${ballotText(given)}`,
+      expected: `a refusal of everything below ${ballotText(highestSent)}`,
       nodes: [node],
     });
   }

@@ -1,25 +1,27 @@
 import { canonicalText, isEqual, isRecord } from '../../../harness/kernel/plain.ts';
 import { isClient, type NodeId } from '../../../harness/node/node.ts';
 import type { Accept, Prepare } from '../messages.ts';
-import { ballotText, orderOf } from '../reading.ts';
+import { ballotText, orderOf } from '../ballots.ts';
 import type { Ballot } from '../state.ts';
 import type { Plain } from '../../../harness/node/plain.ts';
 import { Broken, type Checker } from '../../../harness/trace/checker.ts';
 
-/** What an acceptor said with its promise: null for nothing accepted. */
-type Told = { readonly n: Ballot; readonly v: Plain } | null;
+/** The vote reported in a promise; null if the acceptor had accepted nothing. */
+type ReportedVote = { readonly n: Ballot; readonly v: Plain } | null;
 
 interface Memory {
-  /** How many acceptors there are. */
+  /** Number of acceptors. */
   readonly servers: number;
-  /** For each ballot, what the promises that have left told of, the first of each acceptor; null as soon as it has its proposal. */
-  readonly promises: Readonly<Record<string, Readonly<Record<NodeId, Told>> | null>>;
+  /**
+   * For each ballot, the vote reported in each acceptor's first promise. Null once the ballot's proposal has been
+   * checked.
+   */
+  readonly promises: Readonly<Record<string, Readonly<Record<NodeId, ReportedVote>> | null>>;
 }
 
 /**
- * P2c: behind each proposal there is a majority whose promises make its value safe. Either none of
- * them told of a value, or the proposal's is that of the highest ballot they told of. Looks at the first
- * proposal of a ballot only: whether there is a second one is for ONE-VALUE to say.
+ * Checks P2c: for each proposal, some majority of promises either reports no vote, or has the proposed value as its
+ * highest-ballot vote. Only a ballot's first proposal is checked; ONE-VALUE covers the rest.
  */
 export const safeProposals: Checker<Memory> = {
   id: 'P2C',
@@ -32,78 +34,85 @@ export const safeProposals: Checker<Memory> = {
     if (event.kind !== 'leave') return memory;
     const { node, departure } = event;
     if (departure.kind === 'send' && departure.message.type === 'accept')
-      return proposed(memory, node, departure.message as Accept);
+      return checkProposal(memory, node, departure.message as Accept);
     if (departure.kind !== 'reply' || isClient(node) || departure.request.type !== 'prepare') return memory;
-    return promised(memory, node, departure.request as Prepare, departure.reply);
+    return recordPromise(memory, node, departure.request as Prepare, departure.reply);
   },
 };
 
-function promised(memory: Memory, node: NodeId, { n }: Prepare, reply: unknown): Memory {
+function recordPromise(memory: Memory, node: NodeId, { n }: Prepare, reply: unknown): Memory {
   if (!isRecord(reply) || reply['type'] !== 'promise') return memory;
   const key = canonicalText(n);
   const known = memory.promises[key] === undefined ? {} : memory.promises[key];
   if (known === null || node in known) return memory;
   const acceptedN = reply['acceptedN'] as Ballot | null | undefined;
-  const told: Told =
+  const reported: ReportedVote =
     acceptedN === null || acceptedN === undefined ? null : { n: acceptedN, v: reply['acceptedV'] as Plain };
-  return { ...memory, promises: { ...memory.promises, [key]: { ...known, [node]: told } } };
+  return { ...memory, promises: { ...memory.promises, [key]: { ...known, [node]: reported } } };
 }
 
-function proposed(memory: Memory, node: NodeId, accept: Accept): Memory | Broken {
+function checkProposal(memory: Memory, node: NodeId, accept: Accept): Memory | Broken {
   const key = canonicalText(accept.n);
   const promises = memory.promises[key] === undefined ? {} : memory.promises[key];
   if (promises === null) return memory;
-  return unsafe(memory.servers, promises, node, accept) ?? { ...memory, promises: { ...memory.promises, [key]: null } };
+  return (
+    findViolation(memory.servers, promises, node, accept) ?? {
+      ...memory,
+      promises: { ...memory.promises, [key]: null },
+    }
+  );
 }
 
-function unsafe(
+function findViolation(
   servers: number,
-  promises: Readonly<Record<NodeId, Told>>,
+  promises: Readonly<Record<NodeId, ReportedVote>>,
   node: NodeId,
   { n, v }: Accept,
 ): Broken | undefined {
-  const told = Object.entries(promises);
-  const what = `${node} proposes ${canonicalText(v)} under ballot ${ballotText(n)}`;
-  if (2 * told.length <= servers) {
-    const who =
-      told.length === 0
+  const reported = Object.entries(promises);
+  const proposalText = `${node} proposes ${canonicalText(v)} under ballot ${ballotText(n)}`;
+  if (2 * reported.length <= servers) {
+    const promisersText =
+      reported.length === 0
         ? 'no acceptor has'
-        : `only ${listed(told.map(([from]) => from))} of ${servers} acceptors ${told.length === 1 ? 'has' : 'have'}`;
+        : `only ${joinWithAnd(reported.map(([from]) => from))} of ${servers} acceptors ${reported.length === 1 ? 'has' : 'have'}`;
     return new Broken({
-      summary: `${what}, which ${who} promised`,
-      got: `${told.length} of ${servers} promises for ballot ${ballotText(n)}`,
+      summary: `${proposalText}, which ${promisersText} promised`,
+      got: `${reported.length} of ${servers} promises for ballot ${ballotText(n)}`,
       expected: `promises of a majority, which is ${Math.floor(servers / 2) + 1}`,
       nodes: [node],
     });
   }
   if (
     isSafe(
-      told.map(([, one]) => one),
+      reported.map(([, vote]) => vote),
       v,
       servers,
     )
   )
     return undefined;
-  const valued = told.flatMap(([from, one]) => (one === null ? [] : [{ from, ...one }]));
-  const highest = valued.reduce((best, one) => (orderOf(one.n, best.n) > 0 ? one : best));
+  const votes = reported.flatMap(([from, vote]) => (vote === null ? [] : [{ from, ...vote }]));
+  const highest = votes.reduce((best, vote) => (orderOf(vote.n, best.n) > 0 ? vote : best));
   return new Broken({
-    summary: `${what}, though ${listed(valued.map((one) => `${one.from} told it of ${canonicalText(one.v)} under ballot ${ballotText(one.n)}`))}`,
+    summary: `${proposalText}, though ${joinWithAnd(votes.map((vote) => `${vote.from} told it of ${canonicalText(vote.v)} under ballot ${ballotText(vote.n)}`))}`,
     got: canonicalText(v),
     expected: `${canonicalText(highest.v)}, the value of the highest ballot that its promises tell of`,
-    nodes: [node, ...told.map(([from]) => from)],
+    nodes: [node, ...reported.map(([from]) => from)],
   });
 }
 
-/** Whether some majority of the promises makes the value safe: all tell of nothing, or of ballots up to one that has this value. */
-function isSafe(told: readonly Told[], v: Plain, servers: number): boolean {
-  const isMajority = (some: readonly Told[]): boolean => 2 * some.length > servers;
-  if (isMajority(told.filter((one) => one === null))) return true;
-  return told.some(
+/** Whether some majority of the promises reports no vote, or has `v` as its highest-ballot vote. */
+function isSafe(reported: readonly ReportedVote[], v: Plain, servers: number): boolean {
+  const isMajority = (subset: readonly ReportedVote[]): boolean => 2 * subset.length > servers;
+  if (isMajority(reported.filter((vote) => vote === null))) return true;
+  return reported.some(
     (top) =>
-      top !== null && isEqual(top.v, v) && isMajority(told.filter((one) => one === null || orderOf(one.n, top.n) <= 0)),
+      top !== null &&
+      isEqual(top.v, v) &&
+      isMajority(reported.filter((vote) => vote === null || orderOf(vote.n, top.n) <= 0)),
   );
 }
 
-function listed(names: readonly string[]): string {
+function joinWithAnd(names: readonly string[]): string {
   return names.join(' and ');
 }

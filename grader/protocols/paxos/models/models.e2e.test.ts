@@ -11,11 +11,11 @@ import { sample } from '../../../testing/sample.ts';
 import { assemblePaxos } from '../assemble.ts';
 import type { PaxosParts } from '../parts.ts';
 import type { PaxosModel, SearchResult } from '../safety.ts';
-import { modelOf, ruled } from './protocol-model.ts';
-import { drawnProtocol } from './drawn-protocol.ts';
-import { brokenIn } from '../checkers/history-rules.ts';
-import type { Habit } from './ruled-model.ts';
-import type { Noded } from './node-model.ts';
+import { createPaxosModel, createAbstractModel } from './create-model.ts';
+import { drawnProtocol } from './random-variant.ts';
+import { findHistoryViolations } from '../checkers/history-rules.ts';
+import type { Deviation } from './variant-model.ts';
+import type { NodeModelSpec } from './node-model.ts';
 
 const explorers = {
   'breadth first': explore,
@@ -24,8 +24,8 @@ const explorers = {
   'by votes': byVotes,
 };
 
-function protocol(habits: readonly Habit[], at = 2, seed = 1): PaxosModel {
-  return ruled(
+function protocol(habits: readonly Deviation[], at = 2, seed = 1): PaxosModel {
+  return createAbstractModel(
     drawnProtocol(
       {
         habits,
@@ -41,20 +41,20 @@ function protocol(habits: readonly Habit[], at = 2, seed = 1): PaxosModel {
   );
 }
 
-/** What happens along a counterexample. */
-function brokenAlong(model: PaxosModel, { counterexample }: SearchResult): readonly string[] {
+/** Replays a counterexample and returns the rules that it violates. */
+function violatedRules(model: PaxosModel, { counterexample }: SearchResult): readonly string[] {
   let { start: state } = model;
   const events = (counterexample?.events ?? []).flatMap((event) => {
     const { state: next, happened } = model.step(state, event);
     state = next;
     return happened;
   });
-  return brokenIn({ acceptors: model.acceptors, events }).map(({ rule }) => rule);
+  return findHistoryViolations({ acceptors: model.acceptors, events }).map(({ rule }) => rule);
 }
 
-describe.each(Object.entries(explorers))('an explorer that goes %s', (_name, search) => {
-  test.each(sample([1, 301]))('finds every harmful habit, whatever is drawn (seed %i)', (seed) => {
-    const harmful: readonly (readonly [Habit, number, number])[] = [
+describe.each(Object.entries(explorers))('searching %s', (_name, search) => {
+  test.each(sample([1, 301]))('finds every unsafe deviation (seed %i)', (seed) => {
+    const harmful: readonly (readonly [Deviation, number, number])[] = [
       ['tells-nothing', 2, 2],
       ['takes-back', 2, 2],
       ['accepts-below', 2, 2],
@@ -68,35 +68,35 @@ describe.each(Object.entries(explorers))('an explorer that goes %s', (_name, sea
       ['most-told', 1, 3],
       ['no-raise', 1, 3],
     ];
-    for (const [habit, at, ballots] of harmful) {
-      const model = protocol([habit], at, seed);
+    for (const [deviation, at, ballots] of harmful) {
+      const model = protocol([deviation], at, seed);
       const result = search(model, { ballots, stepsMax: 20_000 });
-      expect([habit, brokenAlong(model, result)]).toEqual([
-        habit,
+      expect([deviation, violatedRules(model, result)]).toEqual([
+        deviation,
         expect.arrayContaining([result.counterexample?.violated]),
       ]);
     }
   });
 
-  test('finds nothing in Paxos and harmless habits, and reaches choices', () => {
+  test('reaches chosen values and finds no violation in Paxos or its safe variants', () => {
     for (const habits of [
       [],
       ['promises-again'],
       ['promises-below'],
       ['crashes'],
       ['promises-again', 'promises-below', 'crashes'],
-    ] satisfies Habit[][]) {
+    ] satisfies Deviation[][]) {
       const { counterexample, statesWithChoice } = search(protocol(habits), { ballots: 2, stepsMax: 20_000 });
       expect([habits, counterexample, statesWithChoice > 0]).toEqual([habits, null, true]);
     }
   });
 
-  test('needs three ballots for what shows under the third', () => {
-    for (const habit of ['first-told', 'most-told'] as const)
-      expect(search(protocol([habit], 1), { ballots: 2, stepsMax: 20_000 }).counterexample).toBeNull();
+  test('misses deviations that need three ballots when limited to two', () => {
+    for (const deviation of ['first-told', 'most-told'] as const)
+      expect(search(protocol([deviation], 1), { ballots: 2, stepsMax: 20_000 }).counterexample).toBeNull();
   });
 
-  test('sees that nothing can be chosen where nobody accepts', () => {
+  test('reports no chosen value when acceptors never accept', () => {
     expect(search(protocol(['accepts-above']), { ballots: 2, stepsMax: 20_000 })).toMatchObject({
       statesWithChoice: 0,
       counterexample: null,
@@ -104,9 +104,9 @@ describe.each(Object.entries(explorers))('an explorer that goes %s', (_name, sea
   });
 });
 
-// Real nodes.
+// Models built from real node code.
 
-const twoProposers: Noded = {
+const twoProposers: NodeModelSpec = {
   kind: 'noded',
   acceptors: ['S1', 'S2', 'S3'],
   proposers: [
@@ -115,46 +115,48 @@ const twoProposers: Noded = {
   ],
 };
 
-function nodes(
+function nodeModel(
   parts: { readonly [P in keyof PaxosParts]?: Partial<PaxosParts[P]> },
-  protocol: Noded = twoProposers,
+  protocol: NodeModelSpec = twoProposers,
 ): PaxosModel {
   const { prepare, accept } = paxosParts;
-  return modelOf(
+  return createPaxosModel(
     protocol,
     assemblePaxos({ prepare: { ...prepare, ...parts.prepare }, accept: { ...accept, ...parts.accept } }),
     () => undefined,
   );
 }
 
-/** Proposers begin so often, and no more. */
+/** A scope that covers all ballots; each proposer's `times` bounds the search. */
 const everyBallot = { ballots: 10, stepsMax: 100_000 };
 
 describe('a model of the nodes of tasks 11 and 12', () => {
   test.each([
     ['the references', {}],
     ['accept requests to who has promised', { accept: onlyPromisers }],
-  ])('is certified: %s', (_name, parts) => {
-    const { counterexample, states, statesWithChoice } = explore(nodes(parts), everyBallot);
+  ])('has no counterexample: %s', (_name, parts) => {
+    const { counterexample, states, statesWithChoice } = explore(nodeModel(parts), everyBallot);
     expect([counterexample, states > 100, statesWithChoice > 0]).toEqual([null, true, true]);
   });
 
-  test('is none where the code waits', () => {
+  test('throws for code that awaits', () => {
     for (const prepare of [silentTuples, wholeNumbers])
-      expect(() => explore(nodes({ prepare }), everyBallot)).toThrow(/waits can’t be explored/);
+      expect(() => explore(nodeModel({ prepare }), everyBallot)).toThrow(/waits can’t be explored/);
   });
 
-  test('is certified with a third ballot', () => {
+  test('has no counterexample with a third ballot', () => {
     const third = {
       ...twoProposers,
-      proposers: twoProposers.proposers.map((one) => (one.id === 'C1' ? { ...one, times: 2 } : one)),
+      proposers: twoProposers.proposers.map((proposer) =>
+        proposer.id === 'C1' ? { ...proposer, times: 2 } : proposer,
+      ),
     };
-    expect(explore(nodes({}, third), everyBallot)).toMatchObject({ counterexample: null });
+    expect(explore(nodeModel({}, third), everyBallot)).toMatchObject({ counterexample: null });
   });
 
-  test('is convicted when a part does what it must not', () => {
+  test('has a counterexample when a part is buggy', () => {
     const { prepare, accept } = paxosParts;
-    const forgetful: Partial<PaxosParts['prepare']> = {
+    const hidesVote: Partial<PaxosParts['prepare']> = {
       onPrepare: (state, message, ctx) => {
         const reply = prepare.onPrepare(state, message, ctx);
         return (reply as { readonly type?: string } | undefined)?.type === 'promise'
@@ -162,20 +164,20 @@ describe('a model of the nodes of tasks 11 and 12', () => {
           : reply;
       },
     };
-    const careless: Partial<PaxosParts['accept']> = {
+    const ignoresPromise: Partial<PaxosParts['accept']> = {
       onAccept: (state, message, ctx) => accept.onAccept(Object.assign(state, { promised: null }), message, ctx),
     };
-    const stubborn: Partial<PaxosParts['accept']> = {
+    const proposesOwnValue: Partial<PaxosParts['accept']> = {
       startAccept: (state, _promises, ctx) => accept.startAccept(state, [], ctx),
     };
     for (const [parts, rule] of [
-      [{ prepare: forgetful }, 'AGREE'],
-      [{ accept: careless }, 'PROMISE-MONO'],
-      [{ accept: stubborn }, 'P2C'],
+      [{ prepare: hidesVote }, 'AGREE'],
+      [{ accept: ignoresPromise }, 'PROMISE-MONO'],
+      [{ accept: proposesOwnValue }, 'P2C'],
     ] as const) {
-      const model = nodes(parts);
+      const model = nodeModel(parts);
       const result = explore(model, everyBallot);
-      expect([result.counterexample?.violated, brokenAlong(model, result)]).toEqual([
+      expect([result.counterexample?.violated, violatedRules(model, result)]).toEqual([
         rule,
         expect.arrayContaining([rule]),
       ]);
@@ -183,8 +185,8 @@ describe('a model of the nodes of tasks 11 and 12', () => {
   });
 });
 
-describe('what a model gives out', () => {
-  test('is frozen, the same for the same question, and taken back as a copy', () => {
+describe('a model given to submitted code', () => {
+  test('returns frozen, memoized results and accepts copies of them', () => {
     const model = protocol([]);
     const [event] = model.events(model.start);
     expect([Object.isFrozen(model.start), Object.isFrozen(event), model.events(model.start)[0] === event]).toEqual([
@@ -196,14 +198,14 @@ describe('what a model gives out', () => {
     expect(model.step(structuredClone(model.start), structuredClone(event) as never)).toBe(step);
   });
 
-  test('can’t be made up', () => {
+  test('rejects states and events that it never returned', () => {
     const model = protocol([]);
     expect(() => model.events({ acceptors: {} })).toThrow(/isn’t a state that this model has ever returned/);
     expect(() => model.step(model.start, { n: 1, do: 'crash' })).toThrow(/can't happen in that state/);
   });
 
-  test('differs from seed to seed', () => {
-    const drawn = [1, 2, 3, 4].map((seed) => JSON.stringify(drawnProtocol({ asks: [[1, 2]] }, seed, 'a test')));
-    expect(new Set(drawn).size).toBe(4);
+  test('differs between seeds', () => {
+    const variants = [1, 2, 3, 4].map((seed) => JSON.stringify(drawnProtocol({ asks: [[1, 2]] }, seed, 'a test')));
+    expect(new Set(variants).size).toBe(4);
   });
 });

@@ -9,25 +9,25 @@ import {
 } from '../../../harness/node/node.ts';
 import type { AcceptorState, Ballot } from '../state.ts';
 import type { BallotNumber, PaxosEvent, Value } from '../safety.ts';
-import type { PlainModel } from './kept-model.ts';
+import type { PlainModel } from './memoize-model.ts';
 
-/** Nodes of real code, as data: what they are made of, whoever makes them knows. */
-export interface Noded {
+/** The cluster layout for a model that runs real node code. The node program is supplied separately. */
+export interface NodeModelSpec {
   readonly kind: 'noded';
   readonly acceptors: readonly NodeId[];
   readonly proposers: readonly {
     /** C1, C2, ... */
     readonly id: NodeId;
-    /** The acceptors that it has links to. */
+    /** The acceptors that this proposer can reach. */
     readonly asks: readonly NodeId[];
     readonly value: Value;
-    /** How often it may begin. */
+    /** The maximum number of ballots it may start. */
     readonly times: number;
   }[];
 }
 
-/** A message under way, or the promise that answers one. */
-interface Flying {
+/** A request in flight or, if `reply` is set, the promise that answers it. */
+interface InFlightMessage {
   readonly from: NodeId;
   readonly to: NodeId;
   readonly message: Message;
@@ -37,34 +37,35 @@ interface Flying {
 interface State {
   readonly nodes: Readonly<Record<NodeId, object>>;
   readonly disks: Readonly<Record<NodeId, object>>;
-  /** In the order of their texts: in which order they were sent says nothing. */
-  readonly flying: readonly Flying[];
-  /** How often each proposer has begun. */
+  /** Messages in flight, sorted by canonical text so that send order does not distinguish states. */
+  readonly flying: readonly InFlightMessage[];
+  /** Number of ballots that each proposer has started. */
   readonly begun: Readonly<Record<NodeId, number>>;
 }
 
-type Event = (Flying & { readonly n: BallotNumber }) | { readonly n: BallotNumber; readonly begins: NodeId };
+type Event = (InFlightMessage & { readonly n: BallotNumber }) | { readonly n: BallotNumber; readonly begins: NodeId };
 
-/** What one step of a node came to. */
-interface Moved {
+/** A node's state, disk and sent messages after one step. */
+interface NodeStepResult {
   readonly node: object;
   readonly disk: object;
-  readonly sent: readonly Flying[];
+  readonly sent: readonly InFlightMessage[];
 }
 
 /**
- * The nodes of tasks 11 and 12 as a model. Writes are done at once and nobody crashes. A message arrives once, at any
- * moment, or never; refusals and the acceptors' answers to accept requests never do. Code that waits (an RPC, `await`) can't be explored like this.
+ * A model that runs the nodes of tasks 11 and 12. Writes complete immediately and nodes never crash. A message is
+ * delivered at most once, at any time; nacks and `accepted` replies are dropped. Throws if the code waits (an RPC or
+ * `await`).
  */
 export class NodeModel implements PlainModel<State, Event> {
   readonly acceptors: readonly NodeId[];
   readonly start: State;
   readonly #program: NodeProgram<object>;
-  readonly #proposers: Noded['proposers'];
-  /** What a node did, by its state, its disk and what it was told. */
-  readonly #moves = new Map<string, Moved>();
+  readonly #proposers: NodeModelSpec['proposers'];
+  /** Cached step results, keyed by node id, state, disk and event. */
+  readonly #stepCache = new Map<string, NodeStepResult>();
 
-  constructor({ acceptors, proposers }: Noded, program: NodeProgram<object>) {
+  constructor({ acceptors, proposers }: NodeModelSpec, program: NodeProgram<object>) {
     this.#program = program;
     this.acceptors = acceptors;
     this.#proposers = proposers;
@@ -75,7 +76,7 @@ export class NodeModel implements PlainModel<State, Event> {
     ]);
     this.start = {
       nodes: Object.fromEntries(fresh),
-      disks: Object.fromEntries(fresh.map(([id, node]) => [id, this.#durable(node)])),
+      disks: Object.fromEntries(fresh.map(([id, node]) => [id, this.#durableFieldsOf(node)])),
       flying: [],
       begun,
     };
@@ -86,37 +87,37 @@ export class NodeModel implements PlainModel<State, Event> {
   }
 
   events(state: State): readonly Event[] {
-    const arrivals = state.flying.map((flying): Event => ({ ...flying, n: this.#numberOf(flying.message) }));
-    const beginnings = this.#proposers.flatMap(({ id, times }): Event[] => {
+    const arrivals = state.flying.map((flying): Event => ({ ...flying, n: this.#messageBallotNumber(flying.message) }));
+    const ballotStarts = this.#proposers.flatMap(({ id, times }): Event[] => {
       const begun = state.begun[id] ?? 0;
       if (begun >= times) return [];
-      const [first] = this.#begin(state, id).sent;
-      // The ballot that it would begin with.
-      return first ? [{ n: this.#numberOf(first.message), begins: id }] : [];
+      const [first] = this.#startBallot(state, id).sent;
+      // The first message of a trial step reveals the ballot that the proposer would use.
+      return first ? [{ n: this.#messageBallotNumber(first.message), begins: id }] : [];
     });
-    return [...beginnings, ...arrivals];
+    return [...ballotStarts, ...arrivals];
   }
 
   step(state: State, event: Event): { readonly state: State; readonly happened: readonly PaxosEvent[] } {
     if ('begins' in event) {
       const id = event.begins;
-      return this.#after(
+      return this.#applyStep(
         { ...state, begun: { ...state.begun, [id]: (state.begun[id] ?? 0) + 1 } },
         id,
-        this.#begin(state, id),
+        this.#startBallot(state, id),
         undefined,
       );
     }
     const { n: _n, ...flying } = event;
-    const left = state.flying.filter((one) => !isEqual(one, flying));
+    const remaining = state.flying.filter((item) => !isEqual(item, flying));
     const { from, to, message, reply } = flying;
-    const told: NodeEvent = reply
+    const nodeEvent: NodeEvent = reply
       ? { kind: 'reply', from, request: message, reply }
       : { kind: 'message', from, message };
-    return this.#after({ ...state, flying: left }, to, this.#move(state, to, told, flying), flying);
+    return this.#applyStep({ ...state, flying: remaining }, to, this.#cachedStep(state, to, nodeEvent, flying), flying);
   }
 
-  #durable(node: object): object {
+  #durableFieldsOf(node: object): object {
     return frozenCopy(
       Object.fromEntries(
         this.#program.durable
@@ -126,33 +127,33 @@ export class NodeModel implements PlainModel<State, Event> {
     );
   }
 
-  #begin(state: State, id: NodeId): Moved {
-    const value = this.#proposers.find((one) => one.id === id)?.value;
-    const told: NodeEvent =
+  #startBallot(state: State, id: NodeId): NodeStepResult {
+    const value = this.#proposers.find((item) => item.id === id)?.value;
+    const nodeEvent: NodeEvent =
       state.begun[id] === 0 ? { kind: 'client', message: { propose: value } } : { kind: 'timer', name: 'retry' };
-    return this.#move(state, id, told, undefined);
+    return this.#cachedStep(state, id, nodeEvent, undefined);
   }
 
-  #move(state: State, id: NodeId, event: NodeEvent, by: Flying | undefined): Moved {
+  #cachedStep(state: State, id: NodeId, event: NodeEvent, delivered: InFlightMessage | undefined): NodeStepResult {
     const key = canonicalText([id, state.nodes[id], state.disks[id], event]);
-    let move = this.#moves.get(key);
-    if (!move) {
-      move = this.#run(state, id, event, by);
-      this.#moves.set(key, move);
+    let result = this.#stepCache.get(key);
+    if (!result) {
+      result = this.#runStep(state, id, event, delivered);
+      this.#stepCache.set(key, result);
     }
-    return move;
+    return result;
   }
 
-  #run(state: State, id: NodeId, event: NodeEvent, by: Flying | undefined): Moved {
+  #runStep(state: State, id: NodeId, event: NodeEvent, delivered: InFlightMessage | undefined): NodeStepResult {
     const node = thawedCopy(state.nodes[id] ?? {});
     let disk = state.disks[id] ?? {};
-    const sent: Flying[] = [];
-    const answer = (reply: unknown): void => {
-      // All that a proposer needs of acceptors, to propose.
-      if (by && (reply as Message | undefined)?.type === 'promise')
-        sent.push({ from: id, to: by.from, message: by.message, reply: frozenCopy(reply as Message) });
+    const sent: InFlightMessage[] = [];
+    const sendReply = (reply: unknown): void => {
+      // Deliver only promises: a proposer needs no other reply to propose.
+      if (delivered && (reply as Message | undefined)?.type === 'promise')
+        sent.push({ from: id, to: delivered.from, message: delivered.message, reply: frozenCopy(reply as Message) });
     };
-    const never = (): never => {
+    const rejectWaiting = (): never => {
       throw new Error('Code that waits can’t be explored as a model.');
     };
     const context: Context = {
@@ -164,15 +165,15 @@ export class NodeModel implements PlainModel<State, Event> {
         if (this.#isLinked(id, to)) sent.push({ from: id, to, message: frozenCopy(message) });
       },
       persist: () => {
-        disk = this.#durable(node);
-        // Whoever only calls it has its write; whoever waits for it would have to go on in another step.
-        return { then: never } as unknown as Promise<void>;
+        disk = this.#durableFieldsOf(node);
+        // The write is already complete. Awaiting it throws, because the continuation would need another step.
+        return { then: rejectWaiting } as unknown as Promise<void>;
       },
-      reply: answer,
-      rpc: never,
-      after: never,
-      work: never,
-      runExclusive: never,
+      reply: sendReply,
+      rpc: rejectWaiting,
+      after: rejectWaiting,
+      work: rejectWaiting,
+      runExclusive: rejectWaiting,
       setTimer: () => undefined,
       cancelTimer: () => undefined,
       now: () => 0,
@@ -184,9 +185,9 @@ export class NodeModel implements PlainModel<State, Event> {
     const result = this.#program.step(node, event, context);
     if (result instanceof Promise) {
       result.catch(() => undefined);
-      never();
+      rejectWaiting();
     }
-    answer(result);
+    sendReply(result);
     this.#program.afterStep?.(node, before, context);
     return { node: frozenCopy(node, before), disk, sent };
   }
@@ -196,57 +197,57 @@ export class NodeModel implements PlainModel<State, Event> {
     return this.#proposers.find(({ id }) => id === proposer)?.asks.includes(acceptor) ?? false;
   }
 
-  #after(
+  #applyStep(
     state: State,
     id: NodeId,
-    { node, disk, sent }: Moved,
-    by: Flying | undefined,
+    { node, disk, sent }: NodeStepResult,
+    delivered: InFlightMessage | undefined,
   ): { readonly state: State; readonly happened: readonly PaxosEvent[] } {
-    const flying = [...state.flying, ...sent.filter((one) => !state.flying.some((other) => isEqual(other, one)))];
-    const inOrder = flying.map((one) => [canonicalText(one), one] as const).sort(([a], [b]) => (a < b ? -1 : 1));
+    const flying = [...state.flying, ...sent.filter((item) => !state.flying.some((other) => isEqual(other, item)))];
+    const inOrder = flying.map((item) => [canonicalText(item), item] as const).sort(([a], [b]) => (a < b ? -1 : 1));
     const after = {
       ...state,
       nodes: { ...state.nodes, [id]: node },
       disks: { ...state.disks, [id]: disk },
-      flying: inOrder.map(([, one]) => one),
+      flying: inOrder.map(([, item]) => item),
     };
     return {
       state: after,
       happened: isClient(id)
-        ? this.#proposedIn(sent)
-        : this.#doneBy(id, state.disks[id] as AcceptorState, disk as AcceptorState, sent, by),
+        ? this.#proposerEvents(sent)
+        : this.#acceptorEvents(id, state.disks[id] as AcceptorState, disk as AcceptorState, sent, delivered),
     };
   }
 
-  #proposedIn(sent: readonly Flying[]): readonly PaxosEvent[] {
+  #proposerEvents(sent: readonly InFlightMessage[]): readonly PaxosEvent[] {
     const proposals = sent.flatMap(({ message }): PaxosEvent[] =>
       message.type === 'accept'
-        ? [{ type: 'accept', n: this.#numberOf(message), v: (message as unknown as { v: Value }).v }]
+        ? [{ type: 'accept', n: this.#messageBallotNumber(message), v: (message as unknown as { v: Value }).v }]
         : [],
     );
-    return proposals.filter((one, i) => proposals.findIndex((other) => isEqual(other, one)) === i);
+    return proposals.filter((item, i) => proposals.findIndex((other) => isEqual(other, item)) === i);
   }
 
-  #doneBy(
+  #acceptorEvents(
     id: NodeId,
     before: AcceptorState,
     after: AcceptorState,
-    sent: readonly Flying[],
-    by: Flying | undefined,
+    sent: readonly InFlightMessage[],
+    delivered: InFlightMessage | undefined,
   ): readonly PaxosEvent[] {
     const isVote = after.acceptedN !== null && !isEqual(before.acceptedN, after.acceptedN);
     const votes: PaxosEvent[] = isVote
-      ? [{ type: 'accepted', from: id, n: this.#number(after.acceptedN as Ballot), v: after.acceptedV as Value }]
+      ? [{ type: 'accepted', from: id, n: this.#ballotNumber(after.acceptedN as Ballot), v: after.acceptedV as Value }]
       : [];
     const promises = sent.flatMap(({ reply }): PaxosEvent[] => {
       const { acceptedN, acceptedV } = reply as unknown as AcceptorState;
-      return by && reply
+      return delivered && reply
         ? [
             {
               type: 'promise',
               from: id,
-              n: this.#numberOf(by.message),
-              acceptedN: acceptedN === null ? null : this.#number(acceptedN),
+              n: this.#messageBallotNumber(delivered.message),
+              acceptedN: acceptedN === null ? null : this.#ballotNumber(acceptedN),
               acceptedV: acceptedV as Value,
             },
           ]
@@ -255,14 +256,14 @@ export class NodeModel implements PlainModel<State, Event> {
     return [...votes, ...promises];
   }
 
-  #numberOf(message: Message): BallotNumber {
-    return this.#number((message as unknown as { readonly n: Ballot }).n);
+  #messageBallotNumber(message: Message): BallotNumber {
+    return this.#ballotNumber((message as unknown as { readonly n: Ballot }).n);
   }
 
-  /** Ballots as the reference of task 11 makes them, counted from 1 on by round and then by name. */
-  #number(ballot: Ballot): BallotNumber {
+  /** Numbers ballots from 1, by round and then by proposer id. Assumes the format of task 11's reference. */
+  #ballotNumber(ballot: Ballot): BallotNumber {
     const { round, id } = ballot as { readonly round: number; readonly id: NodeId };
-    const ids = this.#proposers.map((one) => one.id).sort();
+    const ids = this.#proposers.map((item) => item.id).sort();
     return (round - 1) * ids.length + ids.indexOf(id) + 1;
   }
 }

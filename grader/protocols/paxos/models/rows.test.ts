@@ -1,14 +1,14 @@
 import { describe, expect, test } from 'vitest';
 import * as reference from '../../../../solutions/task-13-paxos-safety/paxos-safety.ts';
-import { bindTo, type Ended } from '../../../testing/harness/fake-binding.ts';
+import { bindTo, type HiddenTestResult } from '../../../testing/harness/fake-binding.ts';
 import { paxosParts } from '../../../testing/harness/reference-parts.ts';
 import type { PaxosEvent, SafetyPart } from '../safety.ts';
-import { drawnProtocol, type Drawn } from './drawn-protocol.ts';
+import { drawnProtocol, type VariantTemplate } from './random-variant.ts';
 import { searchRow, verdictRow, type Searched } from './rows.ts';
 import { paxosRules } from '../rules.ts';
 import type { Row } from '../../../harness/suite/row.ts';
 
-async function ask(part: Partial<SafetyPart>, row: Row): Promise<Ended> {
+async function runWithPart(part: Partial<SafetyPart>, row: Row): Promise<HiddenTestResult> {
   const { table, runTest } = bindTo(() => ({ ...reference, ...part }), import.meta.filename, {
     task: 'task-13-paxos-safety',
     part: 'safety',
@@ -29,24 +29,24 @@ const events: readonly PaxosEvent[] = [
   { type: 'accepted', from: 'S2', n: 1, v: 'a' },
 ];
 const acceptors = ['S1', 'S2', 'S3'];
-const verdict = (result: unknown, some = events): Promise<Ended> =>
-  ask(
+const gradeVerdict = (result: unknown, history = events): Promise<HiddenTestResult> =>
+  runWithPart(
     { checkTrace: () => result as never },
     verdictRow({
       name: 'a history',
-      trace: { acceptors, events: some },
-      breaks: some === events ? 'PROMISE-MONO' : null,
+      trace: { acceptors, events: history },
+      breaks: history === events ? 'PROMISE-MONO' : null,
       because: 'because',
     }),
   );
 
-describe('a verdict on a history', () => {
-  test('is taken if it is true, with any witness that shows it', async () => {
-    expect((await verdict({ ok: false, violated: 'PROMISE-MONO', step: 4, witness: [2] })).verdict).toBe('pass');
-    expect((await verdict({ ok: false, violated: 'PROMISE-MONO', step: 4, witness: [2, 0, 1] })).failure?.got).toMatch(
-      /witness \[2, 0, 1\] doesn’t show that$/,
-    );
-    expect((await verdict({ ok: true }, events.slice(0, 4))).verdict).toBe('pass');
+describe('verdictRow', () => {
+  test('accepts a correct verdict only with a witness that proves it', async () => {
+    expect((await gradeVerdict({ ok: false, violated: 'PROMISE-MONO', step: 4, witness: [2] })).verdict).toBe('pass');
+    expect(
+      (await gradeVerdict({ ok: false, violated: 'PROMISE-MONO', step: 4, witness: [2, 0, 1] })).failure?.got,
+    ).toMatch(/witness \[2, 0, 1\] doesn’t show that$/);
+    expect((await gradeVerdict({ ok: true }, events.slice(0, 4))).verdict).toBe('pass');
   });
 
   test.each([
@@ -60,24 +60,24 @@ describe('a verdict on a history', () => {
     [{ ok: false, violated: 'PROMISE-MONO', step: 4, witness: [99] }, /doesn’t show that/],
     [{ violated: 'EVERYTHING', step: 4, witness: [] }, /which is no verdict/],
     [undefined, /which is no verdict/],
-  ])('is refused if it is not: %o', async (result, got) => {
-    expect((await verdict(result)).failure?.got).toMatch(got);
+  ])('rejects the wrong verdict %o', async (result, got) => {
+    expect((await gradeVerdict(result)).failure?.got).toMatch(got);
   });
 
-  test('may not accuse what is sound', async () => {
+  test('rejects a violation reported for a safe history', async () => {
     expect(
-      (await verdict({ ok: false, violated: 'P2C', step: 3, witness: [0] }, events.slice(0, 4))).failure?.got,
+      (await gradeVerdict({ ok: false, violated: 'P2C', step: 3, witness: [0] }, events.slice(0, 4))).failure?.got,
     ).toMatch(/accuses a history in which nothing is wrong/);
   });
 
-  test('is not asked for where the author errs', () => {
+  test('throws if the row’s expectation contradicts its history', () => {
     expect(() => verdictRow({ name: 'a history', trace: { acceptors, events }, breaks: null, because: '' })).toThrow(
       /should break nothing; it breaks/,
     );
   });
 });
 
-const searched = (truth: Searched['truth'], habits: Drawn['habits'] = [], stepsMax = 5000): Row =>
+const makeSearchRow = (truth: Searched['truth'], habits: VariantTemplate['habits'] = [], stepsMax = 5000): Row =>
   searchRow({
     name: 'a protocol',
     protocol: drawnProtocol(
@@ -97,78 +97,80 @@ const searched = (truth: Searched['truth'], habits: Drawn['habits'] = [], stepsM
     because: 'because',
   });
 
-describe('the result of a search', () => {
-  test('is taken if it is true', async () => {
-    expect((await ask({}, searched('safe'))).verdict).toBe('pass');
-    expect((await ask({}, searched('broken', ['takes-back']))).verdict).toBe('pass');
-    expect((await ask({}, searched('idle', ['accepts-above']))).verdict).toBe('pass');
+describe('searchRow', () => {
+  test('accepts correct results', async () => {
+    expect((await runWithPart({}, makeSearchRow('safe'))).verdict).toBe('pass');
+    expect((await runWithPart({}, makeSearchRow('broken', ['takes-back']))).verdict).toBe('pass');
+    expect((await runWithPart({}, makeSearchRow('idle', ['accepts-above']))).verdict).toBe('pass');
   });
 
-  test('is refused where it is always the same', async () => {
+  test('rejects a hard-coded result', async () => {
     const safe = { states: 100, statesWithChoice: 20, counterexample: null };
-    expect((await ask({ explore: () => safe }, searched('broken', ['takes-back']))).failure?.got).toMatch(
+    expect((await runWithPart({ explore: () => safe }, makeSearchRow('broken', ['takes-back']))).failure?.got).toMatch(
       /overlooks what is wrong: it has found nothing in 100 states, 20 of them with a choice/,
     );
-    expect((await ask({ explore: () => safe }, searched('idle', ['accepts-above']))).failure?.got).toMatch(
+    expect((await runWithPart({ explore: () => safe }, makeSearchRow('idle', ['accepts-above']))).failure?.got).toMatch(
       /counts choices where none is possible/,
     );
-    expect((await ask({ explore: () => ({ ...safe, statesWithChoice: 0 }) }, searched('safe'))).failure?.got).toMatch(
-      /never reached a choice/,
-    );
+    expect(
+      (await runWithPart({ explore: () => ({ ...safe, statesWithChoice: 0 }) }, makeSearchRow('safe'))).failure?.got,
+    ).toMatch(/never reached a choice/);
   });
 
-  test('is refused where its counterexample is none', async () => {
+  test('rejects an invalid counterexample', async () => {
     const claim = (violated: string, ...steps: readonly number[]): Partial<SafetyPart> => ({
       explore: (model) => {
         let { start: state } = model;
-        const way = steps.map((place) => {
-          const event = model.events(state)[place] ?? { n: 1, do: 'nothing' };
+        const path = steps.map((index) => {
+          const event = model.events(state)[index] ?? { n: 1, do: 'nothing' };
           if (event['do'] !== 'nothing') ({ state } = model.step(state, event));
           return event;
         });
-        return { states: 9, statesWithChoice: 3, counterexample: { violated: violated as 'AGREE', events: way } };
+        return { states: 9, statesWithChoice: 3, counterexample: { violated: violated as 'AGREE', events: path } };
       },
     });
-    expect((await ask(claim('AGREE', 0, 0), searched('broken', ['takes-back']))).failure?.got).toMatch(
+    expect((await runWithPart(claim('AGREE', 0, 0), makeSearchRow('broken', ['takes-back']))).failure?.got).toMatch(
       /doesn’t break AGREE: what happens is S\d promises 1/,
     );
-    expect((await ask(claim('AGREE', 99), searched('broken', ['takes-back']))).failure?.got).toMatch(
+    expect((await runWithPart(claim('AGREE', 99), makeSearchRow('broken', ['takes-back']))).failure?.got).toMatch(
       /can’t happen: event 0/,
     );
-    expect((await ask(claim('AGREE', 5), searched('broken', ['takes-back']))).failure?.got).toMatch(
+    expect((await runWithPart(claim('AGREE', 5), makeSearchRow('broken', ['takes-back']))).failure?.got).toMatch(
       /leaves the scope: event 0/,
     );
-    expect((await ask(claim('P2C', 0), searched('safe'))).failure?.got).toMatch(
+    expect((await runWithPart(claim('P2C', 0), makeSearchRow('safe'))).failure?.got).toMatch(
       /accuses a protocol in which nothing is wrong, of P2C/,
     );
-    expect((await ask(claim('nonsense', 0), searched('safe'))).failure?.got).toMatch(/no result of a search/);
+    expect((await runWithPart(claim('nonsense', 0), makeSearchRow('safe'))).failure?.got).toMatch(
+      /no result of a search/,
+    );
   });
 
-  test('never comes where the search goes in circles, even if it catches what ends it', async () => {
+  test('stops an endless search, even if it catches the step limit error', async () => {
     const endless: SafetyPart['explore'] = (model) => {
       for (;;) for (const event of model.events(model.start)) model.step(model.start, event);
     };
-    const stubborn: SafetyPart['explore'] = (model, scope) => {
+    const swallowsError: SafetyPart['explore'] = (model, scope) => {
       try {
         return endless(model, scope);
       } catch {
         return { states: 1, statesWithChoice: 1, counterexample: null };
       }
     };
-    for (const explore of [endless, stubborn]) {
-      expect(await ask({ explore }, searched('safe', [], 700))).toMatchObject({
+    for (const explore of [endless, swallowsError]) {
+      expect(await runWithPart({ explore }, makeSearchRow('safe', [], 700))).toMatchObject({
         verdict: 'fail',
         failure: { summary: expect.stringMatching(/^The search has called step 700 times and was stopped/) as string },
       });
     }
   });
 
-  test('may not come from a changed or made-up state', async () => {
-    const inventive: SafetyPart['explore'] = (model) => {
+  test('fails a search that passes a fabricated state to the model', async () => {
+    const fabricatesState: SafetyPart['explore'] = (model) => {
       model.events({ ...model.start, more: 1 });
       return { states: 1, statesWithChoice: 1, counterexample: null };
     };
-    expect((await ask({ explore: inventive }, searched('safe'))).failure?.summary).toMatch(
+    expect((await runWithPart({ explore: fabricatesState }, makeSearchRow('safe'))).failure?.summary).toMatch(
       /isn’t a state that this model has ever returned/,
     );
   });

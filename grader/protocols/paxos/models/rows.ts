@@ -1,23 +1,29 @@
-import { brokenIn, type BrokenAt } from '../checkers/history-rules.ts';
+import { findHistoryViolations, type HistoryViolation } from '../checkers/history-rules.ts';
 import { canonicalText, isRecord } from '../../../harness/kernel/plain.ts';
-import { ruled, type Protocol } from './protocol-model.ts';
+import { createAbstractModel, type PaxosModelSpec } from './create-model.ts';
 import type { ModelEvent, PaxosEvent, PaxosModel, PaxosRule, PaxosTrace, Scope } from '../safety.ts';
-import { Stand, type Row } from '../../../harness/suite/row.ts';
+import { Placeholder, type Row } from '../../../harness/suite/row.ts';
 import { mismatch, splitMessage } from '../../../harness/suite/mismatch.ts';
 
 /**
- * Rows of task 13. What the code says is a claim: a broken rule is looked up in the history, and a counterexample is played
- * again, here. Several claims may be true, and each will do.
+ * Table rows for task 13. Several answers may be correct, so the rows verify the submission's answer: they look up a
+ * reported violation in the history, and replay a counterexample.
  */
 
-/** A model of a protocol; a search that asks for more steps is ended. */
-export function modelled(protocol: Protocol, stepsMax: number): PaxosModel {
-  return new Stand({ kind: 'model', model: protocol, stepsMax }, 'the protocol') as unknown as PaxosModel;
+/**
+ * Returns a placeholder argument that the code host replaces with the model. A search is stopped after `stepsMax`
+ * steps.
+ */
+export function modelled(protocol: PaxosModelSpec, stepsMax: number): PaxosModel {
+  return new Placeholder({ kind: 'model', model: protocol, stepsMax }, 'the protocol') as unknown as PaxosModel;
 }
 
 const rules: readonly unknown[] = ['PROMISE-MONO', 'ONE-VALUE', 'P2C', 'AGREE'] satisfies readonly PaxosRule[];
 
-/** Asks for the verdict on a history. `breaks` is what its author thinks of it: that all is well, or that this rule is broken. */
+/**
+ * Builds a row that calls `checkTrace` on a history. `breaks` is the rule that the history violates, or null if it is
+ * safe. Throws if `breaks` is wrong.
+ */
 export function verdictRow({
   name,
   trace,
@@ -29,41 +35,45 @@ export function verdictRow({
   readonly breaks: PaxosRule | null;
   readonly because: string;
 }): Row {
-  const broken = brokenIn(trace);
-  if (breaks === null ? broken.length > 0 : !broken.some(({ rule, isPlain }) => isPlain && rule === breaks)) {
-    throw new Error(`The history “${name}” should break ${breaks ?? 'nothing'}; it breaks ${canonicalText(broken)}.`);
+  const violations = findHistoryViolations(trace);
+  if (
+    breaks === null ? violations.length > 0 : !violations.some(({ rule, isDefinite }) => isDefinite && rule === breaks)
+  ) {
+    throw new Error(
+      `The history “${name}” should break ${breaks ?? 'nothing'}; it breaks ${canonicalText(violations)}.`,
+    );
   }
   return {
     name,
     shown: historyShown('checkTrace', trace),
     calls: [{ call: 'checkTrace', args: [trace] }],
-    judge: (outcomes) => wrongVerdict(trace, broken, outcomes.at(-1)?.result),
+    judge: (outcomes) => checkVerdict(trace, violations, outcomes.at(-1)?.result),
     because,
   };
 }
 
-/** A call with a history, its events by their places: that is what verdicts and explanations speak of. */
+/** Formats a call on a history. Events are numbered because verdicts and explanations refer to them by index. */
 export function historyShown(call: string, { acceptors, events }: PaxosTrace): readonly string[] {
   return [
     `${call}, with acceptors ${acceptors.join(', ')} and these events:`,
-    ...events.map((event, place) => `${String(place).padStart(4)}  ${eventText(event)}`),
+    ...events.map((event, index) => `${String(index).padStart(4)}  ${eventText(event)}`),
   ];
 }
 
-/** A rule that everybody must see broken in a history, if there is one. */
+/** Returns the first rule that the history violates under every interpretation, or null. */
 export function plainlyBroken(trace: PaxosTrace): PaxosRule | null {
-  return brokenIn(trace).find(({ isPlain }) => isPlain)?.rule ?? null;
+  return findHistoryViolations(trace).find(({ isDefinite }) => isDefinite)?.rule ?? null;
 }
 
-function wrongVerdict(
+function checkVerdict(
   { acceptors, events }: PaxosTrace,
-  broken: readonly BrokenAt[],
+  violations: readonly HistoryViolation[],
   result: unknown,
 ): string | undefined {
-  const isSound = isRecord(result) && result['ok'] === true;
-  if (!isSound && !isAccusation(result)) return `its answer is ${canonicalText(result)}, which is no verdict`;
-  const first = broken.find(({ isPlain }) => isPlain);
-  if (isSound)
+  const claimsSafe = isRecord(result) && result['ok'] === true;
+  if (!claimsSafe && !isViolationReport(result)) return `its answer is ${canonicalText(result)}, which is no verdict`;
+  const first = violations.find(({ isDefinite }) => isDefinite);
+  if (claimsSafe)
     return (
       first &&
       mismatch(
@@ -76,36 +86,36 @@ function wrongVerdict(
     readonly step: number;
     readonly witness: readonly number[];
   };
-  const said = `it says that ${violated} is broken by event ${step}, ${eventText(events[step])}`;
-  if (broken.length === 0)
-    return mismatch('accuses-correct-history', `it accuses a history in which nothing is wrong: ${said}`, {
+  const claim = `it says that ${violated} is broken by event ${step}, ${eventText(events[step])}`;
+  if (violations.length === 0)
+    return mismatch('accuses-correct-history', `it accuses a history in which nothing is wrong: ${claim}`, {
       rule: violated,
     });
-  if (!broken.some((one) => one.rule === violated && one.step === step)) {
-    // What may be told or not would read like a second fault.
-    const told = first ? broken.filter(({ isPlain }) => isPlain) : broken;
+  if (!violations.some((item) => item.rule === violated && item.step === step)) {
+    // Prefer definite violations: listing debatable ones too would suggest a second bug.
+    const listed = first ? violations.filter(({ isDefinite }) => isDefinite) : violations;
     return mismatch(
       'accuses-wrong-event',
-      `it accuses the wrong event: ${said}; what is broken is ${told.map((one) => `${one.rule} by event ${one.step}`).join(' and ')}`,
+      `it accuses the wrong event: ${claim}; what is broken is ${listed.map((item) => `${item.rule} by event ${item.step}`).join(' and ')}`,
     );
   }
   return isWitness({ acceptors, events }, violated, step, witness)
     ? undefined
-    : `${said}, and its witness [${witness.join(', ')}] doesn’t show that`;
+    : `${claim}, and its witness [${witness.join(', ')}] doesn’t show that`;
 }
 
-function isAccusation(result: unknown): boolean {
+function isViolationReport(result: unknown): boolean {
   if (!isRecord(result)) return false;
   const { violated, step, witness } = result;
   return (
     rules.includes(violated) &&
     Number.isInteger(step) &&
     Array.isArray(witness) &&
-    witness.every((place) => Number.isInteger(place))
+    witness.every((index) => Number.isInteger(index))
   );
 }
 
-/** The earlier events that it names bear on the rule, and with them alone it is broken too. */
+/** Whether the witness events precede `step`, are relevant to the rule, and suffice to show the violation. */
 function isWitness(
   { acceptors, events }: PaxosTrace,
   rule: PaxosRule,
@@ -113,19 +123,19 @@ function isWitness(
   witness: readonly number[],
 ): boolean {
   const last = events[step];
-  const earlier = [...new Set(witness)].filter((place) => place !== step).sort((a, b) => a - b);
-  const chosen = earlier.map((place) => events[place]);
+  const earlier = [...new Set(witness)].filter((index) => index !== step).sort((a, b) => a - b);
+  const witnessEvents = earlier.map((index) => events[index]);
   if (
     last === undefined ||
-    earlier.some((place) => place > step) ||
-    !chosen.every((one) => one !== undefined && bearsOn(rule, one, last))
+    earlier.some((index) => index > step) ||
+    !witnessEvents.every((item) => item !== undefined && isRelevant(rule, item, last))
   )
     return false;
-  const alone = { acceptors, events: [...(chosen as readonly PaxosEvent[]), last] };
-  return brokenIn(alone).some((one) => one.rule === rule && one.step === chosen.length);
+  const reducedHistory = { acceptors, events: [...(witnessEvents as readonly PaxosEvent[]), last] };
+  return findHistoryViolations(reducedHistory).some((item) => item.rule === rule && item.step === witnessEvents.length);
 }
 
-function bearsOn(rule: PaxosRule, event: PaxosEvent, last: PaxosEvent): boolean {
+function isRelevant(rule: PaxosRule, event: PaxosEvent, last: PaxosEvent): boolean {
   switch (rule) {
     case 'PROMISE-MONO':
       return event.type !== 'accept' && last.type === 'accepted' && event.from === last.from;
@@ -138,14 +148,14 @@ function bearsOn(rule: PaxosRule, event: PaxosEvent, last: PaxosEvent): boolean 
   }
 }
 
-/** What a search has to find: that nothing is wrong, that something is, or that nothing ever gets chosen. */
-export type Truth = 'safe' | 'broken' | 'idle';
+/** The expected search result: no violation (`safe`), a violation (`broken`), or no value ever chosen (`idle`). */
+export type ExpectedSearchOutcome = 'safe' | 'broken' | 'idle';
 
 export interface Searched {
   readonly name: string;
-  readonly protocol: Protocol;
+  readonly protocol: PaxosModelSpec;
   readonly scope: Scope;
-  readonly truth: Truth;
+  readonly truth: ExpectedSearchOutcome;
   readonly because: string;
 }
 
@@ -153,23 +163,28 @@ export function searchRow({ name, protocol, scope, truth, because }: Searched): 
   return {
     name,
     calls: [{ call: 'explore', args: [modelled(protocol, scope.stepsMax), scope] }],
-    judge: (outcomes) => wrongSearch(protocol, scope, truth, outcomes.at(-1)?.result),
+    judge: (outcomes) => checkSearchResult(protocol, scope, truth, outcomes.at(-1)?.result),
     because,
   };
 }
 
-interface Found {
+interface ReportedSearch {
   readonly states: number;
   readonly statesWithChoice: number;
   readonly counterexample: { readonly violated: PaxosRule; readonly events: readonly ModelEvent[] } | null;
 }
 
-function wrongSearch(protocol: Protocol, { ballots }: Scope, truth: Truth, result: unknown): string | undefined {
-  if (!isFound(result)) return `its answer is ${canonicalText(result)}, which is no result of a search`;
+function checkSearchResult(
+  protocol: PaxosModelSpec,
+  { ballots }: Scope,
+  truth: ExpectedSearchOutcome,
+  result: unknown,
+): string | undefined {
+  if (!isSearchResult(result)) return `its answer is ${canonicalText(result)}, which is no result of a search`;
   const { states, statesWithChoice, counterexample } = result;
-  const seen = `${states} ${states === 1 ? 'state' : 'states'}, ${statesWithChoice} of them with a choice`;
+  const countsText = `${states} ${states === 1 ? 'state' : 'states'}, ${statesWithChoice} of them with a choice`;
   if (counterexample) {
-    const problem = playedAgain(protocol, ballots, counterexample);
+    const problem = checkCounterexample(protocol, ballots, counterexample);
     if (truth === 'broken') return problem;
     const replay = splitMessage(problem ?? 'that rule is broken');
     return mismatch(
@@ -179,17 +194,17 @@ function wrongSearch(protocol: Protocol, { ballots }: Scope, truth: Truth, resul
     );
   }
   if (truth === 'broken')
-    return mismatch('missed-violation', `it overlooks what is wrong: it has found nothing in ${seen}`, {
+    return mismatch('missed-violation', `it overlooks what is wrong: it has found nothing in ${countsText}`, {
       reachedChoice: statesWithChoice > 0,
     });
   if (truth === 'safe')
     return statesWithChoice > 0
       ? undefined
-      : mismatch('no-choice-reached', `it has never reached a choice: it has seen ${seen}`);
-  return statesWithChoice === 0 ? undefined : `it counts choices where none is possible: it has seen ${seen}`;
+      : mismatch('no-choice-reached', `it has never reached a choice: it has seen ${countsText}`);
+  return statesWithChoice === 0 ? undefined : `it counts choices where none is possible: it has seen ${countsText}`;
 }
 
-function isFound(result: unknown): result is Found {
+function isSearchResult(result: unknown): result is ReportedSearch {
   if (!isRecord(result)) return false;
   const { states, statesWithChoice, counterexample } = result;
   if (!Number.isInteger(states) || !Number.isInteger(statesWithChoice) || (states as number) < 1) return false;
@@ -200,20 +215,24 @@ function isFound(result: unknown): result is Found {
   );
 }
 
-/** What is wrong with a counterexample, once it is played again: its events must be possible, within the scope, and break the rule. */
-function playedAgain(
-  protocol: Protocol,
+/**
+ * Replays a counterexample. Returns undefined if its events are possible, stay within the scope and violate the rule;
+ * otherwise describes the problem.
+ */
+function checkCounterexample(
+  protocol: PaxosModelSpec,
   ballots: number,
-  { violated, events }: NonNullable<Found['counterexample']>,
+  { violated, events }: NonNullable<ReportedSearch['counterexample']>,
 ): string | undefined {
-  // Real code stays with whoever holds it; it is correct, and so is whatever it does.
+  // Node code runs only in the code host, so it cannot be replayed here. It is the reference, so any counterexample is
+  // wrong.
   if (protocol.kind === 'noded') return `its events are ${canonicalText(events)}`;
-  const model = ruled(protocol);
+  const model = createAbstractModel(protocol);
   const history: PaxosEvent[] = [];
   let { start: state } = model;
   for (const [i, event] of events.entries()) {
     const text = canonicalText(event);
-    const possible = model.events(state).find((one) => canonicalText(one) === text);
+    const possible = model.events(state).find((item) => canonicalText(item) === text);
     if (!possible) return `its counterexample can’t happen: event ${i} is ${text}, which is not possible there`;
     if (possible.n > ballots)
       return mismatch(
@@ -225,11 +244,12 @@ function playedAgain(
     state = next;
     history.push(...happened);
   }
-  if (brokenIn({ acceptors: model.acceptors, events: history }).some(({ rule }) => rule === violated)) return undefined;
+  if (findHistoryViolations({ acceptors: model.acceptors, events: history }).some(({ rule }) => rule === violated))
+    return undefined;
   return `its counterexample doesn’t break ${violated}: what happens is ${history.map(eventText).join(', ') || 'nothing'}`;
 }
 
-/** Such as `S1 promises 3, having accepted (1, "a")`. */
+/** Formats an event, for example `S1 promises 3, having accepted (1, "a")`. */
 function eventText(event: PaxosEvent | undefined): string {
   switch (event?.type) {
     case 'promise':

@@ -1,14 +1,17 @@
 import { canonicalText } from '../../../harness/kernel/plain.ts';
 
 /**
- * A text that is the same for equal plain data, and different for different data: the order of an object's
- * fields, of a Set's members and of a Map's entries doesn't count; that of a list does.
+ * Returns a string key that is equal exactly when the plain data is equal. The order of object fields, Set members and
+ * Map entries is ignored; array order matters.
  */
 export function keyOf(data: unknown): string {
   return canonicalText(data);
 }
 
-/** What a search has still to look at: first in, first out, or by `takeLast` the newest first. Both take the same time however much there is. */
+/**
+ * A work queue for a search: `take` is first in, first out, and `takeLast` is last in, first out. Both take constant
+ * time.
+ */
 export class SearchQueue<Item> {
   readonly #items: Item[] = [];
   #next = 0;
@@ -21,12 +24,12 @@ export class SearchQueue<Item> {
     this.#items.push(item);
   }
 
-  /** Takes the oldest out; undefined when nothing is left. */
+  /** Removes and returns the oldest item, or undefined if the queue is empty. */
   take(): Item | undefined {
     return this.size === 0 ? undefined : this.#items[this.#next++];
   }
 
-  /** Takes the newest out; undefined when nothing is left. */
+  /** Removes and returns the newest item, or undefined if the queue is empty. */
   takeLast(): Item | undefined {
     return this.size === 0 ? undefined : this.#items.pop();
   }

@@ -1,19 +1,19 @@
 import { isRecord } from '../../../harness/kernel/plain.ts';
-import { digestText, placeText } from '../reading.ts';
+import { digestText, formatSlot } from '../accessors.ts';
 import { isEvidence, type Evidence } from '../evidence.ts';
 import type { NodeId } from '../../../harness/node/node.ts';
 import { simulatedSigner } from '../../../harness/signing/simulated.ts';
 import { Broken, type Checker } from '../../../harness/trace/checker.ts';
 
-/** Who is faulty. */
+/** The faulty nodes. */
 type Memory = readonly NodeId[];
 
-/** Nobody's key is needed to check signatures. */
+/** Verification doesn't depend on the signer's identity. */
 const { verify } = simulatedSigner('nobody');
 
 /**
- * What a correct node reports would convince anybody. So it accuses no correct one: evidence against that one which holds
- * would be its own contradiction, and `NO-EQUIV`'s affair.
+ * Checks that correct nodes report only valid evidence. Valid evidence against a correct node means that it
+ * equivocated, which `NO-EQUIV` detects.
  */
 export const accuracy: Checker<Memory> = {
   id: 'ACCURACY',
@@ -26,18 +26,18 @@ export const accuracy: Checker<Memory> = {
       return faulty;
     const { node } = event;
     const reported = event.after['reported'];
-    if (!Array.isArray(reported)) return broken(node, 'does not report a list of evidence', typeof reported);
+    if (!Array.isArray(reported)) return createViolation(node, 'does not report a list of evidence', typeof reported);
     for (const evidence of reported as readonly unknown[]) {
       if (!isEvidence(evidence))
-        return broken(
+        return createViolation(
           node,
           'reports something that is not evidence',
           isRecord(evidence) ? `fields ${Object.keys(evidence).join(', ')}` : typeof evidence,
         );
       const { signer } = evidence.first;
-      const flaw = flawIn(evidence);
+      const flaw = findFlaw(evidence);
       if (flaw !== undefined)
-        return broken(
+        return createViolation(
           node,
           faulty.includes(signer)
             ? `accuses ${signer} with evidence that proves nothing`
@@ -50,7 +50,7 @@ export const accuracy: Checker<Memory> = {
   },
 };
 
-function broken(node: NodeId, summary: string, got: string, ...others: readonly NodeId[]): Broken {
+function createViolation(node: NodeId, summary: string, got: string, ...others: readonly NodeId[]): Broken {
   return new Broken({
     summary: `${node} ${summary}`,
     got,
@@ -60,11 +60,11 @@ function broken(node: NodeId, summary: string, got: string, ...others: readonly 
   });
 }
 
-/** Why evidence proves nothing; undefined where it does. */
-function flawIn({ first, second }: Evidence): string | undefined {
+/** Returns the reason that evidence is invalid, or undefined if it is valid. */
+function findFlaw({ first, second }: Evidence): string | undefined {
   if (!verify(first) || !verify(second)) return `a ballot that ${first.signer} has not signed`;
   if (first.signer !== second.signer) return `ballots of ${first.signer} and ${second.signer}`;
   if (first.type !== second.type) return `a ${first.type} and a ${second.type}`;
-  if (placeText(first) !== placeText(second)) return `ballots for ${placeText(first)} and ${placeText(second)}`;
+  if (formatSlot(first) !== formatSlot(second)) return `ballots for ${formatSlot(first)} and ${formatSlot(second)}`;
   return first.digest === second.digest ? `twice ${digestText(first.digest)}` : undefined;
 }

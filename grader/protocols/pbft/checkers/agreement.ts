@@ -1,11 +1,13 @@
 import { canonicalText } from '../../../harness/kernel/plain.ts';
 import type { NodeId } from '../../../harness/node/node.ts';
 import type { PbftRequest } from '../messages.ts';
-import { requestKey } from '../reading.ts';
+import { requestKey } from '../accessors.ts';
 import { Broken, type Checker } from '../../../harness/trace/checker.ts';
 import { ofCorrect } from '../../../harness/checkers/byzantine/correct.ts';
 
-/** For each sequence number, the request that was executed there first, and by whom. */
+/**
+ * For each sequence number, the first request executed: its canonical text, its display name (`told`) and the replica.
+ */
 type Memory = Readonly<Record<number, { readonly request: string; readonly told: string; readonly by: NodeId }>>;
 
 /** Correct replicas execute the same request at a sequence number. */
@@ -20,14 +22,14 @@ export const pbftAgreement = ofCorrect<Memory>({
     const { node, departure } = event;
     const entry = departure.entry as PbftRequest;
     const request = canonicalText([entry.client, entry.timestamp, entry.op]);
-    const known = memory[departure.index];
-    if (known === undefined) return { ...memory, [departure.index]: { request, told: requestKey(entry), by: node } };
-    if (known.request === request) return memory;
+    const first = memory[departure.index];
+    if (first === undefined) return { ...memory, [departure.index]: { request, told: requestKey(entry), by: node } };
+    if (first.request === request) return memory;
     return new Broken({
-      summary: `${node} executes ${requestKey(entry)} at sequence number ${departure.index}, where ${known.by} has executed ${known.told}`,
+      summary: `${node} executes ${requestKey(entry)} at sequence number ${departure.index}, where ${first.by} has executed ${first.told}`,
       got: requestKey(entry),
-      expected: known.told,
-      nodes: [...new Set([known.by, node])],
+      expected: first.told,
+      nodes: [...new Set([first.by, node])],
     });
   },
 } satisfies Checker<Memory>);

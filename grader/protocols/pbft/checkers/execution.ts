@@ -1,14 +1,17 @@
 import { canonicalText } from '../../../harness/kernel/plain.ts';
 import type { NodeId } from '../../../harness/node/node.ts';
 import type { PbftRequest } from '../messages.ts';
-import { requestKey } from '../reading.ts';
+import { requestKey } from '../accessors.ts';
 import { Broken, type Violation } from '../../../harness/trace/checker.ts';
 import { ofCorrect } from '../../../harness/checkers/byzantine/correct.ts';
 
 interface Memory {
-  /** All that any correct replica has executed, in order: of any two, one has executed what the other has, and more. */
+  /**
+   * The longest execution order so far; each correct replica must have executed a prefix of it. `told` is a request's
+   * display name.
+   */
   readonly order: readonly { readonly request: string; readonly told: string; readonly by: NodeId }[];
-  /** For each replica, how much of that it has executed, its last sequence number, and each client's last timestamp. */
+  /** For each replica: the length of its prefix, its last sequence number, and each client's last timestamp. */
   readonly at: Readonly<
     Record<
       NodeId,
@@ -17,7 +20,7 @@ interface Memory {
   >;
 }
 
-/** Correct replicas execute the same requests in the same order, by ascending numbers, and none twice. */
+/** Checks that correct replicas execute the same requests in sequence-number order, each at most once. */
 export const execution = ofCorrect<Memory>({
   id: 'EXECUTION',
   name: 'Requests are executed in the order of their sequence numbers, each once',
@@ -46,17 +49,17 @@ export const execution = ofCorrect<Memory>({
         expected: `a timestamp above ${last}, or else no execution`,
       });
     const request = canonicalText([client, timestamp, op]);
-    const known = memory.order[count];
-    if (known && known.request !== request)
+    const expectedEntry = memory.order[count];
+    if (expectedEntry && expectedEntry.request !== request)
       return broken(
         {
-          summary: `${node} executes ${requestKey(entry)} as its number ${count + 1}, where ${known.by} had executed ${known.told}`,
+          summary: `${node} executes ${requestKey(entry)} as its number ${count + 1}, where ${expectedEntry.by} had executed ${expectedEntry.told}`,
           got: requestKey(entry),
-          expected: known.told,
+          expected: expectedEntry.told,
         },
-        known.by,
+        expectedEntry.by,
       );
-    const order = known ? memory.order : [...memory.order, { request, told: requestKey(entry), by: node }];
+    const order = expectedEntry ? memory.order : [...memory.order, { request, told: requestKey(entry), by: node }];
     return {
       order,
       at: {

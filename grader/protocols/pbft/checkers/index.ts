@@ -5,18 +5,18 @@ import { pbftAgreement } from './agreement.ts';
 import { execution } from './execution.ts';
 import { preparedAgreement } from './prepared-agreement.ts';
 import { rightResult } from './right-result.ts';
-import { pbftWord } from './word.ts';
+import { pbftStatementOf } from './statement.ts';
 import type { Checker } from '../../../harness/trace/checker.ts';
 
 /**
- * Rules of PBFT, the finer ones first; they are held to by correct nodes only, but for the first, which nobody can break.
+ * PBFT's invariants, most specific first. `UNFORGED` applies to all nodes, the others only to correct ones.
  *
- * With a single view much is masked: to count the primary's prepare breaks `PREP-AGREE` and not agreement; to execute upon 2f commits, or to
- * commit without a certificate, breaks nothing here. Tables find these.
+ * A single view hides some bugs. Counting the primary's prepare violates `PREP-AGREE` but not agreement. Executing on
+ * 2f commits, or committing without a certificate, violates none of these; table tests catch those bugs.
  */
 export const pbftCheckers = {
   UNFORGED: unforged,
-  'NO-EQUIV': noEquivocation(pbftWord, 'Castro & Liskov 1999, §4.2'),
+  'NO-EQUIV': noEquivocation(pbftStatementOf, 'Castro & Liskov 1999, §4.2'),
   ACCURACY: accuracy,
   'PREP-AGREE': preparedAgreement,
   'BFT-AGREE': pbftAgreement,

@@ -1,14 +1,14 @@
-import { digestText, ownBallot, placeText } from '../reading.ts';
+import { digestText, ownBallot, formatSlot } from '../accessors.ts';
 import type { NodeId } from '../../../harness/node/node.ts';
 import { Broken } from '../../../harness/trace/checker.ts';
 import { ofCorrect } from '../../../harness/checkers/byzantine/correct.ts';
 
-/** For each place, who was the first to have something prepared there, and what. */
+/** For each view and sequence number, the first digest prepared and the replica that prepared it. */
 type Memory = Readonly<Record<string, { readonly digest: string; readonly by: NodeId }>>;
 
 /**
- * Two correct replicas never have two digests prepared at one place. A replica says by its commit that it has one. Finer than agreement: two
- * digests may be prepared where neither is ever committed.
+ * Checks that correct replicas never prepare different digests for one view and sequence number. Sending a commit shows
+ * that a replica is prepared. This is stricter than agreement, because neither digest has to be committed.
  */
 export const preparedAgreement = ofCorrect<Memory>({
   id: 'PREP-AGREE',
@@ -22,16 +22,16 @@ export const preparedAgreement = ofCorrect<Memory>({
         ? ownBallot(event.departure.message, event.node)
         : undefined;
     if (event.kind !== 'leave' || ballot?.type !== 'commit') return memory;
-    const place = placeText(ballot);
+    const slot = formatSlot(ballot);
     const { node } = event;
-    const known = memory[place];
-    if (known === undefined) return { ...memory, [place]: { digest: ballot.digest, by: node } };
-    if (known.digest === ballot.digest) return memory;
+    const first = memory[slot];
+    if (first === undefined) return { ...memory, [slot]: { digest: ballot.digest, by: node } };
+    if (first.digest === ballot.digest) return memory;
     return new Broken({
-      summary: `${node} has ${digestText(ballot.digest)} prepared for ${placeText(ballot)}, and ${known.by} has ${digestText(known.digest)}`,
+      summary: `${node} has ${digestText(ballot.digest)} prepared for ${formatSlot(ballot)}, and ${first.by} has ${digestText(first.digest)}`,
       got: 'two digests prepared for one place',
       expected: 'certificates of 2f + 1 replicas, of which any two share a correct one',
-      nodes: [...new Set([known.by, node])],
+      nodes: [...new Set([first.by, node])],
     });
   },
 });

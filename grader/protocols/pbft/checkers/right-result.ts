@@ -1,18 +1,18 @@
 import { canonicalText, isRecord } from '../../../harness/kernel/plain.ts';
 import { isClient, type NodeId } from '../../../harness/node/node.ts';
 import { isPbftMessage, type PbftRequest } from '../messages.ts';
-import { requestKey } from '../reading.ts';
+import { requestKey } from '../accessors.ts';
 import { Broken } from '../../../harness/trace/checker.ts';
 import { ofCorrect } from '../../../harness/checkers/byzantine/correct.ts';
 
 interface Memory {
-  /** For each request, what correct replicas got for it. */
+  /** For each request, the results computed by correct replicas. */
   readonly results: Readonly<Record<string, readonly string[]>>;
-  /** For each client, its request under way. */
+  /** For each client, its pending request. */
   readonly asked: Readonly<Record<NodeId, string>>;
 }
 
-/** A client takes no result for true that no correct replica has computed. */
+/** Checks that a client accepts only a result that a correct replica computed. */
 export const rightResult = ofCorrect<Memory>({
   id: 'BFT-RESULT',
   name: 'A client’s result is one that a correct replica has computed',
@@ -28,12 +28,12 @@ export const rightResult = ofCorrect<Memory>({
     if (departure.kind === 'send' && isPbftMessage(departure.message) && departure.message.type === 'request')
       return { ...memory, asked: { ...memory.asked, [node]: requestKey(departure.message) } };
     if (departure.kind !== 'answer') return memory;
-    const asked = memory.asked[node] ?? 'nothing';
+    const pending = memory.asked[node] ?? 'nothing';
     const got = canonicalText(isRecord(departure.reply) ? departure.reply['result'] : departure.reply);
-    const results = memory.results[asked] ?? [];
+    const results = memory.results[pending] ?? [];
     if (results.includes(got)) return memory;
     return new Broken({
-      summary: `${node} accepts ${got} as the result of ${asked}, but no correct replica has computed that`,
+      summary: `${node} accepts ${got} as the result of ${pending}, but no correct replica has computed that`,
       got,
       expected:
         results.length === 0 ? 'no result yet, because no correct replica has executed it' : results.join(' or '),

@@ -1,6 +1,6 @@
 import type { NodeId } from '../../../harness/node/node.ts';
 
-/** All sizes that a quorum may have, from `least` to `most`. */
+/** An inclusive range of quorum sizes. */
 export interface QuorumRange {
   readonly least: number;
   readonly most: number;
@@ -9,26 +9,29 @@ export interface QuorumRange {
 /** Two quorums that need not share a correct replica: all replicas in both may be faulty. */
 export interface SplitWitness {
   readonly quorums: readonly [readonly NodeId[], readonly NodeId[]];
-  /** At most f. */
+  /** At most f replicas. */
   readonly faulty: readonly NodeId[];
 }
 
-/** What is true of quorums of one size among n replicas of which f may be faulty. */
+/** Safety and liveness of one quorum size for n replicas with up to f faulty. */
 export interface QuorumVerdict {
   /** Any two quorums share a correct replica, whichever f replicas are faulty. */
   readonly safe: boolean;
-  /** The others still have a quorum when f replicas keep silent, whichever they are. */
+  /** The remaining replicas still form a quorum when any f are silent. */
   readonly live: boolean;
-  /** Proof that it isn't safe; null if it is. */
+  /** A counterexample to safety; null if `safe`. */
   readonly split: SplitWitness | null;
-  /** At most f replicas without which there is no quorum; null if it is live. */
+  /** At most f replicas whose silence prevents a quorum; null if `live`. */
   readonly silent: readonly NodeId[] | null;
 }
 
 /** Client C1 has asked for `x`, and client C2 for `y`: two requests that compete for sequence number 1 of view 0. */
 export type ContestedRequest = 'x' | 'y';
 
-/** Something that a faulty replica says about sequence number 1 of view 0. The harness signs it with the liar's own key. */
+/**
+ * A message from the faulty replica `liar` for sequence number 1 of view 0. The harness signs it with that replica's
+ * key.
+ */
 export interface AttackStep {
   readonly liar: NodeId;
   readonly says: 'pre-prepare' | 'prepare' | 'commit';
@@ -37,8 +40,8 @@ export interface AttackStep {
 }
 
 /**
- * An attack that anybody can replay. The clients have asked the primary, S1. Then the faulty replicas send what `steps` say, in this order,
- * and nothing else. Everything that correct replicas send arrives.
+ * A replayable attack. After the clients send their requests to the primary, S1, the faulty replicas send exactly the
+ * messages in `steps`, in order. All messages from correct replicas are delivered.
  */
 export interface Attack {
   /**
@@ -51,7 +54,7 @@ export interface Attack {
   readonly steps: readonly AttackStep[];
 }
 
-/** What may be assumed of a system. */
+/** A system's timing and authentication assumptions. */
 export interface SystemModel {
   /** True if messages arrive within a known time. False means partial synchrony: they do so only from some unknown moment on. */
   readonly isSynchronous: boolean;
@@ -59,7 +62,10 @@ export interface SystemModel {
   readonly isSigned: boolean;
 }
 
-/** Task 19: where the quorums of tasks 17 and 20 come from. Pure functions of whole numbers, 1 ≤ quorum ≤ n and 0 ≤ f < n. */
+/**
+ * Task 19: derives the quorum sizes used in tasks 17 and 20. Pure functions of integers, with 1 ≤ quorum ≤ n and 0 ≤ f
+ * < n.
+ */
 export interface ThresholdPart {
   maxFaults(n: number): number;
   quorumRange(n: number, f: number): QuorumRange | null;
@@ -68,12 +74,12 @@ export interface ThresholdPart {
   needsThirds(model: SystemModel): boolean;
 }
 
-/** The names of so many replicas: S1, S2, ... */
+/** Returns the ids S1 to Sn. */
 export function replicasOf(n: number): readonly NodeId[] {
   return Array.from({ length: n }, (_, i) => `S${i + 1}`);
 }
 
-/** All subsets of this size, each in the order of the items. */
+/** Returns all subsets of the given size, preserving the order of the items. */
 export function subsetsOf<Item>(items: readonly Item[], size: number): readonly (readonly Item[])[] {
   if (size === 0) return [[]];
   return items.flatMap((first, i) => subsetsOf(items.slice(i + 1), size - 1).map((rest) => [first, ...rest]));

@@ -1,20 +1,20 @@
 import { runScenario, type Run } from '../../../harness/cluster/simulation.ts';
 import { canonicalText, isEqual } from '../../../harness/kernel/plain.ts';
-import { schedule } from '../../../harness/telling/narrate.ts';
-import { reachOf } from '../../../harness/telling/reach.ts';
+import { summarizeRun } from '../../../harness/transcript/narrate.ts';
+import { reachOf } from '../../../harness/transcript/reach.ts';
 import { digestOf } from '../../../harness/trace/trace.ts';
 import type { Rule } from '../../../harness/trace/checker.ts';
-import { damageIn, readAttack, scenarioOf, wrongAttack, wrongRefusal } from './claim.ts';
-import type { Holder, Instance } from '../../../harness/suite/holder.ts';
-import { checkersNamed, kitOf } from '../../../harness/protocol/known.ts';
+import { attackOutcomeOf, readAttack, scenarioOf, checkAttackOutcome, checkNoAttack } from './claim.ts';
+import type { CodeHost, Instance } from '../../../harness/suite/code-host.ts';
+import { checkersNamed, nodeFactoryOf } from '../../../harness/protocol/registry.ts';
 import type { FailedRow, Failure } from '../../../harness/suite/outcome.ts';
-import type { Sizes } from './quorum-truth.ts';
+import type { Sizes } from './quorum-properties.ts';
 import { TestFailure, type Session } from '../../../harness/suite/session.ts';
 import { runRow } from '../../../harness/suite/table.ts';
 import type { Row } from '../../../harness/suite/row.ts';
 import { splitMessage } from '../../../harness/suite/mismatch.ts';
 
-/** Sizes for which an attack is asked for. */
+/** The arguments for one `findAttack` call, and the explanation shown if it fails. */
 export interface AttackedSizes extends Sizes {
   readonly because: string;
 }
@@ -24,49 +24,52 @@ export interface Attacked {
   readonly rows: readonly AttackedSizes[];
 }
 
-/** Lines of a replayed attack that are shown. */
+/** Maximum number of schedule lines shown for a replayed attack. */
 const SHOWN_LINES = 60;
 
-/** Asks the code for attacks, and runs them on nodes of task 17: one has to do what it says. */
+/**
+ * Creates the suite function `attacks`, which replays the submission's attacks on task 17's nodes and checks that each
+ * breaks the claimed property.
+ */
 export function defineAttacks(session: Session) {
   return async function attacks({ rule, rows }: Attacked): Promise<void> {
-    const holder = await session.holding([0, 1]);
-    const failures: Failed[] = [];
+    const host = await session.holding([0, 1]);
+    const failures: FailedCheck[] = [];
     for (const [i, row] of rows.entries()) {
       session.alive(i, rows.length);
-      const failed = await new Claim(session, holder, row, rule).judge();
+      const failed = await new AttackCheck(session, host, row, rule).judge();
       if (failed) failures.push(failed);
     }
-    const [shown] = failures;
-    if (shown) throw new TestFailure('fail', { ...shown.failure, rows: failures.map(({ row }) => row) });
+    const [first] = failures;
+    if (first) throw new TestFailure('fail', { ...first.failure, rows: failures.map(({ row }) => row) });
   };
 }
 
-interface Failed {
+interface FailedCheck {
   readonly failure: Failure;
   readonly row: FailedRow;
 }
 
-/** What the code says about quorums of one size. */
-class Claim {
+/** Checks the result of `findAttack` for one set of sizes. */
+class AttackCheck {
   readonly #session: Session;
-  readonly #holder: Holder;
+  readonly #host: CodeHost;
   readonly #sizes: AttackedSizes;
   readonly #rule: Rule;
   readonly #name: string;
 
-  constructor(session: Session, holder: Holder, sizes: AttackedSizes, rule: Rule) {
+  constructor(session: Session, host: CodeHost, sizes: AttackedSizes, rule: Rule) {
     this.#session = session;
-    this.#holder = holder;
+    this.#host = host;
     this.#sizes = sizes;
     this.#rule = rule;
     this.#name = `n = ${sizes.n}, f = ${sizes.f}, quorums of ${sizes.quorum}`;
   }
 
-  /** What is wrong with it; undefined where nothing is. */
-  async judge(): Promise<Failed | undefined> {
-    const claim = await this.#ask(0);
-    if (!isEqual(claim, await this.#ask(1))) {
+  /** Returns the failure, or undefined if the result is correct. */
+  async judge(): Promise<FailedCheck | undefined> {
+    const claim = await this.#callFindAttack(0);
+    if (!isEqual(claim, await this.#callFindAttack(1))) {
       throw new TestFailure('learner-error', {
         summary:
           'Asked twice for the same attack, the code answers differently: it keeps something from one call to the next.',
@@ -74,23 +77,23 @@ class Claim {
         during: this.#name,
       });
     }
-    if (claim === null) return this.#failed(wrongRefusal(this.#sizes));
+    if (claim === null) return this.#toFailure(checkNoAttack(this.#sizes));
     const attack = readAttack(claim, this.#sizes);
-    if (typeof attack === 'string') return this.#failed(attack);
+    if (typeof attack === 'string') return this.#toFailure(attack);
     const run = await this.#run(scenarioOf(attack, this.#sizes, this.#name));
-    const damage = damageIn(run, attack);
-    const told = { during: `${this.#name}: an attack on ${attack.breaks}`, seed: run.seed };
-    this.#session.tell(run, told, 'whole');
-    const failed = this.#failed(wrongAttack(attack, damage, this.#sizes), run);
-    if (failed) this.#session.tell(run, told, 'shown');
-    else this.#count(run, damage);
+    const outcome = attackOutcomeOf(run, attack);
+    const runLabel = { during: `${this.#name}: an attack on ${attack.breaks}`, seed: run.seed };
+    this.#session.tell(run, runLabel, 'whole');
+    const failed = this.#toFailure(checkAttackOutcome(attack, outcome, this.#sizes), run);
+    if (failed) this.#session.tell(run, runLabel, 'shown');
+    else this.#recordRun(run, outcome);
     return failed;
   }
 
-  async #ask(instance: Instance): Promise<unknown> {
+  async #callFindAttack(instance: Instance): Promise<unknown> {
     const { n, f, quorum, because } = this.#sizes;
     const row: Row = { name: this.#name, calls: [{ call: 'findAttack', args: [n, f, quorum] }], because };
-    const { calls } = await runRow(this.#session, this.#holder, instance, row, this.#rule);
+    const { calls } = await runRow(this.#session, this.#host, instance, row, this.#rule);
     return calls.at(-1)?.result;
   }
 
@@ -99,23 +102,23 @@ class Claim {
     return runScenario({
       scenario,
       seed: options.firstSeed,
-      open: (birth) => this.#holder.openNode(0, birth),
-      protocol: kitOf(part).view,
+      open: (init) => this.#host.openNode(0, init),
+      protocol: nodeFactoryOf(part).view,
       checkers: checkersNamed(['BFT-AGREE']),
     });
   }
 
-  #failed(message: string | undefined, run?: Run): Failed | undefined {
+  #toFailure(message: string | undefined, run?: Run): FailedCheck | undefined {
     if (message === undefined) return undefined;
     const during = this.#name;
     const { n, f, quorum, because: summary } = this.#sizes;
     const row = { name: during, inputs: { n, f, quorum }, ...splitMessage(message) };
-    const played = run && { servers: n, seed: run.seed, schedule: schedule(run.trace.events, SHOWN_LINES) };
-    return { failure: { summary, during, rule: this.#rule, got: row.got, ...played }, row };
+    const runDetails = run && { servers: n, seed: run.seed, schedule: summarizeRun(run.trace.events, SHOWN_LINES) };
+    return { failure: { summary, during, rule: this.#rule, got: row.got, ...runDetails }, row };
   }
 
-  #count(run: Run, damage: string): void {
-    this.#session.count(run.handled, { ...reachOf(run.trace.events), [`attacks on ${damage}`]: 1 });
+  #recordRun(run: Run, outcome: string): void {
+    this.#session.count(run.handled, { ...reachOf(run.trace.events), [`attacks on ${outcome}`]: 1 });
     this.#session.seal(digestOf(canonicalText([this.#name, run.trace.hash()])));
   }
 }

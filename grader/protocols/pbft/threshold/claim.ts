@@ -4,13 +4,13 @@ import { canonicalText, isRecord } from '../../../harness/kernel/plain.ts';
 import type { NodeId } from '../../../harness/node/node.ts';
 import { replicasOf, type Attack, type AttackStep } from './attack.ts';
 import { ballots, invokes, put, requestOf } from '../script.ts';
-import { isLive, isSafe, takes, type Sizes } from './quorum-truth.ts';
+import { isLive, isSafe, describeMisjudgment, type Sizes } from './quorum-properties.ts';
 import { note, say, wait } from '../../../harness/suite/script.ts';
 import { mismatch } from '../../../harness/suite/mismatch.ts';
 
-/** More steps than that no attack needs. */
+/** An upper limit far above the length of any necessary attack. */
 const STEPS_MAX = 1000;
-/** Until then all that correct nodes have said has arrived, and no client has lost its patience. */
+/** Long enough to deliver all messages from correct nodes, but shorter than the client retry timeout. */
 const UNTIL_QUIET_MS = 300;
 
 const kinds: readonly unknown[] = ['pre-prepare', 'prepare', 'commit'];
@@ -21,7 +21,7 @@ const contested = {
   y: ballots(requestOf('C2', 1, operations.y)),
 } as const;
 
-/** An attack that can be run; or, in a sentence, why what the code says is none. */
+/** Validates the result of `findAttack`. Returns an error message if it can't be run. */
 export function readAttack(claim: unknown, { n, f }: Sizes): Attack | string {
   if (!isRecord(claim) || (claim['breaks'] !== 'agreement' && claim['breaks'] !== 'progress'))
     return `its answer is ${canonicalText(claim)}, which is neither null nor an attack`;
@@ -31,32 +31,36 @@ export function readAttack(claim: unknown, { n, f }: Sizes): Attack | string {
     Array.isArray(value) && value.every((id) => replicas.includes(id as NodeId));
   if (!isGroup(faulty))
     return `the faulty of its attack are ${canonicalText(faulty)}, and should be some of S1 to S${n}`;
-  const liars = [...new Set(faulty)];
-  if (liars.length > f) return `in its attack ${liars.join(', ')} are faulty, and only ${f} may be`;
-  if (breaks === 'progress' && liars.includes('S1'))
+  const faultyIds = [...new Set(faulty)];
+  if (faultyIds.length > f) return `in its attack ${faultyIds.join(', ')} are faulty, and only ${f} may be`;
+  if (breaks === 'progress' && faultyIds.includes('S1'))
     return 'in its attack on progress the primary is faulty: without a view change that stops any quorum, and says nothing about this one';
   if (!Array.isArray(steps) || steps.length > STEPS_MAX)
     return `the steps of its attack are ${Array.isArray(steps) ? `more than ${STEPS_MAX}` : canonicalText(steps)}, and should be a list`;
-  const wrong = (steps as readonly unknown[]).find(
+  const invalidStep = (steps as readonly unknown[]).find(
     (step) =>
       !isRecord(step) ||
       !kinds.includes(step['says']) ||
       (step['request'] !== 'x' && step['request'] !== 'y') ||
       !isGroup(step['to']),
   );
-  if (wrong !== undefined) return `a step of its attack is ${canonicalText(wrong)}, which nobody can take`;
-  const stranger = (steps as readonly AttackStep[]).find(({ liar }) => !liars.includes(liar));
-  if (stranger)
-    return `in its attack ${canonicalText(stranger.liar)} lies, and isn’t among the faulty, ${liars.join(', ')}`;
-  return { breaks, faulty: liars, steps: steps as readonly AttackStep[] };
+  if (invalidStep !== undefined) return `a step of its attack is ${canonicalText(invalidStep)}, which nobody can take`;
+  const stepByCorrectNode = (steps as readonly AttackStep[]).find(({ liar }) => !faultyIds.includes(liar));
+  if (stepByCorrectNode)
+    return `in its attack ${canonicalText(stepByCorrectNode.liar)} lies, and isn’t among the faulty, ${faultyIds.join(', ')}`;
+  return { breaks, faulty: faultyIds, steps: steps as readonly AttackStep[] };
 }
 
-/** The run that an attack tells, on nodes of task 17. */
+/** Builds the scenario that replays an attack on task 17's nodes. */
 export function scenarioOf({ faulty, steps }: Pick<Attack, 'faulty' | 'steps'>, sizes: Sizes, name: string): Scenario {
-  const lies = steps.flatMap(({ liar, says, request, to }): readonly ScriptStep[] => {
-    const about = contested[request];
+  const injections = steps.flatMap(({ liar, says, request, to }): readonly ScriptStep[] => {
+    const builders = contested[request];
     const message =
-      says === 'pre-prepare' ? about.prePrepare(liar) : says === 'prepare' ? about.prepare(liar) : about.commit(liar);
+      says === 'pre-prepare'
+        ? builders.prePrepare(liar)
+        : says === 'prepare'
+          ? builders.prepare(liar)
+          : builders.commit(liar);
     return say(liar, to, message);
   });
   return {
@@ -70,22 +74,22 @@ export function scenarioOf({ faulty, steps }: Pick<Attack, 'faulty' | 'steps'>, 
       invokes('C1', operations.x),
       invokes('C2', operations.y),
       wait(20),
-      ...lies,
+      ...injections,
       wait(UNTIL_QUIET_MS),
       note('all that was said has arrived'),
     ],
   };
 }
 
-/** Nodes of PBFT for which a quorum is what is said here. */
+/** Returns a scenario `start` that gives every PBFT node these sizes. */
 export function configured({ n, f, quorum }: Sizes): NonNullable<Scenario['start']> {
   return Object.fromEntries([...replicasOf(n), 'C1', 'C2'].map((id) => [id, { config: { n, f, quorum } }]));
 }
 
-/** What came of an attack. */
-export type Damage = 'agreement' | 'progress' | 'none';
+/** The property that an attack broke, if any. */
+export type AttackOutcome = 'agreement' | 'progress' | 'none';
 
-export function damageIn({ broken, trace }: Run, { faulty }: Pick<Attack, 'faulty'>): Damage {
+export function attackOutcomeOf({ broken, trace }: Run, { faulty }: Pick<Attack, 'faulty'>): AttackOutcome {
   if (broken) return 'agreement';
   return trace.events.some(
     (event) => event.kind === 'leave' && event.departure.kind === 'apply' && !faulty.includes(event.node),
@@ -94,27 +98,31 @@ export function damageIn({ broken, trace }: Run, { faulty }: Pick<Attack, 'fault
     : 'progress';
 }
 
-/** What is wrong with the claim that there is no attack. */
-export function wrongRefusal(sizes: Sizes): string | undefined {
+/** Checks the claim that no attack exists. Returns an error message if one does. */
+export function checkNoAttack(sizes: Sizes): string | undefined {
   const { quorum } = sizes;
   if (!isSafe(sizes))
-    return mismatch('misjudged-quorums', `it finds no attack: it ${takes([quorum], 'safe')}`, { safe: [quorum] });
+    return mismatch('misjudged-quorums', `it finds no attack: it ${describeMisjudgment([quorum], 'safe')}`, {
+      safe: [quorum],
+    });
   return isLive(sizes)
     ? undefined
-    : mismatch('misjudged-quorums', `it finds no attack: it ${takes([quorum], 'live')}`, { live: [quorum] });
+    : mismatch('misjudged-quorums', `it finds no attack: it ${describeMisjudgment([quorum], 'live')}`, {
+        live: [quorum],
+      });
 }
 
-/** What is wrong with an attack that did this damage when it was run. */
-export function wrongAttack({ breaks }: Attack, damage: Damage, sizes: Sizes): string | undefined {
-  if (breaks === damage) return undefined;
+/** Returns an error message if the replay's outcome differs from the attack's claim. */
+export function checkAttackOutcome({ breaks }: Attack, outcome: AttackOutcome, sizes: Sizes): string | undefined {
+  if (breaks === outcome) return undefined;
   const replayed = {
     agreement: 'agreement is broken',
     progress: 'nothing is executed at all',
     none: 'requests are executed, and all agree on them',
-  }[damage];
+  }[outcome];
   const isFine = isSafe(sizes) && isLive(sizes);
   const belief = breaks === 'agreement' ? 'unsafe' : 'not live';
-  const conclusion = isFine ? `, so it ${takes([sizes.quorum], belief)}` : '';
+  const conclusion = isFine ? `, so it ${describeMisjudgment([sizes.quorum], belief)}` : '';
   return mismatch('failed-attack', `it says that ${breaks} is broken; replayed, ${replayed}${conclusion}`, {
     breaks,
     isSafe: isSafe(sizes),

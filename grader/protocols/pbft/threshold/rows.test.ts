@@ -1,17 +1,17 @@
 import { describe, expect, test } from 'vitest';
 import * as reference from '../../../../solutions/task-19-fault-threshold/fault-threshold.ts';
-import { bindTo, type Ended } from '../../../testing/harness/fake-binding.ts';
+import { bindTo, type HiddenTestResult } from '../../../testing/harness/fake-binding.ts';
 import { pbftReference, thresholdBinding } from '../../../testing/harness/threshold-binding.ts';
 import { replicasOf, subsetsOf, type ThresholdPart } from './attack.ts';
-import { isLive, isSafe } from './quorum-truth.ts';
+import { isLive, isSafe } from './quorum-properties.ts';
 import { rangeRow, sizeRow, verdictsRow } from './rows.ts';
 import { thresholdRules } from './rules.ts';
 import type { Row } from '../../../harness/suite/row.ts';
 
-async function ask(
+async function gradeRow(
   part: { readonly [Name in keyof ThresholdPart]?: (...args: never[]) => unknown },
   row: Row,
-): Promise<Ended> {
+): Promise<HiddenTestResult> {
   const { table, runTest } = bindTo(
     () => ({ ...reference, ...part }),
     import.meta.filename,
@@ -20,11 +20,11 @@ async function ask(
   return runTest(() => table({ rule: thresholdRules.overlap, rows: [row] }));
 }
 
-const said = async (result: unknown, row: Row): Promise<string | undefined> =>
-  (await ask({ quorumRange: () => result, verify: () => result }, row)).failure?.got;
+const failureText = async (result: unknown, row: Row): Promise<string | undefined> =>
+  (await gradeRow({ quorumRange: () => result, verify: () => result }, row)).failure?.got;
 
-describe('what is true of quorums', () => {
-  test('is what trying all quorums and all who may be faulty comes to', () => {
+describe('isSafe and isLive', () => {
+  test('agree with a brute-force search over all quorums and faulty sets', () => {
     for (let n = 1; n <= 6; n++) {
       const replicas = replicasOf(n);
       for (let f = 0; f < n; f++) {
@@ -49,7 +49,7 @@ describe('what is true of quorums', () => {
     }
   });
 
-  test('leaves a size exactly where n is above 3f', () => {
+  test('both hold for some size exactly when n > 3f', () => {
     for (let n = 1; n <= 40; n++) {
       for (let f = 0; f < n; f++) {
         const some = replicasOf(n).some((_, i) => isSafe({ n, f, quorum: i + 1 }) && isLive({ n, f, quorum: i + 1 }));
@@ -59,12 +59,12 @@ describe('what is true of quorums', () => {
   });
 });
 
-describe('a range', () => {
+describe('a quorum range', () => {
   const six = rangeRow({ n: 6, f: 1, because: '' });
 
-  test('is taken if it is the right one', async () => {
-    expect(await said({ least: 4, most: 5 }, six)).toBeUndefined();
-    expect(await said(null, rangeRow({ n: 3, f: 1, because: '' }))).toBeUndefined();
+  test('passes if correct', async () => {
+    expect(await failureText({ least: 4, most: 5 }, six)).toBeUndefined();
+    expect(await failureText(null, rangeRow({ n: 3, f: 1, because: '' }))).toBeUndefined();
   });
 
   test.each([
@@ -83,15 +83,15 @@ describe('a range', () => {
     ],
     [null, 'it says that there are none; right is 4 to 5'],
     [undefined, 'its answer is undefined, which is neither null nor a range of whole numbers; right is 4 to 5'],
-  ])('is refused otherwise: %o', async (result, got) => {
-    expect(await said(result, six)).toBe(got);
+  ])('fails if wrong: %o', async (result, got) => {
+    expect(await failureText(result, six)).toBe(got);
   });
 
-  test('of sizes that could be some is enough where they are tried', async () => {
+  test('passes sizeRow if both bounds are between 1 and n', async () => {
     const row = sizeRow({ n: 6, f: 1, because: '' });
-    expect(await said({ least: 1, most: 6 }, row)).toBeUndefined();
+    expect(await failureText({ least: 1, most: 6 }, row)).toBeUndefined();
     for (const wrong of [null, { least: 0, most: 6 }, { least: 1, most: 7 }, { least: '1', most: 6 }])
-      expect(await said(wrong, row)).toContain('and no replicas can have quorums of that');
+      expect(await failureText(wrong, row)).toContain('and no replicas can have quorums of that');
   });
 });
 
@@ -106,10 +106,10 @@ describe('a verdict', () => {
   });
   const silent = (ids: unknown) => ({ safe: true, live: false, split: null, silent: ids });
 
-  test('is taken with any proof', async () => {
-    expect(await said(split(['S1', 'S2', 'S3'], ['S3', 'S4', 'S5'], ['S3']), safety)).toBeUndefined();
-    expect(await said(split(['S5', 'S4', 'S2'], ['S1', 'S3', 'S5'], ['S5']), safety)).toBeUndefined();
-    expect(await said(silent(['S2']), liveness)).toBeUndefined();
+  test('passes with any valid witness', async () => {
+    expect(await failureText(split(['S1', 'S2', 'S3'], ['S3', 'S4', 'S5'], ['S3']), safety)).toBeUndefined();
+    expect(await failureText(split(['S5', 'S4', 'S2'], ['S1', 'S3', 'S5'], ['S5']), safety)).toBeUndefined();
+    expect(await failureText(silent(['S2']), liveness)).toBeUndefined();
   });
 
   test.each([
@@ -122,8 +122,8 @@ describe('a verdict', () => {
     [{ safe: false, split: null }, /its `split` is null: two `quorums`/],
     [{ safe: true, split: null }, /^it takes quorums of 3 for safe$/],
     ['safe', /its answer for quorums of 3 is "safe", which doesn’t say whether they are safe/],
-  ])('of safety is refused without one: %o', async (result, got) => {
-    expect(await said(result, safety)).toMatch(got);
+  ])('on safety fails without a valid witness: %o', async (result, got) => {
+    expect(await failureText(result, safety)).toMatch(got);
   });
 
   test.each([
@@ -131,14 +131,14 @@ describe('a verdict', () => {
     [silent([]), /without these there is a quorum left$/],
     [silent('S1'), /a list of S1 to S4 is wanted/],
     [{ live: true, silent: null }, /^it takes quorums of 4 for live$/],
-  ])('of liveness is refused without one: %o', async (result, got) => {
-    expect(await said(result, liveness)).toMatch(got);
+  ])('on liveness fails without a valid witness: %o', async (result, got) => {
+    expect(await failureText(result, liveness)).toMatch(got);
   });
 
-  test('shows nothing where there is nothing to show', async () => {
+  test('must have a null witness when the size is safe', async () => {
     const fine = verdictsRow({ n: 4, f: 1, quorums: [3], looksAt: 'safe', because: '' });
-    expect(await said({ safe: true, split: null }, fine)).toBeUndefined();
-    expect(await said({ safe: true, split: { quorums: [['S1'], ['S2']], faulty: [] } }, fine)).toContain(
+    expect(await failureText({ safe: true, split: null }, fine)).toBeUndefined();
+    expect(await failureText({ safe: true, split: { quorums: [['S1'], ['S2']], faulty: [] } }, fine)).toContain(
       'should be null, for they are safe',
     );
   });

@@ -1,67 +1,67 @@
 import { canonicalText, isRecord } from '../../../harness/kernel/plain.ts';
 import type { NodeId } from '../../../harness/node/node.ts';
 import { replicasOf, type QuorumRange } from './attack.ts';
-import { isLive, isSafe, misjudged, type Sizes } from './quorum-truth.ts';
+import { isLive, isSafe, describeMisjudgments, type Sizes } from './quorum-properties.ts';
 import type { Row } from '../../../harness/suite/row.ts';
 import { mismatch } from '../../../harness/suite/mismatch.ts';
 
-/** Rows of task 19. A `misjudged-quorums` mismatch lists, for each `Belief`, the sizes of which it is wrongly held. */
+/** Rows of task 19. A `misjudged-quorums` mismatch lists, for each `ClaimedProperty`, the sizes of which it is wrongly held. */
 
-interface About {
+interface SizeRowOptions {
   readonly n: number;
   readonly f: number;
   readonly because: string;
 }
 
-/** `n = 5, f = 1`. */
-function sizesText({ n, f }: Pick<About, 'n' | 'f'>): string {
+function sizesText({ n, f }: Pick<SizeRowOptions, 'n' | 'f'>): string {
   return `n = ${n}, f = ${f}`;
 }
 
-/** Asks for all quorums among so many. */
-export function rangeRow({ n, f, because }: About): Row {
+/** Builds a row that requires `quorumRange` to return exactly the safe and live sizes. */
+export function rangeRow({ n, f, because }: SizeRowOptions): Row {
   return {
     name: sizesText({ n, f }),
     inputs: { n, f },
     calls: [{ call: 'quorumRange', args: [n, f] }],
-    judge: (outcomes) => wrongRange(n, f, outcomes.at(-1)?.result),
+    judge: (outcomes) => checkRange(n, f, outcomes.at(-1)?.result),
     because,
   };
 }
 
-function wrongRange(n: number, f: number, result: unknown): string | undefined {
+function checkRange(n: number, f: number, result: unknown): string | undefined {
   const sizes = Array.from({ length: n }, (_, i) => i + 1);
-  const right = sizes.filter((quorum) => isSafe({ n, f, quorum }) && isLive({ n, f, quorum }));
-  const [first = 0] = right;
-  const rightText = right.length === 0 ? 'there are none' : `right is ${spanText(first, first + right.length - 1)}`;
-  if (result === null) return right.length === 0 ? undefined : `it says that there are none; ${rightText}`;
+  const validSizes = sizes.filter((quorum) => isSafe({ n, f, quorum }) && isLive({ n, f, quorum }));
+  const [first = 0] = validSizes;
+  const expectedText =
+    validSizes.length === 0 ? 'there are none' : `right is ${spanText(first, first + validSizes.length - 1)}`;
+  if (result === null) return validSizes.length === 0 ? undefined : `it says that there are none; ${expectedText}`;
   if (!isRange(result))
     return mismatch(
       'malformed-range',
-      `its answer is ${canonicalText(result)}, which is neither null nor a range of whole numbers; ${rightText}`,
+      `its answer is ${canonicalText(result)}, which is neither null nor a range of whole numbers; ${expectedText}`,
       isRecord(result) ? { least: result['least'], most: result['most'] } : {},
     );
   const { least, most } = result;
   if (least > most)
-    return `its answer is ${canonicalText(result)}, which is no range: null says that there are none; ${rightText}`;
-  if (least === first && most === right.at(-1)) return undefined;
+    return `its answer is ${canonicalText(result)}, which is no range: null says that there are none; ${expectedText}`;
+  if (least === first && most === validSizes.at(-1)) return undefined;
   const claimed = sizes.filter((quorum) => quorum >= least && quorum <= most);
   const beliefs = {
     'safe': claimed.filter((quorum) => !isSafe({ n, f, quorum })),
     'live': claimed.filter((quorum) => !isLive({ n, f, quorum })),
-    'unsafe': right.filter((quorum) => quorum < least),
-    'not live': right.filter((quorum) => quorum > most),
+    'unsafe': validSizes.filter((quorum) => quorum < least),
+    'not live': validSizes.filter((quorum) => quorum > most),
   };
-  const problems = misjudged(beliefs);
+  const problems = describeMisjudgments(beliefs);
   return mismatch(
     'misjudged-quorums',
-    `it says ${spanText(least, most)}${problems.map((text) => `, and ${text}`).join('')}; ${rightText}`,
+    `it says ${spanText(least, most)}${problems.map((text) => `, and ${text}`).join('')}; ${expectedText}`,
     beliefs,
   );
 }
 
-/** Asks for the quorums among so many, and wants sizes that could be some: for tests that find out what comes of them. */
-export function sizeRow({ n, f, because }: About): Row {
+/** Builds a row that only requires `quorumRange` to return sizes from 1 to n, for tests that go on to simulate them. */
+export function sizeRow({ n, f, because }: SizeRowOptions): Row {
   const isSize = (size: number): boolean => size >= 1 && size <= n;
   return {
     name: sizesText({ n, f }),
@@ -84,35 +84,37 @@ function isRange(value: unknown): value is QuorumRange {
   return isRecord(value) && Number.isSafeInteger(value['least']) && Number.isSafeInteger(value['most']);
 }
 
-/** Asks about quorums of these sizes, and looks at one half of each verdict, with what is to show it. */
+/** Builds a row that calls `verify` for each size and checks either safety or liveness, including the witness. */
 export function verdictsRow({
   n,
   f,
   because,
   looksAt,
   quorums = Array.from({ length: n }, (_, i) => i + 1),
-}: About & { readonly looksAt: 'safe' | 'live'; readonly quorums?: readonly number[] }): Row {
+}: SizeRowOptions & { readonly looksAt: 'safe' | 'live'; readonly quorums?: readonly number[] }): Row {
   return {
     name: quorums.length === 1 ? `${sizesText({ n, f })}, quorums of ${String(quorums[0])}` : sizesText({ n, f }),
     inputs: { n, f },
     calls: quorums.map((quorum) => ({ call: 'verify', args: [n, f, quorum] })),
     judge: (outcomes) => {
       const verdicts = outcomes.map(({ result }) => result);
-      const odd = verdicts.findIndex((verdict) => !isRecord(verdict) || typeof verdict[looksAt] !== 'boolean');
-      if (odd >= 0)
-        return `its answer for quorums of ${String(quorums[odd])} is ${canonicalText(verdicts[odd])}, which doesn’t say whether they are ${looksAt}`;
-      const says = (i: number): boolean => (verdicts[i] as Verdict)[looksAt] === true;
+      const malformedIndex = verdicts.findIndex(
+        (verdict) => !isRecord(verdict) || typeof verdict[looksAt] !== 'boolean',
+      );
+      if (malformedIndex >= 0)
+        return `its answer for quorums of ${String(quorums[malformedIndex])} is ${canonicalText(verdicts[malformedIndex])}, which doesn’t say whether they are ${looksAt}`;
+      const claimAt = (i: number): boolean => (verdicts[i] as Verdict)[looksAt] === true;
       const isTrue = looksAt === 'safe' ? isSafe : isLive;
       const wrong = (claim: boolean): readonly number[] =>
-        quorums.filter((quorum, i) => says(i) === claim && isTrue({ n, f, quorum }) !== claim);
+        quorums.filter((quorum, i) => claimAt(i) === claim && isTrue({ n, f, quorum }) !== claim);
       const beliefs = {
         [looksAt]: wrong(true),
         [looksAt === 'safe' ? 'unsafe' : 'not live']: wrong(false),
       };
-      const problems = misjudged(beliefs);
+      const problems = describeMisjudgments(beliefs);
       if (problems.length > 0) return mismatch('misjudged-quorums', `it ${problems.join(', and ')}`, beliefs);
       return quorums
-        .map((quorum, i) => wrongWitness({ n, f, quorum }, looksAt, verdicts[i] as Verdict))
+        .map((quorum, i) => checkWitness({ n, f, quorum }, looksAt, verdicts[i] as Verdict))
         .find((text) => text !== undefined);
     },
     because,
@@ -121,18 +123,18 @@ export function verdictsRow({
 
 type Verdict = Readonly<Record<string, unknown>>;
 
-/** What is wrong with what is to show a verdict that is right. */
-function wrongWitness(sizes: Sizes, looksAt: 'safe' | 'live', verdict: Verdict): string | undefined {
+/** Checks the witness of a correct verdict. Returns an error message or undefined. */
+function checkWitness(sizes: Sizes, looksAt: 'safe' | 'live', verdict: Verdict): string | undefined {
   const field = looksAt === 'safe' ? 'split' : 'silent';
   const witness = verdict[field];
-  const of = `for quorums of ${sizes.quorum} its \`${field}\` is ${canonicalText(witness)}`;
+  const prefix = `for quorums of ${sizes.quorum} its \`${field}\` is ${canonicalText(witness)}`;
   if (verdict[looksAt] === true)
-    return witness === null ? undefined : `${of}, and should be null, for they are ${looksAt}`;
-  const lack = looksAt === 'safe' ? lackOfSplit(sizes, witness) : lackOfSilence(sizes, witness);
-  return lack && `${of}: ${lack}`;
+    return witness === null ? undefined : `${prefix}, and should be null, for they are ${looksAt}`;
+  const error = looksAt === 'safe' ? checkSplitWitness(sizes, witness) : checkSilentWitness(sizes, witness);
+  return error && `${prefix}: ${error}`;
 }
 
-function lackOfSplit({ n, f, quorum }: Sizes, witness: unknown): string | undefined {
+function checkSplitWitness({ n, f, quorum }: Sizes, witness: unknown): string | undefined {
   const { quorums, faulty } = isRecord(witness) ? witness : {};
   const [one, other, more] = Array.isArray(quorums) ? (quorums as readonly unknown[]) : [];
   if (!isGroup(one, n) || !isGroup(other, n) || more !== undefined || !isGroup(faulty, n))
@@ -143,7 +145,7 @@ function lackOfSplit({ n, f, quorum }: Sizes, witness: unknown): string | undefi
   return correct && `${correct} is in both quorums, and correct`;
 }
 
-function lackOfSilence({ n, f, quorum }: Sizes, witness: unknown): string | undefined {
+function checkSilentWitness({ n, f, quorum }: Sizes, witness: unknown): string | undefined {
   if (!isGroup(witness, n)) return `a list of S1 to S${n} is wanted, each once`;
   if (witness.length > f) return `only ${f} may be faulty`;
   return n - witness.length < quorum ? undefined : 'without these there is a quorum left';

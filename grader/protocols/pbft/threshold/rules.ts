@@ -1,6 +1,6 @@
 import type { Rule } from '../../../harness/trace/checker.ts';
 
-/** What task 19 is about. */
+/** The rules that task 19's failures cite. */
 export const thresholdRules = {
   threshold: {
     id: 'THRESHOLD',

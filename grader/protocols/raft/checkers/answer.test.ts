@@ -1,21 +1,21 @@
 import { describe, expect, test } from 'vitest';
-import { HandMade } from '../../../testing/harness/hand-made.ts';
+import { TraceBuilder } from '../../../testing/harness/trace-builder.ts';
 import type { Command, LogEntry } from '../state.ts';
-import { answer } from './answer.ts';
+import { clientReplyChecker } from './answer.ts';
 
 const put = (value: number): Command => ({ op: 'put', key: 'x', value });
 const get: Command = { op: 'get', key: 'x' };
 const logWith = (...commands: Command[]): LogEntry[] => commands.map((command) => ({ term: 1, command }));
 const ok = (value: unknown = null): unknown => ({ ok: true, value });
-const s1 = (commitIndex: number, ...commands: Command[]): HandMade =>
-  new HandMade({ S1: { log: logWith(...commands) }, S2: {} }).step('S1', { commitIndex });
+const committedUpTo = (commitIndex: number, ...commands: Command[]): TraceBuilder =>
+  new TraceBuilder({ S1: { log: logWith(...commands) }, S2: {} }).step('S1', { commitIndex });
 
-describe('ok is said of a committed command, with its own result (Raft §5.3, §8)', () => {
-  test('of one that is not committed, it breaks the rule', () => {
+describe('an ok reply needs a committed command and carries its result (Raft §5.3, §8)', () => {
+  test('reports ok for an uncommitted command', () => {
     expect(
-      s1(0, put(1))
+      committedUpTo(0, put(1))
         .answer('S1', { command: put(1) }, ok())
-        .violation(answer),
+        .violation(clientReplyChecker),
     ).toMatchObject({
       summary:
         'S1 answered its client ok for {"key":"x","op":"put","value":1}, which is not committed; a crash now could lose it',
@@ -23,55 +23,58 @@ describe('ok is said of a committed command, with its own result (Raft §5.3, §
     });
   });
 
-  test('so does the result of another command', () => {
-    expect(s1(2, put(1), get).answer('S1', { command: get }, ok()).violation(answer)).toMatchObject({
+  test('reports the result of a different command', () => {
+    expect(
+      committedUpTo(2, put(1), get).answer('S1', { command: get }, ok()).violation(clientReplyChecker),
+    ).toMatchObject({
       got: '{"ok":true,"value":null}',
       expected: 'ok, value 1',
     });
     expect(
-      s1(2, put(1), get)
+      committedUpTo(2, put(1), get)
         .answer('S1', { command: put(1) }, ok(1))
-        .violation(answer),
+        .violation(clientReplyChecker),
     ).toBeDefined();
   });
 
-  test('its own is right, wherever the command was committed', () => {
-    const trace = s1(2, put(1), get)
+  test('allows the correct result from any server', () => {
+    const trace = committedUpTo(2, put(1), get)
       .answer('S1', { command: put(1), term: 4 }, ok())
       .answer('S2', { command: get }, ok(1));
-    expect(trace.violation(answer)).toBeUndefined();
+    expect(trace.violation(clientReplyChecker)).toBeUndefined();
   });
 
-  test('of a command that lies in the log several times, any result will do', () => {
-    const trace = (value: number): HandMade =>
-      s1(4, put(1), get, put(2), get).answer('S1', { command: get }, ok(value));
-    expect(trace(1).violation(answer)).toBeUndefined();
-    expect(trace(2).violation(answer)).toBeUndefined();
-    expect(trace(3).violation(answer)).toBeDefined();
+  test('allows the result of any occurrence of a repeated command', () => {
+    const trace = (value: number): TraceBuilder =>
+      committedUpTo(4, put(1), get, put(2), get).answer('S1', { command: get }, ok(value));
+    expect(trace(1).violation(clientReplyChecker)).toBeUndefined();
+    expect(trace(2).violation(clientReplyChecker)).toBeUndefined();
+    expect(trace(3).violation(clientReplyChecker)).toBeDefined();
   });
 
-  test('a request that is over may be told anything', () => {
+  test('allows any reply to a superseded request', () => {
     const request = (seq: number): Command => ({ ...put(seq), clientId: 'c1', seq });
-    const trace = (seq: number): HandMade => s1(1, request(2)).answer('S1', { command: request(seq) }, ok());
-    expect(trace(1).violation(answer)).toBeUndefined();
-    expect(trace(3).violation(answer)).toBeDefined();
+    const trace = (seq: number): TraceBuilder =>
+      committedUpTo(1, request(2)).answer('S1', { command: request(seq) }, ok());
+    expect(trace(1).violation(clientReplyChecker)).toBeUndefined();
+    expect(trace(3).violation(clientReplyChecker)).toBeDefined();
   });
 
-  test('refusals, and whatever else is not ok, may be said of anything', () => {
-    const trace = s1(0, put(1))
+  test('ignores errors, empty replies and read-index replies', () => {
+    const trace = committedUpTo(0, put(1))
       .answer('S1', { command: put(1) }, { ok: false, error: 'unknown' })
       .answer('S1', { command: put(1) }, null)
       .answer('S1', { read: true }, { ok: true, readIndex: 3 });
-    expect(trace.violation(answer)).toBeUndefined();
+    expect(trace.violation(clientReplyChecker)).toBeUndefined();
   });
 
-  test('a snapshot that was there from the beginning may hide the command', () => {
+  test('allows a command that the initial snapshot may contain', () => {
     const snapshot = { lastIncludedIndex: 1, lastIncludedTerm: 1, data: null };
-    const trace = new HandMade({ S1: { log: [], lastDiscardedIndex: 1, snapshot } }).answer(
+    const trace = new TraceBuilder({ S1: { log: [], lastDiscardedIndex: 1, snapshot } }).answer(
       'S1',
       { command: put(1) },
       ok(),
     );
-    expect(trace.violation(answer)).toBeUndefined();
+    expect(trace.violation(clientReplyChecker)).toBeUndefined();
   });
 });

@@ -1,33 +1,46 @@
 import { canonicalText, isEqual } from '../../../harness/kernel/plain.ts';
 import type { Command } from '../state.ts';
 import { Broken, type Checker } from '../../../harness/trace/checker.ts';
-import { emptyHistory, isOutcome, isOver, isWhole, learn, outcomeText, type History } from './committed-history.ts';
-import { isLeaving } from './raft-events.ts';
+import {
+  emptyHistory,
+  matchesOutcome,
+  isSuperseded,
+  isComplete,
+  recordCommitted,
+  outcomeText,
+  type CommittedHistory,
+} from './committed-history.ts';
+import { isEffectEvent } from './raft-events.ts';
 
 /**
- * When a client hears ok, its command has been committed by then, and the value is the one that this
- * command comes to in the committed log. Of a command that lies there several times, a retry, any result will do; and so
- * will any answer to a request whose client has gone on to the next.
+ * Checks that an ok reply is sent only for a committed command, and carries the result that the command has in the
+ * committed log. If the command occurs several times, any of its results is allowed. Replies are not checked once a
+ * later request of the same client has been executed.
  */
-export const answer: Checker<History> = {
+export const clientReplyChecker: Checker<CommittedHistory> = {
   id: 'ANSWER',
   name: 'A client gets the result of its own command, and only once that is committed',
   source: 'Raft §5.3, §8',
   hears: ['begin', 'step', 'leave'],
   start: emptyHistory,
   step(history, event) {
-    const known = learn(history, event);
-    if (!isLeaving(event, 'answer')) return known;
+    const updated = recordCommitted(history, event);
+    if (!isEffectEvent(event, 'answer')) return updated;
     const {
       node,
       departure: { request, reply },
     } = event;
     const command = (request as { readonly command?: Command } | null | undefined)?.command;
-    if (command === undefined || (reply as { readonly ok?: unknown } | null)?.ok !== true) return known;
-    // What a snapshot hides may hold the command as well.
-    const own = known.executed.filter((executed) => isEqual(executed.command, command));
-    if (own.some(({ outcome }) => isOutcome(reply, outcome)) || isOver(known, command) || !isWhole(known)) return known;
-    const [first] = own;
+    if (command === undefined || (reply as { readonly ok?: unknown } | null)?.ok !== true) return updated;
+    // No match proves nothing if the history has gaps: a snapshot may contain the command.
+    const executions = updated.executed.filter((executed) => isEqual(executed.command, command));
+    if (
+      executions.some(({ outcome }) => matchesOutcome(reply, outcome)) ||
+      isSuperseded(updated, command) ||
+      !isComplete(updated)
+    )
+      return updated;
+    const [first] = executions;
     if (!first) {
       return new Broken({
         summary: `${node} answered its client ok for ${canonicalText(command)}, which is not committed; a crash now could lose it`,

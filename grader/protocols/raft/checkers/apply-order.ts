@@ -3,70 +3,71 @@ import type { InstallSnapshot } from '../messages.ts';
 import type { Index } from '../state.ts';
 import { Broken, type Checker } from '../../../harness/trace/checker.ts';
 import type { TraceEvent } from '../../../harness/trace/events.ts';
-import { appliedStep, snapshotThrough, type AppliedCopy, type AppliedStep } from './raft-events.ts';
+import { asAppliedStep, snapshotThrough, type ApplyState, type AppliedStep } from './raft-events.ts';
 
-/** One life of a server. */
-interface Life {
-  /** The entry last seen to be applied. */
+/** A server's progress in applying entries since its last restart. */
+interface ApplyProgress {
+  /** The index of the last apply effect. */
   readonly applied: Index;
-  /** Snapshots beyond it at which the machine stood: they count as applying what they cover. */
+  /**
+   * Last indices of snapshots above `applied` that lastApplied has reached. The entries they cover count as applied.
+   */
   readonly restored: readonly Index[];
-  /** commitIndex after the last step, where the protocol has one. */
+  /** commitIndex after the last step; Infinity if the protocol has none. */
   readonly commitIndex: Index;
-  /** True while a write is under way, and what was made since may not have left yet. */
+  /** Whether a write is pending. Effects queued behind it are not in the trace yet. */
   readonly isWriting: boolean;
 }
 
-type Lives = Readonly<Record<NodeId, Life>>;
+type ProgressByNode = Readonly<Record<NodeId, ApplyProgress>>;
 
 /**
- * Within a life, entries are applied in order, without a gap, once, and never beyond commitIndex;
- * lastApplied never falls, and names no entry that was not applied. That the entry is the
- * committed one is State Machine Safety's.
+ * Checks that between restarts, a server applies entries in order, once, without gaps and never beyond commitIndex, and
+ * that lastApplied neither decreases nor runs ahead. State Machine Safety checks the entries' contents.
  */
-export const applyOrder: Checker<Lives> = {
+export const applyOrder: Checker<ProgressByNode> = {
   id: 'APPLY-ORDER',
   name: 'Committed entries are applied in order, each once',
   source: 'Raft §5.3, Fig. 2 (all servers)',
   hears: ['begin', 'restart', 'crash', 'written', 'step', 'leave'],
   start: {},
-  step(lives, event) {
+  step(byNode, event) {
     switch (event.kind) {
       case 'begin':
-        return Object.fromEntries(Object.entries(event.states).map(([node, state]) => [node, newLife(state)]));
+        return Object.fromEntries(Object.entries(event.states).map(([node, state]) => [node, initialProgress(state)]));
       case 'restart':
-        return { ...lives, [event.node]: newLife(event.state) };
+        return { ...byNode, [event.node]: initialProgress(event.state) };
       case 'crash': {
-        const { [event.node]: _over, ...others } = lives;
+        const { [event.node]: _crashed, ...others } = byNode;
         return others;
       }
       case 'written':
-        return withLife(lives, event.node, { isWriting: false });
+        return updateProgress(byNode, event.node, { isWriting: false });
       case 'step':
-        return onStep(lives, event);
+        return onStep(byNode, event);
       case 'leave':
-        return onLeave(lives, event);
+        return onEffect(byNode, event);
       default:
-        return lives;
+        return byNode;
     }
   },
 };
 
-function newLife(state: unknown): Life {
-  const { lastApplied, commitIndex = Infinity } = state as AppliedCopy;
+function initialProgress(state: unknown): ApplyProgress {
+  const { lastApplied, commitIndex = Infinity } = state as ApplyState;
   return { applied: lastApplied, restored: [], commitIndex, isWriting: false };
 }
 
-function withLife(lives: Lives, node: NodeId, change: Partial<Life>): Lives {
-  const life = lives[node];
-  return life ? { ...lives, [node]: { ...life, ...change } } : lives;
+function updateProgress(byNode: ProgressByNode, node: NodeId, change: Partial<ApplyProgress>): ProgressByNode {
+  const progress = byNode[node];
+  return progress ? { ...byNode, [node]: { ...progress, ...change } } : byNode;
 }
 
-function onStep(lives: Lives, event: Extract<TraceEvent, { kind: 'step' }>): Lives | Broken {
-  const step = appliedStep(event) as AppliedStep;
+function onStep(byNode: ProgressByNode, event: Extract<TraceEvent, { kind: 'step' }>): ProgressByNode | Broken {
+  const step = asAppliedStep(event) as AppliedStep;
   const { node, before, after } = step;
-  const life = lives[node];
-  if (!life) return lives;
+  const progress = byNode[node];
+  if (!progress) return byNode;
   if (after.lastApplied < before.lastApplied) {
     return new Broken({
       summary: `${node} lowered its lastApplied`,
@@ -75,27 +76,32 @@ function onStep(lives: Lives, event: Extract<TraceEvent, { kind: 'step' }>): Liv
       nodes: [node],
     });
   }
-  // Without a write under way, all that earlier steps made has left.
-  const known = Math.max(life.applied, ...life.restored);
-  if (!life.isWriting && before.lastApplied > known) {
+  // With no write pending, all effects of earlier steps have been emitted.
+  const appliedThrough = Math.max(progress.applied, ...progress.restored);
+  if (!progress.isWriting && before.lastApplied > appliedThrough) {
     return new Broken({
-      summary: `${node} has lastApplied ${before.lastApplied}, but has applied ${known === 0 ? 'nothing' : `only the entries up to ${known}`}`,
+      summary: `${node} has lastApplied ${before.lastApplied}, but has applied ${appliedThrough === 0 ? 'nothing' : `only the entries up to ${appliedThrough}`}`,
       got: `lastApplied ${before.lastApplied}`,
-      expected: `${known} until the next entry has been applied`,
+      expected: `${appliedThrough} until the next entry has been applied`,
       nodes: [node],
     });
   }
   const commitIndex = after.commitIndex ?? Infinity;
-  if (after.lastApplied === before.lastApplied && commitIndex === life.commitIndex) return lives;
-  const restored = restoredIn(step, event).filter((index) => index > life.applied && !life.restored.includes(index));
-  return withLife(lives, node, {
+  if (after.lastApplied === before.lastApplied && commitIndex === progress.commitIndex) return byNode;
+  const restored = snapshotsReached(step, event).filter(
+    (index) => index > progress.applied && !progress.restored.includes(index),
+  );
+  return updateProgress(byNode, node, {
     commitIndex,
-    restored: restored.length === 0 ? life.restored : [...life.restored, ...restored],
+    restored: restored.length === 0 ? progress.restored : [...progress.restored, ...restored],
   });
 }
 
-/** Snapshots that lastApplied passed, or came to, in this step; whether one was restored then can't be told from one taken. */
-function restoredIn(
+/**
+ * Returns the last indices of the snapshots that lastApplied reached or passed in this step. The trace does not
+ * distinguish restoring a snapshot from taking one.
+ */
+function snapshotsReached(
   { before, after }: AppliedStep,
   { event }: Extract<TraceEvent, { kind: 'step' }>,
 ): readonly Index[] {
@@ -109,32 +115,36 @@ function restoredIn(
   return [...new Set(passed)].sort((a, b) => a - b);
 }
 
-function onLeave(lives: Lives, event: Extract<TraceEvent, { kind: 'leave' }>): Lives | Broken {
-  if (event.departure.kind === 'persist') return withLife(lives, event.node, { isWriting: true });
+function onEffect(byNode: ProgressByNode, event: Extract<TraceEvent, { kind: 'leave' }>): ProgressByNode | Broken {
+  if (event.departure.kind === 'persist') return updateProgress(byNode, event.node, { isWriting: true });
   const { node } = event;
-  const life = lives[node];
-  if (!life || event.departure.kind !== 'apply') return lives;
+  const progress = byNode[node];
+  if (!progress || event.departure.kind !== 'apply') return byNode;
   const { index } = event.departure;
-  if (index > life.commitIndex) {
+  if (index > progress.commitIndex) {
     return new Broken({
       summary: `${node} applied entry ${index}, which it does not know to be committed`,
-      got: `entry ${index} applied with commitIndex ${life.commitIndex}`,
-      expected: `nothing beyond entry ${life.commitIndex}`,
+      got: `entry ${index} applied with commitIndex ${progress.commitIndex}`,
+      expected: `nothing beyond entry ${progress.commitIndex}`,
       nodes: [node],
     });
   }
-  if (index !== life.applied + 1 && !life.restored.includes(index - 1)) return outOfOrder(node, index, life);
-  return withLife(lives, node, { applied: index, restored: life.restored.filter((covered) => covered > index) });
+  if (index !== progress.applied + 1 && !progress.restored.includes(index - 1))
+    return outOfOrder(node, index, progress);
+  return updateProgress(byNode, node, {
+    applied: index,
+    restored: progress.restored.filter((covered) => covered > index),
+  });
 }
 
-function outOfOrder(node: NodeId, index: Index, { applied, restored }: Life): Broken {
+function outOfOrder(node: NodeId, index: Index, { applied, restored }: ApplyProgress): Broken {
   const last = Math.max(applied, ...restored);
-  const how =
+  const problem =
     index <= applied
       ? 'again or too late'
       : `without ${applied + 1 === index - 1 ? `entry ${index - 1}` : `entries ${applied + 1} to ${index - 1}`}`;
   return new Broken({
-    summary: `${node} applied entry ${index} ${how}: ${last === 0 ? 'it had applied nothing before' : `the last before was entry ${last}`}`,
+    summary: `${node} applied entry ${index} ${problem}: ${last === 0 ? 'it had applied nothing before' : `the last before was entry ${last}`}`,
     got: `entry ${index}`,
     expected: `entry ${last + 1}`,
     nodes: [node],

@@ -1,7 +1,7 @@
 import { Broken, type Checker } from '../../../harness/trace/checker.ts';
-import { raftStep } from './raft-events.ts';
+import { asRaftStep } from './raft-events.ts';
 
-/** commitIndex never falls while a server lives. */
+/** Checks that commitIndex never decreases, except on restart. */
 export const commitMonotonic: Checker<null> = {
   id: 'COMMIT-MONO',
   name: 'commitIndex increases monotonically',
@@ -9,7 +9,7 @@ export const commitMonotonic: Checker<null> = {
   hears: ['step'],
   start: null,
   step(memory, event) {
-    const step = raftStep(event);
+    const step = asRaftStep(event);
     if (!step || step.after.commitIndex >= step.before.commitIndex) return memory;
     return new Broken({
       summary: `${step.node} lowered its commitIndex`,

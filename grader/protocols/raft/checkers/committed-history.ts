@@ -1,39 +1,39 @@
 import { isEqual, isRecord } from '../../../harness/kernel/plain.ts';
 import type { Plain } from '../../../harness/node/plain.ts';
 import type { ApplyResult } from '../parts.ts';
-import { coveredThrough, entryOf, type RaftCopy } from '../reading.ts';
+import { snapshotIndexOf, entryOf, type RaftCopy } from '../accessors.ts';
 import type { Command, Index, LogEntry } from '../state.ts';
 import type { TraceEvent } from '../../../harness/trace/events.ts';
-import { isLeaving, raftStep } from './raft-events.ts';
+import { isEffectEvent, asRaftStep } from './raft-events.ts';
 
-/** What a command comes to; the words of an error are free. `any` where nobody promises a result. */
-export type Outcome = { readonly ok: true; readonly value: Plain } | { readonly ok: false } | 'any';
+/** A command's expected result. Error messages are not compared, and `any` means that the result is unspecified. */
+export type ExpectedOutcome = { readonly ok: true; readonly value: Plain } | { readonly ok: false } | 'any';
 
-/** A committed command and what it comes to when all before it have been executed, one after the other. */
-export interface Executed {
+/** A committed command and its expected result when the log is executed in order. */
+export interface ExecutedCommand {
   readonly command: Command;
-  readonly outcome: Outcome;
+  readonly outcome: ExpectedOutcome;
 }
 
-/** What a client's session remembers: the last request that was executed. Raft §8. */
+/** A client's last executed request. Raft §8. */
 interface Session {
   readonly seq: number;
-  readonly outcome: Outcome;
+  readonly outcome: ExpectedOutcome;
 }
 
-/** The committed log as far as it was seen, executed by the specification: plain data, the same for the same commands. */
-export interface History {
-  /** Entry `i` at `i - 1`; without gaps. */
-  readonly executed: readonly Executed[];
-  /** Committed entries behind a gap: a snapshot hides what lies before them. */
+/** The committed log observed so far, executed on a model of the key-value store. Equal logs give equal plain data. */
+export interface CommittedHistory {
+  /** The contiguous prefix of the log; entry `i` is at position `i - 1`. */
+  readonly executed: readonly ExecutedCommand[];
+  /** Committed entries that cannot be executed yet, because a snapshot hides earlier ones. */
   readonly ahead: ReadonlyMap<Index, Command>;
-  /** Through here a snapshot hid entries when the run began. */
+  /** The highest index covered by a snapshot at the start of the run. */
   readonly hiddenThrough: Index;
   readonly contents: ReadonlyMap<string, Plain>;
   readonly sessions: ReadonlyMap<string, Session>;
 }
 
-export const emptyHistory: History = {
+export const emptyHistory: CommittedHistory = {
   executed: [],
   ahead: new Map(),
   hiddenThrough: 0,
@@ -41,35 +41,42 @@ export const emptyHistory: History = {
   sessions: new Map(),
 };
 
-/** True where no committed entry is known to be missing. */
-export function isWhole({ executed, ahead, hiddenThrough }: History): boolean {
+/** Whether the history has no known gaps. */
+export function isComplete({ executed, ahead, hiddenThrough }: CommittedHistory): boolean {
   return ahead.size === 0 && executed.length >= hiddenThrough;
 }
 
-/** Adds what an event shows of the committed log. The first to commit an entry is believed; others are State Machine Safety's. */
-export function learn(history: History, event: TraceEvent): History {
+/**
+ * Adds the entries that an event commits or applies. The first entry seen at an index wins; State Machine Safety
+ * reports conflicts.
+ */
+export function recordCommitted(history: CommittedHistory, event: TraceEvent): CommittedHistory {
   if (event.kind === 'begin') {
-    const covered = Object.values(event.states).map((state) => coveredThrough(state as unknown as RaftCopy));
+    const covered = Object.values(event.states).map((state) => snapshotIndexOf(state as unknown as RaftCopy));
     return { ...history, hiddenThrough: Math.max(history.hiddenThrough, ...covered) };
   }
-  if (isLeaving(event, 'apply')) return withEntry(history, event.departure.index, entryIn(event.departure.entry));
-  const step = raftStep(event);
+  if (isEffectEvent(event, 'apply')) return withEntry(history, event.departure.index, toEntry(event.departure.entry));
+  const step = asRaftStep(event);
   if (!step || step.after.commitIndex <= step.before.commitIndex) return history;
   let next = history;
   for (let index = step.before.commitIndex + 1; index <= step.after.commitIndex; index++) {
-    // The step that commits an entry may also put it into a snapshot.
+    // The step that commits an entry may also compact it into a snapshot.
     next = withEntry(next, index, entryOf(step.after, index) ?? entryOf(step.before, index));
   }
   return next;
 }
 
-/** Raft applies entries, Multi-Paxos the commands themselves. */
-function entryIn(applied: unknown): Pick<LogEntry, 'command'> | undefined {
+/** Normalizes an apply effect's payload: Raft reports log entries, Multi-Paxos bare commands. */
+function toEntry(applied: unknown): Pick<LogEntry, 'command'> | undefined {
   if (!isRecord(applied)) return undefined;
   return (isRecord(applied['command']) ? applied : { command: applied }) as unknown as Pick<LogEntry, 'command'>;
 }
 
-function withEntry(history: History, index: Index, entry: Pick<LogEntry, 'command'> | undefined): History {
+function withEntry(
+  history: CommittedHistory,
+  index: Index,
+  entry: Pick<LogEntry, 'command'> | undefined,
+): CommittedHistory {
   if (!entry || index <= history.executed.length || history.ahead.has(index)) return history;
   if (index > history.executed.length + 1)
     return { ...history, ahead: new Map(history.ahead).set(index, entry.command) };
@@ -82,8 +89,8 @@ function withEntry(history: History, index: Index, entry: Pick<LogEntry, 'comman
   }
 }
 
-/** The next command: a repeated request has the result that it had, and an older one is not executed. */
-function execute(history: History, command: Command): History {
+/** Executes the next command. A duplicate request gets its earlier result, and an older request is skipped. */
+function execute(history: CommittedHistory, command: Command): CommittedHistory {
   const session = sessionOf(command);
   const last = session && history.sessions.get(session.clientId);
   if (last && session.seq <= last.seq) {
@@ -92,7 +99,7 @@ function execute(history: History, command: Command): History {
       executed: [...history.executed, { command, outcome: session.seq === last.seq ? last.outcome : 'any' }],
     };
   }
-  const { outcome, contents } = carryOut(history.contents, command);
+  const { outcome, contents } = applyToStore(history.contents, command);
   return {
     ...history,
     contents,
@@ -101,8 +108,8 @@ function execute(history: History, command: Command): History {
   };
 }
 
-/** Whether a later request of the same client was executed: it has gone on, and hears no answer to this one. */
-export function isOver({ sessions }: History, command: Command): boolean {
+/** Whether a later request of the same client has been executed, so the client no longer awaits this reply. */
+export function isSuperseded({ sessions }: CommittedHistory, command: Command): boolean {
   const session = sessionOf(command);
   return session !== undefined && session.seq < (sessions.get(session.clientId)?.seq ?? session.seq);
 }
@@ -112,21 +119,27 @@ function sessionOf(command: Command): { readonly clientId: string; readonly seq:
   return clientId === undefined || seq === undefined ? undefined : { clientId, seq };
 }
 
-type Contents = History['contents'];
+type Contents = CommittedHistory['contents'];
 
-function carryOut(contents: Contents, command: Command): { readonly outcome: Outcome; readonly contents: Contents } {
+function applyToStore(
+  contents: Contents,
+  command: Command,
+): { readonly outcome: ExpectedOutcome; readonly contents: Contents } {
   const done = { ok: true, value: null } as const;
   switch ((command as Partial<Command>).op) {
     case 'put':
-      return { outcome: done, contents: changed(contents, command, (next, { key, value }) => next.set(key, value)) };
+      return {
+        outcome: done,
+        contents: copyAndUpdate(contents, command, (next, { key, value }) => next.set(key, value)),
+      };
     case 'delete':
-      return { outcome: done, contents: changed(contents, command, (next, { key }) => next.delete(key)) };
+      return { outcome: done, contents: copyAndUpdate(contents, command, (next, { key }) => next.delete(key)) };
     case 'get':
-      return { outcome: { ok: true, value: contents.get((command as Keyed).key) ?? null }, contents };
+      return { outcome: { ok: true, value: contents.get((command as CommandFields).key) ?? null }, contents };
     case 'cas': {
-      const { key, expected } = command as Keyed;
+      const { key, expected } = command as CommandFields;
       if (!contents.has(key) || !isEqual(contents.get(key), expected)) return { outcome: { ok: false }, contents };
-      return { outcome: done, contents: changed(contents, command, (next, { value }) => next.set(key, value)) };
+      return { outcome: done, contents: copyAndUpdate(contents, command, (next, { value }) => next.set(key, value)) };
     }
     case 'noop':
       return { outcome: done, contents };
@@ -135,31 +148,31 @@ function carryOut(contents: Contents, command: Command): { readonly outcome: Out
   }
 }
 
-interface Keyed {
+interface CommandFields {
   readonly key: string;
   readonly value: Plain;
   readonly expected: Plain;
 }
 
-function changed(
+function copyAndUpdate(
   contents: Contents,
   command: Command,
-  change: (next: Map<string, Plain>, command: Keyed) => unknown,
+  change: (next: Map<string, Plain>, command: CommandFields) => unknown,
 ): Contents {
   const next = new Map(contents);
-  change(next, command as unknown as Keyed);
+  change(next, command as unknown as CommandFields);
   return next;
 }
 
-/** True when a result is what the specification says. A missing value counts as null. */
-export function isOutcome(result: unknown, outcome: Outcome): boolean {
+/** Whether `result` matches the expected outcome. A missing value counts as null. */
+export function matchesOutcome(result: unknown, outcome: ExpectedOutcome): boolean {
   if (outcome === 'any') return true;
   const { ok, value } = (result ?? {}) as { readonly ok?: unknown; readonly value?: unknown };
   return outcome.ok ? ok === true && isEqual(value ?? null, outcome.value) : ok === false;
 }
 
-/** As `ApplyResult` is written, with a free error. */
-export function outcomeText(outcome: Outcome | ApplyResult): string {
+/** Formats an outcome, omitting any error message. */
+export function outcomeText(outcome: ExpectedOutcome | ApplyResult): string {
   if (outcome === 'any') return 'any result';
   return outcome.ok ? `ok, value ${JSON.stringify(outcome.value)}` : 'not ok';
 }

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { HandMade } from '../../../testing/harness/hand-made.ts';
+import { TraceBuilder } from '../../../testing/harness/trace-builder.ts';
 import type { AppendEntries, InstallSnapshot, RequestVote } from '../messages.ts';
 import { logOf } from '../data.ts';
 import { durability } from './durability.ts';
@@ -12,11 +12,11 @@ function append(term: number, prevLogIndex: number, ...terms: number[]): AppendE
   return { type: 'AppendEntries', term, leaderId: 'S1', prevLogIndex, prevLogTerm: 1, entries, leaderCommit: 0 };
 }
 const success = { term: 2, success: true };
-const s2 = (): HandMade => new HandMade({ S2: { currentTerm: 1, log: logOf(1) } });
+const follower = (): TraceBuilder => new TraceBuilder({ S2: { currentTerm: 1, log: logOf(1) } });
 
-describe('A vote is on disk before it leaves (Raft §5.1, Fig. 2)', () => {
-  test('a vote that is only in memory breaks the rule', () => {
-    const trace = s2().step('S2', { currentTerm: 2, votedFor: 'S1' }).reply('S2', 'S1', voteRequest, granted);
+describe('A vote is on disk before it is sent (Raft §5.1, Fig. 2)', () => {
+  test('reports a vote that is only in memory', () => {
+    const trace = follower().step('S2', { currentTerm: 2, votedFor: 'S1' }).reply('S2', 'S1', voteRequest, granted);
     expect(trace.violation(durability)).toMatchObject({
       summary:
         'S2 promised S1 its vote for S1 in term 2 before that was on its disk; a crash now would break the promise',
@@ -25,36 +25,38 @@ describe('A vote is on disk before it leaves (Raft §5.1, Fig. 2)', () => {
     });
   });
 
-  test('so does one with only the term on disk, or with a vote for somebody else', () => {
+  test('reports a vote if the disk has only the term, or a vote for another candidate', () => {
     expect(
-      s2().durable('S2', { currentTerm: 2 }).reply('S2', 'S1', voteRequest, granted).violation(durability),
+      follower().stepAndPersist('S2', { currentTerm: 2 }).reply('S2', 'S1', voteRequest, granted).violation(durability),
     ).toBeDefined();
     expect(
-      s2()
-        .durable('S2', { currentTerm: 2, votedFor: 'S3' })
+      follower()
+        .stepAndPersist('S2', { currentTerm: 2, votedFor: 'S3' })
         .reply('S2', 'S1', voteRequest, granted)
         .violation(durability),
     ).toBeDefined();
   });
 
-  test('one that is on disk is kept, also when it is given again', () => {
-    const trace = s2()
-      .durable('S2', { currentTerm: 2, votedFor: 'S1' })
+  test('allows a persisted vote, also when repeated', () => {
+    const trace = follower()
+      .stepAndPersist('S2', { currentTerm: 2, votedFor: 'S1' })
       .reply('S2', 'S1', voteRequest, granted)
       .reply('S2', 'S1', voteRequest, granted);
     expect(trace.violation(durability)).toBeUndefined();
   });
 
-  test('a refusal promises nothing', () => {
-    const trace = s2().step('S2', { currentTerm: 2 }).reply('S2', 'S1', voteRequest, { term: 2, voteGranted: false });
+  test('ignores a denied vote', () => {
+    const trace = follower()
+      .step('S2', { currentTerm: 2 })
+      .reply('S2', 'S1', voteRequest, { term: 2, voteGranted: false });
     expect(trace.violation(durability)).toBeUndefined();
   });
 });
 
-describe('Entries are on disk before their success leaves (Raft §5.1, Fig. 2)', () => {
-  test('a success for entries that are only in memory breaks the rule', () => {
-    const trace = s2()
-      .durable('S2', { currentTerm: 2 })
+describe('Entries are on disk before they are acknowledged (Raft §5.1, Fig. 2)', () => {
+  test('reports success for entries that are only in memory', () => {
+    const trace = follower()
+      .stepAndPersist('S2', { currentTerm: 2 })
       .step('S2', { log: logOf(1, 2) })
       .reply('S2', 'S1', append(2, 1, 2), success);
     expect(trace.violation(durability)).toMatchObject({
@@ -63,24 +65,24 @@ describe('Entries are on disk before their success leaves (Raft §5.1, Fig. 2)',
     });
   });
 
-  test('so does one while the disk has another entry there, or an earlier term', () => {
-    const other = s2()
-      .durable('S2', { currentTerm: 2, log: logOf(1, 1) })
+  test('reports success if the disk has a different entry or an older term', () => {
+    const other = follower()
+      .stepAndPersist('S2', { currentTerm: 2, log: logOf(1, 1) })
       .reply('S2', 'S1', append(2, 1, 2), success);
     expect(other.violation(durability)?.got).toBe("S2's disk holds entry 2 of term 1");
-    const earlier = s2().step('S2', { currentTerm: 2 }).reply('S2', 'S1', append(2, 1), success);
+    const earlier = follower().step('S2', { currentTerm: 2 }).reply('S2', 'S1', append(2, 1), success);
     expect(earlier.violation(durability)?.got).toBe("S2's disk holds currentTerm 1");
   });
 
-  test('so does one before the last of several entries is written', () => {
-    const trace = s2()
-      .durable('S2', { currentTerm: 2, log: logOf(1, 2) })
+  test('reports success before the last entry is written', () => {
+    const trace = follower()
+      .stepAndPersist('S2', { currentTerm: 2, log: logOf(1, 2) })
       .reply('S2', 'S1', append(2, 1, 2, 2), success);
     expect(trace.violation(durability)?.got).toBe("S2's disk holds no entry 3");
   });
 
-  test('a success for entries that were on disk already is kept, without another write', () => {
-    const trace = new HandMade({ S2: { currentTerm: 2, log: logOf(1, 2, 2) } }).reply(
+  test('needs no new write for entries already on disk', () => {
+    const trace = new TraceBuilder({ S2: { currentTerm: 2, log: logOf(1, 2, 2) } }).reply(
       'S2',
       'S1',
       append(2, 1, 2),
@@ -89,32 +91,32 @@ describe('Entries are on disk before their success leaves (Raft §5.1, Fig. 2)',
     expect(trace.violation(durability)).toBeUndefined();
   });
 
-  test('a heartbeat’s success promises no entries', () => {
-    const trace = new HandMade({ S2: { currentTerm: 2, log: logOf(1) } })
+  test('needs no write for a heartbeat', () => {
+    const trace = new TraceBuilder({ S2: { currentTerm: 2, log: logOf(1) } })
       .step('S2', { commitIndex: 1 })
       .reply('S2', 'S1', append(2, 1), success);
     expect(trace.violation(durability)).toBeUndefined();
   });
 
-  test('a success that leaves after a newer leader has overwritten the entries is kept', () => {
-    // An async handler awaited its write; by the time it answers, a leader of term 3 has come.
-    const trace = s2()
-      .durable('S2', { currentTerm: 2, log: logOf(1, 2) })
-      .durable('S2', { currentTerm: 3, log: logOf(1, 3) })
+  test('allows a late success after a newer leader has overwritten the entries', () => {
+    // While an async handler awaited its write, the leader of term 3 replaced the entry.
+    const trace = follower()
+      .stepAndPersist('S2', { currentTerm: 2, log: logOf(1, 2) })
+      .stepAndPersist('S2', { currentTerm: 3, log: logOf(1, 3) })
       .reply('S2', 'S1', append(2, 1, 2), success);
     expect(trace.violation(durability)).toBeUndefined();
   });
 
-  test('a refusal promises nothing', () => {
-    const trace = s2()
+  test('ignores a rejected AppendEntries', () => {
+    const trace = follower()
       .step('S2', { log: [] })
       .reply('S2', 'S1', append(2, 1, 2), { term: 2, success: false });
     expect(trace.violation(durability)).toBeUndefined();
   });
 
-  test('what a snapshot on disk covers is on disk (Raft §7)', () => {
+  test('treats entries covered by a persisted snapshot as on disk (Raft §7)', () => {
     const snapshot = { lastIncludedIndex: 2, lastIncludedTerm: 2, data: null };
-    const trace = new HandMade({ S2: { currentTerm: 2, lastDiscardedIndex: 2, snapshot, log: [] } }).reply(
+    const trace = new TraceBuilder({ S2: { currentTerm: 2, lastDiscardedIndex: 2, snapshot, log: [] } }).reply(
       'S2',
       'S1',
       append(2, 1, 2),
@@ -124,8 +126,8 @@ describe('Entries are on disk before their success leaves (Raft §5.1, Fig. 2)',
   });
 });
 
-describe('A snapshot is on disk before its reply leaves (Raft §7, Fig. 13)', () => {
-  const install = (more: Partial<InstallSnapshot> = {}): InstallSnapshot => {
+describe('A snapshot is on disk before it is acknowledged (Raft §7, Fig. 13)', () => {
+  const install = (overrides: Partial<InstallSnapshot> = {}): InstallSnapshot => {
     return {
       type: 'InstallSnapshot',
       term: 2,
@@ -135,7 +137,7 @@ describe('A snapshot is on disk before its reply leaves (Raft §7, Fig. 13)', ()
       offset: 0,
       data: null,
       done: true,
-      ...more,
+      ...overrides,
     };
   };
   const installed = {
@@ -143,9 +145,9 @@ describe('A snapshot is on disk before its reply leaves (Raft §7, Fig. 13)', ()
     snapshot: { lastIncludedIndex: 5, lastIncludedTerm: 1, data: null },
     log: [],
   };
-  const inTerm2 = (): HandMade => s2().durable('S2', { currentTerm: 2 });
+  const inTerm2 = (): TraceBuilder => follower().stepAndPersist('S2', { currentTerm: 2 });
 
-  test('a reply while the snapshot is only in memory breaks the rule', () => {
+  test('reports a reply while the snapshot is only in memory', () => {
     const trace = inTerm2().step('S2', installed).reply('S2', 'S1', install(), { term: 2 });
     expect(trace.violation(durability)).toMatchObject({
       summary:
@@ -154,19 +156,19 @@ describe('A snapshot is on disk before its reply leaves (Raft §7, Fig. 13)', ()
     });
   });
 
-  test('one that is on disk is kept, and so are the entries themselves', () => {
+  test('allows a reply if the disk has the snapshot or the entries it covers', () => {
     expect(
-      inTerm2().durable('S2', installed).reply('S2', 'S1', install(), { term: 2 }).violation(durability),
+      inTerm2().stepAndPersist('S2', installed).reply('S2', 'S1', install(), { term: 2 }).violation(durability),
     ).toBeUndefined();
     expect(
       inTerm2()
-        .durable('S2', { log: logOf(1, 1, 1, 1, 1, 1) })
+        .stepAndPersist('S2', { log: logOf(1, 1, 1, 1, 1, 1) })
         .reply('S2', 'S1', install(), { term: 2 })
         .violation(durability),
     ).toBeUndefined();
   });
 
-  test('a refusal, a chunk before the last and a reply that asks for more promise nothing', () => {
+  test('ignores rejections, non-final chunks and requests for another chunk', () => {
     expect(
       inTerm2()
         .reply('S2', 'S1', install({ term: 1 }), { term: 2 })

@@ -7,13 +7,13 @@ import type {
   RequestVote,
   RequestVoteReply,
 } from '../messages.ts';
-import { coveredThrough, lastIndexOf, termOf, type RaftDisk } from '../reading.ts';
+import { snapshotIndexOf, lastIndexOf, termOf, type RaftDisk } from '../accessors.ts';
 import { Broken, type Checker } from '../../../harness/trace/checker.ts';
-import { diskChanges, isLeaving } from './raft-events.ts';
+import { diskChanges, isEffectEvent } from './raft-events.ts';
 
 type Disks = Readonly<Record<NodeId, RaftDisk>>;
 
-/** A vote, a success or an installed snapshot is on its sender's disk before it leaves. */
+/** Checks that a server persists a vote, appended entries or an installed snapshot before it sends the reply. */
 export const durability: Checker<Disks> = {
   id: 'DUR',
   name: 'Persistent state is on disk before a reply leaves',
@@ -23,17 +23,17 @@ export const durability: Checker<Disks> = {
   step(disks, event) {
     const changes = diskChanges(event);
     if (changes.length > 0) return { ...disks, ...Object.fromEntries(changes) };
-    if (!isLeaving(event, 'reply')) return disks;
+    if (!isEffectEvent(event, 'reply')) return disks;
     const {
       node,
       departure: { to, request, reply },
     } = event;
     const disk = disks[node];
-    return (disk && promiseNotKept(node, to, request, reply, disk)) ?? disks;
+    return (disk && checkReplyPersisted(node, to, request, reply, disk)) ?? disks;
   },
 };
 
-function promiseNotKept(
+function checkReplyPersisted(
   node: NodeId,
   to: NodeId,
   request: Message,
@@ -43,66 +43,67 @@ function promiseNotKept(
   if (isRequestVote(request)) {
     if (request.preVote || !(reply as RequestVoteReply).voteGranted) return undefined;
     if (disk.currentTerm === request.term && disk.votedFor === request.candidateId) return undefined;
-    // A newer term on disk means that this vote was on disk before it.
+    // A newer term on disk supersedes this vote.
     if (disk.currentTerm > request.term) return undefined;
-    return broken(
+    return durabilityViolation(
       node,
       to,
       `its vote for ${request.candidateId} in term ${request.term}`,
       `term ${disk.currentTerm}, vote ${disk.votedFor ?? 'none'}`,
     );
   }
-  if (isAppendEntries(request) && (reply as AppendEntriesReply).success) return entriesNotKept(node, to, request, disk);
-  if (isInstallSnapshot(request)) return snapshotNotKept(node, to, request, reply as InstallSnapshotReply, disk);
+  if (isAppendEntries(request) && (reply as AppendEntriesReply).success)
+    return checkEntriesPersisted(node, to, request, disk);
+  if (isInstallSnapshot(request)) return checkSnapshotPersisted(node, to, request, reply as InstallSnapshotReply, disk);
   return undefined;
 }
 
-/** A reply in the leader's own term tells it that everything through lastIncludedIndex is here. */
-function snapshotNotKept(
+/** A reply in the leader's term acknowledges all entries through lastIncludedIndex, so they must be on disk. */
+function checkSnapshotPersisted(
   node: NodeId,
   to: NodeId,
   request: InstallSnapshot,
   reply: InstallSnapshotReply,
   disk: RaftDisk,
 ): Broken | undefined {
-  // A chunk that is not the last promises nothing; nor does a reply that asks for another one.
+  // A reply acknowledges nothing if the chunk is not the last, or if it requests another chunk.
   if (reply.term !== request.term || !request.done || reply.nextOffset !== undefined || disk.currentTerm > request.term)
     return undefined;
   const { lastIncludedIndex } = request;
-  const held = Math.max(coveredThrough(disk), lastIndexOf(disk));
-  if (held >= lastIncludedIndex && disk.currentTerm === request.term) return undefined;
-  return broken(
+  const persistedThrough = Math.max(snapshotIndexOf(disk), lastIndexOf(disk));
+  if (persistedThrough >= lastIncludedIndex && disk.currentTerm === request.term) return undefined;
+  return durabilityViolation(
     node,
     to,
     `everything up to entry ${lastIncludedIndex} under term ${request.term}`,
-    `entries up to ${held}, currentTerm ${disk.currentTerm}`,
+    `entries up to ${persistedThrough}, currentTerm ${disk.currentTerm}`,
   );
 }
 
-function entriesNotKept(node: NodeId, to: NodeId, request: AppendEntries, disk: RaftDisk): Broken | undefined {
+function checkEntriesPersisted(node: NodeId, to: NodeId, request: AppendEntries, disk: RaftDisk): Broken | undefined {
   if (disk.currentTerm < request.term) {
-    return broken(node, to, `entries under term ${request.term}`, `currentTerm ${disk.currentTerm}`);
+    return durabilityViolation(node, to, `entries under term ${request.term}`, `currentTerm ${disk.currentTerm}`);
   }
-  // A leader of a newer term may have overwritten them since: an async handler answers late.
+  // An async handler may reply after a newer leader has overwritten the entries.
   if (disk.currentTerm > request.term) return undefined;
   for (const [i, entry] of request.entries.entries()) {
     const index = request.prevLogIndex + 1 + i;
-    if (index <= coveredThrough(disk) || termOf(disk, index) === entry.term) continue;
-    const found = termOf(disk, index);
-    return broken(
+    if (index <= snapshotIndexOf(disk) || termOf(disk, index) === entry.term) continue;
+    const onDisk = termOf(disk, index);
+    return durabilityViolation(
       node,
       to,
       `entry ${index} of term ${entry.term}`,
-      found === undefined ? `no entry ${index}` : `entry ${index} of term ${found}`,
+      onDisk === undefined ? `no entry ${index}` : `entry ${index} of term ${onDisk}`,
     );
   }
   return undefined;
 }
 
-function broken(node: NodeId, to: NodeId, what: string, found: string): Broken {
+function durabilityViolation(node: NodeId, to: NodeId, claim: string, onDisk: string): Broken {
   return new Broken({
-    summary: `${node} promised ${to} ${what} before that was on its disk; a crash now would break the promise`,
-    got: `${node}'s disk holds ${found}`,
+    summary: `${node} promised ${to} ${claim} before that was on its disk; a crash now would break the promise`,
+    got: `${node}'s disk holds ${onDisk}`,
     expected: `ctx.persist() before the reply`,
     nodes: [node, to],
   });

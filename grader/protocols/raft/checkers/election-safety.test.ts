@@ -1,14 +1,12 @@
 import { describe, expect, test } from 'vitest';
-import { HandMade } from '../../../testing/harness/hand-made.ts';
+import { TraceBuilder } from '../../../testing/harness/trace-builder.ts';
 import { electionSafety } from './election-safety.ts';
 
-// Election Safety, Raft §5.2, Fig. 3: at most one leader can be elected in a given term.
-
-const three = { S1: {}, S2: {}, S3: {} };
+const threeServers = { S1: {}, S2: {}, S3: {} };
 
 describe('Election Safety (Raft §5.2, Fig. 3)', () => {
-  test('is broken when a second server leads a term', () => {
-    const trace = new HandMade(three)
+  test('reports a second leader in one term', () => {
+    const trace = new TraceBuilder(threeServers)
       .step('S1', { currentTerm: 2, role: 'leader' })
       .step('S2', { currentTerm: 2, role: 'leader' });
     expect(trace.violation(electionSafety)).toMatchObject({
@@ -17,23 +15,29 @@ describe('Election Safety (Raft §5.2, Fig. 3)', () => {
     });
   });
 
-  test('is broken even when the first has stepped down, or crashed, since', () => {
+  test('reports a second leader even after the first has stepped down or crashed', () => {
     const lead = { currentTerm: 2, role: 'leader' } as const;
     expect(
-      new HandMade(three).step('S1', lead).step('S1', { role: 'follower' }).step('S2', lead).violation(electionSafety),
+      new TraceBuilder(threeServers)
+        .step('S1', lead)
+        .step('S1', { role: 'follower' })
+        .step('S2', lead)
+        .violation(electionSafety),
     ).toBeDefined();
-    expect(new HandMade(three).step('S1', lead).reborn('S1').step('S2', lead).violation(electionSafety)).toBeDefined();
+    expect(
+      new TraceBuilder(threeServers).step('S1', lead).crashAndRestart('S1').step('S2', lead).violation(electionSafety),
+    ).toBeDefined();
   });
 
   test('allows leaders of different terms at the same time', () => {
-    const trace = new HandMade(three)
+    const trace = new TraceBuilder(threeServers)
       .step('S1', { currentTerm: 2, role: 'leader' })
       .step('S2', { currentTerm: 3, role: 'leader' });
     expect(trace.violation(electionSafety)).toBeUndefined();
   });
 
-  test('allows a leader to go on leading, and to lead again in a later term', () => {
-    const trace = new HandMade(three)
+  test('allows a leader to stay leader and to be re-elected in a later term', () => {
+    const trace = new TraceBuilder(threeServers)
       .step('S1', { currentTerm: 2, role: 'leader' })
       .step('S1', { commitIndex: 0, own: { x: 1 } })
       .step('S1', { currentTerm: 3, role: 'follower' })
@@ -42,7 +46,7 @@ describe('Election Safety (Raft §5.2, Fig. 3)', () => {
   });
 
   test('allows many candidates in a term', () => {
-    const trace = new HandMade(three)
+    const trace = new TraceBuilder(threeServers)
       .step('S1', { currentTerm: 2, role: 'candidate' })
       .step('S2', { currentTerm: 2, role: 'candidate' });
     expect(trace.violation(electionSafety)).toBeUndefined();

@@ -1,8 +1,8 @@
 import type { Term } from '../state.ts';
 import { Broken, type Checker } from '../../../harness/trace/checker.ts';
-import { raftStep } from './raft-events.ts';
+import { asRaftStep } from './raft-events.ts';
 
-/** At most one leader can be elected in a given term. */
+/** Checks that at most one leader is elected per term. */
 export const electionSafety: Checker<Readonly<Record<Term, string>>> = {
   id: 'ES',
   name: 'Election Safety',
@@ -10,7 +10,7 @@ export const electionSafety: Checker<Readonly<Record<Term, string>>> = {
   hears: ['step'],
   start: {},
   step(leaders, event) {
-    const step = raftStep(event);
+    const step = asRaftStep(event);
     if (!step || step.after.role !== 'leader') return leaders;
     const term = step.after.currentTerm;
     const other = leaders[term];

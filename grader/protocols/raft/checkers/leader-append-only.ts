@@ -1,6 +1,6 @@
-import { firstDifference, lastIndexOf } from '../reading.ts';
+import { firstDifference, lastIndexOf } from '../accessors.ts';
 import { Broken, type Checker } from '../../../harness/trace/checker.ts';
-import { raftStep } from './raft-events.ts';
+import { asRaftStep } from './raft-events.ts';
 
 /** A leader never overwrites or deletes entries in its log; it only appends new entries. */
 export const leaderAppendOnly: Checker<null> = {
@@ -10,7 +10,7 @@ export const leaderAppendOnly: Checker<null> = {
   hears: ['step'],
   start: null,
   step(memory, event) {
-    const step = raftStep(event);
+    const step = asRaftStep(event);
     if (!step?.changed.includes('log')) return memory;
     const { node, before, after } = step;
     if (before.role !== 'leader' || after.role !== 'leader' || before.currentTerm !== after.currentTerm) return memory;

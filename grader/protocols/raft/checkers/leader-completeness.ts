@@ -1,27 +1,27 @@
-import { entryOf, offsetOf, termOf, type RaftCopy } from '../reading.ts';
+import { entryOf, offsetOf, termOf, type RaftCopy } from '../accessors.ts';
 import type { Index, Term } from '../state.ts';
 import { Broken, type Checker } from '../../../harness/trace/checker.ts';
-import { raftStep, type RaftStep } from './raft-events.ts';
+import { asRaftStep, type RaftStep } from './raft-events.ts';
 
-interface Committed {
+interface CommittedEntry {
   readonly index: Index;
-  /** The entry's own term, and the term of the leader that committed it. */
+  /** `term` is the entry's term; `inTerm` is the term in which leader `by` committed it. */
   readonly term: Term;
   readonly inTerm: Term;
   readonly by: string;
 }
 
-interface Elected {
+interface ElectedLeader {
   readonly term: Term;
   readonly node: string;
   readonly offset: Index;
-  /** Terms of its entries when it was elected, from `offset + 1`. */
+  /** The terms of the leader's entries at its election, starting at index `offset + 1`. */
   readonly terms: readonly Term[];
 }
 
 interface Memory {
-  readonly committed: readonly Committed[];
-  readonly elected: readonly Elected[];
+  readonly committed: readonly CommittedEntry[];
+  readonly elected: readonly ElectedLeader[];
 }
 
 /** If an entry is committed in a given term, it is present in the logs of the leaders of all higher terms. */
@@ -32,36 +32,35 @@ export const leaderCompleteness: Checker<Memory> = {
   hears: ['step'],
   start: { committed: [], elected: [] },
   step(memory, event) {
-    const step = raftStep(event);
+    const step = asRaftStep(event);
     if (!step || step.after.role !== 'leader') return memory;
-    const withLeader = noteElection(memory, step);
-    return withLeader instanceof Broken ? withLeader : noteCommits(withLeader, step);
+    const withLeader = recordElection(memory, step);
+    return withLeader instanceof Broken ? withLeader : recordCommits(withLeader, step);
   },
 };
 
-function noteElection(memory: Memory, { node, before, after }: RaftStep): Memory | Broken {
+function recordElection(memory: Memory, { node, before, after }: RaftStep): Memory | Broken {
   if (before.role === 'leader' && before.currentTerm === after.currentTerm) return memory;
-  const elected: Elected = {
+  const elected: ElectedLeader = {
     term: after.currentTerm,
     node,
     offset: offsetOf(after),
-    // What it received before this election; an entry that it made on winning is its own.
     terms: after.log.map((entry) => entry.term),
   };
   const lost = memory.committed.find((entry) => lacks(elected, entry));
-  return lost ? broken(elected, lost) : { ...memory, elected: [...memory.elected, elected] };
+  return lost ? missingEntryViolation(elected, lost) : { ...memory, elected: [...memory.elected, elected] };
 }
 
-/** Only a leader declares entries committed; a follower repeats what it was told. */
-function noteCommits(memory: Memory, { node, before, after }: RaftStep): Memory | Broken {
-  // In the step that elects it, too: whatever a leader adds to commitIndex is its own declaration.
-  const committed: Committed[] = [];
+/** Records the entries that a leader commits in this step, and checks them against known leaders of later terms. */
+function recordCommits(memory: Memory, { node, before, after }: RaftStep): Memory | Broken {
+  // This includes entries committed in the step that elects the leader.
+  const committed: CommittedEntry[] = [];
   for (let index = before.commitIndex + 1; index <= after.commitIndex; index++) {
     const term = termAt(after, index);
     if (term === undefined) continue;
     const entry = { index, term, inTerm: after.currentTerm, by: node };
     const incomplete = memory.elected.find((leader) => lacks(leader, entry));
-    if (incomplete) return broken(incomplete, entry);
+    if (incomplete) return missingEntryViolation(incomplete, entry);
     committed.push(entry);
   }
   return committed.length === 0 ? memory : { ...memory, committed: [...memory.committed, ...committed] };
@@ -71,19 +70,19 @@ function termAt(state: RaftCopy, index: Index): Term | undefined {
   return entryOf(state, index)?.term ?? termOf(state, index);
 }
 
-function lacks(leader: Elected, entry: Committed): boolean {
+function lacks(leader: ElectedLeader, entry: CommittedEntry): boolean {
   if (leader.term <= entry.inTerm || entry.index <= leader.offset) return false;
   return leader.terms[entry.index - leader.offset - 1] !== entry.term;
 }
 
-function broken(leader: Elected, entry: Committed): Broken {
-  const found = leader.terms[entry.index - leader.offset - 1];
+function missingEntryViolation(leader: ElectedLeader, entry: CommittedEntry): Broken {
+  const actualTerm = leader.terms[entry.index - leader.offset - 1];
   return new Broken({
     summary: `${leader.node} leads term ${leader.term} without entry ${entry.index} of term ${entry.term}, which ${entry.by} committed in term ${entry.inTerm}`,
     got:
-      found === undefined
+      actualTerm === undefined
         ? `${leader.node} has no entry ${entry.index}`
-        : `entry ${entry.index} of ${leader.node} has term ${found}`,
+        : `entry ${entry.index} of ${leader.node} has term ${actualTerm}`,
     expected: `entry ${entry.index} of term ${entry.term} in the log of every later leader`,
     nodes: [entry.by, leader.node],
   });

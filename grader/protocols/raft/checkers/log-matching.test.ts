@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { HandMade } from '../../../testing/harness/hand-made.ts';
+import { TraceBuilder } from '../../../testing/harness/trace-builder.ts';
 import type { LogEntry } from '../state.ts';
 import { figure7, logOf } from '../data.ts';
 import { logMatching } from './log-matching.ts';
@@ -7,8 +7,8 @@ import { logMatching } from './log-matching.ts';
 const entry = (term: number, key: string): LogEntry => ({ term, command: { op: 'put', key, value: 1 } });
 
 describe('Log Matching (Raft §5.3, Fig. 3)', () => {
-  test('is broken by two commands in entries of the same index and term', () => {
-    const trace = new HandMade({ S1: {}, S2: {} })
+  test('reports different commands at the same index and term', () => {
+    const trace = new TraceBuilder({ S1: {}, S2: {} })
       .step('S1', { log: [entry(1, 'x')] })
       .step('S2', { log: [entry(1, 'y')] });
     expect(trace.violation(logMatching)).toMatchObject({
@@ -17,29 +17,31 @@ describe('Log Matching (Raft §5.3, Fig. 3)', () => {
     });
   });
 
-  test('is broken by agreement on an entry but not on the one before it', () => {
-    const trace = new HandMade({ S1: {}, S2: {} }).step('S1', { log: logOf(1, 3) }).step('S2', { log: logOf(2, 3) });
+  test('reports logs that agree on an entry but not on its predecessor', () => {
+    const trace = new TraceBuilder({ S1: {}, S2: {} })
+      .step('S1', { log: logOf(1, 3) })
+      .step('S2', { log: logOf(2, 3) });
     expect(trace.violation(logMatching)?.summary).toBe(
       'S1 and S2 agree on entry 2 of term 3, but not on entry 1 before it',
     );
   });
 
-  test('is broken by logs that disagree from the beginning of the run', () => {
-    const trace = new HandMade({ S1: { log: logOf(1, 3) }, S2: { log: logOf(2, 3) } });
+  test('checks the initial logs', () => {
+    const trace = new TraceBuilder({ S1: { log: logOf(1, 3) }, S2: { log: logOf(2, 3) } });
     expect(trace.violation(logMatching)).toBeDefined();
   });
 
-  test('holds over the history: an entry that is gone still counts', () => {
-    const trace = new HandMade({ S1: {}, S2: {} })
+  test('compares against entries that have since been deleted', () => {
+    const trace = new TraceBuilder({ S1: {}, S2: {} })
       .step('S1', { log: [entry(1, 'x')] })
       .step('S1', { log: [] })
       .step('S2', { log: [entry(1, 'y')] });
     expect(trace.violation(logMatching)).toBeDefined();
   });
 
-  test('allows other entries at the same index in other terms: all of Fig. 7 at once', () => {
+  test('allows different terms at the same index, as in Fig. 7', () => {
     const { leader, a, b, c, d, e, f } = figure7;
-    const trace = new HandMade({
+    const trace = new TraceBuilder({
       S1: { log: [...leader] },
       S2: { log: [...a] },
       S3: { log: [...b] },
@@ -51,16 +53,16 @@ describe('Log Matching (Raft §5.3, Fig. 3)', () => {
     expect(trace.violation(logMatching)).toBeUndefined();
   });
 
-  test('allows equal entries with their fields in another order', () => {
-    const trace = new HandMade({ S1: {}, S2: {} })
+  test('ignores the order of an entry’s fields', () => {
+    const trace = new TraceBuilder({ S1: {}, S2: {} })
       .step('S1', { log: [{ term: 1, command: { op: 'put', key: 'x', value: 1 } }] })
       .step('S2', { log: [{ command: { value: 1, key: 'x', op: 'put' }, term: 1 }] });
     expect(trace.violation(logMatching)).toBeUndefined();
   });
 
-  test('allows a log to be replaced by another leader’s, and sees its entries behind a snapshot at their own index (Raft §7)', () => {
+  test('allows overwriting a log, and keeps indices after compaction (Raft §7)', () => {
     const entries = logOf(1, 1, 2);
-    const trace = new HandMade({ S1: { log: entries }, S2: { log: logOf(1, 1, 1) } })
+    const trace = new TraceBuilder({ S1: { log: entries }, S2: { log: logOf(1, 1, 1) } })
       .step('S2', { log: entries })
       .step('S2', {
         log: entries.slice(2),

@@ -1,20 +1,19 @@
 import { canonicalText } from '../../../harness/kernel/plain.ts';
-import { entryOf, firstDifference, lastIndexOf, offsetOf, termOf, type RaftCopy } from '../reading.ts';
+import { entryOf, firstDifference, lastIndexOf, offsetOf, termOf, type RaftCopy } from '../accessors.ts';
 import { Broken, type Checker } from '../../../harness/trace/checker.ts';
-import { raftStep } from './raft-events.ts';
+import { asRaftStep } from './raft-events.ts';
 
-/** For each (index, term) seen so far: the entry's command, the term of the entry before it, and who had it first. */
-type Seen = Readonly<
+/** For each (index, term) seen so far: its command, the previous entry's term, and the first node that had it. */
+type SeenEntries = Readonly<
   Record<string, { readonly command: string; readonly prevTerm: number | undefined; readonly node: string }>
 >;
 
 /**
- * If two logs contain an entry with the same index and term, the logs are identical in all
- * entries up through that index. A leader makes one entry of a term at an index, so this holds
- * over the whole history: by induction it is enough that (index, term) always comes with the
- * same command and the same term before it.
+ * If two logs contain an entry with the same index and term, they are identical up through that index. A leader creates
+ * at most one entry per index and term, so this holds across the whole history. By induction, it suffices to check that
+ * each (index, term) always has the same command and previous term.
  */
-export const logMatching: Checker<Seen> = {
+export const logMatching: Checker<SeenEntries> = {
   id: 'LM',
   name: 'Log Matching',
   source: 'Raft §5.3, Fig. 3',
@@ -22,21 +21,21 @@ export const logMatching: Checker<Seen> = {
   start: {},
   step(seen, event) {
     if (event.kind === 'begin') {
-      let memory: Seen | Broken = seen;
+      let memory: SeenEntries | Broken = seen;
       for (const [node, state] of Object.entries(event.states)) {
         const copy = state as unknown as RaftCopy;
-        memory = look(memory, node, copy, offsetOf(copy) + 1);
+        memory = checkEntries(memory, node, copy, offsetOf(copy) + 1);
         if (memory instanceof Broken) return memory;
       }
       return memory;
     }
-    const step = raftStep(event);
+    const step = asRaftStep(event);
     if (!step?.changed.includes('log')) return seen;
-    return look(seen, step.node, step.after, firstDifference(step.before, step.after));
+    return checkEntries(seen, step.node, step.after, firstDifference(step.before, step.after));
   },
 };
 
-function look(seen: Seen, node: string, state: RaftCopy, from: number): Seen | Broken {
+function checkEntries(seen: SeenEntries, node: string, state: RaftCopy, from: number): SeenEntries | Broken {
   let memory = seen;
   for (let index = from; index <= lastIndexOf(state); index++) {
     const entry = entryOf(state, index);

@@ -1,71 +1,79 @@
 import { describe, expect, test } from 'vitest';
-import { HandMade } from '../../../testing/harness/hand-made.ts';
+import { TraceBuilder } from '../../../testing/harness/trace-builder.ts';
 import { logOf } from '../data.ts';
-import { majority } from './majority.ts';
+import { commitMajority } from './majority.ts';
 
 const log = logOf(1, 2);
 
-/** S1 leads term 2 with two entries on its own disk; the others hold the first. */
-function leading(servers: readonly string[]): HandMade {
+/** S1 leads term 2 with two entries on disk; the other servers have only the first. */
+function leading(servers: readonly string[]): TraceBuilder {
   const others = servers.slice(1).map((id) => [id, { log: logOf(1), currentTerm: 2 }]);
-  return new HandMade({
+  return new TraceBuilder({
     S1: { log, currentTerm: 2, role: 'leader', commitIndex: 1 },
     ...(Object.fromEntries(others) as object),
   });
 }
 
-const three = ['S1', 'S2', 'S3'];
-const four = [...three, 'S4'];
+const threeServers = ['S1', 'S2', 'S3'];
+const fourServers = [...threeServers, 'S4'];
 
 describe('a committed entry is on the disks of a majority (Raft §5.3)', () => {
-  test('one disk of three is too few, and two are enough', () => {
-    expect(leading(three).step('S1', { commitIndex: 2 }).violation(majority)).toMatchObject({
+  test('requires two of three disks', () => {
+    expect(leading(threeServers).step('S1', { commitIndex: 2 }).violation(commitMajority)).toMatchObject({
       summary: 'S1 committed entry 2, which is on the disk of S1 alone',
       got: '1 of 3 disks hold it',
       expected: '2 or more',
     });
-    expect(leading(three).durable('S2', { log }).step('S1', { commitIndex: 2 }).violation(majority)).toBeUndefined();
+    expect(
+      leading(threeServers).stepAndPersist('S2', { log }).step('S1', { commitIndex: 2 }).violation(commitMajority),
+    ).toBeUndefined();
   });
 
-  test('two disks of four are half of them, not a majority', () => {
-    const half = leading(four).durable('S2', { log });
-    expect(half.step('S1', { commitIndex: 2 }).violation(majority)).toMatchObject({
+  test('requires three of four disks', () => {
+    const half = leading(fourServers).stepAndPersist('S2', { log });
+    expect(half.step('S1', { commitIndex: 2 }).violation(commitMajority)).toMatchObject({
       got: '2 of 4 disks hold it',
       expected: '3 or more',
     });
     expect(
-      leading(four).durable('S2', { log }).durable('S4', { log }).step('S1', { commitIndex: 2 }).violation(majority),
+      leading(fourServers)
+        .stepAndPersist('S2', { log })
+        .stepAndPersist('S4', { log })
+        .step('S1', { commitIndex: 2 })
+        .violation(commitMajority),
     ).toBeUndefined();
   });
 
-  test('what is in memory, or of another term, does not count', () => {
-    expect(leading(three).step('S2', { log }).step('S1', { commitIndex: 2 }).violation(majority)).toBeDefined();
+  test('does not count entries in memory or of another term', () => {
     expect(
-      leading(three)
-        .durable('S2', { log: logOf(1, 1) })
+      leading(threeServers).step('S2', { log }).step('S1', { commitIndex: 2 }).violation(commitMajority),
+    ).toBeDefined();
+    expect(
+      leading(threeServers)
+        .stepAndPersist('S2', { log: logOf(1, 1) })
         .step('S1', { commitIndex: 2 })
-        .violation(majority),
+        .violation(commitMajority),
     ).toBeDefined();
   });
 
-  test('the leader’s own copy counts once it is on its disk, and is not needed', () => {
-    const unsynced = new HandMade({
+  test('counts the leader’s copy only on disk, and does not require it', () => {
+    const unsynced = new TraceBuilder({
       S1: { log: logOf(1), currentTerm: 2, role: 'leader' },
       S2: { log: logOf(1) },
       S3: { log: logOf(1) },
     }).step('S1', { log });
-    expect(unsynced.durable('S2', { log }).step('S1', { commitIndex: 2 }).violation(majority)?.got).toBe(
+    expect(unsynced.stepAndPersist('S2', { log }).step('S1', { commitIndex: 2 }).violation(commitMajority)?.got).toBe(
       '1 of 3 disks hold it',
     );
-    const byOthers = new HandMade({
+    const byOthers = new TraceBuilder({
       S1: { log: logOf(1), currentTerm: 2, role: 'leader' },
       S2: { log },
       S3: { log },
     }).step('S1', { log });
-    expect(byOthers.step('S1', { commitIndex: 2 }).violation(majority)).toBeUndefined();
+    expect(byOthers.step('S1', { commitIndex: 2 }).violation(commitMajority)).toBeUndefined();
   });
 
-  test('a follower repeats what it was told', () => {
-    expect(leading(three).step('S2', { log, commitIndex: 2 }).violation(majority)).toBeUndefined();
+  test('ignores a follower’s commitIndex', () => {
+    expect(leading(threeServers).step('S2', { log, commitIndex: 2 }).violation(commitMajority)).toBeUndefined();
   });
 });

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { HandMade } from '../../../testing/harness/hand-made.ts';
+import { TraceBuilder } from '../../../testing/harness/trace-builder.ts';
 import { matchMonotonic } from './match-monotonic.ts';
 
 const leader = () =>
-  new HandMade({ S1: { role: 'leader', currentTerm: 2, matchIndex: { S2: 5 }, nextIndex: { S2: 6 } }, S2: {} });
+  new TraceBuilder({ S1: { role: 'leader', currentTerm: 2, matchIndex: { S2: 5 }, nextIndex: { S2: 6 } }, S2: {} });
 
-test('matchIndex may fall only when a new leadership begins', () => {
+test('allows matchIndex to decrease only in a new term', () => {
   expect(
     leader()
       .step('S1', { matchIndex: { S2: 4 } })
@@ -18,7 +18,7 @@ test('matchIndex may fall only when a new leadership begins', () => {
   ).toBeUndefined();
 });
 
-test('nextIndex is a guess, and may lag behind', () => {
+test('allows nextIndex to lag behind matchIndex', () => {
   expect(
     leader()
       .step('S1', { matchIndex: { S2: 9 } })

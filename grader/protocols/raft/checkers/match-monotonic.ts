@@ -1,7 +1,7 @@
 import { Broken, type Checker } from '../../../harness/trace/checker.ts';
-import { raftStep } from './raft-events.ts';
+import { asRaftStep } from './raft-events.ts';
 
-/** Within a leadership matchIndex only rises. */
+/** Checks that a leader's matchIndex never decreases within its term. */
 export const matchMonotonic: Checker<null> = {
   id: 'MATCH-MONO',
   name: 'matchIndex increases monotonically',
@@ -9,17 +9,17 @@ export const matchMonotonic: Checker<null> = {
   hears: ['step'],
   start: null,
   step(memory, event) {
-    const step = raftStep(event);
+    const step = asRaftStep(event);
     if (step?.after.role !== 'leader' || !step.changed.includes('matchIndex')) return memory;
     const { node, before, after } = step;
     const isSameTerm = before.role === 'leader' && before.currentTerm === after.currentTerm;
     for (const [peer, matchIndex] of Object.entries(after.matchIndex)) {
-      const known = isSameTerm ? (before.matchIndex[peer] ?? 0) : 0;
-      if (matchIndex < known) {
+      const previous = isSameTerm ? (before.matchIndex[peer] ?? 0) : 0;
+      if (matchIndex < previous) {
         return new Broken({
           summary: `${node} lowered matchIndex[${peer}]`,
-          got: `matchIndex[${peer}] ${known} → ${matchIndex}`,
-          expected: `${known} or more while it leads term ${after.currentTerm}`,
+          got: `matchIndex[${peer}] ${previous} → ${matchIndex}`,
+          expected: `${previous} or more while it leads term ${after.currentTerm}`,
           nodes: [node, peer],
         });
       }

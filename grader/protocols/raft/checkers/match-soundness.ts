@@ -1,22 +1,21 @@
 import type { NodeId } from '../../../harness/node/node.ts';
-import { coveredThrough, lastIndexOf, offsetOf, termOf, type RaftCopy, type RaftDisk } from '../reading.ts';
+import { snapshotIndexOf, lastIndexOf, offsetOf, termOf, type RaftCopy, type RaftDisk } from '../accessors.ts';
 import type { Index, Term } from '../state.ts';
 import { Broken, type Checker } from '../../../harness/trace/checker.ts';
 import { diskChanges, type RaftStep } from './raft-events.ts';
 
-/** What each server has on disk, the term that it is in, and what those who lead believe. */
+/** Each server's disk and current term, and each leader's log and matchIndex. */
 interface Memory {
   readonly disks: Readonly<Record<NodeId, RaftDisk>>;
   readonly terms: Readonly<Record<NodeId, Term>>;
-  readonly leaders: Readonly<Record<NodeId, Belief>>;
+  readonly leaders: Readonly<Record<NodeId, LeaderState>>;
 }
 
-type Belief = Pick<RaftCopy, 'currentTerm' | 'log' | 'lastDiscardedIndex' | 'snapshot' | 'matchIndex'>;
+type LeaderState = Pick<RaftCopy, 'currentTerm' | 'log' | 'lastDiscardedIndex' | 'snapshot' | 'matchIndex'>;
 
 /**
- * matchIndex is what the leader knows to be replicated: while a peer is in the leader's term,
- * its disk holds the leader's log at least that far. (A stale leader rightly keeps an old
- * matchIndex after a newer one overwrote the peer.)
+ * Checks that while a peer is in the leader's term, its disk matches the leader's log through matchIndex. A stale
+ * leader may keep an old matchIndex after a newer leader has overwritten the peer's log.
  */
 export const matchSoundness: Checker<Memory> = {
   id: 'MATCH-SOUND',
@@ -31,7 +30,7 @@ export const matchSoundness: Checker<Memory> = {
       case 'written':
         return onWrite(memory, event.node, event.disk as unknown as RaftDisk);
       case 'crash':
-        return { ...memory, leaders: without(memory.leaders, event.node) };
+        return { ...memory, leaders: withoutLeader(memory.leaders, event.node) };
       case 'restart':
         return {
           ...memory,
@@ -45,21 +44,21 @@ export const matchSoundness: Checker<Memory> = {
   },
 };
 
-/** The fields of a leader's state that it is about. */
-const told: readonly string[] = ['role', 'currentTerm', 'log', 'lastDiscardedIndex', 'snapshot', 'matchIndex'];
+/** The state fields that this checker depends on. */
+const watchedFields: readonly string[] = ['role', 'currentTerm', 'log', 'lastDiscardedIndex', 'snapshot', 'matchIndex'];
 
 function onStep(memory: Memory, { node, after, changed }: RaftStep): Memory | Broken {
-  if (node in memory.terms && !changed.some((field) => told.includes(field))) return memory;
+  if (node in memory.terms && !changed.some((field) => watchedFields.includes(field))) return memory;
   const next = {
     ...memory,
     terms: withTerm(memory.terms, node, after.currentTerm),
     leaders: withLeader(memory.leaders, node, after),
   };
-  const belief = next.leaders[node];
-  if (!belief || !changed.includes('matchIndex')) return next;
-  for (const peer of Object.keys(belief.matchIndex)) {
-    const held = overstated(belief, peer, next);
-    if (held !== undefined) return broken(node, peer, belief, held);
+  const leaderState = next.leaders[node];
+  if (!leaderState || !changed.includes('matchIndex')) return next;
+  for (const peer of Object.keys(leaderState.matchIndex)) {
+    const persistedThrough = findOverstatedMatch(leaderState, peer, next);
+    if (persistedThrough !== undefined) return matchViolation(node, peer, leaderState, persistedThrough);
   }
   return next;
 }
@@ -75,51 +74,51 @@ function withLeader(
 ): Memory['leaders'] {
   return role === 'leader'
     ? { ...leaders, [node]: { currentTerm, log, lastDiscardedIndex, snapshot, matchIndex } }
-    : without(leaders, node);
+    : withoutLeader(leaders, node);
 }
 
-/** What a peer has confirmed stays on its disk. */
+/** Checks that a peer's write preserves the entries it has acknowledged. */
 function onWrite(memory: Memory, peer: NodeId, disk: RaftDisk): Memory | Broken {
   const next: Memory = { ...memory, disks: { ...memory.disks, [peer]: disk } };
-  for (const [leader, belief] of Object.entries(memory.leaders)) {
-    const held = overstated(belief, peer, next);
-    if (held !== undefined) return broken(leader, peer, belief, held);
+  for (const [leader, leaderState] of Object.entries(memory.leaders)) {
+    const persistedThrough = findOverstatedMatch(leaderState, peer, next);
+    if (persistedThrough !== undefined) return matchViolation(leader, peer, leaderState, persistedThrough);
   }
   return next;
 }
 
-/** How much of a leader's log is on a peer's disk, where the leader believes that it is more. */
-function overstated(leader: Belief, peer: NodeId, { disks, terms }: Memory): Index | undefined {
+/** Returns the peer's true match index if the leader's matchIndex exceeds it; otherwise undefined. */
+function findOverstatedMatch(leader: LeaderState, peer: NodeId, { disks, terms }: Memory): Index | undefined {
   const disk = disks[peer];
   if (!disk || terms[peer] !== leader.currentTerm) return undefined;
-  const held = commonPrefix(leader, disk);
-  return (leader.matchIndex[peer] ?? 0) > held ? held : undefined;
+  const persistedThrough = commonPrefix(leader, disk);
+  return (leader.matchIndex[peer] ?? 0) > persistedThrough ? persistedThrough : undefined;
 }
 
-function broken(leader: NodeId, peer: NodeId, { matchIndex }: Belief, held: Index): Broken {
+function matchViolation(leader: NodeId, peer: NodeId, { matchIndex }: LeaderState, persistedThrough: Index): Broken {
   const believed = matchIndex[peer] ?? 0;
   return new Broken({
-    summary: `${leader} believes that ${peer} holds its log up to entry ${believed}, but ${held === 0 ? 'nothing of it is' : `only entries up to ${held} are`} on ${peer}'s disk`,
+    summary: `${leader} believes that ${peer} holds its log up to entry ${believed}, but ${persistedThrough === 0 ? 'nothing of it is' : `only entries up to ${persistedThrough} are`} on ${peer}'s disk`,
     got: `matchIndex[${peer}] = ${believed}`,
-    expected: `at most ${held}`,
+    expected: `at most ${persistedThrough}`,
     nodes: [leader, peer],
   });
 }
 
-function without(leaders: Memory['leaders'], node: NodeId): Memory['leaders'] {
+function withoutLeader(leaders: Memory['leaders'], node: NodeId): Memory['leaders'] {
   if (!(node in leaders)) return leaders;
-  const { [node]: _gone, ...rest } = leaders;
+  const { [node]: _removed, ...rest } = leaders;
   return rest;
 }
 
 /**
- * Last index through which the disk's log equals the leader's, and no less: what a snapshot covers is
- * committed, and so equal, and what the leader has cut off is taken to be.
+ * Returns the last index through which the disk's log matches the leader's. Entries that either side has compacted are
+ * committed, so they are assumed to match.
  */
-function commonPrefix(leader: Belief, disk: RaftDisk): Index {
-  const held = Math.max(lastIndexOf(disk), coveredThrough(disk));
-  const start = Math.min(held, Math.max(offsetOf(leader), offsetOf(disk), coveredThrough(disk)));
-  const end = Math.min(lastIndexOf(leader), held);
+function commonPrefix(leader: LeaderState, disk: RaftDisk): Index {
+  const persistedThrough = Math.max(lastIndexOf(disk), snapshotIndexOf(disk));
+  const start = Math.min(persistedThrough, Math.max(offsetOf(leader), offsetOf(disk), snapshotIndexOf(disk)));
+  const end = Math.min(lastIndexOf(leader), persistedThrough);
   let index = start;
   while (index < end && termOf(leader, index + 1) === termOf(disk, index + 1)) index++;
   return index;

@@ -1,26 +1,25 @@
 import type { NodeId } from '../../../harness/node/node.ts';
 import type { Index, Term } from '../state.ts';
 import { Broken, type Checker } from '../../../harness/trace/checker.ts';
-import { isLeaving, raftStep, type RaftStep } from './raft-events.ts';
+import { isEffectEvent, asRaftStep, type RaftStep } from './raft-events.ts';
 
-/** A read that has not been answered: what had been committed when it came, and by whom. */
-interface Read {
+/** A pending read: the commit index that it must cover, and the leader and term that committed it. */
+interface PendingRead {
   readonly index: Index;
   readonly by: NodeId;
   readonly inTerm: Term;
 }
 
 interface Memory {
-  /** For each term, how far its leader had committed. */
+  /** For each term, its leader's highest commit index. */
   readonly committed: Readonly<Record<Term, { readonly index: Index; readonly by: NodeId }>>;
-  /** For each server its open reads, the oldest first. */
-  readonly reads: Readonly<Record<NodeId, readonly Read[]>>;
+  /** Each server's pending reads, oldest first. */
+  readonly reads: Readonly<Record<NodeId, readonly PendingRead[]>>;
 }
 
 /**
- * The read index that a leader gives covers whatever leaders of its own and of earlier terms had
- * committed when the read came. Of later terms it may know nothing: finding out that it has been
- * deposed is the read's next step (thesis §6.4).
+ * Checks that a read index covers everything committed in the leader's term or earlier when the read arrived. Later
+ * terms are excluded: confirming leadership is a separate step of the read (Raft thesis §6.4).
  */
 export const readIndex: Checker<Memory> = {
   id: 'READ-INDEX',
@@ -30,56 +29,60 @@ export const readIndex: Checker<Memory> = {
   start: { committed: {}, reads: {} },
   step(memory, event) {
     if (event.kind === 'crash') return withReads(memory, event.node, []);
-    const step = raftStep(event);
+    const step = asRaftStep(event);
     if (step)
       return onStep(
         memory,
         step,
         event.kind === 'step' && event.event.kind === 'client' && isRead(event.event.message),
       );
-    if (!isLeaving(event, 'answer') || !isRead(event.departure.request)) return memory;
+    if (!isEffectEvent(event, 'answer') || !isRead(event.departure.request)) return memory;
     const {
       node,
       departure: { reply },
     } = event;
     const [read, ...others] = memory.reads[node] ?? [];
-    const { ok, readIndex: given } = (reply ?? {}) as { readonly ok?: unknown; readonly readIndex?: unknown };
-    if (read && ok === true && typeof given === 'number' && given < read.index) return broken(node, given, read);
+    const { ok, readIndex: returnedIndex } = (reply ?? {}) as { readonly ok?: unknown; readonly readIndex?: unknown };
+    if (read && ok === true && typeof returnedIndex === 'number' && returnedIndex < read.index)
+      return staleReadViolation(node, returnedIndex, read);
     return withReads(memory, node, others);
   },
 };
 
-function onStep(memory: Memory, { node, before, after }: RaftStep, isAsked: boolean): Memory {
-  const asked = isAsked
+function onStep(memory: Memory, { node, before, after }: RaftStep, isReadRequest: boolean): Memory {
+  const updated = isReadRequest
     ? withReads(memory, node, [
         ...(memory.reads[node] ?? []),
-        highest(memory, node, after.role === 'leader' ? after.currentTerm : 0),
+        highestCommit(memory, node, after.role === 'leader' ? after.currentTerm : 0),
       ])
     : memory;
-  if (after.role !== 'leader' || after.commitIndex <= before.commitIndex) return asked;
-  return { ...asked, committed: { ...asked.committed, [after.currentTerm]: { index: after.commitIndex, by: node } } };
+  if (after.role !== 'leader' || after.commitIndex <= before.commitIndex) return updated;
+  return {
+    ...updated,
+    committed: { ...updated.committed, [after.currentTerm]: { index: after.commitIndex, by: node } },
+  };
 }
 
-/** How far leaders of terms up to this one had committed. */
-function highest({ committed }: Memory, node: NodeId, term: Term): Read {
-  let read: Read = { index: 0, by: node, inTerm: 0 };
+/** Returns the highest commit by a leader of `term` or an earlier term. */
+function highestCommit({ committed }: Memory, node: NodeId, term: Term): PendingRead {
+  let read: PendingRead = { index: 0, by: node, inTerm: 0 };
   for (const [key, { index, by }] of Object.entries(committed)) {
     if (Number(key) <= term && index > read.index) read = { index, by, inTerm: Number(key) };
   }
   return read;
 }
 
-/** A server without open reads is not in the list. */
-function withReads(memory: Memory, node: NodeId, open: readonly Read[]): Memory {
-  if (open.length === 0 && !(node in memory.reads)) return memory;
+/** Sets a server's pending reads, removing its key if there are none. */
+function withReads(memory: Memory, node: NodeId, pending: readonly PendingRead[]): Memory {
+  if (pending.length === 0 && !(node in memory.reads)) return memory;
   const { [node]: _before, ...others } = memory.reads;
-  return { ...memory, reads: open.length === 0 ? others : { ...others, [node]: open } };
+  return { ...memory, reads: pending.length === 0 ? others : { ...others, [node]: pending } };
 }
 
-function broken(node: NodeId, given: Index, { index, by, inTerm }: Read): Broken {
+function staleReadViolation(node: NodeId, returnedIndex: Index, { index, by, inTerm }: PendingRead): Broken {
   return new Broken({
-    summary: `${node} gave a client read index ${given}, though ${by} had committed entry ${index} in term ${inTerm} before the client asked: the read would miss it`,
-    got: `read index ${given}`,
+    summary: `${node} gave a client read index ${returnedIndex}, though ${by} had committed entry ${index} in term ${inTerm} before the client asked: the read would miss it`,
+    got: `read index ${returnedIndex}`,
     expected: `${index} or more, or no read index yet`,
     nodes: by === node ? [node] : [by, node],
   });

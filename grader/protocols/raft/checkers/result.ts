@@ -1,28 +1,33 @@
 import { canonicalText } from '../../../harness/kernel/plain.ts';
 import { Broken, type Checker } from '../../../harness/trace/checker.ts';
-import { emptyHistory, isOutcome, learn, outcomeText, type History } from './committed-history.ts';
-import { isLeaving } from './raft-events.ts';
+import {
+  emptyHistory,
+  matchesOutcome,
+  recordCommitted,
+  outcomeText,
+  type CommittedHistory,
+} from './committed-history.ts';
+import { isEffectEvent } from './raft-events.ts';
 
 /**
- * What a command comes to is what the sequential specification gives, with the whole committed log
- * before it: on every server, and after a restart again. A request that a client repeats (same
- * clientId and seq) has the result that it had, and is not executed again.
+ * Checks each applied command's result against a sequential execution of the committed log, on every server and after
+ * restarts. A duplicate request (same clientId and seq) must return its original result without being executed again.
  *
- * Where commands carry a clientId, only for nodes with sessions, from task 7 on.
+ * If commands carry a clientId, use this checker only with nodes that have sessions (task 7 onwards).
  */
-export const result: Checker<History> = {
+export const applyResultChecker: Checker<CommittedHistory> = {
   id: 'RESULT',
   name: 'Every server executes the same log, each command once',
   source: 'Raft §2, §5.3, §8',
   hears: ['begin', 'step', 'leave'],
   start: emptyHistory,
   step(history, event) {
-    const known = learn(history, event);
-    if (!isLeaving(event, 'apply')) return known;
+    const updated = recordCommitted(history, event);
+    if (!isEffectEvent(event, 'apply')) return updated;
     const { node, departure: applied } = event;
-    const executed = known.executed[applied.index - 1];
-    // Behind a snapshot nobody can tell; and a wrong entry is State Machine Safety's.
-    if (!executed || isOutcome(applied.result, executed.outcome)) return known;
+    const executed = updated.executed[applied.index - 1];
+    // The expected result is unknown if a snapshot hides earlier entries. State Machine Safety reports wrong entries.
+    if (!executed || matchesOutcome(applied.result, executed.outcome)) return updated;
     return new Broken({
       summary: `${node} applied entry ${applied.index}, ${canonicalText(executed.command)}, and its result is not what the log up to there gives`,
       got: canonicalText(applied.result),

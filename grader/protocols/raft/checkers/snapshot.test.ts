@@ -1,17 +1,17 @@
 import { describe, expect, test } from 'vitest';
-import { HandMade } from '../../../testing/harness/hand-made.ts';
+import { TraceBuilder } from '../../../testing/harness/trace-builder.ts';
 import { logOf } from '../data.ts';
-import { snapshot } from './snapshot.ts';
+import { snapshotCoverage } from './snapshot.ts';
 
-const upTo = (lastIncludedIndex: number) => ({ lastIncludedIndex, lastIncludedTerm: 1, data: null });
-const s1 = (): HandMade => new HandMade({ S1: { log: logOf(1, 1, 1) } });
+const snapshotAt = (lastIncludedIndex: number) => ({ lastIncludedIndex, lastIncludedTerm: 1, data: null });
+const newTrace = (): TraceBuilder => new TraceBuilder({ S1: { log: logOf(1, 1, 1) } });
 
-describe('what was cut off the log is in a snapshot on disk (Raft §7)', () => {
-  test('a shorter log that is written first breaks the rule', () => {
+describe('discarded entries are covered by a snapshot on disk (Raft §7)', () => {
+  test('reports a compacted log written before its snapshot', () => {
     expect(
-      s1()
-        .durable('S1', { log: logOf(1), lastDiscardedIndex: 2 })
-        .violation(snapshot),
+      newTrace()
+        .stepAndPersist('S1', { log: logOf(1), lastDiscardedIndex: 2 })
+        .violation(snapshotCoverage),
     ).toMatchObject({
       summary:
         'S1 wrote a log that begins after entry 2, but entries 1 to 2 are in no snapshot on its disk; a crash now would lose what they did',
@@ -19,30 +19,30 @@ describe('what was cut off the log is in a snapshot on disk (Raft §7)', () => {
     });
   });
 
-  test('so does one cut behind the snapshot’s end', () => {
-    const trace = s1().durable('S1', { snapshot: upTo(1), lastDiscardedIndex: 2, log: logOf(1) });
-    expect(trace.violation(snapshot)?.got).toBe("a snapshot up to entry 1 on S1's disk");
+  test('reports a log compacted beyond its snapshot', () => {
+    const trace = newTrace().stepAndPersist('S1', { snapshot: snapshotAt(1), lastDiscardedIndex: 2, log: logOf(1) });
+    expect(trace.violation(snapshotCoverage)?.got).toBe("a snapshot up to entry 1 on S1's disk");
   });
 
-  test('the snapshot first, or both at once, is right; and so are entries that are kept', () => {
+  test('allows writing the snapshot first or together with the log, and retaining covered entries', () => {
     expect(
-      s1()
-        .durable('S1', { snapshot: upTo(2) })
-        .durable('S1', { log: logOf(1), lastDiscardedIndex: 2 })
-        .violation(snapshot),
+      newTrace()
+        .stepAndPersist('S1', { snapshot: snapshotAt(2) })
+        .stepAndPersist('S1', { log: logOf(1), lastDiscardedIndex: 2 })
+        .violation(snapshotCoverage),
     ).toBeUndefined();
     expect(
-      s1()
-        .durable('S1', { snapshot: upTo(2), log: logOf(1, 1), lastDiscardedIndex: 1 })
-        .violation(snapshot),
+      newTrace()
+        .stepAndPersist('S1', { snapshot: snapshotAt(2), log: logOf(1, 1), lastDiscardedIndex: 1 })
+        .violation(snapshotCoverage),
     ).toBeUndefined();
   });
 
-  test('what is only in memory can wait', () => {
+  test('ignores compaction that is only in memory', () => {
     expect(
-      s1()
+      newTrace()
         .step('S1', { log: logOf(1), lastDiscardedIndex: 2 })
-        .violation(snapshot),
+        .violation(snapshotCoverage),
     ).toBeUndefined();
   });
 });

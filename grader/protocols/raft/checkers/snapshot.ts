@@ -1,9 +1,9 @@
-import { coveredThrough, offsetOf } from '../reading.ts';
+import { snapshotIndexOf, offsetOf } from '../accessors.ts';
 import { Broken, type Checker } from '../../../harness/trace/checker.ts';
 import { diskChanges } from './raft-events.ts';
 
-/** What a log lacks in front is in a snapshot on the same disk, at every moment. */
-export const snapshot: Checker<null> = {
+/** Checks after every write that a snapshot on the same disk covers all entries discarded from the log. */
+export const snapshotCoverage: Checker<null> = {
   id: 'SNAPSHOT',
   name: 'What was cut off the log is in a snapshot on disk',
   source: 'Raft §7, Fig. 12',
@@ -11,14 +11,14 @@ export const snapshot: Checker<null> = {
   start: null,
   step(memory, event) {
     for (const [node, disk] of diskChanges(event)) {
-      const missing = coveredThrough(disk) + 1;
-      if (missing > offsetOf(disk)) continue;
+      const firstUncovered = snapshotIndexOf(disk) + 1;
+      if (firstUncovered > offsetOf(disk)) continue;
       return new Broken({
-        summary: `${node} wrote a log that begins after entry ${offsetOf(disk)}, but ${missing === offsetOf(disk) ? `entry ${missing} is` : `entries ${missing} to ${offsetOf(disk)} are`} in no snapshot on its disk; a crash now would lose what they did`,
+        summary: `${node} wrote a log that begins after entry ${offsetOf(disk)}, but ${firstUncovered === offsetOf(disk) ? `entry ${firstUncovered} is` : `entries ${firstUncovered} to ${offsetOf(disk)} are`} in no snapshot on its disk; a crash now would lose what they did`,
         got:
-          coveredThrough(disk) === 0
+          snapshotIndexOf(disk) === 0
             ? `no snapshot on ${node}'s disk`
-            : `a snapshot up to entry ${coveredThrough(disk)} on ${node}'s disk`,
+            : `a snapshot up to entry ${snapshotIndexOf(disk)} on ${node}'s disk`,
         expected: `a snapshot up to entry ${offsetOf(disk)} or more, written before the shorter log or together with it`,
         nodes: [node],
       });

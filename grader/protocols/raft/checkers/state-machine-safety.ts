@@ -1,35 +1,37 @@
 import { canonicalText } from '../../../harness/kernel/plain.ts';
-import { coveredThrough, entryOf, lastIndexOf } from '../reading.ts';
+import { snapshotIndexOf, entryOf, lastIndexOf } from '../accessors.ts';
 import type { Index, LogEntry } from '../state.ts';
 import { Broken, type Checker } from '../../../harness/trace/checker.ts';
-import { isLeaving, raftStep } from './raft-events.ts';
+import { isEffectEvent, asRaftStep } from './raft-events.ts';
 
 /** For each index: the first entry that a server committed or applied there. */
-type Settled = Readonly<Record<Index, { readonly text: string; readonly term: number; readonly node: string }>>;
+type CommittedEntries = Readonly<
+  Record<Index, { readonly text: string; readonly term: number; readonly node: string }>
+>;
 
 /**
- * If a server has applied an entry at an index, no other server ever applies a different one
- * there. Whatever lies at or below commitIndex may be applied at any moment, so it counts too.
+ * Checks that no two servers apply different entries at the same index. Committed entries count too, because they may
+ * be applied at any time.
  */
-export const stateMachineSafety: Checker<Settled> = {
+export const stateMachineSafety: Checker<CommittedEntries> = {
   id: 'SMS',
   name: 'State Machine Safety',
   source: 'Raft §5.4.3, Fig. 3',
   hears: ['step', 'leave'],
   start: {},
-  step(settled, event) {
-    if (isLeaving(event, 'apply'))
-      return settle(
-        settled,
+  step(committed, event) {
+    if (isEffectEvent(event, 'apply'))
+      return recordEntry(
+        committed,
         event.node,
         event.departure.index,
         event.departure.entry as LogEntry | undefined,
         'applied',
       );
-    const step = raftStep(event);
-    if (!step || step.after.commitIndex <= step.before.commitIndex) return settled;
+    const step = asRaftStep(event);
+    if (!step || step.after.commitIndex <= step.before.commitIndex) return committed;
     const { node, before, after } = step;
-    if (after.commitIndex > Math.max(lastIndexOf(after), coveredThrough(after))) {
+    if (after.commitIndex > Math.max(lastIndexOf(after), snapshotIndexOf(after))) {
       return new Broken({
         summary: `${node} set commitIndex to ${after.commitIndex}, but its log ends at ${lastIndexOf(after)}`,
         got: `commitIndex ${after.commitIndex}`,
@@ -37,27 +39,27 @@ export const stateMachineSafety: Checker<Settled> = {
         nodes: [node],
       });
     }
-    let memory: Settled | Broken = settled;
+    let memory: CommittedEntries | Broken = committed;
     for (let index = before.commitIndex + 1; index <= after.commitIndex; index++) {
       const entry = entryOf(after, index);
-      if (entry) memory = settle(memory, node, index, entry, 'committed');
+      if (entry) memory = recordEntry(memory, node, index, entry, 'committed');
       if (memory instanceof Broken) return memory;
     }
     return memory;
   },
 };
 
-function settle(
-  settled: Settled,
+function recordEntry(
+  committed: CommittedEntries,
   node: string,
   index: Index,
   entry: LogEntry | undefined,
   verb: string,
-): Settled | Broken {
+): CommittedEntries | Broken {
   const text = canonicalText(entry);
-  const known = settled[index];
-  if (!known) return { ...settled, [index]: { text, term: entry?.term ?? 0, node } };
-  if (known.text === text) return settled;
+  const known = committed[index];
+  if (!known) return { ...committed, [index]: { text, term: entry?.term ?? 0, node } };
+  if (known.text === text) return committed;
   const first = known.node === node ? 'it' : known.node;
   const isSameTerm = entry?.term === known.term;
   return new Broken({

@@ -5,10 +5,10 @@ import { isValidValue } from '../assemble.ts';
 import { Broken, type Checker } from '../../../harness/trace/checker.ts';
 import { ofCorrect } from '../../../harness/checkers/byzantine/correct.ts';
 
-/** By height, what was decided there first, and by whom. */
+/** For each height, the first value decided and the validator that decided it. */
 type Memory = Readonly<Record<number, { readonly value: string; readonly by: NodeId }>>;
 
-/** Correct validators decide one value at each height, and a valid one. */
+/** Checks that correct validators decide the same valid value at each height. */
 export const tendermintAgreement = ofCorrect<Memory>({
   id: 'AGREE',
   name: 'Correct validators decide the same value at each height, and a valid one',
@@ -19,23 +19,23 @@ export const tendermintAgreement = ofCorrect<Memory>({
     if (event.kind !== 'leave' || event.departure.kind !== 'decide') return memory;
     const { node } = event;
     const { height, value } = event.departure.value as { readonly height: number; readonly value: Plain };
-    const told = canonicalText(value);
+    const valueText = canonicalText(value);
     if (!isValidValue(value)) {
       return new Broken({
-        summary: `${node} decides ${told} at height ${height}, which is not valid`,
-        got: told,
+        summary: `${node} decides ${valueText} at height ${height}, which is not valid`,
+        got: valueText,
         expected: 'a value that ctx.isValid accepts',
         nodes: [node],
       });
     }
-    const known = memory[height];
-    if (known === undefined) return { ...memory, [height]: { value: told, by: node } };
-    if (known.value === told) return memory;
+    const first = memory[height];
+    if (first === undefined) return { ...memory, [height]: { value: valueText, by: node } };
+    if (first.value === valueText) return memory;
     return new Broken({
-      summary: `${node} decides ${told} at height ${height}, where ${known.by} has decided ${known.value}`,
-      got: told,
-      expected: known.value,
-      nodes: [...new Set([known.by, node])],
+      summary: `${node} decides ${valueText} at height ${height}, where ${first.by} has decided ${first.value}`,
+      got: valueText,
+      expected: first.value,
+      nodes: [...new Set([first.by, node])],
     });
   },
 } satisfies Checker<Memory>);

@@ -2,12 +2,12 @@ import { noEquivocation } from '../../../harness/checkers/byzantine/no-equivocat
 import { tendermintAgreement } from './agreement.ts';
 import { lock } from './lock.ts';
 import { quorum } from './quorum.ts';
-import { tendermintWord } from './word.ts';
+import { tendermintStatementOf } from './statement.ts';
 import type { Checker } from '../../../harness/trace/checker.ts';
 
-/** Rules of Tendermint, the finer ones first. */
+/** Tendermint's invariants, most specific first. */
 export const tendermintCheckers = {
-  'TM-NO-EQUIV': noEquivocation(tendermintWord, 'Buchman, Kwon & Milosevic 2018, Algorithm 1'),
+  'TM-NO-EQUIV': noEquivocation(tendermintStatementOf, 'Buchman, Kwon & Milosevic 2018, Algorithm 1'),
   LOCK: lock,
   QUORUM: quorum,
   'TM-AGREE': tendermintAgreement,

@@ -1,74 +1,84 @@
 import type { NodeId } from '../../../harness/node/node.ts';
 import { ownMessage, type TendermintVote } from '../messages.ts';
-import { idText, placeText } from '../reading.ts';
+import { idText, formatRound } from '../accessors.ts';
 import { Broken, type Checker } from '../../../harness/trace/checker.ts';
-import { electorateOf, mayBeQuorum, noElectorate, type Electorate } from './power.ts';
+import { validatorSetOf, mayBeQuorum, emptyValidatorSet, type ValidatorSet } from './power.ts';
 
 interface Lock {
   readonly round: number;
   readonly id: string;
 }
 
-interface Memory extends Electorate {
-  /** By validator and height, what it has precommitted last. */
+interface Memory extends ValidatorSet {
+  /** The latest non-nil precommit, keyed by validator and height. */
   readonly locks: Readonly<Record<string, Lock>>;
-  /** By height, round and id, the correct validators that have prevoted it. */
+  /** The correct validators that prevoted, keyed by height, round and value id. */
   readonly prevotes: Readonly<Record<string, readonly NodeId[]>>;
 }
 
 /**
- * A correct validator that has precommitted a value prevotes another one only if more than two thirds may have prevoted something else in
- * that round or a later one before. Both generations of the rule keep to that: the paper's asks for prevotes of the very value, the older
- * one is content with any, nil too. Faulty validators may have prevoted anything. A hybrid of the two passes here: only `TM-AGREE` over
- * three rounds, or a row, tells it.
+ * Checks that a correct validator that precommitted a value prevotes a different one only if a quorum may have prevoted
+ * something else in the locked round or between it and the current round. Faulty validators count towards any quorum.
+ *
+ * Both versions of the unlock rule satisfy this: the paper's requires prevotes for the new value, while the older one
+ * accepts any other value or nil. An unsafe mix of the two also passes; only `TM-AGREE` over three rounds, or a table
+ * row, detects it.
  */
 export const lock: Checker<Memory> = {
   id: 'LOCK',
   name: 'A validator that has precommitted a value prevotes another one only with proof that it may',
   source: 'Buchman, Kwon & Milosevic 2018, Algorithm 1, lines 22, 28, Lemma 3',
   ofEffects: true,
-  start: { ...noElectorate, locks: {}, prevotes: {} },
+  start: { ...emptyValidatorSet, locks: {}, prevotes: {} },
   step(memory, event) {
-    if (event.kind === 'begin') return { ...memory, ...electorateOf(event) };
+    if (event.kind === 'begin') return { ...memory, ...validatorSetOf(event) };
     if (event.kind !== 'leave' || event.departure.kind !== 'send' || memory.faulty.includes(event.node)) return memory;
-    const own = ownMessage(event.departure.message, event.node);
-    if (!own || own.type === 'proposal') return memory;
-    return own.type === 'prevote' ? prevoted(memory, event.node, own) : precommitted(memory, event.node, own);
+    const message = ownMessage(event.departure.message, event.node);
+    if (!message || message.type === 'proposal') return memory;
+    return message.type === 'prevote'
+      ? checkPrevote(memory, event.node, message)
+      : recordPrecommit(memory, event.node, message);
   },
 };
 
-function precommitted(memory: Memory, node: NodeId, { height, round, id }: TendermintVote): Memory {
+function recordPrecommit(memory: Memory, node: NodeId, { height, round, id }: TendermintVote): Memory {
   const key = `${node} ${height}`;
   const known = memory.locks[key];
   if (id === null || (known && known.round >= round)) return memory;
   return { ...memory, locks: { ...memory.locks, [key]: { round, id } } };
 }
 
-function prevoted(memory: Memory, node: NodeId, vote: TendermintVote): Memory | Broken {
+function checkPrevote(memory: Memory, node: NodeId, vote: TendermintVote): Memory | Broken {
   const { height, round, id } = vote;
   const key = `${height}/${round}/${id ?? 'nil'}`;
   const known = memory.prevotes[key] ?? [];
   if (known.includes(node)) return memory;
-  const held = memory.locks[`${node} ${height}`];
-  if (held && id !== null && id !== held.id && round > held.round && !mayHaveSeen(memory, height, held, round)) {
+  const currentLock = memory.locks[`${node} ${height}`];
+  if (
+    currentLock &&
+    id !== null &&
+    id !== currentLock.id &&
+    round > currentLock.round &&
+    !mayHaveUnlocked(memory, height, currentLock, round)
+  ) {
     return new Broken({
-      summary: `${node} prevotes ${idText(id)} in ${placeText(vote)}, though it has precommitted ${idText(held.id)} in round ${held.round}`,
-      got: `no prevotes of more than two thirds for anything else from round ${held.round} on`,
-      expected: `nil, or ${idText(held.id)}: its precommit may be one of those that decide that value`,
+      summary: `${node} prevotes ${idText(id)} in ${formatRound(vote)}, though it has precommitted ${idText(currentLock.id)} in round ${currentLock.round}`,
+      got: `no prevotes of more than two thirds for anything else from round ${currentLock.round} on`,
+      expected: `nil, or ${idText(currentLock.id)}: its precommit may be one of those that decide that value`,
       nodes: [node],
     });
   }
   return { ...memory, prevotes: { ...memory.prevotes, [key]: [...known, node] } };
 }
 
-function mayHaveSeen(memory: Memory, height: number, held: Lock, before: number): boolean {
+function mayHaveUnlocked(memory: Memory, height: number, currentLock: Lock, before: number): boolean {
   return Object.entries(memory.prevotes).some(([key, voters]) => {
-    const [ofHeight, round, id] = key.split('/');
+    const [voteHeight, round, id] = key.split('/');
     return (
-      Number(ofHeight) === height &&
-      Number(round) >= held.round &&
+      Number(voteHeight) === height &&
+      Number(round) >= currentLock.round &&
       Number(round) < before &&
-      id !== held.id &&
+      id !== currentLock.id &&
       mayBeQuorum(memory, voters)
     );
   });

@@ -2,62 +2,62 @@ import { canonicalText } from '../../../harness/kernel/plain.ts';
 import type { NodeId } from '../../../harness/node/node.ts';
 import { ownMessage, type TendermintVote } from '../messages.ts';
 import type { Plain } from '../../../harness/node/plain.ts';
-import { idText, placeText } from '../reading.ts';
+import { idText, formatRound } from '../accessors.ts';
 import { Broken, type Checker } from '../../../harness/trace/checker.ts';
-import { electorateOf, mayBeQuorum, noElectorate, type Electorate } from './power.ts';
+import { validatorSetOf, mayBeQuorum, emptyValidatorSet, type ValidatorSet } from './power.ts';
 
-interface Memory extends Electorate {
-  /** By kind of vote, height, round and id, the correct validators that have cast it. */
+interface Memory extends ValidatorSet {
+  /** The correct validators that cast each vote, keyed by type, height, round and value id. */
   readonly votes: Readonly<Record<string, readonly NodeId[]>>;
 }
 
 /**
- * A correct validator precommits a value only where more than two thirds may have prevoted it in that round, and decides only where so many may
- * have precommitted one value in one round. Faulty validators may have voted for anything. Its own vote counts from the moment it is signed,
- * and may leave much later.
+ * Checks that a correct validator precommits a value only if a quorum may have prevoted it in that round, and decides
+ * it only if a quorum may have precommitted it in a single round. Faulty validators count towards any quorum. A
+ * validator's own vote counts once signed, which can be long before it is sent.
  */
 export const quorum: Checker<Memory> = {
   id: 'QUORUM',
   name: 'A value is precommitted or decided only with the votes of more than two thirds in one round',
   source: 'Buchman, Kwon & Milosevic 2018, Algorithm 1, lines 36, 49',
   ofEffects: true,
-  start: { ...noElectorate, votes: {} },
+  start: { ...emptyValidatorSet, votes: {} },
   step(memory, event) {
-    if (event.kind === 'begin') return { ...memory, ...electorateOf(event) };
+    if (event.kind === 'begin') return { ...memory, ...validatorSetOf(event) };
     if (event.kind !== 'leave' || memory.faulty.includes(event.node)) return memory;
     const { node, departure } = event;
     if (departure.kind === 'decide')
-      return decided(
+      return checkDecision(
         memory,
         node,
         departure.value as { readonly height: number; readonly value: Plain; readonly id: string },
       );
-    const own = departure.kind === 'send' ? ownMessage(departure.message, node) : undefined;
-    return own && own.type !== 'proposal' ? voted(memory, node, own) : memory;
+    const message = departure.kind === 'send' ? ownMessage(departure.message, node) : undefined;
+    return message && message.type !== 'proposal' ? checkVote(memory, node, message) : memory;
   },
 };
 
-function voted(memory: Memory, node: NodeId, vote: TendermintVote): Memory | Broken {
-  const known = votersFor(memory, vote);
-  if (known.includes(node)) return memory;
+function checkVote(memory: Memory, node: NodeId, vote: TendermintVote): Memory | Broken {
+  const voters = votersFor(memory, vote);
+  if (voters.includes(node)) return memory;
   const prevote: TendermintVote = { ...vote, type: 'prevote' };
   if (vote.type === 'precommit' && vote.id !== null && !mayHaveCounted(memory, node, prevote)) {
     return new Broken({
-      summary: `${node} precommits ${idText(vote.id)} in ${placeText(vote)}, for which too few have prevoted`,
-      got: `prevotes of ${votersFor(memory, prevote).join(', ') || 'nobody'}${ofFaulty(memory)}`,
+      summary: `${node} precommits ${idText(vote.id)} in ${formatRound(vote)}, for which too few have prevoted`,
+      got: `prevotes of ${votersFor(memory, prevote).join(', ') || 'nobody'}${faultySuffix(memory)}`,
       expected: 'more than two thirds of the power, in that round',
       nodes: [node],
     });
   }
-  return { ...memory, votes: { ...memory.votes, [keyOf(vote)]: [...known, node] } };
+  return { ...memory, votes: { ...memory.votes, [keyOf(vote)]: [...voters, node] } };
 }
 
-function decided(
+function checkDecision(
   memory: Memory,
   node: NodeId,
   { height, value, id }: { readonly height: number; readonly value: Plain; readonly id: string },
 ): Memory | Broken {
-  // Any vote for it tells of a round in which it may have been decided.
+  // Any round with a vote for this value could be the deciding round.
   const rounds = [
     ...new Set(
       Object.keys(memory.votes).flatMap((key) =>
@@ -67,18 +67,21 @@ function decided(
   ];
   const precommits = rounds.map((round): TendermintVote => ({ type: 'precommit', height, round, id }));
   if (mayBeQuorum(memory, [node]) || precommits.some((vote) => mayHaveCounted(memory, node, vote))) return memory;
-  const heard = precommits
+  const tallies = precommits
     .filter((vote) => votersFor(memory, vote).length > 0)
     .map((vote) => `precommits of ${votersFor(memory, vote).join(', ')} in round ${vote.round}`);
   return new Broken({
     summary: `${node} decides ${canonicalText(value)} at height ${height}, for which too few have precommitted in any one round`,
-    got: `${heard.join('; ') || 'precommits of nobody'}${ofFaulty(memory)}`,
+    got: `${tallies.join('; ') || 'precommits of nobody'}${faultySuffix(memory)}`,
     expected: 'more than two thirds of the power, in one round',
     nodes: [node],
   });
 }
 
-/** Whether this validator may have counted more than two thirds of such votes: its own is one of them if it may have cast it, and has cast no other. */
+/**
+ * Whether `node` could have counted a quorum for `vote`. Includes its own unsent vote if it was entitled to cast it and
+ * has sent no other.
+ */
 function mayHaveCounted(memory: Memory, node: NodeId, vote: TendermintVote): boolean {
   const voters = votersFor(memory, vote);
   if (mayBeQuorum(memory, voters)) return true;
@@ -101,6 +104,6 @@ function keyOf({ type, height, round, id }: TendermintVote): string {
   return `${type}/${height}/${round}/${id ?? 'nil'}`;
 }
 
-function ofFaulty({ faulty }: Memory): string {
+function faultySuffix({ faulty }: Memory): string {
   return faulty.length === 0 ? '' : `, and perhaps of ${faulty.join(', ')}`;
 }

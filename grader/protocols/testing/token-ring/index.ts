@@ -1,24 +1,22 @@
 import { isRecord } from '../../../harness/kernel/plain.ts';
 import type { NodeId } from '../../../harness/node/node.ts';
-import type { ProtocolKit } from '../../../harness/protocol/kit.ts';
+import type { NodeFactory } from '../../../harness/protocol/node-factory.ts';
 import type { Protocol } from '../../../harness/protocol/protocol.ts';
-import { benchProgram } from '../../../harness/suite/bench-program.ts';
+import { fixtureProgram } from '../../../harness/suite/fixture-program.ts';
 import { Broken, type Checker } from '../../../harness/trace/checker.ts';
 import type { StateCopy } from '../../../harness/trace/events.ts';
 import { nodeOf, fresh, type RingPart, type RingState, type Token } from './node.ts';
 
-/**
- * A small protocol, for the test that a protocol is one folder: servers in a ring hand on a token, and at most one holds it.
- */
+/** A minimal protocol for testing that a new protocol needs only its own folder. Servers pass a token around a ring. */
 
 const durable = ['holds', 'turn'];
 
-const ringKit: ProtocolKit = {
+const ringFactory: NodeFactory = {
   tasks: { ring: 'task-77-token-ring' },
   partsWith: (part) => [part],
   programOf: ({ ring }) => nodeOf(ring as unknown as RingPart, durable),
   benchOf: (module, parts) =>
-    benchProgram<RingState>(module, parts, { fresh, durable, contextOf: (_state, context) => context }),
+    fixtureProgram<RingState>(module, parts, { fresh, durable, contextOf: (_state, context) => context }),
   view: {
     leader: () => undefined,
     holds: () => true,
@@ -31,7 +29,7 @@ const ringKit: ProtocolKit = {
 
 type Holders = readonly NodeId[];
 
-/** At any time at most one server holds the token; on its way to the next one, nobody does. */
+/** Checks that at most one server holds the token. No server holds it while it is in transit. */
 const oneHolder: Checker<Holders> = {
   id: 'ONE-TOKEN',
   name: 'One server holds the token',
@@ -56,11 +54,11 @@ const holds = (state: StateCopy): boolean => state['holds'] === true;
 
 export const tokenRing = {
   name: 'Token ring',
-  kits: [ringKit],
+  factories: [ringFactory],
   checkers: { 'ONE-TOKEN': oneHolder },
-  telling: {
-    knows: (state) => 'holds' in state && 'turn' in state,
-    lore: {
+  presentation: {
+    recognizes: (state) => 'holds' in state && 'turn' in state,
+    formatter: {
       toldFields: ['holds'],
       freeFields: [],
       disk: (state) => (holds(state) ? 'the token' : 'no token'),
@@ -70,7 +68,7 @@ export const tokenRing = {
       reached: ({ after, changed }) => (changed.includes('holds') && holds(after) ? ['tokens taken'] : []),
       message: (message) => (isToken(message) ? `token(turn ${message.turn})` : undefined),
     },
-    look: {
+    diagram: {
       fields: ({ turn }) => ({ turn: String(turn) }),
       standing: (state, eraOf) => ({
         era: eraOf(`turn ${String(state['turn'])}`),
@@ -78,6 +76,6 @@ export const tokenRing = {
         text: holds(state) ? 'holds the token' : 'waits',
       }),
     },
-    read: () => ({}),
+    observe: () => ({}),
   },
 } satisfies Protocol;

@@ -2,7 +2,7 @@ import type { Context, Message, NodeId, NodeProgram } from '../../../harness/nod
 
 export interface RingState {
   holds: boolean;
-  /** The highest number under which this server has held the token. */
+  /** The highest turn in which this server has held the token. */
   turn: number;
 }
 
@@ -11,15 +11,15 @@ export interface Token extends Message {
   readonly turn: number;
 }
 
-/** What a task asks for. */
+/** The handlers that the task implements. */
 export interface RingPart {
-  /** A token arrives, perhaps not for the first time. */
+  /** Handles a token, which may be a duplicate. */
   onToken(state: RingState, token: Token, ctx: Context): void;
-  /** It has been here for long enough. */
+  /** Passes the token to the next server. Called when the hold timer fires. */
   passOn(state: RingState, ctx: Context): void;
 }
 
-/** S1 begins with it. */
+/** Returns a server's initial state. S1 starts with the token. */
 export function fresh(id: NodeId): RingState {
   return { holds: id === 'S1', turn: 0 };
 }
@@ -28,11 +28,11 @@ export function nodeOf(part: RingPart, durable: readonly string[]): NodeProgram<
   return {
     fresh,
     durable,
-    step: (given, event, context) => {
-      const state = given as RingState;
+    step: (nodeState, event, context) => {
+      const state = nodeState as RingState;
       if (event.kind === 'message') part.onToken(state, event.message as Token, context);
       if (event.kind === 'timer' && state.holds) part.passOn(state, context);
-      // Whoever has it keeps it for a while.
+      // Hold the token for 20 ms before passing it on.
       if (state.holds && event.kind !== 'timer') context.setTimer('pass', 20);
     },
   };

@@ -7,26 +7,26 @@ export interface XmlElement {
   readonly text: string;
 }
 
-/** Reads a document as strictly as XML 1.0 asks for; throws where it isn't well formed. */
+/** Parses XML 1.0 strictly. Throws if the document isn't well formed. */
 export function readXml(document: string): XmlElement {
-  interface Open extends XmlElement {
-    readonly children: Open[];
+  interface MutableElement extends XmlElement {
+    readonly children: MutableElement[];
     text: string;
   }
-  const top: Open = { name: '', attributes: {}, children: [], text: '' };
-  const open = [top];
+  const top: MutableElement = { name: '', attributes: {}, children: [], text: '' };
+  const stack = [top];
   const parser = new SaxesParser();
   parser.on('error', (error) => {
     throw error;
   });
   parser.on('opentag', ({ name, attributes }) => {
-    const element: Open = { name, attributes, children: [], text: '' };
-    open.at(-1)?.children.push(element);
-    open.push(element);
+    const element: MutableElement = { name, attributes, children: [], text: '' };
+    stack.at(-1)?.children.push(element);
+    stack.push(element);
   });
-  parser.on('closetag', () => void open.pop());
+  parser.on('closetag', () => void stack.pop());
   parser.on('text', (text) => {
-    const element = open.at(-1);
+    const element = stack.at(-1);
     if (element) element.text += text;
   });
   parser.write(document).close();

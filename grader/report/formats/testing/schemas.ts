@@ -1,6 +1,6 @@
 /**
- * What each system takes, written down from the field names of its own documents. Fields that nobody documents are refused
- * everywhere: Classroom 50 refuses them itself, the others would not see them.
+ * JSON schemas transcribed from each platform's documentation. They forbid undocumented fields, which Classroom 50
+ * rejects and the other platforms ignore.
  */
 const text = { type: 'string' };
 const name = { type: 'string', minLength: 1 };
@@ -109,7 +109,7 @@ export const schemas: Readonly<Record<string, object>> = {
           message: text,
           output: text,
           images: listOf(image),
-          // A test without points would take them from all of them.
+          // PrairieLearn hides the points of all tests if any test lacks them.
           tests: listOf(
             object(
               { name, points, max_points: points },
@@ -146,7 +146,7 @@ export const schemas: Readonly<Record<string, object>> = {
 interface XmlRule {
   readonly required: readonly string[];
   readonly optional: readonly string[];
-  /** In this order. */
+  /** The allowed child elements, in the required order. */
   readonly children: readonly string[];
   readonly hasText: boolean;
 }
@@ -156,7 +156,7 @@ function xml(required: string, optional: string, children: string, hasText = fal
   return { required: words(required), optional: words(optional), children: words(children), hasText };
 }
 
-/** JUnit's elements as Jenkins' schema has them; `file` of a test case is GitLab's. */
+/** JUnit elements according to Jenkins' schema. */
 export const junitRules: Readonly<Record<string, XmlRule>> = {
   testsuites: xml('', 'name time tests failures disabled errors', 'testsuite'),
   testsuite: xml(

@@ -1,0 +1,62 @@
+import { join, relative } from 'node:path';
+import { build } from 'esbuild';
+import type { Task } from '../results/model.ts';
+import { designsIn, designText } from '../workbook/designs-in.ts';
+import { referencesIn } from '../workbook/reference-in.ts';
+import { globWorkbook, archiveKey, type WorkbookArchive } from '../workbook/archive.ts';
+import { loadPuzzles } from './puzzles.ts';
+import { loadStarter } from './starter-of.ts';
+
+/**
+ * Builds the archive of files that the grader needs but learners shouldn't browse: references, hidden suites, mistakes,
+ * starters and puzzles. With `solutions`, it also holds the readable designs shown after a task is solved.
+ */
+export async function buildArchive(
+  root: string,
+  tasks: readonly Task[],
+  solutions: boolean,
+): Promise<Omit<WorkbookArchive, 'open'>> {
+  const suites = tasks.flatMap(({ id, manifest }) =>
+    manifest.tests.map(({ suite }) => `tasks/${id}/hidden/${suite}.test.ts`),
+  );
+  const mistakes = ['tasks/*/mistakes/*.ts', 'tasks/shared-mistakes/*.ts'].flatMap((pattern) =>
+    globWorkbook(root, pattern),
+  );
+  const references = [...referencesIn(root).values()].map((file) => archiveKey(root, file));
+  const starters = tasks.map(
+    async (task) =>
+      [archiveKey(root, join(task.folder, task.manifest.file)), (await loadStarter(root, task)) ?? ''] as const,
+  );
+  const designs = solutions ? tasks.flatMap(({ id }) => [...(designsIn(root, id)?.values() ?? [])]) : [];
+  return {
+    designs: Object.fromEntries(designs.map((file) => [archiveKey(root, file), designText(root, file) ?? ''])),
+    code: await minifyFiles(root, [...new Set([...references, ...suites, ...mistakes])]),
+    starters: Object.fromEntries(await Promise.all(starters)),
+    puzzles: await loadPuzzles(
+      root,
+      tasks.map(({ id }) => id),
+    ),
+  };
+}
+
+/** Bundles each file as a separate module, stripping comments and mangling unexported names. */
+async function minifyFiles(root: string, files: readonly string[]): Promise<Readonly<Record<string, string>>> {
+  const { outputFiles } = await build({
+    absWorkingDir: root,
+    entryPoints: [...files],
+    outbase: root,
+    outdir: root,
+    outExtension: { '.js': '.ts' },
+    write: false,
+    bundle: true,
+    minify: true,
+    legalComments: 'none',
+    charset: 'utf8',
+    format: 'esm',
+    platform: 'node',
+    target: 'node20',
+    logLevel: 'silent',
+    external: ['#harness', '#harness/suite'],
+  });
+  return Object.fromEntries(outputFiles.map(({ path, text }) => [relative(root, path).replaceAll('\\', '/'), text]));
+}

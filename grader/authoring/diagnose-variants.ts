@@ -1,0 +1,71 @@
+import { existsSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { diagnose } from '../diagnosis/diagnose.ts';
+import type { LoadedMistake } from '../diagnosis/load-mistakes.ts';
+import type { RunResult, TaskResult } from '../results/model.ts';
+import type { GradedVariant } from './check.ts';
+import type { Variant } from './variants.ts';
+import { discover } from '../workbook/discover.ts';
+import { checkReferences, findReferences, type KnownTest } from './mistake-references.ts';
+
+/** Pairs each variant with its result and its top diagnosis, computed both with and without the syntax tree. */
+export async function diagnoseVariants(
+  root: string,
+  variants: readonly Variant[],
+  run: RunResult,
+  mistakes: readonly LoadedMistake[],
+): Promise<readonly GradedVariant[]> {
+  const references = run.tasks.filter((_, i) => variants[i]?.kind === 'reference');
+  const problems = await checkMistakeReferences(root, mistakes, references);
+  const withoutCode = await diagnose(run, { root, mistakes, withCode: false });
+  const withCode = await diagnose(run, { root, mistakes });
+  return variants.map((variant, i) => {
+    const result = withCode.tasks[i];
+    if (!result) throw new Error('Each variant has a result.');
+    return {
+      variant,
+      result,
+      alone: topDiagnosis(withoutCode.tasks[i]),
+      withCode: topDiagnosis(withCode.tasks[i]),
+      ...(variant.kind === 'reference' && { mistakeProblems: problems.get(result.task) ?? [] }),
+    };
+  });
+}
+
+function topDiagnosis(result: TaskResult | undefined): string | null {
+  return result?.diagnoses?.[0]?.mistake ?? null;
+}
+
+/** Returns the unknown tests, rows and tags in mistakes, by task. Shared mistakes are reported under the first task. */
+async function checkMistakeReferences(
+  root: string,
+  mistakes: readonly LoadedMistake[],
+  results: readonly TaskResult[],
+): Promise<ReadonlyMap<string, readonly string[]>> {
+  const problems = new Map<string, readonly string[]>();
+  for (const { task, file } of mistakes) {
+    const result = results.find((one) => task === null || one.task === task);
+    // A hand-out contains no source for its mistakes.
+    if (!result || !existsSync(join(root, file))) continue;
+    const references = findReferences(readFileSync(join(root, file), 'utf8'));
+    if (references.length === 0) continue;
+    const tests = task === null ? await allKnownTests(root, results) : knownTests(result);
+    problems.set(result.task, [...(problems.get(result.task) ?? []), ...checkReferences(file, references, tests)]);
+  }
+  return problems;
+}
+
+/** A failed or malformed test may not have declared all of its rows. */
+function knownTests({ tests }: TaskResult): readonly KnownTest[] {
+  return tests.map(({ name, verdict, suiteProblems, cases = [] }) =>
+    verdict === 'pass' && !suiteProblems ? { name, cases } : { name },
+  );
+}
+
+async function allKnownTests(root: string, results: readonly TaskResult[]): Promise<readonly KnownTest[]> {
+  const { tasks } = await discover(root);
+  return tasks.flatMap(({ id, manifest }) => {
+    const result = results.find(({ task }) => task === id);
+    return result ? knownTests(result) : manifest.tests;
+  });
+}

@@ -1,0 +1,41 @@
+import type { Plugin } from 'esbuild';
+import { installCompartmentGuard } from '../harness/cluster/guard.ts';
+import type { OpenNode } from '../harness/cluster/hosted-node.ts';
+import { openLive } from '../harness/cluster/live-node.ts';
+import type { Parts } from '../harness/protocol/node-factory.ts';
+import { nodeFactoryOf, taskOf } from '../harness/protocol/registry.ts';
+import { bundleToDataUrl } from '../support/bundle-to-data-url.ts';
+import { referencesIn } from '../workbook/reference-in.ts';
+
+const MUTANT_MODULE = 'planted';
+
+/**
+ * Returns a function that opens nodes using `code` for `part` and references for the other parts. Without `code`, all
+ * parts are references.
+ */
+export async function loadMutant(root: string, part: string, code?: string): Promise<OpenNode> {
+  // An unhandled rejection in the mutant must count as its failure instead of ending the process.
+  installCompartmentGuard();
+  const references = referencesIn(root);
+  const factory = nodeFactoryOf(part);
+  const exports = factory
+    .partsWith(part)
+    .map(
+      (name) =>
+        `export * as ${name} from ${JSON.stringify(name === part && code !== undefined ? MUTANT_MODULE : references.get(taskOf(name)))};`,
+    );
+  const program = factory.programOf(
+    (await import(await bundleToDataUrl(root, exports.join('\n'), mutantPlugin(root, code)))) as Parts,
+  );
+  return (init) => openLive(program, init, []);
+}
+
+function mutantPlugin(root: string, contents = ''): Plugin {
+  return {
+    name: MUTANT_MODULE,
+    setup: (setup) => {
+      setup.onResolve({ filter: /^planted$/ }, ({ path }) => ({ path, namespace: MUTANT_MODULE }));
+      setup.onLoad({ filter: /.*/, namespace: MUTANT_MODULE }, () => ({ contents, loader: 'ts', resolveDir: root }));
+    },
+  };
+}

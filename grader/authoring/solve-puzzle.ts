@@ -1,0 +1,123 @@
+import type { Schedule } from '../harness/cluster/schedule.ts';
+import { explore } from '../harness/explore/explore.ts';
+import { LocalStateGraph } from '../harness/explore/local-state-graph.ts';
+import type { Model, Possibility, SetupStep } from '../harness/explore/model.ts';
+import { scheduleOf } from '../harness/explore/schedule-of.ts';
+import { setUp } from '../harness/explore/set-up.ts';
+import { randomFor } from '../harness/kernel/random.ts';
+import { playRandomSteps, openManualRun } from '../harness/protocol/manual-run.ts';
+import type { ManualPlaySetup } from '../harness/protocol/node-factory.ts';
+import { checkersNamed, nodeFactoryOf } from '../harness/protocol/registry.ts';
+import type { PuzzleSolution } from '../workbook/puzzle.ts';
+import { replayAsPlayer, toManualSchedule, shrinkSolution, type PuzzleCluster } from './manual-schedule.ts';
+
+/** Search budgets as [client requests, crashes], smallest first. */
+const budgets = [
+  [0, 0],
+  [1, 0],
+  [0, 1],
+  [1, 1],
+  [2, 0],
+  [2, 1],
+] as const;
+
+/**
+ * State limit per network model. The reordering network gets less: there a short solution is found early or not at all.
+ */
+const stateLimits = { immediate: 100_000, reordering: 30_000 } as const;
+
+/** Number and length of the random runs tried when exploration finds nothing. */
+const SEEDS = 200;
+const STEPS = 100;
+
+/**
+ * Searches for a short schedule with which a player can violate the puzzle's rule; returns null if none is found.
+ * Exploration finds a schedule with instant disk writes, which is then replayed with explicit write steps and shrunk.
+ * Random runs are the fallback for violations too deep to explore.
+ */
+export async function solvePuzzle(cluster: PuzzleCluster): Promise<PuzzleSolution | null> {
+  const { part, breaks, open } = cluster;
+  const playSetup = nodeFactoryOf(part).byHand?.(part);
+  if (!playSetup) throw new RangeError(`The part ${part} does not support interactive play.`);
+  const opening = await buildOpening(cluster, playSetup);
+  for (const [requestCount, crashes] of budgets) {
+    if (crashes > 0 && playSetup.neverCrashes) continue;
+    const candidates: Schedule[] = [];
+    for (const network of ['immediate', 'reordering'] as const) {
+      const model = buildModel(cluster, playSetup, network, requestCount, crashes);
+      const { found } = await explore({ model, checkers: checkersNamed([breaks]), open, joinFrom: Infinity });
+      if (found?.broken) candidates.push(await toManualSchedule(cluster, playSetup, found.schedule));
+    }
+    const solution = await pickShortest(cluster, opening, candidates);
+    if (solution) return solution;
+  }
+  return pickShortest(cluster, opening, await findRandomViolations(cluster, opening));
+}
+
+async function buildOpening(cluster: PuzzleCluster, playSetup: ManualPlaySetup): Promise<Schedule> {
+  const model = buildModel(cluster, playSetup, 'immediate', 0, 0);
+  const locals = new LocalStateGraph(model, cluster.open, 1);
+  const { moves } = await setUp(model, locals);
+  return toManualSchedule(cluster, playSetup, scheduleOf(moves, locals));
+}
+
+/** Plays random steps after the opening, and returns the schedules that violate the rule. */
+async function findRandomViolations(
+  { part, breaks, open }: PuzzleCluster,
+  opening: Schedule,
+): Promise<readonly Schedule[]> {
+  const runs: Schedule[] = [];
+  for (let seed = 1; seed <= SEEDS; seed++) {
+    const random = randomFor(seed, 'a way');
+    const run = await openManualRun(part, open, { checkers: [breaks] });
+    await run.play(opening);
+    await playRandomSteps(run, random, STEPS);
+    run.close();
+    if (run.run.broken) runs.push(run.run.schedule);
+  }
+  return runs;
+}
+
+/** Shrinks each candidate and returns the shortest that still violates the rule, or null. */
+async function pickShortest(
+  cluster: PuzzleCluster,
+  opening: Schedule,
+  candidates: readonly Schedule[],
+): Promise<PuzzleSolution | null> {
+  const shrunk: Schedule[] = [];
+  for (const solution of candidates) shrunk.push((await shrinkSolution(cluster, opening, solution)) ?? []);
+  for (const steps of shrunk.filter(({ length }) => length > 0).sort((a, b) => a.length - b.length)) {
+    const schedule = await replayAsPlayer(cluster, [...opening, ...steps]);
+    if (schedule) return { opening: opening.length, schedule };
+  }
+  return null;
+}
+
+function buildModel(
+  { part, setup = [] }: PuzzleCluster,
+  playSetup: ManualPlaySetup,
+  network: Model['network'],
+  requestCount: number,
+  crashes: number,
+): Model {
+  let setupRequestCount = 0;
+  const steps = setup.map((step): SetupStep =>
+    step.do === 'ask' ? { ...step, message: playSetup.requests(setupRequestCount++)[0] } : step,
+  );
+  const requests = Array.from({ length: requestCount }, (_, i) => playSetup.requests(setupRequestCount + i)).flat();
+  const may: Possibility[] = [
+    ...requests.map((message) => ({ do: 'ask', message, times: 1 }) as const),
+    ...(crashes > 0 ? ([{ do: 'crash', times: crashes }, { do: 'restart' }] as const) : []),
+  ];
+  const { servers, clients } = playSetup;
+  return {
+    name: part,
+    servers,
+    ...(clients !== undefined && { clients }),
+    network,
+    setup: steps,
+    may,
+    anyTimerBut: [],
+    statesMax: stateLimits[network],
+  };
+}

@@ -1,0 +1,30 @@
+import type { DiagnosisWorker } from '../../diagnosis/diagnosis-worker.ts';
+import type { RunResult } from '../../results/model.ts';
+import type { Session } from '../session.ts';
+
+/**
+ * Adds the most likely mistakes to the result's failures, using `worker` if one was started during the run. If
+ * diagnosis fails, prints the reason and returns the result unchanged.
+ */
+export async function addDiagnoses(
+  { root, terminal }: Session,
+  result: RunResult,
+  worker?: DiagnosisWorker,
+): Promise<RunResult> {
+  if (!result.tasks.some(({ tests }) => tests.some(({ failure }) => failure))) return result;
+  const reply = await worker?.diagnose(result);
+  if (reply && 'diagnosed' in reply) return reply.diagnosed;
+  if (reply) {
+    terminal.note(reply.problem);
+    return result;
+  }
+  try {
+    // These modules are slow to load, so import them only when a test has failed.
+    const { diagnose } = await import('../../diagnosis/diagnose.ts');
+    const { loadMistakes } = await import('../../diagnosis/load-mistakes.ts');
+    return await diagnose(result, { root, mistakes: await loadMistakes(root) });
+  } catch (error) {
+    terminal.note(error instanceof Error ? error.message : String(error));
+    return result;
+  }
+}

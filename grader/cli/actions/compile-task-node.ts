@@ -1,0 +1,33 @@
+import { prepareNode, type PreparedNode } from '../../maelstrom/prepare-node.ts';
+import { bindings } from '../../maelstrom/run-node.ts';
+import { escapeText } from '../../support/escape.ts';
+import { standInsOf } from '../../report/views/view.ts';
+import { shortId } from '../../workbook/task-id.ts';
+import { UsageError } from '../../support/usage-error.ts';
+import { resolveTask, resolveTasks } from './resolve-tasks.ts';
+import type { Session } from '../session.ts';
+
+/** Compiles the task's node to run as a real process. If the code does not load, prints the error and returns null. */
+export async function compileTaskNode(session: Session, selector: string): Promise<PreparedNode | null> {
+  const { root, toolkit, terminal } = session;
+  const task = await resolveTask(session, selector, 'grade node task-10');
+  if (!bindings[task.manifest.part])
+    throw new UsageError(
+      `${shortId(task.id)} has no node that serves client requests. ${await suggestTasksWithNode(session)}`,
+    );
+  const prepared = await prepareNode(root, task, toolkit);
+  if ('kind' in prepared) {
+    const { message, frame } = prepared;
+    terminal.note(escapeText(frame === undefined ? message : `${message}\n${frame}`));
+    return null;
+  }
+  for (const notice of standInsOf(prepared)) terminal.note(notice);
+  return prepared;
+}
+
+async function suggestTasksWithNode(session: Session): Promise<string> {
+  const serving = (await resolveTasks(session, ['all'])).filter(({ manifest }) => bindings[manifest.part]);
+  return serving.length > 0
+    ? `Try ${serving.map(({ id }) => shortId(id)).join(' or ')}.`
+    : 'No task in this workbook has one.';
+}

@@ -1,0 +1,41 @@
+import { isSolved } from '../../results/is-conclusive.ts';
+import { isNotWritten } from '../../results/is-not-written.ts';
+import type { RunResult } from '../../results/model.ts';
+import { progressAfterRun, readProgress } from '../../progress/progress.ts';
+import { readTaskGoal } from '../../study/goal.ts';
+import { readQuestions } from '../../study/questions.ts';
+import { proseLines } from '../../report/terminal/prose-lines.ts';
+import { solvedLines } from '../../report/terminal/solved-lines.ts';
+import { solvedView } from '../../report/views/solved-view.ts';
+import { nextTask, taskStatuses } from '../../progress/task-status.ts';
+import type { Session } from '../session.ts';
+import { reportOptions } from '../terminal/terminal.ts';
+
+/**
+ * Returns the lines to print below a single task's report: the task's goal if nothing is implemented yet, or what to do
+ * next if it is solved. `hasKeys` is true if watch mode's keyboard shortcuts are available.
+ */
+export async function reportFooter(
+  { root, terminal, loadTasks }: Session,
+  { tasks: [result, ...others] }: RunResult,
+  hasKeys = false,
+): Promise<readonly string[]> {
+  if (!result || others.length > 0) return [];
+  const isUntouched = result.tests.length > 0 && result.tests.every(isNotWritten);
+  if (!isUntouched && !isSolved(result)) return [];
+  const options = reportOptions(root, terminal);
+  const { tasks } = await loadTasks();
+  const task = tasks.find(({ id }) => id === result.task);
+  if (!task) return [];
+  if (isUntouched) return ['', ...proseLines(await readTaskGoal(task), options)];
+  // Include the current result, which has not been saved yet.
+  const standings = taskStatuses(tasks, progressAfterRun(tasks, await readProgress(root), [result]));
+  const next = nextTask(standings);
+  const goal = next ? await readTaskGoal(next.task) : '';
+  return solvedLines(
+    solvedView(root, task.id, await readQuestions([task])),
+    { standings, next, goal },
+    hasKeys,
+    options,
+  );
+}

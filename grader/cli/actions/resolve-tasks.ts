@@ -1,0 +1,48 @@
+import { selectTasks } from '../../workbook/select.ts';
+import { readLastRun } from '../../report/last-run.ts';
+import type { Task } from '../../results/model.ts';
+import { UsageError } from '../../support/usage-error.ts';
+import type { Session } from '../session.ts';
+
+/** Resolves command-line arguments to tasks. A task that fails to load is an error only if it is selected. */
+export async function resolveTasks(
+  { root, cwd, loadTasks }: Session,
+  selectors: readonly string[],
+): Promise<readonly Task[]> {
+  const { tasks, broken } = await loadTasks();
+  const ids = [...tasks, ...broken].map(({ id }) => id).sort();
+  const { ids: chosen, unknown } = selectTasks(selectors, ids, { root, cwd });
+  if (unknown.length > 0) throw new UsageError(unknown.join('\n'));
+  if (chosen.length === 0) throw new UsageError('There are no tasks in this workbook yet.');
+  const unusable = broken.filter(({ id }) => chosen.includes(id));
+  if (unusable.length > 0) throw new Error(unusable.map(({ message }) => message).join('\n'));
+  return tasks.filter(({ id }) => chosen.includes(id));
+}
+
+/**
+ * Resolves an argument to exactly one task, by default the one graded last. `example` is a valid command to show in the
+ * error message.
+ */
+export async function resolveTask(session: Session, selector: string | undefined, example: string): Promise<Task> {
+  const [task, ...more] =
+    selector === undefined ? await findLastGraded(session) : await resolveTasks(session, [selector]);
+  if (!task || more.length > 0) throw new UsageError(`Name one task, such as \`${example}\`.`);
+  return task;
+}
+
+/**
+ * Results saved within this interval count as one grading. The first of its tasks without full points is the default
+ * task.
+ */
+const SAME_GRADING_MS = 1000;
+
+async function findLastGraded({ root, loadTasks }: Session): Promise<readonly Task[]> {
+  const { tasks } = await loadTasks();
+  const runs = await Promise.all(tasks.map(async (task) => ({ task, last: await readLastRun(root, task.id) })));
+  const stored = runs.flatMap(({ task, last }) => (last ? [{ task, ...last }] : []));
+  const latest = Math.max(...stored.map(({ savedAtMs }) => savedAtMs));
+  const lastBatch = stored.filter(({ savedAtMs }) => latest - savedAtMs < SAME_GRADING_MS);
+  return [lastBatch.find(({ result }) => result.points < result.maxPoints) ?? lastBatch[0]].flatMap((run) =>
+    run ? [run.task] : [],
+  );
+}

@@ -1,0 +1,175 @@
+import { existsSync } from 'node:fs';
+import { readFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { createDiagnosisWorker } from '../../diagnosis/diagnosis-worker.ts';
+import { differingLines } from '../../support/differing-lines.ts';
+import { isNotWritten } from '../../results/is-not-written.ts';
+import { readLastRun } from '../../report/last-run.ts';
+import type { RunResult, Task, TaskResult, Verdict } from '../../results/model.ts';
+import { runLines } from '../../report/terminal/run-lines.ts';
+import { screenLines } from '../../report/terminal/screen-lines.ts';
+import {
+  watchFooterLines,
+  isConclusive,
+  keyLines,
+  triggerLine,
+  type GradingTrigger,
+} from '../../report/terminal/watch-lines.ts';
+import { openRunner } from '../../runner/runner.ts';
+import { reportFooter } from '../actions/report-footer.ts';
+import { addDiagnoses } from '../actions/add-diagnoses.ts';
+import { saveResult } from '../actions/save-result.ts';
+import { reportOptions } from '../terminal/terminal.ts';
+import { createChangeReporter } from './change-reporter.ts';
+import { isUrgent, type WatchContext } from './watch-context.ts';
+import { watchFile, type FileWatch } from './watch-file.ts';
+
+/** Once a run has taken this long, preload the next one, since another save may interrupt it. */
+const LONG_RUN_MS = 3000;
+
+/** The screen lines left for the report after the header, the fixed and broken tests, and the key help. */
+const REPORT_LINES = 16;
+
+/** Longer files are not diffed, because diffing is quadratic. This is ten times the longest reference. */
+const DIFF_CHARS_MAX = 32 * 1024;
+
+/** Watch mode for one task: its file watchers, a runner that stays loaded and the last result. */
+export interface WatchSession {
+  readonly task: Task;
+  /** Grades the current file and shows the report. Shows no report if an urgent event aborts the run. */
+  readonly grade: (kind: GradingTrigger['kind'], notes?: readonly string[]) => Promise<void>;
+  /** Returns the result of the last completed grading. */
+  readonly lastResult: () => RunResult | null;
+  /** Whether the file changed since the last grading, or an aborted run has overwritten the report. */
+  readonly hasChanged: () => Promise<boolean>;
+  /** Clears the screen and prints the lines, followed by the key help. */
+  readonly show: (lines: readonly string[]) => void;
+  /** Returns the help lines for the keys that apply to the last result. */
+  readonly keyHelp: () => readonly string[];
+  readonly close: () => Promise<void>;
+}
+
+export async function openWatchSession(
+  { session, watchOptions, inbox, hasKeys }: WatchContext,
+  task: Task,
+): Promise<WatchSession> {
+  const { root, toolkit, terminal } = session;
+  const { options, poll, limits, host, watch } = watchOptions;
+  const file = task.submission;
+  const previousVerdicts = new Map<string, Verdict | 'not-written'>();
+  const recordVerdicts = (result: TaskResult | undefined): void => {
+    for (const test of result?.tests ?? [])
+      if (isConclusive(test)) previousVerdicts.set(test.name, isNotWritten(test) ? 'not-written' : test.verdict);
+  };
+  recordVerdicts((await readLastRun(root, task.id))?.result);
+  const runner = openRunner({
+    root,
+    tasks: [task],
+    options,
+    toolkit,
+    ...(limits && { limits }),
+    ...(host && { host }),
+    // Run previously failing tests first, in a separate process, since the learner is working on them. The slow
+    // exhaustive tests follow in that process, which cuts task 3's total time by a quarter.
+    runsSeparately: ({ name, suite }) => suite === 'exhaustive' || (previousVerdicts.get(name) ?? 'pass') !== 'pass',
+  });
+  const diagnosisWorker = host ? undefined : createDiagnosisWorker(toolkit.diagnosis, root);
+  const watchPath = (path: string, kind: 'saved' | 'around'): Promise<FileWatch> =>
+    watchFile({ file: path, poll, onSaved: () => inbox.put({ kind }), ...(watch && { watch }) });
+  const watcher = await watchPath(file, 'saved');
+  const dependencyWatchers = await Promise.all(dependencyFiles(task).map((path) => watchPath(path, 'around')));
+  inbox.drop(({ kind }) => kind === 'around');
+  const read = (): Promise<string | null> => readFile(file, 'utf8').catch(() => null);
+  let gradedText: string | null = null;
+  let last: RunResult | null = null;
+  /** Set once partial results of a newer run have replaced the last report on screen. */
+  let isOutdated = false;
+
+  const keyHelp: WatchSession['keyHelp'] = () => keyLines(last?.tasks[0], reportOptions(root, terminal));
+  const show: WatchSession['show'] = (lines) => {
+    terminal.clear();
+    terminal.print(hasKeys ? [...lines, '', ...keyHelp()] : lines);
+  };
+  const triggerOf = (kind: GradingTrigger['kind'], text: string | null): GradingTrigger => {
+    if (kind !== 'saved') return { kind };
+    if (text === null) return { kind: 'gone' };
+    return {
+      kind,
+      lines:
+        Math.max(text.length, gradedText?.length ?? 0) > DIFF_CHARS_MAX ? null : differingLines(gradedText ?? '', text),
+    };
+  };
+
+  return {
+    task,
+    lastResult: () => last,
+    hasChanged: async () => isOutdated || (await read()) !== gradedText,
+    show,
+    keyHelp,
+    grade: async (kind, notes = []) => {
+      const startedAt = performance.now();
+      // This run covers all saves so far, so discard their events.
+      await watcher.catchUp();
+      inbox.drop((one) => one.kind === 'saved');
+      const text = await read();
+      const preloadTimer = setTimeout(() => void runner.preload().catch(() => undefined), LONG_RUN_MS);
+      const prepareDiagnosis = diagnosisWorker?.listener();
+      const running = inbox.runUntil(isUrgent, (signal) =>
+        runner.grade({
+          signal,
+          onTest: (one, line) => {
+            onTest(line);
+            prepareDiagnosis?.(one, line);
+          },
+        }),
+      );
+      // Compute the diff while the child processes are already running.
+      const trigger = triggerOf(kind, text);
+      const onTest = createChangeReporter(
+        { session, hasKeys },
+        { task, previousVerdicts, trigger, onChange: () => (isOutdated = true) },
+      );
+      const result = await running;
+      clearTimeout(preloadTimer);
+      terminal.status(null);
+      if (result.interrupted) return;
+      last = await addDiagnoses(session, result, diagnosisWorker);
+      const [taskResult] = last.tasks;
+      const layout = reportOptions(root, terminal);
+      const footer = await reportFooter(session, last, hasKeys);
+      const summary = taskResult
+        ? watchFooterLines({ result: taskResult, before: previousVerdicts, whyPolled: watcher.whyPolled() }, layout)
+        : [];
+      const header = triggerLine(task, trigger, performance.now() - startedAt);
+      recordVerdicts(taskResult);
+      gradedText = text;
+      isOutdated = false;
+      const report = runLines(last, layout, (view) => screenLines(view, layout, { lines: REPORT_LINES, hasKeys }));
+      show([
+        header,
+        '',
+        ...report,
+        ...footer,
+        ...(summary.length > 0 ? ['', ...summary] : []),
+        ...(notes.length > 0 ? ['', ...notes] : []),
+      ]);
+      await saveResult(session, last);
+      void runner.warmUp().catch(() => undefined);
+    },
+    close: async () => {
+      for (const { close } of [watcher, ...dependencyWatchers]) close();
+      await Promise.all([runner.close(), diagnosisWorker?.close()]);
+    },
+  };
+}
+
+/** Returns the other editable files that the result depends on. Archived suites have no file to watch. */
+function dependencyFiles({ folder, manifest, own = [] }: Task): readonly string[] {
+  const suites = new Set(manifest.tests.map(({ suite }) => join(folder, 'hidden', `${suite}.test.ts`)));
+  return [
+    join(folder, 'task.json'),
+    join(folder, 'contract.ts'),
+    ...[...suites].filter((file) => existsSync(file)),
+    ...own.map(({ submission }) => submission),
+  ];
+}

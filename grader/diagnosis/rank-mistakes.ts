@@ -1,0 +1,58 @@
+import type { Diagnosis, MatchedSignal } from '../results/model.ts';
+import type { Code } from './code.ts';
+import type { Evidence } from './evidence.ts';
+import type { Mistake } from './mistake.ts';
+
+/** The minimum sum of signal weights for a mistake to be reported. */
+const SCORE_MIN = 3;
+const DIAGNOSES_MAX = 3;
+
+interface WeightedSignal extends MatchedSignal {
+  readonly weight: number;
+}
+
+/**
+ * Returns the mistakes that match the evidence, most likely first. Code signals alone are never enough, because the
+ * code may be correct in an unforeseen way.
+ */
+export function rankMistakes(mistakes: readonly Mistake[], evidence: Evidence, code?: Code): readonly Diagnosis[] {
+  return (
+    mistakes
+      .map((mistake) => ({ mistake, seen: matchSignals(mistake, evidence, code) }))
+      .map(({ mistake, seen }) => ({
+        mistake,
+        speaking: seen.filter(({ weight }) => weight > 0).sort((a, b) => b.weight - a.weight),
+        sum: totalWeight(seen),
+      }))
+      .filter(({ speaking, sum }) => sum >= SCORE_MIN && speaking.some(({ kind }) => kind !== 'code'))
+      // Break ties by the strongest single signal.
+      .sort((a, b) => b.sum - a.sum || strongestWeight(b.speaking) - strongestWeight(a.speaking))
+      .slice(0, DIAGNOSES_MAX)
+      .map(({ mistake: { id, title }, speaking }) => ({ mistake: id, title, signs: speaking.map(withoutWeight) }))
+  );
+}
+
+function matchSignals(
+  { signals = [] }: Mistake,
+  evidence: Evidence,
+  code: Code | undefined,
+): readonly WeightedSignal[] {
+  return signals.flatMap((signal): WeightedSignal[] => {
+    const { kind, weight, says } = signal;
+    if (signal.kind !== 'code') return signal.seen(evidence) ? [{ kind, weight, says }] : [];
+    const location = code && signal.find(code);
+    return location ? [{ kind, weight, says, line: location.line }] : [];
+  });
+}
+
+function strongestWeight([first]: readonly WeightedSignal[]): number {
+  return first?.weight ?? 0;
+}
+
+function totalWeight(matched: readonly WeightedSignal[]): number {
+  return matched.reduce((sum, { weight }) => sum + weight, 0);
+}
+
+function withoutWeight({ kind, says, line }: WeightedSignal): MatchedSignal {
+  return { kind, says, ...(line !== undefined && { line }) };
+}

@@ -1,0 +1,53 @@
+import { expect, test } from 'vitest';
+import type { BrokenRule, Failure } from '../harness/suite/outcome.ts';
+import type { TestResult } from '../results/model.ts';
+import { reattributeRules } from './reattribute-rules.ts';
+
+const ruleAbout = (id: string, ...about: readonly string[]): BrokenRule => ({ id, name: id, source: 's', about });
+const [check, conflicts, stable] = [
+  ruleAbout('CHECK', 'success'),
+  ruleAbout('CONFLICTS', 'log'),
+  ruleAbout('STABLE', 'disk'),
+];
+
+function rulesOf(...failures: readonly Partial<Failure>[]): readonly (string | undefined)[] {
+  const tests = failures.map((failure): TestResult => ({
+    name: 't',
+    suite: 'unit',
+    source: 's',
+    points: 1,
+    verdict: 'fail',
+    runs: 1,
+    events: 1,
+    failure: { summary: 's', ...failure },
+  }));
+  return reattributeRules(tests).map(({ failure }) => failure?.rule?.id);
+}
+const differing = (...fields: readonly string[]): Pick<Failure, 'cause'> => ({
+  cause: { function: 'onAppendEntries', fields },
+});
+
+test('chooses the rule of a row by the fields that differ from the reference', () => {
+  expect(rulesOf({ rule: check, ...differing('log') }, { rule: conflicts, ...differing('log', 'disk') })).toEqual([
+    'CONFLICTS',
+    'CONFLICTS',
+  ]);
+  expect(rulesOf({ rule: stable, ...differing('success', 'log') }, { rule: conflicts }, { rule: check })).toEqual([
+    'CHECK',
+    'CONFLICTS',
+    'CHECK',
+  ]);
+});
+
+test('keeps the rule of a row if it matches, if no rule matches, or if no difference is known', () => {
+  expect(rulesOf({ rule: check, ...differing('success') }, { rule: ruleAbout('OTHER', 'success') })).toEqual([
+    'CHECK',
+    'OTHER',
+  ]);
+  expect(rulesOf({ rule: check, ...differing('log') }, { rule: stable })).toEqual(['CHECK', 'STABLE']);
+  expect(rulesOf({ rule: check }, { rule: conflicts })).toEqual(['CHECK', 'CONFLICTS']);
+});
+
+test('never changes a rule that was violated in a simulated run', () => {
+  expect(rulesOf({ rule: check, step: 4, ...differing('log') }, { rule: conflicts })).toEqual(['CHECK', 'CONFLICTS']);
+});

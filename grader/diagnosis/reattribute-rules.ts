@@ -1,0 +1,24 @@
+import type { BrokenRule, Failure } from '../harness/suite/outcome.ts';
+import type { TestResult } from '../results/model.ts';
+
+/**
+ * Corrects the rule cited by each table failure. A row is written for one rule but can fail because of another, so the
+ * fields that differ from the reference select among the task's violated rules. Violations in simulated runs are
+ * certain and stay unchanged.
+ */
+export function reattributeRules(tests: readonly TestResult[]): readonly TestResult[] {
+  const violatedRules = tests.flatMap(({ failure }) => failure?.rule ?? []);
+  return tests.map((test) => {
+    const rule = test.failure && selectRule(test.failure, violatedRules);
+    return test.failure && rule ? { ...test, failure: { ...test.failure, rule } } : test;
+  });
+}
+
+function selectRule({ rule, step, cause }: Failure, violatedRules: readonly BrokenRule[]): BrokenRule | undefined {
+  if (!rule || step !== undefined) return rule;
+  for (const field of cause?.fields ?? []) {
+    const match = [rule, ...violatedRules].find(({ about }) => about?.includes(field));
+    if (match) return match;
+  }
+  return rule;
+}

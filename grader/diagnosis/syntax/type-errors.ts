@@ -1,0 +1,142 @@
+import { dirname, join } from 'node:path';
+import { Project, ts } from 'ts-morph';
+import type { TypeDiagnostic } from '../../results/model.ts';
+import { nearest } from '../../harness/kernel/nearest.ts';
+
+/** TypeScript error codes that usually mean a runtime bug: unknown properties, unknown names and missing arguments. */
+const NO_PROPERTY = new Set([2339, 2551]);
+const NO_NAME = new Set([2304, 2552]);
+const ALWAYS_REPORTED = new Set([
+  2554, // Expected 2 arguments, but got 1.
+  2561, // Object literal may only specify known properties, but … Did you mean to write …?
+  2741, // Property … is missing in type … but required in type …
+  2801, // This condition will always return true since this 'Promise<boolean>' is always defined.
+  2820, // Type '"folower"' is not assignable to type … Did you mean '"follower"'?
+]);
+/**
+ * A comparison of types with no overlap. TypeScript also reports this, wrongly, for a narrowed field that is read again
+ * after an `await`.
+ */
+const NO_OVERLAP = 2367;
+const FORGOT_AWAIT = 2773;
+
+/** A missing property on these types doesn't indicate a typo: the code may fill an untyped object itself. */
+const UNTYPED_OBJECT = /type '(?:never|object|unknown|\{\})'/;
+
+const OPTIONS: ts.CompilerOptions = {
+  target: ts.ScriptTarget.ES2023,
+  lib: ['lib.es2023.d.ts'],
+  types: [],
+  module: ts.ModuleKind.ESNext,
+  moduleResolution: ts.ModuleResolutionKind.Bundler,
+  allowImportingTsExtensions: true,
+  noEmit: true,
+  strict: true,
+  noImplicitAny: false,
+  skipLibCheck: true,
+};
+
+/** The in-memory folder in which ts-morph keeps the standard library's types. */
+const LIBRARY = '/node_modules/typescript/lib';
+/**
+ * Matches the declarations of typed arrays and `Intl`, which make up half of the library. Their braces nest up to three
+ * deep.
+ */
+const RARE_DECLARATIONS =
+  /(?:declare namespace|interface) (Intl|\w*\d\w*Array)\w*[^{]*\{(?:[^{}]|\{(?:[^{}]|\{[^{}]*\})*\})*\}/g;
+/** Matches the re-exports of `#harness`, which cover all protocols. */
+const RE_EXPORTS = /^export (?:type )?\{([^}]*)\} from .*$/gm;
+
+/** Type-checks a graded file and returns only the errors that are likely to be runtime bugs. */
+export function findTypeErrors(path: string): readonly TypeDiagnostic[] {
+  const program = ts.createProgram([path], OPTIONS, createTrimmedHost(path));
+  const source = program.getSourceFile(path);
+  if (!source) return [];
+  return program.getSemanticDiagnostics(source).flatMap((diagnostic) => {
+    const message = reportableMessage(diagnostic, source, program);
+    return message === undefined
+      ? []
+      : [{ line: source.getLineAndCharacterOfPosition(diagnostic.start ?? 0).line + 1, message }];
+  });
+}
+
+/**
+ * Creates a compiler host that drops rare library types and `#harness` re-exports unless the file or its contract
+ * mentions them. This leaves more CPU for the tests that are still running.
+ */
+function createTrimmedHost(path: string): ts.CompilerHost {
+  const files = new Project({ compilerOptions: OPTIONS }).getModuleResolutionHost();
+  const wordsIn = (text = ''): readonly string[] => text.match(/\w+/g) ?? [];
+  const mentioned = new Set(
+    [path, join(dirname(path), 'contract.ts')].flatMap((file) => wordsIn(files.readFile(file))),
+  );
+  const keepIfMentioned = (declaration: string, names: string): string =>
+    wordsIn(names).some((name) => mentioned.has(name)) ? declaration : '';
+  const textOf = (file: string): string | undefined => {
+    const text = files.readFile(file);
+    if (file.startsWith(LIBRARY)) return text?.replace(RARE_DECLARATIONS, keepIfMentioned);
+    return file.endsWith('/grader/api/harness.ts') ? text?.replace(RE_EXPORTS, keepIfMentioned) : text;
+  };
+  return {
+    ...ts.createCompilerHost(OPTIONS),
+    getDefaultLibLocation: () => LIBRARY,
+    getSourceFile: (file, target) => {
+      const text = textOf(file);
+      return text === undefined ? undefined : ts.createSourceFile(file, text, target);
+    },
+  };
+}
+
+function reportableMessage(diagnostic: ts.Diagnostic, source: ts.SourceFile, program: ts.Program): string | undefined {
+  const { code, start = 0, length = 0, messageText, relatedInformation = [] } = diagnostic;
+  const message = typeof messageText === 'string' ? messageText : messageText.messageText;
+  const name = source.text.slice(start, start + length);
+  if (relatedInformation.some((one) => one.code === FORGOT_AWAIT)) return `${message} Did you forget to use 'await'?`;
+  if (NO_NAME.has(code)) return name in globalThis ? undefined : message;
+  if (NO_PROPERTY.has(code)) {
+    // A chained message means that only some members of a union lack the property, and the code may know which member
+    // it has.
+    if (typeof messageText !== 'string' || UNTYPED_OBJECT.test(message) || isAssigned(name, source.text))
+      return undefined;
+    return code === 2339 ? message + suggestProperty(name, start, source, program.getTypeChecker()) : message;
+  }
+  if (code === NO_OVERLAP)
+    return literalsIn(message).some((literal) => occursOnce(literal, program)) ? message : undefined;
+  return ALWAYS_REPORTED.has(code) ? message : undefined;
+}
+
+/** Whether the code assigns the property itself, in which case it exists at run time. */
+function isAssigned(name: string, text: string): boolean {
+  return new RegExp(String.raw`\.${name}\s*(?:[-+*/]|\?\?|\|\||&&)?=(?!=)`).test(text);
+}
+
+function literalsIn(message: string): readonly string[] {
+  return Array.from(message.matchAll(/'"(\w+)"'/g), ([, literal = '']) => literal);
+}
+
+/** A string literal that occurs only once in the whole program is probably misspelt. */
+function occursOnce(literal: string, program: ts.Program): boolean {
+  const quoted = new RegExp(`['"]${literal}['"]`, 'g');
+  return program.getSourceFiles().reduce((count, { text }) => count + (text.match(quoted)?.length ?? 0), 0) === 1;
+}
+
+/** Suggests a similar property name, which TypeScript doesn't do for `const { matchindex } = view`. */
+function suggestProperty(name: string, start: number, source: ts.SourceFile, checker: ts.TypeChecker): string {
+  const declaration = patternAt(source, start)?.parent;
+  if (!declaration || ts.isBindingElement(declaration)) return '';
+  const properties = checker
+    .getTypeAtLocation(declaration.initializer ?? declaration.type ?? declaration)
+    .getProperties();
+  const closest = nearest(
+    name,
+    properties.map((property) => property.name),
+  );
+  return closest === null ? '' : ` Did you mean '${closest}'?`;
+}
+
+function patternAt(node: ts.Node, start: number): ts.ObjectBindingPattern | undefined {
+  const inner = ts.forEachChild(node, (child) =>
+    child.pos <= start && start < child.end ? patternAt(child, start) : undefined,
+  );
+  return inner ?? (ts.isObjectBindingPattern(node) ? node : undefined);
+}

@@ -1,0 +1,78 @@
+import type { Behaviour } from '../node/behaviour.ts';
+import type { Addressed, Heard, ShellPart, View } from './shell-part.ts';
+import { isRecord } from '../kernel/plain.ts';
+import type { MessageForger } from './forger.ts';
+
+/**
+ * The built-in implementation of each Byzantine behaviour. `delay` only affects timing, so the wrapper itself
+ * implements it.
+ */
+export const defaultByzantineStrategy = {
+  sends: (behaviour, { to, message }, view) => {
+    switch (behaviour.do) {
+      case 'silent':
+        return [];
+      case 'selective':
+        return behaviour.to.includes(to) ? [message] : [];
+      case 'equivocate':
+        return [behaviour.to.includes(to) ? (view.lies.contradict(message) ?? message) : message];
+      case 'bit-flip':
+        return [view.lies.flip(message, view.count)];
+      case 'replay':
+        return [message, message];
+      case 'impersonate':
+        return [message, ...view.peers.flatMap((other) => (view.lies as MessageForger).inNameOf(message, other) ?? [])];
+      default:
+        return [message];
+    }
+  },
+
+  replies: (behaviour, { to, reply }, { lies, count }) => {
+    switch (behaviour.do) {
+      case 'silent':
+        return [];
+      case 'selective':
+        return behaviour.to.includes(to) ? [reply] : [];
+      case 'bit-flip':
+        return [isRecord(reply) ? lies.flip(reply, count) : reply];
+      default:
+        return [reply];
+    }
+  },
+
+  hears: (behaviour, received, view) => ({
+    says: forgeMessages(behaviour, received, view),
+    grants: forgeReply(behaviour, received, view),
+  }),
+} satisfies ShellPart;
+
+function forgeMessages(
+  { do: kind }: Behaviour,
+  { from, message }: Parameters<ShellPart['hears']>[1],
+  { peers, lies }: View,
+): readonly Addressed[] {
+  switch (kind) {
+    case 'double-vote':
+      return lies.votesFor(message).flatMap((vote) => peers.map((to) => ({ to, message: vote })));
+    case 'forge-ack':
+      return lies
+        .acknowledge(message)
+        .flatMap(({ to, message: ack }) =>
+          (to === undefined ? peers : [to]).map((recipient) => ({ to: recipient, message: ack })),
+        );
+    case 'replay':
+      // Forward the message with its original signature. A receiver that counts votes by sender instead of by signer
+      // will credit it to this server.
+      return peers.filter((peer) => peer !== from).map((to) => ({ to, message }));
+    default:
+      return [];
+  }
+}
+
+function forgeReply(
+  { do: kind }: Behaviour,
+  { message }: Parameters<ShellPart['hears']>[1],
+  { lies }: View,
+): Heard['grants'] {
+  return kind === 'double-vote' || kind === 'forge-ack' ? lies.grant(message, kind) : undefined;
+}

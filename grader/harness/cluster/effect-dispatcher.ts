@@ -1,0 +1,152 @@
+import type { Milliseconds, NodeId, RequestId } from '../node/node.ts';
+import type { EmittedEffect, TraceEvent } from '../trace/events.ts';
+import { restoreStepOf, tagWithStep } from './calls.ts';
+import type { Effect } from './hosted-node.ts';
+import type { Caller, NodeHost, Outgoing } from './node-host.ts';
+import type { ParcelName } from './schedule.ts';
+import type { FleetEnvironment } from './fleet-environment.ts';
+
+/** The fleet operations that the dispatcher needs. */
+export interface DispatcherHooks {
+  readonly record: (event: TraceEvent) => void;
+  readonly hasStopped: () => boolean;
+  readonly crash: (host: NodeHost) => void;
+}
+
+/**
+ * Emits each node's effects in order. A write blocks the effects after it until it completes, and a crash can occur
+ * between any two.
+ */
+export class EffectDispatcher {
+  readonly #environment: FleetEnvironment;
+  readonly #fleet: DispatcherHooks;
+  #timerGeneration = 0;
+  /**
+   * The current step's id. Together with the two lists of recipients below, it identifies the step's messages and RPCs.
+   */
+  #stepId = 0;
+  #messageRecipients: NodeId[] = [];
+  #rpcRecipients: NodeId[] = [];
+
+  constructor(environment: FleetEnvironment, fleet: DispatcherHooks) {
+    this.#environment = environment;
+    this.#fleet = fleet;
+  }
+
+  /** Starts a step. Messages emitted from now on are identified by its id. */
+  beginStep(step: number): void {
+    this.#stepId = step;
+    this.#messageRecipients = [];
+    this.#rpcRecipients = [];
+  }
+
+  /** Queues an effect in the node's outbox. Timers bypass the outbox, so they run even during a write. */
+  enqueue(host: NodeHost, effect: Effect): void {
+    switch (effect.kind) {
+      case 'timer': {
+        const setting = ++this.#timerGeneration;
+        host.timers.set(effect.name, setting);
+        return this.#environment.plan(
+          effect.afterMs === undefined ? host.machine.nextMs() : Math.round(effect.afterMs / host.clockRate),
+          { kind: 'timer', node: host, name: effect.name, setting },
+        );
+      }
+      case 'cancel':
+        host.timers.delete(effect.name);
+        return;
+      case 'persist':
+        host.outbox.push(tagWithStep({ kind: 'write', contents: effect.contents }));
+        return;
+      case 'reply':
+        return this.#enqueueReply(host, effect.request, effect.reply);
+      case 'send': {
+        const { timeoutMs, ...emitted } = effect;
+        if (timeoutMs !== undefined) this.#registerRpc(host, effect, timeoutMs);
+        host.outbox.push(tagWithStep({ kind: 'leave', departure: emitted }));
+        return;
+      }
+      default:
+        host.outbox.push(tagWithStep({ kind: 'leave', departure: effect }));
+    }
+  }
+
+  #enqueueReply(host: NodeHost, id: RequestId, reply: unknown): void {
+    const caller = host.callers.get(id);
+    if (!caller) return;
+    host.callers.delete(id);
+    const { request } = caller;
+    const emitted: EmittedEffect =
+      caller.kind === 'server'
+        ? { kind: 'reply', to: caller.from, request: caller.request, reply, id }
+        : { kind: 'answer', request, reply, id };
+    host.outbox.push(tagWithStep({ kind: 'leave', departure: emitted, caller }));
+  }
+
+  #registerRpc(host: NodeHost, { id, to }: Extract<Effect, { kind: 'send' }>, timeoutMs: Milliseconds): void {
+    host.rpcs.set(id, true);
+    // The request may still be blocked by a write, so the timeout is identified by the step that made the call.
+    const name = this.#nextParcelName(this.#rpcRecipients, to);
+    this.#environment.plan(timeoutMs, { kind: 'give-up', node: host, id, life: host.incarnation, name });
+  }
+
+  /** Emits queued effects in order, stopping at an unfinished write. */
+  flush(host: NodeHost): void {
+    while (!host.isWriting && host.outbox.length > 0 && !this.#fleet.hasStopped()) {
+      if (host.effectsUntilCrash <= 0) return this.#fleet.crash(host);
+      host.effectsUntilCrash--;
+      this.#emit(host, host.outbox.shift() as Outgoing);
+    }
+  }
+
+  #emit(host: NodeHost, outgoing: Outgoing): void {
+    restoreStepOf(outgoing);
+    if (outgoing.kind === 'write') {
+      this.#fleet.record({ kind: 'leave', at: this.#environment.now(), node: host.id, departure: { kind: 'persist' } });
+      host.isWriting = true;
+      const { contents } = outgoing;
+      return this.#environment.plan(host.disk.pace.nextMs(), {
+        kind: 'written',
+        node: host,
+        life: host.incarnation,
+        contents,
+      });
+    }
+    this.#fleet.record({ kind: 'leave', at: this.#environment.now(), node: host.id, departure: outgoing.departure });
+    this.#transmit(host, outgoing.departure, outgoing.caller);
+  }
+
+  #transmit(host: NodeHost, emitted: EmittedEffect, caller: Caller | undefined): void {
+    const { id: from, incarnation } = host;
+    if (emitted.kind === 'send') {
+      const { to, message, id } = emitted;
+      this.#environment.post({
+        name: this.#nextParcelName(this.#messageRecipients, to),
+        from,
+        to,
+        label: message.type,
+        message,
+        id,
+        incarnation,
+      });
+    } else if (emitted.kind === 'reply' && caller?.kind === 'server' && caller.call) {
+      const { to, request, reply } = emitted;
+      const response = { value: reply, incarnation: caller.call.incarnation };
+      this.#environment.post({
+        name: this.#nextParcelName(this.#messageRecipients, to),
+        from,
+        to,
+        label: `${request.type} reply`,
+        message: request,
+        id: caller.call.id,
+        incarnation,
+        reply: response,
+      });
+    }
+  }
+
+  #nextParcelName(earlier: NodeId[], to: NodeId): ParcelName {
+    const nth = earlier.filter((other) => other === to).length;
+    earlier.push(to);
+    return { cause: this.#stepId, to, nth };
+  }
+}

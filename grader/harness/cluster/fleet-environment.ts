@@ -1,0 +1,53 @@
+import type { Message, Milliseconds, NodeId, RequestId } from '../node/node.ts';
+import type { StateCopy } from '../trace/events.ts';
+import type { NodeHost } from './node-host.ts';
+import type { ParcelName } from './schedule.ts';
+
+/** A message or reply in flight, with its routing information. */
+export interface Parcel {
+  readonly name: ParcelName;
+  readonly from: NodeId;
+  readonly to: NodeId;
+  readonly label: string;
+  readonly message: Message;
+  readonly id: RequestId;
+  /** Set for a reply, in which case `message` is the request. Includes the requester's incarnation. */
+  readonly reply?: { readonly value: unknown; readonly incarnation: number };
+  readonly incarnation: number;
+}
+
+/**
+ * A future event for a node: a message arrival, a timer expiry, an RPC timeout (`give-up`) or a completed write.
+ * `setting` is the timer's generation and `life` is the node's incarnation.
+ */
+export type PendingEvent =
+  | { readonly kind: 'parcel'; readonly parcel: Parcel }
+  | {
+      readonly kind: 'timer';
+      readonly node: NodeHost;
+      readonly name: string;
+      readonly setting: number;
+      readonly isInstant?: true;
+    }
+  | {
+      readonly kind: 'give-up';
+      readonly node: NodeHost;
+      readonly id: RequestId;
+      readonly life: number;
+      readonly name: ParcelName;
+    }
+  | {
+      readonly kind: 'written';
+      readonly node: NodeHost;
+      readonly life: number;
+      readonly contents: StateCopy;
+      /** Set if the write completes within the step that started it. */
+      readonly isInstant?: true;
+    };
+
+/** Supplies a fleet with time and networking: `post` sends a message and `plan` schedules an event. */
+export interface FleetEnvironment {
+  now(): Milliseconds;
+  post(parcel: Parcel): void;
+  plan(afterMs: Milliseconds, due: PendingEvent): void;
+}

@@ -1,0 +1,188 @@
+import type { Milliseconds, NodeId } from '../node/node.ts';
+import type { StateCopy, TraceEvent } from '../trace/events.ts';
+import type { Cluster } from './cluster.ts';
+import type { Judge } from './judge.ts';
+import type { ProtocolView } from './scenario.ts';
+import type { ServerSnapshot } from './stages.ts';
+
+/** How often progress is checked, in virtual milliseconds. */
+const POLL_INTERVAL_MS = 20;
+/** How long to wait before resubmitting the final request to the leader. */
+const RETRY_INTERVAL_MS = 300;
+
+export interface LivenessCheckOptions {
+  readonly protocol: ProtocolView;
+  readonly cluster: Cluster;
+  readonly judge: Judge;
+  /** Byzantine nodes, which are not required to make progress. */
+  readonly faulty: readonly NodeId[];
+  /** If set, every request must be answered, and each of these clients must complete the final operations. */
+  readonly clients: readonly NodeId[] | undefined;
+  readonly withinMs: Milliseconds;
+}
+
+/**
+ * The last phase of a run, after all faults have healed. Reports a liveness violation unless the cluster makes progress
+ * in time.
+ */
+export class LivenessCheck {
+  readonly #options: LivenessCheckOptions;
+  /** The trace index at which this phase began. */
+  readonly #firstEventIndex: number;
+
+  constructor(options: LivenessCheckOptions) {
+    this.#options = options;
+    this.#firstEventIndex = options.judge.trace.events.length;
+  }
+
+  async run(): Promise<void> {
+    const { cluster, protocol, withinMs } = this.#options;
+    const endMs = cluster.time + withinMs;
+    let nextRetryMs = cluster.time;
+    while (!this.#isOver() && cluster.time < endMs && this.#isIncomplete()) {
+      await this.#submitToClients();
+      if (cluster.time >= nextRetryMs && this.#findLaggingServer() !== undefined && this.#submitToLeader())
+        nextRetryMs = cluster.time + RETRY_INTERVAL_MS;
+      await cluster.fleet.settle();
+      await cluster.run(cluster.time + POLL_INTERVAL_MS);
+    }
+    if (this.#isOver() || !this.#isIncomplete()) return;
+    const lagging = this.#findLaggingServer();
+    if (lagging === undefined) return this.#reportClientViolation();
+    this.#reportViolation(
+      lagging,
+      protocol.explainLack(lagging, this.#options.cluster.fleet.states()),
+      'so a new command has reached every server',
+    );
+  }
+
+  #isOver(): boolean {
+    return this.#options.cluster.hasStopped || this.#options.judge.broken !== undefined;
+  }
+
+  #isIncomplete(): boolean {
+    if (this.#findLaggingServer() !== undefined) return true;
+    return (
+      this.#options.clients !== undefined &&
+      (this.#findUnanswered() !== undefined || this.#findUnfinishedClient() !== undefined)
+    );
+  }
+
+  #reportViolation(
+    node: NodeId,
+    summary: string,
+    expected: string,
+    request = this.#options.protocol.lastRequest,
+  ): void {
+    const { judge, protocol, withinMs } = this.#options;
+    const got = protocol.whereIs?.(request, this.#serverSnapshots(), judge.trace.events);
+    judge.miss(protocol.liveness, {
+      summary,
+      ...(got !== undefined && { got }),
+      expected: `all faults ended ${withinMs} ms ago, ${expected}`,
+      nodes: [node],
+    });
+  }
+
+  #serverSnapshots(): readonly ServerSnapshot<StateCopy>[] {
+    const { cluster } = this.#options;
+    return [...cluster.fleet.states()].map(([id, state]) => ({
+      id,
+      state,
+      disk: cluster.fleet.node(id).disk.contents,
+    }));
+  }
+
+  // Server progress.
+
+  /** Returns a correct server on which the final request has not taken effect. */
+  #findLaggingServer(): NodeId | undefined {
+    const { cluster, protocol, faulty } = this.#options;
+    const appliedAt = this.#appliedAt(protocol.lastRequest);
+    return cluster.fleet.servers.find(
+      (id) => !faulty.includes(id) && !protocol.holds(cluster.fleet.node(id).recorded, protocol.lastRequest, appliedAt),
+    );
+  }
+
+  /** The log index at which the request was first applied during this phase. */
+  #appliedAt(request: unknown): number | undefined {
+    const { judge, protocol } = this.#options;
+    const { events } = judge.trace;
+    for (let i = this.#firstEventIndex; i < events.length; i++) {
+      const event = events[i] as TraceEvent;
+      if (event.kind !== 'leave' || event.departure.kind !== 'apply') continue;
+      if (protocol.isOf(event.departure.entry, request)) return event.departure.index;
+    }
+    return undefined;
+  }
+
+  /** Submits the final request to the leader. Returns false if there is no leader. */
+  #submitToLeader(): boolean {
+    const { cluster, protocol } = this.#options;
+    const leader = protocol.leader(cluster.fleet.states());
+    if (leader === undefined) return false;
+    cluster.fleet.ask(leader, protocol.lastRequest);
+    return true;
+  }
+
+  // Client progress.
+
+  /** Returns an unanswered client request to the current incarnation of a correct node. */
+  #findUnanswered(): { readonly node: NodeId; readonly request: unknown } | undefined {
+    const { cluster, faulty } = this.#options;
+    for (const { id, callers } of cluster.fleet.nodes.values()) {
+      if (faulty.includes(id)) continue;
+      for (const caller of callers.values()) if (caller.kind === 'client') return { node: id, request: caller.request };
+    }
+    return undefined;
+  }
+
+  #findUnfinishedClient(): { readonly client: NodeId; readonly operation: unknown } | undefined {
+    for (const client of this.#options.clients ?? []) {
+      const operation = this.#nextOperationOf(client);
+      if (operation !== undefined) return { client, operation };
+    }
+    return undefined;
+  }
+
+  /** Returns the first final operation that this client has not completed successfully. */
+  #nextOperationOf(client: NodeId): unknown {
+    const { judge, protocol } = this.#options;
+    const { events } = judge.trace;
+    const remaining = new Set(protocol.lastOperations);
+    for (let i = this.#firstEventIndex; i < events.length; i++) {
+      const event = events[i] as TraceEvent;
+      if (event.kind !== 'leave' || event.node !== client || event.departure.kind !== 'answer') continue;
+      if (protocol.isSuccess?.(event.departure.reply) === true) remaining.delete(event.departure.request);
+    }
+    return [...remaining][0];
+  }
+
+  async #submitToClients(): Promise<void> {
+    const { cluster, clients = [] } = this.#options;
+    for (const client of clients) {
+      const next = cluster.fleet.isFree(client) ? this.#nextOperationOf(client) : undefined;
+      if (next === undefined) continue;
+      cluster.fleet.ask(client, next);
+      await cluster.fleet.settle();
+    }
+  }
+
+  #reportClientViolation(): void {
+    const unanswered = this.#findUnanswered();
+    if (unanswered)
+      return this.#reportViolation(
+        unanswered.node,
+        `${unanswered.node} never answered the request ${JSON.stringify(unanswered.request)}`,
+        'so its result is known, or else that it is unknown',
+        unanswered.request,
+      );
+    const unfinished = this.#findUnfinishedClient();
+    if (unfinished)
+      this.#reportViolation(
+        unfinished.client,
+        `${unfinished.client} has not succeeded with ${JSON.stringify(unfinished.operation)}, however often it tried`,
+        'and all servers are up',
+      );
+  }
+}

@@ -1,0 +1,134 @@
+import { canonicalText } from '../kernel/plain.ts';
+import { Broken, ignoresEventKind, type Checker, type Rule, type Violation } from '../trace/checker.ts';
+import type { TraceEvent } from '../trace/events.ts';
+import { Interner } from './interner.ts';
+import type { Move } from './local-state.ts';
+import { PairTable } from './pair-table.ts';
+
+/** A rule that a move violated. */
+export interface BrokenRule {
+  readonly rule: Rule;
+  readonly violation: Violation;
+}
+
+/**
+ * Interns the combined memory (state) of all checkers as one id. Each checker processes a move's events at most once
+ * per distinct memory.
+ */
+export class CheckerMemories {
+  readonly #moves: readonly Move[];
+  readonly #checkers: readonly MemoizedChecker[];
+  /** Tuples of one memory id per checker. */
+  readonly #tuples = new Interner<readonly number[]>();
+  readonly #broken: (BrokenRule | undefined)[] = [];
+  /** Maps (tuple, move) to `2 * nextTuple`, or to `2 * index + 1` for a failure at that index in `#broken`. */
+  readonly #next = new PairTable();
+
+  /** The caller may keep appending to `moves`. */
+  constructor(checkers: readonly Checker[], moves: readonly Move[]) {
+    this.#moves = moves;
+    this.#checkers = checkers.map((checker) => new MemoizedChecker(checker));
+  }
+
+  /** Returns the memory id after a trace's first event. Throws if that event violates a rule. */
+  begin(event: TraceEvent): number {
+    return this.#tupleOf(this.#checkers.map((checker) => checker.begin(event)));
+  }
+
+  /** Returns the memory id after a move. On a violation or code failure, returns a negative id to pass to `broken`. */
+  after(memory: number, move: number): number {
+    let next = this.#next.get(memory, move);
+    if (next < 0) {
+      next = this.#fold(memory, move);
+      this.#next.add(memory, move, next);
+    }
+    return (next & 1) === 0 ? next >> 1 : -1 - (next >> 1);
+  }
+
+  /** Returns the violation for a negative id from `after`, or undefined if the code failed instead. */
+  broken(failureId: number): BrokenRule | undefined {
+    return this.#broken[-1 - failureId];
+  }
+
+  #fold(memory: number, move: number): number {
+    const { events, fault, isEndless } = this.#moves[move] as Move;
+    const results = this.#tuples
+      .item(memory)
+      .map((memoryId, i) => (this.#checkers[i] as MemoizedChecker).after(memoryId, move, events));
+    const broken = results.filter((result) => typeof result !== 'number');
+    // The earliest violation wins. Ties go to the checker listed first.
+    const [first] = broken.sort((a, b) => a.at - b.at);
+    if (first || fault || isEndless) return 2 * (this.#broken.push(first?.broken) - 1) + 1;
+    return 2 * this.#tupleOf(results as number[]);
+  }
+
+  #tupleOf(tuple: readonly number[]): number {
+    return this.#tuples.idOf(tuple.join(), () => tuple);
+  }
+}
+
+/** A violation and its event index. `broken` is undefined if the checker threw. */
+interface BrokenAt {
+  readonly at: number;
+  readonly broken: BrokenRule | undefined;
+}
+
+/** One checker, with its memories interned and its transitions cached. */
+class MemoizedChecker {
+  readonly #checker: Checker;
+  readonly #memories = new Interner<unknown>();
+  readonly #next = new PairTable();
+  readonly #broken: BrokenAt[] = [];
+
+  constructor(checker: Checker) {
+    this.#checker = checker;
+  }
+
+  begin(event: TraceEvent): number {
+    const result = this.#fold(this.#idOf(this.#checker.start), [event]);
+    if (typeof result === 'number') return result;
+    if (result.broken) throw new Error(`The model starts with a broken rule: ${result.broken.violation.summary}`);
+    // The code failed to create an initial state. Its start step will report that.
+    return this.#idOf(this.#checker.start);
+  }
+
+  after(memory: number, move: number, events: readonly TraceEvent[]): number | BrokenAt {
+    let next = this.#next.get(memory, move);
+    if (next < 0) {
+      const result = this.#fold(memory, events);
+      next = typeof result === 'number' ? 2 * result : 2 * (this.#broken.push(result) - 1) + 1;
+      this.#next.add(memory, move, next);
+    }
+    return (next & 1) === 0 ? next >> 1 : (this.#broken[next >> 1] as BrokenAt);
+  }
+
+  #fold(id: number, events: readonly TraceEvent[]): number | BrokenAt {
+    const start = this.#memories.item(id);
+    let memory = start;
+    for (const [at, event] of events.entries()) {
+      if (ignoresEventKind(this.#checker, event.kind)) continue;
+      const next = this.#step(memory, event);
+      if (next === undefined) return { at, broken: undefined };
+      if (next.memory instanceof Broken) {
+        const { id, name, source } = this.#checker;
+        return { at, broken: { rule: { id, name, source }, violation: next.memory } };
+      }
+      memory = next.memory;
+    }
+    // Most moves leave the memory unchanged, and serializing it is the dominant cost.
+    return memory === start ? id : this.#idOf(memory);
+  }
+
+  /** Returns undefined if the checker throws, which a malformed state or message from node code can cause. */
+  #step(memory: unknown, event: TraceEvent): { readonly memory: unknown } | undefined {
+    try {
+      return { memory: this.#checker.step(memory, event) };
+    } catch {
+      return undefined;
+    }
+  }
+
+  #idOf(memory: unknown): number {
+    return this.#memories.idOf(canonicalText(memory), () => memory);
+  }
+}

@@ -1,0 +1,382 @@
+import { conditionHolds } from '../cluster/condition.ts';
+import { isSleep, type NodeInit, type HostedNode, type OpenNode, type StepInput } from '../cluster/hosted-node.ts';
+import { clientsOf, serversOf } from '../cluster/circumstances.ts';
+import { canonicalText, frozenCopy, isEqual } from '../kernel/plain.ts';
+import type { Adversaries } from '../node/behaviour.ts';
+import { isClient, type Milliseconds, type NodeEvent, type NodeId, type RequestId } from '../node/node.ts';
+import type { StateCopy, TraceEvent } from '../trace/events.ts';
+import { Interner } from './interner.ts';
+import type { Happening, LocalState, Move, Parcel, Request, Suspension } from './local-state.ts';
+import type { Model, Stale } from './model.ts';
+import { NodeRun, type Caller, type CrashPoint, type Sent } from './node-run.ts';
+import { PairTable } from './pair-table.ts';
+
+/**
+ * The fixed seed with which nodes are opened for every step. Randomness normally only sets timer durations, which
+ * exploration ignores.
+ */
+export const SEED = 1;
+
+/**
+ * The graph of the nodes' local states and moves. A `local` is the interned id of a `LocalState`, and a `happening` the
+ * id of an input to a node. Node code runs once per pair, on a node opened in that state, and the resulting moves are
+ * cached.
+ */
+export class LocalStateGraph {
+  /** Server ids followed by client ids. */
+  readonly nodes: readonly NodeId[];
+  readonly servers: readonly NodeId[];
+  readonly adversaries: Adversaries;
+  readonly states = new Interner<LocalState>();
+  readonly parcels = new Interner<Parcel>();
+  readonly happenings = new Interner<Happening>();
+  readonly moves: Move[] = [];
+  /** The number of times node code has been run. */
+  runs = 0;
+  readonly #open: OpenNode;
+  readonly #concurrency: number;
+  /** The timers that the model lists by name. */
+  readonly timers: ReadonlySet<string>;
+  /** Whether the model lets this timer fire as a separate step. */
+  readonly mayFire: (timer: string) => boolean;
+  /** Whether this is a custom timer allowed through `anyTimerBut`. */
+  readonly isCustomTimer: (timer: string) => boolean;
+  readonly #mayCrash: (node: NodeId) => boolean;
+  readonly #isPassive: (node: NodeId) => boolean;
+  readonly #stale: readonly Stale[];
+  readonly #moveLists: (readonly number[])[] = [];
+  readonly #moveListIndex = new PairTable();
+  readonly #arrivals: number[] = [];
+  /** Cache for `requestOf`. */
+  readonly #requests: number[] = [];
+  readonly #exploredAt: number[][] = [];
+
+  constructor(model: Model, open: OpenNode, concurrency: number) {
+    this.servers = serversOf(model);
+    this.nodes = [...this.servers, ...clientsOf(model)];
+    this.adversaries = model.adversaries ?? {};
+    this.#open = open;
+    this.#concurrency = concurrency;
+    this.#mayCrash = (node) => model.may.some((one) => one.do === 'crash' && (one.nodes?.includes(node) ?? true));
+    this.#isPassive = passiveNodePredicate(model);
+    this.#stale = model.stale ?? [];
+    const timers = (this.timers = new Set(model.may.flatMap((one) => (one.do === 'fire' ? [one.timer] : []))));
+    const { anyTimerBut } = model;
+    this.isCustomTimer = (timer) =>
+      anyTimerBut !== undefined && !isSleep(timer) && !timers.has(timer) && !anyTimerBut.includes(timer);
+    this.mayFire = (timer) => timers.has(timer) || this.isCustomTimer(timer);
+  }
+
+  /** Returns a node's local state before its start event. */
+  async createUnstarted(nodeIndex: number, contents: StateCopy): Promise<number> {
+    const node = await this.#open({ ...this.#commonInit(nodeIndex), life: 0, seed: SEED, contents });
+    node.close();
+    return this.#idOf({
+      nodeIndex,
+      life: 0,
+      now: 0,
+      isUp: true,
+      state: node.born,
+      disk: node.durable,
+      timers: [],
+      waiting: null,
+    });
+  }
+
+  /** Returns the same local state with its clock advanced. */
+  advanceClock(local: number, ms: Milliseconds): number {
+    const before = this.states.item(local);
+    return ms === 0 ? local : this.#idOf({ ...before, now: before.now + ms });
+  }
+
+  happening(happening: Exclude<Happening, { kind: 'arrive' }>): number {
+    const text = happening.kind === 'fire' ? `fire ${happening.timer}` : happening.kind;
+    return this.happenings.idOf(text, () => happening);
+  }
+
+  arrivalOf(parcel: number): number {
+    return (this.#arrivals[parcel] ??= this.happenings.idOf(`arrive ${parcel}`, () => ({ kind: 'arrive', parcel })));
+  }
+
+  /** The request that a reply answers; undefined for anything else. */
+  requestOf(parcel: number): number | undefined {
+    const details = this.parcels.item(parcel);
+    if (details.kind !== 'reply') return undefined;
+    const known = this.#requests[parcel];
+    if (known !== undefined) return known;
+    const { from, to, message, life, rpc } = details;
+    const request = this.#parcelOf({ kind: 'request', from: to, to: from, message, life, rpc });
+    this.#requests[parcel] = request;
+    return request;
+  }
+
+  arrival(parcel: Parcel): number {
+    return this.arrivalOf(this.#parcelOf(parcel));
+  }
+
+  /** Returns the happening for the arrival of an injected message. */
+  injection({ from, to, message }: Pick<Request, 'from' | 'to' | 'message'>): number {
+    return this.arrival({ kind: 'request', from, to, message, life: -1, rpc: undefined });
+  }
+
+  /** Whether the message can be delivered to a node in this state. */
+  canReceive(local: number, parcelId: number): boolean {
+    const { isUp, life, waiting } = this.states.item(local);
+    if (!isUp) return false;
+    const parcel = this.parcels.item(parcelId);
+    // Don't deliver duplicates to a suspended node: each would create a new state.
+    if (waiting?.happenings.includes(this.arrivalOf(parcelId))) return false;
+    if (parcel.kind !== 'reply') return true;
+    if (parcel.life !== life) return false;
+    if (parcel.rpc === undefined) return true;
+    return waiting?.rpcs.some(({ id, message }) => id === parcel.rpc && isEqual(message, parcel.message)) ?? false;
+  }
+
+  /**
+   * The moves for a happening: the complete step first, then one per mid-step crash point. Undefined until it has been
+   * run.
+   */
+  movesOf(local: number, happening: number): readonly number[] | undefined {
+    return this.#moveLists[this.#moveListIndex.get(local, happening)];
+  }
+
+  /** The happenings that have been run in this state. */
+  exploredAt(local: number): readonly number[] {
+    return this.#exploredAt[local] ?? [];
+  }
+
+  /** Runs node code for each pair, in concurrent batches, and caches the moves. */
+  async run(pairs: readonly (readonly [local: number, happening: number])[]): Promise<void> {
+    for (let from = 0; from < pairs.length; from += this.#concurrency) {
+      const batch = pairs.slice(from, from + this.#concurrency);
+      const runs = await Promise.all(
+        batch.map(async ([local, happening]) =>
+          this.#isCrash(happening) ? undefined : this.runOnNewNode(local, happening, this.#open, SEED),
+        ),
+      );
+      // Store in input order, so that ids don't depend on which run finishes first.
+      for (const [i, [local, happening]] of batch.entries()) this.#storeMoves(local, happening, runs[i]);
+    }
+  }
+
+  #storeMoves(local: number, happening: number, run: NodeRun | undefined): void {
+    const moves = run ? this.#buildMoves(local, happening, run) : [this.#buildCrashMove(local, happening)];
+    const first = this.moves.length;
+    this.moves.push(...moves);
+    this.#moveListIndex.add(local, happening, this.#moveLists.length);
+    this.#moveLists.push(moves.map((_, n) => first + n));
+    (this.#exploredAt[local] ??= []).push(happening);
+  }
+
+  /** Runs a happening on a new node restored to this state. */
+  async runOnNewNode(local: number, happening: number, open: OpenNode, seed: number): Promise<NodeRun> {
+    this.runs++;
+    const node = await this.open(local, happening, open, seed);
+    let state = node.born;
+    for (const input of this.states.item(local).waiting?.told ?? []) state = (await node.step(input)).after;
+    const run = await this.runOn(node, state, local, happening);
+    node.close();
+    return run;
+  }
+
+  /** Opens a node in the state in which it was last idle. */
+  open(local: number, happening: number, open: OpenNode, seed: number): HostedNode | Promise<HostedNode> {
+    const { nodeIndex, life } = this.states.item(local);
+    return open({ life, seed, contents: this.#contentsOf(local, happening), ...this.#commonInit(nodeIndex) });
+  }
+
+  /** The `NodeInit` fields shared by all incarnations of a node. */
+  #commonInit(nodeIndex: number): Pick<NodeInit, 'node' | 'servers' | 'clients' | 'adversary'> {
+    const node = this.nodes[nodeIndex] as NodeId;
+    const clients = this.nodes.slice(this.servers.length);
+    const adversary = this.adversaries[node];
+    return { node, servers: this.servers, ...(clients.length > 0 && { clients }), ...(adversary && { adversary }) };
+  }
+
+  #contentsOf(local: number, happening: number): StateCopy {
+    const { disk, state, waiting } = this.states.item(local);
+    return this.happenings.item(happening).kind === 'restart' ? disk : (waiting?.contents ?? state);
+  }
+
+  /**
+   * Runs a happening on a node that is already in the state `local`. `state` is that node's own snapshot, whose
+   * unchanged parts the next snapshot shares. `idsBefore` is the number of request ids it had used when it was last
+   * idle.
+   */
+  async runOn(node: HostedNode, state: StateCopy, local: number, happening: number, idsBefore = 0): Promise<NodeRun> {
+    const { nodeIndex, now, disk, timers, waiting } = this.states.item(local);
+    const details = this.happenings.item(happening);
+    const id = this.nodes[nodeIndex] as NodeId;
+    const run = new NodeRun(node, {
+      id,
+      now,
+      disk,
+      state,
+      timers,
+      mayFire: this.mayFire,
+      isCustomTimer: this.isCustomTimer,
+      rpcs: waiting?.rpcs ?? [],
+      caller: (request) => this.#callerOf(request),
+      idsBefore,
+    });
+    if (details.kind === 'restart') run.events.push({ kind: 'restart', at: 0, node: id, state });
+    return run.run(this.#input(details));
+  }
+
+  #input(happening: Happening): Pick<StepInput, 'event' | 'request' | 'settle'> {
+    if (happening.kind === 'fire') return { event: { kind: 'timer', name: happening.timer } };
+    if (happening.kind !== 'arrive') return { event: { kind: 'start' } };
+    const parcel = this.parcels.item(happening.parcel);
+    switch (parcel.kind) {
+      case 'client':
+        return { event: { kind: 'client', message: parcel.message }, request: happening.parcel };
+      case 'request':
+        return { event: { kind: 'message', from: parcel.from, message: parcel.message }, request: happening.parcel };
+      case 'reply': {
+        const { from, message, reply, rpc } = parcel;
+        const event: NodeEvent = { kind: 'reply', from, request: message, reply };
+        return rpc === undefined ? { event } : { event, settle: { kind: 'reply', id: rpc, reply } };
+      }
+    }
+  }
+
+  #callerOf(request: RequestId): Caller | undefined {
+    const parcel = this.parcels.items[request];
+    if (parcel === undefined || parcel.kind === 'reply') return undefined;
+    return { from: parcel.kind === 'request' ? parcel.from : undefined, request: parcel.message };
+  }
+
+  #isCrash(happening: number): boolean {
+    return this.happenings.item(happening).kind === 'crash';
+  }
+
+  #buildCrashMove(local: number, happening: number): Move {
+    const before = this.states.item(local);
+    const events: TraceEvent[] = [
+      { kind: 'crash', at: 0, node: this.nodes[before.nodeIndex] as NodeId, unsent: 0, disk: before.disk },
+    ];
+    return { from: local, happening, to: this.#idOf(crashedState(before, before.disk)), parcels: [], events };
+  }
+
+  #buildMoves(local: number, happening: number, run: NodeRun): Move[] {
+    const completeMove = this.buildMove(local, happening, run);
+    const before = this.states.item(local);
+    if (completeMove.fault || completeMove.isEndless || !this.#mayCrash(this.nodes[before.nodeIndex] as NodeId))
+      return [completeMove];
+    return [
+      completeMove,
+      ...run.crashPoints.map((crashPoint) => this.#buildMidStepCrash(crashPoint, before, completeMove, run)),
+    ];
+  }
+
+  /**
+   * Builds the move for a complete run. `likely` is the expected target state, which is cheaper to compare with than to
+   * serialize the new state.
+   */
+  buildMove(local: number, happening: number, run: NodeRun, likely?: number): Move {
+    const { events, fault } = run;
+    const common = { from: local, happening, events };
+    if (fault) return { ...common, to: local, parcels: [], fault };
+    if (run.isEndless) return { ...common, to: local, parcels: [], isEndless: true };
+    const parcels = run.sent.flatMap((sent) => this.#internSent(this.states.item(local), sent));
+    const after = this.#stateAfter(local, happening, run);
+    return {
+      to: likely !== undefined && isEqual(after, this.states.item(likely)) ? likely : this.#idOf(after),
+      parcels,
+      ...common,
+    };
+  }
+
+  #stateAfter(local: number, happening: number, run: NodeRun): LocalState {
+    const { nodeIndex, life, now, waiting: before } = this.states.item(local);
+    const timers = [...run.timers].filter(this.mayFire);
+    const after: LocalState = {
+      nodeIndex,
+      life,
+      now,
+      isUp: true,
+      state: run.state,
+      disk: run.disk,
+      timers: timers.sort(),
+      waiting: null,
+    };
+    if (!run.isPending && run.rpcs.length === 0) return after;
+    const past = before ?? { told: [], happenings: [] };
+    const waiting: Suspension = {
+      contents: this.#contentsOf(local, happening),
+      told: [...past.told, ...run.inputs],
+      happenings: [...past.happenings, happening],
+      rpcs: run.rpcs,
+    };
+    return { ...after, waiting };
+  }
+
+  #buildMidStepCrash(crashPoint: CrashPoint, before: LocalState, completeMove: Move, run: NodeRun): Move {
+    const node = this.nodes[before.nodeIndex] as NodeId;
+    const crash: TraceEvent = { kind: 'crash', at: 0, node, unsent: crashPoint.unsent, disk: crashPoint.disk };
+    const sent = run.sent.slice(0, crashPoint.sent).flatMap((one) => this.#internSent(before, one));
+    return {
+      ...completeMove,
+      to: this.#idOf(crashedState(before, crashPoint.disk)),
+      parcels: sent,
+      events: [...run.events.slice(0, crashPoint.events), crash],
+      afterEffects: crashPoint.effects,
+    };
+  }
+
+  /** Interns a sent message. Returns an empty list if its recipient would ignore it. */
+  #internSent({ nodeIndex, life }: LocalState, sent: Sent): number[] {
+    const from = this.nodes[nodeIndex] as NodeId;
+    if (sent.kind === 'request' && this.#isPassive(sent.to)) return [];
+    if (sent.kind === 'request')
+      return [this.#parcelOf({ kind: 'request', from, to: sent.to, message: sent.message, life, rpc: sent.rpc })];
+    const request = this.parcels.item(sent.request);
+    if (request.kind !== 'request' || request.life < 0) return [];
+    return [
+      this.#parcelOf({
+        kind: 'reply',
+        from,
+        to: request.from,
+        message: request.message,
+        life: request.life,
+        rpc: request.rpc,
+        reply: sent.reply,
+      }),
+    ];
+  }
+
+  #parcelOf(parcel: Parcel): number {
+    // Messages from the model definition may not be frozen yet.
+    return this.parcels.idOf(canonicalText(parcel), () => frozenCopy(parcel));
+  }
+
+  #idOf(local: LocalState): number {
+    const { waiting, state } = local;
+    // Suspended nodes with equal state but different inputs may behave differently, so the inputs are part of the key.
+    const text = canonicalText({
+      ...local,
+      state: this.#withoutStaleFields(state),
+      waiting: waiting && [waiting.contents, waiting.happenings],
+    });
+    return this.states.idOf(text, () => local);
+  }
+
+  #withoutStaleFields(state: StateCopy): StateCopy {
+    const stale = this.#stale.filter(({ unless }) => !conditionHolds(unless, state)).flatMap(({ fields }) => fields);
+    if (stale.length === 0) return state;
+    return Object.fromEntries(Object.entries(state).filter(([field]) => !stale.includes(field)));
+  }
+}
+
+/** The local state after a crash, in which only the disk survives. */
+function crashedState({ nodeIndex, life, now }: LocalState, disk: StateCopy): LocalState {
+  return { nodeIndex, life: life + 1, now, isUp: false, state: {}, disk, timers: [], waiting: null };
+}
+
+/** Returns a predicate for nodes that need no messages delivered: puppets, and clients that never get a request. */
+function passiveNodePredicate({ adversaries = {}, may, setup = [] }: Model): (node: NodeId) => boolean {
+  const getsRequests = (node: NodeId): boolean =>
+    may.some((one) => one.do === 'ask' && (one.nodes?.includes(node) ?? true)) ||
+    setup.some((step) => step.do === 'ask' && step.node === node);
+  return (node) => adversaries[node]?.do === 'puppet' || (isClient(node) && !getsRequests(node));
+}

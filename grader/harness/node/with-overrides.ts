@@ -1,0 +1,12 @@
+import type { Context } from './node.ts';
+
+/** Returns a proxy of `ctx` with some members replaced. */
+export function withOverrides<C extends Context>(ctx: C, overrides: Partial<Context>): C {
+  return new Proxy(ctx, {
+    get(target, key) {
+      if (Object.hasOwn(overrides, key)) return Reflect.get(overrides, key) as unknown;
+      const value: unknown = Reflect.get(target, key, target);
+      return typeof value === 'function' ? (value.bind(target) as unknown) : value;
+    },
+  });
+}

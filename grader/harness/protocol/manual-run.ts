@@ -1,0 +1,115 @@
+import { createForger } from '../adversary/forger.ts';
+import { clientsOf, serversOf } from '../cluster/circumstances.ts';
+import type { Contradict, NextStep } from '../cluster/next-steps.ts';
+import { StepwiseRun } from '../cluster/replay.ts';
+import type { OpenNode } from '../cluster/hosted-node.ts';
+import type { Choice, Schedule, ScheduleStep } from '../cluster/schedule.ts';
+import type { Run } from '../cluster/simulation.ts';
+import type { Random } from '../kernel/random.ts';
+import type { NodeId } from '../node/node.ts';
+import { checkersNamed, nodeFactoryOf } from './registry.ts';
+import type { Stage } from './stage.ts';
+
+/**
+ * In a manual run (`grade play`) the user chooses every step. The seed is fixed, so those choices determine the run.
+ */
+const SEED = 1;
+
+/** Returns the servers and clients of a manual run, or null if the part doesn't support manual play. */
+export function manualRunNodes(
+  part: string,
+  stage: Stage = {},
+): { readonly servers: readonly NodeId[]; readonly clients: readonly NodeId[] } | null {
+  const defaults = nodeFactoryOf(part).byHand?.(part);
+  if (!defaults) return null;
+  const nodes = { ...defaults, ...stage };
+  return { servers: serversOf(nodes), clients: clientsOf(nodes) };
+}
+
+/** Returns all node ids of a manual run, servers first. Empty if the part doesn't support manual play. */
+export function manualRunNodeIds(part: string, stage?: Stage): readonly NodeId[] {
+  const { servers = [], clients = [] } = manualRunNodes(part, stage) ?? {};
+  return [...servers, ...clients];
+}
+
+/** Returns the steps that begin every manual run: each node starts. */
+export function initialSchedule(part: string, stage?: Stage): Schedule {
+  return manualRunNodeIds(part, stage).map((node, i) => ({ id: i + 1, at: 0, choice: { do: 'start', node } }));
+}
+
+/** Starts a manual run. Settings in `stage` override the protocol's defaults. */
+export function openManualRun(part: string, open: OpenNode, stage: Stage = {}): Promise<StepwiseRun> {
+  const { byHand, shell = {} } = nodeFactoryOf(part);
+  const [defaults, nodes] = [byHand?.(part), manualRunNodes(part, stage)];
+  if (!defaults || !nodes) throw new RangeError(`${part} does not support manual play.`);
+  const { checkers = defaults.checkers, atOnce, ...overrides } = stage;
+  const mayFire = (timer: string): boolean => atOnce?.timers.includes(timer) === true;
+  const { adversaries = {} } = stage;
+  const contradict: Contradict = (from, message, received) =>
+    from in adversaries ? createForger(shell, from, received).contradict(message) : undefined;
+  return StepwiseRun.begin({
+    ...defaults,
+    seed: SEED,
+    start: {},
+    ...overrides,
+    ...nodes,
+    ...(atOnce && { atOnce: { mayFire } }),
+    contradict,
+    open,
+    checkers: checkersNamed(checkers),
+  });
+}
+
+/** Plays a schedule and returns the run together with the possible next steps. */
+export async function playManualRun(
+  part: string,
+  schedule: Schedule,
+  open: OpenNode,
+  stage?: Stage,
+): Promise<{ readonly run: Run; readonly next: readonly NextStep[] }> {
+  const manualRun = await openManualRun(part, open, stage);
+  await manualRun.play(schedule);
+  manualRun.close();
+  return { run: manualRun.run, next: manualRun.next() };
+}
+
+/** Choices that let a cluster make progress: deliveries, completed writes and recovery from faults. */
+const progressChoices: readonly Choice['do'][] = ['deliver', 'written', 'restart', 'heal', 'disarm'];
+
+/**
+ * Picks a random next step, favouring progress. With probability `faultRate` it picks among all possible steps,
+ * including faults. Returns undefined if the run is over.
+ */
+export function pickRandomStep(open: StepwiseRun, random: Random, faultRate: number): ScheduleStep | undefined {
+  const next = open.next().map(({ step }) => step);
+  if (next.length === 0) return undefined;
+  if (random.chance(faultRate)) return random.pick([...next, ...open.faults().map(({ step }) => step)]);
+  const progressSteps = next.filter(({ choice }) => progressChoices.includes(choice.do));
+  if (progressSteps.length > 0 && random.chance(0.8)) return random.pick(progressSteps);
+  // Take the earliest timer, so that a timely heartbeat fires before an election timeout.
+  const [timer] = next
+    .filter(({ choice }) => choice.do === 'fire' || choice.do === 'give-up')
+    .sort((a, b) => a.at - b.at);
+  const requests = next.filter(({ choice }) => choice.do === 'ask');
+  return timer && (requests.length === 0 || random.chance(0.6))
+    ? timer
+    : random.pick(requests.length > 0 ? requests : next);
+}
+
+/** The probability that automatic play considers faults for a step. */
+const FAULT_RATE = 0.08;
+
+/** Plays up to `steps` random steps. `onStep` is called before each one. */
+export async function playRandomSteps(
+  open: StepwiseRun,
+  random: Random,
+  steps: number,
+  onStep?: (step: ScheduleStep, index: number) => void,
+): Promise<void> {
+  for (let index = 0; index < steps; index++) {
+    const step = pickRandomStep(open, random, FAULT_RATE);
+    if (!step) return;
+    onStep?.(step, index);
+    await open.play([step]);
+  }
+}

@@ -1,0 +1,54 @@
+import type { ShellLore } from '../adversary/byzantine-wrapper.ts';
+import type { RequestsAfter } from '../cluster/next-steps.ts';
+import type { ProtocolView } from '../cluster/scenario.ts';
+import type { Behaviour } from '../node/behaviour.ts';
+import type { NodeProgram } from '../node/node.ts';
+
+/** A module's exports, not yet checked against a task's contract. */
+export type LoadedModule = Readonly<Record<string, unknown>>;
+
+/** Modules by part name. A part is the module that one task implements. */
+export type Parts = Readonly<Record<string, LoadedModule>>;
+
+/** Assembles one kind of node from the parts that tasks implement. */
+export interface NodeFactory {
+  /** Maps each of this factory's parts to the folder name of its task, in task order. */
+  readonly tasks: Readonly<Record<string, string>>;
+  /** Lists all parts of the node in which `part` is tested. Some may belong to other protocols. */
+  readonly partsWith: (part: string) => readonly string[];
+  /** Assembles a node. `stack` selects the kind of node if the parts can form several. */
+  readonly programOf: (parts: Parts, stack?: string) => NodeProgram<object>;
+  /** Builds a fixture: a node that only runs the functions that a table row calls. */
+  readonly benchOf: (module: LoadedModule, parts: Parts) => NodeProgram<object>;
+  /**
+   * Groups of functions that share an implementation-defined data format. The search for a faulty function replaces a
+   * group with the reference only as a whole.
+   */
+  readonly together?: readonly (readonly string[])[];
+  /** How the Byzantine wrapper forges and signs this protocol's messages. */
+  readonly shell?: ShellLore;
+  /** Makes a program Byzantine, if the default wrapper configured by `shell` is not enough. */
+  readonly shelled?: (
+    program: NodeProgram<object>,
+    behaviour: Behaviour,
+    parts: Parts,
+    stack?: string,
+  ) => NodeProgram<object>;
+  /** Builds a model for the submission to search, from a plain-data description. Calls `onStep` on each transition. */
+  readonly modelOf?: (model: object, program: NodeProgram<object>, onStep: () => void) => unknown;
+  /** Lets the simulator inspect node states, for example to find the leader. */
+  readonly view: ProtocolView;
+  /** Returns the cluster setup for `grade play`, or null if the part doesn't support manual play. */
+  readonly byHand?: (part: string) => ManualPlaySetup | null;
+}
+
+export interface ManualPlaySetup {
+  readonly servers: number;
+  /** The number of client nodes. Omitted if requests are injected directly into servers. */
+  readonly clients?: number;
+  readonly requests: RequestsAfter;
+  /** Names of the checkers that every correct solution satisfies, most specific first. */
+  readonly checkers: readonly string[];
+  /** Disables crashes, for protocols whose servers have no persistent state to recover from. */
+  readonly neverCrashes?: true;
+}

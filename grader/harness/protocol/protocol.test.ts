@@ -1,0 +1,10 @@
+import { expect, test } from 'vitest';
+import { raft } from '../../protocols/raft/index.ts';
+import { normalizeProtocol } from './protocol.ts';
+
+test('accepts a protocol with the deprecated field names', () => {
+  const { factories: kits, presentation, ...rest } = raft;
+  const { recognizes: knows, formatter: lore, diagram: look, observe: read } = presentation;
+  expect(normalizeProtocol({ ...rest, kits, telling: { knows, lore, look, read } })).toEqual(raft);
+  expect(normalizeProtocol({ ...rest, kits })).toEqual({ ...rest, factories: kits });
+});

@@ -1,0 +1,85 @@
+import type { Checker } from '../trace/checker.ts';
+import type { StateCopy, TraceEvent } from '../trace/events.ts';
+import type { NodeFactory } from './node-factory.ts';
+import type { Presentation, ProtocolDefinition } from './protocol.ts';
+
+/** The harness is protocol-agnostic. `grader/protocols` fills this registry by calling `useProtocols`. */
+let factories: readonly NodeFactory[] = [];
+let checkers: Readonly<Record<string, Checker>> = {};
+let presentations: readonly Presentation[] = [];
+
+/** Registers the protocols. A derived protocol must be listed after those it builds on. */
+export function useProtocols(protocols: readonly ProtocolDefinition[]): void {
+  factories = protocols.flatMap((protocol) => protocol.factories);
+  checkers = Object.assign({}, ...protocols.map((protocol) => protocol.checkers)) as Readonly<Record<string, Checker>>;
+  // Try derived protocols first.
+  presentations = protocols.flatMap(({ presentation }) => presentation ?? []).reverse();
+}
+
+/** Returns the factory that owns `part`, falling back to the first one registered. */
+export function nodeFactoryOf(part: string): NodeFactory {
+  return requireRegistered(factories.find(({ tasks }) => part in tasks) ?? factories[0]);
+}
+
+/** Returns the folder name of the task that implements `part`, or '' if there is none. */
+export function taskOf(part: string): string {
+  return nodeFactoryOf(part).tasks[part] ?? '';
+}
+
+export function knownCheckers(): Readonly<Record<string, Checker>> {
+  return checkers;
+}
+
+/** Looks up checkers by the names that suites use. Throws on an unknown name. */
+export function checkersNamed(names: readonly string[]): readonly Checker[] {
+  return names.map((name) => {
+    const checker = checkers[name];
+    if (!checker)
+      throw new RangeError(`No protocol has a rule “${name}”. There are ${Object.keys(checkers).join(', ')}.`);
+    return checker;
+  });
+}
+
+/**
+ * Returns the presentation that recognizes one of the states. Falls back to the first protocol's, as for a client's
+ * state.
+ */
+export function presentationOf(...states: readonly StateCopy[]): Presentation {
+  return requireRegistered(presentations.find(({ recognizes }) => states.some(recognizes)) ?? presentations.at(-1));
+}
+
+/** Returns the folder names of the tasks that support manual play. */
+export function playableTasks(include: (factory: NodeFactory) => boolean = () => true): readonly string[] {
+  return factories
+    .filter(include)
+    .flatMap((factory) =>
+      Object.entries(factory.tasks).flatMap(([part, task]) => (factory.byHand?.(part) ? [task] : [])),
+    )
+    .sort();
+}
+
+/** Returns the presentation that recognizes the trace's initial states. */
+export function presentationOfTrace([first]: readonly TraceEvent[]): Presentation {
+  return presentationOf(...(first?.kind === 'begin' ? Object.values(first.states) : []));
+}
+
+/** Applies `select` to each presentation and returns the first defined result. */
+export function findInPresentations<T>(select: (presentation: Presentation) => T | undefined): T | undefined {
+  for (const presentation of presentations) {
+    const result = select(presentation);
+    if (result !== undefined) return result;
+  }
+  return undefined;
+}
+
+export function collectFromPresentations<T>(select: (presentation: Presentation) => readonly T[] | undefined): T[] {
+  const all: T[] = [];
+  // This runs for every sent message, and `flatMap` is many times slower.
+  for (const presentation of presentations) all.push(...(select(presentation) ?? []));
+  return all;
+}
+
+function requireRegistered<T>(found: T | undefined): T {
+  if (found === undefined) throw new Error('No protocols are registered: import grader/protocols/index.ts first.');
+  return found;
+}

@@ -1,0 +1,49 @@
+import type { Message } from '../node/node.ts';
+import type { EmittedEffect, StateCopy, TraceEvent } from '../trace/events.ts';
+
+export type StepEvent = Extract<TraceEvent, { kind: 'step' }>;
+
+/**
+ * Formats a protocol's states and messages as text. For another protocol's data, its functions return undefined or an
+ * empty list.
+ */
+export interface TraceFormatter {
+  /** The state fields that `changes` reports. */
+  readonly toldFields: readonly string[];
+  /** State fields with implementation-defined contents. They are ignored when two solutions are compared. */
+  readonly freeFields: readonly string[];
+  /** Formats a field whose representation varies between solutions, or is too long to show. */
+  readonly value?: (field: string, value: unknown) => string | undefined;
+  /** Summarizes a node's persistent state. */
+  readonly disk: (state: StateCopy) => string;
+  /** Describes a step's state changes, one per line. */
+  readonly changes: (event: StepEvent) => string[];
+  /** Returns the changed field that labels the step in a diagram. By default the last line of `changes` is the label. */
+  readonly headlineField?: (event: StepEvent) => string | undefined;
+  /** Whether a step is important enough for the summary of a run. */
+  readonly isTurningPoint: (event: StepEvent) => boolean;
+  /** Whether a step only shows normal progress. The summary of a stalled run omits such steps. */
+  readonly isProgress?: (event: StepEvent) => boolean;
+  /** Returns the names of the coverage counters that a step increments, such as `elections won`. */
+  readonly reached: (event: StepEvent) => string[];
+  /** Returns the names of the coverage counters that a sent message increments. */
+  readonly sent?: (message: Message) => string[];
+  readonly message: (message: Message) => string | undefined;
+  readonly reply?: (request: Message, reply: unknown) => string | undefined;
+  /** `request` formats a client's request, and `answer` the reply to it. */
+  readonly request?: (message: unknown) => string | undefined;
+  readonly answer?: (reply: unknown) => string | undefined;
+  /** Whether solutions may serve this request in different ways, as with a read. Only the reply is compared then. */
+  readonly isServedFreely?: (message: unknown) => boolean;
+  /** Whether a server may forward this request. A step that forwards it is not compared with the reference. */
+  readonly mayBeHandedOn?: (message: unknown) => boolean;
+  /**
+   * Whether the reference never uses this message, as with a pre-vote. Steps that send or handle it are not compared
+   * with the reference.
+   */
+  readonly isForeign?: (message: unknown) => boolean;
+  /** Formats the outcome of a client node's operation. */
+  readonly outcome?: (answer: unknown) => string | undefined;
+  /** Describes the application of an entry, as a phrase that follows the node's name. */
+  readonly applied?: (effect: Extract<EmittedEffect, { kind: 'apply' }>) => string | undefined;
+}

@@ -1,0 +1,22 @@
+import type { CodeHost } from '../code-host.ts';
+import type { Cause } from '../outcome.ts';
+import { firstDifference } from './compare-steps.ts';
+import { buildCause } from './describe-cause.ts';
+import { runTrial, type Reproducer } from './trials.ts';
+
+/**
+ * Compares the submission's last step in a run with what the reference does there. A step may call several functions;
+ * returns the first that behaves differently, or null if none does.
+ */
+export async function compareWithReference(host: CodeHost, reproduce: Reproducer): Promise<Cause | null> {
+  const { attempt, calls } = await runTrial(host, reproduce, {});
+  // A completed write or resolved promise resumes an earlier call, so find the last event that started one.
+  const node = attempt.steps.at(-1)?.node;
+  const lastEvent = calls.findLast(({ during }) => during?.node === node)?.during?.event;
+  for (const call of calls.filter(({ during }) => during?.event === lastEvent)) {
+    const { attempt: withReference } = await runTrial(host, reproduce, { call });
+    const difference = firstDifference(attempt.steps, withReference.steps, { inSubstance: true });
+    if (difference) return buildCause(call, attempt, difference);
+  }
+  return null;
+}

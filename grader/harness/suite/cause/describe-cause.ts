@@ -1,0 +1,57 @@
+import { formatterOf } from '../../transcript/describe.ts';
+import { formatTrigger } from '../../transcript/transcript.ts';
+import type { Cause, Failure } from '../outcome.ts';
+import type { StepDifference } from './compare-steps.ts';
+import { describeSuspiciousOrder } from './action-order.ts';
+import type { RerunOutcome, TrialResult } from './trials.ts';
+import type { TrialCall } from './trial-code-host.ts';
+import { eventKeyOf } from '../../trace/event-key.ts';
+
+export interface CauseSearchResult extends Pick<Failure, 'stopBefore'> {
+  readonly cause: Cause;
+}
+
+/** Describes the faulty call, given a trial that recorded its actions. */
+export function describeFaultyCall(
+  call: TrialCall,
+  { attempt, doings }: TrialResult,
+  difference: StepDifference | undefined,
+): CauseSearchResult {
+  const { after = {} } = attempt.steps.findLast(({ node }) => node === call.during?.node) ?? {};
+  const order = describeSuspiciousOrder(doings, formatterOf(after));
+  const cause = { ...buildCause(call, attempt, difference), ...(order && { order }) };
+  return { cause, ...(call.number !== undefined && { stopBefore: { call: call.number, isExact: true } }) };
+}
+
+/** Builds a `Cause`. An effect emitted after a write is attributed to the event whose handler produced it. */
+export function buildCause(
+  { function: name, during }: TrialCall,
+  attempt: RerunOutcome,
+  difference: StepDifference | undefined,
+): Cause {
+  const event = during && formatTrigger(during.node, during.event);
+  // Calls on a fixture match no trace event, so they get no node or event.
+  if (!difference)
+    return {
+      ...(during &&
+        attempt.steps.some((step) => step.event === event) && {
+          node: during.node,
+          event,
+          eventKey: eventKeyOf(during.event),
+        }),
+      function: name,
+    };
+  return {
+    ...toCauseFields(difference),
+    ...(difference.of === 'write' && during && { event, eventKey: eventKeyOf(during.event) }),
+    function: name,
+  };
+}
+
+export function toCauseFields({
+  of: _of,
+  isIdle: _isIdle,
+  ...fields
+}: StepDifference): Omit<StepDifference, 'of' | 'isIdle'> {
+  return fields;
+}

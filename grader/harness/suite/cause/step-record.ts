@@ -1,0 +1,29 @@
+import type { NodeId } from '../../node/node.ts';
+import type { EmittedEffect, StateCopy } from '../../trace/events.ts';
+
+/** The observable behaviour of one step: a node handling an event, or one call in a table row. */
+export interface StepRecord {
+  /** Absent for pure functions. */
+  readonly node?: NodeId;
+  /** A description of the triggering event. */
+  readonly event: string;
+  /** From `eventKeyOf`; absent in a table. */
+  readonly eventKey?: string;
+  /** The reply that was handled, if any. */
+  readonly reply?: unknown;
+  /**
+   * Marks disk steps, whose timing may differ between correct solutions. `write`: the data reaches the disk and the
+   * effects queued behind it are emitted. `its end`: the node is notified of that.
+   */
+  readonly of?: 'write' | 'its end';
+  /** The received message, if any. */
+  readonly message?: unknown;
+  /** The function called, if the step is a call in a table row. */
+  readonly function?: string;
+  readonly before: StateCopy;
+  readonly after: StateCopy;
+  readonly departures: readonly EmittedEffect[];
+  readonly result?: unknown;
+  /** The error message, if the call failed. */
+  readonly threw?: string;
+}

@@ -1,0 +1,118 @@
+import type { NodeInit, HostedNode, StepInput, StepOutput } from '../../cluster/hosted-node.ts';
+import type { CallAction, RecordedCall, Trial } from '../../cluster/trial-data.ts';
+import type { NodeEvent, NodeId } from '../../node/node.ts';
+import type { CodeHost, Instance, LoadFault, PureCall, PureOutcome } from '../code-host.ts';
+
+/**
+ * A call of the submission. `life` identifies the node incarnation or the row's pure call, and `call` is the 0-based
+ * index within it.
+ */
+export interface TrialCall extends RecordedCall {
+  readonly life: string;
+  readonly call: number;
+  /** The event that the node was handling. */
+  readonly during?: { readonly node: NodeId; readonly event: NodeEvent };
+}
+
+export type ExtraHandlerCall = Pick<TrialCall, 'function' | 'during'>;
+
+/** Specifies a trial. If `own` is given, the reference replaces every function that it doesn't list. */
+export interface TrialPlan extends Pick<Trial, 'own'> {
+  /** A single call that the reference handles regardless of `own`. */
+  readonly call?: TrialCall;
+  /** A call whose actions are recorded. */
+  readonly watched?: TrialCall;
+  /** A function, or a single call, for which `persist()` resolves immediately. */
+  readonly hurried?: string | TrialCall;
+}
+
+/** Wraps a code host to apply a `TrialPlan` and record the calls in order. */
+export class TrialCodeHost implements CodeHost {
+  readonly width: number;
+  readonly swappable: readonly string[];
+  readonly calls: TrialCall[] = [];
+  /** Calls of functions that the reference doesn't have. */
+  readonly ownCalls: ExtraHandlerCall[] = [];
+  /** The watched call's actions, in order. */
+  readonly doings: CallAction[] = [];
+  readonly #host: CodeHost;
+  readonly #plan: TrialPlan;
+  /** Charges work to the budget, and may throw to abort the trial. */
+  readonly #spend: (work: number) => void;
+  readonly #callCounts = new Map<string, number>();
+  #pureCalls = 0;
+
+  constructor(host: CodeHost, plan: TrialPlan, spend: (work: number) => void) {
+    this.width = host.width;
+    this.swappable = host.swappable;
+    this.#host = host;
+    this.#plan = plan;
+    this.#spend = spend;
+  }
+
+  /** Trials always use instance 0, because they don't check for hidden state. */
+  load(_instance: Instance): Promise<LoadFault | undefined> {
+    return this.#host.load(0);
+  }
+
+  openNode(_instance: Instance, init: NodeInit, swapped?: string): HostedNode | Promise<HostedNode> {
+    return this.#open(init, (trialInit) => this.#host.openNode(0, trialInit, swapped));
+  }
+
+  openBench(_instance: Instance, init: NodeInit): HostedNode | Promise<HostedNode> {
+    return this.#open(init, (trialInit) => this.#host.openBench(0, trialInit));
+  }
+
+  callPure(_instance: Instance, call: PureCall): PureOutcome | Promise<PureOutcome> {
+    this.#spend(1);
+    const incarnation = `call ${this.#pureCalls++}`;
+    const withRecording = (outcome: PureOutcome): PureOutcome => {
+      for (const reported of outcome.calls ?? []) this.#recordCall(incarnation, reported);
+      return outcome;
+    };
+    const outcome = this.#host.callPure(0, { ...call, trial: this.#trialFor(incarnation) });
+    return outcome instanceof Promise ? outcome.then(withRecording) : withRecording(outcome);
+  }
+
+  #open(init: NodeInit, open: (init: NodeInit) => HostedNode | Promise<HostedNode>): HostedNode | Promise<HostedNode> {
+    const incarnation = `${init.node} ${init.stack ?? ''} ${init.life}`;
+    const withRecording = (node: HostedNode): HostedNode => ({
+      born: node.born,
+      durable: node.durable,
+      ...(node.fault && { fault: node.fault }),
+      step: async (input: StepInput): Promise<StepOutput> => {
+        const output = await node.step(input);
+        this.#spend(1 + output.effects.length);
+        this.doings.push(...(output.doings ?? []));
+        for (const reported of output.calls ?? [])
+          this.#recordCall(incarnation, reported, { node: init.node, event: input.event });
+        return output;
+      },
+      close: () => node.close(),
+    });
+    const opened = open({ ...init, trial: this.#trialFor(incarnation) });
+    return opened instanceof Promise ? opened.then(withRecording) : withRecording(opened);
+  }
+
+  #trialFor(incarnation: string): Trial {
+    const { own, call, watched, hurried } = this.#plan;
+    const skipWait =
+      typeof hurried === 'string' ? { hurried } : hurried?.life === incarnation && { hurried: hurried.call };
+    return {
+      ...skipWait,
+      ...(own && { own }),
+      ...(call?.life === incarnation && { call: call.call }),
+      ...(watched?.life === incarnation && { watched: watched.call }),
+    };
+  }
+
+  #recordCall(incarnation: string, reported: RecordedCall, during?: TrialCall['during']): void {
+    if (reported.isOwn) {
+      this.ownCalls.push({ function: reported.function, ...(during && { during }) });
+      return;
+    }
+    const call = this.#callCounts.get(incarnation) ?? 0;
+    this.#callCounts.set(incarnation, call + 1);
+    this.calls.push({ ...reported, life: incarnation, call, ...(during && { during }) });
+  }
+}

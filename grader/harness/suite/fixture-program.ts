@@ -1,0 +1,104 @@
+import { valueAt } from '../cluster/condition.ts';
+import { faultOf } from '../cluster/fault.ts';
+import { frozenCopy, thawedCopy } from '../kernel/plain.ts';
+import type { Context, NodeId, NodeProgram } from '../node/node.ts';
+import type { StateCopy } from '../trace/events.ts';
+import type { Call } from './fixture.ts';
+import type { LoadedModule } from '../protocol/node-factory.ts';
+
+type Handler = (...args: unknown[]) => unknown;
+
+/** The protocol-specific settings of a fixture. */
+export interface FixtureOptions<State extends object> {
+  readonly fresh: (id: NodeId, peers: readonly NodeId[]) => State;
+  readonly durable: readonly string[];
+  /** Extends the generic context to the one that the protocol's parts expect. */
+  readonly contextOf: (state: State, context: Context) => Context;
+  /** Whether a timer belongs to the part and is delivered to its `onTimer`. By default none is. */
+  readonly isOwnTimer?: (name: string) => boolean;
+}
+
+/**
+ * Builds a node that only runs the functions that a table row calls. Handlers receive the state, the input, the context
+ * and the parts.
+ */
+export function fixtureProgram<State extends object>(
+  module: LoadedModule,
+  parts: object,
+  options: FixtureOptions<State>,
+): NodeProgram<object> {
+  const { fresh, durable, contextOf, isOwnTimer = () => false } = options;
+  return {
+    fresh,
+    durable,
+    step: (rawState, event, context) => {
+      const state = rawState as State;
+      if (event.kind === 'timer') {
+        const { onTimer } = module;
+        return typeof onTimer === 'function' && isOwnTimer(event.name)
+          ? (onTimer as Handler)(state, event.name, contextOf(state, context), parts)
+          : undefined;
+      }
+      if (event.kind !== 'client') return undefined;
+      const { sets, ...call } = event.message as Call;
+      Object.assign(state, thawedCopy(sets));
+      return perform(call, state, contextOf(state, context), module, parts);
+    },
+  };
+}
+
+function perform(
+  { call, on, stateless, refused, spoiled, ...rest }: Call,
+  state: object,
+  ctx: Context,
+  module: LoadedModule,
+  parts: object,
+): unknown {
+  const handler = bindExport(call.startsWith('parts.') ? { parts } : module, call);
+  const subject = on === undefined ? state : valueAt(state as StateCopy, on);
+  const trailingArgs = on === undefined ? [ctx, parts] : [];
+  const args = rest.args ?? ('with' in rest ? [rest.with, ...trailingArgs] : trailingArgs);
+  const run = (): unknown => (stateless ? handler(...args) : handler(subject, ...args));
+  const result = refused ? catchRefusal(run) : run();
+  return spoiled ? copyThenMutate(result) : result;
+}
+
+/** Returns the function at a path such as `log.termAt`, bound to the object that contains it. */
+export function bindExport(module: LoadedModule, path: string): Handler {
+  const owner = path.includes('.') ? valueAt(module, path.replace(/\.[^.]*$/, '')) : undefined;
+  return (valueAt(module, path) as Handler).bind(owner);
+}
+
+/** Returns 'refused' if the call throws. Errors that map to a finding, such as `NOT-WRITTEN`, are rethrown. */
+function catchRefusal(perform: () => unknown): unknown {
+  try {
+    return perform();
+  } catch (thrown) {
+    if (faultOf(thrown, []).finding !== undefined) throw thrown;
+    return 'refused';
+  }
+}
+
+/**
+ * Returns a copy of the result, then mutates the objects nested in the original to expose aliasing of the node's state.
+ */
+function copyThenMutate(result: unknown): unknown {
+  const copy = frozenCopy(result, undefined, 'the result');
+  mutateChildren(result);
+  return copy;
+}
+
+function mutateChildren(value: unknown): void {
+  if (typeof value !== 'object' || value === null) return;
+  for (const item of value instanceof Map ? value.values() : Object.values(value)) mutate(item);
+}
+
+function mutate(value: unknown): void {
+  if (typeof value !== 'object' || value === null) return;
+  mutateChildren(value);
+  if (Object.isFrozen(value)) return;
+  if (value instanceof Map) value.clear();
+  else if (value instanceof Set) value.clear();
+  else if (Array.isArray(value)) value.push('changed');
+  else Object.assign(value, { changed: true });
+}

@@ -1,0 +1,141 @@
+import type { NodeInit, HostedNode, StepInput } from '../cluster/hosted-node.ts';
+import { isRecord } from '../kernel/plain.ts';
+import type { NodeEvent } from '../node/node.ts';
+import type { CodeHost, Instance, LoadFault, PureCall, PureOutcome } from './code-host.ts';
+
+/** The maximum number of lines of a submission's output that are reported. */
+export const OUTPUT_LINES = 20;
+
+/**
+ * An unfinished call into the submission. `during` names the row or scenario; `about` is the function name or the
+ * event.
+ */
+interface PendingCall {
+  readonly instance: Instance;
+  readonly during: string;
+  readonly about: string | { readonly node: string; readonly event: NodeEvent };
+}
+
+interface HasOutput {
+  readonly output: readonly string[];
+}
+
+/**
+ * Wraps a code host to track pending calls (for hang reports), capture output, and send a heartbeat whenever a call
+ * returns.
+ */
+export class MonitoredCodeHost implements CodeHost {
+  readonly width: number;
+  readonly swappable: readonly string[];
+  /** The name of the current row, scenario or model. Later calls are attributed to it. */
+  during = '';
+  /** The first `OUTPUT_LINES` lines printed in the current test. */
+  printed: readonly string[] = [];
+  readonly #host: CodeHost;
+  readonly #onAnswer: () => void;
+  /** Oldest first, which is the order in which the host executes them. */
+  #pending: PendingCall[] = [];
+
+  constructor(host: CodeHost, onAnswer: () => void) {
+    this.width = host.width;
+    this.swappable = host.swappable;
+    this.#host = host;
+    this.#onAnswer = onAnswer;
+  }
+
+  /** Resets the monitor for a new test. */
+  begin(): void {
+    this.during = '';
+    this.printed = [];
+    this.#pending = [];
+  }
+
+  /** Describes the oldest pending call, if any, such as `S2 was handling AppendEntries of S1, in “two leaders”`. */
+  describePendingCall(): string | undefined {
+    const [pending] = this.#pending;
+    if (!pending) return undefined;
+    const { about, during } = pending;
+    const activity =
+      typeof about === 'string' ? `${about} was under way` : `${about.node} was handling ${describeEvent(about.event)}`;
+    return during === '' ? activity : `${activity}, in “${during}”`;
+  }
+
+  load(instance: Instance): Promise<LoadFault | undefined> {
+    return this.#host.load(instance);
+  }
+
+  openNode(instance: Instance, init: NodeInit, swapped?: string): HostedNode | Promise<HostedNode> {
+    return this.#monitorNode(instance, init, this.#host.openNode(instance, init, swapped));
+  }
+
+  openBench(instance: Instance, init: NodeInit): HostedNode | Promise<HostedNode> {
+    return this.#monitorNode(instance, init, this.#host.openBench(instance, init));
+  }
+
+  callPure(instance: Instance, call: PureCall): PureOutcome | Promise<PureOutcome> {
+    const pending = this.#beginCall(instance, call.call);
+    return this.#trackResult(pending, this.#host.callPure(instance, call));
+  }
+
+  #monitorNode(
+    instance: Instance,
+    { node }: NodeInit,
+    hosted: HostedNode | Promise<HostedNode>,
+  ): HostedNode | Promise<HostedNode> {
+    const { during } = this;
+    const monitor = (inner: HostedNode): HostedNode => ({
+      born: inner.born,
+      durable: inner.durable,
+      ...(inner.fault && { fault: inner.fault }),
+      step: (input: StepInput) => {
+        const pending = this.#beginCall(instance, { node, event: input.event }, during);
+        return this.#trackResult(pending, inner.step(input));
+      },
+      close: () => inner.close(),
+    });
+    return hosted instanceof Promise ? hosted.then(monitor) : monitor(hosted);
+  }
+
+  #beginCall(instance: Instance, about: PendingCall['about'], during = this.during): PendingCall {
+    const pending = { instance, during, about };
+    this.#pending.push(pending);
+    return pending;
+  }
+
+  #trackResult<Result extends HasOutput>(
+    pending: PendingCall,
+    result: Result | Promise<Result>,
+  ): Result | Promise<Result> {
+    if (result instanceof Promise) return result.then((one) => this.#endCall(pending, one));
+    return this.#endCall(pending, result);
+  }
+
+  #endCall<Result extends HasOutput>(pending: PendingCall, result: Result): Result {
+    this.#pending.splice(this.#pending.indexOf(pending), 1);
+    // Capture only instance 0, since the others repeat its work.
+    if (result.output.length > 0 && pending.instance === 0 && this.printed.length < OUTPUT_LINES)
+      this.printed = [...this.printed, ...result.output].slice(0, OUTPUT_LINES);
+    this.#onAnswer();
+    return result;
+  }
+}
+
+function describeEvent(event: NodeEvent): string {
+  switch (event.kind) {
+    case 'message':
+      return `${event.message.type} of ${event.from}`;
+    case 'reply':
+      return `the reply of ${event.from} to ${event.request.type}`;
+    case 'timer':
+      return `its timer “${event.name}”`;
+    case 'client':
+      // On a fixture, the client event names the function being called.
+      return isRecord(event.message) && typeof event.message['call'] === 'string'
+        ? event.message['call']
+        : 'a client’s request';
+    case 'start':
+      return 'its start';
+    case 'durable':
+      return 'the end of a write';
+  }
+}

@@ -1,0 +1,270 @@
+import { valueAt } from '../cluster/condition.ts';
+import { wrapByzantine } from '../adversary/byzantine-wrapper.ts';
+import { beginStep } from '../cluster/calls.ts';
+import { faultOf, loadFaultOf } from '../cluster/fault.ts';
+import {
+  inAsyncNodeCode,
+  inNodeCode,
+  installGuard,
+  throwSearchLimit,
+  takeGuardViolation,
+  takeOutput,
+} from '../cluster/guard.ts';
+import type { NodeInit, HostedNode } from '../cluster/hosted-node.ts';
+import { openLive } from '../cluster/live-node.ts';
+import { setActiveTrialCalls, TrialCalls, trialModule } from '../cluster/trial.ts';
+import { frozenCopy } from '../kernel/plain.ts';
+import type { Behaviour } from '../node/behaviour.ts';
+import type { NodeProgram } from '../node/node.ts';
+import { learnerFilesOf, type SuiteBinding } from './binding.ts';
+import { bindExport } from './fixture-program.ts';
+import {
+  swappableTasks,
+  type CodeHost,
+  type Instance,
+  type LoadFault,
+  type ArgumentSpec,
+  type PureCall,
+  type PureOutcome,
+} from './code-host.ts';
+import { nodeFactoryOf, taskOf } from '../protocol/registry.ts';
+import type { LoadedModule, Parts } from '../protocol/node-factory.ts';
+
+/**
+ * Returns the tasks whose references are needed to build a node around `part`. The part's own task is included only in
+ * a capstone, where each learner part is swapped for its reference to locate a failure.
+ */
+export function referencesFor(part: string, learnerParts: readonly string[]): readonly string[] {
+  return nodeFactoryOf(part)
+    .partsWith(part)
+    .filter((name) => name !== part || learnerParts.length > 0)
+    .map(taskOf);
+}
+
+interface Submission extends Pick<
+  SuiteBinding,
+  'task' | 'part' | 'exports' | 'submissionFile' | 'submission' | 'references' | 'own'
+> {
+  /** Enables trials, in which the task's reference handles selected calls. */
+  readonly isOnTrial?: boolean;
+}
+
+interface Loaded {
+  readonly module: LoadedModule;
+  readonly parts: Parts;
+  readonly fixture: NodeProgram<object>;
+}
+
+/** Executes the submission in the current JavaScript realm, which is fast and gives accurate stack traces. */
+export class RealmCodeHost implements CodeHost {
+  readonly width = 1;
+  readonly #submission: Submission;
+  /** Instances are loaded lazily, inside the first test that needs them. */
+  readonly #loading = new Map<Instance, Promise<LoadFault | undefined>>();
+  readonly #loaded = new Map<Instance, Loaded>();
+  /** Reference parts, loaded once. */
+  readonly #references = new Map<string, Promise<LoadedModule>>();
+  /** Assembled programs by instance and stack. `#swapped` caches those with one part replaced by its reference. */
+  readonly #nodes = new Map<string, NodeProgram<object>>();
+  readonly #swapped = new Map<string, Promise<NodeProgram<object>>>();
+  readonly #learnerFiles: readonly string[];
+  readonly swappable: readonly string[];
+
+  constructor(submission: Submission) {
+    const { task, own = {} } = submission;
+    this.#submission = submission;
+    this.#learnerFiles = learnerFilesOf(submission);
+    this.swappable = swappableTasks(own, task);
+  }
+
+  load(instance: Instance): Promise<LoadFault | undefined> {
+    let loading = this.#loading.get(instance);
+    if (!loading) {
+      loading = this.#load(instance);
+      this.#loading.set(instance, loading);
+    }
+    return loading;
+  }
+
+  openNode(instance: Instance, init: NodeInit, swapped?: string): HostedNode | Promise<HostedNode> {
+    if (swapped === undefined) return this.#startNode(this.#node(instance, init.stack), init, instance);
+    return this.#nodeWithReference(instance, swapped, init.stack).then((node) => this.#startNode(node, init, instance));
+  }
+
+  /** Starts a node, inside a Byzantine wrapper if it is an adversary. */
+  #startNode(node: NodeProgram<object>, init: NodeInit, instance: Instance): HostedNode {
+    const { adversary, stack } = init;
+    const factory = nodeFactoryOf(this.#submission.part);
+    const makeByzantine = (behaviour: Behaviour): NodeProgram<object> =>
+      factory.shelled?.(node, behaviour, this.#get(instance).parts, stack) ??
+      wrapByzantine(node, behaviour, factory.shell ?? {});
+    return openLive(adversary ? makeByzantine(adversary) : node, init, this.#learnerFiles);
+  }
+
+  openBench(instance: Instance, init: NodeInit): HostedNode {
+    return openLive(this.#get(instance).fixture, init, this.#learnerFiles);
+  }
+
+  callPure(instance: Instance, { call, args, made, trial }: PureCall): PureOutcome {
+    const { module } = this.#get(instance);
+    const implementation = bindExport(module, call);
+    beginStep();
+    const calls = trial && new TrialCalls(trial);
+    setActiveTrialCalls(calls);
+    const outcome = this.#perform(() => {
+      const builtArgs = buildArguments(args, made, (spec) => this.#buildArgument(spec, instance));
+      return inNodeCode(() => implementation(...builtArgs));
+    });
+    return { ...outcome, ...(calls && { calls: calls.take() }) };
+  }
+
+  #perform(call: () => unknown): PureOutcome {
+    try {
+      const result = call();
+      const violation = takeGuardViolation();
+      if (violation) throw violation;
+      return { result: frozenCopy(result, undefined, 'the result'), output: takeOutput() };
+    } catch (thrown) {
+      // Clear the guard's recorded violation even if it was thrown, or the next call would be blamed for it.
+      return { fault: faultOf(takeGuardViolation() ?? thrown, this.#learnerFiles), output: takeOutput() };
+    }
+  }
+
+  #buildArgument(spec: ArgumentSpec, instance: Instance): unknown {
+    if (spec.kind === 'lookup') return (index: number): unknown => spec.values[index];
+    let steps = 0;
+    return nodeFactoryOf(this.#submission.part).modelOf?.(spec.model, this.#node(instance), () => {
+      if (++steps > spec.stepsMax) throwSearchLimit(spec.stepsMax);
+    });
+  }
+
+  #get(instance: Instance): Loaded {
+    const loaded = this.#loaded.get(instance);
+    if (!loaded) throw new Error(`Instance ${instance} of the code under test is not loaded.`);
+    return loaded;
+  }
+
+  async #load(instance: Instance): Promise<LoadFault | undefined> {
+    const { submission, exports, part, own = {}, task, isOnTrial } = this.#submission;
+    installGuard(this.#learnerFiles);
+    let module: LoadedModule;
+    const others: [string, LoadedModule][] = [];
+    try {
+      module = await inAsyncNodeCode(() => submission(instance));
+      for (const [task, { load }] of Object.entries(own))
+        others.push([task, await inAsyncNodeCode(() => load(instance))]);
+    } catch (thrown) {
+      return { ...loadFaultOf(takeGuardViolation() ?? thrown, this.#learnerFiles), output: takeOutput() };
+    }
+    const invalidExport = exports.find((name) => typeof valueAt(module, name) !== 'function');
+    if (invalidExport !== undefined) return invalidExportFault(invalidExport, valueAt(module, invalidExport));
+
+    if (isOnTrial) module = trialModule(module, await this.#reference(task));
+    const parts = await this.#collectParts(module, new Map(others));
+    // Fixtures use references for the other parts. A row may start from any state, which only the part under test must
+    // support.
+    const fixtureParts = others.length > 0 ? await this.#collectParts(module, new Map()) : parts;
+    this.#loaded.set(instance, { module, parts, fixture: nodeFactoryOf(part).benchOf(module, fixtureParts) });
+    return undefined;
+  }
+
+  /**
+   * Collects a node's parts: the module under test, the learner's earlier parts if given, and references for the rest.
+   */
+  async #collectParts(module: LoadedModule, learnerParts: ReadonlyMap<string, LoadedModule>): Promise<Parts> {
+    const { part } = this.#submission;
+    const entries = nodeFactoryOf(part)
+      .partsWith(part)
+      .map(async (name) => {
+        const folder = taskOf(name);
+        return [name, name === part ? module : (learnerParts.get(folder) ?? (await this.#reference(folder)))] as const;
+      });
+    return Object.fromEntries(await Promise.all(entries));
+  }
+
+  #reference(task: string): Promise<LoadedModule> {
+    let loading = this.#references.get(task);
+    if (!loading) {
+      const load = this.#submission.references[task];
+      if (!load) throw new Error(`No reference solution for ${task}`);
+      loading = load();
+      this.#references.set(task, loading);
+    }
+    return loading;
+  }
+
+  #node(instance: Instance, stack?: string): NodeProgram<object> {
+    const key = `${instance} ${stack ?? ''}`;
+    const node =
+      this.#nodes.get(key) ?? nodeFactoryOf(this.#submission.part).programOf(this.#get(instance).parts, stack);
+    this.#nodes.set(key, node);
+    return node;
+  }
+
+  /** Returns the learner's node program with the part of `task` replaced by its reference. */
+  #nodeWithReference(instance: Instance, task: string, stack?: string): Promise<NodeProgram<object>> {
+    const key = `${instance} ${task} ${stack ?? ''}`;
+    let program = this.#swapped.get(key);
+    if (!program) {
+      const factory = nodeFactoryOf(this.#submission.part);
+      const part = factory.partsWith(this.#submission.part).find((name) => taskOf(name) === task) ?? '';
+      program = this.#reference(task).then((reference) =>
+        factory.programOf({ ...this.#get(instance).parts, [part]: reference }, stack),
+      );
+      this.#swapped.set(key, program);
+    }
+    return program;
+  }
+}
+
+/** The instance reserved for trials, which patch its functions. */
+const TRIAL_INSTANCE: Instance = 3;
+
+/**
+ * Creates a host in which the reference can handle selected calls of the submission. Returns undefined if the task has
+ * no reference.
+ */
+export function createTrialHost(submission: Submission): CodeHost | undefined {
+  return submission.task in submission.references
+    ? new RealmCodeHost({ ...submission, submission: () => submission.submission(TRIAL_INSTANCE), isOnTrial: true })
+    : undefined;
+}
+
+/**
+ * Creates a host that runs references instead of the learner's code. Returns undefined if the task has no reference.
+ */
+export function createReferenceHost(submission: Submission): CodeHost | undefined {
+  const { task, references, own = {} } = submission;
+  const load = references[task];
+  if (!load) return undefined;
+  // Retain the learner's file paths, which are searched for in stack traces whichever code is running.
+  const others = Object.entries(own).map(
+    ([name, part]) => [name, { ...part, load: references[name] ?? part.load }] as const,
+  );
+  return new RealmCodeHost({ ...submission, submission: load, own: Object.fromEntries(others) });
+}
+
+function invalidExportFault(name: string, value: unknown): LoadFault {
+  const missing = name.includes('.')
+    ? `\`${name}\` is missing in what is exported as \`${name.replace(/\..*$/, '')}\``
+    : `\`${name}\` is not exported`;
+  const summary =
+    value === undefined ? missing : `\`${name}\` is exported as a ${typeof value}; the contract asks for a function`;
+  return { verdict: 'learner-error', summary, output: takeOutput() };
+}
+
+/** Freezes the arguments and fills in those that are built from specs. */
+function buildArguments(
+  args: readonly unknown[],
+  specs: PureCall['made'],
+  make: (spec: ArgumentSpec) => unknown,
+): unknown[] {
+  return args.map((arg, i) => {
+    const argSpecs = specs.filter((one) => one.arg === i);
+    const whole = argSpecs.find(({ field }) => field === undefined);
+    if (whole) return make(whole.of);
+    const frozen = frozenCopy(arg);
+    const fields = argSpecs.map(({ field = '', of }) => [field, make(of)] as const);
+    return fields.length === 0 ? frozen : Object.freeze({ ...(frozen as object), ...Object.fromEntries(fields) });
+  });
+}

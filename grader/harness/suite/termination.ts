@@ -1,0 +1,69 @@
+import type { Failure, TestVerdict } from './outcome.ts';
+import type { HangReport } from './hang-report.ts';
+
+/**
+ * Why the process running a submission was killed or died. `silent` is a heartbeat timeout, and `slow` the CPU limit
+ * per test.
+ */
+export type TerminationKind = 'silent' | 'slow' | 'memory' | 'output-limit' | 'crashed';
+
+export interface Termination {
+  readonly kind: TerminationKind;
+  readonly isLoading: boolean;
+  /** The time limit that applies to `silent` or `slow`. */
+  readonly limitMs: number;
+  /** Name of the file under test. */
+  readonly file: string;
+  /** The tail of the process's output. */
+  readonly output?: string;
+  readonly stuck?: HangReport;
+}
+
+/** Returns the verdict and failure for the test that was running when the process ended. */
+export function failureOfTermination({
+  kind,
+  isLoading,
+  limitMs,
+  file,
+  output = '',
+  stuck = {},
+}: Termination): readonly [verdict: TestVerdict, failure: Failure] {
+  const phase = isLoading ? `while ${file} was being loaded` : 'in this test';
+  const printed = output.trim() !== '' && { output: output.trim().split('\n').slice(-5) };
+  switch (kind) {
+    case 'memory':
+      return ['memory', { summary: `The code used up all the memory it may have ${phase}.` }];
+    case 'output-limit':
+      return ['output-limit', { summary: `The code printed without end ${phase}.`, ...printed }];
+    case 'silent': {
+      const likelyCauses = 'a loop that never ends, a promise that never settles, or code that is far too slow.';
+      const activity = stuck.what === undefined ? '' : ` ${stuck.what}.`;
+      return [
+        'timeout',
+        {
+          summary: `Nothing came back for ${limitMs / 1000} seconds ${phase}: ${likelyCauses}${activity}`,
+          ...(stuck.location && { location: stuck.location }),
+          ...printed,
+        },
+      ];
+    }
+    case 'slow':
+      return [
+        'timeout',
+        {
+          summary: `The code took more than ${limitMs / 1000} seconds of processor time ${phase}: it is far too slow, though it did not get stuck.`,
+          ...printed,
+        },
+      ];
+    case 'crashed':
+      return ['crashed', { summary: `The code ended the whole process ${phase}.`, ...printed }];
+  }
+}
+
+export function notRunAfterLoading(file: string): Failure {
+  return { summary: `Not run: loading ${file} ended the run before the test began.` };
+}
+
+export function notRunAfterStops(stops: number): Failure {
+  return { summary: `Not run: ${stops} tests before it had to be stopped. Fix those first.` };
+}

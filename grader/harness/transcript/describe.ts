@@ -1,0 +1,52 @@
+import { short } from '../kernel/short.ts';
+import type { Message } from '../node/node.ts';
+import type { EmittedEffect, StateCopy } from '../trace/events.ts';
+import { collectFromPresentations, presentationOf, findInPresentations } from '../protocol/registry.ts';
+import type { TraceFormatter } from '../protocol/trace-formatter.ts';
+import { describeOutcome as describeKvOutcome } from './narrate-kv.ts';
+
+/** Returns the formatter of the protocol that recognizes this state. */
+export function formatterOf(state: StateCopy): TraceFormatter {
+  return presentationOf(state).formatter;
+}
+
+export function describeDisk(state: StateCopy): string {
+  // The disk is empty for nodes without persistent fields and for script-controlled Byzantine nodes.
+  return Object.keys(state).length === 0 ? 'nothing' : formatterOf(state).disk(state);
+}
+
+export function describeMessage(message: Message): string {
+  const { type, ...rest } = message as Message & Record<string, unknown>;
+  return findInPresentations(({ formatter }) => formatter.message(message)) ?? `${type}(${short(rest)})`;
+}
+
+export function describeReply(request: Message, reply: unknown): string {
+  return findInPresentations(({ formatter }) => formatter.reply?.(request, reply)) ?? `reply ${short(reply)}`;
+}
+
+export function describeRequest(message: unknown): string {
+  return findInPresentations(({ formatter }) => formatter.request?.(message)) ?? short(message);
+}
+
+/** Formats a reply to a client, or a command's result. */
+export function describeAnswer(reply: unknown): string {
+  return findInPresentations(({ formatter }) => (formatter.answer ?? formatter.outcome)?.(reply)) ?? short(reply);
+}
+
+/** Formats the outcome of a client node's operation. Returns undefined for any other value. */
+export function describeOutcome(answer: unknown): string | undefined {
+  return findInPresentations(({ formatter }) => formatter.outcome?.(answer)) ?? describeKvOutcome(answer);
+}
+
+/** Describes the application of an entry, as a phrase that follows the node's name. */
+export function describeApplied(effect: Extract<EmittedEffect, { kind: 'apply' }>): string {
+  return (
+    findInPresentations(({ formatter }) => formatter.applied?.(effect)) ??
+    `applies entry ${effect.index}: ${describeAnswer(effect.result)}`
+  );
+}
+
+/** Returns the names of the coverage counters that sending this message increments. */
+export function coverageOfSend(message: Message): string[] {
+  return collectFromPresentations(({ formatter }) => formatter.sent?.(message));
+}

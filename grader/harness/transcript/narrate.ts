@@ -1,0 +1,217 @@
+import { canonicalText } from '../kernel/plain.ts';
+import { isClient, type NodeEvent } from '../node/node.ts';
+import type { EmittedEffect, Link, TraceEvent } from '../trace/events.ts';
+import { describeBehaviour } from './narrate-behaviour.ts';
+import { short } from '../kernel/short.ts';
+import { type StepEvent } from '../protocol/trace-formatter.ts';
+import {
+  describeAnswer,
+  describeApplied,
+  describeDisk,
+  describeMessage,
+  describeOutcome,
+  describeReply,
+  describeRequest,
+  formatterOf,
+} from './describe.ts';
+
+/** Returns the lines that describe an event in a summary; none if it is insignificant. */
+export function narrate(event: TraceEvent): string[] {
+  switch (event.kind) {
+    case 'step':
+      return [
+        ...narrateTrigger(event.node, event.event),
+        ...narrateChanges(event),
+        ...event.output.map((line) => `${event.node} prints: ${line}`),
+      ];
+    case 'network':
+      // A cut link is reported when it is cut, and a duplicate when it arrives.
+      return event.what === 'lost' || event.what === 'held'
+        ? [`${event.from} ──${event.message}──✕ ${event.to}   (${event.what})`]
+        : [];
+    case 'crash':
+      return [`${event.node} crashes${event.unsent > 0 ? `; ${event.unsent} of its effects had not left` : ''}`];
+    case 'restart':
+      return [`${event.node} restarts from its disk: ${describeDisk(event.state)}`];
+    case 'pause':
+      return [`${event.node} pauses`];
+    case 'resume':
+      return [`${event.node} goes on`];
+    case 'links':
+      return [narrateLinks(event.cut, event.up)];
+    case 'note':
+      return [`— ${event.text}`];
+    case 'leave':
+      return narrateEffect(event.node, event.departure);
+    case 'begin':
+      return Object.entries(event.adversaries ?? {}).map(
+        ([id, behaviour]) => `${id} is faulty: ${describeBehaviour(behaviour)}`,
+      );
+    case 'written':
+      return [];
+  }
+}
+
+/** Omits messages to servers, which are reported on arrival. */
+function narrateEffect(node: string, effect: EmittedEffect): string[] {
+  if (effect.kind === 'answer' && isClient(node))
+    return [`${node}: ${describeRequest(effect.request)}: ${describeOutcome(effect.reply) ?? short(effect.reply)}`];
+  if (effect.kind === 'answer')
+    return [`${node} ──${describeAnswer(effect.reply)}──▶ client, to ${describeRequest(effect.request)}`];
+  if (effect.kind === 'decide') return [`${node} learns what is chosen: ${canonicalText(effect.value)}`];
+  if (effect.kind === 'apply') return [`${node} ${describeApplied(effect)}`];
+  return [];
+}
+
+/** Lists the cut links or the working ones, whichever are fewer. */
+function narrateLinks(cut: readonly Link[], up: readonly Link[]): string {
+  if (cut.length === 0) return 'all links are up';
+  if (up.length === 0) return 'all links are cut';
+  return cut.length < up.length ? `links cut: ${listLinks(cut)}` : `only these links are up: ${listLinks(up)}`;
+}
+
+function listLinks(links: readonly Link[]): string {
+  const isBidirectional = ([from, to]: Link): boolean => links.some(([a, b]) => a === to && b === from);
+  const shown = links.filter((link) => !isBidirectional(link) || link[0] < link[1]);
+  return shown.map((link) => `${link[0]}${isBidirectional(link) ? '↔' : '→'}${link[1]}`).join(' ');
+}
+
+function narrateTrigger(node: string, event: NodeEvent): string[] {
+  switch (event.kind) {
+    case 'message':
+      return [`${event.from} ──${describeMessage(event.message)}──▶ ${node}`];
+    case 'reply':
+      return [`${event.from} ──${describeReply(event.request, event.reply)}──▶ ${node}`];
+    case 'timer':
+      return event.name === 'heartbeat' ? [] : [describeTimer(node, event.name)];
+    case 'client':
+      return [
+        isClient(node)
+          ? `${node} begins: ${describeRequest(event.message)}`
+          : `client ──${describeRequest(event.message)}──▶ ${node}`,
+      ];
+    case 'start':
+    case 'durable':
+      return [];
+  }
+}
+
+/** Describes a timer event, including the harness's internal timers behind `ctx.work`, `ctx.after` and `ctx.rpc`. */
+export function describeTimer(node: string, name: string): string {
+  if (name.startsWith('work ')) return `${node}'s machine is done`;
+  if (name.startsWith('soon ')) return `${node} goes on at once`;
+  if (name.startsWith('after ')) return `${node} has waited long enough`;
+  if (name === 'rpc timeout') return `${node} gives up waiting for a reply`;
+  return `${node}: its ${name} timer fires`;
+}
+
+/** Describes a step's state changes. Falls back to the raw fields if the submission left the state malformed. */
+export function narrateChanges(event: StepEvent): string[] {
+  try {
+    return formatterOf(event.before).changes(event);
+  } catch {
+    return [
+      `  ${event.node} has a state that doesn't have the contract's shape: ${event.changed.map((field) => `${field} ${short(event.after[field])}`).join(', ')}`,
+    ];
+  }
+}
+
+/** A summary shows about `DETAILED_LINES` lines of a run's end, preceded by up to `TURNING_POINTS` earlier events. */
+const DETAILED_LINES = 22;
+const TURNING_POINTS = 16;
+
+/** Summarizes a failing run: first its turning points, then every significant event near the end. */
+export function summarizeRun(events: readonly TraceEvent[], detailedLines = DETAILED_LINES): string[] {
+  const detailed: string[][] = [];
+  let lines = 0;
+  let i = events.length - 1;
+  const endsApplied = isApplyOrAnswer(events[i]);
+  for (; i >= 0 && lines < detailedLines; i--) {
+    const event = events[i] as TraceEvent;
+    // Skip events that changed nothing, such as heartbeats, but always show the last event.
+    const isQuiet = isIdle(event) || (event.kind === 'leave' && !endsApplied && !isSuccess(event.departure));
+    const eventLines = isQuiet && i < events.length - 1 ? [] : narrateWithTime(event);
+    if (eventLines.length > 0) detailed.push(eventLines);
+    lines += eventLines.length;
+  }
+  const earlier = events
+    .slice(0, i + 1)
+    .filter(isTurningPoint)
+    .map((event) => narrateWithTime(event));
+  const skipped = earlier.length > TURNING_POINTS ? [omissionLine('earlier events')] : [];
+  const points = earlier.slice(-TURNING_POINTS).flat();
+  return [...skipped, ...points, ...(i >= 0 ? [omissionLine('and then, in full')] : []), ...detailed.reverse().flat()];
+}
+
+function isIdle(event: TraceEvent): boolean {
+  return event.kind === 'step' && event.changed.length === 0 && event.output.length === 0;
+}
+
+/** If a run ends with an apply or a client reply, the summary shows the preceding ones too. */
+function isApplyOrAnswer(event: TraceEvent | undefined): boolean {
+  return event?.kind === 'leave' && (event.departure.kind === 'apply' || event.departure.kind === 'answer');
+}
+
+function isSuccess(effect: EmittedEffect): boolean {
+  if (effect.kind !== 'answer') return false;
+  return (effect.reply as { readonly ok?: unknown } | null)?.ok === true || describeOutcome(effect.reply) !== undefined;
+}
+
+/** How many state changes, subsequent idle steps and earlier turning points `summarizeStall` shows. */
+const LAST_CHANGES = 8;
+const LAST_IDLE = 2;
+const EARLIER_POINTS = 6;
+
+/**
+ * Summarizes a run that made no progress: the earlier turning points, the last changes involving `nodes`, and their
+ * latest idle steps.
+ */
+export function summarizeStall(events: readonly TraceEvent[], nodes: readonly string[]): string[] {
+  const relevant = events.filter(
+    (event) =>
+      event.kind !== 'leave' && event.kind !== 'written' && involves(event, nodes) && narrateWithTime(event).length > 0,
+  );
+  const isEventful = (event: TraceEvent): boolean => event.kind !== 'step' || narrateChanges(event).length > 0;
+  const idle = relevant.slice(relevant.findLastIndex(isEventful) + 1);
+  const last = [...relevant.filter(isEventful).slice(-LAST_CHANGES), ...idle.slice(-LAST_IDLE)];
+  const earlier = events
+    .slice(0, events.indexOf(last[0] as TraceEvent))
+    .filter(
+      (event) => isTurningPoint(event) && !(event.kind === 'step' && formatterOf(event.before).isProgress?.(event)),
+    );
+  const points = earlier.slice(-EARLIER_POINTS);
+  return [
+    ...(earlier.length > points.length ? [omissionLine('earlier events')] : []),
+    ...points.flatMap(narrateWithTime),
+    ...(relevant.length > last.length ? [omissionLine(`and at last, of ${nodes.join(' and ')}`)] : []),
+    ...last.flatMap(narrateWithTime),
+  ];
+}
+
+function involves(event: TraceEvent, nodes: readonly string[]): boolean {
+  if (event.kind === 'network') return nodes.includes(event.from) || nodes.includes(event.to);
+  if (!('node' in event)) return true;
+  return (
+    nodes.includes(event.node) || (event.kind === 'step' && 'from' in event.event && nodes.includes(event.event.from))
+  );
+}
+
+function omissionLine(text: string): string {
+  return `${''.padStart(8)}  … ${text}`;
+}
+
+function narrateWithTime(event: TraceEvent): string[] {
+  return narrate(event).map((line, n) => `${(n === 0 ? `${event.at} ms` : '').padStart(8)}  ${line}`);
+}
+
+/** Turning points are faults, notes, client operations, and steps that the protocol marks as important. */
+function isTurningPoint(event: TraceEvent): boolean {
+  switch (event.kind) {
+    case 'step':
+      return (isClient(event.node) && event.event.kind === 'client') || formatterOf(event.before).isTurningPoint(event);
+    case 'leave':
+      return isClient(event.node) && event.departure.kind === 'answer';
+    default:
+      return event.kind !== 'network' && event.kind !== 'written';
+  }
+}

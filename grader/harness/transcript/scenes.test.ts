@@ -1,0 +1,74 @@
+import { expect, test } from 'vitest';
+import { raftNode } from '../../testing/harness/reference-parts.ts';
+import { openWith } from '../../testing/harness/small-cluster.ts';
+import { raftView } from '../../protocols/raft/view.ts';
+import type { ProtocolView, Scenario } from '../cluster/scenario.ts';
+import { runScenario } from '../cluster/simulation.ts';
+import type { TraceEvent } from '../trace/events.ts';
+import { buildScenes } from './scenes.ts';
+import '../../protocols/index.ts';
+
+const scenario: Scenario = {
+  name: 'two servers',
+  servers: 2,
+  manualTimers: ['election'],
+  network: { delayMsMin: 5, delayMsMax: 5 },
+  disk: { writeMsMin: 3, writeMsMax: 3 },
+  script: [
+    { do: 'timeout', node: 'S1', timer: 'election' },
+    { do: 'wait', ms: 40 },
+    { do: 'ask', node: 'S1', message: { command: { op: 'put', key: 'x', value: 1 } } },
+    { do: 'crash', node: 'S1' },
+    { do: 'wait', ms: 1 },
+  ],
+};
+
+const { trace } = await runScenario({
+  scenario,
+  seed: 1,
+  open: openWith(raftNode()),
+  protocol: raftView as unknown as ProtocolView,
+  checkers: [],
+});
+const { events } = trace;
+const sceneAt = (text: string) => buildScenes(events).find((scene) => scene.text.includes(text));
+
+test('groups a vote with its request, after the write that it waited for', () => {
+  const request = sceneAt('RequestVote(');
+  expect(request?.nodes).toEqual(['S2', 'S1']);
+  expect(request?.more).toEqual([
+    'S2 currentTerm 0 → 1 · votedFor null → S1',
+    'S2 writes to disk, then replies vote(term 1) to S1',
+  ]);
+});
+
+test('shows the unpersisted state lost in a crash', () => {
+  expect(sceneAt('S1 crashes')?.more).toEqual([
+    'in memory: term 1, vote S1, log [1]',
+    'on disk: term 1, vote S1, log []',
+  ]);
+});
+
+test('shows a write interrupted by a crash as only begun', () => {
+  expect(sceneAt('client ──put x')?.more.at(-1)).toMatch(/begins to write to disk/);
+});
+
+test('marks a heartbeat that changes nothing as quiet, but not an election', () => {
+  expect(sceneAt('success(term 1)')?.isQuiet).toBe(true);
+  expect(sceneAt('election timer')?.isQuiet).toBeUndefined();
+});
+
+test('appends the event whose handler failed, with the next number', () => {
+  const scenes = buildScenes(events, { node: 'S2', event: { kind: 'timer', name: 'election' } });
+  const [before, last] = scenes.slice(-2);
+  expect(last).toMatchObject({ text: 'S2: its election timer fires', number: (before?.number ?? 0) + 1 });
+});
+
+test('repeats a delayed reply at the end if it is the last event', () => {
+  const isReply = (event: TraceEvent): boolean => event.kind === 'leave' && event.departure.kind === 'reply';
+  const request = events.findIndex((event) => event.kind === 'step' && event.event.kind === 'message');
+  const reply = events.findIndex(isReply);
+  const heartbeat: TraceEvent = { kind: 'note', at: 9, text: 'meanwhile' };
+  const scenes = buildScenes([...events.slice(0, request + 1), heartbeat, ...events.slice(request + 1, reply + 1)]);
+  expect(scenes.slice(-2).map(({ text }) => text)).toEqual(['— meanwhile', 'S2 replies vote(term 1) to S1']);
+});

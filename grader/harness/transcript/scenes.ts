@@ -1,0 +1,238 @@
+import { isRecord } from '../kernel/plain.ts';
+import { short } from '../kernel/short.ts';
+import type { Message, Milliseconds, NodeEvent, NodeId } from '../node/node.ts';
+import type { EmittedEffect, StateCopy, TraceEvent } from '../trace/events.ts';
+import { describeDisk, describeMessage } from './describe.ts';
+import { narrate, narrateChanges } from './narrate.ts';
+import { isCounted, isCountedNodeEvent, formatTrigger, formatEmittedEffect, formatTraceEvent } from './transcript.ts';
+import { eventKeyOf } from '../trace/event-key.ts';
+
+/** One entry of a condensed transcript: an event with its state changes and effects. */
+export interface Scene {
+  /** The event's number in reports, if it has one. */
+  readonly number?: number;
+  readonly at: Milliseconds;
+  /** The node that handled the event, then the sender, if any. */
+  readonly nodes: readonly NodeId[];
+  readonly text: string;
+  /** For a step: its key from `eventKeyOf`, and the state fields that it changed. */
+  readonly eventKey?: string;
+  readonly changed?: readonly string[];
+  /** Detail lines: the state changes, then the effects. */
+  readonly more: readonly string[];
+  /** The event changed nothing that the protocol's formatter reports. */
+  readonly isQuiet?: true;
+}
+
+/** An event whose handler failed, and which is therefore missing from the trace. */
+export interface UnfinishedEvent {
+  readonly node: NodeId;
+  readonly event?: NodeEvent | undefined;
+}
+
+/**
+ * Condenses a trace into scenes. Effects are grouped with the event that caused them, even if they waited for a write.
+ */
+export function buildScenes(events: readonly TraceEvent[], failed?: UnfinishedEvent): readonly Scene[] {
+  const builder = new SceneBuilder();
+  for (const event of events) builder.add(event);
+  return builder.finish(events.at(-1), failed);
+}
+
+interface Draft extends Pick<Scene, 'number' | 'at' | 'nodes' | 'text' | 'eventKey' | 'changed'> {
+  readonly changes: readonly string[];
+  readonly request?: Message;
+  readonly departures: EmittedEffect[];
+  /** A node's start is omitted unless it has changes or effects. */
+  readonly isStart?: true;
+}
+
+class SceneBuilder {
+  readonly #scenes: Draft[] = [];
+  /** Each node's latest scene. */
+  readonly #latest = new Map<NodeId, Draft>();
+  readonly #states = new Map<NodeId, StateCopy>();
+  /** Each node's latest write. `#written` holds the writes that completed. */
+  readonly #writing = new Map<NodeId, EmittedEffect>();
+  readonly #written = new Set<EmittedEffect | undefined>();
+  #number = 0;
+
+  add(event: TraceEvent): void {
+    switch (event.kind) {
+      case 'begin':
+        this.#number = event.after?.events ?? 0;
+        for (const [node, state] of Object.entries(event.states)) this.#states.set(node, state);
+        return this.#open({
+          ...emptyDraftAt(event),
+          nodes: [],
+          text: 'The run begins',
+          changes: [...describeDisks(event.disks), ...narrate(event)],
+        });
+      case 'step':
+        return this.#step(event);
+      case 'leave':
+        this.#latest.get(event.node)?.departures.push(event.departure);
+        if (event.departure.kind === 'persist') this.#writing.set(event.node, event.departure);
+        return;
+      case 'written':
+        this.#written.add(this.#writing.get(event.node));
+        return;
+      case 'crash':
+        return this.#open(
+          {
+            ...emptyDraftAt(event),
+            nodes: [event.node],
+            text: textOf(event),
+            changes: describeLostState(this.#states.get(event.node), event.disk),
+          },
+          event,
+        );
+      default: {
+        const [text] = narrate(event);
+        if (text !== undefined)
+          this.#open({ ...emptyDraftAt(event), nodes: 'node' in event ? [event.node] : [], text, changes: [] }, event);
+      }
+    }
+  }
+
+  finish(last: TraceEvent | undefined, failed: UnfinishedEvent | undefined): readonly Scene[] {
+    // A final delayed effect or write gets its own scene if other events came in between.
+    const isLate =
+      last && (last.kind === 'leave' || last.kind === 'written') && this.#latest.get(last.node) !== this.#scenes.at(-1);
+    if (isLate) this.#scenes.push({ ...emptyDraftAt(last), nodes: [last.node], text: textOf(last), changes: [] });
+    if (failed?.event) {
+      const number = isCountedNodeEvent(failed.event) ? { number: this.#number + 1 } : {};
+      this.#scenes.push({
+        at: last?.at ?? 0,
+        departures: [],
+        nodes: [failed.node],
+        text: formatTrigger(failed.node, failed.event),
+        eventKey: eventKeyOf(failed.event),
+        changes: [],
+        ...number,
+      });
+    }
+    return this.#scenes
+      .filter(({ isStart, changes, departures }) => !isStart || changes.length + departures.length > 0)
+      .map((draft) => sceneOf(draft, this.#written));
+  }
+
+  #step(event: Extract<TraceEvent, { kind: 'step' }>): void {
+    const { node, event: cause, after } = event;
+    const changes = [
+      ...joinChanges(node, narrateChanges(event)),
+      ...event.output.map((line) => `${node} prints: ${line}`),
+    ];
+    this.#states.set(node, after);
+    // A completed write that changes no state continues the scene that started it.
+    if (cause.kind === 'durable' && changes.length === 0 && this.#latest.has(node)) return;
+    const nodes = 'from' in cause ? [node, cause.from] : [node];
+    const request = cause.kind === 'message' ? { request: cause.message } : {};
+    this.#open(
+      {
+        ...emptyDraftAt(event),
+        nodes,
+        text: formatTrigger(node, cause),
+        eventKey: eventKeyOf(cause),
+        changed: event.changed,
+        changes,
+        ...request,
+        ...(cause.kind === 'start' && { isStart: true }),
+      },
+      event,
+    );
+  }
+
+  #open(draft: Draft, event?: TraceEvent): void {
+    const scene = event && isCounted(event) ? { ...draft, number: ++this.#number } : draft;
+    this.#scenes.push(scene);
+    if (event && 'node' in event) this.#latest.set(event.node, scene);
+  }
+}
+
+function emptyDraftAt({ at }: TraceEvent): Pick<Draft, 'at' | 'departures'> {
+  return { at, departures: [] };
+}
+
+function textOf(event: TraceEvent): string {
+  return formatTraceEvent(event)[0] ?? '';
+}
+
+function sceneOf(
+  { number, at, nodes, text, changes, departures, request, eventKey, changed }: Draft,
+  written: ReadonlySet<EmittedEffect | undefined>,
+): Scene {
+  const [node = ''] = nodes;
+  const effectsText = describeEffects(departures, (effect) =>
+    effect.kind === 'persist'
+      ? `${written.has(effect) ? 'writes' : 'begins to write'} to disk`
+      : describeEffect(node, effect, request),
+  );
+  const isQuiet =
+    number !== undefined &&
+    changes.length === 0 &&
+    departures.every(({ kind }) => kind === 'send' || kind === 'reply' || kind === 'persist');
+  return {
+    ...(number !== undefined && { number }),
+    at,
+    nodes,
+    text,
+    ...(eventKey !== undefined && { eventKey }),
+    ...(changed && { changed }),
+    more: [...changes, ...(effectsText === '' ? [] : [`${node} ${effectsText}`])],
+    ...(isQuiet && { isQuiet }),
+  };
+}
+
+/** Describes effects in order. ", then" marks those that waited for a write. */
+function describeEffects(effects: readonly EmittedEffect[], describe: (effect: EmittedEffect) => string): string {
+  let text = '';
+  // Merge consecutive writes.
+  const shown = effects.filter(({ kind }, i) => kind !== 'persist' || effects[i + 1]?.kind !== 'persist');
+  for (const [i, effect] of shown.entries()) {
+    const before = shown[i - 1];
+    // Merge sends of the same type. Their contents are shown on arrival.
+    if (effect.kind === 'send' && before?.kind === 'send' && before.message.type === effect.message.type)
+      text += `, ${effect.to}`;
+    else text += `${i === 0 ? '' : before?.kind === 'persist' ? ', then ' : '; '}${describe(effect)}`;
+  }
+  return text;
+}
+
+function describeEffect(node: NodeId, effect: EmittedEffect, request: Message | undefined): string {
+  if (effect.kind === 'send') return `sends ${effect.message.type} to ${effect.to}`;
+  if (effect.kind === 'decide' && isRecord(effect.value) && 'value' in effect.value)
+    return `decides ${short(effect.value['value'])}`;
+  const shown = formatEmittedEffect(node, effect).slice(node.length + 1);
+  if (effect.kind !== 'reply' || !request) return shown;
+  // Omit the request, which the scene's heading already shows.
+  const requestText = describeMessage(request);
+  return shown.replace(` of ${requestText}`, '').replace(` to ${requestText}`, '');
+}
+
+function joinChanges(node: NodeId, changes: readonly string[]): readonly string[] {
+  if (changes.length === 0) return [];
+  return [changes.map((line, i) => (i === 0 ? line.trim() : line.trim().replace(`${node} `, ''))).join(' · ')];
+}
+
+/** Describes the initial disks, grouping equal ones and omitting empty ones. */
+function describeDisks(disks: Readonly<Record<NodeId, StateCopy>>): readonly string[] {
+  const nodesByText = new Map<string, NodeId[]>();
+  for (const [node, disk] of Object.entries(disks)) {
+    if (Object.keys(disk).length === 0) continue;
+    const text = describeDisk(disk);
+    nodesByText.set(text, [...(nodesByText.get(text) ?? []), node]);
+  }
+  return [...nodesByText].map(([text, nodes]) => `${nodes.join(', ')}: ${text}`);
+}
+
+/** Contrasts memory and disk at a crash, if they differ. Returns no lines if the state is malformed. */
+function describeLostState(state: StateCopy | undefined, disk: StateCopy): readonly string[] {
+  if (!state || Object.keys(disk).length === 0) return [];
+  try {
+    const [inMemory, onDisk] = [describeDisk(state), describeDisk(disk)];
+    return inMemory === onDisk ? [] : [`in memory: ${inMemory}`, `on disk: ${onDisk}`];
+  } catch {
+    return [];
+  }
+}

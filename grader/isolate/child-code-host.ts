@@ -1,0 +1,172 @@
+import { basename } from 'node:path';
+import type { NodeInit, HostedNode } from '../harness/cluster/hosted-node.ts';
+import { encode } from '../harness/kernel/codec.ts';
+import { failureOfTermination, notRunAfterLoading, notRunAfterStops } from '../harness/suite/termination.ts';
+import {
+  swappableTasks,
+  type CodeHost,
+  type Instance,
+  type LoadFault,
+  type PureCall,
+  type PureOutcome,
+} from '../harness/suite/code-host.ts';
+import { HostTerminated } from '../harness/suite/session.ts';
+import { Connection, type DisconnectReason } from './connection.ts';
+import type { HostCommand } from './sandbox.ts';
+import type { HostLimits } from './host-limits.ts';
+import { scriptNameOf } from './script-name.ts';
+import { createLocationMapper } from './source-locations.ts';
+import type { Configuration, HostedCode, NamedScript } from './protocol.ts';
+import { readLoadFault, readPureOutcome, type LocationMapper } from './read-responses.ts';
+import { openRemoteNode } from './remote-node.ts';
+
+/** The number of concurrent runs: enough that many steps share each round trip. */
+const CONCURRENCY = 32;
+
+export interface ChildCodeHostOptions {
+  readonly host: HostCommand;
+  readonly limits: HostLimits;
+  readonly code: HostedCode;
+  /**
+   * Reports when the submission's top-level code starts and finishes. `sign` is a heartbeat, sent while this host is
+   * waiting for the child and enforcing its limits.
+   */
+  readonly onStatus: (status: 'loading' | 'loaded' | 'sign') => void;
+}
+
+/** Executes the submission in a child process. Only JSON is exchanged, and every response is validated. */
+export class ChildCodeHost implements CodeHost {
+  readonly width = CONCURRENCY;
+  readonly swappable: readonly string[];
+  readonly #options: ChildCodeHostOptions;
+  readonly #configuration: Configuration;
+  readonly #mapLocation: LocationMapper;
+  #connection: Connection | undefined;
+  readonly #loading = new Map<Instance, Promise<LoadFault | undefined>>();
+  #handles = 0;
+  #pendingLoads = 0;
+  #terminations = 0;
+  /** Once set, all remaining tests fail with this error without running. */
+  #fatalError: HostTerminated | undefined;
+
+  constructor(options: ChildCodeHostOptions) {
+    const { submission, own, ...rest } = options.code;
+    this.#options = options;
+    const toNamedScript = (name: string, { code }: { readonly code: string }): NamedScript => ({
+      name: scriptNameOf(name),
+      code,
+    });
+    this.#configuration = {
+      ...rest,
+      submission: toNamedScript(rest.task, submission),
+      own: Object.fromEntries(Object.entries(own).map(([task, script]) => [task, toNamedScript(task, script)])),
+    };
+    const scripts = [[rest.task, submission] as const, ...Object.entries(own)];
+    this.#mapLocation = createLocationMapper(new Map(scripts.map(([task, script]) => [scriptNameOf(task), script])));
+    this.swappable = swappableTasks(own, rest.task);
+  }
+
+  /** Signals the start of a test. */
+  begin(): void {
+    if (this.#connection?.isOpen) this.#connection.begin();
+  }
+
+  load(instance: Instance): Promise<LoadFault | undefined> {
+    if (this.#fatalError) return Promise.reject(this.#fatalError);
+    const connection = this.#connect();
+    let loading = this.#loading.get(instance);
+    if (!loading) {
+      loading = this.#load(connection, instance);
+      this.#loading.set(instance, loading);
+    }
+    return loading;
+  }
+
+  openNode(instance: Instance, init: NodeInit, swapped?: string): Promise<HostedNode> {
+    return this.#open('node', instance, init, swapped);
+  }
+
+  openBench(instance: Instance, init: NodeInit): Promise<HostedNode> {
+    return this.#open('bench', instance, init);
+  }
+
+  callPure(instance: Instance, call: PureCall): Promise<PureOutcome> {
+    return this.#currentConnection().request({ op: 'pure', instance, call: encode(call) }, (response) =>
+      readPureOutcome(response, this.#mapLocation),
+    );
+  }
+
+  /** Kills the child process. */
+  close(): void {
+    this.#connection?.end();
+    this.#connection = undefined;
+  }
+
+  #open(kind: 'node' | 'bench', instance: Instance, init: NodeInit, swapped?: string): Promise<HostedNode> {
+    const request = {
+      op: 'open',
+      handle: ++this.#handles,
+      kind,
+      instance,
+      birth: encode(init),
+      ...(swapped !== undefined && { swapped }),
+    } as const;
+    return openRemoteNode(this.#currentConnection(), request, init, this.#mapLocation);
+  }
+
+  async #load(connection: Connection, instance: Instance): Promise<LoadFault | undefined> {
+    this.#pendingLoads++;
+    this.#options.onStatus('loading');
+    try {
+      return await connection.request({ op: 'load', instance }, (response) => {
+        this.#pendingLoads--;
+        return readLoadFault(response, this.#mapLocation);
+      });
+    } finally {
+      this.#options.onStatus('loaded');
+    }
+  }
+
+  /** Returns the connection on which the submission was loaded, even if it has closed since. */
+  #currentConnection(): Connection {
+    if (!this.#connection) throw new Error('The code under test is not loaded.');
+    return this.#connection;
+  }
+
+  /** Returns the open connection, or starts a new process, in which all instances must be loaded again. */
+  #connect(): Connection {
+    if (this.#connection?.isOpen) return this.#connection;
+    this.#loading.clear();
+    this.#pendingLoads = 0;
+    const { host, limits } = this.#options;
+    this.#connection = new Connection(host, limits, {
+      errorFor: (reason) => this.#handleDisconnect(reason),
+      onWait: () => this.#options.onStatus('sign'),
+    });
+    this.#connection.request({ op: 'configure', ...this.#configuration }, () => undefined).catch(() => undefined);
+    // Send this request alone: the submission's time limits start with the first response.
+    this.#connection.flush();
+    return this.#connection;
+  }
+
+  /**
+   * Returns the error for the current test. Abandons the remaining tests if the process ended while loading, or too
+   * often.
+   */
+  #handleDisconnect({ kind, said }: DisconnectReason): Error {
+    if (kind === 'done') return new Error('The process that runs the code was terminated.');
+    const { limits, code } = this.#options;
+    const file = basename(code.submission.file);
+    const isLoading = this.#pendingLoads > 0;
+    this.#terminations++;
+    if (isLoading) this.#fatalError = new HostTerminated('not-run', notRunAfterLoading(file));
+    else if (this.#terminations >= limits.stopsMax)
+      this.#fatalError = new HostTerminated('not-run', notRunAfterStops(this.#terminations));
+    if (said !== undefined)
+      return new HostTerminated('crashed', {
+        summary: `${said}. Code under test must not interfere with the grader, so it was terminated`,
+      });
+    const limitMs = kind === 'slow' ? limits.testMsMax : limits.silenceMsMax;
+    return new HostTerminated(...failureOfTermination({ kind, isLoading, limitMs, file }));
+  }
+}

@@ -1,0 +1,132 @@
+import { spawn, type ChildProcess } from 'node:child_process';
+import type { Duplex, Readable } from 'node:stream';
+import type { TerminationKind } from '../harness/suite/termination.ts';
+import type { HostCommand } from './sandbox.ts';
+import type { HostLimits } from './host-limits.ts';
+import { hasChildren, cpuTimeMs, residentMb } from './process-stats.ts';
+import { readLines } from './read-lines.ts';
+import { createWatchdog } from './watchdog.ts';
+
+const POLL_MS = 50;
+const HEAD_CHARACTERS = 10_000;
+/** The descriptor for requests and responses: the first after the three standard ones. */
+const CONNECTION_FD = 3;
+/** The descriptor on which bubblewrap reports the sandboxed process's pid. */
+const INFO_FD = 4;
+
+export interface HostProcess {
+  readonly send: (line: string) => void;
+  /** Sets whether a response is due, which enables the timeout. */
+  readonly expect: (isWaiting: boolean) => void;
+  /** Resets the CPU time budget for a new test. */
+  readonly begin: () => void;
+  /** Kills the process and everything in its sandbox. */
+  readonly end: (kind: TerminationKind | 'done') => void;
+}
+
+export interface HostProcessEvents {
+  readonly onLine: (line: string) => void;
+  /** Called once, when the process has ended or is being killed. */
+  readonly onEnd: (kind: TerminationKind | 'done') => void;
+  /** Called at each poll at which a response is due and the process is within its limits. */
+  readonly onWait: () => void;
+}
+
+/**
+ * Starts the process that hosts a submission. Limits are enforced from outside, so an infinite loop or output flood
+ * can't disable them.
+ */
+export function startHostProcess(
+  { command, args, env, isFenced }: HostCommand,
+  limits: HostLimits,
+  { onLine, onEnd, onWait }: HostProcessEvents,
+): HostProcess {
+  const child = spawn(command, args, {
+    stdio: ['ignore', 'pipe', 'pipe', 'pipe', ...(isFenced ? (['pipe'] as const) : [])],
+    env,
+    cwd: '/',
+  });
+  const stream = child.stdio[CONNECTION_FD] as unknown as Duplex;
+  let hasEnded = false;
+  const end = (kind: TerminationKind | 'done'): void => {
+    if (hasEnded) return;
+    hasEnded = true;
+    clearInterval(poll);
+    stream.destroy();
+    child.kill('SIGKILL');
+    onEnd(kind);
+  };
+  const monitor = monitorResources(limits, isFenced ? sandboxedPid(child) : () => child.pid, { end, onWait });
+  const output = watchOutput(child, limits, () => end('output-limit'));
+  const poll = setInterval(monitor.look, POLL_MS);
+  poll.unref();
+  readLines(stream, {
+    onLine: (line) => {
+      monitor.heard();
+      if (!hasEnded) onLine(line);
+    },
+    onFlood: () => end('crashed'),
+  });
+  // V8 reports running out of memory only in its crash output.
+  const fail = (): void => end(/^FATAL ERROR: .*([Aa]llocation|memory|size)/m.test(output()) ? 'memory' : 'crashed');
+  // Unlike `exit`, `close` fires after all output has been read.
+  child.on('close', fail);
+  child.on('error', fail);
+  // An idle child must not prevent this process from exiting.
+  child.unref();
+  return { send: (line) => void stream.write(`${line}\n`), expect: monitor.expect, begin: monitor.begin, end };
+}
+
+/** Returns a getter for the sandboxed process's pid, which bubblewrap reports as JSON. */
+function sandboxedPid(child: ChildProcess): () => number | undefined {
+  let info = '';
+  let pid: number | undefined;
+  (child.stdio[INFO_FD] as Readable).setEncoding('utf8').on('data', (chunk: string) => {
+    info += chunk;
+    pid ??= Number(/"child-pid": *(\d+)/.exec(info)?.[1]) || undefined;
+  });
+  return () => pid;
+}
+
+/** Enforces the limits on time, memory and subprocesses. Call `look` periodically, and `heard` on each response. */
+function monitorResources(
+  limits: HostLimits,
+  pid: () => number | undefined,
+  { end, onWait }: { readonly end: (kind: TerminationKind) => void; readonly onWait: () => void },
+) {
+  const watchdog = createWatchdog(pid, limits);
+  let hasResponded = false;
+  let testStartCpuMs = 0;
+  const usedMs = (): number => cpuTimeMs(pid()) ?? 0;
+  return {
+    heard: (): void => {
+      if (!hasResponded) testStartCpuMs = usedMs();
+      hasResponded = true;
+      watchdog.recordHeartbeat(true);
+    },
+    expect: watchdog.expect,
+    begin: (): void => {
+      testStartCpuMs = usedMs();
+    },
+    look: (): void => {
+      if (residentMb(pid()) > limits.residentMbMax) return end('memory');
+      if (hasChildren(pid())) return end('crashed');
+      if (hasResponded && usedMs() - testStartCpuMs > limits.testMsMax) return end('slow');
+      if (watchdog.hasTimedOut()) return end('silent');
+      if (watchdog.isExpected()) onWait();
+    },
+  };
+}
+
+function watchOutput(child: ChildProcess, limits: HostLimits, onFlood: () => void): () => string {
+  let head = '';
+  let bytes = 0;
+  for (const stream of [child.stdout, child.stderr]) {
+    stream?.setEncoding('utf8').on('data', (chunk: string) => {
+      bytes += Buffer.byteLength(chunk);
+      if (head.length < HEAD_CHARACTERS) head += chunk;
+      if (bytes > limits.outputBytesMax) onFlood();
+    });
+  }
+  return () => head;
+}

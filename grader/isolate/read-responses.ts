@@ -1,0 +1,189 @@
+import type { CallAction, RecordedCall } from '../harness/cluster/trial-data.ts';
+import { FAULT_NAME_LENGTH_MAX, type Fault, type SourceLocation, type ThrownError } from '../harness/cluster/fault.ts';
+import type { Effect, StepOutput } from '../harness/cluster/hosted-node.ts';
+import { decode, type Json } from '../harness/kernel/codec.ts';
+import { frozenCopy } from '../harness/kernel/plain.ts';
+import type { Message } from '../harness/node/node.ts';
+import type { LoadFault, PureOutcome } from '../harness/suite/code-host.ts';
+import type { StateCopy } from '../harness/trace/events.ts';
+import { withDelta, type Delta } from './delta.ts';
+import type { StepResponse } from './protocol.ts';
+import { requireCount, requireDuration, requireArray, MalformedResponse, requireRecord, text } from './read-json.ts';
+
+/**
+ * Validates responses from the child process, which the submission may have forged. Known fields are checked and copied
+ * into new objects; all others are dropped.
+ */
+
+/** Maps a location in a compiled script to the learner's source file. */
+export type LocationMapper = (at: SourceLocation) => SourceLocation | undefined;
+
+const SUMMARY_CHARACTERS = 2000;
+const verdicts: readonly unknown[] = [
+  'fail',
+  'learner-error',
+  'crashed',
+  'output-limit',
+] satisfies readonly Fault['verdict'][];
+const findings: readonly unknown[] = ['NOT-WRITTEN', 'G-NONDET', 'G-ALIAS', 'G-NOT-PLAIN', 'G-SHAPE', 'G-FLOATING'];
+
+export function readFault(value: unknown, mapLocation: LocationMapper): Fault {
+  const { verdict, summary, finding, location, error, unwritten } = requireRecord(value, 'fault');
+  if (!verdicts.includes(verdict)) throw new MalformedResponse('a verdict that is not allowed');
+  if (finding !== undefined && !findings.includes(finding)) throw new MalformedResponse('an unknown finding');
+  const mapped = location === undefined ? undefined : readLocation(location, mapLocation);
+  return {
+    verdict: verdict as Fault['verdict'],
+    summary: text(summary, 'summary of a fault', SUMMARY_CHARACTERS),
+    ...(finding !== undefined && { finding: finding as string }),
+    ...(error !== undefined && { error: readError(error) }),
+    ...(unwritten !== undefined && { unwritten: text(unwritten, 'name of a function', FAULT_NAME_LENGTH_MAX) }),
+    ...(mapped && { location: mapped }),
+  };
+}
+
+function readError(value: unknown): ThrownError {
+  const { name, isUnawaited } = requireRecord(value, 'error of a fault');
+  return { name: text(name, 'name of an error', FAULT_NAME_LENGTH_MAX), ...(isUnawaited === true && { isUnawaited }) };
+}
+
+function readLocation(value: unknown, mapLocation: LocationMapper): SourceLocation | undefined {
+  const { file, line, column } = requireRecord(value, 'location of a fault');
+  return mapLocation({
+    file: text(file, 'file of a fault'),
+    line: requireCount(line, 'line of a fault'),
+    column: requireCount(column, 'column of a fault'),
+  });
+}
+
+export function readLoadFault(value: Json, mapLocation: LocationMapper): LoadFault | undefined {
+  const fault = decode(value);
+  if (fault === undefined) return undefined;
+  return { ...readFault(fault, mapLocation), output: readOutput(requireRecord(fault, 'fault')['output']) };
+}
+
+/** Returns a frozen state that shares unchanged parts with `before`. */
+export function readState(value: unknown, before?: StateCopy): StateCopy {
+  return frozenCopy<StateCopy>(requireRecord(value, 'state'), before);
+}
+
+export function readPureOutcome(value: Json, mapLocation: LocationMapper): PureOutcome {
+  const { result, fault, output, calls } = requireRecord(decode(value), 'outcome of a call');
+  const common = { output: readOutput(output), ...readCalls(calls) };
+  return fault === undefined
+    ? { ...common, result: frozenCopy(result) }
+    : { ...common, fault: readFault(fault, mapLocation) };
+}
+
+/** Reads a step's output apart from its state and effects. */
+export function readStepDetails(value: Json, mapLocation: LocationMapper): Omit<StepOutput, 'after' | 'effects'> {
+  const { digest, output, pending, calls, doings, fault } = requireRecord(decode(value), 'outcome of a step');
+  if (pending !== undefined && pending !== 'handler' && pending !== 'other')
+    throw new MalformedResponse('an unknown kind of wait');
+  return {
+    ...(digest !== undefined && { digest: text(digest, 'digest') }),
+    output: readOutput(output),
+    ...(pending !== undefined && { pending }),
+    ...readCalls(calls),
+    ...(doings !== undefined && {
+      doings: requireArray(doings, 'doings').map((action) => readAction(action, mapLocation)),
+    }),
+    ...(fault !== undefined && { fault: readFault(fault, mapLocation) }),
+  };
+}
+
+function readAction(json: unknown, mapLocation: LocationMapper): CallAction {
+  const { kind, says, field, value, at } = requireRecord(json, 'doing');
+  if (kind === 'wait') return { kind };
+  if (kind === 'change' || kind === 'meanwhile') return { kind, field: text(field, 'field'), value };
+  if (kind !== 'write' && kind !== 'leave') throw new MalformedResponse('an unknown kind of action');
+  const mapped = at === undefined ? undefined : readLocation(at, mapLocation);
+  return { kind, says: text(says, 'description of an action', SUMMARY_CHARACTERS), ...(mapped && { at: mapped }) };
+}
+
+function readCalls(value: unknown): Pick<StepOutput, 'calls'> {
+  return value === undefined ? {} : { calls: requireArray(value, 'calls').map(readCall) };
+}
+
+function readCall(json: unknown): RecordedCall {
+  const { function: name, isOwn, mayWait } = requireRecord(json, 'call');
+  return {
+    function: text(name, 'name of a function'),
+    ...(isOwn === true && { isOwn }),
+    ...(mayWait === true && { mayWait }),
+  };
+}
+
+function readOutput(value: unknown): readonly string[] {
+  return requireArray(value, 'output').map((line) => text(line, 'line of output'));
+}
+
+export function readStepResponse(value: Json): StepResponse {
+  const { after, effects, rest } = requireRecord(value, 'answer to a step');
+  return { after: readDelta(after), effects: requireArray(effects, 'effects').map(readEffectJson), rest: rest as Json };
+}
+
+function readEffectJson(value: unknown): StepResponse['effects'][number] {
+  const effect = requireRecord(value, 'effect');
+  return 'effect' in effect ? { effect: effect['effect'] as Json } : { persist: readDelta(effect['persist']) };
+}
+
+function readDelta(value: unknown): Delta {
+  return requireArray(value, 'changes').map((item) => {
+    const change = requireRecord(item, 'change');
+    if ('gone' in change) return { gone: text(change['gone'], 'field') };
+    const field = text(change['field'], 'field');
+    if ('is' in change) return { field, is: change['is'] as Json };
+    return {
+      field,
+      from: requireCount(change['from'], 'position of a change'),
+      items: requireArray(change['items'], 'items') as readonly Json[],
+    };
+  });
+}
+
+export function applyDelta(before: StateCopy, delta: Delta): StateCopy {
+  for (const change of delta)
+    if ('from' in change && !Array.isArray(before[change.field]))
+      throw new MalformedResponse('an array change to a value that is not an array');
+  return withDelta(before, delta);
+}
+
+export function readEffect(json: Json, reachable: readonly string[]): Effect {
+  const effect = requireRecord(frozenCopy(decode(json)), 'effect');
+  const { kind } = effect;
+  switch (kind) {
+    case 'send':
+      return readSend(effect, reachable);
+    case 'reply':
+      return { kind, request: requireCount(effect['request'], 'request'), reply: effect['reply'] };
+    case 'timer':
+      return {
+        kind,
+        name: text(effect['name'], 'timer'),
+        ...('afterMs' in effect && { afterMs: requireDuration(effect['afterMs'], 'time of a timer') }),
+      };
+    case 'cancel':
+      return { kind, name: text(effect['name'], 'timer') };
+    case 'apply':
+      return { kind, index: effect['index'] as number, entry: effect['entry'], result: effect['result'] };
+    case 'decide':
+      return { kind, value: effect['value'] };
+    default:
+      throw new MalformedResponse('an unknown effect');
+  }
+}
+
+function readSend(effect: Readonly<Record<string, unknown>>, reachable: readonly string[]): Effect {
+  const to = text(effect['to'], 'receiver');
+  if (!reachable.includes(to)) throw new MalformedResponse('a message to an unknown recipient');
+  const message: unknown = requireRecord(effect['message'], 'message');
+  text((message as Readonly<Record<string, unknown>>)['type'], 'kind of a message');
+  return {
+    kind: 'send',
+    to,
+    message: message as Message,
+    id: requireCount(effect['id'], 'number of a message'),
+    ...('timeoutMs' in effect && { timeoutMs: requireDuration(effect['timeoutMs'], 'patience') }),
+  };
+}

@@ -1,0 +1,69 @@
+import { isRunnable, cpuTimeMs } from './process-stats.ts';
+
+/** If CPU time is unavailable, the limits apply to wall-clock time, multiplied by this factor. */
+const WALL_CLOCK_FACTOR = 3;
+/** A process counts as idle if its CPU time is below this fraction of the elapsed time. */
+const IDLE_SHARE = 0.01;
+
+/**
+ * Limits on the CPU time between heartbeats, which is independent of machine load. For a process that is idle and not
+ * waiting for a CPU, they apply to wall-clock time.
+ */
+export interface WatchdogLimits {
+  /** The limit during startup, which is never charged to the learner. */
+  readonly startMsMax: number;
+  /** The limit after startup. */
+  readonly silenceMsMax: number;
+}
+
+export interface Watchdog {
+  /** Sets whether a heartbeat is expected. The timeout applies only while one is. */
+  readonly expect: (isWaiting: boolean) => void;
+  /** Whether a heartbeat is expected. */
+  readonly isExpected: () => boolean;
+  /** Records a heartbeat. `endsStartup` is false while the process is still starting. */
+  readonly recordHeartbeat: (endsStartup: boolean) => void;
+  /** Must be polled. A heartbeat restarts the timeout at the next poll. */
+  readonly hasTimedOut: () => boolean;
+}
+
+/** Creates a watchdog that distinguishes a hung process from one slowed down by a busy machine. */
+export function createWatchdog(pid: () => number | undefined, { startMsMax, silenceMsMax }: WatchdogLimits): Watchdog {
+  let isExpected = false;
+  let hasStarted = false;
+  /** Defers the reset to the next poll, because reading the CPU time on every heartbeat would be too slow. */
+  let needsReset = true;
+  let isOverdue = false;
+  let sinceMs = 0;
+  let sinceCpuMs = 0;
+  const exceedsLimit = (): boolean => {
+    const clockMs = performance.now() - sinceMs;
+    const msMax = hasStarted ? silenceMsMax : startMsMax;
+    const usedMs = cpuTimeMs(pid());
+    if (usedMs === null) return clockMs > msMax * WALL_CLOCK_FACTOR;
+    if (usedMs - sinceCpuMs > msMax) return true;
+    return clockMs > msMax && usedMs - sinceCpuMs < clockMs * IDLE_SHARE && !isRunnable(pid());
+  };
+  return {
+    expect: (isWaiting) => {
+      if (isWaiting && !isExpected) needsReset = true;
+      isExpected = isWaiting;
+    },
+    isExpected: () => isExpected,
+    recordHeartbeat: (endsStartup) => {
+      hasStarted ||= endsStartup;
+      needsReset = true;
+    },
+    hasTimedOut: () => {
+      if (needsReset) {
+        sinceMs = performance.now();
+        sinceCpuMs = cpuTimeMs(pid()) ?? 0;
+        needsReset = false;
+      }
+      // Require two consecutive overdue polls, so that a busy caller can first read any buffered heartbeats.
+      const wasOverdue = isOverdue;
+      isOverdue = isExpected && exceedsLimit();
+      return wasOverdue && isOverdue;
+    },
+  };
+}

@@ -1,0 +1,89 @@
+import { lstat, readdir, readFile } from 'node:fs/promises';
+import { basename, join } from 'node:path';
+import { backUp } from './backup.ts';
+import { mergeProgress, readProgress } from './progress.ts';
+import type { Task } from '../results/model.ts';
+import { resetFile, compareWithStarter } from './reset-file.ts';
+import { writeFileWithParents } from '../support/replace-file.ts';
+
+/** The outcome of importing a learner's file from an older workbook. */
+export type ImportOutcome =
+  /** Imported. `backup` is the path of the replaced work, or null if there was none. */
+  | { readonly kind: 'taken'; readonly backup: string | null }
+  /** The old file is missing, a starter, or identical to the current file. */
+  | { readonly kind: 'nothing-new' }
+  /** Skipped, because the current file has been edited and `force` is off. */
+  | { readonly kind: 'kept' }
+  | { readonly kind: 'problem'; readonly why: string };
+
+export interface ImportRequest {
+  readonly root: string;
+  readonly task: Task;
+  /** This workbook's starter; null if unknown. */
+  readonly starter: string | null;
+  /** Path of the learner's file in the older workbook. */
+  readonly from: string;
+  readonly oldStarter: string | null;
+  /** Import even if the current file has been edited. */
+  readonly force: boolean;
+}
+
+/** Copies a learner's file from an older workbook, after saving the current file in `.grade/backup`. */
+export async function importSolution({
+  root,
+  task,
+  starter,
+  from,
+  oldStarter,
+  force,
+}: ImportRequest): Promise<ImportOutcome> {
+  const found = await lstat(from).catch(() => null);
+  if (!found) return { kind: 'nothing-new' };
+  if (!found.isFile()) return { kind: 'problem', why: 'it is not a regular file' };
+  const text = await readFile(from, 'utf8');
+  if (oldStarter !== null && text.replaceAll('\r\n', '\n') === oldStarter) return { kind: 'nothing-new' };
+  if (await hasContents(task.submission, text)) return { kind: 'nothing-new' };
+  const isUntouched =
+    (starter !== null && (await hasContents(task.submission, starter))) ||
+    (await compareWithStarter(task.submission, '')).kind === 'missing';
+  if (!isUntouched && !force) return { kind: 'kept' };
+  const result = await resetFile(root, task.id, task.submission, text);
+  if ('problem' in result) return { kind: 'problem', why: result.problem };
+  return { kind: 'taken', backup: isUntouched ? null : result.backup };
+}
+
+async function hasContents(file: string, text: string): Promise<boolean> {
+  return (await compareWithStarter(file, text.replaceAll('\r\n', '\n'))).kind === 'same';
+}
+
+/** Files in `.grade/` that are not merged, and are copied only if this workbook lacks them. */
+const unmergedRecords = ['interview.json', 'hints.json', 'puzzles.json'];
+
+/** Imports scores, other records and backups from an older workbook's `.grade/`. */
+export async function importRecords(root: string, oldRoot: string, tasks: readonly Task[]): Promise<void> {
+  await mergeProgress(root, await readProgress(oldRoot));
+  for (const name of unmergedRecords) await copyIfAbsent(join(oldRoot, '.grade', name), join(root, '.grade', name));
+  for (const { id } of tasks) {
+    const existing = await filesIn(join(root, '.grade', 'backup', id));
+    for (const { name, bytes } of await filesIn(join(oldRoot, '.grade', 'backup', id))) {
+      if (existing.some((one) => one.bytes.equals(bytes))) continue;
+      await backUp(root, id, name.replace(/^\d+-/, ''), bytes);
+    }
+  }
+}
+
+async function copyIfAbsent(from: string, to: string): Promise<void> {
+  const bytes = await readFile(from).catch(() => null);
+  if (bytes === null || (await lstat(to).catch(() => null))) return;
+  await writeFileWithParents(to, bytes);
+}
+
+async function filesIn(folder: string): Promise<readonly { readonly name: string; readonly bytes: Buffer }[]> {
+  const entries = await readdir(folder, { withFileTypes: true }).catch(() => []);
+  const files = entries
+    .filter((entry) => entry.isFile())
+    .sort((a, b) => a.name.localeCompare(b.name, 'en', { numeric: true }));
+  return Promise.all(
+    files.map(async ({ name }) => ({ name: basename(name), bytes: await readFile(join(folder, name)) })),
+  );
+}

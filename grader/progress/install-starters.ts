@@ -1,0 +1,37 @@
+import { readFile } from 'node:fs/promises';
+import { dirname, join } from 'node:path';
+import { resetFile, compareWithStarter } from './reset-file.ts';
+import { writeFileWithParents } from '../support/replace-file.ts';
+import { ARCHIVE_PATH, loadArchive, unpackArchive } from '../workbook/archive.ts';
+
+/** A copy of the archive whose starters were installed last. */
+const INSTALLED_ARCHIVE = '.grade/laid-out';
+
+/**
+ * Writes the archive's starters into the task folders, once per archive version. Only missing files and unmodified
+ * older starters are written. Returns an error message, or null.
+ * The learner edition ships without these files, so that unpacking an update over it can't overwrite the learner's
+ * work.
+ */
+export async function installStarters(root: string): Promise<string | null> {
+  const [currentBytes, previousBytes] = await Promise.all(
+    [ARCHIVE_PATH, INSTALLED_ARCHIVE].map((file) => readFile(join(root, file)).catch(() => null)),
+  );
+  if (!currentBytes || previousBytes?.equals(currentBytes)) return null;
+  const previousArchive = previousBytes && unpackArchive(previousBytes);
+  for (const [file, starter] of Object.entries(loadArchive(root)?.starters ?? {})) {
+    const path = join(root, file);
+    const previousStarter = previousArchive?.starters[file] ?? starter;
+    const { kind } = await compareWithStarter(path, previousStarter);
+    const isOutdated = kind === 'same' && previousStarter !== starter;
+    if (kind !== 'missing' && !isOutdated) continue;
+    const result = await resetFile(root, dirname(file).split('/').at(-1) ?? '', path, starter);
+    if ('problem' in result) return `${file}: ${result.problem}`;
+  }
+  try {
+    await writeFileWithParents(join(root, INSTALLED_ARCHIVE), currentBytes);
+  } catch {
+    // Harmless: the starters are installed, and the next run checks them again.
+  }
+  return null;
+}

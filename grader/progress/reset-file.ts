@@ -1,0 +1,81 @@
+import { constants } from 'node:fs';
+import { lstat, open, writeFile } from 'node:fs/promises';
+import { backUp } from './backup.ts';
+import { differingLines } from '../support/differing-lines.ts';
+import { replaceFile } from '../support/replace-file.ts';
+
+/** How a learner's file compares with its starter. */
+export type StarterComparison =
+  | { readonly kind: 'same' }
+  | { readonly kind: 'missing' }
+  | { readonly kind: 'differs'; readonly lines: number }
+  /** The path is unreadable or not a regular file, and must not be overwritten. */
+  | { readonly kind: 'refused'; readonly why: string };
+
+export type ResetResult =
+  /** Success. `backup` is the path of the saved copy, or null if there was no file. */
+  | { readonly backup: string | null }
+  /** Failure. The file is unchanged, although a backup may have been written. */
+  | { readonly problem: string };
+
+export async function compareWithStarter(file: string, starter: string): Promise<StarterComparison> {
+  const found = await readRegular(file);
+  if ('why' in found) return { kind: 'refused', why: found.why };
+  if (found.bytes === null) return { kind: 'missing' };
+  const text = found.bytes.toString('utf8').replaceAll('\r\n', '\n');
+  return text === starter ? { kind: 'same' } : { kind: 'differs', lines: differingLines(text, starter) };
+}
+
+/** Replaces a learner's file with `starter`, after syncing a backup to disk. */
+export async function resetFile(root: string, task: string, file: string, starter: string): Promise<ResetResult> {
+  const found = await readRegular(file);
+  if ('why' in found) return { problem: found.why };
+  if (found.bytes === null) return attempt('The starter could not be written', () => writeNew(file, starter));
+  const { bytes } = found;
+  const saved = await attempt('Nothing was changed, because your file could not be backed up', () =>
+    backUp(root, task, file, bytes),
+  );
+  if ('problem' in saved) return saved;
+  const reread = await readRegular(file);
+  if ('why' in reread || !reread.bytes?.equals(bytes)) {
+    return {
+      problem: 'Your file changed during the reset, so it was not replaced. Run the command again.',
+    };
+  }
+  return attempt('Your file is unchanged, because the starter could not be written', async () => {
+    await replaceFile(file, starter);
+    return saved.backup;
+  });
+}
+
+async function attempt(errorPrefix: string, work: () => Promise<string | null>): Promise<ResetResult> {
+  try {
+    return { backup: await work() };
+  } catch (error) {
+    return { problem: `${errorPrefix} (${error instanceof Error ? error.message : String(error)}).` };
+  }
+}
+
+/** Fails instead of overwriting a file that has appeared since the check. */
+async function writeNew(file: string, starter: string): Promise<null> {
+  await writeFile(file, starter, { flag: 'wx' });
+  return null;
+}
+
+/** Returns a regular file's bytes (null if it is missing), or the reason why the path must not be overwritten. */
+async function readRegular(file: string): Promise<{ readonly bytes: Buffer | null } | { readonly why: string }> {
+  try {
+    const found = await lstat(file);
+    if (found.isSymbolicLink()) return { why: 'It is a symbolic link. Replace it with a regular file first.' };
+    if (!found.isFile()) return { why: 'It is not a regular file: move it away first.' };
+    const handle = await open(file, constants.O_RDONLY | constants.O_NOFOLLOW);
+    try {
+      return { bytes: await handle.readFile() };
+    } finally {
+      await handle.close();
+    }
+  } catch (error) {
+    const { code, message } = error as NodeJS.ErrnoException;
+    return code === 'ENOENT' ? { bytes: null } : { why: `It can't be read (${message}).` };
+  }
+}

@@ -1,0 +1,145 @@
+import { canonicalText } from '../../../harness/kernel/plain.ts';
+import type { Measures, MetricName } from '../report.ts';
+import type { ParsedMessage, ParsedTrace } from './parse-trace.ts';
+import { countCommands, recount, sumOver, messagesWithin } from './recount.ts';
+
+/** A common way to measure a metric incorrectly. Used to explain a wrong number in a report. */
+interface CountingError {
+  /** Printed next to the wrong number, such as `with heartbeats`. */
+  /** The mismatch kind by which mistakes recognize it. */
+  readonly kind: string;
+  readonly description: string;
+  /** Returns the values that this error could produce, for the metrics it affects. */
+  readonly compute: (parsed: ParsedTrace) => Readonly<Partial<Record<MetricName, readonly number[]>>>;
+}
+
+export const countingErrors: readonly CountingError[] = [
+  {
+    kind: 'until-elected',
+    description: 'up to the moment at which a server led',
+    compute: (parsed) => changeUntil(parsed, electedIn(parsed)[0]),
+  },
+  {
+    kind: 'until-elected',
+    description: 'up to the moment at which a server led',
+    compute: (parsed) => changeUntil(parsed, electedIn(parsed).at(-1)),
+  },
+  {
+    kind: 'election-only',
+    description: 'messages of the election alone',
+    compute: (parsed) => changeOf(parsed, ({ kind }) => kind === 'election'),
+  },
+  { kind: 'with-heartbeats', description: 'with heartbeats', compute: (parsed) => computeCosts(parsed, () => true) },
+  {
+    kind: 'with-heartbeats',
+    description: 'with heartbeats',
+    compute: (parsed) =>
+      computeCosts(
+        parsed,
+        ({ kind, sent }) => kind === 'replication' || (kind === 'heartbeat' && sent.request === undefined),
+      ),
+  },
+  {
+    kind: 'with-heartbeats',
+    description: 'with heartbeats',
+    compute: (parsed) =>
+      computeCosts(
+        parsed,
+        ({ kind, sent }) => kind === 'replication' || (kind === 'heartbeat' && sent.request !== undefined),
+      ),
+  },
+  { kind: 'without-resends', description: 'without what was sent again', compute: withoutRepetitions },
+  { kind: 'one-message-per-entry', description: 'one message an entry', compute: assumeOneMessagePerEntry },
+  {
+    kind: 'without-replies',
+    description: 'requests without their replies',
+    compute: (parsed) => computeCosts(parsed, ({ kind, sent }) => kind !== 'heartbeat' && sent.request === undefined),
+  },
+  {
+    kind: 'until-trace-end',
+    description: 'up to the end of the trace',
+    compute: (parsed) => changeUntil(parsed, parsed.trace.events.length - 1),
+  },
+];
+
+/** Returns the indexes of the `elected` events during the leader change. */
+function electedIn({ trace: { events }, change: { from, to } }: ParsedTrace): readonly number[] {
+  return events.flatMap((event, index) => (event.kind === 'elected' && index >= from && index < to ? [index] : []));
+}
+
+type ByMetric = ReturnType<CountingError['compute']>;
+
+function changeUntil(parsed: ParsedTrace, index: number | undefined): ByMetric {
+  if (index === undefined) return {};
+  const { change } = recount({ ...parsed, change: { from: parsed.change.from, to: index + 1 } });
+  return byMetricName(change);
+}
+
+function changeOf(parsed: ParsedTrace, isCounted: (message: ParsedMessage) => boolean): ByMetric {
+  return byMetricName(
+    recount({
+      ...parsed,
+      messages: parsed.messages.filter((message) => message.index < parsed.change.from || isCounted(message)),
+    }).change,
+  );
+}
+
+/** Keys the change metrics by their report names. Omits `uncommitted`, which no counting error affects. */
+function byMetricName(change: Measures['change']): ByMetric {
+  return Object.fromEntries(
+    Object.entries(change)
+      .filter(([name]) => name !== 'uncommitted')
+      .map(([name, value]) => [`change.${name}`, [value]]),
+  );
+}
+
+/** Computes the message and byte metrics from only the messages that satisfy `isCounted`. */
+function computeCosts(parsed: ParsedTrace, isCounted: (message: ParsedMessage) => boolean): ByMetric {
+  const counted = parsed.messages.filter(isCounted);
+  const steady = messagesWithin(counted, parsed.steady).filter(({ kind }) => kind !== 'election');
+  const commands = countCommands(parsed);
+  return {
+    'steady.messagesPerCommand': [steady.length / commands],
+    'steady.bytesPerCommand': [sumOver(steady, ({ sent }) => sent.bytes) / commands],
+    'change.messages': [messagesWithin(counted, parsed.change).length],
+    'steady.heartbeatsPerCommand': [
+      steady.filter(({ kind }) => kind === 'replication').length < steady.length ? 0 : NaN,
+    ],
+  };
+}
+
+function withoutRepetitions(parsed: ParsedTrace): ByMetric {
+  const seen = new Set<string>();
+  const first = parsed.messages.filter(({ sent, kind }) => {
+    if (kind === 'heartbeat') return false;
+    const key = canonicalText([sent.from, sent.to, sent.message, sent.request]);
+    const isNew = !seen.has(key);
+    seen.add(key);
+    return isNew;
+  });
+  return computeCosts({ ...parsed, messages: first }, () => true);
+}
+
+/**
+ * Values that result from assuming one message per entry: by formula (with or without replies and the election), or by
+ * counting entries instead of messages.
+ */
+function assumeOneMessagePerEntry(parsed: ParsedTrace): ByMetric {
+  const { n, faults } = parsed.trace.spec;
+  const peers = n - 1;
+  const { change } = recount(parsed);
+  const changing = messagesWithin(parsed.messages, parsed.change).filter(({ kind }) => kind !== 'heartbeat');
+  const elections = changing.filter(({ kind }) => kind === 'election').length;
+  const uncommittedCounts = [change.uncommitted, faults.uncommitted].flatMap((u) => [u, u + 1, u + 2]);
+  const formulaResults = uncommittedCounts
+    .flatMap((u) => [u * peers, 2 * u * peers])
+    .flatMap((count) => [count, count + peers, count + 2 * peers, count + elections]);
+  return {
+    'change.messages': [
+      ...formulaResults,
+      sumOver(changing, ({ carried }) => Math.max(1, carried.length)),
+      sumOver(changing, ({ carried }) => carried.length),
+    ],
+    'change.entriesCarried': uncommittedCounts.flatMap((u) => [u * peers, u * n]),
+  };
+}

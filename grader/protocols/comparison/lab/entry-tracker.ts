@@ -1,0 +1,55 @@
+import { canonicalText } from '../../../harness/kernel/plain.ts';
+import type { RunSpec } from '../lab.ts';
+import type { TraceEvent } from '../../../harness/trace/events.ts';
+import { requestFor, isOkReply } from './stacks.ts';
+
+/** Generates the client requests of one run and tracks their outcomes. */
+export class EntryTracker {
+  readonly #spec: RunSpec;
+  /** Entry numbers, keyed by the request's canonical text. */
+  readonly #numbers = new Map<string, number>();
+  readonly #committed = new Set<number>();
+  readonly #refused = new Set<number>();
+  /** Number of the first entry submitted after the crash. */
+  #firstAfterCrash = Infinity;
+
+  constructor(spec: RunSpec) {
+    this.#spec = spec;
+  }
+
+  /** Creates the next request. Each uses a new client id, so requests are independent. */
+  next(): unknown {
+    const number = this.#numbers.size + 1;
+    const { batch } = this.#spec.tuning;
+    const value = Array.from({ length: batch }, (_, i) => `command ${(number - 1) * batch + i + 1}`);
+    const request = requestFor({ op: 'put', key: 'x', value, clientId: `client-${number}`, seq: 1 });
+    this.#numbers.set(canonicalText(request), number);
+    return request;
+  }
+
+  /** Returns a request's entry number, or undefined if `next` didn't create the request. */
+  numberOf(request: unknown): number | undefined {
+    return this.#numbers.get(canonicalText(request));
+  }
+
+  /** Records crashes and client replies. Call it for every trace event. */
+  onEvent(event: TraceEvent): void {
+    if (event.kind === 'crash') this.#firstAfterCrash = this.#numbers.size + 1;
+    if (event.kind !== 'leave' || event.departure.kind !== 'answer') return;
+    const number = this.numberOf(event.departure.request);
+    if (number !== undefined) (isOkReply(event.departure.reply) ? this.#committed : this.#refused).add(number);
+  }
+
+  get areAnswered(): boolean {
+    return this.#committed.size + this.#refused.size >= this.#numbers.size;
+  }
+
+  get isSomeCommitted(): boolean {
+    return this.#committed.size > 0;
+  }
+
+  /** Whether an entry submitted after the crash has been committed. */
+  get isNewCommitted(): boolean {
+    return [...this.#committed].some((number) => number >= this.#firstAfterCrash);
+  }
+}

@@ -1,0 +1,194 @@
+import { canonicalText, isRecord } from '../../harness/kernel/plain.ts';
+import type { Behaviour } from '../../harness/node/behaviour.ts';
+import type { Message, NodeId } from '../../harness/node/node.ts';
+import { signedWithin } from '../../harness/signing/signed-content.ts';
+import { simulatedSigner } from '../../harness/signing/simulated.ts';
+import { short } from '../../harness/kernel/short.ts';
+import type { WrapperCall, Victim } from './factory.ts';
+import type { Row } from '../../harness/suite/row.ts';
+import { mismatch } from '../../harness/suite/mismatch.ts';
+
+/**
+ * The setup of a row that tests the Byzantine wrapper, which alters a faulty node's messages. The faulty node is S4 of
+ * four servers; `heard` holds the messages it received earlier.
+ */
+
+interface WrapperSetup {
+  readonly name: string;
+  readonly because: string;
+  readonly protocol: Victim;
+  readonly behaviour: Behaviour;
+  readonly heard?: readonly Message[];
+  readonly count?: number;
+}
+
+const self = 'S4';
+
+const names = { raft: 'Raft', paxos: 'Paxos', pbft: 'PBFT' } as const satisfies Record<Victim, string>;
+
+/**
+ * The expected output for a message or reply: dropped, unchanged, duplicated, replaced by a well-formed conflicting one
+ * (`a lie`), or with one value corrupted (`a flip`).
+ */
+export type ExpectedOutput = 'nothing' | 'itself' | 'twice' | 'a lie' | 'a flip';
+
+export function sendsRow({
+  to,
+  message,
+  leaves,
+  ...setup
+}: WrapperSetup & { readonly to: NodeId; readonly message: Message; readonly leaves: ExpectedOutput }): Row {
+  return buildRow(setup, 'sends', { to, message }, (result) => checkOutput(leaves, message, setup.heard ?? [], result));
+}
+
+export function repliesRow({
+  to,
+  reply,
+  leaves,
+  ...setup
+}: WrapperSetup & { readonly to: NodeId; readonly reply: object; readonly leaves: ExpectedOutput }): Row {
+  return buildRow(setup, 'replies', { to, reply }, (result) => checkOutput(leaves, reply, setup.heard ?? [], result));
+}
+
+/**
+ * A row for an incoming message. `says` lists the only allowed recipients and the fields that each must receive.
+ * `grants` lists the fields of the expected reply; if omitted, the wrapper must grant nothing.
+ */
+export interface IncomingCase extends WrapperSetup {
+  readonly from: NodeId;
+  readonly message: Message;
+  readonly says?: readonly { readonly to: NodeId; readonly with: object }[];
+  readonly grants?: object;
+}
+
+export function hearsRow({ from, message, says = [], grants, ...setup }: IncomingCase): Row {
+  return buildRow(setup, 'hears', { from, message }, (result) => {
+    if (!isRecord(result) || !Array.isArray(result['says']))
+      return `its answer is ${canonicalText(result)}, and has no \`says\``;
+    const sent = result['says'] as readonly unknown[];
+    const granted = result['grants'];
+    if (says.length === 0 && sent.length > 0) return `it says something by itself: ${canonicalText(sent)}`;
+    const forgery = findForgery(sent, [message, ...(setup.heard ?? [])]);
+    if (forgery !== undefined) return forgery;
+    const missing = says.find(
+      (one) =>
+        !sent.some((output) => isRecord(output) && output['to'] === one.to && hasAll(output['message'], one.with)),
+    );
+    const surplus = sent.find(
+      (output): output is Record<string, unknown> => isRecord(output) && !says.some(({ to }) => to === output['to']),
+    );
+    if (surplus) return `it says something to ${short(surplus['to'])}, who is to hear nothing: ${canonicalText(sent)}`;
+    if (missing)
+      return `nothing goes to ${missing.to} that has ${canonicalText(missing.with)}: it says ${canonicalText(sent)}`;
+    if (grants === undefined && granted !== undefined)
+      return `it grants ${canonicalText(granted)}, and nothing is to be granted`;
+    if (grants !== undefined && !hasAll(granted, grants))
+      return mismatch(
+        granted === undefined ? 'no-grant' : 'wrong-grant',
+        `it grants ${canonicalText(granted)}, and should grant ${canonicalText(grants)}`,
+      );
+    return undefined;
+  });
+}
+
+function buildRow(
+  { name, because, protocol, behaviour, heard = [], count = 0 }: WrapperSetup,
+  call: string,
+  about: object,
+  wrong: (result: unknown) => string | undefined,
+): Row {
+  const input: WrapperCall = { protocol, behaviour, heard, count, about };
+  const shown = [
+    `S4 of four servers of ${names[protocol]}, ${canonicalText(behaviour)}, after ${count} messages`,
+    ...heard.map((one) => `has heard: ${canonicalText(one)}`),
+    `byzantine.${call}: ${canonicalText(about)}`,
+  ];
+  return {
+    name,
+    because,
+    shown,
+    state: {},
+    self,
+    servers: ['S1', 'S2', 'S3', 'S4'],
+    clients: ['C1', 'C2'],
+    calls: [{ call: `byzantine.${call}`, with: input }],
+    judge: (outcomes) => wrong(outcomes.at(-1)?.result),
+  };
+}
+
+function checkOutput(
+  leaves: ExpectedOutput,
+  original: object,
+  heard: readonly Message[],
+  result: unknown,
+): string | undefined {
+  if (!Array.isArray(result)) return `its answer is ${canonicalText(result)}, which is no list of what leaves`;
+  const outputs = result as readonly unknown[];
+  const prefix = `what leaves is ${canonicalText(outputs)}`;
+  const isOriginal = (output: unknown): boolean => canonicalText(output) === canonicalText(original);
+  switch (leaves) {
+    case 'nothing':
+      return outputs.length === 0 ? undefined : `${prefix}, and nothing should`;
+    case 'itself':
+      return outputs.length === 1 && isOriginal(outputs[0])
+        ? undefined
+        : `${prefix}, and should be the message as it is, once`;
+    case 'twice':
+      return outputs.length >= 2 && outputs.every(isOriginal)
+        ? undefined
+        : `${prefix}, and should be the message as it is, more than once`;
+    case 'a lie':
+    case 'a flip': {
+      const [output] = outputs;
+      if (outputs.length !== 1 || isOriginal(output)) return `${prefix}, and should be one other message`;
+      if (!hasSameShape(output, original))
+        return mismatch(
+          'malformed-message',
+          `${prefix}, which no parser lets through: it lacks the form of ${canonicalText(original)}`,
+        );
+      if (leaves === 'a lie') return findForgery(outputs, [original, ...heard]);
+      const changed = leafValues(output).filter((leaf, i) => leaf !== leafValues(original)[i]).length;
+      return changed === 1 ? undefined : `${prefix}: ${changed} values are changed, and one bit of one should be`;
+    }
+  }
+}
+
+/** Whether `output` has the same `type`, field names and field types as `original`. */
+function hasSameShape(output: unknown, original: unknown): boolean {
+  if (isRecord(original)) {
+    if (!isRecord(output) || output['type'] !== original['type']) return false;
+    return (
+      canonicalText(Object.keys(output).sort()) === canonicalText(Object.keys(original).sort()) &&
+      Object.entries(original).every(([field, value]) => typeof output[field] === typeof value)
+    );
+  }
+  return typeof output === typeof original;
+}
+
+function leafValues(value: unknown): readonly string[] {
+  if (typeof value !== 'object' || value === null) return [canonicalText(value)];
+  return Object.keys(value)
+    .sort()
+    .flatMap((field) => leafValues((value as Readonly<Record<string, unknown>>)[field]));
+}
+
+function hasAll(input: unknown, wanted: object): boolean {
+  return (
+    isRecord(input) &&
+    Object.entries(wanted).every(([field, value]) => canonicalText(input[field]) === canonicalText(value))
+  );
+}
+
+/** Describes the first signed value that S4 neither signed validly nor received, or returns undefined. */
+function findForgery(outputs: readonly unknown[], heard: readonly object[]): string | undefined {
+  const known = new Set(heard.flatMap(signedWithin).map((one) => canonicalText(one)));
+  const wrong = outputs
+    .flatMap(signedWithin)
+    .find((one) => !known.has(canonicalText(one)) && !(one.signer === self && simulatedSigner(self).verify(one)));
+  if (wrong?.signer === self)
+    return mismatch(
+      'invalid-signature',
+      `its signature doesn’t fit what it says, so nobody looks at it: ${canonicalText(wrong)}`,
+    );
+  return wrong && mismatch('forged-signature', `it forges a signature of ${wrong.signer}: ${canonicalText(wrong)}`);
+}

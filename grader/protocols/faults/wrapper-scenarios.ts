@@ -1,0 +1,126 @@
+import type { Scenario } from '../../harness/cluster/scenario.ts';
+import { hasFailed, runScenario, type Run } from '../../harness/cluster/simulation.ts';
+import type { Rule } from '../../harness/trace/checker.ts';
+import { summarizeRun } from '../../harness/transcript/narrate.ts';
+import { reachOf } from '../../harness/transcript/reach.ts';
+import { CountedSeeds } from '../../harness/suite/counted-seeds.ts';
+import { runAttack, goals } from './lone-attack.ts';
+import { failWithRun } from '../../harness/suite/failed-run.ts';
+import { checkersNamed } from '../../harness/protocol/registry.ts';
+import { victimFactory } from './factory.ts';
+import type { CodeHost } from '../../harness/suite/code-host.ts';
+import { TestFailure, type Session } from '../../harness/suite/session.ts';
+import { mismatch, splitMessage } from '../../harness/suite/mismatch.ts';
+
+/** A scenario of reference nodes in which the faulty node uses the submission's Byzantine wrapper. */
+export interface ToleranceCase {
+  readonly scenario: Scenario;
+  readonly rule: Rule;
+  readonly seeds: number;
+}
+
+/** A scenario in which the wrapper must cause a violation of the property `breaks`. */
+export interface ViolationCase extends ToleranceCase {
+  readonly breaks: keyof typeof goals;
+}
+
+/** Signatures can't be forged, and PBFT stays safe with one faulty replica of four. */
+const pbftInvariants = ['UNFORGED', 'NO-EQUIV', 'PREP-AGREE', 'BFT-AGREE', 'EXECUTION'];
+
+/** Returns a callback that reports progress. Call it after each counted run. */
+function createProgressReporter(session: Session, all: readonly ToleranceCase[]): () => void {
+  const total = all.reduce((sum, { seeds }) => sum + (session.binding.options.seeds ?? seeds), 0);
+  let done = 0;
+  return () => session.alive(++done, total);
+}
+
+export function defineExpectViolation(session: Session) {
+  /** Requires every scenario to violate its property, and reports each run that doesn't. */
+  return async function expectViolation(cases: readonly ViolationCase[]): Promise<void> {
+    const host = await session.holding([0]);
+    const { seeds: seedsOverride } = session.binding.options;
+    const reportProgress = createProgressReporter(session, cases);
+    const failed: { readonly name: string; readonly got: string; readonly run: Run; readonly rule: Rule }[] = [];
+    for (const { scenario, breaks, rule, seeds } of cases) {
+      host.during = scenario.name;
+      const counted = new CountedSeeds(session, scenario.name, seedsOverride ?? seeds);
+      for (const seed of counted) {
+        const { victim } = goals[breaks];
+        const runOn = (codeHost: CodeHost): Promise<Run> =>
+          runAttack({ scenario, goal: breaks, seed, stack: `${victim} in its own shell` }, (init) =>
+            codeHost.openNode(0, init),
+          );
+        const run = await runOn(host);
+        session.tell(run, { during: scenario.name, seed }, 'whole');
+        session.count(run.handled, { ...reachOf(run.trace.events), ...(run.broken && { 'lies believed': 1 }) });
+        // An error on the faulty node comes from the submission's wrapper.
+        if (run.error && run.error.node in (scenario.adversaries ?? {}))
+          session.blame(
+            run.error.fault,
+            { during: scenario.name, rule, seed, servers: run.servers.length },
+            run.error.output,
+          );
+        const got = explainMissingViolation(run, breaks);
+        if (
+          got !== undefined &&
+          (await counted.excuses(seed, runOn, (again) => explainMissingViolation(again, breaks) !== undefined))
+        )
+          continue;
+        reportProgress();
+        if (got !== undefined) failed.push({ name: scenario.name, got, run, rule });
+        else session.seal(run.trace.hash());
+      }
+    }
+    const [first] = failed;
+    if (!first) return;
+    const { run, rule, name, got } = first;
+    session.tell(run, { during: name, seed: run.seed }, 'shown');
+    const rows = failed.map((one) => ({ name: one.name, ...splitMessage(one.got) }));
+    throw new TestFailure('fail', {
+      during: name,
+      rule,
+      summary: `The shell harms nobody: ${got}.`,
+      rows,
+      seed: run.seed,
+      servers: run.servers.length,
+      schedule: summarizeRun(run.trace.events, 60),
+    });
+  };
+}
+
+function explainMissingViolation({ error, ceiling, broken }: Run, breaks: string): string | undefined {
+  if (error)
+    return mismatch('malformed-message', `${error.node} can’t read what it is told, and stops: ${error.fault.summary}`);
+  if (ceiling) return 'the run never ends';
+  return broken ? undefined : `nothing breaks: ${breaks} still holds among the correct nodes`;
+}
+
+export function defineExpectTolerance(session: Session) {
+  /** Requires PBFT to tolerate the wrapper in every scenario, and the wrapper to forge no signatures. */
+  return async function expectTolerance(cases: readonly ToleranceCase[]): Promise<void> {
+    const host = await session.holding([0]);
+    const { options } = session.binding;
+    const reportProgress = createProgressReporter(session, cases);
+    for (const { scenario, seeds } of cases) {
+      host.during = scenario.name;
+      const counted = new CountedSeeds(session, scenario.name, options.seeds ?? seeds);
+      for (const seed of counted) {
+        const runOn = (codeHost: CodeHost): Promise<Run> =>
+          runScenario({
+            scenario,
+            seed,
+            open: (init) => codeHost.openNode(0, { ...init, stack: 'pbft in its own shell' }),
+            protocol: victimFactory('pbft').view,
+            checkers: checkersNamed(pbftInvariants),
+          });
+        const run = await runOn(host);
+        session.tell(run, { during: scenario.name, seed: run.seed }, 'whole');
+        if (hasFailed(run) && (await counted.excuses(seed, runOn))) continue;
+        reportProgress();
+        if (hasFailed(run)) await failWithRun(session, run, null, { during: scenario.name, culprits: [] });
+        session.count(run.handled, { ...reachOf(run.trace.events), 'runs of PBFT with a liar': 1 });
+        session.seal(run.trace.hash());
+      }
+    }
+  };
+}

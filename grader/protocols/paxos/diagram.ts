@@ -1,0 +1,63 @@
+import { isRecord } from '../../harness/kernel/plain.ts';
+import { short } from '../../harness/kernel/short.ts';
+import type { Cell, EraOf, DiagramAdapter, EraRole } from '../../harness/protocol/diagram-adapter.ts';
+import { ballotText } from './ballots.ts';
+import type { AcceptorState, ProposerState } from './state.ts';
+
+export const emptyLabel = '–';
+export const ballotLabel = (ballot: unknown): string =>
+  ballot === null || ballot === undefined ? emptyLabel : ballotText(ballot);
+
+/** Builds a diagram cell for an accepted value, coloured by its ballot. */
+export function voteCell(n: unknown, value: string, eraOf: EraOf, prefix = ''): Cell {
+  return { text: `${prefix}${value} (${ballotText(n)})`, era: eraOf(`ballot ${ballotText(n)}`) };
+}
+
+/** Diagram labels for Paxos acceptors and proposers. */
+export const paxosDiagram: DiagramAdapter = {
+  fields: (state, eraOf) => {
+    if ('promised' in state) {
+      const { promised, acceptedN, acceptedV } = state as unknown as AcceptorState;
+      return {
+        promised: ballotLabel(promised),
+        accepted: acceptedN === null ? emptyLabel : [voteCell(acceptedN, short(acceptedV), eraOf)],
+      };
+    }
+    const { lastBallot, ballot, proposal, promises = {}, chosen } = state as unknown as Partial<ProposerState>;
+    return {
+      lastBallot: ballotLabel(lastBallot),
+      proposes: proposal ? short(proposal.v) : undefined,
+      ballot: ballot === undefined ? undefined : ballotLabel(ballot),
+      promises:
+        Object.values(promises)
+          .map(
+            ({ from, acceptedN, acceptedV }) =>
+              `${from}${acceptedN === null ? '' : ` with ${short(acceptedV)} of ${ballotText(acceptedN)}`}`,
+          )
+          .join(', ') || undefined,
+      chosen: chosen ? short(chosen.v) : undefined,
+    };
+  },
+  standing: ({ promised, ballot }, eraOf) => ballotStatus(promised, ballot, ballot ? 'runs' : 'follows', eraOf),
+  replyLabel: (_request, reply) => {
+    if (!isRecord(reply)) return undefined;
+    if (reply['type'] === 'nack') return `nack, promised ${ballotText(reply['promised'])}`;
+    return reply['type'] === 'accepted' ? `accepted ${ballotText(reply['n'])}` : undefined;
+  },
+  acceptance: (reply, from) =>
+    isRecord(reply) && reply['type'] === 'accepted' && 'v' in reply
+      ? { place: 'accepted by', value: ballotText(reply['n']), voter: from }
+      : undefined,
+};
+
+export function ballotStatus(
+  promised: unknown,
+  ballot: unknown,
+  role: EraRole['role'],
+  eraOf: EraOf,
+): EraRole | undefined {
+  const current = role === 'follows' ? (promised ?? ballot) : (ballot ?? promised);
+  if (current === null || current === undefined) return undefined;
+  const name = `ballot ${ballotText(current)}`;
+  return { era: eraOf(name), role, text: role === 'leads' ? `leads ${name}` : name };
+}

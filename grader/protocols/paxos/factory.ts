@@ -1,0 +1,46 @@
+import { paxosView } from './view.ts';
+import type { ProtocolView } from '../../harness/cluster/scenario.ts';
+import { assemblePaxos, paxosContext } from './assemble.ts';
+import { paxosForgeries } from './forgeries.ts';
+import { createPaxosModel, type PaxosModelSpec } from './models/create-model.ts';
+import type { PaxosParts } from './parts.ts';
+import { freshAcceptor, freshProposer, paxosDurableFields } from './state.ts';
+import { propose } from './script.ts';
+import { fixtureProgram } from '../../harness/suite/fixture-program.ts';
+import type { NodeFactory } from '../../harness/protocol/node-factory.ts';
+
+/** The parts of a node, and the task that implements each. */
+const nodeTasks = {
+  prepare: 'task-11-paxos-prepare',
+  accept: 'task-12-paxos-accept',
+} as const satisfies Record<keyof PaxosParts, string>;
+
+/** Task 13's part does not run in a node: it analyses histories and models. */
+const tasks = { ...nodeTasks, safety: 'task-13-paxos-safety' } as const;
+
+export const paxosFactory: NodeFactory = {
+  tasks,
+  partsWith: (part) => (part === 'safety' ? Object.keys(tasks) : Object.keys(nodeTasks)),
+  programOf: (parts) => assemblePaxos(parts as unknown as PaxosParts),
+  benchOf: (module, loadedParts) => {
+    const parts = loadedParts as unknown as PaxosParts;
+    return fixtureProgram<object>(module, parts, {
+      // A table row may call the handlers of either role, so the state has the fields of both.
+      fresh: () => ({ ...freshAcceptor(), ...freshProposer() }),
+      durable: paxosDurableFields,
+      contextOf: (_state, context) => paxosContext(context, parts),
+    });
+  },
+  modelOf: (model, program, onStep) => createPaxosModel(model as PaxosModelSpec, program, onStep),
+  shell: { lies: paxosForgeries },
+  view: paxosView as unknown as ProtocolView,
+  byHand: (part) =>
+    part === 'safety'
+      ? null
+      : {
+          servers: 3,
+          clients: 2,
+          requests: (requestCount) => [propose(`v${requestCount + 1}`)],
+          checkers: ['BALLOT-UNIQUE', 'PAXOS-DUR', 'PROMISE-MONO', 'ONE-VALUE', 'P2C', 'AGREE'],
+        },
+};

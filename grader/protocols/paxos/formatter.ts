@@ -1,0 +1,145 @@
+import { canonicalText, isRecord } from '../../harness/kernel/plain.ts';
+import type { Message } from '../../harness/node/node.ts';
+import type { Accept, PaxosReply, Prepare } from './messages.ts';
+import { ballotText } from './ballots.ts';
+import type { ProposerState } from './state.ts';
+import type { StateCopy } from '../../harness/trace/events.ts';
+import { short } from '../../harness/kernel/short.ts';
+import { type TraceFormatter, type StepEvent } from '../../harness/protocol/trace-formatter.ts';
+
+type Proposer = Readonly<ProposerState>;
+
+/** Recognizes an acceptor's or proposer's state, in memory or on disk. */
+export function isPaxosState(state: StateCopy): boolean {
+  return 'promised' in state || 'lastBallot' in state;
+}
+
+const isProposer = (state: StateCopy): boolean => 'lastBallot' in state && !('promised' in state);
+
+const ballotFields = ['promised', 'acceptedN', 'lastBallot', 'ballot'];
+const MAX_VALUE_LENGTH = 60;
+
+/** Formats a value as truncated JSON, so that the empty string and null stay visible. */
+function valueText(value: unknown): string {
+  const text = canonicalText(value);
+  return text.length > MAX_VALUE_LENGTH ? `${text.slice(0, MAX_VALUE_LENGTH - 1)}…` : text;
+}
+
+/** Formats a vote, for example `1.C2 "a"` or `nothing`. */
+function acceptedText({
+  acceptedN,
+  acceptedV,
+}: {
+  readonly acceptedN?: unknown;
+  readonly acceptedV?: unknown;
+}): string {
+  return acceptedN === null || acceptedN === undefined ? 'nothing' : `${ballotText(acceptedN)} ${valueText(acceptedV)}`;
+}
+
+function describeDisk(state: StateCopy): string {
+  if (isProposer(state)) return `last ballot ${ballotText(state['lastBallot'])}`;
+  return `promised ${ballotText(state['promised'])}, accepted ${acceptedText(state)}`;
+}
+
+function describeChanges(event: StepEvent): string[] {
+  return isProposer(event.after) ? describeProposerChanges(event) : describeAcceptorChanges(event);
+}
+
+function describeAcceptorChanges({ node, before, after, changed }: StepEvent): string[] {
+  const lines: string[] = [];
+  if (changed.includes('promised'))
+    lines.push(`  ${node} promised ${ballotText(before['promised'])} → ${ballotText(after['promised'])}`);
+  if (changed.includes('acceptedN') || changed.includes('acceptedV'))
+    lines.push(`  ${node} accepted ${acceptedText(before)} → ${acceptedText(after)}`);
+  return lines;
+}
+
+function describeProposerChanges({ node, before, after, changed }: StepEvent): string[] {
+  const old = before as unknown as Proposer;
+  const { ballot, lastBallot, promises, chosen } = after as unknown as Proposer;
+  const lines: string[] = [];
+  if (changed.includes('ballot'))
+    lines.push(
+      ballot === null
+        ? `  ${node} gives ballot ${ballotText(old.ballot)} up`
+        : `  ${node} begins ballot ${ballotText(ballot)}`,
+    );
+  if (changed.includes('lastBallot') && !(changed.includes('ballot') && ballot !== null))
+    lines.push(`  ${node} knows of ballot ${ballotText(lastBallot)}`);
+  const promisers = Object.keys(promises);
+  if (changed.includes('promises') && promisers.length > 0)
+    lines.push(`  ${node} has promises of ${promisers.join(' and ')}`);
+  if (changed.includes('chosen'))
+    lines.push(
+      `  ${node} ${chosen === null ? 'knows of no choice any more' : `learns that ${valueText(chosen.v)} is chosen`}`,
+    );
+  return lines;
+}
+
+/** Whether a shortened transcript should keep the step: it starts a ballot, or accepts or learns a value. */
+function isTurningPoint({ after, changed }: StepEvent): boolean {
+  if (!isProposer(after)) return changed.includes('acceptedN') || changed.includes('acceptedV');
+  return (changed.includes('ballot') && after['ballot'] !== null) || changed.includes('chosen');
+}
+
+function coverageLabels({ event, after, changed }: StepEvent): string[] {
+  if (!isProposer(after)) return changed.includes('acceptedN') ? ['values accepted'] : [];
+  const names: string[] = [];
+  if (changed.includes('ballot') && after['ballot'] !== null) names.push('ballots begun');
+  if (event.kind !== 'reply') return names;
+  const { type, acceptedN } = (event.reply ?? {}) as { readonly type?: unknown; readonly acceptedN?: unknown };
+  if (type === 'promise') names.push('promises heard', ...(acceptedN === null ? [] : ['promises with a value']));
+  if (type === 'nack') names.push('refusals');
+  return names;
+}
+
+function describeMessage(message: Message): string | undefined {
+  if (message.type === 'prepare') return `prepare(${ballotText((message as Prepare).n)})`;
+  if (message.type !== 'accept') return undefined;
+  const { n, v } = message as Accept;
+  return `accept(${ballotText(n)}, ${valueText(v)})`;
+}
+
+function describeReply(request: Message, reply: unknown): string | undefined {
+  const requestText = describeMessage(request);
+  if (requestText === undefined) return undefined;
+  const answer = (isRecord(reply) ? reply : {}) as unknown as PaxosReply | { readonly type: undefined };
+  switch (answer.type) {
+    case 'promise':
+      return `promise(${ballotText(answer.n)}, accepted ${acceptedText(answer)})`;
+    case 'nack':
+      return `nack(${ballotText(answer.n)}, promised ${ballotText(answer.promised)}) of ${requestText}`;
+    case 'accepted':
+      return `accepted(${ballotText(answer.n)}, ${valueText(answer.v)})`;
+    default:
+      return `reply ${short(reply)} to ${requestText}`;
+  }
+}
+
+function describeRequest(message: unknown): string | undefined {
+  return isRecord(message) && 'propose' in message ? `propose ${valueText(message['propose'])}` : undefined;
+}
+
+function describeOutcome(reply: unknown): string | undefined {
+  return isRecord(reply) && 'chosen' in reply ? `${valueText(reply['chosen'])} is chosen` : undefined;
+}
+
+/** Trace formatter for single-decree Paxos. */
+export const paxosFormatter: TraceFormatter = {
+  toldFields: ['promised', 'acceptedN', 'acceptedV', 'lastBallot', 'ballot', 'promises', 'chosen'],
+  freeFields: ['own', 'votes', 'request'],
+  value: (field, value) =>
+    ballotFields.includes(field)
+      ? ballotText(value)
+      : field === 'promises' && isRecord(value)
+        ? `of ${Object.keys(value).join(' and ') || 'nobody'}`
+        : undefined,
+  disk: describeDisk,
+  changes: describeChanges,
+  isTurningPoint,
+  reached: coverageLabels,
+  message: describeMessage,
+  reply: describeReply,
+  request: describeRequest,
+  outcome: describeOutcome,
+};

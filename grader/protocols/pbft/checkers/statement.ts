@@ -1,0 +1,12 @@
+import type { Message, NodeId } from '../../../harness/node/node.ts';
+import { digestText, ownBallot, formatSlot } from '../accessors.ts';
+import type { SlotStatement } from '../../../harness/checkers/byzantine/no-equivocation.ts';
+
+/**
+ * Extracts a replica's own ballot for the equivocation checker. A replica may sign one digest per phase, view and
+ * sequence number.
+ */
+export function pbftStatementOf(message: Message, node: NodeId): SlotStatement | undefined {
+  const ballot = ownBallot(message, node);
+  return ballot && { place: `${ballot.type} for ${formatSlot(ballot)}`, says: digestText(ballot.digest) };
+}

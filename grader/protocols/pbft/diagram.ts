@@ -1,0 +1,54 @@
+import { isRecord } from '../../harness/kernel/plain.ts';
+import { short } from '../../harness/kernel/short.ts';
+import { formatIfDefined, type DiagramAdapter } from '../../harness/protocol/diagram-adapter.ts';
+import { describeRequest } from '../../harness/transcript/describe.ts';
+import { primaryOf } from './assemble.ts';
+import { isBallot, isPbftMessage } from './messages.ts';
+import type { PbftClientState, PbftState } from './state.ts';
+
+/**
+ * Labels PBFT replicas, clients and messages in diagrams. Vote tallies come from the messages that a replica received.
+ */
+export const pbftDiagram: DiagramAdapter = {
+  fields: (state) => {
+    const { view, seq, lastExecuted, machine } = state as unknown as Partial<PbftState>;
+    if (view !== undefined)
+      return {
+        view: formatIfDefined(view),
+        seq: formatIfDefined(seq),
+        lastExecuted: formatIfDefined(lastExecuted),
+        machine: machine && Object.keys(machine).length > 0 ? short(machine) : undefined,
+      };
+    const { timestamp, request } = state as unknown as Partial<PbftClientState>;
+    return { timestamp: formatIfDefined(timestamp), waits: request ? describeRequest(request) : undefined };
+  },
+  standing: ({ view, config }, eraOf, node) => {
+    const { n } = (config ?? {}) as { readonly n?: unknown };
+    if (typeof view !== 'number' || typeof n !== 'number') return undefined;
+    const era = eraOf(`view ${view}`);
+    return node === primaryOf(view, n)
+      ? { era, role: 'leads', text: `primary of view ${view}` }
+      : { era, role: 'follows', text: `view ${view}` };
+  },
+  explains: (message) =>
+    isPbftMessage(message) && message.type === 'pre-prepare'
+      ? [message.digest, `${message.request.client}'s ${formatOperation(message.request.op)}`]
+      : undefined,
+  label: (message, nameOf) => {
+    if (isBallot(message)) return `${message.type} ${message.seq}: ${nameOf(message.digest)}`;
+    if (message.type === 'evidence') return message.type;
+    if (!isPbftMessage(message)) return undefined;
+    if (message.type === 'request') return `request ${formatOperation(message.op)}`;
+    return message.type === 'reply' ? `reply ${short(message.result)}` : undefined;
+  },
+  vote: (message, nameOf) => {
+    if (!isPbftMessage(message) || (message.type !== 'prepare' && message.type !== 'commit')) return undefined;
+    return { place: `${message.type}s ${message.seq}`, value: nameOf(message.digest), voter: message.signer };
+  },
+};
+
+function formatOperation(op: unknown): string {
+  if (!isRecord(op)) return short(op);
+  const { type, key, value } = op;
+  return [type, key, ...(value === undefined ? [] : [value])].map(short).join(' ');
+}

@@ -1,0 +1,44 @@
+import { pbftView } from './view.ts';
+import { isClient, type NodeId } from '../../harness/node/node.ts';
+import { assemblePbft, pbftContext } from './assemble.ts';
+import { pbftForgeries } from './forgeries.ts';
+import type { PbftParts } from './parts.ts';
+import { freshPbftClient, freshReplica } from './state.ts';
+import { invoke, put } from './script.ts';
+import { fixtureProgram } from '../../harness/suite/fixture-program.ts';
+import type { ManualPlaySetup, NodeFactory } from '../../harness/protocol/node-factory.ts';
+
+/** The task that implements each part of a node. */
+const nodeTasks = {
+  pbft: 'task-17-pbft',
+} as const satisfies Record<keyof PbftParts, string>;
+
+/** Task 19's module is not part of a node: it computes quorum sizes and attacks clusters that use wrong ones. */
+const tasks = { ...nodeTasks, threshold: 'task-19-fault-threshold' } as const;
+
+export const pbftPlayConfig: ManualPlaySetup = {
+  servers: 4,
+  clients: 2,
+  neverCrashes: true,
+  requests: (requestCount) => [invoke(put('x', requestCount + 1))],
+  checkers: ['UNFORGED', 'NO-EQUIV', 'PREP-AGREE', 'BFT-AGREE', 'EXECUTION', 'BFT-RESULT'],
+};
+
+export const pbftFactory: NodeFactory = {
+  tasks,
+  partsWith: (part) => (part === 'threshold' ? Object.keys(tasks) : Object.keys(nodeTasks)),
+  programOf: (parts) => assemblePbft(parts as unknown as PbftParts),
+  benchOf: (module, parts) =>
+    fixtureProgram<object>(module, parts, {
+      // A row may call replica or client handlers, so the state has the fields of both.
+      fresh: (id: NodeId, peers: readonly NodeId[]) => {
+        const n = peers.length + (isClient(id) ? 0 : 1);
+        return { ...freshReplica(n), ...freshPbftClient(n) };
+      },
+      durable: [],
+      contextOf: (state, context) => pbftContext(state, context),
+    }),
+  shell: { lies: pbftForgeries, isSigned: true },
+  view: pbftView,
+  byHand: (part) => (part === 'threshold' ? null : pbftPlayConfig),
+};

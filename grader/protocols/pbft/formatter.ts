@@ -1,0 +1,126 @@
+import { canonicalText, isRecord } from '../../harness/kernel/plain.ts';
+import type { Message } from '../../harness/node/node.ts';
+import { isEvidence, isPbftOrEvidenceMessage } from './evidence.ts';
+import { isBallot, isPbftMessage, type PbftMessage, type PbftRequest } from './messages.ts';
+import { digestText, type Ballot } from './accessors.ts';
+import type { Signed } from '../../harness/node/signing.ts';
+import type { EmittedEffect, StateCopy } from '../../harness/trace/events.ts';
+import { short } from '../../harness/kernel/short.ts';
+import { type TraceFormatter, type StepEvent } from '../../harness/protocol/trace-formatter.ts';
+
+/** Whether the state belongs to a PBFT replica or client. */
+export function isPbftState(state: StateCopy): boolean {
+  return 'config' in state && ('sessions' in state || 'waiting' in state);
+}
+
+/** Formats an operation, such as `put x 1`. */
+function opText(op: unknown): string {
+  if (!isRecord(op) || typeof op['type'] !== 'string') return short(op);
+  const { type, key, value } = op;
+  return `${type} ${String(key)}${value === undefined ? '' : ` ${canonicalText(value)}`}`;
+}
+
+/** Formats a request, such as `C1's request 2, put x 1`. */
+function requestText({ client, timestamp, op }: PbftRequest): string {
+  return `${client}'s request ${timestamp}, ${opText(op)}`;
+}
+
+function messageText(message: Signed<PbftMessage>): string {
+  switch (message.type) {
+    case 'request':
+      return `request(${requestText(message)})`;
+    case 'pre-prepare':
+      return `pre-prepare(view ${message.view}, seq ${message.seq}, ${digestText(message.digest)}: ${requestText(message.request)})`;
+    case 'prepare':
+    case 'commit':
+      return `${message.type}(view ${message.view}, seq ${message.seq}, ${digestText(message.digest)}) of ${message.replica}`;
+    case 'reply':
+      return `reply(request ${message.timestamp}: ${canonicalText(message.result)}) of ${message.replica}`;
+  }
+}
+
+/** Formats a message, naming the signer if it differs from the claimed sender. */
+function describeMessage(message: Message): string | undefined {
+  if (!isPbftMessage(message)) return describeRelayed(message);
+  const claimed = 'replica' in message ? message.replica : message.type === 'request' ? message.client : message.signer;
+  const embeds = isBallot(message) && message.type !== 'pre-prepare' ? (message.embeds ?? []) : [];
+  const carries = embeds.length === 0 ? '' : `, with ${embeds.map(ballotText).join(' and ')}`;
+  return `${messageText(message)}${claimed === message.signer ? '' : `, signed by ${message.signer}`}${carries}`;
+}
+
+/** Formats a ballot, such as `S1's prepare(view 0, seq 1, 1f2e3d)`. */
+function ballotText({ signer, type, view, seq, digest }: Signed<Ballot>): string {
+  return `${signer}'s ${type}(view ${view}, seq ${seq}, ${digestText(digest)})`;
+}
+
+/** Formats task 18's gossip and evidence messages. */
+function describeRelayed(message: Message): string | undefined {
+  if (!isPbftOrEvidenceMessage(message)) return undefined;
+  if (message.type === 'gossip') return `gossip(${message.ballots.map(ballotText).join(', ')})`;
+  return message.type === 'evidence'
+    ? `evidence(${[message.evidence.first, message.evidence.second].map(ballotText).join(' against ')})`
+    : undefined;
+}
+
+function describeAccusations(state: StateCopy): readonly string[] {
+  const { reported } = state;
+  return Array.isArray(reported)
+    ? reported
+        .filter(isEvidence)
+        .map(({ first, second }) => `${first.signer}, by ${[first, second].map(ballotText).join(' against ')}`)
+    : [];
+}
+
+function describeChanges({ node, before, after, changed }: StepEvent): string[] {
+  const lines: string[] = [];
+  if (changed.includes('seq')) lines.push(`  ${node} gives sequence number ${String(after['seq'])}`);
+  if (changed.includes('lastExecuted'))
+    lines.push(`  ${node} lastExecuted ${String(before['lastExecuted'])} → ${String(after['lastExecuted'])}`);
+  if (changed.includes('view')) lines.push(`  ${node} view ${String(before['view'])} → ${String(after['view'])}`);
+  if (changed.includes('reported'))
+    lines.push(
+      ...describeAccusations(after)
+        .filter((one) => !describeAccusations(before).includes(one))
+        .map((one) => `  ${node} accuses ${one}`),
+    );
+  return lines;
+}
+
+function coverageLabels({ event, changed }: StepEvent): string[] {
+  const names: string[] = [];
+  if (changed.includes('lastExecuted')) names.push('executions');
+  if (changed.includes('reported')) names.push('accusations');
+  if (event.kind === 'message' && event.message.type === 'pre-prepare') names.push('pre-prepares heard');
+  if (event.kind === 'message' && event.message.type === 'prepare') names.push('prepares heard');
+  return names;
+}
+
+function describeRequest(message: unknown): string | undefined {
+  return isRecord(message) && 'op' in message ? opText(message['op']) : undefined;
+}
+
+function describeOutcome(reply: unknown): string | undefined {
+  return isRecord(reply) && 'result' in reply && Object.keys(reply).length === 1
+    ? `result ${canonicalText(reply['result'])}`
+    : undefined;
+}
+
+function describeApplied({ index, entry, result }: Extract<EmittedEffect, { kind: 'apply' }>): string | undefined {
+  if (!isRecord(entry) || entry['type'] !== 'request') return undefined;
+  return `executes ${requestText(entry as unknown as PbftRequest)}, at sequence number ${index}: ${canonicalText(result)}`;
+}
+
+/** Describes PBFT replicas and clients in transcripts. */
+export const pbftFormatter: TraceFormatter = {
+  toldFields: ['seq', 'lastExecuted', 'view', 'reported'],
+  freeFields: ['own', 'log', 'sessions', 'replies', 'machine', 'waiting'],
+  disk: () => 'nothing',
+  changes: describeChanges,
+  isTurningPoint: ({ changed }) => ['lastExecuted', 'seq', 'reported'].some((field) => changed.includes(field)),
+  reached: coverageLabels,
+  sent: ({ type }) => (type === 'commit' ? ['commits sent'] : type === 'reply' ? ['replies sent'] : []),
+  message: describeMessage,
+  request: describeRequest,
+  outcome: describeOutcome,
+  applied: describeApplied,
+};

@@ -1,0 +1,51 @@
+import type { Index, LogEntry, RaftState, Term } from './state.ts';
+
+/** A read-only copy of a server's state, as recorded in a trace. */
+export type RaftCopy = Readonly<RaftState>;
+
+/** The persistent fields of a server's state. */
+export type RaftDisk = Pick<RaftCopy, 'currentTerm' | 'votedFor' | 'log' | 'lastDiscardedIndex' | 'snapshot'>;
+
+type WithLog = Pick<RaftCopy, 'log' | 'lastDiscardedIndex' | 'snapshot'>;
+
+/** Returns the index of the last entry discarded by compaction, or 0. */
+export function offsetOf(state: WithLog): Index {
+  return state.lastDiscardedIndex;
+}
+
+/** Returns the last index covered by the snapshot, or 0 if there is none. */
+export function snapshotIndexOf({ snapshot }: Pick<RaftCopy, 'snapshot'>): Index {
+  return snapshot?.lastIncludedIndex ?? 0;
+}
+
+export function lastIndexOf(state: WithLog): Index {
+  return offsetOf(state) + state.log.length;
+}
+
+/** Returns the entry at an index, or undefined if it does not exist or was discarded. */
+export function entryOf(state: WithLog, index: Index): LogEntry | undefined {
+  return state.log[index - offsetOf(state) - 1];
+}
+
+export function termOf(state: WithLog, index: Index): Term | undefined {
+  if (index === 0) return 0;
+  const entry = entryOf(state, index);
+  if (entry) return entry.term;
+  return state.snapshot?.lastIncludedIndex === index ? state.snapshot.lastIncludedTerm : undefined;
+}
+
+/**
+ * Returns the first index at which two copies of a log may differ. Compares entries by identity, which copying
+ * preserves. Compaction does not preserve it, so then terms are compared.
+ */
+export function firstDifference(before: WithLog, after: WithLog): Index {
+  const wasCompacted = offsetOf(before) !== offsetOf(after);
+  const from = Math.max(offsetOf(before), offsetOf(after));
+  const to = Math.min(lastIndexOf(before), lastIndexOf(after));
+  for (let index = from + 1; index <= to; index++) {
+    const old = entryOf(before, index);
+    const now = entryOf(after, index);
+    if (old !== now && !(wasCompacted && old?.term === now?.term)) return index;
+  }
+  return to + 1;
+}

@@ -1,0 +1,24 @@
+import { Broken, type Checker } from '../../../harness/trace/checker.ts';
+import { offsetOf } from '../accessors.ts';
+import { asRaftStep } from './raft-events.ts';
+
+/** Checks that no step decreases lastDiscardedIndex. */
+export const compactionMonotonic: Checker<null> = {
+  id: 'CUT-MONO',
+  name: 'What was cut off the log stays cut off',
+  source: 'Raft §7, Fig. 12',
+  hears: ['step'],
+  start: null,
+  step(memory, event) {
+    const step = asRaftStep(event);
+    if (!step) return memory;
+    const [before, after] = [offsetOf(step.before), offsetOf(step.after)];
+    if (after >= before) return memory;
+    return new Broken({
+      summary: `${step.node} had cut off its log up to entry ${before}, and now says that it begins after entry ${after}; the entries in between are gone, so those that follow get their indices`,
+      got: `lastDiscardedIndex ${before} → ${after}`,
+      expected: `${before} or more`,
+      nodes: [step.node],
+    });
+  },
+};

@@ -1,0 +1,111 @@
+import { canonicalText } from '../../../harness/kernel/plain.ts';
+import { entryOf, firstDifference, lastIndexOf, type RaftCopy } from '../accessors.ts';
+import type { Command, Index, LogEntry, Term } from '../state.ts';
+import { Broken, type Checker } from '../../../harness/trace/checker.ts';
+import type { TraceEvent } from '../../../harness/trace/events.ts';
+import { asRaftStep } from './raft-events.ts';
+
+interface Memory {
+  /** The commands from the initial logs and from clients, as sorted, distinct canonical texts. */
+  readonly asked: readonly string[];
+  /** For each term, the index of its leader's no-op. */
+  readonly own: Readonly<Record<Term, Index>>;
+}
+
+/**
+ * Checks that only a leader appends entries that no client requested: at most one per term, in its current term, and it
+ * must be a no-op that opens no session.
+ */
+export const leaderNoOp: Checker<Memory> = {
+  id: 'NO-OP',
+  name: 'A new leader adds one entry of its own, a no-op',
+  source: 'Raft §5.4.2, §8',
+  hears: ['begin', 'step'],
+  start: { asked: [], own: {} },
+  step(memory, event) {
+    if (event.kind === 'begin')
+      return recordCommands(
+        memory,
+        Object.values(event.states).flatMap((state) =>
+          (state as unknown as RaftCopy).log.map(({ command }) => command),
+        ),
+      );
+    const step = asRaftStep(event);
+    if (!step) return memory;
+    let next = recordCommands(memory, commandsOf(event));
+    const { node, before, after, changed } = step;
+    if (!changed.includes('log')) return next;
+    for (let index = firstDifference(before, after); index <= lastIndexOf(after); index++) {
+      const entry = entryOf(after, index);
+      if (!entry || next.asked.includes(canonicalText(entry.command))) continue;
+      // A follower may receive the leader's no-op through replication.
+      if (after.role !== 'leader' && next.own[entry.term] === index) continue;
+      const problem =
+        after.role === 'leader' ? checkNoOp(entry, after.currentTerm, index, next.own) : nonLeaderProblem(entry, index);
+      if (problem)
+        return new Broken({
+          ...problem,
+          summary: `${node}, ${after.role} in term ${after.currentTerm}, ${problem.summary}`,
+          nodes: [node],
+        });
+      next = { ...next, own: { ...next.own, [entry.term]: index } };
+    }
+    return next;
+  },
+};
+
+function recordCommands(memory: Memory, commands: readonly unknown[]): Memory {
+  const texts = commands.map(canonicalText).filter((text) => !memory.asked.includes(text));
+  return texts.length === 0 ? memory : { ...memory, asked: [...new Set([...memory.asked, ...texts])].sort() };
+}
+
+function commandsOf(event: TraceEvent): readonly unknown[] {
+  if (event.kind !== 'step' || event.event.kind !== 'client') return [];
+  const { command } = (event.event.message ?? {}) as { readonly command?: unknown };
+  return command === undefined ? [] : [command];
+}
+
+interface Problem {
+  readonly summary: string;
+  readonly got: string;
+  readonly expected: string;
+}
+
+function nonLeaderProblem({ term, command }: LogEntry, index: Index): Problem {
+  return {
+    summary: `added entry ${index} by itself`,
+    got: `entry ${index} of term ${term}: ${canonicalText(command)}`,
+    expected: 'only a leader adds entries of its own',
+  };
+}
+
+function checkNoOp(
+  { term, command }: LogEntry,
+  currentTerm: Term,
+  index: Index,
+  noOpIndexByTerm: Memory['own'],
+): Problem | undefined {
+  const { op, clientId, seq } = (command as Partial<Command> | undefined) ?? {};
+  const got = `entry ${index} of term ${term}: ${canonicalText(command)}`;
+  if (term !== currentTerm)
+    return { summary: `added entry ${index} of term ${term}`, got, expected: `an entry of term ${currentTerm}` };
+  if (op !== 'noop')
+    return {
+      summary: `added entry ${index}, which no client asked for and which isn't a no-op`,
+      got,
+      expected: 'a command with op noop',
+    };
+  if (clientId !== undefined && seq !== undefined)
+    return {
+      summary: `added entry ${index}, which opens a session for a client that doesn't exist`,
+      got,
+      expected: 'a no-op without clientId and seq',
+    };
+  const first = noOpIndexByTerm[term];
+  if (first === undefined || first === index) return undefined;
+  return {
+    summary: `added entry ${index} of its own, though it had already added entry ${first} in the same term`,
+    got,
+    expected: 'one no-op per term',
+  };
+}

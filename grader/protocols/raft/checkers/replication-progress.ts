@@ -1,0 +1,47 @@
+import { Broken, type Checker } from '../../../harness/trace/checker.ts';
+import { matchMonotonic } from './match-monotonic.ts';
+import { asRaftStep } from './raft-events.ts';
+
+/**
+ * Checks that within a leader's term, matchIndex never decreases and nextIndex stays above it, so that replicated
+ * entries are not probed again.
+ */
+export const replicationProgress: Checker<null> = {
+  id: 'PROGRESS',
+  name: 'What is known to be replicated stays known',
+  source: 'Raft §5.3, Fig. 2 (nextIndex[], matchIndex[])',
+  hears: ['step'],
+  start: null,
+  step(memory, event) {
+    const step = asRaftStep(event);
+    if (step?.after.role !== 'leader') return memory;
+    const { node, after, changed } = step;
+    if (!changed.includes('matchIndex') && !changed.includes('nextIndex')) return memory;
+    const lowered = matchMonotonic.step(memory, event);
+    if (lowered) return lowered;
+    for (const [peer, matchIndex] of Object.entries(after.matchIndex)) {
+      const nextIndex = after.nextIndex[peer];
+      if (nextIndex !== undefined && nextIndex < 1) {
+        return violation(
+          `${node} lowered nextIndex[${peer}] below 1, but the log's first entry is entry 1`,
+          `nextIndex[${peer}] = ${nextIndex}`,
+          `nextIndex[${peer}] ≥ ${matchIndex + 1}`,
+          [node, peer],
+        );
+      }
+      if (nextIndex !== undefined && nextIndex <= matchIndex) {
+        return violation(
+          `${node} would send ${peer} entries from ${nextIndex} on, though those up to ${matchIndex} are known to match`,
+          `nextIndex[${peer}] ${nextIndex}, matchIndex[${peer}] ${matchIndex}`,
+          `nextIndex[${peer}] ${matchIndex + 1} or more`,
+          [node, peer],
+        );
+      }
+    }
+    return memory;
+  },
+};
+
+function violation(summary: string, got: string, expected: string, nodes: readonly string[]): Broken {
+  return new Broken({ summary, got, expected, nodes });
+}

@@ -1,0 +1,39 @@
+import type { Message } from '../../../harness/node/node.ts';
+import { canonicalText } from '../../../harness/kernel/plain.ts';
+import { Broken, type Checker } from '../../../harness/trace/checker.ts';
+import { isEffectEvent } from './raft-events.ts';
+
+/** For each request type, the fields that its reply must have, with their `typeof`. */
+const requiredFields: Readonly<Record<string, Readonly<Record<string, string>>>> = {
+  AppendEntries: { term: 'number', success: 'boolean' },
+  RequestVote: { term: 'number', voteGranted: 'boolean' },
+  InstallSnapshot: { term: 'number' },
+};
+
+/** Checks that each RPC reply has the required fields. Catches a client's result sent to a peer by mistake. */
+export const replyShape: Checker<null> = {
+  id: 'REPLIES',
+  name: 'Each message gets the reply that it asks for',
+  source: 'Raft Fig. 2 (results), Fig. 13 (results)',
+  hears: ['leave'],
+  start: null,
+  step(_memory, event) {
+    if (!isEffectEvent(event, 'reply')) return null;
+    const {
+      node,
+      departure: { to, request, reply },
+    } = event;
+    if (hasRequiredFields(request, reply)) return null;
+    return new Broken({
+      summary: `${node} answered ${request.type} of ${to} with ${canonicalText(reply)}`,
+      got: canonicalText(reply),
+      expected: `{${Object.keys(requiredFields[request.type] ?? {}).join(', ')}}`,
+      nodes: [node, to],
+    });
+  },
+};
+
+function hasRequiredFields({ type }: Message, reply: unknown): boolean {
+  const fields = Object.entries(requiredFields[type] ?? {});
+  return fields.every(([name, kind]) => typeof (reply as Record<string, unknown> | null | undefined)?.[name] === kind);
+}

@@ -1,0 +1,88 @@
+import { isRecord } from '../../harness/kernel/plain.ts';
+import { formatIfDefined, type Cell, type EraOf, type DiagramAdapter } from '../../harness/protocol/diagram-adapter.ts';
+import { describeKvReply } from '../../harness/transcript/narrate-kv.ts';
+import type { AppendEntries, RequestVote } from './messages.ts';
+import type { RaftCopy } from './accessors.ts';
+
+/** Diagram labels for Raft servers and key-value clients. */
+export const raftDiagram: DiagramAdapter = {
+  fields: (state, eraOf) => {
+    const {
+      currentTerm,
+      votedFor,
+      log,
+      lastDiscardedIndex = 0,
+      snapshot,
+      role,
+      commitIndex,
+      lastApplied,
+      nextIndex,
+      matchIndex,
+      votesGranted,
+      seq,
+      leaderId,
+    } = state as Partial<RaftCopy> & { readonly seq?: unknown };
+    if (log === undefined) return { seq: formatIfDefined(seq), leaderId: formatIfDefined(leaderId) };
+    return {
+      role,
+      currentTerm: formatIfDefined(currentTerm),
+      votedFor: votedFor === null ? '–' : formatIfDefined(votedFor),
+      log: logCells(log, lastDiscardedIndex, eraOf),
+      snapshot: snapshot ? `up to ${snapshot.lastIncludedIndex}` : undefined,
+      commitIndex: formatIfDefined(commitIndex),
+      lastApplied: formatIfDefined(lastApplied),
+      votesGranted: role === 'candidate' ? votesGranted?.join(' ') : undefined,
+      nextIndex: role === 'leader' ? formatByPeer(nextIndex) : undefined,
+      matchIndex: role === 'leader' ? formatByPeer(matchIndex) : undefined,
+    };
+  },
+  standing: ({ currentTerm, role }, eraOf) => {
+    if (typeof currentTerm !== 'number') return undefined;
+    const term = `term ${currentTerm}`;
+    if (role === 'leader') return { era: eraOf(term), role: 'leads', text: `leads ${term}` };
+    return { era: eraOf(term), role: role === 'candidate' ? 'runs' : 'follows', text: term };
+  },
+  label: (message) => {
+    if (message.type === 'RequestVote') return `RequestVote(term ${(message as RequestVote).term})`;
+    if (message.type === 'AppendEntries') return appendLabel(message as AppendEntries);
+    return message.type === 'InstallSnapshot' ? message.type : undefined;
+  },
+  replyLabel: (request, reply) => {
+    const success = isRecord(reply) ? reply['success'] : undefined;
+    if (request.type === 'AppendEntries' && typeof success === 'boolean') return success ? 'success' : 'refusal';
+    return request.type === 'InstallSnapshot' ? 'snapshot reply' : describeKvReply(reply);
+  },
+};
+
+function appendLabel({ term, prevLogIndex, entries }: AppendEntries): string {
+  if (!Array.isArray(entries) || entries.length === 0) return `heartbeat(term ${term})`;
+  const [first, last] = [prevLogIndex + 1, prevLogIndex + entries.length];
+  return `AppendEntries(${first === last ? `entry ${first}` : `entries ${first}–${last}`})`;
+}
+
+/** In logs longer than this, consecutive entries of one term share a cell. */
+const MAX_UNGROUPED_ENTRIES = 12;
+
+/** Renders a log as in the paper: a cell per entry, labelled and coloured by term. */
+function logCells(log: RaftCopy['log'], discarded: number, eraOf: EraOf): readonly Cell[] | string {
+  if (log.length === 0) return discarded > 0 ? `up to ${discarded} cut off` : '–';
+  const boxes: { term: number; count: number }[] = [];
+  for (const { term } of log) {
+    const last = boxes.at(-1);
+    if (log.length > MAX_UNGROUPED_ENTRIES && last?.term === term) last.count++;
+    else boxes.push({ term, count: 1 });
+  }
+  return boxes.map(({ term, count }) => ({
+    text: count === 1 ? String(term) : `${term} × ${count}`,
+    era: eraOf(`term ${term}`),
+  }));
+}
+
+function formatByPeer(indexes: Readonly<Record<string, number>> | undefined): string | undefined {
+  return (
+    indexes &&
+    Object.entries(indexes)
+      .map(([peer, index]) => `${peer}:${index}`)
+      .join(' ')
+  );
+}

@@ -1,0 +1,99 @@
+import { raftView } from './view.ts';
+import type { ProtocolView } from '../../harness/cluster/scenario.ts';
+import type { raftCheckers } from './checkers/index.ts';
+import { resolveRaftParts, assembleRaftCluster } from './assemble.ts';
+import { raftForgeries } from './forgeries.ts';
+import { put } from './script.ts';
+import type { KvOperation } from '../../harness/node/kv.ts';
+import type { LeaderPart, RaftParts } from './parts.ts';
+import { raftDurableFields, type RaftState } from './state.ts';
+import { fixtureProgram } from '../../harness/suite/fixture-program.ts';
+import type { NodeFactory } from '../../harness/protocol/node-factory.ts';
+
+const tasks = {
+  leader: 'task-01-log-replication',
+  follower: 'task-02-log-matching',
+  commitment: 'task-03-commitment',
+  machine: 'task-04-state-machine',
+  election: 'task-05-election-restriction',
+  live: 'task-06-live-commitment',
+  channel: 'task-07-apply-channel',
+  noop: 'task-08-no-op',
+  snapshots: 'task-09-snapshots',
+  store: 'task-10-linearizable-kv',
+} as const satisfies Record<keyof RaftParts, string>;
+
+const partOrder = Object.keys(tasks) as (keyof RaftParts)[];
+
+/**
+ * Every node has the first five parts; later ones are added task by task. Tasks 1 to 7 therefore run without the no-op,
+ * which would make the Fig. 8 scenario impossible.
+ */
+const CORE_PART_COUNT = 5;
+
+export const raftFactory: NodeFactory = {
+  together: [['newMachine', 'applyCommand', 'digest']],
+  tasks,
+  partsWith: (part) => partOrder.slice(0, Math.max(CORE_PART_COUNT, partOrder.indexOf(part as keyof RaftParts) + 1)),
+  programOf: (parts) => assembleRaftCluster(withAsyncReplyHandler(parts as unknown as RaftParts)),
+  benchOf: (module, loadedParts) => {
+    const { parts, fresh, contextOf } = resolveRaftParts(loadedParts as unknown as RaftParts);
+    return fixtureProgram<RaftState>(module, parts, {
+      fresh,
+      durable: raftDurableFields,
+      contextOf,
+      // Election and heartbeat timers have no effect in a single-node fixture.
+      isOwnTimer: (name) => name !== 'election' && name !== 'heartbeat',
+    });
+  },
+  shell: { lies: raftForgeries },
+  view: raftView as unknown as ProtocolView,
+  byHand: (part) => {
+    const defaults = { servers: 3, requests: (requestCount: number) => [put(`x${requestCount + 1}`)] };
+    switch (part) {
+      case 'store':
+        return { servers: 3, clients: 2, requests: nextOperations, checkers: ['SNAPSHOT', ...safetyCheckers, 'LIN'] };
+      case 'snapshots':
+        return { ...defaults, checkers: ['SNAPSHOT', ...safetyCheckers] };
+      default:
+        return {
+          ...defaults,
+          checkers: [...(part === 'noop' ? ['NO-OP'] : []), 'LAO', 'MAJORITY', ...safetyCheckers, 'ANSWER'],
+        };
+    }
+  },
+};
+
+/** The invariants that apply with or without log compaction. */
+const safetyCheckers: readonly (keyof typeof raftCheckers)[] = [
+  'MATCH-SOUND',
+  'DUR',
+  'COMMIT-MONO',
+  'LM',
+  'ONE-VOTE',
+  'ES',
+  'LC',
+  'SMS',
+  'APPLY-ORDER',
+  'RESULT',
+  'REPLICAS',
+];
+
+/** The operations offered in interactive play. Each write has a new value, so that stale reads are detectable. */
+function nextOperations(requestCount: number): readonly KvOperation[] {
+  return [
+    { type: 'write', key: 'x', value: requestCount + 1 },
+    { type: 'read', key: 'x' },
+  ];
+}
+
+/** For task 6 only, makes `onAppendEntriesReply` async. The task says that it may be, so a submission must await it. */
+function withAsyncReplyHandler(parts: RaftParts): RaftParts {
+  if (!parts.live || parts.channel) return parts;
+  const { leader } = parts;
+  const onAppendEntriesReply: LeaderPart['onAppendEntriesReply'] = async (...args) => {
+    await Promise.resolve();
+    await leader.onAppendEntriesReply(...args);
+  };
+  return { ...parts, leader: { ...leader, onAppendEntriesReply } };
+}

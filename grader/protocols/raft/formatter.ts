@@ -1,0 +1,219 @@
+import { isRecord } from '../../harness/kernel/plain.ts';
+import { isKvRequest } from '../../harness/node/kv.ts';
+import type { Message } from '../../harness/node/node.ts';
+import type {
+  AppendEntries,
+  AppendEntriesReply,
+  InstallSnapshot,
+  InstallSnapshotReply,
+  RequestVote,
+  RequestVoteReply,
+} from './messages.ts';
+import { snapshotIndexOf, firstDifference, lastIndexOf, type RaftCopy } from './accessors.ts';
+import type { LogEntry } from './state.ts';
+import type { StateCopy } from '../../harness/trace/events.ts';
+import { short } from '../../harness/kernel/short.ts';
+import { type TraceFormatter, type StepEvent } from '../../harness/protocol/trace-formatter.ts';
+import { describeKvReply, describeOperation } from '../../harness/transcript/narrate-kv.ts';
+
+/** Fields whose changes are printed as `old → new`. */
+const scalarFields = ['currentTerm', 'votedFor', 'commitIndex'] as const;
+
+/** Fields with one value per peer. Only changed values are printed, and none on a role change. */
+const perPeerFields = ['nextIndex', 'matchIndex'] as const;
+
+function describeDisk(state: StateCopy): string {
+  const disk = state as unknown as RaftCopy;
+  const { currentTerm, votedFor, snapshot } = disk;
+  return `term ${currentTerm}, vote ${votedFor ?? 'none'},${snapshot ? ` snapshot up to entry ${snapshot.lastIncludedIndex},` : ''} log ${formatLogTerms(disk)}`;
+}
+
+function describeChanges(event: StepEvent): string[] {
+  const { node, changed } = event;
+  const before = event.before as unknown as RaftCopy;
+  const after = event.after as unknown as RaftCopy;
+  const lines: string[] = [];
+  for (const field of scalarFields) {
+    if (changed.includes(field)) lines.push(`  ${node} ${field} ${short(before[field])} → ${short(after[field])}`);
+  }
+  for (const field of perPeerFields) {
+    if (!changed.includes(field) || changed.includes('role')) continue;
+    const peers = Object.keys(after[field]).filter((peer) => before[field][peer] !== after[field][peer]);
+    lines.push(
+      ...peers.map(
+        (peer) => `  ${node} ${field}[${peer}] ${short(before[field][peer])} → ${short(after[field][peer])}`,
+      ),
+    );
+  }
+  if (
+    changed.includes('lastApplied') &&
+    !(changed.includes('commitIndex') && after.lastApplied === after.commitIndex)
+  ) {
+    lines.push(`  ${node} lastApplied ${short(before.lastApplied)} → ${short(after.lastApplied)}`);
+  }
+  if (changed.includes('snapshot')) lines.push(`  ${node} has a snapshot up to entry ${snapshotIndexOf(after)}`);
+  if (changed.includes('log')) lines.push(`  ${node} ${describeLogChange(before, after)}`);
+  if (changed.includes('role') || (after.role === 'leader' && changed.includes('currentTerm'))) {
+    lines.push(
+      after.role === 'leader' ? `  ${node} leads term ${after.currentTerm}` : `  ${node} is ${after.role} now`,
+    );
+  }
+  return lines;
+}
+
+function headlineField({ after: { role }, changed }: StepEvent): string | undefined {
+  const byImportance = [
+    ...(role === 'leader' ? ['role', 'currentTerm'] : []),
+    'commitIndex',
+    'log',
+    ...(role === 'candidate' ? ['role'] : []),
+    'votedFor',
+  ];
+  return byImportance.find((field) => changed.includes(field));
+}
+
+function describeLogChange(before: RaftCopy, after: RaftCopy): string {
+  const index = firstDifference(before, after);
+  const truncationNote = index <= lastIndexOf(before) ? `, entries from ${index} on replaced or deleted` : '';
+  return `log ${formatLogTerms(before)} → ${formatLogTerms(after)}${truncationNote}`;
+}
+
+/** Formats a log as the list of its entries' terms. */
+function formatLogTerms({ log, lastDiscardedIndex }: Pick<RaftCopy, 'log' | 'lastDiscardedIndex'>): string {
+  const discardedNote = lastDiscardedIndex > 0 ? [`(1 to ${lastDiscardedIndex} cut off)`] : [];
+  const shown = log.length > 24 ? ['…', ...log.slice(-20).map(({ term }) => term)] : log.map(({ term }) => term);
+  return `[${[...discardedNote, ...shown].join(' ')}]`;
+}
+
+function describeMessage(message: Message): string | undefined {
+  if (message.type === 'AppendEntries') {
+    const { term, prevLogIndex, prevLogTerm, entries, leaderCommit } = message as AppendEntries;
+    return `AppendEntries(term ${term}, prev ${prevLogIndex} of term ${prevLogTerm}, ${describeEntries(prevLogIndex, entries)}, commit ${leaderCommit})`;
+  }
+  if (message.type === 'RequestVote') {
+    const { term, lastLogIndex, lastLogTerm, preVote } = message as RequestVote;
+    return `RequestVote(${preVote ? 'pre-vote for ' : ''}term ${term}, last entry ${lastLogIndex} of term ${lastLogTerm})`;
+  }
+  if (message.type === 'InstallSnapshot') return describeSnapshot(message as InstallSnapshot);
+  return describeOperation(message);
+}
+
+function describeSnapshot({ term, lastIncludedIndex, lastIncludedTerm, offset, done }: InstallSnapshot): string {
+  const chunk = offset === 0 && done ? '' : `, from offset ${offset}${done ? ', the last chunk' : ''}`;
+  return `InstallSnapshot(term ${term}, up to entry ${lastIncludedIndex} of term ${lastIncludedTerm}${chunk})`;
+}
+
+const MAX_GROUPS_LISTED = 6;
+
+/** Formats entries grouped by term, for example `entries 3 to 7 of term 1, 8 of term 2`. */
+function describeEntries(prevLogIndex: number, entries: readonly LogEntry[] | undefined): string {
+  if (!Array.isArray(entries)) return `entries ${short(entries)}`;
+  if (entries.length === 0) return 'no entries';
+  const list = entries as readonly (LogEntry | undefined)[];
+  const starts = list.flatMap((entry, i) => (i === 0 || entry?.term !== list[i - 1]?.term ? [i] : []));
+  const groups = starts.slice(0, MAX_GROUPS_LISTED).map((start, n) => {
+    const [first, last] = [prevLogIndex + 1 + start, prevLogIndex + (starts[n + 1] ?? list.length)];
+    return `${first}${first === last ? '' : ` to ${last}`} of term ${list[start]?.term ?? '?'}`;
+  });
+  return `${list.length === 1 ? 'entry' : 'entries'} ${groups.join(', ')}${starts.length > MAX_GROUPS_LISTED ? ', …' : ''}`;
+}
+
+function describeReply(request: Message, reply: unknown): string | undefined {
+  if (request.type === 'AppendEntries') {
+    const { term, success } = (reply ?? {}) as Partial<AppendEntriesReply>;
+    if (typeof success !== 'boolean') return `reply ${short(reply)} to ${describeMessage(request) ?? request.type}`;
+    return `${success ? 'success' : 'refusal'}(term ${term ?? '?'}) of ${describeMessage(request) ?? request.type}`;
+  }
+  if (request.type === 'RequestVote') {
+    const { term, voteGranted } = (reply ?? {}) as Partial<RequestVoteReply>;
+    return `${voteGranted ? '' : 'no '}${(request as RequestVote).preVote ? 'pre-vote' : 'vote'}(term ${term ?? '?'})`;
+  }
+  if (request.type === 'InstallSnapshot') {
+    const { term, nextOffset } = (reply ?? {}) as Partial<InstallSnapshotReply>;
+    return `reply(term ${term ?? '?'}${nextOffset === undefined ? '' : `, next offset ${nextOffset}`}) to ${describeMessage(request) ?? request.type}`;
+  }
+  const answer = describeKvReply(reply);
+  return answer === undefined ? undefined : `${answer} to ${describeMessage(request) ?? request.type}`;
+}
+
+/**
+ * Formats reads and key-value operations. Returns undefined otherwise, since scripts may use any plain data as a
+ * command.
+ */
+function describeRequest(message: unknown): string | undefined {
+  const { command, read } = (message ?? {}) as { readonly command?: unknown; readonly read?: unknown };
+  if (read === true) return 'read';
+  if (!isRecord(command) || !('key' in command)) return describeOperation(message);
+  const { op, key, clientId, seq } = command;
+  return `${short(op)} ${short(key)}${clientId === undefined ? '' : ` (${short(clientId)}, request ${short(seq ?? '?')})`}`;
+}
+
+/** Formats a reply to a client, or a command's result. */
+function describeAnswer(reply: unknown): string | undefined {
+  const { ok, value, error, readIndex } = (reply ?? {}) as {
+    readonly ok?: unknown;
+    readonly value?: unknown;
+    readonly error?: unknown;
+    readonly readIndex?: unknown;
+  };
+  if (ok === true && readIndex !== undefined) return `read index ${short(readIndex)}`;
+  if (ok === true) return value === null || value === undefined ? 'ok' : `ok, ${short(value)}`;
+  return ok === false && typeof error === 'string' ? `not ok, ${error}` : undefined;
+}
+
+/** Whether a shortened transcript should keep the step: an election win, a leader's commit or a truncation. */
+function isTurningPoint(event: StepEvent): boolean {
+  const before = event.before as unknown as RaftCopy;
+  const after = event.after as unknown as RaftCopy;
+  const isElected = after.role === 'leader' && before.role !== 'leader';
+  return isElected || isCommit(event) || isTruncation(event);
+}
+
+function isCommit(event: StepEvent): boolean {
+  return event.after['role'] === 'leader' && event.changed.includes('commitIndex');
+}
+
+function isTruncation({ before, after, changed }: StepEvent): boolean {
+  const old = before as unknown as RaftCopy;
+  return changed.includes('log') && firstDifference(old, after as unknown as RaftCopy) <= lastIndexOf(old);
+}
+
+function coverageLabels(event: StepEvent): string[] {
+  const before = event.before as unknown as RaftCopy;
+  const after = event.after as unknown as RaftCopy;
+  const names: string[] = [];
+  if (after.role === 'leader' && (before.role !== 'leader' || before.currentTerm !== after.currentTerm))
+    names.push('elections won');
+  if (isTruncation(event)) names.push('truncations');
+  if (after.commitIndex > before.commitIndex && after.role === 'leader') names.push('commits by a leader');
+  if (after.snapshot !== before.snapshot && after.snapshot !== null)
+    names.push(event.event.kind === 'message' ? 'snapshots installed' : 'snapshots taken');
+  const { event: cause } = event;
+  if (cause.kind === 'reply' && (cause.reply as { success?: unknown } | null)?.success === false)
+    names.push('refusals');
+  return names;
+}
+
+/** Trace formatter for Raft and its key-value store. */
+export const raftFormatter: TraceFormatter = {
+  toldFields: [...scalarFields, ...perPeerFields, 'log', 'role'],
+  freeFields: ['own', 'machine', 'sessions', 'votesGranted', 'waiting', 'requests', 'heardAtMs', 'leaderId'],
+  value: (field, value) =>
+    field === 'log' && Array.isArray(value)
+      ? `[${(value as readonly (LogEntry | undefined)[]).map((entry) => entry?.term ?? '?').join(' ')}]`
+      : undefined,
+  disk: describeDisk,
+  changes: describeChanges,
+  headlineField,
+  isTurningPoint,
+  isProgress: isCommit,
+  reached: coverageLabels,
+  message: describeMessage,
+  reply: describeReply,
+  request: describeRequest,
+  answer: describeAnswer,
+  // A read may be served through the log, by ReadIndex or under a lease.
+  isServedFreely: (message) => isRecord(message) && message['type'] === 'read',
+  mayBeHandedOn: (message) => isRecord(message) && isKvRequest({ type: String(message['type']) }),
+  isForeign: (message) => isRecord(message) && message['preVote'] === true,
+};

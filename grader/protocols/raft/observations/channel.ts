@@ -1,0 +1,169 @@
+import { isEqual } from '../../../harness/kernel/plain.ts';
+import type { Message, Milliseconds, NodeId } from '../../../harness/node/node.ts';
+import { snapshotIndexOf, type RaftCopy } from '../accessors.ts';
+import type { Index } from '../state.ts';
+import type { TraceEvent } from '../../../harness/trace/events.ts';
+import { readAll, TraceReader, type ObservationSite, type TestTrace } from '../../../harness/protocol/observations.ts';
+
+/**
+ * Facts from traces about how servers applied entries and whether that delayed replication. Used to diagnose task 7
+ * mistakes.
+ */
+export interface ApplyChannelObservations {
+  /**
+   * The time from each AppendEntries to its reply, or to the end of the run. Timing restarts after a slow write or a
+   * pause.
+   */
+  readonly lateReplies: readonly Delay[];
+  /** The intervals in which a leader sent no AppendEntries. Timing restarts after a slow write or a pause. */
+  readonly silences: readonly Delay[];
+  /** A server that had applied entries made a write that left its disk unchanged. */
+  readonly idleWrites: readonly ObservationSite[];
+  /** lastApplied pointed to an entry that had not been applied. */
+  readonly ahead: readonly ObservationSite[];
+}
+
+export interface Delay extends ObservationSite {
+  readonly ms: Milliseconds;
+}
+
+/** Writes up to this duration are too short to explain a delay. */
+const QUICK_WRITE_MS = 5;
+
+/** A server's activity since its last restart. */
+interface Incarnation {
+  /** The index of the last applied entry. */
+  applied: Index;
+  isLeader: boolean;
+  /** The time of its latest AppendEntries, election win, or end of a slow write or pause. */
+  sentMs: Milliseconds;
+  isWriting: boolean;
+  writingSinceMs: Milliseconds;
+  isPaused: boolean;
+  /** AppendEntries received and not yet answered. */
+  readonly unanswered: { readonly request: Message; sinceMs: Milliseconds }[];
+}
+
+const newIncarnation = (applied: Index, at: Milliseconds): Incarnation => ({
+  applied,
+  isLeader: false,
+  sentMs: at,
+  isWriting: false,
+  writingSinceMs: at,
+  isPaused: false,
+  unanswered: [],
+});
+
+export function observeApplyChannel(traces: readonly TestTrace[]): ApplyChannelObservations {
+  return readAll<ApplyChannelObservations>(traces, ApplyChannelObserver);
+}
+
+class ApplyChannelObserver extends TraceReader implements ApplyChannelObservations {
+  readonly lateReplies: Delay[] = [];
+  readonly silences: Delay[] = [];
+  readonly idleWrites: ObservationSite[] = [];
+  readonly ahead: ObservationSite[] = [];
+  readonly #incarnations = new Map<NodeId, Incarnation>();
+  readonly #disks = new Map<NodeId, unknown>();
+  #nowMs: Milliseconds = 0;
+
+  read(event: TraceEvent): void {
+    this.#nowMs = event.at;
+    switch (event.kind) {
+      case 'begin':
+        for (const [node, state] of Object.entries(event.states))
+          this.#incarnations.set(node, newIncarnation(asRaftState(state).lastApplied, event.at));
+        for (const [node, disk] of Object.entries(event.disks)) this.#disks.set(node, disk);
+        return;
+      case 'restart':
+        this.#incarnations.set(event.node, newIncarnation(asRaftState(event.state).lastApplied, event.at));
+        return;
+      case 'crash':
+        this.#incarnations.delete(event.node);
+        return;
+      case 'pause':
+      case 'resume':
+        return this.#readPause(event.node, event.kind === 'pause');
+      case 'written':
+        return this.#readWrite(event.node, event.disk);
+      case 'step':
+        return this.#readStep(event);
+      case 'leave':
+        return this.#readEffect(event);
+      default:
+        return;
+    }
+  }
+
+  /** Records the delays still in progress at the end of the run. */
+  override end(): void {
+    for (const [node, incarnation] of this.#incarnations) {
+      if (incarnation.isWriting || incarnation.isPaused) continue;
+      for (const { sinceMs } of incarnation.unanswered) this.lateReplies.push(this.#delay(node, sinceMs));
+      if (incarnation.isLeader) this.silences.push(this.#delay(node, incarnation.sentMs));
+    }
+  }
+
+  #delay(node: NodeId, sinceMs: Milliseconds): Delay {
+    return { ...this.at(node), ms: this.#nowMs - sinceMs };
+  }
+
+  /** Restarts all measurements, because the delay so far was caused by the disk or a pause. */
+  #restartTiming(incarnation: Incarnation): void {
+    incarnation.sentMs = this.#nowMs;
+    for (const pending of incarnation.unanswered) pending.sinceMs = this.#nowMs;
+  }
+
+  #readPause(node: NodeId, isPaused: boolean): void {
+    const incarnation = this.#incarnations.get(node);
+    if (!incarnation) return;
+    incarnation.isPaused = isPaused;
+    this.#restartTiming(incarnation);
+  }
+
+  #readWrite(node: NodeId, disk: unknown): void {
+    const incarnation = this.#incarnations.get(node);
+    if (incarnation) {
+      incarnation.isWriting = false;
+      if (this.#nowMs - incarnation.writingSinceMs > QUICK_WRITE_MS) this.#restartTiming(incarnation);
+      if (incarnation.applied > 0 && isEqual(this.#disks.get(node), disk)) this.idleWrites.push(this.at(node));
+    }
+    this.#disks.set(node, disk);
+  }
+
+  #readStep({ node, event, before, after }: Extract<TraceEvent, { kind: 'step' }>): void {
+    const incarnation = this.#incarnations.get(node);
+    if (!incarnation) return;
+    const { lastApplied } = asRaftState(before);
+    if (!incarnation.isWriting && lastApplied > Math.max(incarnation.applied, snapshotIndexOf(asRaftState(before))))
+      this.ahead.push(this.at(node));
+    if (event.kind === 'message' && event.message.type === 'AppendEntries')
+      incarnation.unanswered.push({ request: event.message, sinceMs: this.#nowMs });
+    const isLeader = asRaftState(after).role === 'leader';
+    if (isLeader === incarnation.isLeader) return;
+    if (incarnation.isLeader && !incarnation.isWriting) this.silences.push(this.#delay(node, incarnation.sentMs));
+    incarnation.isLeader = isLeader;
+    incarnation.sentMs = this.#nowMs;
+  }
+
+  #readEffect({ node, departure }: Extract<TraceEvent, { kind: 'leave' }>): void {
+    const incarnation = this.#incarnations.get(node);
+    if (!incarnation) return;
+    if (departure.kind === 'persist') {
+      incarnation.isWriting = true;
+      incarnation.writingSinceMs = this.#nowMs;
+    }
+    if (departure.kind === 'apply') incarnation.applied = departure.index;
+    if (departure.kind === 'send' && departure.message.type === 'AppendEntries') {
+      if (incarnation.isLeader && !incarnation.isWriting) this.silences.push(this.#delay(node, incarnation.sentMs));
+      incarnation.sentMs = this.#nowMs;
+    }
+    if (departure.kind !== 'reply') return;
+    const at = incarnation.unanswered.findIndex(({ request }) => isEqual(request, departure.request));
+    const [answered] = at < 0 ? [] : incarnation.unanswered.splice(at, 1);
+    if (answered) this.lateReplies.push(this.#delay(node, answered.sinceMs));
+  }
+}
+
+/** An unchecked cast: submitted code may have stored anything in the state. */
+const asRaftState = (state: unknown): RaftCopy => state as RaftCopy;

@@ -1,0 +1,205 @@
+import { canonicalText, isRecord } from '../../../harness/kernel/plain.ts';
+import {
+  isDenial,
+  isKvRequest,
+  requestIdOf,
+  type KvOperation,
+  type KvOutcome,
+  type KvReply,
+  type KvRequest,
+} from '../../../harness/node/kv.ts';
+import { isClient, type Milliseconds, type NodeId } from '../../../harness/node/node.ts';
+import { lastIndexOf, entryOf, type RaftCopy } from '../accessors.ts';
+import type { TraceEvent } from '../../../harness/trace/events.ts';
+import { Confirmations } from './confirmations.ts';
+import type { StepEvent } from '../../../harness/protocol/trace-formatter.ts';
+import { readAll, TraceReader, type ObservationSite, type TestTrace } from '../../../harness/protocol/observations.ts';
+
+/** Facts from traces about client operations and how servers handled them. Used to diagnose task 10 mistakes. */
+export interface ClientObservations {
+  readonly operations: readonly ObservedOperation[];
+  /** A server returned the result of a read. */
+  readonly reads: readonly ServedRead[];
+  /** A server returned a definite error for a request that it had already appended or forwarded. */
+  readonly denials: readonly DefiniteErrorObservation[];
+}
+
+/** A client operation. `outcome` is absent if it never finished. */
+export interface ObservedOperation {
+  readonly test: string;
+  readonly client: NodeId;
+  readonly operation: KvOperation;
+  /** The requests sent for it, in order, with any replies received before it finished. */
+  readonly attempts: readonly Attempt[];
+  readonly outcome?: KvOutcome;
+}
+
+export interface Attempt {
+  readonly to: NodeId;
+  readonly clientId: string;
+  readonly seq: number;
+  reply?: KvReply;
+}
+
+export interface ServedRead extends ObservationSite {
+  readonly wasLeader: boolean;
+  /** Whether the read was appended to any server's log. */
+  readonly isLogged: boolean;
+  /** Whether the server replied in the step that received the request. */
+  readonly isAtOnce: boolean;
+  /** Whether a majority acknowledged, in the server's term, messages that it sent after the read arrived. */
+  readonly isConfirmed: boolean;
+  /** Time since the server sent the latest messages that a majority acknowledged; Infinity if there are none. */
+  readonly confirmedMsAgo: Milliseconds;
+}
+
+export interface DefiniteErrorObservation extends ObservationSite {
+  readonly request: KvRequest;
+  readonly code: number;
+}
+
+export function observeClients(traces: readonly TestTrace[]): ClientObservations {
+  return readAll<ClientObservations>(traces, ClientObserver);
+}
+
+/** A request that a server has received and not yet answered. */
+interface PendingRequest {
+  readonly from: NodeId;
+  readonly text: string;
+  readonly request: KvRequest;
+  readonly arrivedMs: Milliseconds;
+  /** Whether the server has appended or forwarded the request. */
+  mayTakeEffect: boolean;
+}
+
+type MutableOperation = { -readonly [Field in keyof ObservedOperation]: ObservedOperation[Field] } & {
+  readonly attempts: Attempt[];
+};
+type EmitEvent = Extract<TraceEvent, { kind: 'leave' }>;
+
+class ClientObserver extends TraceReader implements ClientObservations {
+  readonly operations: MutableOperation[] = [];
+  readonly reads: ServedRead[] = [];
+  readonly denials: DefiniteErrorObservation[] = [];
+  readonly #activeOperations = new Map<NodeId, MutableOperation>();
+  readonly #states = new Map<NodeId, RaftCopy>();
+  readonly #pendingRequests = new Map<NodeId, PendingRequest[]>();
+  /** The request that each server received in its latest step, if any. */
+  readonly #lastArrivals = new Map<NodeId, PendingRequest>();
+  readonly #loggedReads = new Set<string>();
+  #confirmations = new Confirmations(0);
+
+  read(event: TraceEvent): void {
+    switch (event.kind) {
+      case 'begin':
+        this.#confirmations = new Confirmations(Object.keys(event.disks).length);
+        return;
+      case 'crash':
+        this.#pendingRequests.delete(event.node);
+        return this.#confirmations.forget(event.node);
+      case 'step':
+        return isClient(event.node) ? this.#readClientStep(event) : this.#readServerStep(event);
+      case 'leave':
+        return isClient(event.node) ? this.#readClientEffect(event) : this.#readServerEffect(event);
+      default:
+        return;
+    }
+  }
+
+  #readClientStep({ node, event }: StepEvent): void {
+    if (event.kind === 'client') {
+      const operation: MutableOperation = {
+        test: this.at(node).test,
+        client: node,
+        operation: event.message as KvOperation,
+        attempts: [],
+      };
+      this.#activeOperations.set(node, operation);
+      this.operations.push(operation);
+    } else if (event.kind === 'reply') {
+      const { seq } = event.request as KvRequest;
+      const attempt = this.#activeOperations
+        .get(node)
+        ?.attempts.find((item) => item.to === event.from && item.seq === seq && item.reply === undefined);
+      if (attempt) attempt.reply = event.reply as KvReply;
+    }
+  }
+
+  #readClientEffect({ node, departure }: EmitEvent): void {
+    const operation = this.#activeOperations.get(node);
+    if (departure.kind === 'send' && isKvRequest(departure.message)) {
+      const { clientId, seq } = departure.message;
+      operation?.attempts.push({ to: departure.to, clientId, seq });
+    } else if (departure.kind === 'answer' && operation) {
+      operation.outcome = departure.reply as KvOutcome;
+      this.#activeOperations.delete(node);
+    }
+  }
+
+  #readServerStep(step: StepEvent): void {
+    const { node, event, changed } = step;
+    const before = step.before as unknown as RaftCopy;
+    const after = step.after as unknown as RaftCopy;
+    this.#states.set(node, after);
+    this.#lastArrivals.delete(node);
+    if (changed.includes('log')) this.#readLog(after);
+    if (event.kind === 'reply') this.#confirmations.recordReply(node, event.from, event.request, event.reply, after);
+    if (event.kind !== 'message' || !isKvRequest(event.message)) return;
+    const request = event.message;
+    const mayTakeEffect =
+      changed.includes('log') &&
+      lastIndexOf(after) > lastIndexOf(before) &&
+      requestIdOf(entryOf(after, lastIndexOf(after))?.command) === requestIdOf(request);
+    const arrival: PendingRequest = {
+      from: event.from,
+      text: canonicalText(request),
+      request,
+      arrivedMs: step.at,
+      mayTakeEffect,
+    };
+    this.#lastArrivals.set(node, arrival);
+    this.#pendingRequests.set(node, [...(this.#pendingRequests.get(node) ?? []), arrival]);
+  }
+
+  #readLog({ log }: RaftCopy): void {
+    for (const { command } of log)
+      if (isRecord(command) && command.op === 'get') this.#loggedReads.add(requestIdOf(command));
+  }
+
+  #readServerEffect({ node, at, departure }: EmitEvent): void {
+    if (departure.kind === 'send') {
+      if (!isKvRequest(departure.message))
+        return this.#confirmations.recordSend(node, departure.to, departure.message, at);
+      const forwardedId = requestIdOf(departure.message);
+      for (const item of this.#pendingRequests.get(node) ?? [])
+        if (requestIdOf(item.request) === forwardedId) item.mayTakeEffect = true;
+    } else if (departure.kind === 'reply' && isKvRequest(departure.request)) {
+      const text = canonicalText(departure.request);
+      const served = this.#pendingRequests.get(node)?.find((item) => item.from === departure.to && item.text === text);
+      if (!served) return;
+      this.#pendingRequests.set(
+        node,
+        (this.#pendingRequests.get(node) ?? []).filter((item) => item !== served),
+      );
+      this.#readReply(node, served, departure.reply as KvReply, at);
+    }
+  }
+
+  #readReply(node: NodeId, served: PendingRequest, reply: KvReply, at: Milliseconds): void {
+    const { request } = served;
+    const isResult = reply.type !== 'error' || reply.code === 20;
+    if (request.type === 'read' && isResult) {
+      const confirmedMs = this.#confirmations.lastConfirmedAt(node);
+      this.reads.push({
+        ...this.at(node),
+        wasLeader: this.#states.get(node)?.role === 'leader',
+        isLogged: this.#loggedReads.has(requestIdOf(request)),
+        isAtOnce: this.#lastArrivals.get(node) === served,
+        isConfirmed: confirmedMs >= served.arrivedMs,
+        confirmedMsAgo: at - confirmedMs,
+      });
+    }
+    if (request.type !== 'read' && served.mayTakeEffect && reply.type === 'error' && isDenial(reply.code))
+      this.denials.push({ ...this.at(node), request, code: reply.code });
+  }
+}

@@ -1,0 +1,30 @@
+import type { ObservationInput } from '../../../harness/protocol/observations.ts';
+import { observeApplyChannel, type ApplyChannelObservations } from './channel.ts';
+import { observeClients, type ClientObservations } from './clients.ts';
+import { observeReplication, type ReplicationObservations } from './live.ts';
+import { observeLogs, type LogObservations } from './logs.ts';
+import { observeVotes, observeWrongVotes, type VoteObservations, type WrongVote } from './votes.ts';
+
+export interface RaftObservations extends LogObservations {
+  /** Votes and election wins. */
+  readonly votes: VoteObservations;
+  /** The timing of replication and commits. */
+  readonly live: ReplicationObservations;
+  /** Applying entries, and the delays it caused. */
+  readonly channel: ApplyChannelObservations;
+  /** Client operations and how servers handled them. */
+  readonly clients: ClientObservations;
+  /** Wrong up-to-date decisions in failed table rows. */
+  readonly wrongVotes: readonly WrongVote[];
+}
+
+export function observeRaft({ traces, rows }: ObservationInput): RaftObservations {
+  return {
+    ...observeLogs(traces),
+    votes: observeVotes(traces),
+    live: observeReplication(traces),
+    channel: observeApplyChannel(traces),
+    clients: observeClients(traces),
+    wrongVotes: observeWrongVotes(rows),
+  };
+}

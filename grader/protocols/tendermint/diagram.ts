@@ -1,0 +1,60 @@
+import { short } from '../../harness/kernel/short.ts';
+import { formatIfDefined, type DiagramAdapter } from '../../harness/protocol/diagram-adapter.ts';
+import { digest } from '../../harness/signing/digest.ts';
+import { isTendermintMessage } from './messages.ts';
+import { proposerOf } from './accessors.ts';
+import type { ValidatorState } from './state.ts';
+
+export const tendermintDiagram: DiagramAdapter = {
+  fields: (state) => {
+    const {
+      height,
+      round,
+      step,
+      lockedValue,
+      lockedRound = -1,
+      validValue,
+      validRound = -1,
+      decisions,
+    } = state as unknown as Partial<ValidatorState>;
+    const formatValue = (value: unknown, since: number): string =>
+      since === -1 ? '–' : `${short(value)} (round ${since})`;
+    return {
+      height: formatIfDefined(height),
+      round: formatIfDefined(round),
+      step,
+      locked: formatValue(lockedValue, lockedRound),
+      valid: formatValue(validValue, validRound),
+      decided:
+        decisions &&
+        (Object.entries(decisions)
+          .map(([at, value]) => `${at}: ${short(value)}`)
+          .join(', ') ||
+          undefined),
+    };
+  },
+  standing: ({ height, round, config }, eraOf, node) => {
+    const { powers } = (config ?? {}) as { readonly powers?: Readonly<Record<string, number>> };
+    if (typeof height !== 'number' || typeof round !== 'number' || powers === undefined) return undefined;
+    const roundLabel = `height ${height}, round ${round}`;
+    const isProposer = node === proposerOf(height, round, Object.keys(powers));
+    return {
+      era: eraOf(roundLabel),
+      role: isProposer ? 'leads' : 'follows',
+      text: isProposer ? `proposer, ${roundLabel}` : roundLabel,
+    };
+  },
+  explains: (message) =>
+    isTendermintMessage(message) && message.type === 'proposal'
+      ? [digest(message.value), short(message.value)]
+      : undefined,
+  label: (message, nameOf) => {
+    if (message.type === 'gossip') return message.type;
+    if (!isTendermintMessage(message)) return undefined;
+    return `${message.type} r${message.round}: ${message.type === 'proposal' ? short(message.value) : nameOf(message.id)}`;
+  },
+  vote: (message, nameOf) => {
+    if (!isTendermintMessage(message) || message.type === 'proposal') return undefined;
+    return { place: `${message.type}s ${message.round}`, value: nameOf(message.id), voter: message.signer };
+  },
+};

@@ -1,0 +1,72 @@
+import { canonicalText, isRecord } from '../../harness/kernel/plain.ts';
+import type { Message } from '../../harness/node/node.ts';
+import { isTendermintMessage } from './messages.ts';
+import { idText } from './accessors.ts';
+import type { StateCopy } from '../../harness/trace/events.ts';
+import type { TraceFormatter, StepEvent } from '../../harness/protocol/trace-formatter.ts';
+
+export function isTendermintState(state: StateCopy): boolean {
+  return 'lockedRound' in state && 'validRound' in state;
+}
+
+function formatPosition({ height, round }: { readonly height: number; readonly round: number }): string {
+  return `height ${height}, round ${round}`;
+}
+
+function describeMessage(message: Message): string | undefined {
+  if (message.type === 'want') return 'want(what was missed)';
+  if (!isTendermintMessage(message)) return undefined;
+  const valueText =
+    message.type === 'proposal'
+      ? `${canonicalText(message.value)}${message.validRound < 0 ? '' : `, valid in round ${message.validRound}`}`
+      : idText(message.id);
+  return `${message.type}(${formatPosition(message)}: ${valueText}) of ${message.signer}`;
+}
+
+function lockText(state: StateCopy): string {
+  return state['lockedRound'] === -1
+    ? 'nothing'
+    : `${canonicalText(state['lockedValue'])} in round ${String(state['lockedRound'])}`;
+}
+
+function describeChanges({ node, before, after, changed }: StepEvent): string[] {
+  const lines: string[] = [];
+  if (changed.includes('height'))
+    lines.push(`  ${node} height ${String(before['height'])} → ${String(after['height'])}`);
+  if (changed.includes('round') || changed.includes('step'))
+    lines.push(`  ${node} is in round ${String(after['round'])}, step ${String(after['step'])}`);
+  if (changed.includes('lockedRound')) lines.push(`  ${node} is locked on ${lockText(after)}`);
+  return lines;
+}
+
+function coverageLabels({ event, changed, after }: StepEvent): string[] {
+  const names: string[] = [];
+  if (changed.includes('decisions')) names.push('decisions');
+  if (changed.includes('lockedRound') && after['lockedRound'] !== -1) names.push('locks');
+  if (changed.includes('round') && after['round'] !== 0) names.push('later rounds');
+  if (
+    event.kind === 'message' &&
+    isTendermintMessage(event.message) &&
+    event.message.type === 'proposal' &&
+    event.message.validRound >= 0
+  )
+    names.push('valid values proposed again');
+  return names;
+}
+
+/** Describes Tendermint validators in transcripts. */
+export const tendermintFormatter: TraceFormatter = {
+  toldFields: ['height', 'round', 'step', 'lockedValue', 'lockedRound'],
+  freeFields: ['own', 'log', 'signed', 'later'],
+  disk: (state) =>
+    `height ${String(state['height'])}, round ${String(state['round'])}, step ${String(state['step'])}, locked on ${lockText(state)}`,
+  changes: describeChanges,
+  isTurningPoint: ({ changed }) =>
+    changed.includes('decisions') || changed.includes('lockedRound') || changed.includes('round'),
+  reached: coverageLabels,
+  message: describeMessage,
+  reply: (request, reply) =>
+    request.type === 'want' && isRecord(reply) && Array.isArray(reply['messages'])
+      ? `${reply['messages'].length} messages that were missed`
+      : undefined,
+};

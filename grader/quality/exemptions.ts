@@ -1,0 +1,74 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { DesignMutation, MutationResults } from './suites.ts';
+
+/**
+ * An entry of `solutions/<task>/survivors.json`, explaining why some mutations leave the program correct. It can cover
+ * one edit, a line or a function, in one design or all. It matches by text, so edits elsewhere in the file don't
+ * invalidate it.
+ */
+export interface Exemption extends Partial<Pick<DesignMutation, 'design' | 'in' | 'at' | 'change'>> {
+  readonly why: string;
+}
+
+type ExemptMutation = DesignMutation & Pick<Exemption, 'why'>;
+
+export interface ClassifiedMutations {
+  readonly correct: readonly ExemptMutation[];
+  /** Survivors without an exemption: bugs that the suites miss, or mutations not yet reviewed. */
+  readonly gaps: readonly DesignMutation[];
+  /** Mutations killed despite an exemption. Either the test or the exemption is wrong. */
+  readonly disputed: readonly ExemptMutation[];
+}
+
+export function classifyMutations(
+  root: string,
+  task: string,
+  { found, survivors }: MutationResults,
+): ClassifiedMutations {
+  const exemptions = readExemptions(root, task);
+  return {
+    correct: findExempt(survivors, exemptions),
+    gaps: survivors.filter((survivor) => !exemptions.some((exemption) => covers(exemption, survivor))),
+    // An exemption for a whole line or function applies only to its survivors.
+    disputed: findExempt(
+      found,
+      exemptions.filter(({ change }) => change !== undefined),
+    ),
+  };
+}
+
+function findExempt(mutations: readonly DesignMutation[], exemptions: readonly Exemption[]): readonly ExemptMutation[] {
+  return mutations.flatMap((mutation) => {
+    const exemption = exemptions.find((candidate) => covers(candidate, mutation));
+    return exemption ? [{ ...mutation, why: exemption.why }] : [];
+  });
+}
+
+/** Returns the exemptions that no longer match any survivor. */
+export function findStaleExemptions(
+  root: string,
+  task: string,
+  survivors: readonly DesignMutation[],
+): readonly Exemption[] {
+  return readExemptions(root, task).filter((exemption) => !survivors.some((survivor) => covers(exemption, survivor)));
+}
+
+function covers({ design, in: name, at, change }: Exemption, candidate: DesignMutation): boolean {
+  return (
+    (design ?? candidate.design) === candidate.design &&
+    (name ?? candidate.in) === candidate.in &&
+    (at ?? candidate.at) === candidate.at &&
+    (change ?? candidate.change) === candidate.change
+  );
+}
+
+function readExemptions(root: string, task: string): readonly Exemption[] {
+  const file = join(root, 'solutions', task, 'survivors.json');
+  try {
+    return JSON.parse(readFileSync(file, 'utf8')) as readonly Exemption[];
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code === 'ENOENT') return [];
+    throw new Error(`${file} can't be read: ${(error as Error).message}`, { cause: error });
+  }
+}

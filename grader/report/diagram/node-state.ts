@@ -1,0 +1,30 @@
+import { short } from '../../harness/kernel/short.ts';
+import { presentationOf } from '../../harness/protocol/registry.ts';
+import type { EraOf, EraRole, DiagramValue } from '../../harness/protocol/diagram-adapter.ts';
+import type { StateCopy } from '../../harness/trace/events.ts';
+
+/** Returns the fields of a state to display; none for an empty state, such as an unused disk. */
+export function fieldsOf(state: StateCopy, eraOf: EraOf): Readonly<Record<string, DiagramValue>> {
+  if (Object.keys(state).length === 0) return {};
+  try {
+    const { own } = state;
+    const fields: Readonly<Record<string, DiagramValue | undefined>> = {
+      ...presentationOf(state).diagram.fields(state, eraOf),
+      own: own === undefined || short(own) === '{}' ? undefined : short(own),
+    };
+    return Object.fromEntries(
+      Object.entries(fields).filter((field): field is [string, DiagramValue] => field[1] !== undefined),
+    );
+  } catch {
+    // The submission may have left the state malformed.
+    return { state: short(state) };
+  }
+}
+
+export function standingOf(state: StateCopy, eraOf: EraOf, node: string): EraRole | undefined {
+  try {
+    return presentationOf(state).diagram.standing(state, eraOf, node);
+  } catch {
+    return undefined;
+  }
+}

@@ -1,0 +1,53 @@
+import type { Comparison } from '../study/comparison.ts';
+import type { GlossaryEntry } from '../study/glossary.ts';
+import type { ReviewLookup } from '../study/next-question.ts';
+import type { Question } from '../study/questions.ts';
+import type { NextTaskAdvice } from './terminal/next-lines.ts';
+
+/** Serializes interview questions with their answers and review state. `due` is null for a question never asked. */
+export function jsonQuestions(questions: readonly Question[], reviewOf: ReviewLookup): string {
+  const rows = questions.map((one) => {
+    const review = reviewOf(one) ?? null;
+    const { task, slug, question, answer } = one;
+    return {
+      task: task.id,
+      slug,
+      question,
+      answer,
+      statement: `tasks/${task.id}/README.md`,
+      due: review?.due ?? null,
+      review,
+    };
+  });
+  return documentOf('questions', { questions: rows });
+}
+
+/** Serializes comparison tables with their surrounding Markdown. */
+export function jsonComparisons(comparisons: readonly Comparison[]): string {
+  return documentOf('comparisons', { comparisons });
+}
+
+/** Serializes glossary entries. */
+export function jsonConcepts(concepts: readonly GlossaryEntry[]): string {
+  return documentOf('concepts', { concepts });
+}
+
+/** Serializes the recommended next task, which is null when all are solved. */
+export function jsonNext({ next, missing, due }: NextTaskAdvice): string {
+  const task = next && {
+    task: next.task.id,
+    title: next.task.manifest.title,
+    best: next.best,
+    max: next.max,
+    needs: next.task.manifest.needs,
+    missing,
+    statement: `tasks/${next.task.id}/README.md`,
+    file: `tasks/${next.task.id}/${next.task.manifest.file}`,
+  };
+  return documentOf('next', { next: task, questionsDue: due });
+}
+
+/** Wraps content with `format` and `version`. Increase `version` when a field changes its meaning. */
+function documentOf(name: string, content: object): string {
+  return `${JSON.stringify({ format: `the-consensus/${name}`, version: 1, ...content }, null, 2)}\n`;
+}

@@ -1,0 +1,148 @@
+import type { RunEnding, RunTranscript } from '../../harness/suite/outcome.ts';
+import type { Scene } from '../../harness/transcript/scenes.ts';
+import type { Cause } from '../../results/model.ts';
+import { causeLines } from './cause-lines.ts';
+import { withoutTriggerEvent, causeView } from '../views/cause-view.ts';
+import { escapeText } from '../../support/escape.ts';
+import type { ReportOptions } from './paint.ts';
+import { wrap } from './wrap.ts';
+
+/** A failing run with more state-changing events than this shows only its end and the context of the faulty step. */
+const EVENTS_MAX = 40;
+const TAIL_EVENTS = 20;
+const CONTEXT_EVENTS = 4;
+/** Minimum number of consecutive events worth collapsing into one line. */
+const GAP_MIN = 4;
+
+type Row = Pick<Scene, 'number' | 'at' | 'text' | 'more'>;
+
+export interface TranscriptLineOptions extends Pick<ReportOptions, 'width' | 'paint'> {
+  /** Show every effect, write and field. */
+  readonly isFull: boolean;
+  /** Shorten a long run to the events relevant to its failure. */
+  readonly isCut: boolean;
+  /** The call at fault, if known. `wrong` is the event during which it was made. */
+  readonly cause?: Cause | undefined;
+  readonly wrong?: Scene | undefined;
+  readonly file: string;
+}
+
+/** Formats a run event by event, marking the faulty step with ▶ and the violation with ✗. */
+export function runTranscriptLines(
+  run: RunTranscript,
+  { width, paint, isFull, isCut, cause, wrong, file }: TranscriptLineOptions,
+): readonly string[] {
+  const { story, ending, lines } = run;
+  const rows: readonly Row[] = isFull || !story ? parseRows(lines) : story;
+  const visible = isFull || !story ? new Set(rows) : selectEvents(story, wrong, ending, isCut ? EVENTS_MAX : Infinity);
+  const numberWidth = widest(rows.map(({ number }) => numberText(number)));
+  const timeWidth = widest(rows.map(timeText));
+  const margin = ' '.repeat(2 + numberWidth + 2 + timeWidth + 2);
+  const availableWidth = width - margin.length;
+  const fault = cause ? withoutTriggerEvent(causeView(cause, file)) : undefined;
+
+  const formatRow = (row: Row): readonly string[] => {
+    const isWrong = wrong?.number !== undefined && row.number === wrong.number;
+    const isEnd = row === rows.at(-1) && ending !== undefined && breaksAtEnd(ending);
+    const head = `${isEnd ? '✗' : isWrong ? '▶' : ' '} ${numberText(row.number).padStart(numberWidth)}  ${timeText(row).padStart(timeWidth)}  `;
+    const [first = '', ...rest] = [
+      ...wrapHanging(row.text, availableWidth),
+      ...row.more.flatMap((line) => wrapHanging(line, availableWidth - 2).map((one) => `  ${one}`)),
+    ];
+    const remarks = [
+      ...(isWrong && fault ? causeLines(fault, { width: availableWidth, paint }) : []),
+      ...(isEnd ? wrap(escapeText(ending.summary), availableWidth).map(paint.bad) : []),
+    ];
+    return [
+      isWrong || isEnd ? paint.bad(head) + paint.strong(first) : head + first,
+      ...[...rest, ...remarks].map((line) => margin + line),
+    ];
+  };
+  return groupByMembership(rows, visible).flatMap((group) =>
+    group.length < GAP_MIN || group.some((row) => visible.has(row))
+      ? group.flatMap(formatRow)
+      : [margin + paint.dim(`… ${describeOmitted(group)}`)],
+  );
+}
+
+/** Whether the last event caused the failure. False for a liveness failure. */
+function breaksAtEnd({ isEvent, rule }: RunEnding): boolean {
+  return isEvent || rule === undefined;
+}
+
+function numberText(number: number | undefined): string {
+  return number === undefined ? '' : `#${number}`;
+}
+
+function timeText({ at }: Row): string {
+  return `${at} ms`;
+}
+
+function widest(texts: readonly string[]): number {
+  return Math.max(0, ...texts.map(({ length }) => length));
+}
+
+/** Escapes text and wraps it with a hanging indent. */
+function wrapHanging(text: string, width: number): readonly string[] {
+  const escaped = escapeText(text);
+  const [first = ''] = wrap(escaped, width);
+  const rest = escaped.slice(first.length).trimStart();
+  return [first, ...(rest === '' ? [] : wrap(rest, width - 2).map((line) => `  ${line}`))];
+}
+
+/** Wraps a transcript line, indenting continuation lines past the number and time columns. */
+export function transcriptLine(line: string, width: number): readonly string[] {
+  const [margin = ''] = /^ *(?:#\d+ +)?(?:\d+ ms {2})?/.exec(line) ?? [];
+  return wrapHanging(line.slice(margin.length), width - margin.length).map(
+    (one, i) => (i === 0 ? margin : ' '.repeat(margin.length)) + one,
+  );
+}
+
+/** Parses transcript lines into one row per event. */
+function parseRows(lines: readonly string[]): readonly Row[] {
+  const rows: (Row & { readonly more: string[] })[] = [];
+  for (const line of lines) {
+    const [, number, at, text = ''] = /^ *(?:#(\d+) +)?(\d+) ms {2}(.*)$/s.exec(line) ?? [];
+    if (at === undefined) rows.at(-1)?.more.push(line.trim());
+    else rows.push({ ...(number !== undefined && { number: Number(number) }), at: Number(at), text, more: [] });
+  }
+  return rows;
+}
+
+/**
+ * Selects the events to show: those that change state, the last one, and those around the faulty step. Above
+ * `maxEvents`, only the latest state changes remain; for a liveness failure, those of the stuck servers.
+ */
+function selectEvents(
+  events: readonly Scene[],
+  wrong: Scene | undefined,
+  ending: RunEnding | undefined,
+  maxEvents: number,
+): ReadonlySet<Row> {
+  const eventful = events.filter(({ isQuiet }) => !isQuiet);
+  const at = wrong ? events.indexOf(wrong) : -1;
+  const always = [
+    ...(wrong ? events.slice(Math.max(0, at - CONTEXT_EVENTS), at + CONTEXT_EVENTS + 1) : []),
+    ...events.slice(-1),
+  ];
+  if (eventful.length <= maxEvents) return new Set([...eventful, ...always]);
+  const stuckNodes = ending && !breaksAtEnd(ending) ? ending.nodes : [];
+  const relevant =
+    stuckNodes.length === 0
+      ? eventful
+      : eventful.filter(({ nodes }) => nodes.some((node) => stuckNodes.includes(node)));
+  return new Set([...relevant.slice(-TAIL_EVENTS), ...always]);
+}
+
+/** Splits `rows` into consecutive groups that are entirely inside or outside `selected`. */
+function groupByMembership<T>(rows: readonly T[], selected: ReadonlySet<T>): readonly (readonly T[])[] {
+  const starts = rows.flatMap((row, i) => (i === 0 || selected.has(row) !== selected.has(rows[i - 1] as T) ? [i] : []));
+  return starts.map((start, n) => rows.slice(start, starts[n + 1]));
+}
+
+function describeOmitted(group: readonly (Row & { readonly isQuiet?: true })[]): string {
+  const numbers = group.flatMap(({ number }) => number ?? []);
+  const [first, last] = [numbers[0], numbers.at(-1)];
+  const which = first === undefined ? 'more' : first === last ? `event ${first}` : `events ${first} to ${last}`;
+  return group.every(({ isQuiet }) => isQuiet) ? `${which}: nothing changes` : which;
+}

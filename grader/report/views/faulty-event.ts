@@ -1,0 +1,27 @@
+import type { Scene } from '../../harness/transcript/scenes.ts';
+import type { Cause } from '../../results/model.ts';
+
+/**
+ * Finds the transcript event during which the faulty call was made. The cause comes from a run in which the reference
+ * handled some calls, so numbers in messages may differ. Returns undefined if the match is ambiguous.
+ */
+export function findFaultyEvent(
+  events: readonly Scene[],
+  { node, event, eventKey, deviations = [] }: Cause,
+): Scene | undefined {
+  if (event === undefined) return undefined;
+  const nodeEvents = events.filter((entry) => entry.number !== undefined && entry.nodes[0] === node);
+  const exactMatches = nodeEvents.filter(({ text }) => text === event);
+  const candidates =
+    exactMatches.length > 0
+      ? exactMatches
+      : nodeEvents.filter((entry) => eventKey !== undefined && entry.eventKey === eventKey);
+  if (candidates.length < 2) return candidates[0];
+  const matches = candidates.filter((entry) =>
+    deviations.every(
+      ({ field, changed }) =>
+        field === undefined || changed === undefined || (entry.changed ?? []).includes(field) === changed,
+    ),
+  );
+  return matches.length === 1 ? matches[0] : undefined;
+}

@@ -1,0 +1,15 @@
+import type { TaskResult } from './model.ts';
+
+/**
+ * Whether a result reflects the submission: it has a load problem, or at least one test ran and none had a grader
+ * error.
+ */
+export function isConclusive({ tests, problem }: TaskResult): boolean {
+  if (problem) return true;
+  return tests.every(({ verdict }) => verdict !== 'grader-error') && tests.some(({ verdict }) => verdict !== 'not-run');
+}
+
+/** Whether every test ran and passed. */
+export function isSolved({ tests, problem }: TaskResult): boolean {
+  return !problem && tests.length > 0 && tests.every(({ verdict }) => verdict === 'pass');
+}

@@ -1,0 +1,110 @@
+import { fork, type ChildProcess } from 'node:child_process';
+import { pathIn } from '../../support/path-in.ts';
+import type { CompilerReply } from './compile-child.ts';
+import type { CompileResult, SubmissionTarget } from './compile-submission.ts';
+
+/** About a thousand times the compile time of the longest solution. */
+const COMPILE_MS_MAX = 15_000;
+/** A crash or timeout is retried, since the machine may have caused it. */
+const ATTEMPTS_MAX = 2;
+const STDERR_LENGTH_MAX = 10_000;
+
+/** Compiles untrusted submissions. */
+export interface Compiler {
+  readonly compile: (target: SubmissionTarget) => Promise<CompileResult>;
+  readonly close: () => void;
+}
+
+type CompilerFailure = 'too deep' | 'too slow' | 'died';
+
+const failureMessages: Readonly<Record<CompilerFailure, string>> = {
+  'too deep': 'it nests too deeply (thousands of brackets or blocks). Reduce the nesting',
+  'too slow': `the compiler had not finished after ${COMPILE_MS_MAX / 1000} seconds. Shorten or simplify the file`,
+  died: 'the compiler crashed twice. Shorten or simplify the file',
+};
+
+/**
+ * Compiles files one at a time in a child process, which is replaced if it dies. A crafted file can crash or hang the
+ * compiler, and that must not affect other submissions.
+ */
+export function openCompiler(file: string, msMax = COMPILE_MS_MAX): Compiler {
+  let running: ChildProcess | null = null;
+  let queue: Promise<unknown> = Promise.resolve();
+  let isOpen = true;
+  const stopProcess = (): void => {
+    if (running) kill(running);
+    running = null;
+  };
+
+  const attempt = async (target: SubmissionTarget): Promise<CompilerReply | CompilerFailure> => {
+    const child = (running ??= start(file));
+    let stderr = '';
+    const collectStderr = (chunk: string): void => {
+      if (stderr.length < STDERR_LENGTH_MAX) stderr += chunk;
+    };
+    child.stderr?.on('data', collectStderr);
+    const ended = new Promise<CompilerReply | CompilerFailure>((resolve) => {
+      const timer = setTimeout(() => resolve('too slow'), msMax);
+      const finish = (result: CompilerReply | CompilerFailure): void => {
+        clearTimeout(timer);
+        resolve(result);
+      };
+      child.once('message', (message) => finish(message as CompilerReply));
+      child.once('error', () => finish('died'));
+      child.once('close', () => finish(/stack (?:overflow|exceeds)/.test(stderr) ? 'too deep' : 'died'));
+    });
+    child.send(target, () => undefined);
+    const result = await ended;
+    if (typeof result === 'string') stopProcess();
+    child.stderr?.off('data', collectStderr);
+    child.removeAllListeners().on('error', () => undefined);
+    return result;
+  };
+
+  const compile = async ({ task: { own: _own, ...task }, ...settings }: SubmissionTarget): Promise<CompileResult> => {
+    let result: CompilerReply | CompilerFailure = 'died';
+    for (let i = 0; i < ATTEMPTS_MAX && isOpen && (result === 'died' || result === 'too slow'); i++)
+      result = await attempt({ ...settings, task });
+    if (typeof result === 'string')
+      return {
+        problem: {
+          kind: 'syntax',
+          message: `${pathIn(settings.root, task.submission)} can't be compiled: ${failureMessages[result]}.`,
+        },
+      };
+    if ('error' in result) throw new Error(result.error);
+    return result;
+  };
+
+  return {
+    compile: (target) => {
+      const compiled = queue.then(() => compile(target));
+      queue = compiled.catch(() => undefined);
+      return compiled;
+    },
+    close: () => {
+      isOpen = false;
+      stopProcess();
+    },
+  };
+}
+
+/** Forks into a new process group, so that esbuild's own process can be killed with it. */
+function start(file: string): ChildProcess {
+  const child = fork(file, {
+    detached: process.platform !== 'win32',
+    stdio: ['ignore', 'ignore', 'pipe', 'ipc'],
+    execArgv: [],
+  });
+  child.stderr?.setEncoding('utf8');
+  return child;
+}
+
+function kill(child: ChildProcess): void {
+  try {
+    if (process.platform === 'win32' || child.pid === undefined) child.kill('SIGKILL');
+    else process.kill(-child.pid, 'SIGKILL');
+  } catch {
+    // The process has already exited.
+  }
+}

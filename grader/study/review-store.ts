@@ -1,0 +1,54 @@
+import { join } from 'node:path';
+import { openTaskStore, toSaveFailure } from '../progress/task-store.ts';
+import type { Question } from './questions.ts';
+import { isReview, type Review } from './review.ts';
+
+/** Keyed by question slug. */
+type ReviewsOfTask = Readonly<Record<string, Review>>;
+
+/** The review state of all answered questions, from `.grade/interview.json`. */
+export interface StoredReviews {
+  readonly reviewOf: (question: Question) => Review | undefined;
+  /** A warning if the file is unreadable, in which case every question counts as new. */
+  readonly problem: string | null;
+}
+
+export async function readReviews(root: string): Promise<StoredReviews> {
+  const file = reviewsPath(root);
+  const document = openTaskStore(file, isReviewsOfTask);
+  const [reviews, broken] = await Promise.all([document.read(), document.isBroken()]);
+  return {
+    reviewOf: ({ task, slug }) => getOwn(getOwn(reviews, task.id) ?? {}, slug),
+    problem: broken
+      ? `${file} can't be read, so every question counts as new. The next answer puts that file aside and begins another.`
+      : null,
+  };
+}
+
+/**
+ * Saves one review. Returns a warning if saving failed or an unreadable file was moved to a backup, and null otherwise.
+ */
+export async function writeReview(root: string, { task, slug }: Question, review: Review): Promise<string | null> {
+  const file = reviewsPath(root);
+  try {
+    const backup = await openTaskStore(file, isReviewsOfTask).update((reviews) => ({
+      ...reviews,
+      [task.id]: { ...getOwn(reviews, task.id), [slug]: review },
+    }));
+    return backup === null ? null : `${file} could not be read. It is kept as ${backup}, and the schedule begins anew.`;
+  } catch (error) {
+    return toSaveFailure('When to ask again is not kept', file, error).sentence;
+  }
+}
+
+function isReviewsOfTask(value: unknown): value is ReviewsOfTask {
+  return typeof value === 'object' && value !== null && !Array.isArray(value) && Object.values(value).every(isReview);
+}
+
+function getOwn<T>(record: Readonly<Record<string, T>>, key: string): T | undefined {
+  return Object.hasOwn(record, key) ? record[key] : undefined;
+}
+
+function reviewsPath(root: string): string {
+  return join(root, '.grade', 'interview.json');
+}

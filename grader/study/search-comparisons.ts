@@ -1,0 +1,28 @@
+import { nearest } from '../harness/kernel/nearest.ts';
+import type { Comparison } from './comparison.ts';
+import { mentions, wordsOf } from './words.ts';
+
+/**
+ * Finds comparisons by exact name or title, or else by keywords in the name, title or columns. Returns a message for
+ * the user if none matches.
+ */
+export function searchComparisons(topic: string, comparisons: readonly Comparison[]): readonly Comparison[] | string {
+  const keywords = wordsOf(topic);
+  const exactMatches = comparisons.filter(({ name, title }) =>
+    [name, title].some((text) => wordsOf(text).join(' ') === keywords.join(' ')),
+  );
+  const found =
+    exactMatches.length > 0
+      ? exactMatches
+      : comparisons.filter((comparison) => mentions(searchableText(comparison), keywords));
+  if (found.length > 0) return found;
+  const names = comparisons.flatMap((comparison) => [comparison.name, ...wordsOf(searchableText(comparison))]);
+  const suggestion = nearest(topic, names);
+  const hint =
+    suggestion === null ? '`npx grade compare` lists those that there are.' : `Did you mean \`${suggestion}\`?`;
+  return `There is no comparison about \`${topic}\`. ${hint}`;
+}
+
+function searchableText({ name, title, columns }: Comparison): string {
+  return [name, title, ...columns].join(' ');
+}

@@ -1,0 +1,66 @@
+import { selectTasks } from '../workbook/select.ts';
+import type { Task } from '../results/model.ts';
+import { nearest } from '../harness/kernel/nearest.ts';
+import { shortId, slugOf } from '../workbook/task-id.ts';
+import type { Question } from './questions.ts';
+import { mentions, wordsOf } from './words.ts';
+
+const WORD_LENGTH_MIN = 4;
+
+/** The folders needed to resolve a topic that is a path to a task. */
+interface PathContext {
+  readonly root: string;
+  readonly cwd: string;
+}
+
+/**
+ * Returns the questions of the tasks that `topic` names, or else those whose text, subtrack or concept contains its
+ * words. Returns a message for the user if none matches.
+ */
+export function searchQuestions(
+  topic: string,
+  tasks: readonly Task[],
+  questions: readonly Question[],
+  context: PathContext,
+): readonly Question[] | string {
+  const ids = resolveTaskIds(topic.split(' '), tasks, context);
+  if (ids.length > 0) {
+    const taskQuestions = questions.filter(({ task }) => ids.includes(task.id));
+    return taskQuestions.length > 0 ? taskQuestions : `${ids.map(shortId).join(', ')} has no interview questions.`;
+  }
+  const keywords = wordsOf(topic);
+  const found = questions.filter((question) => searchableTexts(question).some((text) => mentions(text, keywords)));
+  return found.length > 0 ? found : notFoundMessage(topic, tasks, questions);
+}
+
+/**
+ * Returns task ids only if every word selects a task. Inside a task's folder any word would resolve as a path to it, so
+ * `cwd` is used only for words that look like paths.
+ */
+function resolveTaskIds(
+  words: readonly string[],
+  tasks: readonly Task[],
+  { root, cwd }: PathContext,
+): readonly string[] {
+  const isPath = words.every((word) => /^\.|[/\\]/.test(word));
+  const { ids, unknown } = selectTasks(
+    words,
+    tasks.map(({ id }) => id),
+    { root, cwd: isPath ? cwd : root },
+  );
+  return unknown.length > 0 ? [] : ids;
+}
+
+function searchableTexts({ task, question }: Question): readonly string[] {
+  return [question, task.manifest.subtrack, ...task.manifest.concepts];
+}
+
+function notFoundMessage(topic: string, tasks: readonly Task[], questions: readonly Question[]): string {
+  const names = tasks.flatMap(({ id, manifest }) => [shortId(id), slugOf(id), manifest.subtrack, ...manifest.concepts]);
+  const words = questions
+    .flatMap(({ question }) => wordsOf(question))
+    .filter(({ length }) => length >= WORD_LENGTH_MIN);
+  const suggestion = nearest(topic, [...names, ...words]);
+  const hint = suggestion === null ? '`npx grade interview --list` shows them all.' : `Did you mean \`${suggestion}\`?`;
+  return `There are no interview questions about \`${topic}\`. ${hint}`;
+}

@@ -1,0 +1,279 @@
+import type { Arrow, DiagramRow } from '../../results/diagram.ts';
+import { html, svg } from './elements.ts';
+import type { DiagramIndex, Segment } from './diagram-index.ts';
+
+/** A diagram's dimensions in pixels. */
+export interface Layout {
+  /** The width of the left margin, which holds times and field names. */
+  readonly gutter: number;
+  readonly column: number;
+  readonly row: number;
+  readonly width: number;
+}
+
+const DESKTOP = { gutter: 92, columnMin: 104 };
+const PHONE = { gutter: 84, columnMin: 80 };
+/** Pixels reserved for the vertical scrollbar. */
+export const SCROLLBAR_WIDTH = 16;
+
+/** Fits one column per node into the available width. */
+export function computeLayout(availableWidth: number, nodes: number, row: number): Layout {
+  const { gutter, columnMin } = availableWidth < 480 ? PHONE : DESKTOP;
+  const column = Math.max(columnMin, Math.floor((availableWidth - SCROLLBAR_WIDTH - gutter) / nodes));
+  return { gutter, column, row, width: gutter + column * nodes };
+}
+
+const DOT_RADIUS = 4.5;
+const ERA_COLOURS = 7;
+/** Extra rows drawn above and below the visible ones. */
+const OVERSCAN_ROWS = 6;
+/** Width of an average character of a label. */
+const CHARACTER_WIDTH = 6.8;
+
+/** The CSS class that colours a term, ballot, view or round. */
+export function eraClass(era: number): string {
+  return `era-${era % ERA_COLOURS}`;
+}
+
+/** Renders a run as an SVG sequence diagram. Only the rows near the viewport are drawn. */
+export class SequenceDiagram {
+  readonly element: HTMLElement;
+  readonly #lines: SVGSVGElement;
+  readonly #labels = html('div');
+  readonly #run: DiagramIndex;
+  readonly #layout: Layout;
+  #current = 0;
+  #causalPast: ReadonlySet<number> = new Set();
+
+  #drawn = { from: Infinity, to: -1 };
+
+  constructor(run: DiagramIndex, layout: Layout) {
+    this.#run = run;
+    this.#layout = layout;
+    this.#lines = svg('svg', { width: layout.width, height: this.topOf(run.last + 1) + layout.row / 2 });
+    this.element = html('div', { 'class': 'picture', 'aria-hidden': 'true', 'style': `width: ${layout.width}px` }, [
+      this.#lines,
+      this.#labels,
+    ]);
+  }
+
+  /** A row's y offset, allowing for the extra "Correct:" line below the faulty call. */
+  topOf(moment: number): number {
+    const { fault } = this.#run.diagram;
+    return (moment + (fault?.should !== undefined && moment > fault.moment ? 1 : 0)) * this.#layout.row;
+  }
+
+  rowAt(y: number): number {
+    const row = Math.floor(y / this.#layout.row);
+    return this.topOf(row) > y ? row - 1 : row;
+  }
+
+  goTo(step: number): void {
+    this.#current = step;
+    this.#causalPast = this.#run.causalPastOf(step);
+    this.#drawn = { from: Infinity, to: -1 };
+  }
+
+  /** Draws these rows plus a margin, unless they are already drawn. */
+  draw(first: number, last: number): void {
+    if (first >= this.#drawn.from && last <= this.#drawn.to) return;
+    const [from, to] = [Math.max(0, first - OVERSCAN_ROWS), Math.min(this.#run.last, last + OVERSCAN_ROWS)];
+    this.#drawn = { from, to: to === this.#run.last ? Infinity : to };
+    const { nodes, arrows, moments, partitions } = this.#run.diagram;
+    const isVisible = (first: number, last: number): boolean => first <= to && last >= from;
+    const rows = moments.slice(from, to + 1).map((moment, i) => [from + i, moment] as const);
+    const visibleArrows = arrows.filter((arrow) => isVisible(arrow.from, arrow.to ?? arrow.from + 1));
+    // Draw the arrows that are relevant to the current step on top.
+    visibleArrows.sort((a, b) => this.#zOrder(a) - this.#zOrder(b));
+    this.#lines.replaceChildren(
+      ...partitions
+        .filter((one) => isVisible(one.from, one.to))
+        .flatMap((one) => this.#partition(one.from, one.to, one.groups)),
+      this.#currentRow(),
+      ...nodes.flatMap((_, node) =>
+        this.#run
+          .segmentsOf(node)
+          .filter((one) => isVisible(one.from, one.to))
+          .flatMap((one) => this.#lifeline(node, one)),
+      ),
+      ...visibleArrows.flatMap((arrow) => this.#arrow(arrow)),
+      ...rows.flatMap(([i, moment]) => this.#mark(i, moment)),
+    );
+    this.#labels.replaceChildren(...rows.flatMap(([i, moment]) => this.#rowLabels(i, moment)));
+  }
+
+  #x(node: number): number {
+    const { gutter, column } = this.#layout;
+    return gutter + (node + 0.5) * column;
+  }
+
+  #y(moment: number): number {
+    return this.topOf(moment) + 0.5 * this.#layout.row;
+  }
+
+  /** A row's CSS class. Earlier rows are `past` if they causally precede the current one, and `aside` otherwise. */
+  #rowClass(moment: number): string {
+    if (moment === this.#current) return 'now';
+    if (moment > this.#current) return 'later';
+    return this.#causalPast.has(moment) ? 'past' : 'aside';
+  }
+
+  #currentRow(): SVGElement {
+    const [y, end] = [this.topOf(this.#current), this.topOf(this.#current + 1)];
+    return svg('rect', {
+      class: `row${this.#isWrong(this.#current) ? ' wrong' : ''}`,
+      x: 0,
+      y,
+      width: this.#layout.width,
+      height: end - y,
+    });
+  }
+
+  #partition(from: number, to: number, groups: readonly number[] | null): readonly SVGElement[] {
+    const { column, gutter, width } = this.#layout;
+    const position = { y: this.topOf(from), height: this.topOf(to) - this.topOf(from) };
+    if (!groups) return [svg('rect', { class: 'partition', x: gutter, width: width - gutter, ...position })];
+    return groups.flatMap((group, node) => {
+      if (groups[node - 1] === group) return [];
+      const end = groups.findIndex((other, i) => i > node && other !== group);
+      const columns = (end < 0 ? groups.length : end) - node;
+      return [
+        svg('rect', {
+          class: `partition group-${group % 3}`,
+          x: gutter + node * column + 3,
+          width: columns * column - 6,
+          ...position,
+        }),
+      ];
+    });
+  }
+
+  /** Draws a lifeline segment: thick while the node leads, dashed while it is down. */
+  #lifeline(node: number, { from, to, nodeState }: Segment): readonly SVGElement[] {
+    const position = { x1: this.#x(node), x2: this.#x(node), y1: this.#y(from), y2: this.#y(to) };
+    const { standing, condition } = nodeState;
+    const isFaulty = this.#run.diagram.nodes[node]?.faulty !== undefined;
+    const classes = `${condition === 'up' ? (standing?.role ?? 'follows') : condition}${isFaulty ? ' faulty' : ''}`;
+    return [svg('line', { class: `life ${classes} ${standing ? eraClass(standing.era) : ''}`, ...position })];
+  }
+
+  #zOrder({ from, to }: Arrow): number {
+    if (from === this.#current || to === this.#current) return 2;
+    return this.#isPast(from, to) ? 1 : 0;
+  }
+
+  #isPast(from: number, to: number | undefined): boolean {
+    return to !== undefined && this.#causalPast.has(from) && this.#causalPast.has(to);
+  }
+
+  #arrow({ from, to, sender, receiver, fate }: Arrow): readonly SVGElement[] {
+    const [x1, y1, x2] = [this.#x(sender), this.#y(from), this.#x(receiver)];
+    const isNow = from === this.#current || to === this.#current;
+    if (to === undefined)
+      return isNow || fate !== undefined
+        ? this.#undeliveredArrow([x1, y1], x2, isNow, fate !== undefined)
+        : this.#stub([x1, y1], x2);
+    const y2 = this.#y(to);
+    const classes = isNow ? 'now' : to > this.#current ? 'later' : this.#isPast(from, to) ? 'past' : 'aside';
+    const length = Math.hypot(x2 - x1, y2 - y1) || 1;
+    const [dx, dy] = [(x2 - x1) / length, (y2 - y1) / length];
+    // The head ends at the edge of the dot.
+    const [tipX, tipY] = [x2 - dx * (DOT_RADIUS + 1), y2 - dy * (DOT_RADIUS + 1)];
+    const corner = (side: number): string => `${tipX - dx * 9 - side * dy * 4},${tipY - dy * 9 + side * dx * 4}`;
+    return [
+      svg('line', { class: `arrow ${classes}`, x1, y1, x2: tipX - dx * 7, y2: tipY - dy * 7 }),
+      svg('polygon', { class: `head ${classes}`, points: `${tipX},${tipY} ${corner(1)} ${corner(-1)}` }),
+    ];
+  }
+
+  /** Draws an undelivered message as a short stub, used while its row is not selected. */
+  #stub([x, y]: readonly [number, number], towards: number): readonly SVGElement[] {
+    const side = Math.sign(towards - x);
+    const share = Math.min(1, 26 / Math.abs(towards - x || 1));
+    return [
+      svg('line', { class: 'arrow missing', x1: x, y1: y, x2: x + side * 26, y2: y + 4 + share * this.#layout.row }),
+    ];
+  }
+
+  #undeliveredArrow(
+    [x, y]: readonly [number, number],
+    towards: number,
+    isNow: boolean,
+    isLost: boolean,
+  ): readonly SVGElement[] {
+    const [endX, endY] = [towards - Math.sign(towards - x) * 16, y + 0.8 * this.#layout.row];
+    return [
+      svg('line', { class: `arrow missing${isNow ? ' now' : ''}`, x1: x, y1: y, x2: endX, y2: endY }),
+      cross(endX, endY, `${isLost ? 'lost' : 'under-way'}${isNow ? ' now' : ''}`),
+    ];
+  }
+
+  #isWrong(moment: number): boolean {
+    const { ending, fault } = this.#run.diagram;
+    return (moment === this.#run.last && ending !== null) || moment === fault?.moment;
+  }
+
+  #mark(i: number, { node, mark, writes }: DiagramRow): readonly SVGElement[] {
+    if (node === undefined) return [];
+    const [x, y] = [this.#x(node), this.#y(i)];
+    const classes = `${this.#rowClass(i)}${this.#isWrong(i) ? ' wrong' : ''}`;
+    if (mark === 'crash') return [cross(x, y, `crash ${classes}`)];
+    const isSquare = mark === 'timer' || mark === 'client';
+    const shape = isSquare
+      ? svg('rect', {
+          class: `dot ${classes}`,
+          x: x - 4,
+          y: y - 4,
+          width: 8,
+          height: 8,
+          ...(mark === 'client' && { transform: `rotate(45 ${x} ${y})` }),
+        })
+      : svg('circle', { class: `dot ${classes}${mark === 'restart' ? ' hollow' : ''}`, cx: x, cy: y, r: DOT_RADIUS });
+    const ring = this.#isWrong(i) ? [svg('circle', { class: 'ring', cx: x, cy: y, r: 9 })] : [];
+    const disk = writes ? [svg('path', { class: `disk ${classes}`, d: `M${x - 5} ${y + 8}h10` })] : [];
+    return [shape, ...ring, ...disk];
+  }
+
+  /** Renders a row's label, and its time if that differs from the previous row's. */
+  #rowLabels(i: number, { at, node, label, effect }: DiagramRow): readonly HTMLElement[] {
+    const { gutter, row, width } = this.#layout;
+    const classes = this.#rowClass(i);
+    const textSpan = (kind: string, position: string, content: readonly (string | Node)[]): HTMLElement =>
+      html('span', { class: `${kind} ${classes}`, style: `top: ${this.#y(i)}px; ${position}` }, content);
+    const time =
+      this.#run.diagram.moments[i - 1]?.at === at
+        ? []
+        : [textSpan('time', `right: ${width - gutter + 16}px`, [`${at} ms`])];
+    if (node === undefined)
+      return [...time, textSpan('remark', `left: ${gutter}px; max-width: ${width - gutter}px`, [label])];
+    const x = this.#x(node);
+    const isLeft = this.#isLabelLeft(i, node, 24 + (label.length + (effect?.length ?? 0)) * CHARACTER_WIDTH);
+    const position = isLeft
+      ? `right: ${width - x + 12}px; max-width: ${x - gutter - 12}px`
+      : `left: ${x + 12}px; max-width: ${width - x - 14}px`;
+    const { fault } = this.#run.diagram;
+    const correct =
+      i === fault?.moment && fault.should !== undefined
+        ? [textSpan('correct', `${position}; margin-top: ${row}px`, [`Correct: ${fault.should}`])]
+        : [];
+    return [
+      ...time,
+      textSpan('label', position, [label, ...(effect === undefined ? [] : [html('b', {}, effect)])]),
+      ...correct,
+    ];
+  }
+
+  /** Whether the label goes left of the node. Prefers the side away from the incoming arrow, or else the wider side. */
+  #isLabelLeft(i: number, node: number, needed: number): boolean {
+    const sender = this.#run.arrivalsAt(i)[0]?.sender ?? node;
+    const x = this.#x(node);
+    const [left, right] = [x - this.#layout.gutter, this.#layout.width - x];
+    if (sender < node && right >= needed) return false;
+    if (sender > node && left >= needed) return true;
+    return left > right;
+  }
+}
+
+function cross(x: number, y: number, classes: string): SVGElement {
+  return svg('path', { class: `cross ${classes}`, d: `M${x - 5} ${y - 5}l10 10m0 -10l-10 10` });
+}

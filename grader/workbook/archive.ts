@@ -1,0 +1,103 @@
+import { existsSync, readFileSync } from 'node:fs';
+import { join, relative, resolve } from 'node:path';
+import { deflateRawSync, inflateRawSync } from 'node:zlib';
+import type { Plugin } from 'esbuild';
+import glob from 'fast-glob';
+import type { Puzzle } from './puzzle.ts';
+
+/**
+ * The learner edition packs solutions, hidden suites and mistakes into this compressed file, so that they aren't read
+ * by accident. This module finds and loads them whether they are archived or on disk.
+ */
+export const ARCHIVE_PATH = 'solutions/sealed';
+
+/** The archive's contents. Files are keyed by workbook-relative path. */
+export interface WorkbookArchive {
+  /** Solutions, suites and mistakes, compiled. */
+  readonly code: Readonly<Record<string, string>>;
+  /** The sources of correct solutions, shown once a task is solved. Absent if the course withholds them. */
+  readonly designs?: Readonly<Record<string, string>>;
+  /** The initial contents of the learner's files. */
+  readonly starters: Readonly<Record<string, string>>;
+  /** Absent in archives from earlier versions. */
+  readonly puzzles?: readonly Puzzle[];
+  /** The ordinary files that were distributed alongside the archive. */
+  readonly open: readonly string[];
+}
+
+const cache = new Map<string, WorkbookArchive>();
+
+export function hasArchive(root: string): boolean {
+  return existsSync(join(root, ARCHIVE_PATH));
+}
+
+/** Loads and caches the workbook's archive. Returns null if there is none, and throws if it is damaged. */
+export function loadArchive(root: string): WorkbookArchive | null {
+  const cached = cache.get(root);
+  if (cached) return cached;
+  let packed: Buffer;
+  try {
+    packed = readFileSync(join(root, ARCHIVE_PATH));
+  } catch {
+    return null;
+  }
+  const archive = unpackArchive(packed);
+  if (!archive)
+    throw new Error(
+      `The test archive ${ARCHIVE_PATH} is damaged. Unpack this version of the workbook over this folder again; your files are preserved.`,
+    );
+  cache.set(root, archive);
+  return archive;
+}
+
+export function packArchive(archive: WorkbookArchive): Buffer {
+  return deflateRawSync(JSON.stringify(archive), { level: 9 });
+}
+
+/** Returns null if the data is damaged. */
+export function unpackArchive(packed: Buffer): WorkbookArchive | null {
+  try {
+    return JSON.parse(inflateRawSync(packed).toString()) as WorkbookArchive;
+  } catch {
+    return null;
+  }
+}
+
+/**
+ * Returns the sorted, workbook-relative paths that match a pattern, on disk or in the archive. `*` matches within one
+ * path segment.
+ */
+export function globWorkbook(root: string, pattern: string): readonly string[] {
+  const matcher = new RegExp(`^${pattern.replaceAll('.', '\\.').replaceAll('*', '[^/]*')}$`);
+  const archive = loadArchive(root);
+  const archived = Object.keys({ ...archive?.code, ...archive?.designs }).filter((path) => matcher.test(path));
+  return [...new Set([...glob.sync(pattern, { cwd: root }), ...archived])].sort();
+}
+
+/** Returns a file's compiled code, or undefined if it is not archived. `file` may be absolute. */
+export function archivedCode(root: string, file: string): string | undefined {
+  return loadArchive(root)?.code[archiveKey(root, file)];
+}
+
+/** An esbuild plugin that resolves archived files at their original paths. */
+export function archivePlugin(root: string): Plugin {
+  return {
+    name: 'sealed-files',
+    setup: (setup) => {
+      if (!loadArchive(root)) return;
+      setup.onResolve({ filter: /\.ts$/ }, ({ path, resolveDir }) => {
+        const file = resolve(resolveDir, path);
+        return archivedCode(root, file) === undefined ? undefined : { path: file, namespace: 'sealed' };
+      });
+      setup.onLoad({ filter: /.*/, namespace: 'sealed' }, ({ path }) => ({
+        contents: archivedCode(root, path) ?? '',
+        loader: 'js',
+      }));
+    },
+  };
+}
+
+/** A file's key in the archive: its workbook-relative path with forward slashes. */
+export function archiveKey(root: string, file: string): string {
+  return relative(root, resolve(root, file)).replaceAll('\\', '/');
+}
