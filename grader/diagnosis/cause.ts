@@ -1,5 +1,5 @@
-import type { Failure } from '../harness/suite/outcome.ts';
 import type { Cause, TaskResult, TestResult } from '../results/model.ts';
+import { reliableCause } from '../results/reliable-cause.ts';
 import type { Code } from './code.ts';
 
 /**
@@ -44,17 +44,6 @@ export async function withDeclarationLine(source: string, cause: Cause): Promise
   const { findDeclarationLine } = await import('./syntax/declaration-line.ts');
   const line = findDeclarationLine(source, cause.function);
   return { ...cause, ...(line !== undefined && { line }) };
-}
-
-/**
- * Returns the cause of one failure, unless it conflicts with the task's cause and doesn't fail in isolation: such a
- * function may only be propagating the bug.
- */
-export function reliableCause({ cause }: Failure, taskCause: Cause | undefined): Cause | undefined {
-  if (!cause || !taskCause) return cause;
-  if (cause.function === taskCause.function)
-    return { ...(taskCause.line !== undefined && { line: taskCause.line }), ...cause };
-  return cause.isAlone ? cause : undefined;
 }
 
 /** Applies `reliableCause` to every test and adds line numbers. `known` is the task's cause. */

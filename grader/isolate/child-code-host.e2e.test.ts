@@ -188,7 +188,10 @@ describe('a child process gives the same verdicts, failures and traces as in-pro
       host.hold(text, { ...followerPart, task: 'task-02-log-matching' }),
       ({ simulate }) => simulate({ ...faultySimulation, checkers: ['DUR'] }),
     );
-    const order = expect.arrayContaining([{ did: 'begins a write to disk', line: 3 }, { did: 'waits' }]) as object;
+    const order = expect.arrayContaining([
+      { kind: 'write', did: 'begins a write to disk', line: 3 },
+      { kind: 'wait', did: 'waits' },
+    ]) as object;
     expect(realm.at(-1)).toMatchObject({ failure: { cause: { function: 'onAppendEntries', order } } });
     expect(child).toEqual(realm);
   });

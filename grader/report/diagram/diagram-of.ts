@@ -3,7 +3,7 @@ import { frozenCopy } from '../../harness/kernel/plain.ts';
 import type { Failure, RunEnding, RunTranscript } from '../../harness/suite/outcome.ts';
 import { buildScenes } from '../../harness/transcript/scenes.ts';
 import type { TraceEvent } from '../../harness/trace/events.ts';
-import { reliableCause } from '../../diagnosis/cause.ts';
+import { reliableCause } from '../../results/reliable-cause.ts';
 import type { Cause } from '../../results/model.ts';
 import { causeView } from '../views/cause-view.ts';
 import { escapeText } from '../../support/escape.ts';
