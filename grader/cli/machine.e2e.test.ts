@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process';
-import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { scratchFolder } from '../testing/scratch.ts';
@@ -22,6 +22,8 @@ const book = fixtureWorkbook([
     submission: 'export const part = 1;',
   },
 ]);
+// `class merge` fingerprints the grader's sources.
+symlinkSync(join(import.meta.dirname, '..'), join(book.root, 'grader'));
 const { start, finish } = gradeIn(book);
 
 const DISK_BYTES = 64 * 1024;

@@ -132,8 +132,8 @@ class NaiveExplorer {
         state: this.#withoutStale(state),
         waiting: waiting && [waiting.contents, waiting.heard],
       })),
-      letters: isReordering ? envelopes.map(canonicalText).sort() : envelopes,
-      memories: checkerStates,
+      envelopes: isReordering ? envelopes.map(canonicalText).sort() : envelopes,
+      checkerStates,
       counts,
     };
   }
@@ -242,7 +242,7 @@ class NaiveExplorer {
 
   async #deliverOldest(world: World): Promise<World[]> {
     const [envelope, ...envelopes] = world.envelopes as readonly [Envelope, ...Envelope[]];
-    const rest = { ...world, letters: envelopes };
+    const rest = { ...world, envelopes };
     const server = world.servers.find(({ id }) => id === envelope.to) as Server;
     const received = canReceive(server, envelope)
       ? await this.#expand(rest, server, { do: 'hear', letter: envelope }, {})
