@@ -111,3 +111,8 @@ test('going back to an earlier version after the deadline is late', async () => 
   };
   expect((await runClass(files, { due, latePenalty: '10' })).marks).toEqual(['ada=9']);
 });
+
+test.each(['#VALUE!', '#N/A', '?'])('rejects %s as an extension', async (cell) => {
+  const people = `Name,Extension\nAda,${cell}`;
+  await expect(runClass({ 'ada/one.ts': 5 }, { people, due })).rejects.toThrow('Roster row 2, Ada');
+});

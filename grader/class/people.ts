@@ -33,9 +33,9 @@ export interface People {
   readonly warnings: readonly string[];
 }
 
-const EMPTY_CELL = /^(?:[-–—?]|#?n\/a|#\w+[!?]|)$/i;
+const EMPTY_CELL = /^(?:[-–—]|n\/a|)$/i;
 const NO_GROUP =
-  /^(?:0|na|no(?:ne)?|solo|alone|individual|tb[ad]|unassigned|(?:no|not in an?y?|default) (?:group|team|partner)|keine(?: gruppe)?)$/i;
+  /^(?:\?|#n\/a|#\w+[!?]|0|na|no(?:ne)?|solo|alone|individual|tb[ad]|unassigned|(?:no|not in an?y?|default) (?:group|team|partner)|keine(?: gruppe)?)$/i;
 /** The date in a Moodle status such as "Extension granted until: …", in each supported language. */
 const GRANTED_UNTIL =
   /(?:exten|verläng|prolong|prórroga|ampliaci)\D*?(?:until|bis|jusqu.au|hasta(?: el)?) ?:? (.+?)(?: -|$)/i;
