@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
-import { createContext, Script } from 'node:vm';
 import { ts } from 'ts-morph';
+import { analyzeSource } from '../support/analyze-source.ts';
 
 /** Facts from the syntax tree of a task's file. The code is parsed, never run. */
 export interface SourceFacts {
@@ -16,24 +16,9 @@ const STUB = 'notWritten';
 /** Crafted input can take the parser exponential time; a solution takes milliseconds. */
 const PARSE_MS_MAX = 5000;
 
-// `vm` serves only to interrupt a synchronous call.
-const context = createContext();
-const callInspect = new Script('inspect()');
-
 /** A file that is too deep or too slow to parse counts as written, and equals only its exact copies. */
 export function inspectSource(source: string, timeout = PARSE_MS_MAX): SourceFacts {
-  try {
-    context['inspect'] = (): SourceFacts => inspect(parse(source));
-    return callInspect.runInContext(context, { timeout }) as SourceFacts;
-  } catch {
-    // The parser clears its global state only when it finishes a file.
-    parse('');
-    return { hasStubs: false, isStarter: false, codeHash: sha256(source) };
-  }
-}
-
-function parse(source: string): ts.SourceFile {
-  return ts.createSourceFile('source.ts', source, ts.ScriptTarget.Latest);
+  return analyzeSource(source, timeout, inspect) ?? { hasStubs: false, isStarter: false, codeHash: sha256(source) };
 }
 
 function inspect(file: ts.SourceFile): SourceFacts {

@@ -1,5 +1,5 @@
-import { runInNewContext } from 'node:vm';
 import { ts } from 'ts-morph';
+import { analyzeSource } from '../../support/analyze-source.ts';
 
 /** Class grading parses untrusted files in its main process, and crafted input can take exponential time. */
 const PARSE_TIMEOUT_MS = 1000;
@@ -10,7 +10,8 @@ const SOURCE_LENGTH_MAX = 256 * 1024;
  * Returns undefined if there is no such declaration or the file exceeds the parsing limits.
  */
 export function findDeclarationLine(source: string, path: string): number | undefined {
-  const file = parseWithinLimits(source);
+  if (source.length > SOURCE_LENGTH_MAX) return undefined;
+  const file = analyzeSource(source, PARSE_TIMEOUT_MS, (parsed) => parsed);
   if (!file) return undefined;
   let found: ts.Node | undefined = file;
   for (const part of path.split('.')) {
@@ -36,20 +37,4 @@ function declarationsIn(node: ts.Node): readonly ts.NamedDeclaration[] {
     else value = ts.isCallExpression(value) ? value.arguments[0] : undefined;
   }
   return value?.properties ?? [];
-}
-
-function parse(source: string): ts.SourceFile {
-  return ts.createSourceFile('part.ts', source, ts.ScriptTarget.Latest);
-}
-
-function parseWithinLimits(source: string): ts.SourceFile | undefined {
-  if (source.length > SOURCE_LENGTH_MAX) return undefined;
-  try {
-    // The context only provides the timeout. The source is parsed, never executed.
-    return runInNewContext('parse(source)', { parse, source }, { timeout: PARSE_TIMEOUT_MS }) as ts.SourceFile;
-  } catch {
-    // After a timeout or stack overflow, TypeScript's shared parser keeps stale state until a parse completes.
-    parse('');
-    return undefined;
-  }
 }
